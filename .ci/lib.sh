@@ -1,6 +1,9 @@
 # Shared by the scripts of this folder: stages with their times, and the repository's root.
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
+# Results that tests leave stay out of the checkout's own.
+export NOCTURNE_RESULTS=$PWD/.build/results
+
 stage_names=() stage_seconds=()
 
 # stage NAME COMMAND…: says what it does, does it, and remembers the time.

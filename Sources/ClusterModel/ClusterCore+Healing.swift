@@ -97,7 +97,7 @@ struct Healing<N: Node> {
     if seats[place].node == nil { return }
     guard let outcome = core.outcomes(of: input, at: seats[place]).first else { return }
     seats[place] = outcome.seat
-    var told: [(N.S.Fact, Latch)] = []
+    var told: [(N.S.Fact, FactChange)] = []
     for effect in outcome.effects {
       switch effect {
       case .send(let message, let receiver): broadcast(message, to: [receiver], from: place)

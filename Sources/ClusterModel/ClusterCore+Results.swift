@@ -1,4 +1,5 @@
 import Determinism
+import Faults
 import Machine
 
 // What may happen to a member as it is, whatever else waits for it, and what comes of it.
@@ -251,7 +252,7 @@ extension ClusterCore {
   ) -> Result {
     var seat = outcome.seat
     let place = Int(seat.place)
-    var told: [(N.S.Fact, Latch)] = kept.map { ($0, .latch) }
+    var told: [(N.S.Fact, FactChange)] = kept.map { ($0, .latch) }
     var result = Result(seat: 0, firstSend: UInt32(sendings.count))
     for effect in outcome.effects {
       switch effect {

@@ -1,4 +1,5 @@
 import Determinism
+import Faults
 import Machine
 
 // Moves of one member in a row, of which others can notice the last one only.

@@ -1,5 +1,6 @@
 import Cryptography
 import Determinism
+import Faults
 import Machine
 import ModelChecking
 import TemporalLogic

@@ -1,4 +1,5 @@
 import Determinism
+public import Faults
 import Machine
 import ModelChecking
 
@@ -12,10 +13,9 @@ extension ClusterSystem {
   /// The same cluster with nothing but what happens on a scripted run: crashes, boots, writes, requests, timers and
   /// messages of the same kinds, senders, views and slots, in any order or not at all.
   ///
-  /// - Parameter script: The run, which must be possible within the bounds. What a step says of ``ClusterStep/view`` and
-  ///   ``ClusterStep/slot`` does not matter.
+  /// - Parameter script: The run, which must be possible within the bounds.
   /// - Throws: The first step that cannot happen.
-  public mutating func around(_ script: [ClusterStep]) throws(ClusterScriptError) -> Self {
+  public mutating func around(_ script: [Schedule.Step]) throws(ClusterScriptError) -> Self {
     var buffer = SuccessorBuffer(width: width)
     appendInitialStates(to: &buffer)
     let rows = (0..<buffer.count).map { buffer.row($0) }
@@ -46,9 +46,9 @@ extension ClusterSystem {
   }
 
   /// The runs that a step leads to, one for each choice of the node.
-  private mutating func after(_ step: ClusterStep, _ run: ScriptedRun) -> [ScriptedRun] {
+  private mutating func after(_ step: Schedule.Step, _ run: ScriptedRun) -> [ScriptedRun] {
     var runs: [ScriptedRun] = []
-    for place in 0..<members where routes.identity(place) == step.node {
+    for place in 0..<members where routes.identity(place) == step.action.node {
       for number in moves(of: run.row[place]).range {
         let move = known.moves[number]
         if move.cost.mask != 0, run.row[budgetWord] & move.cost.mask == 0 { continue }
@@ -56,10 +56,8 @@ extension ClusterSystem {
         var next = run
         var draft = next.row.mutableSpan
         take(move, at: place, &draft)
-        if move.input != .max, step.kind == .deliver || step.kind == .deliverAndKeep {
-          let label = source.marks(of: move.input).label
-          let keeps = step.kind == .deliverAndKeep
-          _ = next.links.arrive(move.input, at: step.node, label, keeps: keeps)
+        if case .deliver(let label, _, let node, _) = step.action {
+          _ = next.links.arrive(move.input, at: node, label, keeps: step.keeps)
         }
         depart(move, from: place, &next.links)
         next.kinds.append(source.kind(of: move, at: place))
@@ -70,18 +68,16 @@ extension ClusterSystem {
   }
 
   /// Whether a move is what a step says.
-  private func isMove(_ move: Move, _ step: ClusterStep, _ links: DepartedMessages) -> Bool {
-    switch (step.kind, move.kind) {
-    case (.deliver, .deliver), (.deliverAndKeep, .duplicate):
-      move.input == links.input(step.label, from: step.sender, to: step.node, nth: step.nth)
-    case (.deliverAndKeep, .deliver):
-      network == .set
-        && move.input == links.input(step.label, from: step.sender, to: step.node, nth: step.nth)
-    case (.say, .deliver):
-      source.isConstructed(move) && source.message(of: move.input).bytes == step.message
-    case (.timer, .timer): source.marks(of: move.input).label == step.label
-    case (.stored, .stored): move.store == step.store
-    case (.request, .request), (.crash, .crash), (.restart, .boot): true
+  private func isMove(_ move: Move, _ step: Schedule.Step, _ links: DepartedMessages) -> Bool {
+    switch (step.action, move.kind) {
+    case (.deliver(let label, let from, let to, let nth), let kind):
+      (kind == .duplicate ? step.keeps : kind == .deliver && (!step.keeps || network == .set))
+        && move.input == links.input(label, from: from, to: to, nth: nth)
+    case (.say(_, _, _, let message), .deliver):
+      source.isConstructed(move) && source.message(of: move.input).bytes == message
+    case (.timer(let label, _, _), .timer): source.marks(of: move.input).label == label
+    case (.stored(_, let store, _), .stored): move.store == store.index
+    case (.client, .request), (.crash, .crash), (.restart, .boot): true
     default: false
     }
   }

@@ -1,58 +1,17 @@
-public import Determinism
+import Determinism
+public import Faults
+import Machine
 public import ModelChecking
-
-/// A step of a path, as a scripted simulation has to name it.
-public struct ClusterStep: Hashable, Sendable {
-  /// What happens.
-  public enum Kind: Hashable, Sendable {
-    /// A message arrives; a copy of it may stay under way.
-    case deliver, deliverAndKeep
-    /// A timer runs out; a request becomes due; the oldest write of a store becomes durable.
-    case timer, request, stored
-    /// A node stops, and boots again.
-    case crash, restart
-    /// A liar says a message that it has constructed, which arrives at once.
-    case say
-  }
-
-  /// What happens.
-  public let kind: Kind
-  /// To whom.
-  public let node: NodeID
-  /// Whose message it is; of other steps, the node itself.
-  public let sender: NodeID
-  /// The position of the message's, or the timer's, name among all labels.
-  public let label: UInt8
-  /// Which of its kind under way, in the order of departure, counted from 1.
-  public let nth: Int
-  /// The store.
-  public let store: UInt8
-  /// The view that a message or timer belongs to.
-  public let view: UInt32
-  /// The slot that it belongs to.
-  public let slot: UInt64
-  /// The canonical bytes of what a liar says; of other steps none.
-  public var message: [UInt8] = []
-
-  /// A step.
-  public init(
-    _ kind: Kind, _ node: NodeID, sender: NodeID? = nil, label: UInt8 = 0, nth: Int = 1,
-    store: UInt8 = 0, view: UInt32 = 0, slot: UInt64 = 0
-  ) {
-    (self.kind, self.node, self.sender) = (kind, node, sender ?? node)
-    (self.label, self.nth, self.store, self.view, self.slot) = (label, nth, store, view, slot)
-  }
-}
 
 extension ClusterSystem {
   /// A path as the steps of a scripted simulation.
   ///
   /// - Returns: Nil where a step has no counterpart in a simulation: a write that fails. A message that is lost is never
   ///   delivered there, and so no step.
-  public mutating func script(of path: StatePath) -> [ClusterStep]? {
+  public mutating func script(of path: StatePath) -> [Schedule.Step]? {
     var links = DepartedMessages(isSet: network == .set)
     for (place, move) in boots(of: path.start).enumerated() { depart(move, from: place, &links) }
-    var (row, steps) = (path.initial, [ClusterStep]())
+    var (row, steps) = (path.initial, [Schedule.Step]())
     for step in path.steps {
       guard let (move, place) = move(ordinal: step.ordinal, from: row.span) else { return nil }
       if move.kind == .storeFailed { return nil }
@@ -99,32 +58,25 @@ extension ClusterSystem {
 
   private func step(
     _ move: Move, at place: Int, _ links: inout DepartedMessages
-  ) -> ClusterStep? {
+  ) -> Schedule.Step? {
     let node = routes.identity(place)
-    let marks = move.input == .max ? (label: 0, view: 0, slot: 0) : source.marks(of: move.input)
-    func step(_ kind: ClusterStep.Kind, from sender: NodeID, nth: Int = 1) -> ClusterStep {
-      ClusterStep(
-        kind, node, sender: sender, label: marks.label, nth: nth, store: move.store,
-        view: marks.view, slot: marks.slot)
-    }
+    let label = move.input == .max ? 0 : source.marks(of: move.input).label
     // What a liar hears it is told of in no simulation.
     if source.canConstruct(UInt16(place)) { return nil }
     if source.isConstructed(move) {
       let (message, liar) = source.message(of: move.input)
-      var step = step(.say, from: liar)
-      step.message = message
-      return step
+      return .init(.say(label: label, from: liar, to: node, message: message))
     }
     switch move.kind {
     case .deliver, .duplicate:
       let keeps = move.kind == .duplicate || network == .set
-      let (sender, nth) = links.arrive(move.input, at: node, marks.label, keeps: keeps)
-      return step(keeps ? .deliverAndKeep : .deliver, from: sender ?? node, nth: nth)
-    case .timer: return step(.timer, from: node)
-    case .request: return step(.request, from: node)
-    case .stored: return step(.stored, from: node)
-    case .crash: return step(.crash, from: node)
-    case .boot: return step(.restart, from: node)
+      let (sender, nth) = links.arrive(move.input, at: node, label, keeps: keeps)
+      return .init(.deliver(label: label, from: sender ?? node, to: node, nth: nth), keeps: keeps)
+    case .timer: return .init(.timer(label: label, node: node, nth: 1))
+    case .request: return .init(.client(node: node))
+    case .stored: return .init(.stored(node: node, store: StoreID(move.store)))
+    case .crash: return .init(.crash(node))
+    case .boot: return .init(.restart(node))
     case .drop, .storeFailed: return nil
     }
   }

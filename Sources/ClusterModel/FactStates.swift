@@ -12,7 +12,7 @@ enum FactLetter {
 struct FactStates<Fact: Canonical & Sendable> {
   /// What a step tells.
   struct Told {
-    let facts: [(fact: Fact, latch: Latch)]
+    let facts: [(fact: Fact, latch: FactChange)]
     let node: UInt16
     var order = Order.indifferent
   }
@@ -80,7 +80,7 @@ struct FactStates<Fact: Canonical & Sendable> {
   var toldCount: Int { told.count }
 
   /// The number of what a step tells; 0 for nothing, or nothing that somebody asks for.
-  mutating func number(_ facts: [(fact: Fact, latch: Latch)], at place: Int) -> UInt32 {
+  mutating func number(_ facts: [(fact: Fact, latch: FactChange)], at place: Int) -> UInt32 {
     guard let judge = states[0].judge else { return 0 }
     let facts = facts.filter { judge.hears($0.fact) }
     if facts.isEmpty { return 0 }
@@ -118,13 +118,7 @@ struct FactStates<Fact: Canonical & Sendable> {
     let (told, length) = (told[number], before.length + 1)
     // Every step is followed by one that tells nothing, in which pulses have ended.
     var moment = Moment(step: 2 * length, microseconds: 0, node: told.node)
-    for (fact, latch) in told.facts {
-      let change: FactChange =
-        switch latch {
-        case .pulse: .pulse
-        case .latch: .latch
-        case .unlatch: .unlatch
-        }
+    for (fact, change) in told.facts {
       judge.observe(fact, change, at: moment)
     }
     judge.settle()
@@ -186,11 +180,11 @@ struct FactStates<Fact: Canonical & Sendable> {
     var steps: [UInt32] = []
     for _ in 0..<(try reader.takeCount()) {
       let node = try reader.take(UInt16.self)
-      var facts: [(Fact, Latch)] = []
+      var facts: [(Fact, FactChange)] = []
       for _ in 0..<(try reader.takeCount()) {
         let fact: Fact = try reader.decode()
         let latch = try reader.take(UInt8.self)
-        guard let latch = Latch(rawValue: latch) else {
+        guard let latch = FactChange(rawValue: latch) else {
           throw .unknownTag(UInt64(latch), at: reader.offset - 1)
         }
         facts.append((fact, latch))

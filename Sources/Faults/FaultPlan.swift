@@ -75,31 +75,12 @@ public struct Partition: Equatable, Sendable {
     self.until = until
   }
 
-  /// The directed links that the cut closes while it is closed.
-  public var links: [(from: NodeID, to: NodeID)] {
-    var links: [(from: NodeID, to: NodeID)] = []
-    for (first, side) in sides.enumerated() {
-      for other in sides[(first + 1)...] {
-        for sender in side {
-          for receiver in other {
-            links.append((sender, receiver))
-            if shape != .oneWay { links.append((receiver, sender)) }
-          }
-        }
-      }
-    }
-    return links
-  }
-
   /// Whether the cut closes a directed link while it is closed.
   public func closes(from sender: NodeID, to receiver: NodeID) -> Bool {
-    sides.indices.contains { first in
-      sides[(first + 1)...].contains { other in
-        let isForward = sides[first].contains(sender) && other.contains(receiver)
-        let isBackward = other.contains(sender) && sides[first].contains(receiver)
-        return isForward || (isBackward && shape != .oneWay)
-      }
+    func isBefore(_ one: NodeID, _ other: NodeID) -> Bool {
+      sides.drop { !$0.contains(one) }.dropFirst().contains { $0.contains(other) }
     }
+    return isBefore(sender, receiver) || shape != .oneWay && isBefore(receiver, sender)
   }
 }
 

@@ -129,7 +129,7 @@ public struct Context<S: System>: ~Copyable {
   /// Tells the properties a fact.
   @inlinable
   @inline(__always)
-  public mutating func observe(_ fact: consuming S.Fact, _ latch: Latch) {
+  public mutating func observe(_ fact: consuming S.Fact, _ latch: FactChange) {
     append(.observe(fact, latch))
   }
 

@@ -44,7 +44,7 @@ public enum Effect<S: System> {
   /// Releases the records of one of the node's own stores up to a ticket.
   case forget(upTo: Ticket, in: StoreID)
   /// Tells the properties something.
-  case observe(S.Fact, Latch)
+  case observe(S.Fact, FactChange)
   /// Lies; only the wrapper around a liar does. A list, so that the effect stays small.
   case lies([Lie<S>])
 }
@@ -53,16 +53,6 @@ extension Effect: Equatable {}
 extension Effect: Sendable {}
 extension Input: Equatable {}
 extension Input: Sendable {}
-
-/// How long an observed fact is true.
-public enum Latch: UInt8, Sendable {
-  /// For the step that observes it.
-  case pulse
-  /// From this step on.
-  case latch
-  /// No longer.
-  case unlatch
-}
 
 /// One of the stores of a node, numbered from 0 in the order of the cluster's definition.
 @frozen

@@ -110,7 +110,7 @@ extension Cluster<LedgerNode> {
   /// Whether there is one request at a time, of which its client tells all replicas at once: then it makes no difference
   /// when each of them hears of it, as nothing else could be proposed instead.
   public var hasOneRequest: Bool {
-    let clients = members.filter { $0.group == "client" }
+    let clients = members.filter { $0.node.view == nil }
     guard clients.count == 1, case .client(let client) = clients[0].node,
       case .closed(outstanding: 1, _, _) = client.workload.arrivals
     else { return false }

@@ -14,7 +14,7 @@ extension SystemEntry {
       properties: Ledger.properties, due: .due, behaviours: Lying.all + Lying.ledger,
       insight: { cluster in
         let isAlone = cluster.hasOneRequest
-        let replicas = cluster.members.count { $0.group == "replica" }
+        let replicas = cluster.members.count { $0.node.view != nil }
         return NodeInsight(
           view: \.view, timeliness: { $0.timeliness(of: $1, from: $2, isInLastView: $3) },
           routine: { $0.routine($1, $2, hasOneRequest: isAlone) }, isAnybodys: \.isAnybodys,
@@ -42,8 +42,7 @@ extension SystemEntry {
     schema.operations = nocturneOperations
     schema.parameters = nocturneParameters
     schema.mutants = LedgerMutant.allCases.map { .init($0.name, breaks: $0.breaks) }
-    schema.behaviours = [SystemSchema.twins] + unavailableBehaviours
-    schema.executable = SystemSchema.simulated + [.saying]
+    schema.behaviours = unavailableBehaviours
     schema.timed = [("SummaryRate", "summary")]
     schema.check = complaints
     schema.progressBound = { LedgerConfiguration($0).progressBound($0) }
@@ -206,9 +205,7 @@ extension LedgerConfiguration {
     let crashing = scenario.crashingNodes
     hasDurableClients =
       (given.boolean("clientLog") ?? false)
-      || scenario.groups.contains { group in
-        group.singular == "client" && group.nodes.contains(where: crashing.contains)
-      }
+      || scenario.clientNodes.contains(where: crashing.contains)
     workload.keys = UInt32(given.count("keys") ?? 16)
     workload.lanes = UInt16(clamping: scenario.clients.lanes)
     workload.perLane = UInt16(given.count("perLane") ?? 1)

@@ -1,6 +1,7 @@
 import ClusterModel
 import Cryptography
 import Determinism
+import Faults
 import Machine
 import Scenarios
 import Simulation
@@ -17,21 +18,16 @@ extension Blueprint {
     }
     let cryptographer = Cryptographer(mode: .ideal, seed: CheckOutcome.seed)
     let cluster = cluster(scenario, cryptographer)
-    let steps = SimulationPlan<N.S>.schedule(script, stores: cluster.stores).steps
-    var taken: [ClusterStep] = []
-    for (number, step) in steps.enumerated() {
-      var counterpart = ClusterStep(step)
-      if case .say(let label, let liar, let hearer, let bytes) = step.action,
-        let message = spoken(bytes, by: liar, cluster, cryptographer)
-      {
-        counterpart = ClusterStep(.say, hearer, sender: liar, label: label)
-        counterpart?.message = message.canonicalBytes
+    var taken = script.steps
+    for (number, step) in script.steps.enumerated() {
+      let obstacle = CheckObstacle("schedule.\(number)", "a step like this one is not explored")
+      if step.flip != nil || step.action == .heal { throw .obstacle(obstacle) }
+      guard case .say(let label, let liar, let hearer, let bytes) = step.action else { continue }
+      guard let message = spoken(bytes, by: liar, cluster, cryptographer) else {
+        throw .obstacle(obstacle)
       }
-      guard let step = counterpart else {
-        throw .obstacle(
-          CheckObstacle("schedule.\(number)", "a step like this one is not explored"))
-      }
-      taken.append(step)
+      taken[number].action = .say(
+        label: label, from: liar, to: hearer, message: message.canonicalBytes)
     }
     var system = system
     do {
@@ -94,24 +90,6 @@ extension Blueprint {
     else { return nil }
     var context = cluster.context(of: liar, cryptographer)
     return speech(liar, message, &context)
-  }
-}
-
-extension ClusterStep {
-  /// A step of a schedule; nil for one that has no counterpart in exploration.
-  init?(_ step: Simulation.Schedule.Step) {
-    if step.flip != nil { return nil }
-    switch step.action {
-    case .deliver(let label, let sender, let receiver, let nth):
-      self.init(
-        step.keeps ? .deliverAndKeep : .deliver, receiver, sender: sender, label: label, nth: nth)
-    case .timer(let label, let node, _): self.init(.timer, node, label: label)
-    case .client(let node): self.init(.request, node)
-    case .stored(let node, let store, _): self.init(.stored, node, store: store.index)
-    case .crash(let node): self.init(.crash, node)
-    case .restart(let node): self.init(.restart, node)
-    case .heal, .say: return nil
-    }
   }
 }
 

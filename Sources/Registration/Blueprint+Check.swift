@@ -1,11 +1,11 @@
 public import ClusterModel
 public import Cryptography
 import Determinism
-import Faults
+public import Faults
 public import Machine
 public import ModelChecking
 public import Scenarios
-public import Simulation
+import Simulation
 public import TemporalLogic
 public import Traces
 
@@ -59,35 +59,15 @@ public struct CheckedScript: Sendable {
   /// The property.
   public let property: String
   /// What happens.
-  public let steps: [Simulation.Schedule.Step]
+  public let steps: [Schedule.Step]
   /// Whether nothing more has to happen then, and what the property demands has not come; otherwise the last step breaks it.
   public let isOpen: Bool
-}
-
-extension Simulation.Schedule.Step {
-  /// A step of an exploration.
-  init(_ step: ClusterStep) {
-    let action: Simulation.Schedule.Action
-    switch step.kind {
-    case .deliver, .deliverAndKeep:
-      action = .deliver(label: step.label, from: step.sender, to: step.node, nth: step.nth)
-    case .timer: action = .timer(label: step.label, node: step.node, nth: step.nth)
-    case .request: action = .client(node: step.node)
-    case .stored: action = .stored(node: step.node, store: StoreID(step.store), nth: step.nth)
-    case .crash: action = .crash(step.node)
-    case .restart: action = .restart(step.node)
-    case .say:
-      action = .say(label: step.label, from: step.sender, to: step.node, message: step.message)
-    }
-    self.init(action)
-    keeps = step.kind == .deliverAndKeep
-  }
 }
 
 extension Check {
   /// What the words of `check:` allow.
   var bounds: ClusterBounds {
-    var bounds = ClusterBounds(network: ClusterNetwork(rawValue: network.rawValue) ?? .bag)
+    var bounds = ClusterBounds(network: network)
     switch timers {
     case .all(let count): bounds.timers = count
     case .kinds(let counts):
@@ -143,7 +123,7 @@ extension ClusterSystem {
     let record = try run.record(name, network: nil, bounds)
     var scripts: [CheckedScript] = []
     for (name, path, isOpen) in run.paths {
-      guard let steps = script(of: path)?.map(Simulation.Schedule.Step.init) else { continue }
+      guard let steps = script(of: path) else { continue }
       scripts.append(CheckedScript(property: name, steps: steps, isOpen: isOpen))
     }
     return (record, scripts)
@@ -204,8 +184,7 @@ extension Blueprint {
     setting.insight = insight
     setting.properties = properties
     if let due, scenario.clients.load.model == .open {
-      let clients = scenario.groups.first { $0.singular == "client" }?.nodes ?? NodeSet()
-      setting.requests = clients.map { .init($0, due) }
+      setting.requests = scenario.clientNodes.map { .init($0, due) }
     } else {
       setting.bounds.requests = 0
     }

@@ -31,7 +31,7 @@ extension Lying {
       .init(
         "silent", about: "says nothing",
         options: [.init("to", .nodes, "[]", about: "to whom; to nobody when empty")])
-    ) { .silent(to: someone($0, "to")) }
+    ) { .silent(to: $0.nodes("to") ?? NodeSet()) }
   }
 
   private static var delayTo: Lying {
@@ -42,7 +42,7 @@ extension Lying {
           .init("to", .nodes, "[]", about: "to whom; to all when empty"),
           .init("by", .duration, "100 ms", about: "how much later than the link has them"),
         ])
-    ) { .delay(to: someone($0, "to"), by: $0.duration("by") ?? .zero) }
+    ) { .delay(to: $0.nodes("to") ?? NodeSet(), by: $0.duration("by") ?? .zero) }
   }
 
   private static var replay: Lying {
@@ -81,12 +81,6 @@ extension Lying {
         options: [.init("of", .nodes, nil, about: "whose")])
     ) { .censor($0.nodes("of") ?? NodeSet()) }
   }
-
-  /// The nodes of an option, or all when it names none.
-  private static func someone(_ options: Parameters, _ name: String) -> NodeSet {
-    let nodes = options.nodes(name) ?? NodeSet()
-    return nodes.isEmpty ? NodeSet(0..<NodeSet.capacity) : nodes
-  }
 }
 
 extension Cluster {
@@ -98,6 +92,7 @@ extension Cluster {
   func lying(_ scenario: Scenario, _ behaviours: [Lying<N>]) -> Cluster<Faults.Member<N>>
   where N: Forging {
     let faults = scenario.faultPlan
+    let everyone = NodeSet(0..<max(256, members.count))
     return map { node, honest in
       var acts: [Behaviour<N>] = []
       for liars in scenario.byzantine where liars.nodes.contains(node) {
@@ -107,12 +102,24 @@ extension Cluster {
           else { continue }
           acts.append(
             Behaviour(
-              behaviours[number].act(chosen.options), number: BehaviourSet(number),
+              behaviours[number].act(chosen.options).addressing(everyone),
+              number: BehaviourSet(number),
               from: liars.from, until: liars.until))
         }
       }
       if acts.isEmpty { return Faults.Member(honest) }
       return Faults.Member(honest, behaviours: acts, colluders: faults.colluders(of: node))
+    }
+  }
+}
+
+extension Behaviour.Act {
+  /// The same act, on all nodes if it names none.
+  fileprivate func addressing(_ everyone: NodeSet) -> Self {
+    switch self {
+    case .silent(let nodes) where nodes.isEmpty: .silent(to: everyone)
+    case .delay(let nodes, let delay) where nodes.isEmpty: .delay(to: everyone, by: delay)
+    default: self
     }
   }
 }

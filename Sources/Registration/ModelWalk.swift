@@ -1,6 +1,7 @@
 import ClusterModel
+public import Faults
 public import ModelChecking
-public import Simulation
+import Simulation
 
 /// A model to walk through step by step, whatever it is: by hand, or to draw its states.
 public protocol ModelWalk: AnyObject {
@@ -18,7 +19,7 @@ public protocol ModelWalk: AnyObject {
   /// - Parameters:
   ///   - start: Which of the initial states it begins in.
   ///   - ordinals: Which of the steps of each state it takes, from 0.
-  func script(from start: Int, _ ordinals: [Int]) -> [Simulation.Schedule.Step]?
+  func script(from start: Int, _ ordinals: [Int]) -> [Schedule.Step]?
 
   /// The variables of a state.
   func variables(of row: [UInt32]) -> [ModelVariable]
@@ -67,11 +68,11 @@ final class ModelWalker: ModelWalk {
     model.changes(from: row.span, to: next.span)
   }
 
-  func script(from start: Int, _ ordinals: [Int]) -> [Simulation.Schedule.Step]? {
+  func script(from start: Int, _ ordinals: [Int]) -> [Schedule.Step]? {
     guard var cluster,
       let path = try? StatePath(replaying: ordinals, from: start, on: &cluster)
     else { return nil }
-    return cluster.script(of: path)?.map(Simulation.Schedule.Step.init)
+    return cluster.script(of: path)
   }
 
   func variables(of row: [UInt32]) -> [ModelVariable] { model.variables(of: row.span) }

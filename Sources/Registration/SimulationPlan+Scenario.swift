@@ -33,8 +33,8 @@ extension SimulationPlan {
       synchrony = Synchrony(from: scenario.gst, bound: scenario.delta)
     }
     healing = scenario.liveness.map { phase in
-      let replicas = scenario.groups.first?.nodes ?? NodeSet()
-      let others = NodeSet((0..<scenario.nodeCount).map(NodeID.init)).subtracting(replicas)
+      let others = NodeSet((0..<scenario.nodeCount).map(NodeID.init)).subtracting(
+        scenario.serverNodes)
       return Healing(
         core: phase.core,
         company: others.subtracting(scenario.liars).subtracting(faults.byzantine),
@@ -45,7 +45,7 @@ extension SimulationPlan {
     eventLimit = scenario.limits.events
     memoryLimit = scenario.limits.memory
     if let due { loads = Self.loads(scenario, due: due) }
-    schedule = scenario.schedule.map { Self.schedule($0, stores: stores) }
+    schedule = scenario.schedule
   }
 
   private static func prices(_ scenario: Scenario) -> PriceList {
@@ -76,55 +76,12 @@ extension SimulationPlan {
       case .poisson: .poisson(load.rate.count, per: load.rate.span)
       case .burst: .bursts(of: UInt64(load.burst), load.rate.count, per: load.rate.span)
       }
-    let clients = scenario.groups.first { $0.singular == "client" }?.nodes ?? NodeSet()
-    return clients.map { client in
+    return scenario.clientNodes.map { client in
       LoadPlan(
         node: client, timer: due, arrivals: arrivals, first: load.start,
         count: load.commands.map(UInt64.init) ?? .max,
         until: load.rest.map { scenario.duration - $0 } ?? .never)
     }
-  }
-
-  /// A script of a scenario, with numbers for the names of types, timers and stores.
-  static func schedule(
-    _ script: Scenarios.Schedule, stores: [String]
-  ) -> Simulation.Schedule {
-    Simulation.Schedule(
-      script.steps.map { step in
-        var made = Simulation.Schedule.Step(action(step.action, stores), at: step.at)
-        made.keeps = step.keeps
-        made.flip = step.flip
-        return made
-      },
-      goesOn: script.ending == .run)
-  }
-
-  private static func action(
-    _ action: Scenarios.Schedule.Action, _ stores: [String]
-  ) -> Simulation.Schedule.Action {
-    switch action {
-    case .deliver(let type, let from, let to, let nth):
-      .deliver(label: position(of: type, in: S.Message.labels), from: from, to: to, nth: nth)
-    case .timer(let node, let name, let nth):
-      .timer(label: position(of: name, in: S.Timer.labels), node: node, nth: nth)
-    case .stored(let node, let store, let nth):
-      .stored(node: node, store: StoreID(position(of: store, in: stores)), nth: nth)
-    case .client(let node): .client(node: node)
-    case .crash(let node): .crash(node)
-    case .restart(let node): .restart(node)
-    case .say(let type, let liar, let hearer, let message):
-      .say(
-        label: position(of: type, in: S.Message.labels), from: liar, to: hearer, message: message)
-    case .heal: .heal
-    }
-  }
-
-  /// Where a name stands in a list; validation lets no unknown name through.
-  private static func position(of name: String, in names: [String]) -> UInt8 {
-    guard let position = names.firstIndex(of: name) else {
-      preconditionFailure("'\(name)' is none of \(names)")
-    }
-    return UInt8(position)
   }
 }
 

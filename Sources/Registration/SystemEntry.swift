@@ -30,6 +30,11 @@ public struct SystemEntry: Sendable {
   /// Whether a property of a scenario, by name, can be explored, and whether it speaks of what has to come in the end.
   public let explorable: @Sendable (Scenario, String) -> (isFormula: Bool, isOfTheEnd: Bool)
 
+  /// The Byzantine behaviour that every system has, because the engines carry it out.
+  private static let twins = SystemSchema.Behaviour(
+    "twins", about: "exists twice with one key",
+    options: [.init("side", .nodes, nil, about: "the nodes that talk with the second copy")])
+
   /// Registers a system.
   ///
   /// Message types, timers, stages and properties of the schema are filled in from the node's types
@@ -43,7 +48,8 @@ public struct SystemEntry: Sendable {
     schema.properties = blueprint.properties.map(\.name)
     schema.published = blueprint.properties.filter { $0.published != nil }.map(\.name)
     schema.facts = blueprint.facts
-    schema.behaviours = blueprint.behaviours + schema.behaviours
+    schema.behaviours = blueprint.behaviours + [Self.twins] + schema.behaviours
+    schema.executable.removeAll { $0 == .exploration || $0 == .saying && blueprint.speech == nil }
     self.schema = schema
     operators = blueprint.properties.map { ($0.name, $0.tla) }
     summaries = blueprint.properties.map { property in
@@ -78,7 +84,7 @@ public struct RunRequest: Sendable {
   /// The only property that is judged, whose violation ends the run; nil for those of the scenario.
   public var property: String?
   /// A schedule in place of the scenario's.
-  public var schedule: Simulation.Schedule?
+  public var schedule: Schedule?
 
   /// A run of a seed.
   public init(seed: UInt64, crypto: CryptoMode, captured: Range<UInt64> = 0..<0) {
@@ -91,10 +97,7 @@ public struct RunRequest: Sendable {
   @usableFromInline
   func cryptographer(for scenario: Scenario) -> Cryptographer {
     let cryptographer = Cryptographer(mode: crypto, seed: seed)
-    let isSpoken =
-      schedule?.says
-      ?? scenario.schedule?.steps.contains { if case .say = $0.action { true } else { false } }
-    if isSpoken == true { cryptographer.keepTable() }
+    if (schedule ?? scenario.schedule)?.says == true { cryptographer.keepTable() }
     return cryptographer
   }
 }

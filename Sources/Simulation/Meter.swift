@@ -11,6 +11,11 @@ struct Meter {
   var load = LoadRecord()
   @usableFromInline
   var histograms: [Histogram]
+  @usableFromInline
+  var series = TimeSeries()
+  /// Dropped messages, by reason.
+  @usableFromInline
+  var drops = MessageRecord().drops
   /// The open requests, by number.
   @usableFromInline
   var open = LookupTable<UInt64, Request>()
@@ -36,6 +41,19 @@ struct Meter {
     histograms = (0..<stages).map { _ in Histogram(digits: .five) }
   }
 
+  @usableFromInline
+  @inline(never)
+  mutating func drop(_ reason: MessageRecord.Drop, at now: UInt64) {
+    drops[reason.rawValue] += 1
+    series[at: now].dropped += 1
+  }
+
+  /// Notes how many inputs wait at a node.
+  mutating func noteQueue(_ length: Int, at now: UInt64) {
+    let longest = max(series[at: now].longestQueue, UInt64(length))
+    series[at: now].longestQueue = longest
+  }
+
   /// Takes notice of a milestone.
   ///
   /// - Parameters:
@@ -47,10 +65,12 @@ struct Meter {
     case .offered(let request):
       guard open[request] == nil else { return }
       load.offered += 1
+      series[at: instant].offered += 1
       open.insert(request, Request(due: instant, isAdmitted: false))
     case .started(let request):
       guard open[request] == nil else { return }
       load.offered += 1
+      series[at: instant].offered += 1
       load.admitted += 1
       open.insert(request, Request(due: instant, isAdmitted: true))
     case .admitted(let request):
@@ -61,7 +81,10 @@ struct Meter {
     case .reached(let request, let stage, let completes):
       guard var start = open[request], start.stages <= stage else { return }
       histograms[stage].record(now - start.due)
-      if completes { load.completed += 1 }
+      if completes {
+        load.completed += 1
+        series[at: now].latency.record(now - start.due)
+      }
       // Nothing is measured of a request after its last stage.
       if stage == histograms.count - 1 {
         open.remove(request)

@@ -64,13 +64,7 @@ struct MonitorBoard<Fact: Sendable> {
 
   /// Tells every property that is not violated yet.
   @usableFromInline
-  mutating func observe(_ fact: Fact, _ latch: Latch, at moment: Moment) {
-    let change: FactChange =
-      switch latch {
-      case .pulse: .pulse
-      case .latch: .latch
-      case .unlatch: .unlatch
-      }
+  mutating func observe(_ fact: Fact, _ change: FactChange, at moment: Moment) {
     for index in monitors.indices where violations[owners[index]] == nil {
       violations[owners[index]] = monitors[index].observe(fact, change, at: moment)
     }

@@ -2,7 +2,9 @@ public import Determinism
 public import Faults
 
 /// The directed links of a cluster: their kinds, their random streams, and what they carry now.
-@frozen
+///
+/// A link exists from its first message on, in a hash table, so memory grows with the links in use. Where the
+/// table has room for all pairs, no two links collide.
 @safe
 @usableFromInline
 struct Network: ~Copyable {
@@ -18,19 +20,17 @@ struct Network: ~Copyable {
     /// The latest arrival so far, in microseconds; for links that keep the order.
     @usableFromInline
     var lastArrival: UInt64 = 0
-    /// The cuts that close the link now.
+    /// Sender and receiver, 16 bits each; all ones in a vacant place.
     @usableFromInline
-    var cuts: UInt32 = 0
+    var ends = UInt32.max
+    /// How many partitions close the link now.
     @usableFromInline
-    var profile: UInt16
+    var cuts: UInt16 = 0
     @usableFromInline
-    var isSeeded = false
+    var profile: UInt16 = 0
 
-    @inlinable
-    init(stream: RandomStream, profile: UInt16) {
-      self.stream = stream
-      self.profile = profile
-    }
+    var from: NodeID { NodeID(Int(ends >> 16)) }
+    var to: NodeID { NodeID(Int(ends & 0xFFFF)) }
   }
 
   /// A kind of link that only delays and loses, by formulas: no reference to count at each message.
@@ -58,50 +58,51 @@ struct Network: ~Copyable {
   @usableFromInline
   let size: Int
   @usableFromInline
-  let seed: UInt64
+  var links: UnsafeMutablePointer<Link>
+  /// The number of places in `links`, a power of two, less one.
   @usableFromInline
-  let links: UnsafeMutablePointer<Link>
+  var mask: Int
+  /// The distance between the places of one sender and the next.
+  @usableFromInline
+  var stride: Int
   @usableFromInline
   let profiles: UnsafeMutablePointer<LinkProfile>
   @usableFromInline
-  let profileCount: Int
-  @usableFromInline
   let short: UnsafeMutablePointer<ShortPath?>
+  private let profileCount: Int
+  private let seed: UInt64
+  private let profile: @Sendable (NodeID, NodeID) -> Int
+  private var used = 0
+  /// The partitions that are in force.
+  private var partitions: [Partition] = []
 
-  /// Makes the links between `size` members.
-  @inlinable
+  /// Makes a network of `size` members, without links yet.
+  @usableFromInline
   init(
     size: Int, seed: UInt64, profiles list: [LinkProfile],
-    profile: (NodeID, NodeID) -> Int
+    profile: @escaping @Sendable (NodeID, NodeID) -> Int
   ) {
     precondition(list.count <= Int(UInt16.max) + 1, "\(list.count) kinds of links")
     self.size = size
     self.seed = seed
+    self.profile = profile
     profileCount = list.count
+    var places = 1
+    while places < min(size * size, 4_096) { places *= 2 }
+    mask = places - 1
+    stride = Self.stride(places: places, size: size)
     // The three allocations are ours alone; `deinit` gives them back.
-    unsafe links = .allocate(capacity: size * size)
+    unsafe links = Self.vacant(places)
     unsafe profiles = .allocate(capacity: list.count)
     unsafe short = .allocate(capacity: list.count)
     for (index, value) in list.enumerated() {
       unsafe (profiles + index).initialize(to: value)
       unsafe (short + index).initialize(to: ShortPath(value))
     }
-    let unseeded = RandomStream(seed: seed, name: "unused", index: 0)
-    for from in 0..<size {
-      for to in 0..<size {
-        let kind = profile(NodeID(from), NodeID(to))
-        precondition(list.indices.contains(kind), "link \(from) to \(to) has no profile \(kind)")
-        // Each of the size² links is initialised once.
-        unsafe (links + from * size + to).initialize(
-          to: Link(stream: unseeded, profile: UInt16(kind)))
-      }
-    }
   }
 
-  @inlinable
   deinit {
-    // All three were initialised in full.
-    unsafe links.deinitialize(count: size * size)
+    // All three were initialised in full; links hold no references.
     unsafe profiles.deinitialize(count: profileCount)
     unsafe short.deinitialize(count: profileCount)
     unsafe links.deallocate()
@@ -109,29 +110,90 @@ struct Network: ~Copyable {
     unsafe short.deallocate()
   }
 
-  /// Gives a link its stream at its first use: most links of a large cluster never carry anything.
-  @usableFromInline
-  @inline(never)
-  func seedLink(_ link: UnsafeMutablePointer<Link>, from: Int, to: Int) {
-    let index = UInt64(from) << 16 | UInt64(to)
-    // The caller's pointer is to one of our links.
-    unsafe link.pointee.stream = RandomStream(seed: seed, name: "link", index: index)
-    unsafe link.pointee.isSeeded = true
+  /// The bytes of the table of links.
+  var bytes: Int { (mask + 1) * MemoryLayout<Link>.stride }
+
+  /// The link from one member to another. The pointer is valid until the next call.
+  @inlinable
+  @inline(__always)
+  mutating func link(from: Int, to receiver: NodeID) -> UnsafeMutablePointer<Link> {
+    let to = Int(receiver.index)
+    let ends = UInt32(truncatingIfNeeded: from &<< 16 | to)
+    // The mask keeps the place inside the table.
+    let link = unsafe links + ((from &* stride &+ to) & mask)
+    return unsafe link.pointee.ends == ends ? link : findOrOpen(ends)
   }
 
-  /// Opens or closes the links of a cut.
-  ///
-  /// - Precondition: The cut names members only.
-  func setCut(_ partition: Partition, closed: Bool) {
-    for (from, to) in partition.links {
-      precondition(from.index < size && to.index < size, "a cut of \(from) from \(to)")
-      // Both ends are members.
-      let link = unsafe links + Int(from.index) * size + Int(to.index)
-      if closed {
-        unsafe link.pointee.cuts += 1
-      } else {
-        unsafe link.pointee.cuts -= 1
-      }
+  @usableFromInline
+  @inline(never)
+  mutating func findOrOpen(_ ends: UInt32) -> UnsafeMutablePointer<Link> {
+    // Places are inside the table.
+    let found = unsafe place(of: ends)
+    if unsafe found.pointee.ends == ends { return unsafe found }
+    var link = Link(stream: RandomStream(seed: seed, name: "link", index: UInt64(ends)), ends: ends)
+    let (from, to) = (link.from, link.to)
+    precondition(to.index < size, "a message to node \(to), which does not exist")
+    let kind = profile(from, to)
+    precondition(kind < profileCount, "link \(from) to \(to) has no profile \(kind)")
+    link.profile = UInt16(kind)
+    link.cuts = UInt16(partitions.count { $0.closes(from: from, to: to) })
+    used += 1
+    if mask + 1 < size * size, used * 2 > mask + 1 { grow() }
+    let vacant = unsafe place(of: ends)
+    unsafe vacant.pointee = link
+    return unsafe vacant
+  }
+
+  /// Where a link stands, or would stand. Double hashing: the links of a hub fill long runs of places.
+  private func place(of ends: UInt32) -> UnsafeMutablePointer<Link> {
+    var place = (Int(ends >> 16) &* stride &+ Int(ends & 0xFFFF)) & mask
+    let step = Int((UInt64(ends) &* 0x9E37_79B9_7F4A_7C15) >> 32) | 1
+    // The mask keeps the place inside the table.
+    for _ in 0..<mask {
+      if unsafe links[place].ends == ends || links[place].ends == .max { break }
+      place = (place &+ step) & mask
+    }
+    return unsafe links + place
+  }
+
+  private mutating func grow() {
+    // The links move to the new table, and the old one is given back.
+    let old = unsafe links
+    let places = mask + 1
+    unsafe links = Self.vacant(2 * places)
+    mask = 2 * places - 1
+    stride = Self.stride(places: 2 * places, size: size)
+    for index in 0..<places where unsafe old[index].ends != .max {
+      unsafe place(of: old[index].ends).pointee = old[index]
+    }
+    unsafe old.deallocate()
+  }
+
+  /// Rows of all pairs where they fit; otherwise senders are spread by the golden ratio.
+  private static func stride(places: Int, size: Int) -> Int {
+    places >= size * size ? size : (places * 40_503) >> 16 | 1
+  }
+
+  private static func vacant(_ places: Int) -> UnsafeMutablePointer<Link> {
+    let table = UnsafeMutablePointer<Link>.allocate(capacity: places)
+    let link = Link(stream: RandomStream(seed: 0, name: "unused", index: 0))
+    // The caller owns the memory.
+    unsafe table.initialize(repeating: link, count: places)
+    return unsafe table
+  }
+
+  /// Closes or opens the links of a partition.
+  mutating func setCut(_ partition: Partition, closed: Bool) {
+    if closed {
+      partitions.append(partition)
+    } else if let index = partitions.firstIndex(of: partition) {
+      partitions.remove(at: index)
+    }
+    // All places are initialised.
+    for index in 0...mask where unsafe links[index].ends != .max {
+      let link = unsafe links[index]
+      guard partition.closes(from: link.from, to: link.to) else { continue }
+      unsafe links[index].cuts = closed ? link.cuts + 1 : link.cuts - 1
     }
   }
 }

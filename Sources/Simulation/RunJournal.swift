@@ -1,3 +1,4 @@
+public import Faults
 public import Traces
 
 /// What a run did and why, event by event; engines keep it on request only.

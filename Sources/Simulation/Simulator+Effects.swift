@@ -75,15 +75,10 @@ extension Simulator {
   mutating func transmit(_ number: UInt32, from seat: Int, to receiver: NodeID) {
     // `seat` exists, and the message was just inserted.
     let sender = unsafe Int(seats[seat].identity.index)
-    precondition(
-      receiver.index < network.size, "a message to node \(receiver), which does not exist")
     let slot = unsafe slab.base + Int(number)
-    // Sender and receiver are members, and a link's profile exists.
-    let link = unsafe network.links + sender * network.size + Int(receiver.index)
+    // A link's profile exists.
+    let link = unsafe network.link(from: sender, to: receiver)
     let kind = unsafe Int(link.pointee.profile)
-    if unsafe !link.pointee.isSeeded {
-      unsafe network.seedLink(link, from: sender, to: Int(receiver.index))
-    }
     guard unsafe link.pointee.cuts == 0, !isRouted, let path = unsafe network.short[kind] else {
       transmitSlowly(number, from: seat, to: receiver)
       return
@@ -116,9 +111,13 @@ extension Simulator {
   /// Counts a copy that a link lost by chance.
   @inlinable
   mutating func lose() {
-    tally.dropped += 1
+    drop(.loss)
     tally.count(.drop)
   }
+
+  /// Counts a copy that never arrives.
+  @inlinable
+  mutating func drop(_ reason: MessageRecord.Drop) { meter.drop(reason, at: now) }
 
   /// Writes a record to a store.
   @inlinable
@@ -188,7 +187,7 @@ extension Simulator {
   /// Tells the properties and the meter a fact of a correct node.
   @inlinable
   mutating func observe(
-    _ fact: N.S.Fact, _ latch: Latch, _ seat: Int, due: UInt64, step: UInt64
+    _ fact: N.S.Fact, _ latch: FactChange, _ seat: Int, due: UInt64, step: UInt64
   ) {
     // `seat` exists.
     guard unsafe seats[seat].isCorrect else { return }

@@ -1,6 +1,6 @@
 import Cryptography
 import Determinism
-import Faults
+public import Faults
 import Machine
 import TemporalLogic
 public import Traces
@@ -17,47 +17,50 @@ extension Simulator {
     endWatch()
     var record = RunRecord(seed: plan.seed)
     recorder.finish(into: &record)
-    record.virtualUs = now
+    record.measured.virtualUs = now
     record.ending = ending
     // Where nothing is left to happen, nothing happens until the duration is over.
     let isOver = ending == .quiet && plan.duration != .never
     let end = isOver ? max(now, plan.duration.microseconds) : now
     record.properties = board.judge(
       end: Moment(step: recorder.events, microseconds: end, node: 0), isCut: ending.isCut)
-    record.latencies = zip(N.S.stages, meter.histograms).map(LatencyRecord.init)
-    record.load = meter.load
-    let settled = record.load.completed + record.load.rejected
-    record.load.censored = record.load.offered - min(settled, record.load.offered)
-    record.faults = zip(FaultKind.allCases, tally.faults).compactMap { kind, count in
+    record.measured.latencies = zip(N.S.stages, meter.histograms).map(LatencyRecord.init)
+    record.measured.load = meter.load
+    let settled = record.measured.load.completed + record.measured.load.rejected
+    record.measured.load.censored =
+      record.measured.load.offered - min(settled, record.measured.load.offered)
+    record.measured.faults = zip(FaultKind.allCases, tally.faults).compactMap { kind, count in
       guard count != FaultCount() else { return nil }
       return FaultRecord(
         kind: kind.name, requested: count.requested, injected: count.injected,
         effective: count.effective)
     }
-    record.faults += zip(plan.behaviours, tally.lies).compactMap { name, count in
+    record.measured.faults += zip(plan.behaviours, tally.lies).compactMap { name, count in
       guard count != FaultCount() else { return nil }
       return FaultRecord(
         kind: name, requested: count.requested, injected: count.injected,
         effective: count.effective)
     }
-    record.messages.dropped = tally.dropped
-    record.messages.duplicated = tally.duplicated
+    record.measured.messages.drops = meter.drops
+    record.measured.messages.duplicated = tally.duplicated
     for (label, type) in tally.byType.enumerated() where type.sent > 0 {
       var type = type
       type.delivered = tally.delivered[label]
-      record.messages.sent += type.sent
-      record.messages.delivered += type.delivered
-      record.messages.bytes += type.bytes
-      record.messages.byType.append(type)
+      record.measured.messages.sent += type.sent
+      record.measured.messages.delivered += type.delivered
+      record.measured.messages.bytes += type.bytes
+      record.measured.messages.byType.append(type)
     }
     let counters = cryptographer.counters
-    record.crypto.signs = counters.signs
-    record.crypto.verifies = counters.verifies
-    record.crypto.distinct = counters.distinct
-    record.longestQueue = UInt64(tally.longestQueue)
+    record.measured.crypto.signs = counters.signs
+    record.measured.crypto.verifies = counters.verifies
+    record.measured.crypto.distinct = counters.distinct
+    meter.series.extend(to: now)
+    record.measured.series = meter.series
+    record.measured.longestQueue = meter.series.windows.map(\.longestQueue).max() ?? 0
     nextStateLook = 0
     _ = countMemory()
-    record.memory = memory
+    record.measured.memory = memory
     return record
   }
 

@@ -216,6 +216,9 @@ public struct Simulator<N: Node>: ~Copyable {
   /// Virtual time now.
   public var time: Ticks { Ticks(now) }
 
+  /// The bytes that the links take now.
+  public var linkBytes: Int { network.bytes }
+
   /// The number of events so far.
   public var events: UInt64 { recorder.events }
 

@@ -6,8 +6,6 @@ public import Traces
 @usableFromInline
 struct Tally {
   @usableFromInline
-  var dropped: UInt64 = 0
-  @usableFromInline
   var duplicated: UInt64 = 0
   /// What departed of each type of message.
   @usableFromInline
@@ -21,8 +19,6 @@ struct Tally {
   var lies: [FaultCount] = []
   /// The behaviours that have had a hand in a message together; a mark is a position, from 1.
   var marks: [BehaviourSet] = []
-  @usableFromInline
-  var longestQueue = 0
   /// Inputs that reached a node which was down.
   @usableFromInline
   var missed: UInt64 = 0

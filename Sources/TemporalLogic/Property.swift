@@ -146,16 +146,6 @@ extension Monitor {
   public mutating func healed(core: NodeSet, within bound: UInt64, at moment: Moment) {}
 }
 
-/// What happened to the truth of a fact.
-public enum FactChange: Sendable {
-  /// True for this step only.
-  case pulse
-  /// True from this step on.
-  case latch
-  /// No longer true.
-  case unlatch
-}
-
 /// A place on a run.
 public struct Moment: Equatable, Sendable {
   /// The number of the step, counted from 1; 0 before the first.

@@ -27,7 +27,8 @@ public struct CaseFold: Sendable {
   /// The order in which the report lists kinds of faults; others follow by name.
   public var faultKinds: [String] = []
 
-  private var totals: CaseTotals?
+  private var measured = Measurements()
+  private var tallies: [PropertyTally] = []
   private var seeds: [SeedSummary] = []
   /// The seeds that would meet the expectations if what they leave vacuous were not.
   private var vacuous: [UInt64] = []
@@ -61,7 +62,7 @@ public struct CaseFold: Sendable {
     }
     seeds.append(SeedSummary(record, isMet: unmet.isEmpty))
     if !unmet.isEmpty, isVacuous { vacuous.append(record.seed) }
-    merge(CaseTotals(record))
+    merge(record.measured, record.properties.map { PropertyTally($0, seed: record.seed) })
     return !isVacuous
   }
 
@@ -70,11 +71,12 @@ public struct CaseFold: Sendable {
     precondition(name == other.name, "folds of different cases do not add up")
     seeds += other.seeds
     vacuous += other.vacuous
-    if let totals = other.totals { merge(totals) }
+    merge(other.measured, other.tallies)
   }
 
-  private mutating func merge(_ other: CaseTotals) {
-    if totals == nil { totals = other } else { totals?.merge(other) }
+  private mutating func merge(_ more: Measurements, _ properties: [PropertyTally]) {
+    measured.merge(more)
+    tallies.merge(properties, by: \.name) { $0.merge($1) }
   }
 
   /// The report of the runs so far.
@@ -88,7 +90,7 @@ public struct CaseFold: Sendable {
     var report = CaseReport(name: name, parameters: parameters)
     report.loadModel = loadModel
     report.runs = UInt64(seeds.count)
-    if let totals { fill(&report, totals) }
+    fill(&report)
     report.properties = summaries(first: seeds.first?.seed, replay)
     report.figures = expectations.figures.map {
       FigureSummary(name: $0.name, unit: $0.unit, limit: $0.limit, in: report)
@@ -117,27 +119,19 @@ public struct CaseFold: Sendable {
     return seeds
   }
 
-  private func fill(_ report: inout CaseReport, _ totals: CaseTotals) {
-    report.endings = RunRecord.Ending.allCases.compactMap { ending in
-      totals.endings.first { $0.ending == ending }
-    }
-    report.latencies = totals.latencies
-    report.load = totals.load
-    report.virtualUs = totals.virtualUs
-    report.events = totals.events
-    report.longestQueue = totals.longestQueue
-    report.memory = totals.memory
-    report.faults = Self.ordered(totals.faults, by: faultKinds, \.kind)
-    report.messages = totals.messages
-    report.messages.byType = Self.ordered(totals.messages.byType, by: messageTypes, \.label)
-    report.crypto = totals.crypto
+  private func fill(_ report: inout CaseReport) {
+    report.endings = RunRecord.Ending.allCases.map { ending in
+      CaseReport.EndingCount(ending: ending, runs: UInt64(seeds.count { $0.ending == ending }))
+    }.filter { $0.runs > 0 }
+    report.measured = measured
+    report.faults = Self.ordered(measured.faults, by: faultKinds, \.kind)
+    report.messages.byType = Self.ordered(measured.messages.byType, by: messageTypes, \.label)
   }
 
   /// The properties of the runs; then those that are expected and that no run judged, undecided.
   private func summaries(
     first: UInt64?, _ replay: (_ seed: UInt64) -> String
   ) -> [PropertySummary] {
-    let tallies = totals?.properties ?? []
     let judged = tallies.map { tally in
       var summary = PropertySummary(
         name: tally.name, tla: tally.tla, expectation: expectations.property(tally.name),

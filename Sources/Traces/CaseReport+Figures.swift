@@ -14,7 +14,7 @@ extension CaseReport {
   /// - `runs` and `digest.distinct`: of the case.
   public func figure(_ name: String) -> FigureValue? {
     let parts = name.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
-    if let stage = latencies.first(where: { $0.stage == parts[0] }), parts.count == 2 {
+    if let stage = measured.latencies.first(where: { $0.stage == parts[0] }), parts.count == 2 {
       return stage.figure(parts[1])
     }
     switch (parts[0], parts.count) {
@@ -30,13 +30,17 @@ extension CaseReport {
   public var figureNames: [String] {
     var names: [String] = []
     func add(_ prefix: String, _ parts: [String]) { names += parts.map { prefix + $0 } }
-    for latency in latencies { add("\(latency.stage).", LatencyRecord.figureNames) }
+    for latency in measured.latencies { add("\(latency.stage).", LatencyRecord.figureNames) }
     add("", ["offered", "admitted", "completed", "rejected", "censored", "throughput"])
     add("", ["virtualTime", "events", "queue.longest"])
     add("memory.", ["peak", "quarter1", "quarter2", "quarter3", "quarter4", "history"])
     add("messages.", ["sent", "delivered", "dropped", "duplicated", "bytes"])
-    for type in messages.byType { add("messages.\(type.label).", ["sent", "delivered", "bytes"]) }
-    for fault in faults { add("faults.\(fault.kind).", ["requested", "injected", "effective"]) }
+    for type in measured.messages.byType {
+      add("messages.\(type.label).", ["sent", "delivered", "bytes"])
+    }
+    for fault in measured.faults {
+      add("faults.\(fault.kind).", ["requested", "injected", "effective"])
+    }
     add("crypto.", ["signs", "verifies", "distinct"])
     add("", ["runs", "digest.distinct"])
     return names
@@ -44,16 +48,16 @@ extension CaseReport {
 
   private func commonFigure(_ name: String) -> FigureValue? {
     switch name {
-    case "offered": perRun(load.offered)
-    case "admitted": perRun(load.admitted)
-    case "completed": perRun(load.completed)
-    case "rejected": perRun(load.rejected)
-    case "censored": perRun(load.censored)
-    case "events": perRun(events)
-    case "virtual", "virtualTime": perRun(virtualUs, .microseconds)
+    case "offered": perRun(measured.load.offered)
+    case "admitted": perRun(measured.load.admitted)
+    case "completed": perRun(measured.load.completed)
+    case "rejected": perRun(measured.load.rejected)
+    case "censored": perRun(measured.load.censored)
+    case "events": perRun(measured.events)
+    case "virtual", "virtualTime": perRun(measured.virtualUs, .microseconds)
     case "perSecond", "throughput":
-      virtualUs == 0 ? nil : FigureValue(.perSecondMilli, perSecondMilli)
-    case "queue.longest": FigureValue(.count, longestQueue)
+      measured.virtualUs == 0 ? nil : FigureValue(.perSecondMilli, measured.perSecondMilli)
+    case "queue.longest": FigureValue(.count, measured.longestQueue)
     case "runs": FigureValue(.count, runs)
     case "digest.distinct": FigureValue(.count, distinctDigests)
     default: nil
@@ -64,17 +68,18 @@ extension CaseReport {
     guard let last = parts.last else { return nil }
     if parts.count == 1 {
       switch last {
-      case "sent": return perRun(messages.sent)
-      case "delivered": return perRun(messages.delivered)
-      case "dropped": return perRun(messages.dropped)
-      case "duplicated": return perRun(messages.duplicated)
-      case "bytes": return perRun(messages.bytes, .bytes)
+      case "sent": return perRun(measured.messages.sent)
+      case "delivered": return perRun(measured.messages.delivered)
+      case "dropped": return perRun(measured.messages.dropped)
+      case "duplicated": return perRun(measured.messages.duplicated)
+      case "bytes": return perRun(measured.messages.bytes, .bytes)
       default: return nil
       }
     }
     // A type that was never sent is not listed, hence 0.
     let type =
-      messages.byType.first { $0.label == parts.first } ?? MessageRecord.ByType(label: last)
+      measured.messages.byType.first { $0.label == parts.first }
+      ?? MessageRecord.ByType(label: last)
     switch last {
     case "sent": return perRun(type.sent)
     case "delivered": return perRun(type.delivered)
@@ -86,7 +91,7 @@ extension CaseReport {
   private func faultFigure(kind: String, _ part: String) -> FigureValue? {
     // A kind that was never asked for is not listed, hence 0.
     let fault =
-      faults.first { $0.kind == kind }
+      measured.faults.first { $0.kind == kind }
       ?? FaultRecord(kind: kind, requested: 0, injected: 0, effective: 0)
     return switch part {
     case "requested": perRun(fault.requested)
@@ -98,26 +103,26 @@ extension CaseReport {
 
   private func memoryFigure(_ part: String) -> FigureValue? {
     switch part {
-    case "peak": FigureValue(.bytes, memory.peak)
-    case "quarter1": FigureValue(.bytes, memory.quarters[0])
-    case "quarter2": FigureValue(.bytes, memory.quarters[1])
-    case "quarter3": FigureValue(.bytes, memory.quarters[2])
-    case "quarter4": FigureValue(.bytes, memory.quarters[3])
-    case "history": FigureValue(.bytes, memory.history)
+    case "peak": FigureValue(.bytes, measured.memory.peak)
+    case "quarter1": FigureValue(.bytes, measured.memory.quarters[0])
+    case "quarter2": FigureValue(.bytes, measured.memory.quarters[1])
+    case "quarter3": FigureValue(.bytes, measured.memory.quarters[2])
+    case "quarter4": FigureValue(.bytes, measured.memory.quarters[3])
+    case "history": FigureValue(.bytes, measured.memory.history)
     default: nil
     }
   }
 
   private func cryptoFigure(_ part: String) -> FigureValue? {
     switch part {
-    case "signs": perRun(crypto.signs)
-    case "verifies": perRun(crypto.verifies)
-    case "distinct": perRun(crypto.distinct)
+    case "signs": perRun(measured.crypto.signs)
+    case "verifies": perRun(measured.crypto.verifies)
+    case "distinct": perRun(measured.crypto.distinct)
     default: nil
     }
   }
 
-  private func perRun(_ total: UInt64, _ unit: FigureValue.Unit = .count) -> FigureValue? {
+  private func perRun(_ total: UInt64, _ unit: FigureUnit = .count) -> FigureValue? {
     runs == 0 ? nil : FigureValue(unit, UInt128(total), over: runs)
   }
 }

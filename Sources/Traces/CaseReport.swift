@@ -1,7 +1,7 @@
 import TemporalLogic
 
 /// The outcome of one case over all seeds.
-public struct CaseReport: Sendable {
+public struct CaseReport: Measured {
   /// The case's name, such as `n=4,byzantine=2`; empty when the scenario has one case.
   public var name: String
   /// The parameters that make the case, as they were written.
@@ -14,26 +14,10 @@ public struct CaseReport: Sendable {
   public var properties: [PropertySummary] = []
   /// Figures with an expectation.
   public var figures: [FigureSummary] = []
-  /// Latencies over all seeds.
-  public var latencies: [LatencyRecord] = []
   /// How requests came: `open` or `closed`.
   public var loadModel = "open"
-  /// Load over all seeds.
-  public var load = LoadRecord()
-  /// Virtual time over all seeds in microseconds, for rates.
-  public var virtualUs: UInt64 = 0
-  /// Events over all seeds.
-  public var events: UInt64 = 0
-  /// The longest queue of waiting inputs that any node had in any run.
-  public var longestQueue: UInt64 = 0
-  /// The memory of runs, of each figure the greatest of all runs.
-  public var memory = MemoryRecord()
-  /// Faults over all seeds.
-  public var faults: [FaultRecord] = []
-  /// Messages over all seeds.
-  public var messages = MessageRecord()
-  /// Cryptographic work over all seeds.
-  public var crypto = CryptoRecord()
+  /// What was measured over all seeds; its members can be read as members of the report.
+  public var measured = Measurements()
   /// What the seed of a single run has drawn of the scenario.
   public var drawn: [DrawnValue] = []
   /// What the system has worked out of the scenario where the file is silent, if it is the same for all
@@ -75,14 +59,6 @@ public struct CaseReport: Sendable {
     if properties.contains(where: { $0.verdict == .inconclusive && !$0.isExpected }) { return true }
     guard limit != nil else { return false }
     return figures.contains { !$0.isMet } || properties.isEmpty && figures.isEmpty
-  }
-
-  /// Completed requests per thousand seconds of virtual time.
-  public var perSecondMilli: UInt64 {
-    guard virtualUs > 0 else { return 0 }
-    let product = load.completed.multipliedFullWidth(by: 1_000_000_000)
-    return product.high >= virtualUs
-      ? .max : virtualUs.dividingFullWidth((product.high, product.low)).quotient
   }
 
   /// How many runs ended in one way.

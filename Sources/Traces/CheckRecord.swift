@@ -208,6 +208,9 @@ extension CheckRecord {
     } || figures.contains { $0.value != nil && !$0.isMet }
   }
 
+  /// What decides the exit code.
+  public var outcome: Conclusion { isRefuted ? .unmet : isInconclusive ? .inconclusive : .met }
+
   /// Holds a count against what is expected of it; nil is one that is not known.
   public mutating func expect(_ name: String, _ limit: FigureLimit, of value: Int?) {
     let value = value.map { UInt64($0) }

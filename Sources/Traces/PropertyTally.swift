@@ -19,7 +19,6 @@ struct PropertyTally: Sendable {
   }
 
   mutating func merge(_ other: PropertyTally) {
-    precondition(name == other.name, "runs of different systems do not add up")
     violations += other.violations
     let (mine, theirs) = (judgement.verdict.severity, other.judgement.verdict.severity)
     guard theirs > mine || theirs == mine && other.seed < seed else { return }

@@ -4,37 +4,21 @@ public import TemporalLogic
 /// What one run was: what decided it, what it did, how its properties fared, and its figures.
 ///
 /// (build, scenario, seed) decides every field.
-public struct RunRecord: Sendable {
+public struct RunRecord: Measured {
   /// The seed of the run.
   public var seed: UInt64
   /// BLAKE2b-256 over the event records, in lower-case hexadecimal.
   public var traceDigest = ""
   /// A 128-bit fingerprint over the shapes of the events, equal in all cryptographic modes.
   public var shapeDigest = ""
-  /// The number of inputs that nodes took, and of faults.
-  public var events: UInt64 = 0
-  /// Virtual time at the end, in microseconds.
-  public var virtualUs: UInt64 = 0
   /// Why the run ended.
   public var ending: Ending = .quiet
   /// One judgement per property, in the order of the system's list.
   public var properties: [PropertyRecord] = []
-  /// One histogram per stage that requests pass, in microseconds from the instant when each was due.
-  public var latencies: [LatencyRecord] = []
-  /// Requests offered and what became of them.
-  public var load = LoadRecord()
-  /// Faults by kind; kinds that were never asked for are left out.
-  public var faults: [FaultRecord] = []
-  /// Messages in all and by type.
-  public var messages = MessageRecord()
-  /// Work of the cryptographic layer.
-  public var crypto = CryptoRecord()
-  /// The longest queue of waiting inputs that any node had.
-  public var longestQueue: UInt64 = 0
+  /// What was measured; its members can be read as members of the record.
+  public var measured = Measurements()
   /// What the system has worked out of the scenario where the file is silent, by path.
   public var computed: [DrawnValue] = []
-  /// What the run held in memory.
-  public var memory = MemoryRecord()
   /// What the seed has drawn of the scenario, by path.
   public var drawn: [DrawnValue] = []
   /// Running digests every 4,096 events, by which two runs find where they part.
@@ -153,6 +137,22 @@ public struct FaultRecord: Equatable, Sendable {
 
 /// Messages counted.
 public struct MessageRecord: Equatable, Sendable {
+  /// Why a message never arrived.
+  public enum Drop: Int, CaseIterable, Sendable {
+    /// A partition closed its link.
+    case partition
+    /// The link lost it by chance.
+    case loss
+    /// Its receiver was down.
+    case crash
+    /// A twin sent it to a peer of the other twin.
+    case twin
+    /// A bit flipped, and it no longer decodes.
+    case corruption
+    /// No step of a schedule delivered it.
+    case schedule
+  }
+
   /// One type of message.
   public struct ByType: Equatable, Sendable {
     /// The type's name.
@@ -172,8 +172,10 @@ public struct MessageRecord: Equatable, Sendable {
   public var sent: UInt64 = 0
   /// Copies that a node took.
   public var delivered: UInt64 = 0
-  /// Copies lost to links, cuts and nodes that were down.
-  public var dropped: UInt64 = 0
+  /// Copies that never arrived, by the raw value of their ``Drop``.
+  public var drops = [UInt64](repeating: 0, count: Drop.allCases.count)
+  /// Copies that never arrived.
+  public var dropped: UInt64 { drops.reduce(0, +) }
   /// Second copies that links made.
   public var duplicated: UInt64 = 0
   /// Canonical bytes that departed.

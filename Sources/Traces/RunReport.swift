@@ -1,3 +1,5 @@
+public import Determinism
+
 /// The outcome of a scenario over its cases and seeds: what `report.txt` and `result.json` show.
 public struct RunReport: Sendable {
   /// The scenario's name.
@@ -14,8 +16,14 @@ public struct RunReport: Sendable {
   public var settings: [String] = []
   /// The cryptographic mode.
   public var crypto: String
-  /// The seeds that ran.
+  /// The seeds that were asked for.
   public var seeds: SeedRange
+  /// How many seeds ran in every case.
+  public var runs: UInt64 { cases.map(\.runs).min() ?? 0 }
+  /// How many runs were repeated in another process.
+  public var verified: UInt64 = 0
+  /// How many of those came out differently.
+  public var mismatches: UInt64 = 0
   /// One report per case.
   public var cases: [CaseReport]
   /// The runs that are known to fail, where several seeds ran.
@@ -47,39 +55,18 @@ public struct RunReport: Sendable {
   public var isInconclusive: Bool { isCut || cases.contains { $0.isInconclusive } }
 
   /// What decides the exit code.
-  public var outcome: Outcome {
+  public var outcome: Conclusion {
     if cases.contains(where: \.hasFailed) || !canaries.allSatisfy(\.isCaught) { return .unmet }
     return isInconclusive ? .inconclusive : .met
   }
+}
 
-  /// What came of the expectations.
-  public enum Outcome: Sendable {
-    /// Every expectation was met.
-    case met
-    /// Some expectation was decided otherwise than expected.
-    case unmet
-    /// Nothing speaks against the expectations, but something was left undecided.
-    case inconclusive
-  }
-
-  /// The seeds of a campaign.
-  public struct SeedRange: Equatable, Sendable {
-    /// The first seed.
-    public var from: UInt64
-    /// The last seed.
-    public var to: UInt64
-    /// How many ran.
-    public var count: UInt64
-    /// How many were run a second time in another process.
-    public var verified: UInt64 = 0
-    /// How many of those came out differently.
-    public var mismatches: UInt64 = 0
-
-    /// A range of seeds.
-    public init(from: UInt64, to: UInt64, count: UInt64) {
-      self.from = from
-      self.to = to
-      self.count = count
-    }
-  }
+/// What came of the expectations of a run, a sweep or an exploration.
+public enum Conclusion: Sendable {
+  /// Every expectation was met.
+  case met
+  /// Some expectation was decided otherwise than expected.
+  case unmet
+  /// Nothing speaks against the expectations, but something was left undecided.
+  case inconclusive
 }

@@ -10,6 +10,8 @@ public struct SeedSummary: Equatable, Sendable {
   public var events: UInt64
   /// Its virtual time in microseconds.
   public var virtualUs: UInt64
+  /// Why its run ended.
+  public var ending: RunRecord.Ending
   /// Whether the seed by itself meets the expectations on properties.
   public var isMet: Bool
   /// What the seed has drawn of the scenario.
@@ -25,6 +27,7 @@ public struct SeedSummary: Equatable, Sendable {
     shapeDigest = record.shapeDigest
     events = record.events
     virtualUs = record.virtualUs
+    ending = record.ending
     self.isMet = isMet
     drawn = record.drawn
     computed = record.computed

@@ -1,6 +1,7 @@
 import Classics
 import ClusterModel
 import Cryptography
+import Faults
 import Machine
 import ModelChecking
 import TemporalLogic

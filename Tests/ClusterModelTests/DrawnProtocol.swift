@@ -2,6 +2,7 @@ import ClusterModel
 import Cryptography
 import Determinism
 import Diagnostics
+import Faults
 import Machine
 import TemporalLogic
 

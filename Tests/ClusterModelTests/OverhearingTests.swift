@@ -1,6 +1,7 @@
 import ClusterModel
 import Cryptography
 import Determinism
+import Faults
 import Machine
 import ModelChecking
 import TemporalLogic
@@ -90,7 +91,7 @@ struct OverhearingTests {
     // The question, the secret on its way to the liar, and from there.
     let path = try #require(both.single["Deceived"]?.path)
     #expect(path.steps.count == 3)
-    #expect(model.script(of: path)?.map(\.kind) == [.deliver, .say])
+    #expect(model.script(of: path)?.map { Schedule([$0]).says } == [false, true])
   }
 
   @Test("They say what they need it for once it is on its way, and not before")

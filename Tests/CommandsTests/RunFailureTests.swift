@@ -1,7 +1,8 @@
 import Catalog
-import Registration
 import Determinism
 import Diagnostics
+import Faults
+import Registration
 import Scenarios
 import Simulation
 import Testing

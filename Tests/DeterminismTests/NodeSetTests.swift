@@ -5,7 +5,8 @@ import Testing
 @Suite("Node sets")
 struct NodeSetTests {
   static func random(_ stream: inout RandomStream) -> Set<Int> {
-    Set((0..<stream.below(40)).map { _ in Int(stream.below(256)) })
+    let span: UInt64 = [256, 260, 400, 16_384][Int(stream.below(4))]
+    return Set((0..<stream.below(80)).map { _ in Int(stream.below(span)) })
   }
 
   static func nodes(_ positions: Set<Int>) -> NodeSet { NodeSet(positions.map { NodeID($0) }) }
@@ -24,7 +25,8 @@ struct NodeSetTests {
       #expect((one == other) == (left == right))
       #expect((0..<300).allSatisfy { one.contains(NodeID($0)) == left.contains($0) })
       var changed = one
-      let place = Int(stream.below(256))
+      #expect((try? NodeSet(canonicalBytes: one.canonicalBytes)) == one)
+      let place = Int(stream.below(400))
       #expect(changed.insert(NodeID(place)) == !left.contains(place))
       #expect(changed.contains(NodeID(place)))
       changed.remove(NodeID(place))
@@ -36,7 +38,7 @@ struct NodeSetTests {
 
   @Test("A range of positions")
   func range() {
-    #expect(NodeSet(0..<256).count == NodeSet.capacity)
+    #expect(NodeSet(0..<16_384).count == NodeSet.capacity)
     #expect(NodeSet(5..<5).isEmpty)
     #expect(NodeSet(62..<66).map(\.index) == [62, 63, 64, 65])
     #expect(([NodeID(3), NodeID(1), NodeID(3)] as NodeSet).map(\.index) == [1, 3])

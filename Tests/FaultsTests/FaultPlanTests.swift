@@ -100,3 +100,21 @@ struct FaultPlanTests {
     #expect(FaultKind.allCases.map { Int($0.rawValue) } == Array(FaultKind.allCases.indices))
   }
 }
+
+extension Partition {
+  /// The directed links that the cut closes while it is closed.
+  fileprivate var links: [(from: NodeID, to: NodeID)] {
+    var links: [(from: NodeID, to: NodeID)] = []
+    for (first, side) in sides.enumerated() {
+      for other in sides[(first + 1)...] {
+        for sender in side {
+          for receiver in other {
+            links.append((sender, receiver))
+            if shape != .oneWay { links.append((receiver, sender)) }
+          }
+        }
+      }
+    }
+    return links
+  }
+}

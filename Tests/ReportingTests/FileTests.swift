@@ -114,15 +114,6 @@ struct FileTests {
     #expect(ShellWord.quoted(word) == quoted)
   }
 
-  @Test("A replay line names seed and case, and what else makes the run")
-  func replay() {
-    var command = ReplayCommand(reference: "scenarios/my fork.yaml", caseName: "n=5,Q=3")
-    command.options = ["--variant", "published"]
-    #expect(
-      command.line(seed: 7)
-        == "nocturne replay 'scenarios/my fork.yaml' --seed 7 --case n=5,Q=3 --variant published")
-  }
-
   @Test(
     "Numbers are written out by integer arithmetic",
     arguments: [

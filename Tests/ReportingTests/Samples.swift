@@ -53,8 +53,7 @@ enum Samples {
     var report = RunReport(
       scenario: name, reference: name, scenarioDigest: digest(0), variant: "repaired",
       crypto: "memo",
-      seeds: RunReport.SeedRange(
-        from: seeds.lowerBound, to: seeds.upperBound, count: UInt64(seeds.count)), cases: cases)
+      seeds: SeedRange(seeds.lowerBound, seeds.upperBound), cases: cases)
     report.about = about
     return report
   }
@@ -68,8 +67,7 @@ enum Samples {
     ]
     var fold = CaseFold(name: "", parameters: [], expectations: expectations)
     fold.add(record(seed: 1, requests: 3, visible: 160_064, step: 0))
-    let command = ReplayCommand(reference: "noc-happy-160")
-    let item = fold.report { command.line(seed: $0) }
+    let item = fold.report { "nocturne replay noc-happy-160 --seed \($0)" }
     return Self.report(
       "noc-happy-160", about: "The headline write path: one client, one gateway.", seeds: 1...1,
       cases: [item])
@@ -86,7 +84,7 @@ enum Samples {
       about:
         "The write path with consensus among four replicas: the time until an event is visible "
         + "grows by three one-way delays between replicas.", seeds: 1...200, cases: cases)
-    report.seeds.verified = 20
+    report.verified = 20
     return report
   }()
 
@@ -114,7 +112,7 @@ enum Samples {
         record.ending = .eventLimit
         record.load.completed -= 2
         record.load.censored = 2
-        record.messages.dropped = 31
+        record.messages.drops[1] = 31
         record.faults = [
           FaultRecord(kind: "drop", requested: 31, injected: 31, effective: 30),
           FaultRecord(kind: "partition", requested: 1, injected: 1, effective: 1),
@@ -122,8 +120,7 @@ enum Samples {
       }
       fold.add(record)
     }
-    let command = ReplayCommand(reference: "noc-write-pbft-sweep", caseName: name)
-    return fold.report { command.line(seed: $0) }
+    return fold.report { "nocturne replay noc-write-pbft-sweep --seed \($0) --case '\(name)'" }
   }
 
   /// A grid of forty cases with long names.
@@ -136,7 +133,7 @@ enum Samples {
       let name = parameters.map { "\($0.0)=\($0.1)" }.joined(separator: ",")
       var fold = CaseFold(name: name, parameters: parameters, expectations: CaseExpectations())
       fold.add(record(seed: 9, requests: 1_200, visible: 40_000_000))
-      return fold.report { ReplayCommand(reference: "grid", caseName: name).line(seed: $0) }
+      return fold.report { "nocturne replay grid --seed \($0) --case '\(name)'" }
     }
     return Self.report("grid", about: "", seeds: 9...9, cases: cases)
   }()

@@ -92,8 +92,8 @@ struct TextReportTests {
     report.cases[0].figures[0].isMet = false
     #expect(Self.lines(report).contains("NOT all expectations are met:"))
     report.isCut = true
-    report.seeds.verified = 4
-    report.seeds.mismatches = 1
+    report.verified = 4
+    report.mismatches = 1
     let lines = Self.lines(report)
     #expect(lines.contains { $0.hasPrefix("STOPPED") })
     #expect(lines.contains { $0.hasPrefix("NOT DETERMINISTIC") })

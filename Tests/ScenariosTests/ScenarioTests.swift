@@ -4,6 +4,7 @@ import Faults
 import Scenarios
 import TemporalLogic
 import Testing
+import Traces
 
 @Suite("A valid file gives scenarios with every default filled in")
 struct ScenarioTests {
@@ -206,7 +207,7 @@ struct ScenarioTests {
     ).scenario
     let step = try #require(scenario.schedule?.steps.first)
     #expect(
-      step.action == .say(type: "PREPARE", from: NodeID(0), to: NodeID(1), message: [2, 255]))
+      step.action == .say(label: 2, from: NodeID(0), to: NodeID(1), message: [2, 255]))
     #expect(step.at == .seconds(1))
     #expect(hexadecimalText([0, 1, 0x9a, 255]) == "00019aff")
   }
@@ -226,7 +227,7 @@ struct ScenarioTests {
 
 extension ScenarioExpectation {
   fileprivate static func figure(
-    _ subject: String, _ unit: FigureUnit, _ bound: FigureBound
+    _ subject: String, _ unit: FigureUnit, _ bound: FigureLimit
   ) -> ScenarioExpectation {
     ScenarioExpectation(subject: subject, content: .figure(unit, bound))
   }

@@ -1,5 +1,6 @@
 import Determinism
 import Testing
+import Traces
 
 @testable import Scenarios
 
@@ -150,12 +151,12 @@ struct ValueTests {
 
   @Test("A bound is met on its side of the edge only")
   func bounds() {
-    #expect(FigureBound.equal(100, tolerance: 2).isMet(by: 98))
-    #expect(!FigureBound.equal(100, tolerance: 2).isMet(by: 97))
-    #expect(FigureBound.equal(Int64.max, tolerance: 0).isMet(by: Int64.max))
-    #expect(!FigureBound.equal(Int64.max, tolerance: 5).isMet(by: Int64.min))
-    #expect(FigureBound.atLeast(10).isMet(by: 10) && !FigureBound.above(10).isMet(by: 10))
-    #expect(FigureBound.atMost(10).isMet(by: 10) && !FigureBound.below(10).isMet(by: 10))
-    #expect(!FigureBound.atLeast(10).isMet(by: 9) && !FigureBound.atMost(10).isMet(by: 11))
+    #expect(FigureLimit.equal(100, tolerance: 2).isMet(by: 98))
+    #expect(!FigureLimit.equal(100, tolerance: 2).isMet(by: 97))
+    #expect(FigureLimit.equal(.max, tolerance: 0).isMet(by: .max))
+    #expect(!FigureLimit.equal(.max, tolerance: 5).isMet(by: 0))
+    #expect(FigureLimit.atLeast(10).isMet(by: 10) && !FigureLimit.above(10).isMet(by: 10))
+    #expect(FigureLimit.atMost(10).isMet(by: 10) && !FigureLimit.below(10).isMet(by: 10))
+    #expect(!FigureLimit.atLeast(10).isMet(by: 9) && !FigureLimit.atMost(10).isMet(by: 11))
   }
 }

@@ -1,3 +1,4 @@
+import Determinism
 import TemporalLogic
 import Testing
 

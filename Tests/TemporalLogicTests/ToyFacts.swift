@@ -1,3 +1,5 @@
+import Determinism
+
 @testable import TemporalLogic
 
 /// A fact of a system without nodes: a proposition of some values that begins or ceases to hold.

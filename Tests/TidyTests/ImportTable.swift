@@ -33,7 +33,7 @@ enum ImportTable {
     Row(tier: 4, target: "TLAModel", imports: ["TLAPlus", "ModelChecking", "Traces"]),
     Row(tier: 4, target: "NocturneLedger", imports: ["Faults", "TemporalLogic"]),
     Row(
-      tier: 5, target: "Scenarios", imports: ["Faults", "TemporalLogic", "CFYAML"],
+      tier: 5, target: "Scenarios", imports: ["Faults", "Traces", "CFYAML"],
       system: ["FoundationEssentials"]),
     Row(
       tier: 5, target: "Reporting", imports: ["Traces", "CSQLite", "CZlib"],

@@ -48,7 +48,7 @@ struct RandomRecords {
       record.messages.byType.append(type)
     }
     record.messages.sent = below(99)
-    record.messages.dropped = below(99)
+    record.messages.drops[1] = below(99)
     record.crypto.signs = below(99)
     return record
   }

@@ -1,3 +1,4 @@
+import Determinism
 import TemporalLogic
 import Testing
 import Traces
@@ -11,7 +12,7 @@ struct RunReportTests {
     }
     return RunReport(
       scenario: "s", reference: "s", scenarioDigest: "", variant: "repaired", crypto: "memo",
-      seeds: RunReport.SeedRange(from: 1, to: 1, count: 1), cases: [report])
+      seeds: SeedRange(1, 1), cases: [report])
   }
 
   @Test("Where nothing is said, a property must not be spoken against", arguments: Verdict.allCases)

@@ -1,4 +1,5 @@
 import ClusterModel
+import Faults
 public import Registration
 import TemporalLogic
 

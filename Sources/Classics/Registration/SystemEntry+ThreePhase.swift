@@ -42,8 +42,6 @@ extension SystemEntry {
       .init(
         "timeout", .duration, "2 s", about: "when the leader gives a slot up and goes on"),
     ]
-    schema.behaviours = [SystemSchema.twins]
-    schema.executable = SystemSchema.simulated + [.saying]
     return schema
   }
 }

@@ -1,4 +1,5 @@
 import Determinism
+import Faults
 import Machine
 
 // What members can do by themselves, as ``CondensedSteps`` asks for it.

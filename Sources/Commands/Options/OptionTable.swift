@@ -90,8 +90,9 @@ extension Option {
     "Print no report but 'digests', 'marks', or the events A..B")
   /// The folder of results.
   public static let out = value(
-    "out", "PATH", .path, [.run, .shrink],
-    "The folder for results (default: results); of 'shrink' the file of the small scenario")
+    "out", "PATH", .path, [.run, .check, .shrink],
+    "The folder for results (default: $NOCTURNE_RESULTS, or results); of 'shrink' the file of the small scenario"
+  )
   /// What must stay violated.
   public static let property = repeated(
     "property", "P", .text, [.shrink, .check],

@@ -1,3 +1,4 @@
+public import Determinism
 import Diagnostics
 
 /// The value of an option, checked against its ``Option/Form-swift.enum``.
@@ -10,27 +11,6 @@ public enum OptionValue: Hashable, Sendable {
   case seeds(SeedRange)
   /// `.setting`.
   case setting(Setting)
-}
-
-/// Consecutive seeds, both ends included; what `--seeds A..B` says.
-public struct SeedRange: Hashable, Sendable {
-  /// Seeds stay below this, so that every JSON reader keeps them exact.
-  public static let limit: UInt64 = 1 << 53
-
-  /// The first seed.
-  public let first: UInt64
-  /// The last seed, at least ``first``.
-  public let last: UInt64
-
-  /// The seeds from `first` to `last`.
-  public init(_ first: UInt64, _ last: UInt64) {
-    precondition(first <= last && last < Self.limit, "seeds \(first)..\(last)")
-    self.first = first
-    self.last = last
-  }
-
-  /// How many there are.
-  public var count: Int { Int(last - first) + 1 }
 }
 
 /// An override of one field of a scenario; what `--set KEY=VALUE` says.

@@ -136,3 +136,12 @@ private final class Pipe {
     close(reading)
   }
 }
+
+extension Subprocess {
+  /// The value of an environment variable; nil if it is not set, or empty.
+  static func environment(_ name: String) -> String? {
+    // The text is copied at once, and the program sets no variable.
+    guard let value = unsafe getenv(name), unsafe value.pointee != 0 else { return nil }
+    return unsafe String(cString: value)
+  }
+}

@@ -33,7 +33,7 @@ struct CanaryCheck {
     var caught: (seed: UInt64, property: String)?
     let campaign = Campaign(
       run: input.seeded(canary.one), crypto: input.mode(of: canary.one.scenario),
-      seeds: canary.seeds.range, jobs: jobs, failFast: 1)
+      seeds: canary.seeds, jobs: jobs, failFast: 1)
     _ = try campaign.perform { record in
       guard fold.add(record), let property = broken(record, canary, fold.expectations) else {
         return false
@@ -45,7 +45,7 @@ struct CanaryCheck {
       caseName: one.name, words: Self.words(canary), seed: caught?.seed,
       property: caught?.property,
       replay: input.replayLine(
-        one, seed: caught?.seed ?? canary.seeds.first.value,
+        one, seed: caught?.seed ?? canary.seeds.first,
         with: canary.values.map { Setting(key: $0.name, value: $0.value) }))
   }
 

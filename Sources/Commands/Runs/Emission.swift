@@ -33,7 +33,7 @@ struct Emission {
       ])
     }
     for one in input.cases {
-      let seeds = arguments.seeds ?? one.scenario.seeds.range
+      let seeds = arguments.seeds ?? one.scenario.seeds
       if what == "digests" {
         try digests(one, seeds)
       } else {
@@ -107,9 +107,4 @@ extension RunInput {
 
   /// A case on its system.
   func seeded(_ one: ScenarioCase) -> SeededRun { SeededRun(system: system, one: one) }
-}
-
-extension Seeds {
-  /// The seeds as the command line has them.
-  var range: SeedRange { SeedRange(first.value, last.value) }
 }

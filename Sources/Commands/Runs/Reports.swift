@@ -1,5 +1,6 @@
-import Registration
 import Cryptography
+import Determinism
+import Registration
 import Scenarios
 import Traces
 
@@ -15,10 +16,10 @@ extension CaseFold {
         expectations.properties.append(
           (
             expectation.subject,
-            VerdictExpectation(verdicts, steps: steps.map(FigureLimit.init))
+            VerdictExpectation(verdicts, steps: steps)
           ))
       case .figure(let unit, let bound):
-        expectations.figures.append((expectation.subject, unit.rawValue, FigureLimit(bound)))
+        expectations.figures.append((expectation.subject, unit.rawValue, bound))
       }
     }
     self.init(
@@ -30,28 +31,14 @@ extension CaseFold {
   }
 }
 
-extension FigureLimit {
-  /// The bound of a scenario; validation has refused negative ones.
-  init(_ bound: FigureBound) {
-    switch bound {
-    case .equal(let value, let tolerance):
-      self = .equal(UInt64(clamping: value), tolerance: UInt64(clamping: tolerance))
-    case .atLeast(let value): self = .atLeast(UInt64(clamping: value))
-    case .atMost(let value): self = .atMost(UInt64(clamping: value))
-    case .above(let value): self = .above(UInt64(clamping: value))
-    case .below(let value): self = .below(UInt64(clamping: value))
-    }
-  }
-}
-
 extension RunReport {
   /// The report of a scenario's cases.
-  init(_ input: RunInput, _ seeds: Commands.SeedRange, count: UInt64, _ cases: [CaseReport]) {
+  init(_ input: RunInput, _ seeds: SeedRange, _ cases: [CaseReport]) {
     let scenario = input.cases[0].scenario
     self.init(
       scenario: scenario.name, reference: input.reference, scenarioDigest: input.digest.hex,
       variant: scenario.variant.text, crypto: input.mode(of: scenario).rawValue,
-      seeds: .init(from: seeds.first, to: seeds.last, count: count), cases: cases)
+      seeds: seeds, cases: cases)
     about = scenario.about
     settings = input.settings.filter { $0.key != "variant" }.map(\.words)
   }
@@ -66,7 +53,7 @@ extension VariantChoice {
 
 extension ExitCode {
   /// How a scenario ended.
-  init(_ outcome: RunReport.Outcome) {
+  init(_ outcome: Conclusion) {
     switch outcome {
     case .met: self = .met
     case .unmet: self = .unmet

@@ -1,6 +1,7 @@
-import Simulation
 import Diagnostics
+import Faults
 import Scenarios
+import Simulation
 
 /// Why a scenario could not be run to its end.
 enum RunFailure: Error {

@@ -28,8 +28,8 @@ struct ScenarioRun {
     jobs = arguments.count(.jobs) ?? processorCount
   }
 
-  private var folder: String { arguments.text(.out) ?? "results" }
-  private var seeds: SeedRange { arguments.seeds ?? input.cases[0].scenario.seeds.range }
+  private var folder: String { arguments.resultsFolder }
+  private var seeds: SeedRange { arguments.seeds ?? input.cases[0].scenario.seeds }
 
   /// Runs everything and gives the report.
   func perform() throws(RunFailure) -> (report: RunReport, exit: ExitCode) {
@@ -62,11 +62,11 @@ struct ScenarioRun {
       if reports.count < input.cases.count,
         ProcessClock.elapsedMicroseconds - begun > Self.worthKeeping
       {
-        try writeFolder(reports.count - 1, of: RunReport(input, seeds, count: ran, reports))
+        try writeFolder(reports.count - 1, of: RunReport(input, seeds, reports))
       }
     }
     progress.finish()
-    var report = RunReport(input, seeds, count: ran, reports)
+    var report = RunReport(input, seeds, reports)
     report.hasFailedFast = hasFailedFast
     if seeds.count > 1 {
       report.canaries = try CanaryCheck(input: input, jobs: jobs).perform()
@@ -104,8 +104,8 @@ struct ScenarioRun {
     let range = SeedRange(seeds.first, seeds.first + count - 1)
     let verification = Verification(input: input, seeds: range, jobs: jobs)
     let result = try verification.compare(digests)
-    report.seeds.verified = result.verified
-    report.seeds.mismatches = UInt64(result.mismatches.count)
+    report.verified = result.verified
+    report.mismatches = UInt64(result.mismatches.count)
     guard let (one, seed) = result.mismatches.first else { return .met }
     console.writeErrorLine(
       "error: \(result.mismatches.count) of \(result.verified) runs came out otherwise in a second "
@@ -148,8 +148,7 @@ struct ScenarioRun {
     var alone = report
     alone.cases = [report.cases[index]]
     alone.canaries = report.canaries.filter { $0.caseName == report.cases[index].name }
-    alone.seeds.count = report.cases[index].runs
-    let isWhole = alone.seeds.count == seeds
+    let isWhole = alone.runs == seeds
     (alone.hasFailedFast, alone.isCut) = (
       report.hasFailedFast && !isWhole, report.isCut && !isWhole
     )
@@ -166,7 +165,7 @@ struct ScenarioRun {
     let range = SeedRange(seed, seed)
     var item = fold.report { input.replayLine(one, seed: $0) }
     try input.explain(one, &item, includesExpected: arguments.has(.explain))
-    let report = RunReport(input, range, count: 1, [item])
+    let report = RunReport(input, range, [item])
     try write(
       ResultFolder(
         report, case: 0, exit: Int(ExitCode(report.cases[0]).rawValue), changes: input.changes,
@@ -210,10 +209,8 @@ struct ScenarioRun {
   }
 
   private func write(_ files: ResultFolder) throws(RunFailure) {
-    let path = Path.join(folder, files.path)
     do throws(FileError) {
-      try StandingResult.refuseForeign(path)
-      try AtomicFile.writeFolder(files.files.map { ($0.name, $0.bytes) }, to: path)
+      try files.write(below: folder)
     } catch {
       throw .file(error)
     }

@@ -1,5 +1,6 @@
-import Registration
 import Diagnostics
+import Faults
+import Registration
 import Scenarios
 import Simulation
 import Traces

@@ -60,3 +60,26 @@ enum OwnFile {
     return !Seal.isIntact(bytes)
   }
 }
+
+extension ResultFolder {
+  /// Writes the folder, whole or not at all, below the folder of all results.
+  func write(below root: String) throws(FileError) {
+    let folder = Path.join(root, path)
+    // Another process may replace the same folder while this one looks at it.
+    for attempt in 1...3 {
+      do throws(FileError) {
+        try StandingResult.refuseForeign(folder)
+        return try AtomicFile.writeFolder(files.map { ($0.name, $0.bytes) }, to: folder)
+      } catch {
+        if attempt == 3 { throw error }
+      }
+    }
+  }
+}
+
+extension ParsedArguments {
+  /// The folder of all results.
+  var resultsFolder: String {
+    text(.out) ?? Subprocess.environment("NOCTURNE_RESULTS") ?? "results"
+  }
+}

@@ -1,7 +1,8 @@
-import Reporting
 import Cryptography
-import Registration
+import Determinism
 import Diagnostics
+import Registration
+import Reporting
 import Scenarios
 import Simulation
 import Traces

@@ -1,6 +1,7 @@
-import Registration
 import Cryptography
 import Determinism
+import Faults
+import Registration
 import Scenarios
 import Simulation
 import TemporalLogic
@@ -51,14 +52,15 @@ struct CheckedScenario {
   ///   - judged: The properties of which that is known.
   ///   - command: How the walk began.
   func text(
-    walked steps: [ScriptStep], violating violated: [String], of judged: [String], command: String
+    walked steps: [Schedule.Step], violating violated: [String], of judged: [String],
+    command: String
   ) -> String? {
     first(of: steps) { seed, crypto, document in
       guard let scenario = ShrinkTrial.read(document, systems)?.scenario else { return nil }
       for steps in Self.forms(of: steps) {
         var request = RunRequest(
           seed: seed, crypto: crypto ?? scenario.crypto, captured: 1..<UInt64(steps.count + 1_000))
-        request.schedule = Simulation.Schedule(steps)
+        request.schedule = Schedule(steps)
         guard let outcome = try? input.system.run(scenario, request) else { continue }
         let shown = outcome.record.properties.filter { $0.judgement.verdict == .violated }
         // Where nodes choose otherwise, the same steps are another run.
@@ -95,21 +97,21 @@ struct CheckedScenario {
   /// The path in the ways in which a simulation may repeat it, the plainest first: with every message arriving once, as mostly
   /// is enough, though its copy stays under way. What is broken, and what liars vote for, may depend on the time of the search,
   /// in which none passes: then everything has to happen at once.
-  private static func forms(of steps: [ScriptStep]) -> [[ScriptStep]] {
+  private static func forms(of steps: [Schedule.Step]) -> [[Schedule.Step]] {
     let timed = [steps.map { $0.with { $0.keeps = false } }, steps]
     return timed + timed.map { steps in steps.map { $0.with { $0.at = .zero } } }
   }
 
   /// What is made of the first seed of which something can be made, for the choices that nodes make on a path.
   private func first(
-    of steps: [ScriptStep],
+    of steps: [Schedule.Step],
     _ make: (_ seed: UInt64, _ crypto: CryptoMode?, ScenarioDocument) -> String?
   ) -> String? {
-    var trials = ([one.scenario.seeds.first.value] + (1...Self.mostSeeds)).map {
+    var trials = ([one.scenario.seeds.first] + (1...Self.mostSeeds)).map {
       (seed: $0, crypto: input.crypto)
     }
     // What liars say may hold signatures of others, as the search has seen them.
-    if Simulation.Schedule(steps).says { trials.insert((CheckOutcome.seed, .ideal), at: 1) }
+    if Schedule(steps).says { trials.insert((CheckOutcome.seed, .ideal), at: 1) }
     for (seed, crypto) in trials where !Interrupt.isRequested {
       // What is drawn differs from seed to seed, and so does what the document says.
       guard let document = try? one.drawn(by: seed, listsSettings: true).document else { continue }
@@ -129,15 +131,17 @@ struct CheckedScenario {
     if !liars.isEmpty {
       let names = liars.map(one.scenario.name).joined(separator: ", ")
       document.set("byzantine", "[{nodes: [\(names)], behaviours: [silent]}]")
-      if liars.count > one.scenario.cluster.faults { document.set("unsafe", "true") }
+      if liars.count > one.scenario.cluster.faults, !one.scenario.cluster.isUnsafe {
+        document.set("unsafe", "true")
+      }
     }
     return document
   }
 }
 
-extension ScriptStep {
+extension Schedule.Step {
   /// The same step with something changed.
-  fileprivate func with(_ change: (inout ScriptStep) -> Void) -> ScriptStep {
+  fileprivate func with(_ change: (inout Schedule.Step) -> Void) -> Schedule.Step {
     var step = self
     change(&step)
     return step

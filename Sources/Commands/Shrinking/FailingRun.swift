@@ -1,11 +1,9 @@
+import Faults
 import Registration
 import Scenarios
 import Simulation
 import TemporalLogic
 import Traces
-
-/// A step of a scripted run.
-typealias ScriptStep = Simulation.Schedule.Step
 
 /// A run that violates a property, or leaves open at its end what the property demands, and what it was
 /// made of.
@@ -17,7 +15,7 @@ struct FailingRun {
   /// Its seed.
   var seed: UInt64
   /// The inputs in order, as far as the violation; nil for a run by time.
-  var steps: [ScriptStep]?
+  var steps: [Schedule.Step]?
   /// What the run was.
   var outcome: RunOutcome
   /// Whether the property is violated, or only presumably so.
@@ -26,7 +24,7 @@ struct FailingRun {
   var violation: Violation
 
   /// The steps that happened without which the violation could not have.
-  var past: [ScriptStep] {
+  var past: [Schedule.Step] {
     guard let history = outcome.journal?.history else { return [] }
     let events = history.past(of: violation.against + [violation.step])
     var next = 0

@@ -1,4 +1,5 @@
 import Determinism
+import Faults
 import Scenarios
 import Simulation
 
@@ -13,11 +14,11 @@ struct NodeMap {
   }
 
   /// The steps with the nodes of the new cluster, without those of nodes that it does not have.
-  func carry(_ steps: [ScriptStep]) -> [ScriptStep] {
+  func carry(_ steps: [Schedule.Step]) -> [Schedule.Step] {
     old == new ? steps : steps.compactMap(carry)
   }
 
-  private func carry(_ step: ScriptStep) -> ScriptStep? {
+  private func carry(_ step: Schedule.Step) -> Schedule.Step? {
     var step = step
     switch step.action {
     case .deliver(let label, let from, let to, let nth):

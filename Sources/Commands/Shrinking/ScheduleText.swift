@@ -1,6 +1,7 @@
-import Registration
 import Determinism
+import Faults
 import Machine
+import Registration
 import Scenarios
 import Simulation
 import Traces
@@ -56,7 +57,7 @@ struct ScheduleText {
     }
   }
 
-  private func lines(_ step: ScriptStep, _ event: TraceEntry?) -> String {
+  private func lines(_ step: Schedule.Step, _ event: TraceEntry?) -> String {
     var text = "  - " + action(step)
     let lie = event?.forged.map { "forged by \($0)" }
     for words in [lie, event?.facts.first.map(Self.shortened)].compactMap({ $0 }) {
@@ -79,7 +80,7 @@ struct ScheduleText {
     return words.joined(separator: " ")
   }
 
-  private func action(_ step: ScriptStep) -> String {
+  private func action(_ step: Schedule.Step) -> String {
     switch step.action {
     case .deliver(let label, let from, let to, let nth):
       var fields = [

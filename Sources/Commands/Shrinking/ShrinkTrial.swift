@@ -1,6 +1,7 @@
-import Registration
 import Cryptography
 import Diagnostics
+import Faults
+import Registration
 import Scenarios
 import Simulation
 import TemporalLogic
@@ -60,7 +61,7 @@ struct ShrinkTrial {
   /// - Parameters:
   ///   - document: What the scenario says.
   ///   - steps: The inputs in order, of which those that do not wait are passed over; nil for a run by time.
-  mutating func run(_ document: ScenarioDocument, _ steps: [ScriptStep]?) -> FailingRun? {
+  mutating func run(_ document: ScenarioDocument, _ steps: [Schedule.Step]?) -> FailingRun? {
     guard let scenario = Self.read(document, systems) else {
       count += 1
       return nil
@@ -77,7 +78,7 @@ struct ShrinkTrial {
 
   /// Runs a candidate whose case was read before.
   mutating func run(
-    _ document: ScenarioDocument, _ scenario: ScenarioCase, _ steps: [ScriptStep]?
+    _ document: ScenarioDocument, _ scenario: ScenarioCase, _ steps: [Schedule.Step]?
   ) -> FailingRun? {
     let heals = steps?.contains { $0.action == .heal } ?? false
     let needsHealing =
@@ -110,7 +111,7 @@ struct ShrinkTrial {
   }
 
   private func outcome(
-    _ scenario: ScenarioCase, _ steps: [ScriptStep]?, seed: UInt64, keepsEvents: Bool
+    _ scenario: ScenarioCase, _ steps: [Schedule.Step]?, seed: UInt64, keepsEvents: Bool
   ) -> RunOutcome? {
     guard let system = systems.first(where: { $0.schema.name == scenario.scenario.system }) else {
       return nil
@@ -121,7 +122,7 @@ struct ShrinkTrial {
     request.isJournalled = true
     request.property = property
     request.schedule = steps.map { steps in
-      var schedule = Simulation.Schedule(steps)
+      var schedule = Schedule(steps)
       schedule.isLenient = true
       schedule.goesOn = schedule.heals
       return schedule

@@ -1,5 +1,6 @@
-import Registration
 import Determinism
+import Faults
+import Registration
 import Scenarios
 import Simulation
 import TemporalLogic
@@ -72,7 +73,7 @@ struct Shrinker {
       isFinished = trial.mayGoOn
       return
     }
-    var before: [ScriptStep]?
+    var before: [Schedule.Step]?
     var text: String?
     while trial.mayGoOn, before != best.steps || text != best.document.yaml {
       before = best.steps
@@ -91,14 +92,14 @@ struct Shrinker {
   var events: [TraceEntry] { trial.events(of: best) }
 
   /// Runs a candidate, and keeps it if it fails as wanted.
-  private mutating func attempt(_ document: ScenarioDocument, _ steps: [ScriptStep]?) -> Bool {
+  private mutating func attempt(_ document: ScenarioDocument, _ steps: [Schedule.Step]?) -> Bool {
     guard trial.mayGoOn, let run = trial.run(document, steps) else { return false }
     keep(run)
     return true
   }
 
   /// Runs other steps of the same scenario, and keeps them if they fail as wanted.
-  private mutating func attempt(_ steps: [ScriptStep]) -> Bool {
+  private mutating func attempt(_ steps: [Schedule.Step]) -> Bool {
     guard trial.mayGoOn, let run = trial.run(best.document, best.scenario, steps) else {
       return false
     }
@@ -180,10 +181,10 @@ struct Shrinker {
     if isHealed { document.remove("liveness.after") }
   }
 
-  /// The nodes outside the first group that crash in the run, by name.
+  /// The nodes besides the replicas that crash in the run, by name.
   private var crashingClients: [String] {
     let scenario = best.scenario.scenario
-    let replicas = scenario.groups.first?.nodes ?? NodeSet()
+    let replicas = scenario.serverNodes
     var nodes = NodeSet()
     for entry in best.entries {
       if case .crash(let node) = entry.step.action, !replicas.contains(node) { nodes.insert(node) }

@@ -1,12 +1,13 @@
-import Registration
+import Faults
 import ModelChecking
+import Registration
 import Reporting
 
 /// Walks through the states of a model by hand: shows what can happen, and lets it happen.
 struct CheckExplorer {
   private let walk: any ModelWalk
   /// The scenario that repeats a path, given what it violates; nil of what is no scenario.
-  private let save: ((_ steps: [ScriptStep], _ violated: [String]) -> String?)?
+  private let save: ((_ steps: [Schedule.Step], _ violated: [String]) -> String?)?
   private let console: any Console
   /// The states of the path, and the number of the step to each; of the first one that of the initial state.
   private var path: [(row: [UInt32], number: Int)] = []
@@ -25,7 +26,7 @@ struct CheckExplorer {
     """
 
   init(
-    _ walk: any ModelWalk, save: ((_ steps: [ScriptStep], _ violated: [String]) -> String?)?,
+    _ walk: any ModelWalk, save: ((_ steps: [Schedule.Step], _ violated: [String]) -> String?)?,
     _ console: any Console
   ) {
     (self.walk, self.save, self.console) = (walk, save, console)

@@ -1,8 +1,9 @@
 import Catalog
-import Registration
 import Cryptography
 import Diagnostics
+import Faults
 import ModelChecking
+import Registration
 import Scenarios
 import TemporalLogic
 import Traces
@@ -199,7 +200,7 @@ extension CheckSubject {
         record.properties[index].expected = verdicts.contains(verdict) ? verdict : verdicts.first
         if let steps, let example = record.properties[index].example, record.givesShortest {
           record.expect(
-            "\(expectation.subject).steps", FigureLimit(steps), of: example.steps.count)
+            "\(expectation.subject).steps", steps, of: example.steps.count)
         }
       case .figure(_, let bound):
         if !record.reductions.isEmpty || expectation.subject == "depth" && !record.givesShortest {
@@ -214,7 +215,7 @@ extension CheckSubject {
           default: counts.deadlocks
           }
         record.expect(
-          expectation.subject, FigureLimit(bound), of: record.isComplete ? value : nil)
+          expectation.subject, bound, of: record.isComplete ? value : nil)
       }
     }
   }

@@ -1,6 +1,7 @@
-import Registration
 import Diagnostics
+import Faults
 import ModelChecking
+import Registration
 import TemporalLogic
 import Traces
 
@@ -34,7 +35,7 @@ struct CheckSubject {
   var save: ((CheckedScript, _ command: String, _ isShortest: Bool) -> String?)?
   /// The scenario that replays a path that somebody has walked, given what it violates of the properties and the command
   /// with which the walk began; nil of what is no scenario.
-  var saveWalk: ((_ steps: [ScriptStep], _ violated: [String], _ command: String) -> String?)?
+  var saveWalk: ((_ steps: [Schedule.Step], _ violated: [String], _ command: String) -> String?)?
   /// Writes down what is expected.
   let expect: (inout CheckRecord) -> Void
 }

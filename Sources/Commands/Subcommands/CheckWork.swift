@@ -120,11 +120,13 @@ struct CheckWork {
     let spent = max(ProcessClock.cpuMicroseconds - start, 1)
     if Interrupt.isRequested, record.limit == "time" { record.limit = "interrupt" }
     if !arguments.has(.noExpect) { subject.expect(&record) }
-    var exit: ExitCode =
-      record.isRefuted ? .unmet : record.isInconclusive ? .inconclusive : .met
-    if let unsaved { exit = exit.combined(with: unsaved.exit) }
     let document = CheckDocument(
       record, replay: replay, saved: saved, cpuUs: spent, peakBytes: ProcessClock.peakBytes)
+    var exit = ExitCode(record.outcome)
+    do throws(FileError) { try keep(document, exit) } catch {
+      unsaved = CheckRefusal(error, console)
+    }
+    if let unsaved { exit = exit.combined(with: unsaved.exit) }
     if arguments.has(.json) {
       console.writeLine(
         document.json(exit: Int(exit.rawValue), findings: unsaved?.findings ?? []))
@@ -134,6 +136,26 @@ struct CheckWork {
     if Interrupt.isRequested { console.writeErrorLine("interrupted before the end") }
     if console.isTerminal { tellCost(record, spent) }
     return exit
+  }
+
+  /// Writes the folder of results.
+  private func keep(_ document: CheckDocument, _ exit: ExitCode) throws(FileError) {
+    var words = command + arguments.texts(.property).flatMap { ["--property", $0] }
+    if let time = arguments.number(.time) { words += ["--time", "\(time) ms"] }
+    if let bytes = arguments.number(.memory) { words += ["--memory", "\(bytes) B"] }
+    if arguments.has(.noExpect) { words.append("--no-expect") }
+    // `--case a --reduce por` stands under `a,reduce=por`, as `run` would name it.
+    let changes = words.indices.dropFirst(3).compactMap { index -> String? in
+      guard words[index].hasPrefix("--"), words[index] != "--variant" else { return nil }
+      let name = String(words[index].dropFirst(2))
+      guard index + 1 < words.count, !words[index + 1].hasPrefix("--") else { return name }
+      return (["case", "set", "bounds"].contains(name) ? "" : name + "=") + words[index + 1]
+    }
+    let bounds = document.record.bounds.map { ($0.name, "\($0.value)") }
+    try ResultFolder(
+      document, exit: Int(exit.rawValue), changes: changes,
+      settings: RunSettings(command: words, settings: bounds)
+    ).write(below: arguments.resultsFolder)
   }
 
   /// Writes the graph of states.
@@ -223,8 +245,8 @@ struct CheckWork {
         + (spilled == 0 ? "" : ", \(ProgressBar.grouped(spilled)) on disk"))
   }
 
-  /// The command that checks one property in the same way.
-  private var replay: @Sendable (String) -> String {
+  /// The words of a command that searches in the same way.
+  private var command: [String] {
     var words = ["nocturne", "check"] + subject.words
     if request.search != .bfs { words += ["--search", request.search.rawValue] }
     if request.search == .random {
@@ -236,7 +258,12 @@ struct CheckWork {
     if let reduce = arguments.text(.reduce) { words += ["--reduce", reduce] }
     if let depth = arguments.count(.depth) { words += ["--depth", "\(depth)"] }
     if let states = arguments.count(.states) { words += ["--states", "\(states)"] }
-    let line = ShellWord.line(words)
+    return words
+  }
+
+  /// The command that checks one property in the same way.
+  private var replay: @Sendable (String) -> String {
+    let line = ShellWord.line(command)
     return { "\(line) --property \(ShellWord.quoted($0))" }
   }
 }

@@ -63,7 +63,7 @@ private struct Replay {
   func perform() throws(RunFailure) -> ExitCode {
     let one = try input.onlyCase("replay")
     let form = arguments.text(.trace).flatMap(TraceForm.init)
-    let seed = arguments.number(.seed) ?? one.scenario.seeds.first.value
+    let seed = arguments.number(.seed) ?? one.scenario.seeds.first
     let step = arguments.number(.until)
     // Told before the run: that may take its time.
     let change = record?.difference(scenarioDigest: input.digest.hex)
@@ -75,7 +75,7 @@ private struct Replay {
     fold.add(outcome.record)
     var item = fold.report { input.replayLine(one, seed: $0) }
     if step == nil { try input.explain(one, &item, includesExpected: true) }
-    let report = RunReport(input, SeedRange(seed, seed), count: 1, [item])
+    let report = RunReport(input, SeedRange(seed, seed), [item])
     var exit = step == nil ? ExitCode(report.outcome) : .met
     // A run that stops early has no digest to compare.
     let other =

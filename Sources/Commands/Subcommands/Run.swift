@@ -50,7 +50,7 @@ private struct RunWork {
   mutating func checkOutput() -> Bool {
     if arguments.has(.emit) { return true }
     do throws(FileError) {
-      try AtomicFile.check(folder: arguments.text(.out) ?? "results")
+      try AtomicFile.check(folder: arguments.resultsFolder)
       return true
     } catch {
       exit = Command.report(error, console)

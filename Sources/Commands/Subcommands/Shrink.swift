@@ -62,7 +62,7 @@ struct ShrinkWork {
   func perform() throws(RunFailure) -> ExitCode {
     try checkOutput()
     let one = try input.onlyCase("shrink")
-    let seed = arguments.number(.seed) ?? one.scenario.seeds.first.value
+    let seed = arguments.number(.seed) ?? one.scenario.seeds.first
     guard let (property, verdict) = try failing(one, seed) else { return .unmet }
     let budget = arguments.count(.budget) ?? Self.standardBudget
     let progress = ProgressBar(

@@ -26,7 +26,7 @@ public enum FigureTable {
   private static func row(_ name: String, _ item: CaseReport) -> [String] {
     let expected = item.figures.first { $0.name == name }
     let figure = item.figure(name)
-    let unit = figure?.unit.rawValue ?? expected?.unit ?? FigureValue.Unit.microseconds.rawValue
+    let unit = figure?.unit.rawValue ?? expected?.unit ?? FigureUnit.microseconds.rawValue
     let row = [item.name, name, unit, figure.map { String($0.value) } ?? ""]
     guard let expected else { return row + ["", "", "", ""] }
     return row + [

@@ -1,3 +1,4 @@
+import Determinism
 public import Traces
 
 /// The folder of a result: where it stands and what is in it, for someone else to write.
@@ -60,9 +61,9 @@ public struct ResultFolder: Sendable {
     report.cases = [report.cases[index]]
     let place = Self.path(
       scenario: report.scenario, variant: report.variant, caseName: report.cases[0].name,
-      changes: changes, from: report.seeds.from, to: report.seeds.to)
+      changes: changes, from: report.seeds.first, to: report.seeds.last)
     // One that was interrupted does not take the place of a whole one.
-    path = report.isCut ? place + ".interrupted" : place
+    let path = report.isCut ? place + ".interrupted" : place
     let document = RunDocument([report], exit: exit)
     var files = [
       File("result.json", document.json(command: "run", isPretty: true)),
@@ -73,6 +74,31 @@ public struct ResultFolder: Sendable {
       files.append(File("trace.txt", TraceText.plain(trace)))
       files.append(File("trace.jsonl", TraceText.jsonLines(trace)))
     }
+    self.init(path, settings, files)
+  }
+
+  /// The result of an exploration. It stands where a seed would, as `check`.
+  ///
+  /// What the search cost is left out, so that a second one gives the same files.
+  ///
+  /// - Parameters:
+  ///   - document: What was found.
+  ///   - exit: The exit code.
+  ///   - changes: The case, and the options that decide the result, `key=value`.
+  ///   - settings: The command, for `run.txt`.
+  public init(_ document: CheckDocument, exit: Int, changes: [String], settings: RunSettings) {
+    var document = document
+    (document.cpuUs, document.peakBytes, document.saved) = (0, 0, nil)
+    let record = document.record
+    let names = [record.model, record.variant, changes.joined(separator: ",")]
+    let last = record.limit == "interrupt" ? "check.interrupted" : "check"
+    self.init(
+      (names.map { FileName.of($0) } + [last]).joined(separator: "/"), settings,
+      [File("result.json", document.json(exit: exit) + "\n"), File("report.txt", document.text)])
+  }
+
+  private init(_ path: String, _ settings: RunSettings, _ files: [File]) {
+    self.path = path
     let command = Seal.sealed(settings.text, comment: "#", with: files)
     self.files = [File(Self.commandFile, command)] + files
   }

@@ -59,6 +59,17 @@ extension JSONWriter {
     member("replay", item.replay)
     members(of: item.drawn, "drawn")
     members(of: item.computed, "computed")
+    object("series") { $0.members(of: item.series) }
+  }
+
+  /// An array for each figure, with an element for each window. Latencies are 0 where nothing completed.
+  private mutating func members(of series: TimeSeries) {
+    member("windowUs", series.widthUs)
+    for column in TimeSeries.columns {
+      array(column.name) { json in
+        for window in series.windows { json.element(column.value(window)) }
+      }
+    }
   }
 
   /// What a seed has drawn, or the system has worked out, by path; nothing where there is nothing.
@@ -158,6 +169,11 @@ extension JSONWriter {
           json.member("delivered", type.delivered)
           json.member("bytes", type.bytes)
         }
+      }
+    }
+    object("droppedBy") { json in
+      for drop in MessageRecord.Drop.allCases {
+        json.member("\(drop)", messages.drops[drop.rawValue])
       }
     }
   }

@@ -1,3 +1,4 @@
+import Determinism
 public import Diagnostics
 public import Traces
 
@@ -73,11 +74,11 @@ extension JSONWriter {
     member("variant", report.variant)
     member("crypto", report.crypto)
     object("seeds") { json in
-      json.member("from", report.seeds.from)
-      json.member("to", report.seeds.to)
-      json.member("count", report.seeds.count)
-      json.member("verified", report.seeds.verified)
-      json.member("mismatches", report.seeds.mismatches)
+      json.member("from", report.seeds.first)
+      json.member("to", report.seeds.last)
+      json.member("count", report.runs)
+      json.member("verified", report.verified)
+      json.member("mismatches", report.mismatches)
     }
     member("met", report.isMet)
     array("cases") { json in

@@ -1,3 +1,4 @@
+import Determinism
 import TemporalLogic
 public import Traces
 
@@ -42,7 +43,7 @@ public struct TextReport: Sendable {
     }
     table.rows.append(["crypto", report.crypto])
     table.rows.append(["seeds", seeds])
-    if report.seeds.verified > 0 { table.rows.append(["verified", verification]) }
+    if report.verified > 0 { table.rows.append(["verified", verification]) }
     table.rows.append(["scenario", report.scenarioDigest])
     table.rows.append(["nocturne", ProductVersion.text])
     add(table.lines())
@@ -50,15 +51,15 @@ public struct TextReport: Sendable {
 
   private var seeds: String {
     let seeds = report.seeds
-    if seeds.from == seeds.to { return String(seeds.from) }
+    if seeds.first == seeds.last { return String(seeds.first) }
     let each = report.cases.count > 1 ? " of each case" : ""
-    return "\(seeds.from) to \(seeds.to), \(runsOfEach("run", "runs"))\(each)"
+    return "\(seeds.first) to \(seeds.last), \(runsOfEach("run", "runs"))\(each)"
   }
 
   /// The fewest and the most runs of a case: not the same where some end early.
   private var runs: ClosedRange<UInt64> {
     let runs = report.cases.map(\.runs)
-    let most = runs.max() ?? report.seeds.count
+    let most = runs.max() ?? report.runs
     return (runs.min() ?? most)...most
   }
 
@@ -70,8 +71,8 @@ public struct TextReport: Sendable {
 
   private var verification: String {
     let repeated =
-      Quantity.of(report.seeds.verified, "run", "runs") + " repeated in another process: "
-    let mismatches = report.seeds.mismatches
+      Quantity.of(report.verified, "run", "runs") + " repeated in another process: "
+    let mismatches = report.mismatches
     return repeated
       + (mismatches == 0 ? "no difference" : "\(Quantity.count(mismatches)) CAME OUT DIFFERENTLY")
   }
@@ -81,7 +82,7 @@ public struct TextReport: Sendable {
   private mutating func addClosing() {
     add()
     add(String(repeating: "─", count: Text.width))
-    if report.seeds.mismatches > 0 {
+    if report.mismatches > 0 {
       add(
         "NOT DETERMINISTIC: the second run of some seeds differs from the first; trust no figure.")
     }

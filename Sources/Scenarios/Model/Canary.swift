@@ -1,3 +1,5 @@
+public import Determinism
+
 /// A run that is known to fail. Every campaign runs it too, to show that it would see a failure.
 public struct Canary: Sendable {
   /// What it sets, as `--set` would have it.
@@ -5,7 +7,7 @@ public struct Canary: Sendable {
   /// The case with these values.
   public let one: ScenarioCase
   /// The seeds of which one must fail.
-  public let seeds: Seeds
+  public let seeds: SeedRange
   /// The properties of which one must be violated; any will do if there are none.
   public let breaks: [String]
 }
@@ -13,6 +15,6 @@ public struct Canary: Sendable {
 /// A canary as the file has it.
 struct CanarySpec: Sendable {
   var values: [PathValue]
-  var seeds: Seeds
+  var seeds: SeedRange
   var breaks: [String]
 }

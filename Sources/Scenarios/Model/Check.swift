@@ -1,17 +1,8 @@
 public import Determinism
+public import Faults
 
 /// What an exploration explores, and what it is expected to find.
 public struct Check: Hashable, Sendable {
-  /// What becomes of sent messages.
-  public enum Network: String, CaseIterable, Sendable {
-    /// They stay for ever, as in the usual TLA+ reading.
-    case set
-    /// They are consumed, in any order.
-    case bag
-    /// They are consumed in order.
-    case fifo
-  }
-
   /// Which clock the nodes have.
   public enum Time: Hashable, Sendable {
     /// None: a timer may fire at any time.
@@ -90,7 +81,7 @@ public struct Check: Hashable, Sendable {
   /// Fields with other values in exploration, as written.
   public internal(set) var with: [Named<String>]
   /// What becomes of sent messages.
-  public internal(set) var network: Network
+  public internal(set) var network: ClusterNetwork
   /// Which clock the nodes have.
   public internal(set) var time: Time
   /// Commands of all clients together.
@@ -130,7 +121,7 @@ public struct Check: Hashable, Sendable {
       if step.keeps { counts.duplicate += 1 }
       switch step.action {
       case .client: requests += 1
-      case .timer(let node, _, _): timersOf[node, default: 0] += 1
+      case .timer(_, let node, _): timersOf[node, default: 0] += 1
       case .crash: counts.crash += 1
       case .restart: counts.restart += 1
       case .deliver, .stored, .heal, .say: break

@@ -1,4 +1,5 @@
 import Faults
+import Traces
 
 extension SystemSchema {
   /// The figures that every run has.

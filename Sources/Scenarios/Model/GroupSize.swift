@@ -6,6 +6,8 @@ public struct GroupSize: Hashable, Sendable {
   public let singular: String
   /// Its name for all.
   public let plural: String
+  /// What decides its size, and so whether its nodes are the replicas or the clients.
+  public let role: SystemSchema.Group.Count
   /// The identifier of its first node.
   public let first: NodeID
   /// How many nodes it has.

@@ -16,13 +16,13 @@ public struct Scenario: Sendable {
   public internal(set) var system: String
   /// Which text of the paper is run.
   public internal(set) var variant: VariantChoice
-  /// The number of replicas, declared liars and votes.
+  /// The numbers n, f and quorum; all 0 in a system without replicas.
   public internal(set) var cluster: ClusterSize
   /// The system's own parameters, in the order of its schema.
   public internal(set) var parameters: Parameters
   /// The groups of nodes with their sizes.
   public internal(set) var groups: [GroupSize]
-  /// The clients and their load.
+  /// The clients and their load; none in a system without clients.
   public internal(set) var clients: Clients
   /// The rules of the network, weakest first.
   public internal(set) var links: [LinkRule]
@@ -51,7 +51,7 @@ public struct Scenario: Sendable {
   /// What cuts a run short and makes it inconclusive.
   public internal(set) var limits: RunLimits
   /// The seeds that are run if the command line names none.
-  public internal(set) var seeds: Seeds
+  public internal(set) var seeds: SeedRange
   /// How signatures are made.
   public internal(set) var crypto: CryptoMode
   /// Whether the scenario is for runs or for exploration.
@@ -130,6 +130,14 @@ extension Scenario {
       rule.apply(to: &profile)
     }
     return profile
+  }
+
+  /// The nodes that the load makes requests at.
+  public var clientNodes: NodeSet { groups.first { $0.role == .clients }?.nodes ?? NodeSet() }
+
+  /// The replicas; in a system without replicas, all nodes but the clients.
+  public var serverNodes: NodeSet {
+    groups.first { $0.role == .replicas }?.nodes ?? NodeSet(0..<nodeCount).subtracting(clientNodes)
   }
 
   /// How many nodes there are.

@@ -1,13 +1,14 @@
 public import TemporalLogic
+public import Traces
 
 /// What a scenario says will come out.
 public struct ScenarioExpectation: Hashable, Sendable {
   /// What is expected of the subject.
   public enum Content: Hashable, Sendable {
     /// One of these verdicts; of a violation, after so many steps.
-    case verdict([Verdict], steps: FigureBound?)
+    case verdict([Verdict], steps: FigureLimit?)
     /// A value of a figure.
-    case figure(FigureUnit, FigureBound)
+    case figure(FigureUnit, FigureLimit)
   }
 
   /// The property or figure.
@@ -20,16 +21,4 @@ public struct ScenarioExpectation: Hashable, Sendable {
     self.subject = subject
     self.content = content
   }
-}
-
-/// What a figure counts.
-public enum FigureUnit: String, CaseIterable, Sendable {
-  /// Microseconds.
-  case microseconds = "us"
-  /// Things.
-  case count
-  /// Thousandths a second.
-  case perSecondMilli
-  /// Bytes.
-  case bytes
 }

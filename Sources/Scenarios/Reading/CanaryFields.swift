@@ -1,9 +1,11 @@
+import Determinism
+
 /// The fields of `canary:`.
 enum CanaryFields {
   private static let values = Field(
     "set", Kind<[PathValue]>.pathMap, "{}", "Values for some fields, by path, as in `cases:`.")
   private static let seeds = Field(
-    "seeds", Kind<Seeds>.seeds, "1", "The seeds of which one must fail.")
+    "seeds", Kind<SeedRange>.seeds, "1", "The seeds of which one must fail.")
   private static let breaks = Field(
     "breaks", Kind<[String]>.list(of: Kind<String>.property, allowsSingle: true), "[]",
     "The properties of which one must be violated; without them any will do.")

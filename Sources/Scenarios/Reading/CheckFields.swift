@@ -1,11 +1,12 @@
 import Determinism
+import Faults
 
 /// The fields of `check:`.
 enum CheckFields {
   private static let with = Field(
     "with", withMap, "{}", "Fields that have other values in exploration.")
   private static let network = Field(
-    "network", Kind<Check.Network>.word("network"), "bag",
+    "network", Kind<ClusterNetwork>.word("network"), "bag",
     "`set`: sent messages stay; `bag`: they are consumed; `fifo`: in order.")
   private static let time = Field(
     "time", timeKind, "untimed", "`untimed`: a timer may fire at any time; or `{ticks: 12}`.")

@@ -1,5 +1,6 @@
 import Determinism
 import Diagnostics
+import Faults
 
 extension CrossChecks {
   /// Only liars say what they like, and only of systems that can tell what a liar can construct.

@@ -51,14 +51,15 @@ struct CrossChecks {
   /// The nearest size that can bear its faults: more replicas where there may be so many, else fewer
   /// faults.
   private func boundedSize(_ size: ClusterSize) -> String {
-    let others = reading.groups.dropFirst().reduce(0) { $0 + $1.count }
     let needed = 3 * size.faults + 1
-    return needed + others <= NodeSet.capacity
+    return needed <= ClusterSize.mostReplicas
       ? "n: \(needed)" : "f: \((size.replicas - 1) / 3) or less"
   }
 
   private func checkLiars() {
-    guard let replicas = reading.groups.first, !scenario.cluster.isUnsafe else { return }
+    guard let replicas = reading.groups.first(where: { $0.role == .replicas }),
+      !scenario.cluster.isUnsafe
+    else { return }
     if let check = scenario.check, check.with.isEmpty {
       // With other values in exploration it is judged there.
       let liars = check.byzantine.nodes.intersection(replicas.nodes).count
@@ -99,7 +100,7 @@ struct CrossChecks {
   private func checkCrashes() {
     let crashes = scenario.crashes
     let order = crashes.indices.sorted { (crashes[$0].from, $0) < (crashes[$1].from, $1) }
-    var last: [Outage?] = Array(repeating: nil, count: NodeSet.capacity)
+    var last: [Outage?] = Array(repeating: nil, count: max(1, scenario.nodeCount))
     for position in order where crashes[position].every == .never {
       let next = crashes[position]
       for node in next.nodes {

@@ -1,4 +1,5 @@
 import TemporalLogic
+import Traces
 
 /// How expectations are read.
 enum ExpectationKinds {
@@ -80,7 +81,7 @@ enum ExpectationKinds {
   private static let steps = Field.optional(
     "steps", stepBound, saying: "any number", "After how many steps, such as `at most 4`.")
 
-  private static let stepBound = Kind<FigureBound>(
+  private static let stepBound = Kind<FigureLimit>(
     shape: boundShape, read: { bound($0, .count, $1) }, write: { _ in nil })
 
   private static let verdictObject = Kind<ScenarioExpectation.Content>.object(
@@ -105,7 +106,7 @@ enum ExpectationKinds {
 
   private static func bound(
     _ node: YAMLNode, _ unit: FigureUnit, _ reading: Reading
-  ) -> FigureBound? {
+  ) -> FigureLimit? {
     switch node.content {
     case .scalar(let text, _): return bound(text, node.place, unit, reading)
     case .sequence:
@@ -134,7 +135,7 @@ enum ExpectationKinds {
     }
   }
 
-  private static let comparisons: [(String, @Sendable (Int64) -> FigureBound)] = [
+  private static let comparisons: [(String, @Sendable (UInt64) -> FigureLimit)] = [
     ("at least ", { .atLeast($0) }), ("at most ", { .atMost($0) }),
     ("above ", { .above($0) }), ("below ", { .below($0) }), (">=", { .atLeast($0) }),
     ("<=", { .atMost($0) }), (">", { .above($0) }), ("<", { .below($0) }),
@@ -142,7 +143,7 @@ enum ExpectationKinds {
 
   private static func bound(
     _ text: String, _ place: Place, _ unit: FigureUnit, _ reading: Reading
-  ) -> FigureBound? {
+  ) -> FigureLimit? {
     for (prefix, make) in comparisons where text.hasPrefix(prefix) {
       return limit(String(text.dropFirst(prefix.count)), place, unit, reading).map(make)
     }
@@ -160,14 +161,14 @@ enum ExpectationKinds {
 
   private static func limit(
     _ text: String, _ place: Place, _ unit: FigureUnit, _ reading: Reading
-  ) -> Int64? {
+  ) -> UInt64? {
     evaluate(text, place, unit, reading).flatMap { notNegative($0, "a figure", place, reading) }
   }
 
   private static func notNegative(
     _ value: Int64, _ noun: String, _ place: Place, _ reading: Reading
-  ) -> Int64? {
-    if value >= 0 { return value }
+  ) -> UInt64? {
+    if value >= 0 { return UInt64(value) }
     reading.report(.outOfRange, place, "\(noun) is not negative")
     return nil
   }

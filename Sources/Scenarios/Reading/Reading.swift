@@ -34,8 +34,6 @@ final class Reading {
   var groups: [GroupSize] = []
   /// What expressions may name besides the values of `let:`.
   var clusterNames: [Named<String>] = []
-  /// How many votes decide, once it is known.
-  var quorum = 1
   private var path: [String] = []
   private var quiet = 0
   /// The reference that the value being read stands for, if it does.

@@ -1,5 +1,6 @@
 import Determinism
 import Diagnostics
+import Faults
 
 /// The fields of `say:`.
 enum SayFields {
@@ -22,7 +23,9 @@ enum SayFields {
     if bytes.isGiven, !reader.reading.system.isStandIn {
       check(bytes.value, reader.read(type), reader)
     }
-    return .say(type: name, from: liar, to: hearer, message: bytes.value)
+    return .say(
+      label: reader.reading.system.messages.label(of: name), from: liar, to: hearer,
+      message: bytes.value)
   }
 
   /// The bytes have to be a message of the type.

@@ -1,4 +1,6 @@
 import Determinism
+import Faults
+import Machine
 
 /// The fields of `schedule:`.
 enum ScheduleFields {
@@ -23,8 +25,13 @@ enum ScheduleFields {
   private static let at = Field.optional(
     "at", Kind<Ticks>.duration, saying: "at once", "When it happens.")
   private static let then = Field.optional(
-    "then", Kind<Schedule.Ending>.word("ending"), saying: "stop",
+    "then", Kind<Ending>.word("ending"), saying: "stop",
     "As the last item: whether the run ends or goes on by itself.")
+
+  /// What happens when all steps are done.
+  enum Ending: String, CaseIterable, Sendable {
+    case stop, run
+  }
 
   /// What a step can heal.
   private enum Healed: String, CaseIterable, Sendable {
@@ -34,7 +41,7 @@ enum ScheduleFields {
   /// A step, or the ending.
   struct Item: Sendable {
     var step: Schedule.Step?
-    var ending: Schedule.Ending?
+    var ending: Ending?
   }
 
   private static let item = Kind<Item>.object(
@@ -42,7 +49,7 @@ enum ScheduleFields {
   ) { reader in
     let delivery = reader[deliver]
     let actions: [Schedule.Action?] = [
-      delivery?.action, reader[timer], reader[stored], reader[client].map { .client($0) },
+      delivery?.action, reader[timer], reader[stored], reader[client].map { .client(node: $0) },
       reader[crash].map { .crash($0) }, reader[restart].map { .restart($0) },
       reader[say], reader[heal].map { _ in .heal },
     ]
@@ -57,7 +64,7 @@ enum ScheduleFields {
     }
     let step = actions.compactMap { $0 }.first.map { action in
       Schedule.Step(
-        action: action, at: time, keeps: delivery?.keeps ?? false, flip: delivery?.flip)
+        action, at: time, keeps: delivery?.keeps ?? false, flip: delivery?.flip)
     }
     return Item(step: step, ending: ending)
   }
@@ -77,7 +84,7 @@ enum ScheduleFields {
         }
       }
       return Schedule(
-        steps: all.compactMap(\.step), ending: all.last?.ending ?? .stop)
+        all.compactMap(\.step), goesOn: all.last?.ending == .run)
     },
     write: { _ in nil })
 
@@ -116,16 +123,11 @@ enum DeliverFields {
     "flip", Kind<Int>.count(0...8_388_607).optional, absent: .value(nil, saying: "none"),
     "The bit of the message's canonical bytes that flips on the way, from 0.")
 
-  /// A delivery, and what happens to the message.
-  struct Delivery: Sendable {
-    var action: Schedule.Action
-    var keeps: Bool
-    var flip: Int?
-  }
-
-  static let kind = Kind<Delivery>.object("a delivery", [type, from, to, nth, keep, flip]) {
-    Delivery(
-      action: .deliver(type: $0[type], from: $0[from], to: $0[to], nth: $0[nth]),
+  static let kind = Kind<Schedule.Step>.object("a delivery", [type, from, to, nth, keep, flip]) {
+    Schedule.Step(
+      .deliver(
+        label: $0.reading.system.messages.label(of: $0[type]), from: $0[from], to: $0[to],
+        nth: $0[nth]),
       keeps: $0[keep], flip: $0[flip])
   }
 }
@@ -142,7 +144,7 @@ enum TimerFields {
     "Which of those of the name that are set, the first to run out being 1.")
 
   static let kind = Kind<Schedule.Action>.object("a timer", [node, name, nth]) {
-    .timer(node: $0[node], name: $0[name], nth: $0[nth])
+    .timer(label: $0.reading.system.timers.label(of: $0[name]), node: $0[node], nth: $0[nth])
   }
 }
 
@@ -158,6 +160,13 @@ enum StoredFields {
     "Of a doubled node: which write under way tells the copy whose oldest write is meant.")
 
   static let kind = Kind<Schedule.Action>.object("an acknowledgement", [node, store, nth]) {
-    .stored(node: $0[node], store: $0[store], nth: $0[nth])
+    .stored(
+      node: $0[node], store: StoreID($0.reading.system.stores.map(\.name).label(of: $0[store])),
+      nth: $0[nth])
   }
+}
+
+extension [String] {
+  /// The position of a name. An unknown name was reported when it was read, so any number will do for it.
+  func label(of name: String) -> UInt8 { UInt8(firstIndex(of: name) ?? 0) }
 }

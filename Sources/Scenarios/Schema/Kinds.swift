@@ -214,12 +214,12 @@ func bandwidthText(_ bytes: UInt64) -> String {
   return "\(bytes) B/s"
 }
 
-extension Kind where Value == Seeds {
+extension Kind where Value == SeedRange {
   /// `1..200`, or one seed.
   static var seeds: Kind {
     Kind.scalar(
       "a seed or a range of seeds", example: "1..200", pattern: "^[0-9]+(\\.\\.[0-9]+)?$",
-      parse: { (text, _) throws(Malformed) -> Seeds in
+      parse: { (text, _) throws(Malformed) -> SeedRange in
         let hint = "write one seed or a range, as in '1..200'; both ends count"
         let parts = text.split(separator: "..", omittingEmptySubsequences: false).map(String.init)
         guard (1...2).contains(parts.count),
@@ -239,7 +239,7 @@ extension Kind where Value == Seeds {
         guard let first = seeds.first, let last = seeds.last, first <= last else {
           throw Malformed(.outOfRange, "the range '\(text.prefix(60))' is empty", hint: hint)
         }
-        return Seeds(first, last)
+        return SeedRange(first.value, last.value)
       }, write: \.description)
   }
 }

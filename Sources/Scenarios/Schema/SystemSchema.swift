@@ -1,5 +1,6 @@
 public import Determinism
 public import TemporalLogic
+public import Traces
 
 /// What a system offers to scenario files: the names that may stand in them, and their defaults.
 ///
@@ -22,7 +23,7 @@ public struct SystemSchema: Sendable {
   public var messageType: @Sendable ([UInt8]) -> String? = { _ in nil }
   /// The names of the timers.
   public var timers: [String] = []
-  /// The stores of a node.
+  /// The stores of a node, in the order of their `StoreID`s.
   public var stores: [Store] = []
   /// The operations that `costs:` can price.
   public var operations: [Operation] = []
@@ -62,6 +63,9 @@ public struct SystemSchema: Sendable {
     self.about = about
   }
 
+  /// Whether the system has replicas, or clients. A system that is not known may have both.
+  func has(_ role: Group.Count) -> Bool { isStandIn || groups.contains { $0.count == role } }
+
   /// Stands in for a system that is not known.
   var isStandIn: Bool { name.isEmpty }
 }
@@ -80,9 +84,9 @@ extension SystemSchema {
     public enum Count: Hashable, Sendable {
       /// Always so many.
       case fixed(Int)
-      /// The field `n`.
+      /// The field `n`. Only a system with such a group has the fields `n`, `f`, `quorum` and `unsafe`.
       case replicas
-      /// The field `clients.count`.
+      /// The field `clients.count`. Only a system with such a group has the field `clients`.
       case clients
       /// A parameter of the system, of kind count.
       case parameter(String)

@@ -38,7 +38,7 @@ struct ToyNode: Node {
     case work(UInt64)
     /// As many microseconds as the number of the message or timer says.
     case workAsNumbered
-    case observe(ToyFact, Latch)
+    case observe(ToyFact, FactChange)
     /// A fact with the number of the message or timer.
     case observeNumber(@Sendable (UInt64) -> ToyFact)
     case choose(Int)

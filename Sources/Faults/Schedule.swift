@@ -45,7 +45,8 @@ public struct Schedule: Equatable, Sendable {
     public var mark: Mark?
 
     /// A step.
-    public init(_ action: Action, at time: Ticks? = nil) {
+    public init(_ action: Action, at time: Ticks? = nil, keeps: Bool = false, flip: Int? = nil) {
+      (self.keeps, self.flip) = (keeps, flip)
       self.action = action
       self.at = time
     }
@@ -89,7 +90,7 @@ public struct Schedule: Equatable, Sendable {
   }
 
   /// What the lies of such steps are counted as.
-  static let saying = "say"
+  package static let saying = "say"
 
   /// A schedule.
   public init(_ steps: [Step], goesOn: Bool = false) {
@@ -154,8 +155,18 @@ extension ScheduleError.Reason: CustomStringConvertible {
 }
 
 extension Schedule.Action {
+  /// The node that takes the step; nil for a step of the network.
+  public var node: NodeID? {
+    switch self {
+    case .deliver(_, _, let node, _), .timer(_, let node, _), .stored(let node, _, _),
+      .client(let node), .crash(let node), .restart(let node), .say(_, _, let node, _):
+      node
+    case .heal: nil
+    }
+  }
+
   /// The same action on the `nth` input of its kind.
-  func named(nth: Int) -> Schedule.Action {
+  package func named(nth: Int) -> Schedule.Action {
     switch self {
     case .deliver(let label, let from, let to, _):
       .deliver(label: label, from: from, to: to, nth: nth)

@@ -1,0 +1,88 @@
+public import Determinism
+
+/// What happened in each window of virtual time.
+///
+/// There are at most ``mostWindows``. When time passes the last one, neighbours are joined and the width doubles.
+/// So series of any lengths add up, in any order, to the same series.
+public struct TimeSeries: Equatable, Sendable {
+  /// The counts of one window, summed over the runs.
+  public struct Window: Equatable, Sendable {
+    /// Requests that became due.
+    public var offered: UInt64 = 0
+    /// The latencies of the requests that completed, in microseconds, to 1 %.
+    public var latency = Histogram(digits: .two)
+    /// The longest queue of waiting inputs at any node.
+    public var longestQueue: UInt64 = 0
+    /// Messages that were dropped.
+    public var dropped: UInt64 = 0
+    /// Crashes, pauses and partitions that began.
+    public var faults: UInt64 = 0
+
+    /// Requests that completed.
+    public var completed: UInt64 { latency.count }
+
+    mutating func merge(_ other: Self) {
+      offered += other.offered
+      latency.merge(other.latency)
+      longestQueue = max(longestQueue, other.longestQueue)
+      dropped += other.dropped
+      faults += other.faults
+    }
+  }
+
+  /// The figures of a window, by their names in documents.
+  public static let columns: [(name: String, value: @Sendable (Window) -> UInt64)] = [
+    ("offered", { $0.offered }), ("completed", { $0.completed }),
+    ("p50Us", { $0.latency.value(at: .p50) ?? 0 }), ("p99Us", { $0.latency.value(at: .p99) ?? 0 }),
+    ("maxUs", { $0.latency.max ?? 0 }), ("longestQueue", { $0.longestQueue }),
+    ("dropped", { $0.dropped }), ("faults", { $0.faults }),
+  ]
+
+  /// The bound on the number of windows.
+  public static let mostWindows = 128
+
+  /// The width of a window in microseconds. It starts at 1/64 s, so that it doubles to round times.
+  public private(set) var widthUs: UInt64 = 15_625
+  /// The windows, from time 0 on.
+  public private(set) var windows: [Window] = []
+
+  /// A series without windows.
+  public init() {}
+
+  /// The window of an instant in microseconds; the series grows to reach it.
+  public subscript(at time: UInt64) -> Window {
+    mutating get {
+      let index = extend(to: time)
+      return windows[index]
+    }
+    _modify {
+      let index = extend(to: time)
+      yield &windows[index]
+    }
+  }
+
+  /// Adds empty windows up to an instant in microseconds.
+  ///
+  /// - Returns: The position of the instant's window.
+  @discardableResult
+  public mutating func extend(to time: UInt64) -> Int {
+    while time / widthUs >= Self.mostWindows { widen() }
+    let index = Int(time / widthUs)
+    while windows.count <= index { windows.append(Window()) }
+    return index
+  }
+
+  /// Adds the series of other runs.
+  public mutating func merge(_ other: Self) {
+    while widthUs < other.widthUs { widen() }
+    for (index, window) in other.windows.enumerated() {
+      self[at: UInt64(index) * other.widthUs].merge(window)
+    }
+  }
+
+  private mutating func widen() {
+    let narrow = self
+    (widthUs, windows) = (2 * widthUs, [])
+    merge(narrow)
+  }
+}

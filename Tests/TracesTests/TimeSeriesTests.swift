@@ -1,0 +1,35 @@
+import Determinism
+import Testing
+import Traces
+
+@Suite("Time series")
+struct TimeSeriesTests {
+  @Test(
+    "Parts of any lengths add up, in either order, to what plain counting gives", arguments: 1...20)
+  func merging(seed: Int) {
+    var stream = RandomStream(seed: UInt64(seed), name: "series", index: 0)
+    var times: [UInt64] = []
+    let parts = (0..<4).map { _ in
+      var part = TimeSeries()
+      let end = UInt64(1) << (10 + stream.below(25))
+      for _ in 0..<50 {
+        times.append(stream.below(end))
+        part[at: times[times.count - 1]].latency.record(stream.below(9_000))
+      }
+      return part
+    }
+    let sum = parts.reduce(into: TimeSeries()) { $0.merge($1) }
+    let reversed = parts.reversed().reduce(into: TimeSeries()) { $0.merge($1) }
+    #expect(sum == reversed)
+    var counts = [UInt64](repeating: 0, count: sum.windows.count)
+    for time in times { counts[Int(time / sum.widthUs)] += 1 }
+    #expect(sum.windows.map(\.completed) == counts)
+  }
+
+  @Test("The number of windows is bounded up to the end of time")
+  func bounded() {
+    var series = TimeSeries()
+    series[at: .max].offered = 1
+    #expect(series.windows.count <= TimeSeries.mostWindows)
+  }
+}
