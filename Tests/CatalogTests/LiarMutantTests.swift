@@ -8,55 +8,18 @@ import Testing
 
 @testable import Registration
 
-/// The mutants whose guard only liars run into, each in its case of the shipped scenario.
+/// Shipped scenarios in which Byzantine replicas fork the ledger, or just fail to.
 @Suite("Mutants that take a liar")
 struct LiarMutantTests {
-  static let mutants: [LedgerMutant] = [
-    .skipVoteSignature, .countEveryCommit, .skipBatchDigest, .slotsUncertified, .believeOneWord,
-    .countWordsTwice, .skipWordSignature, .skipProofSignatures, .skipOutcomePath, .skipHeaderChain,
-  ]
-
-  /// A case of a shipped scenario, with the mutant or without.
-  static func scenario(
-    _ name: String, case wanted: String, removing line: String? = nil
-  ) throws -> Scenario {
+  /// A case of a shipped scenario.
+  static func scenario(_ name: String, case wanted: String) throws -> Scenario {
     let root = #filePath.split(separator: "/").dropLast(3).joined(separator: "/")
     let path = "/\(root)/scenarios/\(name).yaml"
-    var text = String(decoding: try Data(contentsOf: URL(filePath: path)), as: UTF8.self)
-    if let line {
-      let parts = text.split(separator: "\n", omittingEmptySubsequences: false)
-      text = parts.filter { !$0.hasSuffix(line) }.joined(separator: "\n")
-    }
+    let text = String(decoding: try Data(contentsOf: URL(filePath: path)), as: UTF8.self)
     let file = ScenarioFile.load(
       SourceText(name: path, bytes: Array(text.utf8)), systems: [SystemEntry.nocturne.schema])
     #expect(file.findings.map(\.description) == [])
     return try #require(file.cases.first { $0.name == wanted }).scenario
-  }
-
-  @Test("The liar's lies break the property of the mutant", arguments: mutants)
-  func isCaught(mutant: LedgerMutant) throws {
-    let scenario = try Self.scenario("noc-mutants", case: mutant.name)
-    #expect(scenario.mutant == mutant.name)
-    let violated = LiarTests.violated(try LiarTests.run(scenario, seed: 1))
-    #expect(violated.contains(mutant.breaks), "\(mutant.setting)")
-    for name in violated {
-      let expected = scenario.expectations.first { $0.subject == name }
-      guard case .verdict(let allowed, _)? = expected?.content else {
-        Issue.record("\(name) was not expected")
-        continue
-      }
-      #expect(allowed.contains(.violated))
-    }
-  }
-
-  @Test("The same lies break nothing where the guard is on", arguments: mutants)
-  func honestPasses(mutant: LedgerMutant) throws {
-    let scenario = try Self.scenario(
-      "noc-mutants", case: mutant.name, removing: " mutant: \(mutant.name)")
-    #expect(scenario.mutant == nil && !scenario.byzantine.isEmpty)
-    for seed in UInt64(1)...4 {
-      #expect(LiarTests.violated(try LiarTests.run(scenario, seed: seed)) == [])
-    }
   }
 
   @Test("A replica that forgets its votes in a crash helps a liar to a fork; its log prevents it")

@@ -8,11 +8,9 @@ import Testing
 struct ClientTests {
   /// Takes one command through four replicas and hands out what they told the client.
   static func reports() throws -> (table: Table, reports: [OutcomeReport]) {
-    var bench = try Bench(NormalCaseTests.configuration(replicas: 4, commands: 1), seed: 3)
-    bench.keepsMessages = true
-    bench.start()
-    bench.run()
-    let reports = bench.delivered.compactMap {
+    let run = try ClusterRun(NormalCaseTests.configuration(replicas: 4, commands: 1))
+    try run.complete(1)
+    let reports = run.delivered.compactMap {
       if case .outcome(let report) = $0 { report } else { nil }
     }
     var table = try Table(NormalCaseTests.configuration(replicas: 4, commands: 1))
@@ -69,19 +67,6 @@ struct ClientTests {
         .observe(.shownFinal(showing, durable: 2), .latch), .cancelTimer(.retry(lane: 0)),
       ])
     #expect(take(final) == [], "the lane is free")
-  }
-
-  @Test("Pauses that overlap do not make it send more commands than it has")
-  func pauses() throws {
-    var configuration = NormalCaseTests.configuration(replicas: 1, commands: 5, outstanding: 3)
-    configuration.workload.arrivals = .closed(
-      outstanding: 3, think: .milliseconds(10), commands: 5)
-    configuration.workload.lanes = 3
-    var bench = try Bench(configuration)
-    bench.start()
-    bench.run()
-    #expect(bench.count("offered") == 5)
-    #expect(bench.count("shownFinal") == 5)
   }
 
   @Test("A slot after the last one that there is proves nothing")

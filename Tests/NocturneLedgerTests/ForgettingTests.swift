@@ -11,44 +11,37 @@ struct ForgettingTests {
   typealias Facts = MonitorTests
 
   /// A run in which four replicas forget, crash, miss messages and take each other's state.
-  static func forgetting(seed: UInt64) throws -> Bench {
-    var bench = try ViewChangeTests.bench(
-      StateTransferTests.configuration(commands: 400, retention: 1), seed: seed)
-    bench.link = { _, from, to, now, stream in
-      let isCut = now >= 1_000_000 && now < 3_000_000 && (from == 3) != (to == 3)
-      return (1_000 + stream.below(4_000), isCut || stream.below(100) == 0 ? 0 : 1)
-    }
-    bench.storeDelay = { _, store, _ in store == 1 ? 8_000 : 1_000 }
-    bench.crash(Int(seed % 3), at: 4_000_000 + seed * 37_000)
-    bench.restart(Int(seed % 3), at: 4_600_000)
-    bench.start()
-    bench.run(until: 60_000_000)
-    return bench
+  static func forgetting(seed: UInt64) throws -> ClusterRun {
+    let run = try ClusterRun(
+      StateTransferTests.configuration(commands: 400, retention: 1), seed: seed, delay: 1...5,
+      wal: 1, ledger: 8)
+    run.isolate(3..<4, from: 1_000, until: 3_000)
+    try run.lose(oneIn: 100, until: 60_000)
+    run.crash(Int(seed % 3), at: 4_000 + seed * 23, restart: 4_600)
+    try run.finish()
+    #expect(run.count("snapshot") > 20)
+    #expect(run.verdict("Durability") == .holds && run.verdict("Integrity") == .holds)
+    return run
   }
 
-  static func expectSameVerdicts(_ bench: Bench) {
-    #expect(bench.count("snapshot") > 20)
-    let verdicts = Judgements.verdicts(bench)
-    #expect(verdicts == Judgements.verdicts(bench, forgets: false))
-    #expect(verdicts["Durability"] == .holds && verdicts["Integrity"] == .holds)
-  }
-
-  @Test("Monitors that let go judge as those that keep all")
-  func sameVerdicts() throws { Self.expectSameVerdicts(try Self.forgetting(seed: 0)) }
-
-  @Test("What they hold is a small part of what those that keep all hold")
-  func memory() throws {
-    let bench = try Self.forgetting(seed: 1)
-    for property in Ledger.properties where property.published == nil {
+  @Test("Monitors that let go reach the same verdicts with less memory", arguments: [0] as [UInt64])
+  func sameVerdicts(seed: UInt64) throws {
+    let run = try Self.forgetting(seed: seed)
+    let end = try #require(run.facts.last).at
+    for property in Ledger.demanded {
       let held = [true, false].map { forgets in
         var monitor = property.monitor()
-        if forgets { monitor.began(correct: NodeSet(bench.seats.indices.map(NodeID.init))) }
-        for (step, (fact, time, node)) in bench.facts.enumerated() {
-          let moment = Moment(step: UInt64(step) + 1, microseconds: time, node: UInt16(node))
-          #expect(monitor.observe(fact, .latch, at: moment) == nil)
+        if forgets { monitor.began(correct: NodeSet(0..<5)) }
+        var moment = end
+        for (step, (fact, at)) in run.facts.enumerated() {
+          moment = Moment(step: UInt64(step) + 1, microseconds: at.microseconds, node: at.node)
+          if monitor.observe(fact, .latch, at: moment) != nil { Issue.record("\(property.name)") }
         }
+        #expect(monitor.judge(end: moment).verdict == run.verdict(property.name))
         return monitor.memory
       }
+      // The bounds are those of one run.
+      if seed > 0 { continue }
       switch property.name {
       case "QuorumIntersection", "ViewMonotone":
         #expect(held[0].window == 0 && held[0].history <= 1_024, "as much as there are views")
@@ -70,29 +63,26 @@ struct ForgettingTests {
     configuration.parameters.checkpointInterval = 2
     configuration.retention = 3
     configuration.workload.arrivals = .closed(outstanding: 1, think: .zero, commands: 40)
-    let bench = try MutantTests.finished(configuration) {
-      $0.crash(0, at: 1_000_000)
-      $0.restart(0, at: 1_100_000)
-    }
-    #expect(bench.count("snapshot") > 3)
-    #expect(Judgements.verdicts(bench)["Durability"] == (honest ? .holds : .violated))
+    let run = try ClusterRun(configuration, delay: 0...0, wal: 0, ledger: 0)
+    run.crash(0, at: 1_000, restart: 1_100)
+    try run.finish(violating: honest ? [] : ["Durability"])
+    #expect(run.count("snapshot") > 3)
   }
 
   /// Stores that give back less than they have acknowledged: what two of four replicas keep is in any
   /// three ledgers, and what one keeps is not.
   @Test("Stores that lose snapshots are found out", arguments: [2, 3])
   func lyingStores(count: Int) throws {
-    var bench = try ViewChangeTests.bench(
-      StateTransferTests.configuration(commands: 400, retention: 1))
-    bench.link = { _, _, _, _, _ in (1_000, 1) }
-    bench.start()
-    bench.run(until: 3_000_000)
-    for replica in 0..<3 { bench.crash(replica, at: 3_000_000) }
-    bench.run(until: 3_100_000)
-    for replica in 0..<count { bench.seats[replica].durable.removeAll { $0.store.index == 1 } }
-    for replica in 0..<3 { bench.restart(replica, at: 3_200_000) }
-    bench.run(until: 3_200_000)
-    #expect(Judgements.verdicts(bench)["Durability"] == (count == 2 ? .holds : .violated))
+    let run = try ClusterRun(StateTransferTests.configuration(commands: 60, retention: 1))
+    try run.complete(60)
+    var monitor = try #require(Ledger.properties.first { $0.name == "Durability" }).monitor()
+    monitor.began(correct: NodeSet(0..<5))
+    let losses = (0..<count).flatMap { Ledger.facts(keptBy: NodeID($0), []) }
+    let isViolated = (run.facts.map(\.fact) + losses).enumerated().contains { step, fact in
+      monitor.observe(fact, .latch, at: Moment(step: UInt64(step + 1), microseconds: 0, node: 0))
+        != nil
+    }
+    #expect(isViolated == (count == 3))
   }
 
   // MARK: Histories

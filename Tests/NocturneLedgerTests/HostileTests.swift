@@ -1,6 +1,8 @@
 import Cryptography
 import Determinism
+import Faults
 import Machine
+import Simulation
 import Testing
 
 @testable import NocturneLedger
@@ -18,33 +20,37 @@ struct HostileTests {
     configuration.parameters.checkpointInterval = 4
     configuration.workload.lanes = 2
     configuration.subscriptions = [LedgerSubscription(session: Name(known: "main"), client: 0)]
-    var bench = try Bench(configuration, seed: seed)
-    bench.keepsMessages = true
-    bench.link = { _, _, _, _, stream in (500 + stream.below(3_000), 1) }
-    var liar = Liar(samples: Samples(seed: seed), replica: seed % 3 == 0 ? 0 : 3, client: 5)
-    bench.start()
-    for round in UInt64(1)...60 {
-      bench.run(until: round * 4_000)
+    let run = try ClusterRun(configuration, seed: seed, delay: 1...3, wal: 0, ledger: 0)
+    var liar = Liar(
+      samples: Samples(seed: seed), table: run.table, replica: seed % 3 == 0 ? 0 : 3, client: 5)
+    let byzantine = [NodeID(liar.replica), NodeID(liar.client)]
+    run.plan.faults.coalitions = [NodeSet(byzantine)]
+    run.plan.duration = .seconds(60)
+    run.plan.loads = byzantine.map {
+      LoadPlan(node: $0, timer: .due, arrivals: .steady(250, per: .seconds(1)), count: 60)
+    }
+    var sent = 0
+    run.admits = { [unowned run] input, _, context in
+      guard case .timerFired(.due) = input else { return true }
       for _ in 0..<6 {
-        guard let (message, isClient) = liar.message(bench) else { continue }
-        for node in [0, 1, 2, 3, 4] {
-          bench.deliver(message, to: node, from: isClient ? liar.client : liar.replica)
-        }
+        guard let (message, isClient) = liar.message(run.delivered),
+          isClient == (context.me == byzantine[1])
+        else { continue }
+        context.broadcast(message, to: NodeSet(0..<5))
+        sent += 1
       }
+      return false
     }
-    bench.run(until: 60_000_000)
-    let isPrimary = liar.replica == 0
-    bench.facts.removeAll { $0.node == liar.replica || $0.node == liar.client }
-    #expect(Judgements.violated(bench) == [])
-    if !isPrimary {
-      #expect(bench.facts.count { $0.node == 4 && $0.fact.labelText == "shownFinal" } == 30)
-    }
+    try run.finish()
+    #expect(sent > 300)
+    if liar.replica != 0 { #expect(run.count("shownFinal") == 30) }
   }
 }
 
 /// Makes messages of what others have sent, with absurd numbers in them, and signs them.
 struct Liar {
   var samples: Samples
+  let table: Table
   let replica: Int
   let client: Int
 
@@ -63,26 +69,26 @@ struct Liar {
   }
 
   /// A lie, and whether the client tells it; nil when there is nothing to make it of.
-  mutating func message(_ bench: Bench) -> (LedgerMessage, isClient: Bool)? {
-    guard !bench.delivered.isEmpty else { return nil }
-    let recent = min(200, bench.delivered.count)
-    let model = bench.delivered[bench.delivered.count - 1 - samples.below(recent)]
+  mutating func message(_ delivered: [LedgerMessage]) -> (LedgerMessage, isClient: Bool)? {
+    guard !delivered.isEmpty else { return nil }
+    let recent = min(200, delivered.count)
+    let model = delivered[delivered.count - 1 - samples.below(recent)]
     switch model {
-    case .request(let signed): return (.request(request(signed.command, bench)), true)
-    case .prePrepare(let proposal): return (.prePrepare(self.proposal(proposal, bench)), false)
-    case .prepare(let ballot): return (.prepare(self.ballot(ballot, .prepare, bench)), false)
-    case .commit(let ballot): return (.commit(self.ballot(ballot, .commit, bench)), false)
+    case .request(let signed): return (.request(request(signed.command)), true)
+    case .prePrepare(let proposal): return (.prePrepare(self.proposal(proposal)), false)
+    case .prepare(let ballot): return (.prepare(self.ballot(ballot, .prepare)), false)
+    case .commit(let ballot): return (.commit(self.ballot(ballot, .commit)), false)
     case .anchor(let anchor):
       switch samples.below(4) {
       case 0:
         let ends = [number(near: anchor.body.slot), number(near: anchor.body.slot)].sorted()
         return (.fetch(SlotRange(first: ends[0], last: ends[1])), false)
-      case 1: return (.slots(transfer(anchor, bench)), false)
-      default: return (.anchor(self.anchor(anchor.body, bench)), false)
+      case 1: return (.slots(transfer(anchor)), false)
+      default: return (.anchor(self.anchor(anchor.body)), false)
       }
-    case .checkpoint(let vote): return (.checkpoint(checkpoint(vote.body, bench)), false)
+    case .checkpoint(let vote): return (.checkpoint(checkpoint(vote.body)), false)
     case .outcome(let report), .deliver(let report):
-      let lie = self.report(report, bench)
+      let lie = self.report(report)
       return (samples.flag() ? .outcome(lie) : .deliver(lie), false)
     case .fetch, .slots, .refusal, .viewChange, .newView, .state, .fetchBatch, .batch:
       return (samples.message(samples.below(LedgerMessage.labels.count)), false)
@@ -90,25 +96,25 @@ struct Liar {
   }
 
   private func sign(
-    _ body: some Canonical, _ tag: Cryptography.Tag, _ bench: Bench, by node: Int? = nil
+    _ body: some Canonical, _ tag: Cryptography.Tag, by node: Int? = nil
   ) -> Signature {
-    MutantTests.sign(body, tag, bench, seat: node ?? replica)
+    table.sign(body, tag, by: node ?? replica)
   }
 
   private mutating func who() -> UInt16 {
     samples.below(3) == 0 ? number(near: UInt16(samples.below(5))) : UInt16(replica)
   }
 
-  private mutating func request(_ model: Command, _ bench: Bench) -> SignedCommand {
+  private mutating func request(_ model: Command) -> SignedCommand {
     var command = model
-    command.client = bench.cryptographer.publicKey(of: MutantTests.key(bench, seat: client))
+    command.client = table.publicKey(client)
     command.lane = number(near: command.lane)
     command.sequence = number(near: command.sequence)
     command.kind = samples.kind()
     if samples.flag() { command.expireSlot = number(near: 3) }
     if samples.flag() { command.payload = payload() }
     return SignedCommand(
-      command: command, signature: sign(command, .command, bench, by: client))
+      command: command, signature: sign(command, .command, by: client))
   }
 
   private mutating func payload() -> [UInt8] {
@@ -122,7 +128,7 @@ struct Liar {
     }
   }
 
-  private mutating func proposal(_ model: Proposal, _ bench: Bench) -> Proposal {
+  private mutating func proposal(_ model: Proposal) -> Proposal {
     var batch = model.batch
     batch.slot = number(near: batch.slot)
     batch.time = number(near: batch.time)
@@ -130,45 +136,45 @@ struct Liar {
     switch samples.below(4) {
     case 0: batch.commands = []
     case 1: batch.commands += batch.commands
-    case 2: batch.commands = batch.commands.map { request($0.command, bench) }
+    case 2: batch.commands = batch.commands.map { request($0.command) }
     default: break
     }
-    let digest = samples.below(4) == 0 ? samples.digest() : bench.cryptographer.hash(batch, .batch)
+    let digest = samples.below(4) == 0 ? samples.digest() : table.cryptographer.hash(batch, .batch)
     let body = Proposal.Body(
       epoch: batch.epoch, view: number(near: 0), slot: batch.slot, batch: digest)
-    return Proposal(body: body, signature: sign(body, .prePrepare, bench), batch: batch)
+    return Proposal(body: body, signature: sign(body, .prePrepare), batch: batch)
   }
 
   private mutating func ballot(
-    _ model: Ballot, _ tag: Cryptography.Tag, _ bench: Bench
+    _ model: Ballot, _ tag: Cryptography.Tag
   ) -> Ballot {
     let body = Ballot.Body(
       epoch: 0, view: number(near: 0), slot: number(near: model.body.slot),
       batch: samples.flag() ? model.body.batch : samples.digest(), replica: who())
-    return Ballot(body: body, signature: sign(body, tag, bench))
+    return Ballot(body: body, signature: sign(body, tag))
   }
 
-  private mutating func anchor(_ model: Anchor.Body, _ bench: Bench) -> Anchor {
+  private mutating func anchor(_ model: Anchor.Body) -> Anchor {
     let body = Anchor.Body(
       epoch: 0, slot: number(near: model.slot),
       execution: samples.flag() ? model.execution : samples.digest(), replica: who())
-    return Anchor(body: body, signature: sign(body, .anchor, bench))
+    return Anchor(body: body, signature: sign(body, .anchor))
   }
 
-  private mutating func checkpoint(_ model: CheckpointVote.Body, _ bench: Bench) -> CheckpointVote {
+  private mutating func checkpoint(_ model: CheckpointVote.Body) -> CheckpointVote {
     let body = CheckpointVote.Body(
       epoch: 0, slot: number(near: model.slot & ~3),
       execution: samples.flag() ? model.execution : samples.digest(),
       state: samples.flag() ? model.state : samples.digest(), replica: who())
-    return CheckpointVote(body: body, signature: sign(body, .checkpoint, bench))
+    return CheckpointVote(body: body, signature: sign(body, .checkpoint))
   }
 
-  private mutating func transfer(_ model: Anchor, _ bench: Bench) -> SlotTransfer {
+  private mutating func transfer(_ model: Anchor) -> SlotTransfer {
     let first: UInt64 = number(near: model.body.slot)
     let endorsement = Endorsement(replica: UInt16(replica), signature: model.signature)
     return SlotTransfer(
       records: (0..<UInt64(samples.below(4))).map { samples.record(slot: first &+ $0) },
-      anchors: samples.flag() ? [model, anchor(model.body, bench)] : [],
+      anchors: samples.flag() ? [model, anchor(model.body)] : [],
       stable: samples.flag()
         ? CheckpointProof(
           epoch: 0, slot: number(near: first), execution: model.body.execution,
@@ -176,14 +182,14 @@ struct Liar {
   }
 
   /// A report that proves its outcome under a header of its own.
-  private mutating func report(_ model: OutcomeReport, _ bench: Bench) -> OutcomeReport {
+  private mutating func report(_ model: OutcomeReport) -> OutcomeReport {
     var report = model
     guard case .event(var event) = report.outcome else { return report }
     event.slot = number(near: event.slot)
     event.sequence = max(1, number(near: event.sequence))
     report.outcome = .event(event)
     report.header.slot = event.slot
-    var crypto = bench.cryptographer
+    var crypto = table.cryptographer
     let leaf = report.outcome.digest(&crypto).leaf
     let leaves = Array(repeating: leaf, count: Int(event.index % 64) + 1)
     let tree = MerkleTree(of: leaves, in: Domain())
@@ -192,7 +198,7 @@ struct Liar {
     let execution = report.header.digest(&crypto)
     let body = Anchor.Body(
       epoch: report.header.epoch, slot: report.header.slot, execution: execution, replica: who())
-    let own = Endorsement(replica: body.replica, signature: sign(body, .anchor, bench))
+    let own = Endorsement(replica: body.replica, signature: sign(body, .anchor))
     var next = report.header
     next.slot &+= 1
     next.previous = execution

@@ -173,7 +173,7 @@ struct MonitorTests {
   func coverage() {
     let broken = Set(Self.histories.filter { $0.breaksAt != nil }.map(\.property))
       .union(ProgressMonitorTests.endings.filter { $0.verdict != .holds }.map(\.property))
-    #expect(broken == Set(Ledger.demanded))
+    #expect(broken == Set(Ledger.demanded.map(\.name)))
   }
 
   @Test("Facts come back from their bytes")

@@ -26,6 +26,6 @@ struct MoreSeedsSlow {
 
   @Test("Monitors that let go, and those that keep all", arguments: 1..<UInt64(24))
   func forgetting(seed: UInt64) throws {
-    ForgettingTests.expectSameVerdicts(try ForgettingTests.forgetting(seed: seed))
+    try ForgettingTests().sameVerdicts(seed: seed)
   }
 }

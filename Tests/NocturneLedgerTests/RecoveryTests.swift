@@ -47,27 +47,27 @@ struct RecoveryTests {
   @Test("It boots alike from records in the order of their slots and views", arguments: 1...4)
   func order(seed: UInt64) throws {
     let configuration = ViewChangeTests.configuration(replicas: 4, commands: 40)
-    var bench = try ViewChangeTests.bench(configuration, seed: seed)
-    bench.crash(0, at: 100_000 + seed * 1_700)
-    bench.restart(0, at: 1_000_000)
-    bench.crash(1, at: 1_100_000 + seed * 1_700)
-    bench.start()
-    var reordered = 0
-    for time in stride(from: UInt64(50_000), through: 3_000_000, by: 50_000) {
-      bench.run(until: time)
-      for replica in 0..<4 {
-        let records: [LedgerRecord] = [UInt8(0), 1].flatMap { store in
-          bench.seats[replica].durable.filter { $0.store.index == store }.map(\.record)
-        }
-        let sorted = records.sorted {
-          ($0.slot, $0.view, $0.label) < ($1.slot, $1.view, $1.label)
-        }
-        var (table, other) = (try Table(configuration), try Table(configuration))
-        let effects = table.effects(replica, .start(durable: records))
-        #expect(other.effects(replica, .start(durable: sorted)) == effects)
-        #expect(other.nodes[replica].canonicalBytes == table.nodes[replica].canonicalBytes)
-        if sorted != records { reordered += 1 }
+    let run = try ClusterRun(configuration, seed: seed)
+    run.crash(0, at: 100 + seed * 2, restart: 1_000)
+    run.crash(1, at: 1_100 + seed * 2)
+    var samples: [(replica: Int, records: [LedgerRecord])] = []
+    run.admits = { [unowned run] _, _, context in
+      let me = Int(context.me.index)
+      if me < 4, context.choose(20) == 0 {
+        samples.append(
+          (me, run.written[me].sorted { $0.store.index < $1.store.index }.map(\.record)))
       }
+      return true
+    }
+    try run.finish()
+    var reordered = 0
+    for (replica, records) in samples {
+      let sorted = records.sorted { ($0.slot, $0.view, $0.label) < ($1.slot, $1.view, $1.label) }
+      var (table, other) = (try Table(configuration), try Table(configuration))
+      let effects = table.effects(replica, .start(durable: records))
+      #expect(other.effects(replica, .start(durable: sorted)) == effects)
+      #expect(other.nodes[replica].canonicalBytes == table.nodes[replica].canonicalBytes)
+      if sorted != records { reordered += 1 }
     }
     #expect(reordered > 20)
   }

@@ -35,8 +35,3 @@ struct DigestTable<Value: Sendable>: Sendable {
     Fingerprint128(high: digest.raw.word0, low: digest.raw.word1)
   }
 }
-
-extension Digest {
-  /// The first 12 hexadecimal digits, for explanations.
-  var short: String { String(hex.prefix(12)) }
-}

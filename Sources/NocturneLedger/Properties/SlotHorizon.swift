@@ -1,5 +1,4 @@
 import Determinism
-import TemporalLogic
 
 /// The slot up to which all is over: each correct replica has a snapshot that stands for it, and will not
 /// order, judge or bind any slot up to it again.
@@ -15,11 +14,6 @@ struct SlotHorizon: Sendable {
   /// The slots up to which each replica has forgotten all.
   private var forgotten: [UInt64] = []
   private var correct = NodeSet()
-  /// The first fact that came too late.
-  private var late: (slot: UInt64, step: UInt64)?
-
-  /// The number of replicas whose facts are told.
-  var correctReplicas: Int { snapshots.indices.count { correct.contains(NodeID($0)) } }
 
   /// Takes notice of the members whose facts are told.
   mutating func began(correct: NodeSet) { self.correct = correct }
@@ -32,7 +26,6 @@ struct SlotHorizon: Sendable {
       writer.put(forgotten[replica])
     }
     writer.put(UInt32(snapshots.count))
-    writer.encode(late != nil)
   }
 
   /// Takes notice of a fact.
@@ -73,28 +66,5 @@ struct SlotHorizon: Sendable {
     guard let least, least > slot else { return false }
     slot = least
     return true
-  }
-
-  /// Whether a slot is over, so that what a fact says of it cannot be compared any more; the property is
-  /// undecided from then on.
-  mutating func isOver(_ slot: UInt64, at moment: Moment) -> Bool {
-    guard slot <= self.slot else { return false }
-    leaveOpen(slot, at: moment)
-    return true
-  }
-
-  /// Leaves the property undecided, because of a fact about a slot that cannot be compared.
-  mutating func leaveOpen(_ slot: UInt64, at moment: Moment) {
-    if late == nil { late = (slot, moment.step) }
-  }
-
-  /// The judgement, unless something could not be compared.
-  func judged(_ verdict: Verdict) -> Judgement {
-    guard let late else { return Judgement(verdict) }
-    return Judgement(
-      .inconclusive,
-      obligation:
-        "step \(late.step) speaks of slot \(late.slot), for which all correct replicas had "
-        + "a snapshot already")
   }
 }

@@ -1,29 +1,3 @@
-import Determinism
-
-/// A table by slot, of which the slots that are over can be taken out.
-struct SlotTable<Value: Sendable>: Sendable {
-  private var table = LookupTable<UInt64, Value>()
-  /// The slots up to this one were taken out.
-  private var gone: UInt64 = 0
-
-  subscript(slot: UInt64) -> Value? { table[slot] }
-
-  /// The bytes of the table.
-  var bytes: Int { table.bytes }
-
-  mutating func insert(_ slot: UInt64, _ value: Value) { table.insert(slot, value) }
-
-  /// Returns the value of a slot, giving it this one when it has none.
-  mutating func intern(_ slot: UInt64, _ value: Value) -> Value { table.intern(slot, value) }
-
-  /// Takes out the slots up to one.
-  mutating func remove(upTo slot: UInt64) {
-    guard slot > gone else { return }
-    for old in gone + 1...slot { table.remove(old) }
-    gone = slot
-  }
-}
-
 /// What stands in some table for each slot, in the order in which it came, so that it can be taken out
 /// once the slot is over.
 struct SlotQueue<Key: Sendable>: Sendable {
