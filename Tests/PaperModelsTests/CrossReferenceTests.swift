@@ -5,54 +5,25 @@ import Testing
 /// The small models and the modules of `specs/` name each other, and nothing is left out on either side.
 @Suite("Twins of the modules")
 struct CrossReferenceTests {
-  @Test("Each twin is of a module that has one, and each module has one twin at most")
-  func modules() {
-    let modules = Twins.all.map(\.module)
-    #expect(Set(modules).count == modules.count)
-    #expect(Twins.papers.map(\.module).allSatisfy(PaperModules.names.contains))
-  }
-
-  @Test("Each configuration is compared once", arguments: Twins.all.map(\.module))
-  func configurations(module: String) throws {
-    let twin = try #require(Twins.all.first { $0.module == module })
-    #expect(try (twin.quick + twin.slow).sorted() == SpecFiles.configurations(of: module))
-  }
-
-  @Test("What configurations ask about is said of the twin", arguments: Twins.all.map(\.module))
-  func asked(module: String) throws {
-    let twin = try #require(Twins.all.first { $0.module == module })
-    let names = twin.properties.compactMap(\.tla)
-    var asked: Set<String> = []
-    for file in twin.quick + twin.slow {
-      let configuration = try SpecConfiguration(file)
-      // TLC judges no formula that it refuses.
-      if configuration.answer.verdict == "refused" { continue }
-      asked.formUnion(configuration.said.map { "\(module)!\($0)" })
+  @Test("Properties and steps have the names that the module defines", arguments: Twin.all)
+  func names(twin: Twin) throws {
+    let files = try SpecFiles.configurations(of: twin.module)
+    #expect((twin.quick + twin.slow).sorted() == files)
+    var used: Set<Substring> = []
+    for configuration in try files.map(SpecConfiguration.init) {
+      let model = try twin.model(configuration)
+      let names = try model.properties.map { try #require($0.tla, "\($0.name)") }
+      #expect(Set(names).count == names.count)
+      // TLC checks no formula that it refuses.
+      for name in configuration.said where configuration.answer.verdict != "refused" {
+        #expect(names.contains("\(twin.module)!\(name)"))
+      }
+      for name in names { #expect(name.hasPrefix(twin.module + "!")) }
+      used.formUnion(names.map { $0.dropFirst(twin.module.count + 1) })
+      used.formUnion(model.actions.map { $0.prefix { $0 != " " && $0 != "(" } })
     }
-    #expect(Set(names).count == names.count)
-    #expect(asked.subtracting(names).isEmpty)
-  }
-
-  @Test("What the twin names is defined in the module", arguments: Twins.all.map(\.module))
-  func defined(module: String) throws {
-    let twin = try #require(Twins.all.first { $0.module == module })
-    for property in twin.properties {
-      let parts = try #require(property.tla, "\(property.name)").split(separator: "!")
-      #expect(parts.count == 2 && parts[0] == module, "\(property.name)")
-      let isDefined = try SpecFiles.defines(String(parts[1]), in: module)
-      #expect(isDefined, "\(property.name)")
-    }
-  }
-
-  @Test("A step is called what the module calls it", arguments: Twins.all.map(\.module))
-  func steps(module: String) throws {
-    let twin = try #require(Twins.all.first { $0.module == module })
-    #expect(!twin.actions.isEmpty)
-    for action in twin.actions {
-      let name = action.prefix { $0 != " " && $0 != "(" }
-      let isDefined = try SpecFiles.defines(String(name), in: module)
-      #expect(isDefined, "\(action)")
-    }
+    #expect(!used.isEmpty)
+    for name in used { #expect(try SpecFiles.defines(String(name), in: twin.module), "\(name)") }
   }
 
   /// A comparison that stays silent here would be silent of everything.

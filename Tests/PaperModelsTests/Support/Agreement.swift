@@ -4,19 +4,32 @@ import TemporalLogic
 import Testing
 
 /// A small model beside the module that it is the twin of.
-struct Twin: Sendable {
+struct Twin: Sendable, CustomTestStringConvertible {
   /// The module's name.
   let module: String
-  /// What is said of the model.
-  let properties: [ModelProperty]
-  /// What its steps are called.
-  let actions: [String]
-  /// The configurations on which both are compared, quickly and in the slow tests.
+  /// The module's configurations: those of the quick tests, and those of the slow ones.
   let (quick, slow): ([String], [String])
+  let model: @Sendable (SpecConfiguration) throws -> any CompiledModel
+  // Closures, so that a release build specialises the search for each model.
+  let found: @Sendable (SpecConfiguration) throws -> SpecConfiguration.Answer
+  let counts: @Sendable (SpecConfiguration) throws -> [Int]
 
-  init(_ module: String, _ model: any CompiledModel, quick: [String], slow: [String] = []) {
-    (self.module, properties, actions) = (module, model.properties, model.actions)
-    (self.quick, self.slow) = (quick, slow)
+  var testDescription: String { module }
+
+  init<Model: CompiledModel>(
+    _ module: String, slow: [String] = [],
+    make: @escaping @Sendable (SpecConfiguration) throws -> Model
+  ) {
+    let slow = slow.map { "MC\(module)_\($0).cfg" }
+    (self.module, self.slow) = (module, slow)
+    quick = ((try? SpecFiles.configurations(of: module)) ?? []).filter { !slow.contains($0) }
+    model = { try make($0) }
+    found = { try answer(of: make($0), to: $0) }
+    counts = { try graphCounts(of: make($0)) }
+  }
+
+  static func of(_ configuration: SpecConfiguration) throws -> Twin {
+    try #require(all.first { $0.module == configuration.module })
   }
 }
 
@@ -71,27 +84,19 @@ func answer<Model: CompiledModel>(
 }
 
 /// Compares what is found out about a model with all that the first line of a configuration tells.
-func expectAgreement<Model: CompiledModel>(
-  of model: Model, with configuration: SpecConfiguration,
-  sourceLocation: SourceLocation = #_sourceLocation
-) throws {
+func expectAgreement(with file: String) throws {
+  let configuration = try SpecConfiguration(file)
   // There is nothing to agree with.
   if configuration.answer.verdict == "refused" { return }
-  let found = try answer(of: model, to: configuration)
-  #expect(found == configuration.answer, "\(configuration.file)", sourceLocation: sourceLocation)
-  #expect(
-    model.mayEnd != configuration.refusesDeadlock, "\(configuration.file): whether runs may end",
-    sourceLocation: sourceLocation)
+  let twin = try Twin.of(configuration)
+  #expect(try twin.found(configuration) == configuration.answer)
+  #expect(try twin.model(configuration).mayEnd != configuration.refusesDeadlock)
 }
 
-/// Compares the whole graph of a model with what TLC counts where it is asked about nothing.
-func expectGraph<Model: CompiledModel>(
-  of model: Model, distinct: Int, generated: Int, depth: Int,
-  sourceLocation: SourceLocation = #_sourceLocation
-) throws {
+/// The distinct states, generated states and depth of a model's whole graph.
+func graphCounts(of model: some CompiledModel) throws -> [Int] {
   var options = SearchOptions()
   (options.usesSymmetry, options.refusesDeadlock) = (false, false)
   let counts = try ModelChecker(model).explore([], options).counts
-  let found = [counts.distinct, counts.generated, counts.depth]
-  #expect(found == [distinct, generated, depth], sourceLocation: sourceLocation)
+  return [counts.distinct, counts.generated, counts.depth]
 }

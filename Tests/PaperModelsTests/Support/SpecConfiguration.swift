@@ -97,6 +97,12 @@ struct SpecConfiguration: Sendable {
   /// A constant that is a string, without its quotes.
   func text(_ name: String) throws -> String { try constant(name).filter { $0 != "\"" } }
 
+  /// A constant that names a case.
+  func choice<Value: RawRepresentable<String>>(_ name: String) throws -> Value {
+    let value = Value(rawValue: try text(name))
+    return try #require(value, "\(file): \(name)")
+  }
+
   /// A constant that is a number.
   func number(_ name: String) throws -> Int {
     try parsed(constant(name))

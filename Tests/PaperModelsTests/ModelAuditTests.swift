@@ -1,0 +1,98 @@
+import Classics
+import ModelChecking
+import PaperModels
+import Testing
+
+@Suite("Each variant of each model keeps the contract of a transition system")
+struct ModelAuditTests {
+  @Test(arguments: [false, true])
+  func teleport(isRepaired: Bool) {
+    let model = Teleport(
+      budget: .init(updates: 1, retries: 1, replays: 1), isRepaired: isRepaired)
+    #expect(SystemAudit(model, limit: 1_000).broken == [])
+  }
+
+  @Test(arguments: Handover.Variant.allCases)
+  func handover(variant: Handover.Variant) {
+    var environment = Handover.Environment()
+    (environment.isFifo, environment.hasLiars) = (false, true)
+    (environment.losses, environment.duplicates) = (1, 1)
+    let model = Handover(blocks: 3, variant: variant, environment: environment)
+    #expect(SystemAudit(model, limit: 2_000).broken == [])
+  }
+
+  @Test(arguments: [false, true])
+  func hysteresisPub(isRepaired: Bool) {
+    let model = HysteresisPub(window: 4, failures: 5, isRepaired: isRepaired)
+    #expect(SystemAudit(model).broken == [])
+  }
+
+  @Test(arguments: XavierArgmax.Variant.allCases)
+  func xavierArgmax(variant: XavierArgmax.Variant) {
+    var proposals = XavierArgmax.Proposals()
+    (proposals.forged, proposals.utilities, proposals.liars) = ([3], 3, 1)
+    let model = XavierArgmax(variant: variant, proposals: proposals)
+    #expect(SystemAudit(model, limit: 1_000).broken == [])
+  }
+
+  @Test(arguments: [false, true])
+  func projection(isRepaired: Bool) {
+    let model = Projection(slots: 3, unknown: [2], crashes: 1, errors: 1, isRepaired: isRepaired)
+    #expect(SystemAudit(model, limit: 2_000).broken == [])
+  }
+
+  @Test(arguments: FairnessForms.Variant.allCases)
+  func fairnessForms(variant: FairnessForms.Variant) {
+    for areRivals in [false, true] {
+      let model = FairnessForms(commands: 3, areRivals: areRivals, variant: variant)
+      #expect(SystemAudit(model).broken == [])
+    }
+  }
+
+  @Test(arguments: PhoenixStore.Variant.allCases)
+  func phoenixStore(variant: PhoenixStore.Variant) {
+    var size = PhoenixStore.Size(correct: 4, faults: 1, quorum: 3)
+    size.lyingStores = 2
+    size.events = 2
+    let model = PhoenixStore(size, variant: variant, isSymmetric: true)
+    #expect(SystemAudit(model, limit: 1_000).broken == [])
+  }
+
+  @Test(arguments: WritePath.Variant.allCases)
+  func writePath(variant: WritePath.Variant) {
+    let model = WritePath(commands: 2, forgeries: 2, crashesMax: 1, variant: variant)
+    #expect(SystemAudit(model).broken == [])
+  }
+
+  @Test(arguments: MtorGossip.Variant.allCases)
+  func mtorGossip(variant: MtorGossip.Variant) {
+    var size = MtorGossip.Size()
+    (size.nodes, size.forged, size.losses, size.crashes) = (4, 1, 1, 1)
+    #expect(SystemAudit(MtorGossip(size, variant: variant), limit: 1_000).broken == [])
+  }
+
+  @Test(arguments: XavierPBFT.Variant.allCases)
+  func xavierPBFT(variant: XavierPBFT.Variant) {
+    var size = XavierPBFT.Size()
+    size.views = variant == .published ? 1 : 3
+    #expect(
+      SystemAudit(XavierPBFT(size, variant: variant, isSymmetric: true), limit: 1_000).broken == [])
+    size.forgetful = 2
+    #expect(
+      SystemAudit(XavierPBFT(size, variant: variant, isSymmetric: true), limit: 1_000).broken == [])
+  }
+
+  @Test(arguments: Raft.Variant.allCases)
+  func raft(variant: Raft.Variant) {
+    for start in Raft.Start.allCases {
+      let model = Raft(timeouts: 2, entries: 2, variant: variant, start: start)
+      #expect(SystemAudit(model, limit: 800).broken == [])
+    }
+  }
+
+  @Test(arguments: RaftMembership.Variant.allCases)
+  func raftMembership(variant: RaftMembership.Variant) {
+    let model = RaftMembership(terms: 3, entries: 3, variant: variant)
+    #expect(SystemAudit(model, limit: 2_000).broken == [])
+  }
+}
