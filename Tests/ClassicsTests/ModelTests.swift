@@ -64,7 +64,7 @@ struct ModelTests {
   @Test("Managers do not disturb each other", arguments: 2...4)
   func independence(managers: Int) throws {
     let model = TwoPhaseCommitBag(managers: managers)
-    #expect(IndependenceAudit(model).broken == [])
+    #expect(SystemAudit(model).broken == [])
     var options = SearchOptions()
     options.refusesDeadlock = false
     let whole = try ModelChecker(model).explore(model.letterProperties, options)

@@ -27,9 +27,9 @@ struct ThreePhaseTests {
     let others = UInt64(replicas - 1)
     let messages = run.record.messages
     #expect(messages.byType.map(\.label) == ["PREPREPARE", "PREPARE", "COMMIT"])
-    #expect(
-      messages.byType.map(\.sent)
-        == [others, others * others, (others + 1) * others].map { $0 * 100 })
+    let senders: [UInt64] = [1, others, others + 1]
+    let sent: [UInt64] = senders.map { $0 * others * 100 }
+    #expect(messages.byType.map(\.sent) == sent)
     #expect(messages.delivered == messages.sent)
     let votes = UInt64(100 * 2 * replicas)
     #expect(run.record.crypto.signs == (isSigned ? votes : 0))

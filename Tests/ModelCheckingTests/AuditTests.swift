@@ -61,7 +61,6 @@ struct AuditTests {
     #expect(SystemAudit(Philosophers(seats: 4).fair(.strong)).broken == [])
     #expect(SystemAudit(Paxos(), limit: 500).broken == [])
     for seed in UInt64(1)...20 {
-      #expect(SystemAudit(RandomProgram(seed: seed, isSymmetric: true)).broken == [])
       #expect(SystemAudit(RandomSystem(seed: seed)).broken == [])
     }
   }

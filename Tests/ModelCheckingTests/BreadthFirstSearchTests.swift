@@ -75,42 +75,6 @@ struct BreadthFirstSearchTests {
     #expect(full.limit == .memory)
   }
 
-  @Test("A slow and obvious search finds the same", arguments: [false, true], [false, true])
-  func same(hasConstraint: Bool, stops: Bool) throws {
-    let properties: [LetterProperty] = [
-      .always("never a and b", LetterCondition(reads: 3) { $0 & 3 != 3 }),
-      .always("never c", LetterCondition(reads: 4) { $0 & 4 == 0 }),
-      .sometimes("b and c", LetterCondition(all: 6)),
-      .always("no pulse where b", LetterCondition(reads: 10) { $0 & 10 != 10 }),
-      .sometimes("pulse without a", LetterCondition(all: 8, none: 1)),
-    ]
-    var (violated, deadlocks, held) = (0, 0, 0)
-    for seed in UInt64(1)...150 {
-      let system = RandomSystem(seed: seed, hasConstraint: hasConstraint)
-      let slow = SlowSearch(system, properties, stopsAtViolation: stops)
-      for identity in [SearchOptions.Identity.fingerprint64, .fingerprint128, .exact] {
-        var options = SearchOptions()
-        options.identity = identity
-        options.stopsAtViolation = stops
-        let fast = try ModelChecker(system).explore(properties, options)
-        let counts = fast.counts
-        #expect(counts.distinct == slow.counts.distinct, "seed \(seed)")
-        #expect(counts.generated == slow.counts.generated, "seed \(seed)")
-        #expect(counts.depth == slow.counts.depth, "seed \(seed)")
-        #expect(counts.initial == slow.counts.initial, "seed \(seed)")
-        #expect(counts.deadlocks == slow.counts.deadlocks, "seed \(seed)")
-        #expect(counts.actions.map(\.taken) == slow.taken, "seed \(seed)")
-        #expect(counts.actions.map(\.distinct) == slow.first, "seed \(seed)")
-        #expect(fast.properties.map { $0.path?.rows } == slow.deciding, "seed \(seed)")
-        #expect(fast.deadlock?.rows == slow.deadlock, "seed \(seed)")
-        violated += fast.properties.count { $0.verdict == .violated }
-        held += fast.properties.count { $0.verdict == .holds }
-        if fast.deadlock != nil { deadlocks += 1 }
-      }
-    }
-    #expect(violated > 50 && held > 50 && deadlocks > 50, "\(violated) \(held) \(deadlocks)")
-  }
-
   @Test("A system that tells something else when it is asked again is refused")
   func unrepeatable() {
     var model = Philosophers(seats: 3)

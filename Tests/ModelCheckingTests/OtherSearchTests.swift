@@ -13,25 +13,6 @@ struct OtherSearchTests {
     .always("no pulse where b", LetterCondition(reads: 10) { $0 & 10 != 10 }),
   ]
 
-  @Test("Depth first finds the states, steps and verdicts that breadth first finds")
-  func depthFirst() throws {
-    for seed in UInt64(1)...200 {
-      let system = RandomSystem(seed: seed, hasConstraint: seed % 2 == 0)
-      var options = SearchOptions()
-      options.stopsAtViolation = false
-      let broad = try ModelChecker(system).explore(Self.properties, options)
-      let deep = try ModelChecker(system).exploreDepthFirst(Self.properties, options)
-      #expect(deep.counts.distinct == broad.counts.distinct, "seed \(seed)")
-      #expect(deep.counts.generated == broad.counts.generated, "seed \(seed)")
-      #expect(deep.counts.initial == broad.counts.initial, "seed \(seed)")
-      #expect(deep.counts.deadlocks == broad.counts.deadlocks, "seed \(seed)")
-      #expect(deep.counts.actions.map(\.taken) == broad.counts.actions.map(\.taken))
-      #expect(deep.properties.map(\.verdict) == broad.properties.map(\.verdict), "seed \(seed)")
-      #expect((deep.deadlock == nil) == (broad.deadlock == nil), "seed \(seed)")
-      #expect(deep.isComplete)
-    }
-  }
-
   @Test("Depth first within a bound finds what breadth first finds within it")
   func bounded() throws {
     for seed in UInt64(1)...100 {
@@ -49,21 +30,6 @@ struct OtherSearchTests {
 
   @Test("With a bound that grows, the first path to what is wrong is a shortest one")
   func deepening() throws {
-    var found = 0
-    for seed in UInt64(1)...100 {
-      let system = RandomSystem(seed: seed)
-      let property = [Self.properties[0]]
-      var options = SearchOptions()
-      options.refusesDeadlock = false
-      let broad = try ModelChecker(system).explore(property, options)
-      let deep = try ModelChecker(system).exploreDeepening(property, options)
-      #expect(deep.properties[0].verdict == broad.properties[0].verdict, "seed \(seed)")
-      #expect(
-        deep.properties[0].path?.steps.count == broad.properties[0].path?.steps.count,
-        "seed \(seed)")
-      if broad.properties[0].path != nil { found += 1 }
-    }
-    #expect(found > 20)
     let mutant = TwoPhaseCommit(managers: 2, preparedNeeded: 1)
     let path = try ModelChecker(mutant).exploreDeepening(TwoPhaseCommit.known)["Consistent"]
     #expect(path?.path?.steps.count == 5)

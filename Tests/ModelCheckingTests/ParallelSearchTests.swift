@@ -29,11 +29,7 @@ struct ParallelSearchTests {
 
   @Test("Finds the same with any number of workers, in rounds of any size")
   func sameOnRandomSystems() throws {
-    let properties: [LetterProperty] = [
-      .always("never a and b", LetterCondition(reads: 3) { $0 & 3 != 3 }),
-      .sometimes("b and c", LetterCondition(all: 6)),
-      .always("no pulse where b", LetterCondition(reads: 10) { $0 & 10 != 10 }),
-    ]
+    let properties = OtherSearchTests.properties
     for seed in UInt64(1)...60 {
       let system = RandomSystem(
         seed: seed, states: 200, branching: 6, hasConstraint: seed % 2 == 0)

@@ -23,80 +23,6 @@ struct ReductionTests {
     return options
   }
 
-  static func verdicts(_ exploration: Exploration) -> String {
-    "\(exploration.properties.map(\.verdict)), stuck: \(exploration.deadlock != nil)"
-  }
-
-  struct Tally {
-    var (full, reduced) = (0, 0)
-    var (violated, stuck) = (0, 0)
-    var different: [String] = []
-  }
-
-  static func compareStates(_ seeds: Range<UInt64>, _ tally: inout Tally) throws {
-    for seed in seeds {
-      var random = RandomStream(seed: seed, name: "reduction", index: 0)
-      let properties = properties(&random)
-      let isSymmetric = seed % 2 == 0
-      let program = RandomProgram(seed: seed, isSymmetric: isSymmetric)
-      let checker = ModelChecker(program)
-      let full = try checker.explore(properties, options())
-      for (orders, symmetry) in [(true, false), (false, true), (true, true)] {
-        if symmetry && !isSymmetric { continue }
-        let less = try checker.explore(properties, options(orders: orders, symmetry: symmetry))
-        if verdicts(less) != verdicts(full) {
-          tally.different.append("seed \(seed), orders \(orders), symmetry \(symmetry)")
-        }
-        #expect(less.counts.distinct <= full.counts.distinct)
-        if symmetry { continue }
-        tally.full += full.counts.distinct
-        tally.reduced += less.counts.distinct
-      }
-      tally.violated += full.properties.count { $0.verdict == .violated }
-      tally.stuck += full.deadlock == nil ? 0 : 1
-    }
-  }
-
-  static func compareFormulas(_ seeds: Range<UInt64>, _ tally: inout Tally) throws {
-    for seed in seeds {
-      var random = RandomStream(seed: seed, name: "reduction", index: 1)
-      var formulas = RandomFormula()
-      let property = formulas.property(&random, next: random.below(8) == 0)
-      for index in UInt64(0)..<3 {
-        let program = RandomProgram(seed: seed &* 3 &+ index)
-        let stuttering: Stuttering = index == 0 ? .everywhere : .whereStuck
-        let full = try ModelChecker(program).judge([property], stuttering: stuttering, options())
-        let less = try ModelChecker(program).judge(
-          [property], stuttering: stuttering, options(orders: true))
-        if less.properties[0].verdict != full.properties[0].verdict {
-          tally.different.append("seed \(seed), program \(index)")
-        }
-        #expect(less.isReduced == !property.speaksOfSteps)
-        if !less.isReduced { #expect(less.counts == full.counts) }
-        tally.full += full.counts.distinct
-        tally.reduced += less.counts.distinct
-        tally.violated += full.properties[0].verdict == .violated ? 1 : 0
-      }
-    }
-  }
-
-  @Test("Every verdict on states is the same without them")
-  func states() throws {
-    var tally = Tally()
-    try Self.compareStates(1..<120, &tally)
-    #expect(tally.different == [])
-    #expect(
-      tally.reduced * 8 < tally.full * 7 && tally.violated > 20 && tally.stuck > 10, "\(tally)")
-  }
-
-  @Test("Every verdict on runs is the same without partial order")
-  func runs() throws {
-    var tally = Tally()
-    try Self.compareFormulas(1..<100, &tally)
-    #expect(tally.different == [])
-    #expect(tally.reduced < tally.full && tally.violated > 50, "\(tally)")
-  }
-
   /// A comparison that lets such promises pass would show nothing.
   @Test("False promises are found: by what they lead to, and by the audit")
   func lies() throws {
@@ -110,11 +36,11 @@ struct ReductionTests {
     let property = [LetterProperty.always("never d", LetterCondition(all: 0, none: 0b1000))]
     let honest = try ModelChecker(race).explore(property, Self.options(orders: true))
     #expect(honest.properties[0].verdict == .violated)
-    #expect(IndependenceAudit(race).broken == [])
+    #expect(SystemAudit(race).broken == [])
     race.lies = true
     let misled = try ModelChecker(race).explore(property, Self.options(orders: true))
     #expect(misled.properties[0].verdict == .holds)
-    #expect(IndependenceAudit(race).broken.first == "move 0 disables move 1 in 0 0 0 0")
+    #expect(SystemAudit(race).broken.first == "move 0 disables move 1 in 0 0 0 0")
   }
 
   @Test("What can enable a step that another one prevents is not put off")
@@ -149,7 +75,7 @@ struct ReductionTests {
   @Test("The audit finds nothing wrong with promises that are kept")
   func audit() {
     for seed in UInt64(1)...30 {
-      let audit = IndependenceAudit(RandomProgram(seed: seed, isSymmetric: seed % 2 == 0))
+      let audit = SystemAudit(RandomProgram(seed: seed, isSymmetric: seed % 2 == 0))
       #expect(audit.broken == [] && audit.states > 0, "seed \(seed)")
     }
   }
@@ -184,17 +110,5 @@ struct ReductionTests {
     let pulse = try ModelChecker(RandomProgram(seed: 1)).judge(
       [TemporalProperty("G F e")], stuttering: .whereStuck, Self.options(orders: true))
     #expect(!pulse.isReduced)
-  }
-}
-
-@Suite("Reductions of many systems")
-struct ReductionTestsSlow {
-  @Test("Every verdict is the same without them")
-  func same() throws {
-    var tally = ReductionTests.Tally()
-    try ReductionTests.compareStates(1_000..<9_000, &tally)
-    try ReductionTests.compareFormulas(1_000..<5_000, &tally)
-    #expect(tally.different == [])
-    #expect(tally.violated > 2_000, "\(tally)")
   }
 }

@@ -113,7 +113,7 @@ struct SlowLiveness<System: TransitionSystem> {
     let reached = closure(kept)
     return reached.indices.contains { state in
       let within = kept.filter { edge in
-        [edge.source, edge.target].allSatisfy {
+        ([edge.source, edge.target] as [Int]).allSatisfy {
           reached[state] >> UInt64($0) & 1 == 1 && reached[$0] >> UInt64(state) & 1 == 1
         }
       }

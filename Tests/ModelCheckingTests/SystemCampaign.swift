@@ -25,6 +25,8 @@ enum SystemCampaign: String, CaseIterable, CustomTestStringConvertible {
   /// What was compared: systems, searches of them, and verdicts of violation, so that something is at stake.
   struct Tally {
     var (systems, searches, violated) = (0, 0, 0)
+    /// Verdicts that hold, deadlocks, counterexamples that owe fairness, and reductions that saved states.
+    var (held, stuck, fair, smaller) = (0, 0, 0, 0)
     var different: [String] = []
 
     /// Notes what differs between what a search and the slow one have found.
@@ -106,6 +108,8 @@ enum SystemCampaign: String, CaseIterable, CustomTestStringConvertible {
     _ fast: Exploration, with slow: SlowSearch<System>, _ name: String, _ tally: inout Tally
   ) {
     let counts = fast.counts
+    tally.held += fast.properties.count { $0.verdict == .holds }
+    if fast.deadlock != nil { tally.stuck += 1 }
     tally.searches += 1
     tally.compare(
       [counts.distinct, counts.generated, counts.depth, counts.initial, counts.deadlocks],
@@ -117,6 +121,17 @@ enum SystemCampaign: String, CaseIterable, CustomTestStringConvertible {
     tally.compare(counts.actions.map(\.distinct), slow.first, "\(name), states by action")
     tally.compare(fast.properties.map { $0.path?.rows }, slow.deciding, "\(name), paths")
     tally.compare(fast.deadlock?.rows, slow.deadlock, "\(name), the way to where no step leaves")
+  }
+
+  /// A path refutes an invariant, and is a witness of reachability.
+  private static func compareVerdicts(
+    _ found: Exploration, _ properties: [LetterProperty], _ paths: [[[UInt32]]?], _ name: String,
+    _ tally: inout Tally
+  ) {
+    let right: [Verdict] = zip(properties, paths).map {
+      ($0.quantity == .always) == ($1 == nil) ? .holds : .violated
+    }
+    tally.compare(found.properties.map(\.verdict), right, "\(name), verdicts")
   }
 
   /// What is true of all paths: depth first decides the same, and finds as much.
@@ -133,9 +148,9 @@ enum SystemCampaign: String, CaseIterable, CustomTestStringConvertible {
       [counts.distinct, counts.generated, counts.initial, counts.deadlocks],
       [slow.counts.distinct, slow.counts.generated, slow.counts.initial, slow.counts.deadlocks],
       "\(name), depth first, counts")
-    tally.compare(
-      deep.properties.map { $0.path != nil }, slow.deciding.map { $0 != nil },
-      "\(name), depth first, verdicts")
+    compareVerdicts(deep, properties, slow.deciding, "\(name), depth first", &tally)
+    tally.compare(counts.actions.map(\.taken), slow.taken, "\(name), depth first, steps")
+    tally.compare(deep.isComplete, true, "\(name), depth first, complete")
     tally.compare(deep.deadlock != nil, slow.deadlock != nil, "\(name), depth first, no step")
   }
 
@@ -148,8 +163,7 @@ enum SystemCampaign: String, CaseIterable, CustomTestStringConvertible {
     let slow = SlowSearch(system, [property], stopsAtViolation: false)
     let deep = try ModelChecker(system).exploreDeepening([property], options)
     tally.searches += 1
-    tally.compare(
-      deep.properties[0].path != nil, slow.deciding[0] != nil, "\(name), deepening, verdict")
+    compareVerdicts(deep, [property], slow.deciding, "\(name), deepening", &tally)
     // What ends no search may be found on a longer path, by the last bound.
     if property.quantity == .sometimes { return }
     tally.compare(
@@ -182,11 +196,11 @@ enum SystemCampaign: String, CaseIterable, CustomTestStringConvertible {
         let name = "seed \(seed), orders \(orders), symmetry \(symmetry), \(workers) workers"
         tally.searches += 1
         tally.violated += less.properties.count { $0.verdict == .violated }
-        tally.compare(
-          less.properties.map { $0.path != nil }, slow.deciding.map { $0 != nil },
-          "\(name), verdicts")
+        compareVerdicts(less, properties, slow.deciding, name, &tally)
+        if less.deadlock != nil { tally.stuck += 1 }
         tally.compare(less.deadlock != nil, slow.deadlock != nil, "\(name), no step")
         if orders {
+          if less.counts.distinct * 8 < reference.0.distinct * 7 { tally.smaller += 1 }
           tally.compare(less.counts.distinct <= reference.0.distinct, true, "\(name), fewer")
         } else {
           tally.compare(
@@ -238,6 +252,10 @@ enum SystemCampaign: String, CaseIterable, CustomTestStringConvertible {
     let less = try ModelChecker(program).judge(
       [property], stuttering: stuttering, ReductionTests.options(orders: true))
     note(less, isViolated: isViolated, "seed \(seed), some orders", &tally)
+    // The formulas have no pulses, so only a next step forbids the reduction.
+    tally.compare(less.isReduced, !property.speaksOfSteps, "seed \(seed), reduced")
+    if !less.isReduced { tally.compare(less.counts, full.counts, "seed \(seed), counts") }
+    if less.counts.distinct < full.counts.distinct { tally.smaller += 1 }
   }
 
   private static func automaton(against property: TemporalProperty) throws -> Automaton {
@@ -251,7 +269,8 @@ enum SystemCampaign: String, CaseIterable, CustomTestStringConvertible {
   ) {
     let verdict = judgement.properties[0].verdict
     tally.searches += 1
-    tally.violated += isViolated ? 1 : 0
+    if isViolated { tally.violated += 1 } else { tally.held += 1 }
+    if judgement.properties[0].run?.fairness.isEmpty == false { tally.fair += 1 }
     tally.compare(verdict, isViolated ? .violated : .holds, name)
   }
 }
@@ -260,9 +279,18 @@ enum SystemCampaign: String, CaseIterable, CustomTestStringConvertible {
 struct SystemCampaignTests {
   @Test("They find what a slow and obvious search finds", arguments: SystemCampaign.allCases)
   func same(campaign: SystemCampaign) throws {
-    let tally = try campaign.tally(systems: 60, seed: 1)
+    let tally = try campaign.tally(systems: campaign == .spills ? 60 : 300, seed: 1)
     #expect(tally.different == [])
-    #expect(tally.systems == 60 && tally.searches >= 40 && tally.violated > 10, "\(tally)")
+    // Guards against vacuity.
+    let seen: [Int] =
+      switch campaign {
+      case .searches: [tally.violated, tally.held, tally.stuck]
+      case .reductions: [tally.violated, tally.stuck, tally.smaller]
+      case .spills: [tally.violated]
+      case .formulas: [tally.violated, tally.held, tally.fair]
+      case .reducedFormulas: [tally.violated, tally.held, tally.smaller]
+      }
+    for count in seen { #expect(count > 20, "\(tally)") }
   }
 }
 

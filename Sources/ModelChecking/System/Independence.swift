@@ -1,5 +1,5 @@
 /// What a system promises of actions that do not depend on each other. All of it may say too little, and never too
-/// much; ``IndependenceAudit`` finds what is too much on a small system.
+/// much; ``SystemAudit`` finds what is too much on a small system.
 ///
 /// - Source: Valmari, *Stubborn sets for reduced state space generation* (1991); Peled, *All from one, one for all*
 ///   (CAV 1993).

@@ -1,7 +1,7 @@
 import Determinism
 
 /// Compares what a ``TransitionSystem`` promises with what it does, in every state of a small one: for the tests of
-/// whoever writes a system. What it promises in its ``Independence`` an ``IndependenceAudit`` compares.
+/// whoever writes a system. Auditing its ``Independence`` takes time with the square of a state's steps.
 public struct SystemAudit: Sendable {
   /// What was promised, and is not so; at most ten of it, and none if the promises are kept.
   public private(set) var broken: [String] = []
@@ -24,6 +24,7 @@ public struct SystemAudit: Sendable {
     var buffer = SuccessorBuffer(width: system.width)
     system.appendInitialStates(to: &buffer)
     var waiting = (0..<buffer.count).map { buffer.row($0) }
+    let promise = system.independence
     let seen = RowTable(width: system.width)
     while let row = waiting.popLast(), states < limit, broken.count < 10 {
       guard seen.insert(system.fingerprint(of: row.span), row.span) else { continue }
@@ -33,6 +34,7 @@ public struct SystemAudit: Sendable {
       checkState(row, steps, &system)
       checkFairness(row, steps, &system)
       if system.hasSymmetry { checkSymmetry(row, steps, &system) }
+      if let promise { checkIndependence(row, steps, promise, &system) }
     }
   }
 
@@ -76,6 +78,51 @@ public struct SystemAudit: Sendable {
     expect(taken & ~enabled == 0, "a step takes what is not enabled", row, &system)
     let known: UInt64 = system.fairness.count >= 64 ? ~0 : 1 << UInt64(system.fairness.count) - 1
     expect(enabled & ~known == 0, "what is enabled is no demand", row, &system)
+  }
+
+  private mutating func checkIndependence<System: TransitionSystem>(
+    _ row: [UInt32], _ steps: [Step], _ promise: Independence, _ system: inout System
+  ) {
+    let letter = system.letter(of: row.span)
+    for first in steps {
+      let changed = letter ^ system.letter(of: first.row.span) | first.pulses
+      if changed & ~promise.changes[first.action] != 0 {
+        expect(false, "\(system.actions[first.action]) changes more", row, &system)
+      }
+      let after = Self.steps(of: first.row, &system)
+      for later in after
+      where !steps.contains(where: { $0.action == later.action })
+        && !promise.enablers[later.action].contains(first.action)
+      {
+        expect(
+          false, "\(system.actions[first.action]) enables \(system.actions[later.action])", row,
+          &system)
+      }
+      for other in Self.actions(of: steps) where !promise.dependent[first.action].contains(other) {
+        let ends = after.filter { $0.action == other }.map(\.row)
+        if ends.isEmpty {
+          expect(
+            false, "\(system.actions[first.action]) disables \(system.actions[other])", row, &system
+          )
+        }
+        // Whatever they do in this order, they can do in the other one.
+        let others = steps.filter { $0.action == other }.flatMap { second in
+          Self.steps(of: second.row, &system).filter { $0.action == first.action }.map(\.row)
+        }
+        if !ends.allSatisfy(others.contains) {
+          expect(
+            false, "\(system.actions[first.action]) and \(system.actions[other]) do not commute",
+            row,
+            &system)
+        }
+      }
+    }
+  }
+
+  private static func actions(of steps: [Step]) -> [Int] {
+    var actions: [Int] = []
+    for step in steps where !actions.contains(step.action) { actions.append(step.action) }
+    return actions
   }
 
   /// Compares a state with the one that stands for it.
