@@ -5,7 +5,7 @@
 /// The least of four siblings is chosen without a branch.
 ///
 /// Orders must be distinct among events of one time; then the order of the pops is that of the keys
-/// whatever the order of the pushes. ``SafeEventQueue`` is the same in plain words.
+/// whatever the order of the pushes. The tests compare it with a sorted array.
 ///
 /// - Source: Johnson, *Priority queues with update and finding minimum spanning trees* (1975) for
 ///   d-ary heaps; LaMarca and Ladner, *The influence of caches on the performance of heaps* (1996)

@@ -117,16 +117,6 @@ extension Histogram {
   public func samplesAbove(_ percentile: Percentile) -> UInt64 {
     isEmpty ? 0 : count - percentile.rank(among: count)
   }
-
-  /// Returns how many recorded values lie above the cell of a value: exactly those above the value,
-  /// where cells hold one value each.
-  ///
-  /// - Complexity: O(cells in use)
-  public func countAbove(_ value: UInt64) -> UInt64 {
-    let value = Swift.min(value, Self.greatestValue)
-    let highest = layout.highestEquivalent(value)
-    return lazy.filter { $0.lowest > highest }.reduce(0) { $0 + $1.count }
-  }
 }
 
 extension Histogram: Sequence {

@@ -73,10 +73,9 @@ enum LogicTargets {
   private static func follow(
     _ formula: FormulaID, _ store: FormulaStore, _ word: Word, _ holds: Bool
   ) {
-    guard let program = MonitorProgram(formula, in: store) else { return }
-    var monitor = ProgramMonitor(program)
-    for letter in word.prefix { monitor.take(program.letter(letter)) }
-    guard let verdict = monitor.verdict else { return }
+    guard store.atoms.count <= 6,
+      let verdict = RunVerdict.along(word.prefix, of: formula, in: store)?.last
+    else { return }
     let endless = Word(prefix: word.prefix, cycle: [[]])
     let expected =
       verdict.isFinal ? WordEvaluator(formula, in: store, on: endless).holds : holds

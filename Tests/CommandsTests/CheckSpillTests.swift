@@ -48,10 +48,11 @@ struct CheckSpillTests {
     for workers in ["1", "2"] {
       try Self.withFolder { folder in
         let more = ["--memory", memory, "--workers", workers]
-        #expect(Self.check(words + more + ["--no-expect"]).exit != .met)
-        let spill = more + ["--spill", Path.join(folder, "inner")]
-        #expect(Self.document(words + spill) == plain)
-        #expect(Self.check(words + spill + ["--json"]).output.contains(/"spilledBytes":[1-9]/))
+        let limited: [String] = words + more
+        #expect(Self.check(limited + ["--no-expect"]).exit != .met)
+        let spill: [String] = limited + ["--spill", Path.join(folder, "inner")]
+        #expect(Self.document(spill) == plain)
+        #expect(Self.check(spill + ["--json"]).output.contains(/"spilledBytes":[1-9]/))
         // What was made is gone.
         #expect(FileSystem.kind(of: folder) == nil)
       }

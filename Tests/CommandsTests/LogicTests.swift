@@ -273,7 +273,7 @@ struct LogicTests {
   @Test("The formulas that are measured are those of the table")
   func measured() throws {
     let formulas = try rows("ltl-formulas.csv").map { String($0[2]) }
-    #expect(FormulaList.formulas == formulas)
+    #expect(TranslationKernel.formulas == formulas)
   }
 
   @Test("An automaton is written down in the form that is asked for")

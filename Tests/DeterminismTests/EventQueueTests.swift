@@ -73,7 +73,8 @@ struct EventQueueTests {
   func differential(seed: UInt64, times: UInt64) {
     var stream = RandomStream(seed: seed, name: "queue", index: times)
     let queue = Queue(capacity: 1)
-    var oracle = SafeEventQueue()
+    // Sorted, the next event last.
+    var oracle: [EventQueue.Entry] = []
     var insertion: UInt64 = 0
     // Some histories mostly grow, some mostly shrink.
     let pushes = 3 + stream.below(5)
@@ -84,7 +85,8 @@ struct EventQueueTests {
           let entry = Self.entry(
             stream.below(times), insertion, class: UInt8(stream.below(3)))
           queue.push(entry)
-          oracle.push(entry)
+          let place = oracle.firstIndex { ($0.time, $0.order) < (entry.time, entry.order) }
+          oracle.insert(entry, at: place ?? oracle.count)
           insertion += 1
         }
       case 9 where stream.below(8) == 0:
@@ -93,15 +95,15 @@ struct EventQueueTests {
         oracle.removeAll { UInt64($0.to) % 3 == remainder }
       default:
         let entry = queue.pop()
-        let expected = oracle.pop()
+        let expected = oracle.popLast()
         #expect(entry == expected, "seed \(seed), times \(times), insertion \(insertion)")
       }
       let next = queue.peek
-      #expect(next == oracle.peek, "seed \(seed), times \(times), insertion \(insertion)")
+      #expect(next == oracle.last, "seed \(seed), times \(times), insertion \(insertion)")
       #expect(queue.count == oracle.count)
     }
     while let entry = queue.pop() {
-      let expected = oracle.pop()
+      let expected = oracle.popLast()
       #expect(entry == expected)
     }
     #expect(oracle.isEmpty)

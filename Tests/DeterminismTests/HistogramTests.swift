@@ -133,21 +133,6 @@ struct HistogramTests {
     #expect(parts[4].isEmpty, "an empty part is among them")
   }
 
-  @Test("Counts above a value are those of the sorted values")
-  func countsAbove() {
-    var stream = RandomStream(seed: 4, name: "above", index: 0)
-    let values = (0..<2_000).map { _ in stream.below(2_000) }
-    var histogram = Histogram(digits: .three)
-    for value in values { histogram.record(value) }
-    for bound in stride(from: 0, to: 2_100, by: 37) as StrideTo<UInt64> {
-      #expect(histogram.countAbove(bound) == UInt64(values.count { $0 > bound }))
-    }
-    histogram.record(10_008)
-    #expect(histogram.countAbove(10_007) == 1)
-    #expect(histogram.countAbove(10_009) == 0, "it is in the cell of 10,008")
-    #expect(histogram.countAbove(.max) == 0)
-  }
-
   @Test("The mean is whole and remainder, and sums beyond 64 bits are exact")
   func means() throws {
     var histogram = Histogram()

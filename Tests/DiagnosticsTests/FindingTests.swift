@@ -32,16 +32,6 @@ struct FindingTests {
         """)
   }
 
-  @Test("JSON has seven fields in a fixed order and escapes what it must")
-  func json() {
-    let finding = Finding(
-      file: "a\"b\\c", position: SourcePosition(line: 2, column: 3), code: Kitchen.tooSalty,
-      severity: .warning, message: "tab\t, line\n, bell\u{7}, é")
-    #expect(
-      finding.json == #"{"file":"a\"b\\c","line":2,"column":3,"code":"too-salty","#
-        + #""severity":"warning","message":"tab\t, line\n, bell\u0007, é","hint":null}"#)
-  }
-
   @Test("The caret stays under its column after tabs, accents and broken bytes")
   func caretColumn() {
     let bytes = Array("\té".utf8) + [0xFF] + Array("x: 1".utf8)

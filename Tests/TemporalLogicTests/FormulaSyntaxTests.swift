@@ -76,18 +76,4 @@ struct FormulaSyntaxTests {
       (String(repeating: "!", count: 2_000) + "p", "formula-too-large at 1, 1 long"),
     ])
   func mistakes(text: String, finding: String) { #expect(Self.reading(text) == finding) }
-
-  @Test(
-    "What is printed is read again as the same, in every style and dialect that has its operators")
-  func roundTrip() throws {
-    for seed in UInt64(1)...400 {
-      var random = RandomFormulas(seed: seed)
-      let formula = random.formula(size: 12, past: true)
-      var store = random.store
-      for style in [FormulaStore.TextStyle.readable, .full] {
-        let text = store.text(formula, style)
-        #expect(try Vectors.formula(text, into: &store) == formula, "\(text)")
-      }
-    }
-  }
 }

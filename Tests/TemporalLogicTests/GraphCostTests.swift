@@ -9,7 +9,12 @@ struct Counters: FairGraph {
   let initialStates = [0]
 
   private func letter(_ state: Int) -> UInt64 {
-    (0..<count).reduce(0) { $0 | (state >> (2 * $1) & 3 == 0 ? 1 << UInt64($1) : 0) }
+    var letter: UInt64 = 0
+    for counter in 0..<count {
+      let shifted: Int = state >> (2 * counter)
+      if shifted & 3 == 0 { letter |= 1 << UInt64(counter) }
+    }
+    return letter
   }
 
   func appendSteps(of state: Int, to steps: inout [GraphStep]) {

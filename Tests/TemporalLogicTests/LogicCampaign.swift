@@ -9,10 +9,8 @@ enum LogicCampaign: String, CaseIterable, CustomTestStringConvertible {
   case negation
   /// What is printed is read again as the same formula.
   case printing
-  /// After each letter the table and the prefix monitor say what the definitions say.
+  /// After each letter monitors with and without a table say what the definitions say.
   case monitors
-  /// After each letter the steps of a program say what the definitions say, or are not sure of it yet.
-  case programs
   /// Both automata of both efforts accept a word if and only if the formula holds on it.
   case automata
 
@@ -22,6 +20,8 @@ enum LogicCampaign: String, CaseIterable, CustomTestStringConvertible {
   struct Tally {
     var (formulas, cases) = (0, 0)
     var different: [String] = []
+    /// What tables have answered.
+    var verdicts: Set<RunVerdict> = []
   }
 
   /// Tries the law on one formula after the other.
@@ -48,7 +48,6 @@ enum LogicCampaign: String, CaseIterable, CustomTestStringConvertible {
     case .negation: Self.negation(&random, &tally)
     case .printing: Self.printing(&random, &tally)
     case .monitors: try Self.monitors(&random, &tally)
-    case .programs: Self.programs(&random, &tally)
     case .automata: try Self.automata(&random, &tally)
     }
   }
@@ -77,54 +76,32 @@ enum LogicCampaign: String, CaseIterable, CustomTestStringConvertible {
   }
 
   private static func monitors(_ random: inout RandomFormulas, _ tally: inout Tally) throws {
-    let formula = random.formula(size: 7, past: random.below(2) == 0)
-    guard let table = MonitorTable(formula, in: random.store) else { return }
-    let fresh = try #require(PrefixMonitor(formula, in: random.store))
-    for _ in 0..<4 {
-      var (follower, monitor) = (TableMonitor(table), fresh)
-      var letters: [[String]] = []
-      for letter in random.letters(6) {
-        letters.append(letter)
-        monitor.take(letter)
-        follower.take(
-          table.atoms.indices.reduce(0) {
-            $0 | (letter.contains(table.atoms[$1]) ? 1 << UInt64($1) : 0)
-          })
-        let soFar = WordEvaluator(formula, in: random.store, on: Word(prefix: letters)).holds
-        let verdict = RunVerdict(monitor.verdict, holdsSoFar: soFar)
-        // A verdict that is final holds however the word goes on.
-        let word = Word(prefix: letters, cycle: random.letters(2))
-        let holds = WordEvaluator(formula, in: random.store, on: word).holds
-        if follower.verdict != verdict || monitor.verdict == .true && !holds
-          || monitor.verdict == .false && holds
-        {
-          tally.different.append("\(random.store.text(formula)) on \(word)")
+    let formula = random.formula(size: 3 + random.below(8), past: random.below(2) == 0)
+    let store = random.store
+    let table = MonitorTable(formula, in: store)
+    for _ in 0..<2 {
+      let letters = random.letters(6)
+      let verdicts = try #require(RunVerdict.along(letters, of: formula, in: store))
+      if let looked = table?.verdicts(along: letters) {
+        if looked != verdicts { tally.different.append("table of \(store.text(formula))") }
+        tally.verdicts.formUnion(looked)
+      }
+      for (last, verdict) in verdicts.enumerated() {
+        // A final verdict holds however the word goes on; another one if it ends here.
+        let word = Word(
+          prefix: Array(letters[...last]), cycle: verdict.isFinal ? random.letters(2) : [])
+        let holds = WordEvaluator(formula, in: store, on: word).holds
+        let isKept = !verdict.isFinal || verdicts.last == verdict
+        if [.true, .presumablyTrue].contains(verdict) != holds || !isKept {
+          tally.different.append("\(store.text(formula)) on \(word)")
         }
         tally.cases += 1
       }
     }
   }
 
-  private static func programs(_ random: inout RandomFormulas, _ tally: inout Tally) {
-    let formula = random.formula(size: 4 + random.below(12), past: random.below(2) == 0)
-    guard let program = MonitorProgram(formula, in: random.store) else { return }
-    var monitor = ProgramMonitor(program)
-    var letters: [[String]] = []
-    for letter in random.letters(8) {
-      letters.append(letter)
-      monitor.take(program.letter(letter))
-      guard let verdict = monitor.verdict else { return }
-      let word = Word(prefix: letters, cycle: verdict.isFinal ? random.letters(2) : [])
-      let holds = WordEvaluator(formula, in: random.store, on: word).holds
-      if (verdict == .true || verdict == .presumablyTrue) != holds {
-        tally.different.append("\(random.store.text(formula)) on \(word)")
-      }
-      tally.cases += 1
-    }
-  }
-
   private static func automata(_ random: inout RandomFormulas, _ tally: inout Tally) throws {
-    let formula = random.formula(size: 8, past: random.below(3) == 0)
+    let formula = random.formula(size: 9, past: random.below(3) == 0)
     let made = try TranslationEffort.allCases.flatMap { effort in
       let (general, buchi) = try #require(
         Automaton.translate(formula, in: random.store, effort: effort))
@@ -145,8 +122,9 @@ enum LogicCampaign: String, CaseIterable, CustomTestStringConvertible {
 struct LogicCampaignTests {
   @Test("They hold on what is drawn", arguments: LogicCampaign.allCases)
   func laws(law: LogicCampaign) throws {
-    let tally = try law.tally(cases: 240, seed: 1)
-    #expect(tally.different == [] && tally.cases >= 240)
+    let tally = try law.tally(cases: law == .monitors ? 6_000 : 900, seed: 1)
+    #expect(tally.different == [])
+    if law == .monitors { #expect(tally.verdicts == Set(RunVerdict.allCases)) }
   }
 }
 

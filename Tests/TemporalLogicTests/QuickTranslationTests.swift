@@ -68,12 +68,6 @@ struct QuickTranslationTests {
       for leaving in pair.quickBuchi.edges {
         #expect(leaving.allSatisfy { $0.marks == leaving[0].marks })
       }
-      for _ in 0..<4 {
-        let word = random.word()
-        let holds = WordEvaluator(formula, in: random.store, on: word).holds
-        #expect(pair.quick.accepts(word) == holds, "\(random.store.text(formula)) on \(word)")
-        #expect(pair.quickBuchi.accepts(word) == holds, "\(random.store.text(formula)) on \(word)")
-      }
     }
     #expect(larger > 20, "\(larger) larger ones")
   }

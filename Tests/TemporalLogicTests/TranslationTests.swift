@@ -65,21 +65,6 @@ struct TranslationTests {
     }
   }
 
-  @Test("So do those of random formulas")
-  func random() throws {
-    for seed in UInt64(1)...100 {
-      var random = RandomFormulas(seed: seed)
-      let formula = random.formula(size: 9)
-      let (general, buchi) = try #require(Automaton.translate(formula, in: random.store))
-      for _ in 0..<6 {
-        let word = random.word()
-        let holds = WordEvaluator(formula, in: random.store, on: word).holds
-        #expect(general.accepts(word) == holds, "\(random.store.text(formula)) on \(word)")
-        #expect(buchi.accepts(word) == holds, "\(random.store.text(formula)) on \(word)")
-      }
-    }
-  }
-
   @Test("What looks back is translated too")
   func past() throws {
     for row in try Vectors.rows("lasso") where row["past"] == "1" {

@@ -124,18 +124,6 @@ struct WordEvaluatorTests {
     }
   }
 
-  @Test("A formula and its negation never agree")
-  func negation() {
-    for seed in UInt64(1)...300 {
-      var random = RandomFormulas(seed: seed)
-      let formula = random.formula(size: 10, past: true)
-      let word = random.word(isFinite: seed % 2 == 0)
-      let opposite = random.store.make(.not, formula)
-      let one = WordEvaluator(formula, in: random.store, on: word).holds
-      #expect(WordEvaluator(opposite, in: random.store, on: word).holds != one)
-    }
-  }
-
   @Test("Words are read and written alike")
   func letters() {
     for text in ["", "-", "p", "p+q.-.r", "-.-"] {

@@ -7,7 +7,7 @@ import Cryptography
 enum BenchmarkTable {
   static let all: [Benchmark] =
     queue + engine + exchange + signed + [idle, campaign] + LedgerKernel.rows
-    + LogicKernel.rows + TranslationKernel.rows + ModelKernel.rows + costs
+    + [monitor] + TranslationKernel.rows + ModelKernel.rows + costs
 
   private static let queue: [Benchmark] = [1_024, 16_384].map { population in
     Benchmark(
@@ -64,6 +64,10 @@ enum BenchmarkTable {
     name: "campaign-1000", unit: "run", measure: .perSecond(limit: 200), gateMilli: 1_000,
     rival: nil,
     run: { EngineLoops.campaign(runs: 1_000) })
+
+  private static let monitor = Benchmark(
+    name: "monitor-table", unit: "event", measure: .perSecond(limit: 200_000_000),
+    gateMilli: 1_000, rival: nil, run: { MonitorLoops.table() })
 
   /// What is on in every run, or can be, held against the same without it.
   private static let costs: [Benchmark] =

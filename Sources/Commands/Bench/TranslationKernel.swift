@@ -3,14 +3,22 @@ import TemporalLogic
 
 /// What it costs to make automata of formulas, from their text on.
 enum TranslationKernel {
-  static let rows = table + families
+  static let rows = (formulas.isEmpty ? [] : table) + families
+
+  /// Spot's benchmark formulas, from the sources of this build; none if those are gone.
+  static let formulas: [String] = {
+    let root = (0..<4).reduce(#filePath) { path, _ in Path.parent(of: path) }
+    let bytes = try? FileSystem.content(of: Path.join(root, "Tests/Vectors/ltl-formulas.csv"))
+    let rows = (bytes ?? []).split(separator: UInt8(ascii: "\n")).dropFirst()
+    return rows.compactMap { LogicBatch.fields($0).dropFirst(2).first }
+  }()
 
   private static let table = [
     row("translate-241-full", limit: 200_000) {
-      for text in FormulaList.formulas { _ = automaton(of: text, .full) }
+      for text in formulas { _ = automaton(of: text, .full) }
     },
     row("translate-241-quick", limit: 35_000) {
-      for text in FormulaList.formulas { _ = automaton(of: text, .quick) }
+      for text in formulas { _ = automaton(of: text, .quick) }
     },
   ]
 

@@ -3,38 +3,12 @@ import TemporalLogic
 
 /// What is known of a formula after each letter of a run.
 struct FollowedRun {
-  /// What is known after one letter.
-  struct Step {
-    let letter: String
-    let prefix: PrefixVerdict
-    let verdict: RunVerdict
-  }
-
-  /// One for each letter.
-  let steps: [Step]
+  private let steps: [(letter: String, verdict: RunVerdict)]
 
   /// Nil where the automata, or what is kept of the run, would be too large.
-  ///
-  /// - Complexity: O(letters) for one formula.
   init?(_ formula: FormulaID, in store: FormulaStore, letters: [[String]]) {
-    guard var prefix = PrefixMonitor(formula, in: store),
-      let program = MonitorProgram(formula, in: store)
-    else { return nil }
-    var monitor = ProgramMonitor(program)
-    var steps: [Step] = []
-    for letter in letters {
-      prefix.take(letter)
-      monitor.take(program.letter(letter))
-      guard let known = monitor.verdict else { return nil }
-      let verdict: RunVerdict =
-        switch prefix.verdict {
-        case .true: .true
-        case .false: .false
-        case .inconclusive: known
-        }
-      steps.append(Step(letter: Word.text([letter]), prefix: prefix.verdict, verdict: verdict))
-    }
-    self.steps = steps
+    guard let verdicts = RunVerdict.along(letters, of: formula, in: store) else { return nil }
+    steps = zip(letters, verdicts).map { (Word.text([$0]), $1) }
   }
 
   /// What is known at the end; presumably true before the first letter.
@@ -56,7 +30,7 @@ struct FollowedRun {
       for step in steps {
         json.object { json in
           json.member("letter", step.letter)
-          json.member("ltl3", step.prefix.rawValue)
+          json.member("ltl3", step.verdict.prefix.rawValue)
           json.member("rvltl", step.verdict.rawValue)
         }
       }

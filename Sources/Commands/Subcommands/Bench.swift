@@ -8,7 +8,8 @@ extension Subcommand {
     details: """
       Each row is the median of five rounds of CPU time, ours and the peer's in turn, since other \
       load moves absolute figures. The peers are programs in the folder that --peers names: phold \
-      and pbft, which print comma-separated values; for 'check', SPIN and gcc where they are installed. Only a release build is measured.
+      and pbft, which print comma-separated values; for 'check', SPIN and gcc where they are installed. Only a release build is measured. \
+      The rows 'translate-241' need the folder Tests/Vectors of the sources that were built.
       """,
     operands: Operands("[NAME…]", count: 0...Operands.many), action: runBenchmarks)
 }
@@ -74,13 +75,11 @@ private func measure(
     console.writeErrorLine("round \(round) of \(max(rounds, 1)) done")
   }
   return benchmarks.indices.compactMap { index in
-    guard let median = median(ours[index]) else { return nil }
+    guard let median = BenchmarkText.median(ours[index]) else { return nil }
     return BenchmarkResult(
       benchmark: benchmarks[index], ours: median, peer: BenchmarkText.median(theirs[index]))
   }
 }
-
-private func median(_ values: [UInt64]) -> UInt64? { BenchmarkText.median(values) }
 
 extension Build {
   /// Whether the hot path was optimised across modules.

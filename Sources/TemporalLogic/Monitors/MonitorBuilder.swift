@@ -10,7 +10,7 @@ struct MonitorBuilder {
     var key: Fingerprint128 {
       var accumulator = FingerprintAccumulator()
       accumulator.absorb(UInt64(UInt32(bitPattern: left.rest.index)))
-      accumulator.absorb(left.memory)
+      for kept in left.memory { accumulator.absorb(UInt64(kept.index)) }
       for set in [states.holding, states.failing] {
         accumulator.absorb(UInt64(set.count))
         for state in set { accumulator.absorb(UInt64(state)) }
@@ -28,10 +28,10 @@ struct MonitorBuilder {
   private(set) var verdicts: [RunVerdict] = []
   private var next: [Int] = []
 
-  /// Prepares for a formula; nil where that is beyond ``Progression`` or its automata would be too large.
+  /// Prepares for a formula; nil where a past operator contains a future one, or its automata would be too large.
   init?(_ formula: FormulaID, in store: FormulaStore, atoms: [String]) {
-    guard let progression = Progression(formula, in: store, atoms: atoms),
-      let automata = PrefixAutomata(formula, in: store)
+    let progression = Progression(formula, in: store)
+    guard !progression.isMixed, let automata = PrefixAutomata(formula, in: store)
     else { return nil }
     (self.progression, self.automata, self.atoms) = (progression, automata, atoms)
   }
@@ -55,14 +55,15 @@ struct MonitorBuilder {
           next.append(current)
           continue
         }
-        let states = automata.after(place.states) { name in
+        func holds(_ name: String) -> Bool {
           atoms.firstIndex(of: name).map { letter >> UInt64($0) & 1 == 1 } ?? false
         }
-        next.append(number(Place(left: progression.after(place.left, letter), states: states)))
+        let states = automata.after(place.states, holds)
+        next.append(number(Place(left: progression.after(place.left, holds), states: states)))
       }
       current += 1
     }
-    return true
+    return !progression.isExhausted
   }
 
   private mutating func number(_ place: Place) -> Int {
@@ -70,7 +71,7 @@ struct MonitorBuilder {
     let verdict = verdict(place)
     if verdict.isFinal {
       // What comes does not matter any more.
-      place.left = Progression.State(rest: .never, memory: 0)
+      place.left = Progression.State(rest: .never, memory: [])
       (place.states.holding, place.states.failing) = verdict == .true ? ([0], []) : ([], [0])
     }
     if let known = numbers[place.key] { return known }

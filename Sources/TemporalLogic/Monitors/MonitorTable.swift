@@ -59,30 +59,3 @@ public struct MonitorTable: Sendable {
     (self.next, self.verdicts) = (next, verdicts)
   }
 }
-
-/// Follows one run.
-public struct TableMonitor: Sendable {
-  /// What it goes by.
-  public let table: MonitorTable
-  /// Where it is.
-  public private(set) var state: UInt16
-
-  /// A monitor before the first letter.
-  public init(_ table: MonitorTable) {
-    self.table = table
-    state = table.initial
-  }
-
-  /// Takes the next letter.
-  @inlinable
-  @inline(__always)
-  public mutating func take(_ letter: UInt64) { advance(to: table.after(state, letter)) }
-
-  @usableFromInline
-  @inline(__always)
-  mutating func advance(to next: UInt16) { state = next }
-
-  /// What is known by now.
-  @inlinable
-  public var verdict: RunVerdict { table.verdict(state) }
-}

@@ -3,8 +3,8 @@ import Determinism
 /// What is left to be shown of a formula after each letter, as one Boolean function.
 ///
 /// Its variables say what holds from the next letter on, one for each temporal part of the formula. A letter turns the
-/// function into that of the rest: each variable is replaced by what its part amounts to with that letter. Parts that
-/// look back are values, kept from one letter to the next.
+/// function into that of the rest: each variable is replaced by what its part amounts to with that letter. Each past
+/// operator keeps such a function too, which is a constant unless it contains a future operator.
 ///
 /// - Source: Bacchus and Kabanza, *Planning for temporally extended goals* (AMAI 22, 1998), §3, for progression;
 ///   Havelund and Roșu, *Synthesizing monitors for safety properties* (TACAS 2002) for the past.
@@ -13,71 +13,70 @@ struct Progression {
   struct State: Hashable {
     /// What has to hold from the next letter on.
     var rest: Diagram
-    /// For each part that looks back, what it finds at the next letter, as bits.
-    var memory: UInt64
+    /// For each part that looks back, what it finds at the next letter.
+    var memory: [Diagram]
   }
 
   private let store: FormulaStore
   private let parts: [FormulaID]
-  /// Of each part: the variable for what it says from the next letter on, or its bit of the memory; -1 for none.
+  /// Of each part: the variable for what it says from the next letter on, or its slot in the memory; -1 for none.
   private var variable: [Int]
-  private var bit: [Int]
+  private var slot: [Int]
   /// The part of each variable; the formula itself has the last one.
   private var partOfVariable: [FormulaID] = []
-  private let atoms: [String]
   private var diagrams = DecisionDiagrams()
   private var memo = LookupTable<UInt64, Diagram>()
   /// Before the first letter.
   private(set) var initial: State
+  /// Whether a past operator contains a future operator.
+  private(set) var isMixed = false
 
-  /// Prepares for a formula; nil where a part that looks back has one in it that looks forward, or too many do.
-  init?(_ formula: FormulaID, in store: FormulaStore, atoms: [String]) {
+  /// Whether the functions grew too large. States mean nothing from then on.
+  var isExhausted: Bool { diagrams.isExhausted }
+
+  init(_ formula: FormulaID, in store: FormulaStore) {
     self.store = store
-    self.atoms = atoms
     parts = store.parts(of: formula)
     variable = Array(repeating: -1, count: Int(formula.index) + 1)
-    bit = variable
-    var bits = 0
+    slot = variable
+    initial = State(rest: .never, memory: [])
+    diagrams.limit = 1 << 22
     var isForward = [Bool](repeating: false, count: Int(formula.index) + 1)
-    var memory: UInt64 = 0
     for part in parts {
       let form = store.form(part)
       let index = Int(part.index)
       isForward[index] = store.operands(part).contains { isForward[Int($0.index)] }
       if form.isPast {
-        if isForward[index] || bits == 64 { return nil }
-        if form.holdsOnNothing { memory |= 1 << UInt64(bits) }
-        bit[index] = bits
-        bits += 1
+        if isForward[index] { isMixed = true }
+        slot[index] = initial.memory.count
+        initial.memory.append(form.holdsOnNothing ? .always : .never)
       } else if !form.isBoolean {
         isForward[index] = true
         variable[index] = partOfVariable.count
         partOfVariable.append(part)
       }
     }
-    initial = State(rest: .never, memory: memory)
     initial.rest = diagrams.literal(partOfVariable.count)
   }
 
-  /// What is left after a letter: bit i says whether proposition i holds.
-  mutating func after(_ state: State, _ letter: UInt64) -> State {
+  /// What is left after a letter.
+  ///
+  /// - Parameter holds: Whether the letter has the proposition of a name.
+  mutating func after(_ state: State, _ holds: (String) -> Bool) -> State {
     var now = [Diagram](repeating: .never, count: variable.count)
-    var next = State(rest: .never, memory: 0)
+    var (next, values) = (state, [Diagram]())
+    memo = LookupTable()
     for part in parts {
       let index = Int(part.index)
-      now[index] = function(of: part, letter, state.memory, now)
-      guard bit[index] >= 0 else { continue }
-      // A part that says what was before has its operand in store, any other one itself.
-      let isPrevious = [.previous, .weakPrevious].contains(store.form(part))
-      let kept = isPrevious ? now[Int(store.left(part).index)] : now[index]
-      if kept == .always { next.memory |= 1 << UInt64(bit[index]) }
-    }
-    var values = partOfVariable.map { part in
-      // A next stands for its operand, every other part for itself.
-      now[Int((isNext(part) ? store.left(part) : part).index)]
+      // A memory has only variables of inner parts, whose values are known by now.
+      let before = slot[index] >= 0 ? substituted(state.memory[slot[index]], values) : .never
+      now[index] = function(of: part, holds, before, now)
+      // X and Y stand for their operand, every other operator for itself.
+      let kept = now[Int((isStep(part) ? store.left(part) : part).index)]
+      if slot[index] >= 0 { next.memory[slot[index]] = kept }
+      if variable[index] >= 0 { values.append(kept) }
     }
     values.append(now[now.count - 1])
-    memo = LookupTable()
     next.rest = substituted(state.rest, values)
     return next
   }
@@ -91,22 +90,23 @@ struct Progression {
     }
   }
 
-  private func isNext(_ part: FormulaID) -> Bool {
-    [.next, .strongNext, .weakNext].contains(store.form(part))
+  private func isStep(_ part: FormulaID) -> Bool {
+    switch store.form(part) {
+    case .next, .strongNext, .weakNext, .previous, .weakPrevious: true
+    default: false
+    }
   }
 
   /// What a part amounts to with a letter, of variables for the next one.
   private mutating func function(
-    of part: FormulaID, _ letter: UInt64, _ memory: UInt64, _ now: [Diagram]
+    of part: FormulaID, _ holds: (String) -> Bool, _ before: Diagram, _ now: [Diagram]
   ) -> Diagram {
     let form = store.form(part)
     let operands = store.operands(part).map { now[Int($0.index)] }
     func constant(_ value: Bool) -> Diagram { value ? .always : .never }
     switch form {
     case .true, .false: return constant(form == .true)
-    case .atom:
-      let number = atoms.firstIndex(of: store.atoms[store.atomNumber(part) ?? 0]) ?? 0
-      return constant(letter >> UInt64(number) & 1 == 1)
+    case .atom: return constant(holds(store.atoms[store.atomNumber(part) ?? 0]))
     case .not: return diagrams.not(operands[0])
     case .and: return operands.reduce(.always) { diagrams.and($0, $1) }
     case .or: return operands.reduce(.never) { diagrams.or($0, $1) }
@@ -114,13 +114,10 @@ struct Progression {
     case .iff: return diagrams.not(diagrams.xor(operands[0], operands[1]))
     case .implies: return diagrams.not(diagrams.minus(operands[0], operands[1]))
     case .next, .strongNext, .weakNext: return diagrams.literal(variable[Int(part.index)])
-    case .previous, .weakPrevious: return constant(memory >> UInt64(bit[Int(part.index)]) & 1 == 1)
+    case .previous, .weakPrevious: return before
     default: break
     }
-    let beyond =
-      form.isPast
-      ? constant(memory >> UInt64(bit[Int(part.index)]) & 1 == 1)
-      : diagrams.literal(variable[Int(part.index)])
+    let beyond = form.isPast ? before : diagrams.literal(variable[Int(part.index)])
     let (one, other) = (operands[0], operands[operands.count - 1])
     switch form {
     case .eventually, .once: return diagrams.or(one, beyond)

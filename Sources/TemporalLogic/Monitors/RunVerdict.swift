@@ -28,4 +28,30 @@ public enum RunVerdict: String, CaseIterable, Sendable {
 
   /// Whether no continuation can change it.
   public var isFinal: Bool { self == .true || self == .false }
+
+  /// The verdict in three values.
+  public var prefix: PrefixVerdict {
+    self == .true ? .true : self == .false ? .false : .inconclusive
+  }
+
+  /// The verdict after each letter. It computes only the states of a ``MonitorTable`` that the letters visit, so it
+  /// also takes formulas that have no table.
+  ///
+  /// - Returns: Nil if the formula's automata or obligations would be too large.
+  /// - Complexity: O(letters) for one formula.
+  public static func along(
+    _ letters: [[String]], of formula: FormulaID, in store: FormulaStore
+  ) -> [RunVerdict]? {
+    guard var prefix = PrefixMonitor(formula, in: store) else { return nil }
+    var progression = Progression(formula, in: store)
+    var state = progression.initial
+    let verdicts = letters.map { letter in
+      prefix.take(letter)
+      if prefix.verdict == .inconclusive {
+        state = progression.after(state) { letter.contains($0) }
+      }
+      return RunVerdict(prefix.verdict, holdsSoFar: progression.holdsAtEnd(state))
+    }
+    return progression.isExhausted ? nil : verdicts
+  }
 }
