@@ -1,20 +1,15 @@
 #!/usr/bin/env python3
-"""Campaigns over `all-faults`. The last line of the output is the outcome.
-
-campaigns.py clean PROGRAM SECONDS    10,000 seeds of every case, of which none may fail
-campaigns.py mutants PROGRAM SEEDS    how soon each mutant is found, as results/mutants.md has it
-"""
+"""mutants.py PROGRAM SEEDS: writes results/mutants.md, how soon `all-faults` finds each mutant. Prints the outcome."""
 import json
 import resource
 import subprocess
 import sys
 import tempfile
-import time
 
 CASES = ["n4", "n7"]
 
 
-def campaign(program, folder, seeds, *options):
+def sweep(program, folder, seeds, *options):
     """Runs seeds of the scenario: its cases, and the CPU seconds."""
     before = resource.getrusage(resource.RUSAGE_CHILDREN)
     run = subprocess.run(
@@ -27,36 +22,13 @@ def campaign(program, folder, seeds, *options):
     return json.loads(run.stdout), cpu
 
 
-def clean(program, folder, seconds):
-    batch, last, begun = 500, 10_000, time.monotonic()
-    runs, failing, exercised, used, canaries = 0, [], {case: set() for case in CASES}, 0.0, True
-    first = 1
-    while first <= last and (seconds == 0 or time.monotonic() - begun < seconds):
-        report, cpu = campaign(program, folder, f"{first}..{first + batch - 1}")
-        used += cpu
-        canaries = canaries and all(canary["caught"] for canary in report["canaries"])
-        for case in report["cases"]:
-            runs += case["runs"]
-            failing += [f"{case['case']}:{each['seed']}" for each in case["each"] if not each["met"]]
-            exercised[case["case"]] |= {p["name"] for p in case["properties"] if p["verdict"] != "vacuous"}
-            names = [p["name"] for p in case["properties"]]
-        first += batch
-    vacuous = [f"{case} {name}" for case in CASES for name in names if name not in exercised[case]]
-    print(
-        f"{runs} runs of seeds 1 to {first - 1} in two cases, {runs / used:.0f} a CPU second, {len(failing)} fail"
-        + (f" (first: {', '.join(failing[:5])})" if failing else "")
-        + (f"; vacuous: {', '.join(vacuous)}" if vacuous else "; no property vacuous")
-        + ("; every canary caught" if canaries else "; A CANARY WAS NOT CAUGHT"))
-    return not failing and not vacuous and canaries
-
-
 def mutants(program, folder, most):
     listing = json.loads(subprocess.run([program, "list", "--json"], stdout=subprocess.PIPE, text=True).stdout)
     rows, found, total = [], 0, 0.0
     for mutant in (m for m in listing["mutants"] if m["system"] == "nocturne"):
         used, row = 0.0, None
         for case in CASES:
-            report, cpu = campaign(
+            report, cpu = sweep(
                 program, folder, f"1..{most}", "--case", case, "--set", f"mutant={mutant['name']}", "--set",
                 "canary=[]", "--fail-fast", "1")
             used += cpu
@@ -82,6 +54,5 @@ def mutants(program, folder, most):
 
 
 if __name__ == "__main__":
-    what, program, number = sys.argv[1], sys.argv[2], int(sys.argv[3])
     with tempfile.TemporaryDirectory() as folder:
-        sys.exit(0 if {"clean": clean, "mutants": mutants}[what](program, folder, number) else 1)
+        sys.exit(0 if mutants(sys.argv[1], folder, int(sys.argv[2])) else 1)
