@@ -1,10 +1,10 @@
 import Catalog
-import Registration
 import Classics
 import Commands
 import Determinism
 import Diagnostics
 import NocturneLedger
+import Registration
 import Scenarios
 
 /// One parser under random input: whatever the bytes, it must give a value or an error.

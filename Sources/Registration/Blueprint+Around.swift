@@ -3,10 +3,10 @@ import Cryptography
 import Determinism
 import Faults
 import Machine
+import Outcomes
 import Scenarios
 import Simulation
 import TemporalLogic
-import Traces
 
 extension Blueprint {
   /// A cluster with nothing but what the schedule of a scenario lets happen.

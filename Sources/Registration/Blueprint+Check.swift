@@ -4,10 +4,10 @@ import Determinism
 public import Faults
 public import Machine
 public import ModelChecking
+public import Outcomes
 public import Scenarios
 import Simulation
 public import TemporalLogic
-public import Traces
 
 /// What keeps a scenario from being explored.
 public struct CheckObstacle: Error, Hashable, Sendable {

@@ -1,6 +1,6 @@
 import ClusterModel
 public import ModelChecking
-public import Traces
+public import Outcomes
 
 /// A model that is part of the program, as `check` knows it.
 public struct ModelEntry: Sendable {

@@ -1,8 +1,8 @@
 import ClusterModel
 import Determinism
 import ModelChecking
+import Outcomes
 import TemporalLogic
-import Traces
 
 /// One check of one model: its searches, and what they found as a record.
 struct ModelRun<Model: CompiledModel> {

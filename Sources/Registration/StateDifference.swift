@@ -1,4 +1,4 @@
-public import Traces
+public import Outcomes
 
 /// What a step did to a node's state, told where the state differs.
 ///

@@ -3,10 +3,10 @@ public import Cryptography
 public import Determinism
 public import Faults
 public import Machine
+public import Outcomes
 public import Scenarios
 public import Simulation
 public import TemporalLogic
-public import Traces
 
 /// A system as scenarios know it: its schema, and how one seed of a scenario runs.
 public struct SystemEntry: Sendable {

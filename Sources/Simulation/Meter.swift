@@ -1,6 +1,6 @@
 public import Determinism
 public import Machine
-public import Traces
+public import Outcomes
 
 /// Turns milestones into load and latency figures. A milestone that a request has passed already, as a client
 /// may tell that boots from its log, counts once.

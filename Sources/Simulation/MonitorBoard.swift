@@ -1,7 +1,7 @@
 import Determinism
 public import Machine
+import Outcomes
 public import TemporalLogic
-import Traces
 
 /// What judges the properties of a run, and what it has found.
 @usableFromInline

@@ -1,5 +1,5 @@
 public import Faults
-public import Traces
+public import Outcomes
 
 /// What a run did and why, event by event; engines keep it on request only.
 public struct RunJournal: Sendable {

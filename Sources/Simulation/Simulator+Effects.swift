@@ -2,8 +2,8 @@ import Cryptography
 public import Determinism
 public import Faults
 public import Machine
+public import Outcomes
 public import TemporalLogic
-public import Traces
 
 extension Simulator {
   /// Carries out one effect of a node.

@@ -2,8 +2,8 @@ import Cryptography
 import Determinism
 public import Faults
 import Machine
+public import Outcomes
 import TemporalLogic
-public import Traces
 
 extension Simulator {
   /// What the run was.

@@ -2,8 +2,8 @@ public import Cryptography
 public import Determinism
 import Faults
 public import Machine
+public import Outcomes
 public import TemporalLogic
-public import Traces
 
 /// One seeded run of a cluster against a network, stores and a fault plan, with monitors on.
 ///

@@ -1,6 +1,6 @@
 public import Faults
 import Machine
-public import Traces
+public import Outcomes
 
 /// What a run counts besides its trace.
 @usableFromInline

@@ -1,6 +1,6 @@
 public import Cryptography
 public import Determinism
-import Traces
+import Outcomes
 
 /// Digests the events of a run as they happen.
 ///

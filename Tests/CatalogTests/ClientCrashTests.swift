@@ -4,7 +4,7 @@ import Scenarios
 import TemporalLogic
 @testable import NocturneRegistration
 import Testing
-import Traces
+import Outcomes
 
 @testable import Registration
 

@@ -1,13 +1,13 @@
 import Catalog
-import Registration
 import Cryptography
 import Determinism
 import Diagnostics
+import NocturneRegistration
+import Outcomes
+import Registration
 import Scenarios
 import TemporalLogic
-import NocturneRegistration
 import Testing
-import Traces
 
 /// What scenario files say of stores, clocks and the network reaches runs of the ledger.
 @Suite("Environment faults of scenarios")

@@ -3,11 +3,11 @@ import Determinism
 import Diagnostics
 import Faults
 import Machine
+import Outcomes
 import Registration
 import Scenarios
 import Simulation
 import Testing
-import Traces
 
 /// Flooding: node 0 starts a rumour, and every node passes it on once.
 private enum Gossip: System {

@@ -1,9 +1,9 @@
 import Diagnostics
 import FoundationEssentials
 import NocturneLedger
+import NocturneRegistration
 import Scenarios
 import TemporalLogic
-import NocturneRegistration
 import Testing
 
 @testable import Registration

@@ -2,11 +2,11 @@ import Cryptography
 import Determinism
 import Diagnostics
 import Faults
+import NocturneRegistration
+import Outcomes
 import Scenarios
 import TemporalLogic
-import NocturneRegistration
 import Testing
-import Traces
 
 @testable import Registration
 

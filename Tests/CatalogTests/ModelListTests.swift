@@ -1,10 +1,10 @@
 import Catalog
-import Registration
 import Determinism
 import ModelChecking
+import Outcomes
+import Registration
 import TemporalLogic
 import Testing
-import Traces
 
 @Suite("Models of the catalog")
 struct ModelListTests {

@@ -1,11 +1,11 @@
 import Diagnostics
 import FoundationEssentials
 import NocturneLedger
+import NocturneRegistration
+import Outcomes
 import Scenarios
 import TemporalLogic
-import NocturneRegistration
 import Testing
-import Traces
 
 @testable import Registration
 

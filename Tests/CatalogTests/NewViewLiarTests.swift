@@ -1,9 +1,9 @@
 import Diagnostics
+import NocturneRegistration
+import Outcomes
 import Scenarios
 import TemporalLogic
-import NocturneRegistration
 import Testing
-import Traces
 
 @testable import Registration
 

@@ -2,10 +2,10 @@ import Classics
 import Determinism
 import Faults
 import Machine
+import Outcomes
 import Simulation
 import TemporalLogic
 import Testing
-import Traces
 
 @Suite("Agreement in the three-phase exchange")
 struct AgreementTests {

@@ -3,9 +3,9 @@ import Cryptography
 import Determinism
 import Faults
 import Machine
+import Outcomes
 import Simulation
 import Testing
-import Traces
 
 @Suite("PHOLD and the idle cluster")
 struct PholdTests {

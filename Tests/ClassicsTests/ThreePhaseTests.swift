@@ -3,10 +3,10 @@ import Cryptography
 import Determinism
 import Faults
 import Machine
+import Outcomes
 import Simulation
 import TemporalLogic
 import Testing
-import Traces
 
 @Suite("The three-phase exchange")
 struct ThreePhaseTests {

@@ -1,6 +1,6 @@
+import Outcomes
 import Reporting
 import Testing
-import Traces
 
 @testable import Commands
 

@@ -1,8 +1,8 @@
-import Registration
 import Determinism
 import Diagnostics
 import FoundationEssentials
 import ModelChecking
+import Registration
 import Testing
 
 @testable import Commands

@@ -1,7 +1,7 @@
 import Catalog
-import Registration
 import Determinism
 import Diagnostics
+import Registration
 import Scenarios
 import Testing
 

@@ -1,12 +1,12 @@
 import Catalog
-import Registration
 import Determinism
 import Diagnostics
+import Outcomes
+import Registration
 import Scenarios
 import Simulation
 import TemporalLogic
 import Testing
-import Traces
 
 @testable import Commands
 

@@ -3,10 +3,10 @@ import Determinism
 import Faults
 import Machine
 import NocturneLedger
+import Outcomes
 import Simulation
 import TemporalLogic
 import Testing
-import Traces
 
 /// A run of the ledger in the simulator, with a record of what a scenario cannot look at.
 ///

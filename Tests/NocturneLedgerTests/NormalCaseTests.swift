@@ -3,10 +3,10 @@ import Determinism
 import Faults
 import Machine
 import NocturneLedger
+import Outcomes
 import Simulation
 import TemporalLogic
 import Testing
-import Traces
 
 @Suite("The normal case")
 struct NormalCaseTests {

@@ -2,9 +2,9 @@ import Cryptography
 import Determinism
 import Machine
 import NocturneLedger
+import Outcomes
 import TemporalLogic
 import Testing
-import Traces
 
 /// Replicas that lag, and what they forget.
 @Suite("State transfer and forgetting")

@@ -2,8 +2,8 @@ import Cryptography
 import Determinism
 import Machine
 import NocturneLedger
+import Outcomes
 import Testing
-import Traces
 
 /// Clusters whose primaries fail.
 @Suite("Changes of view")

@@ -1,7 +1,7 @@
 import Diagnostics
+import Outcomes
 import TemporalLogic
 import Testing
-import Traces
 
 @testable import Reporting
 

@@ -1,6 +1,6 @@
 import Determinism
+import Outcomes
 import TemporalLogic
-import Traces
 
 @testable import Reporting
 

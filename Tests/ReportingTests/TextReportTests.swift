@@ -1,6 +1,6 @@
+import Outcomes
 import TemporalLogic
 import Testing
-import Traces
 
 @testable import Reporting
 

@@ -1,10 +1,10 @@
 import Determinism
 import Diagnostics
 import Faults
+import Outcomes
 import Scenarios
 import TemporalLogic
 import Testing
-import Traces
 
 @Suite("A valid file gives scenarios with every default filled in")
 struct ScenarioTests {

@@ -1,6 +1,6 @@
 import Determinism
+import Outcomes
 import Testing
-import Traces
 
 @testable import Scenarios
 

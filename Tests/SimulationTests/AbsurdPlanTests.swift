@@ -1,9 +1,9 @@
 import Determinism
 import Faults
 import Machine
+import Outcomes
 import Simulation
 import Testing
-import Traces
 
 /// Random plans with parameters that nobody means: no run may trap or run away, and all keep count.
 @Suite("Absurd plans")

@@ -1,10 +1,10 @@
 import Determinism
 import Faults
 import Machine
+import Outcomes
 import Simulation
 import TemporalLogic
 import Testing
-import Traces
 
 /// Everything that can go wrong at once, in a small system of five toys that talk, choose, work,
 /// write and forget.

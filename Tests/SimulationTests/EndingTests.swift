@@ -2,10 +2,10 @@ import Cryptography
 import Determinism
 import Faults
 import Machine
+import Outcomes
 import Simulation
 import TemporalLogic
 import Testing
-import Traces
 
 @Suite("Ends of runs")
 struct EndingTests {

@@ -1,11 +1,11 @@
 import Determinism
 import Faults
 import Machine
+import Outcomes
 import Simulation
 import Synchronization
 import TemporalLogic
 import Testing
-import Traces
 
 @Suite("The second phase")
 struct HealingTests {

@@ -1,9 +1,9 @@
 import Determinism
 import Faults
 import Machine
+import Outcomes
 import Simulation
 import Testing
-import Traces
 
 /// Each test draws what the link must have drawn, from the same stream in the documented order.
 @Suite("Links")

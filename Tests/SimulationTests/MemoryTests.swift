@@ -1,9 +1,9 @@
 import Determinism
 import Machine
+import Outcomes
 import Simulation
 import TemporalLogic
 import Testing
-import Traces
 
 /// What a run says that it held.
 @Suite("Memory")

@@ -1,10 +1,10 @@
 import Determinism
 import Faults
 import Machine
+import Outcomes
 import Simulation
 import TemporalLogic
 import Testing
-import Traces
 
 @Suite("Cores and queues")
 struct ProcessorTests {

@@ -2,9 +2,9 @@ import Cryptography
 import Determinism
 import Faults
 import Machine
+import Outcomes
 import Simulation
 import Testing
-import Traces
 
 @Suite("Schedules")
 struct ScheduleTests {

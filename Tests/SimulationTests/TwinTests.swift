@@ -1,9 +1,9 @@
 import Determinism
 import Faults
 import Machine
+import Outcomes
 import Simulation
 import Testing
-import Traces
 
 @Suite("Doubled nodes")
 struct TwinTests {

@@ -25,18 +25,18 @@ enum ImportTable {
     Row(tier: 2, target: "Machine", imports: ["Cryptography", "DerivingMacros"]),
     Row(tier: 2, target: "ModelChecking", imports: ["TemporalLogic"], system: ["Synchronization"]),
     Row(tier: 3, target: "Faults", imports: ["Machine"]),
-    Row(tier: 3, target: "Traces", imports: ["Machine", "TemporalLogic"]),
-    Row(tier: 4, target: "Simulation", imports: ["Faults", "TemporalLogic", "Traces"]),
+    Row(tier: 3, target: "Outcomes", imports: ["Machine", "TemporalLogic"]),
+    Row(tier: 4, target: "Simulation", imports: ["Faults", "TemporalLogic", "Outcomes"]),
     Row(
-      tier: 4, target: "ClusterModel", imports: ["Faults", "ModelChecking", "Traces"],
+      tier: 4, target: "ClusterModel", imports: ["Faults", "ModelChecking", "Outcomes"],
       system: ["Synchronization"]),
-    Row(tier: 4, target: "TLAModel", imports: ["TLAPlus", "ModelChecking", "Traces"]),
+    Row(tier: 4, target: "TLAModel", imports: ["TLAPlus", "ModelChecking", "Outcomes"]),
     Row(tier: 4, target: "NocturneLedger", imports: ["Faults", "TemporalLogic"]),
     Row(
-      tier: 5, target: "Scenarios", imports: ["Faults", "Traces", "CFYAML"],
+      tier: 5, target: "Scenarios", imports: ["Faults", "Outcomes", "CFYAML"],
       system: ["FoundationEssentials"]),
     Row(
-      tier: 5, target: "Reporting", imports: ["Traces", "CSQLite", "CZlib"],
+      tier: 5, target: "Reporting", imports: ["Outcomes", "CSQLite", "CZlib"],
       system: ["FoundationEssentials"]),
     Row(
       tier: 6, target: "Registration",

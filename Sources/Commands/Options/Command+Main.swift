@@ -1,6 +1,6 @@
 public import Catalog
-public import Registration
 import Diagnostics
+public import Registration
 import Reporting
 
 extension Command {

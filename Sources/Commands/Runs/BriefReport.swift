@@ -1,5 +1,5 @@
+import Outcomes
 import TemporalLogic
-import Traces
 
 /// What `run --quiet` prints: the lines that programs look for, and nothing else.
 enum BriefReport {

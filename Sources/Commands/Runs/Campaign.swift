@@ -1,10 +1,10 @@
-import Registration
 import Cryptography
 import Determinism
 import Diagnostics
+import Outcomes
+import Registration
 import Scenarios
 import Simulation
-import Traces
 
 /// The seeds of one case, run on several threads; what comes out does not depend on how many.
 struct Campaign: Sendable {

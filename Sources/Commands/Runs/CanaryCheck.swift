@@ -1,8 +1,8 @@
-import Registration
 import Determinism
+import Outcomes
+import Registration
 import Scenarios
 import TemporalLogic
-import Traces
 
 /// Runs what is known to fail, through the same judgement as everything else: a checker that nobody has
 /// seen catch anything proves nothing.

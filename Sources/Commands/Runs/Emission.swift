@@ -1,11 +1,11 @@
 import CPlatform
-import Simulation
-import Registration
 import Determinism
 import Diagnostics
+import Outcomes
+import Registration
 import Reporting
 import Scenarios
-import Traces
+import Simulation
 
 /// What `run --emit` prints in place of a report, for programs that compare runs.
 struct Emission {

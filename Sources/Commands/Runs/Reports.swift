@@ -1,8 +1,8 @@
 import Cryptography
 import Determinism
+import Outcomes
 import Registration
 import Scenarios
-import Traces
 
 // From what a scenario says to what a report is made of.
 

@@ -1,8 +1,8 @@
+import Outcomes
 import Registration
 import Scenarios
 import Simulation
 import TemporalLogic
-import Traces
 
 extension RunInput {
   /// Violations later than this are not explained: the journal would fill the memory.

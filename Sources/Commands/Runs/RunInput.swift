@@ -1,7 +1,7 @@
-import Registration
 import Cryptography
 import Determinism
 import Diagnostics
+import Registration
 import Reporting
 import Scenarios
 

@@ -1,10 +1,10 @@
-import Registration
 import Cryptography
 import Determinism
 import Diagnostics
+import Outcomes
+import Registration
 import Reporting
 import Scenarios
-import Traces
 
 /// One scenario of `run`: its campaigns, its verification and its files.
 struct ScenarioRun {

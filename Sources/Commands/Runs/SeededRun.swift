@@ -1,9 +1,9 @@
 import Diagnostics
 import Faults
+import Outcomes
 import Registration
 import Scenarios
 import Simulation
-import Traces
 
 /// One seed of a case: what it draws, and then its run.
 struct SeededRun: Sendable {

@@ -1,11 +1,11 @@
 import Cryptography
 import Determinism
 import Diagnostics
+import Outcomes
 import Registration
 import Reporting
 import Scenarios
 import Simulation
-import Traces
 
 /// Runs everything a second time in a process of its own, and compares.
 ///

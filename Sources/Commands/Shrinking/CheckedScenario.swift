@@ -1,11 +1,11 @@
 import Cryptography
 import Determinism
 import Faults
+import Outcomes
 import Registration
 import Scenarios
 import Simulation
 import TemporalLogic
-import Traces
 
 /// A path that a search has found, as a scenario that a simulation replays.
 struct CheckedScenario {

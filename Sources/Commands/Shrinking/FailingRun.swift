@@ -1,9 +1,9 @@
 import Faults
+import Outcomes
 import Registration
 import Scenarios
 import Simulation
 import TemporalLogic
-import Traces
 
 /// A run that violates a property, or leaves open at its end what the property demands, and what it was
 /// made of.

@@ -1,9 +1,9 @@
-import Registration
 import Determinism
 import Faults
+import Outcomes
+import Registration
 import Scenarios
 import Simulation
-import Traces
 
 /// The nodes of a run that may lie and do not: that nobody takes them at their word may be all that it needs.
 struct IdleLiars {

@@ -1,10 +1,10 @@
 import Determinism
 import Faults
 import Machine
+import Outcomes
 import Registration
 import Scenarios
 import Simulation
-import Traces
 
 /// The steps of a scripted run as a scenario file says them to a person.
 struct ScheduleText {

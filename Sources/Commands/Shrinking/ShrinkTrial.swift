@@ -1,11 +1,11 @@
 import Cryptography
 import Diagnostics
 import Faults
+import Outcomes
 import Registration
 import Scenarios
 import Simulation
 import TemporalLogic
-import Traces
 
 /// Runs candidates and counts them.
 struct ShrinkTrial {

@@ -1,10 +1,10 @@
 import Determinism
 import Faults
+import Outcomes
 import Registration
 import Scenarios
 import Simulation
 import TemporalLogic
-import Traces
 
 /// Makes a failing run smaller, step by step, as long as the same property stays violated.
 ///

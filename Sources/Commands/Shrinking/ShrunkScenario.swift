@@ -1,8 +1,8 @@
-import Registration
 import Determinism
+import Outcomes
+import Registration
 import Scenarios
 import TemporalLogic
-import Traces
 
 /// A scripted run as a scenario file that a person can read and edit: one that was shrunk, or that was found by a search of
 /// all runs.

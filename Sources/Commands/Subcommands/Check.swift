@@ -1,11 +1,11 @@
 import Catalog
-import Registration
 import Determinism
 import Diagnostics
 import ModelChecking
+import Outcomes
+import Registration
 import Reporting
 import TemporalLogic
-import Traces
 
 extension Subcommand {
   static let check = Subcommand(

@@ -1,7 +1,7 @@
-import Registration
 import Determinism
 import Diagnostics
 import ModelChecking
+import Registration
 import Reporting
 import Synchronization
 

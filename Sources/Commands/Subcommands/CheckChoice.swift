@@ -1,6 +1,6 @@
-import Registration
-import ModelChecking
 import Diagnostics
+import ModelChecking
+import Registration
 
 /// What a command line says of a model, held against what the model has.
 struct CheckChoice {

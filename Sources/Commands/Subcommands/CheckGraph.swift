@@ -1,6 +1,6 @@
-import Registration
 import Determinism
 import ModelChecking
+import Registration
 
 /// The states of a model as a graph in the DOT language of Graphviz, breadth first from the initial ones.
 struct CheckGraph {

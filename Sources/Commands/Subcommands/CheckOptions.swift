@@ -1,5 +1,5 @@
-import Registration
 import ModelChecking
+import Registration
 
 /// Options of a check that are about something else than what is checked, or about another way to do it.
 enum CheckOptions {

@@ -1,7 +1,7 @@
-import Registration
 import Determinism
 import Diagnostics
 import ModelChecking
+import Registration
 import Reporting
 
 /// Where a check puts what memory has no room for, as a command line says it.

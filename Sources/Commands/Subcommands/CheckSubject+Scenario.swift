@@ -3,10 +3,10 @@ import Cryptography
 import Diagnostics
 import Faults
 import ModelChecking
+import Outcomes
 import Registration
 import Scenarios
 import TemporalLogic
-import Traces
 
 extension CheckSubject {
   /// A scenario, with what its `check:` says.

@@ -1,9 +1,9 @@
 import Diagnostics
 import Faults
 import ModelChecking
+import Outcomes
 import Registration
 import TemporalLogic
-import Traces
 
 /// What is checked, as a command line says it.
 struct CheckSubject {

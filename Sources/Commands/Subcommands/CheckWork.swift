@@ -1,9 +1,9 @@
-import Registration
 import Determinism
 import Diagnostics
 import ModelChecking
+import Outcomes
+import Registration
 import Reporting
-import Traces
 
 /// Why something was not checked.
 struct CheckRefusal: Error {

@@ -1,6 +1,6 @@
-import Scenarios
-import Registration
 import Diagnostics
+import Registration
+import Scenarios
 import TemporalLogic
 
 extension Subcommand {

@@ -1,6 +1,6 @@
 import Catalog
-import Registration
 import ModelChecking
+import Registration
 import Reporting
 
 extension Listing {

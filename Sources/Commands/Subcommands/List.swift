@@ -1,6 +1,6 @@
 import Catalog
-import Registration
 import Diagnostics
+import Registration
 import Reporting
 import Scenarios
 import TemporalLogic

@@ -1,5 +1,5 @@
-import Registration
 import Diagnostics
+import Registration
 import Reporting
 import TemporalLogic
 

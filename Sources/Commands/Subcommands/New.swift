@@ -1,5 +1,5 @@
-import Registration
 import Diagnostics
+import Registration
 
 extension Subcommand {
   static let new = Subcommand(
@@ -84,7 +84,7 @@ enum NewName {
     "Any", "Protocol", "Self", "Swift", "Testing", "Type",
     "Benchmarks", "Catalog", "Classics", "Commands", "Cryptography", "Determinism", "Diagnostics",
     "Faults",
-    "Machine", "NocturneLedger", "Reporting", "Scenarios", "Simulation", "TemporalLogic", "Traces",
+    "Machine", "NocturneLedger", "Reporting", "Scenarios", "Simulation", "TemporalLogic", "Outcomes",
   ]
 
   private static func isLowercase(_ byte: UInt8) -> Bool { (0x61...0x7A).contains(byte) }

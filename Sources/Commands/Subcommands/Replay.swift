@@ -1,11 +1,11 @@
-import Registration
 import Cryptography
 import Determinism
 import Diagnostics
+import Outcomes
+import Registration
 import Reporting
 import Scenarios
 import Simulation
-import Traces
 
 extension Subcommand {
   static let replay = Subcommand(

@@ -1,9 +1,9 @@
-import Registration
 import Determinism
 import Diagnostics
+import Outcomes
+import Registration
 import Reporting
 import Scenarios
-import Traces
 
 extension Subcommand {
   static let run = Subcommand(

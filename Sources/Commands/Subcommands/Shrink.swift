@@ -1,10 +1,10 @@
-import Registration
 import Determinism
 import Diagnostics
+import Outcomes
+import Registration
 import Reporting
 import Scenarios
 import TemporalLogic
-import Traces
 
 extension Subcommand {
   static let shrink = Subcommand(

@@ -1,4 +1,4 @@
-public import Traces
+public import Outcomes
 
 /// `figures.csv`: every figure of every case, one a row.
 public enum FigureTable {

@@ -1,5 +1,5 @@
 import Determinism
-public import Traces
+public import Outcomes
 
 /// The folder of a result: where it stands and what is in it, for someone else to write.
 public struct ResultFolder: Sendable {

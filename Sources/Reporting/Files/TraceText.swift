@@ -1,4 +1,4 @@
-public import Traces
+public import Outcomes
 
 /// The forms of a trace for people and for programs that read lines.
 public enum TraceText {

@@ -1,6 +1,6 @@
 public import Diagnostics
+public import Outcomes
 import TemporalLogic
-public import Traces
 
 /// What `check` says of its work, as JSON and in words.
 public struct CheckDocument: Sendable {

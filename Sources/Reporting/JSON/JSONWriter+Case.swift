@@ -1,6 +1,6 @@
 import Determinism
+import Outcomes
 import TemporalLogic
-import Traces
 
 extension JSONWriter {
   /// The members of a case, in the order that is promised; what was added later comes last.

@@ -1,6 +1,6 @@
 import Determinism
 public import Diagnostics
-public import Traces
+public import Outcomes
 
 /// The JSON document of `run` and `replay`, and `result.json`.
 public struct RunDocument: Sendable {

@@ -1,5 +1,5 @@
+import Outcomes
 import TemporalLogic
-import Traces
 
 extension CheckDocument {
   /// What was found out, in words: always the same for the same model, whatever it took.

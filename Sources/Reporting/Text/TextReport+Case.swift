@@ -1,5 +1,5 @@
 import Determinism
-import Traces
+import Outcomes
 
 // One case in full.
 extension TextReport {

@@ -1,4 +1,4 @@
-import Traces
+import Outcomes
 
 // Why a property was violated: the causal past of the violation.
 extension TextReport {

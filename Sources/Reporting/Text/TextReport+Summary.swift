@@ -1,5 +1,5 @@
 import Determinism
-import Traces
+import Outcomes
 
 // One line per case, for reports of several.
 extension TextReport {

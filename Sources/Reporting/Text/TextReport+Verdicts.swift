@@ -1,5 +1,5 @@
+import Outcomes
 import TemporalLogic
-import Traces
 
 // The verdicts of a case: a line to search for each, and indented below it what there is to know.
 extension TextReport {

@@ -1,6 +1,6 @@
 import Determinism
+public import Outcomes
 import TemporalLogic
-public import Traces
 
 /// The outcome of a scenario as text: `report.txt`, and what the terminal shows.
 ///

@@ -1,5 +1,5 @@
 import Faults
-import Traces
+import Outcomes
 
 extension SystemSchema {
   /// The figures that every run has.

@@ -1,5 +1,5 @@
+public import Outcomes
 public import TemporalLogic
-public import Traces
 
 /// What a scenario says will come out.
 public struct ScenarioExpectation: Hashable, Sendable {

@@ -1,5 +1,5 @@
+import Outcomes
 import TemporalLogic
-import Traces
 
 /// How expectations are read.
 enum ExpectationKinds {

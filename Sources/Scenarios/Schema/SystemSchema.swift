@@ -1,6 +1,6 @@
 public import Determinism
+public import Outcomes
 public import TemporalLogic
-public import Traces
 
 /// What a system offers to scenario files: the names that may stand in them, and their defaults.
 ///

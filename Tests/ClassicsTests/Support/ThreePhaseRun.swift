@@ -3,9 +3,9 @@ import Cryptography
 import Determinism
 import Faults
 import Machine
+import Outcomes
 import Simulation
 import TemporalLogic
-import Traces
 
 /// A run of the three-phase exchange that is over.
 struct ThreePhaseRun {

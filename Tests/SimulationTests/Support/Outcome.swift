@@ -2,9 +2,9 @@ import Cryptography
 import Determinism
 import Faults
 import Machine
+import Outcomes
 import Simulation
 import TemporalLogic
-import Traces
 
 /// A run that is over.
 struct Outcome<N: Node> {

@@ -2,9 +2,9 @@ import Cryptography
 import Determinism
 import Faults
 import Machine
+import Outcomes
 import Simulation
 import TemporalLogic
-import Traces
 
 extension ToyNode: Forging {
   /// Numbers above a thousand are badly signed.

@@ -1,7 +1,7 @@
 import Determinism
+import Outcomes
 import TemporalLogic
 import Testing
-import Traces
 
 @Suite("Why a property was violated")
 struct CausalPastTests {

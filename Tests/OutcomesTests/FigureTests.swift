@@ -2,7 +2,7 @@ import Determinism
 import TemporalLogic
 import Testing
 
-@testable import Traces
+@testable import Outcomes
 
 @Suite("Figures")
 struct FigureTests {

@@ -1,6 +1,6 @@
 import Determinism
+import Outcomes
 import TemporalLogic
-import Traces
 
 /// Makes records of a made-up system with two properties and two stages.
 struct RandomRecords {

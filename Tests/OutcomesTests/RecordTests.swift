@@ -1,5 +1,5 @@
+import Outcomes
 import Testing
-import Traces
 
 @Suite("Records and reports of runs")
 struct RecordTests {

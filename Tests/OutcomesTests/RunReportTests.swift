@@ -1,7 +1,7 @@
 import Determinism
+import Outcomes
 import TemporalLogic
 import Testing
-import Traces
 
 @Suite("Outcomes")
 struct RunReportTests {
