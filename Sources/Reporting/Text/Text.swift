@@ -8,6 +8,7 @@ enum Text {
 
   /// Text in one line that cannot disturb a terminal: what does not print shows as U+FFFD.
   static func printable(_ text: String) -> String {
+    if text.utf8.allSatisfy({ $0 >= 32 && $0 < 127 }) { return text }
     var result = String.UnicodeScalarView()
     for scalar in text.unicodeScalars {
       switch scalar.properties.generalCategory {

@@ -38,15 +38,21 @@ final class ObjectReader {
   }
 
   /// Whether the field is given.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
   func has<Value>(_ field: Field<Value>) -> Bool { node[field.name] != nil }
 
   /// Where the field's value stands, or the mapping if it is left out.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
   func place<Value>(of field: Field<Value>) -> Place { node[field.name]?.place ?? node.place }
 
   /// The value of a field, its default if it is left out or wrong.
   subscript<Value>(field: Field<Value>) -> Value { read(field).value }
 
   /// The value of a field, and whether it is the author's own and right.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
   func read<Value>(_ field: Field<Value>) -> (value: Value, isGiven: Bool) {
     unread.removeAll { $0 == field.name }
     let mark = reading.settings.count
@@ -68,6 +74,8 @@ final class ObjectReader {
     }
   }
 
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
   private func standIn<Value>(_ field: Field<Value>) -> Value {
     switch field.absent {
     case .text(let text):
@@ -85,6 +93,8 @@ final class ObjectReader {
   }
 
   /// Adds the value of a field that was left out and is computed from others.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
   func note<Value>(_ field: Field<Value>, _ text: String) {
     let mark = reading.settings.count
     reading.within(field.name) { reading.note(text) }
@@ -92,6 +102,8 @@ final class ObjectReader {
   }
 
   /// Adds the value of a field of a field, which was left out and is computed from others.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
   func note<Outer, Value>(_ outer: Field<Outer>, _ field: Field<Value>, _ text: String) {
     let mark = reading.settings.count
     reading.within(outer.name) { reading.within(field.name) { reading.note(text) } }

@@ -111,6 +111,8 @@ final class Reading {
   }
 
   /// Reads a node as a kind of value; `$name` stands for a value of `let:`.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
   func read<Value>(_ kind: Kind<Value>, _ node: YAMLNode) -> Value? {
     let outer = origin
     defer { origin = outer }
@@ -131,6 +133,8 @@ final class Reading {
   }
 
   /// Reads a default of a field table.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
   func readDefault<Value>(_ kind: Kind<Value>, _ text: String) -> Value? {
     YAMLNode(standard: text).flatMap { read(kind, $0) }
   }
@@ -153,6 +157,8 @@ final class Reading {
   func giveBack(_ list: [Named<String>]) { settings += list }
 
   /// Reads something whose settings are said in one text.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
   func summarised<Value>(as text: String, _ body: () -> Value) -> Value {
     let mark = settings.count
     let value = body()
@@ -162,6 +168,8 @@ final class Reading {
   }
 
   /// Reads something below the field being read.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
   func within<Value>(_ name: String, _ body: () -> Value) -> Value {
     path.append(name)
     defer { path.removeLast() }
@@ -169,6 +177,8 @@ final class Reading {
   }
 
   /// Reads something that is to leave neither findings nor settings.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
   func quietly<Value>(_ body: () -> Value) -> Value {
     quiet += 1
     defer { quiet -= 1 }

@@ -19,11 +19,15 @@ struct Field<Value: Sendable>: AnyField {
   let about: String
 
   /// A field whose default is a text of its kind.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
   init(_ name: String, _ kind: Kind<Value>, _ text: String, _ about: String) {
     self.init(name, kind, absent: .text(text), about)
   }
 
   /// A field.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
   init(_ name: String, _ kind: Kind<Value>, absent: Absent, _ about: String) {
     self.name = name
     self.kind = kind
@@ -53,6 +57,8 @@ protocol AnyField: Sendable {
 
 extension Field where Value: ExpressibleByNilLiteral {
   /// A field that may stay unset.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
   static func optional<Wrapped: Sendable>(
     _ name: String, _ kind: Kind<Wrapped>, saying: String, _ about: String
   ) -> Field where Value == Wrapped? {

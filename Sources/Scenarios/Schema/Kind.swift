@@ -2,6 +2,8 @@
 ///
 /// Reading reports what is wrong and then answers nil; the caller goes on with the field's default,
 /// so that all mistakes of a file are found in one go.
+///
+/// Generic functions of reading are never specialised: a copy for each kind of value makes the build much longer.
 struct Kind<Value: Sendable>: Sendable {
   /// For hints, the JSON Schema and the reference.
   let shape: Shape
@@ -13,6 +15,8 @@ struct Kind<Value: Sendable>: Sendable {
 
 extension Kind {
   /// A value written as one text.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
   static func scalar(
     _ noun: String, example: String, pattern: String? = nil,
     parse: @escaping @Sendable (String, Reading) throws(Malformed) -> Value,
@@ -22,6 +26,8 @@ extension Kind {
     return Kind(shape: shape, read: { Self.readScalar($0, $1, shape, parse) }, write: write)
   }
 
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
   static func readScalar(
     _ node: YAMLNode, _ reading: Reading, _ shape: Shape,
     _ parse: (String, Reading) throws(Malformed) -> Value
@@ -39,6 +45,8 @@ extension Kind {
   }
 
   /// A number with a unit.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
   static func quantity(
     _ dimension: Dimension, make: @escaping @Sendable (Int64) -> Value,
     write: @escaping @Sendable (Value) -> String
@@ -57,6 +65,8 @@ extension Kind {
   }
 
   /// One of the words of an enumeration.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
   static func word(_ noun: String) -> Kind
   where Value: CaseIterable & RawRepresentable<String> {
     let words = Value.allCases.map(\.rawValue)
@@ -91,6 +101,8 @@ extension Kind where Value == String {
 
 extension Kind {
   /// A list of values, or one value standing for a list of itself where that reads better.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
   static func list<Item: Sendable>(
     of item: Kind<Item>, most: Int = 10_000, allowsSingle: Bool = false
   ) -> Kind where Value == [Item] {
@@ -127,6 +139,8 @@ extension Kind {
   /// - Parameters:
   ///   - key: What the names are, in the plural.
   ///   - check: Says what is wrong with a name.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
   static func map<Item: Sendable>(
     from key: String, to item: Kind<Item>,
     check: @escaping @Sendable (YAMLEntry, Reading) -> Bool = { $1.checkName($0) }
@@ -150,6 +164,8 @@ extension Kind {
   }
 
   /// A mapping with known fields.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
   static func object(
     _ name: String, _ fields: [any AnyField],
     make: @escaping @Sendable (ObjectReader) -> Value
