@@ -24,6 +24,9 @@ public struct Behaviour<N: Forging>: Canonical {
     case censor(NodeSet)
     /// Builds what only the system can.
     case forge(N.Forgery)
+    /// Sends each receiver another version of a message, or all versions: those of
+    /// `Forging.constructions` with the same type, view and slot.
+    case equivocate
   }
 
   /// The behaviour's number in the run, by which its lies are counted.
@@ -73,7 +76,7 @@ public struct Behaviour<N: Forging>: Canonical {
       act = .forge(forgery)
       if !isAdmitted, case .received(_, let sender) = input { deeds.withhold(from: [sender]) }
       return isAdmitted
-    case .silent, .delay, .badSignature: break  // They wait for what the node says.
+    case .silent, .delay, .badSignature, .equivocate: break  // They wait for what the node says.
     }
     return true
   }
@@ -127,7 +130,28 @@ public struct Behaviour<N: Forging>: Canonical {
     case .forge(var forgery):
       forgery.rewrite(&deeds, after: input, at: node, among: colluders, &context)
       act = .forge(forgery)
+    case .equivocate: equivocate(&deeds, at: node, &context)
     case .amnesia: break  // It has done its work at the boot.
+    }
+  }
+
+  @_semantics("optimize.sil.specialize.generic.never")
+  private func equivocate(_ deeds: inout Deeds<N.S>, at node: N, _ context: inout Context<N.S>) {
+    deeds.rewrite { departure, deeds in
+      let honest = departure.message
+      let versions = node.constructions(hearing: [], &context).filter {
+        ($0.label, $0.view, $0.slot) == (honest.label, honest.view, honest.slot)
+      }
+      guard versions.count > 1 else {
+        deeds.miss()
+        return [departure]
+      }
+      return departure.receivers.flatMap { receiver in
+        let pick = context.choose(versions.count + 1)
+        return (pick < versions.count ? [versions[pick]] : versions).map {
+          $0 == honest ? departure.to([receiver]) : deeds.forge(departure.to([receiver]), $0)
+        }
+      }
     }
   }
 }

@@ -26,6 +26,11 @@ extension Lying {
   /// Those that every system has, and those that need it to know its own signatures and requests.
   public static var all: [Lying] { [silent, delayTo, replay, badSignature, amnesia, censor] }
 
+  /// Equivocation, for a system that lists what its nodes can construct.
+  public static var equivocate: Lying {
+    Lying(.init("equivocate", about: "sends conflicting messages")) { _ in .equivocate }
+  }
+
   private static var silent: Lying {
     Lying(
       .init(
