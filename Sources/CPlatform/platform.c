@@ -323,3 +323,5 @@ int nocturne_terminal_width(int descriptor) {
   if (ioctl(descriptor, TIOCGWINSZ, &size) != 0) return 0;
   return size.ws_col;
 }
+
+void nocturne_exit(int code) { exit(code); }

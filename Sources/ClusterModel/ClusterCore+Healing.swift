@@ -106,7 +106,7 @@ struct Healing<N: Node> {
       case .observe(let fact, let latch): told.append((fact, latch))
       case .setTimer(let timer, _): start(timer, at: place)
       case .cancelTimer(let timer): stop(timer, at: place)
-      case .forget, .lies: break
+      case .forget, .lies, .measure: break
       }
     }
     facts = core.facts.tell(core.facts.number(told, at: place), to: facts)

@@ -275,6 +275,7 @@ extension ClusterCore {
         let before = seat.stores[Int(store.index)].forgotten
         seat.stores[Int(store.index)].forgotten = max(ticket, before ?? ticket)
       case .observe(let fact, let latch): told.append((fact, latch))
+      case .measure: break
       }
     }
     result.sendCount = UInt32(sendings.count) - result.firstSend

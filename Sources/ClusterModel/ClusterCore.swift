@@ -179,7 +179,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
       effects.contains {
         switch $0 {
         case .write, .forget: true
-        case .send, .broadcast, .lies, .setTimer, .cancelTimer, .observe: false
+        case .send, .broadcast, .lies, .setTimer, .cancelTimer, .observe, .measure: false
         }
       }
     }

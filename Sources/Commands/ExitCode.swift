@@ -1,3 +1,5 @@
+import CPlatform
+
 /// How a command ended, as the shell sees it. Numbers above 2 are those of BSD's `sysexits.h`.
 public enum ExitCode: Int32, CaseIterable, Sendable {
   /// Every expectation was met.
@@ -32,4 +34,9 @@ public enum ExitCode: Int32, CaseIterable, Sendable {
     case .usage: 6
     }
   }
+}
+
+extension ExitCode {
+  /// Ends the process; for the last line of a program.
+  public func exit() -> Never { nocturne_exit(rawValue) }
 }

@@ -7,6 +7,8 @@ struct Cases {
     var name: String
     /// The labels of its values; nil for one without a label.
     var labels: [String?]
+    /// The types of its values.
+    var types: [String]
   }
 
   var all: [Case]
@@ -16,7 +18,8 @@ struct Cases {
       one in
       Case(
         name: one.name.text,
-        labels: one.parameterClause?.parameters.map { $0.firstName?.text } ?? [])
+        labels: one.parameterClause?.parameters.map { $0.firstName?.text } ?? [],
+        types: one.parameterClause?.parameters.map(\.type.trimmedDescription) ?? [])
     }
   }
 }

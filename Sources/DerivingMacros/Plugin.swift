@@ -10,6 +10,7 @@ struct Plugin: PluginProvider {
   func resolveMacro(moduleName: String, typeName: String) throws -> any Macro.Type {
     switch typeName {
     case "CanonicalMacro": CanonicalMacro.self
+    case "FactsMacro": FactsMacro.self
     case "LabelledMacro": LabelledMacro.self
     case "OmissibleMacro": OmissibleMacro.self
     default: throw MacroError("there is no macro \(typeName)")

@@ -85,8 +85,10 @@ extension Forging {
   ) {}
   /// None is known.
   public static func proof(of message: S.Message) -> UInt8? { nil }
-  /// Nobody can tell.
-  public func spoken(_ message: S.Message, _ context: inout Context<S>) -> S.Message? { nil }
+  /// The message itself, if it is among the node's constructions.
+  public func spoken(_ message: S.Message, _ context: inout Context<S>) -> S.Message? {
+    constructions(hearing: [], &context).contains(message) ? message : nil
+  }
   /// Messages are their senders' own.
   public func speaks(_ message: S.Message, for nodes: NodeSet) -> Bool { false }
 }

@@ -49,6 +49,8 @@ public struct Context<S: System>: ~Copyable {
   var buffer: UnsafeMutablePointer<Effect<S>>
   @usableFromInline
   var capacity: Int
+  /// Whether ``measure(_:)`` has an effect; the simulator turns it on.
+  public var takesMetrics = false
   /// The number of effects so far: a mark that ``rewrite(since:_:)`` takes.
   @inlinable
   public var count: Int { used }
@@ -129,8 +131,14 @@ public struct Context<S: System>: ~Copyable {
   /// Tells the properties a fact.
   @inlinable
   @inline(__always)
-  public mutating func observe(_ fact: consuming S.Fact, _ latch: FactChange) {
+  public mutating func observe(_ fact: consuming S.Fact, _ latch: FactChange = .latch) {
     append(.observe(fact, latch))
+  }
+
+  /// Reports something for the figures of a run. Outside the simulator it does nothing.
+  @inlinable
+  public mutating func measure(_ metric: @autoclosure () -> Metric) {
+    if takesMetrics { append(.measure(metric())) }
   }
 
   /// A number from 0 up to, not including, `count`.

@@ -8,14 +8,17 @@ public protocol System: Sendable {
   /// one reference.
   associatedtype Message: Labelled
   /// The names of the timers that its nodes set.
-  associatedtype Timer: Labelled
+  associatedtype Timer: Labelled = Unused
   /// What its nodes write to their stores.
-  associatedtype Record: Labelled
+  associatedtype Record: Labelled = Unused
   /// What its properties speak of, such as `bound(r, s, q, h)`.
   associatedtype Fact: Labelled
 
   /// The stages that a client's request passes, in the order of reports, such as `visible`, `final`.
   static var stages: [String] { get }
+  /// The phases into which the latency of a request divides. The first ends when its slot is proposed, and the
+  /// last when the request completes; nodes report the ends with ``Metric/phase(_:slot:)``.
+  static var phases: [String] { get }
   /// What an observed fact means for load and latency figures, if anything.
   static func milestone(of fact: Fact) -> Milestone?
   /// What a member's stores have kept as it boots, in facts: the word of the stores, and not of the
@@ -30,6 +33,8 @@ public protocol System: Sendable {
 extension System {
   /// No stages: the system serves no requests.
   public static var stages: [String] { [] }
+  /// No phases.
+  public static var phases: [String] { [] }
   /// No milestones.
   public static func milestone(of fact: Fact) -> Milestone? { nil }
   /// No facts.
@@ -97,4 +102,18 @@ public enum Milestone: Hashable, Sendable {
   case reached(request: UInt64, stage: Int, completes: Bool)
   /// It was refused for good.
   case rejected(request: UInt64)
+}
+
+/// What a node reports for the figures of a run. Properties, digests and explorations never see it.
+public enum Metric: Equatable, Sendable {
+  /// Adds to a counter of the node, such as `slots voted for`. Adding 0 makes reports list the node.
+  case count(String, by: UInt32 = 1)
+  /// A request was refused for a reason.
+  case refused(String)
+  /// From now on work waits for a resource of the node, such as `window`; or no longer.
+  case full(String, Bool)
+  /// A slot has ended a phase, given by its position in ``System/phases``.
+  case phase(UInt8, slot: UInt64)
+  /// The node has decided a slot.
+  case decided(slot: UInt64)
 }

@@ -21,6 +21,11 @@ public enum Ledger: System {
   /// A request becomes visible with f + 1 replicas' word, and final with a quorum's.
   public static let stages = ["visible", "final"]
 
+  /// Where the time of a request goes.
+  public static let phases = [
+    "queue", "pre-prepare", "prepare", "commit", "store", "anchor", "delivery",
+  ]
+
   /// What an observed fact means for load and latency figures. A request whose final outcome is a
   /// receipt counts as rejected.
   public static func milestone(of fact: LedgerFact) -> Milestone? {
@@ -79,4 +84,17 @@ extension StoreID {
   static let log = StoreID(0)
   /// Where a replica keeps its slots.
   static let ledger = StoreID(1)
+}
+
+/// The phases of ``Ledger/phases`` whose ends replicas report.
+enum LedgerPhase: UInt8 {
+  case queue, prePrepare, prepare, commit, store, anchor
+}
+
+extension Metric {
+  static func ended(_ phase: LedgerPhase, slot: UInt64) -> Metric {
+    .phase(phase.rawValue, slot: slot)
+  }
+
+  static func voted(_ slots: UInt32) -> Metric { .count("slots voted for", by: slots) }
 }

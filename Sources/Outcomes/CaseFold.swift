@@ -27,6 +27,11 @@ public struct CaseFold: Sendable {
   /// The order in which the report lists kinds of faults; others follow by name.
   public var faultKinds: [String] = []
 
+  /// The seeds in which a node trapped.
+  public var traps: [Trap] = []
+  /// Whether the first seed has the same verdicts with real signatures; nil where that was not tried.
+  public var agreesWithRealSignatures: Bool?
+
   private var measured = Measurements()
   private var tallies: [PropertyTally] = []
   private var seeds: [SeedSummary] = []
@@ -71,6 +76,8 @@ public struct CaseFold: Sendable {
     precondition(name == other.name, "folds of different cases do not add up")
     seeds += other.seeds
     vacuous += other.vacuous
+    traps += other.traps
+    agreesWithRealSignatures = agreesWithRealSignatures ?? other.agreesWithRealSignatures
     merge(other.measured, other.tallies)
   }
 
@@ -102,7 +109,12 @@ public struct CaseFold: Sendable {
     report.each = keepsEverySeed ? seeds : seeds.filter { !$0.isMet }
     report.digest = Self.digest(of: seeds)
     report.distinctDigests = Self.distinct(seeds)
-    if let seed = notableSeed(report) ?? seeds.first?.seed { report.replay = replay(seed) }
+    report.agreesWithRealSignatures = agreesWithRealSignatures
+    report.traps = traps.sorted { $0.seed < $1.seed }
+    for index in traps.indices { report.traps[index].replay = replay(report.traps[index].seed) }
+    if let seed = report.traps.first?.seed ?? notableSeed(report) ?? seeds.first?.seed {
+      report.replay = replay(seed)
+    }
     return report
   }
 

@@ -32,6 +32,11 @@ public struct CaseReport: Measured {
   /// The command that runs the case's first notable seed again.
   public var replay = ""
 
+  /// The seeds in which a node trapped; they are not among the ``runs``.
+  public var traps: [Trap] = []
+  /// Whether the first seed has the same verdicts with real signatures; nil where that was not tried.
+  public var agreesWithRealSignatures: Bool?
+
   /// A case without results yet.
   public init(name: String, parameters: [(name: String, value: String)]) {
     self.name = name
@@ -39,7 +44,9 @@ public struct CaseReport: Measured {
   }
 
   /// Whether every expectation was met.
-  public var isMet: Bool { properties.allSatisfy(\.isExpected) && figures.allSatisfy(\.isMet) }
+  public var isMet: Bool {
+    !hasFailed && properties.allSatisfy(\.isExpected) && figures.allSatisfy(\.isMet)
+  }
 
   /// The limit that cut runs short, as scenario files call it: the first in the order of
   /// ``RunRecord/Ending``; nil if none did.
@@ -49,7 +56,8 @@ public struct CaseReport: Measured {
   ///
   /// A figure of runs that a limit has cut short decides nothing: it might have been met yet.
   public var hasFailed: Bool {
-    properties.contains { !$0.isExpected && $0.verdict != .inconclusive }
+    !traps.isEmpty || agreesWithRealSignatures == false
+      || properties.contains { !$0.isExpected && $0.verdict != .inconclusive }
       || limit == nil && figures.contains { !$0.isMet }
   }
 

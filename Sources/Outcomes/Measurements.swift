@@ -25,15 +25,33 @@ public struct Measurements: Equatable, Sendable {
   /// Load, latency, queues and faults over virtual time.
   public var series = TimeSeries()
 
+  /// Microseconds from the first request to the last answer, or to the end if one is missing.
+  public var activeUs: UInt64 = 0
+  /// The position in ``latencies`` of the stage that completes a request.
+  public var completingStage: UInt64 = 0
+  /// Further latencies: `consensus`, and those of the clients in each region.
+  public var details: [LatencyRecord] = []
+  /// Microseconds that all completed requests spent in each phase.
+  public var phases: [Count] = []
+  /// Refused requests, by reason.
+  public var refusals: [Count] = []
+  /// What nodes have counted, such as the slots that they voted for.
+  public var counters: [Count] = []
+  /// For how many microseconds a resource was full, at the node where it was full for longest in a run.
+  public var busy: [Count] = []
+
   /// Nothing measured.
   public init() {}
 
   /// Completed requests per thousand seconds of virtual time.
-  public var perSecondMilli: UInt64 {
-    guard virtualUs > 0 else { return 0 }
-    let product = load.completed.multipliedFullWidth(by: 1_000_000_000)
-    return product.high >= virtualUs
-      ? .max : virtualUs.dividingFullWidth((product.high, product.low)).quotient
+  public var perSecondMilli: UInt64 { Self.perSecondMilli(load.completed, in: virtualUs) }
+
+  /// The same of ``activeUs``, without the idle time before and after the load.
+  public var activePerSecondMilli: UInt64 { Self.perSecondMilli(load.completed, in: activeUs) }
+
+  /// A rate in thousandths a second; 0 if no time has passed.
+  public static func perSecondMilli(_ count: UInt64, in microseconds: UInt64) -> UInt64 {
+    microseconds == 0 ? 0 : UInt64(clamping: UInt128(count) * 1_000_000_000 / UInt128(microseconds))
   }
 
   /// Adds what other runs measured.
@@ -61,6 +79,64 @@ public struct Measurements: Equatable, Sendable {
     longestQueue = max(longestQueue, other.longestQueue)
     memory.merge(other.memory)
     series.merge(other.series)
+    activeUs += other.activeUs
+    completingStage = max(completingStage, other.completingStage)
+    details.merge(other.details, by: \.stage) { $0.histogram.merge($1.histogram) }
+    phases.merge(other.phases, by: \.name) { $0.value &+= $1.value }
+    for path in [\Self.refusals, \.counters, \.busy] {
+      self[keyPath: path] = Count.summed(self[keyPath: path] + other[keyPath: path])
+    }
+  }
+
+  /// The latencies of the stage that completes a request, which is what a client waits for.
+  public var clientLatency: LatencyRecord? {
+    latencies.dropFirst(Int(clamping: completingStage)).first
+  }
+
+  /// The resource that limits throughput, and the share of the time for which it was full; nil if none does.
+  ///
+  /// Busy cores and links fill the windows and lanes before them, so they are named first.
+  public var bottleneck: (resource: String, node: String, percent: UInt64)? {
+    let physical = ["cores", "link"]
+    for resource in physical + busy.map(\.name).filter({ $0 != "lanes" }) + ["lanes"] {
+      let parts = busy.filter { $0.name == resource }
+      guard let worst = parts.max(by: { $0.value < $1.value }) else { continue }
+      let percent = UInt64(
+        clamping: parts.reduce(0) { $0 + UInt128($1.value) } * 100 / UInt128(max(activeUs, 1)))
+      if percent >= (physical.contains(resource) ? 90 : 25) {
+        return (resource, worst.node, percent)
+      }
+    }
+    return nil
+  }
+}
+
+/// A number with a name, perhaps of one node.
+public struct Count: Equatable, Sendable {
+  /// What is counted.
+  public var name: String
+  /// Where; empty for the whole cluster.
+  public var node: String
+  /// The number.
+  public var value: UInt64
+
+  /// A count.
+  public init(_ name: String, _ value: UInt64, at node: String = "") {
+    (self.name, self.node, self.value) = (name, node, value)
+  }
+
+  /// One count for each name and node, in order; `replica 9` comes before `replica 10`.
+  static func summed(_ counts: [Count]) -> [Count] {
+    let sorted = counts.sorted {
+      ($0.name, $0.node.utf8.count, $0.node) < ($1.name, $1.node.utf8.count, $1.node)
+    }
+    return sorted.reduce(into: []) { sums, count in
+      if sums.last?.name == count.name, sums.last?.node == count.node {
+        sums[sums.count - 1].value &+= count.value
+      } else {
+        sums.append(count)
+      }
+    }
   }
 }
 

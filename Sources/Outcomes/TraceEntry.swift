@@ -31,6 +31,42 @@ public struct TraceEntry: Equatable, Sendable {
   /// Whether it is the arrival of a message of a node that may lie.
   public var isLiars = false
 
+  /// Whether a partition was in force.
+  public var isPartitioned = false
+  /// Whether a bit of the message flipped on the way; known where causes are.
+  public var isCorrupted = false
+  /// The messages of the step that never arrived; known where causes are.
+  public var dropped: [Dropped] = []
+
+  /// A message that never arrived.
+  public struct Dropped: Equatable, Sendable {
+    /// Its type.
+    public var label: String
+    /// Its receiver.
+    public var to: String
+    /// Why it never arrived.
+    public var reason: MessageRecord.Drop
+
+    /// A dropped message.
+    public init(label: String, to: String, reason: MessageRecord.Drop) {
+      (self.label, self.to, self.reason) = (label, to, reason)
+    }
+  }
+
+  /// The node's input in words, such as `PREPARE view 0 slot 1 from replica 2`.
+  public var input: String {
+    let place = view == 0 && slot == 0 ? "" : " view \(view) slot \(slot)"
+    return switch action {
+    case "deliver": "\(label)\(place) from \(from ?? "")"
+    case "timer": "timer \(label)\(place) fires"
+    case "stored": "write to \(label) is durable"
+    case "failed": "write to \(label) fails"
+    case "client": "a request is due"
+    case "cut": "partition"
+    default: action
+    }
+  }
+
   /// An event.
   public init(
     step: UInt64, microseconds: UInt64, action: String, node: String, from: String?, label: String,

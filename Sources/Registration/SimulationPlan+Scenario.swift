@@ -46,6 +46,10 @@ extension SimulationPlan {
     memoryLimit = scenario.limits.memory
     if let due { loads = Self.loads(scenario, due: due) }
     schedule = scenario.schedule
+    let load = scenario.clients.load
+    isLoadEndless =
+      scenario.clients.count > 0 && load.commands == nil
+      && (load.model == .closed || load.rest == nil)
   }
 
   private static func prices(_ scenario: Scenario) -> PriceList {

@@ -86,6 +86,11 @@ public struct RunRequest: Sendable {
   /// A schedule in place of the scenario's.
   public var schedule: Schedule?
 
+  /// Called now and then with the virtual time.
+  public var progress: (@Sendable (Ticks) -> Void)?
+  /// Takes the captured events as they happen, in place of the outcome.
+  public var witness: (@Sendable (TraceEntry) -> Void)?
+
   /// A run of a seed.
   public init(seed: UInt64, crypto: CryptoMode, captured: Range<UInt64> = 0..<0) {
     self.seed = seed
@@ -295,6 +300,8 @@ extension RunOutcome {
     plan.speech = speech
     plan.isJournalled = request.isJournalled
     plan.kept = request.kept
+    plan.progress = request.progress
+    plan.witness = request.witness
     plan.stopsAtViolation = request.property != nil
     if let schedule = request.schedule { plan.schedule = schedule }
     if let until = request.until { plan.eventLimit = min(plan.eventLimit, until) }

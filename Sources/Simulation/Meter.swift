@@ -4,7 +4,6 @@ public import Outcomes
 
 /// Turns milestones into load and latency figures. A milestone that a request has passed already, as a client
 /// may tell that boots from its log, counts once.
-@frozen
 @usableFromInline
 struct Meter {
   @usableFromInline
@@ -19,6 +18,20 @@ struct Meter {
   /// The open requests, by number.
   @usableFromInline
   var open = LookupTable<UInt64, Request>()
+
+  /// The first and the last milestone, in microseconds.
+  var active: (from: UInt64, until: UInt64)?
+  var completingStage = 0
+  var nodes: [NodeMeter]
+  var refusals = OrderedMap<String, UInt64>()
+  /// How long each link with a bandwidth has been sending, and the busiest one.
+  var linkTimes = LookupTable<UInt64, Ticks>()
+  var busiestLink: (ends: UInt32, time: Ticks) = (0, .zero)
+  var slots = LookupTable<UInt64, SlotTimes>()
+  /// Microseconds that completed requests spent in each phase.
+  var phaseTimes: [UInt64]
+  /// From a proposal to its proposer's decision, in microseconds.
+  var consensus = Histogram(digits: .four)
 
   @usableFromInline
   struct Request: Sendable {
@@ -36,7 +49,9 @@ struct Meter {
   }
 
   @usableFromInline
-  init(stages: Int) {
+  init(stages: Int, phases: Int, seats: Int) {
+    nodes = Array(repeating: NodeMeter(), count: seats)
+    phaseTimes = Array(repeating: 0, count: phases)
     // Five digits: every latency below 262 ms is exact to the microsecond.
     histograms = (0..<stages).map { _ in Histogram(digits: .five) }
   }
@@ -57,10 +72,15 @@ struct Meter {
   /// Takes notice of a milestone.
   ///
   /// - Parameters:
+  ///   - slot: The slot that its fact speaks of.
+  ///   - seat: The client.
   ///   - due: When the input that led to it was due, in microseconds.
   ///   - now: When it was reached.
   @usableFromInline
-  mutating func take(_ milestone: Milestone, due instant: UInt64, now: UInt64) {
+  mutating func take(
+    _ milestone: Milestone, slot: UInt64, seat: Int, due instant: UInt64, now: UInt64
+  ) {
+    active = (active?.from ?? min(instant, now), now)
     switch milestone {
     case .offered(let request):
       guard open[request] == nil else { return }
@@ -83,6 +103,8 @@ struct Meter {
       histograms[stage].record(now - start.due)
       if completes {
         load.completed += 1
+        completingStage = stage
+        divide(from: start.due, to: now, slot: slot)
         series[at: now].latency.record(now - start.due)
       }
       // Nothing is measured of a request after its last stage.

@@ -74,7 +74,7 @@ struct Network: ~Copyable {
   private let profile: @Sendable (NodeID, NodeID) -> Int
   private var used = 0
   /// The partitions that are in force.
-  private var partitions: [Partition] = []
+  private(set) var partitions: [Partition] = []
 
   /// Makes a network of `size` members, without links yet.
   @usableFromInline

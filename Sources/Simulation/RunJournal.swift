@@ -1,3 +1,4 @@
+import Determinism
 public import Faults
 public import Outcomes
 
@@ -44,7 +45,7 @@ public struct RunJournal: Sendable {
   /// What liars say by steps of a schedule, in the order of insertion.
   private var said: [(insertion: UInt64, action: Schedule.Action)] = []
   /// Where among the steps a copy of a group has arrived.
-  private var arrivals: [(group: UInt64, step: Int)] = []
+  private var arrivals = LookupTable<UInt64, Int>()
 
   init(seats: Int) { latest = [UInt64](repeating: 0, count: seats) }
 
@@ -70,7 +71,7 @@ public struct RunJournal: Sendable {
   }
 
   /// The event whose doing an insertion was.
-  private func event(of insertion: UInt64) -> UInt64 {
+  func event(of insertion: UInt64) -> UInt64 {
     var (low, high) = (0, spans.count)
     while low < high {
       let middle = (low + high) / 2
@@ -103,10 +104,7 @@ public struct RunJournal: Sendable {
 
   /// Adds the arrival of a copy; an earlier arrival of the same message then has to leave one behind.
   mutating func add(arrival step: Schedule.Step, of copy: Copy) {
-    if let earlier = arrivals.last(where: { $0.group == copy.group }) {
-      steps[earlier.step].step.keeps = true
-    }
-    arrivals.append((copy.group, steps.count))
+    if let earlier = arrivals.insert(copy.group, steps.count) { steps[earlier].step.keeps = true }
     add(step)
   }
 }

@@ -2,6 +2,7 @@ public import Cryptography
 public import Determinism
 public import Faults
 public import Machine
+public import Outcomes
 
 /// Everything but the nodes that decides a run.
 public struct SimulationPlan<S: System>: Sendable {
@@ -64,6 +65,13 @@ public struct SimulationPlan<S: System>: Sendable {
   public var isJournalled = false
   /// Whether the first violation of a property ends the run, as its limit on events does.
   public var stopsAtViolation = false
+  /// Whether requests keep arriving until the end, so that the last ones are always unfinished.
+  public var isLoadEndless = false
+  /// Called now and then with the virtual time.
+  public var progress: (@Sendable (Ticks) -> Void)?
+  /// Takes each captured event before the node's step, in place of ``Simulator/captured``. So it has seen the
+  /// event on which a node traps.
+  public var witness: (@Sendable (TraceEntry) -> Void)?
   /// The order of events by hand, instead of by time.
   public var schedule: Schedule?
 

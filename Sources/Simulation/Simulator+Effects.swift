@@ -38,6 +38,7 @@ extension Simulator {
     case .write(let record, let store, let ticket): write(record, seat, store, ticket)
     case .forget(let ticket, let store): forget(ticket, seat, store)
     case .observe(let fact, let latch): observe(fact, latch, seat, due: due, step: step)
+    case .measure(let metric): meter.take(metric, seat: seat, now: now)
     case .lies(let lies): perform(lies: lies, of: seat)
     }
   }
@@ -84,7 +85,7 @@ extension Simulator {
       return
     }
     if path.loss != .never, unsafe link.pointee.stream.chance(path.loss) {
-      lose()
+      lose(number, to: receiver)
       return
     }
     var delay = unsafe path.delay.draw(from: &link.pointee.stream)
@@ -110,14 +111,21 @@ extension Simulator {
 
   /// Counts a copy that a link lost by chance.
   @inlinable
-  mutating func lose() {
-    drop(.loss)
+  mutating func lose(_ number: UInt32, to receiver: NodeID) {
+    drop(.loss, number, to: Int(receiver.index))
     tally.count(.drop)
   }
 
   /// Counts a copy that never arrives.
+  ///
+  /// - Parameter order: The place in the queue of a copy that was under way; nil for one that departs now.
   @inlinable
-  mutating func drop(_ reason: MessageRecord.Drop) { meter.drop(reason, at: now) }
+  mutating func drop(
+    _ reason: MessageRecord.Drop, _ number: UInt32, to seat: Int, order: UInt64? = nil
+  ) {
+    meter.drop(reason, at: now)
+    if plan.isJournalled { capture(drop: reason, number, to: seat, order: order) }
+  }
 
   /// Writes a record to a store.
   @inlinable
@@ -192,7 +200,7 @@ extension Simulator {
     // `seat` exists.
     guard unsafe seats[seat].isCorrect else { return }
     if let milestone = N.S.milestone(of: fact) {
-      meter.take(milestone, due: due, now: now)
+      meter.take(milestone, slot: fact.slot, seat: seat, due: due, now: now)
       // A system that is offered more than it can ever take must not fill the memory.
       if meter.open.count > plan.requestLimit { stopForMemory() }
     }

@@ -11,24 +11,25 @@ extension Simulator {
   /// The states in which the nodes end are digested too, so that a difference which no message told is seen.
   ///
   /// - Parameter ending: Why it ended.
+  @_semantics("optimize.sil.specialize.generic.never")
   public mutating func finish(_ ending: RunRecord.Ending) -> RunRecord {
     digestStates()
     tally[.clock].effective = UInt64(clocks.count { $0?.isFelt ?? false })
     endWatch()
     var record = RunRecord(seed: plan.seed)
+    // Every seat is initialised.
+    let members = (0..<seatCount).map { (name(ofSeat: $0), unsafe Int(seats[$0].cores)) }
+    record.measured = meter.finish(at: now, stages: N.S.stages, phases: N.S.phases, seats: members)
     recorder.finish(into: &record)
-    record.measured.virtualUs = now
     record.ending = ending
     // Where nothing is left to happen, nothing happens until the duration is over.
     let isOver = ending == .quiet && plan.duration != .never
     let end = isOver ? max(now, plan.duration.microseconds) : now
     record.properties = board.judge(
       end: Moment(step: recorder.events, microseconds: end, node: 0), isCut: ending.isCut)
-    record.measured.latencies = zip(N.S.stages, meter.histograms).map(LatencyRecord.init)
-    record.measured.load = meter.load
-    let settled = record.measured.load.completed + record.measured.load.rejected
-    record.measured.load.censored =
-      record.measured.load.offered - min(settled, record.measured.load.offered)
+    for index in record.properties.indices {
+      record.properties[index].judgement.violation?.nameNodes(members.map(\.0))
+    }
     record.measured.faults = zip(FaultKind.allCases, tally.faults).compactMap { kind, count in
       guard count != FaultCount() else { return nil }
       return FaultRecord(
@@ -41,7 +42,6 @@ extension Simulator {
         kind: name, requested: count.requested, injected: count.injected,
         effective: count.effective)
     }
-    record.measured.messages.drops = meter.drops
     record.measured.messages.duplicated = tally.duplicated
     for (label, type) in tally.byType.enumerated() where type.sent > 0 {
       var type = type
@@ -55,9 +55,6 @@ extension Simulator {
     record.measured.crypto.signs = counters.signs
     record.measured.crypto.verifies = counters.verifies
     record.measured.crypto.distinct = counters.distinct
-    meter.series.extend(to: now)
-    record.measured.series = meter.series
-    record.measured.longestQueue = meter.series.windows.map(\.longestQueue).max() ?? 0
     nextStateLook = 0
     _ = countMemory()
     record.measured.memory = memory
@@ -71,7 +68,35 @@ extension Simulator {
     if let schedule = plan.schedule {
       return finish(try run(schedule))
     }
-    return finish(run())
+    var record = finish(run())
+    if record.ending == .duration, plan.isLoadEndless { awaitOpenObligations(of: &record) }
+    return record
+  }
+
+  /// Under a load that never stops, the last requests are always unfinished. So the run goes on, unmeasured and at most
+  /// as long again. A property whose obligations of before the end are all met then is pending, not violated.
+  private mutating func awaitOpenObligations(of record: inout RunRecord) {
+    let end = Ticks(now)
+    recorder.isOn = false
+    plan.progress = nil
+    if plan.witness == nil { plan.captured = 0..<0 }
+    for shift in (0...6).reversed() {
+      let open = record.properties.indices.filter {
+        record.properties[$0].judgement.openSince != nil
+      }
+      if open.isEmpty { return }
+      plan.duration = end + Ticks(end.microseconds >> shift)
+      if run().isCut { return }
+      let later = board.judge(
+        end: Moment(step: recorder.events, microseconds: now, node: 0), isCut: false)
+      for index in open {
+        let judgement = later[index].judgement
+        guard judgement.verdict == .holds || judgement.openSince ?? 0 > end.microseconds else {
+          continue
+        }
+        record.properties[index].judgement = Judgement(.presumablyHolds)
+      }
+    }
   }
 
   private mutating func digestStates() {

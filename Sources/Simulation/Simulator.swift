@@ -57,7 +57,7 @@ public struct Simulator<N: Node>: ~Copyable {
   @usableFromInline
   let cryptographer: Cryptographer
   @usableFromInline
-  let plan: SimulationPlan<N.S>
+  var plan: SimulationPlan<N.S>
   /// Whether every message goes the long way: some node is doubled, or the network keeps a bound.
   @usableFromInline
   let isRouted: Bool
@@ -143,7 +143,7 @@ public struct Simulator<N: Node>: ~Copyable {
     timers = TimerTable(seats: count)
     stores = []
     recorder = TraceRecorder(isOn: plan.isDigested)
-    meter = Meter(stages: N.S.stages.count)
+    meter = Meter(stages: N.S.stages.count, phases: N.S.phases.count, seats: count)
     board = MonitorBoard(properties)
     loads = []
     let byzantine = plan.faults.byzantine
@@ -159,6 +159,7 @@ public struct Simulator<N: Node>: ~Copyable {
     }
     board.began(correct: NodeSet(members.indices.map(NodeID.init)).subtracting(byzantine))
     tally.lies = plan.behaviours.map { _ in FaultCount() }
+    context.takesMetrics = true
     grantKeys()
     tally.byType = N.S.Message.labels.map(MessageRecord.ByType.init)
     if plan.isJournalled { journal = RunJournal(seats: count) }

@@ -18,7 +18,7 @@ struct TraceRecorder: ~Copyable {
   static var bufferedRecords: Int { 128 }
 
   @usableFromInline
-  let isOn: Bool
+  var isOn: Bool
   @usableFromInline
   var digest = BLAKE2bStream()
   @usableFromInline

@@ -24,6 +24,9 @@ public struct Judgement: Equatable, Sendable {
   /// The oldest open obligation in words, if one was open at the end.
   public var obligation: String?
 
+  /// Since when that obligation is open, in microseconds, if that is known.
+  public var openSince: UInt64?
+
   /// A judgement.
   public init(_ verdict: Verdict, violation: Violation? = nil, obligation: String? = nil) {
     self.verdict = verdict
@@ -42,6 +45,33 @@ public struct Violation: Equatable, Sendable {
   public var explanation: String
   /// Earlier steps that contradict it, such as the first of two decisions.
   public var against: [UInt64]
+
+  /// A short sentence, where two nodes contradict each other: `replicas 1 and 3 decided different batches for slot 1`.
+  public var headline: String?
+
+  /// Puts the names of nodes, given by position, in place of `node 3`.
+  public mutating func nameNodes(_ names: [String]) {
+    func named(_ text: String) -> [String] {
+      var words: [String] = []
+      for word in text.split(separator: " ") {
+        let digits = word.prefix { $0.isNumber }
+        if words.last == "node", let index = Int(digits), index < names.count {
+          words.removeLast()
+          words += (names[index] + word.dropFirst(digits.count)).split(separator: " ").map(
+            String.init)
+        } else {
+          words.append(String(word))
+        }
+      }
+      return words
+    }
+    explanation = named(explanation).joined(separator: " ")
+    guard var words = headline.map(named) else { return }
+    if words.count > 4, words[2] == "and", words[0] == words[3] {
+      words[0] = PropertyWords.plural(words.remove(at: 3))
+    }
+    headline = words.joined(separator: " ")
+  }
 
   /// A violation at a step.
   ///

@@ -131,7 +131,7 @@ struct SlowCluster<N: Node> {
         for to in all { send(message, from: place, to: to, &next) }
       case .setTimer(let timer, _): next.timers[place].insert(bytes(timer))
       case .cancelTimer(let timer): next.timers[place].remove(bytes(timer))
-      case .observe, .lies, .write, .forget: break
+      case .observe, .measure, .lies, .write, .forget: break
       }
     }
     return next

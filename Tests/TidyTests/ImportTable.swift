@@ -10,7 +10,17 @@ enum ImportTable {
     var system: [String] = []
   }
 
-  static let rows: [Row] = [
+  /// The targets that the manifest lists as systems; they need no row of their own.
+  private static let systems = Repository.files.filter { $0.path == "Package.swift" }.flatMap(
+    \.lines
+  )
+  .flatMap { $0.split(separator: "system(named: \"").dropFirst() }.map {
+    String($0.prefix { $0 != "\"" })
+  }
+
+  static let rows = harness + systems.map { Row(tier: 7, target: $0, imports: ["NocturneKit"]) }
+
+  private static let harness: [Row] = [
     Row(tier: 0, target: "Determinism", imports: []),
     Row(tier: 0, target: "Diagnostics", imports: []),
     Row(tier: 1, target: "Cryptography", imports: ["CSodium"]),
@@ -42,14 +52,13 @@ enum ImportTable {
       tier: 6, target: "Registration",
       imports: ["Simulation", "ClusterModel", "TLAModel", "Scenarios"]),
     Row(tier: 7, target: "NocturneRegistration", imports: ["NocturneLedger", "Registration"]),
-    Row(tier: 7, target: "Flatnet", imports: ["Registration"]),
-    Row(tier: 7, target: "ComputeMarket", imports: ["Registration"]),
+    Row(tier: 6, target: "NocturneKit", imports: ["Registration"]),
     Row(tier: 7, target: "Classics", imports: ["Registration"]),
     Row(tier: 7, target: "PaperModels", imports: ["Registration"]),
     Row(tier: 8, target: "Benchmarks", imports: ["Classics", "CPlatform"], system: platform),
     Row(
       tier: 8, target: "Catalog",
-      imports: ["NocturneRegistration", "Flatnet", "ComputeMarket", "Classics", "PaperModels"]),
+      imports: ["NocturneRegistration", "Classics", "PaperModels"] + systems),
     Row(
       tier: 9, target: "Commands", imports: ["Catalog", "Benchmarks", "Reporting", "CPlatform"],
       system: ["FoundationEssentials", "Synchronization"] + platform),

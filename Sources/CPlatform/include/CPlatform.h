@@ -68,3 +68,9 @@ void nocturne_end_with_reader(void);
 int nocturne_is_terminal(int descriptor);
 /// The columns of the terminal behind a descriptor, or 0 where there is none.
 int nocturne_terminal_width(int descriptor);
+
+/// Runs `body(argument)`, and returns early if it traps. Nothing is unwound then: what it allocated stays allocated, and the
+/// Swift runtime's state of this thread is stale, so the thread has to end.
+void nocturne_survive_trap(void (*body)(void *), void *argument);
+/// Ends the process.
+__attribute__((noreturn)) void nocturne_exit(int code);

@@ -43,10 +43,13 @@ struct ThreePhaseAgreement: Monitor {
       return nil
     }
     if first.payload == payload { return nil }
-    return Violation(
+    var violation = Violation(
       at: moment,
       "slot \(slot): replica \(first.replica) decided payload \(first.payload), replica \(replica) "
         + "payload \(payload)", against: first.step)
+    violation.headline =
+      "node \(first.replica) and node \(replica) decided different payloads for slot \(slot)"
+    return violation
   }
 
   func judge(end moment: Moment) -> Judgement { Judgement(decided.isEmpty ? .vacuous : .holds) }

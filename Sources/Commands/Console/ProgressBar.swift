@@ -15,6 +15,7 @@ public final class ProgressBar: Sendable {
   private let console: any Console
   private let total: UInt64
   private let unit: String
+  private let parts: UInt64
   private let clock: @Sendable () -> UInt64
   private let start: UInt64
   private let isEnabled: Bool
@@ -25,16 +26,19 @@ public final class ProgressBar: Sendable {
   ///   - console: Where the line is drawn.
   ///   - total: How many pieces the work has; 0 when nobody knows.
   ///   - unit: What a piece is, in the plural.
+  ///   - parts: Into how many parts a piece divides; progress is reported in these.
   ///   - linesEvery: Without a terminal, after how many microseconds a line of its own tells how far the
   ///     work is; nil for never.
   ///   - clock: Microseconds that only grow.
   public init(
-    on console: any Console, total: UInt64, unit: String, linesEvery: UInt64? = nil,
+    on console: any Console, total: UInt64, unit: String, parts: UInt64 = 1,
+    linesEvery: UInt64? = nil,
     clock: @escaping @Sendable () -> UInt64 = { ProcessClock.elapsedMicroseconds }
   ) {
     self.console = console
     self.total = total
     self.unit = unit
+    self.parts = parts
     self.clock = clock
     self.start = clock()
     self.linesEvery = console.isTerminal ? nil : linesEvery
@@ -77,12 +81,13 @@ public final class ProgressBar: Sendable {
   }
 
   /// `seeds 412/1,000  41 %  812/s  7 s left`
-  private func line(done: UInt64, elapsed: UInt64) -> String {
+  private func line(done partsDone: UInt64, elapsed: UInt64) -> String {
+    let done = partsDone / parts
     // Floating point, because virtual microseconds times real ones pass 64 bits; no one decides by it.
     let seconds = Double(max(1, elapsed)) / 1_000_000
     let perSecond = UInt64(Double(done) / seconds)
     guard total > 0 else { return "\(unit) \(Self.grouped(done))  \(Self.grouped(perSecond))/s" }
-    let share = min(1, Double(done) / Double(total))
+    let share = min(1, Double(partsDone) / Double(parts) / Double(total))
     let left = share == 0 ? nil : UInt64(min(seconds * (1 - share) / share, 1e9))
     return "\(unit) \(Self.grouped(done))/\(Self.grouped(total))  \(Int(share * 100)) %"
       + "  \(Self.grouped(perSecond))/s" + (left.map { "  \(Self.duration($0)) left" } ?? "")

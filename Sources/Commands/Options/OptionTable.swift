@@ -15,7 +15,7 @@ public enum OptionTable {
     .scenarios, .systems, .models, .mutants, .propositions,
     .dialect, .prefix, .cycle, .finite, .to, .quick, .automaton, .task,
     .folder, .package,
-    .json, .quiet,
+    .json, .quiet, .verbose,
     .help,
   ]
 
@@ -255,7 +255,11 @@ extension Option {
     excludes: ["emit", "graph", "explore"],
     "One JSON document on standard output")
   /// Verdicts only.
-  public static let quiet = flag("quiet", [.run], "Only verdicts, digests and replay lines")
+  public static let quiet = flag(
+    "quiet", [.run], excludes: ["verbose"], "Only verdicts, digests and replay lines")
+  /// The whole report.
+  public static let verbose = flag(
+    "verbose", [.run], excludes: ["quiet"], "Print the whole report instead of one screen")
   /// Help.
   public static let help = flag("help", Command.allCases, "Show this text")
 }

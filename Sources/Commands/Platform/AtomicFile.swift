@@ -113,6 +113,7 @@ public enum AtomicFile {
     let descriptor = unsafe nocturne_open_new(temporary)
     guard descriptor >= 0 else { throw FileError("write", path, code: descriptor) }
     defer { close(descriptor) }
+    if bytes.starts(with: "#!".utf8) { fchmod(descriptor, 0o755) }  // A script.
     try FileSystem.fill(descriptor, with: bytes, named: path)
   }
 

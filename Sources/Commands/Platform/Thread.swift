@@ -1,4 +1,5 @@
 import CPlatform
+import Synchronization
 
 /// One thread of the operating system, with a stack large enough for recursive parsers.
 ///
@@ -29,6 +30,25 @@ import CPlatform
 
   /// Waits until the thread has ended; called once.
   func join() { unsafe nocturne_join(handle) }  // The handle is valid until here.
+
+  /// Computes a value on a thread of its own; nil if that traps. The memory of a computation that traps is not given back.
+  static func survivingTraps<Value: Sendable>(_ body: @escaping @Sendable () -> Value) -> Value? {
+    let result = Mutex<Value?>(nil)
+    let box = Box {
+      let value = body()
+      result.withLock { $0 = value }
+    }
+    guard let thread = Thread({ survive(box) }) else { return body() }
+    thread.join()
+    return result.withLock { $0 }
+  }
+
+  private static func survive(_ box: Box) {
+    // The caller keeps the box alive.
+    unsafe nocturne_survive_trap(
+      { unsafe Unmanaged<Box>.fromOpaque($0!).takeUnretainedValue().body() },
+      Unmanaged.passUnretained(box).toOpaque())
+  }
 
   private final class Box: Sendable {
     let body: @Sendable () -> Void

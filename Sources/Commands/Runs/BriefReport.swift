@@ -8,6 +8,7 @@ enum BriefReport {
     var text = ""
     for one in report.cases {
       if report.cases.count > 1 { text += "case: \(one.name)\n" }
+      for trap in one.traps { text += "trap: \(trap)\n" }
       for property in one.properties {
         text += "verdict: \(property.name) \(property.verdict.rawValue)\n"
       }

@@ -5,6 +5,7 @@ import Outcomes
 import Registration
 import Scenarios
 import Simulation
+import Synchronization
 
 /// The seeds of one case, run on several threads; what comes out does not depend on how many.
 struct Campaign: Sendable {
@@ -19,12 +20,19 @@ struct Campaign: Sendable {
   /// After how many failing seeds it ends; nil for never.
   var failFast: UInt64?
 
+  /// Counts thousandths of runs.
+  var progress: ProgressBar?
+
+  /// So many traps end a case, because each leaks the memory of its run.
+  static let mostTraps = 100
+
   /// What came of it.
   struct Outcome {
     /// How many seeds ran, from the first on: fewer than all when it was stopped.
     var ran: UInt64 = 0
     /// Whether it ended because enough seeds had failed.
     var hasFailedFast = false
+    var traps: [Trap] = []
   }
 
   /// Runs the seeds in order, some at a time, and hands over each record in order.
@@ -40,10 +48,14 @@ struct Campaign: Sendable {
       let size = Int(min(count - outcome.ran, UInt64(most)))
       let results = chunk(from: seeds.first + outcome.ran, size)
       for result in results {
-        let record = try result.get()
         outcome.ran += 1
-        if body(record) { failures += 1 }
-        if let failFast, failures >= failFast {
+        if case .failure(.trap(let trap)) = result {
+          outcome.traps.append(trap)
+          failures += 1
+        } else if body(try result.get()) {
+          failures += 1
+        }
+        if failures >= failFast ?? .max || outcome.traps.count >= Self.mostTraps {
           outcome.hasFailedFast = outcome.ran < count
           return outcome
         }
@@ -54,14 +66,17 @@ struct Campaign: Sendable {
   }
 
   private func chunk(from first: UInt64, _ size: Int) -> [Result<RunRecord, SeedFailure>] {
-    let (run, crypto) = (run, crypto)
-    return parallelMap(count: size, jobs: jobs) { index -> Result<RunRecord, SeedFailure> in
-      do throws(SeedFailure) {
-        let request = RunRequest(seed: first + UInt64(index), crypto: crypto)
-        return .success(try run.outcome(of: request).record)
-      } catch {
-        return .failure(error)
+    parallelMap(count: size, jobs: jobs) { index in
+      var request = RunRequest(seed: first + UInt64(index), crypto: crypto)
+      let done = Atomic<UInt64>(0)
+      let thousandth = max(run.one.scenario.duration.microseconds / 1_000, 1)
+      let reach: @Sendable (Ticks) -> Void = { time in
+        let share = min(time.microseconds / thousandth, 1_000)
+        progress?.advance(by: share - done.exchange(share, ordering: .relaxed))
       }
+      request.progress = reach
+      defer { reach(.never) }
+      return Result { () throws(SeedFailure) in try run.outcome(of: request).record }
     }
   }
 }

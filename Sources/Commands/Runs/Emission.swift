@@ -52,10 +52,11 @@ struct Emission {
       run: input.seeded(one), crypto: input.mode(of: one.scenario), seeds: seeds,
       jobs: arguments.count(.jobs) ?? processorCount)
     do throws(SeedFailure) {
-      _ = try campaign.perform {
+      let outcome = try campaign.perform {
         console.writeLine(Verification.line(one.name, $0))
         return false
       }
+      for trap in outcome.traps { console.writeLine("\(one.name)\t\(trap.seed)\ttrap") }
     } catch {
       throw .seed(one, path: input.path, error)
     }
@@ -93,6 +94,7 @@ extension RunInput {
   ) throws(RunFailure) -> RunOutcome {
     var request = RunRequest(seed: seed, crypto: mode(of: one.scenario), captured: captured)
     request.until = until
+    request.isJournalled = captured.lowerBound == 1
     return try run(one, request)
   }
 

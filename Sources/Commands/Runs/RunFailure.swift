@@ -1,5 +1,6 @@
 import Diagnostics
 import Faults
+import Outcomes
 import Scenarios
 import Simulation
 
@@ -15,11 +16,14 @@ enum RunFailure: Error {
   case file(FileError)
   /// The second process of a verification failed.
   case child(String)
+  /// A node trapped.
+  case trap(Trap)
 
   /// Why a seed of a case could not be run.
   static func seed(_ one: ScenarioCase, path: String, _ failure: SeedFailure) -> RunFailure {
     switch failure {
     case .draw(let findings): .findings(findings)
+    case .trap(let trap): .trap(trap)
     case .step(let error): .step(one, path: path, error)
     }
   }
@@ -34,6 +38,14 @@ enum RunFailure: Error {
       console.writeError(findings.rendered)
       return (.usage, findings)
     case .file(let error): return (Command.report(error, console), [error.finding])
+    case .trap(let trap):
+      console.writeErrorLine("error: \(trap)")
+      if let step = trap.event?.step {
+        console.writeErrorLine(
+          "hint: 'replay --until \(step - 1) --trace text' shows the events and states before it; "
+            + "a debug build prints the reason")
+      }
+      return (.unmet, [])
     case .child(let words):
       console.writeErrorLine("error: the second process failed: \(words) [internal]")
       return (.internalFault, [])

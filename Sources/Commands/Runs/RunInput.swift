@@ -21,8 +21,10 @@ struct RunInput {
   let digest: Digest
   /// The overrides in the order of the command line.
   let settings: [Setting]
-  /// The mode that the command line has asked for, if it has.
+  /// The mode that takes the place of the scenario's, if one does.
   let crypto: CryptoMode?
+  /// Whether signatures are ideal because many seeds are run and nobody chose a mode.
+  let isIdealByDefault: Bool
   /// The text of which the command line was read, if that is a file.
   private let record: CommandLineText?
   /// What is worth knowing although the scenario runs.
@@ -47,7 +49,6 @@ struct RunInput {
     reference = found.reference
     path = found.path
     settings = arguments.settings + Self.implied(arguments) + more
-    crypto = arguments.text(.crypto).flatMap(CryptoMode.init)
     let bytes: [UInt8]
     do throws(FileError) {
       // Of a file that is too large one byte too many is enough to say so.
@@ -73,6 +74,12 @@ struct RunInput {
     digest = Hashing.blake2b(Array(file.canonicalText.utf8))
     cases = file.cases
     isSingle = file.caseNames.count == 1
+    let chosen = arguments.text(.crypto).flatMap(CryptoMode.init)
+    let isSweep =
+      arguments.command == .run && (arguments.seeds ?? file.cases[0].scenario.seeds).count > 1
+    isIdealByDefault =
+      isSweep && chosen == nil && !file.cases.contains(where: \.scenario.hasChosenCrypto)
+    crypto = isIdealByDefault ? .ideal : chosen
     let name = cases[0].scenario.system
     guard let entry = systems.first(where: { $0.schema.name == name }) else {
       preconditionFailure("validation has let the unknown system '\(name)' through")
@@ -101,7 +108,7 @@ struct RunInput {
 
   /// What the command line has changed about the scenario, as result paths have it.
   var changes: [String] {
-    (crypto.map { ["crypto=\($0.rawValue)"] } ?? [])
+    (crypto.map { isIdealByDefault ? [] : ["crypto=\($0.rawValue)"] } ?? [])
       + settings.map(\.words)
   }
 

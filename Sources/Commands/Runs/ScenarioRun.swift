@@ -5,6 +5,7 @@ import Outcomes
 import Registration
 import Reporting
 import Scenarios
+import TemporalLogic
 
 /// One scenario of `run`: its campaigns, its verification and its files.
 struct ScenarioRun {
@@ -35,34 +36,29 @@ struct ScenarioRun {
   func perform() throws(RunFailure) -> (report: RunReport, exit: ExitCode) {
     var digests: [String: [UInt64: String]] = [:]
     var reports: [CaseReport] = []
-    var ran = UInt64(seeds.count)
-    var most: UInt64 = 1
     let (runs, isHuge) = UInt64(seeds.count).multipliedReportingOverflow(
       by: UInt64(input.cases.count))
-    let progress = ProgressBar(
-      on: console, total: isHuge ? .max : runs, unit: "runs")
+    let progress = ProgressBar(on: console, total: isHuge ? .max : runs, unit: "runs", parts: 1_000)
     var hasFailedFast = false
+    let start = ProcessClock.elapsedMicroseconds
     for one in input.cases {
       let begun = ProcessClock.elapsedMicroseconds
-      var fold = CaseFold(one, input.system, keepsEverySeed: arguments.has(.each))
-      let outcome = try run(one) { record in
+      let (report, isShort) = try run(one, progress) { record in
         if arguments.has(.verify) {
           digests[one.name, default: [:]][record.seed] = Verification.digests(record)
         }
-        progress.advance()
-        return fold.add(record)
       }
-      ran = min(ran, outcome.ran)
-      most = max(most, outcome.ran)
-      hasFailedFast = hasFailedFast || outcome.hasFailedFast
-      var report = fold.report { input.replayLine(one, seed: $0) }
-      try input.explain(one, &report, includesExpected: arguments.has(.explain))
+      hasFailedFast = hasFailedFast || isShort
       reports.append(report)
-      if Interrupt.isRequested { break }
-      if reports.count < input.cases.count,
-        ProcessClock.elapsedMicroseconds - begun > Self.worthKeeping
-      {
+      if Interrupt.isRequested || reports.count == input.cases.count { break }
+      let now = ProcessClock.elapsedMicroseconds
+      if now - begun > Self.worthKeeping {
         try writeFolder(reports.count - 1, of: RunReport(input, seeds, reports))
+      }
+      if now - start > Self.worthKeeping, console is TerminalConsole, !arguments.has(.quiet) {
+        progress.finish()
+        console.writeErrorLine(
+          "case \(reports.count) of \(input.cases.count): \(Screen.line(of: report))")
       }
     }
     progress.finish()
@@ -73,29 +69,49 @@ struct ScenarioRun {
     }
     var exit = ExitCode(report.outcome)
     if arguments.has(.verify), !Interrupt.isRequested {
+      let most = reports.map { $0.runs + UInt64($0.traps.count) }.max() ?? 1
       exit = exit.combined(with: try verify(digests, through: most, &report))
     }
     if Interrupt.isRequested {
       report.isCut = true
       exit = exit.combined(with: .inconclusive)
       console.writeErrorLine(
-        "interrupted: \(ran) of \(seeds.count) seeds and \(reports.count) of "
+        "interrupted: \(report.runs) of \(seeds.count) seeds and \(reports.count) of "
           + "\(input.cases.count) cases were run; the figures are of those")
     }
     return (report, exit)
   }
 
+  /// Runs the seeds of a case.
+  ///
+  /// - Returns: Also whether it ended early because enough seeds had failed.
   private func run(
-    _ one: ScenarioCase, _ body: (RunRecord) -> Bool
-  ) throws(RunFailure) -> Campaign.Outcome {
+    _ one: ScenarioCase, _ progress: ProgressBar, _ take: (RunRecord) -> Void
+  ) throws(RunFailure) -> (CaseReport, Bool) {
     let campaign = Campaign(
       run: input.seeded(one), crypto: input.mode(of: one.scenario), seeds: seeds, jobs: jobs,
-      failFast: arguments.number(.failFast))
+      failFast: arguments.number(.failFast), progress: progress)
+    var fold = CaseFold(one, input.system, keepsEverySeed: arguments.has(.each))
+    var first: RunRecord?
+    let outcome: Campaign.Outcome
     do throws(SeedFailure) {
-      return try campaign.perform(body)
+      outcome = try campaign.perform { record in
+        if record.seed == seeds.first { first = record }
+        take(record)
+        return fold.add(record)
+      }
     } catch {
       throw .seed(one, path: input.path, error)
     }
+    fold.traps = outcome.traps
+    if input.isIdealByDefault, let first, !Interrupt.isRequested {
+      let real = try? input.run(one, RunRequest(seed: first.seed, crypto: .memo)).record
+      fold.agreesWithRealSignatures =
+        real?.properties.map(\.judgement.verdict) == first.properties.map(\.judgement.verdict)
+    }
+    var report = fold.report { input.replayLine(one, seed: $0) }
+    try input.explain(one, &report, includesExpected: arguments.has(.explain))
+    return (report, outcome.hasFailedFast)
   }
 
   private func verify(
@@ -130,7 +146,7 @@ struct ScenarioRun {
     let outcome = report.cases[index]
     let report = Self.alone(report, index, of: UInt64(seeds.count))
     let failed = outcome.each.first { !$0.isMet }?.seed
-    let isTraced = seeds.count == 1 && arguments.has(.trace)
+    let isTraced = seeds.count == 1 && arguments.has(.trace) && outcome.traps.isEmpty
     var trace: [TraceEntry]?
     if isTraced || (seeds.count == 1 && failed != nil) {
       let events = isTraced ? UInt64.max : Self.keptEvents + 1
@@ -148,7 +164,7 @@ struct ScenarioRun {
     var alone = report
     alone.cases = [report.cases[index]]
     alone.canaries = report.canaries.filter { $0.caseName == report.cases[index].name }
-    let isWhole = alone.runs == seeds
+    let isWhole = alone.runs + UInt64(alone.cases[0].traps.count) == seeds
     (alone.hasFailedFast, alone.isCut) = (
       report.hasFailedFast && !isWhole, report.isCut && !isWhole
     )
@@ -181,7 +197,8 @@ struct ScenarioRun {
       seeds.count == 1
       ? ["--seed", "\(seeds.first)"] : ["--seeds", "\(seeds.first)..\(seeds.last)"]
     if !input.isSingle { words += ["--case", one.name] }
-    words += ["--crypto", input.mode(of: one.scenario).rawValue]
+    let crypto = input.mode(of: one.scenario).rawValue
+    words += ["--crypto", crypto]
     for setting in input.settings { words += ["--set", "\(setting.key)=\(setting.value)"] }
     var settings = one.settings
     if seeds.count == 1 {
@@ -191,7 +208,8 @@ struct ScenarioRun {
         throw .findings(error.findings)
       }
     }
-    return RunSettings(command: words, settings: settings.map { ($0.name, $0.value) })
+    return RunSettings(
+      command: words, settings: settings.map { ($0.name, $0.name == "crypto" ? crypto : $0.value) })
   }
 
   /// Refuses before the runs what could not be written after them.

@@ -4,6 +4,7 @@ import Outcomes
 import Registration
 import Scenarios
 import Simulation
+import Synchronization
 
 /// One seed of a case: what it draws, and then its run.
 struct SeededRun: Sendable {
@@ -20,18 +21,31 @@ struct SeededRun: Sendable {
     } catch {
       throw .draw(error.findings)
     }
-    do throws(ScheduleError) {
-      var outcome = try system.run(drawn.scenario, request)
-      outcome.record.drawn = drawn.drawn.map { DrawnValue(path: $0.name, value: $0.value) }
-      if let phase = drawn.scenario.liveness, phase.isWorkedOut {
-        outcome.record.computed = [
-          DrawnValue(path: "liveness.within", value: phase.withinText)
-        ]
-      }
-      return outcome
-    } catch {
-      throw .step(error)
+    guard let result = system.attempt(drawn.scenario, request) else {
+      throw .trap(locateTrap(drawn.scenario, request))
     }
+    var outcome = try result.mapError(SeedFailure.step).get()
+    outcome.record.drawn = drawn.drawn.map { DrawnValue(path: $0.name, value: $0.value) }
+    if let phase = drawn.scenario.liveness, phase.isWorkedOut {
+      outcome.record.computed = [DrawnValue(path: "liveness.within", value: phase.withinText)]
+    }
+    return outcome
+  }
+
+  /// Repeats a run that trapped, and watches its events. So runs that do not trap pay nothing.
+  private func locateTrap(_ scenario: Scenario, _ failed: RunRequest) -> Trap {
+    let last = Mutex<TraceEntry?>(nil)
+    var request = RunRequest(seed: failed.seed, crypto: failed.crypto, captured: 1..<UInt64.max)
+    request.witness = { entry in last.withLock { $0 = entry } }
+    _ = system.attempt(scenario, request)
+    return Trap(seed: failed.seed, event: last.withLock { $0 })
+  }
+}
+
+extension SystemEntry {
+  /// Runs one seed; nil if a node traps.
+  func attempt(_ scenario: Scenario, _ request: RunRequest) -> Result<RunOutcome, ScheduleError>? {
+    Thread.survivingTraps { Result { () throws(ScheduleError) in try run(scenario, request) } }
   }
 }
 
@@ -41,4 +55,6 @@ enum SeedFailure: Error {
   case draw([Finding])
   /// A step of the schedule cannot be followed.
   case step(ScheduleError)
+  /// A node trapped.
+  case trap(Trap)
 }

@@ -127,6 +127,6 @@ struct ShrinkTrial {
       schedule.goesOn = schedule.heals
       return schedule
     }
-    return try? system.run(scenario.scenario, request)
+    return try? system.attempt(scenario.scenario, request)?.get()
   }
 }

@@ -234,7 +234,7 @@ extension CheckSubject {
     switch failure {
     case .findings(let findings): CheckRefusal(exit: .badInput, findings: findings)
     case .usage(let findings): CheckRefusal(exit: .usage, findings: findings)
-    case .step, .file, .child: CheckRefusal(exit: failure.tell(console).exit, findings: [])
+    case .step, .file, .child, .trap: CheckRefusal(exit: failure.tell(console).exit, findings: [])
     }
   }
 

@@ -101,13 +101,9 @@ private struct Replay {
     return exit
   }
 
-  /// Shows a run to people. Lines of JSON have standard output for themselves.
+  /// Shows a run to people. A trace for programs has standard output for itself.
   private func show(_ outcome: RunOutcome, _ report: RunReport, _ form: TraceForm?) {
-    if let form {
-      console.write(
-        form == .text
-          ? TraceText.plain(outcome.captured) : TraceText.jsonLines(outcome.captured))
-    }
+    if let form { console.write(form.text(outcome.captured, report)) }
     var text = ""
     if arguments.has(.until) {
       text += "after event \(outcome.record.events), at \(Ticks(outcome.record.virtualUs)):\n"
@@ -115,7 +111,11 @@ private struct Replay {
     } else {
       text = TextReport(report).text
     }
-    if form == .jsonl { console.writeError(text) } else { console.write(text) }
+    if form ?? .text == .text {
+      console.write(text)
+    } else if form == .jsonl {
+      console.writeError(text)
+    }
   }
 }
 

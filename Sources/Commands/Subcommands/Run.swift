@@ -105,8 +105,11 @@ private struct RunWork {
       reports.append(report)
     } else if arguments.has(.quiet) {
       console.write(BriefReport.text(report))
-    } else {
+    } else if [.verbose, .explain, .each].contains(where: arguments.has) {
       console.write(TextReport(report).text)
+    } else {
+      let folder = Path.join(arguments.resultsFolder, FileName.of(report.scenario))
+      console.write(Screen(report, folder: folder).text)
     }
   }
 

@@ -14,7 +14,8 @@ extension Subcommand {
       faults, requests and steps that violates the same property. It is printed, or written to \
       the file that --out names; 'run' and 'replay' take it like any other. Where faults remain, \
       other seeds are tried without them; the file says so when one of these was taken. Without \
-      --property it is the first that is violated, one that was not expected before others.
+      --property it is the first that is violated, one that was not expected before others. Without \
+      --seed it is the first seed of the scenario that violates something.
       """,
     operands: Operands("SCENARIO", count: 1...1, kind: .scenario),
     action: shrinkScenario)
@@ -62,7 +63,7 @@ struct ShrinkWork {
   func perform() throws(RunFailure) -> ExitCode {
     try checkOutput()
     let one = try input.onlyCase("shrink")
-    let seed = arguments.number(.seed) ?? one.scenario.seeds.first
+    let seed = arguments.number(.seed) ?? firstViolating(one)
     guard let (property, verdict) = try failing(one, seed) else { return .unmet }
     let budget = arguments.count(.budget) ?? Self.standardBudget
     let progress = ProgressBar(
@@ -82,6 +83,23 @@ struct ShrinkWork {
     shrinker.shrink()
     progress.finish()
     return try write(shrinker, one, before: first.size, property, seed)
+  }
+
+  /// The first seed of the scenario with a violation; its very first if there is none.
+  private func firstViolating(_ one: ScenarioCase) -> UInt64 {
+    var found = one.scenario.seeds.first
+    if one.scenario.seeds.count == 1 { return found }
+    let campaign = Campaign(
+      run: input.seeded(one), crypto: input.mode(of: one.scenario), seeds: one.scenario.seeds,
+      jobs: processorCount, failFast: 1)
+    _ = try? campaign.perform { record in
+      let fails = record.properties.contains {
+        $0.judgement.verdict == .violated && $0.name == arguments.text(.property) ?? $0.name
+      }
+      if fails { found = record.seed }
+      return fails
+    }
+    return found
   }
 
   /// Refuses to write where it cannot, or over what somebody else has written.

@@ -47,6 +47,9 @@ extension Client {
           - setup.faults)
       context.observe(
         .shownFinal(showing(outcome, report, lane, place), durable: durable), .latch)
+      if case .receipt(let receipt) = report.outcome {
+        context.measure(.refused(receipt.reason.name))
+      }
       close(lane, place, &context)
     }
   }

@@ -105,6 +105,7 @@ public struct Client: Canonical {
         context.send(.request(signed), to: NodeID(Int(contact)))
       }
     }
+    context.measure(.full("lanes", sent < offered))
   }
 
   /// What comes after the first request, up to the third, where each comes once the one before has its outcome; nothing where

@@ -40,7 +40,7 @@ public struct DurableClient: Canonical {
           .summarised, .view, .height, .resolved, .declined:
           return nil
         }
-      case .setTimer, .cancelTimer, .write, .forget, .lies: return nil
+      case .setTimer, .cancelTimer, .write, .forget, .lies, .measure: return nil
       }
     }
 

@@ -30,11 +30,11 @@ public struct LedgerProjection: FactProjection {
       Proposition(
         "ordered",
         [.init("replica", .number), .init("slot", .number), .init("batch", .digest)],
-        "A replica saw a batch decided for a slot.", slot: 1),
+        "A replica saw a batch decided for a slot.", slot: 1, verb: "decided"),
       Proposition(
         "exec",
         [.init("replica", .number), .init("slot", .number), .init("execution", .digest)],
-        "A replica judged a slot.", slot: 1),
+        "A replica judged a slot.", slot: 1, verb: "computed"),
       Proposition(
         "bound",
         [
@@ -56,7 +56,7 @@ public struct LedgerProjection: FactProjection {
         [
           .init("replica", .number), .init("slot", .number), .init("command", .digest),
           .init("outcome", .digest),
-        ], "The event or receipt of a command is durable with a replica.", slot: 1),
+        ], "The event or receipt of a command is durable with a replica.", slot: 1, verb: "stored"),
       Proposition(
         "final", [.init("replica", .number), .init("command", .digest)],
         "A replica holds the proof that a command's event is final."),

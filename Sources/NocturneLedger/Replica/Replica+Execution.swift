@@ -98,6 +98,7 @@ extension Replica {
   /// Tells what has become durable.
   func observeDurable(_ slot: ArchivedSlot, _ context: inout Context<Ledger>) {
     let number = slot.header.slot
+    context.measure(.ended(.store, slot: number))
     context.observe(
       .durable(replica: index, slot: number, execution: slot.execution), .latch)
     for (position, body) in slot.bodies.enumerated() {

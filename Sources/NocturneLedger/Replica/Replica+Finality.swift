@@ -51,6 +51,7 @@ extension Replica {
     lastFinal = slot
     for number in first...slot {
       guard let place = archived(number) else { continue }
+      context.measure(.ended(.anchor, slot: number))
       for (position, digest) in archive[place].record.outcomes.enumerated() {
         guard let command = archive[place].bodies.element(at: position)??.command else { continue }
         switch digest.kind {

@@ -143,6 +143,7 @@ extension Replica {
     let early = slots.compactMap(\.early).filter { $0.body.view == newView }
     install(begin, &context)
     context.observe(.view(replica: index, view: newView), .latch)
+    context.measure(.full("window", false))
     requests.requeue()
     if isPrimary {
       say(.newView(begin), &context)

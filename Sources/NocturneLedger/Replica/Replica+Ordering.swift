@@ -138,6 +138,7 @@ extension Replica {
   ) {
     slots[place].proposal = proposal
     slots[place].stage = .accepted
+    context.measure(.ended(isPrimary ? .queue : .prePrepare, slot: proposal.body.slot))
     armResend(&context)
     if setup.rules.logsVotes {
       write(.accepted(proposal), for: .vote, &context)
@@ -157,6 +158,7 @@ extension Replica {
       slots[place].proposal?.body.view == view
     else { return }
     slots[place].stage = .voted
+    context.measure(.voted(1))
     sendVote(at: place, &context)
     if !setup.rules.commitsPrepared { sendCommit(at: place, &context) }
     prepare(slot, &context)
@@ -208,6 +210,7 @@ extension Replica {
     let (view, digest) = (proposal.body.view, proposal.body.batch)
     guard slots[place].prepares.count(for: digest, in: view) >= votesNeeded - 1 else { return }
     slots[place].stage = .prepared
+    context.measure(.ended(.prepare, slot: slot))
     let certificate = PreparedCertificate(
       body: proposal.body, signature: proposal.signature,
       endorsements: slots[place].prepares.endorsements(of: digest, in: view))
@@ -292,6 +295,8 @@ extension Replica {
         view: vote.view,
         endorsements: slots[place].commits.endorsements(of: vote.digest, in: vote.view)))
     context.observe(.ordered(replica: index, slot: slot, batch: vote.digest), .latch)
+    context.measure(.ended(.commit, slot: slot))
+    context.measure(.decided(slot: slot))
     judgeDecided(&context)
   }
 }

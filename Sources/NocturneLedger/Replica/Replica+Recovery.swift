@@ -7,6 +7,7 @@ extension Replica {
   mutating func recover(
     from durable: [LedgerRecord], _ context: inout Context<Ledger>
   ) {
+    context.measure(.voted(0))
     if durable.isEmpty { return observeStanding(&context) }
     var last: CheckpointProof?
     for case .stable(let proof) in durable where proof.slot > last?.slot ?? 0 { last = proof }

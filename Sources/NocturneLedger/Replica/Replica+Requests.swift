@@ -77,6 +77,7 @@ extension Replica {
       slots[place].hashes = chosen.map(\.hash)
       accept(Proposal(body: body, signature: signature, batch: batch), at: place, &context)
     }
+    context.measure(.full("window", !requests.isEmpty))
   }
 
   /// Tells the client why its request was not taken, unless a peer relayed it.

@@ -60,6 +60,7 @@ extension Replica {
     views.isChangeSent = true
     views.keep(change)
     context.observe(.view(replica: index, view: newView), .latch)
+    context.measure(.full("window", false))
     say(.viewChange(change), &context)
     considerChanges(&context)
   }

@@ -6,7 +6,7 @@ public enum TraceText {
   /// let the properties know indented below; columns are aligned.
   ///
   /// ```text
-  /// #12  25.000 ms  deliver PREPARE  replica 1 → replica 0  view 0 slot 1  132 bytes  9f3a21c0…
+  /// #12  25.000 ms  deliver PREPARE  replica 1 → replica 0  view 0 slot 1  132 bytes  9f3a21c07d11
   ///                   forged by doublePrepare
   ///                   +prepared(0, 1)
   /// ```
@@ -23,7 +23,7 @@ public enum TraceText {
         from + Text.printable(entry.node),
         entry.view == 0 && entry.slot == 0 ? "" : "view \(entry.view) slot \(entry.slot)",
         isEmpty ? "" : Quantity.of(entry.length, "byte", "bytes"),
-        isEmpty ? "" : Text.cut(hexadecimal(entry.payload), to: 9),
+        isEmpty ? "" : String(hexadecimal(entry.payload).prefix(12)),
       ]
     }
     var text = ""
@@ -34,7 +34,11 @@ public enum TraceText {
     for (entry, line) in zip(entries, table.lines(indent: 0)) {
       text += line + "\n"
       if let forged = entry.forged { text += indent + Text.printable("forged by \(forged)") + "\n" }
-      for fact in entry.facts { text += indent + Text.printable(fact) + "\n" }
+      for fact in entry.facts { text += indent + Text.short(fact) + "\n" }
+      for lost in entry.dropped {
+        text +=
+          indent + Text.printable("\(lost.label) to \(lost.to) is dropped: \(lost.reason)") + "\n"
+      }
     }
     return text
   }

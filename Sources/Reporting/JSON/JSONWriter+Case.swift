@@ -16,7 +16,9 @@ extension JSONWriter {
       for figure in item.figures { json.object { $0.members(of: figure) } }
     }
     object("latencyUs") { json in
-      for latency in item.latencies { json.object(latency.stage) { $0.members(of: latency) } }
+      for latency in item.latencies + item.details {
+        json.object(latency.stage) { $0.members(of: latency) }
+      }
     }
     object("load") { json in
       json.member("model", item.loadModel)
@@ -26,6 +28,9 @@ extension JSONWriter {
       json.member("rejected", item.load.rejected)
       json.member("censored", item.load.censored)
       json.member("perSecondMilli", item.perSecondMilli)
+      json.member("activeUs", item.activeUs)
+      json.member("activePerSecondMilli", item.measured.activePerSecondMilli)
+      json.member("limitedBy", item.measured.bottleneck?.resource)
     }
     array("faults") { json in
       for fault in item.faults { json.object { $0.members(of: fault) } }
@@ -57,8 +62,39 @@ extension JSONWriter {
     }
     member("limit", item.limit)
     member("replay", item.replay)
+    details(of: item)
+  }
+
+  private mutating func details(of item: CaseReport) {
     members(of: item.drawn, "drawn")
     members(of: item.computed, "computed")
+    let lists = [
+      ("phasesUs", item.phases), ("refusals", item.refusals), ("counters", item.counters),
+      ("busyUs", item.busy),
+    ]
+    for (name, counts) in lists {
+      array(name) { json in
+        for count in counts {
+          json.object { json in
+            json.member("name", count.name)
+            if !count.node.isEmpty { json.member("node", count.node) }
+            json.member("value", count.value)
+          }
+        }
+      }
+    }
+    array("traps") { json in
+      for trap in item.traps {
+        json.object { json in
+          json.member("seed", trap.seed)
+          json.member("step", trap.event?.step)
+          json.member("node", trap.event?.node)
+          json.member("input", trap.event?.input)
+          json.member("replay", trap.replay)
+        }
+      }
+    }
+    member("realSignaturesAgree", item.agreesWithRealSignatures.map { $0 ? "yes" : "no" })
     object("series") { $0.members(of: item.series) }
   }
 
@@ -94,6 +130,7 @@ extension JSONWriter {
     member("replay", property.replay)
     member("tla", property.tla)
     member("explanation", violation?.explanation)
+    member("headline", violation?.headline)
     guard let past = property.past else { return }
     array("past") { json in
       for step in past.steps { json.object { $0.members(of: step, in: past) } }

@@ -61,7 +61,7 @@ enum Text {
 
   private static func flush(_ digits: inout String) -> String {
     defer { digits = "" }
-    return digits.utf8.count < 24 ? digits : digits.prefix(12) + "…"
+    return digits.utf8.count < 24 ? digits : String(digits.prefix(12))
   }
 
   /// So many spaces.

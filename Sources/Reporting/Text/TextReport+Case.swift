@@ -85,12 +85,12 @@ extension TextReport {
     var table = TextTable(
       [.left("stage"), .right("count"), .right("min")]
         + LatencyRecord.percentiles.map { .right($0.title) } + [.right("max")])
-    for latency in item.latencies {
+    for latency in item.latencies + item.details {
       let percentiles = LatencyRecord.percentiles.map { latency.reportable($0.percentile) }
       let times = [latency.histogram.min] + percentiles + [latency.histogram.max]
       table.rows.append(
         [Text.printable(latency.stage), Quantity.count(latency.histogram.count)]
-          + times.map(Self.number))
+          + times.map { $0.map(Quantity.thousandths) ?? "-" })
     }
     if table.width + 2 > Text.width { table = table.transposed }
     let isThin = item.latencies.contains { latency in
@@ -105,13 +105,17 @@ extension TextReport {
     if item.load.offered == 0, item.latencies.isEmpty { return }
     let load = item.load
     var table = TextTable(
-      ["offered", "admitted", "completed", "rejected", "censored", "completed per second"]
+      ["offered", "admitted", "completed", "refused", "unfinished", "completed per second"]
         .map { .right($0) })
     table.rows = [
       [load.offered, load.admitted, load.completed, load.rejected, load.censored]
         .map { Quantity.count($0) } + [Quantity.thousandths(item.perSecondMilli)]
     ]
     add("Requests, \(Text.printable(item.loadModel)) loop", table)
+    let notes = (item.refusals.isEmpty ? [] : [item.requestsText]) + item.counterTexts
+    for note in notes + (item.limitText.map { ["limited by \($0)"] } ?? []) {
+      add(Text.wrapped(note, indent: 2, hanging: 4))
+    }
   }
 
   private mutating func addMessages(_ item: CaseReport) {
@@ -126,9 +130,7 @@ extension TextReport {
         ["in all"]
           + [messages.sent, messages.delivered, messages.bytes].map { Quantity.count($0) })
     }
-    let losses = [(messages.dropped, "dropped"), (messages.duplicated, "duplicated")]
-      .filter { $0.0 > 0 }.map { ", \(Quantity.count($0.0)) \($0.1)" }
-    add("Messages" + losses.joined(), table)
+    add("Messages: " + item.messagesText, table)
   }
 
   private mutating func addFaults(_ item: CaseReport) {

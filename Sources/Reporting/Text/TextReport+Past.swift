@@ -10,7 +10,7 @@ extension TextReport {
   mutating func add(_ past: CausalPast) {
     let whole = UInt64(past.steps.count) + past.leftOut + past.cut
     var head =
-      "what it came of: \(Quantity.count(whole)) of the \(Quantity.count(past.events)) events until then"
+      "causal history: \(Quantity.count(whole)) of the \(Quantity.count(past.events)) events until then"
     let hidden = [(past.leftOut, "that changed nothing"), (past.cut, "that came earlier")]
       .filter { $0.0 > 0 }.map { "\(Quantity.count($0.0)) \($0.1)" }
     if !hidden.isEmpty { head += "; not shown: " + hidden.joined(separator: ", ") }
@@ -52,24 +52,15 @@ extension TextReport {
   private static func words(_ step: TraceEntry, in past: CausalPast) -> String {
     let origin = step.causes?.origin ?? 0
     let cause = origin > 0 ? " (#\(origin))" : ""
-    let place = step.view == 0 && step.slot == 0 ? "" : " view \(step.view) slot \(step.slot)"
-    let node = Text.printable(step.node)
-    let label = Text.printable(step.label)
-    switch step.action {
-    case "deliver":
-      // Which copy of a doubled node has sent it is told by the event that it came of.
-      let sender = past.steps.first { $0.step == origin }?.node ?? step.from ?? ""
-      let lie = step.forged.map { ", a liar, forged by \(Text.printable($0))" }
-      let mark = lie ?? (step.isLiars ? ", a liar" : "")
-      return "\(node): \(label)\(place) from \(Text.printable(sender))\(mark)\(cause)"
-    case "timer": return "\(node): timer \(label)\(place) runs out\(cause)"
-    case "stored": return "\(node): write to \(label) is durable\(cause)"
-    case "client": return "\(node): a request is due"
-    default: return "\(node): \(step.action)"
-    }
+    var step = step
+    // The sending event knows which twin it was.
+    if step.from != nil { step.from = past.steps.first { $0.step == origin }?.node ?? step.from }
+    let mark =
+      step.forged.map { ", Byzantine, forged by \($0)" } ?? (step.isLiars ? ", Byzantine" : "")
+    return Text.printable("\(step.node): \(step.input)\(mark)\(cause)")
   }
 
-  private static func words(_ change: StateChange) -> String {
+  static func words(_ change: StateChange) -> String {
     let path = Text.printable(change.path)
     let before = change.before.map { Text.cut(Text.short($0), to: 20) }
     let after = change.after.map { Text.cut(Text.short($0), to: 20) }

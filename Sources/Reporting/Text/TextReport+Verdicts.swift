@@ -41,8 +41,8 @@ extension TextReport {
     let isOne = runs <= 1
     switch property.verdict {
     case .holds: return []
-    case .presumablyHolds: return ["kept, with nothing open at the end"]
-    case .vacuous: return ["nothing that it speaks of happened"]
+    case .presumablyHolds: return ["pending, not violated so far"]
+    case .vacuous: return ["not exercised"]
     case .inconclusive:
       let open = property.judgement.obligation.map { ": \($0)" } ?? ""
       return runs == 0
@@ -52,7 +52,9 @@ extension TextReport {
         "open at the end" + (isOne ? "" : " of \(seed)") + ": "
           + (property.judgement.obligation ?? "an obligation")
       ]
-    case .violated: return violation(property, seed: seed, runs: runs)
+    case .violated:
+      return [property.judgement.violation?.headline].compactMap(\.self)
+        + violation(property, seed: seed, runs: runs)
     }
   }
 

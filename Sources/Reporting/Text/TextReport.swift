@@ -17,7 +17,10 @@ public struct TextReport: Sendable {
   public init(_ report: RunReport) {
     self.report = report
     addHeader()
-    if report.cases.count > 1 { addSummary() }
+    if report.cases.count > 1 {
+      let (title, table) = CaseTable.of(report.cases)
+      add(title, table.fitted)
+    }
     for index in report.cases.indices { addCase(index) }
     addClosing()
   }
@@ -41,7 +44,7 @@ public struct TextReport: Sendable {
     if !report.settings.isEmpty {
       table.rows.append(["set", Text.printable(report.settings.joined(separator: ", "))])
     }
-    table.rows.append(["crypto", report.crypto])
+    table.rows.append(["crypto", report.crypto == "ideal" ? report.signaturesText : report.crypto])
     table.rows.append(["seeds", seeds])
     if report.verified > 0 { table.rows.append(["verified", verification]) }
     table.rows.append(["scenario", report.scenarioDigest])
@@ -142,7 +145,9 @@ public struct TextReport: Sendable {
     let figures = item.figures.filter { !$0.isMet }.map {
       "\(prefix)\($0.name) \(Self.value($0)), expected \(Self.limit($0))"
     }
-    return properties + figures
+    let real =
+      item.agreesWithRealSignatures == false ? [prefix + "other verdicts with real signatures"] : []
+    return item.traps.map { "\(prefix)\($0)" } + real + properties + figures
   }
 
   /// What the report does not say.

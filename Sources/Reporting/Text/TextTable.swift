@@ -39,6 +39,14 @@ struct TextTable {
     return table
   }
 
+  /// The table with its first column cut so that it fits the terminal.
+  var fitted: TextTable {
+    var table = self
+    let room = max(widths[0] - (width + 2 - Text.width), 8)
+    for index in rows.indices { table.rows[index][0] = Text.cut(rows[index][0], to: room) }
+    return table
+  }
+
   /// The lines, titles first unless all are empty.
   func lines(indent: Int = 2) -> [String] {
     let widths = widths

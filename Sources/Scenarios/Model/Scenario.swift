@@ -54,6 +54,8 @@ public struct Scenario: Sendable {
   public internal(set) var seeds: SeedRange
   /// How signatures are made.
   public internal(set) var crypto: CryptoMode
+  /// Whether the file says how signatures are made.
+  public internal(set) var hasChosenCrypto: Bool
   /// Whether the scenario is for runs or for exploration.
   public internal(set) var mode: Mode
   /// The scenario's own formulas, each a property.

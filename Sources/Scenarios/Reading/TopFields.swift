@@ -76,7 +76,8 @@ enum TopFields {
     "seeds", Kind<SeedRange>.seeds, "1", "The seeds to run if the command line names none.")
   static let crypto = Field(
     "crypto", Kind<CryptoMode>.word("crypto mode"), "memo",
-    "`ideal` signatures, or real ones verified once (`memo`) or always (`full`).")
+    "`ideal` signatures, or real ones verified once (`memo`) or always (`full`). Unless it is said, "
+      + "a run of several seeds takes `ideal`, and repeats its first seed with `memo`.")
   static let mode = Field(
     "mode", Kind<Mode>.word("mode"), "simulate", "What the scenario is for.")
   static let formulas = Field(
@@ -187,7 +188,7 @@ extension Scenario {
     duration = reader[TopFields.duration]
     limits = reader[TopFields.limits]
     seeds = reader[TopFields.seeds]
-    crypto = reader[TopFields.crypto]
+    (crypto, hasChosenCrypto) = reader.read(TopFields.crypto)
     mode = reader[TopFields.mode]
     formulas = reader[TopFields.formulas]
     properties = Self.properties(reader)

@@ -30,6 +30,8 @@ public struct Proposition: Sendable {
 
   /// The name in formulas.
   public let name: String
+  /// What a node did, for sentences such as `replicas 1 and 3 decided different batches`; the name unless said.
+  public let verb: String
   /// What it says, in one sentence.
   public let summary: String
   /// Its places, at most ``FactValues/most``.
@@ -44,10 +46,11 @@ public struct Proposition: Sendable {
   /// - Precondition: It has no more places than a tuple has.
   public init(
     _ name: String, _ fields: [Field], _ summary: String, lasting: Lasting = .latched,
-    slot slotField: Int? = nil
+    slot slotField: Int? = nil, verb: String? = nil
   ) {
     precondition(fields.count <= FactValues.most)
     self.name = name
+    self.verb = verb ?? name
     self.fields = fields
     self.summary = summary
     self.lasting = lasting

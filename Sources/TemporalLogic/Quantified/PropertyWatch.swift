@@ -273,9 +273,11 @@ struct PropertyWatch: Sendable {
     if plan.after != nil, armedAt == nil { return Judgement(.vacuous) }
     if plan.keeps == nil, let oldest = end.instances.oldest(), let since = oldest.openSince {
       let words = PropertyWords(plan, base, sequences)
-      return Judgement(
+      var judgement = Judgement(
         .presumablyViolated,
         obligation: words.obligation(bindings(oldest.values), since: since, at: moment))
+      judgement.openSince = since.microseconds
+      return judgement
     }
     let isAlwaysAsked =
       plan.text.isFinite && plan.premise == nil && plan.sequences.isEmpty

@@ -28,7 +28,35 @@ struct PropertyWords {
     var violation = Violation(
       at: moment, lead(bindings) + parts.joined(separator: "; "))
     violation.against = unique(steps).filter { $0 != moment.step }
+    violation.headline = disagreement(bindings)
     return violation
+  }
+
+  /// Of a property that is one bound on a count, `count d: p(…) <= 1`: which nodes disagree, and on what.
+  private func disagreement(_ bindings: Bindings) -> String? {
+    guard plan.atoms.count == 1, case .compare(let left, .atMost, let right) = plan.atoms[0],
+      right.parts.isEmpty, right.constant == 1, left.constant == 0, left.parts.count == 1,
+      case .aggregate(.count, _, let query) = left.parts[0].part, query.steps.count == 1,
+      case .find(let lookup) = query.steps[0], lookup.open.count == 1
+    else { return nil }
+    let (view, key) = (base.views[lookup.pattern.view], base.key(lookup, bindings))
+    let one = view.isCompact ? -1 : view.table.first(lookup.index, key)
+    let other = one < 0 ? -1 : view.table.next(lookup.index, key, after: one)
+    if other < 0 { return nil }
+    let proposition = base.schema.propositions[view.proposition]
+    let nodes = [one, other].map { view.table.origin($0).node }.sorted()
+    let who = "node \(nodes[0])" + (nodes[0] == nodes[1] ? "" : " and node \(nodes[1])")
+    let what = Self.plural(proposition.fields[view.fields[lookup.open[0]]].name)
+    let places = lookup.key.map { place in
+      let field = proposition.fields[view.fields[place]]
+      return "\(field.name) \(base.text(view.table.row(one)[place], field.kind))"
+    }
+    return "\(who) \(proposition.verb) different \(what)"
+      + (places.isEmpty ? "" : " for " + places.joined(separator: ", "))
+  }
+
+  static func plural(_ noun: String) -> String {
+    noun + (["s", "x", "ch", "sh"].contains(where: noun.hasSuffix) ? "es" : "s")
   }
 
   /// What has not come in its time.

@@ -1,0 +1,43 @@
+import SwiftSyntax
+import SwiftSyntaxBuilder
+import SwiftSyntaxMacros
+
+/// `@Facts`: a proposition for each case of an enumeration, with a field for each of its values.
+struct FactsMacro: ExtensionMacro {
+  static func expansion(
+    of node: AttributeSyntax, attachedTo declaration: some DeclGroupSyntax,
+    providingExtensionsOf type: some TypeSyntaxProtocol, conformingTo protocols: [TypeSyntax],
+    in context: some MacroExpansionContext
+  ) throws -> [ExtensionDeclSyntax] {
+    let cases = Cases(of: declaration.memberBlock.members).all
+    if cases.isEmpty { throw MacroError("@Facts is for enumerations with cases") }
+    if let bad = cases.first(where: { $0.labels.contains(nil) || $0.labels.count > 8 }) {
+      throw MacroError(
+        "'\(bad.name)' may have up to 8 values, each with a label for formulas to use")
+    }
+    let fields = cases.map { one in
+      let fields = zip(one.labels, one.types).map { ".init(\"\($0 ?? "")\", \($1).factKind)" }
+      return "[\(fields.joined(separator: ", "))]"
+    }
+    let values = cases.map { one in
+      let names = one.labels.indices.map { "value\($0)" }
+      let pattern =
+        names.isEmpty ? ".\(one.name)" : "let .\(one.name)(\(names.joined(separator: ", ")))"
+      return
+        "case \(pattern): FactValues(\(names.map { $0 + ".factValue" }.joined(separator: ", ")))"
+    }
+    return [
+      try ExtensionDeclSyntax(
+        """
+        extension \(type.trimmed) {
+          \(raw: declaration.access)static var fields: [[Proposition.Field]] { [\(raw: fields.joined(separator: ", "))] }
+          \(raw: declaration.access)var values: FactValues {
+            switch self {
+            \(raw: values.joined(separator: "\n"))
+            }
+          }
+        }
+        """)
+    ]
+  }
+}

@@ -1,0 +1,197 @@
+public import Outcomes
+
+/// Events as an SVG picture: a line for each node, time running down, an arrow for each message.
+///
+/// Each event has a row of its own, with its words to the right, so no two labels can overlap.
+///
+/// - Source: Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System* (1978), figure 1.
+public struct SpaceTimeDiagram {
+  /// How many events a diagram of a window has at most.
+  public static let mostEvents = 120
+
+  private let entries: [TraceEntry]
+  private let violating: [UInt64]
+  private let caption: [String]
+  private let nodes: [String]
+  /// Pixels between two nodes.
+  private let pitch: Int
+
+  private static let (rowHeight, left, wordsWidth) = (22, 92, 500)
+
+  /// How a message fared. Each kind has a dash pattern of its own, so colour is not needed to tell them apart.
+  private enum Fate: String, CaseIterable {
+    case delivered, byzantine = "Byzantine", late, duplicated, corrupted, dropped
+  }
+
+  /// A diagram.
+  ///
+  /// - Parameters:
+  ///   - entries: Events in order, with their causes.
+  ///   - violating: The steps that are marked as the violation.
+  ///   - caption: A sentence above the picture.
+  public init(_ entries: [TraceEntry], violating: [UInt64] = [], caption: String) {
+    (self.entries, self.violating) = (entries, violating)
+    self.caption = Array(Text.wrapped(Text.short(caption)).prefix(3))
+    let names = Set(entries.flatMap { [$0.node] + $0.dropped.map(\.to) }).subtracting(["network"])
+    let senders = entries.filter { entry in !entries.contains { $0.step == entry.causes?.origin } }
+    func key(_ name: String) -> (Substring, Int, String) {
+      (name.prefix { $0 != " " }, Int(name.filter(\.isNumber)) ?? 0, name)
+    }
+    nodes = names.union(senders.compactMap(\.from)).sorted { key($0) < key($1) }
+    pitch = max(nodes.count <= 5 ? 92 : 76, 8 * (nodes.map(\.count).max() ?? 0) + 4)
+  }
+
+  /// The causal history of a violation; nil if none was looked into.
+  public init?(_ property: PropertySummary) {
+    guard let past = property.past else { return nil }
+    self.init(past.steps, violating: past.violating, caption: property.sentence(runs: 1))
+  }
+
+  /// The causal history of a case's most important violation; nil if there is none.
+  public init?(_ item: CaseReport) {
+    guard let property = item.notable.first(where: { $0.past != nil }) else { return nil }
+    self.init(property)
+  }
+
+  /// A whole SVG document, which can also stand inside HTML.
+  public var svg: String { markup.text }
+
+  private var top: Int { 58 + 18 * caption.count }
+  private var right: Int { Self.left + pitch * nodes.count }
+  private var width: Int { max(right + Self.wordsWidth, 860) }
+
+  private func x(_ node: String) -> Int {
+    Self.left + pitch * (nodes.firstIndex(of: node) ?? 0) + pitch / 2
+  }
+
+  private func y(_ row: Int) -> Int { top + Self.rowHeight * row + Self.rowHeight / 2 }
+
+  var markup: Markup {
+    let (bottom, height) = (y(entries.count), y(entries.count) + 40)
+    var svg: Markup = ""
+    svg +=
+      "<svg xmlns='http://www.w3.org/2000/svg' class='st' role='img' width='\(width)' height='\(height)' viewBox='0 0 \(width) \(height)'>"
+    svg += "<title>\(caption.joined(separator: " "))</title><style>\(Self.style)</style>"
+    svg += "<rect class='paper' width='\(width)' height='\(height)' rx='6'/>"
+    for (index, line) in caption.enumerated() {
+      svg += "<text class='strong' x='14' y='\(24 + 18 * index)'>\(line)</text>"
+    }
+    svg += bands
+    for node in nodes {
+      svg += "<text class='strong mid' x='\(x(node))' y='\(top - 22)'>\(node)</text>"
+      if entries.contains(where: { $0.isLiars && $0.from == node.filter { $0 != "′" } }) {
+        svg += "<text class='bad mid' x='\(x(node))' y='\(top - 6)'>Byzantine</text>"
+      }
+      svg += "<path class='life' d='M\(x(node)) \(top)V\(bottom)'/>"
+    }
+    for row in entries.indices { svg += arrows(row) }
+    for row in entries.indices { svg += event(row) }
+    let fates = entries.indices.compactMap(fate) + entries.flatMap(\.dropped).map { _ in .dropped }
+    for (index, fate) in Fate.allCases.filter(fates.contains).enumerated() {
+      let start = 14 + 135 * index
+      svg += Self.arrow(from: (start, bottom + 20), to: (start + 42, bottom + 20), fate)
+      svg += "<text class='dim' x='\(start + 48)' y='\(bottom + 24)'>\(fate.rawValue)</text>"
+    }
+    svg += "</svg>"
+    return svg
+  }
+
+  /// Rows under a partition, and those of the violation.
+  private var bands: Markup {
+    var svg: Markup = ""
+    for (row, entry) in entries.enumerated()
+    where entry.isPartitioned || violating.contains(entry.step) {
+      let (kind, end) = violating.contains(entry.step) ? ("violation", width) : ("partition", right)
+      svg +=
+        "<rect class='\(kind)' x='0' y='\(y(row) - Self.rowHeight / 2)' width='\(end)' height='\(Self.rowHeight)'><title>\(kind)</title></rect>"
+    }
+    return svg
+  }
+
+  private func fate(_ row: Int) -> Fate? {
+    let entry = entries[row]
+    guard entry.from != nil else { return nil }
+    if entry.isCorrupted { return .corrupted }
+    if entry.isLiars || entry.forged != nil { return .byzantine }
+    let origin = entry.causes?.origin ?? 0
+    let earlier = entries[..<row].filter { $0.from == entry.from && $0.node == entry.node }
+    if earlier.contains(where: { $0.causes?.origin == origin && $0.payload == entry.payload }) {
+      return .duplicated
+    }
+    // Late: a message that left after it on the same link has overtaken it.
+    return earlier.contains { $0.causes?.origin ?? 0 > origin } ? .late : .delivered
+  }
+
+  private func arrows(_ row: Int) -> Markup {
+    let entry = entries[row]
+    let here = (x(entry.node), y(row))
+    var arrows = entry.dropped.map { lost in
+      let side = (x(lost.to) - here.0).signum()
+      return Self.arrow(from: here, to: (x(lost.to) - side * pitch / 3, here.1 + 11), .dropped)
+    }
+    if let sender = entry.from, let fate = fate(row) {
+      let origin = entry.causes?.origin ?? 0
+      // A message that left before the first row comes from the top; a scripted one arrives at once.
+      let start =
+        entries.firstIndex { $0.step == origin }.map { (x(entries[$0].node), y($0)) }
+        ?? (x(sender), origin == 0 ? here.1 - 8 : top)
+      if start.0 != here.0 { arrows.append(Self.arrow(from: start, to: here, fate)) }
+    }
+    return "\(arrows)"
+  }
+
+  private static func arrow(from: (Int, Int), to: (Int, Int), _ fate: Fate) -> Markup {
+    let (across, down) = (Double(to.0 - from.0), Double(to.1 - from.1))
+    let length = max((across * across + down * down).squareRoot(), 1)
+    func point(back: Double, aside: Double) -> String {
+      let x = Double(to.0) - (across * back + down * aside) / length
+      let y = Double(to.1) - (down * back - across * aside) / length
+      return "\((x * 10).rounded() / 10) \((y * 10).rounded() / 10)"
+    }
+    let head =
+      fate == .dropped
+      ? "M\(to.0 - 3) \(to.1 - 3)l6 6m0 -6l-6 6"
+      : "M\(point(back: 5, aside: 0))L\(point(back: 12, aside: 2.5))L\(point(back: 12, aside: -2.5))Z"
+    return
+      "<g class='\(fate.rawValue)'><path d='M\(from.0) \(from.1)L\(point(back: 5, aside: 0))'/><path class='head' d='\(head)'/></g>"
+  }
+
+  private func event(_ row: Int) -> Markup {
+    let (entry, y) = (entries[row], y(row))
+    let isViolation = violating.contains(entry.step)
+    let facts = entry.facts.map { Text.short(String($0.trimmingPrefix("+"))) }
+    let drops = entry.dropped.map { "\($0.label) to \($0.to) dropped by \($0.reason)" }
+    let details = facts + drops + entry.changes.map(TextReport.words)
+    var svg: Markup =
+      "<g><title>\((["step \(entry.step)"] + details.prefix(12)).joined(separator: "; "))</title>"
+    if row == 0 || entries[row - 1].microseconds != entry.microseconds {
+      svg +=
+        "<text class='dim end' x='\(Self.left - 6)' y='\(y + 4)'>\(Quantity.tenths(entry.microseconds)) ms</text>"
+    }
+    if entry.action == "crash" {
+      svg += "<path class='crash' d='M\(x(entry.node) - 5) \(y - 5)l10 10m0 -10l-10 10'/>"
+    } else if nodes.contains(entry.node) {
+      svg +=
+        "<circle class='\(isViolation ? "bad" : "dot")' cx='\(x(entry.node))' cy='\(y)' r='\(isViolation ? 6 : facts.isEmpty ? 3 : 4)'/>"
+    }
+    let input = Text.cut(entry.input, to: 50)
+    let more = Text.cut(details.first ?? "", to: 72 - input.count)
+    svg +=
+      "<text x='\(right)' y='\(y + 4)'>\(input)<tspan class='\(isViolation ? "bad" : "dim")' dx='10'>\(more)</tspan></text></g>"
+    return svg
+  }
+
+  /// The colours are Okabe and Ito's, which people with any kind of colour vision can tell apart.
+  private static let style: Markup = """
+    .st{--paper:#fff;--ink:#1b1f24;--dim:#5c6570;--bad:#c24a00;--blue:#0072b2;font:12px system-ui,sans-serif}
+    @media screen and (prefers-color-scheme:dark){.st{--paper:#14171c;--ink:#e6e9ed;--dim:#9aa4b0;--bad:#ff8f4d;--blue:#56b4e9}}
+    .st .paper{fill:var(--paper)}.st text,.st .dot{fill:var(--ink)}.st .dim{fill:var(--dim)}.st .bad{fill:var(--bad)}
+    .st .strong{font-weight:600}.st .mid{text-anchor:middle}.st .end{text-anchor:end}
+    .st path{stroke:currentColor;fill:none;stroke-width:1.2}.st .head{fill:currentColor;stroke-dasharray:none}
+    .st .life{stroke:var(--dim);opacity:.45}.st .crash{stroke:var(--bad);stroke-width:2.5}
+    .st .violation{fill:var(--bad);opacity:.13}.st .partition{fill:#e69f00;opacity:.16}
+    .st .delivered{color:var(--blue)}.st .Byzantine{color:var(--bad);stroke-dasharray:6 3}
+    .st .late{color:#009e73;stroke-dasharray:12 3}.st .duplicated{color:#cc79a7;stroke-dasharray:8 3 2 3}
+    .st .corrupted{color:#e69f00;stroke-dasharray:3 3}.st .dropped{color:var(--dim);stroke-dasharray:1 3}
+    """
+}

@@ -1,0 +1,146 @@
+import Determinism
+public import Outcomes
+import TemporalLogic
+
+/// What `run` prints: the answer, then the main figures, then how to see more. It fits on one screen.
+public struct Screen: Sendable {
+  /// The most lines that it has.
+  public static let height = 40
+
+  /// The text; ends in a newline.
+  public var text: String { lines.joined(separator: "\n") + "\n" }
+
+  private let report: RunReport
+  private var lines: [String] = []
+
+  /// Sums up a report.
+  ///
+  /// - Parameters:
+  ///   - report: The report; it has at least one case.
+  ///   - folder: Where the results of the scenario are written.
+  public init(_ report: RunReport, folder: String) {
+    self.report = report
+    addAnswer()
+    lines.append("")
+    let closing = closing(folder)
+    if report.cases.count == 1 {
+      addFigures(report.cases[0])
+      lines = Array(lines.prefix(Self.height - closing.count))
+    } else {
+      addTable(rows: Self.height - lines.count - closing.count - 3)
+    }
+    lines += closing
+  }
+
+  /// A finished case in one line.
+  public static func line(of item: CaseReport) -> String {
+    Text.printable("\(item.name): \(item.isMet ? "met" : "NOT MET"); \(item.tally)")
+  }
+
+  private mutating func addAnswer() {
+    let name = report.cases.count == 1 ? report.cases[0].name : "default"
+    let subject =
+      [report.scenario] + (["", "default"].contains(name) ? [] : ["case \(name)"]) + report.settings
+      + [(report.seeds.count == 1 ? "seed " : "seeds ") + report.seeds.description]
+    lines += [Text.printable(subject.joined(separator: ", ") + ": " + report.conclusion), ""]
+    let news = report.news
+    if news.isEmpty { lines.append("No property is violated.") }
+    for (index, item) in news.prefix(3).enumerated() {
+      lines += Self.lines(item.sentence, hanging: 2)
+      if index == 0 || item.replay != news[index - 1].replay {
+        lines.append("replay: " + Text.printable(item.replay))
+      }
+    }
+    if news.count > 3 { lines.append("… and \(Quantity.count(news.count - 3)) more.") }
+    if report.hasFailedFast { lines.append("It ENDED EARLY, because enough seeds had failed.") }
+    if report.isCut { lines.append("It was STOPPED before all runs were made.") }
+  }
+
+  private mutating func addFigures(_ item: CaseReport) {
+    lines += Self.row("properties", item.tally)
+    if !item.traps.isEmpty {
+      lines += Self.row("seeds", "\(item.runs) ran to the end, \(item.traps.count) trapped")
+    }
+    if let first = item.measured.clientLatency, !first.histogram.isEmpty {
+      let others = (item.latencies + item.details).filter {
+        $0.stage != first.stage && !$0.histogram.isEmpty
+      }
+      for latency in [first] + others.prefix(6) {
+        lines += Self.row(latency.stage == first.stage ? "latency" : "", Self.words(latency))
+      }
+      lines += Self.row(
+        "throughput",
+        Quantity.thousandths(item.measured.activePerSecondMilli) + " requests/s while under load")
+    }
+    if let limit = item.limitText { lines += Self.row("limited by", limit) }
+    if item.load.offered > 0 { lines += Self.row("requests", item.requestsText) }
+    for text in item.counterTexts.prefix(2) { lines += Self.row("nodes", text) }
+    lines += Self.row("messages", item.messagesText)
+    let faults = item.faults.map {
+      "\($0.kind) \(Quantity.count($0.effective)) of \(Quantity.count($0.injected))"
+    }
+    lines += Self.row(
+      "faults", faults.isEmpty ? "none" : "effective: " + faults.joined(separator: ", "))
+  }
+
+  private static func words(_ latency: LatencyRecord) -> String {
+    let figures = [
+      ("mean", latency.mean), ("p50", latency.reportable(.p50)), ("p99", latency.reportable(.p99)),
+      ("max", latency.histogram.max),
+    ]
+    let parts = figures.compactMap { name, value in
+      value.map { "\(name) \(Quantity.milliseconds($0))" }
+    }
+    return "\(latency.stage): " + parts.joined(separator: ", ")
+  }
+
+  /// One row for each case. Where they do not fit, cases that failed are kept.
+  private mutating func addTable(rows: Int) {
+    let cases = report.cases
+    let order = cases.indices.filter { !cases[$0].isMet } + cases.indices.filter { cases[$0].isMet }
+    let (title, table) = CaseTable.of(order.prefix(rows).sorted().map { cases[$0] })
+    lines += [title] + table.fitted.lines()
+    if cases.count > rows {
+      lines.append("  … and \(Quantity.count(cases.count - rows)) more cases")
+    }
+  }
+
+  private func closing(_ folder: String) -> [String] {
+    var lines = report.cases.count == 1 ? [] : [""]
+    lines += Self.row("signatures", report.signaturesText)
+    if !report.canaries.isEmpty {
+      lines += Self.row(
+        "canaries", "\(report.canaries.count(where: \.isCaught)) of \(report.canaries.count) caught"
+      )
+    }
+    if report.verified > 0 {
+      lines += Self.row(
+        "verified", "\(report.mismatches) of \(report.verified) runs differ in a second process")
+    }
+    lines.append("")
+    if report.cases.count == 1 {
+      lines += report.cases[0].notable.prefix(4).map {
+        Text.printable("verdict: \($0.name) \($0.verdict.rawValue)")
+      }
+    }
+    // Of several cases: over their digests, as that of a case is over those of its seeds.
+    let digests = report.cases.map(\.digest)
+    let digest =
+      digests.count == 1 ? digests[0] : SHA256.hash(digests.map { $0 + "\n" }.joined().utf8).hex
+    if !digest.isEmpty { lines.append("digest: \(digest)") }
+    if report.news.isEmpty { lines.append("replay: " + Text.printable(report.cases[0].replay)) }
+    return lines + [Text.printable("More: --verbose, or report.txt under \(folder)")]
+  }
+
+  private static func row(_ title: String, _ text: String) -> [String] {
+    var lines = lines(text, indent: 12, hanging: 12)
+    lines[0] = title + lines[0].dropFirst(title.count)
+    return lines
+  }
+
+  /// A text on at most three lines.
+  private static func lines(_ text: String, indent: Int = 0, hanging: Int) -> [String] {
+    let lines = Text.wrapped(Text.short(text), indent: indent, hanging: hanging)
+    return lines.count <= 3 ? lines : [lines[0], lines[1], lines[2].prefix(Text.width - 1) + "…"]
+  }
+}

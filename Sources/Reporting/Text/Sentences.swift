@@ -1,0 +1,179 @@
+import Determinism
+import Outcomes
+import TemporalLogic
+
+// Results in plain sentences, which every form of report shares.
+
+extension PropertySummary {
+  /// Whether a reader has to hear of it by name.
+  var isNotable: Bool {
+    !isExpected || [.violated, .presumablyViolated, .inconclusive].contains(verdict)
+  }
+
+  /// `Agreement is violated, as expected: replicas 1 and 3 decided different batches for slot 1.`
+  func sentence(runs: UInt64) -> String {
+    var text =
+      switch verdict {
+      case .violated: "\(name) is violated"
+      case .presumablyViolated: "\(name) is still unmet at the end"
+      case .inconclusive: "\(name) is undecided"
+      case .vacuous: "\(name) was not exercised"
+      case .presumablyHolds: "\(name) is not violated so far"
+      case .holds: "\(name) holds"
+      }
+    if verdict == .violated, runs > 1 {
+      text += " in \(Quantity.count(violations)) of \(Quantity.count(runs)) seeds"
+    }
+    if isExpected {
+      text += ", as expected"
+    } else if expectation.isSaid {
+      text += ", but the scenario expects '\(TextReport.words(expectation))'"
+    }
+    let why = judgement.violation.map { $0.headline ?? $0.explanation } ?? judgement.obligation
+    return text + (why.map { ": \($0)" } ?? "") + "."
+  }
+}
+
+extension CaseReport {
+  /// The properties to name, the most important first: surprises, then violations, then the earliest disagreement.
+  var notable: [PropertySummary] {
+    func rank(_ property: PropertySummary) -> (Int, Int, UInt64) {
+      let violation = property.judgement.violation
+      let kind = violation == nil ? 2 : violation?.headline == nil ? 1 : 0
+      return (property.isExpected ? 1 : 0, kind, violation?.step ?? 0)
+    }
+    return properties.filter(\.isNotable).sorted { rank($0) < rank($1) }
+  }
+
+  /// What a reader has to know, the most important first, each with its replay command.
+  var news: [(sentence: String, replay: String)] {
+    var news = traps.map { ("\($0).", $0.replay) }
+    if runs == 0, !traps.isEmpty { return news }
+    if agreesWithRealSignatures == false {
+      news.append(
+        ("The first seed has other verdicts with real signatures: use --crypto memo.", replay))
+    }
+    func told(_ isExpected: Bool) -> [(String, String)] {
+      notable.filter { $0.isExpected == isExpected }.map {
+        ($0.sentence(runs: runs), $0.replay ?? replay)
+      }
+    }
+    if let limit { news.append(("The run was cut short by 'limits.\(limit)'.", replay)) }
+    let missed = figures.filter { !$0.isMet }.map {
+      (
+        "\($0.name) is \(TextReport.value($0)), but the scenario expects \(TextReport.limit($0)).",
+        replay
+      )
+    }
+    return news + told(false) + missed + told(true)
+  }
+
+  /// `18 hold, 3 were not exercised`.
+  var tally: String {
+    let words: [(Verdict, String, String)] = [
+      (.violated, "is violated", "are violated"),
+      (.presumablyViolated, "is unmet at the end", "are unmet at the end"),
+      (.inconclusive, "is undecided", "are undecided"), (.holds, "holds", "hold"),
+      (.presumablyHolds, "is pending", "are pending"),
+      (.vacuous, "was not exercised", "were not exercised"),
+    ]
+    let parts = words.compactMap { verdict, one, many in
+      let count = properties.count { $0.verdict == verdict }
+      return count == 0 ? nil : Quantity.of(count, one, many)
+    }
+    return parts.isEmpty ? "none are checked" : parts.joined(separator: ", ")
+  }
+
+  /// What bounds the throughput; nil without requests.
+  var limitText: String? {
+    guard let (resource, node, percent) = measured.bottleneck else {
+      if measured.load.completed == 0 { return nil }
+      return loadModel == "closed"
+        ? "its clients: each waits for an answer before it asks again"
+        : "the offered load: no resource was saturated"
+    }
+    let share = "\(percent) % of the time"
+    return switch resource {
+    case "cores": "its cores: \(node) was busy \(share)"
+    case "link": "its links: \(node) was sending \(share)"
+    case "lanes": "its clients: all lanes of \(node) were full \(share) (see clients.lanes)"
+    default: "its \(resource): full at \(node) \(share)"
+    }
+  }
+
+  /// `80 offered, 78 completed, 2 refused (2 STALE_HEAD)`.
+  var requestsText: String {
+    let load = measured.load
+    var text =
+      "\(Quantity.count(load.offered)) offered, \(Quantity.count(load.completed)) completed"
+    if load.rejected > 0 {
+      let reasons = measured.refusals.map { "\(Quantity.count($0.value)) \($0.name)" }
+      text += ", \(Quantity.count(load.rejected)) refused"
+      if !reasons.isEmpty { text += " (\(reasons.joined(separator: ", ")))" }
+    }
+    return load.censored == 0
+      ? text : text + ", \(Quantity.count(load.censored)) unfinished at the end"
+  }
+
+  /// `1,200 sent, 31 dropped (30 by partition, 1 by loss)`.
+  var messagesText: String {
+    let messages = measured.messages
+    var text = "\(Quantity.count(messages.sent)) sent"
+    if messages.dropped > 0 {
+      let reasons = zip(MessageRecord.Drop.allCases, messages.drops).filter { $1 > 0 }
+        .map { "\(Quantity.count($1)) by \($0)" }
+      text += ", \(Quantity.count(messages.dropped)) dropped (\(reasons.joined(separator: ", ")))"
+    }
+    return messages.duplicated == 0
+      ? text : text + ", \(Quantity.count(messages.duplicated)) duplicated"
+  }
+
+  /// A text for each counter of the nodes: the count of each, or of many the least and the greatest.
+  var counterTexts: [String] {
+    var (rest, texts) = (measured.counters[...], [String]())
+    while let name = rest.first?.name {
+      var counts = Array(rest.prefix { $0.name == name })
+      rest.removeFirst(counts.count)
+      let isLong = counts.count > 4
+      if isLong {
+        counts.sort { $0.value < $1.value }
+        counts = [counts[0], counts[counts.count - 1]]
+      }
+      let parts = counts.map { "\(Quantity.count($0.value)) (\($0.node))" }
+      texts.append("\(name): " + parts.joined(separator: isLong ? " to " : ", "))
+    }
+    return texts
+  }
+}
+
+extension RunReport {
+  /// Whether it came out as the scenario says, in a few words.
+  var conclusion: String {
+    if mismatches > 0 { return "NOT DETERMINISTIC: a second process gave other runs" }
+    return switch outcome {
+    case .met: "all expectations are met"
+    case .unmet: "NOT as expected"
+    case .inconclusive: "UNDECIDED, because a limit came first"
+    }
+  }
+
+  /// The news of all cases; those of cases that failed come first. Of several cases each gives its first.
+  var news: [(sentence: String, replay: String)] {
+    let uncaught = canaries.filter { !$0.isCaught }.map {
+      ("The canary \($0.words) should fail and does not, so clean seeds prove nothing.", $0.replay)
+    }
+    if cases.count == 1 { return uncaught + cases[0].news }
+    return uncaught
+      + (cases.filter { !$0.isMet } + cases.filter(\.isMet)).compactMap { item in
+        item.news.first.map { ("In case \(item.name), \($0.sentence)", $0.replay) }
+      }
+  }
+
+  /// How signatures were made.
+  var signaturesText: String {
+    guard crypto == "ideal" else { return "real (Ed25519)" }
+    let isChecked = cases.allSatisfy { $0.agreesWithRealSignatures == true }
+    return isChecked
+      ? "ideal, for speed; seed \(seeds.first) gives the same verdicts with real ones" : "ideal"
+  }
+}
