@@ -1,0 +1,87 @@
+public import NocturneKit
+
+/// Replicas agree on one value. The leader proposes, each replica votes once, a quorum of votes decides.
+enum Voting: System {
+  @Canonical @Labelled("PROPOSE", "VOTE")
+  enum Message: Labelled {
+    case propose(value: UInt8, Signature)
+    case vote(value: UInt8, Signature)
+  }
+
+  /// What formulas can speak of.
+  @Canonical @Labelled @Facts
+  enum Fact: Facts {
+    case decided(value: UInt8)
+  }
+}
+
+/// A node is a value that changes only in `step`. So it can be simulated, copied and explored.
+@Canonical
+struct Replica: Node {
+  static let leader = NodeID(0)
+
+  let keys: [PublicKey]
+  let quorum: UInt16
+  /// The rule that the case `broken` turns off.
+  let votesOnce: Bool
+
+  var hasVoted = false
+  /// Who has voted for each value.
+  var votes = OrderedMap<UInt8, NodeSet>()
+  var decision: UInt8?
+
+  var everyone: NodeSet { NodeSet(keys.indices) }
+
+  mutating func step(_ input: Input<Voting>, _ context: inout Context<Voting>) {
+    switch input {
+    case .start where context.me == Self.leader:
+      context.broadcast(propose(0, &context), to: everyone)
+
+    case .received(.propose(let value, let signature), from: Self.leader):
+      guard context.verify(signature, of: value, Tag("propose"), by: keys[0]) else { return }
+      if hasVoted && votesOnce { return }
+      hasVoted = true
+      context.broadcast(vote(value, &context), to: everyone)
+
+    case .received(.vote(let value, let signature), from: let voter) where decision == nil:
+      let key = keys[Int(voter.index)]
+      guard context.verify(signature, of: value, Tag("vote"), by: key) else { return }
+      votes[value, default: []].insert(voter)
+      guard votes[value, default: []].count >= quorum else { return }
+      decision = value
+      context.observe(.decided(value: value))
+
+    default: break
+    }
+  }
+
+  // The tag keeps a signed proposal from passing for a signed vote.
+  func propose(_ value: UInt8, _ context: inout Context<Voting>) -> Voting.Message {
+    .propose(value: value, context.sign(value, Tag("propose")))
+  }
+
+  func vote(_ value: UInt8, _ context: inout Context<Voting>) -> Voting.Message {
+    .vote(value: value, context.sign(value, Tag("vote")))
+  }
+}
+
+extension Replica: Forging {
+  /// What a Byzantine replica can sign. `run` draws from it; `check` tries all of it.
+  func constructions(hearing _: [Voting.Message], _ context: inout Context<Voting>) -> [Voting
+    .Message]
+  {
+    [0, 1].flatMap { value in [propose(value, &context), vote(value, &context)] }
+  }
+}
+
+extension SystemEntry {
+  /// Makes the replicas that a scenario file describes.
+  public static let signedVote = SystemEntry(
+    replicated: "signed-vote", about: "One round of signed votes on a leader's proposal",
+    parameters: [.init("votesOnce", .boolean, "true", about: "whether a replica votes only once")]
+  ) { scenario, keys in
+    Replica(
+      keys: keys, quorum: UInt16(scenario.cluster.quorum),
+      votesOnce: scenario.parameters.boolean("votesOnce") == true)
+  }
+}
