@@ -25,12 +25,16 @@ struct NewTests {
     let console = CapturedConsole()
     let words = ["new", "system", "PingPong", "--folder", folder.path]
     #expect(Command.main(words, console: console) == .met)
-    let made = console.output.split(separator: "\n").map { String($0.dropFirst("made ".count)) }
-    #expect(made.count == Template.system.files.count)
+    let made = console.output.split(separator: "\n").dropLast().map {
+      String($0.dropFirst("made ".count))
+    }
+    var lines = 0
     for path in made {
       let text = String(decoding: try FileSystem.content(of: path), as: UTF8.self)
-      #expect(!text.contains("{{") && !path.contains("{{"))
+      #expect(!text.contains("{{") && !path.contains("{{") && !text.contains("signed-vote"))
+      if path.hasSuffix(".swift") { lines += text.count { $0 == "\n" } }
     }
+    #expect((50...130).contains(lines))
     #expect(try FileSystem.names(in: folder.path) == ["PingPong"])
     #expect(Command.main(words, console: console) == .inputOutput)
   }

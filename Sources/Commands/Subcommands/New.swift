@@ -1,12 +1,13 @@
 import Diagnostics
 import Registration
+import Reporting
 
 extension Subcommand {
   static let new = Subcommand(
     summary: "Make a scenario file, or a package with a system of one's own",
     details: """
-      'new scenario lossy-link' makes scenarios/lossy-link.yaml; 'new system PingPong' makes the \
-      folder PingPong. What exists already is never overwritten.
+      'new scenario lossy-link' makes scenarios/lossy-link.yaml; 'new system MyProtocol' makes the \
+      folder MyProtocol. What exists already is never overwritten.
       """,
     operands: Operands("scenario|system NAME", count: 2...2, kind: .verb(["scenario", "system"])),
     action: makeNew)
@@ -30,9 +31,12 @@ private func makeNew(
     let made =
       kind == "scenario"
       ? try Template.scenario.makeFile(name, below: folder)
-      : try Template.system.makeFolder(
-        name, below: folder, package: try PackageFolder.find(arguments))
+      : try Template.system(from: try PackageFolder.find(arguments)).makeFolder(name, below: folder)
     for path in made { console.writeLine("made \(path)") }
+    if kind == "system" {
+      let path = ShellWord.quoted(Path.join(folder, name))
+      console.writeLine("next: cd \(path) && ./nocturne run \(NewName.dashed(name))")
+    }
     return .met
   } catch {
     return Command.report(error, console)
@@ -55,16 +59,18 @@ enum NewName {
 
   /// Why a system cannot be called so; nil when it can.
   static func problem(system name: String) -> String? {
-    if reserved.contains(name) { return "Swift or this package uses the name already" }
+    if reserved.contains(where: { $0.lowercased() == name.lowercased() }) {
+      return "Swift or this package uses the name already"
+    }
     let bytes = Array(name.utf8)
     let isRight =
       bytes.first.map(isUppercase) == true
       && bytes.allSatisfy { isUppercase($0) || isLowercase($0) || isDigit($0) }
     if isRight && bytes.count <= longest { return nil }
-    return "letters and digits with a capital first, \(longest) at most: PingPong"
+    return "letters and digits with a capital first, \(longest) at most: MyProtocol"
   }
 
-  /// `PingPong` as `ping-pong`, for what is named after a system in lower case.
+  /// `MyProtocol` as `ping-pong`, for what is named after a system in lower case.
   static func dashed(_ name: String) -> String {
     let bytes = Array(name.utf8)
     var dashed = ""
@@ -83,8 +89,12 @@ enum NewName {
   private static let reserved = [
     "Any", "Protocol", "Self", "Swift", "Testing", "Type",
     "Benchmarks", "Catalog", "Classics", "Commands", "Cryptography", "Determinism", "Diagnostics",
-    "Faults",
-    "Machine", "NocturneLedger", "Reporting", "Scenarios", "Simulation", "TemporalLogic", "Outcomes",
+    "Faults", "ClusterModel", "DerivingMacros", "ModelChecking", "Nocturne", "NocturneKit",
+    "NocturneRegistration",
+    "PaperModels", "Registration", "SignedVote", "CFYAML", "CPlatform", "CSodium", "CSQLite",
+    "CZlib",
+    "Machine", "NocturneLedger", "Reporting", "Scenarios", "Simulation", "TemporalLogic",
+    "Outcomes",
   ]
 
   private static func isLowercase(_ byte: UInt8) -> Bool { (0x61...0x7A).contains(byte) }

@@ -1,6 +1,7 @@
 /// Where this package's sources are, for packages that depend on them.
 enum PackageFolder {
-  /// The folder that `--package` names, or the one above this program or the current folder.
+  /// The folder that `--package` names, or the one above this program, the current folder, or the
+  /// sources that it was built from.
   ///
   /// - Throws: ``FileError`` when none of them holds the package.
   static func find(_ arguments: ParsedArguments) throws(FileError) -> String {
@@ -8,10 +9,10 @@ enum PackageFolder {
       guard isPackage(named) else {
         throw FileError("use", named, reason: "it does not hold the sources of nocturne")
       }
-      return named
+      return named.hasPrefix("/") ? named : Path.join(try FileSystem.currentFolder(), named)
     }
     let executable = try Subprocess.ownExecutable()
-    for start in [executable, Path.join(try FileSystem.currentFolder(), "x")] {
+    for start in [executable, Path.join(try FileSystem.currentFolder(), "x"), #filePath] {
       var folder = Path.parent(of: start)
       while !folder.isEmpty, folder != "/" {
         if isPackage(folder) { return folder }

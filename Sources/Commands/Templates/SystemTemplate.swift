@@ -1,95 +1,70 @@
-extension Template {
-  /// A package with a system of one's own: two nodes, two properties, a scenario, a three-line main.
-  static let system = Template(files: [
-    (path: ".gitignore", text: ".build/\n/results/\n"),
-    (path: "Package.swift", text: SystemTemplate.package),
-    (path: "README.md", text: SystemTemplate.readme),
-    (path: "Sources/{{NAME}}/main.swift", text: SystemTemplate.main),
-    (path: "Sources/{{NAME}}/System.swift", text: SystemTemplate.types),
-    (path: "Sources/{{NAME}}/Node.swift", text: SystemTemplate.node),
-    (path: "Sources/{{NAME}}/Properties.swift", text: SystemTemplate.properties),
-    (path: "Sources/{{NAME}}/Registration.swift", text: SystemTemplate.registration),
-    (path: "scenarios/{{DASHED}}.yaml", text: SystemTemplate.scenario),
-  ])
-}
+import Reporting
 
-/// The texts of the files of a new system.
-enum SystemTemplate {
-  static let package = #"""
+extension Template {
+  /// A package with a system of one's own. Its protocol and scenario are those of `signed-vote` under the new name, so
+  /// whatever tests that system tests the template.
+  ///
+  /// - Parameter package: The absolute path of this package's sources.
+  static func system(from package: String) throws(FileError) -> Template {
+    func renamed(_ path: String) throws(FileError) -> String {
+      String(decoding: try FileSystem.content(of: Path.join(package, path)), as: UTF8.self)
+        .replacing("signed-vote", with: "{{DASHED}}").replacing("signedVote", with: "mine")
+        .replacing("public ", with: "")
+    }
+    return Template(files: [
+      ("Sources/{{NAME}}/Protocol.swift", try renamed("Sources/SignedVote/Protocol.swift")),
+      ("scenarios/{{DASHED}}.yaml", try renamed("scenarios/signed-vote.yaml")),
+      ("Sources/{{NAME}}/main.swift", "import Commands\n\nCommand.main(systems: [.mine]).exit()\n"),
+      ("Package.swift", manifest(package)), ("nocturne", launcher(package)), ("README.md", readme),
+      (".gitignore", ".build/\n/results/\n"),
+    ])
+  }
+
+  private static func launcher(_ package: String) -> String {
+    """
+    #!/bin/sh
+    # Builds this package and runs it. It shares the build folder of Nocturne's checkout, so the libraries are built once.
+    # NOCTURNE_BUILD=release builds for longer, and runs many times faster.
+    exec swift run --quiet -c "${NOCTURNE_BUILD:-debug}" --package-path "$(dirname "$0")" \\
+      --scratch-path \(ShellWord.quoted(Path.join(package, ".build"))) {{NAME}} "$@"
+
+    """
+  }
+
+  private static func manifest(_ package: String) -> String {
+    """
     // swift-tools-version: 6.2
     import PackageDescription
 
     let package = Package(
       name: "{{NAME}}",
       platforms: [.macOS(.v26)],
-      dependencies: [.package(name: "nocturne", path: "{{PACKAGE}}")],
+      dependencies: [.package(name: "nocturne", path: \(package.debugDescription))],
       targets: [
         .executableTarget(
           name: "{{NAME}}",
-          dependencies: ["Determinism", "Machine", "TemporalLogic", "Scenarios", "Registration", "Commands"]
-            .map { .product(name: $0, package: "nocturne") },
-          // The simulator is specialised for your node: without this flag it is about three times slower.
-          swiftSettings: [
-            .unsafeFlags(["-cross-module-optimization"], .when(configuration: .release))
-          ])
-      ],
-      swiftLanguageModes: [.v6]
+          dependencies: ["NocturneKit", "Commands"].map { .product(name: $0, package: "nocturne") })
+      ]
     )
-    """# + "\n"
 
-  static let readme = #"""
+    """
+  }
+
+  private static let readme = """
     # {{NAME}}
 
-    A system under test, run by Nocturne, which the first build compiles along: it takes minutes, later
-    ones seconds.
+    A small Byzantine agreement protocol, to be changed into your own.
 
-        swift run -c release {{NAME}} run {{DASHED}}
+    - `Sources/{{NAME}}/Protocol.swift`: the messages, the replica, and what a Byzantine replica can sign.
+    - `scenarios/{{DASHED}}.yaml`: the network, the faults, the formula for Agreement, and two cases.
 
-    - `Sources/{{NAME}}/System.swift`: messages, timers and facts.
-    - `Sources/{{NAME}}/Node.swift`: the nodes. A node is a value; `step` is its only door.
-    - `Sources/{{NAME}}/Properties.swift`: what must hold, judged fact by fact.
-    - `Sources/{{NAME}}/Registration.swift`: what scenario files may say, and how one becomes a cluster.
-    - `scenarios/{{DASHED}}.yaml`: links, faults and expectations.
+    `./nocturne` builds what has changed and takes every command of `nocturne`:
 
-    Every command of `nocturne` works here, among them `replay`, `list` and `explain`: where a report
-    says `nocturne`, write `swift run -c release {{NAME}}`.
+        ./nocturne run {{DASHED}}                      # 200 seeds of each case; 'broken' forks
+        ./nocturne shrink {{DASHED}} --case broken     # the first fork, cut down to the steps that matter
+        ./nocturne check {{DASHED}} --case correct     # every order of messages: no fork
 
-    To see a property fail, let the pinger take answers to earlier rounds (`<=` for `==` in its `guard`)
-    and run again. The report names the first seed that fails; its replay line runs that seed again, and
-    shows every event with `--trace text`:
+    The guide *Your own system*, in Nocturne's `Sources/NocturneKit/NocturneKit.docc`, goes on from here.
 
-        swift run -c release {{NAME}} replay {{DASHED}} --seed 1 --trace text
-    """# + "\n"
-
-  static let main = #"""
-    import Commands
-
-    #if canImport(Darwin)
-      import Darwin
-    #else
-      import Glibc
-    #endif
-
-    exit(Command.main(systems: [.{{CAMEL}}]).rawValue)
-    """# + "\n"
-
-  static let scenario = #"""
-    name: {{DASHED}}
-    about: A hundred rounds over links that lose one message in ten and double one in twenty.
-    system: {{DASHED}}
-    links:
-      all:
-        from: all
-        to: all
-        delay: 25 ms
-        jitter: {exponential: {mean: 5 ms}}
-        loss: 10 %
-        duplicate: 5 %
-    duration: 5 min
-    seeds: 1..20
-    expect:
-      AnsweredOnce: holds
-      EveryRoundAnswered: presumably-holds
-      completed: 100
-    """# + "\n"
+    """
 }
