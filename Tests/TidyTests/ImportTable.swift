@@ -43,10 +43,10 @@ enum ImportTable {
     Row(tier: 4, target: "TLAModel", imports: ["TLAPlus", "ModelChecking", "Outcomes"]),
     Row(tier: 4, target: "NocturneLedger", imports: ["Faults", "TemporalLogic"]),
     Row(
-      tier: 5, target: "Scenarios", imports: ["Faults", "Outcomes", "CFYAML"],
+      tier: 5, target: "Scenarios", imports: ["Faults", "Outcomes", "CFYAML", "CData"],
       system: ["FoundationEssentials"]),
     Row(
-      tier: 5, target: "Reporting", imports: ["Outcomes", "CSQLite", "CZlib"],
+      tier: 5, target: "Reporting", imports: ["Outcomes", "CSQLite"],
       system: ["FoundationEssentials"]),
     Row(
       tier: 6, target: "Registration",

@@ -25,7 +25,7 @@ struct TidyTests {
     #expect(!layers.isEmpty)
     let swift = Repository.targets.filter { ImportTable.allowed(for: $0) != nil }
     #expect(Set(layers).isSubset(of: swift))
-    let known = ["CSodium", "CFYAML", "CSQLite", "CZlib", "CPlatform"]
+    let known = ["CSodium", "CFYAML", "CSQLite", "CData", "CPlatform"]
     #expect(Set(Repository.targets).subtracting(swift).isSubset(of: known))
   }
 
