@@ -26,6 +26,8 @@ public struct Scenario: Sendable {
   public internal(set) var clients: Clients
   /// The rules of the network, weakest first.
   public internal(set) var links: [LinkRule]
+  /// The nodes in each region, by name; their links are among ``links``.
+  public internal(set) var regions: [Named<NodeSet>]
   /// The stores, in the order of the system's schema.
   public internal(set) var stores: [Named<StoreSettings>]
   /// Clocks that are not exact.

@@ -41,6 +41,11 @@ enum TopFields {
     "links", LinkFields.links, "{}",
     "Rules of the network by name; each adds what it says, and later rules win. The rule "
       + "`default` comes first.")
+  static let regions = Field(
+    "regions", RegionFields.kind, absent: .value(Placement(), saying: "none"),
+    "For each group a list of regions, which its nodes take in turn. Links get their delays from measured round "
+      + "trips, after the rule `default` and before all others. Options: `table` (a CSV file of your own), "
+      + "`jitter: false`, `bandwidth` (between regions).")
   static let stores = Field(
     "stores", StoreFields.stores, "{}", "The stores of a node, by name.")
   static let clocks = Field(
@@ -142,7 +147,8 @@ enum TopFields {
 
   static let all: [any AnyField] = [
     name, about, system, variant, replicas, faults, quorum, unsafe, letValues, parameters, clients,
-    links, stores, clocks, costs, cores, partitions, crashes, pauses, byzantine, gst, delta,
+    links, regions, stores, clocks, costs, cores, partitions, crashes, pauses, byzantine, gst,
+    delta,
     duration, limits, seeds, crypto, mode, formulas, properties, mutant, liveness, draw, canary,
     schedule,
     check, cases, sweep,
@@ -175,6 +181,7 @@ extension Scenario {
     parameters = reader[TopFields.parameters]
     clients = Self.clients(reader)
     links = reader[TopFields.links]
+    regions = Self.place(&links, reader)
     stores = reader[TopFields.stores]
     clocks = reader[TopFields.clocks]
     costs = reader[TopFields.costs]
@@ -201,19 +208,22 @@ extension Scenario {
     _ = reader[TopFields.cases]
     _ = reader[TopFields.sweep]
     expectations = reader[TopFields.expect]
-    if var phase = liveness {
-      phase.core = LivenessFields.completed(
-        phase.core, replicas: serverNodes,
-        liars: liars.union(faultPlan.byzantine),
-        quorum: cluster.replicas == 0 && phase.core.isEmpty ? nodeCount : cluster.quorum)
-      liveness = phase
-      if phase.isWorkedOut {
-        phase.within = bound(reader)
-        liveness = phase
-      }
-    }
+    completeLiveness(reader)
     CrossChecks(reader: reader, scenario: self).run()
     reader.finish()
+  }
+
+  private mutating func completeLiveness(_ reader: ObjectReader) {
+    guard var phase = liveness else { return }
+    phase.core = LivenessFields.completed(
+      phase.core, replicas: serverNodes,
+      liars: liars.union(faultPlan.byzantine),
+      quorum: cluster.replicas == 0 && phase.core.isEmpty ? nodeCount : cluster.quorum)
+    liveness = phase
+    if phase.isWorkedOut {
+      phase.within = bound(reader)
+      liveness = phase
+    }
   }
 
   /// How soon everything asked for must be done, by the system's own account of the scenario.
@@ -236,6 +246,14 @@ extension Scenario {
     let choice = VariantChoice(base: base ?? .repaired)
     reader.note(TopFields.variant, choice.base.rawValue)
     return choice
+  }
+
+  /// Adds the links between regions. Expectations may then name the latency in a region like a stage.
+  private static func place(_ links: inout [LinkRule], _ reader: ObjectReader) -> [Named<NodeSet>] {
+    let placement = reader[TopFields.regions]
+    links.insert(contentsOf: placement.rules, at: min(1, links.count))
+    reader.reading.system.stages += placement.regions.map(\.name)
+    return placement.regions
   }
 
   private static func clients(_ reader: ObjectReader) -> Clients {
