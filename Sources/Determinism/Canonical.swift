@@ -129,3 +129,25 @@ extension Canonical where Self: RawRepresentable, RawValue == UInt8 {
     self = value
   }
 }
+
+extension String: Canonical {
+  /// Appends a `u32` count and the UTF-8 bytes.
+  public func encode(into writer: inout CanonicalWriter) { writer.put(text: self) }
+
+  /// Reads a text; bytes that are not UTF-8 are refused.
+  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    self = try reader.takeText()
+  }
+}
+
+extension Int: Canonical {
+  /// Appends the integer as `u64`, in two's complement.
+  @inlinable
+  public func encode(into writer: inout CanonicalWriter) { writer.encode(Int64(self)) }
+
+  /// Reads an integer of either sign.
+  @inlinable
+  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    self.init(try Int64(decoding: &reader))
+  }
+}

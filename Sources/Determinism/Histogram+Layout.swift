@@ -1,6 +1,6 @@
 extension Histogram {
   /// How many leading decimal digits of a value a histogram keeps.
-  public enum SignificantDigits: UInt8, CaseIterable, Hashable, Sendable {
+  public enum SignificantDigits: UInt8, CaseIterable, Hashable, Canonical {
     /// Values below 32 are exact, others to 10 %.
     case one = 1
     /// Values below 256 are exact, others to 1 %.

@@ -173,3 +173,36 @@ extension Histogram: Sequence {
     Iterator(self)
   }
 }
+
+// By hand, because only the cells in use are written.
+extension Histogram: Canonical {
+  /// The position in HdrHistogram's array of counts at which a value is counted.
+  public func index(of value: UInt64) -> Int { layout.index(of: value) }
+
+  /// Appends the digits, the cells that hold a count, and the exact sum and extremes.
+  public func encode(into writer: inout CanonicalWriter) {
+    let cells = Array(self)
+    writer.encode(digits)
+    writer.put(UInt32(cells.count))
+    for cell in cells {
+      writer.put(cell.lowest)
+      writer.put(cell.count)
+    }
+    writer.put(UInt64(sum >> 64), UInt64(truncatingIfNeeded: sum), least, greatest)
+  }
+
+  /// Reads cells in ascending order.
+  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    self.init(digits: try reader.decode())
+    for _ in 0..<(try reader.takeCount()) {
+      let (value, times): (UInt64, UInt64) = (try reader.take(), try reader.take())
+      guard isEmpty || value > greatest, value <= Self.greatestValue, times > 0,
+        times <= .max - count,
+        layout.lowest(at: index(of: value)) == value
+      else { throw .notCanonical("no cell of a histogram", at: reader.offset - 16) }
+      record(value, count: times)
+    }
+    sum = UInt128(try reader.take(UInt64.self)) << 64 | UInt128(try reader.take(UInt64.self))
+    (least, greatest) = (try reader.take(), try reader.take())
+  }
+}

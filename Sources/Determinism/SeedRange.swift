@@ -21,3 +21,27 @@ public struct SeedRange: Hashable, Sendable, CustomStringConvertible {
   /// `1..200`, or one number.
   public var description: String { first == last ? "\(first)" : "\(first)..\(last)" }
 }
+
+extension SeedRange: Canonical {
+  /// One of some nearly equal parts, counted from 0; nil if it is empty.
+  public func part(_ index: Int, of parts: Int) -> SeedRange? {
+    func start(_ index: Int) -> UInt64 {
+      first + UInt64(UInt128(count) * UInt128(index) / UInt128(parts))
+    }
+    return start(index) < start(index + 1) ? SeedRange(start(index), start(index + 1) - 1) : nil
+  }
+
+  /// Appends both ends.
+  public func encode(into writer: inout CanonicalWriter) {
+    writer.put(first)
+    writer.put(last)
+  }
+
+  /// Reads a range; an empty one is refused.
+  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    (first, last) = (try reader.take(), try reader.take())
+    guard first <= last, last < Self.limit else {
+      throw .notCanonical("no range of seeds", at: reader.offset - 16)
+    }
+  }
+}

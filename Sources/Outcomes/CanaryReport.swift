@@ -1,5 +1,9 @@
+public import Determinism
+import Machine
+
 /// Whether a campaign has seen a run fail that is known to.
-public struct CanaryReport: Equatable, Sendable {
+@Canonical
+public struct CanaryReport: Canonical {
   /// The case.
   public var caseName: String
   /// What the run sets, such as `mutant=skipWAL`.

@@ -27,16 +27,8 @@ public struct CaseFold: Sendable {
   /// The order in which the report lists kinds of faults; others follow by name.
   public var faultKinds: [String] = []
 
-  /// The seeds in which a node trapped.
-  public var traps: [Trap] = []
-  /// Whether the first seed has the same verdicts with real signatures; nil where that was not tried.
-  public var agreesWithRealSignatures: Bool?
-
-  private var measured = Measurements()
-  private var tallies: [PropertyTally] = []
-  private var seeds: [SeedSummary] = []
-  /// The seeds that would meet the expectations if what they leave vacuous were not.
-  private var vacuous: [UInt64] = []
+  /// What the runs add up to.
+  public var sum = CaseSum()
 
   /// A fold without runs.
   public init(
@@ -48,7 +40,7 @@ public struct CaseFold: Sendable {
   }
 
   /// How many runs were added.
-  public var runs: Int { seeds.count }
+  public var runs: Int { sum.seeds.count }
 
   /// Adds one run.
   ///
@@ -65,25 +57,15 @@ public struct CaseFold: Sendable {
       return property.judgement.verdict == .vacuous
         && (verdicts.contains(.holds) || verdicts.contains(.presumablyHolds))
     }
-    seeds.append(SeedSummary(record, isMet: unmet.isEmpty))
-    if !unmet.isEmpty, isVacuous { vacuous.append(record.seed) }
-    merge(record.measured, record.properties.map { PropertyTally($0, seed: record.seed) })
+    sum.add(record, isMet: unmet.isEmpty)
+    if !unmet.isEmpty, isVacuous { sum.vacuous.append(record.seed) }
     return !isVacuous
   }
 
   /// Adds the runs of another fold of the same case.
   public mutating func merge(_ other: CaseFold) {
     precondition(name == other.name, "folds of different cases do not add up")
-    seeds += other.seeds
-    vacuous += other.vacuous
-    traps += other.traps
-    agreesWithRealSignatures = agreesWithRealSignatures ?? other.agreesWithRealSignatures
-    merge(other.measured, other.tallies)
-  }
-
-  private mutating func merge(_ more: Measurements, _ properties: [PropertyTally]) {
-    measured.merge(more)
-    tallies.merge(properties, by: \.name) { $0.merge($1) }
+    sum.merge(other.sum)
   }
 
   /// The report of the runs so far.
@@ -107,11 +89,12 @@ public struct CaseFold: Sendable {
       report.computed = first.computed
     }
     report.each = keepsEverySeed ? seeds : seeds.filter { !$0.isMet }
+    report.samples = seeds.compactMap(\.sample)
     report.digest = Self.digest(of: seeds)
     report.distinctDigests = Self.distinct(seeds)
-    report.agreesWithRealSignatures = agreesWithRealSignatures
-    report.traps = traps.sorted { $0.seed < $1.seed }
-    for index in traps.indices { report.traps[index].replay = replay(report.traps[index].seed) }
+    report.agreesWithRealSignatures = sum.agreesWithRealSignatures
+    report.traps = sum.traps.sorted { $0.seed < $1.seed }
+    for index in sum.traps.indices { report.traps[index].replay = replay(report.traps[index].seed) }
     if let seed = report.traps.first?.seed ?? notableSeed(report) ?? seeds.first?.seed {
       report.replay = replay(seed)
     }
@@ -120,9 +103,9 @@ public struct CaseFold: Sendable {
 
   /// The seeds in order; of several, those count as met that are vacuous at worst.
   private var judgedSeeds: [SeedSummary] {
-    var seeds = seeds.sorted { $0.seed < $1.seed }
+    var seeds = sum.seeds.sorted { $0.seed < $1.seed }
     guard seeds.count > 1 else { return seeds }
-    let lenient = vacuous.sorted()
+    let lenient = sum.vacuous.sorted()
     var next = 0
     for index in seeds.indices where next < lenient.count && seeds[index].seed == lenient[next] {
       seeds[index].isMet = true
@@ -133,9 +116,13 @@ public struct CaseFold: Sendable {
 
   private func fill(_ report: inout CaseReport) {
     report.endings = RunRecord.Ending.allCases.map { ending in
-      CaseReport.EndingCount(ending: ending, runs: UInt64(seeds.count { $0.ending == ending }))
+      CaseReport.EndingCount(ending: ending, runs: UInt64(sum.seeds.count { $0.ending == ending }))
     }.filter { $0.runs > 0 }
+    let measured = sum.measured
     report.measured = measured
+    report.sections = sum.sections.filter { !$0.isEmpty }.map { section in
+      LatencyRecord.percentiles.compactMap { section.value(at: $0.percentile) }
+    }
     report.faults = Self.ordered(measured.faults, by: faultKinds, \.kind)
     report.messages.byType = Self.ordered(measured.messages.byType, by: messageTypes, \.label)
   }
@@ -144,7 +131,7 @@ public struct CaseFold: Sendable {
   private func summaries(
     first: UInt64?, _ replay: (_ seed: UInt64) -> String
   ) -> [PropertySummary] {
-    let judged = tallies.map { tally in
+    let judged = sum.tallies.map { tally in
       var summary = PropertySummary(
         name: tally.name, tla: tally.tla, expectation: expectations.property(tally.name),
         judgement: tally.judgement)
@@ -154,7 +141,7 @@ public struct CaseFold: Sendable {
       return summary
     }
     let unjudged = expectations.properties.filter { said in
-      !tallies.contains { $0.name == said.name }
+      !sum.tallies.contains { $0.name == said.name }
     }
     return judged
       + unjudged.map {

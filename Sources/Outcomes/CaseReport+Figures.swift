@@ -14,7 +14,9 @@ extension CaseReport {
   /// - `runs` and `digest.distinct`: of the case.
   public func figure(_ name: String) -> FigureValue? {
     let parts = name.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
-    if let stage = measured.latencies.first(where: { $0.stage == parts[0] }), parts.count == 2 {
+    if let stage = (measured.latencies + measured.details).first(where: { $0.stage == parts[0] }),
+      parts.count == 2
+    {
       return stage.figure(parts[1])
     }
     switch (parts[0], parts.count) {
@@ -30,7 +32,9 @@ extension CaseReport {
   public var figureNames: [String] {
     var names: [String] = []
     func add(_ prefix: String, _ parts: [String]) { names += parts.map { prefix + $0 } }
-    for latency in measured.latencies { add("\(latency.stage).", LatencyRecord.figureNames) }
+    for latency in measured.latencies + measured.details {
+      add("\(latency.stage).", LatencyRecord.figureNames)
+    }
     add("", ["offered", "admitted", "completed", "rejected", "censored", "throughput"])
     add("", ["virtualTime", "events", "queue.longest"])
     add("memory.", ["peak", "quarter1", "quarter2", "quarter3", "quarter4", "history"])

@@ -1,11 +1,21 @@
+public import Determinism
+import Machine
 import TemporalLogic
 
 /// The outcome of one case over all seeds.
-public struct CaseReport: Measured {
+@Canonical
+public struct CaseReport: Measured, Canonical {
   /// The case's name, such as `n=4,byzantine=2`; empty when the scenario has one case.
   public var name: String
   /// The parameters that make the case, as they were written.
-  public var parameters: [(name: String, value: String)]
+  public var parameters: [(name: String, value: String)] { values.map { ($0.path, $0.value) } }
+  private var values: [DrawnValue]
+  /// Its position among the cases of the scenario file.
+  public var position = 0
+  /// The median and the 99th percentile of what a client waits for, for each seed with requests.
+  public var samples: [SeedSample] = []
+  /// The ``LatencyRecord/percentiles`` of the same in each of up to ten groups of seeds; intervals are made of them.
+  public var sections: [[UInt64]] = []
   /// How many runs it sums up, one per seed.
   public var runs: UInt64 = 0
   /// How the runs ended, in the order of ``RunRecord/Ending``; ways that did not occur are left out.
@@ -40,7 +50,7 @@ public struct CaseReport: Measured {
   /// A case without results yet.
   public init(name: String, parameters: [(name: String, value: String)]) {
     self.name = name
-    self.parameters = parameters
+    values = parameters.map { DrawnValue(path: $0.name, value: $0.value) }
   }
 
   /// Whether every expectation was met.
@@ -70,7 +80,8 @@ public struct CaseReport: Measured {
   }
 
   /// How many runs ended in one way.
-  public struct EndingCount: Equatable, Sendable {
+  @Canonical
+  public struct EndingCount: Canonical {
     /// The way.
     public var ending: RunRecord.Ending
     /// How many runs.

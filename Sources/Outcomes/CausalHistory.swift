@@ -1,9 +1,13 @@
+public import Determinism
+import Machine
+
 /// What caused what in a run: the happens-before relation, event by event.
 ///
 /// - Source: Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System* (1978).
 public struct CausalHistory: Equatable, Sendable {
   /// The causes of one event; 0 stands for none.
-  public struct Causes: Equatable, Sendable {
+  @Canonical
+  public struct Causes: Canonical {
     /// The event before it at the same node.
     public var previous: UInt64
     /// The event whose step sent the message, set the timer or began the write.

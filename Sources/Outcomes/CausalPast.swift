@@ -1,7 +1,10 @@
+public import Determinism
+import Machine
 public import TemporalLogic
 
 /// Why a property was violated: what the violation could not have happened without, in order.
-public struct CausalPast: Equatable, Sendable {
+@Canonical
+public struct CausalPast: Canonical {
   /// The events, in order, with their causes and with what they changed.
   public var steps: [TraceEntry]
   /// The events in which the violation is seen: its own, and those that it contradicts.

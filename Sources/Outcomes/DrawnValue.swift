@@ -1,5 +1,9 @@
+public import Determinism
+import Machine
+
 /// A field of the scenario whose value the seed has drawn, or the system has worked out.
-public struct DrawnValue: Equatable, Sendable {
+@Canonical
+public struct DrawnValue: Canonical {
   /// The field's path.
   public var path: String
   /// The value, as it would be written.

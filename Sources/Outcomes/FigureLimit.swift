@@ -1,5 +1,9 @@
+public import Determinism
+import Machine
+
 /// The values of a figure that meet an expectation.
-public enum FigureLimit: Hashable, Sendable {
+@Canonical
+public enum FigureLimit: Hashable, Canonical {
   /// A value, up or down by the tolerance.
   case equal(UInt64, tolerance: UInt64)
   /// This or more.

@@ -1,5 +1,9 @@
+public import Determinism
+import Machine
+
 /// One figure that the scenario expects.
-public struct FigureSummary: Equatable, Sendable {
+@Canonical
+public struct FigureSummary: Canonical {
   /// The figure, such as `visible.p50`.
   public var name: String
   /// Its unit: `us`, `count`, `perSecondMilli`, `bytes`.

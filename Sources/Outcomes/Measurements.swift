@@ -1,9 +1,11 @@
-import Determinism
+public import Determinism
+import Machine
 
 /// What was measured in one run, or in any number of runs together.
 ///
 /// Merging is commutative and associative, up to the order of named entries.
-public struct Measurements: Equatable, Sendable {
+@Canonical
+public struct Measurements: Canonical {
   /// The number of inputs that nodes took, and of faults.
   public var events: UInt64 = 0
   /// Virtual time in microseconds, summed over the runs.
@@ -39,6 +41,9 @@ public struct Measurements: Equatable, Sendable {
   public var counters: [Count] = []
   /// For how many microseconds a resource was full, at the node where it was full for longest in a run.
   public var busy: [Count] = []
+
+  /// The planned faults that all runs share; nil without runs.
+  public var windows: [FaultWindow]?
 
   /// Nothing measured.
   public init() {}
@@ -79,9 +84,13 @@ public struct Measurements: Equatable, Sendable {
     longestQueue = max(longestQueue, other.longestQueue)
     memory.merge(other.memory)
     series.merge(other.series)
+    if let others = other.windows {
+      windows = windows.map { FaultWindow.shared($0, others) } ?? others
+    }
     activeUs += other.activeUs
     completingStage = max(completingStage, other.completingStage)
     details.merge(other.details, by: \.stage) { $0.histogram.merge($1.histogram) }
+    details.sort { $0.stage < $1.stage }
     phases.merge(other.phases, by: \.name) { $0.value &+= $1.value }
     for path in [\Self.refusals, \.counters, \.busy] {
       self[keyPath: path] = Count.summed(self[keyPath: path] + other[keyPath: path])
@@ -112,7 +121,8 @@ public struct Measurements: Equatable, Sendable {
 }
 
 /// A number with a name, perhaps of one node.
-public struct Count: Equatable, Sendable {
+@Canonical
+public struct Count: Canonical {
   /// What is counted.
   public var name: String
   /// Where; empty for the whole cluster.

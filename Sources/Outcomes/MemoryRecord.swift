@@ -1,8 +1,12 @@
+public import Determinism
+import Machine
+
 /// The memory of a run, counted alike in every build and on every machine: the run's own tables, and the canonical
 /// bytes of messages under way, of records in stores and of the nodes' states.
 ///
 /// The process takes more, by what its allocator and the form of values in memory need.
-public struct MemoryRecord: Equatable, Sendable {
+@Canonical
+public struct MemoryRecord: Canonical {
   /// The most bytes at a time, without ``history``; looked at every few thousand events and at the end.
   public var peak: UInt64 = 0
   /// The most bytes in each quarter of the scenario's duration, likewise.

@@ -1,7 +1,10 @@
+public import Determinism
+import Machine
 public import TemporalLogic
 
 /// One property over the seeds of a case.
-public struct PropertySummary: Equatable, Sendable {
+@Canonical
+public struct PropertySummary: Canonical {
   /// The property's name.
   public var name: String
   /// The TLA+ operator that corresponds to it.

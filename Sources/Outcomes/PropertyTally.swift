@@ -1,7 +1,10 @@
+import Determinism
+import Machine
 import TemporalLogic
 
 /// One property over some seeds, in whatever order they came.
-struct PropertyTally: Sendable {
+@Canonical
+struct PropertyTally: Canonical {
   let name: String
   let tla: String?
   /// The worst judgement, of the least seed that has it.

@@ -1,4 +1,5 @@
 public import Determinism
+import Machine
 public import TemporalLogic
 
 /// What one run was: what decided it, what it did, how its properties fared, and its figures.
@@ -28,7 +29,8 @@ public struct RunRecord: Measured {
   public init(seed: UInt64) { self.seed = seed }
 
   /// Why a run ended.
-  public enum Ending: String, CaseIterable, Sendable {
+  @Canonical
+  public enum Ending: String, CaseIterable, Canonical {
     /// Nothing was left to happen.
     case quiet
     /// The scenario's duration was over.
@@ -76,7 +78,8 @@ public struct PropertyRecord: Equatable, Sendable {
 }
 
 /// The latencies of one stage.
-public struct LatencyRecord: Equatable, Sendable {
+@Canonical
+public struct LatencyRecord: Canonical {
   /// The stage, such as `visible`.
   public var stage: String
   /// Microseconds from the instant when a request was due.
@@ -90,7 +93,8 @@ public struct LatencyRecord: Equatable, Sendable {
 }
 
 /// Requests by what became of them.
-public struct LoadRecord: Equatable, Sendable {
+@Canonical
+public struct LoadRecord: Canonical {
   /// Requests that were due.
   public var offered: UInt64 = 0
   /// Requests that a client sent.
@@ -116,7 +120,8 @@ public struct LoadRecord: Equatable, Sendable {
 }
 
 /// How often one kind of fault was asked for, done, and felt.
-public struct FaultRecord: Equatable, Sendable {
+@Canonical
+public struct FaultRecord: Canonical {
   /// The kind, such as `drop`.
   public var kind: String
   /// Times that the plan or a draw asked for it.
@@ -136,9 +141,11 @@ public struct FaultRecord: Equatable, Sendable {
 }
 
 /// Messages counted.
-public struct MessageRecord: Equatable, Sendable {
+@Canonical
+public struct MessageRecord: Canonical {
   /// Why a message never arrived.
-  public enum Drop: Int, CaseIterable, Sendable {
+  @Canonical
+  public enum Drop: Int, CaseIterable, Canonical {
     /// A partition closed its link.
     case partition
     /// The link lost it by chance.
@@ -154,7 +161,8 @@ public struct MessageRecord: Equatable, Sendable {
   }
 
   /// One type of message.
-  public struct ByType: Equatable, Sendable {
+  @Canonical
+  public struct ByType: Canonical {
     /// The type's name.
     public var label: String
     /// Copies that departed.
@@ -188,7 +196,8 @@ public struct MessageRecord: Equatable, Sendable {
 }
 
 /// What the cryptographic layer did.
-public struct CryptoRecord: Equatable, Sendable {
+@Canonical
+public struct CryptoRecord: Canonical {
   /// Signatures made.
   public var signs: UInt64 = 0
   /// Verifications that did the work.

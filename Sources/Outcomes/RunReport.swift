@@ -1,7 +1,9 @@
 public import Determinism
+import Machine
 
 /// The outcome of a scenario over its cases and seeds: what `report.txt` and `result.json` show.
-public struct RunReport: Sendable {
+@Canonical
+public struct RunReport: Canonical {
   /// The scenario's name.
   public var scenario: String
   /// What the scenario shows, in its own words; empty if it says nothing.

@@ -1,5 +1,9 @@
+public import Determinism
+import Machine
+
 /// One seed in short.
-public struct SeedSummary: Equatable, Sendable {
+@Canonical
+public struct SeedSummary: Canonical {
   /// The seed.
   public var seed: UInt64
   /// Its trace digest.
@@ -20,6 +24,9 @@ public struct SeedSummary: Equatable, Sendable {
   /// What the system has worked out of the scenario where the file is silent.
   public var computed: [DrawnValue]
 
+  /// The latency of its requests; nil if it had none.
+  public var sample: SeedSample?
+
   /// A seed in short.
   public init(_ record: RunRecord, isMet: Bool) {
     seed = record.seed
@@ -31,5 +38,25 @@ public struct SeedSummary: Equatable, Sendable {
     self.isMet = isMet
     drawn = record.drawn
     computed = record.computed
+    guard record.load.offered > 0, let latency = record.measured.clientLatency?.histogram else {
+      return
+    }
+    sample = SeedSample(seed: seed, p50: latency.value(at: .p50), p99: latency.value(at: .p99))
+  }
+}
+
+/// What comparisons need of one seed: latencies in microseconds, nil if no request completed.
+@Canonical
+public struct SeedSample: Canonical {
+  /// The seed.
+  public var seed: UInt64
+  /// The median.
+  public var p50: UInt64?
+  /// The 99th percentile.
+  public var p99: UInt64?
+
+  /// The latencies of a seed.
+  public init(seed: UInt64, p50: UInt64?, p99: UInt64?) {
+    (self.seed, self.p50, self.p99) = (seed, p50, p99)
   }
 }

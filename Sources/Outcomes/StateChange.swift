@@ -1,5 +1,9 @@
+public import Determinism
+import Machine
+
 /// What a step did to one field of a node's state.
-public struct StateChange: Equatable, Sendable {
+@Canonical
+public struct StateChange: Canonical {
   /// Where the field stands.
   public var path: String
   /// Its value before; nil if it was not there.

@@ -1,12 +1,15 @@
 public import Determinism
+import Machine
 
 /// What happened in each window of virtual time.
 ///
 /// There are at most ``mostWindows``. When time passes the last one, neighbours are joined and the width doubles.
 /// So series of any lengths add up, in any order, to the same series.
-public struct TimeSeries: Equatable, Sendable {
+@Canonical
+public struct TimeSeries: Canonical {
   /// The counts of one window, summed over the runs.
-  public struct Window: Equatable, Sendable {
+  @Canonical
+  public struct Window: Canonical {
     /// Requests that became due.
     public var offered: UInt64 = 0
     /// The latencies of the requests that completed, in microseconds, to 1 %.
@@ -80,7 +83,16 @@ public struct TimeSeries: Equatable, Sendable {
     }
   }
 
-  private mutating func widen() {
+  /// Drops the windows after the last request, unless some request is unanswered.
+  public mutating func trim() {
+    guard windows.map(\.offered).reduce(0, +) == windows.map(\.completed).reduce(0, +) else {
+      return
+    }
+    while windows.last?.completed == 0 { windows.removeLast() }
+  }
+
+  /// Joins neighbouring windows.
+  public mutating func widen() {
     let narrow = self
     (widthUs, windows) = (2 * widthUs, [])
     merge(narrow)

@@ -1,5 +1,9 @@
+public import Determinism
+import Machine
+
 /// One event of a run, in the words of reports and trace files.
-public struct TraceEntry: Equatable, Sendable {
+@Canonical
+public struct TraceEntry: Canonical {
   /// The event's number, counted from 1.
   public var step: UInt64
   /// Virtual time in microseconds.
@@ -39,7 +43,8 @@ public struct TraceEntry: Equatable, Sendable {
   public var dropped: [Dropped] = []
 
   /// A message that never arrived.
-  public struct Dropped: Equatable, Sendable {
+  @Canonical
+  public struct Dropped: Canonical {
     /// Its type.
     public var label: String
     /// Its receiver.

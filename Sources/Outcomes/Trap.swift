@@ -1,5 +1,9 @@
+public import Determinism
+import Machine
+
 /// A run that ended because code trapped: an index out of range, an overflow, a failed precondition.
-public struct Trap: Equatable, Sendable, CustomStringConvertible {
+@Canonical
+public struct Trap: CustomStringConvertible, Canonical {
   /// The seed.
   public var seed: UInt64
   /// The event that was being handled; nil before the first one.

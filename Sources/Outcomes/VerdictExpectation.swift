@@ -1,7 +1,10 @@
+public import Determinism
+import Machine
 public import TemporalLogic
 
 /// What a scenario expects of a property.
-public struct VerdictExpectation: Equatable, Sendable {
+@Canonical
+public struct VerdictExpectation: Canonical {
   /// The verdicts that meet it, at least one.
   public let verdicts: [Verdict]
   /// Whether the scenario says so itself.

@@ -46,6 +46,9 @@ extension SimulationPlan {
     memoryLimit = scenario.limits.memory
     if let due { loads = Self.loads(scenario, due: due) }
     schedule = scenario.schedule
+    windows = scenario.faultWindows
+    regions = scenario.regions.map { ($0.name, $0.value.intersection(scenario.clientNodes)) }.filter
+    { !$0.1.isEmpty }
     let load = scenario.clients.load
     isLoadEndless =
       scenario.clients.count > 0 && load.commands == nil

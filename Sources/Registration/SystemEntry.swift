@@ -44,7 +44,7 @@ public struct SystemEntry: Sendable {
     schema.messages = N.S.Message.labels
     schema.messageType = { bytes in (try? N.S.Message(canonicalBytes: bytes))?.labelText }
     schema.timers = N.S.Timer.labels
-    schema.stages = N.S.stages
+    schema.stages = N.S.stages + (N.S.phases.isEmpty ? [] : ["consensus"])
     schema.properties = blueprint.properties.map(\.name)
     schema.published = blueprint.properties.filter { $0.published != nil }.map(\.name)
     schema.facts = blueprint.facts
@@ -88,6 +88,8 @@ public struct RunRequest: Sendable {
 
   /// Called now and then with the virtual time.
   public var progress: (@Sendable (Ticks) -> Void)?
+  /// Takes all but the last of the captured events, some thousands at a time.
+  public var stream: (@Sendable ([TraceEntry]) -> Void)?
   /// Takes the captured events as they happen, in place of the outcome.
   public var witness: (@Sendable (TraceEntry) -> Void)?
 
@@ -301,6 +303,7 @@ extension RunOutcome {
     plan.isJournalled = request.isJournalled
     plan.kept = request.kept
     plan.progress = request.progress
+    plan.stream = request.stream
     plan.witness = request.witness
     plan.stopsAtViolation = request.property != nil
     if let schedule = request.schedule { plan.schedule = schedule }

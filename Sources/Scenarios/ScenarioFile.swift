@@ -23,18 +23,23 @@ public struct ScenarioFile: Sendable {
   ///   - name: The only case to read, if there is such a one; all are read if not. What an override
   ///     would make of the others is not looked at, as a value may fit one case alone.
   ///   - systems: What the systems offer.
+  ///   - readFile: Reads a file that the scenario names; nil if it cannot be read.
   public static func load(
     _ text: SourceText, overrides: [Override] = [], only name: String? = nil,
-    systems: [SystemSchema]
+    systems: [SystemSchema], readFile: @escaping (String) -> SourceText? = { _ in nil }
   ) -> ScenarioFile {
     var loader = ScenarioLoader(text: text, systems: systems)
+    loader.readFile = readFile
     return loader.load(overrides, only: name)
   }
 
   /// Reads what a scenario file is about: the names of all cases, and the first case alone. Mistakes elsewhere are not found.
-  public static func outline(_ text: SourceText, systems: [SystemSchema]) -> ScenarioFile {
+  public static func outline(
+    _ text: SourceText, systems: [SystemSchema], readFile: @escaping (String) -> SourceText?
+  ) -> ScenarioFile {
     var loader = ScenarioLoader(text: text, systems: systems)
     loader.isOutline = true
+    loader.readFile = readFile
     return loader.load([], only: nil)
   }
 }

@@ -12,6 +12,7 @@ struct ScenarioLoader {
   private var caseNames: [String] = []
   /// Whether the first case is read alone, as it stands: without canaries, and without trying what may be drawn.
   var isOutline = false
+  var readFile: (String) -> SourceText? = { _ in nil }
   private var budget = CaseBudget()
   /// The same for sets of drawn values, of which fewer are tried when it is spent.
   private var sampleBudget = CaseBudget()
@@ -38,7 +39,8 @@ struct ScenarioLoader {
       ])
       return result([])
     }
-    let values = read(overrides, for: &tree)
+    let values = read(overrides, for: &tree).filter { $0.key != "regions.table" }
+    guard includeTable(in: &tree) else { return result([]) }
     canonicalText = tree.flowText
     let reading = Reading(tree, texts: texts, systems: systems)
     guard LetExpansion.count(in: tree, reading) != nil else {
@@ -63,6 +65,24 @@ struct ScenarioLoader {
     }
     add(reading.findings)
     return result(cases)
+  }
+
+  /// Puts the rows of a table of round trips in place of its path, so that the scenario's digest covers them.
+  private mutating func includeTable(in tree: inout YAMLNode) -> Bool {
+    guard let node = tree["regions"]?["table"], let path = node.text else { return true }
+    let reading = Reading(tree, texts: texts, systems: systems)
+    defer { add(reading.findings) }
+    guard let file = readFile(path) else {
+      reading.report(
+        .badValue, node.place, "the table '\(path.prefix(200))' cannot be read",
+        hint: "name a CSV file of at most 1 MiB, relative to the scenario's folder")
+      return false
+    }
+    texts.append(file)
+    let rows = RoundTrip.rows(of: file, textIndex: texts.count - 1)
+    return tree.put(
+      PathValue(key: "regions.table", path: ["regions", "table"], place: node.place, value: rows),
+      reading)
   }
 
   /// Reads the command line's values and puts them into the tree.

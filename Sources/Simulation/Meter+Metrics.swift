@@ -104,6 +104,8 @@ extension Meter {
     if !phases.isEmpty {
       measured.details = [LatencyRecord(stage: "consensus", histogram: consensus)]
     }
+    measured.details += regions.map(\.latency)
+    measured.windows = recoveries.map(\.result)
     var busiest = OrderedMap<String, Count>()
     func note(_ resource: String, _ time: UInt64, at node: String) {
       guard min(time, span) > busiest[resource]?.value ?? 0 else { return }

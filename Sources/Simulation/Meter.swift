@@ -22,6 +22,9 @@ struct Meter {
   /// The first and the last milestone, in microseconds.
   var active: (from: UInt64, until: UInt64)?
   var completingStage = 0
+  var recoveries: [Recovery] = []
+  /// The completing stage in each region that has clients.
+  var regions: [(clients: NodeSet, latency: LatencyRecord)] = []
   var nodes: [NodeMeter]
   var refusals = OrderedMap<String, UInt64>()
   /// How long each link with a bandwidth has been sending, and the busiest one.
@@ -84,13 +87,11 @@ struct Meter {
     switch milestone {
     case .offered(let request):
       guard open[request] == nil else { return }
-      load.offered += 1
-      series[at: instant].offered += 1
+      offer(at: instant)
       open.insert(request, Request(due: instant, isAdmitted: false))
     case .started(let request):
       guard open[request] == nil else { return }
-      load.offered += 1
-      series[at: instant].offered += 1
+      offer(at: instant)
       load.admitted += 1
       open.insert(request, Request(due: instant, isAdmitted: true))
     case .admitted(let request):
@@ -104,6 +105,10 @@ struct Meter {
       if completes {
         load.completed += 1
         completingStage = stage
+        for index in recoveries.indices { recoveries[index].answered(due: start.due, now: now) }
+        for index in regions.indices where regions[index].clients.contains(NodeID(seat)) {
+          regions[index].latency.histogram.record(now - start.due)
+        }
         divide(from: start.due, to: now, slot: slot)
         series[at: now].latency.record(now - start.due)
       }
@@ -115,7 +120,15 @@ struct Meter {
         open.insert(request, start)
       }
     case .rejected(let request):
-      if open.remove(request) != nil { load.rejected += 1 }
+      guard let start = open.remove(request) else { return }
+      load.rejected += 1
+      for index in recoveries.indices { recoveries[index].answered(due: start.due, now: now) }
     }
+  }
+
+  private mutating func offer(at instant: UInt64) {
+    load.offered += 1
+    series[at: instant].offered += 1
+    for index in recoveries.indices { recoveries[index].offered(due: instant) }
   }
 }

@@ -67,6 +67,13 @@ public struct SimulationPlan<S: System>: Sendable {
   public var stopsAtViolation = false
   /// Whether requests keep arriving until the end, so that the last ones are always unfinished.
   public var isLoadEndless = false
+  /// The faults after which the time to recover is measured.
+  public var windows: [FaultWindow] = []
+  /// The regions for which latency is measured apart.
+  public var regions: [(name: String, clients: NodeSet)] = []
+  /// Takes the captured events some thousands at a time, so that they need not all be kept. The last ones stay in
+  /// ``Simulator/captured``.
+  public var stream: (@Sendable ([TraceEntry]) -> Void)?
   /// Called now and then with the virtual time.
   public var progress: (@Sendable (Ticks) -> Void)?
   /// Takes each captured event before the node's step, in place of ``Simulator/captured``. So it has seen the

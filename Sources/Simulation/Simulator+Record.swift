@@ -6,6 +6,15 @@ public import Outcomes
 import TemporalLogic
 
 extension Simulator {
+  @_semantics("optimize.sil.specialize.generic.never")
+  mutating func beginMeasuring() {
+    context.takesMetrics = true
+    meter.recoveries = plan.windows.map(Recovery.init)
+    meter.regions = plan.regions.map {
+      ($0.clients, LatencyRecord(stage: $0.name, histogram: Histogram(digits: .four)))
+    }
+  }
+
   /// What the run was.
   ///
   /// The states in which the nodes end are digested too, so that a difference which no message told is seen.

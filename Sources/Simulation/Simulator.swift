@@ -159,7 +159,7 @@ public struct Simulator<N: Node>: ~Copyable {
     }
     board.began(correct: NodeSet(members.indices.map(NodeID.init)).subtracting(byzantine))
     tally.lies = plan.behaviours.map { _ in FaultCount() }
-    context.takesMetrics = true
+    beginMeasuring()
     grantKeys()
     tally.byType = N.S.Message.labels.map(MessageRecord.ByType.init)
     if plan.isJournalled { journal = RunJournal(seats: count) }

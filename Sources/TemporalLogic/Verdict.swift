@@ -1,3 +1,5 @@
+public import Determinism
+
 /// What is known of a property, in the same words everywhere.
 public enum Verdict: String, CaseIterable, Sendable {
   /// No continuation can break it: on a graph it was decided, on a run it can no longer be violated,
@@ -84,5 +86,54 @@ public struct Violation: Equatable, Sendable {
     microseconds = moment.microseconds
     self.explanation = explanation
     against = earlier.filter { $0 > 0 && $0 != moment.step }
+  }
+}
+
+// By hand, because the macros belong to a higher tier.
+extension Judgement: Canonical {
+  /// Appends the fields.
+  public func encode(into writer: inout CanonicalWriter) {
+    writer.encode(verdict)
+    writer.encode(violation)
+    writer.encode(obligation)
+    writer.encode(openSince)
+  }
+
+  /// Reads the fields.
+  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    (verdict, violation) = (try reader.decode(), try reader.decode())
+    (obligation, openSince) = (try reader.decode(), try reader.decode())
+  }
+}
+
+extension Violation: Canonical {
+  /// Appends the fields.
+  public func encode(into writer: inout CanonicalWriter) {
+    writer.put(step)
+    writer.put(microseconds)
+    writer.encode(explanation)
+    writer.encode(against)
+    writer.encode(headline)
+  }
+
+  /// Reads the fields.
+  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    (step, microseconds) = (try reader.take(), try reader.take())
+    (explanation, against, headline) = (
+      try reader.decode(), try reader.decode(), try reader.decode()
+    )
+  }
+}
+
+extension Verdict: Canonical {
+  /// Appends the token.
+  public func encode(into writer: inout CanonicalWriter) { writer.encode(rawValue) }
+
+  /// Reads a token.
+  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    guard let verdict = Verdict(rawValue: try reader.takeText()) else {
+      throw .notCanonical("no verdict", at: reader.offset)
+    }
+    self = verdict
   }
 }

@@ -63,7 +63,7 @@ extension Command {
     return exit
   }
 
-  private static func document(
+  static func document(
     _ findings: [Finding], _ exit: ExitCode, _ arguments: ParsedArguments, _ console: any Console
   ) {
     guard arguments.has(.json) else { return }

@@ -2,7 +2,7 @@
 ///
 /// Adding one: a case here, its line in ``subcommand``, and a file with the ``Subcommand``.
 public enum Command: String, CaseIterable, Sendable {
-  case run, replay, check, spec, ltl, audit, report, results, claims, shrink, hunt, zoo
+  case run, replay, check, spec, ltl, audit, report, merge, results, claims, shrink, hunt, zoo
   case list, new, explain, bench, completion, help, version
 
   /// What the word does.
@@ -20,7 +20,9 @@ public enum Command: String, CaseIterable, Sendable {
     case .shrink: .shrink
     case .ltl: .logic
     case .check: .check
-    case .spec, .audit, .report, .results, .claims, .hunt, .zoo:
+    case .report: .report
+    case .merge: .merge
+    case .spec, .audit, .results, .claims, .hunt, .zoo:
       .unavailable
     }
   }

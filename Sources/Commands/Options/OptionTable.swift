@@ -1,5 +1,6 @@
 import Catalog
 import Registration
+import Reporting
 import TemporalLogic
 
 /// Every option there is; parsing, help, completion and usage errors come from this table alone.
@@ -14,6 +15,7 @@ public enum OptionTable {
     .spill, .checkpoint, .resume, .checkpointEvery, .noExpect, .graph, .save, .explore, .around,
     .scenarios, .systems, .models, .mutants, .propositions,
     .dialect, .prefix, .cycle, .finite, .to, .quick, .automaton, .task,
+    .shard, .report, .format, .compare, .threshold,
     .folder, .package,
     .json, .quiet, .verbose,
     .help,
@@ -42,7 +44,7 @@ extension Option {
     "Work on N runs at a time; the results do not depend on N (default: the processors)")
   /// When a campaign ends early.
   public static let failFast = value(
-    "fail-fast", "N", .integer(1...(1 << 53)), [.run],
+    "fail-fast", "N", .integer(1...(1 << 53)), [.run], excludes: ["shard"],
     "End each case after N failing seeds; the results are those of the seeds so far")
   /// The variant of the system.
   public static let variant = value(
@@ -64,7 +66,7 @@ extension Option {
 
   /// Two processes.
   public static let verify = flag(
-    "verify", [.run], excludes: ["emit"],
+    "verify", [.run], excludes: ["emit", "shard"],
     "Run everything twice, in two processes, and compare byte for byte")
   /// Every seed's line.
   public static let each = flag("each", [.run], "Report every seed, not only those that fail")
@@ -83,15 +85,15 @@ extension Option {
   /// A trace besides the results.
   public static let trace = value(
     "trace", "FORM", .word(TraceForm.allCases.map(\.rawValue)), [.run, .replay],
-    "Also tell every event; 'run' writes both forms to the results, 'replay' prints one")
+    "Every event of one seed; 'run' writes it to the results, 'replay' prints it as it goes")
   /// What is printed in place of a report.
   public static let emit = value(
-    "emit", "WHAT", .text, [.run], excludes: ["json", "verify"],
+    "emit", "WHAT", .text, [.run], excludes: ["json", "verify", "shard"],
     "Print no report but 'digests', 'marks', or the events A..B")
   /// The folder of results.
   public static let out = value(
-    "out", "PATH", .path, [.run, .check, .shrink],
-    "The folder for results (default: $NOCTURNE_RESULTS, or results); of 'shrink' the file of the small scenario"
+    "out", "PATH", .path, [.run, .check, .shrink, .report, .merge, .results],
+    "The folder of results (default: $NOCTURNE_RESULTS, or results); for 'shrink' and 'report' the file to write"
   )
   /// What must stay violated.
   public static let property = repeated(
@@ -101,6 +103,27 @@ extension Option {
   public static let budget = value(
     "budget", "N", .integer(1...1_000_000), [.shrink],
     "Run so many candidates at most (default: 6000)")
+
+  /// A part of a sweep.
+  public static let shard = value(
+    "shard", "I/N", .text, [.run], excludes: ["verify", "fail-fast", "emit", "json", "report"],
+    "Run only the I-th of N parts of the seeds and cases, for 'merge'")
+  /// A page.
+  public static let report = flag(
+    "report", [.run, .merge], excludes: ["shard"], "Also write report.html, with plots")
+  /// The form of a report.
+  public static let format = value(
+    "format", "FORM", .word(["html"] + Export.allCases.map(\.rawValue)), [.report],
+    excludes: ["json", "compare"],
+    "The form of the report (default: html)")
+  /// A baseline.
+  public static let compare = value(
+    "compare", "BASELINE", .path, [.report], excludes: ["format"],
+    "Compare latencies with those of another result, seed by seed")
+  /// What counts as a difference.
+  public static let threshold = value(
+    "threshold", "PERCENT", .integer(0...1_000), [.report],
+    "With --compare: the least difference that counts (default: 2)")
 
   // MARK: What to measure
 
@@ -251,15 +274,15 @@ extension Option {
     "package", "DIR", .path, [.new], "The sources of nocturne that a new system depends on")
   /// One JSON document.
   public static let json = flag(
-    "json", [.run, .replay, .check, .shrink, .list, .ltl, .bench],
-    excludes: ["emit", "graph", "explore"],
+    "json", [.run, .replay, .check, .shrink, .list, .ltl, .bench, .report, .merge, .results],
+    excludes: ["emit", "graph", "explore", "shard", "format"],
     "One JSON document on standard output")
   /// Verdicts only.
   public static let quiet = flag(
-    "quiet", [.run], excludes: ["verbose"], "Only verdicts, digests and replay lines")
+    "quiet", [.run, .merge], excludes: ["verbose"], "Only verdicts, digests and replay lines")
   /// The whole report.
   public static let verbose = flag(
-    "verbose", [.run], excludes: ["quiet"], "Print the whole report instead of one screen")
+    "verbose", [.run, .merge], excludes: ["quiet"], "Print the whole report instead of one screen")
   /// Help.
   public static let help = flag("help", Command.allCases, "Show this text")
 }

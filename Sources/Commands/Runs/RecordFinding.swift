@@ -6,15 +6,23 @@ public enum RecordFinding: String, FindingCode {
   case unreadableRecord = "unreadable-record"
   /// A replay is another run than the one in the folder of results.
   case otherResult = "other-result"
+  /// The index cannot answer a question.
+  case badQuery = "bad-query"
 
   /// What `nocturne explain` says about it.
   public var explanation: Explanation {
     switch self {
     case .unreadableRecord:
       Explanation(
-        "The folder of results does not tell its command",
-        "The first line of run.txt is the command that made the results; 'replay' repeats it.",
+        "The folder of results cannot be used",
+        "The first line of run.txt is the command that made the results; 'replay' repeats it. "
+          + "'report' and 'merge' need the folder as 'run' wrote it, and 'merge' needs every shard.",
         example: "nocturne replay results/noc-happy-160/repaired/default/1 --trace text")
+    case .badQuery:
+      Explanation(
+        "The index of results cannot answer that",
+        "'nocturne help results' lists the tables. A query can only read.",
+        example: "nocturne results query 'SELECT path FROM verdicts WHERE NOT met'")
     case .otherResult:
       Explanation(
         "A replay is another run than the one that the folder of results holds",

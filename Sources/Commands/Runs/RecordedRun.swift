@@ -85,7 +85,7 @@ struct RecordedRun {
   }
 
   /// The command in a `run.txt`; findings point into it.
-  private static func command(_ path: String) throws(RunFailure) -> ParsedArguments {
+  static func command(_ path: String) throws(RunFailure) -> ParsedArguments {
     let text = SourceText(name: path, bytes: try content(of: path, limit: mostBytes))
     guard text.bytes.count <= mostBytes else {
       throw .findings([

@@ -28,6 +28,23 @@ enum RunFailure: Error {
     }
   }
 
+  /// Something is wrong with results that were handed in.
+  static func record(_ path: String, _ message: String, hint: String) -> RunFailure {
+    let start = SourcePosition(line: 1, column: 1)
+    return .findings([
+      Finding(
+        file: path, position: start, code: RecordFinding.unreadableRecord, message: message,
+        hint: hint)
+    ])
+  }
+
+  /// Tells the user, also in a document if one is asked for.
+  func refuse(_ arguments: ParsedArguments, _ console: any Console) -> ExitCode {
+    let (exit, findings) = tell(console)
+    Command.document(findings, exit, arguments, console)
+    return exit
+  }
+
   /// Tells the user; what the shell and a document should see.
   func tell(_ console: any Console) -> (exit: ExitCode, findings: [Finding]) {
     switch self {

@@ -1,5 +1,7 @@
+import Determinism
 import Outcomes
 import Registration
+import Reporting
 import Scenarios
 import Simulation
 import TemporalLogic
@@ -21,6 +23,39 @@ extension RunInput {
       else { continue }
       report.properties[index].past = try past(one, seed: seed, of: property.name)
     }
+  }
+
+  /// Diagrams for a page: of the first three cases with a violation, or else of the first fault of the first case.
+  func diagrams(of report: RunReport) -> [(name: String, diagram: SpaceTimeDiagram)] {
+    let ordered = report.cases.filter { !$0.isMet } + report.cases.filter(\.isMet)
+    let violated = ordered.filter { $0.mainViolation != nil }.prefix(3)
+    return (violated.isEmpty ? ordered.prefix(1) : violated).compactMap { item in
+      guard let one = cases.first(where: { $0.name == item.name }) else { return nil }
+      guard var property = item.mainViolation, let seed = property.firstSeed else {
+        return window(one, seed: report.seeds.first).map { (item.name, $0) }
+      }
+      property.past = property.past ?? (try? past(one, seed: seed, of: property.name))
+      // Another build may not repeat the run.
+      guard property.past?.events == property.judgement.violation?.step else { return nil }
+      return SpaceTimeDiagram(property).map { (item.name, $0) }
+    }
+  }
+
+  /// Some events from the first fault on, or from the first request.
+  private func window(_ one: ScenarioCase, seed: UInt64) -> SpaceTimeDiagram? {
+    guard
+      let all = try? run(
+        one, seed: seed, captured: 1..<20_001,
+        until: one.scenario.faultWindows.isEmpty ? 500 : 20_000
+      ).captured
+    else { return nil }
+    let start =
+      all.firstIndex { ["cut", "crash", "pause"].contains($0.action) } ?? all.firstIndex {
+        $0.action == "client"
+      } ?? 0
+    let shown = Array(all[start...].prefix(32))
+    return SpaceTimeDiagram(
+      shown, caption: "A window of seed \(seed): steps \(start + 1) to \(start + shown.count).")
   }
 
   /// Why a run violates a property; nil if it does not, or does too late.

@@ -14,7 +14,9 @@ struct RunInput {
   /// The chosen cases, at least one, in the order of the file.
   let cases: [ScenarioCase]
   /// Whether the file has one case only, so that its name need not be said.
-  let isSingle: Bool
+  var isSingle: Bool { caseNames.count == 1 }
+  /// The names of all cases of the file, in order.
+  let caseNames: [String]
   /// The system under test.
   let system: SystemEntry
   /// The digest of the file with its overrides.
@@ -59,7 +61,8 @@ struct RunInput {
     let file = ScenarioFile.load(
       SourceText(name: path, bytes: bytes),
       overrides: settings.map { Override(key: $0.key, value: $0.value) },
-      only: arguments.text(.case), systems: systems.map(\.schema))
+      only: arguments.text(.case), systems: systems.map(\.schema),
+      readFile: ScenarioLocator.reader(beside: found.path))
     guard !file.findings.contains(where: { $0.severity == .error }) else {
       throw .findings(file.findings.map { arguments.record?.moved($0) ?? $0 })
     }
@@ -73,7 +76,7 @@ struct RunInput {
     warnings = file.findings
     digest = Hashing.blake2b(Array(file.canonicalText.utf8))
     cases = file.cases
-    isSingle = file.caseNames.count == 1
+    caseNames = file.caseNames
     let chosen = arguments.text(.crypto).flatMap(CryptoMode.init)
     let isSweep =
       arguments.command == .run && (arguments.seeds ?? file.cases[0].scenario.seeds).count > 1

@@ -23,6 +23,17 @@ enum ScenarioLocator {
     return Found(reference: word, path: path)
   }
 
+  /// Reads the files that a scenario names.
+  static func reader(beside scenario: String) -> (String) -> SourceText? {
+    { name in
+      let path = name.hasPrefix("/") ? name : Path.join(Path.parent(of: scenario), name)
+      guard FileSystem.kind(of: path) == .file else { return nil }
+      return (try? FileSystem.content(of: path, limit: 1 << 20)).map {
+        SourceText(name: path, bytes: $0)
+      }
+    }
+  }
+
   /// A finding that nothing is called so, or that what is called so is no scenario.
   static func missing(_ word: String, _ line: CommandLineText, at index: Int) -> Finding {
     switch FileSystem.kind(of: word) {

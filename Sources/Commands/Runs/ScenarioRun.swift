@@ -9,10 +9,12 @@ import TemporalLogic
 
 /// One scenario of `run`: its campaigns, its verification and its files.
 struct ScenarioRun {
-  private let input: RunInput
-  private let arguments: ParsedArguments
-  private let console: any Console
+  let input: RunInput
+  let arguments: ParsedArguments
+  let console: any Console
   private let jobs: Int
+  /// What shards have run, for each case; nil if the seeds are run here.
+  var sums: [CaseSum]?
 
   /// Seeds that failed whose traces are kept, at most.
   private static let keptSeeds = 3
@@ -30,7 +32,7 @@ struct ScenarioRun {
   }
 
   private var folder: String { arguments.resultsFolder }
-  private var seeds: SeedRange { arguments.seeds ?? input.cases[0].scenario.seeds }
+  var seeds: SeedRange { arguments.seeds ?? input.cases[0].scenario.seeds }
 
   /// Runs everything and gives the report.
   func perform() throws(RunFailure) -> (report: RunReport, exit: ExitCode) {
@@ -88,8 +90,26 @@ struct ScenarioRun {
   private func run(
     _ one: ScenarioCase, _ progress: ProgressBar, _ take: (RunRecord) -> Void
   ) throws(RunFailure) -> (CaseReport, Bool) {
+    var fold = CaseFold(one, input.system, keepsEverySeed: arguments.has(.each))
+    var isShort = false
+    if let sums, let index = input.cases.firstIndex(where: { $0.name == one.name }) {
+      fold.sum = sums[index]
+    } else {
+      (fold.sum, isShort) = try sum(one, seeds, progress, take)
+    }
+    var report = fold.report { input.replayLine(one, seed: $0) }
+    report.position = input.caseNames.firstIndex(of: one.name) ?? 0
+    try input.explain(
+      one, &report, includesExpected: arguments.has(.explain) || arguments.text(.trace) == "svg")
+    return (report, isShort)
+  }
+
+  /// Runs some of the seeds of a case.
+  func sum(
+    _ one: ScenarioCase, _ part: SeedRange, _ progress: ProgressBar, _ take: (RunRecord) -> Void
+  ) throws(RunFailure) -> (CaseSum, isShort: Bool) {
     let campaign = Campaign(
-      run: input.seeded(one), crypto: input.mode(of: one.scenario), seeds: seeds, jobs: jobs,
+      run: input.seeded(one), crypto: input.mode(of: one.scenario), seeds: part, jobs: jobs,
       failFast: arguments.number(.failFast), progress: progress)
     var fold = CaseFold(one, input.system, keepsEverySeed: arguments.has(.each))
     var first: RunRecord?
@@ -103,15 +123,13 @@ struct ScenarioRun {
     } catch {
       throw .seed(one, path: input.path, error)
     }
-    fold.traps = outcome.traps
+    fold.sum.traps = outcome.traps
     if input.isIdealByDefault, let first, !Interrupt.isRequested {
       let real = try? input.run(one, RunRequest(seed: first.seed, crypto: .memo)).record
-      fold.agreesWithRealSignatures =
+      fold.sum.agreesWithRealSignatures =
         real?.properties.map(\.judgement.verdict) == first.properties.map(\.judgement.verdict)
     }
-    var report = fold.report { input.replayLine(one, seed: $0) }
-    try input.explain(one, &report, includesExpected: arguments.has(.explain))
-    return (report, outcome.hasFailedFast)
+    return (fold.sum, outcome.hasFailedFast)
   }
 
   private func verify(
@@ -141,6 +159,49 @@ struct ScenarioRun {
     }
   }
 
+  /// The command that runs the same, without the options that change no result.
+  var command: [String] {
+    var words = [
+      "nocturne", "run", input.reference, seeds.count == 1 ? "--seed" : "--seeds",
+      seeds.description,
+    ]
+    for option in [Option.case, .crypto] {
+      words += arguments.text(option).map { ["--\(option.name)", $0] } ?? []
+    }
+    words += [Option.each, .explain].filter(arguments.has).map { "--\($0.name)" }
+    return words + input.settings.flatMap { ["--set", $0.words] }
+  }
+
+  private func page(_ report: RunReport) -> Page {
+    Page(
+      report, commands: [ShellWord.line(command + ["--report"])],
+      diagrams: input.diagrams(of: report))
+  }
+
+  /// Writes the page of several cases beside their folders; that of one case is in its folder already.
+  ///
+  /// - Returns: The page's path.
+  func writePage(_ report: RunReport) throws(RunFailure) -> String {
+    if input.cases.count == 1 {
+      return Path.join(
+        path(of: input.cases[0])
+          + (Self.alone(report, 0, of: UInt64(seeds.count)).isCut ? ".interrupted" : ""),
+        "report.html")
+    }
+    let path = Path.join(folder, FileName.of(report.scenario) + "/report.html")
+    do throws(FileError) { try OwnFile.replace(page: page(report).html, at: path) } catch {
+      throw .file(error)
+    }
+    return path
+  }
+
+  private func path(of one: ScenarioCase) -> String {
+    let path = ResultFolder.path(
+      scenario: one.scenario.name, variant: one.scenario.variant.text, caseName: one.name,
+      changes: input.changes, from: seeds.first, to: seeds.last)
+    return Path.join(folder, path)
+  }
+
   private func writeFolder(_ index: Int, of report: RunReport) throws(RunFailure) {
     let one = input.cases[index]
     let outcome = report.cases[index]
@@ -155,7 +216,9 @@ struct ScenarioRun {
     try write(
       ResultFolder(
         report, case: 0, exit: Int(ExitCode(report.outcome).rawValue), changes: input.changes,
-        settings: try settings(one, seeds), trace: trace))
+        settings: try settings(one, seeds), trace: trace,
+        form: arguments.text(.trace).flatMap(TraceForm.init),
+        page: arguments.has(.report) && input.cases.count == 1 ? page(report) : nil))
   }
 
   /// The report of one case, as it stands in its folder: how many runs were made of it does not hang on
@@ -215,18 +278,15 @@ struct ScenarioRun {
   /// Refuses before the runs what could not be written after them.
   func checkFolders() throws(RunFailure) {
     for one in input.cases {
-      let path = ResultFolder.path(
-        scenario: one.scenario.name, variant: one.scenario.variant.text, caseName: one.name,
-        changes: input.changes, from: seeds.first, to: seeds.last)
       do throws(FileError) {
-        try StandingResult.refuseForeign(Path.join(folder, path))
+        try StandingResult.refuseForeign(path(of: one))
       } catch {
         throw .file(error)
       }
     }
   }
 
-  private func write(_ files: ResultFolder) throws(RunFailure) {
+  func write(_ files: ResultFolder) throws(RunFailure) {
     do throws(FileError) {
       try files.write(below: folder)
     } catch {

@@ -1,3 +1,4 @@
+import Determinism
 import Reporting
 
 /// A folder of results that stands on disk already: whether it is as `run` has written it.
@@ -22,6 +23,31 @@ struct StandingResult {
     let command = Path.join(folder, ResultFolder.commandFile)
     let isThere = FileSystem.kind(of: command) == .file
     isIntact = isThere ? Seal.isIntact(try FileSystem.content(of: command), with: others) : false
+  }
+
+  /// The folders of results at or below a path, in order.
+  static func all(below path: String, depth: Int = 6) -> [String] {
+    if FileSystem.kind(of: Path.join(path, ResultFolder.commandFile)) == .file { return [path] }
+    guard depth > 0, FileSystem.kind(of: path) == .folder else { return [] }
+    // Folders that are being written are hidden.
+    let names = ((try? FileSystem.names(in: path)) ?? []).filter { !$0.hasPrefix(".") }
+    return names.flatMap { all(below: Path.join(path, $0), depth: depth - 1) }
+  }
+
+  /// The record of a folder.
+  ///
+  /// - Throws: If the folder was changed, or is of another version.
+  static func record<Record: Canonical>(in folder: String) throws(RunFailure) -> Record {
+    let path = Path.join(folder, ResultFolder.recordFile)
+    guard (try? StandingResult(folder).isIntact) == true,
+      let bytes = try? FileSystem.content(of: path),
+      let record: Record = ResultFolder.record(in: bytes)
+    else {
+      throw .record(
+        path, "the result was changed, or another version wrote it",
+        hint: "run the command of its run.txt again")
+    }
+    return record
   }
 
   /// Refuses to replace what is not ours: a folder with somebody's files, or whose files were changed.
@@ -49,6 +75,16 @@ enum OwnFile {
   /// - Parameter comment: What begins a comment in it.
   static func write(_ text: String, to path: String, comment: String = "#") throws(FileError) {
     try AtomicFile.write(Seal.sealed(text, comment: comment), to: path)
+  }
+
+  /// Writes a page, unless somebody's own file stands there.
+  static func replace(page: String, at path: String) throws(FileError) {
+    if isForeign(path) {
+      throw FileError(
+        "replace", path, reason: "it is not a report as the program wrote it; move it, or use --out"
+      )
+    }
+    try write(page, to: path, comment: "<!--")
   }
 
   /// Whether something else stands at a path, or one that somebody has changed.

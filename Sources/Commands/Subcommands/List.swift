@@ -50,7 +50,8 @@ struct Listing {
       let most = ScenarioFile.mostBytes + 1
       let bytes = (try? FileSystem.beginning(of: path, bytes: most)) ?? []
       let file = ScenarioFile.outline(
-        SourceText(name: path, bytes: bytes), systems: systems.map(\.schema))
+        SourceText(name: path, bytes: bytes), systems: systems.map(\.schema),
+        readFile: ScenarioLocator.reader(beside: path))
       guard let first = file.cases.first?.scenario else {
         return ScenarioLine(
           name: name, system: "?", variants: [], cases: [],

@@ -92,7 +92,7 @@ enum NewName {
     "Faults", "ClusterModel", "DerivingMacros", "ModelChecking", "Nocturne", "NocturneKit",
     "NocturneRegistration",
     "PaperModels", "Registration", "SignedVote", "CFYAML", "CPlatform", "CSodium", "CSQLite",
-    "CZlib",
+    "CData",
     "Machine", "NocturneLedger", "Reporting", "Scenarios", "Simulation", "TemporalLogic",
     "Outcomes",
   ]

@@ -6,6 +6,7 @@ import Registration
 import Reporting
 import Scenarios
 import Simulation
+import Synchronization
 
 extension Subcommand {
   static let replay = Subcommand(
@@ -69,8 +70,14 @@ private struct Replay {
     let change = record?.difference(scenarioDigest: input.digest.hex)
     let edit = try record?.change()
     for known in [edit, change].compactMap(\.self) { console.writeError([known.finding].rendered) }
-    let outcome = try input.run(
-      one, seed: seed, captured: form == nil ? 0..<0 : 1..<UInt64.max, until: step)
+    let writer = Mutex(TraceWriter(form ?? .text))
+    var request = RunRequest(seed: seed, crypto: input.mode(of: one.scenario))
+    request.until = step
+    if let form, !arguments.has(.json) {
+      (request.captured, request.isJournalled) = (1..<UInt64.max, form != .jsonl)
+      request.stream = { [console] entries in console.write(writer.withLock { $0.add(entries) }) }
+    }
+    let outcome = try input.run(one, request)
     var fold = CaseFold(one, input.system, keepsEverySeed: true)
     fold.add(outcome.record)
     var item = fold.report { input.replayLine(one, seed: $0) }
@@ -96,6 +103,9 @@ private struct Replay {
       }
       console.writeLine(document.json(command: "replay"))
     } else {
+      if form != nil {
+        console.write(writer.withLock { $0.finish(outcome.captured, of: report.cases[0]) })
+      }
       show(outcome, report, form)
     }
     return exit
@@ -103,7 +113,6 @@ private struct Replay {
 
   /// Shows a run to people. A trace for programs has standard output for itself.
   private func show(_ outcome: RunOutcome, _ report: RunReport, _ form: TraceForm?) {
-    if let form { console.write(form.text(outcome.captured, report)) }
     var text = ""
     if arguments.has(.until) {
       text += "after event \(outcome.record.events), at \(Ticks(outcome.record.virtualUs)):\n"

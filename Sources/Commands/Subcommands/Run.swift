@@ -1,3 +1,4 @@
+import Cryptography
 import Determinism
 import Diagnostics
 import Outcomes
@@ -30,7 +31,7 @@ private func runScenarios(
 }
 
 /// The scenarios of one command line, and what came of them.
-private struct RunWork {
+struct RunWork {
   private let arguments: ParsedArguments
   private let console: any Console
   private let systems: [SystemEntry]
@@ -59,8 +60,8 @@ private struct RunWork {
     }
   }
 
-  /// Runs one scenario.
-  mutating func perform(_ word: String, at position: Int) {
+  /// Runs one scenario, or puts together what its shards have run.
+  mutating func perform(_ word: String, at position: Int, merged: Shard? = nil) {
     do throws(RunFailure) {
       let input = try RunInput(word, at: position, arguments, systems)
       console.writeError(input.warnings.rendered)
@@ -70,13 +71,25 @@ private struct RunWork {
         return
       }
       try refuseNamesake(of: input, called: word, at: position)
-      let run = ScenarioRun(input, arguments, console)
+      var run = ScenarioRun(input, arguments, console)
+      if let shard = arguments.text(.shard) {
+        return exit = exit.combined(with: try run.perform(shard: shard))
+      }
+      if let merged, merged.scenarioDigest != input.digest.hex {
+        throw .record(
+          input.path, "the scenario has changed since the shards ran",
+          hint: "merge with the file as it was")
+      }
+      run.sums = merged?.sums
       try run.checkFolders()
       let result = try run.perform()
       exit = exit.combined(with: result.exit)
       // Shown first: what cannot be written is not lost.
       show(result.report)
       try run.writeFolders(result.report)
+      if arguments.has(.report) {
+        console.writeErrorLine("report: \(try run.writePage(result.report))")
+      }
     } catch {
       let failure = error.tell(console)
       exit = exit.combined(with: failure.exit)

@@ -1,4 +1,4 @@
-import Determinism
+public import Determinism
 public import Outcomes
 
 /// The folder of a result: where it stands and what is in it, for someone else to write.
@@ -27,9 +27,24 @@ public struct ResultFolder: Sendable {
   /// The file that holds the command, and the seal of all.
   public static let commandFile = "run.txt"
   /// The names that its other files can have.
-  public static let otherFiles = [
-    "result.json", "report.txt", "figures.csv", "trace.txt", "trace.jsonl",
-  ]
+  public static let otherFiles =
+    ["result.json", "report.txt", "report.html", "figures.csv", recordFile]
+    + TraceForm.allCases.map(\.fileName)
+  /// The file that holds the whole result, histograms included, for `report` and `merge`.
+  public static let recordFile = "record.bin"
+  /// What that file begins with. The number changes with the types of `Outcomes`.
+  private static let recordMark = Array("nocturne record 1\n".utf8)
+
+  /// What a ``recordFile`` holds; nil if it is of another kind or version.
+  public static func record<Record: Canonical>(in bytes: [UInt8]) -> Record? {
+    bytes.starts(with: recordMark)
+      ? try? Record(canonicalBytes: Array(bytes.dropFirst(recordMark.count))) : nil
+  }
+
+  /// A folder with one record and its command.
+  public init(_ record: some Canonical, at path: String, settings: RunSettings) {
+    self.init(path, settings, [File(Self.recordFile, Self.recordMark + record.canonicalBytes)])
+  }
 
   /// Where the result of a case stands.
   public static func path(
@@ -53,9 +68,11 @@ public struct ResultFolder: Sendable {
   ///   - changes: What the command line has changed about the scenario, `key=value`.
   ///   - settings: The command of the case, for `run.txt`.
   ///   - trace: The trace, where one is asked for or something failed.
+  ///   - form: A form of the trace besides text and JSON Lines.
+  ///   - page: The page, where one is asked for.
   public init(
     _ report: RunReport, case index: Int, exit: Int, changes: [String] = [], settings: RunSettings,
-    trace: [TraceEntry]? = nil
+    trace: [TraceEntry]? = nil, form: TraceForm? = nil, page: Page? = nil
   ) {
     var report = report
     report.cases = [report.cases[index]]
@@ -69,10 +86,12 @@ public struct ResultFolder: Sendable {
       File("result.json", document.json(command: "run", isPretty: true)),
       File("report.txt", TextReport(report).text),
       File("figures.csv", FigureTable.csv(report)),
+      File(Self.recordFile, Self.recordMark + report.canonicalBytes),
     ]
-    if let trace {
-      files.append(File("trace.txt", TraceText.plain(trace)))
-      files.append(File("trace.jsonl", TraceText.jsonLines(trace)))
+    if let page { files.append(File("report.html", page.html)) }
+    for each in TraceForm.allCases where [.text, .jsonl, form].contains(each) {
+      var writer = TraceWriter(each)
+      if let trace { files.append(File(each.fileName, writer.finish(trace, of: report.cases[0]))) }
     }
     self.init(path, settings, files)
   }
@@ -94,7 +113,10 @@ public struct ResultFolder: Sendable {
     let last = record.limit == "interrupt" ? "check.interrupted" : "check"
     self.init(
       (names.map { FileName.of($0) } + [last]).joined(separator: "/"), settings,
-      [File("result.json", document.json(exit: exit) + "\n"), File("report.txt", document.text)])
+      [
+        File("result.json", document.json(exit: exit) + "\n"), File("report.txt", document.text),
+        File("report.html", document.html(command: ShellWord.line(settings.command))),
+      ])
   }
 
   private init(_ path: String, _ settings: RunSettings, _ files: [File]) {

@@ -13,7 +13,7 @@ public enum Seal {
   public static func sealed(
     _ text: String, comment: String, with others: [ResultFolder.File] = []
   ) -> String {
-    "\(text)\(comment)\(word)\(digest(of: Array(text.utf8), others))\n"
+    "\(text)\(comment)\(word)\(digest(of: Array(text.utf8), others))\(comment == "<!--" ? " -->" : "")\n"
   }
 
   /// Whether a text has a seal, and nothing of it was changed since, or of the files that belong to it.
@@ -23,7 +23,7 @@ public enum Seal {
       let end = bytes.dropLast().lastIndex(of: newline)
     else { return false }
     let (text, line) = (Array(bytes[...end]), bytes[(end + 1)...].dropLast())
-    return line.suffix(word.utf8.count + 64)
+    return line.dropLast(line.starts(with: "<!--".utf8) ? 4 : 0).suffix(word.utf8.count + 64)
       .elementsEqual("\(word)\(digest(of: text, others))".utf8)
   }
 

@@ -83,6 +83,17 @@ extension JSONWriter {
         }
       }
     }
+    array("faultWindows") { json in
+      for window in item.windows ?? [] { json.object { $0.members(of: window) } }
+    }
+    object("intervalsUs") { json in
+      for (index, percentile) in LatencyRecord.percentiles.enumerated() {
+        guard let range = item.interval(ofPercentile: index) else { continue }
+        json.array(percentile.name) { json in
+          for end in [range.lowerBound, range.upperBound] { json.element(end) }
+        }
+      }
+    }
     array("traps") { json in
       for trap in item.traps {
         json.object { json in
@@ -96,6 +107,15 @@ extension JSONWriter {
     }
     member("realSignaturesAgree", item.agreesWithRealSignatures.map { $0 ? "yes" : "no" })
     object("series") { $0.members(of: item.series) }
+  }
+
+  private mutating func members(of window: FaultWindow) {
+    member("kind", window.kind)
+    member("nodes", window.nodes)
+    member("fromUs", window.from.microseconds)
+    member("untilUs", window.until == .never ? nil : window.until.microseconds)
+    member("recovered", window.recovery != .never)
+    member("recoveryUs", window.recovery == .never ? nil : window.recovery?.microseconds)
   }
 
   /// An array for each figure, with an element for each window. Latencies are 0 where nothing completed.

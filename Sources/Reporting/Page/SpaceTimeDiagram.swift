@@ -16,6 +16,9 @@ public struct SpaceTimeDiagram {
   /// Pixels between two nodes.
   private let pitch: Int
 
+  /// The row from which all rows repeat for ever, in a lasso.
+  var loop: Int?
+
   private static let (rowHeight, left, wordsWidth) = (22, 92, 500)
 
   /// How a message fared. Each kind has a dash pattern of its own, so colour is not needed to tell them apart.
@@ -77,6 +80,12 @@ public struct SpaceTimeDiagram {
       svg += "<text class='strong' x='14' y='\(24 + 18 * index)'>\(line)</text>"
     }
     svg += bands
+    if let loop {
+      svg +=
+        "<g class='late'><path d='M\(Self.left + 20) \(bottom - 14)H\(Self.left - 10)V\(y(loop))'/></g>"
+      svg += Self.arrow(from: (Self.left - 10, y(loop)), to: (Self.left + 24, y(loop)), .late)
+      svg += "<text class='dim end' x='\(Self.left - 16)' y='\(y(loop) + 4)'>for ever</text>"
+    }
     for node in nodes {
       svg += "<text class='strong mid' x='\(x(node))' y='\(top - 22)'>\(node)</text>"
       if entries.contains(where: { $0.isLiars && $0.from == node.filter { $0 != "′" } }) {
@@ -164,7 +173,9 @@ public struct SpaceTimeDiagram {
     let details = facts + drops + entry.changes.map(TextReport.words)
     var svg: Markup =
       "<g><title>\((["step \(entry.step)"] + details.prefix(12)).joined(separator: "; "))</title>"
-    if row == 0 || entries[row - 1].microseconds != entry.microseconds {
+    if entries.last?.microseconds != 0,
+      row == 0 || entries[row - 1].microseconds != entry.microseconds
+    {
       svg +=
         "<text class='dim end' x='\(Self.left - 6)' y='\(y + 4)'>\(Quantity.tenths(entry.microseconds)) ms</text>"
     }

@@ -1,5 +1,5 @@
 import Determinism
-import Outcomes
+public import Outcomes
 import TemporalLogic
 
 // Results in plain sentences, which every form of report shares.
@@ -44,6 +44,9 @@ extension CaseReport {
     }
     return properties.filter(\.isNotable).sorted { rank($0) < rank($1) }
   }
+
+  /// The violated property that reports name first.
+  public var mainViolation: PropertySummary? { notable.first { $0.verdict == .violated } }
 
   /// What a reader has to know, the most important first, each with its replay command.
   var news: [(sentence: String, replay: String)] {

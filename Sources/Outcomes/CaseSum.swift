@@ -1,0 +1,43 @@
+public import Determinism
+import Machine
+
+/// What some runs of a case add up to, before it is held against expectations. Shards of a sweep exchange it.
+@Canonical
+public struct CaseSum: Canonical {
+  /// The seeds in which a node trapped.
+  public var traps: [Trap] = []
+  /// Whether the first seed has the same verdicts with real signatures; nil where that was not tried.
+  public var agreesWithRealSignatures: Bool?
+  var measured = Measurements()
+  var tallies: [PropertyTally] = []
+  var seeds: [SeedSummary] = []
+  /// The seeds that miss an expectation only because a property was not exercised.
+  var vacuous: [UInt64] = []
+  /// What clients waited for, by the last digit of the seed.
+  var sections = [Histogram](repeating: Histogram(digits: .five), count: 10)
+
+  /// No runs.
+  public init() {}
+
+  mutating func add(_ record: RunRecord, isMet: Bool) {
+    seeds.append(SeedSummary(record, isMet: isMet))
+    measured.merge(record.measured)
+    tallies.merge(record.properties.map { PropertyTally($0, seed: record.seed) }, by: \.name) {
+      $0.merge($1)
+    }
+    if record.load.completed > 0, let latency = record.measured.clientLatency {
+      sections[Int(record.seed % 10)].merge(latency.histogram)
+    }
+  }
+
+  /// Adds other seeds of the same case; the order does not matter.
+  public mutating func merge(_ other: Self) {
+    traps += other.traps
+    agreesWithRealSignatures = agreesWithRealSignatures ?? other.agreesWithRealSignatures
+    measured.merge(other.measured)
+    tallies.merge(other.tallies, by: \.name) { $0.merge($1) }
+    seeds += other.seeds
+    vacuous += other.vacuous
+    for (index, section) in zip(sections.indices, other.sections) { sections[index].merge(section) }
+  }
+}

@@ -1,0 +1,160 @@
+public import Outcomes
+
+/// The forms of a trace.
+public enum TraceForm: String, CaseIterable, Sendable {
+  /// A line for each event, for people.
+  case text
+  /// A JSON object for each event, one a line.
+  case jsonl
+  /// A space-time diagram of the violation, or else of the last events.
+  case svg
+  /// Chrome's trace events, for Perfetto: a track for each node, a flow for each message.
+  case perfetto
+  /// A log with vector clocks, for ShiViz.
+  case shiviz
+  /// The Informal Trace Format of Apalache and Quint: a state for each event.
+  case itf
+  /// The happens-before graph, for Graphviz.
+  case dot
+
+  /// Its name in a folder of results.
+  public var fileName: String {
+    "trace." + (self == .text ? "txt" : rawValue)
+      + (self == .perfetto || self == .itf ? ".json" : "")
+  }
+}
+
+/// Turns the events of a run into text as they come.
+public struct TraceWriter: Sendable {
+  private let form: TraceForm
+  private var nodes: [String] = []
+  /// Of each event, what the events that it causes need to know.
+  private var past: [(node: Int, microseconds: UInt64, clock: [UInt32])] = []
+  private var clocks: [[UInt32]] = []
+  private var last: [TraceEntry] = []
+  private var hasBegun = false
+
+  /// A writer before the first event.
+  public init(_ form: TraceForm) { self.form = form }
+
+  /// The text of the next events. Events come in order, from the first on, with their causes.
+  public mutating func add(_ entries: [TraceEntry]) -> String {
+    defer { hasBegun = true }
+    let head = hasBegun ? "" : frame.head
+    switch form {
+    case .text: return TraceText.plain(entries)
+    case .jsonl: return TraceText.jsonLines(entries)
+    case .svg:
+      last = (last + entries).suffix(SpaceTimeDiagram.mostEvents)
+      return ""
+    case .perfetto: return head + entries.map { perfetto($0) }.joined()
+    case .shiviz: return head + entries.map { shiviz($0) }.joined()
+    case .itf: return head + entries.map(Self.itf).joined()
+    case .dot: return head + entries.map(Self.dot).joined()
+    }
+  }
+
+  /// The text of the last events, and what ends the trace of a case's one run.
+  public mutating func finish(_ entries: [TraceEntry], of item: CaseReport) -> String {
+    let text = add(entries) + frame.tail
+    guard form == .svg else { return text }
+    let caption = "Steps \(last.first?.step ?? 0) to \(last.last?.step ?? 0) of: \(item.replay)"
+    return (SpaceTimeDiagram(item) ?? SpaceTimeDiagram(last, caption: caption)).svg
+  }
+
+  private var frame: (head: String, tail: String) {
+    switch form {
+    case .text, .jsonl, .svg: ("", "")
+    case .perfetto:
+      (
+        #"{"traceEvents":[{"ph":"M","pid":1,"name":"process_name","args":{"name":"cluster"}}"#,
+        "\n]}\n"
+      )
+    // The pattern by which ShiViz reads an event, and an empty line for a single execution.
+    case .shiviz: (#"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)"# + "\n\n", "")
+    case .itf:
+      (
+        ##"{"#meta":{"format":"ITF"},"vars":["timeUs","node","input","facts"],"states":["##,
+        "\n]}\n"
+      )
+    case .dot: ("digraph trace {\n  node [shape=box];\n", "}\n")
+    }
+  }
+
+  private static func quoted(_ text: String) -> String {
+    var json = JSONWriter()
+    json.element(text)
+    return json.text
+  }
+
+  /// Notes an event.
+  ///
+  /// - Returns: The number of its node, and the position in `past` of the event that sent its message.
+  private mutating func note(_ entry: TraceEntry) -> (node: Int, origin: Int?) {
+    let node = nodes.firstIndex(of: entry.node) ?? nodes.count
+    if node == nodes.count {
+      nodes.append(entry.node)
+      clocks.append([])
+    }
+    past.append((node, entry.microseconds, []))
+    let origin = Int(entry.causes?.origin ?? 0) - 1
+    return (node, entry.from != nil && origin >= 0 ? origin : nil)
+  }
+
+  private mutating func perfetto(_ entry: TraceEntry) -> String {
+    func event(_ phase: String, _ node: Int, _ time: UInt64, _ name: String, _ more: String)
+      -> String
+    {
+      ",\n"
+        + #"{"ph":"\#(phase)","pid":1,"tid":\#(node + 2),"ts":\#(time),"cat":"step","name":\#(Self.quoted(name)),\#(more)}"#
+    }
+    let known = nodes.count
+    let (node, origin) = note(entry)
+    var text =
+      node < known
+      ? "" : event("M", node, 0, "thread_name", #""args":{"name":\#(Self.quoted(entry.node))}"#)
+    let facts = Self.quoted(entry.facts.joined(separator: "; "))
+    text += event(
+      "X", node, entry.microseconds, entry.input,
+      #""dur":1,"args":{"step":\#(entry.step),"facts":\#(facts)}"#)
+    guard let origin else { return text }
+    return text
+      + event(
+        "s", past[origin].node, past[origin].microseconds, entry.label, #""id":\#(entry.step)"#)
+      + event("f", node, entry.microseconds, entry.label, #""id":\#(entry.step),"bp":"e""#)
+  }
+
+  private mutating func shiviz(_ entry: TraceEntry) -> String {
+    func host(_ name: String) -> String { String(name.map { $0 == " " ? "-" : $0 }) }
+    let (node, origin) = note(entry)
+    var clock = clocks[node] + repeatElement(0, count: nodes.count - clocks[node].count)
+    let sent: [UInt32] = origin.map { past[$0].clock } ?? []
+    for (other, time) in sent.enumerated() { clock[other] = max(clock[other], time) }
+    clock[node] += 1
+    (clocks[node], past[past.count - 1].clock) = (clock, clock)
+    let times = zip(nodes, clock).filter { $1 > 0 }.map { "\(Self.quoted(host($0))):\($1)" }
+    return "\(host(entry.node)) {\(times.joined(separator: ","))}\n"
+      + Text.short(([entry.input] + entry.facts).joined(separator: "; ")) + "\n"
+  }
+
+  private static func itf(_ entry: TraceEntry) -> String {
+    var json = JSONWriter()
+    json.object { json in
+      json.object("#meta") { $0.member("index", entry.step - 1) }
+      json.object("timeUs") { $0.member("#bigint", String(entry.microseconds)) }
+      json.member("node", entry.node)
+      json.member("input", entry.input)
+      json.array("facts", of: entry.facts)
+    }
+    return (entry.step == 1 ? "\n" : ",\n") + json.text
+  }
+
+  private static func dot(_ entry: TraceEntry) -> String {
+    var text =
+      "  e\(entry.step) [label=\(quoted("\(entry.node): \(entry.input)")), group=\(quoted(entry.node))];\n"
+    guard let causes = entry.causes else { return text }
+    if causes.previous > 0 { text += "  e\(causes.previous) -> e\(entry.step) [color=gray];\n" }
+    if causes.origin > 0, entry.from != nil { text += "  e\(causes.origin) -> e\(entry.step);\n" }
+    return text
+  }
+}

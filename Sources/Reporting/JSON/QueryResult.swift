@@ -1,0 +1,38 @@
+/// The rows that a query of the results index gives.
+public struct QueryResult: Sendable {
+  /// The names of the columns.
+  public let columns: [String]
+  /// A cell for each column; nil for NULL.
+  public var rows: [[String?]] = []
+
+  /// A result without rows.
+  public init(columns: [String]) { self.columns = columns }
+
+  /// An aligned table.
+  public var text: String {
+    var table = TextTable(columns.map { .left(Text.printable($0)) })
+    table.rows = rows.map { $0.map { Text.printable($0 ?? "-") } }
+    return table.lines(indent: 0).map { $0 + "\n" }.joined()
+  }
+
+  /// A JSON document with an object for each row.
+  public var json: String {
+    var json = JSONWriter()
+    json.envelope(command: "results", exit: 0, findings: []) { json in
+      json.array("rows") { json in
+        for row in rows {
+          json.object { json in
+            for (name, cell) in zip(columns, row) {
+              if let number = cell.flatMap({ Int($0) }) {
+                json.member(name, number)
+              } else {
+                json.member(name, cell)
+              }
+            }
+          }
+        }
+      }
+    }
+    return json.text + "\n"
+  }
+}

@@ -1,0 +1,222 @@
+import Determinism
+import Outcomes
+import TemporalLogic
+
+/// The sections of a page for one case.
+struct CaseView {
+  let item: CaseReport
+  /// Its position in the page's JSON document.
+  let index: Int
+  /// Whether it is the only case of the page.
+  let isAlone: Bool
+
+  /// A figure, marked with the path at which the JSON document has it.
+  private func number(_ value: UInt64?, _ path: String, isMilli: Bool = false) -> Markup {
+    guard let value else { return "–" }
+    return
+      "<span data-json='cases/\(index)/\(path)'>\(isMilli ? Quantity.thousandths(value) : Quantity.count(value))</span>"
+  }
+
+  // MARK: Latency
+
+  var latency: Markup {
+    guard item.load.completed > 0, let client = item.measured.clientLatency else {
+      return Page.note(item.load.offered == 0 ? "No request was made." : "No request completed.")
+    }
+    let waits = overTime(
+      "Latency in ms, by time of completion", allowsLogarithm: true,
+      [("median", { $0.latency.value(at: .p50) }), ("slowest", { $0.latency.max })])
+    let time = min(series.widthUs, .max / item.runs) * item.runs
+    let rates = overTime(
+      "Requests per second",
+      [
+        ("completed", { Measurements.perSecondMilli($0.completed, in: time) }),
+        ("offered", { Measurements.perSecondMilli($0.offered, in: time) }),
+      ])
+    let more: Markup =
+      "\(percentiles(client))<div class='pair'>\(percentilePlot(client))<div>\(phases)</div></div>"
+    return
+      "<div class='pair'>\(waits)\(rates)</div>\(Page.folded("Percentiles, and where the time goes", more, isOpen: isAlone))"
+  }
+
+  /// The series without the idle time at its end, in windows wide enough to hold a few requests of each run.
+  private var series: TimeSeries {
+    var series = item.series
+    series.trim()
+    while series.windows.count > 12, item.load.offered / item.runs < 2 * series.windows.count {
+      series.widen()
+    }
+    return series
+  }
+
+  /// A plot of values in thousandths over virtual time, with the faults shaded.
+  private func overTime(
+    _ title: String, allowsLogarithm: Bool = false,
+    _ lines: [(String, (TimeSeries.Window) -> UInt64?)]
+  ) -> Markup {
+    let series = series
+    let width = Double(series.widthUs) / 1e6
+    return Plot(
+      title: title, xTitle: "virtual time in s",
+      lines: lines.map { name, value in
+        Plot.Line(
+          name: name,
+          points: series.windows.enumerated().map { place, window in
+            value(window).map { ((Double(place) + 0.5) * width, Double($0) / 1_000) }
+          })
+      }, end: Double(max(series.windows.count, 1)) * width,
+      bands: (item.windows ?? []).map {
+        ($0.kind, Double($0.from.microseconds) / 1e6, Double($0.until.microseconds) / 1e6)
+      },
+      allowsLogarithm: allowsLogarithm
+    ).markup
+  }
+
+  private func percentiles(_ client: LatencyRecord) -> Markup {
+    let all = LatencyRecord.percentiles
+    let stages = [client] + (item.latencies + item.details).filter { $0.stage != client.stage }
+    var rows = stages.map { stage -> [Markup] in
+      let times =
+        [("mean", stage.mean)] + all.map { ($0.name, stage.reportable($0.percentile)) } + [
+          ("max", stage.histogram.max)
+        ]
+      return ["\(stage.stage)", number(stage.histogram.count, "latencyUs/\(stage.stage)/count")]
+        + times.map { number($1, "latencyUs/\(stage.stage)/\($0)", isMilli: true) }
+    }
+    if item.sections.count > 1 {
+      let ranges = all.indices.map { place -> Markup in
+        guard let range = item.interval(ofPercentile: place) else { return "" }
+        let path = "intervalsUs/\(all[place].name)"
+        return
+          "<span class='note'>\(number(range.lowerBound, path + "/0", isMilli: true))<br>\(number(range.upperBound, path + "/1", isMilli: true))</span>"
+      }
+      rows.insert(
+        ["<span class='note'>95 % interval<br>over seeds</span>", "", ""] + ranges + [""], at: 1)
+    }
+    var html = Page.table(["in ms", "count", "mean"] + all.map(\.title) + ["max"], rows)
+    html += Page.note(
+      "A client waits for '\(client.stage)', counted from when its request was due. A dash: fewer than ten samples lie above."
+    )
+    return html
+  }
+
+  private func percentilePlot(_ client: LatencyRecord) -> Markup {
+    let known = LatencyRecord.percentiles.compactMap { entry in
+      client.reportable(entry.percentile).map { (entry.title, $0) }
+    }
+    if known.count < 2 { return "" }
+    return Plot(
+      title: "Latency in ms", xTitle: "percentile",
+      lines: [
+        .init(
+          name: client.stage, points: known.enumerated().map { (Double($0), Double($1.1) / 1_000) })
+      ],
+      categories: known.map(\.0),
+      whiskers: known.indices.compactMap { place in
+        item.interval(ofPercentile: place).map {
+          (Double(place), Double($0.lowerBound) / 1_000, Double($0.upperBound) / 1_000)
+        }
+      }, allowsLogarithm: true
+    ).markup
+  }
+
+  private var phases: Markup {
+    let longest = Double(max(item.phases.map(\.value).max() ?? 1, 1))
+    return Page.table(
+      ["where the time goes", "mean ms", ""],
+      item.phases.map { phase in
+        [
+          "\(phase.name)", "\(Quantity.thousandths(phase.value / item.load.completed))",
+          "<span class='bar' style='width:\(Int(Double(phase.value) / longest * 120))px'></span>",
+        ]
+      })
+  }
+
+  // MARK: The other sections
+
+  var throughput: Markup {
+    var html: Markup = ""
+    let (load, messages) = (item.load, item.messages)
+    if let limit = item.limitText {
+      let rate = number(
+        item.measured.activePerSecondMilli, "load/activePerSecondMilli", isMilli: true)
+      html += "<p><b>\(rate) requests a second</b> while under load, limited by \(limit).</p>"
+    }
+    if load.offered > 0 {
+      let counts = [
+        ("offered", load.offered), ("admitted", load.admitted), ("completed", load.completed),
+        ("rejected", load.rejected), ("censored", load.censored),
+      ]
+      html += Page.table(
+        ["offered", "admitted", "completed", "refused", "unfinished"],
+        [counts.map { number($1, "load/\($0)") }])
+    }
+    var notes = (item.refusals.isEmpty ? [] : [item.requestsText]) + item.counterTexts
+    if let decisions = item.details.first(where: { $0.stage == "consensus" })?.histogram.count,
+      decisions > 0
+    {
+      notes.insert(
+        "\(Quantity.count(messages.sent / decisions)) messages and \(Quantity.count(messages.bytes / decisions)) bytes a decision",
+        at: 0)
+    }
+    if !notes.isEmpty { html += Page.note(notes.joined(separator: "; ") + ".") }
+    let types = messages.byType.enumerated().map { place, type -> [Markup] in
+      let counts = [("sent", type.sent), ("delivered", type.delivered), ("bytes", type.bytes)]
+      return ["\(type.label)"] + counts.map { number($1, "messages/byType/\(place)/\($0)") }
+    }
+    html += Page.folded(
+      "Messages: " + item.messagesText, Page.table(["type", "sent", "delivered", "bytes"], types))
+    return html
+  }
+
+  var faults: Markup {
+    if item.faults.isEmpty { return Page.note("None.") }
+    func seconds(_ time: Ticks) -> String { Axis.text(Double(time.microseconds) / 1e6) + " s" }
+    let windows = (item.windows ?? []).enumerated().map { place, window -> [Markup] in
+      let time = number(
+        window.recovery?.microseconds, "faultWindows/\(place)/recoveryUs", isMilli: true)
+      return [
+        "\(window.kind): \(window.nodes)",
+        "\(seconds(window.from)) to \(window.until == .never ? "the end" : seconds(window.until))",
+        window.recovery == .never ? "<b class='bad'>not by the end</b>" : time,
+      ]
+    }
+    let counts = item.faults.enumerated().map { place, fault -> [Markup] in
+      let counts = [
+        ("requested", fault.requested), ("injected", fault.injected),
+        ("effective", fault.effective),
+      ]
+      return ["\(fault.kind)"] + counts.map { number($1, "faults/\(place)/\($0)") }
+    }
+    return
+      "<div class='pair'>\(Page.table(["fault", "when", "ms to recover"], windows, isText: true))\(Page.table(["kind", "requested", "injected", "effective"], counts))</div>"
+  }
+
+  var verdicts: Markup {
+    var html: Markup = ""
+    let news = item.news.prefix(20)
+    for (place, entry) in news.enumerated() {
+      html += "<p class='bad'>\(Text.short(entry.sentence))</p>"
+      if place == news.count - 1 || news[place + 1].replay != entry.replay {
+        html += "<pre>\(entry.replay)</pre>"
+      }
+    }
+    let properties = (item.notable + item.properties.filter { !$0.isNotable }).map {
+      one -> [Markup] in
+      [
+        "\(one.name)", "\(one.verdict.rawValue)", "\(TextReport.words(one.expectation))",
+        one.isExpected ? "yes" : "NO",
+      ]
+    }
+    let figures = item.figures.map { one -> [Markup] in
+      [
+        "\(one.name)", "\(TextReport.value(one))", "\(TextReport.limit(one))",
+        one.isMet ? "yes" : "NO",
+      ]
+    }
+    html += Page.folded(
+      "Properties: " + item.tally,
+      Page.table(["", "result", "expected", "met"], properties + figures, isText: true))
+    return html
+  }
+}

@@ -1,0 +1,143 @@
+import Determinism
+public import Outcomes
+
+/// Whether clients wait longer in one result than in a baseline, decided on the seeds that both have.
+///
+/// Each seed gives a pair of medians and a pair of 99th percentiles. `PairedTest` gives the statistics.
+public struct Comparison: Sendable {
+  /// The answer, from the best to the worst.
+  public enum Answer: String, CaseIterable, Sendable {
+    /// Any difference is within the threshold.
+    case noDifference = "no difference"
+    /// Significantly faster, and by more than the threshold.
+    case faster
+    /// The seeds neither show a difference beyond the threshold nor rule it out.
+    case tooFewSeeds = "too few seeds"
+    /// Significantly slower, and by more than the threshold.
+    case slower
+  }
+
+  /// One percentile of one case.
+  struct Row: Sendable {
+    var name: String
+    var figure: String
+    var seeds: Int
+    var value = 0.0
+    var baseline = 0.0
+    var ratio = 1.0
+    var low = 1.0
+    var high = 1.0
+    var p = 1.0
+    var answer = Answer.tooFewSeeds
+  }
+
+  private var rows: [Row] = []
+  private let percent: Int
+
+  /// Compares cases.
+  ///
+  /// - Parameters:
+  ///   - cases: The samples of each case in both results.
+  ///   - percent: The least difference that counts.
+  public init(
+    _ cases: [(name: String, samples: [SeedSample], baseline: [SeedSample])], percent: Int
+  ) {
+    self.percent = percent
+    for (name, samples, baseline) in cases {
+      let others = Dictionary(baseline.map { ($0.seed, $0) }) { first, _ in first }
+      for (figure, path) in [("p50", \SeedSample.p50), ("p99", \.p99)] {
+        let both = samples.compactMap { one in
+          others[one.seed].map { (one[keyPath: path], $0[keyPath: path]) }
+        }
+        let pairs = both.compactMap { one, other in one.flatMap { one in other.map { (one, $0) } } }
+        var row = Row(name: name, figure: figure, seeds: pairs.count)
+        // All tests together err in 5 % of the comparisons at most (Bonferroni).
+        if !pairs.isEmpty { decide(&row, pairs, level: 0.05 / Double(2 * cases.count)) }
+        // No answer at all is slower than any answer.
+        if both.count(where: { $0.0 == nil }) > both.count(where: { $0.1 == nil }) {
+          row.answer = .slower
+        }
+        rows.append(row)
+      }
+    }
+  }
+
+  /// The worst answer. A 99th percentile that is too noisy to decide leaves the answer to the median.
+  public var answer: Answer {
+    let answers = rows.filter { $0.figure == "p50" || $0.answer != .tooFewSeeds }.map(\.answer)
+    return Answer.allCases.last(where: answers.contains) ?? .tooFewSeeds
+  }
+
+  private func decide(_ row: inout Row, _ pairs: [(UInt64, UInt64)], level: Double) {
+    let count = Double(pairs.count)
+    row.value = pairs.map { Double($0.0) }.reduce(0, +) / count
+    row.baseline = pairs.map { Double($0.1) }.reduce(0, +) / count
+    let test = PairedTest(pairs)
+    (row.ratio, row.p) = (Double(test.ratio) / 1e6, Double(test.p) / 1e6)
+    (row.low, row.high) = (
+      Double(test.interval.lowerBound) / 1e6, Double(test.interval.upperBound) / 1e6
+    )
+    let margin = Double(percent) / 100
+    // With so few pairs even the most one-sided result is not significant.
+    if 2 / Double(1 << min(pairs.count, 30)) > level { return }
+    if row.p <= level, abs(row.ratio - 1) > margin {
+      row.answer = row.ratio > 1 ? .slower : .faster
+    } else if row.low >= 1 - margin, row.high <= 1 + margin {
+      row.answer = .noDifference
+    }
+  }
+
+  private static func milli(_ value: Double) -> UInt64 {
+    UInt64(min(value * 1_000, 1e18).rounded())
+  }
+
+  /// The answer, then a row for each figure.
+  public func text(of subject: String, against baseline: String) -> String {
+    var table = TextTable(
+      [.left("case"), .left("figure")]
+        + ["seeds", "ms", "baseline", "ratio", "95 % interval", "p"].map { .right($0) } + [
+          .left("answer")
+        ])
+    table.rows = rows.map { row in
+      let cells = [
+        row.value / 1_000, row.baseline / 1_000, row.ratio, row.low, row.high, max(row.p, 0.001),
+      ]
+      .map { row.seeds == 0 ? "-" : Quantity.thousandths(Self.milli($0)) }
+      return [
+        Text.printable(row.name), row.figure, "\(row.seeds)", cells[0], cells[1], cells[2],
+        "\(cells[3]) to \(cells[4])", cells[5], row.answer.rawValue,
+      ]
+    }
+    let head =
+      "\(answer.rawValue): \(subject) against the baseline \(baseline), with a threshold of \(percent) %"
+    return ([Text.printable(head), ""] + table.lines()).joined(separator: "\n") + "\n"
+  }
+
+  /// The same as a JSON document.
+  public func json(exit: Int) -> String {
+    var json = JSONWriter()
+    json.envelope(command: "report", exit: exit, findings: []) { json in
+      json.member("answer", answer.rawValue)
+      json.member("thresholdPercent", percent)
+      json.array("rows") { json in
+        for row in rows {
+          json.object { json in
+            json.member("case", row.name)
+            json.member("figure", row.figure)
+            json.member("seeds", row.seeds)
+            let numbers = [
+              ("valueUs", row.value / 1_000), ("baselineUs", row.baseline / 1_000),
+              ("ratioMilli", row.ratio),
+              ("lowMilli", row.low), ("highMilli", row.high), ("pMicro", row.p * 1_000),
+            ]
+            for (name, value) in numbers {
+              json.member(name, row.seeds == 0 ? nil : Self.milli(value))
+            }
+            json.member("answer", row.answer.rawValue)
+          }
+        }
+      }
+    }
+    return json.text
+  }
+}

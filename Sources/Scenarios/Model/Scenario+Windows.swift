@@ -1,0 +1,42 @@
+import Determinism
+import Faults
+public import Outcomes
+
+extension Scenario {
+  /// The first planned faults that begin or end during the run, in the order of time.
+  public var faultWindows: [FaultWindow] {
+    var windows: [FaultWindow] = []
+    func add(_ kind: String, _ sides: [NodeSet], _ from: Ticks, _ until: Ticks) {
+      var until = until
+      // Nothing recovers after the second phase has begun, and the core recovers when it begins.
+      if let phase = liveness, let start = phase.after, kind != "Byzantine", until > start {
+        let touched = sides.count { !$0.intersection(phase.core.union(clientNodes)).isEmpty }
+        until = touched >= min(sides.count, 2) ? start : .never
+      }
+      if kind == "partition" { until = min(until, gst) }
+      if until >= duration { until = .never }
+      guard from < min(until, duration), from > .zero || until < .never else { return }
+      let names = sides.map { groups.names(of: $0).joined(separator: ", ") }
+      windows.append(FaultWindow(kind, names.joined(separator: " | "), from: from, until: until))
+    }
+    for partition in partitions {
+      add("partition", partition.sides, partition.from, partition.until)
+    }
+    for crash in crashes {
+      for round in 0..<UInt64(crash.every == .never ? 1 : FaultWindow.most) {
+        add(
+          "crash", [crash.nodes], crash.from + crash.every * round,
+          crash.until + crash.every * round)
+      }
+    }
+    for pause in pauses { add("pause", [pause.nodes], pause.from, pause.until) }
+    for liars in byzantine { add("Byzantine", [liars.nodes], liars.from, liars.until) }
+    for store in stores {
+      for fault in store.value.faults {
+        add("\(store.name) \(fault.kind.rawValue)", [fault.nodes], fault.from, fault.until)
+      }
+    }
+    for clock in clocks { add("clock", [clock.nodes], clock.from, .never) }
+    return Array(windows.sorted { $0.from < $1.from }.prefix(FaultWindow.most))
+  }
+}
