@@ -22,7 +22,8 @@ public enum Command: String, CaseIterable, Sendable {
     case .check: .check
     case .report: .report
     case .merge: .merge
-    case .spec, .audit, .results, .claims, .hunt, .zoo:
+    case .results: .results
+    case .spec, .audit, .claims, .hunt, .zoo:
       .unavailable
     }
   }
