@@ -3,7 +3,7 @@ public import TemporalLogic
 extension ModelChecker {
   /// Decides formulas on all runs of the system that are fair as it demands.
   ///
-  /// All states are found first, and told apart by 128-bit fingerprints; the graph of their steps is kept. Each formula
+  /// All states are found first, and distinguished by 128-bit fingerprints; the graph of their steps is kept. Each formula
   /// is then decided on it by itself.
   ///
   /// - Parameters:
@@ -23,10 +23,10 @@ extension ModelChecker {
   ) throws(ExplorationError) -> TemporalJudgement {
     try validate([], options)
     if system.hasSymmetry && options.usesSymmetry {
-      throw .unsound("symmetric states are not one state to a formula with time")
+      throw .unsound("symmetry reduction is unsound for temporal formulas")
     }
     if system.hasConstraint {
-      throw .unsound("a constraint cuts off runs that a formula with time speaks of")
+      throw .unsound("a constraint cuts off runs that a temporal formula speaks of")
     }
     if options.reducesOrders && !properties.contains(where: \.speaksOfSteps),
       let condensed = system.condensed
@@ -64,8 +64,10 @@ extension ModelChecker {
         results.append(try judge(property, stuttering, options, &graph, condensed))
       }
     }
+    // The graph may fit the limit of states while its product with an automaton does not.
+    let isCut = results.contains { $0.verdict == .inconclusive }
     return TemporalJudgement(
-      counts: builder.counts, limit: builder.limit,
+      counts: builder.counts, limit: builder.limit ?? (isCut ? .states : nil),
       isReduced: reduction != nil || condensed != nil,
       properties: results)
   }

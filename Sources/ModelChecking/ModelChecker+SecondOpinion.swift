@@ -11,13 +11,20 @@ extension ModelChecker {
     return walks
   }
 
+  /// The limits are meant for the reduced search, whose paths are shorter. These walks have their own.
+  private static func unlimited(_ options: SearchOptions) -> SearchOptions {
+    var options = options
+    options.limits = SearchLimits(shouldStop: options.limits.shouldStop)
+    return options
+  }
+
   /// Looks for what breaks properties of states and steps.
   ///
   /// - Returns: What shows something that the form does not; nil if nothing does.
   func secondOpinion(
     _ properties: [LetterProperty], _ options: SearchOptions
   ) throws(ExplorationError) -> Exploration? {
-    let drawn = try walk(Self.walks, properties, options)
+    let drawn = try walk(Self.walks, properties, Self.unlimited(options))
     if drawn.isSuspicious { return drawn }
     var options = options
     options.reducesOrders = false
@@ -33,9 +40,11 @@ extension ModelChecker {
     on judgement: TemporalJudgement, _ properties: [TemporalProperty], _ stuttering: Stuttering,
     _ options: SearchOptions
   ) throws(ExplorationError) -> TemporalJudgement {
-    if judgement.limit != nil { return judgement }
+    if !judgement.properties.contains(where: { $0.verdict == .holds }) { return judgement }
     var judgement = judgement
-    let ends = try Self.walks.ends(on: system, options).sorted { $0.steps.count < $1.steps.count }
+    let ends = try Self.walks.ends(on: system, Self.unlimited(options)).sorted {
+      $0.steps.count < $1.steps.count
+    }
     for (place, property) in properties.enumerated()
     where judgement.properties[place].verdict == .holds {
       for end in ends {

@@ -1,7 +1,7 @@
 public import Determinism
 import TemporalLogic
 
-/// Explores a system, and judges what is said of it.
+/// Explores a system, and checks its properties.
 public struct ModelChecker<System: TransitionSystem>: Sendable {
   /// What is explored.
   public let system: System
@@ -12,7 +12,7 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
   /// Explores breadth first: every path is a shortest one.
   ///
   /// - Parameters:
-  ///   - properties: What is to be judged; at most 64.
+  ///   - properties: What is to be checked; at most 64.
   ///   - options: How to go about it.
   /// - Returns: What was found out; the same with any number of workers.
   /// - Throws: An ``ExplorationError`` if the system or the options do not allow an answer.
@@ -93,7 +93,7 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
   ) throws(ExplorationError) {
     if options.spill == nil { return }
     if options.identity == .exact { throw .spill(.unavailable("states are kept whole")) }
-    if options.reducesOrders { throw .spill(.unavailable("orders of steps are left out")) }
+    if options.reducesOrders { throw .spill(.unavailable("partial-order reduction is on")) }
     if resumes || options.checkpoints != nil {
       throw .spill(.unavailable("the search is saved"))
     }
@@ -150,7 +150,8 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
     ]
     for (what, count) in counts where count > 64 { throw .tooMany(what, count: count) }
     if options.reducesOrders && system.hasConstraint {
-      throw .unsound("a constraint may cut off the one order of steps that was left")
+      throw .unsound(
+        "a constraint may cut off the one interleaving that partial-order reduction keeps")
     }
   }
 }

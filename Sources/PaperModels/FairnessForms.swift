@@ -1,7 +1,7 @@
 public import ModelChecking
 import TemporalLogic
 
-/// What is submitted is final in the end: three readings of L1, and what each of them says of systems that never
+/// What is submitted is eventually final: three readings of L1, and what each of them says of systems that never
 /// finalise, that finalise one of two rivals, and that discard the other.
 ///
 /// Claims NOC-046, NOC-047, NOC-122 and NOC-126; flaw FN-02 (a) to (f). The paper's own form in TLA+ has no twin: it
@@ -94,7 +94,7 @@ public struct FairnessForms: CompiledModel {
         tla: "Fairness!L1_pub_latched"),
       ModelProperty(
         "L1", .temporal, every { "G (submitted\($0) -> F (final\($0) | discarded\($0)))" },
-        about: "what is submitted is final or discarded in the end", tla: "Fairness!L1"),
+        about: "what is submitted is eventually final or discarded", tla: "Fairness!L1"),
     ]
   }
 

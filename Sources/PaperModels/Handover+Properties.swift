@@ -7,7 +7,7 @@ extension Handover {
       + (1...blocks).map { "committed\($0)" } + (1...blocks).map { "taken\($0)" }
   }
 
-  /// What is said of it.
+  /// Its properties.
   public var properties: [ModelProperty] {
     [
       ModelProperty(
@@ -25,7 +25,7 @@ extension Handover {
       ModelProperty(
         "Delivery", .temporal,
         (1...blocks).map { "G (committed\($0) -> F taken\($0))" }.joined(separator: " & "),
-        about: "what is committed is taken in the end", tla: "Handover!Delivery"),
+        about: "what is committed is eventually taken", tla: "Handover!Delivery"),
       ModelProperty(
         "HeldOldAndNew", .sometimes, "heldOldAndNew",
         about: "of what is held back, some can be in the history while some lies beyond a gap",

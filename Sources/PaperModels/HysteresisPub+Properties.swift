@@ -10,7 +10,7 @@ extension HysteresisPub {
   /// What changes of mode tell.
   public var pulses: UInt64 { Pulse.all }
 
-  /// What is said of it.
+  /// Its properties.
   public var properties: [ModelProperty] {
     [
       ModelProperty(

@@ -103,7 +103,7 @@ public struct MtorGossip: CompiledModel {
 
   static let names = ["a", "b", "c", "d"]
 
-  /// What is said of it.
+  /// Its properties.
   public var properties: [ModelProperty] {
     [
       ModelProperty(
@@ -118,7 +118,7 @@ public struct MtorGossip: CompiledModel {
         "NoForge", .always, "noForge", about: "nothing is in a store that was not issued",
         tla: "MtorGossip!NoForge"),
       ModelProperty(
-        "SetConvergence", .temporal, "F G equal", about: "the stores are equal in the end",
+        "SetConvergence", .temporal, "F G equal", about: "the stores are eventually equal",
         tla: "MtorGossip!SetConvergence"),
       ModelProperty(
         "Delivery", .temporal,

@@ -36,11 +36,11 @@ public struct PhoenixStore: CompiledModel {
     /// How often a replica crashes, in all, at most 7.
     public var crashes = 1
 
-    /// One event and one crash, and nobody who lies.
+    /// One event and one crash, and no Byzantine replica.
     ///
     /// - Parameters:
     ///   - correct: How many replicas follow the protocol.
-    ///   - faults: For how many liars and lying stores it is made.
+    ///   - faults: For how many Byzantine replicas and lying stores it is made.
     ///   - quorum: The quorum.
     public init(correct: Int, faults: Int, quorum: Int) {
       (self.correct, self.faults, self.quorum) = (correct, faults, quorum)
@@ -109,7 +109,7 @@ public struct PhoenixStore: CompiledModel {
 
   private var events: ClosedRange<Int> { 1...size.events }
 
-  /// What is said of it.
+  /// Its properties.
   public var properties: [ModelProperty] {
     [
       ModelProperty(
@@ -130,7 +130,7 @@ public struct PhoenixStore: CompiledModel {
       ModelProperty(
         "Finalises", .temporal,
         events.map { "G (decided\($0) -> F final\($0))" }.joined(separator: " & "),
-        about: "all that is decided is final in the end", tla: "PhoenixStore!Finalises"),
+        about: "all that is decided is eventually final", tla: "PhoenixStore!Finalises"),
       ModelProperty(
         "FinalOnAll", .sometimes, "finalOnAll",
         about: "all can be final after all crashes, with all replicas up",

@@ -8,7 +8,7 @@ extension Projection {
       + (1...slots).map { "committed\($0)" } + (1...slots).map { "projected\($0)" }
   }
 
-  /// What is said of it.
+  /// Its properties.
   public var properties: [ModelProperty] {
     [
       ModelProperty(
@@ -28,7 +28,7 @@ extension Projection {
       ModelProperty(
         "CatchUp", .temporal,
         (1...slots).map { "G (committed\($0) -> F projected\($0))" }.joined(separator: " & "),
-        about: "each slot that is committed is dealt with in the end", tla: "Projection!CatchUp"),
+        about: "each slot that is committed is eventually processed", tla: "Projection!CatchUp"),
       ModelProperty(
         "UnknownAndAnswered", .sometimes, "unknownAndAnswered",
         about: "an unknown event can be counted, and the last slot answered for",

@@ -35,7 +35,7 @@ extension Teleport {
     return (isStale ? Pulse.stale : 0) | (touchesOthers ? Pulse.touches : 0)
   }
 
-  /// What is said of it.
+  /// Its properties.
   public var properties: [ModelProperty] {
     [
       ModelProperty(
@@ -70,7 +70,7 @@ extension Teleport {
       ModelProperty(
         "Settles", .temporal,
         Self.ops.map { "G (inFlight_\($0) -> F !inFlight_\($0))" }.joined(separator: " & "),
-        about: "what is being executed is done, refused or crashed in the end",
+        about: "what is being executed is eventually done, refused or crashed",
         tla: "Teleport!Settles"),
       ModelProperty(
         "Refused", .sometimes, "refused",

@@ -5,7 +5,7 @@ import TemporalLogic
 ///
 /// As published, a teleport reads the whole state of its source, writes it over that of its target, and logs a proof, which
 /// whoever holds it can present elsewhere. Repaired, it is a command on one object that names the version it expects, and
-/// the ledger judges it in one step.
+/// the ledger validates it in one step.
 ///
 /// The twin of the module `Teleport`; claims NOC-002 and NOC-056 to NOC-061, flaw FN-08.
 ///
@@ -165,7 +165,7 @@ public struct Teleport: CompiledModel {
     }
   }
 
-  /// One step, which answers what has been judged before with what was judged then.
+  /// One step, which answers what has been checked before with what was checked then.
   private func judge(_ op: Int, of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     let request = Request(op, of: row)
     let isJudged = Proof.all(of: row).contains { $0.op == op }

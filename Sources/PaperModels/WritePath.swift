@@ -93,7 +93,7 @@ public struct WritePath: CompiledModel {
   /// In the end there is nothing left to do.
   public var mayEnd: Bool { true }
 
-  /// What is said of it.
+  /// Its properties.
   public var properties: [ModelProperty] {
     [
       ModelProperty(
@@ -115,7 +115,7 @@ public struct WritePath: CompiledModel {
       ModelProperty(
         "ShownInTheEnd", .temporal,
         (1...commands).map { "G (committed\($0) -> F shown\($0))" }.joined(separator: " & "),
-        about: "what is committed is shown in the end", tla: "WritePath!ShownInTheEnd"),
+        about: "what is committed is eventually shown", tla: "WritePath!ShownInTheEnd"),
       ModelProperty(
         "AllShownAfterCrashes", .sometimes, "allShownAfterCrashes",
         about: "all can be shown after all crashes", tla: "WritePath!NeverAllShownAfterCrashes"),

@@ -7,7 +7,7 @@ extension XavierArgmax {
       + ["decidedFromLess", "enough", "allDecided"]
   }
 
-  /// What is said of it.
+  /// Its properties.
   public var properties: [ModelProperty] {
     [
       ModelProperty(
@@ -26,14 +26,14 @@ extension XavierArgmax {
         "AgreementArgmax", .always, "agreed", about: "no two replicas decide differently",
         tla: "XavierArgmax!AgreementArgmax"),
       ModelProperty(
-        "Validity", .always, "valid", about: "no liar makes up what is decided",
+        "Validity", .always, "valid", about: "no Byzantine replica forges what is decided",
         tla: "XavierArgmax!Validity"),
       ModelProperty(
         "NoPanic", .always, "noPanic", about: "no replica panics", tla: "XavierArgmax!NoPanic"),
       // A decision stays, so that each one follows in the end exactly if all of them do at once.
       ModelProperty(
         "Follows", .temporal, "G (enough -> F allDecided)",
-        about: "votes that are enough are followed by everybody in the end",
+        about: "every replica eventually follows a quorum of votes",
         tla: "XavierArgmax!Follows"),
       ModelProperty(
         "DecidedFromLess", .sometimes, "decidedFromLess",

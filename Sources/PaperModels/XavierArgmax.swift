@@ -20,11 +20,11 @@ public struct XavierArgmax: CompiledModel {
   public struct Proposals: Hashable, Sendable {
     /// The hashes of all candidates, from 1 to 3, in ascending order.
     public var candidates = [1, 2, 3]
-    /// The candidates that a liar has made up; their utility is 1 or infinite.
+    /// The candidates that a Byzantine replica has forged; their utility is 1 or infinite.
     public var forged: [Int] = []
     /// How many utilities the others may have, of 1, 0, and what is no number.
     public var utilities = 2
-    /// How many replicas lie: they vote for everything.
+    /// How many replicas are Byzantine: they vote for everything.
     public var liars = 0
 
     /// Three candidates of honest replicas.
@@ -51,7 +51,7 @@ public struct XavierArgmax: CompiledModel {
   ///   - variant: Which listing it is.
   ///   - proposals: Who proposes what.
   ///   - votesNeeded: How many votes decide.
-  ///   - isFair: Whether a replica that can decide does so in the end.
+  ///   - isFair: Whether a replica that can decide eventually does.
   public init(
     variant: Variant, proposals: Proposals, votesNeeded: Int = 3, isFair: Bool = true
   ) {

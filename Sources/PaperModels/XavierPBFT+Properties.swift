@@ -33,10 +33,10 @@ extension XavierPBFT {
       ModelProperty(
         // What is ordered stays ordered, so that each batch in the end means all of them in the end.
         "L1", .temporal, "F submittedOrdered",
-        about: "what is submitted is ordered in the end, if there is a slot for each batch",
+        about: "what is submitted is eventually ordered, if there is a slot for each batch",
         tla: "XavierPBFT!L1"),
       ModelProperty(
-        "AllOrdered", .temporal, "F allOrdered", about: "every slot gets its batch in the end",
+        "AllOrdered", .temporal, "F allOrdered", about: "every slot eventually gets its batch",
         tla: "XavierPBFT!AllOrdered"),
       ModelProperty(
         "OrderedAfterChange", .sometimes, "orderedAfterChange",

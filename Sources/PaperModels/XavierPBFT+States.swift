@@ -64,7 +64,7 @@ extension XavierPBFT {
     return word ^ (differing | differing << 1)
   }
 
-  /// A replica is owed the steps for which no message of a liar is needed, as a liar may send none.
+  /// A replica is owed the steps for which no message of a Byzantine replica is needed, as that may send none.
   @inlinable
   public func demands(
     ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>

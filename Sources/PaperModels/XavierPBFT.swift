@@ -5,7 +5,7 @@ import TemporalLogic
 /// certificates, all of it signed.
 ///
 /// Messages stay in the network once they are sent, so that what a correct replica has sent is a function of its votes
-/// and of its view. Liars have no state: whatever they can sign is there always, for whom it serves.
+/// and of its view. Byzantine replicas have no state: whatever they can sign is there always, for whom it serves.
 ///
 /// Claims NOC-003, NOC-010, NOC-017, NOC-018, NOC-125 and NOC-126; flaws FN-20, FN-23 and FN-28.
 ///
@@ -27,15 +27,15 @@ public struct XavierPBFT: CompiledModel {
     case noSignatures
   }
 
-  /// How many replicas, views, slots and batches there are, and who lies.
+  /// How many replicas, views, slots and batches there are, and which replicas are Byzantine.
   public struct Size: Hashable, Sendable {
     /// How many replicas there are, 5 at most.
     public var replicas = 4
-    /// For how many liars the protocol is made.
+    /// For how many Byzantine replicas the protocol is made.
     public var faults = 1
     /// The quorum.
     public var quorum = 3
-    /// The replicas that lie, as bits.
+    /// The Byzantine replicas, as bits.
     public var liars: UInt32 = 1
     /// Those that vote before they write it down, so that a crash makes them forget, as bits.
     public var forgetful: UInt32 = 0
@@ -48,7 +48,7 @@ public struct XavierPBFT: CompiledModel {
     /// How many of them have commands that clients have signed: the first ones.
     public var submitted = 2
 
-    /// Four replicas, the first of which lies, with two views, a slot and two batches.
+    /// Four replicas, the first of which is Byzantine, with two views, a slot and two batches.
     public init() {}
   }
 
@@ -66,7 +66,7 @@ public struct XavierPBFT: CompiledModel {
   /// Some replicas.
   ///
   /// - Parameters:
-  ///   - size: How many, and who lies.
+  ///   - size: How many, and which replicas are Byzantine.
   ///   - variant: What a new primary does.
   ///   - isSymmetric: Whether it says that two batches are interchangeable, both of which were submitted.
   public init(_ size: Size, variant: Variant, isSymmetric: Bool = false) {
@@ -120,7 +120,7 @@ public struct XavierPBFT: CompiledModel {
   /// In the end there is nothing left to vote for.
   public var mayEnd: Bool { true }
 
-  /// What is said of it. Where there is one slot, nothing stands before another, and the empty batch is of no use.
+  /// Its properties. Where there is one slot, nothing stands before another, and the empty batch is of no use.
   public var properties: [ModelProperty] { safety + progress + (size.slots == 1 ? [] : [empty]) }
 
   /// All are in the first view, and nobody has voted.

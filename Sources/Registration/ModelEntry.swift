@@ -157,5 +157,5 @@ public struct ModelRequest: Sendable {
 extension ModelProperty {
   /// Of every model that may not end: a step leaves each state.
   public static let noDeadlock = ModelProperty(
-    "NoDeadlock", .always, "true", about: "a step leaves each state")
+    "NoDeadlock", .always, "true", about: "every state has a next step")
 }

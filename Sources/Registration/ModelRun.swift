@@ -141,7 +141,8 @@ struct ModelRun<Model: CompiledModel> {
   /// What is known of each property that was asked about, in the order of the model.
   @_semantics("optimize.sil.specialize.generic.never")
   func properties(_ states: Exploration?, _ runs: TemporalJudgement?) -> [CheckRecord.Property] {
-    let all = model.properties + (model.mayEnd ? [] : [.noDeadlock])
+    let isTaken = model.properties.contains { $0.name == ModelProperty.noDeadlock.name }
+    let all = model.properties + (isTaken ? [] : [.noDeadlock])
     return all.filter { request.properties.contains($0.name) }.map { property in
       var (verdict, example) = (Verdict.inconclusive, nil as CheckRecord.Example?)
       if property == .noDeadlock, let states {

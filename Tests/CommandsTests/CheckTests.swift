@@ -59,12 +59,19 @@ struct CheckTests {
     #expect(Self.check("peterson", "--variant", "impatient").exit == .met)
     #expect(Self.check("peterson", "--variant", "impatient", "--no-expect").exit == .unmet)
     #expect(Self.check("peterson", "--no-expect").exit == .met)
-    // A deadlock is a violation; who may end has none.
+    // A deadlock is a violation. A model that may end expects its own.
     let stuck = Self.check(
       "philosophers", "--variant", "right-handed", "--property", "NoDeadlock", "--no-expect")
     #expect(stuck.exit == .unmet)
     let ended = Self.check("two-phase-commit-bag", "--bounds", "managers=2", "--no-expect")
-    #expect(ended.exit == .met)
+    #expect(ended.exit == .unmet)
+    #expect(ended.output.contains("verdict: NoDeadlock violated"))
+    let again = Self.check(
+      "two-phase-commit-bag", "--bounds", "managers=2", "--property", "NoDeadlock")
+    #expect(again.exit == .unmet)
+    let usual = Self.check("two-phase-commit-bag", "--bounds", "managers=2")
+    #expect(usual.exit == .met)
+    #expect(!usual.output.contains("deadlock"))
     // Found before the limit, so the limit does not matter.
     let found = Self.check(
       "two-phase-commit", "--variant", "hasty", "--depth", "8", "--property", "Consistent")
@@ -89,6 +96,29 @@ struct CheckTests {
     #expect(exit == .inconclusive)
     #expect(output.contains("verdict: Consistent inconclusive"))
     #expect(output.contains("it ended at its limit of \(option.dropFirst(2))"))
+  }
+
+  @Test(
+    "Every search names the limit that came first", arguments: ["bfs", "dfs", "iddfs", "random"],
+    ["states", "depth", "memory"])
+  func partial(search: String, limit: String) {
+    // Walks of a model keep nothing.
+    if search == "random", limit == "memory" { return }
+    let value = limit == "memory" ? "1B" : "3"
+    for property in ["Exclusion", "Served"] {
+      let (exit, output) = Self.check(
+        "peterson", "--search", search, "--property", property, "--\(limit)", value)
+      #expect(exit == .inconclusive)
+      #expect(output.contains("partial: it ended at its limit of \(limit)"))
+      #expect(!output.contains("complete"))
+    }
+  }
+
+  @Test("The limit is named where the 20 states fit it, but not their product with the automaton")
+  func product() {
+    let (exit, output) = Self.check("peterson", "--property", "Served", "--states", "20")
+    #expect(exit == .inconclusive)
+    #expect(output.contains("partial: it ended at its limit of states"))
   }
 
   @Test("The replay line of a violation finds it again")

@@ -132,7 +132,7 @@ struct LogicTests {
   func check() {
     let plain = run(["check", "G (a -> F b)"])
     #expect(plain.exit == .met && plain.errors.isEmpty)
-    #expect(plain.output.contains("class:             recurrence\n"), "\(plain.output)")
+    #expect(plain.output.contains("class: recurrence\n"), "\(plain.output)")
     let never = run(["check", "G a & F !a", "--json"])
     #expect(never.exit == .unmet)
     #expect(
@@ -185,6 +185,8 @@ struct LogicTests {
       pairs.lines[1].contains(#""equivalent":false"#) && pairs.lines[1].contains(#""holdsFor":"B""#)
     )
     #expect(pairs.lines[2].contains("findings"))
+    let quoted = try batch(#"formula,other\#n"""a,b"" U c","a,b" U "c"\#n"#, "equivalent")
+    #expect(quoted.lines == [#"{"row":1,"equivalent":true,"word":null}"#])
     // Fields too many are told, and not left out.
     let wide = try batch("formula,prefix,cycle\nG p,p,p,q\nG p,,p\n", "eval")
     #expect(wide.exit == .badInput && wide.lines.count == 2)
@@ -243,7 +245,7 @@ struct LogicTests {
   func longRun() {
     let letters = Array(repeating: "p.q.-", count: 10_000).joined(separator: ".")
     let told = run(["monitor", "G (p -> F q) & G F (p S q)", "--finite", letters])
-    #expect(told.exit == .met)
+    #expect(told.exit == .unmet)
     #expect(told.output.split(separator: "\n").count == 30_000)
     #expect(told.output.hasSuffix("29999  -  presumably_false\n"), "\(told.output.suffix(60))")
   }
@@ -315,5 +317,29 @@ struct LogicTests {
   func mistakes(words: [String], exit: Int32, text: String) {
     let ran = run(words)
     #expect(ran.exit.rawValue == exit && ran.errors.contains(text), "\(ran.errors)")
+  }
+
+  private static let notations: [([String], Int32, String)] = [
+    (["equivalent", "GFa", "G Fa"], 0, "equivalent"),
+    (["check", "Fa & G !a"], 1, "satisfiable: no"),
+    (["parse", "G Final"], 0, "warning: 'Final' is read as 'F inal'"),
+    (["check", "--dialect", "spot", "G TRUE"], 0, "valid: yes"),
+    (["eval", "a U b", "--cycle", "a&b"], 64, "is no word"),
+    (["eval", "G proc.cs", "--cycle", "proc.cs"], 64, "is no word"),
+    (["monitor", #""x+y""#, "--finite", "a.x+y+b"], 64, "is no word"),
+    (["eval", "G proc.cs", "--cycle", #""proc.cs""#], 0, "true"),
+    (["eval", #"G "a\"b""#, "--cycle", #""a\"b""#], 0, "true"),
+    (["parse", "--dialect", "spot", #""a b" U "c.d""#], 0, #""a b" U c.d"#),
+    (["explain", "F[1..2] p", "--cycle", "-.-.p"], 0, "X (p | X p)"),
+    (["monitor", "F q", "--finite", "p"], 1, "presumably_false"),
+    (["monitor", "G p", "--finite", "p"], 0, "presumably_true"),
+  ]
+
+  @Test("Other tools' notations are read right or refused, never misread", arguments: notations)
+  func notation(words: [String], exit: Int32, text: String) {
+    let ran = run(words)
+    let answer = ran.output + ran.errors
+    #expect(ran.exit.rawValue == exit)
+    #expect(answer.contains(text))
   }
 }

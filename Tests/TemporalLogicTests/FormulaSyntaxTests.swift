@@ -31,7 +31,10 @@ struct FormulaSyntaxTests {
   @Test(
     "Our own dialect knows all spellings, and the past",
     arguments: [
-      ("GFp", "G(F(p))"), ("GF p", "G(F(p))"), ("Final", "Final"), ("Gp", "Gp"),
+      ("GFp", "G(F(p))"), ("GF p", "G(F(p))"), ("Gp", "G(p)"), ("XGa", "X(G(a))"),
+      ("Fready", "F(ready)"), ("\"Final\"", "\"Final\""),
+      ("FALSE | tRuE", "(0) | (1)"), ("GFalse", "G(0)"), ("truer", "truer"),
+      (#""a\"b\\""#, #""a\"b\\""#),
       ("G1 & p", "(G1) & (p)"),
       ("□◇p → ○q", "(G(F(p))) -> (X(q))"), ("[]<>p && !q", "(G(F(p))) & (!(q))"),
       ("p S q", "(p) S (q)"), ("H (p -> O q)", "H((p) -> (O(q)))"),
@@ -72,8 +75,33 @@ struct FormulaSyntaxTests {
       ("p q", "bad-formula at 3, 1 long"), ("(p", "bad-formula at 3, 1 long"),
       ("p)", "bad-formula at 2, 1 long"), ("p § q", "bad-formula at 3, 1 long"),
       ("G && p", "bad-formula at 3, 2 long"), ("\"p", "bad-formula at 1, 1 long"),
+      ("F[3..2]p", "bad-formula at 1, 7 long"), ("X[1..2]p", "bad-formula at 2, 1 long"),
+      ("X[99999999999999999999]p", "formula-too-large at 1, 23 long"),
+      ("F[0:200]G[0:200]F[0:200]p", "formula-too-large at 1, 8 long"),
       (String(repeating: "(", count: 300), "formula-too-large at 257, 1 long"),
       (String(repeating: "!", count: 2_000) + "p", "formula-too-large at 1, 1 long"),
     ])
   func mistakes(text: String, finding: String) { #expect(Self.reading(text) == finding) }
+
+  private static let bounds: [(String, String)] = [
+    ("X[0]p", "p"), ("X[2]p", "X X p"), ("X[2!]p", "X[!] X[!] p"), ("F[2]p", "X X p"),
+    ("F[2..4]p", "X X (p | X (p | X p))"), ("G[1:2]p U q", "X (p & X p) U q"),
+    ("G[..1]p", "p & X p"),
+    ("F[ 0 to 1 !]p", "p | X[!] p"), ("F[1:$]p", "X F p"), ("G[2..]p", "X X G p"),
+    ("GF[0,1]!p", "G (!p | X !p)"), ("X[]p", "X G p"),
+  ]
+
+  @Test("Bounded operators are written out", arguments: bounds, [Dialect.nocturne, .spot])
+  func bounded(pair: (String, String), dialect: Dialect) throws {
+    var store = FormulaStore()
+    let short = try Vectors.formula(pair.0, dialect, into: &store)
+    #expect(try Vectors.formula(pair.1, dialect, into: &store) == short)
+  }
+
+  @Test("Where names are declared, they may begin with an operator's letter")
+  func declared() {
+    var store = FormulaStore()
+    _ = FormulaParser.read(SourceText(name: "f", text: "G Fresh"), keepsNames: true, into: &store)
+    #expect(store.atoms == ["Fresh"])
+  }
 }

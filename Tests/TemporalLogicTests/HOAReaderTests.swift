@@ -66,8 +66,8 @@ struct HOAReaderTests {
       """)
     #expect(both.accepts(Word(prefix: [], cycle: [["a"], ["b"]])))
     #expect(!both.accepts(Word(prefix: [["b"]], cycle: [["a"]])))
-    for text in ["States: 1", "States: 0", ""] {
-      let none = try AutomatonFormTests.read("HOA: v1 \(text) Acceptance: 0 t --BODY-- --END--")
+    for text in ["States: 1 --BODY-- State: 0", "States: 0 --BODY--", "--BODY--"] {
+      let none = try AutomatonFormTests.read("HOA: v1 Acceptance: 0 t \(text) --END--")
       #expect(none.isEmpty && none.stateCount >= 1)
     }
   }
@@ -123,6 +123,35 @@ struct HOAReaderTests {
   func body(text: String, expected: String) {
     let header = "HOA: v1 States: 2 Start: 0\nAP: 2 \"a\" \"b\" Acceptance: 1 Inf(0) --BODY--\n"
     expect(header + text, expected)
+  }
+
+  private static let contradictions: [[String]] = [
+    ["States: 2", "State: 0 [0] 1", "state 1 has no definition"],
+    ["States: 2", "State: 0 [0] 0", "state 1 has no definition"],
+    ["", "State: 0 [0] 1", "state 1 has no definition"], ["", "", "state 0 has no definition"],
+    ["Alias: @a 0 Alias: @a !0", "State: 0", "'@a' stands twice"],
+    ["acc-name: Buchi acc-name: Buchi", "State: 0", "stands twice"],
+    ["", "State: 0 [| 0] 0", "found '|'"], ["", "State: 0 [0 | & 0] 0", "found '&'"],
+    ["acc-name: all", "State: 0", "'all'"], ["acc-name: co-Buchi", "State: 0", "'co-Buchi'"],
+    ["acc-name: generalized-Buchi 2", "State: 0", "'generalized-Buchi'"],
+    ["properties: deterministic", "State: 0 [0] 0 [t] 1 State: 1", "'deterministic'"],
+    ["properties: deterministic Start: 1", "State: 0 State: 1", "'deterministic'"],
+    ["properties: complete", "State: 0 [0] 0", "'complete'"],
+    ["properties: state-acc", "State: 0 [0] 0 {0}", "'state-acc'"],
+    ["properties: trans-acc", "State: 0 {0} [0] 0", "'trans-acc'"],
+    ["properties: state-labels", "State: 0 [0] 0", "'state-labels'"],
+    ["properties: trans-labels", "State: [0] 0 0", "'trans-labels'"],
+    ["properties: implicit-labels", "State: 0 [0] 0", "'implicit-labels'"],
+    ["properties: explicit-labels", "State: 0 0 0", "'explicit-labels'"],
+  ]
+
+  @Test("An automaton that contradicts itself is refused", arguments: contradictions)
+  func inconsistent(row: [String]) {
+    let text =
+      "HOA: v1 Start: 0 AP: 1 \"a\" Acceptance: 1 Inf(0) \(row[0]) --BODY-- \(row[1]) --END--"
+    let (automaton, findings) = HOAReader.read(SourceText(name: "a.hoa", text: text))
+    #expect(automaton == nil)
+    #expect(findings.map(\.message).joined().hasSuffix(row[2]))
   }
 
   @Test("However deep it is, it is refused and not run into")

@@ -126,9 +126,12 @@ struct WordEvaluatorTests {
 
   @Test("Words are read and written alike")
   func letters() {
-    for text in ["", "-", "p", "p+q.-.r", "-.-"] {
+    for text in ["", "-", "p", "p+q.-.r", "-.-", #""a&b"+"\"x\\"."true""#] {
       #expect(Word.letters(text).map(Word.text) == text)
     }
-    for text in ["p..q", "+", "p+", "-+p", "."] { #expect(Word.letters(text) == nil, "\(text)") }
+    for text in [
+      "p..q", "+", "p+", "-+p", "p+-", ".", "a&b", "a;b", "a b", "!a", "{a,b}", "cycle{a}", "1",
+      "True", "\"a", "\"a\"b",
+    ] { #expect(Word.letters(text) == nil, "\(text)") }
   }
 }

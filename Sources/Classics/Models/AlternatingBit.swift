@@ -21,7 +21,7 @@ public struct AlternatingBit: CompiledModel {
   /// - Parameters:
   ///   - capacity: How much a channel holds, from 1 to 8.
   ///   - looksAtBit: Whether the receiver looks at the bit of a frame.
-  ///   - channels: What is owed to what is in a channel again and again: strong if it arrives in the end, weak if it may
+  ///   - channels: What is owed to what is in a channel again and again: strong if it eventually arrives, weak if it may
   ///     be lost each time.
   public init(
     capacity: Int, looksAtBit: Bool = true, channels: Fairness.Strength = .strong
@@ -48,7 +48,7 @@ public struct AlternatingBit: CompiledModel {
   /// Whether every delivery was the one due, and whether item 0 is due next.
   public var propositions: [String] { ["inOrder", "next0"] }
 
-  /// What is said of it.
+  /// Its properties.
   public var properties: [ModelProperty] {
     [
       ModelProperty("InOrder", .always, "inOrder", about: "each item is delivered once, in order"),

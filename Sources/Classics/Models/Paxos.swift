@@ -32,7 +32,7 @@ public struct Paxos: CompiledModel {
   /// Whether one value at most is chosen, and whether one is.
   public var propositions: [String] { ["agreed", "chosen"] }
 
-  /// What is said of it.
+  /// Its properties.
   public var properties: [ModelProperty] {
     [
       ModelProperty("Agreement", .always, "agreed", about: "no two values are chosen"),

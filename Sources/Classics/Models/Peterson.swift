@@ -31,7 +31,7 @@ public struct Peterson: CompiledModel {
   /// Who wants or waits to enter, and who is inside.
   public var propositions: [String] { ["wants0", "wants1", "critical0", "critical1"] }
 
-  /// What is said of it.
+  /// Its properties.
   public var properties: [ModelProperty] {
     [
       ModelProperty(
@@ -39,7 +39,7 @@ public struct Peterson: CompiledModel {
       ModelProperty("Enters", .sometimes, "critical0", about: "a process can enter"),
       ModelProperty(
         "Served", .temporal, "G (wants0 -> F critical0) & G (wants1 -> F critical1)",
-        about: "who wants to enter does so in the end"),
+        about: "a process that wants to enter eventually does"),
     ]
   }
 

@@ -43,13 +43,13 @@ public struct TokenRing: CompiledModel {
     ["someToken", "oneToken"] + (0..<machines).map { "token\($0)" }
   }
 
-  /// What is said of it.
+  /// Its properties.
   public var properties: [ModelProperty] {
     [
       ModelProperty("SomeToken", .always, "someToken", about: "there is a token"),
       ModelProperty("OneToken", .sometimes, "oneToken", about: "there can be a single token"),
       ModelProperty(
-        "Stabilises", .temporal, "F G oneToken", about: "in the end there is a single token"),
+        "Stabilises", .temporal, "F G oneToken", about: "eventually there is a single token"),
       ModelProperty(
         "Circulates", .temporal,
         (0..<machines).map { "G F token\($0)" }.joined(separator: " & "),

@@ -44,7 +44,7 @@ public struct TwoPhaseCommit: CompiledModel {
   /// Whether nobody contradicts, all have committed, all have aborted, or all have done one of the two.
   public var propositions: [String] { ["consistent", "allCommitted", "allAborted", "settled"] }
 
-  /// What is said of it.
+  /// Its properties.
   public var properties: [ModelProperty] { Self.properties }
 
   /// What is said of it, whatever its size.
@@ -54,7 +54,7 @@ public struct TwoPhaseCommit: CompiledModel {
     ModelProperty("AllCommit", .sometimes, "allCommitted", about: "all managers can commit"),
     ModelProperty("AllAbort", .sometimes, "allAborted", about: "all managers can abort"),
     ModelProperty(
-      "Settled", .temporal, "F G settled", about: "in the end each manager commits or aborts"),
+      "Settled", .temporal, "F G settled", about: "each manager eventually commits or aborts"),
   ]
 
   /// Everyone works, and nothing was sent.

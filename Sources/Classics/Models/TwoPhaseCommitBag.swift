@@ -2,7 +2,7 @@ public import ModelChecking
 import TemporalLogic
 
 /// Two-phase commit with a bag of messages: each goes to one addressee, which takes it out. A coordinator that has
-/// decided still takes what it is told, and does nothing with it.
+/// decided still takes what it receives, and does nothing with it.
 ///
 /// - Source: As ``TwoPhaseCommit``, with the network of the usual implementations.
 @frozen

@@ -47,7 +47,7 @@ extension ModelEntry {
     ],
     variants: [
       ModelVariant(
-        "set", about: "messages that were sent stay; what can happen does so in the end"),
+        "set", about: "messages that were sent stay; what can happen eventually does"),
       ModelVariant("bag", about: "a message is taken by its addressee, in any order"),
       ModelVariant("fifo", about: "a message is taken by its addressee, in the order of its link"),
       ModelVariant(
@@ -109,7 +109,7 @@ extension ModelEntry {
     network: "fifo",
     bounds: [ModelBound("capacity", 1...6, usual: 2, about: "messages that a channel holds")],
     variants: [
-      ModelVariant("fair", about: "the protocol; what is sent again and again arrives in the end"),
+      ModelVariant("fair", about: "the protocol; what is sent again and again eventually arrives"),
       ModelVariant(
         "blind", about: "the receiver does not look at the bit", violates: ["InOrder"]),
       ModelVariant("lossy", about: "a channel may lose everything", violates: ["Progress"]),

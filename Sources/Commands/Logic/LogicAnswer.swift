@@ -31,7 +31,7 @@ enum LogicAnswer {
     case .verdict(false, _), .different: .unmet
     case .beginning(let strong, _, _): strong ? .met : .unmet
     case .explained(let explanation, _): explanation.holds ? .met : .unmet
-    case .followed(let run): run.verdict == .false ? .unmet : .met
+    case .followed(let run): run.holds ? .met : .unmet
     case .checked(let check, _):
       !check.isSatisfiable ? .unmet : check.isComplete ? .met : .inconclusive
     case .tooLarge: .inconclusive
@@ -81,9 +81,9 @@ enum LogicAnswer {
     let undecided = "undecided, as its automata would be too large"
     func word(_ isTrue: Bool) -> String { isTrue ? "yes" : "no" }
     return [
-      "satisfiable:       " + word(check.isSatisfiable),
-      "valid:             " + word(check.isValid),
-      "class:             " + (check.propertyClass?.rawValue ?? undecided),
+      "satisfiable: " + word(check.isSatisfiable),
+      "valid: " + word(check.isValid),
+      "class: " + (check.propertyClass?.rawValue ?? undecided),
       "stutter-invariant: " + (check.isStutterInvariant.map(word) ?? undecided),
     ]
   }

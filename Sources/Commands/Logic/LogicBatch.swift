@@ -122,38 +122,47 @@ struct LogicBatch {
       text, dialect: chosen, isLenient: task != .parse, into: &store)
     guard let formula else { return (nil, findings) }
     switch task {
-    case .parse: return (LogicQuestion.parse(formula, chosen).answer(store), [])
-    case .check: return (LogicQuestion.check(formula, text).answer(store), [])
-    case .translate: return (LogicQuestion.translate(formula, nil, effort).answer(store), [])
+    case .parse: return (LogicQuestion.parse(formula, chosen).answer(store), findings)
+    case .check: return (LogicQuestion.check(formula, text).answer(store), findings)
+    case .translate: return (LogicQuestion.translate(formula, nil, effort).answer(store), findings)
     case .equivalent:
-      let (other, findings) = FormulaParser.read(
+      let (other, more) = FormulaParser.read(
         SourceText(name: "other", text: values[1]), dialect: chosen, isLenient: true, into: &store)
-      guard let other else { return (nil, findings) }
-      return (LogicQuestion.equivalent(formula, other).answer(store), [])
+      guard let other else { return (nil, more) }
+      return (LogicQuestion.equivalent(formula, other).answer(store), findings + more)
     case .eval, .finite:
-      let letters = values.dropFirst().map(Word.letters)
+      let letters = values.dropFirst().map { Word.letters($0, among: store.atoms) }
       guard letters.allSatisfy({ $0 != nil }), letters[letters.count - 1]?.isEmpty == false else {
         let finding = Finding(
           in: SourceText(name: "word", text: values.dropFirst().joined(separator: ",")), at: 0..<1,
           code: LogicFinding.badTable, message: "this is no word",
-          hint: "letters are joined by '.', propositions by '+', '-' is the empty letter")
+          hint: LogicQuestion.hint)
         return (nil, [finding])
       }
       if task == .finite {
-        return (LogicQuestion.follow(formula, letters: letters[0] ?? []).answer(store), [])
+        return (LogicQuestion.follow(formula, letters: letters[0] ?? []).answer(store), findings)
       }
       let word = Word(prefix: letters[0] ?? [], cycle: letters[1] ?? [])
-      return (LogicQuestion.evaluate(formula, on: word).answer(store), [])
+      return (LogicQuestion.evaluate(formula, on: word).answer(store), findings)
     }
   }
 
   /// The fields of a line; one in quotes may hold commas, and quotes twice.
   static func fields(_ line: ArraySlice<UInt8>) -> [String] {
     var fields: [[UInt8]] = [[]]
-    var isQuoted = false
-    for byte in line where byte != UInt8(ascii: "\r") {
+    let quote = UInt8(ascii: "\"")
+    var (rest, isQuoted) = (line.filter { $0 != UInt8(ascii: "\r") }[...], false)
+    while let byte = rest.popFirst() {
       switch byte {
-      case UInt8(ascii: "\""): isQuoted.toggle()
+      case quote where isQuoted && rest.first == quote:
+        fields[fields.count - 1].append(rest.removeFirst())
+      case quote where isQuoted:
+        isQuoted = false
+        // The field goes on, so the quotes belong to a proposition.
+        if let next = rest.first, next != UInt8(ascii: ",") {
+          fields[fields.count - 1] = [quote] + fields[fields.count - 1] + [quote]
+        }
+      case quote where fields[fields.count - 1].isEmpty: isQuoted = true
       case UInt8(ascii: ",") where !isQuoted: fields.append([])
       default: fields[fields.count - 1].append(byte)
       }

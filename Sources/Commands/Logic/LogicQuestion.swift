@@ -26,12 +26,12 @@ enum LogicQuestion {
   /// What a verb that takes a word asks: `eval`, `explain` or `monitor`.
   static func along(
     _ verb: String, _ formula: FormulaID, _ text: SourceText, _ dialect: Dialect,
-    _ arguments: ParsedArguments
+    _ names: [String], _ arguments: ParsedArguments
   ) -> Result<LogicQuestion, Problem> {
     func explanation(on word: Word) -> LogicQuestion {
       .explain(formula, on: word, FormulaParser.readLocated(text, dialect: dialect).formula)
     }
-    return evaluation(of: formula, verb, arguments).flatMap { question in
+    return evaluation(of: formula, verb, names, arguments).flatMap { question in
       switch (verb, question) {
       case ("explain", .evaluate(_, let word)): .success(explanation(on: word))
       case ("explain", .follow(_, let letters)):
@@ -47,17 +47,17 @@ enum LogicQuestion {
     }
   }
 
-  private static let hint =
+  static let hint =
     "letters are joined by '.', propositions by '+', '-' is the empty letter: p+q.-.r; "
-    + "a name with such a sign in it stands between quotes"
+    + "quote other names: \"proc.cs\" is one name, \"proc\".cs two letters"
 
   /// The evaluation that options ask for.
   private static func evaluation(
-    of formula: FormulaID, _ verb: String, _ arguments: ParsedArguments
+    of formula: FormulaID, _ verb: String, _ names: [String], _ arguments: ParsedArguments
   ) -> Result<LogicQuestion, Problem> {
     func letters(_ option: Option) -> Result<[[String]], Problem> {
       let text = arguments.text(option) ?? ""
-      guard let letters = Word.letters(text) else {
+      guard let letters = Word.letters(text, among: names) else {
         return .failure(Problem(reason: "'\(text)' of '--\(option.name)' is no word", hint: hint))
       }
       return .success(letters)
@@ -99,7 +99,7 @@ enum LogicQuestion {
     case .evaluate(let formula, let word), .judge(let formula, let word),
       .explain(let formula, let word, _):
       if !Self.isSmall(formula, store, word) { return .tooLarge }
-    case .follow(let formula, let letters):
+    case .follow(let formula, let letters), .monitor(let formula, let letters):
       if !Self.isSmall(formula, store, Word(prefix: letters)) { return .tooLarge }
     default: break
     }

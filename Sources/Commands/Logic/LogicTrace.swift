@@ -4,10 +4,13 @@ import TemporalLogic
 /// What is known of a formula after each letter of a run.
 struct FollowedRun {
   private let steps: [(letter: String, verdict: RunVerdict)]
+  /// Whether the formula holds if the run ends here, as `ltl eval` answers.
+  let holds: Bool
 
   /// Nil where the automata, or what is kept of the run, would be too large.
   init?(_ formula: FormulaID, in store: FormulaStore, letters: [[String]]) {
     guard let verdicts = RunVerdict.along(letters, of: formula, in: store) else { return nil }
+    holds = WordEvaluator(formula, in: store, on: Word(prefix: letters)).holds
     steps = zip(letters, verdicts).map { (Word.text([$0]), $1) }
   }
 

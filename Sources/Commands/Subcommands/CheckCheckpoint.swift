@@ -73,9 +73,11 @@ struct CheckCheckpoint {
       store,
       isDue: { _ in next.withLock { ProcessClock.elapsedMicroseconds >= $0 } },
       tell: { next.withLock { $0 = ProcessClock.elapsedMicroseconds + interval } })
+    // Every search notes deadlocks, so '--no-expect' may differ between its parts.
+    let named = subject.properties.filter { $0 != "NoDeadlock" }
     request.options.subject =
       (["nocturne", ProductVersion.text, "check"] + subject.words.map(CommandLineText.quoted)
-      + subject.properties.flatMap { ["--property", CommandLineText.quoted($0)] }
+      + named.flatMap { ["--property", CommandLineText.quoted($0)] }
       + (subject.digest.map { ["(\($0))"] } ?? [])).joined(separator: " ")
     request.resumes = resumes
     return hold

@@ -23,14 +23,18 @@ struct CheckChoice {
 
   /// The names of the properties that were asked for; of all unless said.
   func properties() throws(CheckRefusal) -> [String] {
-    let names = entry.properties.map(\.name)
+    let usual = entry.properties.map(\.name)
+    // A model that may end expects its deadlocks, unless nothing is expected. Joined steps of nodes cannot show one.
+    let isJoined = entry.isCluster && Self.reductions(arguments).contains("por")
+    let deadlock = ModelProperty.noDeadlock.name
+    let names = usual.contains(deadlock) || isJoined ? usual : usual + [deadlock]
     let chosen = arguments.texts(.property)
     for name in chosen where !names.contains(name) {
       throw refusal(
         .property, name, RunFinding.unknownProperty, "'\(entry.name)' has no property '\(name)'",
         DidYouMean.hint(for: name, among: names, kind: "properties"), exit: .badInput)
     }
-    return chosen.isEmpty ? names : chosen
+    return !chosen.isEmpty ? chosen : arguments.has(.noExpect) ? names : usual
   }
 
   /// What may be left out, where the model allows it.

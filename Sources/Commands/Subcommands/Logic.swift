@@ -7,16 +7,15 @@ extension Subcommand {
   static let logic = Subcommand(
     summary: "Read, check, evaluate, translate and compare temporal formulas",
     details: """
-      'parse F' shows how a formula is read. 'check F' says whether it holds on some word or on all, where it \
-      stands between safety and liveness, whether repetitions matter to it, and what is probably not meant. \
-      'eval F' says whether it holds on a word: on --prefix W --cycle W, which goes on for ever, or on \
-      --finite W; 'explain F' which of its parts hold where, and why it fails; 'monitor F' what is known after each letter of \
-      --finite W. 'translate F' gives the sizes of its automata, or with --to an automaton itself: in the HOA \
-      format, as a never claim for SPIN, or as a graph; --quick makes larger ones sooner. 'equivalent A B' says whether two formulas hold on \
-      the same words, and shows one on which they differ; 'equivalent A --automaton FILE' the same of a formula and an \
-      automaton in the HOA format. 'batch FILE.csv' does one of these with every row of a table (--task). In a word, letters \
-      are joined by '.', the propositions of a letter by '+', and '-' is the empty letter; a name with such a sign in it \
-      stands between quotes. The exit code is 0 for yes, 1 for no and 2 where a limit came first.
+      'parse F' shows how a formula is read. 'check F' says whether it is satisfiable, valid and stutter-invariant, gives \
+      its class, and warns of common mistakes. 'eval F' evaluates it on an infinite word (--prefix W --cycle W) or a finite \
+      one (--finite W). 'explain F' shows where each subformula holds. 'monitor F' gives the verdict after each letter of \
+      --finite W, and exits as 'eval' does. 'translate F' gives the sizes of its automata; --to prints one as HOA, as a \
+      never claim for SPIN, or as a graph. --quick makes larger automata sooner. 'equivalent A B' compares two formulas, \
+      and shows a word on which they differ. 'equivalent A --automaton FILE' compares a formula with an automaton in the \
+      HOA format. 'batch FILE.csv' runs one --task on every row of a table. In a word, '.' joins letters, '+' joins the \
+      propositions of a letter, and '-' is the empty letter. A name that is no identifier stands in double quotes. The exit \
+      code is 0 for yes, 1 for no, and 2 if a limit came first.
       """,
     operands: Operands(
       "parse|check|eval|explain|monitor|translate|equivalent|batch WORD…", count: 2...3,
@@ -70,10 +69,10 @@ private func answer(
     question = .translate(
       formulas[0], arguments.text(.to).flatMap(AutomatonForm.init),
       arguments.has(.quick) ? .quick : .full)
-  case "equivalent" where isMatched: return match(formulas[0], store, arguments, console)
+  case "equivalent" where isMatched: return match(formulas[0], store, findings, arguments, console)
   case "equivalent": question = .equivalent(formulas[0], formulas[1])
   default:
-    switch LogicQuestion.along(verb, formulas[0], texts[0], dialect, arguments) {
+    switch LogicQuestion.along(verb, formulas[0], texts[0], dialect, store.atoms, arguments) {
     case .success(let evaluation): question = evaluation
     case .failure(let problem):
       let place = arguments.operands.count + 1
@@ -82,7 +81,7 @@ private func answer(
       return Command.refuse([finding], .usage, arguments, console)
     }
   }
-  return tell(question.answer(store), arguments, console)
+  return tell(question.answer(store), findings, arguments, console)
 }
 
 /// What is wrong with the first option that would do nothing.
@@ -104,30 +103,33 @@ private func unused(
 
 /// Compares a formula with the automaton that the command line names.
 private func match(
-  _ formula: FormulaID, _ store: FormulaStore, _ arguments: ParsedArguments, _ console: any Console
+  _ formula: FormulaID, _ store: FormulaStore, _ warnings: [Finding], _ arguments: ParsedArguments,
+  _ console: any Console
 ) -> ExitCode {
   let path = arguments.text(.automaton) ?? ""
   do throws(FileError) {
     let bytes = try FileSystem.content(of: path, limit: HOAReader.longest)
     let (automaton, found) = HOAReader.read(SourceText(name: path, bytes: bytes))
     guard let automaton else { return Command.refuse(found, .badInput, arguments, console) }
-    return tell(LogicQuestion.matches(formula, automaton).answer(store), arguments, console)
+    return tell(
+      LogicQuestion.matches(formula, automaton).answer(store), warnings, arguments, console)
   } catch {
     return Command.refuse(error, arguments, console)
   }
 }
 
 private func tell(
-  _ answer: LogicAnswer, _ arguments: ParsedArguments, _ console: any Console
+  _ answer: LogicAnswer, _ warnings: [Finding], _ arguments: ParsedArguments, _ console: any Console
 ) -> ExitCode {
+  let findings = warnings + answer.findings
   if arguments.has(.json) {
     var json = JSONWriter()
     json.envelope(
-      command: "ltl", exit: Int(answer.exit.rawValue), findings: answer.findings, answer.write)
+      command: "ltl", exit: Int(answer.exit.rawValue), findings: findings, answer.write)
     console.writeLine(json.text)
   } else {
     for line in answer.lines { console.writeLine(line) }
-    console.writeError(answer.findings.rendered)
+    console.writeError(findings.rendered)
   }
   return answer.exit
 }

@@ -47,7 +47,8 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
       }
       try expand(state, newFrom: end)
       state += 1
-      if state & 0xFF == 0, isBeyondLimits { break }
+      let isDue = state & 0xFF == 0 || state == end || graph.count > limits.states
+      if isDue, isBeyondLimits { break }
     }
     counts.distinct = graph.count
     counts.tableBytes = numbers.bytes

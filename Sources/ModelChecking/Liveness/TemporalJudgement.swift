@@ -4,7 +4,7 @@ public import TemporalLogic
 public struct TemporalJudgement: Sendable {
   /// What the search for states did.
   public let counts: ExplorationCounts
-  /// Why it ended before all were found, if it did.
+  /// The limit that left a formula undecided, if any.
   public let limit: SearchLimits.Reason?
   /// Whether steps were left out, which the formulas do not tell.
   public let isReduced: Bool

@@ -11,7 +11,7 @@ public struct Checkpoints: Sendable {
   /// Asked between rounds, with the states found since the search was saved last, whether to save it; what it says may
   /// depend on the clock.
   public let isDue: @Sendable (_ states: Int) -> Bool
-  /// Told when the search was saved.
+  /// Called when the search was saved.
   public let tell: @Sendable () -> Void
 
   /// Saves a search after so many more states, at least 1.
@@ -41,7 +41,7 @@ public enum CheckpointError: Error, Hashable, Sendable {
   ///
   /// - Parameter subject: What it is of, see ``SearchOptions/subject``.
   case other(subject: String)
-  /// Nothing is asked but formulas with time, and the graph of all states is not saved.
+  /// Nothing is asked but temporal formulas, and the graph of all states is not saved.
   case formulas
   /// The system is searched in compound steps, and such a search is not saved.
   case compound

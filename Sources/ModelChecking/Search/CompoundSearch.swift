@@ -102,7 +102,7 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
     waiting[length]?.actions.append(UInt32(buffer.action(index)))
   }
 
-  /// Numbers and judges the states that no shorter path leads to.
+  /// Numbers and checks the states that no shorter path leads to.
   private mutating func settle(_ states: Waiting, _ length: Int) -> RowBlocks {
     let frontier = RowBlocks(width: system.width)
     for index in 0..<states.rows.count {

@@ -22,7 +22,7 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
   private var judge: StateJudge<System>
   /// The least depth of each state that was found, by its fingerprint.
   private var depths = LookupTable<Fingerprint128, Int>()
-  /// The states that no step leaves.
+  /// The deadlocks: states without a next step.
   private var stuck = LookupTable<Fingerprint128, Bool>()
   private var frames: [Frame] = []
   /// The steps of the states of the path.
@@ -161,7 +161,7 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
     mutating get {
       if depths.count > options.limits.states {
         limit = .states
-      } else if counts.generated & 0xFF == 0 {
+      } else if counts.generated < 0x100 || counts.generated & 0xFF == 0 {
         options.limits.tell(depths.count)
         if depths.bytes + counts.frontierBytes + system.memoryBytes > options.limits.bytes {
           limit = .memory

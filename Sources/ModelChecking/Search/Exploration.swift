@@ -10,9 +10,9 @@ public struct Exploration: Sendable {
   public let isComplete: Bool
   /// What is known of each property, in their order.
   public let properties: [PropertyResult]
-  /// A way to a state that no step leaves, if there is one.
+  /// A path to a deadlock, if there is one.
   public let deadlock: StatePath?
-  /// A way to a state in which the system told an error, if there is one.
+  /// A path to a state in which the system reported an error, if there is one.
   public let failure: StatePath?
   /// How many bits tell states apart; nil if all of a state does.
   public let fingerprintBits: Int?

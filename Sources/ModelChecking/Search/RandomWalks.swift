@@ -40,11 +40,7 @@ public struct RandomWalks: Sendable {
     for walk in 0..<walks {
       var random = RandomStream(seed: seed.value, name: "walk", index: UInt64(walk))
       search.walk(steps, &random)
-      if search.isOver || search.looks > looks { break }
-      if options.limits.shouldStop() {
-        search.limit = .time
-        break
-      }
+      if search.isOver || search.looks > looks || search.isBeyondLimits() { break }
     }
     return search
   }
@@ -62,7 +58,7 @@ private struct WalkSearch<System: TransitionSystem>: ~Copyable {
   private var found: [[Int]?]
   private var ends: [[Int]] = []
   private var failure: [Int]?
-  var limit: SearchLimits.Reason?
+  private var limit: SearchLimits.Reason?
   /// How many steps were looked at.
   private(set) var looks = 0
 
@@ -105,7 +101,25 @@ private struct WalkSearch<System: TransitionSystem>: ~Copyable {
       }
       if system.hasConstraint, !system.isWithin(row.span, from: before.span) { return }
       if isOver { return }
+      if choices.count >= options.limits.depth {
+        limit = .depth
+        return
+      }
+      let isDue = counts.generated & 0xFF == 0 || counts.generated >= options.limits.states
+      if isDue, isBeyondLimits() { return }
     }
+  }
+
+  /// Notes a limit that ends all walks. Walks keep no states, so every visit counts as one.
+  mutating func isBeyondLimits() -> Bool {
+    if counts.generated >= options.limits.states {
+      limit = .states
+    } else if system.memoryBytes > options.limits.bytes {
+      limit = .memory
+    } else if options.limits.shouldStop() {
+      limit = .time
+    }
+    return limit != nil && limit != .depth
   }
 
   /// Whether nothing is left to find.

@@ -2,7 +2,7 @@ public import Determinism
 
 /// How a search goes about it. Whatever is chosen, the same choice gives the same answer, with any number of workers.
 public struct SearchOptions: Sendable {
-  /// How states are told apart.
+  /// How states are distinguished.
   public enum Identity: Sendable {
     /// By fingerprints; ``Exploration/collisionProbability`` says how sure that is.
     case fingerprint64, fingerprint128
@@ -10,14 +10,14 @@ public struct SearchOptions: Sendable {
     case exact
   }
 
-  /// How states are told apart.
+  /// How states are distinguished.
   public var identity = Identity.fingerprint64
   /// Where to stop.
   public var limits = SearchLimits()
   /// Whether the search ends with the first depth at which something is wrong; if not, it goes on for the other
   /// properties and for the counts.
   public var stopsAtViolation = true
-  /// Whether a state that no step leaves is wrong.
+  /// Whether a deadlock is a violation.
   public var refusesDeadlock = true
   /// Whether symmetric states are explored once, if the system has any.
   public var usesSymmetry = true

@@ -41,7 +41,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   /// - Parameters:
   ///   - system: What is explored.
   ///   - judge: What is asked of states and steps.
-  ///   - properties: How many properties that judges.
+  ///   - properties: How many properties that checks.
   ///   - number: Which worker this is.
   ///   - workers: How many there are.
   init(_ system: System, _ judge: LetterJudge, properties: Int, number: Int, of workers: Int) {
@@ -239,7 +239,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
     lookups.setNew(Int(step))
   }
 
-  /// Judges the states that this worker's steps found, and leaves only these steps in the buffer.
+  /// Checks the states that this worker's steps found, and leaves only these steps in the buffer.
   func keepNew() {
     // The last list is of steps out of the constraint: their states are judged, as TLC does, and not explored.
     let outside = unsafe lists + workers

@@ -1,4 +1,4 @@
-/// Judges states one at a time, for searches by one worker.
+/// Checks states one at a time, for searches by one worker.
 struct StateJudge<System: TransitionSystem> {
   private var judge: LetterJudge
   private let hasPulses: Bool
@@ -16,7 +16,7 @@ struct StateJudge<System: TransitionSystem> {
   /// - Parameters:
   ///   - row: The state that it leads to.
   ///   - pulses: What it pulses.
-  ///   - isNew: Whether the state has not been judged before.
+  ///   - isNew: Whether the state has not been checked before.
   mutating func decided(
     by row: Span<UInt32>, pulses: UInt64, isNew: Bool, in system: inout System
   ) -> UInt64 {

@@ -102,7 +102,7 @@ public enum ExplorationError: Error, Hashable, Sendable {
   ///   - what: Which of them.
   ///   - count: How many there are; 64 is the most.
   case tooMany(_ what: String, count: Int)
-  /// The system told an error in some state.
+  /// The system reported an error in some state.
   case failed
   /// The search cannot be saved, or gone on with.
   case checkpoint(CheckpointError)
@@ -110,6 +110,6 @@ public enum ExplorationError: Error, Hashable, Sendable {
   case spill(SpillError)
   /// Reduction, symmetry or a constraint was asked for where the verdict could be wrong with it.
   case unsound(String)
-  /// A formula cannot be judged on the graph of all states, of which the first has the number 1.
+  /// A formula cannot be checked on the graph of all states, of which the first has the number 1.
   case graph(GraphError)
 }

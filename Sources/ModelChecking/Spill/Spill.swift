@@ -7,7 +7,7 @@ public import Determinism
 public struct Spill: Sendable {
   /// Where to; nothing else may be kept there while the search works.
   public let store: any ScratchStore
-  /// Told between rounds how many bytes are there.
+  /// Called between rounds with how many bytes are there.
   public let tell: @Sendable (_ bytes: Int) -> Void
 
   /// Puts what there is no room for into a store.

@@ -4,9 +4,9 @@ import TemporalLogic
 /// A protocol as a state machine that is compiled into the program: what an explorer of all runs can do at most, without
 /// nodes, messages or keys.
 public protocol CompiledModel: TransitionSystem {
-  /// What is said of it.
+  /// Its properties.
   var properties: [ModelProperty] { get }
-  /// Whether it is fine that no step leaves a state; no unless said.
+  /// Whether runs may end, so that a deadlock is expected. False by default.
   var mayEnd: Bool { get }
 
   /// What becomes of messages: `set`, `bag` or `fifo`; nil, unless said, where there are none or its entry says it.
@@ -33,13 +33,13 @@ public struct ModelVariable: Hashable, Sendable {
   public init(_ name: String, _ value: String) { (self.name, self.value) = (name, value) }
 }
 
-/// What is said of a model, by a formula over its propositions.
+/// A property of a model, as a formula over its propositions.
 public struct ModelProperty: Hashable, Sendable {
   /// How the formula is meant.
   public enum Kind: Hashable, Sendable {
-    /// It holds in every state, and has no time in it.
+    /// An invariant. It has no temporal operators.
     case always
-    /// It holds in some state, so that nothing else holds because nothing happens; it has no time in it.
+    /// Reachable; guards against vacuity. It has no temporal operators.
     case sometimes
     /// It holds on every fair run.
     case temporal
@@ -91,7 +91,7 @@ public struct ModelProperty: Hashable, Sendable {
   private func read() -> (FormulaID, FormulaStore) {
     var store = FormulaStore()
     let source = SourceText(name: name, text: formula)
-    guard let formula = FormulaParser.read(source, dialect: .nocturne, into: &store).formula else {
+    guard let formula = FormulaParser.read(source, keepsNames: true, into: &store).formula else {
       preconditionFailure("the formula of \(name) is ours, and has a mistake")
     }
     return (formula, store)

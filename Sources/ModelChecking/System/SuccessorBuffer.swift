@@ -6,10 +6,10 @@
 public struct SuccessorBuffer: ~Copyable {
   /// How many words a row has.
   public let width: Int
-  /// How many steps were told since the buffer was cleared.
+  /// How many steps were emitted since the buffer was cleared.
   @inlinable public var count: Int { told }
   @usableFromInline var told = 0
-  /// Whether a state was told that it has an error, see ``fail()``.
+  /// Whether the system reported an error in a state, see ``fail()``.
   public internal(set) var hasFailed = false
 
   @usableFromInline var capacity: Int
@@ -78,7 +78,7 @@ public struct SuccessorBuffer: ~Copyable {
   /// - Parameters:
   ///   - action: The number of the action; of the last one that it stands for.
   ///   - length: How many steps it stands for, at least 1.
-  ///   - row: The state whose steps are told.
+  ///   - row: The state whose steps are emitted.
   ///   - change: Makes of a copy of that state the one that the step leads to.
   public mutating func emit(
     _ action: Int, length: Int, copying row: Span<UInt32>,
@@ -89,7 +89,7 @@ public struct SuccessorBuffer: ~Copyable {
     lengths.append(UInt32(length))
   }
 
-  /// Tells that something is wrong in the state whose steps are told, such as an expression without a value.
+  /// Tells that something is wrong in the state whose steps are emitted, such as an expression without a value.
   public mutating func fail() { hasFailed = true }
 
   @inlinable
@@ -115,7 +115,7 @@ public struct SuccessorBuffer: ~Copyable {
     told = count
   }
 
-  /// Puts a step in the place of one that was told before it.
+  /// Puts a step in the place of one that was emitted before it.
   @inline(__always)
   mutating func move(_ index: Int, to place: Int) {
     assert(place <= index && index < told, "step \(index) to \(place) of \(told)")
@@ -134,7 +134,7 @@ public struct SuccessorBuffer: ~Copyable {
     linkBase = (number << Link.ordinalBits) &- UInt64(truncatingIfNeeded: count)
   }
 
-  /// A row that was told.
+  /// A row that was emitted.
   @inlinable
   @inline(__always)
   func withRow<R>(_ index: Int, _ body: (Span<UInt32>) -> R) -> R {
@@ -143,7 +143,7 @@ public struct SuccessorBuffer: ~Copyable {
     return unsafe body(Span(_unsafeStart: rows + index &* width, count: width))
   }
 
-  /// Lends all rows that were told, one after the other.
+  /// Lends all rows that were emitted, one after the other.
   func withRows<R>(_ body: (Span<UInt32>) -> R) -> R {
     // The rows are within the block, which lives as long as the call.
     unsafe body(Span(_unsafeStart: rows, count: count * width))
@@ -157,7 +157,7 @@ public struct SuccessorBuffer: ~Copyable {
 
   /// The state that a step leads to.
   ///
-  /// - Parameter index: Which step, in the order in which they were told.
+  /// - Parameter index: Which step, in the order in which they were emitted.
   public func row(_ index: Int) -> [UInt32] {
     withRow(index) { row in row.indices.map { row[$0] } }
   }
@@ -176,7 +176,7 @@ public struct SuccessorBuffer: ~Copyable {
     return unsafe pulses[index]
   }
 
-  /// Whether a row that was told has the words of another one.
+  /// Whether a row that was emitted has the words of another one.
   @inline(__always)
   func isRow(_ index: Int, _ other: Span<UInt32>) -> Bool {
     if other.count != width { return false }

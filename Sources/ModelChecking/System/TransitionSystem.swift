@@ -29,9 +29,9 @@ public protocol TransitionSystem: Sendable {
   var compound: Self? { get }
   /// One with fewer states still, whose paths may be longer than they have to be; nil unless said.
   var condensed: Self? { get }
-  /// Whether some states have the same canonical row; no unless said.
+  /// Whether some states have the same canonical row; false by default.
   var hasSymmetry: Bool { get }
-  /// Whether some steps lead out of what is to be explored; no unless said.
+  /// Whether some steps lead out of what is to be explored; false by default.
   var hasConstraint: Bool { get }
 
   /// Tells the states in which runs begin.
@@ -59,7 +59,7 @@ public protocol TransitionSystem: Sendable {
   /// - Source: Ip and Dill, *Better verification through symmetry* (FMSD 9, 1996).
   mutating func canonicalise(_ row: inout MutableSpan<UInt32>)
 
-  /// Whether a step leads to a state that is to be explored. One that is not is judged, and neither counted nor left.
+  /// Whether a step leads to a state that is to be explored. One that is not is checked, and neither counted nor left.
   ///
   /// - Parameters:
   ///   - row: The state.

@@ -11,7 +11,7 @@ extension ModelEntry {
     "teleport", about: "a teleport of state between nodes, two of them asked for",
     bounds: [ModelBound("updates", 0...2, usual: 2, about: "writes of holders to their objects")],
     variants: [
-      ModelVariant("repaired", about: "a command on one object, which the ledger judges"),
+      ModelVariant("repaired", about: "a command on one object, which the ledger validates"),
       ModelVariant(
         "published", about: "read, write and log, with a lock for each",
         violates: [
@@ -73,7 +73,7 @@ extension ModelEntry {
   }
 
   static let xavierArgmax = ModelEntry(
-    "xavier-argmax", about: "the choice of the state of greatest utility, and a liar",
+    "xavier-argmax", about: "the choice of the state of greatest utility, with a Byzantine replica",
     bounds: [
       ModelBound("utilities", 1...3, usual: 3, about: "utilities of honest candidates: 1, 0, NaN")
     ],
@@ -90,7 +90,8 @@ extension ModelEntry {
         "no-tie-break", about: "repaired, of two candidates; any of greatest utility will do",
         violates: ["S5", "S5_pub"]),
       ModelVariant(
-        "two-liars", about: "repaired, of two candidates; one liar more than the votes allow for",
+        "two-liars",
+        about: "repaired, of two candidates; one Byzantine replica more than the votes allow for",
         violates: ["AgreementArgmax"]),
       ModelVariant(
         "unfair", about: "repaired, of two candidates; nobody need decide", violates: ["Follows"]),

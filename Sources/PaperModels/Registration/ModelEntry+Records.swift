@@ -3,7 +3,7 @@ import Registration
 /// What the papers say of records on their way: fairness, stores, gateways, gossip, and the agreement on batches.
 extension ModelEntry {
   static let fairnessForms = ModelEntry(
-    "fairness-forms", about: "three readings of L1: what is submitted is final in the end",
+    "fairness-forms", about: "three readings of L1: what is submitted is eventually final",
     bounds: [ModelBound("commands", 2...4, usual: 2, about: "commands of correct clients")],
     variants: [
       ModelVariant(
@@ -138,7 +138,7 @@ extension ModelEntry {
 
   static let xavierPBFT = ModelEntry(
     "xavier-pbft",
-    about: "the agreement of four replicas on the batch of a slot; the first one lies",
+    about: "the agreement of four replicas on the batch of a slot; the first one is Byzantine",
     network: "set", bounds: [ModelBound("views", 2...3, usual: 2, about: "views")],
     variants: [
       ModelVariant("repaired", about: "a new primary proposes what the highest certificate says"),
@@ -146,7 +146,7 @@ extension ModelEntry {
         "two-batches", about: "the same, where there is a slot for one of two batches",
         violates: ["L1"]),
       ModelVariant(
-        "published", about: "there is one view, which is the liar's",
+        "published", about: "there is one view, with a Byzantine primary",
         violates: ["L1", "AllOrdered", "Carried"]),
       ModelVariant(
         "no-carry", about: "a new primary of two batches ignores the certificates",
@@ -158,7 +158,7 @@ extension ModelEntry {
         "forgetful", about: "a replica votes before it writes that down, crashes, and forgets",
         violates: ["ViewMonotone", "L1t", "L1", "AllOrdered"]),
       ModelVariant(
-        "two-liars", about: "the second replica lies, too, and there are two views",
+        "two-liars", about: "the second replica is Byzantine too, and there are two views",
         violates: ["Agreement", "CertUnique", "L1", "AllOrdered", "Carried"]),
       ModelVariant(
         "five-replicas", about: "five replicas in one view, with quorums of three",

@@ -39,7 +39,7 @@ extension CheckDocument {
     if !record.reductions.isEmpty {
       search += ", reduced by " + record.reductions.joined(separator: ", ")
     }
-    search += record.isComplete ? ", complete" : ", not complete"
+    search += record.isComplete ? ", complete" : ", partial"
     if let around = record.around {
       search += ": around a run of " + Quantity.of(around, "step", "steps")
     }
@@ -53,13 +53,19 @@ extension CheckDocument {
       // Walks do not tell states apart.
       table.rows.append(["steps", "\(Quantity.count(counts.generated)), beginnings among them"])
     } else {
+      // Runs may end by design, so such a state is called a deadlock only where it is an error.
+      let isError = record.properties.contains { $0.name == "NoDeadlock" }
       table.rows += [
         [
           "states",
           "\(Quantity.count(counts.distinct)) distinct, \(Quantity.count(counts.generated)) generated, "
             + "\(Quantity.count(counts.initial)) initial, depth \(Quantity.count(counts.depth))",
         ],
-        ["deadlocks", Quantity.count(counts.deadlocks)],
+        isError
+          ? ["deadlocks", Quantity.count(counts.deadlocks)]
+          : [
+            "terminal", Quantity.of(counts.deadlocks, "state", "states") + " without a next step",
+          ],
         ["collision", "\(record.collisionProbability) is the probability of one, at most"],
       ]
     }

@@ -63,6 +63,8 @@ extension LocatedFormula {
       let part = occurrences[number].formula
       // A constant was meant to be one.
       if part == FormulaStore.true || part == FormulaStore.false { continue }
+      // The copies in a bounded operator are one occurrence.
+      if idle.contains(where: { $0.occurrence == number }) { continue }
       if asked == Self.mostAsked {
         isComplete = false
         break

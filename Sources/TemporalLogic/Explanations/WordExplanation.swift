@@ -33,19 +33,19 @@ public struct WordExplanation: Sendable {
     public let reason: String
   }
 
-  /// The parts in reading order, the whole formula first; what stands in several places is told once. Constants are
+  /// The parts in reading order, the whole formula first; what stands in several places is shown once. Constants are
   /// left out.
   public let rows: [Row]
-  /// How many parts more there are than are told.
+  /// How many parts more there are than are shown.
   public let rowsLeftOut: Int
-  /// How many positions are told.
+  /// How many positions are shown.
   public let positions: Int
   /// The position that comes after the last one; nil where the word ends.
   public let loop: Int?
   /// Why the formula does not hold at the first position; nil if it does.
   public let failure: Failure?
 
-  /// How many parts are told, and how many characters of each.
+  /// How many parts are shown, and how many characters of each.
   public static let (mostRows, longestText) = (200, 200)
 
   /// Whether the formula holds at the first position.

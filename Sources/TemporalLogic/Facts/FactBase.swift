@@ -3,7 +3,7 @@ import Determinism
 /// What holds by now on a run, as far as its properties speak of it.
 ///
 /// Of each proposition only those places are kept that some formula looks at, so that what four replicas tell of one
-/// event is one row where nobody asks which replica told it.
+/// event is one row where nobody asks which replica emitted it.
 public struct FactBase: Sendable {
   /// Some places of a proposition.
   struct View: Sendable {
@@ -76,7 +76,7 @@ public struct FactBase: Sendable {
     }
   }
 
-  /// Whether some formula speaks of a proposition: what nobody asks for need not be told.
+  /// Whether some formula speaks of a proposition: what nobody asks for need not be emitted.
   public func isAsked(_ proposition: Int) -> Bool { !viewsOf[proposition].isEmpty }
 
   /// The bytes that it holds.
@@ -185,7 +185,7 @@ public struct FactBase: Sendable {
   }
 
   /// Lets go of what a revocable proposition says of some values: it will neither be taken back nor asked for, and
-  /// what was judged by it stays so.
+  /// what was checked by it stays so.
   ///
   /// - Precondition: They are as many as its fields.
   public mutating func release(_ proposition: Int, _ values: FactValues) {

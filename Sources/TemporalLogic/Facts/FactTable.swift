@@ -1,6 +1,6 @@
 import Determinism
 
-/// Where a run told something first.
+/// Where a run emitted something first.
 struct Origin: Equatable, Sendable {
   /// The step.
   var step: UInt64
@@ -8,7 +8,7 @@ struct Origin: Equatable, Sendable {
   var node: UInt16
 }
 
-/// The tuples of a relation that hold, each once, with where they were told first, to be found by any chosen places.
+/// The tuples of a relation that hold, each once, with where they were emitted first, to be found by any chosen places.
 struct FactTable: Sendable {
   /// The rows with the same values at some places, as chains, the latest first.
   private struct Index: Sendable {
@@ -25,9 +25,9 @@ struct FactTable: Sendable {
   /// The rows' values, one row after the other.
   private var values: [UInt64] = []
   private var origins: [Origin] = []
-  /// How often a row was told and not taken back; 0 of one that does not hold.
+  /// How often a row was emitted and not taken back; 0 of one that does not hold.
   private var counts: [UInt32] = []
-  /// The greatest slot that told a row, where rows belong to slots.
+  /// The greatest slot that emitted a row, where rows belong to slots.
   private var slots: [UInt64] = []
   private var free: [Int32] = []
   private var indexes: [Index]
@@ -72,9 +72,9 @@ struct FactTable: Sendable {
     for place in 0..<width { tuple[place] = values[Int(row) * width + place] }
     return tuple
   }
-  /// How often a row was told and not taken back.
+  /// How often a row was emitted and not taken back.
   func times(of row: Int32) -> UInt32 { counts[Int(row)] }
-  /// Where a row was told first.
+  /// Where a row was emitted first.
   func origin(_ row: Int32) -> Origin { origins[Int(row)] }
 
   /// The latest row with these values at the places of an index; -1 for none.
@@ -142,7 +142,7 @@ struct FactTable: Sendable {
     return true
   }
 
-  /// Keeps a row until a slot is over, if that is later than the one that told it before.
+  /// Keeps a row until a slot is over, if that is later than the one that emitted it before.
   ///
   /// - Returns: Whether it is.
   mutating func keep(_ tuple: FactValues, until slot: UInt64) -> Bool {
@@ -153,7 +153,7 @@ struct FactTable: Sendable {
     return true
   }
 
-  /// Takes a tuple back, as often as it was told.
+  /// Takes a tuple back, as often as it was emitted.
   ///
   /// - Returns: Whether it no longer holds.
   mutating func remove(_ tuple: FactValues, all: Bool = false) -> Bool {

@@ -2,7 +2,7 @@ import Determinism
 
 /// A named relation that a system's facts are about, such as `bound(session, sequence, event)`.
 ///
-/// A proposition holds of some values once that was told, and stays true unless it is `pulsed` or taken back.
+/// A proposition holds of some values once that was emitted, and stays true unless it is `pulsed` or taken back.
 public struct Proposition: Sendable {
   /// One place of a proposition.
   public struct Field: Sendable {
@@ -18,7 +18,7 @@ public struct Proposition: Sendable {
     }
   }
 
-  /// How long what was told stays true.
+  /// How long what was emitted stays true.
   public enum Lasting: String, Sendable {
     /// For good.
     case latched
@@ -38,7 +38,7 @@ public struct Proposition: Sendable {
   public let fields: [Field]
   /// How long it stays true.
   public let lasting: Lasting
-  /// The place of the slot that it belongs to: once ``FactBase/forget(upTo:)`` was told of the slot, it is let go of.
+  /// The place of the slot that it belongs to: once ``FactBase/forget(upTo:)`` was called for the slot, it is let go of.
   public let slotField: Int?
 
   /// A proposition.

@@ -32,6 +32,8 @@ extension HOAReader {
     isDeclared[state] = true
     if case .text = token.kind { advance() }
     let own = try marks()
+    if own != 0 { usage.stateMarks = true }
+    if shared != nil { usage.stateLabels = true }
     var unlabelled = 0
     while true {
       let start = token.range
@@ -50,7 +52,10 @@ extension HOAReader {
       if edgeCount > Self.mostEdges {
         throw tooLarge("there are more than \(Self.mostEdges) edges")
       }
-      edges[state].append(.init(label ?? shared ?? .always, own | (try marks()), to: target))
+      let marks = try marks()
+      if marks != 0 { usage.edgeMarks = true }
+      if label != nil { usage.edgeLabels = true }
+      edges[state].append(.init(label ?? shared ?? .always, own | marks, to: target))
     }
     if unlabelled > 0 { try labelByLetter(state, unlabelled, place) }
   }
@@ -59,6 +64,7 @@ extension HOAReader {
   private mutating func labelByLetter(
     _ state: Int, _ unlabelled: Int, _ place: Range<Int>
   ) throws(Stop) {
+    usage.implicitLabels = true
     let count = atoms?.count ?? 0
     guard unlabelled == edges[state].count else {
       throw bad("some edges of the state \(state) have labels and some have none", at: place)

@@ -6,8 +6,13 @@ extension HOAReader {
   mutating func advance() { token = lexer.next() }
 
   mutating func expect(_ sign: Unicode.Scalar) throws(Stop) {
-    guard token.kind == .sign(UInt8(ascii: sign)) else { throw unexpected("'\(sign)'") }
+    guard take(sign) else { throw unexpected("'\(sign)'") }
+  }
+
+  private mutating func take(_ sign: Unicode.Scalar) -> Bool {
+    guard token.kind == .sign(UInt8(ascii: sign)) else { return false }
     advance()
+    return true
   }
 
   mutating func number(_ what: String, below limit: Int) throws(Stop) -> Int {
@@ -26,15 +31,13 @@ extension HOAReader {
   mutating func label(depth: Int) throws(Stop) -> Diagram {
     var sum = Diagram.never
     repeat {
-      if token.kind == .sign(UInt8(ascii: "|")) { advance() }
       var product = Diagram.always
       repeat {
-        if token.kind == .sign(UInt8(ascii: "&")) { advance() }
         product = diagrams.and(product, try factor(depth: depth))
-      } while token.kind == .sign(UInt8(ascii: "&"))
+      } while take("&")
       sum = diagrams.or(sum, product)
       if diagrams.isExhausted { throw labelsTooLarge() }
-    } while token.kind == .sign(UInt8(ascii: "|"))
+    } while take("|")
     return sum
   }
 

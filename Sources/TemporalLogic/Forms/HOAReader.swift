@@ -36,6 +36,11 @@ public struct HOAReader {
   var edges: [[Automaton.Edge]] = []
   var isDeclared: [Bool] = []
   var edgeCount = 0
+  /// The headers that may stand once, and the words of `properties:` and `acc-name:`.
+  var headers: [String] = []
+  var claims: [HOAToken] = []
+  var acceptanceName: [HOAToken] = []
+  var usage = Usage()
 
   private init(_ text: SourceText) {
     self.text = text
@@ -79,21 +84,30 @@ public struct HOAReader {
     advance()
     try body()
     guard token.kind == .end else { throw unexpected("'State:' or '--END--'") }
+    let end = token.range
     advance()
     guard token.kind == .nothing else {
       throw unsupported("only one automaton is read from a text")
     }
-    return try made(names, markCount: markOfSet.filter { $0 != 0 }.count)
+    try checkAcceptanceName(markOfSet)
+    return try made(names, markCount: markOfSet.filter { $0 != 0 }.count, end)
   }
 
   /// The automaton of all that was read, with one initial state.
-  private mutating func made(_ names: [String], markCount: Int) throws(Stop) -> Automaton {
+  private mutating func made(_ names: [String], markCount: Int, _ end: Range<Int>) throws(Stop)
+    -> Automaton
+  {
     var places: [Int] = []
     var isStart = [Bool](repeating: false, count: edges.count)
     for (start, range) in starts {
       if start >= edges.count { throw bad("there is no state \(start)", at: range) }
       if !isStart[start] { places.append(start) }
       isStart[start] = true
+    }
+    if let state = isDeclared.firstIndex(of: false) {
+      throw bad(
+        "state \(state) has no definition", at: end,
+        hint: "a state without edges still needs 'State: \(state)'")
     }
     var initial = places.first ?? edges.count
     if places.count != 1 {
@@ -104,6 +118,7 @@ public struct HOAReader {
     var automaton = Automaton(
       atoms: names, markCount: markCount, edges: edges, initial: initial, diagrams: diagrams)
     automaton.mergeEdges()
+    try checkClaims(of: &automaton, starts: places.count)
     if automaton.diagrams.isExhausted { throw labelsTooLarge() }
     automaton.diagrams.limit = DecisionDiagrams.mostNodes
     return automaton
@@ -116,10 +131,15 @@ public struct HOAReader {
       throw unexpected("a header such as 'States:', or '--BODY--'")
     }
     let place = token.range
+    if ["States", "AP", "Acceptance", "acc-name", "name", "tool"].contains(name) {
+      if headers.contains(name) { throw bad("'\(name):' stands twice", at: place) }
+      headers.append(name)
+    }
     advance()
     switch name {
+    case "properties": claims += values()
+    case "acc-name": acceptanceName = values()
     case "States":
-      if stateCount != nil { throw bad("'States:' stands twice", at: place) }
       let count = try number("the number of states", below: Self.mostStates + 1)
       stateCount = count
       reserve(count)
@@ -130,13 +150,13 @@ public struct HOAReader {
     case "AP": try propositions(place)
     case "Alias":
       guard case .alias(let alias) = token.kind else { throw unexpected("a name such as '@a'") }
+      if aliases[alias] != nil { throw bad("the alias '@\(alias)' stands twice", at: token.range) }
       if aliases.count == Self.mostAliases {
         throw tooLarge("there are more than \(Self.mostAliases) aliases")
       }
       advance()
       aliases[alias] = try label(depth: 0)
     case "Acceptance":
-      if markOfSet != nil { throw bad("'Acceptance:' stands twice", at: place) }
       try acceptance()
     case "HOA": throw bad("'HOA:' stands twice", at: place)
     default:
@@ -144,21 +164,22 @@ public struct HOAReader {
       if let first = name.utf8.first, UInt8(ascii: "A")...UInt8(ascii: "Z") ~= first {
         throw unsupported("'\(name):' is not understood", at: place)
       }
-      skipValues()
+      _ = values()
     }
   }
 
-  private mutating func skipValues() {
+  private mutating func values() -> [HOAToken] {
+    var values: [HOAToken] = []
     while true {
       switch token.kind {
-      case .word, .number, .text: advance()
-      default: return
+      case .word, .number, .text: values.append(token)
+      default: return values
       }
+      advance()
     }
   }
 
   private mutating func propositions(_ place: Range<Int>) throws(Stop) {
-    if atoms != nil { throw bad("'AP:' stands twice", at: place) }
     let count = try number("the number of propositions", below: Automaton.mostAtoms + 1)
     var names: [String] = []
     while case .text(let name) = token.kind {

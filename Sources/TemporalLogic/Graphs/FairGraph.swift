@@ -70,9 +70,9 @@ public struct Fairness: Hashable, Sendable {
 
 /// Where a run may do nothing for a step: a loop that takes no action.
 public enum Stuttering: Hashable, Sendable {
-  /// Nowhere; a state that no step leaves is refused.
+  /// Nowhere; a deadlock is refused.
   case never
-  /// In states that no step leaves.
+  /// In deadlocks.
   case whereStuck
   /// In every state, as in TLA+.
   case everywhere

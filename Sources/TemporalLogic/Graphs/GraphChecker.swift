@@ -32,7 +32,7 @@ public struct GraphChecker: Sendable {
     (self.stuttering, self.statesMax) = (stuttering, statesMax)
   }
 
-  /// Judges a graph.
+  /// Checks a graph.
   ///
   /// The search ends with the first counterexample, so that a deadlock is found only if it comes before. Where others with
   /// fewer steps stay in a state for ever, the shortest of these is given out instead.

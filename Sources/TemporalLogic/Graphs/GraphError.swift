@@ -1,4 +1,4 @@
-/// Why a graph cannot be judged.
+/// Why a graph cannot be checked.
 public enum GraphError: Error, Hashable, Sendable {
   /// The automaton of the negated formula would be too large.
   case formulaTooLarge
@@ -12,6 +12,6 @@ public enum GraphError: Error, Hashable, Sendable {
   ///
   /// - Parameter count: How many it has; 64 is the most, besides the at most 64 marks of the automaton.
   case tooManyDemands(count: Int)
-  /// No step leaves a state that the search came to, and it may not be stayed in.
+  /// The search reached a deadlock, and runs may not stutter there.
   case deadlock(state: Int)
 }

@@ -1,6 +1,6 @@
 import Determinism
 
-/// Explores what letters lead to, and tells what cannot be told apart.
+/// Explores what letters lead to, and tells what cannot be distinguished.
 struct MonitorBuilder {
   /// What was found after some letters.
   private struct Place {

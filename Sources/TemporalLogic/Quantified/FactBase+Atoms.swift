@@ -13,7 +13,7 @@ extension FactBase {
     }
   }
 
-  /// Whether an atom would perhaps be judged otherwise if nothing had been let go of.
+  /// Whether an atom would perhaps be checked otherwise if nothing had been let go of.
   func isUnsure(_ atom: AtomPlan, _ bindings: Bindings) -> Bool {
     switch atom {
     case .member, .increasing: return false

@@ -14,10 +14,10 @@ public struct Standing: Hashable, Sendable {
 
 // What an explorer of all runs asks for, which has one judge for each of many states.
 extension FormulaBoard {
-  /// Keeps what was told and not its fingerprint alone. To be called before anything is told.
+  /// Keeps what was emitted and not its fingerprint alone. To be called before anything is emitted.
   public mutating func keepRows() { base.keepRows() }
 
-  /// Whether a fact matters to some property, whatever was told before.
+  /// Whether a fact matters to some property, whatever was emitted before.
   public func hears(_ fact: Projection.Fact) -> Bool { projection.hears(fact, base) }
 
   /// The proposition whose pulse is all that a fact tells.
@@ -26,14 +26,14 @@ extension FormulaBoard {
   /// Whether some property speaks of a proposition.
   public func speaks(of proposition: Int) -> Bool { base.isAsked(proposition) }
 
-  /// How a property stands after all that was told, if nothing has to come within a time.
+  /// How a property stands after all that was emitted, if nothing has to come within a time.
   public func standing(_ property: Int) -> Standing { watches[property].standing(base) }
 
-  /// Appends what the future of its properties depends on: two judges with the same bytes will judge alike whatever they
-  /// are told, but for times and for the words of a violation.
+  /// Appends what the future of its properties depends on: two boards with the same bytes give the same verdicts whatever they
+  /// receive, but for times and for the words of a violation.
   ///
   /// - Returns: Whether the bytes say it all. They do not once something was let go of, nor if the projection keeps more
-  ///   than it can say; all that was told then has to stand for it.
+  ///   than it can say; all that was emitted then has to stand for it.
   public func encodeState(into writer: inout CanonicalWriter) -> Bool {
     if base.horizon > 0 || !projection.encodeState(into: &writer) { return false }
     base.encodeState(into: &writer)
@@ -76,7 +76,7 @@ extension FactValues {
 }
 
 extension FactTable {
-  /// - Parameter isCounted: Whether it matters how often a row was told.
+  /// - Parameter isCounted: Whether it matters how often a row was emitted.
   func encodeState(isCounted: Bool, into writer: inout CanonicalWriter) {
     var rows: [(values: FactValues, row: Int32)] = []
     forEachRow { rows.append((row($0), $0)) }

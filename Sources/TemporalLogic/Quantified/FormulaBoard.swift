@@ -1,6 +1,6 @@
 public import Determinism
 
-/// Judges the formulas of one run together, over one table of what holds.
+/// Checks the formulas of one run together, over one table of what holds.
 public struct FormulaBoard<Projection: FactProjection>: FormulaJudge {
   var projection = Projection()
   var base: FactBase
@@ -14,7 +14,7 @@ public struct FormulaBoard<Projection: FactProjection>: FormulaJudge {
   private var horizon: UInt64 = 0
   private var reported: [Bool]
 
-  /// - Precondition: Each can be judged by binding.
+  /// - Precondition: Each can be checked by binding.
   init(_ properties: [PropertyText]) {
     var layout = FactLayout(Projection.schema)
     let plans = properties.map { property in
@@ -36,7 +36,7 @@ public struct FormulaBoard<Projection: FactProjection>: FormulaJudge {
     reported = plans.map { _ in false }
   }
 
-  /// Takes notice, before the first fact, of the members whose facts are told.
+  /// Takes notice, before the first fact, of the members whose facts are emitted.
   public mutating func began(correct: NodeSet) {
     projection.began(correct: correct, &base)
     for watch in watches.indices { watches[watch].begin(base, at: moment) }
@@ -75,7 +75,7 @@ public struct FormulaBoard<Projection: FactProjection>: FormulaJudge {
     base.begin(next)
   }
 
-  /// Judges what was told since the last time, as one letter; what has waited too long is found in any case.
+  /// Checks what was emitted since the last time, as one letter; what has waited too long is found in any case.
   public mutating func settle() {
     if base.isDirty { return evaluate() }
     for watch in timed { watches[watch].findLate(base, at: moment) }
@@ -129,12 +129,12 @@ public struct FormulaBoard<Projection: FactProjection>: FormulaJudge {
   }
 }
 
-/// What judges formulas together, as engines see it.
+/// What checks formulas together, as engines see it.
 public protocol FormulaJudge<Fact>: Sendable {
   /// What nodes observe.
   associatedtype Fact
 
-  /// Takes notice, before the first fact, of the members whose facts are told.
+  /// Takes notice, before the first fact, of the members whose facts are emitted.
   mutating func began(correct: NodeSet)
   /// Takes notice of a fact.
   mutating func observe(_ fact: Fact, _ change: FactChange, at moment: Moment)
@@ -142,7 +142,7 @@ public protocol FormulaJudge<Fact>: Sendable {
   mutating func healed(core: NodeSet, within bound: UInt64, at moment: Moment)
   /// Takes notice that the run has come so far: what was true for a step only is so no longer.
   mutating func advance(to moment: Moment)
-  /// Judges what was told since the last time, as one letter. Called after every step that tells something.
+  /// Checks what was emitted since the last time, as one letter. Called after every step that emits something.
   mutating func settle()
   /// A violation that was not asked for yet, and the number of its property.
   mutating func takeViolation() -> (property: Int, violation: Violation)?
@@ -151,15 +151,15 @@ public protocol FormulaJudge<Fact>: Sendable {
   /// What is kept of the run.
   var memory: MonitorMemory { get }
 
-  /// Keeps what was told and not its fingerprint alone. To be called before anything is told.
+  /// Keeps what was emitted and not its fingerprint alone. To be called before anything is emitted.
   mutating func keepRows()
-  /// Whether a fact matters to some property, whatever was told before.
+  /// Whether a fact matters to some property, whatever was emitted before.
   func hears(_ fact: Fact) -> Bool
-  /// The proposition whose pulse is all that a fact tells; nil for one that tells something else.
+  /// The proposition whose pulse is all that a fact tells; nil for one that emits something else.
   func pulse(of fact: Fact) -> Int?
   /// Whether some property speaks of a proposition.
   func speaks(of proposition: Int) -> Bool
-  /// How a property stands after all that was told, if nothing has to come within a time.
+  /// How a property stands after all that was emitted, if nothing has to come within a time.
   func standing(_ property: Int) -> Standing
   /// Appends what the future of its properties depends on, but for times.
   ///

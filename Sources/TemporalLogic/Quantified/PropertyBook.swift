@@ -14,7 +14,7 @@ public protocol FactProjection<Fact>: Sendable {
   /// Before the first fact.
   init()
 
-  /// Takes notice of the members whose facts are told. Nothing by default.
+  /// Takes notice of the members whose facts are emitted. Nothing by default.
   mutating func began(correct: NodeSet, _ base: inout FactBase)
 
   /// What it keeps of the run. Nothing by default.
@@ -32,7 +32,7 @@ public protocol FactProjection<Fact>: Sendable {
   /// Whether a fact matters to what is asked of the facts, now or ever. Every fact does by default.
   func hears(_ fact: Fact, _ base: FactBase) -> Bool
 
-  /// The proposition whose pulse is all that a fact tells; nil for one that tells something else. No fact is known to by
+  /// The proposition whose pulse is all that a fact tells; nil for one that emits something else. No fact is known to by
   /// default.
   static func pulse(of fact: Fact) -> Int?
 
@@ -86,7 +86,7 @@ public struct PropertyBook<Projection: FactProjection>: Sendable {
     self.findings = wrong
   }
 
-  /// What is probably not meant as it is written, in formulas that can be judged.
+  /// What is probably not meant as it is written, in formulas that can be checked.
   public var doubts: [Finding] { properties.flatMap(\.doubts) }
 
   /// The names of the properties, in the order of the file.

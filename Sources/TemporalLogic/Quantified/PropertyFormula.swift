@@ -4,7 +4,7 @@ public import Diagnostics
 public struct PropertyFormula: Sendable {
   let text: PropertyText
 
-  /// The name by which it is judged and expected.
+  /// The name by which it is checked and expected.
   public var name: String { text.name }
 
   /// Reads a formula.

@@ -280,7 +280,7 @@ struct PropertyParser {
       if !domains.isEmpty, takesDomains, domains.count < variables.count - first {
         throw mistake(
           range, "either all variables have their values given or none",
-          "write 'in 0..3' behind each, or leave the values to what is told")
+          "write 'in 0..3' behind each, or leave the values to the emitted facts")
       }
       return
     }

@@ -35,7 +35,7 @@ struct TermPlan: Sendable {
   let parts: [(factor: Int64, part: Part)]
 }
 
-/// An atom as it is judged.
+/// An atom as it is checked.
 enum AtomPlan: Sendable {
   case member(Lookup)
   case compare(TermPlan, Relation, TermPlan)
@@ -57,7 +57,7 @@ struct Trigger: Sendable {
   let sequence: Int
 }
 
-/// A property made ready to be judged on runs.
+/// A property made ready to be checked on runs.
 struct PropertyPlan: Sendable {
   let text: PropertyText
   let table: MonitorTable

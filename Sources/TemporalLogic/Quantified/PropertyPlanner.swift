@@ -19,7 +19,7 @@ struct PropertyPlanner {
 
   /// Makes a property ready.
   ///
-  /// - Returns: Nil and what is wrong with it, where it cannot be judged by binding.
+  /// - Returns: Nil and what is wrong with it, where it cannot be checked by binding.
   static func plan(
     _ text: PropertyText, _ layout: inout FactLayout
   ) -> (plan: PropertyPlan?, findings: [Finding]) {
@@ -39,7 +39,7 @@ struct PropertyPlanner {
     guard let table = text.table ?? MonitorTable(text.formula, in: text.store) else {
       return finding(
         .formulaTooLarge, "the formula is too large for a table, or looks forward within the past",
-        "at most 12 propositions can be told apart; split the property")
+        "a monitor takes at most 12 propositions; split the property")
     }
     if text.table == nil, let check = FormulaCheck(text.formula, in: text.store),
       check.isStutterInvariant == false
@@ -70,7 +70,7 @@ struct PropertyPlanner {
       }
       guard let quiet = restingState(table, numbers) else {
         return finding(
-          .unboundFormula, "the formula says something of values of which nothing was told",
+          .unboundFormula, "the formula constrains values that were never emitted",
           "begin with G, and let a proposition that names all variables be the premise")
       }
       rest = quiet

@@ -6,7 +6,7 @@
 // in the end; that what is shown was stored before is none.
 
 extension FormulaProperty {
-  /// Whether runs that tell the same things in different orders are judged alike.
+  /// Whether runs that tell the same things in different orders are checked alike.
   public var ignoresOrder: Bool {
     guard let table = text.table, text.bound == nil, table.atoms.count <= Self.mostOrdered else {
       return false
@@ -21,7 +21,7 @@ extension FormulaProperty {
     return table.isConfluent(changes)
   }
 
-  /// Whether it can only be harder to keep where a pulse comes sooner, whatever else is told, as long as nothing is revoked:
+  /// Whether it can only be harder to keep where a pulse comes sooner, whatever else is emitted, as long as nothing is revoked:
   /// so is it with what has to be true already at the moment of the pulse, as of an outcome that somebody is shown.
   public func isStrictest(withPulseFirst proposition: Int) -> Bool {
     guard let table = text.table, text.bound == nil, table.atoms.count <= Self.mostOrdered else {
@@ -47,7 +47,7 @@ extension FormulaProperty {
   private static var mostOrdered: Int { 6 }
 }
 
-/// How an atom may change while more and more is told.
+/// How an atom may change while more and more is emitted.
 enum AtomChange { case never, toTrue, toFalse }
 
 extension StateAtom {

@@ -1,6 +1,6 @@
 import Determinism
 
-/// Judges one property on one run, binding by binding.
+/// Checks one property on one run, binding by binding.
 ///
 /// A binding is looked at when something is told that names it. Its table takes the letter that then holds; one that
 /// rests where it would if nothing had been told is not kept.

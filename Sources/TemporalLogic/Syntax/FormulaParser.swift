@@ -18,6 +18,8 @@ public struct FormulaParser {
   private let tokens: [Token]
   private var place = 0
   private var store: FormulaStore
+  /// How many operators and propositions were read, with bounded operators written out.
+  private var size = 0
   /// Where parts stand, if that is asked for.
   private var occurrences: [LocatedFormula.Occurrence] = []
   private let isLocated: Bool
@@ -35,11 +37,12 @@ public struct FormulaParser {
 
   private init(
     _ text: SourceText, _ dialect: Dialect, isLenient: Bool, isLocated: Bool = false,
+    keepsNames: Bool = false,
     _ store: FormulaStore
   ) {
     self.isLocated = isLocated
     (self.text, self.dialect, self.isLenient, self.store) = (text, dialect, isLenient, store)
-    var lexer = Lexer(text, dialect)
+    var lexer = Lexer(text, dialect, keepsNames: keepsNames)
     tokens = lexer.tokens()
   }
 
@@ -49,19 +52,20 @@ public struct FormulaParser {
   ///   - text: The formula.
   ///   - dialect: How it is spelled.
   ///   - isLenient: Whether a mix of operators that Spot and SPIN read differently is read as Spot does, and not refused.
+  ///   - keepsNames: Whether `Final` is a name, and not `F inal`: for callers that refuse unknown names.
   ///   - store: Where it goes.
-  /// - Returns: The formula, or nil and what is wrong with the text.
+  /// - Returns: The formula with its warnings, or nil and what is wrong with the text.
   public static func read(
     _ text: SourceText, dialect: Dialect = .nocturne, isLenient: Bool = false,
-    into store: inout FormulaStore
+    keepsNames: Bool = false, into store: inout FormulaStore
   ) -> (formula: FormulaID?, findings: [Finding]) {
     if let finding = tooLong(text) { return (nil, [finding]) }
-    var parser = FormulaParser(text, dialect, isLenient: isLenient, store)
+    var parser = FormulaParser(text, dialect, isLenient: isLenient, keepsNames: keepsNames, store)
     do throws(Stop) {
       var formula = try parser.whole()
       if dialect == .spot { formula = parser.store.rebuilt(formula) { $0.trivial($1, $2) } }
       store = parser.store
-      return (formula, [])
+      return (formula, parser.warnings)
     } catch {
       return (nil, [error.finding])
     }
@@ -69,7 +73,7 @@ public struct FormulaParser {
 
   /// Reads a formula with the places of its parts; Spot's identities are not applied to it.
   ///
-  /// - Parameters: Those of ``read(_:dialect:isLenient:into:)``.
+  /// - Parameters: Those of ``read(_:dialect:isLenient:keepsNames:into:)``.
   /// - Returns: The formula, or nil and what is wrong with the text.
   public static func readLocated(
     _ text: SourceText, dialect: Dialect = .nocturne, isLenient: Bool = false
@@ -129,16 +133,20 @@ public struct FormulaParser {
   private mutating func piece(
     _ formula: FormulaID, _ range: Range<Int>, _ operands: [Int] = []
   ) -> Piece {
+    size += 1
     if isLocated { occurrences.append(.init(formula: formula, range: range, operands: operands)) }
     return Piece(formula: formula, range: range, occurrence: occurrences.count - 1)
   }
 
   private mutating func operand(depth: Int) throws(Stop) -> Piece {
-    var prefixes: [(form: Operator, start: Int)] = []
-    while case .prefix(let form) = token.kind {
-      prefixes.append((form, token.range.lowerBound))
-      place += 1
+    let (start, sizeBefore) = (place, size)
+    skipping: while true {
+      switch token.kind {
+      case .prefix, .bounded: place += 1
+      default: break skipping
+      }
     }
+    let prefixes = tokens[start..<place]
     let range = token.range
     var made: Piece
     switch token.kind {
@@ -161,12 +169,51 @@ public struct FormulaParser {
       guard token.kind == .close else { throw unexpected("an operator or ')'") }
       made.range = range.lowerBound..<token.range.upperBound
       place += 1
-    case .prefix, .infix, .close, .sign, .number, .text, .doc, .unknown, .end:
+    case .prefix, .bounded, .infix, .close, .sign, .number, .text, .doc, .unknown, .end:
       throw unexpected("a proposition or an operator before one")
     }
-    for (form, start) in prefixes.reversed() {
-      made = piece(
-        store.make(form, made.formula), start..<made.range.upperBound, [made.occurrence])
+    for prefix in prefixes.reversed() {
+      if case .prefix(let form) = prefix.kind {
+        made = applied(form, at: prefix.range, to: [made])
+      } else if case .bounded(let bound) = prefix.kind {
+        made = try expanded(bound, at: prefix.range, made, size: size - sizeBefore)
+      }
+    }
+    return made
+  }
+
+  private mutating func applied(_ form: Operator, at sign: Range<Int>, to parts: [Piece]) -> Piece {
+    piece(
+      store.make(form, parts.map(\.formula)), sign.lowerBound..<parts[0].range.upperBound,
+      parts.map(\.occurrence))
+  }
+
+  /// Writes a bounded operator out with `X`.
+  private mutating func expanded(
+    _ bound: StepBound, at sign: Range<Int>, _ operand: Piece, size operandSize: Int
+  ) throws(Stop) -> Piece {
+    let last = bound.last ?? bound.first
+    if last < bound.first {
+      throw Stop(
+        finding: Finding(
+          in: text, at: sign, code: LogicFinding.badFormula,
+          message: "the range ends before it begins"))
+    }
+    if last > Self.mostNested { throw tooDeep(sign, "operators", Self.mostNested) }
+    // The store shares the copies, but nested bounds multiply the printed text.
+    size += operandSize * (last - bound.first)
+    if size > Self.longest {
+      throw Stop(
+        finding: Finding(
+          in: text, at: sign, code: LogicFinding.formulaTooLarge,
+          message: "the bounds expand to more than \(Self.longest) operators"))
+    }
+    var made = bound.last == nil ? applied(bound.form, at: sign, to: [operand]) : operand
+    for position in (0..<last).reversed() {
+      made = applied(bound.step, at: sign, to: [made])
+      if position >= bound.first {
+        made = applied(bound.form == .always ? .and : .or, at: sign, to: [operand, made])
+      }
     }
     return made
   }
@@ -182,7 +229,26 @@ public struct FormulaParser {
     return value
   }
 
-  // MARK: Findings
+  // MARK: Diagnostics
+
+  /// Words such as `Final`, which look like a name and begin with an operator.
+  private var warnings: [Finding] {
+    let words: [Range<Int>] = zip(tokens, tokens.dropFirst()).compactMap { first, second in
+      let range = first.range.lowerBound..<second.range.upperBound
+      guard dialect == .nocturne, case .prefix = first.kind, case .name = second.kind,
+        text.bytes[range].prefix(3).count(where: Lexer.isLetter) == 3, first.range.count == 1,
+        range.lowerBound == 0 || !Lexer.isLetter(text.bytes[range.lowerBound - 1])
+      else { return nil }
+      return range
+    }
+    return words.prefix(10).map { range in
+      let word = String(decoding: text.bytes[range], as: UTF8.self)
+      return Finding(
+        in: text, at: range, code: LogicFinding.ambiguousFormula, severity: .warning,
+        message: "'\(word)' is read as '\(word.prefix(1)) \(word.dropFirst())'",
+        hint: "write the space, or \"\(word)\" in quotes for a proposition")
+    }
+  }
 
   private func tooDeep(_ range: Range<Int>, _ what: String, _ limit: Int) -> Stop {
     Stop(
@@ -196,6 +262,9 @@ public struct FormulaParser {
       token.kind == .end
       ? "the end" : "'\(String(decoding: text.bytes[token.range], as: UTF8.self))'"
     var hint = isOfFacts ? Self.factsHint : nil
+    if text.bytes[token.range].elementsEqual("[".utf8) {
+      hint = "bounds in steps are X[2], F[1..3] and G[1..3]" + (hint.map { "; " + $0 } ?? "")
+    }
     if dialect == .spin, token.kind == .unknown {
       hint = "SPIN knows [] <> X U V ! && || -> <-> and names that begin with a small letter"
     }

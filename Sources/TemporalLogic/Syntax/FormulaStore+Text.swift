@@ -78,7 +78,7 @@ extension FormulaStore {
     let tokens = lexer.tokens()
     return tokens.count == 2 && tokens[0].kind == .name(name)
       && name.utf8.first != UInt8(ascii: "\"")
-      ? name : "\"\(name)\""
+      ? name : Automaton.quoted(name)
   }
 
   static func sign(_ form: Operator) -> String {

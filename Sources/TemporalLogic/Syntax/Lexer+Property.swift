@@ -24,11 +24,8 @@ extension Lexer {
       place += 2
       return Token(kind: .sign("!="), range: start..<place)
     }
-    if text.bytes[start] == UInt8(ascii: "\""), let end = quoteEnd() {
-      place = end + 1
-      return Token(
-        kind: .text(String(decoding: text.bytes[start + 1..<end], as: UTF8.self)),
-        range: start..<place)
+    if let content = Self.quoted(in: text.bytes, at: &place) {
+      return Token(kind: .text(content), range: start..<place)
     }
     return Self.isDigit(text.bytes[start]) ? number() : nil
   }

@@ -8,6 +8,8 @@ struct Token: Sendable {
     /// An operator before its operand, or between its two.
     case prefix(Operator)
     case infix(Operator)
+    /// `X[2]`, `F[1..3]` or `G[1..3]`.
+    case bounded(StepBound)
     case constant(Bool)
     /// Only where properties are declared: other signs, numbers with what they count, texts in quotes, and lines
     /// that say what a property means.
@@ -60,12 +62,15 @@ struct Lexer {
   let dialect: Dialect
   /// Whether properties are declared, with quantifiers, values and times.
   let isProperty: Bool
+  /// Whether `Final` is a name, and not `F inal`. It is where all names are declared.
+  private let keepsNames: Bool
   var place = 0
   /// Where a run of operators in one word ends.
   private var runEnd = 0
   private let signs: [(bytes: [UInt8], kind: Token.Kind)]
 
-  init(_ text: SourceText, _ dialect: Dialect, isProperty: Bool = false) {
+  init(_ text: SourceText, _ dialect: Dialect, isProperty: Bool = false, keepsNames: Bool = false) {
+    self.keepsNames = keepsNames || isProperty
     (self.text, self.dialect, self.isProperty) = (text, dialect, isProperty)
     let common = Self.signsOfDialect[Dialect.allCases.firstIndex(of: dialect) ?? 0]
     signs =
@@ -102,10 +107,14 @@ struct Lexer {
       kind =
         dialect == .spin || place < text.bytes.count && Self.isWord(text.bytes[place])
         ? .unknown : .constant(byte == UInt8(ascii: "1"))
-    } else if byte == UInt8(ascii: "\""), dialect != .spin, let end = quoteEnd() {
-      kind = .name(String(decoding: text.bytes[start + 1..<end], as: UTF8.self))
-      place = end + 1
+    } else if dialect != .spin, let name = Self.quoted(in: text.bytes, at: &place) {
+      kind = .name(name)
     } else {
+      // After a quote that is not closed, each escaped one would search the same text again.
+      if byte == UInt8(ascii: "\"") {
+        place = text.bytes[start...].firstIndex { $0 < 0x20 } ?? text.bytes.count
+        return Token(kind: .unknown, range: start..<start + 1)
+      }
       // The whole scalar, so that it can be shown.
       place += 1
       while place < text.bytes.count, text.bytes[place] & 0xC0 == 0x80 { place += 1 }
@@ -114,10 +123,21 @@ struct Lexer {
     return Token(kind: kind, range: start..<place)
   }
 
-  func quoteEnd() -> Int? {
-    // A name has no control characters.
-    let end = text.bytes[(place + 1)...].firstIndex { $0 == UInt8(ascii: "\"") || $0 < 0x20 }
-    return end.flatMap { text.bytes[$0] == UInt8(ascii: "\"") && $0 > place + 1 ? $0 : nil }
+  /// Takes a name in quotes, in which `\"` is a quote and `\\` a backslash. It has no control characters.
+  static func quoted(in bytes: [UInt8], at place: inout Int) -> String? {
+    let (quote, escape) = (UInt8(ascii: "\""), UInt8(ascii: "\\"))
+    guard bytes[place...].first == quote else { return nil }
+    var (name, rest) = ([UInt8](), bytes[(place + 1)...])
+    while let byte = rest.popFirst(), byte >= 0x20 {
+      if byte == quote {
+        if name.isEmpty { return nil }
+        place = rest.startIndex
+        return String(decoding: name, as: UTF8.self)
+      }
+      let isEscape = byte == escape && (rest.first == quote || rest.first == escape)
+      name.append(isEscape ? rest.removeFirst() : byte)
+    }
+    return nil
   }
 
   static func isLetter(_ byte: UInt8) -> Bool {
@@ -137,12 +157,14 @@ struct Lexer {
 
   private mutating func word() -> Token.Kind {
     let start = place
+    if dialect != .spin, let value = constant() { return .constant(value) }
     // To Spot a word is what follows the operators F, G and X, unless a digit does.
     if dialect != .spin, let prefix = Self.glued(text.bytes[place]),
       place + 1 == text.bytes.count || !Self.isDigit(text.bytes[place + 1]),
-      dialect == .spot || isRunOfOperators()
+      !keepsNames || isRunOfOperators()
     {
       place += 1
+      if !isProperty, let bound = stepBound(after: prefix) { return .bounded(bound) }
       return .prefix(takeMark(after: prefix))
     }
     while place < text.bytes.count, Self.isWord(text.bytes[place]) { place += 1 }
@@ -152,6 +174,17 @@ struct Lexer {
     case .spot: return spotWord(name)
     case .nocturne: return ownWord(name)
     }
+  }
+
+  /// Takes `true` or `false`, in any case.
+  private mutating func constant() -> Bool? {
+    let word = text.bytes[place...].prefix(6).prefix(while: Self.isWord)
+    for value in [true, false]
+    where word.elementsEqual(value.description.utf8, by: { $0 | 0x20 == $1 }) {
+      place += word.count
+      return value
+    }
+    return nil
   }
 
   private static func glued(_ byte: UInt8) -> Operator? {
@@ -207,8 +240,6 @@ struct Lexer {
 
   private mutating func spotWord(_ name: String) -> Token.Kind {
     switch name {
-    case "true": return .constant(true)
-    case "false": return .constant(false)
     case "U": return .infix(.until)
     case "R", "V": return .infix(.release)
     case "W": return .infix(.weakUntil)

@@ -18,18 +18,17 @@ extension LogicFinding {
   static var aboutUnknownProposition: Explanation {
     Explanation(
       "The system has no such proposition",
-      "Formulas speak of what the system's nodes tell: 'nocturne list --propositions SYSTEM' lists it, with its places.",
+      "Formulas refer to the facts that nodes emit. 'nocturne list --propositions SYSTEM' lists them with their fields.",
       example: "property Done = forall m: G (submited(command: m) -> F final(command: m))")
   }
 
   static var aboutUnboundFormula: Explanation {
     Explanation(
-      "The formula says something of values of which nothing was told",
+      "The formula constrains values that were never emitted",
       """
-      The values of quantified variables are those of which a run tells something, in a proposition that names all \
-      of them. So there has to be such a proposition, and without it the formula has to be kept: it is then \
-      neither broken nor decided. A variable that is needed within one proposition only belongs into a `count` or \
-      an `exists`.
+      A quantified variable ranges over the values that a run emits. So one proposition must name all the variables, \
+      and the formula must stay undecided until that proposition is emitted. If only one proposition needs a variable, \
+      bind it with `count` or `exists`.
       """, example: "property One = forall r, m: G (up(r) -> F final(command: m))")
   }
 }

@@ -33,7 +33,7 @@ public enum LogicFinding: String, FindingCode {
   case badProperty = "bad-property"
   /// A proposition that the system has not.
   case unknownProposition = "unknown-proposition"
-  /// A formula that speaks of values of which nothing was told.
+  /// A formula that constrains values that were never emitted.
   case unboundFormula = "unbound-formula"
 
   /// What `nocturne explain` says about it.
@@ -43,19 +43,19 @@ public enum LogicFinding: String, FindingCode {
       Explanation(
         "This is not a temporal formula",
         """
-        A formula is a proposition, or an operator with its operands: `!` `&` `|` `->` `<->` `xor`; `X` `F` `G` and \
-        `p U q`, `p R q`, `p W q`, `p M q` of what comes; `Y` `Z` `O` `H` and `p S q`, `p T q` of what was. The usual \
-        other spellings are understood: `[]` `<>` `&&` `||` `~` `=>`, and □ ◇ ○ ¬ ∧ ∨ → ↔. The dialect `spin` knows \
-        only what SPIN does.
+        A formula is a proposition, or an operator with its operands. Boolean: `!` `&` `|` `->` `<->` `xor`. Future: `X` \
+        `F` `G` `U` `R` `W` `M`, and bounded in steps `X[2]` `F[1..3]` `G[1..3]`. Past: `Y` `Z` `O` `H` `S` `T`. The \
+        usual other spellings work too: `[]` `<>` `&&` `||` `~` `=>`, and □ ◇ ○ ¬ ∧ ∨ → ↔. The dialect `spin` knows only \
+        what SPIN does.
         """, example: "G (sent -> F)")
     case .ambiguousFormula:
       Explanation(
-        "SPIN and Spot read this differently",
+        "The formula can be read in two ways",
         """
-        To Spot `&` binds tighter than `|`, both tighter than `->`, and chains of `->` and `U` group to the right. To \
-        SPIN all of them bind alike and group to the left, but for `U` and `V`, which bind tighter. A formula that \
-        means one thing here and another one there is a mistake to come: put parentheses. Or say \
-        with --dialect whose reading is meant.
+        In Spot, `&` binds tighter than `|`, both bind tighter than `->`, and chains of `->` and `U` group to the right. \
+        In SPIN they all bind alike and group to the left, except that `U` and `V` bind tighter. Add parentheses, or \
+        choose a reading with --dialect. Also, F, G and X at the start of a word are operators: `Final` is `F inal`. Put \
+        such a name in double quotes.
         """, example: "a || b && c\n# Spot: a || (b && c)    SPIN: (a || b) && c")
     case .badTable:
       Explanation(
@@ -71,7 +71,7 @@ public enum LogicFinding: String, FindingCode {
       Explanation(
         "The formula is too large to be read",
         """
-        A formula may be 1 MiB of text, with parentheses 256 deep and 1,000 operators within each other. One that judges \
+        A formula may be 1 MiB of text, with parentheses 256 deep and 1,000 operators within each other. One that monitors \
         runs may have 256 propositions, 64 parts within a query, and 4,096 expansions of definitions.
         """,
         example: "((((((((…))))))))")

@@ -13,51 +13,59 @@ public struct Word: Hashable, Sendable {
   /// How many letters it is written with.
   public var count: Int { prefix.count + cycle.count }
 
-  /// Reads letters, joined by `.`; a letter is propositions, joined by `+`, or `-` where none holds. A name with such
-  /// signs in it stands between quotes.
+  /// Reads letters, joined by `.`. A letter is propositions, joined by `+`, or `-` where none holds. A name that is no
+  /// identifier stands in quotes, so that other notations such as `a&!b` are refused and not taken for names.
   ///
+  /// - Parameters:
+  ///   - text: The letters.
+  ///   - names: The propositions of a formula. One such as `proc.cs` is refused without quotes, and not split.
   /// - Returns: The letters, or nil if the text is not of that form.
-  public static func letters(_ text: String) -> [[String]]? {
+  public static func letters(_ text: String, among names: [String] = []) -> [[String]]? {
     if text.isEmpty { return [] }
-    var letters: [[String]] = [[]]
-    var rest = Substring(text).utf8
-    while true {
-      if rest.first == quote {
-        rest.removeFirst()
-        guard let name = split(&rest, before: [quote]), !name.isEmpty, rest.popFirst() == quote
-        else { return nil }
-        letters[letters.count - 1].append(name)
-      } else {
-        guard let name = split(&rest, before: Array(".+".utf8)), !name.isEmpty else { return nil }
-        let isAlone = letters[letters.count - 1].isEmpty && rest.first != UInt8(ascii: "+")
-        if name == "-", !isAlone { return nil }
-        if name != "-" { letters[letters.count - 1].append(name) }
-      }
-      switch rest.popFirst() {
-      case nil: return letters
-      case UInt8(ascii: "."): letters.append([])
-      case UInt8(ascii: "+"): continue
-      default: return nil
-      }
+    let (dot, plus) = (UInt8(ascii: "."), UInt8(ascii: "+"))
+    // With one more dot, a separator follows every name.
+    let bytes = Array(text.utf8) + [dot]
+    let split = names.filter { $0.contains(".") || $0.contains("+") }.flatMap {
+      [$0 + ".", $0 + "+"]
     }
+    var (letters, letter, place) = ([[String]](), [String](), 0)
+    while place < bytes.count {
+      if let name = Lexer.quoted(in: bytes, at: &place) {
+        letter.append(name)
+      } else if letter.isEmpty, bytes[place...].starts(with: "-.".utf8) {
+        place += 1
+      } else {
+        let rest = bytes[place...]
+        let name = String(decoding: rest.prefix { $0 != dot && $0 != plus }, as: UTF8.self)
+        guard isPlain(name), !split.contains(where: { rest.starts(with: $0.utf8) }) else {
+          return nil
+        }
+        letter.append(name)
+        place += name.utf8.count
+      }
+      if bytes[place] == dot {
+        letters.append(letter)
+        letter = []
+      } else if bytes[place] != plus {
+        return nil
+      }
+      place += 1
+    }
+    return letters
   }
 
-  private static let quote = UInt8(ascii: "\"")
-
-  /// Takes what stands before some signs, or all.
-  private static func split(_ text: inout Substring.UTF8View, before signs: [UInt8]) -> String? {
-    let end = text.firstIndex(where: signs.contains) ?? text.endIndex
-    let head = text[..<end]
-    text = text[end...]
-    return String(head)
+  /// Whether a name needs no quotes: an identifier that is no constant.
+  private static func isPlain(_ name: String) -> Bool {
+    name.utf8.first.map(Lexer.isLetter) == true && Bool(name.lowercased()) == nil
+      && name.utf8.allSatisfy { Lexer.isLetter($0) || Lexer.isDigit($0) }
   }
 
-  /// Letters as ``letters(_:)`` reads them.
+  /// Letters as ``letters(_:among:)`` reads them.
   public static func text(_ letters: [[String]]) -> String {
     letters.map { $0.isEmpty ? "-" : $0.map(shown).joined(separator: "+") }.joined(separator: ".")
   }
 
   private static func shown(_ name: String) -> String {
-    name == "-" || name.utf8.contains(where: Array(".+".utf8).contains) ? "\"\(name)\"" : name
+    isPlain(name) ? name : Automaton.quoted(name)
   }
 }

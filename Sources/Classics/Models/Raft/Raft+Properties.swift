@@ -11,7 +11,7 @@ extension Raft {
     ]
   }
 
-  /// What is said of it.
+  /// Its properties.
   public var properties: [ModelProperty] {
     [
       ModelProperty(

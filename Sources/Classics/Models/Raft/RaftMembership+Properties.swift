@@ -7,7 +7,7 @@ extension RaftMembership {
     ["oneLeader", "logsMatch", "leadersComplete", "committedAgree", "changed"]
   }
 
-  /// What is said of it.
+  /// Its properties.
   public var properties: [ModelProperty] {
     [
       ModelProperty(

@@ -1,0 +1,41 @@
+/// Compares what the header claims with the body. Other tools trust these claims, and would read another automaton.
+extension HOAReader {
+  /// Where the body puts its labels and marks.
+  struct Usage {
+    var (stateLabels, edgeLabels, implicitLabels) = (false, false, false)
+    var (stateMarks, edgeMarks) = (false, false)
+  }
+
+  func checkClaims(of automaton: inout Automaton, starts: Int) throws(Stop) {
+    func check(_ name: String, _ holds: @autoclosure () -> Bool) throws(Stop) {
+      guard let claim = claims.first(where: { $0.kind == .word(name) }), !holds() else { return }
+      if automaton.diagrams.isExhausted { throw labelsTooLarge() }
+      throw bad("the body contradicts the property '\(name)'", at: claim.range)
+    }
+    try check("state-labels", !usage.edgeLabels && !usage.implicitLabels)
+    try check("trans-labels", !usage.stateLabels)
+    try check("implicit-labels", !usage.stateLabels && !usage.edgeLabels)
+    try check("explicit-labels", !usage.implicitLabels)
+    try check("state-acc", !usage.edgeMarks)
+    try check("trans-acc", !usage.stateMarks)
+    try check("deterministic", starts <= 1 && automaton.isDeterministic())
+    try check("complete", starts == 0 || automaton.isComplete())
+  }
+
+  /// - Parameter sets: The mark of each acceptance set; 0 if the condition does not ask for it.
+  func checkAcceptanceName(_ sets: [UInt64]) throws(Stop) {
+    guard let first = acceptanceName.first, case .word(let name) = first.kind else { return }
+    let (asked, parameter) = (sets.count { $0 != 0 }, acceptanceName.last?.kind)
+    let fits =
+      switch name {
+      case "all": asked == 0
+      case "Buchi": asked == 1
+      case "generalized-Buchi": parameter == .number(asked)
+      case "Streett": parameter == .number(0) && asked == 0
+      // These need Fin or f, which were refused before.
+      case "none", "co-Buchi", "generalized-co-Buchi", "Rabin", "generalized-Rabin": false
+      default: true
+      }
+    if !fits { throw bad("'Acceptance:' contradicts the name '\(name)'", at: first.range) }
+  }
+}
