@@ -9,3 +9,22 @@ func nocturne(_ words: [String]) -> Answer {
   let exit = Command.main(words, console: console)
   return (exit, console.output, console.errors)
 }
+
+extension TemporaryFolder {
+  /// Writes a file into the folder, and gives its path.
+  func file(_ name: String, _ text: String) throws -> String {
+    try AtomicFile.write(text, to: Path.join(path, name))
+    return Path.join(path, name)
+  }
+
+  /// Runs a scenario of the ledger, given without its name and system.
+  func run(_ scenario: String, _ options: String...) throws -> Answer {
+    let file = try file("trial.yaml", "name: trial\nsystem: nocturne\n" + scenario)
+    return nocturne(["run", file] + options + (options.contains("--out") ? [] : ["--out", path]))
+  }
+}
+
+/// The text of a file.
+func fileText(_ path: String) throws -> String {
+  String(decoding: try FileSystem.content(of: path), as: UTF8.self)
+}

@@ -18,6 +18,7 @@ enum Samples {
     record.shapeDigest = String(digest(seed).prefix(32))
     record.events = 12 * requests
     record.virtualUs = 100_000 * requests
+    record.activeUs = record.virtualUs
     record.longestQueue = 3
     record.properties = [
       PropertyRecord(name: "S1", tla: "EventLedger!S1", judgement: Judgement(.holds)),

@@ -1,0 +1,165 @@
+import Testing
+
+@testable import Commands
+@testable import Reporting
+
+@Suite("Reports, shards and the index")
+struct ReportTests {
+  private static let lively = """
+    clients: {lanes: 64, load: {rate: 20/s, commands: 40}}
+    links: {default: {delay: {uniform: [5 ms, 15 ms]}}}
+
+    """
+
+  private func value(_ path: some StringProtocol, in json: String) -> UInt64? {
+    path.split(separator: "/").reduce(JSONReader.value(of: Array(json.utf8))) { value, key in
+      Int(key).map { value?.elements?[$0] } ?? value?[String(key)]
+    }?.number
+  }
+
+  @Test("The page has its sections in order, and its figures are those of result.json")
+  func page() throws {
+    let folder = try TemporaryFolder()
+    let partition =
+      "partitions: [{from: 500 ms, until: 1 s, sides: [[replicas 0..1], [replicas 2..3]]}]\nabout: <b>&"
+    _ = try folder.run(Self.lively + partition, "--seeds", "1..4", "--report")
+    let place = folder.path + "/trial/repaired/default/1-4/"
+    let (html, json) = (try fileText(place + "report.html"), try fileText(place + "result.json"))
+    let sections = html.matches(of: /<section id='(\w+)'/).map { String($0.1) }
+    #expect(
+      sections == ["answer", "latency", "throughput", "faults", "verdicts", "diagram", "again"])
+    let figures = html.matches(of: /data-json='([^']+)'>([^<]+)/)
+    #expect(figures.count > 40)
+    for figure in figures {
+      #expect(value(figure.1, in: json) == UInt64(figure.2.filter(\.isNumber)), "\(figure.1)")
+    }
+    for part in ["&lt;b&gt;&amp;", "class='band'", "class='dropped'", "recoveryUs", "intervalsUs"] {
+      #expect(html.contains(part), "\(part)")
+    }
+  }
+
+  @Test("A pause shows in the latency from the due time, and not in the time that consensus takes")
+  func pause() throws {
+    let scenario = """
+      clients: {lanes: 64, load: {rate: 1/s, commands: 3}}
+      links: {default: {delay: 1 ms}}
+      pauses: [{node: replicas, at: 900 ms, until: 1300 ms}]
+      """
+    let json = try TemporaryFolder().run(scenario, "--json").output
+    // Three writes to the log and three hops decide; the ledger's write and two more hops make it final.
+    let expected: [(String, UInt64)] = [
+      ("latencyUs/consensus/max", 9_000), ("latencyUs/final/min", 112_000),
+      ("latencyUs/final/max", 411_000),
+      ("faultWindows/0/recoveryUs", 111_000), ("phasesUs/0/value", 302_000),
+      ("phasesUs/4/value", 300_000),
+    ]
+    for (path, number) in expected {
+      #expect(value("cases/0/" + path, in: json) == number, "\(path)")
+    }
+  }
+
+  @Test("Sixteen shards, merged, are one run byte for byte; a missing one is named")
+  func shards() throws {
+    let folder = try TemporaryFolder()
+    let (one, parts, merged) = (
+      folder.path + "/one", folder.path + "/parts", folder.path + "/merged"
+    )
+    let scenario = """
+      clients: {lanes: 8, load: {rate: 20/s, commands: 4}}
+      links: {default: {delay: {uniform: [5 ms, 15 ms]}, loss: 5 %}}
+      crashes: [{node: replica 1, at: 50 ms, restart: 90 ms}]
+      sweep: {mutant: [none, showBeforeDurable]}
+      seeds: 1..20
+      """
+    let whole = try folder.run(scenario, "--json", "--report", "--out", one)
+    for shard in 1...16 {
+      if shard == 16 { #expect(nocturne(["merge", parts]).errors.contains("are missing: 16")) }
+      _ = try folder.run(scenario, "--shard", "\(shard)/16", "--out", parts)
+    }
+    let answer = nocturne(["merge", parts, parts, "--json", "--report", "--out", merged])
+    #expect(whole.exit == .unmet && answer.exit == .unmet)
+    #expect(answer.output == whole.output)
+    #expect(
+      try Subprocess(executable: "/usr/bin/diff", arguments: ["-r", one, merged]).run().exitCode
+        == 0)
+    _ = try folder.file("trial.yaml", "name: trial\nsystem: nocturne")
+    #expect(nocturne(["merge", parts, "--out", merged]).exit == .badInput)
+  }
+
+  @Test("Slower stores are called slower, with exit code 1")
+  func compare() throws {
+    let folder = try TemporaryFolder()
+    let (old, new) = (folder.path + "/old", folder.path + "/new")
+    _ = try folder.run(Self.lively, "--seeds", "1..10", "--out", old)
+    _ = try folder.run(
+      Self.lively + "stores: {ledger: {delay: 108.5 ms}}", "--seeds", "1..10", "--out", new)
+    for (subject, baseline, words, exit) in [
+      (new, old, "slower", ExitCode.unmet), (old, new, "faster", .met),
+      (old, old, "no difference", .met),
+    ] {
+      let answer = nocturne(["report", subject, "--compare", baseline])
+      #expect(answer.output.hasPrefix(words) && answer.exit == exit, "\(answer)")
+    }
+  }
+
+  @Test("A changed result is refused, and somebody's file is not replaced")
+  func refusals() throws {
+    let folder = try TemporaryFolder()
+    _ = try folder.run(Self.lively)
+    let (mine, page) = (try folder.file("mine.html", "mine"), folder.path + "/page.html")
+    let exits = [mine, page, page].map { nocturne(["report", folder.path, "--out", $0]).exit }
+    #expect(exits == [.inputOutput, .met, .met])
+    _ = try folder.file("trial/repaired/default/1/record.bin", "nocturne record 1\n")
+    let exit = nocturne(["report", folder.path, "--format", "csv"]).exit
+    #expect(exit == .badInput)
+  }
+
+  @Test("The index follows the folders, survives damage, and only reads")
+  func index() throws {
+    let folder = try TemporaryFolder()
+    let root = folder.path
+    func query(_ sql: String) -> Answer { nocturne(["results", "query", sql, "--out", root]) }
+    for count in [1, 2] {
+      _ = try folder.run("clients: {load: {commands: \(count)}}")
+      #expect(query("SELECT completed FROM results").output == "completed\n\(count)\n")
+    }
+    _ = nocturne(["check", "two-phase-commit", "--variant", "hasty", "--out", root])
+    _ = try folder.file("index.sqlite", String(repeating: "damage", count: 1_000))
+    #expect(nocturne(["results", "list", "--out", root]).output.contains("Consistent"))
+    #expect(query("DELETE FROM folders").exit == .badInput)
+    try FileSystem.remove(root + "/trial")
+    #expect(query("SELECT kind FROM results").output == "kind\ncheck\n")
+  }
+
+  @Test("A table of one's own gives links their delays, and its mistakes have their lines")
+  func regions() throws {
+    let folder = try TemporaryFolder()
+    let scenario = """
+      regions: {replicas: east, clients: west, table: trips.csv, jitter: false}
+      clients: {load: {commands: 1}}
+      expect: {west.max: 186 ms}
+      """
+    _ = try folder.file("trips.csv", "from,to,rtt_p50_ms,rtt_p90_ms\r\neast,west,80,90\r\n")
+    let good = try folder.run(scenario)
+    #expect(good.exit == .met, "\(good)")
+    _ = try folder.file("trips.csv", "east,west,80,90\neast,east,2\n")
+    let bad = try folder.run(scenario)
+    #expect(bad.errors.contains("trips.csv:2:1: error"), "\(bad)")
+  }
+
+  @Test(
+    "A streamed trace is the one that a folder of results holds",
+    arguments: [TraceForm.perfetto, .shiviz])
+  func traces(form: TraceForm) throws {
+    let folder = try TemporaryFolder()
+    _ = try folder.run(
+      "n: 7\nclients: {load: {commands: 27}}\ncosts: {verify.c: 1 ms}\ncrypto: ideal", "--trace",
+      form.rawValue)
+    let place = folder.path + "/trial/repaired/default/1/"
+    let isSame =
+      try nocturne(["replay", place, "--trace", form.rawValue]).output
+      == fileText(place + form.fileName)
+    #expect(isSame)
+    #expect(try value("cases/0/events", in: fileText(place + "result.json")) ?? 0 > 4_096)
+  }
+}

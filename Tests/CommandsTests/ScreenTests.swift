@@ -1,0 +1,143 @@
+import NocturneKit
+import Testing
+
+@testable import Commands
+
+@Suite("One screen")
+struct ScreenTests {
+  @Test(
+    "A run answers on 40 lines",
+    arguments: ["noc-partition-heal", "noc-quorum-fork", "noc-write-pbft-sweep"])
+  func height(name: String) {
+    #expect(nocturne(["run", name]).output.count { $0 == "\n" } <= 40)
+  }
+
+  @Test("Of a hundred cases, the one that fails is on the screen")
+  func manyCases() throws {
+    let counts = (1...100).map { "\($0)" }.joined(separator: ", ")
+    let answer = try TemporaryFolder().run(
+      "let: {k: 1}\nsweep: {k: [\(counts)]}\nclients: {count: 0}\nexpect: {completed: below 100 - $k}"
+    )
+    #expect(answer.output.count { $0 == "\n" } <= 40)
+    #expect(answer.output.contains("k=100  NO"), "\(answer)")
+  }
+
+  @Test("A fork is named in the first five lines, and drawn")
+  func fork() {
+    let sentence =
+      "Agreement is violated, as expected: replicas 1 and 3 decided different batches for slot 1."
+    let head = nocturne(["run", "noc-quorum-fork"]).output.split(
+      separator: "\n", omittingEmptySubsequences: false
+    ).prefix(5)
+    #expect(head.contains(sentence[...]))
+    let svg = nocturne(["replay", "noc-quorum-fork", "--trace", "svg"]).output
+    #expect(svg.ranges(of: "class='violation'").count == 2)
+  }
+
+  private static let busy =
+    "duration: 1 s\nclients: {lanes: 200, load: {rate: 100/s, commands: 100}}\n"
+  private static let few = "clients: {load: {commands: 2}}\n"
+
+  @Test(
+    "It says what limits a run, why messages are dropped, and why requests are refused",
+    arguments: [
+      (busy, "the offered load"), (busy + "costs: {verify.p: 5 ms}", "its cores: replica 0"),
+      (busy + "links: {default: {bandwidth: 20 kB/s}}", "its links: "),
+      (busy + "parameters: {window: 1, checkpoint: 1, batch: 1}", "its window: full at replica 0"),
+      ("clients: {load: {rate: 100/s, commands: 20}}", "all lanes of client 0"),
+      (few + "partitions: [{from: 0 s, sides: [[replica 3], [replicas 0..2]]}]", "by partition"),
+      (few + "links: {default: {loss: 10 %}}", "by loss"),
+      (few + "crashes: [{node: replica 3, at: 1 ms}]", "by crash"),
+      (few + "crashes: [{node: replica 3, at: 500 ms}]", "2 (replica 2), 1 (replica 3)"),
+      (
+        "clients: {load: {rate: 1000/s, commands: 20}}\nparameters: {perLane: 8}\nlinks: {default: {delay: {uniform: [1 ms, 50 ms]}}}",
+        "OUT_OF_ORDER"
+      ),
+    ])
+  func reasons(scenario: String, words: String) throws {
+    let answer = try TemporaryFolder().run(scenario, "--crypto", "ideal")
+    #expect(answer.output.contains(words), "\(answer)")
+  }
+
+  @Test(
+    "The last requests of an endless load are pending, unless they never complete",
+    arguments: ["{model: closed}", "{model: closed, think: 3 ms, outstanding: 3}", "{rate: 50/s}"])
+  func endless(load: String) throws {
+    let scenario = "duration: 2 s\nclients: {lanes: 16, load: \(load)}\n"
+    let folder = try TemporaryFolder()
+    let healthy = try folder.run(scenario, "--quiet").output
+    let stuck = try folder.run(
+      scenario + "crashes: [{node: replicas 0..1, at: 1950 ms}]", "--quiet"
+    ).output
+    #expect(healthy.contains("verdict: L1 presumably-holds"))
+    #expect(stuck.contains("verdict: L1 presumably-violated"))
+  }
+
+  @Test("A sweep has ideal signatures unless somebody chose, and its replay line says so")
+  func idealSweeps() throws {
+    let folder = try TemporaryFolder()
+    let usual = try folder.run(Self.few, "--seeds", "1..2").output
+    let chosen = try folder.run(Self.few + "crypto: memo", "--seeds", "1..2").output
+    #expect(
+      usual.contains("seed 1 gives the same verdicts with real ones")
+        && usual.contains("--crypto ideal"))
+    #expect(chosen.contains("real (Ed25519)"))
+  }
+
+  @Test("A node that traps in one seed of fifty leaves 49 results, and is named")
+  func trap() throws {
+    let folder = try TemporaryFolder()
+    let file = try folder.file("fragile.yaml", "name: fragile\nsystem: fragile\nseeds: 1..50\n")
+    let console = CapturedConsole()
+    #expect(
+      Command.main(["run", file, "--out", folder.path], console: console, systems: [Fragile.entry])
+        == .unmet)
+    let sentence = "replica 1 trapped at step 5 of seed 17, on the input: unused from replica 0"
+    for words in [sentence, "49 ran to the end, 1 trapped", "--seed 17"] {
+      #expect(console.output.contains(words))
+    }
+    #expect(
+      Command.main(["replay", file, "--seed", "17"], console: console, systems: [Fragile.entry])
+        == .unmet)
+    #expect(console.errors.contains(sentence))
+  }
+
+  @Test(
+    "The template forks under 'check' only in its broken case", arguments: ["correct", "broken"])
+  func template(name: String) {
+    let answer = nocturne(["check", "signed-vote", "--case", name])
+    #expect(
+      answer.output.contains("verdict: Agreement \(name == "broken" ? "violated" : "holds")"),
+      "\(answer)")
+  }
+}
+
+/// A system whose counter overflows with the keys of seed 17.
+enum Fragile: System {
+  typealias Message = Unused
+
+  @Canonical @Labelled @Facts
+  enum Fact: Facts {
+    case counted(total: UInt8)
+  }
+
+  @Canonical
+  struct Counter: Forging {
+    var total: UInt8
+
+    mutating func step(_ input: Input<Fragile>, _ context: inout Context<Fragile>) {
+      if case .received = input {
+        total += 1
+      } else if context.me.index == 0 {
+        context.send(Unused(), to: NodeID(1))
+      }
+    }
+  }
+
+  static let entry = SystemEntry(replicated: "fragile", about: "Overflows") { _, keys in
+    let unlucky = Cryptographer(mode: .ideal, seed: 17)
+    return Counter(
+      total: keys[0] == unlucky.publicKey(of: unlucky.makeKey(role: "replica", index: 0)) ? .max : 0
+    )
+  }
+}

@@ -1,0 +1,70 @@
+import Determinism
+import Outcomes
+import Testing
+
+@testable import Reporting
+
+@Suite("Statistics")
+struct StatisticsTests {
+  /// Of a thousand comparisons, those with an answer. Each side has noise of its own.
+  private func count(
+    _ answer: Comparison.Answer, slowdown: UInt64, noise: UInt64, seeds: UInt64 = 10,
+    threshold: Int = 2
+  ) -> Int {
+    var stream = RandomStream(seed: 1, name: "latencies", index: 0)
+    func samples(_ percent: UInt64) -> [SeedSample] {
+      (1...seeds).map {
+        SeedSample(
+          seed: $0, p50: (1_000 + stream.below(10 * noise)) * percent,
+          p99: (2_000 + stream.below(40 * noise)) * percent)
+      }
+    }
+    return (0..<1_000).count { _ in
+      Comparison([("", samples(100 + slowdown), samples(100))], percent: threshold).answer == answer
+    }
+  }
+
+  @Test("A slowdown of 5 % is found with ten seeds, and not claimed with five")
+  func power() {
+    #expect(count(.slower, slowdown: 5, noise: 5) >= 990)
+    #expect(count(.tooFewSeeds, slowdown: 5, noise: 5, seeds: 5) == 1_000)
+  }
+
+  @Test("No change is called slower in 5 % at most, even with much noise and no threshold")
+  func falseAlarms() {
+    #expect(count(.slower, slowdown: 0, noise: 40, threshold: 0) <= 50)
+  }
+
+  @Test("Fisher's example of Darwin's plants has his p-value, 5.267 %")
+  func darwin() {
+    let differences = [49, -67, 8, 16, 6, 23, 28, 41, 14, 29, 56, 24, 75, 60, -48]
+    let p = PairedTest(differences.map { (UInt64(100 + $0), 100) }).p
+    #expect((48_000...57_000).contains(p))
+  }
+
+  @Test("About 95 of 100 intervals hold the true median")
+  func coverage() {
+    var stream = RandomStream(seed: 1, name: "latencies", index: 0)
+    let hits = (0..<200).count { _ in
+      var fold = CaseFold(name: "", parameters: [], expectations: CaseExpectations())
+      // All requests of a seed are shifted alike, so they are far from independent.
+      for seed in 1...10 as ClosedRange<UInt64> {
+        fold.add(Samples.record(seed: seed, requests: 101, visible: stream.below(101), step: 2))
+      }
+      return fold.report { _ in "" }.interval(ofPercentile: 0)?.contains(150) == true
+    }
+    #expect((180...198).contains(hits))
+  }
+
+  @Test("A report comes back from its bytes")
+  func bytes() throws {
+    let isSame = try RunReport(canonicalBytes: Samples.sweep.canonicalBytes) == Samples.sweep
+    #expect(isSame)
+  }
+
+  @Test("Exports are as on record", arguments: [Export.markdown, .junit, .hlog])
+  func exports(form: Export) throws {
+    try expectGolden(
+      form.text(form == .hlog ? Samples.happy : Samples.sweep), "export.\(form.rawValue)")
+  }
+}
