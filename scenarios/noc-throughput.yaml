@@ -1,0 +1,24 @@
+name: noc-throughput
+about: >-
+  The offered load rises in steps until the cluster saturates. Each replica has one core, and a signature takes it
+  half a millisecond to verify. More replicas mean more votes to verify, so the knee comes earlier.
+system: nocturne
+
+let: {rate: 10/s}
+sweep:
+  n: [4, 7, 16, 64]
+  rate: [20/s, 50/s, 100/s, 200/s, 400/s, 800/s]
+
+# Two seconds of load, and then time to finish.
+clients: {lanes: 2000, payload: 0 B, load: {pattern: poisson, rate: $rate, rest: 58 s}}
+duration: 60 s
+links:
+  default: {delay: 1 ms}
+stores: {wal: {delay: 1 ms}, ledger: {delay: 2 ms}}
+costs: {verify.cmd: 500 us, verify.pp: 500 us, verify.p: 500 us, verify.c: 500 us, verify.ck: 500 us}
+# A small window makes batches fill. Timeouts are long, because this is about queues and not about view changes.
+parameters: {window: 2, checkpoint: 1, batch: 32, retry: 30 s, resend: 30 s, resendLimit: 30 s, requestTimeout: 30 s}
+crypto: ideal
+properties: [Agreement, L1]
+
+expect: {Agreement: holds, L1: holds, censored: 0}
