@@ -1,17 +1,16 @@
 name: all-faults
 about: >-
-  Every kind of fault at once, against every property. Which faults a run has, when, where and how
-  strong, is drawn from its seed. At most f replicas lie or have stores that lie; the others may
-  crash, pause, be cut off and lose messages, all of them. After four seconds a quorum of correct
-  replicas heals with the clients, all else stays broken for ever, and every command must come
-  through.
+  Every kind of fault at once, against every property. The seed decides which faults a run has, when, where and how
+  strong. At most f replicas are Byzantine or have lying stores. All others may crash, pause, be partitioned and lose
+  messages. After four seconds a quorum of correct replicas and the clients stabilise. Everything else stays broken,
+  and every command must complete.
 system: nocturne
 n: 4
 f: 1
 crypto: ideal
 
 let:
-  # The replicas that may lie.
+  # The replicas that may be Byzantine.
   bad: replica 0
 
 clients:
@@ -73,7 +72,7 @@ parameters:
   requestTimeout: 200 ms
   viewTimeout: 300 ms
   timeoutLimit: 1200 ms
-  # Long beside what the clocks below are off, and short beside the run.
+  # Much longer than the clock skews below, and much shorter than the run.
   summary: 4 s
   lag: 4
   subscribers: 1
@@ -215,7 +214,7 @@ draw:
   # So short that nothing is decided within it, until it has doubled.
   parameters.requestTimeout: {chance: 20 %, between: [10 ms, 200 ms]}
   parameters.viewTimeout: {chance: 20 %, between: [20 ms, 300 ms]}
-  # So late that what doubles without a limit has become far too long.
+  # So late that a timeout that doubles without a limit has become far too long.
   liveness.after: {chance: 35 %, oneOf: [13 s, 14 s]}
 
 canary:
@@ -227,7 +226,7 @@ cases:
   - name: n7
     set: {n: 7, f: 2, draw.bad.count: [1, 2]}
 
-# What the faults of one run do not bring about cannot be judged in it; over many seeds all must hold.
+# One run may not exercise every property; over many seeds all must hold.
 expect:
   S1: holds
   S2: holds

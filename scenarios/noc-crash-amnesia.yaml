@@ -1,9 +1,9 @@
 name: noc-crash-amnesia
 about: >-
-  What the log of votes is for. The primary lies: it proposes one batch to replicas 1 and 2 and another
-  to replica 3, and later tells each side the other tale too. Replica 2 votes for the first batch, which
-  is decided, crashes before anything but its log is durable, and comes back. A replica that has
-  forgotten its votes then helps to decide the second batch for the same slot; one with a log does not.
+  Why replicas log their votes. The primary equivocates: it proposes one batch to replicas 1 and 2 and another to
+  replica 3, and later sends each side the other batch too. Replica 2 votes for the first batch, which is decided. It
+  crashes when only its log is durable, and restarts. Without the log it then helps to decide the second batch for the
+  same slot; with the log it does not.
 system: nocturne
 n: 4
 f: 1

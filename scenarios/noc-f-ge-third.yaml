@@ -1,9 +1,9 @@
 name: noc-f-ge-third
 about: >-
-  The boundary: how many liars the ledger bears. An equivocating primary and its fellows vote for
-  whatever each correct replica has accepted, and sign what they please with keys of their own. Up to
-  f of n = 3f + 1 they come to nothing, whatever the network does; one more, or quorums that meet in a
-  liar only, and two correct replicas decide different batches for one slot.
+  How many Byzantine replicas the ledger tolerates. An equivocating primary and its colluders vote for whatever each
+  correct replica has accepted, and sign anything with their own keys. Up to f of n = 3f + 1 do no harm, whatever the
+  network does. With one more, or with quorums that share only a Byzantine replica, two correct replicas decide
+  different batches for one slot.
 system: nocturne
 n: 4
 f: 1

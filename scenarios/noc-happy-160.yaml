@@ -1,7 +1,7 @@
 name: noc-happy-160
 about: >-
   The headline write path: one client, one gateway, nothing replicated. 25 ms to the gateway,
-  100 ms into its ledger, 0.064 ms for the one signature that is priced, 10 ms of fan-out and
+  100 ms into its ledger, 0.064 ms for the one signature that has a cost, 10 ms of fan-out and
   25 ms back make 160.064 ms.
 system: nocturne
 n: 1

@@ -1,10 +1,9 @@
 name: noc-mutants-views
 about: >-
-  The mutants of views and of transfers: each case names the mutant, and the property that catches it. What a
-  broken guard breaks besides is named too; all else must hold. Links take 10 ms, so that each phase has its own
-  instant, and a cut of a few milliseconds takes the votes of one phase: request 10 ms, PREPREPARE 20 ms, PREPARE
-  30 ms, COMMIT 40 ms. Nothing is said again for long; at 60 ms all replicas hear of the request, and at 560 ms
-  their patience ends.
+  Mutants of view change and state transfer. Each case names the mutant, the property that catches it, and any others
+  that it breaks; all else must hold. Links take 10 ms, so each phase has its own instant: request 10 ms, PREPREPARE
+  20 ms, PREPARE 30 ms, COMMIT 40 ms. A partition of a few milliseconds thus drops the votes of one phase. Resends
+  come late. At 60 ms all replicas receive the request, and at 560 ms they time out.
 system: nocturne
 n: 4
 f: 1
@@ -89,9 +88,9 @@ cases:
       MonotoneFinality: [holds, violated]
       L1: [holds, presumably-violated]
 
-  # The PREPAREs of view 0 and the first VIEWCHANGEs are lost; both are said again 600 ms later, the PREPAREs by
-  # those only who still vote in view 0. They make replicas 0, 2 and 3 commit; replica 3 alone hears of it and
-  # decides. The VIEWCHANGEs, which tell of nothing, begin view 1 at the same time. Replica 1 has no part in view 0.
+  # The PREPAREs of view 0 and the first VIEWCHANGEs are lost. Both are resent 600 ms later, the PREPAREs only by
+  # replicas that still vote in view 0. Replicas 0, 2 and 3 then commit, and only replica 3 decides. At the same time
+  # the VIEWCHANGEs, which carry no certificate, begin view 1. Replica 1 has no part in view 0.
   - name: votesInOldView
     set:
       mutant: votesInOldView
@@ -111,7 +110,7 @@ cases:
       MonotoneFinality: [holds, violated]
       L1: [holds, presumably-violated]
 
-  # The primary is dead, view 1 begins; then a replica boots again.
+  # The primary is dead, view 1 begins; then a replica restarts.
   - name: forgetsViewOnRestart
     set:
       mutant: forgetsViewOnRestart
@@ -120,8 +119,8 @@ cases:
         - {node: replica 2, at: 1 s, restart: 2 s}
     expect: {ViewMonotone: violated}
 
-  # From here on somebody lies. The primary proposes two batches, and later tells each side of the other one. Replica
-  # 3, which is slow to hear of it and deaf to the first votes, takes the second batch for the first.
+  # From here on one replica is Byzantine. The primary equivocates, and later sends each side the other batch. Replica 3
+  # gets it late, misses the first votes, and mistakes the second batch for the first.
   - name: acceptsTwoDigests
     set:
       mutant: acceptsTwoDigests
@@ -140,8 +139,8 @@ cases:
       Durability: [holds, violated]
       L1: [holds, presumably-violated]
 
-  # Replica 1 lies. It helps replica 3 to decide, which is cut off then, and begins view 1 as if nothing were prepared:
-  # it leaves that out of its NEWVIEW, has too few VIEWCHANGEs or makes them up. Then it proposes another batch.
+  # Replica 1 is Byzantine. It helps replica 3 to decide, which is then cut off. It begins view 1 as if nothing were
+  # prepared: its NEWVIEW omits the batch, or has too few or forged VIEWCHANGEs. Then it proposes another batch.
   - name: newViewUnchecked
     set:
       mutant: newViewUnchecked
@@ -182,7 +181,7 @@ cases:
       Durability: [holds, vacuous, violated]
       L1: [holds, presumably-violated]
 
-  # Here replica 2 is not prepared, so that two VIEWCHANGEs may know of nothing.
+  # Here replica 2 is not prepared, so two VIEWCHANGEs may carry no certificate.
   - name: newViewBelowQuorum
     set:
       mutant: newViewBelowQuorum
@@ -204,7 +203,7 @@ cases:
       Durability: [holds, vacuous, violated]
       L1: [holds, presumably-violated]
 
-  # Replica 2 lies: it claims to be prepared for a batch that nobody knows but itself.
+  # Replica 2 is Byzantine: it claims to be prepared for a batch that only it knows.
   - name: preparedUnproved
     set:
       mutant: preparedUnproved
@@ -221,8 +220,8 @@ cases:
       Durability: [holds, vacuous, violated]
       L1: [holds, presumably-violated]
 
-  # Replica 3 lies, and hears first of what is proposed. Who takes its own proposal for the primary's can prove that
-  # to nobody: neither batch is decided, and no VIEWCHANGE is believed.
+  # Replica 3 is Byzantine, and receives proposals first. A replica that mistakes its proposal for the primary's cannot
+  # prove it to others: neither batch is decided, and no VIEWCHANGE is accepted.
   - name: acceptsAnyPrimary
     set:
       mutant: acceptsAnyPrimary
@@ -230,7 +229,7 @@ cases:
       byzantine: [{nodes: replica 3, behaviours: [usurp]}]
     expect: {L1: presumably-violated}
 
-  # Replica 3 misses more than a window, and asks a liar.
+  # Replica 3 misses more than a window, and asks a Byzantine node.
   - name: transferUnchecked
     set:
       mutant: transferUnchecked
@@ -279,14 +278,14 @@ cases:
     set: {mutant: noViewTimer, n: 7, f: 2, crashes: [{node: replicas 0..1, at: 0 ms}]}
     expect: {L1: presumably-violated}
 
-  # A message takes longer than a view's time.
+  # A message takes longer than a view's timeout.
   - name: noTimeoutDoubling
     set:
       mutant: noTimeoutDoubling
       links.among-replicas: {from: replicas, to: replicas, delay: 600 ms}
     expect: {L1: presumably-violated}
 
-  # NEWVIEW does not reach replica 3, without which there is no quorum. The others have much patience with view 1.
+  # NEWVIEW does not reach replica 3, which the quorum needs. The others have a long timeout in view 1.
   - name: neverTellsView
     set:
       mutant: neverTellsView

@@ -1,8 +1,7 @@
 name: noc-mutants
 about: >-
-  The ledger with one guard or one constant changed: each case names the mutant, and the
-  property that catches it. What a broken guard breaks besides is named too; all else must hold. The
-  setting of each is the smallest in which it shows.
+  The ledger with one guard or one constant changed. Each case names the mutant, the property that catches it, and any
+  others that it breaks; all else must hold. Each uses the smallest setting that shows the bug.
 system: nocturne
 n: 1
 f: 0
@@ -136,7 +135,7 @@ cases:
       links.requests: {from: clients, to: replicas, loss: 50 %}
     expect: {L1: presumably-violated}
 
-  # A cut that outlasts the longest wait; the core heals before it ends.
+  # A partition that outlasts the longest timeout; the core stabilises before it ends.
   - name: unboundedBackoff
     set:
       mutant: unboundedBackoff
@@ -145,7 +144,7 @@ cases:
       liveness: {after: 20 s, within: 5 s}
     expect: {L1t: violated, L1: [holds, presumably-violated]}
 
-  # A client that forgets in a crash what nobody has heard of yet.
+  # A client crashes, and forgets a request that no replica has received yet.
   - name: forgetsRequests
     set:
       mutant: forgetsRequests
@@ -163,12 +162,12 @@ cases:
       parameters: {resendLimit: 800 ms}
     expect: {ReceiptComplete: presumably-violated, L1: [holds, presumably-violated]}
 
-  # Four of seven decide, though two may lie.
+  # Four of seven decide, though two may be Byzantine.
   - name: majorityQuorum
     set: {mutant: majorityQuorum, n: 7, f: 2}
     expect: {QuorumIntersection: violated}
 
-  # Each replica judges by its own clock: no two reach the same state.
+  # Each replica executes by its own clock: no two reach the same state.
   - name: ownClock
     set: {mutant: ownClock, n: 4, f: 1, links.default.delay: {uniform: [1 ms, 9 ms]}}
     expect:
@@ -192,7 +191,7 @@ cases:
       S1: [holds, violated]
       Integrity: [holds, violated]
 
-  # A checkpoint, and then a boot.
+  # A checkpoint, and then a restart.
   - name: forgetsLedger
     set:
       mutant: forgetsLedger
@@ -228,8 +227,8 @@ cases:
       liveness: {core: replicas, after: 3 s, within: 5 s}
     expect: {LagBound: violated}
 
-  # From here on liars are needed to see it. The primary proposes two batches and commits to both; each
-  # side has a vote of everybody.
+  # From here on the bug needs Byzantine nodes. The primary proposes two batches and commits to both; each side has a
+  # vote from everybody.
   - name: skipVoteSignature
     set:
       mutant: skipVoteSignature
@@ -295,7 +294,7 @@ cases:
       MonotoneFinality: [holds, vacuous, violated]
       L1: [holds, presumably-violated]
 
-  # A backup tells the client of outcomes that no slot has, and is heard first.
+  # A backup sends the client made-up outcomes, which arrive first.
   - name: believeOneWord
     set:
       mutant: believeOneWord

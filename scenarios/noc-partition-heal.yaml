@@ -1,9 +1,8 @@
 name: noc-partition-heal
 about: >-
-  A cut of ten seconds through four replicas. Three against one: the three are a quorum and go on as
-  if nothing had happened, or, when the one is the primary, after a change of view. Two against two:
-  neither side decides, commands wait, and all of them come through once the cut is healed and a
-  change of view, which neither side could finish, is through. Nothing forks either way.
+  Four replicas are partitioned for ten seconds. Three against one: the three are a quorum and continue, after a view
+  change if the one is the primary. Two against two: neither side decides. All commands complete once the partition
+  heals and the pending view change finishes. Nothing forks either way.
 system: nocturne
 n: 4
 f: 1
@@ -27,11 +26,11 @@ cases:
   - name: three-against-one
     set: {partitions.0.sides: [[replicas 0..2], [replica 3]]}
     expect: {visible.max: at most 500 ms, final.max: at most 500 ms}
-  # A retry, the backups' patience, and the way: the cut is not waited for.
+  # A retry, the backups' timeout and the network delays: nobody waits for the partition to heal.
   - name: primary-against-three
     set: {partitions.0.sides: [[replica 0], [replicas 1..3]]}
     expect: {visible.max: at most 1.3 s, final.max: at most 1.3 s}
-  # The VIEWCHANGEs are said again within 8 s of the heal at the latest.
+  # The VIEWCHANGEs are resent at most 8 s after the partition heals.
   - name: two-against-two
     expect:
       {visible.min: at most 500 ms, visible.max: at least 9 s, final.max: at most 18.5 s}

@@ -1,10 +1,9 @@
 name: noc-pipeline
 about: >-
-  Every run of the pipeline, from requests to final outcomes: 'check' explores it with '--reduce por', most cases to the end
-  within a minute. In two
-  views one replica says nothing, or whatever it likes, or crashes at any moment and boots again. A client asks again once for
-  each command, or asks everybody at once; backups lose their patience once, and in the last view, whose primary is correct,
-  everybody waits. With a mutant the fewest steps to what it breaks are found, as far as so little can show it.
+  Every run of the pipeline, from requests to final outcomes. 'check --reduce por' finishes most cases within a
+  minute. Over two views, one replica is silent, or sends anything, or crashes at any moment and restarts. A client
+  retries each command once, or sends to all replicas at once. Backups time out once, and never in the last view,
+  whose primary is correct. With a mutant, the search finds the shortest violation within these bounds.
 system: nocturne
 n: 4
 f: 1
@@ -19,7 +18,7 @@ check:
   timers: {retry: 1, request: 1}
 
 cases:
-  # The primary says nothing: two clients ask at once, and get their outcomes in the second view.
+  # The primary is silent: two clients ask at once, and get their outcomes in the second view.
   - name: silent-primary
     set:
       clients.count: 2
@@ -30,7 +29,7 @@ cases:
     set:
       check.byzantine: {nodes: replica 0, closure: {types: [NACK]}}
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds, L1: holds}
-  # The primary says whatever it can construct of two requests, to whom and when it likes; nobody loses patience. With the
+  # The primary sends whatever it can construct from two requests, to anyone at any time; nobody times out. With the
   # mutant quorumOffByOne it forks the ledger in 8 steps.
   - name: lying-primary
     set:
@@ -46,7 +45,7 @@ cases:
       check.timers: 0
       check.byzantine: {nodes: replica 0, closure: {perTypeViewSlot: 2}}
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds}
-  # A backup says nothing, and all others have to vote: the view changes at any moment, or not at all.
+  # A backup is silent, so all others must vote. The view changes at any moment, or not at all.
   - name: silent-backup
     set:
       check.byzantine: {nodes: replica 3, closure: {perTypeViewSlot: 0}}
@@ -65,7 +64,7 @@ cases:
       parameters.askAll: true
       check.timers: {request: 1}
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds, L1: holds}
-  # Two commands at once in one lane, and somebody who subscribes to what comes of them: neither is to be overtaken.
+  # Two commands at once in one lane, and a subscriber to their outcomes: both must stay in order.
   - name: two-at-once
     set:
       clients.load: {model: closed, outstanding: 2, commands: 2}
@@ -82,8 +81,8 @@ cases:
       check.timers: 0
       byzantine: [{nodes: replica 3, behaviours: [usurp, {kind: silent, to: [replica 0, replica 2, client 0]}]}]
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds, L1: holds}
-  # A backup says whatever it can construct, and states of checkpoints too: the other three decide all the same. Whom it helps
-  # on votes no more, so that another one is left behind: 'heals' lets that one ask for what it lacks.
+  # A backup sends whatever it can construct, including checkpoint states; the other three still decide. A replica that
+  # it helps ahead stops voting, so another is left behind. 'heals' lets that one ask for what it lacks.
   - name: lying-backup
     set:
       parameters: {window: 2, checkpoint: 1}
@@ -100,8 +99,8 @@ cases:
       check.heals: true
       check.byzantine: {nodes: replica 3, closure: {perTypeViewSlot: 2}}
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds, L1: holds}
-  # In one view again, with two commands: a proof of the second slot may be shown for the first, and a false state for a true
-  # one. What comes in the end is left to the next case.
+  # One view, two commands: the second slot's proof may be sent for the first, and a false state for a true one. The
+  # next case checks liveness.
   - name: checkpoints
     set:
       clients.load.commands: 2
@@ -110,7 +109,7 @@ cases:
       check.timers: 0
       check.byzantine: {nodes: replica 3, closure: {perTypeViewSlot: 2}}
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds, S4: holds}
-  # And once more without checkpoints, so that it is all about what comes of the two.
+  # The same without checkpoints, to check that both commands complete.
   - name: forged-outcomes
     set:
       clients.load.commands: 2
@@ -119,14 +118,14 @@ cases:
       check.heals: true
       check.byzantine: {nodes: replica 3, closure: {perTypeViewSlot: 2}}
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds, L1: holds}
-  # The first primary says whatever it can construct, in both views.
+  # The first primary sends whatever it can construct, in both views.
   - name: lying-primary-1
     set:
       parameters.askAll: true
       check.timers: {request: 1}
       check.byzantine: {nodes: replica 0, closure: {perTypeViewSlot: 2}}
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds}
-  # The same with proposals and votes alone, and what comes of the command in the end: the next primary sees to it.
+  # The same with only proposals and votes, and with liveness: the next primary completes the command.
   - name: left-behind
     set:
       parameters.askAll: true
@@ -134,7 +133,7 @@ cases:
       check.heals: true
       check.byzantine: {nodes: replica 0, closure: {perTypeViewSlot: 1, types: [PREPREPARE, PREPARE, COMMIT]}}
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds, L1: holds}
-  # The same with two commands. It says nothing of what came of them: that would be too much to explore. Two minutes with L1 alone.
+  # The same with two commands. It forges no outcomes, which would be too much to explore. Two minutes with L1 alone.
   - name: left-behind-2
     set:
       clients.load.commands: 2
@@ -149,7 +148,7 @@ cases:
             REQUEST, PREPREPARE, PREPARE, COMMIT, VIEWCHANGE, NEWVIEW, NACK, DELIVER, CHECKPOINT, STATE, FETCH, SLOTS, FETCHBATCH,
             BATCH]
       check.expect: {L1: holds}
-  # It says all that of two commands: once the second is on its way, it speaks of that, too.
+  # It forges all of that for two commands, for the second once that is in flight.
   - name: lying-primary-2
     set:
       clients.load.commands: 2
@@ -157,8 +156,8 @@ cases:
       check.timers: {request: 1}
       check.byzantine: {nodes: replica 0, closure: {perTypeViewSlot: 2}}
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds}
-  # The next primary does. It begins its view with every quorum that leaves the first one, as it has to and as if nothing were
-  # prepared.
+  # The next primary is Byzantine. It begins its view with any quorum that leaves the first, both correctly and as if
+  # nothing were prepared.
   - name: lying-successor
     set:
       parameters.askAll: true
@@ -172,7 +171,7 @@ cases:
       check.timers: {request: 1}
       check.byzantine: {nodes: replica 1, closure: {perTypeViewSlot: 2}}
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds}
-  # A backup does, while the view does not change.
+  # A backup is Byzantine, and the view does not change.
   - name: lying-backup-2
     set:
       clients.load.commands: 2
@@ -181,8 +180,8 @@ cases:
       check.timers: 0
       check.byzantine: {nodes: replica 3, closure: {perTypeViewSlot: 2}}
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds}
-  # The same while the view changes, and what comes of the two in the end. It may say as many versions of everything as there
-  # are: to remember which of them each node has heard would take more states, and not fewer.
+  # The same with a view change, and with liveness. It may send every version of each message: recording which ones each
+  # node has received would take more states.
   - name: lying-to-all
     set:
       clients.load.commands: 2
@@ -192,7 +191,7 @@ cases:
       check.byzantine: {nodes: replica 3, closure: {perTypeViewSlot: 9}}
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds, L1: holds}
   # A backup crashes at any moment, and reads back what its stores have kept.
-  # No client asks again here, so that nobody loses patience and the view does not change.
+  # No client retries here, so nobody times out and the view does not change.
   - name: crashed-backup
     set:
       check.budgets: {crash: 1, restart: 1}
@@ -212,8 +211,8 @@ cases:
       check.budgets: {crash: 1, restart: 1}
       check.crashing: replica 0
       check.expect: {Agreement: holds, S1: holds, S2: holds, S2f: holds, Durability: holds}
-  # The same with one command and no checkpoint: it is asked for again after the crash, and may be proposed once more before it
-  # is judged.
+  # The same with one command and no checkpoint. The client retries after the crash, so the command may be proposed
+  # again before it has an outcome.
   - name: alone-again
     set:
       n: 1

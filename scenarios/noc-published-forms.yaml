@@ -1,9 +1,8 @@
 name: noc-published-forms
 about: >-
-  The formulas as the paper prints them, beside those that must hold. Without a single fault two of them are
-  refuted: events of two sessions have numbers and times that have nothing to do with each other, and replicas that
-  execute one after the other are never all at one height. The third is no demand at all: read with submissions that
-  pass, a ledger that finalises nothing keeps it.
+  The formulas as the paper prints them, beside those that must hold. Two of them fail without any fault: the events
+  of two sessions have unrelated numbers and times, and replicas that execute one after the other are never all at one
+  height. The third is vacuous: if submissions are momentary events, a ledger that finalises nothing satisfies it.
 system: nocturne
 n: 4
 f: 1

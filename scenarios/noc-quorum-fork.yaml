@@ -1,8 +1,8 @@
 name: noc-quorum-fork
 about: >-
-  Five replicas that decide with three votes, as for n = 4: two groups of three may meet in a single
-  liar. Replica 0 exists twice with one key; one copy talks with replicas 1 and 2, the other with
-  replicas 3 and 4. The schedule leads both groups to decide slot 1, each its own batch.
+  Five replicas decide with three votes, as for n = 4, so two quorums may share only a Byzantine replica. Replica 0
+  runs as twins: one copy talks with replicas 1 and 2, the other with replicas 3 and 4. The schedule leads the two
+  groups to decide different batches for slot 1.
 system: nocturne
 n: 5
 f: 1
@@ -19,7 +19,7 @@ byzantine:
     behaviours: [{kind: twins, side: [replica 3, replica 4, client 1]}]
 duration: 5 s
 
-# Each step lets one input happen that waits to: two requests, each for another copy of replica 0; then
+# Each step performs one pending input: two requests, one for each copy of replica 0; then
 # the three phases on both sides, every vote logged before it leaves. The last two steps decide.
 schedule:
   - client: {node: client 0}

@@ -1,10 +1,9 @@
 name: noc-receipts
 about: >-
-  Every command of a correct client has one outcome, an event or a receipt, whoever fails, lies or shouts: the
-  primary crashes with commands under way; the primary lies about outcomes and takes no notice of a client; copies
-  of requests come back after the checkpoint that forgot them; a client sends a thousand requests a second that
-  prove no author. Those have no receipt, which would fill the ledger: each replica keeps one signed summary of
-  them for every interval, which counts them all.
+  Every command of a correct client has one outcome, an event or a receipt, despite faults. The primary crashes with
+  commands in flight. The primary forges outcomes and ignores a client. Duplicate requests arrive after the checkpoint
+  that forgot them. A client sends a thousand unauthenticated requests a second. Receipts for those would fill the
+  ledger, so each replica counts them in one signed summary per interval.
 system: nocturne
 n: 4
 f: 1
@@ -32,8 +31,8 @@ cases:
   - name: primary-crashes
     set: {crashes: [{node: replica 0, at: 510 ms, restart: 4 s}]}
 
-  # Clients keep their rule here: a replica keeps time only for a command whose turn it is, and who jumps the queue
-  # may wait for ever for a primary that takes no notice of it.
+  # Clients keep their rule here. A replica sets a timer only for the next command of a lane, so a command out of turn
+  # may wait for ever if the primary ignores it.
   - name: primary-lies
     set:
       clients.lanes: 8

@@ -1,10 +1,9 @@
 name: noc-s2-storage
 about: >-
-  What is shown is kept. A power cut takes all replicas at once, in the midst of writes, and with it what their
-  ledger stores had acknowledged but not yet written. One store that lies so is borne: what a client was shown is
-  in the ledgers of the others. Two are one too many: what a client was shown as final is then in a single ledger,
-  and with the logs lost too the rest of the cluster decides the slot anew. Last, a power cut between the write of a
-  slot and its anchor: the anchor is signed at the next boot.
+  What a client has seen stays durable. A power cut crashes all replicas during writes, and loses what their ledger
+  stores had acknowledged but not written. One such lying store is tolerated, because the other ledgers have the data.
+  With two, a final outcome is in a single ledger; if the logs are lost too, the others decide the slot again. In the
+  last case the power fails between a slot's write and its anchor, which is signed at the restart.
 system: nocturne
 n: 4
 f: 1
@@ -29,7 +28,7 @@ cases:
       stores.ledger.faults: [{kind: ackBeforeDurable, nodes: replica 3, by: 2 s}]
     expect: {faults.ackBeforeDurable.effective: at least 5}
 
-  # The two that lie are first to vouch for a slot: with their two words it is shown, durable with nobody.
+  # The two replicas with lying stores vouch for a slot first: it is visible, but durable nowhere.
   # Replica 1 has a slow store, so that with the anchor of replica 0 it is final, and in one ledger alone.
   - name: two-lying-stores
     set:
@@ -70,7 +69,7 @@ cases:
       rejected: 5
 
   # A replica takes 20 ms to sign an anchor. The first slot is durable everywhere at 74 ms at the earliest, and
-  # the cut comes at 80 ms: nobody has seen an anchor by then, and all of them come after the boot.
+  # the power fails at 80 ms: nobody has seen an anchor by then, and all of them come after the restart.
   - name: power-cut-before-anchor
     set:
       links.default.delay: 5 ms

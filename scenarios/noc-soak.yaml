@@ -1,14 +1,14 @@
 name: noc-soak
 about: >-
-  A thousand commands a second, for as long as one likes (an hour with --set duration=1h), while everything goes
-  wrong that may: a liar or two, replicas that crash and boot again, short cuts, a network that loses, doubles,
-  delays and flips, slow and failing stores, clocks that are off. Every property holds, every command comes
-  through, and what the replicas, their stores and the monitors' windows hold does not grow with the run.
+  A thousand commands a second under continuous faults (for an hour with --set duration=1h). There are one or two
+  Byzantine replicas, crashes and restarts, short partitions, slow and failing stores, and inexact clocks. The network
+  loses, duplicates, delays and corrupts messages. Every property holds and every command completes. The memory of
+  replicas, stores and the monitors' windows does not grow with the run.
 system: nocturne
 n: 4
 f: 1
-# The liars sign with keys of their own all the same. What real signatures add, their price, is part of no
-# property; the shape of a run is the same in every mode.
+# Byzantine nodes still sign only with their own keys. Real signatures only add cost, which no property depends on;
+# the shape of a run is the same in every mode.
 crypto: ideal
 
 clients:
@@ -40,7 +40,7 @@ stores:
 clocks:
   ahead: {nodes: replica 0, skew: 100 ms, drift: 20 ppm}
   behind: {nodes: replica 1, skew: "-100 ms", drift: "-20 ppm"}
-# One correct replica is down at a time, for less than a second, besides the liars.
+# One correct replica is down at a time, for less than a second, besides the Byzantine nodes.
 crashes:
   - {node: replica 0, at: 1 s, restart: 1500 ms, every: 30 s}
   - {node: replica 1, at: 11 s, restart: 11300 ms, every: 30 s}

@@ -1,8 +1,8 @@
 name: noc-view-change
 about: >-
-  Seven replicas, and the primaries of the first two views are dead from the start. The backups hear
-  of a command when its client asks again, lose patience with view 0, wait for view 1 in vain, and go
-  on in view 2; from there commands take as long as ever. Nothing is lost and nothing forks.
+  Seven replicas, and the primaries of the first two views are dead from the start. The backups learn of a command
+  when its client retries. They time out in views 0 and 1, and continue in view 2 at the usual latency. Nothing is
+  lost and nothing forks.
 system: nocturne
 n: 7
 f: 2

@@ -1,11 +1,10 @@
 name: noc-viewchange-no-carry
 about: >-
-  Why a new view proposes again what is prepared. Replica 0 decides the command of client 0 in view 0, and
-  nobody hears of that: what it sends arrives nowhere any more. The others wait in vain for the command of client
-  1, change the view, and begin it with three VIEWCHANGEs, two of which tell that the first command is
-  prepared for slot 1. A primary that takes no notice of it proposes the second command for slot 1, and
-  replica 1 decides that: a fork without a liar. The repaired protocol goes through the same steps and
-  proposes the first command again.
+  Why a new view proposes again what is prepared. Replica 0 decides the command of client 0 in view 0, and all its
+  later messages are lost. The others time out on the command of client 1 and change the view. Two of the three
+  VIEWCHANGEs prove that the first command is prepared for slot 1. A primary that ignores them proposes the second
+  command for slot 1, and replica 1 decides it: a fork without a Byzantine node. The repaired protocol takes the same
+  steps and proposes the first command again.
 system: nocturne
 n: 4
 f: 1
@@ -17,7 +16,7 @@ links:
   default: {delay: 5 ms}
 duration: 20 s
 
-# Each step lets one input happen that waits to. Replica 0 is the primary of view 0, replica 1 of view 1; three
+# Each step performs one pending input. Replica 0 is the primary of view 0, replica 1 of view 1; three
 # votes decide, and a PREPREPARE counts as its primary's PREPARE. Every vote is logged before it leaves.
 schedule:
   # View 0: replica 0 proposes the first command to replicas 1 and 2; replica 3 hears nothing of it.
@@ -41,7 +40,7 @@ schedule:
   - deliver: {type: COMMIT, from: replica 2, to: replica 0}
 
   # The request of client 1 does not reach the primary; sent again, it reaches the others, who wait for it
-  # until they lose patience, and leave the view.
+  # until they time out, and leave the view.
   - client: {node: client 1}
   - timer: {node: client 1, name: retry}
   - deliver: {type: REQUEST, from: client 1, to: replica 1}
@@ -57,7 +56,7 @@ schedule:
   - deliver: {type: VIEWCHANGE, from: replica 2, to: replica 1}
   - deliver: {type: VIEWCHANGE, from: replica 3, to: replica 1}
 
-  # View 1 begins. Here the two protocols part: which batch is it that replica 1 proposes for slot 1?
+  # View 1 begins. The two protocols differ in the batch that replica 1 proposes for slot 1.
   - stored: {node: replica 1, store: wal}
   - deliver: {type: NEWVIEW, from: replica 1, to: replica 2}
   - deliver: {type: NEWVIEW, from: replica 1, to: replica 3}
@@ -82,7 +81,7 @@ schedule:
   - then: stop
 
 cases:
-  # The last step is the fork, the 48th after six boots; the two replicas reach different states with it.
+  # The last step is the fork, the 48th after six starts; the two replicas reach different states with it.
   - name: noPreparedCarry
     set: {mutant: noPreparedCarry}
     expect:

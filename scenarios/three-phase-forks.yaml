@@ -1,8 +1,9 @@
 name: three-phase-forks
 about: >-
-  Where quorums meet in liars alone, one slot is decided twice, and 'check' finds the fewest steps to it: each side goes
-  through proposal, votes and commits by itself. Liars say what they can construct, or a leader exists twice with one key,
-  and each copy talks with its side, which a simulation repeats. Where quorums share an honest replica there is no fork.
+  If two quorums share only Byzantine replicas, one slot is decided twice, and 'check' finds the shortest such run.
+  Each side goes through proposal, votes and commits by itself. Byzantine replicas send whatever they can construct,
+  or the leader runs as twins, one for each side, which a simulation can replay. If quorums share an honest replica,
+  there is no fork.
 system: three-phase
 unsafe: true
 parameters: {slots: 1, payload: 8 B, payloads: 2}
@@ -13,16 +14,16 @@ check:
   network: bag
 
 cases:
-  # Two of four lie, and quorums of three share two.
+  # Two of four are Byzantine, and quorums of three share two.
   - name: two-of-four
     set:
       n: 4
       f: 1
       quorum: 3
       check.byzantine: {nodes: [replica 0, replica 1]}
-      # Each side hears a proposal, a PREPARE and two COMMITs of the liars.
+      # Each side hears a proposal, a PREPARE and two COMMITs of the Byzantine nodes.
       check.expect: {Agreement: {verdict: violated, steps: 8}}
-  # One of three lies, and quorums of two share one.
+  # One of three is Byzantine, and quorums of two share one.
   - name: one-of-three
     set:
       n: 3
@@ -31,7 +32,7 @@ cases:
       byzantine: [{nodes: replica 0, behaviours: [{kind: twins, side: [replica 2]}]}]
       # Each side: the proposal, the other one's PREPARE, and the COMMIT that it answers with.
       check.expect: {Agreement: {verdict: violated, steps: 6}}
-  # One of five lies, and quorums of three share one: 2,140,721 states in compound steps ('--reduce por'), 48,751,065 with
+  # One of five is Byzantine, and quorums of three share one: 2,140,721 states with '--reduce por', 48,751,065 with
   # '--reduce symmetry', and more than 200 million without.
   - name: one-of-five
     set:
@@ -40,20 +41,20 @@ cases:
       quorum: 3
       check.byzantine: {nodes: replica 0}
       check.symmetry: [replicas 1..4]
-      # Each side has two honest replicas. The one that decides hears a proposal, a PREPARE of the liar, and the COMMITs
-      # of the liar and the other one, who has heard a proposal and a PREPARE.
+      # Each side has two honest replicas. The one that decides hears a proposal, a PREPARE of the Byzantine node, and the COMMITs
+      # of the Byzantine node and the other one, who has heard a proposal and a PREPARE.
       check.expect: {Agreement: {verdict: violated, steps: 12}}
-  # The same by a leader that exists twice, which a simulation repeats: 255,942 states in compound steps.
+  # The same with a leader that runs as twins, which a simulation replays: 255,942 states with '--reduce por'.
   - name: twin-of-five
     set:
       n: 5
       f: 1
       quorum: 3
       byzantine: [{nodes: replica 0, behaviours: [{kind: twins, side: [replica 3, replica 4]}]}]
-      # A copy is honest, and has to hear of its own side what a liar would just say.
+      # A twin runs honest code, so it must first receive votes that a forging node would not need.
       check.expect: {Agreement: {verdict: violated, steps: 16}}
-  # One of four lies, and quorums of three share an honest one: 31,602,631 states, half a minute, and no fork; 122,869 in
-  # compound steps, and 5,277,836 where it makes no difference which replica is which.
+  # One of four is Byzantine, and quorums of three share an honest one: 31,602,631 states, half a minute, and no fork;
+  # 122,869 states with '--reduce por', and 5,277,836 with '--reduce symmetry'.
   - name: three-votes-of-four
     set:
       n: 4

@@ -3,11 +3,11 @@ public import Faults
 
 /// How much may happen to a cluster besides what its nodes do: budgets, so that what is within them is explored whole.
 ///
-/// A message to a node that is down waits until it boots again; to lose it is a drop.
+/// A message to a node that is down waits until it restarts; to lose it is a drop.
 public struct ClusterBounds: Hashable, Sendable {
   /// What becomes of messages.
   public var network: ClusterNetwork
-  /// How often timers may run out at each node; nil for as often as they are set.
+  /// How often timers may fire at each node; nil for as often as they are set.
   public var timers: Int?
   /// How often timers of some kinds may run out at each node in a row, until it stops one, while those of no other kind ever
   /// do; nil for all kinds alike, as ``timers`` says.
@@ -16,13 +16,13 @@ public struct ClusterBounds: Hashable, Sendable {
   public var views: UInt32?
   /// How many messages may be lost. A `set` of messages needs none: what is not delivered is lost.
   public var drops = 0
-  /// How many deliveries may leave a copy under way. In a `set` all do.
+  /// How many deliveries may leave a copy in flight. In a `set` all do.
   public var duplicates = 0
   /// How many crashes there may be.
   public var crashes = 0
   /// Who may crash; nil for anyone.
   public var crashing: NodeSet?
-  /// How many times a node may boot again.
+  /// How many times a node may restart.
   public var restarts = 0
   /// How many writes may fail.
   public var storeFaults = 0
@@ -60,7 +60,7 @@ extension ClusterBounds {
     return (place, place != nil)
   }
 
-  /// Whether a timer may run out where some counts are left.
+  /// Whether a timer may fire where some counts are left.
   func canRunOut(_ label: UInt8, with left: [UInt8]) -> Bool {
     let (place, exists) = timerCount(of: label)
     return exists && (place.map { left[$0] > 0 } ?? true)
@@ -74,7 +74,7 @@ extension ClusterBounds {
   }
 }
 
-/// Where a state keeps what is left of the budgets, five bits each, and in the last two what liars have overheard.
+/// Where a state keeps what is left of the budgets, five bits each, and in the last two what Byzantine nodes have overheard.
 struct Budgets {
   /// What costs something.
   enum Cost: UInt8, CaseIterable, Sendable {
@@ -124,7 +124,7 @@ struct Budgets {
     }
   }
 
-  /// How many messages liars have overheard.
+  /// How many messages Byzantine nodes have overheard.
   static func overheard(_ word: UInt32) -> Int { (word >> 30).nonzeroBitCount }
 
   /// What is left, by the names of scenario files.

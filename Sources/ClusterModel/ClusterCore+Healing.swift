@@ -1,12 +1,12 @@
 import Determinism
 import Machine
 
-/// What comes once the network is timely, liars are silent, and whoever waits for others repeats what it has said.
+/// What comes once the network is timely, Byzantine nodes are silent, and whoever waits for others repeats what it has said.
 ///
-/// A run may come to rest with something open: a liar has helped some members on and left one behind, who has to ask for what
+/// A run may come to rest with something open: a Byzantine node has helped some members on and left one behind, who has to ask for what
 /// it lacks. To explore when it asks would take very many states. Instead each state of rest is taken for the moment from
-/// which on messages arrive, in the order in which they are sent, and the timers run out by which nodes repeat themselves.
-/// Where that is of no use for long, whoever still waits for something loses its patience, but in the last view.
+/// which on messages arrive, in the order in which they are sent, and the timers fire by which nodes repeat themselves.
+/// Where that is of no use for long, whoever still waits for something times out, but in the last view.
 ///
 /// - Source: the global stabilisation time of Dwork, Lynch and Stockmeyer, *Consensus in the Presence of Partial Synchrony*
 ///   (JACM 1988), §2.
@@ -86,7 +86,7 @@ struct Healing<N: Node> {
     inputs.removeAll(keepingCapacity: true)
   }
 
-  /// Liars are neither heard nor told anything.
+  /// Byzantine nodes are neither heard nor told anything.
   private mutating func send(_ message: N.S.Message, from sender: Int, to place: Int) {
     if core.isLying(place) || core.isLying(sender) { return }
     inputs.append((place, .received(message, from: core.routes.identity(sender))))

@@ -16,7 +16,7 @@ extension ClusterCore {
     }
     let isRemembered = found.allSatisfy { result in
       if !isSilent(result, at: seat) || !canWait(cause, at: seat, result.seat) { return false }
-      // What a liar says again must not count again.
+      // What a Byzantine node sends again must not count again.
       return !canConstruct(cause.sender)
         || all(of: cause, at: result.seat).allSatisfy { isNothing($0, at: result.seat) }
     }

@@ -86,7 +86,7 @@ extension ClusterCore {
       if bounds.network == .fifo, !senders.insert(NodeID(Int(sender))) { continue }
       let isSet = bounds.network == .set
       if list.isUp {
-        // What a liar has made can be said again.
+        // What a Byzantine node has made can be said again.
         let isKept = canConstruct(sender)
         append(
           Cause(kind: .deliver, sender: sender, pending: input), &list,

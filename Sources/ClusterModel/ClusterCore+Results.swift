@@ -18,7 +18,7 @@ extension ClusterCore {
   struct Lie {
     let cause: Cause
     let use: Use
-    /// Of the same liar, type, view and slot; `.max` for what others would have to vouch for.
+    /// Of the same Byzantine node, type, view and slot; `.max` for what others would have to vouch for.
     let group: Int
   }
 
@@ -97,7 +97,7 @@ extension ClusterCore {
     return causes
   }
 
-  /// The volatile state and the writes under way are gone.
+  /// The volatile state and the writes in flight are gone.
   func crashed(_ number: UInt32) -> UInt32 {
     mirror(.crash(number))
     return plainCrashed(number)
@@ -211,7 +211,7 @@ extension ClusterCore {
     let write = store.pending.removeFirst()
     if insight != nil, !seatMarks[Int(seat)].mayCrash { return }  // Nobody will read it.
     if let forgotten = store.forgotten, write.ticket <= forgotten { return }
-    // A boot makes the same of what was written for different slots and views in any order.
+    // A start makes the same of what was written for different slots and views in any order.
     func order(_ record: N.S.Record) -> (UInt64, UInt32, UInt8) {
       (record.slot, record.view, record.label)
     }
@@ -227,7 +227,7 @@ extension ClusterCore {
   /// that it does is to say something.
   func routine(_ input: Input<N.S>, at number: UInt32) -> Routine {
     let mark = seatMarks[Int(number)]
-    // What a liar hears makes a difference only once somebody takes what it has made of it.
+    // What a Byzantine node hears makes a difference only once somebody takes what it has made of it.
     if takesRoutine, adversary.contains(NodeID(mark.place)) { return .yes }
     guard takesRoutine, let insight, let node = seats[number].node, !isLying(mark.place) else {
       return .no
@@ -281,7 +281,7 @@ extension ClusterCore {
     result.sendCount = UInt32(sendings.count) - result.firstSend
     if correct.contains(NodeID(place)) { result.told = facts.number(told, at: place) }
     let isUnnoticed = result.sendCount == 0 && result.told == 0 && result.edits.isEmpty
-    // What a liar says does not count as said where nothing comes of it.
+    // What a Byzantine node sends does not count as said where nothing comes of it.
     if isUnnoticed { seat.heard = seatMarks[Int(before)].heard }
     if isUnnoticed, isUntouched(seat, since: seats[before]) || key(of: seat) == seats.key(before) {
       result.seat = before

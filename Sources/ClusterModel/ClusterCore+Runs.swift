@@ -94,7 +94,7 @@ extension ClusterCore {
     var use = checked(
       insight.timeliness(node, message, routes.identity(Int(sender)), mark.isInLastView),
       of: input, at: seat)
-    // A liar's vote may not come in the end, so that it cannot stand for those of others.
+    // A Byzantine node's vote may not come in the end, so that it cannot stand for those of others.
     if setting.isFair, isLying(Int(sender)), case .vote(let matter, _, let missing) = use {
       use = .vote(matter: matter, kind: UInt64(input), missing: missing)
     }

@@ -19,7 +19,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
   let bounds: ClusterBounds
   let names: ActionNames
   let requests: [N.S.Timer?]
-  /// Whose facts are judged.
+  /// Whose facts are checked.
   let correct: NodeSet
   let grants: [(key: SigningKey, owner: NodeID, holder: NodeID)]
   let differencesOfNodes: (@Sendable (N, N) -> [ModelVariable])?
@@ -71,7 +71,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
   var symmetry: Symmetry
   /// What is known of the use that members have for messages.
   var uses = LookupTable<UInt64, Timeliness>()
-  /// What liars can say to members as they are.
+  /// What Byzantine nodes can send to members as they are.
   var liesTo = LookupTable<UInt64, [Lie]>()
 
   init(_ setting: ClusterSetting<N>, _ names: ActionNames, _ detail: Detail = .all) {
@@ -115,12 +115,12 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
     beginExchanges()
   }
 
-  /// A message that a liar can say at any time, once it has heard what it needs for it.
+  /// A message that a Byzantine node can send at any time, once it has heard what it needs for it.
   struct Construction {
     let input: UInt32
     let cost: Budgets.Cost
     let liar: NodeID
-    /// Of the same liar, type, view and slot.
+    /// Of the same Byzantine node, type, view and slot.
     let group: Int
     /// Whether it has to be remembered who has heard it, as there are more of its group than may be said.
     var isCounted = false
@@ -197,7 +197,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
       context.begin(
         as: routes.identity(place), at: .zero, key: members[place].key, nextTicket: seat.nextTicket)
       var after = seat
-      // A node that is down boots as it was in the beginning.
+      // A node that is down starts as it was in the beginning.
       var node = seat.node ?? members[place].node
       if let schemes = setting.schemes, adversary.contains(NodeID(place)),
         case .received(let message, _) = input
@@ -240,7 +240,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
     return number
   }
 
-  /// The canonical bytes of what waits; what a liar says is told from all else to the letter, but for who has signed what it
+  /// The canonical bytes of what waits; what a Byzantine node sends is told from all else to the letter, but for who has signed what it
   /// proves.
   func bytes(of pending: Pending<N.S>, without omissions: Omissions) -> [UInt8] {
     guard case .message(let message, let sender) = pending else {
@@ -273,7 +273,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
     if mayCrash(seat) {
       // How far others have come decides whom it helps.
       if hasOneChance { omissions.remove(.recovery) }
-      // It may boot again in an earlier view.
+      // It may restart in an earlier view.
       return seat.bytes(without: omissions, keepsTimers: true)
     }
     let isRead = insight == nil || seat.node == nil || isLying(Int(seat.place))
@@ -371,7 +371,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
 
   func sender(_ input: UInt32) -> UInt16 { marks[Int(input)].sender }
 
-  /// Whether what waits for a member is a timer that may run out.
+  /// Whether what waits for a member is a timer that may fire.
   func canRunOut(_ input: UInt32, at seat: UInt32) -> Bool {
     let (mark, seat) = (marks[Int(input)], seatMarks[Int(seat)])
     return !mark.isMessage && !seat.isInLastView && bounds.canRunOut(mark.timer, with: seat.timers)

@@ -31,7 +31,7 @@ public struct ClusterSetting<N: Node> {
     }
   }
 
-  /// What liars that say whatever they can construct make of others' messages.
+  /// What Byzantine nodes that say whatever they can construct make of others' messages.
   public struct Schemes: Sendable {
     let members: NodeSet
     let makesUse: @Sendable (N, N.S.Message) -> Bool
@@ -53,13 +53,13 @@ public struct ClusterSetting<N: Node> {
     }
   }
 
-  /// The members, each as it boots.
+  /// The members, each as it starts.
   public var cluster: Cluster<N>
   /// What made their keys. Nobody else uses it.
   public var cryptographer: Cryptographer
   /// How much may happen.
   public var bounds: ClusterBounds
-  /// Who lies: what these tell is not judged, and they owe nobody anything.
+  /// Who is Byzantine: what these emit is not checked, and they owe nobody anything.
   public var liars = NodeSet()
   /// Members that say whatever they can construct, to whom and when they like, and do nothing else.
   public var adversary = NodeSet()
@@ -76,9 +76,9 @@ public struct ClusterSetting<N: Node> {
   public var fabrications: @Sendable (NodeID) -> [[N.S.Message]] = { _ in [] }
   /// What some of them make of what others have signed.
   public var schemes: Schemes?
-  /// Members that exist twice with one key; each is a liar.
+  /// Members that exist twice with one key; each is Byzantine.
   public var twins: [Twin] = []
-  /// Liars that share their keys.
+  /// Byzantine nodes that share their keys.
   public var coalitions: [NodeSet] = []
   /// The clients that have requests.
   public var requests: [Request] = []
@@ -88,10 +88,10 @@ public struct ClusterSetting<N: Node> {
   public var modelProperties: [ModelProperty] = []
   /// What is said of what nodes tell, by formulas.
   public var properties: [Property<N.S.Fact>] = []
-  /// Whether messages between honest members arrive, timers run out, writes end and nodes boot again in the end.
+  /// Whether messages between honest members arrive, timers fire, writes end and nodes restart in the end.
   public var isFair = false
-  /// Whether what is open in a state of rest may still come: from then on messages arrive, liars are silent, nodes repeat
-  /// what they have said, and who still waits loses its patience.
+  /// Whether what is open in a state of rest may still come: from then on messages arrive, Byzantine nodes are silent, nodes repeat
+  /// what they have said, and who still waits times out.
   public var heals = false
   /// Groups of members that are said to be interchangeable, so that of states that differ in who is who one is explored. The
   /// search sees whether they are; see ``ClusterSystem/asymmetry``.
@@ -125,7 +125,7 @@ public struct ClusterSetting<N: Node> {
     cluster.members.map(\.name) + twins.map { cluster.members[Int($0.node.index)].name + "′" }
   }
 
-  /// Who lies, by place.
+  /// Who is Byzantine, by place.
   var lyingPlaces: NodeSet {
     NodeSet(cluster.members.count..<members.count).union(liars).union(adversary)
       .union(NodeSet(twins.map(\.node)))
@@ -169,7 +169,7 @@ public struct ClusterSetting<N: Node> {
       case .stored: !members[member].stores.isEmpty
       case .storeFailed: bounds.storeFaults > 0 && !members[member].stores.isEmpty
       case .crash: bounds.crashes > 0
-      // All boot in the beginning.
+      // All start in the beginning.
       case .boot: member == 0 || bounds.restarts > 0
       }
     }

@@ -16,7 +16,7 @@ protocol ClusterSource: AnyObject, Sendable {
   func add(waitingFor local: UInt32, to other: UInt32) -> UInt32
   /// What properties know of members, with what waits for them, once all is healed.
   func healed(_ members: [(local: UInt32, waiting: [UInt32])], _ facts: UInt32) -> UInt32
-  /// What a member is before it boots.
+  /// What a member is before it starts.
   func blank(_ place: Int) -> UInt32
 
   /// The members that can be exchanged.
@@ -32,9 +32,9 @@ protocol ClusterSource: AnyObject, Sendable {
   func marks(of input: UInt32) -> (label: UInt8, view: UInt32, slot: UInt64)
   /// What tells a move of a member from others, but for what exactly is in a message or timer.
   func kind(of move: Move, at place: Int) -> Fingerprint128
-  /// Lets nothing happen from now on but moves of some kinds, boots in the beginning aside.
+  /// Lets nothing happen from now on but moves of some kinds, starts in the beginning aside.
   func restrict(to kinds: LookupTable<Fingerprint128, Bool>)
-  /// Whether a move is the arrival of a message that a liar has constructed.
+  /// Whether a move is the arrival of a message that a Byzantine node has constructed.
   func isConstructed(_ move: Move) -> Bool
   /// Whether a member says whatever it can construct.
   func canConstruct(_ place: UInt16) -> Bool

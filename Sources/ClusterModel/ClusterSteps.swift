@@ -31,7 +31,7 @@ struct ClusterSteps: Sendable {
   let isWeighty: @Sendable (_ input: UInt32, _ local: UInt32) -> Bool
   let answers: @Sendable (_ input: UInt32, _ local: UInt32) -> [SeatMove]
   let loss: @Sendable (_ input: UInt32, _ local: UInt32) -> [SeatMove]
-  /// What else can happen to a member, and what liars can say to it.
+  /// What else can happen to a member, and what Byzantine nodes can send to it.
   let ownMoves: @Sendable (_ local: UInt32) -> [SeatMove]
   let lies: @Sendable (_ local: UInt32) -> [SeatMove]
 

@@ -10,7 +10,7 @@ public struct ClusterScriptError: Error, Hashable, Sendable {
 }
 
 extension ClusterSystem {
-  /// The same cluster with nothing but what happens on a scripted run: crashes, boots, writes, requests, timers and
+  /// The same cluster with nothing but what happens on a scripted run: crashes, restarts, writes, requests, timers and
   /// messages of the same kinds, senders, views and slots, in any order or not at all.
   ///
   /// - Parameter script: The run, which must be possible within the bounds.

@@ -61,7 +61,7 @@ extension ClusterSystem {
   ) -> Schedule.Step? {
     let node = routes.identity(place)
     let label = move.input == .max ? 0 : source.marks(of: move.input).label
-    // What a liar hears it is told of in no simulation.
+    // What a Byzantine node hears it is told of in no simulation.
     if source.canConstruct(UInt16(place)) { return nil }
     if source.isConstructed(move) {
       let (message, liar) = source.message(of: move.input)
@@ -82,7 +82,7 @@ extension ClusterSystem {
   }
 }
 
-/// The messages under way, in the order of departure.
+/// The messages in flight, in the order of departure.
 struct DepartedMessages {
   struct Entry {
     let input: UInt32
@@ -100,7 +100,7 @@ struct DepartedMessages {
     entries.append(Entry(input: input, sender: sender, receiver: receiver, label: label))
   }
 
-  /// A message under way: the one of so many of its label on its link.
+  /// A message in flight: the one of so many of its label on its link.
   func input(_ label: UInt8, from sender: NodeID, to receiver: NodeID, nth: Int) -> UInt32? {
     let alike = entries.filter {
       $0.sender == sender && $0.receiver == receiver && $0.label == label

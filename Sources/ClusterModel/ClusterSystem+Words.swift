@@ -1,7 +1,7 @@
 public import ModelChecking
 
 extension ClusterSystem {
-  /// What each member is, what waits for it, what is left of the budgets, and how much liars have overheard.
+  /// What each member is, what waits for it, what is left of the budgets, and how much Byzantine nodes have overheard.
   public func variables(of row: Span<UInt32>) -> [ModelVariable] {
     let all = (0..<members).flatMap { place in
       let text = source.text(local: row[place])

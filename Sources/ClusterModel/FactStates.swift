@@ -8,7 +8,7 @@ enum FactLetter {
   static let open: UInt64 = 0xAAAA_AAAA_AAAA_AAAA
 }
 
-/// What properties know of runs: one state for all runs that they will judge alike from now on.
+/// What properties know of runs: one state for all runs that they will check alike from now on.
 struct FactStates<Fact: Canonical & Sendable> {
   /// What a step tells.
   struct Told {
@@ -49,13 +49,13 @@ struct FactStates<Fact: Canonical & Sendable> {
   private(set) var letters: [UInt64] = []
 
   /// - Parameters:
-  ///   - correct: Whose facts are told.
+  ///   - correct: Whose facts are emitted.
   ///   - isLasting: Whether nothing that was told is ever taken back.
   init(_ properties: [Property<Fact>], correct: NodeSet, isLasting: Bool) {
     self.isLasting = isLasting
     self.properties = properties.map { property in
       guard case .formula(let formula) = property.judge else {
-        preconditionFailure("\(property.name) is not said by a formula")
+        preconditionFailure("\(property.name) has no formula")
       }
       return formula
     }

@@ -6,7 +6,7 @@ import Machine
 public struct LastPrimary: Hashable, Sendable {
   /// The member's name.
   public let name: String
-  /// Whether it is honest, and boots again whenever it has crashed.
+  /// Whether it is honest, and restarts whenever it has crashed.
   public let isCorrect: Bool
 
   /// - Returns: Nil where views have no end, or nobody leads them.

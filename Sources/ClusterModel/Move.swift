@@ -10,7 +10,7 @@ struct Move: Sendable {
   var local: UInt32
   /// What it tells the properties; 0 for nothing.
   var told: UInt32 = 0
-  /// What liars can make use of from then on, as bits of the budgets' word.
+  /// What Byzantine nodes can make use of from then on, as bits of the budgets' word.
   var overheard: UInt32 = 0
   /// The messages to others, among all that were ever sent.
   var firstSend: UInt32 = 0
@@ -85,7 +85,7 @@ struct ActionNames: Sendable {
     self.members = members
     let verbs = [
       "deliver", "drop", "deliver and keep", "timer of", "request of", "stored at",
-      "write fails at", "crash of", "boot of",
+      "write fails at", "crash of", "restart of",
     ]
     numbers = Array(repeating: 0, count: Kind.allCases.count * members.count * members.count)
     for kind in Kind.allCases {

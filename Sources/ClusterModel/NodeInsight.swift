@@ -4,7 +4,7 @@ public import Machine
 /// What a system can say of its nodes to a search, beyond what nodes do: in which view they are, and what makes no
 /// difference to them, so that a search in compound steps has fewer states to tell apart.
 ///
-/// Besides, a system that says anything of its nodes promises that they boot alike from what a store has kept and from the same
+/// Besides, a system that says anything of its nodes promises that they start alike from what a store has kept and from the same
 /// in the order of slots, views and labels.
 public struct NodeInsight<N: Node>: Sendable {
   /// The view that a node is in; nil for one that has none.

@@ -24,7 +24,7 @@ struct Seat<N: Node>: Sendable {
     func encode(into writer: inout CanonicalWriter) {
       writer.encode(durable)
       writer.encode(pending)
-      // What was forgotten matters to writes under way only.
+      // What was forgotten matters to writes in flight only.
       writer.put(pending.isEmpty ? 0 : (forgotten?.number ?? 0) + (forgotten == nil ? 0 : 1))
     }
 
@@ -46,7 +46,7 @@ struct Seat<N: Node>: Sendable {
   /// What it has heard of the adversary, by position among all that can be constructed, ascending; only of messages of
   /// which there are more than may be said.
   var heard: [UInt16] = []
-  /// Whether it has booted again; noted only where that tells what may still happen to it.
+  /// Whether it has restarted; noted only where that tells what may still happen to it.
   var isBack = false
   /// How often timers may still run out: the counts of ``ClusterBounds/timerCounts``.
   var timers: [UInt8]
@@ -105,10 +105,10 @@ struct SeatMark {
   let viewsLeft: UInt32
   /// What it has heard of the adversary, as its seat has it.
   let heard: [UInt16]
-  /// The first write that is under way into each of its stores.
+  /// The first write that is in flight into each of its stores.
   let pending: [Ticket?]
 
-  /// Whether it is in the last view, where no timer runs out.
+  /// Whether it is in the last view, where no timer fires.
   var isInLastView: Bool { viewsLeft == 0 }
 }
 

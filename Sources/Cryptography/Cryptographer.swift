@@ -5,7 +5,7 @@ public import Determinism
 /// **Ideal signatures.** The textbook ideal signature is a table of (signer, tag, chain, message)
 /// into which only the owner of a key can write, and verification looks the entry up. Here no table
 /// is kept: a signature is a 128-bit fingerprint of exactly those four under a secret of the run.
-/// The secret is derived from the seed and never leaves this object, and nodes and liars are values
+/// The secret is derived from the seed and never leaves this object, and nodes and Byzantine nodes are values
 /// that see messages only; so the one way to come by a fingerprint that verifies is that
 /// ``sign(_:_:with:)`` was called with the owner's key, which is when the table would have got its
 /// entry. The two differ by a guess or a chance collision, about 2⁻¹²⁸ for a pair, and by

@@ -1,10 +1,10 @@
-/// Why a text names no price.
+/// Why a text names no cost.
 public enum PriceError: Error, Equatable, Sendable, CustomStringConvertible {
   /// What stands before the dot is none of the operations.
   case unknownOperation(String)
   /// What stands after the dot is not 1 to 8 printable ASCII characters.
   case badTag(String)
-  /// The price was named before.
+  /// The cost was named before.
   case duplicate(String)
 
   /// The reason in words.

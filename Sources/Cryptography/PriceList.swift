@@ -2,8 +2,8 @@ public import Determinism
 
 /// What cryptography and other work cost a node in virtual time; 0 where unsaid.
 ///
-/// A price is named by an operation, `sign`, `verify`, `hash` or `work`, alone or with a tag after
-/// a dot: `sign.a`, `verify.cmd`, `work.fanout`. The price with the tag goes before the one of all
+/// A cost is named by an operation, `sign`, `verify`, `hash` or `work`, alone or with a tag after
+/// a dot: `sign.a`, `verify.cmd`, `work.fanout`. The cost with the tag goes before the one of all
 /// tags.
 @frozen
 public struct PriceList: Hashable, Sendable {
@@ -19,18 +19,18 @@ public struct PriceList: Hashable, Sendable {
     case work
   }
 
-  /// One price.
+  /// One cost.
   @frozen
   public struct Entry: Hashable, Sendable {
     /// What is paid for.
     public let operation: Operation
-    /// For which bodies; nil for all that have no price of their own.
+    /// For which bodies; nil for all that have no cost of their own.
     public let tag: Tag?
     /// The virtual time it takes.
     public var cost: Ticks
   }
 
-  /// The prices, in the order in which they were first set.
+  /// The costs, in the order in which they were first set.
   public private(set) var entries: [Entry] = []
   /// Whether everything costs nothing.
   public private(set) var isFree = true
@@ -38,9 +38,9 @@ public struct PriceList: Hashable, Sendable {
   /// Makes a list in which all is free.
   public init() {}
 
-  /// Makes a list of named prices.
+  /// Makes a list of named costs.
   ///
-  /// - Throws: ``PriceError`` at the first name that is no price, or that stands twice.
+  /// - Throws: ``PriceError`` at the first name that is no cost, or that stands twice.
   public init(_ prices: [(name: String, cost: Ticks)]) throws(PriceError) {
     for (name, cost) in prices {
       let (operation, tag) = try Self.parse(name)
@@ -51,7 +51,7 @@ public struct PriceList: Hashable, Sendable {
     }
   }
 
-  /// Sets a price, in place of the same one before.
+  /// Sets a cost, in place of the same one before.
   public mutating func set(_ operation: Operation, _ tag: Tag? = nil, to cost: Ticks) {
     if let index = entries.firstIndex(where: { $0.operation == operation && $0.tag == tag }) {
       entries[index].cost = cost

@@ -2,7 +2,7 @@ extension Finding: CustomStringConvertible {
   /// A source line wider than this is shown in part, around the place.
   static let shownColumns = 160
 
-  /// The finding as plain text: head line, source line, caret, hint.
+  /// The diagnostic as plain text: head line, source line, caret, hint.
   public var description: String {
     var text = "\(file):\(position): \(severity.rawValue): \(Self.printable(message)) [\(code)]"
     let number = String(line)

@@ -13,7 +13,7 @@ public struct Finding: Hashable, Sendable {
   public var position: SourcePosition
   /// How many Unicode scalars to underline, at least 1.
   public var length: Int
-  /// The stable name of the kind of finding, for `explain`.
+  /// The stable name of the kind of diagnostic, for `explain`.
   public var code: String
   /// How much it matters.
   public var severity: Severity
@@ -26,7 +26,7 @@ public struct Finding: Hashable, Sendable {
   /// How many columns of the line are left out before that part.
   public var columnsLeftOut = 0
 
-  /// Makes a finding from its parts.
+  /// Makes a diagnostic from its parts.
   public init(
     file: String, position: SourcePosition, length: Int = 1, code: some FindingCode,
     severity: Severity = .error, message: String, hint: String? = nil, sourceLine: String? = nil
@@ -41,7 +41,7 @@ public struct Finding: Hashable, Sendable {
     self.sourceLine = sourceLine
   }
 
-  /// Makes a finding about some bytes of a text; what lies past the first line is not underlined.
+  /// Makes a diagnostic about some bytes of a text; what lies past the first line is not underlined.
   public init(
     in text: SourceText, at range: Range<Int>, code: some FindingCode, severity: Severity = .error,
     message: String, hint: String? = nil
@@ -71,10 +71,10 @@ public struct Finding: Hashable, Sendable {
 }
 
 extension Sequence where Element == Finding {
-  /// Whether one of the findings forbids going on.
+  /// Whether one of the diagnostics forbids going on.
   public var hasErrors: Bool { contains { $0.severity == .error } }
 
-  /// The findings as text, one after the other, each ending in a newline.
+  /// The diagnostics as text, one after the other, each ending in a newline.
   public var rendered: String {
     var text = ""
     for finding in self { text += finding.description + "\n" }

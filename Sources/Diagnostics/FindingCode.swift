@@ -1,4 +1,4 @@
-/// The kinds of finding that one part of the program can make: an enumeration with string values.
+/// The kinds of diagnostic that one part of the program can make: an enumeration with string values.
 ///
 /// A new kind is a new case; its ``explanation`` is a `switch` without `default`, so that a case
 /// without words does not compile.
@@ -20,7 +20,7 @@ public protocol FindingCode: CaseIterable, RawRepresentable<String>, Hashable, S
   var explanation: Explanation { get }
 }
 
-/// What there is to know about a kind of finding.
+/// What there is to know about a kind of diagnostic.
 public struct Explanation: Hashable, Sendable {
   /// One line.
   public let summary: String

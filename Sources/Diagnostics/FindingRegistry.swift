@@ -1,4 +1,4 @@
-/// All kinds of finding of a program, for `nocturne explain CODE`.
+/// All kinds of diagnostic of a program, for `nocturne explain CODE`.
 public struct FindingRegistry: Sendable {
   /// Every code with its explanation, in the order of their names.
   public let entries: [(code: String, explanation: Explanation)]
@@ -11,7 +11,7 @@ public struct FindingRegistry: Sendable {
     for kind in kinds { entries += Self.entries(of: kind) }
     entries.sort { $0.code.utf8.lexicographicallyPrecedes($1.code.utf8) }
     for (one, next) in zip(entries, entries.dropFirst()) {
-      precondition(one.code != next.code, "two kinds of finding are called \(one.code)")
+      precondition(one.code != next.code, "two kinds of diagnostic are called \(one.code)")
     }
     self.entries = entries
   }

@@ -1,4 +1,4 @@
-/// How much a finding matters.
+/// How much a diagnostic matters.
 public enum Severity: String, Sendable, CaseIterable {
   /// The input cannot be used.
   case error

@@ -1,9 +1,9 @@
-/// A named text that findings point into: a file, or an argument of the command line.
+/// A named text that diagnostics point into: a file, or an argument of the command line.
 ///
 /// Any bytes are accepted. Invalid UTF-8 shows as U+FFFD, and each such replacement counts as one
 /// column; ``firstInvalidByte`` says where it starts, for parsers that refuse it.
 public struct SourceText: Sendable {
-  /// What findings call the text, usually a path.
+  /// What diagnostics call the text, usually a path.
   public let name: String
   /// The text as it was handed in.
   public let bytes: [UInt8]

@@ -1,41 +1,40 @@
 public import Determinism
 public import Machine
 
-/// One way to lie, for a time.
+/// One way in which a Byzantine node misbehaves, during a window of time.
 ///
-/// Those of an ``Act`` that need nothing of the system are carried out here; the others are the
-/// system's ``Forger``.
+/// Most cases of ``Act`` work for every system. A ``Forger`` adds attacks on one protocol.
 @Canonical
 public struct Behaviour<N: Forging>: Canonical {
-  /// What the liar does.
+  /// What the Byzantine node does.
   @Canonical
   public enum Act: Canonical {
-    /// Says nothing to some nodes.
+    /// Sends nothing to these nodes.
     case silent(to: NodeSet)
-    /// What it says to some nodes comes so much later.
+    /// Delays its messages to these nodes.
     case delay(to: NodeSet, by: Ticks)
-    /// Says again, to those whom it talks to, one of the last messages that it has sent or received.
+    /// Resends a message that it recently sent or received.
     case replay(Replay<N.S>)
-    /// Signs badly whatever it says, and says the same in the names of some other nodes.
+    /// Breaks the signature of each message, and also sends copies that impersonate these nodes.
     case badSignature(as: NodeSet)
-    /// Forgets, when it boots again, what its stores have kept.
+    /// Loses the contents of its stores when it restarts.
     case amnesia
-    /// Takes no notice of what some nodes ask for.
+    /// Ignores the requests of these nodes.
     case censor(NodeSet)
-    /// Builds what only the system can.
+    /// Runs one of the system's own attacks.
     case forge(N.Forgery)
     /// Sends each receiver another version of a message, or all versions: those of
     /// `Forging.constructions` with the same type, view and slot.
     case equivocate
   }
 
-  /// The behaviour's number in the run, by which its lies are counted.
+  /// The behaviour's number in the run. Its faults are counted under it.
   public let number: BehaviourSet
-  /// What the liar does.
+  /// What the Byzantine node does.
   public var act: Act
-  /// From when, by the liar's own clock.
+  /// The start of the window, by the node's own clock.
   public let from: Ticks
-  /// Until when, by the liar's own clock.
+  /// The end of the window, by the node's own clock.
   public let until: Ticks
 
   /// Describes a behaviour.
@@ -46,10 +45,10 @@ public struct Behaviour<N: Forging>: Canonical {
     self.until = until
   }
 
-  /// Whether the behaviour is at work at a time.
+  /// Whether the behaviour is active at a time.
   func isOn(at now: Ticks) -> Bool { from <= now && now < until }
 
-  /// Whether the node is to take an input, which may be changed; says what was done to it.
+  /// Whether the honest node gets an input. May change the input, and records what it did.
   mutating func admits(
     _ input: inout Input<N.S>, at node: N, _ deeds: inout Deeds<N.S>,
     _ context: inout Context<N.S>

@@ -1,10 +1,9 @@
 public import Determinism
 
-/// A clock that is not exact, from some instant on.
+/// A clock that is inexact from some instant on.
 ///
-/// At every instant a node's clock goes by the fault with the latest start among those that name the
-/// node; of two with one start the later in the plan counts. Skew changes in a step; drift
-/// changes only how fast the clock goes from then on.
+/// A node's clock follows the fault that started last; on a tie, the later one in the plan. Skew
+/// makes the clock jump. Drift only changes its rate.
 public struct ClockFault: Hashable, Sendable {
   /// Whose clocks.
   public var nodes: NodeSet

@@ -1,7 +1,7 @@
-/// What becomes of messages in exploration.
+/// How the model checker's network delivers messages.
 public enum ClusterNetwork: String, CaseIterable, Sendable {
-  /// A message that was sent stays, and can be delivered again and again, to whom it was sent; sent twice, it is one. A
-  /// delivery that changes nothing is no step.
+  /// A sent message stays, and can be delivered to its receiver any number of times. Sending it
+  /// again adds nothing. A delivery that changes nothing is not a step.
   case set
   /// A message is delivered once, in any order.
   case bag

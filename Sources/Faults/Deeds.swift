@@ -1,42 +1,46 @@
 public import Determinism
 public import Machine
 
-/// What a liar is about to do in a step, while its behaviours rewrite it one after the other.
+/// The effects of one step of a Byzantine node, before the engine sees them.
+///
+/// They start as the effects of the honest node inside. Each behaviour then adds, changes or
+/// removes messages. Changes are marked with the behaviour, so reports can count and attribute
+/// them.
 public struct Deeds<S: System> {
-  /// What it does so far.
+  /// The effects so far.
   public private(set) var effects: [Effect<S>]
-  /// The behaviour at work, by which lies are marked.
+  /// The current behaviour. Changes are attributed to it.
   var behaviour = BehaviourSet()
 
-  /// The deeds of a step.
+  /// Starts from the honest node's effects.
   init(_ effects: [Effect<S>]) { self.effects = effects }
 
-  /// Sends a message; one that the honest node could have sent as well is no lie.
+  /// Sends a message. Pass false for `isLie` if the honest node could have sent it too.
   public mutating func send(_ message: S.Message, to receivers: NodeSet, isLie: Bool = true) {
     if receivers.isEmpty { return }
     guard isLie else { return effects.append(.broadcast(message, to: receivers)) }
     effects.append(.lies([.message(message, to: receivers, after: .zero, by: behaviour)]))
   }
 
-  /// Says that something which was for some nodes, or came from them, ends here.
+  /// Records that a message to or from these nodes was dropped.
   public mutating func withhold(from nodes: NodeSet) {
     if nodes.isEmpty { return }
     effects.append(.lies([.withheld(from: nodes, by: behaviour)]))
   }
 
-  /// Says that the liar has changed its own state.
+  /// Records that the node tampered with its own state.
   mutating func alter() { effects.append(.lies([.altered(by: behaviour)])) }
 
-  /// Says that the behaviour had its chance, and that nothing came of it.
+  /// Records that the behaviour tried to act, without effect.
   public mutating func miss() { effects.append(.lies([.missed(by: behaviour)])) }
 
-  /// The messages that leave.
+  /// The outgoing messages.
   public var departures: [Departure<S>] { effects.compactMap(Departure.init) }
 
-  /// Passes each message that leaves through a closure; what it gives back leaves in its place.
+  /// Replaces each outgoing message with what a closure returns.
   ///
-  /// A changed message, or one to fewer nodes, has to be marked by the closure itself, with
-  /// ``forge(_:_:)`` or ``withhold(from:)``.
+  /// The closure must mark its changes: use ``forge(_:_:)`` for a changed message, and
+  /// ``withhold(from:)`` for removed receivers.
   public mutating func rewrite(
     _ edit: (_ departure: Departure<S>, _ deeds: inout Deeds<S>) -> [Departure<S>]
   ) {
@@ -55,15 +59,15 @@ public struct Deeds<S: System> {
   }
 }
 
-/// A message that leaves a liar, true or forged.
+/// An outgoing message of a Byzantine node, genuine or forged.
 public struct Departure<S: System> {
-  /// What leaves.
+  /// The message.
   public var message: S.Message
-  /// For whom.
+  /// Its receivers.
   public var receivers: NodeSet
-  /// How much longer than its link takes it will be under way.
+  /// The delay added to the link's own.
   public var delay: Ticks
-  /// The behaviours that have had a hand in it; none in what the honest node sends.
+  /// The behaviours that changed it; empty if it is as the honest node sent it.
   public var behaviours: BehaviourSet
   private var isSingle = false
 
@@ -92,7 +96,7 @@ public struct Departure<S: System> {
     behaviours = BehaviourSet()
   }
 
-  /// The same for other receivers.
+  /// The same message for other receivers.
   public func to(_ receivers: NodeSet) -> Self {
     var other = self
     other.receivers = receivers
@@ -100,7 +104,7 @@ public struct Departure<S: System> {
     return other
   }
 
-  /// Another message in its place, which is a lie.
+  /// A forged message in place of this one.
   func forged(_ message: S.Message, by behaviour: BehaviourSet) -> Self {
     var other = self
     other.message = message
@@ -108,7 +112,7 @@ public struct Departure<S: System> {
     return other
   }
 
-  /// The same, later.
+  /// The same message, delayed.
   func delayed(by delay: Ticks, _ behaviour: BehaviourSet) -> Self {
     var other = self
     other.delay = self.delay + delay
@@ -128,12 +132,12 @@ public struct Departure<S: System> {
 }
 
 extension Deeds {
-  /// Another message in place of one that leaves, marked as a lie of the behaviour at work.
+  /// Returns a forged replacement for an outgoing message, attributed to the current behaviour.
   public func forge(_ departure: Departure<S>, _ message: S.Message) -> Departure<S> {
     departure.forged(message, by: behaviour)
   }
 
-  /// A message that leaves, under way for longer, as a lie of the behaviour at work.
+  /// Returns an outgoing message with an extra delay, attributed to the current behaviour.
   public func delay(_ departure: Departure<S>, by delay: Ticks) -> Departure<S> {
     departure.delayed(by: delay, behaviour)
   }

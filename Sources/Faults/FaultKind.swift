@@ -28,7 +28,7 @@ public enum FaultKind: UInt8, CaseIterable, Sendable {
   }
 }
 
-/// How often one kind of fault was asked for, done, and felt.
+/// How often one kind of fault was requested, injected and effective.
 public struct FaultCount: Equatable, Sendable {
   /// Times that the plan or a draw asked for it.
   public var requested: UInt64 = 0

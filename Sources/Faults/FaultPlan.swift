@@ -1,19 +1,18 @@
 public import Determinism
 
-/// Everything that goes wrong in a run by plan, as values.
+/// The planned faults of a run.
 ///
-/// The simulator takes it as a schedule; what happens by chance to single messages is in
-/// ``LinkProfile``.
+/// Random faults of single messages are in ``LinkProfile``.
 public struct FaultPlan: Equatable, Sendable {
-  /// Cuts of the network.
+  /// Network partitions.
   public var partitions: [Partition] = []
-  /// Nodes that stop, and perhaps boot again.
+  /// Nodes that crash, and perhaps restart.
   public var crashes: [Crash] = []
   /// Nodes that stand still for a while with their memory intact.
   public var pauses: [Pause] = []
-  /// Nodes that exist twice with one key.
+  /// Nodes that run as two copies with one key.
   public var twins: [Twin] = []
-  /// Nodes that lie by their behaviours, in groups that share their keys.
+  /// Nodes with Byzantine behaviours, in groups that share their keys.
   public var coalitions: [NodeSet] = []
   /// What goes wrong with stores.
   public var stores: [StoreFault] = []
@@ -23,17 +22,16 @@ public struct FaultPlan: Equatable, Sendable {
   /// Nothing goes wrong.
   public init() {}
 
-  /// The nodes that may lie: their facts are not judged, and every bound on liars counts them.
+  /// The Byzantine nodes. Their facts are not checked, and they count towards f.
   ///
-  /// A node is one for the whole run. Besides the doubled nodes and those that lie by their behaviours
-  /// it is those with a lying store, one that may lose or alter what it acknowledged
-  /// (``StoreFault/Kind/isLie``): what they have said they may not know any more. Crashes, pauses, cuts,
-  /// other faults of stores and inexact clocks make no liars.
+  /// These are twins, nodes with behaviours, and nodes whose store may lose or alter acknowledged
+  /// writes (``StoreFault/Kind/isLie``). A node is Byzantine for the whole run. Crashes, pauses,
+  /// partitions, other store faults and inexact clocks do not make it so.
   public var byzantine: NodeSet {
     coalitions.reduce(NodeSet(twins.map(\.node)).union(lyingStores)) { $0.union($1) }
   }
 
-  /// The liars that share their keys with a node, and itself.
+  /// A node and the Byzantine nodes that share their keys with it.
   public func colluders(of node: NodeID) -> NodeSet {
     coalitions.reduce([node]) { $1.contains(node) ? $0.union($1) : $0 }
   }
@@ -44,11 +42,11 @@ public struct FaultPlan: Equatable, Sendable {
   }
 }
 
-/// A cut of the network between sides, for a time.
+/// A network partition, for a time.
 ///
-/// A message is lost when it departs over a cut link; one that is on its way arrives.
+/// A message sent across the partition is lost. One that is already in flight arrives.
 public struct Partition: Equatable, Sendable {
-  /// What the cut does to the links between its sides.
+  /// What the partition does to the links between its sides.
   public enum Shape: Equatable, Sendable {
     /// No message passes between any two sides.
     case symmetric
@@ -60,14 +58,14 @@ public struct Partition: Equatable, Sendable {
 
   /// Which links are cut, and how steadily.
   public var shape: Shape
-  /// The groups of nodes that lose each other; a node in none of them is not affected.
+  /// The groups that cannot reach each other. A node in none of them is not affected.
   public var sides: [NodeSet]
-  /// When the cut begins.
+  /// When the partition begins.
   public var from: Ticks
   /// When it is healed; `Ticks.never` for a permanent one.
   public var until: Ticks
 
-  /// A cut between sides.
+  /// A partition between sides.
   public init(_ shape: Shape, sides: [NodeSet], from: Ticks, until: Ticks) {
     self.shape = shape
     self.sides = sides
@@ -75,7 +73,7 @@ public struct Partition: Equatable, Sendable {
     self.until = until
   }
 
-  /// Whether the cut closes a directed link while it is closed.
+  /// Whether the partition, while active, blocks a directed link.
   public func closes(from sender: NodeID, to receiver: NodeID) -> Bool {
     func isBefore(_ one: NodeID, _ other: NodeID) -> Bool {
       sides.drop { !$0.contains(one) }.dropFirst().contains { $0.contains(other) }
@@ -90,10 +88,10 @@ public struct Crash: Equatable, Sendable {
   public var node: NodeID
   /// When.
   public var at: Ticks
-  /// When it boots again from its stores; `Ticks.never` if it does not.
+  /// When it restarts from its stores; `Ticks.never` if it does not.
   public var restart: Ticks
-  /// How long after each crash the next one like it comes; `Ticks.never` for a single one. A node that is
-  /// down then is not touched.
+  /// The period with which the crash repeats; `Ticks.never` for a single crash. A repeat is skipped
+  /// if the node is down.
   public var every: Ticks
 
   /// A crash, for ever unless `restart` says otherwise, and once unless `every` does.
@@ -107,7 +105,7 @@ public struct Crash: Equatable, Sendable {
   }
 }
 
-/// A node that takes no input for a while: what comes waits, and its memory stays.
+/// A node that stops for a while. Its inputs wait, and it keeps its memory.
 public struct Pause: Equatable, Sendable {
   /// Who pauses.
   public var node: NodeID
@@ -124,20 +122,22 @@ public struct Pause: Equatable, Sendable {
   }
 }
 
-/// A node that exists twice with one key, each copy talking to peers of its own: a liar that breaks
-/// no rule by itself and every rule together.
+/// A node that runs as two copies with one key, each with its own peers.
 ///
-/// The second copy has its own state, timers and stores. Peers on its side reach it, and only it,
-/// under the node's one address; all others reach the first copy.
+/// Both copies run the honest code. Together they equivocate, so you get a Byzantine node without
+/// writing an attack.
+///
+/// The second copy has its own state, timers and stores. Peers in ``side`` reach only the second
+/// copy, and all others only the first. Both have the same address.
 ///
 /// - Source: Bano et al., *Twins: BFT Systems Made Robust* (OPODIS 2021), §3.
 public struct Twin: Equatable, Sendable {
-  /// Who is doubled.
+  /// The node that is duplicated.
   public var node: NodeID
   /// The peers that talk with the second copy.
   public var side: NodeSet
 
-  /// A doubled node.
+  /// Gives a node a second copy.
   public init(_ node: NodeID, side: NodeSet) {
     self.node = node
     self.side = side

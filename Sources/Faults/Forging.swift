@@ -1,130 +1,138 @@
 public import Determinism
 public import Machine
 
-/// A node whose liars can do more than keep back, delay and repeat: the system says how its messages
-/// are read, broken and forged.
+/// A node that can be made Byzantine. It describes how its messages can be forged.
 ///
-/// Without any of it the behaviours of every system still work: `extension MyNode: Forging {}`.
+/// Every requirement has a default. `extension MyNode: Forging {}` is enough to withhold, delay and
+/// replay messages. Implement `constructions(hearing:_:)` next: equivocation and the model
+/// checker's adversary both use it. For an attack that needs knowledge of the protocol, write a
+/// ``Forger``.
 public protocol Forging: Node {
-  /// The lies that only the system can build.
+  /// The system's own attacks.
   associatedtype Forgery: Forger = NoForgery<Self> where Forgery.N == Self
 
-  /// A message with a signature that is not its author's; nil where nothing is signed.
+  /// The message with an invalid signature; nil if it is unsigned.
   static func withBrokenSignature(_ message: S.Message) -> S.Message?
 
-  /// What a message would be if another node had sent it: the same words in its name, with signatures
-  /// that are not its own; empty where nothing of the kind exists.
+  /// Copies of a message that impersonate another node, without its valid signature. Empty if there
+  /// are none.
   func counterfeits(of message: S.Message, as other: NodeID) -> [S.Message]
 
-  /// Every message that the node could construct and sign in a small run, for an adversary that says what it likes. Empty
-  /// where that is not known, or is too much.
+  /// Every message that the node could construct and sign in a small run.
+  ///
+  /// The adversary may send any of them. Empty if they are unknown or too many.
   ///
   /// - Parameters:
-  ///   - heard: What others say as they boot, which it may repeat or make use of.
-  ///   - context: To sign.
+  ///   - heard: The messages that others send when they start. The node may reuse them.
+  ///   - context: Signs the messages.
   func constructions(hearing heard: [S.Message], _ context: inout Context<S>) -> [S.Message]
 
-  /// The same, of what others would have to vouch for and do not: with signatures that are none. A node that looks at them
-  /// takes no notice, so that it may be said as often as the adversary likes.
+  /// Messages that need other nodes' signatures, and carry invalid ones instead.
+  ///
+  /// A node that verifies signatures ignores them, so the adversary may send them without limit.
   func fabrications(hearing heard: [S.Message], _ context: inout Context<S>) -> [S.Message]
 
-  /// What the node, which has booted, will say once it has heard what it waits for, whatever that is, in this order; only what
-  /// others can make use of, and nothing where that is not known.
+  /// The messages that this started node will send later, in order, whatever answers it gets.
+  ///
+  /// List only those that a Byzantine node can reuse. Empty if they are unknown.
   func foreseen(_ context: inout Context<S>) -> [S.Message]
 
-  /// Whether the node, as a liar, can make something of what others have signed in a small run.
+  /// Whether the node, if Byzantine, can build messages from those that others sign in a small run.
   var isScheming: Bool { get }
 
-  /// Whether it has a use for a message.
+  /// Whether the node can build a forgery from this message.
   func makesUse(of message: S.Message) -> Bool
 
-  /// Keeps a message that it has a use for, and sends what it can make of all that it has kept; whoever hears that may take it
-  /// at any time, again and again, or never.
+  /// Keeps a useful message, and sends every forgery that it can build from those kept so far.
+  ///
+  /// Each may be delivered at any time, repeatedly, or never.
   ///
   /// - Parameters:
-  ///   - message: The message.
-  ///   - heard: What others say as they boot, and what they will say later on.
-  ///   - context: To sign, and to send.
+  ///   - message: The overheard message.
+  ///   - heard: The messages that others send when they start, and those foreseen for later.
+  ///   - context: Signs and sends the forgeries.
   mutating func overhear(
     _ message: S.Message, hearing heard: [S.Message], _ context: inout Context<S>)
 
-  /// What kind of proof a message is that many have signed, so that it does not matter who they are; nil for others. Of two that are
-  /// alike but for the signatures and of one kind, either may stand for the other.
+  /// The kind of quorum certificate that a message is; nil if it is not one.
+  ///
+  /// Two certificates of one kind that differ only in their signatures are interchangeable.
   static func proof(of message: S.Message) -> UInt8?
 
-  /// A message as the node says it: signed anew with its own key, and with no other.
+  /// The message, signed again with only this node's key. A schedule's `say` step sends it.
   ///
-  /// - Returns: Nil where the message holds what others would have to sign, or nobody can tell.
+  /// - Returns: Nil if the message needs other nodes' signatures, or if that is unknown.
   func spoken(_ message: S.Message, _ context: inout Context<S>) -> S.Message?
 
-  /// Whether a message carries what one of some nodes asks for, whoever sends it.
+  /// Whether a message carries a request of one of these nodes, whoever forwards it.
   func speaks(_ message: S.Message, for nodes: NodeSet) -> Bool
 }
 
 extension Forging {
-  /// No signature is known.
+  /// By default, messages are unsigned.
   public static func withBrokenSignature(_ message: S.Message) -> S.Message? { nil }
-  /// No message is made in the name of others.
+  /// By default, the node impersonates nobody.
   public func counterfeits(of message: S.Message, as other: NodeID) -> [S.Message] { [] }
-  /// Nothing is known.
+  /// None by default.
   public func constructions(hearing heard: [S.Message], _ context: inout Context<S>) -> [S.Message]
   { [] }
-  /// Nothing is known.
+  /// None by default.
   public func fabrications(hearing heard: [S.Message], _ context: inout Context<S>) -> [S.Message] {
     []
   }
-  /// Nothing is known.
+  /// None by default.
   public func foreseen(_ context: inout Context<S>) -> [S.Message] { [] }
-  /// No.
+  /// False by default.
   public var isScheming: Bool { false }
-  /// No.
+  /// False by default.
   public func makesUse(of message: S.Message) -> Bool { false }
   /// Does nothing.
   public mutating func overhear(
     _ message: S.Message, hearing heard: [S.Message], _ context: inout Context<S>
   ) {}
-  /// None is known.
+  /// By default, no message is a certificate.
   public static func proof(of message: S.Message) -> UInt8? { nil }
   /// The message itself, if it is among the node's constructions.
   public func spoken(_ message: S.Message, _ context: inout Context<S>) -> S.Message? {
     constructions(hearing: [], &context).contains(message) ? message : nil
   }
-  /// Messages are their senders' own.
+  /// By default, no message carries another node's request.
   public func speaks(_ message: S.Message, for nodes: NodeSet) -> Bool { false }
 }
 
-/// A way to lie that only the system can build, with what it remembers.
+/// An attack on one protocol, with its own state.
 ///
-/// What it signs, it signs by the context: with the liar's own key, and with those of the liars that
-/// collude with it.
+/// A forger wraps an honest node. Before each step it may drop the input. After the step it
+/// rewrites the node's ``Deeds``. It signs through the context, which allows only the keys of the
+/// node and its colluders.
 public protocol Forger: Canonical {
-  /// The node that lies.
+  /// The honest node that it wraps.
   associatedtype N: Node
 
-  /// Whether the node is to take an input; what it does not take, it never learns.
+  /// Whether the honest node gets an input. It never learns of a dropped one.
   mutating func admits(_ input: Input<N.S>, at node: N, _ context: inout Context<N.S>) -> Bool
 
-  /// Makes lies of what the node did.
+  /// Rewrites the effects of the honest node's step.
   ///
   /// - Parameters:
-  ///   - deeds: What the node did in the step, as rewritten by the behaviours before.
-  ///   - input: What it took in.
-  ///   - node: The honest node inside, after the step.
-  ///   - colluders: The liars whose keys it holds, and itself.
-  ///   - context: To sign, and to choose.
+  ///   - deeds: The step's effects, as earlier behaviours left them.
+  ///   - input: The step's input.
+  ///   - node: The honest node, after the step.
+  ///   - colluders: The nodes whose keys it holds, including itself.
+  ///   - context: Signs messages and makes choices.
   mutating func rewrite(
     _ deeds: inout Deeds<N.S>, after input: Input<N.S>, at node: N, among colluders: NodeSet,
     _ context: inout Context<N.S>)
 }
 
 extension Forger {
-  /// Every input is taken.
+  /// By default, the node gets every input.
   public mutating func admits(
     _ input: Input<N.S>, at node: N, _ context: inout Context<N.S>
   ) -> Bool { true }
 }
 
-/// The lies of a system that builds none.
+/// The forger of a system that has no attacks of its own.
 public enum NoForgery<N: Node>: Forger {
   /// Never called: there is no value.
   public mutating func rewrite(

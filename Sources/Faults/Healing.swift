@@ -1,21 +1,20 @@
 public import Determinism
 
-/// The second phase of a run, in which progress is demanded and not only safety.
+/// The second phase of a run, which requires progress as well as safety.
 ///
-/// At ``at`` the core heals: its nodes that are down boot, its pauses end, its stores and clocks work,
-/// and the links among it and its company keep a bound whatever the plan says. No planned fault touches
-/// these nodes from then on.
-/// Everything else stays broken for ever: who is down or paused stays so, and no cut opens any more.
+/// At ``at`` the core stabilises. Its crashed nodes restart, its pauses end, and its stores and
+/// clocks work. Links among the core and its ``company`` deliver within ``bound``. No planned fault
+/// touches these nodes again. All other crashes, pauses and partitions last for ever.
 public struct Healing: Equatable, Sendable {
-  /// The members that must make progress: correct ones, enough to decide.
+  /// The nodes that must make progress: a quorum of correct ones.
   public var core: NodeSet
-  /// Who else heals: the correct clients.
+  /// The other nodes that stabilise: the correct clients.
   public var company: NodeSet
-  /// When, unless a schedule has a step for it.
+  /// When they stabilise, unless a schedule has a step for it.
   public var at: Ticks
-  /// How soon then everything asked for must be done.
+  /// How soon after that every request must complete.
   public var within: Ticks
-  /// The longest delay of the links that heal.
+  /// The longest delay of a stable link.
   public var bound: Ticks
 
   /// A second phase.
@@ -27,9 +26,9 @@ public struct Healing: Equatable, Sendable {
     self.bound = bound
   }
 
-  /// All that heal.
+  /// All nodes that stabilise.
   public var nodes: NodeSet { core.union(company) }
-  /// What their links keep from the instant at which they heal.
+  /// The guarantee of their links once they are stable.
   public func synchrony(from time: Ticks) -> Synchrony {
     Synchrony(from: time, bound: bound, among: nodes)
   }

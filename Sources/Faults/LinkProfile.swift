@@ -5,7 +5,7 @@ public import Determinism
 public struct LinkProfile: Equatable, Sendable {
   /// The time from departure to arrival.
   public var delay: Sampler
-  /// A second time, drawn apart and added; nil adds none.
+  /// An extra delay, drawn independently; nil adds none.
   public var jitter: Sampler?
   /// The chance that a message never arrives.
   public var loss: Probability
@@ -29,7 +29,7 @@ public struct LinkProfile: Equatable, Sendable {
     }
   }
 
-  /// Leaves the delays, the bandwidth and the order, and takes everything else away.
+  /// Removes all faults, and keeps the delays, the bandwidth and the order.
   public mutating func calm() {
     loss = .never
     duplicate = .never

@@ -1,18 +1,17 @@
 public import Determinism
 public import Machine
 
-/// A member of a cluster in which some lie: a node, and the behaviours that rewrite what it takes in
-/// and does; an honest one has none.
+/// A node with the behaviours that rewrite its inputs and effects. An honest member has none.
 ///
-/// The node inside runs the system's own code and knows nothing of the lies. What a liar tells the
-/// properties is not judged.
+/// The node inside runs the system's own code and is unaware of the behaviours. The facts that a
+/// Byzantine member emits are not checked.
 @frozen
 public struct Member<N: Forging>: Node {
   /// The real node.
   public var node: N
-  /// How it lies: each behaviour takes what the one before it has left. Empty for an honest node.
+  /// Each behaviour rewrites the output of the one before. Empty for an honest node.
   public var behaviours: [Behaviour<N>]
-  /// The liars that share their keys with it, and itself.
+  /// The nodes whose keys it holds, including itself.
   public let colluders: NodeSet
 
   /// The system.
@@ -33,11 +32,11 @@ public struct Member<N: Forging>: Node {
     lie(input, &context)
   }
 
-  /// Whether some behaviour is at work.
+  /// Whether some behaviour is active.
   @usableFromInline
   func lies(at now: Ticks) -> Bool { behaviours.contains { $0.isOn(at: now) } }
 
-  /// Takes one input as a liar.
+  /// Takes one input as a Byzantine node.
   @usableFromInline
   mutating func lie(_ input: Input<N.S>, _ context: inout Context<N.S>) {
     let now = context.now

@@ -1,14 +1,14 @@
 public import Determinism
 public import Machine
 
-/// The messages that a liar may say again: the last ones that it has sent or received.
+/// The messages that a Byzantine node may replay: the last ones that it sent or received.
 public struct Replay<S: System>: Canonical {
   /// How many it remembers.
   let limit: UInt32
   /// The last ones, oldest first.
   private(set) var remembered: [S.Message] = []
 
-  /// Remembers so many messages.
+  /// Remembers up to `limit` messages.
   public init(last limit: Int) { self.limit = UInt32(clamping: limit) }
 
   mutating func remember(_ message: S.Message) {
@@ -16,7 +16,7 @@ public struct Replay<S: System>: Canonical {
     if limit > 0 { remembered.append(message) }
   }
 
-  /// Says one message again beside the first one that leaves, to the same nodes.
+  /// Adds one replayed message to the first outgoing one, for the same receivers.
   mutating func rewrite(_ deeds: inout Deeds<S>, _ context: inout Context<S>) {
     let departures = deeds.departures
     guard let first = departures.first else { return }

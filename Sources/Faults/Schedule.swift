@@ -1,31 +1,30 @@
 public import Determinism
 public import Machine
 
-/// The order of events by hand: each step lets one input happen that waits to.
+/// A scripted order of events: each step performs one pending input.
 ///
-/// It is how a counterexample is kept: a person can read and edit it. Nodes are named as positions in
-/// the cluster; the name of a doubled node stands for either copy, whichever has the input, and the
-/// second copies by themselves follow after the members, in the plan's order.
+/// Counterexamples are saved in this form, so that a person can read and edit them. Nodes are
+/// positions in the cluster. A twin's position means whichever copy has the input. Second copies
+/// also have positions of their own, after the members, in the plan's order.
 public struct Schedule: Equatable, Sendable {
   /// What a step lets happen.
   public enum Action: Equatable, Sendable {
-    /// The arrival of a message of a type, the `nth` of its kind under way in the order of
-    /// departure, counted from 1.
+    /// Delivers the `nth` message of a type in flight, counted from 1 in the order of sending.
     case deliver(label: UInt8, from: NodeID, to: NodeID, nth: Int)
-    /// A timer of a kind that the node has set, the `nth` in the order of running out.
+    /// Fires the node's `nth` timer of a kind, in the order of their deadlines.
     case timer(label: UInt8, node: NodeID, nth: Int)
-    /// The oldest write of a store becomes durable; of a doubled node the one that holds the `nth` write
-    /// under way at both copies.
+    /// Makes a store's oldest write durable. For twins, `nth` picks the copy that holds the `nth`
+    /// pending write.
     case stored(node: NodeID, store: StoreID, nth: Int = 1)
     /// The next request at a client becomes due.
     case client(node: NodeID)
     /// A node stops.
     case crash(NodeID)
-    /// A node boots again.
+    /// A node restarts.
     case restart(NodeID)
-    /// A liar says a message of a type, given by its canonical bytes, and it arrives at once.
+    /// A Byzantine node sends a message, given by its canonical bytes. It arrives at once.
     case say(label: UInt8, from: NodeID, to: NodeID, message: [UInt8])
-    /// The core of the plan's second phase heals; messages that are under way then are lost.
+    /// The core of the plan's second phase heals; messages that are in flight then are lost.
     case heal
   }
 
@@ -37,11 +36,11 @@ public struct Schedule: Equatable, Sendable {
     ///
     /// An instant before the input's own time is allowed: networks and clocks are not that exact.
     public var at: Ticks?
-    /// Whether a copy of the message stays under way.
+    /// Whether a copy of the message stays in flight.
     public var keeps = false
     /// The bit of the message's canonical bytes that flips on the way, from 0.
     public var flip: Int?
-    /// Tells the input from others of its kind, in place of `nth`, for a lenient schedule.
+    /// Identifies the input in a lenient schedule, in place of `nth`.
     public var mark: Mark?
 
     /// A step.
@@ -52,7 +51,7 @@ public struct Schedule: Equatable, Sendable {
     }
   }
 
-  /// What an input is besides its kind and its ends.
+  /// What distinguishes inputs with the same kind, sender and receiver.
   public struct Mark: Equatable, Sendable {
     /// The view that a message or timer belongs to.
     public var view: UInt32
@@ -60,7 +59,7 @@ public struct Schedule: Equatable, Sendable {
     public var slot: UInt64
     /// The fingerprint of its canonical bytes.
     public var payload: UInt64
-    /// The seat that takes it, which tells the copies of a doubled node apart.
+    /// The seat that takes it, which tells the copies of a duplicated node apart.
     public var seat: UInt16
 
     /// A mark.
@@ -76,20 +75,20 @@ public struct Schedule: Equatable, Sendable {
   public var steps: [Step]
   /// Whether the run goes on in the order of time after the last step.
   public var goesOn: Bool
-  /// Whether a step that cannot happen is passed over.
+  /// Whether impossible steps are skipped.
   public var isLenient = false
 
-  /// Whether a step says when the core heals, in place of the plan.
+  /// Whether a step says when the core stabilises, in place of the plan.
   public var heals: Bool { steps.contains { $0.action == .heal } }
 
-  /// Whether a step is a liar's message.
+  /// Whether a step is a Byzantine node's message.
   public var says: Bool {
     steps.contains { step in
       if case .say = step.action { true } else { false }
     }
   }
 
-  /// What the lies of such steps are counted as.
+  /// The kind of fault under which such steps are counted.
   package static let saying = "say"
 
   /// A schedule.
@@ -99,19 +98,19 @@ public struct Schedule: Equatable, Sendable {
   }
 }
 
-/// A step of a schedule that nothing can be done for.
+/// A step of a schedule that cannot be performed.
 public struct ScheduleError: Error, Equatable, Sendable {
   /// What is wrong with a step.
   public enum Reason: Equatable, Sendable {
-    /// It names an input that does not wait to happen.
+    /// It names an input that is not pending.
     case nothingWaits
     /// It names a node that does not exist.
     case unknownNode
     /// It lets a core heal, and the plan has none or it has healed before.
     case nothingHeals
-    /// It lets a node say what it cannot: one that is no liar, or a message that it could not construct.
+    /// The sender is not Byzantine, or cannot construct the message.
     case unsayable
-    /// Its instant lies before that of the step before, which was this one.
+    /// Its time is before `now`, the time of the previous step.
     case past(now: Ticks)
   }
 
@@ -119,10 +118,10 @@ public struct ScheduleError: Error, Equatable, Sendable {
   public var step: Int
   /// What is wrong with it.
   public var reason: Reason
-  /// More inputs that wait than these are not named.
+  /// The most pending inputs that an error lists.
   public static let mostPending = 40
 
-  /// What waits to happen instead, in words, the earliest first; at most ``mostPending`` inputs.
+  /// The pending inputs in words, earliest first; at most ``mostPending``.
   public var pending: [String]
 
   /// A step that cannot happen.
@@ -134,7 +133,7 @@ public struct ScheduleError: Error, Equatable, Sendable {
 }
 
 extension ScheduleError: CustomStringConvertible {
-  /// The reason in words, with what waits.
+  /// The reason in words, with the pending inputs.
   public var description: String {
     let waiting = pending.isEmpty ? "nothing waits" : pending.joined(separator: "; ")
     return "step \(step + 1) \(reason); now: \(waiting)"
@@ -145,10 +144,10 @@ extension ScheduleError.Reason: CustomStringConvertible {
   /// What the step does wrong, as the rest of a sentence.
   public var description: String {
     switch self {
-    case .nothingWaits: "names an input that does not wait"
+    case .nothingWaits: "names an input that is not pending"
     case .unknownNode: "names a node that does not exist"
-    case .nothingHeals: "heals a core that does not wait to heal"
-    case .unsayable: "lets a node say what it cannot say"
+    case .nothingHeals: "heals a core, but none is left to heal"
+    case .unsayable: "makes a node send a message that it cannot forge"
     case .past(let now): "lies before \(now), when the step before it happened"
     }
   }

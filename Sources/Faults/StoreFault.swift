@@ -3,7 +3,7 @@ public import Machine
 
 /// Something that goes wrong with one store of some nodes, for a time and by chance.
 ///
-/// A node reads its stores only when it boots, so that all but ``Kind/delay``, ``Kind/unavailable``
+/// A node reads its stores only when it starts, so that all but ``Kind/delay``, ``Kind/unavailable``
 /// and ``Kind/ackBeforeDurable`` come to light after a crash.
 ///
 /// - Source: The repaired protocol, roles and constants: the faults of a store.
@@ -12,13 +12,13 @@ public struct StoreFault: Hashable, Sendable {
   public enum Kind: String, CaseIterable, Sendable {
     /// A write takes longer, by ``StoreFault/by``.
     case delay
-    /// A write fails: nothing of it is kept, and the node is told when it would have been durable.
+    /// A write fails and is not kept. The node learns of it when the write would have been durable.
     case unavailable
-    /// A write is acknowledged at once, and is durable only when it would have been, and longer by
-    /// ``StoreFault/by``; a crash loses it until then. Acknowledgements still keep their order.
+    /// A write is acknowledged at once, but is durable only after its usual delay plus
+    /// ``StoreFault/by``. A crash before then loses it. Acknowledgements keep their order.
     case ackBeforeDurable
-    /// A crash comes in the middle of the last write: those under way before it are whole, though
-    /// nobody was told, and of the last one there is half. Without it a crash loses them all.
+    /// A crash tears the last pending write in half. Earlier pending writes survive,
+    /// unacknowledged. Without this fault a crash loses them all.
     case torn
     /// A crash loses the records of the last ``StoreFault/by``, and the last one at least.
     case truncateTail
@@ -27,10 +27,10 @@ public struct StoreFault: Hashable, Sendable {
     /// A bit of a written record flips at rest.
     case bitRot
 
-    /// Whether the store breaks its word: what it acknowledged may not be there again.
+    /// Whether the store may lose or alter an acknowledged write.
     ///
-    /// A node with such a store counts among the liars, whose facts are not judged: nothing can hold
-    /// for a node that forgets. One that is slow, full or torn keeps its word.
+    /// A node with such a store counts as Byzantine, and its facts are not checked. Slow, failed
+    /// and torn writes do not count.
     public var isLie: Bool {
       switch self {
       case .delay, .unavailable, .torn: false
@@ -64,7 +64,7 @@ public struct StoreFault: Hashable, Sendable {
   public var kind: Kind
   /// Which of a node's stores.
   public var store: StoreID
-  /// At which nodes; one without that store has nothing to fear.
+  /// The affected nodes. Those without that store are ignored.
   public var nodes: NodeSet
   /// From when writes, or crashes, are at risk.
   public var from: Ticks
@@ -92,6 +92,6 @@ public struct StoreFault: Hashable, Sendable {
   /// Whether writes and crashes at an instant are at risk.
   public func isInForce(at time: Ticks) -> Bool { from <= time && time < until }
 
-  /// Whether it makes its nodes liars.
+  /// Whether it makes its nodes Byzantine.
   public var isLie: Bool { kind.isLie && chance != .never && from < until }
 }

@@ -8,7 +8,7 @@ public struct StoreProfile: Equatable, Sendable {
   public var delay: Sampler
   /// Whether each record has a checksum.
   ///
-  /// A boot after a crash drops a record that fails it: bit rot and torn writes leave gaps, never
+  /// A restart drops a record that fails it: bit rot and torn writes leave gaps, never
   /// false records. Without checksums the node gets whatever the bytes decode to, and only what
   /// does not decode is dropped.
   public var hasChecksums: Bool

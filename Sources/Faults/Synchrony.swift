@@ -1,14 +1,14 @@
 public import Determinism
 
-/// The instant from which the network keeps a bound: the global stabilisation time of partial
-/// synchrony.
+/// Partial synchrony: after the global stabilisation time (GST), delays are bounded.
 ///
-/// It binds the links between correct nodes, liars on neither end. A message that departs before
-/// ``from`` meets everything that its link and the plan have in store for it: what is lost stays
-/// lost, and a protocol has to say it again. But what is still under way then arrives no later than
-/// ``bound`` after it. A message that departs at ``from`` or later is neither lost, doubled, altered
-/// nor held back, cuts do not stop it, and it arrives within ``bound`` of its departure; its delay
-/// is drawn as ever, and the bound caps it. A node that is down, paused or busy takes nothing even so.
+/// It applies to links between correct nodes. A message sent before ``from`` can suffer any fault;
+/// if it is lost, the protocol must resend it. If it is still in flight at GST, it arrives within
+/// ``bound`` of GST.
+///
+/// A message sent at ``from`` or later is never lost, duplicated, corrupted or held back, even by a
+/// partition. Its delay is drawn as usual, and capped at ``bound``. A node that is down, paused or
+/// busy still takes no input.
 ///
 /// - Source: Dwork, Lynch and Stockmeyer, *Consensus in the Presence of Partial Synchrony* (JACM
 ///   1988), §2.3.

@@ -1,7 +1,7 @@
 public import Cryptography
 public import Determinism
 
-/// A cluster before it runs: its members in order, each with the state in which it boots.
+/// A cluster before it runs: its members in order, each with the state in which it starts.
 public struct Cluster<N: Node>: Sendable {
   /// One participant.
   public struct Member: Sendable {
@@ -9,7 +9,7 @@ public struct Cluster<N: Node>: Sendable {
     public var group: String
     /// Its position in the group, from 0.
     public var index: Int
-    /// The state in which it boots, and boots again after a crash.
+    /// Its initial state, also after a crash.
     public var node: N
     /// What it signs with, if it signs.
     public var key: SigningKey?
@@ -35,7 +35,7 @@ public struct Cluster<N: Node>: Sendable {
   /// Makes a cluster of members in order.
   public init(_ members: [Member]) { self.members = members }
 
-  /// The same cluster with every node wrapped, for instance as honest or as a liar.
+  /// The same cluster with every node wrapped, for instance as honest or as a Byzantine node.
   public func map<Wrapped: Node>(_ wrap: (NodeID, N) -> Wrapped) -> Cluster<Wrapped>
   where Wrapped.S == N.S {
     Cluster<Wrapped>(

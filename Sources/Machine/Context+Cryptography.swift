@@ -15,7 +15,7 @@ extension Context {
     return cryptographer.sign(body, tag, with: key)
   }
 
-  /// Signs a body in the name of the node, or of another liar that has granted it its key.
+  /// Signs a body in the name of the node, or of another Byzantine node that has granted it its key.
   ///
   /// - Precondition: The node has the key of the owner.
   @inlinable
@@ -44,7 +44,7 @@ extension Context {
     return cryptographer.hash(body, tag)
   }
 
-  /// What remembers the run's hashes, for those that are not charged for; nil for none.
+  /// The run's cache of hashes, for hashing that is not charged; nil if there is none.
   @inlinable
   public var hashMemo: HashMemo? { cryptographer.hashMemo }
 

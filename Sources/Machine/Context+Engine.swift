@@ -17,7 +17,7 @@ extension Context {
     self.nextTicket = nextTicket
   }
 
-  /// Lets a liar sign in the name of another one, for good.
+  /// Lets a Byzantine node sign in the name of another one, for good.
   public mutating func grant(_ key: SigningKey, of owner: NodeID, to holder: NodeID) {
     grants.append(Grant(holder: holder, owner: owner, key: key))
   }
@@ -47,7 +47,7 @@ extension Context {
   public mutating func forgetEffects() { used = 0 }
 }
 
-/// A key that a liar holds besides its own.
+/// A key that a Byzantine node holds besides its own.
 @usableFromInline
 struct Grant: Sendable {
   @usableFromInline

@@ -14,10 +14,8 @@ public struct Context<S: System>: ~Copyable {
 
   /// The node's own clock, in microseconds since the start of the run; zero in untimed exploration.
   ///
-  /// It may be ahead or behind, run too fast or too slowly, and jump either way, as a plan of faults
-  /// says. Timers go by it too, but count only how far it has run: a jump neither hastens nor delays
-  /// them. What happens outside the node, links, stores and the work it is charged for, takes true
-  /// time.
+  /// Clock faults can make it skew, drift and jump. Timers follow its drift, but ignore jumps.
+  /// Links, stores and charged work use true time.
   @inlinable
   public var now: Ticks { clock }
 
@@ -94,21 +92,22 @@ public struct Context<S: System>: ~Copyable {
     append(.broadcast(message, to: receivers))
   }
 
-  /// Has ``Input/timerFired(_:)`` come after a time by the node's clock; a timer of the same name is replaced.
+  /// Schedules ``Input/timerFired(_:)`` after a delay on the node's clock. Replaces a timer of the
+  /// same name.
   @inlinable
   @inline(__always)
   public mutating func setTimer(_ timer: S.Timer, after delay: Ticks) {
     append(.setTimer(timer, after: delay))
   }
 
-  /// Forgets a timer, if it is set.
+  /// Cancels a timer, if it is set.
   @inlinable
   @inline(__always)
   public mutating func cancelTimer(_ timer: S.Timer) { append(.cancelTimer(timer)) }
 
   /// Writes a record to one of the node's stores.
   ///
-  /// - Returns: The ticket by which ``Input/stored(_:)`` or ``Input/storeFailed(_:)`` will speak of it.
+  /// - Returns: The ticket that ``Input/stored(_:)`` or ``Input/storeFailed(_:)`` will carry.
   @inlinable
   public mutating func write(_ record: consuming S.Record, to store: StoreID) -> Ticket {
     let ticket = Ticket(nextTicket)
@@ -117,18 +116,17 @@ public struct Context<S: System>: ~Copyable {
     return ticket
   }
 
-  /// Releases the records of a store whose tickets are no later than one: a boot after a crash no
-  /// longer gives them.
+  /// Deletes a store's records up to and including a ticket. A restart no longer returns them.
   ///
-  /// It is how a log is truncated once a checkpoint of what it told is durable. It takes no time, and
-  /// no input answers it. A write that is under way is acknowledged all the same, but not kept.
-  /// Records of earlier lives have earlier tickets.
+  /// Use it to truncate a log once a checkpoint is durable. It takes no time and is not
+  /// acknowledged. A pending write is still acknowledged, but not kept. Records from before a
+  /// restart have earlier tickets.
   @inlinable
   public mutating func forget(upTo ticket: Ticket, in store: StoreID) {
     append(.forget(upTo: ticket, in: store))
   }
 
-  /// Tells the properties a fact.
+  /// Emits a fact for the properties to check.
   @inlinable
   @inline(__always)
   public mutating func observe(_ fact: consuming S.Fact, _ latch: FactChange = .latch) {
@@ -156,7 +154,7 @@ public struct Context<S: System>: ~Copyable {
   @inlinable
   public mutating func work(_ time: Ticks) { spent = spent + time }
 
-  /// Charges the price of a named piece of work.
+  /// Charges the cost of a named piece of work.
   @inlinable
   public mutating func work(_ operation: Tag) { charge(.work, operation) }
 
@@ -186,8 +184,8 @@ public struct Context<S: System>: ~Copyable {
     used = kept
   }
 
-  /// Takes back what a wrapped node did since a mark, for a wrapper that does something else instead;
-  /// what is to happen after all, it ``perform(_:)``s.
+  /// Removes and returns a wrapped node's effects since a mark. Pass those to keep to
+  /// ``perform(_:)``.
   public mutating func withdraw(since mark: Int) -> [Effect<S>] {
     // Positions from the mark up to `count` are initialised; all of them move out.
     let withdrawn = (mark..<used).map { unsafe (buffer + $0).move() }

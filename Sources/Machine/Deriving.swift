@@ -8,7 +8,8 @@ public import Determinism
 @attached(extension, names: named(encode(into:)), named(init(decoding:)))
 public macro Canonical() = #externalMacro(module: "DerivingMacros", type: "CanonicalMacro")
 
-/// Marks a property that ``Canonical()`` leaves out where an explorer asks for no more than tells two states apart.
+/// Marks a property that ``Canonical()`` omits when the model checker does not need it to
+/// distinguish states.
 @attached(peer)
 public macro Omissible(_ condition: Omissions) =
   #externalMacro(module: "DerivingMacros", type: "OmissibleMacro")

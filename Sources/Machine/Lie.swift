@@ -1,24 +1,24 @@
 public import Determinism
 
-/// What a liar does that an honest node has no word for: the wrapper around a liar says it, so that the
-/// engine can mark its messages and count what came of them.
+/// An effect that only a Byzantine node has. Its wrapper reports it, so that the engine can mark
+/// forged messages and count faults.
 public enum Lie<S: System> {
-  /// A message leaves that the honest node would not have sent, or not then.
+  /// Sends a message that the honest node would not have sent, or not at this time.
   ///
-  /// It departs at once, and is under way for so much longer than its link takes.
+  /// It leaves at once, and `after` is added to the link's delay.
   case message(S.Message, to: NodeSet, after: Ticks, by: BehaviourSet)
-  /// Something that was for these nodes, or came from them, ends at the liar.
+  /// A message to or from these nodes was dropped.
   case withheld(from: NodeSet, by: BehaviourSet)
-  /// The liar has changed its own state.
+  /// The node tampered with its own state.
   case altered(by: BehaviourSet)
-  /// A behaviour had its chance, and nothing came of it.
+  /// A behaviour tried to act, without effect.
   case missed(by: BehaviourSet)
 }
 
 extension Lie: Equatable {}
 extension Lie: Sendable {}
 
-/// Some of the behaviours of a run, by number: those that have had a hand in a message.
+/// A set of a run's behaviours, by number, such as those that changed a message.
 @frozen
 @Canonical
 public struct BehaviourSet: OptionSet, Hashable, Canonical {

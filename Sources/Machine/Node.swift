@@ -16,12 +16,12 @@ public protocol Node: Canonical {
 
 /// What can happen to a node.
 public enum Input<S: System> {
-  /// The node boots. After a crash it boots again, with what its stores kept in the order of
-  /// writing, without what the node has had them forget; its volatile state is gone.
+  /// The node starts, or restarts after a crash without its volatile state. `durable` holds the
+  /// records that its stores still have, in the order of writing.
   case start(durable: [S.Record])
-  /// A message came in. `from` is the link that it came by, and no proof of who wrote it.
+  /// A message arrived. `from` names the link, and does not prove who wrote the message.
   case received(S.Message, from: NodeID)
-  /// A timer that the node set has run out, or, at a client, its next request is due.
+  /// A timer fired, or a client's next request is due.
   case timerFired(S.Timer)
   /// A write is durable.
   case stored(Ticket)
@@ -37,17 +37,17 @@ public enum Effect<S: System> {
   case broadcast(S.Message, to: NodeSet)
   /// Sets a timer, replacing one of the same name.
   case setTimer(S.Timer, after: Ticks)
-  /// Forgets a timer, if it is set.
+  /// Cancels a timer, if it is set.
   case cancelTimer(S.Timer)
   /// Writes a record to one of the node's own stores.
   case write(S.Record, to: StoreID, ticket: Ticket)
   /// Releases the records of one of the node's own stores up to a ticket.
   case forget(upTo: Ticket, in: StoreID)
-  /// Tells the properties something.
+  /// Emits a fact for the properties to check.
   case observe(S.Fact, FactChange)
   /// Reports something for the figures of a run.
   case measure(Metric)
-  /// Lies; only the wrapper around a liar does. A list, so that the effect stays small.
+  /// Misbehaviour, reported by a Byzantine node's wrapper. An array keeps the effect small.
   case lies([Lie<S>])
 }
 
@@ -68,7 +68,7 @@ public struct StoreID: Hashable, Canonical {
   public init(_ index: UInt8) { self.index = index }
 }
 
-/// The name of a write that is under way; a node never sees the same one twice.
+/// Identifies a write. A node never gets the same ticket twice.
 @frozen
 @Canonical
 public struct Ticket: Hashable, Comparable, Canonical {

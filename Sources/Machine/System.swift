@@ -11,7 +11,7 @@ public protocol System: Sendable {
   associatedtype Timer: Labelled = Unused
   /// What its nodes write to their stores.
   associatedtype Record: Labelled = Unused
-  /// What its properties speak of, such as `bound(r, s, q, h)`.
+  /// The events that nodes emit and properties check, such as `bound(r, s, q, h)`.
   associatedtype Fact: Labelled
 
   /// The stages that a client's request passes, in the order of reports, such as `visible`, `final`.
@@ -21,7 +21,7 @@ public protocol System: Sendable {
   static var phases: [String] { get }
   /// What an observed fact means for load and latency figures, if anything.
   static func milestone(of fact: Fact) -> Milestone?
-  /// What a member's stores have kept as it boots, in facts: the word of the stores, and not of the
+  /// Facts about what a member's stores hold when it starts. They come from the stores, not the
   /// node.
   ///
   /// - Parameters:
@@ -64,7 +64,7 @@ extension Labelled {
   public var labelText: String { Self.labels[Int(label)] }
 }
 
-/// The only value of a type that a system has no use for, such as the records of one without stores.
+/// A placeholder for a type that a system does not need, such as the records of one without stores.
 @frozen
 public struct Unused: Labelled {
   /// One name, which no report shows.

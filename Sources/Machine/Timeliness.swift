@@ -1,40 +1,40 @@
-/// Whether a node has a use for a message, as it is.
+/// Whether a node can use a message in its current state.
 public enum Timeliness: Hashable, Sendable {
-  /// Not yet: all it does is to remember it, and to set a timer by which it says again what it has said, if any; whatever it
-  /// does next it would do without it, too.
+  /// Premature: the node only buffers it, and may set a resend timer. Its next action does not
+  /// depend on the message.
   case early
-  /// Not yet, and it forgets it: taken later, something might come of it.
+  /// Premature, and discarded: a later delivery might have an effect.
   case wasted
-  /// Something may come of it.
+  /// It may have an effect now.
   case due
-  /// It counts as a vote, whoever's it is: nothing comes of it before there are enough.
+  /// A vote, whoever sent it. It has no effect until there is a quorum.
   ///
   /// - Parameters:
-  ///   - matter: What it is a vote for; two votes with the same number here are for the same.
-  ///   - kind: What besides is in it; votes of one kind differ in whose they are only.
-  ///   - missing: How many more votes for it are needed.
+  ///   - matter: Identifies what is voted for.
+  ///   - kind: Identifies the rest of its content. Votes of one kind differ only in their sender.
+  ///   - missing: How many more votes are needed.
   case vote(matter: UInt64, kind: UInt64 = 0, missing: Int)
-  /// Not any more: all it ever does is to remember it.
+  /// Obsolete: the node only ever stores it.
   case late
 }
 
-/// Whether it makes a difference when a node takes an input, so that it may as well do so at once.
+/// Whether the timing of an input is irrelevant, so that the model checker may perform it at once.
 public enum Routine: Hashable, Sendable {
-  /// It does.
+  /// The timing matters.
   case no
-  /// It does only to a property that could tell by what the node says of itself then.
+  /// It matters only to a property that observes the facts that the node then emits.
   case unlessTold
-  /// It does only to a property that could be harder to keep if the node said the same of itself later.
+  /// It matters only to a property that could be harder to satisfy if those facts came later.
   case unlessHarderLater
-  /// It makes none, whatever the node says of itself.
+  /// It never matters, whatever the node emits.
   case yes
 }
 
-/// What is known of the rest of a run, where a node is asked whether something makes a difference.
+/// What a node may assume about the rest of a run when it classifies an input.
 public struct Outlook: Hashable, Sendable {
   /// How many views there may be after the one that the node is in.
   public var viewsLeft = UInt32.max
-  /// How many nodes lie.
+  /// The number of Byzantine nodes.
   public var liars = 0
   /// Whether the node may crash, after which it can take its messages again.
   public var mayCrash = false

@@ -12,7 +12,7 @@ extension LedgerConfiguration {
   /// doubling in the views that follow. Δ is the bound of the links that heal; store is three writes to the
   /// log, one to the ledger and the fan-out; a replica that lags asks twice for what it lacks.
   ///
-  /// It is exact for no run, and for a liar that spoils views without being their primary it may be too
+  /// It is exact for no run, and for a Byzantine node that spoils views without being their primary it may be too
   /// short: a scenario can give a bound of its own.
   ///
   /// - Source: The repaired protocol's bounded progress, L1t.

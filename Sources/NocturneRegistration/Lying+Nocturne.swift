@@ -22,10 +22,11 @@ extension Lying where N == LedgerNode {
       },
       Lying(
         .init(
-          "wrongDigest", about: "votes for digests of nothing; misnames batches, as primary",
+          "wrongDigest",
+          about: "votes for made-up digests; as primary, gives batches wrong digests",
           options: split)
       ) { .forge(.wrongDigest(.init($0))) },
-      Lying(.init("forgeReceipt", about: "tells clients of outcomes that no slot has")) { _ in
+      Lying(.init("forgeReceipt", about: "sends clients made-up outcomes")) { _ in
         .forge(.forgeReceipt)
       },
       Lying(.init("lieState", about: "sends peers records of slots that nobody decided")) { _ in
@@ -33,17 +34,18 @@ extension Lying where N == LedgerNode {
       },
       Lying(
         .init(
-          "reorderBatch", about: "orders commands to its liking, as primary",
+          "reorderBatch", about: "reorders commands, as primary",
           options: [
             .init(
               "favour", .nodes, "[]",
-              about: "clients whose commands come first; with none, batches are turned round")
+              about: "clients whose commands come first; with none, batches are reversed")
           ])
       ) { .forge(.reorderBatch($0.nodes("favour") ?? NodeSet())) },
-      Lying(.init("lieViewChange", about: "hides in a view change what was prepared")) { _ in
+      Lying(.init("lieViewChange", about: "omits its prepared certificates in a view change")) {
+        _ in
         .forge(.lieViewChange)
       },
-      Lying(.init("staleCheckpoint", about: "shows an old checkpoint for its last one")) { _ in
+      Lying(.init("staleCheckpoint", about: "presents an old checkpoint as its latest")) { _ in
         .forge(.staleCheckpoint(nil))
       },
       Lying(
@@ -53,13 +55,14 @@ extension Lying where N == LedgerNode {
       ) { .forge(.spamViewChange(.init(every: $0.duration("every") ?? .zero))) },
       Lying(
         .init(
-          "equivocateNewView", about: "begins a view in two ways, as its primary", options: split)
+          "equivocateNewView", about: "sends two different NEWVIEWs, as the new primary",
+          options: split)
       ) { .forge(.equivocateNewView(.init($0))) },
       Lying(
-        .init("forgeNewView", about: "begins views with what proves nothing, as the new primary")
+        .init("forgeNewView", about: "sends NEWVIEWs without valid proof, as the new primary")
       ) { _ in .forge(.forgeNewView) },
       Lying(
-        .init("claimPrepared", about: "claims in a view change to be prepared for what it is not")
+        .init("claimPrepared", about: "falsely claims to be prepared in a view change")
       ) { _ in .forge(.claimPrepared(.init())) },
       Lying(.init("usurp", about: "proposes in the primary's place, as a backup")) { _ in
         .forge(.usurp)
@@ -68,11 +71,11 @@ extension Lying where N == LedgerNode {
     + [
       Lying(
         .init(
-          "doubleSubmit", about: "sends other commands under the numbers of its own and the next")
+          "doubleSubmit", about: "sends other commands under its current and next request numbers")
       ) { _ in .forge(.doubleSubmit) },
       Lying(
         .init(
-          "spamRequests", about: "sends requests that prove no author",
+          "spamRequests", about: "sends unauthenticated requests",
           options: [.init("every", .duration, "1 ms", about: "how often")])
       ) { .forge(.spamRequests(.init(every: max(Ticks(1), $0.duration("every") ?? .zero)))) },
     ].map { $0.only("client") }
@@ -88,10 +91,10 @@ extension Lying where N == LedgerNode {
     [
       .init(
         "side", .nodes, "[]",
-        about: "replicas that are told the other tale; every second one, in turn, when empty"),
+        about: "replicas that get the second version; every second one, in turn, when empty"),
       .init(
         "swap", .duration, "0 ms",
-        about: "after how long each side is told the other one's tale too; never when 0"),
+        about: "how long until each side gets the other version too; never when 0"),
     ]
   }
 }

@@ -34,7 +34,7 @@ extension SystemEntry {
   private static var nocturneSchema: SystemSchema {
     var schema = SystemSchema(
       name: "nocturne",
-      about: "The signed event ledger, repaired: PBFT with checkpoints and changes of view")
+      about: "The signed event ledger, repaired: PBFT with checkpoints and view changes")
     schema.groups = [
       .init("replica", "replicas", count: .replicas), .init("client", "clients", count: .clients),
     ]
@@ -70,40 +70,44 @@ extension SystemEntry {
     .init("fanOut", .duration, "0 ms", about: "how long a replica takes to fan an outcome out"),
     .init(
       "clientLog", .boolean, "false",
-      about: "whether clients log what they ask for; they do in any case where one is to crash"),
+      about: "whether clients log their requests; always on if a client is to crash"),
     .init(
       "askAll", .boolean, "false",
-      about: "whether clients ask all replicas from the first, and not one that tells the primary"),
+      about: "whether clients send to all replicas at once, not to one that forwards to the primary"
+    ),
     .init(
-      "retry", .duration, "400 ms", about: "when a client asks all replicas, doubled every time"),
-    .init("resend", .duration, "500 ms", about: "when a replica says again what had no effect"),
+      "retry", .duration, "400 ms",
+      about: "how long until a client retries with all replicas; doubles each time"),
+    .init(
+      "resend", .duration, "500 ms",
+      about: "how long until a replica resends a message that had no effect"),
     .init("resendLimit", .duration, "8 s", about: "the longest such wait"),
     .init(
       "requestTimeout", .duration, "500 ms",
-      about: "how long a backup waits for a command to be judged, T_req(0); doubled by views"),
+      about: "how long a backup waits for a command's outcome, T_req(0); doubles with view changes"),
     .init(
       "viewTimeout", .duration, "1 s",
-      about: "how long a replica waits for a view to begin, T_vc(0); doubled by views"),
+      about: "how long a replica waits for a view to begin, T_vc(0); doubles with view changes"),
     .init("timeoutLimit", .duration, "64 s", about: "the longest of those two waits"),
     .init(
       "retention", .count(0...65_536), "0",
       about: "checkpoints' worth of slots that a replica keeps at least; 0 for all"),
     .init(
       "summary", .duration, "10 s",
-      about: "the interval of which one record tells all that was rejected unjudged, T_rs"),
+      about: "the interval that one summary of refused requests covers, T_rs"),
     .init(
       "clockTolerance", .duration, "2 s", about: "how far a proposal's time may be off, Δ_ts"),
     .init(
       "lag", .count(1...65_536), "16",
-      about: "slots by which replicas may lag behind each other for a time only, Λ"),
+      about: "the lag between replicas, in slots, that may only be temporary, Λ"),
     .init("keys", .count(1...1_000_000), "16", about: "keys that the commands write to"),
     .init("sessions", .count(1...64), "1", about: "sessions that the commands take turns in"),
     .init(
       "subscribers", .count(0...256), "0",
-      about: "clients, the first ones, that take the events of all sessions"),
+      about: "how many clients, from the first, subscribe to all sessions"),
     .init(
       "perLane", .count(1...64), "1",
-      about: "commands that a client has under way in one lane; above 1 it breaks its own rule"),
+      about: "commands that a client has in flight in one lane; above 1 it breaks its own rule"),
   ]
 
   /// What the ledger has against a scenario that is valid otherwise.

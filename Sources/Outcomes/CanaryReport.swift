@@ -1,7 +1,7 @@
 public import Determinism
 import Machine
 
-/// Whether a campaign has seen a run fail that is known to.
+/// Whether a seed sweep has seen a run fail that is known to.
 @Canonical
 public struct CanaryReport: Canonical {
   /// The case.

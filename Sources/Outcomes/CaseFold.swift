@@ -4,7 +4,7 @@ import TemporalLogic
 /// Turns the records of many seeds into the report of their case.
 ///
 /// Seeds may come in any order, and in parts that are merged: the report is the same. So workers and
-/// machines can share a campaign.
+/// machines can share a seed sweep.
 ///
 /// ```swift
 /// var fold = CaseFold(name: "n=4", parameters: [("n", "4")], expectations: expectations)
@@ -127,7 +127,7 @@ public struct CaseFold: Sendable {
     report.messages.byType = Self.ordered(measured.messages.byType, by: messageTypes, \.label)
   }
 
-  /// The properties of the runs; then those that are expected and that no run judged, undecided.
+  /// The properties of the runs; then those that are expected and that no run checked, undecided.
   private func summaries(
     first: UInt64?, _ replay: (_ seed: UInt64) -> String
   ) -> [PropertySummary] {

@@ -11,7 +11,7 @@ public struct CausalPast: Canonical {
   public var violating: [UInt64]
   /// How many events the run had until then.
   public var events: UInt64
-  /// How many earlier events belong to the causal past too, and are not shown because they changed
+  /// How many earlier events belong to the causal history too, and are not shown because they changed
   /// nothing and nothing shown came of them.
   public var leftOut: UInt64
   /// How many earlier ones are not shown because there are too many.

@@ -2,7 +2,7 @@ public import Determinism
 import Machine
 
 /// The memory of a run, counted alike in every build and on every machine: the run's own tables, and the canonical
-/// bytes of messages under way, of records in stores and of the nodes' states.
+/// bytes of messages in flight, of records in stores and of the nodes' states.
 ///
 /// The process takes more, by what its allocator and the form of values in memory need.
 @Canonical

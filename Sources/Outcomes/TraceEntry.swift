@@ -24,7 +24,7 @@ public struct TraceEntry: Canonical {
   public var length: UInt32
   /// A fingerprint of the payload's canonical bytes.
   public var payload: UInt64
-  /// The behaviours by which a liar has forged, or held up, the message; nil for a true one.
+  /// The behaviours by which a Byzantine node has forged, or held up, the message; nil for a true one.
   public var forged: String?
   /// The facts that the step let the properties know, in words.
   public var facts: [String] = []
@@ -32,7 +32,7 @@ public struct TraceEntry: Canonical {
   public var changes: [StateChange] = []
   /// What it needed to happen, where that was asked for.
   public var causes: CausalHistory.Causes?
-  /// Whether it is the arrival of a message of a node that may lie.
+  /// Whether it is the arrival of a message of a node that may be Byzantine.
   public var isLiars = false
 
   /// Whether a partition was in force.

@@ -42,12 +42,12 @@ extension Blueprint {
   }
 }
 
-// What liars say by steps of a schedule.
+// What Byzantine nodes send by steps of a schedule.
 extension Blueprint {
-  /// Liars that say what a schedule has them say, at any time, and nothing else; nil where it has them say nothing, or somebody
+  /// Byzantine nodes that say what a schedule has them say, at any time, and nothing else; nil where it has them say nothing, or somebody
   /// lies in another way.
   ///
-  /// - Throws: The first thing said that a liar cannot say at any time, as others have signed it on the way.
+  /// - Throws: The first thing said that a Byzantine node cannot say at any time, as others have signed it on the way.
   func speakers(
     _ scenario: Scenario, _ cluster: Cluster<N>, _ cryptographer: Cryptographer
   ) throws(CheckFailure) -> Adversary? {
@@ -68,7 +68,7 @@ extension Blueprint {
         throw .obstacle(
           CheckObstacle(
             "schedule.\(number)",
-            "a liar shows what others sign on the way, and around this run they may not have done so"
+            "a Byzantine node reuses signatures that others may not have made in a reordered run"
           ))
       }
       said.append((liar, message))

@@ -13,7 +13,7 @@ public import TemporalLogic
 public struct CheckObstacle: Error, Hashable, Sendable {
   /// The field that is in the way.
   public let field: String
-  /// What is the matter with it.
+  /// Why it cannot be explored.
   public let text: String
 
   init(_ field: String, _ text: String) { (self.field, self.text) = (field, text) }
@@ -29,8 +29,8 @@ public enum CheckFailure: Error, Sendable {
 
 /// What an exploration of a scenario has found.
 public struct CheckOutcome: Sendable {
-  /// The seed whose keys there are; nothing else is drawn. What liars say to that seed's nodes has the signatures of others
-  /// in it.
+  /// The seed of the keys; nothing else is random. Forged messages may contain other nodes'
+  /// signatures, which are valid only for this seed.
   public static let seed: UInt64 = 0
 
   /// Counts and verdicts.
@@ -60,7 +60,8 @@ public struct CheckedScript: Sendable {
   public let property: String
   /// What happens.
   public let steps: [Schedule.Step]
-  /// Whether nothing more has to happen then, and what the property demands has not come; otherwise the last step breaks it.
+  /// Whether the path ends with no step required and the property still unmet. If false, the last
+  /// step violates the property.
   public let isOpen: Bool
 }
 
@@ -131,7 +132,7 @@ extension ClusterSystem {
 }
 
 extension Blueprint {
-  /// Liars that say whatever they can construct.
+  /// Byzantine nodes that say whatever they can construct.
   @usableFromInline
   struct Adversary: Sendable {
     let liars: [(liar: NodeID, says: Constructions<N.S>?)]
@@ -201,7 +202,7 @@ extension Blueprint {
     }
     if check.heals, insight == nil {
       throw .obstacle(
-        CheckObstacle("check.heals", "nobody knows how '\(scenario.system)' repeats itself"))
+        CheckObstacle("check.heals", "'\(scenario.system)' does not declare how its nodes resend"))
     }
     let properties = try explored(scenario, names)
     let isFair = properties.contains { $0.isOfTheEnd }
@@ -228,7 +229,7 @@ extension Blueprint {
       .obstacle(CheckObstacle("check.byzantine", text))
     }
     guard scenario.faultPlan.byzantine.isEmpty else {
-      throw obstacle("it has liars under 'byzantine:' too; one of both is explored")
+      throw obstacle("it has nodes under 'byzantine:' too; only one of the two can be explored")
     }
     // Who may say nothing is silent, whatever it could say.
     let perSlot = check.byzantine.closure.perTypeViewSlot
@@ -236,7 +237,7 @@ extension Blueprint {
     let made = liars.map { liar in (liar, constructions?(scenario, cryptographer, liar)) }
     if let (liar, _) = made.first(where: { $0.1?.messages.first?.isEmpty ?? true }) {
       throw obstacle(
-        "nobody knows what \(scenario.name(of: liar)) could construct, or it is too much")
+        "the messages that \(scenario.name(of: liar)) could forge are unknown, or too many")
     }
     let types = check.byzantine.closure.types.compactMap { name in
       N.S.Message.labels.firstIndex(of: name).map { UInt8($0) }
@@ -302,14 +303,15 @@ extension Blueprint {
     for name in names {
       guard let property = all.first(where: { $0.name == name }), property.isFormula else {
         throw .obstacle(
-          CheckObstacle("properties", "'\(name)' is not said by a formula, and is not explored"))
+          CheckObstacle("properties", "'\(name)' has no formula, so it is not explored"))
       }
       chosen.append(property)
     }
     // Each takes two bits of a letter.
     if chosen.count > 32 {
       throw .obstacle(
-        CheckObstacle("properties", "they are \(chosen.count), and 32 are judged at a time"))
+        CheckObstacle(
+          "properties", "there are \(chosen.count), and at most 32 are checked at a time"))
     }
     return chosen
   }
@@ -321,7 +323,7 @@ extension CheckRecord {
   fileprivate mutating func tellBelief(in system: String) {
     guard reductions.contains("por") else { return }
     let belief =
-      "rests on what '\(system)' says of the order of its nodes' steps, which is checked in a small part only"
+      "relies on what '\(system)' declares about the order of its nodes' steps; only a small part of that is checked"
     for index in properties.indices where properties[index].verdict == .holds {
       properties[index].premise = [properties[index].premise, belief].compactMap(\.self)
         .joined(separator: "; ")

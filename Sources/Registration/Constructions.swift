@@ -3,7 +3,7 @@ import Determinism
 import Faults
 import Machine
 
-/// What a member of a cluster could say as a liar that says what it likes.
+/// What a member of a cluster could say as a Byzantine node that says what it likes.
 struct Constructions<S: System>: Sendable {
   /// What another one says on the way that it can make use of, in this order.
   var overheard: [(message: S.Message, sender: NodeID)] = []

@@ -3,11 +3,11 @@ public import Faults
 import Machine
 public import Scenarios
 
-/// A behaviour as scenarios name it: its options, and what liars do by them.
+/// A Byzantine behaviour as scenario files see it: its name, its options and its action.
 public struct Lying<N: Forging>: Sendable {
   /// Its name and options.
   public var behaviour: SystemSchema.Behaviour
-  /// What a liar does with options that were validated.
+  /// Makes the action from validated options.
   public var act: @Sendable (Parameters) -> Behaviour<N>.Act
 
   /// Describes a behaviour.
@@ -20,10 +20,10 @@ public struct Lying<N: Forging>: Sendable {
 }
 
 extension Lying {
-  /// The behaviours that need nothing of the system.
+  /// The behaviours that work for every system.
   public static var common: [Lying] { [silent, delayTo, replay, amnesia] }
 
-  /// Those that every system has, and those that need it to know its own signatures and requests.
+  /// The common behaviours, and those that need the system to describe its signatures and requests.
   public static var all: [Lying] { [silent, delayTo, replay, badSignature, amnesia, censor] }
 
   /// Equivocation, for a system that lists what its nodes can construct.
@@ -34,7 +34,7 @@ extension Lying {
   private static var silent: Lying {
     Lying(
       .init(
-        "silent", about: "says nothing",
+        "silent", about: "sends nothing",
         options: [.init("to", .nodes, "[]", about: "to whom; to nobody when empty")])
     ) { .silent(to: $0.nodes("to") ?? NodeSet()) }
   }
@@ -42,10 +42,10 @@ extension Lying {
   private static var delayTo: Lying {
     Lying(
       .init(
-        "delayTo", about: "lets its messages come late",
+        "delayTo", about: "delays its messages",
         options: [
           .init("to", .nodes, "[]", about: "to whom; to all when empty"),
-          .init("by", .duration, "100 ms", about: "how much later than the link has them"),
+          .init("by", .duration, "100 ms", about: "the delay added to the link's"),
         ])
     ) { .delay(to: $0.nodes("to") ?? NodeSet(), by: $0.duration("by") ?? .zero) }
   }
@@ -53,7 +53,7 @@ extension Lying {
   private static var replay: Lying {
     Lying(
       .init(
-        "replay", about: "says again what it has sent or received",
+        "replay", about: "replays messages that it has sent or received",
         options: [
           .init("last", .count(1...4_096), "16", about: "how many messages it remembers")
         ])
@@ -63,11 +63,11 @@ extension Lying {
   private static var badSignature: Lying {
     Lying(
       .init(
-        "badSignature", about: "signs badly",
+        "badSignature", about: "sends invalid signatures",
         options: [
           .init(
             "as", .nodes, "[]",
-            about: "in whose names, besides what it says itself; in its own when empty"
+            about: "the nodes that it also impersonates; only its own name when empty"
           )
         ])
     ) { .badSignature(as: $0.nodes("as") ?? NodeSet()) }
@@ -75,21 +75,21 @@ extension Lying {
 
   private static var amnesia: Lying {
     Lying(
-      .init("amnesia", about: "forgets, when it boots again, what its stores have kept")
+      .init("amnesia", about: "loses the contents of its stores when it restarts")
     ) { _ in .amnesia }
   }
 
   private static var censor: Lying {
     Lying(
       .init(
-        "censor", about: "takes no notice of requests",
+        "censor", about: "ignores requests",
         options: [.init("of", .nodes, nil, about: "whose")])
     ) { .censor($0.nodes("of") ?? NodeSet()) }
   }
 }
 
 extension Cluster {
-  /// The cluster with the liars of a scenario in it.
+  /// The cluster with the Byzantine nodes of a scenario in it.
   ///
   /// - Parameters:
   ///   - scenario: A validated case.

@@ -8,15 +8,15 @@ public struct ModelEntry: Sendable {
   public let name: String
   /// What it is, in a sentence without a full stop.
   public let about: String
-  /// What becomes of messages: `set`, `bag` or `fifo`; nil if there are none.
+  /// How messages are delivered: `set`, `bag` or `fifo`; nil if there are none.
   public let network: String?
   /// The numbers that say how large it is.
   public let bounds: [ModelBound]
-  /// The ways in which it can be; the first is the one that is checked unless said.
+  /// Its variants. The first is the default.
   public let variants: [ModelVariant]
-  /// What is said of it; formulas are those of the usual size.
+  /// Its properties, with the formulas for the default bounds.
   public let properties: [ModelProperty]
-  /// What it allows to leave out, by the words of `--reduce`.
+  /// The reductions that it supports, as `--reduce` names them.
   public let reductions: [String]
   /// Whether it consists of nodes.
   public let isCluster: Bool
@@ -32,11 +32,11 @@ public struct ModelEntry: Sendable {
   /// - Parameters:
   ///   - name: Its name.
   ///   - about: What it is.
-  ///   - network: What becomes of messages.
-  ///   - bounds: The numbers that say how large it is.
-  ///   - variants: The ways in which it can be, at least one.
-  ///   - engine: What explores it.
-  ///   - make: Makes it of a variant's name and the values of all bounds, in their order.
+  ///   - network: How messages are delivered.
+  ///   - bounds: The numbers that set its size.
+  ///   - variants: Its variants, at least one.
+  ///   - engine: The engine that explores it.
+  ///   - make: Builds it from a variant's name and the values of all bounds, in order.
   public init<Model: CompiledModel>(
     _ name: String, about: String, network: String? = nil, bounds: [ModelBound],
     variants: [ModelVariant], engine: Engine<Model> = .common,
@@ -77,8 +77,8 @@ extension ModelEntry {
       }
     }
 
-    /// One for this model alone: half a minute more to compile, and some nanoseconds less a step, for models by which speed is
-    /// measured.
+    /// An engine specialised for this model, for benchmarks. It takes half a minute more to
+    /// compile, and saves some nanoseconds a step.
     public static var own: Self {
       Self { model, request, name, network, bounds throws(ExplorationError) in
         var run = ModelRun(model, request)
@@ -92,11 +92,11 @@ extension ModelEntry {
 public struct ModelBound: Hashable, Sendable {
   /// Its name, as `--bounds` takes it.
   public let name: String
-  /// What there are so many of.
+  /// What it counts.
   public let about: String
-  /// What it may be.
+  /// The allowed values.
   public let range: ClosedRange<Int>
-  /// What it is unless said.
+  /// The default.
   public let usual: Int
 
   /// A bound.
@@ -105,7 +105,7 @@ public struct ModelBound: Hashable, Sendable {
   }
 }
 
-/// A way in which a model can be, and what is then expected of it.
+/// A variant of a model, with the properties that it is expected to violate.
 public struct ModelVariant: Hashable, Sendable {
   /// Its name.
   public let name: String
@@ -120,9 +120,9 @@ public struct ModelVariant: Hashable, Sendable {
   }
 }
 
-/// What a check of a model is asked for.
+/// The settings for one check of a model.
 public struct ModelRequest: Sendable {
-  /// How states are looked for.
+  /// The search order.
   public enum Search: String, CaseIterable, Sendable {
     /// Breadth first, depth first, depth first with a limit that grows, and by walks at random.
     case bfs, dfs, iddfs, random
@@ -132,15 +132,15 @@ public struct ModelRequest: Sendable {
   public var variant: String
   /// The values of all bounds, in their order.
   public var bounds: [Int]
-  /// The properties that are judged, by name.
+  /// The properties that are checked, by name.
   public var properties: [String]
-  /// How states are looked for.
+  /// The search order.
   public var search = Search.bfs
-  /// The walks, of a search at random.
+  /// The walks of a random search.
   public var walks: RandomWalks
-  /// Whether the search goes on where one was saved, in the store of the options' checkpoints.
+  /// Whether the search resumes from the checkpoint store in the options.
   public var resumes = false
-  /// Whether nothing happens but what the schedule of a scenario lets happen, in any order or not at all.
+  /// Whether the search only reorders and skips the steps of the scenario's schedule.
   public var isAround = false
   /// Limits, reductions and workers.
   public var options = SearchOptions()
@@ -155,7 +155,7 @@ public struct ModelRequest: Sendable {
 }
 
 extension ModelProperty {
-  /// Of every model that may not end: a step leaves each state.
+  /// Deadlock freedom: every state has a next step. It applies to models whose runs must not end.
   public static let noDeadlock = ModelProperty(
     "NoDeadlock", .always, "true", about: "every state has a next step")
 }

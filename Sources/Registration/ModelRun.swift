@@ -27,13 +27,13 @@ struct ModelRun<Model: CompiledModel> {
     let chosen = model.properties.filter { request.properties.contains($0.name) }
     let ofLetters = chosen.compactMap { $0.ofLetters(model.propositions) }
     let ofRuns = chosen.compactMap(\.ofRuns)
-    // Formulas with time alone need no search of their own for states; drawn runs are judged by none.
+    // Temporal formulas alone need no search of their own for states; drawn runs are checked by none.
     let needsStates =
       isWalk || ofRuns.isEmpty || !ofLetters.isEmpty
       || request.properties.contains(ModelProperty.noDeadlock.name)
     if !needsStates, request.options.checkpoints != nil { throw .checkpoint(.formulas) }
     if !needsStates, request.options.spill != nil {
-      throw .spill(.unavailable("only formulas with time are asked about"))
+      throw .spill(.unavailable("only temporal formulas are checked"))
     }
     let states = needsStates ? try explore(ofLetters) : nil
     if let (one, other) = (model as? ClusterSystem)?.asymmetry {
@@ -96,7 +96,7 @@ struct ModelRun<Model: CompiledModel> {
         record.properties[index].premise = "the last view has a correct primary, \(last.name)"
       } else if let run = result.run, !breaks(run, result.name) {
         record.properties[index].premise =
-          "nobody leaves the last view, whose primary, \(last.name), is not correct: another one might bring what is open"
+          "nobody leaves the last view, whose primary, \(last.name), is not correct: a further view might make progress"
         (record.properties[index].verdict, record.properties[index].example) = (.inconclusive, nil)
         cut.append(result.name)
       }
@@ -133,7 +133,7 @@ struct ModelRun<Model: CompiledModel> {
   func judge(_ properties: [TemporalProperty]) throws(ExplorationError) -> TemporalJudgement? {
     if isWalk { return nil }
     var options = request.options
-    // To formulas with time, symmetric states are different ones.
+    // To temporal formulas, symmetric states are different ones.
     options.usesSymmetry = false
     return try ModelChecker(model).judge(properties, stuttering: .everywhere, options)
   }

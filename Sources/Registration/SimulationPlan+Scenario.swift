@@ -59,7 +59,7 @@ extension SimulationPlan {
     do throws(PriceError) {
       return try PriceList(scenario.costs.map { ($0.name, $0.value) })
     } catch {
-      preconditionFailure("the schema names an operation that has no price: \(error)")
+      preconditionFailure("the schema names an operation that has no cost: \(error)")
     }
   }
 

@@ -27,12 +27,12 @@ public struct SystemEntry: Sendable {
   public let explore: @Sendable (Scenario, Check, ModelRequest) throws(CheckFailure) -> CheckOutcome
   /// Walks through the states of a scenario within the bounds of an exploration, given the names of properties.
   public let walk: @Sendable (Scenario, Check, [String]) throws(CheckFailure) -> any ModelWalk
-  /// Whether a property of a scenario, by name, can be explored, and whether it speaks of what has to come in the end.
+  /// Whether a scenario's named property can be explored, and whether it is a liveness property.
   public let explorable: @Sendable (Scenario, String) -> (isFormula: Bool, isOfTheEnd: Bool)
 
   /// The Byzantine behaviour that every system has, because the engines carry it out.
   private static let twins = SystemSchema.Behaviour(
-    "twins", about: "exists twice with one key",
+    "twins", about: "runs as two copies with one key",
     options: [.init("side", .nodes, nil, about: "the nodes that talk with the second copy")])
 
   /// Registers a system.
@@ -67,7 +67,7 @@ public struct SystemEntry: Sendable {
   }
 }
 
-/// What a run of one seed is asked for.
+/// The settings for a run of one seed.
 public struct RunRequest: Sendable {
   /// The seed.
   public var seed: UInt64
@@ -75,13 +75,13 @@ public struct RunRequest: Sendable {
   public var crypto: CryptoMode
   /// Which events are kept as trace entries, by number.
   public var captured: Range<UInt64>
-  /// The event after which the run stops and the states are told; nil for the whole run.
+  /// The event after which the run stops and reports the nodes' states; nil for the whole run.
   public var until: UInt64?
-  /// Which of the captured events are kept, with what their steps changed; nil for all, without that.
+  /// The captured events to keep, with their state changes. Nil keeps all, without state changes.
   public var kept: [UInt64]?
   /// Whether a journal is kept of all events.
   public var isJournalled = false
-  /// The only property that is judged, whose violation ends the run; nil for those of the scenario.
+  /// The only property that is checked, whose violation ends the run; nil for those of the scenario.
   public var property: String?
   /// A schedule in place of the scenario's.
   public var schedule: Schedule?
@@ -100,7 +100,7 @@ public struct RunRequest: Sendable {
     self.captured = captured
   }
 
-  /// What signs on the run. Liars may show others what a schedule has them say, but nothing that nobody has signed there.
+  /// What signs on the run. Byzantine nodes may show others what a schedule has them say, but nothing that nobody has signed there.
   @usableFromInline
   func cryptographer(for scenario: Scenario) -> Cryptographer {
     let cryptographer = Cryptographer(mode: crypto, seed: seed)
@@ -109,7 +109,7 @@ public struct RunRequest: Sendable {
   }
 }
 
-/// What a run of one seed was.
+/// The result of a run of one seed.
 public struct RunOutcome: Sendable {
   /// Verdicts, digests and figures.
   public var record: RunRecord
@@ -124,7 +124,7 @@ public struct RunOutcome: Sendable {
   /// The names of the stores, in the order of their identifiers.
   public var stores: [String] = []
 
-  /// What a run was.
+  /// Makes a result.
   public init(
     record: RunRecord, captured: [TraceEntry], states: [(node: String, text: String)] = []
   ) {
@@ -138,12 +138,12 @@ public struct RunOutcome: Sendable {
 public struct Blueprint<N: Node>: Sendable {
   /// The members, with keys of the run.
   public let cluster: @Sendable (Scenario, Cryptographer) -> Cluster<N>
-  /// What can be judged.
+  /// The properties that can be checked.
   public let properties: [Property<N.S.Fact>]
   /// The input by which an open load tells a client that its next request is due; nil for a system
   /// whose nodes make their own load.
   public let due: N.S.Timer?
-  /// The behaviours that liars may have, besides those of the schema.
+  /// The behaviours that Byzantine nodes may have, besides those of the schema.
   public let behaviours: [SystemSchema.Behaviour]
   /// Runs one seed of a scenario.
   private let runSeed:
@@ -153,30 +153,31 @@ public struct Blueprint<N: Node>: Sendable {
     (
       @Sendable (Cryptographer, Scenario, Check, [Property<N.S.Fact>], Bool) -> ClusterSystem
     )?
-  /// What a member could construct as a liar.
+  /// What a member could construct as a Byzantine node.
   let constructions: (@Sendable (Scenario, Cryptographer, NodeID) -> Constructions<N.S>)?
-  /// What liars make of others' messages; nil where nobody does.
+  /// What Byzantine nodes make of others' messages; nil where nobody does.
   let schemes: (@Sendable (Cluster<N>, Blueprint.Adversary) -> ClusterSetting<N>.Schemes?)?
   /// How the members of a cluster say what a schedule has them say.
   let speech: (@Sendable (Cluster<N>) -> SimulationPlan<N.S>.Speech)?
   /// What the system can say of nodes to an exploration.
   let insight: (@Sendable (Cluster<N>) -> NodeInsight<N>)?
-  /// What can be judged, as formulas, where that differs from what runs are judged by.
+  /// What can be checked, as formulas, where that differs from what runs are checked by.
   let formulas: [Property<N.S.Fact>]
-  /// What a scenario's own formulas may speak of.
+  /// The facts that a scenario's own formulas may use.
   public private(set) var facts: FactSchema?
   /// The properties that a scenario's own formulas are.
   @usableFromInline
   var own: @Sendable ([PropertyFormula]) -> [Property<N.S.Fact>] = { _ in [] }
 
-  /// Describes how a scenario becomes a cluster whose nodes can lie.
+  /// Describes how a scenario becomes a cluster whose nodes can be Byzantine.
   ///
   /// - Parameters:
-  ///   - properties: What runs are judged by.
-  ///   - formulas: The same properties as formulas, for exploration, where they are judged otherwise on runs.
-  ///   - due: The input by which an open load tells a client that its next request is due.
-  ///   - behaviours: What liars may do.
-  ///   - insight: What the system can say of nodes to an exploration; nil for nothing.
+  ///   - properties: The properties checked in simulation.
+  ///   - formulas: The same properties as formulas for exploration, if simulation checks them
+  ///     another way.
+  ///   - due: The input that signals a client's next request under an open load.
+  ///   - behaviours: What Byzantine nodes may do.
+  ///   - insight: Knowledge about the nodes that lets an exploration skip states; nil for none.
   ///   - cluster: Makes the members.
   public init(
     properties: [Property<N.S.Fact>], formulas: [Property<N.S.Fact>]? = nil,
@@ -189,7 +190,7 @@ public struct Blueprint<N: Node>: Sendable {
     self.cluster = cluster
     self.behaviours = behaviours.map(\.behaviour)
     let names = self.behaviours.map(\.name)
-    // Correct nodes are wrapped like liars: an engine of their own would take half a minute more to compile.
+    // Correct nodes are wrapped like Byzantine nodes: an engine of their own would take half a minute more to compile.
     runSeed = { scenario, request, properties throws(ScheduleError) in
       let cryptographer = request.cryptographer(for: scenario)
       let honest = cluster(scenario, cryptographer)
@@ -259,7 +260,7 @@ public struct Blueprint<N: Node>: Sendable {
     insight = nil
   }
 
-  /// The same, for scenarios that may have formulas of their own over what the facts mean.
+  /// The same blueprint, with a projection that lets scenarios write formulas over its facts.
   public func telling<Projection: FactProjection>(_ projection: Projection.Type) -> Blueprint
   where Projection.Fact == N.S.Fact {
     var blueprint = self
@@ -278,14 +279,14 @@ extension RunOutcome {
   /// Runs one seed of a scenario with a cluster.
   ///
   /// - Parameters:
-  ///   - cluster: The members, liars among them.
+  ///   - cluster: The members, Byzantine nodes among them.
   ///   - scenario: The case.
   ///   - request: What is asked for.
   ///   - cryptographer: The keys by which the cluster was built.
-  ///   - properties: What can be judged.
+  ///   - properties: What can be checked.
   ///   - due: The input by which an open load tells a client that its next request is due.
-  ///   - behaviours: The names of the liars' behaviours, by number.
-  ///   - speech: How liars say what a schedule has them say.
+  ///   - behaviours: The names of the Byzantine nodes' behaviours, by number.
+  ///   - speech: How Byzantine nodes send what a schedule has them say.
   ///   - digestState: What of a node's last state is digested; nil for all.
   ///   - inside: The part of a node whose state is told.
   @inlinable

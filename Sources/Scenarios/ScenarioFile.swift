@@ -15,7 +15,7 @@ public struct ScenarioFile: Sendable {
   /// comments, spaces or quotes alone. What scenario digests are taken of.
   public let canonicalText: String
 
-  /// Reads a scenario file. Any bytes are accepted; whatever is wrong becomes a finding.
+  /// Reads a scenario file. Any bytes are accepted; whatever is wrong becomes a diagnostic.
   ///
   /// - Parameters:
   ///   - text: The file.

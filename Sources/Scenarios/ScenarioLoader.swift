@@ -170,7 +170,7 @@ struct ScenarioLoader {
     }
   }
 
-  /// A finding that does not stand in a draw, said of the draw that leads to it.
+  /// A diagnostic that does not stand in a draw, said of the draw that leads to it.
   private static func moved(
     _ finding: Finding, to values: [PathValue], _ texts: [SourceText]
   ) -> Finding {
@@ -191,7 +191,7 @@ struct ScenarioLoader {
     return moved
   }
 
-  /// Adds findings, each once: cases share most of their text.
+  /// Adds diagnostics, each once: cases share most of their text.
   private mutating func add(_ more: [Finding]) {
     for finding in more {
       let isError = finding.severity == .error

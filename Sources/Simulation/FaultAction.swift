@@ -2,7 +2,7 @@
 ///
 /// An entry in the queue tells it as its sender; its slot is a seat, or a position in the plan.
 enum FaultAction: UInt8 {
-  /// A seat boots.
+  /// A seat starts.
   case start
   /// A crash of the plan.
   case crash
@@ -14,7 +14,7 @@ enum FaultAction: UInt8 {
   case cut
   /// A partition of the plan opens its links.
   case heal
-  /// A seat boots again; the event is a start.
+  /// A seat restarts; the event is a start.
   case restart
   /// The core of the second phase heals.
   case healCore

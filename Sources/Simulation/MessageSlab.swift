@@ -15,12 +15,12 @@ struct MessageSlot<Message: Sendable> {
   var view: UInt32
   @usableFromInline
   var length: UInt32
-  /// Copies under way.
+  /// Copies in flight.
   @usableFromInline
   var references: UInt32
   @usableFromInline
   var label: UInt8
-  /// Who forged it: 0 for a true message, or the mark of the liar's behaviours.
+  /// Who forged it: 0 for a true message, or the mark of the Byzantine node's behaviours.
   @usableFromInline
   var lie: UInt16 = 0
 
@@ -39,7 +39,7 @@ struct MessageSlot<Message: Sendable> {
   }
 }
 
-/// The messages under way, found by number, so that the queue's entries stay small and flat.
+/// The messages in flight, found by number, so that the queue's entries stay small and flat.
 @frozen
 @safe
 @usableFromInline
@@ -55,7 +55,7 @@ struct MessageSlab<Message: Sendable>: ~Copyable {
   var reached = 0
   @usableFromInline
   var capacity = 256
-  /// The canonical bytes of the messages under way.
+  /// The canonical bytes of the messages in flight.
   @usableFromInline
   var bytes: UInt64 = 0
 
@@ -77,7 +77,7 @@ struct MessageSlab<Message: Sendable>: ~Copyable {
     unsafe free.deallocate()
   }
 
-  /// The number of messages under way.
+  /// The number of messages in flight.
   @inlinable
   var count: Int { reached - freeCount }
 

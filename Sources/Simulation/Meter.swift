@@ -3,7 +3,7 @@ public import Machine
 public import Outcomes
 
 /// Turns milestones into load and latency figures. A milestone that a request has passed already, as a client
-/// may tell that boots from its log, counts once.
+/// may tell that starts from its log, counts once.
 @usableFromInline
 struct Meter {
   @usableFromInline

@@ -3,12 +3,12 @@ public import Machine
 import Outcomes
 public import TemporalLogic
 
-/// What judges the properties of a run, and what it has found.
+/// What checks the properties of a run, and what it has found.
 @usableFromInline
 struct MonitorBoard<Fact: Sendable> {
   @usableFromInline
   let properties: [Property<Fact>]
-  /// The monitors of those that have one of their own, and the properties that these judge. Two arrays: within a tuple
+  /// The monitors of those that have one of their own, and the properties that these check. Two arrays: within a tuple
   /// each monitor would be copied to be changed.
   @usableFromInline
   var monitors: [any Monitor<Fact>] = []
@@ -20,7 +20,7 @@ struct MonitorBoard<Fact: Sendable> {
   var formulas: (any FormulaJudge<Fact>)?
   @usableFromInline
   var violations: [Violation?]
-  /// Whether formulas were told something that they have not judged.
+  /// Whether formulas were told something that they have not checked.
   @usableFromInline
   var isUnsettled = false
 
@@ -74,7 +74,7 @@ struct MonitorBoard<Fact: Sendable> {
     }
   }
 
-  /// Has formulas judge what the step has told.
+  /// Has formulas check what the step has emitted.
   @usableFromInline
   @inline(never)
   mutating func settle() {

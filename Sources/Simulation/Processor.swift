@@ -11,7 +11,7 @@ struct Gate: OptionSet {
   @inlinable
   init(rawValue: UInt8) { self.rawValue = rawValue }
 
-  /// It has crashed, or has not booted.
+  /// It has crashed, or has not started.
   @inlinable
   static var down: Gate { Gate(rawValue: 1) }
   /// It is paused.
@@ -32,7 +32,7 @@ struct Seat {
   var cores: UInt16
   @usableFromInline
   var working: UInt16 = 0
-  /// How often it has booted; work and writes of an earlier life count for nothing.
+  /// How often it has started; work and writes of an earlier life count for nothing.
   @usableFromInline
   var boots: UInt32 = 0
   @usableFromInline
@@ -51,7 +51,7 @@ struct Seat {
   /// Ends of work that came during the pause.
   @usableFromInline
   var parked: ContiguousArray<EventQueue.Entry> = []
-  /// Whether its facts are judged.
+  /// Whether its facts are checked.
   @usableFromInline
   var isCorrect = true
   /// The member in whose name it acts.

@@ -23,7 +23,7 @@ public struct RunJournal: Sendable {
     var event: UInt64
   }
 
-  /// A copy that a link has altered or doubled.
+  /// A copy that a link has corrupted or duplicated.
   struct Copy: Sendable {
     /// The number of its insertion into the queue.
     var insertion: UInt64
@@ -42,7 +42,7 @@ public struct RunJournal: Sendable {
   private var latest: [UInt64]
   /// In the order of insertion.
   private var copies: [Copy] = []
-  /// What liars say by steps of a schedule, in the order of insertion.
+  /// What Byzantine nodes send by steps of a schedule, in the order of insertion.
   private var said: [(insertion: UInt64, action: Schedule.Action)] = []
   /// Where among the steps a copy of a group has arrived.
   private var arrivals = LookupTable<UInt64, Int>()
@@ -86,7 +86,7 @@ public struct RunJournal: Sendable {
     said.append((insertion, action))
   }
 
-  /// The step by which a liar has said a message, if it was one.
+  /// The step by which a Byzantine node has said a message, if it was one.
   func said(by insertion: UInt64) -> Schedule.Action? {
     // Mostly it happens as soon as it is said.
     said.last { $0.insertion <= insertion }.flatMap { $0.insertion == insertion ? $0.action : nil }

@@ -20,14 +20,14 @@ public struct SimulationPlan<S: System>: Sendable {
   public var prices: PriceList
   /// What goes wrong by plan.
   public var faults = FaultPlan()
-  /// The names of the liars' behaviours, by number.
+  /// The names of the Byzantine nodes' behaviours, by number.
   public var behaviours: [String] = []
-  /// A message as a liar says it by a step of a schedule, signed by nobody else; nil for what it cannot construct.
+  /// A message as a Byzantine node sends it by a step of a schedule, signed by nobody else; nil for what it cannot construct.
   public typealias Speech =
     @Sendable (
       _ liar: NodeID, _ message: S.Message, _ context: inout Context<S>
     ) -> S.Message?
-  /// How liars say what steps of the schedule have them say; nil where they cannot.
+  /// How Byzantine nodes send what steps of the schedule have them say; nil where they cannot.
   public var speech: Speech?
   /// From when the network keeps a bound, if it ever does.
   public var synchrony: Synchrony?
@@ -44,7 +44,7 @@ public struct SimulationPlan<S: System>: Sendable {
   /// The bytes that the run may hold; more end it, undecided, within 4,096 events.
   ///
   /// Counted are the queue, the tables of messages, timers, requests and monitors, inputs and effects
-  /// that wait, and the canonical bytes of messages under way, of records in stores and of the nodes'
+  /// that wait, and the canonical bytes of messages in flight, of records in stores and of the nodes'
   /// states, the last as they were when the number of events had last doubled, or a million ago. The count depends on the run alone
   /// and not on the machine, the build, or what else the process does; the process takes more.
   /// 4,194,304 inputs that wait at one node are too many in any case.

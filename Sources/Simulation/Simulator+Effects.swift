@@ -212,7 +212,7 @@ extension Simulator {
     if plan.stopsAtViolation, board.hasViolation { eventBudget = 0 }
   }
 
-  /// Has formulas judge what a step has told, as one letter.
+  /// Has formulas check what a step has emitted, as one letter.
   @usableFromInline
   @inline(never)
   mutating func settleBoard() {

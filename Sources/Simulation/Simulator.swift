@@ -58,7 +58,7 @@ public struct Simulator<N: Node>: ~Copyable {
   let cryptographer: Cryptographer
   @usableFromInline
   var plan: SimulationPlan<N.S>
-  /// Whether every message goes the long way: some node is doubled, or the network keeps a bound.
+  /// Whether every message goes the long way: some node has a twin, or the network keeps a bound.
   @usableFromInline
   let isRouted: Bool
   /// The clocks that are not exact, by node.
@@ -72,9 +72,9 @@ public struct Simulator<N: Node>: ~Copyable {
   /// How many events end the run, or make it look at its limits; 0 once it must end.
   @usableFromInline
   var eventBudget: UInt64
-  /// The cuts, by position in the plan, that are closed and have not lost a message yet.
+  /// The partitions, by position in the plan, that are closed and have not lost a message yet.
   var unfeltCuts: [Int] = []
-  /// The doubled nodes, by position in the plan, whose second copies have talked with another node.
+  /// The duplicated nodes, by position in the plan, whose second copies have talked with another node.
   var feltTwins: [Bool]
   var isFinished = false
   /// The limit that was reached, unless it is that on events.
@@ -108,10 +108,10 @@ public struct Simulator<N: Node>: ~Copyable {
   /// Readies a run; nothing has happened yet.
   ///
   /// - Parameters:
-  ///   - cluster: The members, in the states in which they boot.
+  ///   - cluster: The members, in the states in which they start.
   ///   - cryptographer: The keys of the run, by which the cluster was built.
   ///   - plan: Everything else.
-  ///   - properties: What is judged.
+  ///   - properties: What is checked.
   public init(
     _ cluster: Cluster<N>, cryptographer: Cryptographer, plan: SimulationPlan<N.S>,
     properties: [Property<N.S.Fact>]
@@ -174,7 +174,7 @@ public struct Simulator<N: Node>: ~Copyable {
     unsafe seats.deallocate()
   }
 
-  /// The plan, in which the faults of stores name only nodes that have the store, and what a schedule lets liars say
+  /// The plan, in which the faults of stores name only nodes that have the store, and what a schedule lets Byzantine nodes send
   /// counts as a behaviour of theirs.
   private static func restricted(
     _ plan: SimulationPlan<N.S>, to members: [Cluster<N>.Member]
@@ -247,7 +247,7 @@ public struct Simulator<N: Node>: ~Copyable {
       precondition(Int(twin.node.index) < members, "twin \(twin.node) of \(members) members")
       precondition(
         !faults.twins[..<position].contains { $0.node == twin.node },
-        "node \(twin.node) is doubled twice")
+        "node \(twin.node) has two twins")
     }
     precondition(plan.behaviours.count <= BehaviourSet.capacity, "too many behaviours")
     for node in faults.byzantine {

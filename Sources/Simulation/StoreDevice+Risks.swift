@@ -84,7 +84,7 @@ extension StoreDevice {
     return lastAcknowledged
   }
 
-  /// From now on nothing goes wrong with it. Writes under way end as they would have.
+  /// From now on nothing goes wrong with it. Writes in flight end as they would have.
   mutating func heal() {
     risks.removeAll()
     lastDurable = max(lastDurable, lastAcknowledged)
@@ -168,7 +168,7 @@ extension StoreDevice {
     if isChanged || !back.isEmpty { tally[.rollback].effective += 1 }
   }
 
-  /// Reads all records, as a boot after a crash does: those with a flipped bit come back otherwise,
+  /// Reads all records, as a restart does: those with a flipped bit come back otherwise,
   /// or not at all.
   mutating func recover(_ tally: inout Tally) {
     for (ticket, draw) in rotten {

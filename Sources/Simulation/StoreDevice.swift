@@ -19,7 +19,7 @@ struct StoreDevice<Record: Labelled> {
     var length: UInt32
     @usableFromInline
     var fingerprint: UInt64
-    /// Since when a crash leaves it, in microseconds: of a write under way, 0 for the instant of its
+    /// Since when a crash leaves it, in microseconds: of a write in flight, 0 for the instant of its
     /// acknowledgement, and ``failing`` for never.
     @usableFromInline
     var settles: UInt64 = 0
@@ -50,7 +50,7 @@ struct StoreDevice<Record: Labelled> {
   /// Records up to this ticket are of no more use to the node.
   @usableFromInline
   var forgotten: Ticket?
-  /// The writes under way, oldest first.
+  /// The writes in flight, oldest first.
   @usableFromInline
   var pending: ContiguousArray<Write> = []
   @usableFromInline
@@ -88,7 +88,7 @@ struct StoreDevice<Record: Labelled> {
     return lastDurable
   }
 
-  /// Ends the oldest write under way.
+  /// Ends the oldest write in flight.
   ///
   /// - Returns: Its ticket, and whether it succeeded.
   @inlinable
@@ -124,7 +124,7 @@ struct StoreDevice<Record: Labelled> {
     forgotten = max(ticket, forgotten ?? ticket)
   }
 
-  /// Loses what a crash leaves nothing of: the writes under way and, at risk, more.
+  /// Loses what a crash leaves nothing of: the writes in flight and, at risk, more.
   mutating func crash(at now: UInt64, _ tally: inout Tally) {
     if risks.isEmpty {
       losePending()
@@ -142,7 +142,7 @@ struct StoreDevice<Record: Labelled> {
     }
   }
 
-  /// Loses the writes under way.
+  /// Loses the writes in flight.
   mutating func losePending() {
     for write in pending[head...] { bytes -= UInt64(write.length) }
     pending.removeAll()

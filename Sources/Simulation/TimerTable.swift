@@ -76,7 +76,7 @@ struct TimerTable<Timer: Labelled> {
     }
   }
 
-  /// Takes a timer that has run out.
+  /// Takes a timer that has fired.
   @inlinable
   mutating func take(_ number: UInt32, seat: Int) -> Timer {
     let timer = slots[Int(number)].timer

@@ -60,9 +60,9 @@ struct CheckAroundTests {
     let folder = try TemporaryFolder()
     let run = CapturedConsole()
     #expect(Command.main(["run", path, "--out", folder.path], console: run) == .badInput)
-    #expect(run.errors.contains("say what it cannot say"), "\(run.errors)")
+    #expect(run.errors.contains("a message that it cannot forge"), "\(run.errors)")
     let around = Self.check(path, "--around", "--reduce", "por")
-    #expect(around.exit == .badInput && around.errors.contains("what others sign on the way"))
+    #expect(around.exit == .badInput && around.errors.contains("reuses signatures"))
   }
 
   @Test("What holds around one run is not decided")
@@ -77,7 +77,7 @@ struct CheckAroundTests {
   func ofTheEnd() {
     let (exit, _, errors) = Self.check(
       "noc-viewchange-no-carry", "--case", "noPreparedCarry", "--around", "--property", "L1")
-    #expect(exit == .usage && errors.contains("comes in the end"), "\(errors)")
+    #expect(exit == .usage && errors.contains("is a liveness property"), "\(errors)")
   }
 
   @Test("Without a schedule there is nothing to look around")

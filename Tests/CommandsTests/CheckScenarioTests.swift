@@ -43,7 +43,7 @@ struct CheckScenarioTests {
     for name in ["S1", "S2", "S2f", "Agreement", "L1"] {
       #expect(held.output.contains("verdict: \(name) holds"), "\(name)")
     }
-    #expect(held.output.contains("is checked in a small part only"), "what it rests on")
+    #expect(held.output.contains("only a small part of that is checked"), "what it rests on")
     let folder = try TemporaryFolder()
     let saved = folder.path + "/saved.yaml"
     let found = nocturne(
@@ -61,7 +61,7 @@ struct CheckScenarioTests {
     let fork = nocturne(["run", saved, "--quiet", "--out", folder.path + "/results"])
     #expect(fork.exit == .met && fork.output.contains("Agreement violated"), "\(fork.errors)")
     let unsigned = nocturne(["run", saved, "--seed", "1"])
-    #expect(unsigned.exit == .badInput && unsigned.errors.contains("cannot say"))
+    #expect(unsigned.exit == .badInput && unsigned.errors.contains("cannot forge"))
     // What is found first, in the fewest states, may be longer than it has to be.
     let longer = nocturne([
       "check", "noc-pipeline", "--case", "lying-primary", "--reduce", "por", "--set",
@@ -196,10 +196,11 @@ struct CheckScenarioTests {
       #expect(run.exit == .met && run.output.contains("verdict: Agreement violated"))
     }
     let replay = nocturne(["replay", saved, "--seed", "1"])
-    #expect(replay.exit == .met && replay.output.contains("from replica 0, a liar, forged by say"))
+    #expect(
+      replay.exit == .met && replay.output.contains("from replica 0, Byzantine, forged by say"))
     #expect(nocturne(["shrink", saved, "--out", small]).exit == .met)
     let shrunk = String(decoding: try FileSystem.content(of: small), as: UTF8.self)
-    #expect(shrunk.contains("- say: {type: COMMIT") && !shrunk.contains("tells no lie"))
+    #expect(shrunk.contains("- say: {type: COMMIT") && !shrunk.contains("does not misbehave"))
     let again = nocturne(["run", small, "--out", folder.path + "/again"])
     #expect(again.exit == .met && again.output.contains("verdict: Agreement violated"))
   }
@@ -231,7 +232,7 @@ struct CheckScenarioTests {
       to: path)
     let undecodable = nocturne(["run", path])
     #expect(undecodable.exit == .badInput)
-    #expect(undecodable.errors.contains("the bytes are no message of the system 'three-phase'"))
+    #expect(undecodable.errors.contains("the bytes are not a message of the system 'three-phase'"))
     #expect(undecodable.errors.contains("[bad-value]") && undecodable.errors.contains("^~"))
   }
 

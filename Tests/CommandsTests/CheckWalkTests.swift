@@ -20,7 +20,7 @@ struct CheckWalkTests {
     #expect(output.contains("> p\n1 1\n"))
     #expect(output.contains("'7' is no step: a number from 1 to 2, or '?'"))
     #expect(output.contains("this is the beginning"))
-    #expect(output.contains("nothing was gone back over"))
+    #expect(output.contains("there is no step to redo"))
     // After the end nothing is read.
     #expect(output.hasSuffix("> q\n"))
   }
@@ -41,7 +41,7 @@ struct CheckWalkTests {
   @Test("The ring begins in any of its states, and one of them is chosen")
   func beginnings() {
     let output = Self.explore("token-ring", "3", "b", "2", "w", "?")
-    #expect(output.contains("3125 initial states: a number begins in one of them"))
+    #expect(output.contains("3125 initial states: choose one by number"))
     #expect(output.contains("'w' takes the name of a file") && output.contains("take step N"))
   }
 
@@ -73,7 +73,7 @@ struct CheckWalkTests {
     #expect(
       saved.contains("expect: {Agreement: violated}")
         && saved.contains(words.joined(separator: " ")))
-    #expect(Self.explore("peterson", "1", "w \(fork)").contains("a model's run is no scenario"))
+    #expect(Self.explore("peterson", "1", "w \(fork)").contains("a model's run cannot be saved"))
   }
 
   @Test("A graph has all states and steps")

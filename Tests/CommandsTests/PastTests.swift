@@ -15,7 +15,7 @@ struct PastTests {
 
   @Test("'replay' tells it, 'run' where it was not expected or on request")
   func shown() throws {
-    let mark = "what it came of"
+    let mark = "causal history"
     #expect(try output(["replay", "noc-quorum-fork"]).contains(mark))
     #expect(try output(["run", "noc-quorum-fork"]).contains(mark) == false)
     #expect(try output(["run", "noc-quorum-fork", "--explain"]).contains(mark))
@@ -33,7 +33,8 @@ struct PastTests {
     let here = lines.filter { $0.contains("← here") }
     #expect(here.count == 2)
     #expect(here.first?.contains("replica 1: COMMIT") == true)
-    #expect(here.last?.contains("replica 3: COMMIT view 0 slot 1 from replica 0′, a liar") == true)
+    #expect(
+      here.last?.contains("replica 3: COMMIT view 0 slot 1 from replica 0′, Byzantine") == true)
     #expect(lines.contains { $0.contains("replica 1: PREPREPARE") && $0.contains("replica 0, a") })
     #expect(lines.contains { $0.contains("slots.1.stage: accepted → voted") })
     #expect(

@@ -80,7 +80,7 @@ final class ProgressBoundTests {
   func told() throws {
     let (exit, output) = run("--seed", "1")
     #expect(exit == .met)
-    #expect(output.contains("Worked out from other fields\n"))
+    #expect(output.contains("Derived from other fields\n"))
     #expect(output.contains("  liveness.within  14.136 s\n"))
     let settings = Path.join(folder.path, "dead-primaries/repaired/default/1/run.txt")
     let text = String(decoding: try FileSystem.content(of: settings), as: UTF8.self)
@@ -88,7 +88,7 @@ final class ProgressBoundTests {
     #expect(
       run("--seed", "1", "--json").output.contains(#""computed":{"liveness.within":"14.136 s"}"#))
     let given = run("--seed", "1", "--set", "liveness.within=9 s").output
-    #expect(!given.contains("Worked out"))
+    #expect(!given.contains("Derived from"))
     #expect(try bound([("liveness.within", "9 s")]) == .seconds(9))
   }
 

@@ -69,7 +69,7 @@ struct RecordedRunTests {
     #expect(replayed.output.contains("seeds     \(failing)\n"))
     #expect(
       replayed.errors
-        == "note: seed \(failing) is replayed, the first that failed in the campaign of seeds "
+        == "note: seed \(failing) is replayed, the first that failed in the sweep of seeds "
         + "1 to 20; --seed chooses another\n")
     let chosen = run(["replay", result, "--seed", "1"])
     #expect(chosen.output.contains("seeds     1\n") && chosen.errors.isEmpty)
@@ -91,7 +91,7 @@ struct RecordedRunTests {
     let edited = run(["replay", result, "--seed", "1"])
     #expect(edited.exit == .unmet)
     #expect(edited.errors.contains("\(result)/result.json:"))
-    #expect(edited.errors.contains("warning: the scenario is another than the one of this result"))
+    #expect(edited.errors.contains("warning: the scenario differs from the recorded one"))
     let document = run(["replay", result, "--seed", "1", "--json"]).output
     #expect(document.contains(#""exit":1"#) && document.contains(#""code":"other-result""#))
 
@@ -105,7 +105,7 @@ struct RecordedRunTests {
     let rebuilt = run(["replay", result])
     #expect(rebuilt.exit == .unmet)
     #expect(
-      rebuilt.errors.contains("is another than the one of this result: its digest is \(digest)"))
+      rebuilt.errors.contains("differs from the recorded one: its digest is \(digest)"))
     #expect(rebuilt.errors.contains("so the result was made by another build"))
 
     try FileSystem.remove(path)
@@ -141,13 +141,13 @@ struct RecordedRunTests {
     let none = run(["replay", folder.path])
     #expect(none.exit == .badInput && none.errors.contains("holds no run.txt [unreadable-record]"))
     try FileSystem.makeFolders(file)
-    #expect(run(["replay", folder.path]).errors.contains("'\(file)' is a folder, and no file"))
+    #expect(run(["replay", folder.path]).errors.contains("'\(file)' is a folder, not a file"))
     let device = run(["replay", "/dev/null"])
     #expect(device.exit == .badInput && device.errors.contains("'/dev/null' is a device"))
     for command in ["run", "shrink"] {
       let refused = run([command, folder.path])
       #expect(refused.exit == .badInput)
-      #expect(refused.errors.contains("'\(folder.path)' is a folder, and no scenario"))
+      #expect(refused.errors.contains("'\(folder.path)' is a folder, not a scenario"))
     }
     try FileSystem.remove(file)
     try AtomicFile.write("nocturne run three-phase\n", to: file)

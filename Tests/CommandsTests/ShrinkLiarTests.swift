@@ -34,7 +34,7 @@ struct ShrinkLiarTests {
       kept: ["behaviours: [equivocatePrePrepare, doubleCommit]"]),
     .allFaults(
       "believeOneWord", 1, "S2", steps: 20,
-      kept: ["byzantine:", "counts as a liar, though it tells no lie"]),
+      kept: ["byzantine:", "counts as Byzantine, though it does not misbehave"]),
     .allFaults(
       "skipProofSignatures", 20, "S2", steps: 40,
       kept: ["[forgeReceipt]", "# forged by forgeReceipt"]),

@@ -205,10 +205,10 @@ struct ShrinkTests {
     let console = CapturedConsole()
     let words = subject.words + ["--budget", "\(budget)", "--out", file]
     #expect(Command.main(words, console: console) == .met)
-    #expect(console.output.contains("stopped before nothing more could be left out\n"))
+    #expect(console.output.contains("stopped before the run was minimal\n"))
     #expect(!console.output.contains("no schedule shows the violation"))
     let text = String(decoding: try FileSystem.content(of: file), as: UTF8.self)
-    #expect(text.contains("stopped before") && !text.contains("as small as it would go"))
+    #expect(text.contains("shrunk only in part") && !text.contains("as far as possible"))
   }
 
   @Test("A run that needs none of its faults is found by another seed")

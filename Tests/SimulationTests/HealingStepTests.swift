@@ -60,7 +60,7 @@ struct HealingStepTests {
     }
     #expect(twice?.step == 1)
     #expect(twice?.reason == .nothingHeals)
-    #expect(twice?.description.hasPrefix("step 2 heals a core that does not wait to heal") == true)
+    #expect(twice?.description.hasPrefix("step 2 heals a core, but none is left to heal") == true)
     #expect(throws: ScheduleError.self) {
       try Self.run([.init(.heal)]) { $0.healing = nil }
     }

@@ -89,6 +89,6 @@ struct SayTests {
       _ = try Self.run([Self.say(4)]) { $0.speech = nil }
     }
     #expect(mute?.reason == .unsayable)
-    #expect(mute.map { "\($0)" }?.contains("lets a node say what it cannot say") ?? false)
+    #expect(mute.map { "\($0)" }?.contains("a message that it cannot forge") ?? false)
   }
 }

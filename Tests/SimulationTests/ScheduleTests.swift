@@ -121,7 +121,7 @@ struct ScheduleTests {
       "deliver ODD from node 0 to node 1", "deliver ODD from node 1 to node 0", "planned crash",
     ]
     #expect(error == ScheduleError(step: 1, reason: .nothingWaits, pending: waiting))
-    #expect(error?.description.hasPrefix("step 2 names an input that does not wait") == true)
+    #expect(error?.description.hasPrefix("step 2 names an input that is not pending") == true)
     for nth in [0, -1, 4, Int.max] {
       let wrong = #expect(throws: ScheduleError.self) {
         _ = try Self.run(Self.nodes, [.init(Self.deliver(1, 0, 1, nth: nth))])

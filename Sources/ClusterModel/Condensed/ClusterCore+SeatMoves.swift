@@ -105,7 +105,7 @@ extension ClusterCore {
     }
   }
 
-  /// What else can happen to a member: writes end, requests become due, it crashes or boots again.
+  /// What else can happen to a member: writes end, requests become due, it crashes or restarts.
   func ownMoves(of local: UInt32) -> [SeatMove] {
     locked {
       let seat = locals[Int(local)].seat
@@ -121,7 +121,7 @@ extension ClusterCore {
     }
   }
 
-  /// What liars can say to a member that it takes notice of.
+  /// What Byzantine nodes can send to a member that it takes notice of.
   func lies(to local: UInt32) -> [SeatMove] {
     locked {
       let seat = locals[Int(local)].seat
@@ -158,7 +158,7 @@ extension ClusterCore {
     }
   }
 
-  /// Whether it makes no difference when a result comes about. Whoever is down may as well boot, if it may at all.
+  /// Whether it makes no difference when a result comes about. Whoever is down may as well restart, if it may at all.
   private func isRoutine(_ result: Result, _ cause: Cause, at seat: UInt32) -> Bool {
     let routine: Routine =
       cause.kind == .boot

@@ -79,7 +79,7 @@ extension CondensedSteps {
     return number
   }
 
-  /// A liar's vote that is all that a member still needs for something: it makes no difference when it comes, unless the liar
+  /// A Byzantine node's vote that is all that a member still needs for something: it makes no difference when it comes, unless the Byzantine node
   /// could give its vote for something else instead, that needs no more either.
   private mutating func lastVote(_ local: UInt32, of member: Int) -> Int? {
     if !traits.hasAdversary { return nil }

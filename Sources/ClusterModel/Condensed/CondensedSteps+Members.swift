@@ -23,7 +23,7 @@ extension CondensedSteps {
   /// What a member may count votes for.
   struct Matter: Sendable {
     let matter: UInt64
-    /// How many have to be there before it takes any, besides those that liars can say.
+    /// How many have to be there before it takes any, besides those that Byzantine nodes can send.
     let missing: Int
     var votes = InputSet()
     /// Its votes of each kind, the first of them.
@@ -50,9 +50,9 @@ extension CondensedSteps {
     let isTaken: Bool
     let isUncertain: Bool
     let use: Use
-    /// How many votes for the same matter liars can say, if this is one.
+    /// How many votes for the same matter Byzantine nodes can send, if this is one.
     let voices: Int
-    /// Which votes of a liar exclude each other, if this is one.
+    /// Which votes of a Byzantine node exclude each other, if this is one.
     let group: Int
     /// Which timers it stops and sets, among all such changes.
     let change: Int
@@ -155,7 +155,7 @@ extension CondensedSteps {
     return parts[key] ?? keep(steps.ownMoves(local), as: key, of: member)
   }
 
-  /// What liars can say to a member.
+  /// What Byzantine nodes can send to a member.
   mutating func lies(_ local: UInt32, to member: Int) -> Part {
     let key = Self.key(.lie, local)
     return parts[key] ?? keep(steps.lies(local), as: key, of: member)

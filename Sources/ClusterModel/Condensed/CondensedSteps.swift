@@ -163,7 +163,7 @@ struct CondensedSteps: Sendable {
         sets[Int(set)] == draft[other].waiting ? set : self.number(of: draft[other].waiting)
     }
     (row[members], row[members + 1]) = (budgets, facts)
-    // What takes a liar's vote is the liar's step, whoever votes last.
+    // What takes a Byzantine node's vote is the Byzantine node's step, whoever votes last.
     let owner = trail.last { all[Int($0)].isUncertain }.map { Int($0) } ?? number
     buffer.emit(Int(all[owner].move.action), length: trail.count, copying: row.span) { _ in }
     isNoted = false

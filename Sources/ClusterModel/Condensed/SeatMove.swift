@@ -10,13 +10,13 @@ struct SeatMove: Sendable {
   let sendings: [Sending]
   /// Which use the member has for a message that arrives; others are due.
   var use = Use.due
-  /// Whether the message waits on: a liar can say it again.
+  /// Whether the message waits on: a Byzantine node can send it again.
   var isKept = false
-  /// Whether a liar has to say something for it, that something has to come of in the end: nobody can count on that.
+  /// Whether a Byzantine node has to say something for it, that something has to come of in the end: nobody can count on that.
   var isUncertain = false
-  /// How many votes for the same matter liars can say, if this is one.
+  /// How many votes for the same matter Byzantine nodes can send, if this is one.
   var voices = 0
-  /// Which of the liar's votes this one stands for all the same: its vote for something else is not taken any more.
+  /// Which of the Byzantine node's votes this one stands for all the same: its vote for something else is not taken any more.
   var group = 0
 }
 

@@ -141,7 +141,7 @@ extension ClusterCore {
       && symmetry.exchanges[number].facts.pair(one, other)
   }
 
-  /// What there is before anything has happened: members that are down, and what liars say of their own accord.
+  /// What there is before anything has happened: members that are down, and what Byzantine nodes send of their own accord.
   func beginExchanges() {
     if symmetry.exchanges.isEmpty { return }
     let numbers = members.indices.map { number(blank: $0) }

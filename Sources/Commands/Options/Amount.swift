@@ -40,7 +40,7 @@ public struct Amount: Hashable, Sendable {
     let names = units.map { $0.name.isEmpty ? "none" : $0.name }.joined(separator: ", ")
     let hint = "write a whole number with a unit, as '\(example)'; units: \(names)"
     guard !digits.isEmpty, let unit = units.first(where: { $0.name == rest }) else {
-      return .failure(Option.Form.Mistake("it is no number with a unit", hint: hint))
+      return .failure(Option.Form.Mistake("it is not a number with a unit", hint: hint))
     }
     let (steps, overflows) = (UInt64(digits) ?? .max).multipliedReportingOverflow(by: unit.steps)
     guard !overflows, (1...Self.most).contains(steps) else {

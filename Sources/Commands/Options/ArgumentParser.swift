@@ -24,7 +24,7 @@ public struct ArgumentParser {
   /// - Parameters:
   ///   - words: The words.
   ///   - available: The commands to accept; all others are answered honestly.
-  /// - Throws: All findings about the line at once.
+  /// - Throws: All diagnostics about the line at once.
   public static func parse(
     _ words: [String], available: [Command] = Command.available
   ) throws(Failure) -> ParsedArguments {
@@ -100,7 +100,7 @@ public struct ArgumentParser {
 
   private mutating func readWords() {
     var index = 1
-    // A shell can pass a hundred thousand words; no one reads more findings than these.
+    // A shell can pass a hundred thousand words; no one reads more diagnostics than these.
     while index < line.words.count && problems.count < Self.mostFindings {
       let word = line.words[index]
       if word == "--" {

@@ -1,6 +1,6 @@
 import Diagnostics
 
-/// A command line as text, so that findings can point into it.
+/// A command line as text, so that diagnostics can point into it.
 struct CommandLineText {
   /// The words after `nocturne`.
   let words: [String]
@@ -10,7 +10,7 @@ struct CommandLineText {
 
   /// - Parameters:
   ///   - words: The words.
-  ///   - name: What findings call the text.
+  ///   - name: What diagnostics call the text.
   ///   - quoted: How a word stands in it.
   init(
     _ words: [String], named name: String = "command line",
@@ -29,7 +29,7 @@ struct CommandLineText {
     self.places = places
   }
 
-  /// A finding that points to a word, or behind the last one.
+  /// A diagnostic that points to a word, or behind the last one.
   func finding(
     _ code: some FindingCode, at index: Int, _ message: String, hint: String? = nil
   ) -> Finding {
@@ -38,7 +38,7 @@ struct CommandLineText {
     return Finding(in: source, at: place, code: code, message: message, hint: hint)
   }
 
-  /// A finding about the value of an override, moved to where the override stands in this text.
+  /// A diagnostic about the value of an override, moved to where the override stands in this text.
   func moved(_ finding: Finding) -> Finding {
     let prefix = "--set "
     guard finding.file.hasPrefix(prefix),

@@ -23,12 +23,12 @@ struct HelpText {
     help.paragraph(
       """
       Exit codes: 0 every expectation met, 1 some expectation not met, 2 inconclusive, 64 wrong \
-      command line, 65 wrong input, 70 our fault, 74 a file could not be read or written.
+      command line, 65 wrong input, 70 internal error, 74 a file could not be read or written.
       """)
     help.paragraph(
       """
       'nocturne help COMMAND' lists the options of a command; 'nocturne explain CODE' says more \
-      about the code in brackets that ends a finding.
+      about the code in brackets that ends a diagnostic.
       """)
     return help.text
   }

@@ -27,8 +27,8 @@ public enum OptionFinding: String, FindingCode {
         example: "nocturne run noc-happy-160 --sede 3\nnocturne run noc-happy-160 --seed 3")
     case .repeated:
       Explanation(
-        "An option that takes one value stands twice",
-        "Which of the two values counts would be a guess, so neither does. Leave one out.",
+        "An option that takes one value is given twice",
+        "The program does not guess which value you mean. Leave one out.",
         example: "nocturne run noc-happy-160 --seed 3 --seed 4")
     case .conflicting:
       Explanation(
@@ -37,8 +37,8 @@ public enum OptionFinding: String, FindingCode {
         example: "nocturne run noc-happy-160 --seed 3 --seeds 1..200")
     case .idle:
       Explanation(
-        "An option says nothing beside the other words",
-        "It is about something that does not happen here. Leave it out, or add what it belongs to.",
+        "An option has no effect here",
+        "It only works together with another option. Add that one, or leave this one out.",
         example: "nocturne check philosophers --walks 100\n"
           + "nocturne check philosophers --search random --walks 100")
     case .missingValue:
@@ -49,11 +49,11 @@ public enum OptionFinding: String, FindingCode {
     case .unexpectedValue:
       Explanation(
         "An option takes no value",
-        "It is there or not: leave out the equals sign and what follows.",
+        "It is a flag: leave out the equals sign and what follows.",
         example: "nocturne run noc-happy-160 --verify=yes\nnocturne run noc-happy-160 --verify")
     case .badValue:
       Explanation(
-        "The value of an option is not of its form",
+        "The value of an option is malformed",
         """
         Numbers are whole and within the stated range; a seed is at least 0 and below 2^53, so that \
         every JSON reader keeps it exact; a range of seeds is written 1..200, both ends included; \

@@ -33,8 +33,8 @@ extension Option {
   /// The seed of the one run.
   public static let seed = value(
     "seed", "S", .seed, [.run, .replay, .shrink, .check], excludes: ["seeds"],
-    "The run's seed, below 2^53; without it the scenario's own; of 'check' that of its walks (1)")
-  /// A campaign.
+    "The seed, below 2^53 (default: the scenario's; for the random walks of 'check', 1)")
+  /// A seed sweep.
   public static let seeds = value(
     "seeds", "A..B", .seeds, [.run], excludes: ["seed"],
     "One run for each seed from A to B, both included")
@@ -42,14 +42,14 @@ extension Option {
   public static let jobs = value(
     "jobs", "N", .integer(1...1024), [.run],
     "Work on N runs at a time; the results do not depend on N (default: the processors)")
-  /// When a campaign ends early.
+  /// When a seed sweep ends early.
   public static let failFast = value(
     "fail-fast", "N", .integer(1...(1 << 53)), [.run], excludes: ["shard"],
     "End each case after N failing seeds; the results are those of the seeds so far")
   /// The variant of the system.
   public static let variant = value(
     "variant", "V", .text, [.run, .replay, .shrink, .check],
-    "The variant of the system, or of the model; without it the scenario's own, or the first")
+    "The variant of the system or model (default: the scenario's, or the first)")
   /// One case out of a sweep.
   public static let `case` = value(
     "case", "NAME", .text, [.run, .replay, .shrink, .check], "Only the case of this name")
@@ -60,7 +60,7 @@ extension Option {
   /// The cryptography.
   public static let crypto = value(
     "crypto", "MODE", .word(["ideal", "memo", "full"]), [.run, .replay, .shrink],
-    "Signatures by an ideal twin, real and remembered, or real at every call")
+    "Signatures: ideal, real and verified once (memo), or real and verified every time (full)")
 
   // MARK: What runs also do
 
@@ -72,7 +72,7 @@ extension Option {
   public static let each = flag("each", [.run], "Report every seed, not only those that fail")
   /// Why.
   public static let explain = flag(
-    "explain", [.run], "Tell what violations came of, also of those that are expected")
+    "explain", [.run], "Print the causal history of expected violations too")
   /// Step checking.
   public static let spec = flag(
     "spec", [.run], isAvailable: false, "Check every step against the system's TLA+ module")
@@ -98,11 +98,11 @@ extension Option {
   /// What must stay violated.
   public static let property = repeated(
     "property", "P", .text, [.shrink, .check],
-    "The property that has to stay violated; of 'check' one that is judged (default: all)")
+    "For 'shrink', the property that must stay violated; for 'check', one to check (default: all)")
   /// How long it may take.
   public static let budget = value(
     "budget", "N", .integer(1...1_000_000), [.shrink],
-    "Run so many candidates at most (default: 6000)")
+    "Run at most this many candidates (default: 6000)")
 
   /// A part of a sweep.
   public static let shard = value(
@@ -129,7 +129,7 @@ extension Option {
 
   /// Where the peers are.
   public static let peers = value(
-    "peers", "DIR", .path, [.bench], "The folder of the programs to be measured beside")
+    "peers", "DIR", .path, [.bench], "The folder of the programs to compare with")
   /// How often.
   public static let rounds = value(
     "rounds", "N", .integer(1...99), [.bench], "How often each is measured (default: 5)")
@@ -142,11 +142,11 @@ extension Option {
   /// How states are looked for.
   public static let search = value(
     "search", "HOW", .word(ModelRequest.Search.allCases.map(\.rawValue)), [.check],
-    "How states are looked for (default: bfs, which gives shortest counterexamples)")
+    "The search order (default: bfs, which gives shortest counterexamples)")
   /// What may be left out.
   public static let reduce = value(
     "reduce", "WHAT", .words(["none", "por", "symmetry"]), [.check],
-    "Leave out orders of steps, or symmetric states, where no property tells (default: none)")
+    "Use partial-order reduction (por) or symmetry reduction (default: none)")
   /// Threads of a search.
   public static let workers = value(
     "workers", "N", .integer(1...256), [.check],
@@ -162,15 +162,15 @@ extension Option {
     "With '--search random': how many steps a walk has at most (default: 100)")
   /// The most states.
   public static let states = value(
-    "states", "N", .amount(.states), [.check], "Stop after so many states")
+    "states", "N", .amount(.states), [.check], "Stop after this many states")
   /// The most memory.
   public static let memory = value(
     "memory", "SIZE", .amount(.memory), [.check],
-    "Stop when states and what is known of nodes take so much (default: 4 GiB); with --spill go on, on disk"
+    "Stop when the search needs this much memory (default: 4 GiB); with --spill, continue on disk"
   )
   /// The most time.
   public static let time = value(
-    "time", "DURATION", .amount(.time), [.check], "Stop after so long")
+    "time", "DURATION", .amount(.time), [.check], "Stop after this much time")
   /// The longest paths.
   public static let depth = value(
     "depth", "N", .integer(1...1_000_000_000), [.check],
@@ -178,17 +178,17 @@ extension Option {
   /// Where a search goes on that memory has no room for.
   public static let spill = value(
     "spill", "DIR", .path, [.check], excludes: ["checkpoint", "resume", "graph", "explore"],
-    "Put there, of a search breadth first, what --memory has no room for, and go on; it is gone at the end"
+    "Continue a breadth-first search in this folder when --memory is full; the files are temporary"
   )
   /// Where a search is saved.
   public static let checkpoint = value(
     "checkpoint", "DIR", .path, [.check], excludes: ["resume", "spill", "graph", "explore"],
-    "Save the search breadth first there, now and then and at its end; the folder holds no other checkpoint"
+    "Save a breadth-first search in this folder, periodically and at its end"
   )
   /// Where a search goes on.
   public static let resume = value(
     "resume", "DIR", .path, [.check], excludes: ["checkpoint", "spill", "graph", "explore"],
-    "Go on with the search that was saved there, given the same model and options, and save it there again"
+    "Resume the search saved in this folder, and keep saving it; give the same model and options"
   )
   /// How often a search is saved.
   public static let checkpointEvery = value(
@@ -201,7 +201,7 @@ extension Option {
   public static let graph = value(
     "graph", "FILE.dot", .path, [.check],
     excludes: ["explore", "save", "spill", "checkpoint", "resume", "json"],
-    "Write the graph of states in the DOT language, at most 1000 unless --states says it, and judge nothing"
+    "Write the state graph in DOT, up to --states states (default: 1000), and check nothing"
   )
   /// A counterexample as a scenario.
   public static let save = value(
@@ -210,12 +210,12 @@ extension Option {
   /// Step by step.
   public static let explore = flag(
     "explore", [.check], excludes: ["graph", "save", "spill", "checkpoint", "resume", "json"],
-    "Walk through the states by hand, and judge nothing")
+    "Walk through the states by hand, and check nothing")
 
   /// The neighbourhood of a run.
   public static let around = flag(
     "around", [.check],
-    "Explore only what the scenario's schedule lets happen, in any order or not at all, for a shorter run"
+    "Look for a shorter run by reordering and skipping the steps of the scenario's schedule"
   )
 
   // MARK: What to list

@@ -14,7 +14,7 @@ public enum UsageFinding: String, FindingCode {
   case extraOperand = "extra-operand"
   /// The word is none of those that may stand here.
   case unknownWord = "unknown-operand"
-  /// No kind of finding is called so.
+  /// No kind of diagnostic is called so.
   case unknownCode = "unknown-code"
   /// The name of something new cannot be one.
   case badName = "bad-new-name"
@@ -38,10 +38,8 @@ public enum UsageFinding: String, FindingCode {
     case .notAvailable:
       Explanation(
         "This version cannot do that yet",
-        """
-        The word belongs to the contract of the command line, so that scripts may name it, but \
-        this version has nothing behind it. 'nocturne help' lists what it can do.
-        """, example: "nocturne hunt")
+        "The word is reserved, but not implemented yet. 'nocturne help' lists what this version can do.",
+        example: "nocturne hunt")
     case .missingOperand:
       Explanation(
         "The command needs another word", "'nocturne help COMMAND' shows which.",
@@ -52,24 +50,24 @@ public enum UsageFinding: String, FindingCode {
         example: "nocturne version 2\nnocturne version")
     case .unknownWord:
       Explanation(
-        "The word is none of those that may stand here", "The hint lists them.",
+        "The word is not allowed here", "The hint lists the allowed words.",
         example: "nocturne completion csh\nnocturne completion bash")
     case .unknownCode:
       Explanation(
-        "No kind of finding is called so",
-        "The code of a finding stands in brackets at the end of its first line.",
+        "There is no such diagnostic code",
+        "The code of a diagnostic is in brackets at the end of its first line.",
         example: "nocturne explain unknown-option")
     case .badName:
       Explanation(
-        "The name of something new cannot be one",
+        "The name is not valid for a new scenario or system",
         """
         A scenario's name holds lower-case letters, digits and single dashes between them. A \
         system's name is a Swift type's: letters and digits, with a capital first.
         """, example: "nocturne new scenario lossy-link\nnocturne new system PingPong")
     case .occupied:
       Explanation(
-        "A file stands where one is to be written",
-        "'shrink' and 'check' take the place of files that they have written themselves, and of no others.",
+        "The output file already exists",
+        "'shrink' and 'check' overwrite only files that they wrote themselves.",
         example: "nocturne shrink noc-quorum-fork --seed 1 --out small.yaml")
     case .fileSystem:
       Explanation(

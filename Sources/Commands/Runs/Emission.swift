@@ -28,7 +28,7 @@ struct Emission {
       let line = CommandLineText(["run", input.reference, "--emit", what])
       throw .usage([
         line.finding(
-          RunFinding.unknownForm, at: 3, "'\(what)' is nothing that a run can print",
+          RunFinding.unknownForm, at: 3, "a run cannot print '\(what)'",
           hint: "digests, marks, or the numbers A..B of the first and the last event")
       ])
     }

@@ -25,10 +25,10 @@ public enum RecordFinding: String, FindingCode {
         example: "nocturne results query 'SELECT path FROM verdicts WHERE NOT met'")
     case .otherResult:
       Explanation(
-        "A replay is another run than the one that the folder of results holds",
+        "The replay differs from the recorded run",
         """
         result.json holds the digests of the scenario and of its runs. A scenario that was edited \
-        has another digest; the same scenario runs otherwise only in another build.
+        has another digest; the same scenario runs differently only in another build.
         """, example: "nocturne replay results/noc-happy-160/repaired/default/1")
     }
   }

@@ -30,8 +30,8 @@ struct RecordedRun {
     let path = Path.join(folder, commandFile)
     switch FileSystem.kind(of: path) {
     case .file: break
-    case .folder: throw .findings([unreadable(path, "'\(path)' is a folder, and no file")])
-    case .other: throw .findings([unreadable(path, "'\(path)' is a device, and no file")])
+    case .folder: throw .findings([unreadable(path, "'\(path)' is a folder, not a file")])
+    case .other: throw .findings([unreadable(path, "'\(path)' is a device, not a file")])
     case nil:
       if ScenarioLocator.find(folder) != nil { return nil }
       throw .findings([unreadable(path, "the folder '\(folder)' holds no \(commandFile)")])
@@ -62,7 +62,7 @@ struct RecordedRun {
       note = nil
       return
     }
-    let campaign = "the campaign of seeds \(recorded.first) to \(recorded.last)"
+    let campaign = "the sweep of seeds \(recorded.first) to \(recorded.last)"
     note =
       result?.firstFailing == nil
       ? "note: seed \(seed) is replayed, the first of \(campaign), in which none failed; "
@@ -84,7 +84,7 @@ struct RecordedRun {
     }
   }
 
-  /// The command in a `run.txt`; findings point into it.
+  /// The command in a `run.txt`; diagnostics point into it.
   static func command(_ path: String) throws(RunFailure) -> ParsedArguments {
     let text = SourceText(name: path, bytes: try content(of: path, limit: mostBytes))
     guard text.bytes.count <= mostBytes else {
@@ -98,7 +98,7 @@ struct RecordedRun {
     let line = text.line(1)
     let spoiled = Finding(
       in: text, at: 0..<line.utf8.count, code: RecordFinding.unreadableRecord,
-      message: "the first line is no command that 'run' has written",
+      message: "the first line is not a command that 'run' wrote",
       hint: "it begins with 'nocturne run'")
     guard let words = ShellWord.words(of: line), words.starts(with: ["nocturne", "run"]) else {
       throw .findings([spoiled])
@@ -133,7 +133,7 @@ struct RecordedRun {
       file: path, position: SourcePosition(line: 1, column: 1),
       code: RecordFinding.unreadableRecord,
       message: message,
-      hint: "'replay' takes a scenario, or a folder of results, in which run.txt tells the command")
+      hint: "'replay' takes a scenario, or a folder of results, whose run.txt holds the command")
   }
 }
 
@@ -165,7 +165,7 @@ extension RecordedRun {
     guard result.scenarioDigest != scenarioDigest else { return nil }
     return difference(
       result.scenarioDigest,
-      "the scenario is another than the one of this result: its digest is \(scenarioDigest) now",
+      "the scenario differs from the recorded one: its digest is \(scenarioDigest) now",
       hint: "the scenario's file or an override has changed since; what follows is another run")
   }
 
@@ -174,11 +174,11 @@ extension RecordedRun {
     guard let recorded = result?.traceDigest(of: seed), recorded != traceDigest else { return nil }
     return difference(
       recorded,
-      "the run of seed \(seed) is another than the one of this result: "
+      "the run of seed \(seed) differs from the recorded one: "
         + "its digest is \(traceDigest) now",
       hint: isSameScenario
         ? "the scenario is the same, so the result was made by another build"
-        : "the scenario is another, too")
+        : "the scenario differs too")
   }
 
   private func difference(

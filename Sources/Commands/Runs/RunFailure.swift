@@ -78,7 +78,7 @@ enum RunFailure: Error {
     case .past: "steps come in the order of time; leave out 'at' for the earliest instant"
     case .nothingHeals: "one 'heal' in a schedule, and only where the scenario has 'liveness'"
     case .unsayable:
-      "a liar of 'byzantine' says what it can sign by itself, in systems that know what that is"
+      "the sender must be under 'byzantine', and the system must know that it can sign this message alone"
     case .nothingWaits, .unknownNode:
       pending.isEmpty
         ? "nothing is pending then" : "pending then: " + pending.joined(separator: "; ")

@@ -12,7 +12,7 @@ public enum RunFinding: String, FindingCode {
   case unknownForm = "unknown-form"
   /// The scenario has several cases, and the command takes one.
   case manyCases = "many-cases"
-  /// The scenario judges no such property.
+  /// The scenario checks no such property.
   case unknownProperty = "no-such-property"
   /// The run that is to be shrunk violates nothing.
   case nothingFails = "nothing-fails"
@@ -49,19 +49,19 @@ public enum RunFinding: String, FindingCode {
         example: "nocturne replay noc-write-pbft-sweep --seed 1 --case n=4,replicaDelay=25ms")
     case .unknownProperty:
       Explanation(
-        "The scenario judges no such property",
-        "A scenario judges those of its system, or those that its field 'properties' names.",
+        "The scenario checks no such property",
+        "A scenario checks the properties of its system, or those that its field 'properties' names.",
         example: "nocturne shrink noc-quorum-fork --seed 1 --property Agreement")
     case .nothingFails:
       Explanation(
         "The run violates nothing",
-        "'shrink' makes a run smaller that violates a property; this one violates none, or not the one.",
+        "'shrink' needs a run that violates a property. This run violates none, or not the one you named.",
         example: "nocturne run noc-mutants --case quorumOffByOne --seeds 1..20 --each")
     case .impossibleStep:
       Explanation(
-        "A step of the schedule names an input that does not wait",
+        "A step of the schedule names an input that is not pending",
         """
-        A scripted run performs inputs that are pending: messages under way, timers that are set, \
+        A scripted run performs inputs that are pending: messages in flight, timers that are set, \
         writes that are not durable yet, requests of clients. The hint lists what is pending at \
         that step.
         """,

@@ -34,19 +34,19 @@ enum ScenarioLocator {
     }
   }
 
-  /// A finding that nothing is called so, or that what is called so is no scenario.
+  /// A diagnostic that nothing is called so, or that what is called so is no scenario.
   static func missing(_ word: String, _ line: CommandLineText, at index: Int) -> Finding {
     switch FileSystem.kind(of: word) {
     case .folder:
       let isResult = FileSystem.kind(of: Path.join(word, RecordedRun.commandFile)) == .file
       return line.finding(
-        RunFinding.unknownScenario, at: index, "'\(word)' is a folder, and no scenario",
+        RunFinding.unknownScenario, at: index, "'\(word)' is a folder, not a scenario",
         hint: isResult
-          ? "it holds results; 'nocturne replay' repeats them, and its run.txt tells the command"
+          ? "it holds results; 'nocturne replay' repeats them, and its run.txt holds the command"
           : "name the file of a scenario")
     case .other:
       return line.finding(
-        RunFinding.unknownScenario, at: index, "'\(word)' is a device or a pipe, and no file",
+        RunFinding.unknownScenario, at: index, "'\(word)' is a device or a pipe, not a file",
         hint: "name the file of a scenario")
     case .file, nil:
       return line.finding(

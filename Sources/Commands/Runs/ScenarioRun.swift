@@ -7,7 +7,7 @@ import Reporting
 import Scenarios
 import TemporalLogic
 
-/// One scenario of `run`: its campaigns, its verification and its files.
+/// One scenario of `run`: its seed sweeps, its verification and its files.
 struct ScenarioRun {
   let input: RunInput
   let arguments: ParsedArguments
@@ -142,7 +142,7 @@ struct ScenarioRun {
     report.mismatches = UInt64(result.mismatches.count)
     guard let (one, seed) = result.mismatches.first else { return .met }
     console.writeErrorLine(
-      "error: \(result.mismatches.count) of \(result.verified) runs came out otherwise in a second "
+      "error: \(result.mismatches.count) of \(result.verified) runs came out differently in a second "
         + "process [\(RunFinding.notDeterministic.rawValue)]")
     for line in try verification.explain(one, seed: seed) { console.writeErrorLine(line) }
     return .internalFault
@@ -234,7 +234,7 @@ struct ScenarioRun {
     return alone
   }
 
-  /// Keeps a failing seed of a campaign with its trace.
+  /// Keeps a failing seed of a seed sweep with its trace.
   private func writeFailed(
     _ one: ScenarioCase, seed: UInt64
   ) throws(RunFailure) {

@@ -102,8 +102,8 @@ extension Verification {
     case .none: return ["\(place): all events agree; the nodes' final states differ"]
     case .window(let events):
       return [
-        "\(place): the runs part among the events \(events.lowerBound)..\(events.upperBound - 1), "
-          + "but not when these are looked at"
+        "\(place): the runs diverge among the events \(events.lowerBound)..\(events.upperBound - 1), "
+          + "but not when those events are traced"
       ]
     case .event(let divergence):
       let longest = max(divergence.first.count, divergence.second.count)

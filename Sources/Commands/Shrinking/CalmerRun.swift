@@ -19,7 +19,7 @@ struct CalmerRun {
   ///   - limit: How many faults are too many.
   init(of document: ScenarioDocument, below limit: Int) {
     let faults = document.faults
-    // What stays besides: nothing, or a fault, the last first, which is a crash rather than a liar.
+    // What stays besides: nothing, or a fault, the last first, which is a crash rather than a Byzantine node.
     let kept = [nil] + (limit > 1 ? faults.reversed().map(Optional.some) : [])
     documents = kept.flatMap { fault in
       let calm = Self.without(faults.filter { $0 != fault }, document)

@@ -95,7 +95,7 @@ struct CheckedScenario {
   }
 
   /// The path in the ways in which a simulation may repeat it, the plainest first: with every message arriving once, as mostly
-  /// is enough, though its copy stays under way. What is broken, and what liars vote for, may depend on the time of the search,
+  /// is enough, though its copy stays in flight. What is broken, and what Byzantine nodes vote for, may depend on the time of the search,
   /// in which none passes: then everything has to happen at once.
   private static func forms(of steps: [Schedule.Step]) -> [[Schedule.Step]] {
     let timed = [steps.map { $0.with { $0.keeps = false } }, steps]
@@ -110,7 +110,7 @@ struct CheckedScenario {
     var trials = ([one.scenario.seeds.first] + (1...Self.mostSeeds)).map {
       (seed: $0, crypto: input.crypto)
     }
-    // What liars say may hold signatures of others, as the search has seen them.
+    // What Byzantine nodes send may hold signatures of others, as the search has seen them.
     if Schedule(steps).says { trials.insert((CheckOutcome.seed, .ideal), at: 1) }
     for (seed, crypto) in trials where !Interrupt.isRequested {
       // What is drawn differs from seed to seed, and so does what the document says.
@@ -122,7 +122,7 @@ struct CheckedScenario {
     return nil
   }
 
-  /// What the scenario says, but for what decides nothing of a scripted run. Liars that say what they construct are silent
+  /// What the scenario says, but for what decides nothing of a scripted run. Byzantine nodes that say what they construct are silent
   /// there but for what the steps say.
   private func scripted(_ document: ScenarioDocument) -> ScenarioDocument {
     var document = document

@@ -41,11 +41,11 @@ struct FailingRun {
     steps == nil ? outcome.journal?.steps ?? [] : outcome.performed.filter { $0.event > 0 }
   }
 
-  /// Whether the run goes on by itself when the core has healed.
+  /// Whether the run goes on by itself when the core has stabilised.
   var goesOn: Bool { steps?.contains { $0.action == .heal } ?? false }
 
-  /// How many faults it is told to have: behaviours of liars, lies of stores, cuts, pauses and crashes, and
-  /// in a schedule crashes, boots after them, what liars say by steps, and messages that come twice or spoilt.
+  /// How many faults it is told to have: behaviours of Byzantine nodes, lies of stores, cuts, pauses and crashes, and
+  /// in a schedule crashes, restarts after them, what Byzantine nodes send by steps, and messages that come twice or spoilt.
   var faultActions: Int {
     let byStep = (steps ?? []).reduce(0) { count, step in
       let isFault =
@@ -74,7 +74,7 @@ struct RunSize: Equatable {
   var nodes: Int
   /// Faults that were done.
   var faults: UInt64
-  /// Inputs that nodes took, boots aside, and crashes.
+  /// Inputs that nodes took, starts aside, and crashes.
   var steps: UInt64
   /// Messages that arrived.
   var messages: UInt64

@@ -31,8 +31,10 @@ struct IdleLiars {
   /// What a reader has to know of them; nil if there are none.
   var note: String? {
     guard let last = names.last else { return nil }
-    if names.count == 1 { return "\(last) counts as a liar, though it tells no lie in this run." }
+    if names.count == 1 {
+      return "\(last) counts as Byzantine, though it does not misbehave in this run."
+    }
     let others = names.dropLast().joined(separator: ", ")
-    return "\(others) and \(last) count as liars, though they tell no lie in this run."
+    return "\(others) and \(last) count as Byzantine, though they do not misbehave in this run."
   }
 }

@@ -80,7 +80,7 @@ struct ScenarioEdits {
     for clock in document.keys("clocks") { drop("clocks.\(clock)") }
   }
 
-  /// Liars that lie in fewer ways, in plainer ones, and without beginning or end.
+  /// Byzantine nodes that lie in fewer ways, in plainer ones, and without beginning or end.
   private mutating func addLies(_ liars: String) {
     let behaviours = "\(liars).behaviours"
     let count = document.itemCount(behaviours)

@@ -26,7 +26,7 @@ struct ScheduleText {
     _ entries: [RunJournal.Entry], until: String = "", remarks: (UInt64) -> [String] = { _ in [] }
   ) -> String {
     let words =
-      "Each step lets one input happen that waits to; messages that no step delivers\(until) are lost."
+      "Each step performs one pending input; messages that no step delivers\(until) are lost."
     var text = ScriptComments.wrapped(words).map { "# \($0)\n" }.joined()
     text += "schedule:\n"
     var heading = ""

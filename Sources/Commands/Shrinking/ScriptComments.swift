@@ -2,7 +2,7 @@
 enum ScriptComments {
   /// The first words.
   static let mark = "A run of "
-  private static let origin = "The run that it came of:"
+  private static let origin = "The original run: "
   /// The columns that comments keep to.
   static let width = 100
 

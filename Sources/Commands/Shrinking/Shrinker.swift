@@ -9,7 +9,7 @@ import TemporalLogic
 /// Makes a failing run smaller, step by step, as long as the same property stays violated.
 ///
 /// First the scenario: fewer nodes, faults and requests. Then the run becomes a schedule that stops at the
-/// violation, and of its steps only those are kept that the violation needs: first its causal past, then what
+/// violation, and of its steps only those are kept that the violation needs: first its causal history, then what
 /// delta debugging leaves of that. Last its times. All of it again until nothing changes.
 struct Shrinker {
   private var trial: ShrinkTrial
@@ -158,7 +158,7 @@ struct Shrinker {
     return isMade || makeHealedSchedule()
   }
 
-  /// Turns a run in which a core heals into a schedule as far as that: from there it goes on by itself, as
+  /// Turns a run in which a core stabilises into a schedule as far as that: from there it goes on by itself, as
   /// far as it can over links that do nothing to messages, or else over those of the scenario.
   private mutating func makeHealedSchedule() -> Bool {
     let entries = best.entries
@@ -174,7 +174,7 @@ struct Shrinker {
   }
 
   /// Puts into a document what a system has to know of the steps beforehand: who is to crash besides the
-  /// replicas, and that a core heals. The steps themselves stand in no document.
+  /// replicas, and that a core stabilises. The steps themselves stand in no document.
   private func setSteps(of document: inout ScenarioDocument, isHealed: Bool) {
     let steps = crashingClients.map { "{crash: \($0)}" } + (isHealed ? ["{heal: core}"] : [])
     if !steps.isEmpty { document.set("schedule", "[\(steps.joined(separator: ", "))]") }
@@ -192,7 +192,7 @@ struct Shrinker {
     return nodes.filter { Int($0.index) < scenario.nodeCount }.map(scenario.name)
   }
 
-  /// The scenario with what a network and stores do after a core has healed.
+  /// The scenario with what a network and stores do after a core has stabilised.
   ///
   /// - Parameter keepsCuts: Whether cuts and pauses stay that no healing ends.
   private func calmed(keepsCuts: Bool) -> ScenarioDocument {
@@ -225,7 +225,7 @@ struct Shrinker {
     return document
   }
 
-  /// Of a longer run only the causal past is tried at first.
+  /// Of a longer run only the causal history is tried at first.
   private static let longRun = 2_000
   /// Longer schedules are not tried.
   private static let longestSchedule = 20_000

@@ -54,8 +54,8 @@ struct ShrunkScenario {
     let place = source.caseName.map { ", case \($0)" } ?? ""
     let work =
       isCut
-      ? "made smaller, but stopped before nothing more could be left out, while "
-      : "made as small as it would go while "
+      ? "shrunk only in part (stopped early) while "
+      : "shrunk as far as possible while "
     var lines = [
       "\(ScriptComments.mark)\(source.reference)\(place), seed \(seed), \(work)"
         + (run.verdict == .violated ? "it violates \(property):" : "\(property) stays open:")
@@ -91,7 +91,8 @@ struct ShrunkScenario {
   private var schedule: String {
     let steps = ScheduleText(
       scenario: run.scenario.scenario, system: system, stores: run.outcome.stores, events: events)
-    let text = steps.text(run.entries, until: run.goesOn ? " by the time the core heals" : "") {
+    let text = steps.text(run.entries, until: run.goesOn ? " by the time the core stabilises" : "")
+    {
       event in
       (run.violation.against.contains(event) ? ["Here is one half of it:"] : [])
         + (run.violation.step == event && !run.goesOn && run.verdict == .violated

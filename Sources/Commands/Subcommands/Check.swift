@@ -9,22 +9,23 @@ import TemporalLogic
 
 extension Subcommand {
   static let check = Subcommand(
-    summary: "Explore every run of a model or scenario within bounds, and judge its properties",
+    summary: "Explore every run of a model or scenario within bounds, and check its properties",
     details: """
-      Of a scenario the nodes, liars and properties are explored, with what its 'check:' allows to happen; --bounds says \
-      otherwise, as 'timers=1,crash=1'. Properties of what comes in the end are judged where 'check: expect:' or \
-      --property names them. \
-      MODEL is one of those that 'nocturne list --models' names, with its bounds, variants and properties. Safety is \
-      decided on each state, what has to happen on every fair run. All is explored, whatever is found on the way. Each \
-      variant says what it violates: the exit code is 0 if that, and nothing else, is violated; with --no-expect it is 1 \
-      on any violation, and a deadlock of a model is one (NoDeadlock), even where its runs may end. \
-      It is 2 where a limit, or Ctrl-C, came first. With --checkpoint a search breadth first \
-      is saved now and then, when a limit, Ctrl-C or SIGTERM ends it, and at its end; --resume goes on with it in another process, \
-      with other limits and workers if you like, and gives the same report. The graph on which formulas with time are \
-      decided is not saved, and made anew; nor is the search of a scenario with '--reduce por'. A checkpoint that cannot be written ends the search with 74, and the one before \
-      it is kept; one that is damaged, or of another search, is refused with 65. With --spill a search breadth first whose \
-      states --memory has no room for goes on with a folder on disk, to the same report; what it puts there is removed at \
-      the end. That is not saved by --checkpoint, nor used with '--reduce por' or for formulas with time.
+      MODEL is a name from 'nocturne list --models'. For a scenario, its 'check:' section bounds \
+      the search; --bounds overrides it, as in 'timers=1,crash=1'. Safety is checked in every \
+      state, and liveness on every fair run. A scenario's liveness properties are checked only if \
+      'check: expect:' or --property names them. The search continues after a violation. Each \
+      variant declares what it violates, and the exit code is 0 if exactly that is violated. With \
+      --no-expect any violation gives 1. So does a model's deadlock (NoDeadlock), even if its runs \
+      may end. The exit code is 2 if a limit or Ctrl-C came first. --checkpoint saves a \
+      breadth-first search periodically, at its end, and on a limit, Ctrl-C or SIGTERM. --resume \
+      continues it and gives the same report; limits and workers may differ. The graph for \
+      temporal formulas is not saved, nor is a scenario's search with '--reduce por'. If a \
+      checkpoint cannot be written, the exit code is 74 and the previous one is kept. A damaged \
+      checkpoint, or one from another search, gives 65. --spill continues a breadth-first search \
+      on disk when --memory is full, and gives the same report. Its files are removed at the end, \
+      and --checkpoint does not save them. It does not apply to '--reduce por' or to temporal \
+      formulas.
       """,
     operands: Operands(
       "MODEL-OR-SCENARIO", count: 1...1, kind: .scenarioOr(Models.all.map(\.name))),

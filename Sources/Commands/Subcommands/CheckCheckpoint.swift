@@ -98,7 +98,7 @@ struct CheckCheckpoint {
         .inputOutput, CheckpointFinding.unwrittenCheckpoint, block: name, reason,
         hint: hasHead
           ? "an earlier checkpoint is whole: make room, and go on with '--resume \(folder)'"
-          : "make room, or name a folder on another disk, and begin anew")
+          : "make room, or name a folder on another disk, and start again")
     case .store(.refused(let name, let reason)):
       return refusal(
         .inputOutput, CheckpointFinding.damagedCheckpoint, block: name, reason,
@@ -107,28 +107,28 @@ struct CheckCheckpoint {
       return refusal(
         .badInput, CheckpointFinding.damagedCheckpoint, block: name,
         "this part of the checkpoint is missing",
-        hint: "begin anew in another folder")
+        hint: "start again in another folder")
     case .damaged(let name):
       return refusal(
         .badInput, CheckpointFinding.damagedCheckpoint, block: name,
         "this part of the checkpoint is not as it was written",
-        hint: "begin anew in another folder")
+        hint: "start again in another folder")
     case .other(let subject):
       return refusal(
         .badInput, CheckpointFinding.otherCheckpoint, block: "head",
-        "the checkpoint is of another search",
-        hint: "it is of: \(subject.isEmpty ? "nobody knows what" : subject)")
+        "the checkpoint belongs to another search",
+        hint: "it belongs to: \(subject.isEmpty ? "an unknown search" : subject)")
     case .compound:
       return refusal(
         .usage, CheckpointFinding.notCheckpointed, at: 2,
-        "a search of a cluster that leaves steps out is not saved",
+        "a scenario's search with partial-order reduction cannot be saved",
         hint: "leave '--reduce' or '--\(resumes ? "resume" : "checkpoint")' out")
     case .formulas:
       return refusal(
         .usage, CheckpointFinding.notCheckpointed, at: 2,
-        "only formulas with time are asked about, and the graph of them is not saved",
+        "only temporal formulas are checked, and their graph is not saved",
         hint:
-          "ask about a property of states too, or leave '--\(resumes ? "resume" : "checkpoint")' out"
+          "check a state property too, or leave '--\(resumes ? "resume" : "checkpoint")' out"
       )
     }
   }

@@ -43,7 +43,7 @@ struct CheckChoice {
     for word in words where !entry.reductions.contains(word) {
       throw refusal(
         .reduce, text, CheckFinding.noReduction,
-        "'\(entry.name)' says nothing that '\(word)' could use",
+        "'\(entry.name)' does not support the reduction '\(word)'",
         "it allows: \((["none"] + entry.reductions).joined(separator: ", "))")
     }
     return entry.isCluster ? Self.ofNodes(words) : words

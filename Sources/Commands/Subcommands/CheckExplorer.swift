@@ -34,13 +34,13 @@ struct CheckExplorer {
 
   /// Goes on until the input ends or somebody has had enough.
   mutating func perform() -> ExitCode {
-    console.write("Walk through the states: a number takes a step, 'q' ends, '?' tells more.\n\n")
+    console.write("Walk through the states: a number takes a step, 'q' ends, '?' shows help.\n\n")
     let initial = walk.initial
     if initial.count == 1 {
       path = [(initial[0], 1)]
     } else {
       console.writeLine(
-        "\(initial.count) initial states: a number begins in one of them; it is told how they differ from the first"
+        "\(initial.count) initial states: choose one by number; each shows how it differs from the first"
       )
     }
     show()
@@ -54,7 +54,7 @@ struct CheckExplorer {
       case "b": goBack()
       case "f":
         guard let next = undone.popLast() else {
-          console.writeLine("nothing was gone back over")
+          console.writeLine("there is no step to redo")
           continue
         }
         path.append(next)
@@ -101,7 +101,7 @@ struct CheckExplorer {
     let choices = choices
     if choices.isEmpty { console.writeLine("no step leaves this state") }
     for (place, choice) in choices.enumerated() {
-      // What liars can say is much of the same to a node.
+      // What Byzantine nodes can send is much of the same to a node.
       func isAlike(_ other: (text: String, row: [UInt32])) -> Bool { other == choice }
       if choices[..<place].contains(where: isAlike) { continue }
       let others = choices[(place + 1)...].count(where: isAlike)
@@ -162,7 +162,9 @@ struct CheckExplorer {
   /// The path as a scenario; nil, and told why, if it is none.
   private func scenario(for file: String) -> String? {
     guard let save else {
-      console.writeLine("a model's run is no scenario: a file of another name takes the numbers")
+      console.writeLine(
+        "a model's run cannot be saved as a scenario: use another file name to save the step numbers"
+      )
       return nil
     }
     guard let first = path.first, let last = path.last else {
@@ -171,7 +173,7 @@ struct CheckExplorer {
     }
     let ordinals = path.dropFirst().map { $0.number - 1 }
     guard let steps = walk.script(from: first.number - 1, ordinals) else {
-      console.writeLine("no simulation lets a write fail by a step: 'b' goes back before it")
+      console.writeLine("a schedule cannot make a write fail: use 'b' to go back before that step")
       return nil
     }
     let ending = "_violated"

@@ -30,18 +30,17 @@ public enum CheckFinding: String, FindingCode {
     case .notExplored:
       Explanation(
         "Something in the scenario is not explored",
-        """
-        Exploration has no clock, and no more of an adversary than faults within budgets and liars with behaviours.
-        """, example: "check:\n  time: {ticks: 12}")
+        "Exploration has no clock. Its adversary is limited to faults within budgets and to Byzantine nodes.",
+        example: "check:\n  time: {ticks: 12}")
     case .notAround:
       Explanation(
         "There is no schedule to look around",
-        "'--around' explores what a scripted run lets happen; a scenario with 'schedule:' is one, as 'check --save' writes it.",
+        "'--around' reorders and skips the steps of a 'schedule:'. 'check --save' writes a scenario that has one.",
         example: "nocturne check philosophers --around")
     case .notSaved:
       Explanation(
-        "A model's run is no scenario",
-        "Only what was found of a scenario can be saved as one, for 'run' and 'replay' to repeat.",
+        "A model's run cannot be saved as a scenario",
+        "'--save' works only when you check a scenario.",
         example: "nocturne check philosophers --save run.yaml")
     case .unknownVariant:
       Explanation(
@@ -57,13 +56,13 @@ public enum CheckFinding: String, FindingCode {
       Explanation(
         "The model does not allow the reduction",
         """
-        'por' needs to know which actions do not depend on each other, 'symmetry' which parts are \
-        interchangeable. A model that says neither is explored whole.
+        'por' needs to know which actions are independent, and 'symmetry' which parts are \
+        interchangeable. A model that declares neither is explored in full.
         """, example: "nocturne check two-phase-commit-bag --reduce por")
     case .engine:
       Explanation(
         "The model cannot be explored",
-        "It is too large for its formulas, or broke a promise of its own, which is our fault.",
+        "It is too large for its formulas, or it is inconsistent, which is a bug in the model.",
         example: "nocturne check two-phase-commit")
     }
   }

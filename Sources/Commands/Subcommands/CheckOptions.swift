@@ -9,8 +9,8 @@ enum CheckOptions {
     let isSaved = arguments.has(.checkpoint) || arguments.has(.resume)
     let isShown = arguments.has(.graph) || arguments.has(.explore)
     let idle: [(option: Option, isIdle: Bool, why: String)] = [
-      (.set, isModel, "a model has no fields, but '--bounds' and '--variant'"),
-      (.case, isModel, "a model has no cases, but '--variant'"),
+      (.set, isModel, "a model has no fields; use '--bounds' or '--variant'"),
+      (.case, isModel, "a model has no cases; use '--variant'"),
       (.search, isShown, "nothing is searched with '--graph' or '--explore'"),
       (.reduce, isShown, "no state is left out with '--graph' or '--explore'"),
       (.seed, !walks, "only '--search random' draws anything"),
@@ -21,7 +21,7 @@ enum CheckOptions {
     for (option, isIdle, why) in idle where isIdle && arguments.has(option) {
       throw CheckRefusal(
         .usage, ["check"] + arguments.operands + ["--\(option.name)"], at: 2, OptionFinding.idle,
-        "'--\(option.name)' says nothing here: \(why)", hint: "leave it out")
+        "'--\(option.name)' has no effect here: \(why)", hint: "leave it out")
     }
   }
 }

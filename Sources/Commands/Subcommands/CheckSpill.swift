@@ -27,7 +27,7 @@ struct CheckSpill {
       throw unavailable("a search '\(request.search.rawValue)' keeps all in memory")
     }
     if request.options.reducesOrders {
-      throw unavailable("where orders of steps are left out, all is kept in memory")
+      throw unavailable("partial-order reduction keeps everything in memory")
     }
     let scratch = try open(console)
     request.options.spill = Spill(scratch) { bytes in
@@ -65,19 +65,19 @@ struct CheckSpill {
       return refusal(
         .inputOutput, SpillFinding.damagedSpill, block: name,
         "this part of the search is not as it was written",
-        hint: "see who else writes there, or whether the disk is sound; then begin anew")
+        hint: "see who else writes there, or whether the disk is sound; then start again")
     case .store(.refused(let name, let reason)):
       return refusal(
         .inputOutput, SpillFinding.unwrittenSpill, block: name, reason,
         hint:
-          "make room, or name a folder on another disk, and begin anew; or allow more '--memory'")
+          "make room, or name a folder on another disk, and start again; or allow more '--memory'")
     }
   }
 
   private func unavailable(_ why: String) -> CheckRefusal {
     refusal(
       .usage, SpillFinding.notSpilled, at: 2, why,
-      hint: "searches 'bfs' for properties of states go on on disk, with '--reduce symmetry' too")
+      hint: "only 'bfs' searches for state properties can spill, also with '--reduce symmetry'")
   }
 
   private func refusal(

@@ -71,7 +71,7 @@ extension CheckSubject {
     if words == ["symmetry"], check.symmetry.isEmpty {
       throw CheckRefusal(
         .usage, ["check", name, "--reduce", "symmetry"], at: 3, CheckFinding.noReduction,
-        "'\(name)' does not say who is interchangeable",
+        "'\(name)' does not say which nodes are interchangeable",
         hint: "say it under 'check:', as in 'symmetry: [replicas 1..3]'")
     }
     return words
@@ -166,7 +166,7 @@ extension CheckSubject {
       throw CheckRefusal(
         .badInput, ["check", input.reference, "--property", name], at: 3,
         RunFinding.unknownProperty,
-        "'\(input.reference)' judges no property '\(name)'",
+        "'\(input.reference)' checks no property '\(name)'",
         hint: DidYouMean.hint(for: name, among: scenario.properties, kind: "properties"))
     }
     let isAround = arguments.has(.around)
@@ -174,8 +174,8 @@ extension CheckSubject {
       throw CheckRefusal(
         .usage, ["check", input.reference, "--around", "--property", name], at: 4,
         CheckFinding.engine,
-        "'\(name)' is about what comes in the end, of which little can happen around a run",
-        hint: "without '--around' a search has all that can happen")
+        "'\(name)' is a liveness property, which '--around' cannot check",
+        hint: "leave out '--around' to search all runs")
     }
     if !asked.isEmpty { return asked }
     let expected = isAround ? [] : check.expectations.map(\.subject)

@@ -15,7 +15,7 @@ struct CheckSubject {
   var settings: [String] = []
   /// The values of a model's bounds, in their order.
   var bounds: [Int] = []
-  /// The properties that are judged, by name.
+  /// The properties that are checked, by name.
   let properties: [String]
   /// What is left out, by the words of `--reduce`.
   var reductions: [String] = []
@@ -95,13 +95,13 @@ extension CheckRefusal {
 
   private static func words(_ error: ExplorationError) -> String {
     switch error {
-    case .notRepeatable: "asked again, it does not tell the same steps"
+    case .notRepeatable: "it gives different steps for the same state"
     case .tooMany(let what, let count): "it has \(count) \(what), and 64 are the most"
-    case .failed: "it told an error in some state"
+    case .failed: "it reported an error in some state"
     case .checkpoint: "the search cannot be saved"
-    case .spill: "memory has no room for it, and the disk neither"
+    case .spill: "it fits neither in memory nor on disk"
     case .unsound(let why): why
-    case .graph(let why): "a formula cannot be judged: \(why)"
+    case .graph(let why): "a formula cannot be checked: \(why)"
     }
   }
 }

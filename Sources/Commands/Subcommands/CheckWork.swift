@@ -81,7 +81,7 @@ struct CheckWork {
       throw CheckRefusal(
         .usage, ["check"] + arguments.operands + ["--reduce", "por"], at: 3,
         CheckFinding.noReduction,
-        "a search '\(request.search.rawValue)' leaves no orders of steps out",
+        "a search '\(request.search.rawValue)' cannot use partial-order reduction",
         hint: "leave '--reduce' or '--search' out")
     }
   }
@@ -184,7 +184,7 @@ struct CheckWork {
     if subject.save == nil {
       throw CheckRefusal(
         .usage, words, at: 2, CheckFinding.notSaved,
-        "a model's run is no scenario that could be saved",
+        "a model's run cannot be saved as a scenario",
         hint: "check a scenario, or a model's counterexample with '--explore'")
     }
     if OwnFile.isForeign(path) { throw occupied(path, words) }
@@ -203,7 +203,7 @@ struct CheckWork {
   )? {
     guard let path = arguments.text(.save), let save = subject.save else { return nil }
     guard let script = outcome.scripts.first else {
-      console.writeErrorLine("nothing was saved: no property is violated by a run that ends")
+      console.writeErrorLine("nothing was saved: no property is violated by a finite run")
       return nil
     }
     guard let text = save(script, replay(script.property), outcome.record.givesShortest) else {

@@ -20,10 +20,10 @@ public enum CheckpointFinding: String, FindingCode {
     switch self {
     case .notCheckpointed:
       Explanation(
-        "The search is of a kind that is not saved",
+        "This kind of search cannot be saved",
         """
-        Searches of states, breadth first, are saved. Walks and searches depth first are not, nor is the graph \
-        on which formulas with time are decided: it is made anew once the search of states is over.
+        Only breadth-first searches are saved, not random walks or depth-first searches. The graph \
+        for temporal formulas is rebuilt after the search of states.
         """, example: "nocturne check philosophers --search dfs --checkpoint saved")
     case .noCheckpoint:
       Explanation(
@@ -39,22 +39,23 @@ public enum CheckpointFinding: String, FindingCode {
         example: "nocturne check two-phase-commit --checkpoint saved")
     case .damagedCheckpoint:
       Explanation(
-        "A checkpoint is not as it was written",
-        "Each of its files has a checksum; one that was cut off or changed is not gone on with. Begin anew.",
+        "A checkpoint is damaged",
+        "Each of its files has a checksum, and one was truncated or changed. Start again.",
         example: "nocturne check two-phase-commit --resume saved")
     case .otherCheckpoint:
       Explanation(
-        "A checkpoint is of another search",
+        "A checkpoint belongs to another search",
         """
-        The version, the model, its variant and bounds, the scenario, the properties and the reductions must be \
-        those that the search began with. Limits and the number of workers may be others.
+        The version, the model, its variant and bounds, the scenario, the properties and the \
+        reductions must be those that the search began with. Limits and the number of workers may \
+        differ.
         """, example: "nocturne check two-phase-commit --bounds managers=4 --resume saved")
     case .unwrittenCheckpoint:
       Explanation(
         "A checkpoint could not be written",
         """
-        The search ends there, as it would otherwise be lost later. The checkpoint before it is whole, if there \
-        was one: make room, and go on with '--resume'.
+        The search stops, because further work could be lost. The previous checkpoint, if any, is \
+        intact: make room, and continue with '--resume'.
         """, example: "nocturne check two-phase-commit --checkpoint /full/saved")
     }
   }

@@ -5,14 +5,12 @@ import TemporalLogic
 
 extension Subcommand {
   static let explain = Subcommand(
-    summary: "Say more about a finding: why it is a mistake, and how to mend it",
-    details: """
-      CODE is what stands in brackets at the end of a finding's first line. Without a code all codes \
-      are listed.
-      """,
+    summary: "Explain a diagnostic: what is wrong, and how to fix it",
+    details:
+      "CODE is in brackets at the end of a diagnostic's first line. Without a code all codes are listed.",
     operands: Operands("[CODE…]", count: 0...Operands.many), action: printExplanations)
 
-  /// Every kind of finding that this program makes.
+  /// Every kind of diagnostic that this program makes.
   static let findings = FindingRegistry([
     OptionFinding.self, UsageFinding.self, RunFinding.self, CheckFinding.self,
     CheckpointFinding.self, SpillFinding.self,
@@ -43,7 +41,7 @@ private func printExplanations(
     } else {
       unknown.append(
         line.finding(
-          UsageFinding.unknownCode, at: index + 1, "no finding has the code '\(code)'",
+          UsageFinding.unknownCode, at: index + 1, "no diagnostic has the code '\(code)'",
           hint: DidYouMean.hint(
             for: code, among: Subcommand.findings.entries.map(\.code), kind: "codes")))
     }

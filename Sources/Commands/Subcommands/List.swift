@@ -55,7 +55,7 @@ struct Listing {
       guard let first = file.cases.first?.scenario else {
         return ScenarioLine(
           name: name, system: "?", variants: [], cases: [],
-          about: "has findings: nocturne run \(name)")
+          about: "has diagnostics: nocturne run \(name)")
       }
       return ScenarioLine(
         name: name, system: first.system, variants: [first.variant.base.rawValue],
@@ -89,7 +89,7 @@ struct Listing {
       }
       let behaviours = schema.behaviours.filter(\.isAvailable).map(\.name)
       if behaviours.isEmpty { continue }
-      let line = "liars: " + behaviours.joined(separator: ", ")
+      let line = "behaviours: " + behaviours.joined(separator: ", ")
       for (index, text) in HelpText.wrapped(line, width: console.width - 6).enumerated() {
         console.writeLine((index == 0 ? "    " : "      ") + text)
       }
@@ -172,7 +172,7 @@ struct Listing {
       for fact in system.facts { console.writeLine(fact) }
       return .met
     }
-    console.writeLine("What formulas may speak of, for 'formulas:' in a scenario of \(name):")
+    console.writeLine("Propositions, for 'formulas:' in a scenario of \(name):")
     for proposition in propositions {
       let places = proposition.fields.map { "\($0.name): \($0.kind.rawValue)" }
       console.writeLine("  \(proposition.name)(\(places.joined(separator: ", ")))")

@@ -12,11 +12,11 @@ extension Subcommand {
   static let replay = Subcommand(
     summary: "Run one seed of a scenario again, and look at what happened",
     details: """
-      A result is a folder of results: its run.txt tells the command that is repeated, of a campaign \
-      for the first seed that failed, and its result.json what must come of it again. With \
-      --trace text or --trace jsonl every event is printed, as JSON with nothing else on standard \
-      output; with --until STEP the run stops after that event and the nodes' states are shown. Of a property that is violated it tells the \
-      events without which that could not have happened.
+      Give a scenario or a folder of results. For a folder, the command in its run.txt is repeated \
+      and compared with its result.json. For a seed sweep, the first failing seed is taken. \
+      --trace text prints every event; --trace jsonl prints them as JSON, with nothing else on \
+      standard output. --until STEP stops after that event and shows the nodes' states. Each \
+      violation comes with its causal history.
       """,
     operands: Operands("SCENARIO-OR-RESULT", count: 1...1, kind: .scenario),
     action: replayScenario)

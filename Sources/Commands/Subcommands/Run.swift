@@ -8,7 +8,7 @@ import Scenarios
 
 extension Subcommand {
   static let run = Subcommand(
-    summary: "Run scenarios and judge whether their expectations are met",
+    summary: "Run scenarios and check their expectations",
     details: """
       SCENARIO is the path of a scenario file, or its name under scenarios/. Results go to \
       results/<scenario>/<variant>/<case>/<seed>/.

@@ -8,14 +8,13 @@ import TemporalLogic
 
 extension Subcommand {
   static let shrink = Subcommand(
-    summary: "Make a failing run as small as it goes, as a scenario to read and edit",
+    summary: "Shrink a failing run to a small scenario that you can read and edit",
     details: """
-      The run of one seed that violates a property becomes a scripted scenario with fewer nodes, \
-      faults, requests and steps that violates the same property. It is printed, or written to \
-      the file that --out names; 'run' and 'replay' take it like any other. Where faults remain, \
-      other seeds are tried without them; the file says so when one of these was taken. Without \
-      --property it is the first that is violated, one that was not expected before others. Without \
-      --seed it is the first seed of the scenario that violates something.
+      Turns a run that violates a property into a scripted scenario that violates it with fewer \
+      nodes, faults, requests and steps. The scenario is printed, or written to --out; 'run' and \
+      'replay' accept it. If faults remain, other seeds are tried without them, and the file says \
+      if one was taken. The default property is the first one violated, unexpected violations \
+      first. The default seed is the scenario's first that violates something.
       """,
     operands: Operands("SCENARIO", count: 1...1, kind: .scenario),
     action: shrinkScenario)
@@ -137,7 +136,7 @@ struct ShrinkWork {
       let line = CommandLineText(["shrink", input.reference, "--property", name])
       throw .findings([
         line.finding(
-          RunFinding.unknownProperty, at: 3, "'\(input.reference)' judges no property '\(name)'",
+          RunFinding.unknownProperty, at: 3, "'\(input.reference)' checks no property '\(name)'",
           hint: DidYouMean.hint(for: name, among: names, kind: "properties"))
       ])
     }
@@ -221,7 +220,7 @@ struct ShrinkWork {
     } else if path == nil {
       console.write(scenario.text)
       if document.isCut {
-        console.writeErrorLine("stopped before nothing more could be left out")
+        console.writeErrorLine("stopped before the run was minimal")
       }
     } else {
       console.write(document.text)

@@ -16,29 +16,30 @@ public enum SpillFinding: String, FindingCode {
     switch self {
     case .notSpilled:
       Explanation(
-        "The search is of a kind that keeps all in memory",
+        "This kind of search cannot spill to disk",
         """
-        '--spill' helps searches breadth first, whole or with '--reduce symmetry'. Walks, searches depth first, \
-        '--reduce por' and the graph on which formulas with time are decided have to fit into memory.
+        '--spill' works for breadth-first searches, also with '--reduce symmetry'. Random walks, \
+        depth-first searches, '--reduce por' and the graph for temporal formulas must fit in \
+        memory.
         """, example: "nocturne check philosophers --search dfs --spill /tmp/spill")
     case .takenSpill:
       Explanation(
         "Another process uses the folder of '--spill'",
-        "Each check needs a folder of its own. What a killed one has left is removed by the next one that is given it.",
+        "Each check needs its own folder. If a check is killed, the next one in that folder removes its files.",
         example: "nocturne check two-phase-commit --spill /tmp/spill")
     case .unwrittenSpill:
       Explanation(
-        "What memory has no room for could not be put on disk",
+        "The search could not spill to disk",
         """
-        The disk may be full, or the folder gone. The search ends there, and what it has put on disk is removed. Each \
-        state takes 16 bytes on disk, and while it waits to be expanded those of its words too.
+        The disk may be full, or the folder gone. The search stops and removes its files. Each \
+        state takes 16 bytes on disk, plus its full size until it is expanded.
         """,
         example:
           "nocturne check two-phase-commit --bounds managers=9 --memory '64 MiB' --spill /full/spill"
       )
     case .damagedSpill:
       Explanation(
-        "What was put on disk is not as it was written",
+        "A spilled file is damaged",
         "Each file has a checksum in memory. Somebody else has changed one, or the disk is not sound.",
         example: "nocturne check two-phase-commit --spill /tmp/spill")
     }

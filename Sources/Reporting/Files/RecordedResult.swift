@@ -16,7 +16,7 @@ public struct RecordedResult: Sendable {
   public var from: UInt64
   /// The last seed.
   public var to: UInt64
-  /// The digest of the case: of its one seed, or of the whole campaign.
+  /// The digest of the case: of its one seed, or of the whole seed sweep.
   public var digest: String
   /// The seeds that failed, or all where the run was asked for each.
   public var each: [Seed]

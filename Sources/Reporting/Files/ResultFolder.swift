@@ -18,7 +18,7 @@ public struct ResultFolder: Sendable {
 
   /// The path below the folder of all results: `<scenario>/<variant>/<case>/<seed>`.
   ///
-  /// A campaign stands under the range of its seeds, `1-200`; what the command line has changed goes with the
+  /// A seed sweep stands under the range of its seeds, `1-200`; what the command line has changed goes with the
   /// case, `n=4,mutant=skipWAL`. The path depends on nothing else, so a second run finds the first.
   public let path: String
   /// The files in the order in which they are to be written.

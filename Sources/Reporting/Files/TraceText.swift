@@ -2,7 +2,7 @@ public import Outcomes
 
 /// The forms of a trace for people and for programs that read lines.
 public enum TraceText {
-  /// One event a line, with the liar's behaviours that forged its message, if any, and the facts that it
+  /// One event a line, with the Byzantine node's behaviours that forged its message, if any, and the facts that it
   /// let the properties know indented below; columns are aligned.
   ///
   /// ```text

@@ -13,7 +13,7 @@ extension JSONWriter {
   ///   - command: The command's word; nil, hence null, when the line had none.
   ///   - exit: The exit code.
   ///   - findings: What was found in the input, or in the command line.
-  ///   - body: The command's own members, which come before the findings.
+  ///   - body: The command's own members, which come before the diagnostics.
   public mutating func envelope(
     command: String?, exit: Int, findings: [Finding] = [],
     _ body: (inout JSONWriter) -> Void = { _ in }
@@ -30,7 +30,7 @@ extension JSONWriter {
     }
   }
 
-  /// A finding, in the form that it has everywhere.
+  /// A diagnostic, in the form that it has everywhere.
   public mutating func element(_ finding: Finding) {
     object { json in
       json.member("file", finding.file)

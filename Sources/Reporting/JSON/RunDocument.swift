@@ -15,7 +15,7 @@ public struct RunDocument: Sendable {
 
   /// A document about scenarios.
   ///
-  /// With exit code 64 or 65 it is the envelope alone, with its findings.
+  /// With exit code 64 or 65 it is the envelope alone, with its diagnostics.
   public init(_ reports: [RunReport], exit: Int, findings: [Finding] = [], stop: Stop? = nil) {
     self.reports = reports
     self.exit = exit

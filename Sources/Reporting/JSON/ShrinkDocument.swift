@@ -8,7 +8,7 @@ public struct ShrinkDocument: Sendable {
     public var nodes: Int
     /// Faults that were done.
     public var faults: UInt64
-    /// Inputs that nodes took, boots aside, and crashes.
+    /// Inputs that nodes took, starts aside, and crashes.
     public var steps: UInt64
     /// Messages that arrived.
     public var messages: UInt64
@@ -103,10 +103,10 @@ public struct ShrinkDocument: Sendable {
     if !isScripted {
       lines.append(
         isUntried
-          ? "stopped before the run could become a schedule, so it is by time still"
-          : "no schedule shows the violation, so the run is by time still")
+          ? "stopped before the run could become a schedule, so it is still a timed scenario"
+          : "no schedule shows the violation, so the run is still a timed scenario")
     }
-    if isCut { lines.append("stopped before nothing more could be left out") }
+    if isCut { lines.append("stopped before the run was minimal") }
     if let out { lines.append("run: nocturne run \(ShellWord.quoted(out))") }
     return lines.map { $0 + "\n" }.joined()
   }

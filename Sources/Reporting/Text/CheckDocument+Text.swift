@@ -122,9 +122,9 @@ extension CheckDocument {
         lines += told(example)
       }
     } else if property.verdict == .violated {
-      lines.append("    no state is so")
+      lines.append("    not reachable")
     } else if property.verdict == .vacuous {
-      lines.append("    nothing that it speaks of happens within these bounds")
+      lines.append("    none of its events happens within these bounds")
     }
     if property.verdict != .holds { lines.append("    replay: " + replay(property.name)) }
     if let saved, saved.property == property.name {
@@ -170,7 +170,7 @@ extension CheckDocument {
     let idle = demands.filter { $0.reason == .neverEnabled }
     let isLong = idle.count > 4
     if isLong && idle.count == demands.count {
-      return ["      fair: none of \(demands.count) demands can be taken in the loop"]
+      return ["      fair: none of \(demands.count) fair actions is enabled in the loop"]
     }
     var lines = demands.filter { !isLong || $0.reason != .neverEnabled }.flatMap {
       Text.wrapped("fair: \($0.demand): \(Self.words($0.reason))", indent: 6, hanging: 8)
@@ -212,8 +212,8 @@ extension CheckDocument {
   private static func words(_ reason: CheckRecord.Fairness.Reason) -> String {
     switch reason {
     case .taken(let step): "taken by step \(step) of each round"
-    case .disabled(let step): "cannot be taken before step \(step), in each round"
-    case .neverEnabled: "can never be taken in the loop"
+    case .disabled(let step): "disabled before step \(step), in each round"
+    case .neverEnabled: "never enabled in the loop"
     }
   }
 }

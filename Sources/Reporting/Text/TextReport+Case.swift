@@ -50,7 +50,7 @@ extension TextReport {
     if item.computed.isEmpty { return }
     var table = TextTable([.left("field"), .left("value")])
     table.rows = item.computed.map { [Text.printable($0.path), Text.printable($0.value)] }
-    add("Worked out from other fields", table)
+    add("Derived from other fields", table)
   }
 
   private mutating func addFigures(_ item: CaseReport) {

@@ -1,6 +1,6 @@
 import Outcomes
 
-// Why a property was violated: the causal past of the violation.
+// Why a property was violated: the causal history of the violation.
 extension TextReport {
   /// The facts of one step that are shown at most.
   private static let mostFacts = 4

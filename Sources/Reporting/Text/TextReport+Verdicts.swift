@@ -46,7 +46,7 @@ extension TextReport {
     case .inconclusive:
       let open = property.judgement.obligation.map { ": \($0)" } ?? ""
       return runs == 0
-        ? ["not judged"] : ["a limit came first" + (isOne ? "" : " in \(seed)") + open]
+        ? ["not checked"] : ["a limit came first" + (isOne ? "" : " in \(seed)") + open]
     case .presumablyViolated:
       return [
         "open at the end" + (isOne ? "" : " of \(seed)") + ": "

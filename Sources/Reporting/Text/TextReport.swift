@@ -102,9 +102,9 @@ public struct TextReport: Sendable {
       }
     }
     if report.hasFailedFast {
-      add("ENDED EARLY, because enough seeds had failed; the rest speaks of those that ran.")
+      add("ENDED EARLY, because enough seeds had failed; the report covers those that ran.")
     } else if report.isCut {
-      add("STOPPED before all runs were made; the rest speaks of those that were.")
+      add("STOPPED before all runs were made; the report covers the finished ones.")
     }
     add()
     add(Text.wrapped(limits))
@@ -117,8 +117,8 @@ public struct TextReport: Sendable {
       guard let seed = canary.seed, let property = canary.property else {
         add(
           Text.wrapped(
-            "CANARY NOT CAUGHT: \(prefix)\(words) was to fail and did not; "
-              + "what this campaign has found clean means nothing."))
+            "CANARY NOT CAUGHT: \(prefix)\(words) should fail and did not; "
+              + "the clean seeds of this sweep prove nothing."))
         continue
       }
       add(
@@ -158,8 +158,8 @@ public struct TextReport: Sendable {
       ? "one seed is one sample; nothing is proved about others."
       : "\(runsOfEach("seed", "seeds"))\(each) are samples; nothing is proved about others."
     let ideal =
-      report.crypto == "ideal" ? " Signatures are ideal: that nobody forges one is assumed." : ""
-    return "Limits: \(samples) Times are computed from the delays, prices and faults that the "
+      report.crypto == "ideal" ? " Signatures are ideal: they are assumed to be unforgeable." : ""
+    return "Limits: \(samples) Times are computed from the delays, costs and faults that the "
       + "scenario names, not measured on hardware.\(ideal)"
   }
 }

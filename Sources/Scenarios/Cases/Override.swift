@@ -13,7 +13,7 @@ public struct Override: Hashable, Sendable {
     self.value = value
   }
 
-  /// What findings call it.
+  /// What diagnostics call it.
   var source: SourceText { SourceText(name: "--set \(key)=\(value)", text: "\(key)=\(value)") }
 
   /// The value as a tree, with places in ``source``.

@@ -50,7 +50,7 @@ extension Swarm {
       guard let range = DrawRange(from: ends[0], to: ends[1]) else {
         reading.report(
           .badValue, list.place,
-          "'\(ends[0].prefix(30))' and '\(ends[1].prefix(30))' are no ends of a range",
+          "'\(ends[0].prefix(30))' and '\(ends[1].prefix(30))' are not the ends of a range",
           hint: "two values of one kind, the lesser first, as in '[1 ms, 20 ms]'")
         return nil
       }
@@ -70,7 +70,7 @@ extension Swarm {
   }
 
   /// Each value and each end of a range by itself, and the ends of neighbouring ranges, such as the
-  /// beginning and the end of a cut, together.
+  /// beginning and the end of a partition, together.
   var samples: [Sample] {
     let extremes = rules.map { rule in rule.extremes.map(rule.value) }
     func sample(_ tried: (rule: Int, value: PathValue)...) -> Sample {

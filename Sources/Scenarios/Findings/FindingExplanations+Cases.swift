@@ -60,7 +60,7 @@ extension ScenarioFinding {
       .overlappingSides,
       Explanation(
         "A node is on two sides of a partition",
-        "Sides lose each other; a node on two of them would lose itself. A node on no side is not "
+        "Sides cannot reach each other, so they must not overlap. A node on no side is not "
           + "affected at all.",
         example: "sides: [replicas 0..2, replicas 2..3]\n\n# mended\n"
           + "sides: [replicas 0..1, replicas 2..3]")
@@ -79,7 +79,7 @@ extension ScenarioFinding {
       .tooFewReplicas,
       Explanation(
         "There are fewer than 3f + 1 replicas",
-        "With fewer, f liars can make two honest replicas decide differently (Pease, Shostak and "
+        "With fewer, f Byzantine nodes can make two honest replicas decide differently (Pease, Shostak and "
           + "Lamport, 1980). To study that, say unsafe: true.",
         example: "n: 3\nf: 1\n\n# mended\nn: 4\nf: 1")
     ),
@@ -94,16 +94,18 @@ extension ScenarioFinding {
     (
       .tooManyLiars,
       Explanation(
-        "More replicas lie than the system is built for",
-        "Its promises hold for f liars. To study more, say unsafe: true.",
+        "More replicas are Byzantine than the system tolerates",
+        "Its guarantees hold for f Byzantine nodes. To study more, say unsafe: true.",
         example: "n: 4\nbyzantine: [{nodes: replicas 2..3, behaviours: [silent]}]")
     ),
     (
       .misplacedBehaviour,
       Explanation(
-        "A liar cannot lie like that",
-        "Many lies are of one role only: a client has no proposals to equivocate about. When none of "
-          + "the nodes can tell the lie it is an error, and a warning when some can.",
+        "The behaviour does not fit the node's role",
+        """
+        Many behaviours need one role: a client has no proposals to equivocate about. It is an \
+        error if the behaviour fits none of the nodes, and a warning if it fits only some.
+        """,
         example: "byzantine: [{nodes: client 0, behaviours: [equivocatePrePrepare]}]\n\n# mended\n"
           + "byzantine: [{nodes: replica 0, behaviours: [equivocatePrePrepare]}]")
     ),

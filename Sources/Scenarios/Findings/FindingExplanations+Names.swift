@@ -52,8 +52,8 @@ extension ScenarioFinding {
     (
       .unknownOperation,
       Explanation(
-        "The system has no operation of this name to price",
-        "Only operations of the system have prices; the hint lists them.",
+        "The system has no operation of this name",
+        "Only operations of the system have costs; the hint lists them.",
         example: "costs: {sing: 64 us}\n\n# mended\ncosts: {sign: 64 us}")
     ),
     (

@@ -97,7 +97,7 @@ extension ScenarioFinding {
       Explanation(
         "There is too much of something",
         "A file may hold 200,000 values, and names of let: may bring in as many: each use of a name "
-          + "counts all that it stands for. A list may hold 10,000 items, a schedule 100,000 steps. "
+          + "counts at its full size. A list may hold 10,000 items, a schedule 100,000 steps. "
           + "Split the scenario, or use sweep: to make many cases from few lines.",
         example: "crashes: [ … 20,000 items … ]")
     ),
@@ -130,7 +130,7 @@ extension ScenarioFinding {
     (
       .wrongShape,
       Explanation(
-        "A value has another shape than the field",
+        "A value has the wrong shape for its field",
         "A text stands where a list or mapping is expected, or the other way round.",
         example: "clients: 5\n\n# mended\nclients: {count: 5}")
     ),
@@ -152,7 +152,7 @@ extension ScenarioFinding {
     (
       .notWhole,
       Explanation(
-        "A value lies between two steps",
+        "A value is finer than its field's resolution",
         "Time runs in whole microseconds, sizes in bytes, and so on; nothing is rounded, so what is "
           + "written is what runs.",
         example: "delay: 1.5 us\n\n# mended\ndelay: 2 us")
@@ -174,14 +174,14 @@ extension ScenarioFinding {
     (
       .unknownWord,
       Explanation(
-        "A field knows other words",
+        "The field does not accept this word",
         "The field takes one of a few words; the hint lists them.",
         example: "crypto: fast\n\n# mended\ncrypto: ideal")
     ),
     (
       .conflictingFields,
       Explanation(
-        "Two fields cannot stand together",
+        "Two fields exclude each other",
         "They say the same thing in two ways, or one makes no sense beside the other.",
         example: "load: {rate: 200/s, every: 1 s}\n\n# mended\nload: {rate: 200/s}")
     ),

@@ -57,7 +57,7 @@ public enum ScenarioFinding: String, FindingCode {
   case systemCheck = "system-check"
   case notYetExecutable = "not-yet-executable"
 
-  /// Whether the finding says that the system at hand lacks something.
+  /// Whether the diagnostic says that the system at hand lacks something.
   var isAboutSystem: Bool {
     switch self {
     case .unknownParameter, .unknownOperator, .unknownNode, .unknownStore, .unknownTimer,

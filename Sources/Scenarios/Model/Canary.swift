@@ -1,6 +1,6 @@
 public import Determinism
 
-/// A run that is known to fail. Every campaign runs it too, to show that it would see a failure.
+/// A run that is known to fail. Every seed sweep runs it too, to show that it would see a failure.
 public struct Canary: Sendable {
   /// What it sets, as `--set` would have it.
   public let values: [Named<String>]

@@ -59,7 +59,7 @@ public struct Check: Hashable, Sendable {
     public internal(set) var closure: Closure
   }
 
-  /// What liars may say of all that they can construct.
+  /// What Byzantine nodes may send of all that they can construct.
   public struct Closure: Hashable, Sendable {
     /// Distinct messages of one type, view and slot.
     public internal(set) var perTypeViewSlot: Int
@@ -94,7 +94,7 @@ public struct Check: Hashable, Sendable {
   public internal(set) var budgets: Budgets
   /// Who may crash; anyone if nobody is named.
   public internal(set) var crashing: NodeSet
-  /// Who lies.
+  /// Who is Byzantine.
   public internal(set) var byzantine: Adversary
   /// Whether what is open when nothing more has to happen may still come once the cluster has healed.
   public internal(set) var heals: Bool

@@ -2,7 +2,7 @@
 public struct ClusterSize: Hashable, Sendable {
   /// The number of replicas, n.
   public internal(set) var replicas: Int
-  /// The number of liars that the system is built for, f.
+  /// The number of Byzantine nodes that the system is built for, f.
   public internal(set) var faults: Int
   /// How many votes decide.
   public internal(set) var quorum: Int

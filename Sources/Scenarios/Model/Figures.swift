@@ -36,7 +36,7 @@ extension SystemSchema {
     } + Self.commonFigures + behaviourFigures + figures
   }
 
-  /// The figures of the liars' behaviours; twins are among the faults of every run.
+  /// The figures of the Byzantine nodes' behaviours; twins are among the faults of every run.
   private var behaviourFigures: [Figure] {
     behaviours.filter { $0.isAvailable && $0.name != "twins" }.flatMap { behaviour in
       Self.faultFigures.map { Figure("faults.\(behaviour.name).\($0)", .count) }

@@ -1,6 +1,6 @@
 public import Determinism
 
-/// Nodes that lie, for a time.
+/// Nodes that are Byzantine, for a time.
 public struct Liars: Hashable, Sendable {
   /// Who.
   public internal(set) var nodes: NodeSet
@@ -11,7 +11,7 @@ public struct Liars: Hashable, Sendable {
   /// Until when.
   public internal(set) var until: Ticks
 
-  /// A way to lie with its options.
+  /// A way to misbehave with its options.
   public struct Behaviour: Hashable, Sendable {
     /// Its name.
     public internal(set) var kind: String

@@ -3,7 +3,7 @@ public import Determinism
 /// The second phase of a run: a core of correct replicas heals, everything else stays broken, and
 /// progress is demanded.
 public struct Liveness: Hashable, Sendable {
-  /// The replicas that heal: those that the file names, liars aside, and as many further correct ones
+  /// The replicas that heal: those that the file names, Byzantine nodes aside, and as many further correct ones
   /// as a quorum needs, the first ones first.
   public internal(set) var core: NodeSet
   /// When; nil if a step of the schedule says so.

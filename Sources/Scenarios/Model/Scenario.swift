@@ -32,17 +32,17 @@ public struct Scenario: Sendable {
   public internal(set) var stores: [Named<StoreSettings>]
   /// Clocks that are not exact.
   public internal(set) var clocks: [ClockRule]
-  /// The price of each operation, in the order of the system's schema.
+  /// The cost of each operation, in the order of the system's schema.
   public internal(set) var costs: [Named<Ticks>]
   /// How many inputs a node works on at a time.
   public internal(set) var cores: Int
-  /// Cuts of the network.
+  /// Network partitions.
   public internal(set) var partitions: [Partition]
-  /// Nodes that stop, and perhaps boot again.
+  /// Nodes that stop, and perhaps restart.
   public internal(set) var crashes: [Outage]
   /// Nodes that stand still for a while.
   public internal(set) var pauses: [Outage]
-  /// Nodes that lie.
+  /// Nodes that are Byzantine.
   public internal(set) var byzantine: [Liars]
   /// The time from which links between correct nodes keep a bound; never if they need not.
   public internal(set) var gst: Ticks
@@ -62,7 +62,7 @@ public struct Scenario: Sendable {
   public internal(set) var mode: Mode
   /// The scenario's own formulas, each a property.
   public internal(set) var formulas: [PropertyFormula]
-  /// The properties that are judged.
+  /// The properties that are checked.
   public internal(set) var properties: [String]
   /// The mutant that runs in place of the system.
   public internal(set) var mutant: String?
@@ -121,7 +121,7 @@ extension Scenario {
     return nodes
   }
 
-  /// The nodes that may lie.
+  /// The nodes that may be Byzantine.
   public var liars: NodeSet {
     byzantine.reduce(into: NodeSet()) { set, liars in for node in liars.nodes { set.insert(node) } }
   }

@@ -5,10 +5,10 @@ enum CanaryFields {
   private static let values = Field(
     "set", Kind<[PathValue]>.pathMap, "{}", "Values for some fields, by path, as in `cases:`.")
   private static let seeds = Field(
-    "seeds", Kind<SeedRange>.seeds, "1", "The seeds of which one must fail.")
+    "seeds", Kind<SeedRange>.seeds, "1", "At least one of these seeds must fail.")
   private static let breaks = Field(
     "breaks", Kind<[String]>.list(of: Kind<String>.property, allowsSingle: true), "[]",
-    "The properties of which one must be violated; without them any will do.")
+    "One of these properties must be violated; any property if empty.")
 
   private static let one = Kind<CanarySpec>.object("a canary", [values, seeds, breaks]) {
     CanarySpec(values: $0[values], seeds: $0[seeds], breaks: $0[breaks])

@@ -78,7 +78,7 @@ enum CaseFields {
       guard entries.count <= mostAxes else {
         reading.report(
           .tooLarge, node.place, "\(entries.count) fields, more than \(mostAxes)",
-          hint: "at most \(mostAxes) fields can run through values")
+          hint: "at most \(mostAxes) fields can be swept")
         return nil
       }
       return entries.compactMap { entry in
@@ -86,7 +86,7 @@ enum CaseFields {
         guard let values = reading.read(axisValues, entry.value) else { return nil }
         if values.isEmpty {
           reading.report(
-            .outOfRange, entry.value.place, "'\(entry.key)' runs through no values",
+            .outOfRange, entry.value.place, "'\(entry.key)' has no values to sweep",
             hint: "name one value at least, or leave the field out")
           return nil
         }
@@ -128,7 +128,7 @@ extension Kind where Value == YAMLNode {
 }
 
 extension Reading {
-  /// The entries of a mapping; nil after a finding if it is something else.
+  /// The entries of a mapping; nil after a diagnostic if it is something else.
   func mapping(_ node: YAMLNode) -> [YAMLEntry]? {
     if case .mapping(let entries) = node.content { return entries }
     report(

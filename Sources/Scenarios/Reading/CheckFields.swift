@@ -4,7 +4,7 @@ import Faults
 /// The fields of `check:`.
 enum CheckFields {
   private static let with = Field(
-    "with", withMap, "{}", "Fields that have other values in exploration.")
+    "with", withMap, "{}", "Overrides that apply only to `check`.")
   private static let network = Field(
     "network", Kind<ClusterNetwork>.word("network"), "bag",
     "`set`: sent messages stay; `bag`: they are consumed; `fifo`: in order.")
@@ -14,11 +14,11 @@ enum CheckFields {
     "commands", Kind<Int>.count(0...Check.most), "1", "Commands of all clients together.")
   private static let timers = Field(
     "timers", timersKind, "0",
-    "How often the timers of a node may fire; or those of some kinds in a row, as in `{retry: 1}`, and no others."
+    "How often each node's timers may fire. `{retry: 1}` allows only the named timers, that many times in a row."
   )
   private static let views = Field.optional(
-    "views", Kind<Int>.count(1...1_000), saying: "no end of them",
-    "How many views there are: in the last one the timers of nodes that have a view do not fire.")
+    "views", Kind<Int>.count(1...1_000), saying: "unlimited",
+    "The number of views. In the last view, nodes that have a view do not time out.")
   private static let budgets = Field(
     "budgets", BudgetFields.kind, "{}", "How often the adversary may act.")
   private static let crashing = Field(
@@ -28,7 +28,10 @@ enum CheckFields {
     "Nodes that may send whatever they can construct.")
   private static let heals = Field(
     "heals", Kind<Bool>.boolean, "false",
-    "Whether what is open when nothing more has to happen may still come: messages arrive then, liars are silent, nodes repeat what they have said, and who still waits loses its patience."
+    """
+    Whether the network stabilises when no step is required any more: messages arrive, Byzantine \
+    nodes are silent, nodes resend, and pending timeouts fire.
+    """
   )
   private static let symmetry = Field(
     "symmetry", Kind.list(of: Kind<NodeSet>.nodes), "[]",
@@ -37,7 +40,7 @@ enum CheckFields {
     "limits", CheckLimitFields.kind, "{}", "What cuts the exploration short.")
   private static let expect = Field(
     "expect", ExpectationKinds.ofChecks, "{}",
-    "What it finds: a verdict for a property, a value for a count.")
+    "The expected verdict of a property, or value of a count.")
 
   static let kind = Kind<Check>.object(
     "an exploration",
@@ -108,7 +111,7 @@ enum BudgetFields {
   private static let drop = budget("drop", "Lost messages.")
   private static let duplicate = budget("duplicate", "Messages delivered twice.")
   private static let crash = budget("crash", "Crashes.")
-  private static let restart = budget("restart", "Boots after a crash.")
+  private static let restart = budget("restart", "Restarts after a crash.")
   private static let store = budget("store", "Store faults.")
 
   static let kind = Kind<Check.Budgets>.object(
@@ -122,8 +125,8 @@ enum BudgetFields {
 
 /// The fields of `check: byzantine:`.
 enum AdversaryFields {
-  private static let nodes = Field("nodes", Kind<NodeSet>.nodes, "[]", "Who lies.")
-  private static let closure = Field("closure", closureKind, "{}", "How much they may say.")
+  private static let nodes = Field("nodes", Kind<NodeSet>.nodes, "[]", "The Byzantine nodes.")
+  private static let closure = Field("closure", closureKind, "{}", "Bounds on what they may send.")
   private static let perTypeViewSlot = Field(
     "perTypeViewSlot", Kind<Int>.count(0...1_000), "1",
     "Distinct messages of one type, view and slot.")
@@ -131,7 +134,7 @@ enum AdversaryFields {
   private static let types = Field(
     "types",
     Kind.list(of: Kind<String>.known("message", .unknownMessage) { $0.system.messages }), "[]",
-    "Types of messages that they may say; all if empty.")
+    "Types of messages that they may send; all if empty.")
 
   private static let closureKind = Kind<Check.Closure>.object(
     "a closure", [perTypeViewSlot, types]

@@ -23,16 +23,16 @@ enum ClientFields {
 enum LoadFields {
   private static let model = Field(
     "model", Kind<Load.Model>.word("load model"), "open",
-    "`open`: the clock makes a client send. `closed`: an answer does.")
+    "`open`: a client sends by the clock. `closed`: it sends when it gets an answer.")
   private static let pattern = Field(
     "pattern", Kind<Load.Pattern>.word("load pattern"), "constant",
-    "How an open load is spread: at equal distances, at random, or in bursts.")
+    "How an open load is spread: at equal intervals, at random, or in bursts.")
   private static let rate = Field.optional(
     "rate", Kind<Rate>.rate, saying: "1/s",
     "How often one client sends, or how often a burst comes.")
   private static let every = Field.optional(
     "every", Kind<Ticks>.positiveDuration, saying: "see rate",
-    "The same as a distance in time; in place of `rate`.")
+    "The interval between commands or bursts; in place of `rate`.")
   private static let burst = Field(
     "burst", Kind<Int>.count(1...1_000_000), "10", "How many commands one burst has.")
   private static let outstanding = Field(
@@ -47,7 +47,7 @@ enum LoadFields {
     "start", Kind<Ticks>.duration, "0 ms", "When the first command is due.")
   private static let rest = Field.optional(
     "rest", Kind<Ticks>.duration, saying: "an open load goes on to the end",
-    "Of an open load: how long before the end of the run it stops, so that what is open can end.")
+    "An open load stops this long before the end of the run, so that pending commands can finish.")
 
   /// The load.
   static let kind = Kind<Load>.object(

@@ -58,7 +58,7 @@ extension Kind where Value == Parameters {
   /// The parameters of the system at hand.
   static var systemParameters: Kind {
     Kind(
-      shape: .map(key: "the system's parameters", value: .anything("what the system says")),
+      shape: .map(key: "the system's parameters", value: .anything("the system's default")),
       read: { node, reading in
         Parameters.read(
           node, of: "the system '\(reading.system.name)'", table: reading.system.parameters,
@@ -124,7 +124,7 @@ extension Kind {
 }
 
 extension Kind where Value == [Named<Ticks>] {
-  /// The prices of the system's operations.
+  /// The costs of the system's operations.
   static var costs: Kind {
     Kind(
       shape: .map(key: "the system's operations", value: Kind<Ticks>.duration.shape),

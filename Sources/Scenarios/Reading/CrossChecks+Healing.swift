@@ -1,15 +1,15 @@
 import Diagnostics
 
 extension CrossChecks {
-  /// Either the section or one step of the schedule says when the core heals.
+  /// Either the section or one step of the schedule says when the core stabilises.
   func checkHealing() {
     let steps = healingSteps
     let reading = reader.reading
     guard let phase = scenario.liveness else {
       for step in steps {
         reading.report(
-          .conflictingFields, step.place, "there is no core that could heal",
-          hint: "say in 'liveness:' what is demanded then")
+          .conflictingFields, step.place, "there is no core to heal",
+          hint: "add a 'liveness:' section")
       }
       return
     }

@@ -3,7 +3,7 @@ import Diagnostics
 import Faults
 
 extension CrossChecks {
-  /// Only liars say what they like, and only of systems that can tell what a liar can construct.
+  /// Only Byzantine nodes send what they like, and only of systems that can tell what a Byzantine node can construct.
   func checkSaying() {
     let reading = reader.reading
     guard let node = reader.node[TopFields.schedule.name].flatMap(reading.resolved),
@@ -20,8 +20,8 @@ extension CrossChecks {
       let name = reading.groups.name(of: speaker)
       reading.report(
         .conflictingFields, lie[SayFields.from.name]?.place ?? lie.place,
-        "\(name) is no liar, and cannot say what it likes",
-        hint: "name it a liar: 'byzantine: [{nodes: \(name), behaviours: [silent]}]'")
+        "\(name) is not Byzantine, so it cannot forge messages",
+        hint: "make it Byzantine: 'byzantine: [{nodes: \(name), behaviours: [silent]}]'")
     }
   }
 }

@@ -34,14 +34,14 @@ struct CrossChecks {
     if size.replicas < 3 * size.faults + 1 {
       reading.report(
         .tooFewReplicas, reader.place(of: TopFields.replicas),
-        "\(size.replicas) replicas cannot bear f = \(size.faults): n must be at least 3f + 1",
+        "\(size.replicas) replicas cannot tolerate f = \(size.faults): n must be at least 3f + 1",
         hint: "take \(boundedSize(size)), or say 'unsafe: true' to study less")
     } else if 2 * size.quorum - size.replicas <= size.faults {
       let common = max(0, 2 * size.quorum - size.replicas)
       reading.report(
         .quorumTooSmall, reader.place(of: TopFields.quorum),
         "two quorums of \(size.quorum) out of \(size.replicas) may share only "
-          + "\(common) of the replicas, and \(size.faults) may lie",
+          + "\(common) of the replicas, and \(size.faults) may be Byzantine",
         hint: "take quorum: "
           + "\(ClusterSize.quorum(replicas: size.replicas, faults: size.faults)), "
           + "or say 'unsafe: true' to study less")
@@ -61,13 +61,13 @@ struct CrossChecks {
       !scenario.cluster.isUnsafe
     else { return }
     if let check = scenario.check, check.with.isEmpty {
-      // With other values in exploration it is judged there.
+      // With other values in exploration it is checked there.
       let liars = check.byzantine.nodes.intersection(replicas.nodes).count
       if liars > scenario.cluster.faults {
         reading.report(
           .tooManyLiars,
           reader.node.at(["check", "byzantine"])?.place ?? reader.place(of: TopFields.check),
-          "\(liars) \(replicas.plural) lie, more than f = \(scenario.cluster.faults)",
+          "\(liars) \(replicas.plural) are Byzantine, more than f = \(scenario.cluster.faults)",
           hint: "say 'unsafe: true' to study it")
       }
     }
@@ -78,7 +78,7 @@ struct CrossChecks {
     reading.report(
       .tooManyLiars,
       isOfStores ? reader.place(of: TopFields.stores) : reader.place(of: TopFields.byzantine),
-      "\(liars) \(replicas.plural) lie\(stores.isEmpty ? "" : " or have lying stores"), "
+      "\(liars) \(replicas.plural) are Byzantine\(stores.isEmpty ? "" : " or have lying stores"), "
         + "more than f = \(scenario.cluster.faults)",
       hint: "say 'unsafe: true' to study it")
   }
@@ -126,7 +126,7 @@ struct CrossChecks {
       reading.report(
         .outOfRange, reader.place(of: TopFields.liveness),
         "only \(phase.core.count) replicas are correct, fewer than the \(quorum) of a core",
-        hint: "a core can decide by itself")
+        hint: "a core must be a quorum")
     }
     if let after = phase.after, after + phase.within > scenario.duration {
       reading.report(
@@ -137,7 +137,7 @@ struct CrossChecks {
     }
   }
 
-  /// Of a property that is not judged nothing can be expected.
+  /// Of a property that is not checked nothing can be expected.
   private func checkExpectations() {
     for entry in reader.node["expect"].flatMap(reading.resolved)?.entries ?? []
     where reading.system.properties.contains(entry.key)
@@ -146,7 +146,7 @@ struct CrossChecks {
       reading.report(
         .conflictingFields, entry.place,
         "something is expected of '\(entry.key)', which 'properties:' leaves out",
-        hint: "judge it too, or expect nothing of it")
+        hint: "add it to 'properties:', or remove the expectation")
     }
   }
 

@@ -16,10 +16,10 @@ enum DrawFields {
     "The nodes of which `count` are chosen, in place of values.")
   private static let count = Field(
     "count", Kind<[Int]>.list(of: .count(0...1_024), most: 2, allowsSingle: true), "[1]",
-    "Of `some`: how many; or a list of the least and the greatest number.")
+    "With `some`: how many nodes, or `[least, most]`.")
   private static let split = Field.optional(
     "split", Kind<NodeSet>.nodes, saying: "not drawn so",
-    "The nodes that are dealt to two sides, in place of values.")
+    "The nodes that are split into two sides, in place of values.")
 
   private static let one = Kind<Draw>.object(
     "a draw", [chance, oneOf, between, some, count, split]

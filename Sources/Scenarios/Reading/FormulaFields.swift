@@ -20,7 +20,7 @@ enum FormulaFields {
       guard let schema = reading.system.facts else {
         reading.report(
           .badValue, node.place,
-          "the system '\(reading.system.name)' tells nothing that formulas know")
+          "the system '\(reading.system.name)' emits no facts for formulas")
         return nil
       }
       return entries.compactMap { entry in
@@ -48,7 +48,7 @@ enum FormulaFields {
 }
 
 extension Reading {
-  /// Adds a finding about a text that is the value of a node: at its place in the file, where the text stands there
+  /// Adds a diagnostic about a text that is the value of a node: at its place in the file, where the text stands there
   /// as it is, and else at the node.
   func report(_ finding: Finding, inside node: YAMLNode, _ text: String) {
     guard texts.indices.contains(node.place.text) else { return }

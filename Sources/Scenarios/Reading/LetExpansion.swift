@@ -30,7 +30,7 @@ struct LetExpansion {
 
   private init(_ reading: Reading) { self.reading = reading }
 
-  /// How many values the names in a tree bring in; nil, after a finding, if there are too many.
+  /// How many values the names in a tree bring in; nil, after a diagnostic, if there are too many.
   static func count(in tree: YAMLNode, _ reading: Reading) -> Int? {
     var expansion = LetExpansion(reading)
     do throws(Refusal) {

@@ -6,17 +6,20 @@ import Faults
 enum LiarFields {
   private static let nodes = Field(
     "nodes", Kind<NodeSet>.nodes, absent: .required(standIn: []),
-    "Who lies. They collude: each holds the keys of the others.")
+    "The Byzantine nodes. They collude: each holds the keys of the others.")
   private static let behaviours = Field(
     "behaviours", Kind.list(of: behaviour), absent: .required(standIn: []),
-    "How: names, or mappings with `kind` and the behaviour's options. They compose: each takes what "
-      + "the one before it has left.")
+    """
+    Names, or mappings with `kind` and the behaviour's options. They compose: each rewrites the \
+    output of the one before.
+    """)
   private static let from = Field(
-    "from", Kind<Ticks>.duration, "0 ms", "From when, by the liar's clock.")
+    "from", Kind<Ticks>.duration, "0 ms", "From when, by the node's clock.")
   private static let until = Field(
-    "until", Kind<Ticks>.durationOrNever, "never", "Until when, by the liar's clock.")
+    "until", Kind<Ticks>.durationOrNever, "never", "Until when, by the node's clock.")
 
-  static let kind = Kind<Liars>.object("liars", [nodes, behaviours, from, until]) { reader in
+  static let kind = Kind<Liars>.object("Byzantine nodes", [nodes, behaviours, from, until]) {
+    reader in
     let who = reader[nodes]
     let how = reader[behaviours]
     checkPlaces(of: how, at: who, reader)
@@ -24,7 +27,7 @@ enum LiarFields {
     return Liars(nodes: who, behaviours: how, from: start, until: end)
   }
 
-  /// A lie that a node cannot tell would be none.
+  /// A behaviour must fit the role of its node.
   private static func checkPlaces(
     of chosen: [Liars.Behaviour], at nodes: NodeSet, _ reader: ObjectReader
   ) {
@@ -46,9 +49,9 @@ enum LiarFields {
       }
       reading.report(
         .misplacedBehaviour, item.place, severity: isVain ? .error : .warning,
-        "\(reading.groups.name(of: first)) cannot lie by '\(behaviour.kind)', which is of "
+        "\(reading.groups.name(of: first)) cannot use '\(behaviour.kind)', which is for "
           + able.map(\.plural).joined(separator: " and "),
-        hint: "\(home?.plural ?? "it") can lie by: "
+        hint: "\(home?.plural ?? "it") can use: "
           + others.map(\.name).joined(separator: ", "))
     }
   }
@@ -56,7 +59,7 @@ enum LiarFields {
   private static let behaviour = Kind<Liars.Behaviour>(
     shape: .either([
       .scalar(noun: "the name of a behaviour", example: "silent", pattern: nil),
-      .map(key: "'kind' and options", value: .anything("what the behaviour says")),
+      .map(key: "'kind' and options", value: .anything("the behaviour's default")),
     ]),
     read: { node, reading in
       guard case .mapping(let entries) = node.content else {

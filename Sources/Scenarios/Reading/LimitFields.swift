@@ -4,11 +4,13 @@ import Determinism
 enum LimitFields {
   private static let events = Field(
     "events", Kind<UInt64>.largeCount(1...(1 << 53 - 1)), "20M",
-    "Inputs that nodes take, and planned faults, of one run.")
+    "The most events in one run: inputs of nodes, and planned faults.")
   private static let memory = Field(
     "memory", Kind<UInt64>.memory, "4 GiB",
-    "What one run holds: its queue and tables, messages under way, stores and states of nodes, and what "
-      + "monitors keep, counted alike on every machine.")
+    """
+    The most memory for one run: queue, tables, messages in flight, stores, nodes and monitors. It \
+    is counted the same way on every machine.
+    """)
   private static let virtualTime = Field(
     "virtualTime", Kind<Ticks>.durationOrNever, "never", "Virtual time.")
 

@@ -6,28 +6,28 @@ enum LinkFields {
     "from", Kind<NodeSet>.nodes, "all", "The senders: `all`, a group, a node, or a list.")
   private static let to = Field("to", Kind<NodeSet>.nodes, "all", "The receivers.")
   private static let delay = Field.optional(
-    "delay", Kind<Delay>.delay, saying: "as earlier rules say, at first 0 ms",
+    "delay", Kind<Delay>.delay, saying: "from earlier rules, else 0 ms",
     "The time from departure to arrival.")
   private static let jitter = Field.optional(
-    "jitter", Kind<Delay>.delay, saying: "as earlier rules say, at first 0 ms",
-    "A second time, drawn apart and added.")
+    "jitter", Kind<Delay>.delay, saying: "from earlier rules, else 0 ms",
+    "An extra delay, drawn independently.")
   private static let loss = Field.optional(
-    "loss", Kind<Probability>.probability, saying: "as earlier rules say, at first 0 %",
+    "loss", Kind<Probability>.probability, saying: "from earlier rules, else 0 %",
     "The chance that a message never arrives.")
   private static let duplicate = Field.optional(
-    "duplicate", Kind<Probability>.probability, saying: "as earlier rules say, at first 0 %",
+    "duplicate", Kind<Probability>.probability, saying: "from earlier rules, else 0 %",
     "The chance that it arrives twice.")
   private static let reorder = Field.optional(
-    "reorder", ReorderFields.kind, saying: "as earlier rules say, at first never",
+    "reorder", ReorderFields.kind, saying: "from earlier rules, else never",
     "Holds messages back, so that later ones overtake them.")
   private static let corrupt = Field.optional(
-    "corrupt", Kind<Probability>.probability, saying: "as earlier rules say, at first 0 %",
+    "corrupt", Kind<Probability>.probability, saying: "from earlier rules, else 0 %",
     "The chance that a bit of it flips.")
   private static let bandwidth = Field.optional(
-    "bandwidth", Kind<UInt64>.bandwidth, saying: "as earlier rules say, at first unlimited",
+    "bandwidth", Kind<UInt64>.bandwidth, saying: "from earlier rules, else unlimited",
     "What the link carries, one message after the other.")
   private static let fifo = Field.optional(
-    "fifo", Kind<Bool>.boolean, saying: "as earlier rules say, at first false",
+    "fifo", Kind<Bool>.boolean, saying: "from earlier rules, else false",
     "Whether messages keep their order.")
 
   private static let rule = Kind<LinkRule>.object(

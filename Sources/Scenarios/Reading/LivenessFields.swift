@@ -5,14 +5,15 @@ enum LivenessFields {
   private static let core = Field(
     "core", Kind<NodeSet>.nodes.optional,
     absent: .derived(nil, saying: "the first `quorum` correct replicas"),
-    "Who heals, liars aside; correct replicas are added until they are a quorum.")
+    "The replicas that stabilise. Byzantine ones are left out, and correct ones are added up to a quorum."
+  )
   static let after = Field.optional(
     "after", Kind<Ticks>.duration, saying: "the step `heal` of `schedule:`",
-    "When the core heals.")
+    "When the core stabilises.")
   static let within = Field(
     "within", Kind<Ticks>.positiveDuration.optional,
-    absent: .derived(nil, saying: "what the system works out"),
-    "How soon then everything asked for must be done.")
+    absent: .derived(nil, saying: "computed by the system"),
+    "How soon after that every request must complete.")
 
   static let kind = Kind<Liveness>.object("a second phase", [core, after, within]) { reader in
     let bound = reader[within]

@@ -1,6 +1,6 @@
 import Diagnostics
 
-/// Reads the fields of one mapping; what the table does not know is a finding.
+/// Reads the fields of one mapping; what the table does not know is a diagnostic.
 final class ObjectReader {
   /// The mapping.
   let node: YAMLNode
@@ -11,7 +11,7 @@ final class ObjectReader {
   /// The settings of each field, in the order of reading.
   private var settings: [(field: Int, list: [Named<String>])] = []
 
-  /// Nil, after a finding, if the node is not a mapping.
+  /// Nil, after a diagnostic, if the node is not a mapping.
   ///
   /// - Parameters:
   ///   - name: What the mapping is, for messages.

@@ -4,17 +4,17 @@ import Faults
 /// The fields of `crashes:`.
 enum CrashFields {
   private static let node = Field(
-    "node", Kind<NodeSet>.nodes, absent: .required(standIn: []), "Who crashes; several at once too."
+    "node", Kind<NodeSet>.nodes, absent: .required(standIn: []), "The nodes that crash."
   )
   private static let at = Field(
     "at", Kind<Ticks>.duration, absent: .required(standIn: .zero), "When.")
   private static let restart = Field(
     "restart", Kind<Ticks>.durationOrNever, "never",
-    "When it boots again from its stores.")
+    "When they restart from their stores.")
 
   private static let every = Field.optional(
     "every", Kind<Ticks>.positiveDuration, saying: "once",
-    "Again and again: how long after one crash the next one comes.")
+    "Repeats the crash with this period.")
 
   static let kind = Kind<Outage>.object("a crash", [node, at, restart, every]) { reader in
     let (start, end) = reader.window(at, restart)

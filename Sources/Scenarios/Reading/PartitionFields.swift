@@ -20,10 +20,11 @@ enum PartitionFields {
     "until", Kind<Ticks>.durationOrNever, "never", "When it is healed.")
   private static let period = Field.optional(
     "period", PeriodFields.either, saying: "needed for flapping",
-    "Of flapping: how long a cycle lasts, half closed and half open; or `closed` and `open` apart.")
+    "For `flapping`: the length of a cycle, half closed and half open; or `closed` and `open` separately."
+  )
   private static let sides = Field(
     "sides", Kind.list(of: Kind<NodeSet>.nodes, most: 256), absent: .required(standIn: []),
-    "The groups of nodes that lose each other; other nodes are not affected.")
+    "The groups of nodes that cannot reach each other; other nodes are not affected.")
 
   static let kind = Kind<Partition>.object(
     "a partition", [shape, from, until, period, sides]
@@ -93,7 +94,7 @@ enum PeriodFields {
     "How long no message passes.")
   private static let open = Field(
     "open", Kind<Ticks>.positiveDuration, absent: .required(standIn: Ticks(1)),
-    "How long all do.")
+    "How long messages pass.")
 
   private static let object = Kind<Period>.object("a period", [closed, open]) {
     Period(closed: $0[closed], open: $0[open])

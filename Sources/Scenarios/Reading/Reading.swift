@@ -1,7 +1,7 @@
 import Determinism
 import Diagnostics
 
-/// The state of reading one case of a scenario: findings, settings, and what names mean.
+/// The state of reading one case of a scenario: diagnostics, settings, and what names mean.
 final class Reading {
   /// More errors than this help nobody: reading stops there.
   static let mostFindings = 200
@@ -49,11 +49,11 @@ final class Reading {
     systemNames = systems.map(\.name)
   }
 
-  /// Whether so much is wrong that further findings are dropped.
+  /// Whether so much is wrong that further diagnostics are dropped.
   var isFull: Bool { errorCount >= Self.mostFindings }
   private var errorCount = 0
 
-  /// Adds a finding about a text within a value, unless a default is being read or there are too many.
+  /// Adds a diagnostic about a text within a value, unless a default is being read or there are too many.
   func add(_ finding: Finding) {
     guard quiet == 0, !isFull else { return }
     if finding.severity == .error {
@@ -64,7 +64,7 @@ final class Reading {
     findings.append(finding)
   }
 
-  /// Adds a finding, unless a default is being read or there are too many.
+  /// Adds a diagnostic, unless a default is being read or there are too many.
   func report(
     _ code: ScenarioFinding, _ place: Place, severity: Severity = .error,
     _ message: @autoclosure () -> String, hint: @autoclosure () -> String? = nil
@@ -86,7 +86,7 @@ final class Reading {
     findings.append(finding)
   }
 
-  /// Adds a finding about a name that is not known, with a suggestion; an unknown system knows
+  /// Adds a diagnostic about a name that is not known, with a suggestion; an unknown system knows
   /// everything.
   func reportUnknown(
     _ name: String, _ place: Place, noun: String, plural: String? = nil, of owner: String? = nil,
@@ -100,14 +100,14 @@ final class Reading {
       hint: DidYouMean.hint(for: name, among: known, kind: plural))
   }
 
-  /// Adds a finding if the engine cannot do what is asked yet.
+  /// Adds a diagnostic if the engine cannot do what is asked yet.
   func require(_ feature: ScenarioFeature, _ place: Place, _ what: String) {
     guard !system.executable.contains(feature) else { return }
     let isInert = feature.isInert
     report(
       .notYetExecutable, place, severity: isInert ? .warning : .error,
       "\(what) cannot be executed yet for the system '\(system.name)'",
-      hint: isInert ? "a run takes no notice of it" : "leave it out until it can be")
+      hint: isInert ? "a run ignores it" : "leave it out until it can be")
   }
 
   /// Reads a node as a kind of value; `$name` stands for a value of `let:`.
@@ -176,7 +176,7 @@ final class Reading {
     return body()
   }
 
-  /// Reads something that is to leave neither findings nor settings.
+  /// Reads something that is to leave neither diagnostics nor settings.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   func quietly<Value>(_ body: () -> Value) -> Value {

@@ -9,7 +9,7 @@ enum SayFields {
     absent: .required(standIn: ""), "The type of the message.")
   static let from = Field(
     "from", Kind<NodeID>.node, absent: .required(standIn: NodeID(0)),
-    "Who says it: one of the liars of `byzantine:`. It signs with its own key, whatever signature "
+    "The sender, a node under `byzantine:`. It signs with its own key, whatever signature "
       + "the bytes have.")
   private static let to = Field(
     "to", Kind<NodeID>.node, absent: .required(standIn: NodeID(0)), "Who hears it.")
@@ -17,7 +17,8 @@ enum SayFields {
     "message", Kind<[UInt8]>.hexadecimal, absent: .required(standIn: []),
     "The message's canonical bytes.")
 
-  static let kind = Kind<Schedule.Action>.object("a lie", [type, from, to, message]) { reader in
+  static let kind = Kind<Schedule.Action>.object("a forged message", [type, from, to, message]) {
+    reader in
     let (name, liar, hearer) = (reader[type], reader[from], reader[to])
     let bytes = reader.read(message)
     if bytes.isGiven, !reader.reading.system.isStandIn {
@@ -36,8 +37,9 @@ enum SayFields {
     guard let actual = system.messageType(bytes) else {
       reader.reading.report(
         .badValue, reader.place(of: message),
-        "the bytes are no message of the system '\(system.name)'",
-        hint: "'nocturne check --save' writes the canonical bytes of what liars construct")
+        "the bytes are not a message of the system '\(system.name)'",
+        hint: "'nocturne check --save' writes the canonical bytes of what Byzantine nodes construct"
+      )
       return
     }
     guard type.isGiven, type.value != actual else { return }

@@ -5,7 +5,7 @@ import Machine
 /// The fields of `schedule:`.
 enum ScheduleFields {
   private static let deliver = Field.optional(
-    "deliver", DeliverFields.kind, saying: "no delivery", "Delivers a message that is under way.")
+    "deliver", DeliverFields.kind, saying: "no delivery", "Delivers a message that is in flight.")
   private static let timer = Field.optional(
     "timer", TimerFields.kind, saying: "no timer", "Lets a timer fire.")
   private static let stored = Field.optional(
@@ -15,13 +15,13 @@ enum ScheduleFields {
   private static let crash = Field.optional(
     "crash", Kind<NodeID>.node, saying: "no crash", "Crashes a node.")
   private static let restart = Field.optional(
-    "restart", Kind<NodeID>.node, saying: "no restart", "Boots a node again.")
+    "restart", Kind<NodeID>.node, saying: "no restart", "Restarts a node.")
   private static let heal = Field.optional(
     "heal", Kind<Healed>.word("healing"), saying: "no healing",
-    "Lets the core of `liveness:` heal, once; what is under way then is lost.")
+    "Stabilises the core of `liveness:`, once; messages in flight are lost.")
   private static let say = Field.optional(
-    "say", SayFields.kind, saying: "no lie",
-    "Lets a liar say a message that it constructs, which arrives at once.")
+    "say", SayFields.kind, saying: "no forged message",
+    "A Byzantine node sends a forged message, which arrives at once.")
   private static let at = Field.optional(
     "at", Kind<Ticks>.duration, saying: "at once", "When it happens.")
   private static let then = Field.optional(
@@ -115,10 +115,10 @@ enum DeliverFields {
     "to", Kind<NodeID>.node, absent: .required(standIn: NodeID(0)), "Who gets it.")
   private static let nth = Field(
     "nth", Kind<Int>.count(1...1_000_000), "1",
-    "Which of those under way on this link, the oldest being 1.")
+    "Which such message in flight on this link; 1 is the oldest.")
   private static let keep = Field(
     "keep", Kind<Bool>.boolean, "false",
-    "Whether a copy stays under way, to be delivered again.")
+    "Whether a copy stays in flight, to be delivered again.")
   private static let flip = Field(
     "flip", Kind<Int>.count(0...8_388_607).optional, absent: .value(nil, saying: "none"),
     "The bit of the message's canonical bytes that flips on the way, from 0.")
@@ -141,7 +141,7 @@ enum TimerFields {
     absent: .required(standIn: ""), "Which.")
   private static let nth = Field(
     "nth", Kind<Int>.count(1...1_000_000), "1",
-    "Which of those of the name that are set, the first to run out being 1.")
+    "Which pending timer of that name; 1 is the first to fire.")
 
   static let kind = Kind<Schedule.Action>.object("a timer", [node, name, nth]) {
     .timer(label: $0.reading.system.timers.label(of: $0[name]), node: $0[node], nth: $0[nth])
@@ -157,7 +157,7 @@ enum StoredFields {
     absent: .required(standIn: ""), "Which.")
   private static let nth = Field(
     "nth", Kind<Int>.count(1...1_000_000), "1",
-    "Of a doubled node: which write under way tells the copy whose oldest write is meant.")
+    "For twins: picks the copy that holds the nth pending write. Its oldest write completes.")
 
   static let kind = Kind<Schedule.Action>.object("an acknowledgement", [node, store, nth]) {
     .stored(

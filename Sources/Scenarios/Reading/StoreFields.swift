@@ -8,8 +8,8 @@ enum StoreFields {
     "faults", Kind.list(of: StoreFaultFields.kind), "[]", "What goes wrong with the store.")
   private static let checksums = Field(
     "checksums", Kind<Bool>.boolean, "true",
-    "Whether a boot after a crash drops records whose bytes are not as written; without, the node "
-      + "gets what they decode to.")
+    "Whether a restart drops corrupt records. Without checksums the node gets whatever they decode to."
+  )
 
   private static func delay(_ standard: String) -> Field<Delay> {
     Field("delay", Kind<Delay>.delay, standard, "The time from a write to its acknowledgement.")
@@ -51,15 +51,15 @@ enum StoreFields {
 enum StoreFaultFields {
   private static let fault = Field(
     "kind", Kind<StoreFault.Kind>.word("store fault"), absent: .required(standIn: .delay),
-    "What goes wrong; 'ackBeforeDurable', 'truncateTail', 'rollback' and 'bitRot' make liars of "
-      + "the nodes.")
+    "What goes wrong; 'ackBeforeDurable', 'truncateTail', 'rollback' and 'bitRot' make the nodes "
+      + "Byzantine.")
   private static let nodes = Field("nodes", Kind<NodeSet>.nodes, "all", "At which nodes.")
   private static let from = Field("from", Kind<Ticks>.duration, "0 ms", "From when.")
   private static let until = Field(
     "until", Kind<Ticks>.durationOrNever, "never", "Until when.")
   private static let chance = Field(
     "chance", Kind<Probability>.probability, "100 %",
-    "The chance for each write; for each crash of 'torn', 'truncateTail' and 'rollback'.")
+    "The chance per write; per crash for 'torn', 'truncateTail' and 'rollback'.")
   private static let by = Field(
     "by", Kind<Ticks>.duration, "0 ms",
     "By how much longer a write takes ('delay') or stays in a cache after it was acknowledged "
@@ -76,7 +76,7 @@ enum StoreFaultFields {
 }
 
 extension ObjectReader {
-  /// A span of time; one that ends before it begins is a finding.
+  /// A span of time; one that ends before it begins is a diagnostic.
   func window(_ from: Field<Ticks>, _ until: Field<Ticks>) -> (from: Ticks, until: Ticks) {
     let start = self[from]
     let end = self[until]

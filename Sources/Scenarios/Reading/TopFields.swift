@@ -22,14 +22,14 @@ enum TopFields {
   static let faults = Field(
     "f", Kind<Int>.count(0...ClusterSize.mostReplicas).optional,
     absent: .derived(nil, saying: "(n - 1) / 3"),
-    "The number of liars that the system is built for.")
+    "The number of Byzantine replicas that the system tolerates.")
   static let quorum = Field(
     "quorum", Kind<Int>.count(1...ClusterSize.mostReplicas).optional,
     absent: .derived(nil, saying: "(n + f) / 2 + 1"),
     "How many votes decide; the default lets any two quorums meet in an honest replica.")
   static let unsafe = Field(
     "unsafe", Kind<Bool>.boolean, "false",
-    "Allows sizes and liars under which the system promises nothing.")
+    "Allows sizes and numbers of Byzantine nodes for which the system guarantees nothing.")
   static let letValues = Field(
     "let", letMap, "{}",
     "Values with a name; `$name` stands for one in any field, and `sweep:` and `--set` know it.")
@@ -50,26 +50,29 @@ enum TopFields {
     "stores", StoreFields.stores, "{}", "The stores of a node, by name.")
   static let clocks = Field(
     "clocks", ClockFields.clocks, "{}",
-    "Clocks that are not exact, by name; of the rules for a node the latest to begin counts.")
+    "Inexact clocks, by name. A node follows the rule that began last.")
   static let costs = Field(
     "costs", Kind<[Named<Ticks>]>.costs, "{}",
-    "The price of each operation in time; 0 where unsaid.")
+    "The cost of each operation in time; 0 if not given.")
   static let cores = Field(
     "cores", Kind<Int>.count(1...1_024), "1", "How many inputs a node works on at a time.")
   static let partitions = Field(
-    "partitions", Kind<[Partition]>.list(of: PartitionFields.kind), "[]", "Cuts of the network.")
+    "partitions", Kind<[Partition]>.list(of: PartitionFields.kind), "[]", "Network partitions.")
   static let crashes = Field(
     "crashes", Kind<[Outage]>.list(of: CrashFields.kind), "[]",
-    "Nodes that stop, and perhaps boot again.")
+    "Nodes that crash, and perhaps restart.")
   static let pauses = Field(
     "pauses", Kind<[Outage]>.list(of: PauseFields.kind), "[]",
     "Nodes that stand still with their memory intact.")
   static let byzantine = Field(
-    "byzantine", Kind<[Liars]>.list(of: LiarFields.kind), "[]", "Nodes that lie.")
+    "byzantine", Kind<[Liars]>.list(of: LiarFields.kind), "[]",
+    "Byzantine nodes and their behaviours.")
   static let gst = Field(
     "gst", Kind<Ticks>.durationOrNever, "never",
-    "From when links between correct nodes deliver within `delta` whatever `links` and `partitions` "
-      + "say; what departed before arrives within `delta` after it, unless it was lost.")
+    """
+    The global stabilisation time. After it, links between correct nodes deliver within `delta`, \
+    despite `links` and `partitions`. Messages in flight arrive by `gst` + `delta`.
+    """)
   static let delta = Field(
     "delta", Kind<Ticks>.duration, "100 ms", "The longest delay of such a link from `gst` on.")
   static let duration = Field(
@@ -87,23 +90,23 @@ enum TopFields {
     "mode", Kind<Mode>.word("mode"), "simulate", "What the scenario is for.")
   static let formulas = Field(
     "formulas", FormulaFields.formulas, "{}",
-    "Properties of the scenario's own, as formulas over what the system tells; see "
+    "Properties of the scenario's own, as formulas over the facts that the system emits; see "
       + "`list --propositions`.")
   static let properties = Field(
     "properties", Kind<[String]>.list(of: Kind<String>.property).optional,
     absent: .derived(nil, saying: "all"),
-    "The properties that are judged.")
+    "The properties to check.")
   static let mutant = Field(
     "mutant", Kind<String>.mutant.optional, absent: .value(nil, saying: "none"),
     "A system with one thing broken on purpose, in place of the sound one; or `none`.")
   static let liveness = Field(
     "liveness", LivenessFields.kind.optional, absent: .value(nil, saying: "none"),
-    "A second phase, in which a core heals and progress is demanded.")
+    "A second phase, in which a core of nodes stabilises and must make progress.")
   static let draw = Field(
     "draw", DrawFields.draws, "{}", "Fields whose values are drawn from the seed.")
   static let canary = Field(
     "canary", CanaryFields.canaries, "[]",
-    "Runs that are known to fail: every campaign runs them too, and fails if it does not see it.")
+    "Runs that are known to fail. Every seed sweep runs them too, and fails if they pass.")
   static let schedule = Field(
     "schedule", ScheduleFields.schedule.optional, absent: .value(nil, saying: "none"),
     "A scripted run: pending inputs, performed in this order.")
@@ -112,13 +115,13 @@ enum TopFields {
     "What `check` explores, and what it is expected to find.")
   static let cases = Field(
     "cases", CaseFields.cases, "[]",
-    "Named sets of other values; results come case by case.")
+    "Named sets of overrides; each case has its own results.")
   static let sweep = Field(
     "sweep", CaseFields.sweep, "{}",
     "A list of values for each of some fields; every combination is a case.")
   static let expect = Field(
     "expect", ExpectationKinds.ofRuns, "{}",
-    "What will come out: a verdict for a property, a value for a figure.")
+    "The expected verdict of a property, or value of a figure.")
 
   /// A name that is also a field would be ambiguous in `sweep:` and `--set`.
   private static let letMap = Kind<[Named<String>]>.map(from: "names", to: Kind<String>.raw) {
@@ -159,7 +162,7 @@ enum TopFields {
 extension Scenario {
   /// Reads one case from its tree, whose overrides are applied and whose cases are taken out.
   ///
-  /// Every field is read, whatever is wrong with others, so that all findings come at once. The
+  /// Every field is read, whatever is wrong with others, so that all diagnostics come at once. The
   /// result is of use only if there were no errors.
   init?(_ tree: YAMLNode, reading: Reading) {
     guard
@@ -280,7 +283,7 @@ extension Scenario {
       replicas: replicas, faults: faults, quorum: quorum, isUnsafe: reader[TopFields.unsafe])
   }
 
-  /// The groups with their sizes; more nodes than node sets can hold are a finding.
+  /// The groups with their sizes; more nodes than node sets can hold are a diagnostic.
   private static func groups(_ reader: ObjectReader, replicas: Int) -> [GroupSize] {
     var first = 0
     var sizes: [GroupSize] = []

@@ -9,7 +9,7 @@ struct Field<Value: Sendable>: AnyField {
     case value(Value, saying: String)
     /// Computed by the reader of the mapping, in the words given.
     case derived(Value, saying: String)
-    /// It must not be left out; the value stands in after the finding.
+    /// It must not be left out; the value stands in after the diagnostic.
     case required(standIn: Value)
   }
 

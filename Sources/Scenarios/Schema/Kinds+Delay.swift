@@ -79,7 +79,7 @@ private struct DelayForm: Sendable {
   }
 
   private static let exponential = DelayForm(
-    "exponential", "What passes between events of a constant rate.",
+    "exponential", "The time between events of a Poisson process.",
     Kind.object("exponential", [mean]) { $0[mean] }
   ) { (mean) throws(Malformed) -> Delay in
     try Delay("{exponential: {mean: \(durationText(mean))}}") { () throws(SamplerError) in

@@ -81,7 +81,7 @@ struct NodeNames {
     reading.groups.first { $0.count > 0 }.map { "\($0.singular) 0" } ?? "replica 0"
   }
 
-  /// The nodes that a text names; nil after a finding.
+  /// The nodes that a text names; nil after a diagnostic.
   ///
   /// Forms: `all`, `replicas`, `replica 0`, `replicas 0..2`, and `0` for the first group.
   func nodes(named text: String, at place: Place) -> NodeSet? {

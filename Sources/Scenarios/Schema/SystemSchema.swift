@@ -25,15 +25,15 @@ public struct SystemSchema: Sendable {
   public var timers: [String] = []
   /// The stores of a node, in the order of their `StoreID`s.
   public var stores: [Store] = []
-  /// The operations that `costs:` can price.
+  /// The operations that `costs:` can name.
   public var operations: [Operation] = []
   /// The fields of `parameters:`.
   public var parameters: [Parameter] = []
-  /// The properties that can be judged.
+  /// The properties that can be checked.
   public var properties: [String] = []
-  /// Those of them that say what a paper says, and are judged only where a scenario asks for them.
+  /// Those of them that say what a paper says, and are checked only where a scenario asks for them.
   public var published: [String] = []
-  /// Properties of what happens only once a timer has fired. Explorations in which it cannot fire judge them only if they are
+  /// Properties of what happens only once a timer has fired. Explorations in which it cannot fire check them only if they are
   /// asked to.
   public var timed: [(property: String, timer: String)] = []
   /// What formulas in a scenario may speak of; nil where the system tells none.
@@ -114,16 +114,16 @@ extension SystemSchema {
     }
   }
 
-  /// An operation with a price in time.
+  /// An operation with a cost in time.
   public struct Operation: Hashable, Sendable {
     /// Its name.
     public var name: String
-    /// The price where the scenario says none.
+    /// The cost where the scenario says none.
     public var price: String
     /// What it is.
     public var about: String
 
-    /// An operation; the price is written as in a file.
+    /// An operation; the cost is written as in a file.
     public init(_ name: String, price: String = "0 us", about: String) {
       self.name = name
       self.price = price
@@ -151,7 +151,7 @@ extension SystemSchema {
     }
   }
 
-  /// A way to lie.
+  /// A way to misbehave.
   public struct Behaviour: Hashable, Sendable {
     /// Its name.
     public var name: String
