@@ -6,7 +6,6 @@ import ModelChecking
 import TemporalLogic
 
 /// What all workers of a search share: everything that was ever met, by number, and what comes of it.
-///
 /// A node takes a step here, once for each state of it and each input; workers remember the answers. All of it happens
 /// under one lock, since it is rare.
 final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
@@ -179,7 +178,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
       effects.contains {
         switch $0 {
         case .write, .forget: true
-        case .send, .broadcast, .lies, .setTimer, .cancelTimer, .observe, .measure: false
+        default: false
         }
       }
     }

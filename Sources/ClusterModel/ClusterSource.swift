@@ -190,7 +190,7 @@ extension ClusterCore {
     locked {
       if move.input == .max { return nil }
       switch inputs[move.input] {
-      case .message(let message, _): return Self.text(message)
+      case .message(let message, _): return Self.text(message) + message.valuesText
       case .timer(let timer): return Self.text(timer)
       }
     }

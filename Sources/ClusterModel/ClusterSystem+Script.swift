@@ -71,7 +71,16 @@ extension ClusterSystem {
     case .deliver, .duplicate:
       let keeps = move.kind == .duplicate || network == .set
       let (sender, nth) = links.arrive(move.input, at: node, label, keeps: keeps)
-      return .init(.deliver(label: label, from: sender ?? node, to: node, nth: nth), keeps: keeps)
+      var step = Schedule.Step(
+        .deliver(label: label, from: sender ?? node, to: node, nth: nth), keeps: keeps)
+      if sender == nil {
+        // The order of a node's messages to itself is not known here, so the content names the message.
+        let (marks, bytes) = (source.marks(of: move.input), source.message(of: move.input).bytes)
+        step.mark = .init(
+          view: marks.view, slot: marks.slot, payload: Fingerprint.hash64(bytes),
+          seat: UInt16(place))
+      }
+      return step
     case .timer: return .init(.timer(label: label, node: node, nth: 1))
     case .request: return .init(.client(node: node))
     case .stored: return .init(.stored(node: node, store: StoreID(move.store)))

@@ -132,11 +132,14 @@ extension Canonical where Self: RawRepresentable, RawValue == UInt8 {
 
 extension String: Canonical {
   /// Appends a `u32` count and the UTF-8 bytes.
-  public func encode(into writer: inout CanonicalWriter) { writer.put(text: self) }
+  public func encode(into writer: inout CanonicalWriter) { writer.put(bytes: Array(utf8)) }
 
   /// Reads a text; bytes that are not UTF-8 are refused.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    self = try reader.takeText()
+    guard let text = String(validating: try reader.takeBytes(), as: UTF8.self) else {
+      throw .notCanonical("a text that is not UTF-8", at: reader.offset)
+    }
+    self = text
   }
 }
 

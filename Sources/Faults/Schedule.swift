@@ -59,7 +59,7 @@ public struct Schedule: Equatable, Sendable {
     public var slot: UInt64
     /// The fingerprint of its canonical bytes.
     public var payload: UInt64
-    /// The seat that takes it, which tells the copies of a duplicated node apart.
+    /// The seat that takes it, which tells the copies of a twinned node apart.
     public var seat: UInt16
 
     /// A mark.

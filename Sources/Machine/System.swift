@@ -62,6 +62,24 @@ extension Labelled {
   public var slot: UInt64 { 0 }
   /// The name of the value's case.
   public var labelText: String { Self.labels[Int(label)] }
+
+  /// The numbers and flags with a label in the value's case, such as ` value 1`; empty for other types than enumerations.
+  @_semantics("optimize.sil.specialize.generic.never")
+  public var valuesText: String {
+    let mirror = Mirror(reflecting: self)
+    guard mirror.displayStyle == .enum,
+      let values = mirror.children.first.map({ Mirror(reflecting: $0.value) }),
+      values.displayStyle == .tuple
+    else { return "" }
+    let shown = values.children.compactMap { label, value -> String? in
+      guard let label, !label.hasPrefix("."), value is any BinaryInteger || value is Bool else {
+        return nil
+      }
+      // These two are printed anyway.
+      return label == "view" && view > 0 || label == "slot" && slot > 0 ? nil : " \(label) \(value)"
+    }
+    return shown.joined()
+  }
 }
 
 /// A placeholder for a type that a system does not need, such as the records of one without stores.

@@ -18,6 +18,7 @@ extension SystemEntry {
   ///   - parameters: The fields of `parameters:`.
   ///   - stores: The names of a replica's stores, in the order of their `StoreID`s.
   ///   - replica: Makes the state in which every replica starts, given the public keys of all.
+  @inlinable
   public init<N: Forging>(
     replicated name: String, about: String, parameters: [SystemSchema.Parameter] = [],
     stores: [String] = [],

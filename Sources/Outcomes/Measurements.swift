@@ -90,7 +90,9 @@ public struct Measurements: Canonical {
     activeUs += other.activeUs
     completingStage = max(completingStage, other.completingStage)
     details.merge(other.details, by: \.stage) { $0.histogram.merge($1.histogram) }
-    details.sort { $0.stage < $1.stage }
+    details.sort {
+      ($0.stage == "consensus" ? "" : $0.stage) < ($1.stage == "consensus" ? "" : $1.stage)
+    }
     phases.merge(other.phases, by: \.name) { $0.value &+= $1.value }
     for path in [\Self.refusals, \.counters, \.busy] {
       self[keyPath: path] = Count.summed(self[keyPath: path] + other[keyPath: path])
@@ -104,10 +106,10 @@ public struct Measurements: Canonical {
 
   /// The resource that limits throughput, and the share of the time for which it was full; nil if none does.
   ///
-  /// Busy cores and links fill the windows and lanes before them, so they are named first.
+  /// Busy cores and links, and stalls during faults, fill the windows and lanes before them, so they are named first.
   public var bottleneck: (resource: String, node: String, percent: UInt64)? {
     let physical = ["cores", "link"]
-    for resource in physical + busy.map(\.name).filter({ $0 != "lanes" }) + ["lanes"] {
+    for resource in physical + ["faults"] + busy.map(\.name).filter({ $0 != "lanes" }) + ["lanes"] {
       let parts = busy.filter { $0.name == resource }
       guard let worst = parts.max(by: { $0.value < $1.value }) else { continue }
       let percent = UInt64(

@@ -35,6 +35,8 @@ public struct TraceEntry: Canonical {
   /// Whether it is the arrival of a message of a node that may be Byzantine.
   public var isLiars = false
 
+  /// The numbers that the message holds, each after a space and its label.
+  public var values = ""
   /// Whether a partition was in force.
   public var isPartitioned = false
   /// Whether a bit of the message flipped on the way; known where causes are.
@@ -62,7 +64,7 @@ public struct TraceEntry: Canonical {
   public var input: String {
     let place = view == 0 && slot == 0 ? "" : " view \(view) slot \(slot)"
     return switch action {
-    case "deliver": "\(label)\(place) from \(from ?? "")"
+    case "deliver": "\(label)\(place)\(values) from \(from ?? "")"
     case "timer": "timer \(label)\(place) fires"
     case "stored": "write to \(label) is durable"
     case "failed": "write to \(label) fails"

@@ -10,6 +10,7 @@ import TemporalLogic
 
 extension Blueprint {
   /// A cluster with nothing but what the schedule of a scenario lets happen.
+  @_semantics("optimize.sil.specialize.generic.never")
   func around(
     _ scenario: Scenario, _ system: ClusterSystem
   ) throws(CheckFailure) -> ClusterSystem {
@@ -48,6 +49,7 @@ extension Blueprint {
   /// lies in another way.
   ///
   /// - Throws: The first thing said that a Byzantine node cannot say at any time, as others have signed it on the way.
+  @_semantics("optimize.sil.specialize.generic.never")
   func speakers(
     _ scenario: Scenario, _ cluster: Cluster<N>, _ cryptographer: Cryptographer
   ) throws(CheckFailure) -> Adversary? {

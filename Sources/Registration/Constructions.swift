@@ -19,6 +19,7 @@ struct Constructions<S: System>: Sendable {
   init(_ said: [S.Message]) { (messages, fabrications, heard) = ([said], [[]], []) }
 
   /// Everything that it could say in a small run; nothing where that is not known, or is too much.
+  @_semantics("optimize.sil.specialize.generic.never")
   init<N: Forging>(
     by liar: NodeID, in cluster: Cluster<N>, _ cryptographer: Cryptographer
   ) where N.S == S {

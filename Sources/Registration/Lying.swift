@@ -97,7 +97,7 @@ extension Cluster {
   func lying(_ scenario: Scenario, _ behaviours: [Lying<N>]) -> Cluster<Faults.Member<N>>
   where N: Forging {
     let faults = scenario.faultPlan
-    let everyone = NodeSet(0..<max(256, members.count))
+    let everyone = NodeSet(0..<members.count)
     return map { node, honest in
       var acts: [Behaviour<N>] = []
       for liars in scenario.byzantine where liars.nodes.contains(node) {

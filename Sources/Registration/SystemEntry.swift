@@ -208,12 +208,8 @@ public struct Blueprint<N: Node>: Sendable {
     modelLiars = { cryptographer, scenario, check, properties, isFair in
       let honest = cluster(scenario, cryptographer)
       return Self.model(
-        of: honest.lying(scenario, behaviours), cryptographer, scenario, check, properties,
-        due: due, isFair: isFair,
-        insight: insight?(honest).inside { (member: Member<N>) in
-          (member.node, member.behaviours.isEmpty)
-        }
-      ) { $0.node }
+        wrapped: honest.lying(scenario, behaviours), cryptographer, scenario, check, properties,
+        due: due, isFair: isFair, insight: insight?(honest))
     }
     constructions = { scenario, cryptographer, liar in
       Constructions(by: liar, in: cluster(scenario, cryptographer), cryptographer)
@@ -227,6 +223,20 @@ public struct Blueprint<N: Node>: Sendable {
     }
     self.formulas = formulas ?? properties
     self.insight = insight
+  }
+
+  /// Compiled once for all systems: nodes with behaviours are seldom explored, and each of their steps only once.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
+  private static func model(
+    wrapped: Cluster<Member<N>>, _ cryptographer: Cryptographer, _ scenario: Scenario,
+    _ check: Check,
+    _ properties: [Property<N.S.Fact>], due: N.S.Timer?, isFair: Bool, insight: NodeInsight<N>?
+  ) -> ClusterSystem where N: Forging {
+    model(
+      of: wrapped, cryptographer, scenario, check, properties, due: due, isFair: isFair,
+      insight: insight?.inside { (member: Member<N>) in (member.node, member.behaviours.isEmpty) }
+    ) { $0.node }
   }
 
   private static func speech(of cluster: Cluster<N>) -> SimulationPlan<N.S>.Speech

@@ -26,33 +26,37 @@ struct Replica: Node {
   let votesOnce: Bool
 
   var hasVoted = false
-  /// Who has voted for each value.
-  var votes = OrderedMap<UInt8, NodeSet>()
-  var decision: UInt8?
-
-  var everyone: NodeSet { NodeSet(keys.indices) }
+  var hasDecided = false
+  /// Who has voted for the value 0, and who for 1.
+  var votes: [NodeSet] = [[], []]
 
   mutating func step(_ input: Input<Voting>, _ context: inout Context<Voting>) {
+    let everyone = NodeSet(keys.indices)
     switch input {
     case .start where context.me == Self.leader:
       context.broadcast(propose(0, &context), to: everyone)
 
     case .received(.propose(let value, let signature), from: Self.leader):
       guard context.verify(signature, of: value, Tag("propose"), by: keys[0]) else { return }
-      if hasVoted && votesOnce { return }
+      if votesOnce ? hasVoted : votes[Int(value)].contains(context.me) { return }
       hasVoted = true
-      context.broadcast(vote(value, &context), to: everyone)
+      context.broadcast(vote(value, &context), to: everyone.subtracting([context.me]))
+      count(value, by: context.me, &context)
 
-    case .received(.vote(let value, let signature), from: let voter) where decision == nil:
+    case .received(.vote(let value, let signature), from: let voter) where !hasDecided:
       let key = keys[Int(voter.index)]
       guard context.verify(signature, of: value, Tag("vote"), by: key) else { return }
-      votes[value, default: []].insert(voter)
-      guard votes[value, default: []].count >= quorum else { return }
-      decision = value
-      context.observe(.decided(value: value))
+      count(value, by: voter, &context)
 
     default: break
     }
+  }
+
+  mutating func count(_ value: UInt8, by voter: NodeID, _ context: inout Context<Voting>) {
+    votes[Int(value)].insert(voter)
+    guard !hasDecided, votes[Int(value)].count >= quorum else { return }
+    hasDecided = true
+    context.observe(.decided(value: value))
   }
 
   // The tag keeps a signed proposal from passing for a signed vote.

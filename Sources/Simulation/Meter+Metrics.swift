@@ -68,6 +68,18 @@ extension Meter {
     phaseTimes[phaseTimes.count - 1] &+= now - time
   }
 
+  /// Ends a time in which requests were open and none was answered.
+  mutating func endWait(at now: UInt64) {
+    let since = waitingSince
+    waitingSince = now
+    guard now - since > stall?.time ?? 0,
+      let fault = recoveries.last(where: {
+        $0.window.from < Ticks(now) && Ticks(since) < $0.window.until
+      })
+    else { return }
+    stall = (now - since, fault.window.kind)
+  }
+
   /// Nothing waits at a node any more: it has crashed, or the run is over.
   mutating func release(seat: Int, now: UInt64) {
     for name in nodes[seat].gauges.keys { nodes[seat].gauges[name]?.set(false, now: now) }
@@ -81,10 +93,11 @@ extension Meter {
 
   /// What was measured of load, latency and resources, at the end of a run.
   ///
-  /// - Parameter seats: The name and the number of cores of each node.
+  /// - Parameter seats: The name and the number of cores of each node; only correct ones have counters.
   @inline(never)
   mutating func finish(
-    at now: UInt64, stages: [String], phases: [String], seats: [(name: String, cores: Int)]
+    at now: UInt64, stages: [String], phases: [String],
+    seats: [(name: String, cores: Int, isCorrect: Bool)]
   ) -> Measurements {
     var measured = Measurements()
     measured.virtualUs = now
@@ -107,13 +120,15 @@ extension Meter {
     measured.details += regions.map(\.latency)
     measured.windows = recoveries.map(\.result)
     var busiest = OrderedMap<String, Count>()
-    func note(_ resource: String, _ time: UInt64, at node: String) {
+    func note(_ resource: String, _ time: UInt64, at node: @autoclosure () -> String) {
       guard min(time, span) > busiest[resource]?.value ?? 0 else { return }
-      busiest[resource] = Count(resource, min(time, span), at: node)
+      busiest[resource] = Count(resource, min(time, span), at: node())
     }
-    for (seat, (name, cores)) in seats.enumerated() {
+    for (seat, (name, cores, isCorrect)) in seats.enumerated() {
       release(seat: seat, now: now)
-      measured.counters += nodes[seat].counters.map { Count($0.key, $0.value, at: name) }
+      if isCorrect {
+        measured.counters += nodes[seat].counters.map { Count($0.key, $0.value, at: name) }
+      }
       note("cores", nodes[seat].work.microseconds / UInt64(max(cores, 1)), at: name)
       for gauge in nodes[seat].gauges { note(gauge.key, gauge.value.total, at: name) }
     }
@@ -121,6 +136,11 @@ extension Meter {
     note(
       "link", time.microseconds,
       at: "\(seats[Int(ends >> 16)].name) → \(seats[Int(ends & 0xFFFF)].name)")
+    if load.offered > load.completed + load.rejected { endWait(at: now) }
+    // A wait that is not much longer than the quickest request is no stall.
+    if let stall, stall.time / 4 > measured.clientLatency?.histogram.min ?? 0 {
+      note("faults", stall.time, at: stall.fault)
+    }
     measured.busy = busiest.values
     return measured
   }

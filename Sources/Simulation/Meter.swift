@@ -22,6 +22,9 @@ struct Meter {
   /// The first and the last milestone, in microseconds.
   var active: (from: UInt64, until: UInt64)?
   var completingStage = 0
+  /// The longest time around a fault in which no open request was answered.
+  var stall: (time: UInt64, fault: String)?
+  var waitingSince: UInt64 = 0
   var recoveries: [Recovery] = []
   /// The completing stage in each region that has clients.
   var regions: [(clients: NodeSet, latency: LatencyRecord)] = []
@@ -105,7 +108,7 @@ struct Meter {
       if completes {
         load.completed += 1
         completingStage = stage
-        for index in recoveries.indices { recoveries[index].answered(due: start.due, now: now) }
+        answer(due: start.due, at: now)
         for index in regions.indices where regions[index].clients.contains(NodeID(seat)) {
           regions[index].latency.histogram.record(now - start.due)
         }
@@ -122,11 +125,18 @@ struct Meter {
     case .rejected(let request):
       guard let start = open.remove(request) else { return }
       load.rejected += 1
-      for index in recoveries.indices { recoveries[index].answered(due: start.due, now: now) }
+      answer(due: start.due, at: now)
     }
   }
 
+  private mutating func answer(due: UInt64, at now: UInt64) {
+    if recoveries.isEmpty { return }
+    for index in recoveries.indices { recoveries[index].answered(due: due, now: now) }
+    endWait(at: now)
+  }
+
   private mutating func offer(at instant: UInt64) {
+    if load.offered == load.completed + load.rejected { waitingSince = instant }
     load.offered += 1
     series[at: instant].offered += 1
     for index in recoveries.indices { recoveries[index].offered(due: instant) }

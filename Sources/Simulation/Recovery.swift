@@ -3,7 +3,7 @@ import Outcomes
 
 /// Measures `FaultWindow.recovery`.
 struct Recovery {
-  private var window: FaultWindow
+  private(set) var window: FaultWindow
   /// The open requests that count.
   private var open = 0
 

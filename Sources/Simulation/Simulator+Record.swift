@@ -6,7 +6,6 @@ public import Outcomes
 import TemporalLogic
 
 extension Simulator {
-  @_semantics("optimize.sil.specialize.generic.never")
   mutating func beginMeasuring() {
     context.takesMetrics = true
     meter.recoveries = plan.windows.map(Recovery.init)
@@ -20,14 +19,15 @@ extension Simulator {
   /// The states in which the nodes end are digested too, so that a difference which no message told is seen.
   ///
   /// - Parameter ending: Why it ended.
-  @_semantics("optimize.sil.specialize.generic.never")
   public mutating func finish(_ ending: RunRecord.Ending) -> RunRecord {
     digestStates()
     tally[.clock].effective = UInt64(clocks.count { $0?.isFelt ?? false })
     endWatch()
     var record = RunRecord(seed: plan.seed)
     // Every seat is initialised.
-    let members = (0..<seatCount).map { (name(ofSeat: $0), unsafe Int(seats[$0].cores)) }
+    let members = (0..<seatCount).map {
+      (name(ofSeat: $0), unsafe Int(seats[$0].cores), unsafe seats[$0].isCorrect)
+    }
     record.measured = meter.finish(at: now, stages: N.S.stages, phases: N.S.phases, seats: members)
     recorder.finish(into: &record)
     record.ending = ending

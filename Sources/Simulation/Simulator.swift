@@ -74,7 +74,7 @@ public struct Simulator<N: Node>: ~Copyable {
   var eventBudget: UInt64
   /// The partitions, by position in the plan, that are closed and have not lost a message yet.
   var unfeltCuts: [Int] = []
-  /// The duplicated nodes, by position in the plan, whose second copies have talked with another node.
+  /// The twinned nodes, by position in the plan, whose second copies have talked with another node.
   var feltTwins: [Bool]
   var isFinished = false
   /// The limit that was reached, unless it is that on events.

@@ -29,9 +29,9 @@ struct DocumentationTests {
     #expect(exit == .met, "\(console.errors)\(console.output)")
   }
 
-  @Test("The formulas that the README shows are judged as it says")
+  @Test("The formulas that the guide shows are judged as it says")
   func formulas() throws {
-    let text = try Self.text(of: "README.md")
+    let text = try Self.text(of: "Sources/TemporalLogic/TemporalLogic.docc/Formulas.md")
     let part = try #require(text.split(separator: "```yaml\nformulas:", maxSplits: 1).last)
     let formulas = try #require(part.split(separator: "\n```\n", maxSplits: 1).first)
     let folder = try TemporaryFolder()
@@ -48,9 +48,12 @@ struct DocumentationTests {
     #expect(exit == .met, "\(console.errors)\(console.output)")
   }
 
-  @Test("Every command that the README shows can be given, and its scenario or model is there")
+  @Test("Every command of the README and the guides can be given, and its subject exists")
   func commands() throws {
-    let text = try Self.text(of: "README.md")
+    let readme = try Self.text(of: "README.md")
+    let guides = readme.matches(of: /\((Sources[^)]*\.md)\)/).map { String($0.1) }
+    #expect(guides.count >= 7)
+    let text = try readme + guides.map(Self.text).joined()
     let blocks = text.split(separator: "```sh\n").dropFirst().compactMap {
       $0.split(separator: "\n```\n", maxSplits: 1).first
     }
@@ -60,7 +63,8 @@ struct DocumentationTests {
         let words = Array(command.dropFirst())
         let arguments = try #require(try? ArgumentParser.parse(words), "\(line)")
         guard [.run, .check, .replay, .shrink].contains(arguments.command),
-          let name = arguments.operands.first, !name.hasSuffix(ScenarioLocator.suffix)
+          let name = arguments.operands.first, !name.hasSuffix(ScenarioLocator.suffix),
+          !name.contains("/")
         else { continue }
         known += 1
         let isModel = arguments.command == .check && Models.all.contains { $0.name == name }
@@ -69,6 +73,19 @@ struct DocumentationTests {
       }
     }
     #expect(known > 40)
+  }
+
+  @Test("The README is short, and its first output and its picture are the program's")
+  func readme() throws {
+    let text = try Self.text(of: "README.md")
+    #expect(text.count { $0 == "\n" } <= 200)
+    let lines = nocturne(["run", "signed-vote", "--case", "broken"]).output.split(separator: "\n")
+      .prefix(3)
+    for line in lines { #expect(text.contains(line)) }
+    let words = try #require(lines.last).split(separator: " ").dropFirst(2).map(String.init)
+    let isSame =
+      try nocturne(words + ["--trace", "svg"]).output == Self.text(of: "results/fork.svg")
+    #expect(isSame)
   }
 
   /// The words of each command of a line, as a shell would read what the README shows.
@@ -82,7 +99,7 @@ struct DocumentationTests {
         isQuoted.toggle()
         word = word ?? ""
       case " " where !isQuoted:
-        if word == "#" { return commands }
+        if word == "#" || word == ">" { return commands }
         if word == "&&" {
           commands.append([])
         } else if let word {

@@ -46,6 +46,7 @@ struct ScreenTests {
       (busy + "parameters: {window: 1, checkpoint: 1, batch: 1}", "its window: full at replica 0"),
       ("clients: {load: {rate: 100/s, commands: 20}}", "all lanes of client 0"),
       (few + "partitions: [{from: 0 s, sides: [[replica 3], [replicas 0..2]]}]", "by partition"),
+      (few + "pauses: [{node: replicas, at: 1 s, until: 9 s}]", "a fault (pause)"),
       (few + "links: {default: {loss: 10 %}}", "by loss"),
       (few + "crashes: [{node: replica 3, at: 1 ms}]", "by crash"),
       (few + "crashes: [{node: replica 3, at: 500 ms}]", "2 (replica 2), 1 (replica 3)"),
@@ -84,6 +85,19 @@ struct ScreenTests {
     #expect(chosen.contains("real (Ed25519)"))
   }
 
+  @Test("A counterexample in which a node's messages to itself overtake each other can be saved")
+  func ownMessages() throws {
+    let folder = try TemporaryFolder()
+    let file = try folder.file(
+      "echo.yaml", "name: echo\nsystem: echo\nn: 1\nformulas: {Never: 'G !counted(total: 2)'}")
+    let entry = SystemEntry(replicated: "echo", about: "Talks to itself") { _, _ in Fragile.Echo() }
+    let saved = folder.path + "/saved.yaml"
+    _ = Command.main(
+      ["check", file, "--save", saved, "--out", folder.path], console: CapturedConsole(),
+      systems: [entry])
+    #expect(try fileText(saved).contains("nth: 2"))
+  }
+
   @Test("A node that traps in one seed of fifty leaves 49 results, and is named")
   func trap() throws {
     let folder = try TemporaryFolder()
@@ -92,7 +106,8 @@ struct ScreenTests {
     #expect(
       Command.main(["run", file, "--out", folder.path], console: console, systems: [Fragile.entry])
         == .unmet)
-    let sentence = "replica 1 trapped at step 5 of seed 17, on the input: unused from replica 0"
+    let sentence =
+      "replica 1 trapped at step 5 of seed 17, on the input: counted total 1 from replica 0"
     for words in [sentence, "49 ran to the end, 1 trapped", "--seed 17"] {
       #expect(console.output.contains(words))
     }
@@ -114,7 +129,7 @@ struct ScreenTests {
 
 /// A system whose counter overflows with the keys of seed 17.
 enum Fragile: System {
-  typealias Message = Unused
+  typealias Message = Fact
 
   @Canonical @Labelled @Facts
   enum Fact: Facts {
@@ -129,8 +144,16 @@ enum Fragile: System {
       if case .received = input {
         total += 1
       } else if context.me.index == 0 {
-        context.send(Unused(), to: NodeID(1))
+        context.send(.counted(total: 1), to: NodeID(1))
       }
+    }
+  }
+
+  @Canonical
+  struct Echo: Forging {
+    func step(_ input: Input<Fragile>, _ context: inout Context<Fragile>) {
+      if case .received(let fact, _) = input { return context.observe(fact) }
+      for total: UInt8 in [1, 2] { context.send(.counted(total: total), to: context.me) }
     }
   }
 

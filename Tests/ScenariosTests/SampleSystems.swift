@@ -1,3 +1,4 @@
+import Outcomes
 import Scenarios
 
 /// Systems to test with; the names are those of the ledger, the numbers are ours.

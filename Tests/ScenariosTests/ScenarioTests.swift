@@ -1,6 +1,7 @@
 import Determinism
 import Diagnostics
 import Faults
+import Machine
 import Outcomes
 import Scenarios
 import TemporalLogic
@@ -177,12 +178,12 @@ struct ScenarioTests {
   func schedule() throws {
     let scenario = try #require(try Self.everything().cases.first).scenario
     let schedule = try #require(scenario.schedule)
-    #expect(schedule.ending == .run)
+    #expect(schedule.goesOn)
     #expect(
       schedule.steps.map(\.action) == [
-        .client(NodeID(4)), .client(NodeID(5)),
-        .deliver(type: "REQUEST", from: NodeID(4), to: NodeID(0), nth: 1),
-        .stored(node: NodeID(0), store: "wal"), .timer(node: NodeID(1), name: "requestOverdue"),
+        .client(node: NodeID(4)), .client(node: NodeID(5)),
+        .deliver(label: 0, from: NodeID(4), to: NodeID(0), nth: 1),
+        .stored(node: NodeID(0), store: StoreID(0)), .timer(label: 0, node: NodeID(1), nth: 1),
         .crash(NodeID(2)), .restart(NodeID(2)),
       ])
     #expect(schedule.steps[4].at == .seconds(1))

@@ -3,12 +3,15 @@ import TemporalLogic
 
 /// What it costs to make automata of formulas, from their text on.
 enum TranslationKernel {
-  static let rows = (formulas.isEmpty ? [] : table) + families
+  static let rows = (FileSystem.kind(of: path) == nil ? [] : table) + families
+
+  private static let path = Path.join(
+    (0..<4).reduce(#filePath) { path, _ in Path.parent(of: path) }, "Tests/Vectors/ltl-formulas.csv"
+  )
 
   /// Spot's benchmark formulas, from the sources of this build; none if those are gone.
   static let formulas: [String] = {
-    let root = (0..<4).reduce(#filePath) { path, _ in Path.parent(of: path) }
-    let bytes = try? FileSystem.content(of: Path.join(root, "Tests/Vectors/ltl-formulas.csv"))
+    let bytes = try? FileSystem.content(of: path)
     let rows = (bytes ?? []).split(separator: UInt8(ascii: "\n")).dropFirst()
     return rows.compactMap { LogicBatch.fields($0).dropFirst(2).first }
   }()

@@ -10,6 +10,7 @@ extension Command {
   ///   - words: What follows the program's name.
   ///   - console: Where results, progress and errors go.
   ///   - systems: What scenarios can run.
+  @inline(never)
   public static func main(
     _ words: [String], console: any Console, systems: [SystemEntry] = Systems.all
   ) -> ExitCode {
@@ -19,6 +20,7 @@ extension Command {
   }
 
   /// The whole program of a package with systems of its own: its arguments, its terminal.
+  @inline(never)
   public static func main(systems: [SystemEntry]) -> ExitCode {
     main(Array(CommandLine.arguments.dropFirst()), console: TerminalConsole(), systems: systems)
   }

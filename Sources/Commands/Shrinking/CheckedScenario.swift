@@ -111,7 +111,9 @@ struct CheckedScenario {
       (seed: $0, crypto: input.crypto)
     }
     // What Byzantine nodes send may hold signatures of others, as the search has seen them.
-    if Schedule(steps).says { trials.insert((CheckOutcome.seed, .ideal), at: 1) }
+    if Schedule(steps).says || steps.contains(where: { $0.mark != nil }) {
+      trials.insert((CheckOutcome.seed, .ideal), at: 1)
+    }
     for (seed, crypto) in trials where !Interrupt.isRequested {
       // What is drawn differs from seed to seed, and so does what the document says.
       guard let document = try? one.drawn(by: seed, listsSettings: true).document else { continue }

@@ -57,7 +57,7 @@ struct NodeMap {
     return nil
   }
 
-  /// Second copies of duplicated nodes sit behind all members.
+  /// Second copies of twinned nodes sit behind all members.
   private func seat(_ seat: UInt16) -> UInt16 {
     let (before, after) = (Self.count(old), Self.count(new))
     guard Int(seat) < before else { return UInt16(clamping: Int(seat) - before + after) }

@@ -19,7 +19,8 @@ public enum TraceText {
       let isEmpty = entry.length == 0 && entry.payload == 0
       return [
         "#\(entry.step)", Quantity.milliseconds(entry.microseconds),
-        Text.printable(entry.label.isEmpty ? entry.action : "\(entry.action) \(entry.label)"),
+        Text.printable(
+          entry.label.isEmpty ? entry.action : "\(entry.action) \(entry.label)\(entry.values)"),
         from + Text.printable(entry.node),
         entry.view == 0 && entry.slot == 0 ? "" : "view \(entry.view) slot \(entry.slot)",
         isEmpty ? "" : Quantity.of(entry.length, "byte", "bytes"),

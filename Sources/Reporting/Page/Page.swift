@@ -35,11 +35,20 @@ public struct Page {
         "A diagram is drawn by running the scenario again, and it was not found as it was.")
       : "\(Self.note("Time runs down, one event a row. Each arrow is a message."))\(pictures)"
     return Self.document(
-      report.scenario, answer: answer,
+      report.scenario
+        + (report.cases.count == 1 && report.cases[0].name != "default"
+          ? ", case \(report.cases[0].name)" : ""),
+      answer: answer,
       [
-        ("latency", "Latency", "\(Curves(report.cases)?.markup ?? "")\(each { $0.latency })"),
-        ("throughput", "Throughput", each { $0.throughput }), ("faults", "Faults", faults),
-        ("verdicts", "Verdicts", each { $0.verdicts }), ("diagram", "Space-time diagram", diagram),
+        ("latency", "Latency", latency),
+        (
+          "throughput", "Throughput",
+          "\(report.cases.count > 6 ? overview : "")\(each { $0.throughput })"
+        ), ("faults", "Faults", faults),
+        (
+          "verdicts", "Verdicts",
+          "\(report.cases.count > 4 ? Self.note("\(report.cases.count(where: \.isMet)) of \(report.cases.count) cases are as expected.") : "")\(each { $0.verdicts })"
+        ), ("diagram", "Space-time diagram", diagram),
         ("again", "Get the same again", again),
       ])
   }
@@ -55,10 +64,20 @@ public struct Page {
     if report.isCut || report.hasFailedFast {
       html += "<p class='bad'>It ended before all seeds had run.</p>"
     }
-    guard report.cases.count > 1 else { return html }
+    return (2...6).contains(report.cases.count) ? "\(html)\(overview)" : html
+  }
+
+  private var latency: Markup {
+    if report.cases.allSatisfy({ $0.load.offered == 0 }) {
+      return Self.note("No request was made.")
+    }
+    return "\(Curves(report.cases)?.markup ?? "")\(each { $0.latency })"
+  }
+
+  private var overview: Markup {
     let (title, table) = CaseTable.of(Array(report.cases.prefix(1_000)))
     let overview = Self.table(table.columns.map(\.title), table.rows.map { $0.map { "\($0)" } })
-    return "\(html)\(Self.folded(title, overview, isOpen: report.cases.count <= 6))"
+    return Self.folded(title, overview, isOpen: true)
   }
 
   /// Latency and throughput in a sentence.

@@ -110,7 +110,8 @@ public struct SpaceTimeDiagram {
     var svg: Markup = ""
     for (row, entry) in entries.enumerated()
     where entry.isPartitioned || violating.contains(entry.step) {
-      let (kind, end) = violating.contains(entry.step) ? ("violation", width) : ("partition", right)
+      let (kind, end) =
+        violating.contains(entry.step) ? ("violation", width) : ("partition", right - 10)
       svg +=
         "<rect class='\(kind)' x='0' y='\(y(row) - Self.rowHeight / 2)' width='\(end)' height='\(Self.rowHeight)'><title>\(kind)</title></rect>"
     }

@@ -20,10 +20,9 @@ enum Quantity {
     return count(value / 1_000) + "." + String(repeating: "0", count: 3 - rest.count) + rest
   }
 
-  /// A number of thousandths, rounded to one decimal from 10 on: `160.1` for 160,064.
+  /// A number of thousandths, rounded to one decimal from 1 on: `160.1` for 160,064.
   static func tenths(_ value: UInt64) -> String {
-    value < 10_000
-      ? thousandths(value) : String(thousandths(min(value, .max - 50) + 50).dropLast(2))
+    value < 1_000 ? thousandths(value) : String(thousandths(min(value, .max - 50) + 50).dropLast(2))
   }
 
   /// Microseconds as milliseconds: `160.064 ms`.

@@ -70,7 +70,7 @@ public struct Screen: Sendable {
       }
       lines += Self.row(
         "throughput",
-        Quantity.thousandths(item.measured.activePerSecondMilli) + " requests/s while under load")
+        Quantity.tenths(item.measured.activePerSecondMilli) + " requests/s while under load")
     }
     if let limit = item.limitText { lines += Self.row("limited by", limit) }
     if item.load.offered > 0 { lines += Self.row("requests", item.requestsText) }
@@ -80,7 +80,7 @@ public struct Screen: Sendable {
       "\($0.kind) \(Quantity.count($0.effective)) of \(Quantity.count($0.injected))"
     }
     lines += Self.row(
-      "faults", faults.isEmpty ? "none" : "effective: " + faults.joined(separator: ", "))
+      "faults", faults.isEmpty ? "none" : faults.joined(separator: ", ") + " had an effect")
   }
 
   private static func words(_ latency: LatencyRecord) -> String {

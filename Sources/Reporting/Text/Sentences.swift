@@ -98,6 +98,7 @@ extension CaseReport {
     let share = "\(percent) % of the time"
     return switch resource {
     case "cores": "its cores: \(node) was busy \(share)"
+    case "faults": "a fault (\(node)): no request was answered for \(share)"
     case "link": "its links: \(node) was sending \(share)"
     case "lanes": "its clients: all lanes of \(node) were full \(share) (see clients.lanes)"
     default: "its \(resource): full at \(node) \(share)"
@@ -137,6 +138,10 @@ extension CaseReport {
     while let name = rest.first?.name {
       var counts = Array(rest.prefix { $0.name == name })
       rest.removeFirst(counts.count)
+      if counts.allSatisfy({ $0.value == counts[0].value }) {
+        texts.append("\(name): \(Quantity.count(counts[0].value)) at each of \(counts.count)")
+        continue
+      }
       let isLong = counts.count > 4
       if isLong {
         counts.sort { $0.value < $1.value }
