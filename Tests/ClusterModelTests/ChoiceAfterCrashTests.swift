@@ -1,6 +1,7 @@
 import ClusterModel
 import Cryptography
 import Determinism
+import Faults
 import Machine
 import ModelChecking
 import Testing

@@ -1,6 +1,7 @@
 import ClusterModel
 import Cryptography
 import Determinism
+import Faults
 import Machine
 
 /// Every state of a cluster within bounds, by the definition: states are values, and every step runs the node again.

@@ -38,23 +38,25 @@ struct ScreenTests {
     "duration: 1 s\nclients: {lanes: 200, load: {rate: 100/s, commands: 100}}\n"
   private static let few = "clients: {load: {commands: 2}}\n"
 
+  static let causes: [(String, String)] = [
+    (busy, "the offered load"), ("\(busy)costs: {verify.p: 5 ms}", "its cores: replica 0"),
+    ("\(busy)links: {default: {bandwidth: 20 kB/s}}", "its links: "),
+    ("\(busy)parameters: {window: 1, checkpoint: 1, batch: 1}", "its window: full at replica 0"),
+    ("clients: {load: {rate: 100/s, commands: 20}}", "all lanes of client 0"),
+    ("\(few)partitions: [{from: 0 s, sides: [[replica 3], [replicas 0..2]]}]", "by partition"),
+    ("\(few)pauses: [{node: replicas, at: 1 s, until: 9 s}]", "a fault (pause)"),
+    ("\(few)links: {default: {loss: 10 %}}", "by loss"),
+    ("\(few)crashes: [{node: replica 3, at: 1 ms}]", "by crash"),
+    ("\(few)crashes: [{node: replica 3, at: 500 ms}]", "2 (replica 2), 1 (replica 3)"),
+    (
+      "clients: {load: {rate: 1000/s, commands: 20}}\nparameters: {perLane: 8}\nlinks: {default: {delay: {uniform: [1 ms, 50 ms]}}}",
+      "OUT_OF_ORDER"
+    ),
+  ]
+
   @Test(
     "It says what limits a run, why messages are dropped, and why requests are refused",
-    arguments: [
-      (busy, "the offered load"), (busy + "costs: {verify.p: 5 ms}", "its cores: replica 0"),
-      (busy + "links: {default: {bandwidth: 20 kB/s}}", "its links: "),
-      (busy + "parameters: {window: 1, checkpoint: 1, batch: 1}", "its window: full at replica 0"),
-      ("clients: {load: {rate: 100/s, commands: 20}}", "all lanes of client 0"),
-      (few + "partitions: [{from: 0 s, sides: [[replica 3], [replicas 0..2]]}]", "by partition"),
-      (few + "pauses: [{node: replicas, at: 1 s, until: 9 s}]", "a fault (pause)"),
-      (few + "links: {default: {loss: 10 %}}", "by loss"),
-      (few + "crashes: [{node: replica 3, at: 1 ms}]", "by crash"),
-      (few + "crashes: [{node: replica 3, at: 500 ms}]", "2 (replica 2), 1 (replica 3)"),
-      (
-        "clients: {load: {rate: 1000/s, commands: 20}}\nparameters: {perLane: 8}\nlinks: {default: {delay: {uniform: [1 ms, 50 ms]}}}",
-        "OUT_OF_ORDER"
-      ),
-    ])
+    arguments: causes)
   func reasons(scenario: String, words: String) throws {
     let answer = try TemporaryFolder().run(scenario, "--crypto", "ideal")
     #expect(answer.output.contains(words), "\(answer)")

@@ -1,5 +1,6 @@
 import Catalog
 import Diagnostics
+import Faults
 import Registration
 import Scenarios
 import Testing

@@ -1,5 +1,6 @@
 import Catalog
 import Diagnostics
+import Faults
 import Registration
 import Scenarios
 import Testing
@@ -59,7 +60,7 @@ struct ShrinkLivenessTests {
     #expect(result.findings.isEmpty)
     let schedule = try #require(result.cases.first?.scenario.schedule, "\(text)")
     #expect(schedule.steps.last?.action == .heal)
-    #expect(schedule.ending == .run)
+    #expect(schedule.goesOn)
     #expect(schedule.steps.count <= subject.steps, "\(schedule.steps.count) steps in\n\(text)")
 
     guard subject.isFair else { return }

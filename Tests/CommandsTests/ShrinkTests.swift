@@ -1,6 +1,7 @@
 import Catalog
 import Determinism
 import Diagnostics
+import Faults
 import Outcomes
 import Registration
 import Scenarios

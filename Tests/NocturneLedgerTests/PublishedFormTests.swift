@@ -1,3 +1,4 @@
+import Determinism
 import NocturneLedger
 import TemporalLogic
 import Testing

@@ -109,7 +109,7 @@ struct TextReportTests {
     report.cases[0].properties[0].tla = "\u{1B}c"
     report.cases[0].latencies[0].stage = "v\u{9B}"
     report.cases[0].messages.byType[0].label = "\u{1B}"
-    report.cases[0].parameters = [("x", "\u{1B}")]
+    report.cases[0].computed = [DrawnValue(path: "x", value: "\u{1B}")]
     let text = TextReport(report).text
     let isClean = text.unicodeScalars.allSatisfy {
       $0 == "\n" || ![.control, .format].contains($0.properties.generalCategory)
