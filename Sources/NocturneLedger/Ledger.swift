@@ -40,7 +40,7 @@ public enum Ledger: System {
         : .rejected(request: showing.request)
     case .joined, .submitted, .rejected, .ordered, .executed, .bound, .refused, .durable, .anchored,
       .finalised, .discarded, .delivered, .cluster, .kept, .snapshot, .summarised, .view, .height,
-      .resolved, .declined:
+      .resolved, .declined, .voted:
       nil
     }
   }

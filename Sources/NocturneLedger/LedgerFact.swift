@@ -7,7 +7,7 @@ public import Machine
 @Labelled(
   "joined", "offered", "admitted", "submitted", "rejected", "ordered", "exec", "bound", "refused",
   "durable", "anchored", "final", "discarded", "shown", "shownFinal", "delivered", "cluster",
-  "kept", "summarised", "view", "height", "snapshot", "resolved", "declined")
+  "kept", "summarised", "view", "height", "snapshot", "resolved", "declined", "voted")
 public enum LedgerFact: Labelled {
   /// A correct client with this key exists.
   case joined(client: PublicKey)
@@ -61,6 +61,8 @@ public enum LedgerFact: Labelled {
   indirect case resolved(Resolution)
   /// A command whose receipt is durable with a replica had this number.
   indirect case declined(Claim)
+  /// A replica sent its PREPARE, or as primary its PREPREPARE. Once for a view and a slot: resending does not count.
+  case voted(replica: UInt16, view: UInt32, slot: UInt64)
 
   /// The outcomes in the ledger of a replica that boots again.
   @Canonical
@@ -177,7 +179,7 @@ public enum LedgerFact: Labelled {
     switch self {
     case .ordered(_, let slot, _), .executed(_, let slot, _), .refused(_, let slot, _, _, _),
       .durable(_, let slot, _), .anchored(_, let slot, _), .height(_, let slot, _),
-      .snapshot(_, let slot, _):
+      .snapshot(_, let slot, _), .voted(_, _, let slot):
       slot
     case .bound(let binding): binding.event.slot
     case .shown(let showing), .shownFinal(let showing, _): showing.slot

@@ -48,7 +48,7 @@ extension LedgerMutant {
       .ownClock, .ownClockOnTransfer, .forgetsLedger, .skipVoteSignature,
       .countEveryCommit, .skipBatchDigest, .believeOneWord, .countWordsTwice,
       .skipWordSignature, .skipProofSignatures, .skipOutcomePath, .skipHeaderChain,
-      .summaryPerRequest, .summaryOfFirst, .neverFetches, .forgetsRequests,
+      .summaryPerRequest, .summaryOfFirst, .neverFetches, .passiveAfterFetch, .forgetsRequests,
       .countRepeatedCommits, .changeBeforeLog, .forgetEarlyPrepares, .forgetEarlyCommits,
       .lateChangeStopsView:
       ""
@@ -104,7 +104,7 @@ extension LedgerMutant {
       .ownClock, .ownClockOnTransfer, .forgetsLedger, .skipVoteSignature,
       .countEveryCommit, .skipBatchDigest, .believeOneWord, .countWordsTwice,
       .skipProofSignatures, .skipOutcomePath, .skipWordSignature, .skipHeaderChain,
-      .summaryPerRequest, .summaryOfFirst, .neverFetches, .forgetsRequests,
+      .summaryPerRequest, .summaryOfFirst, .neverFetches, .passiveAfterFetch, .forgetsRequests,
       .countRepeatedCommits, .changeBeforeLog, .forgetEarlyPrepares, .forgetEarlyCommits,
       .lateChangeStopsView:
       ""

@@ -112,6 +112,8 @@ public enum LedgerMutant: UInt8, CaseIterable, Canonical {
   case summaryOfFirst
   /// Never asks for slots that it lacks.
   case neverFetches
+  /// Follows the others without voting once it has fetched a slot.
+  case passiveAfterFetch
 
   // Slips that an exploration finds: where clocks run, nodes mend them by saying again what they have said.
   /// Counts every COMMIT of a replica, also one that it has said before.
@@ -174,6 +176,7 @@ public enum LedgerMutant: UInt8, CaseIterable, Canonical {
     case .skipProofSignatures, .skipOutcomePath, .skipHeaderChain: "S2f"
     case .summaryPerRequest, .summaryOfFirst: "SummaryRate"
     case .neverFetches: "LagBound"
+    case .passiveAfterFetch: "Participation"
     case .countRepeatedCommits: "Agreement"
     case .changeBeforeLog: "ViewMonotone"
     case .forgetEarlyPrepares, .forgetEarlyCommits, .lateChangeStopsView: "L1"
@@ -215,6 +218,7 @@ public enum LedgerMutant: UInt8, CaseIterable, Canonical {
     case .summaryPerRequest: "Every request that is rejected unjudged gets a summary of its own."
     case .summaryOfFirst: "A summary counts the first of an interval's rejected requests only."
     case .neverFetches: "A replica does not ask its peers for the slots that it lacks."
+    case .passiveAfterFetch: "A backup that has fetched a slot goes on executing, but never votes."
     case .countRepeatedCommits: "Every COMMIT of a replica counts, also one that it repeats."
     case .changeBeforeLog: "A VIEWCHANGE leaves before it is durable."
     case .forgetEarlyPrepares: "A PREPARE that comes before its proposal is forgotten."
@@ -273,6 +277,7 @@ public enum LedgerMutant: UInt8, CaseIterable, Canonical {
     case .summaryOfFirst: "n = 1; two requests of one interval are altered on the way"
     case .neverFetches:
       "n = 4; one replica is cut off from more than Λ slots; the core that heals has it in it"
+    case .passiveAfterFetch: "n = 4; one replica misses a slot; more than Λ slots follow after GST"
     case .forgetsRequests: "n = 1; two commands; the client crashes between them"
     case .countRepeatedCommits: "n = 4; the primary equivocates, and says its COMMIT three times"
     case .changeBeforeLog: "n = 2; a replica loses patience, and crashes"

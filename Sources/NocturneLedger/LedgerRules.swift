@@ -40,6 +40,8 @@ public struct LedgerRules: Hashable, Canonical {
   var countsRejections: Bool { mutant != .summaryOfFirst }
   /// Whether a replica asks for slots that others have and it lacks.
   var fetchesSlots: Bool { mutant != .neverFetches }
+  /// Whether a backup votes again once it has fetched a slot.
+  var votesAfterFetch: Bool { mutant != .passiveAfterFetch }
   /// Whether a client finds again after a crash what it has asked for.
   var remembersRequests: Bool { mutant != .forgetsRequests }
 

@@ -14,7 +14,7 @@ public enum LedgerTimer: Labelled {
   case resend
   /// At a replica: the outcomes of a slot leave for clients and subscribers.
   case fanOut(slot: UInt64, level: OutcomeReport.Level)
-  /// At a backup: the timed command whose time is up first was not judged in time.
+  /// At a backup: a command was not executed in time.
   case request
   /// At a replica: a quorum changes the view, and the new one does not begin.
   case viewChange

@@ -5,7 +5,7 @@ import Scenarios
 extension LedgerConfiguration {
   /// How soon a healed core has done everything asked for, T.
   ///
-  /// T = T_retry + Δ + Σ (T_req + T_vc + T_resend + 2Δ) + 6Δ + store + transfer, where the sum goes over f
+  /// T = T_retry + Δ + Σ (2 T_req + T_vc + T_resend + 2Δ) + 6Δ + store + transfer, where the sum goes over f
   /// primaries that are dead or lie and over the view in which healing finds the core. A settled cluster
   /// would need the first waits of each kind. Healing finds waits that have doubled for as long as nothing
   /// came through: to no more than that time again, to no more than their limits, and T_req and T_vc go on
@@ -30,7 +30,7 @@ extension LedgerConfiguration {
     let resend = grown(timing.resend, most: timing.resendLimit)
     var bound = grown(timing.clientRetry, most: timing.resendLimit) + delta
     for view in 0...faults {
-      bound = bound + grown(timing.requestTimeout, most: timing.timeoutLimit, again: view)
+      bound = bound + grown(timing.requestTimeout, most: timing.timeoutLimit, again: view) * 2
       bound = bound + grown(timing.viewTimeout, most: timing.timeoutLimit, again: view)
       bound = bound + resend + delta * 2
     }

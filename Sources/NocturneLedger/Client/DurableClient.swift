@@ -37,7 +37,7 @@ public struct DurableClient: Canonical {
         case .submitted, .admitted, .delivered: self = .fact(fact)
         case .joined, .offered, .rejected, .ordered, .executed, .bound, .refused, .durable,
           .anchored, .finalised, .discarded, .shown, .shownFinal, .cluster, .kept, .snapshot,
-          .summarised, .view, .height, .resolved, .declined:
+          .summarised, .view, .height, .resolved, .declined, .voted:
           return nil
         }
       case .setTimer, .cancelTimer, .write, .forget, .lies, .measure: return nil

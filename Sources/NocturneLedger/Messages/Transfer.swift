@@ -1,6 +1,6 @@
 public import Determinism
 
-/// The message FETCH: asks a peer for the records of a range of slots.
+/// The message FETCH: asks a peer for the records of a range of slots. Slot 0 alone asks how far the peer is.
 public struct SlotRange: Hashable, Canonical {
   /// The first slot wanted.
   public var first: UInt64
@@ -45,6 +45,8 @@ public struct SlotRange: Hashable, Canonical {
 public struct SlotTransfer: Canonical {
   /// The most records in one message.
   public static let limit = 16
+  /// The answer of a replica that has no slot to anchor.
+  static var empty: Self { Self(records: [], anchors: []) }
 
   /// The records of consecutive slots.
   public var records: [SlotRecord]

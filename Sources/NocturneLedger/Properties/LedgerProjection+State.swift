@@ -24,11 +24,12 @@ extension LedgerProjection {
     // What is shown as final is kept no longer.
     case .shownFinal: keepsOutcomes(base)
     case .delivered: isAsked(.delivered)
-    case .view: isAsked(.view)
+    case .view: isAsked(.view, .missed)
+    case .voted: isAsked(.missed)
     case .resolved: isAsked(.candidate, .resolved)
     case .declined: isAsked(.claimed)
     case .summarised: isAsked(.summary)
-    case .height: isAsked(.height, .coreHeight)
+    case .height: isAsked(.height, .coreHeight, .missed)
     }
   }
 
@@ -57,6 +58,7 @@ extension LedgerProjection {
     outcomes.encode(into: &writer)
     summaries.encode(into: &writer)
     heights.encode(into: &writer)
+    missed.encode(into: &writer)
     return true
   }
 }

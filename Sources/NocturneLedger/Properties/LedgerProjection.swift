@@ -9,7 +9,7 @@ public struct LedgerProjection: FactProjection {
     case joined, submitted, rejected, ordered, executed, bound, accepted, outcome, final, discarded
     case shown, shownFinal, delivered, cluster, view, healed
     case stored, finalSlot, coreHeight, summary, submitting, height
-    case candidate, resolved, claimed
+    case candidate, resolved, claimed, missed
   }
 
   /// The numbers that a run sets, by number.
@@ -140,6 +140,10 @@ public struct LedgerProjection: FactProjection {
           .init("client", .digest), .init("lane", .number), .init("number", .number),
           .init("command", .digest),
         ], "A client gave a command this number in a lane, whatever became of it."),
+      Proposition(
+        "missed", [.init("replica", .number), .init("proposals", .number)],
+        "The core has made so many proposals since one of its replicas last voted.",
+        lasting: .revocable),
     ], parameters: ["within", "replicas", "quorum", "lag"])
 
   private(set) var horizon = SlotHorizon()
@@ -153,6 +157,7 @@ public struct LedgerProjection: FactProjection {
       shownFinal: Said.shownFinal.rawValue, finalSlot: Said.finalSlot.rawValue))
   private(set) var summaries = SummaryRecord()
   private(set) var heights = CoreHeights()
+  private(set) var missed = MissedProposals()
 
   /// A subscriber's place in a session.
   struct Cursor: Comparable, Sendable {
@@ -181,6 +186,7 @@ public struct LedgerProjection: FactProjection {
   ) {
     base.set(parameter: Number.within.rawValue, to: bound)
     base.tell(Said.healed.rawValue, FactValues())
+    missed.begin(core: core, at: moment.microseconds.saturated(adding: bound))
     heights.heal(core)
     for (replica, height) in heights.ofCore {
       base.tell(Said.coreHeight.rawValue, FactValues(replica, height))
@@ -228,6 +234,7 @@ public struct LedgerProjection: FactProjection {
         Said.cluster.rawValue,
         FactValues(UInt64(replicas), UInt64(faults), UInt64(quorum)))
     case .view(let replica, let view): tell(replica, view, &base)
+    case .voted(let replica, let view, _): vote(of: replica, in: view, at: moment, &base)
     case .resolved(let resolution): tell(resolution, &base)
     case .declined(let claim):
       base.tell(
@@ -246,10 +253,20 @@ public struct LedgerProjection: FactProjection {
     }
   }
 
+  private mutating func vote(
+    of replica: UInt16, in view: UInt32, at moment: Moment, _ base: inout FactBase
+  ) {
+    missed.set(replica, to: 0, &base)
+    let replicas = horizon.snapshots.count
+    guard replicas > 0, Int(view) % replicas == replica else { return }
+    missed.propose(by: replica, in: view, views: views, at: moment.microseconds, &base)
+  }
+
   private mutating func tell(_ replica: UInt16, _ view: UInt32, _ base: inout FactBase) {
     while views.count <= Int(replica) { views.append(0) }
     let before = views[Int(replica)]
     views[Int(replica)] = view
+    if view > before { missed.set(replica, to: 0, &base) }
     base.tell(
       Said.view.rawValue, FactValues(UInt64(replica), UInt64(view), UInt64(before)))
   }
@@ -333,7 +350,7 @@ public struct LedgerProjection: FactProjection {
     case .finalised(let replica, _, let outcome), .discarded(let replica, _, let outcome):
       outcomes.settle(outcome, at: replica, &base)
     case .joined, .offered, .admitted, .submitted, .rejected, .ordered, .executed, .durable,
-      .anchored, .delivered, .cluster, .summarised, .view, .height, .resolved, .declined:
+      .anchored, .delivered, .cluster, .summarised, .view, .height, .resolved, .declined, .voted:
       break  // They speak of no outcome.
     }
   }

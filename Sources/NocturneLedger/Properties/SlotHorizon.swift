@@ -47,7 +47,7 @@ struct SlotHorizon: Sendable {
       return set(kept.replica, forgets: isLost) { _ in kept.snapshot }
     case .joined, .offered, .admitted, .submitted, .rejected, .ordered, .executed, .bound, .refused,
       .durable, .anchored, .finalised, .discarded, .shown, .shownFinal, .delivered, .summarised,
-      .view, .height, .resolved, .declined:
+      .view, .height, .resolved, .declined, .voted:
       return false  // They move no snapshot.
     }
   }

@@ -15,7 +15,9 @@ extension Replica {
   mutating func heard(of slot: UInt64, from replica: UInt16, _ context: inout Context<Ledger>) {
     guard slot > heights[Int(replica)] else { return }
     heights[Int(replica)] = slot
-    if slot > state.slot, target > state.slot { armResend(&context) }
+    guard slot > state.slot, case let target = target, target > state.slot else { return }
+    armResend(&context)
+    askIfOvertaken(by: target, &context)
   }
 
   // MARK: The resend timer
@@ -55,7 +57,7 @@ extension Replica {
   private var isUnfinished: Bool {
     acceptedThrough > lastFinal || !laggards.isEmpty || state.slot > lastFinal
       || target > state.slot || !views.isActive || isBehind || installing != nil
-      || firstMissing != nil
+      || firstMissing != nil || !unheard.isEmpty
       || checkpoints.contains { $0.votes.contains { $0.body.replica == index } }
       || isPrimary && !requests.isEmpty || writes.contains { $0.ticket == nil }
       || (place(holding: state.slot + 1).map { slots[$0].proposal != nil } ?? false)
@@ -70,14 +72,17 @@ extension Replica {
   /// Says everything again that has had no effect, if nothing has moved since the timer was set.
   mutating func resendTimerFired(_ context: inout Context<Ledger>) {
     isResendArmed = false
+    if views.beginning != nil { views.told = views.told.map { _ in false } }
     guard isUnfinished else {
       resendAttempt = 0
       return
     }
     if progress == currentProgress {
       resend(&context)
+      probe(&context)
       resendAttempt = min(resendAttempt + 1, 30)
     } else {
+      if state.slot < overdue { ask(&context) }
       resendAttempt = 0
     }
     armResend(&context)
@@ -157,8 +162,21 @@ extension Replica {
       place(holding: next).map { slots[$0].committed(by: votesNeeded) != nil } ?? false
     guard setup.replicas > 1, target >= next || isMissing || isBehind, setup.rules.fetchesSlots
     else { return }
-    let last = max(next, min(target, state.slot + UInt64(SlotTransfer.limit)))
-    context.send(.fetch(SlotRange(first: next, last: last, view: view)), to: nextPeer())
+    var peer = nextPeer()
+    // Of f + 1 peers that have anchored the slot, one is correct. The others may lack it too.
+    if heights.count(where: { $0 >= next }) > setup.faults {
+      for _ in heights where heights[Int(peer.index)] < next { peer = nextPeer() }
+    }
+    fetchNext(from: peer, &context)
+  }
+
+  /// Asks a peer for the slots after the last one executed.
+  mutating func fetchNext(from peer: NodeID, _ context: inout Context<Ledger>) {
+    askedFor = max(state.slot + 1, target)
+    let last = min(askedFor, state.slot + UInt64(SlotTransfer.limit))
+    // A replica that waits for its view names the one before, and so is sent the NEWVIEW.
+    let view = views.isActive || view == 0 ? view : view - 1
+    context.send(.fetch(SlotRange(first: state.slot + 1, last: last, view: view)), to: peer)
   }
 
   /// The peer whose turn it is to be asked.
@@ -253,6 +271,7 @@ extension Replica {
     judgeDecided(&context)
     passGate(&context)
     frame(&context)
+    if transfer == .empty { heard(from: sender, &context) }
     if state.slot > before, target > state.slot { ask(&context) }
   }
 
@@ -306,7 +325,13 @@ extension Replica {
     else { return }
     claimedStable = proof
     stabiliseIfReached(proof.slot, &context)
-    if claimedStable != nil { armResend(&context) }
+    guard claimedStable != nil else { return }
+    armResend(&context)
+    // The window is of no more use. Under load, the next proof would come before this one's slot is durable.
+    if max(proof.slot, state.slot) > highMark {
+      adoptLowMark(proof, &context)
+      writeSnapshotIfDue(&context)
+    }
   }
 
   /// Anchors of a quorum for one slot: it is final once it is durable here.

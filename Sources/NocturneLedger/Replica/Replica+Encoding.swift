@@ -12,6 +12,8 @@ extension Replica {
     writer.put(acceptedThrough)
     writer.encode(requests)
     writer.encode(timed, unless: .patience)
+    writer.encode(backoff, unless: .patience)
+    writer.encode(ahead)
     writer.encode(state)
     writer.encode(execution)
     writer.encode(archive)
@@ -32,6 +34,9 @@ extension Replica {
     writer.encode(resendAttempt, unless: .repetition)
     writer.encode(progress, unless: .repetition)
     writer.put(asked)
+    writer.encode(askedFor, unless: .repetition)
+    writer.encode(overdue, unless: .repetition)
+    writer.encode(unheard, unless: .repetition)
     writer.encode(addresses)
     writer.encode(rejections, unless: .repetition)
   }
@@ -81,6 +86,8 @@ extension Replica {
     acceptedThrough = try reader.take()
     requests = try reader.decode()
     timed = try reader.decode()
+    backoff = try reader.decode()
+    ahead = try reader.decode()
     state = try reader.decode()
     execution = try reader.decode()
     archive = try reader.decode()
@@ -101,11 +108,14 @@ extension Replica {
     resendAttempt = try reader.take()
     progress = try reader.decode()
     asked = try reader.take()
+    askedFor = try reader.take()
+    overdue = try reader.take()
+    unheard = try reader.decode()
     addresses = try reader.decode()
     rejections = try reader.decode()
     guard slots.count == Int(setup.genesis.parameters.window), index < setup.genesis.replicas,
       heights.count == setup.replicas, views.seen.count == setup.replicas,
-      views.told.count == setup.replicas, archiveBase <= state.slot,
+      views.told.count == setup.replicas, ahead.count == setup.replicas, archiveBase <= state.slot,
       state.slot - archiveBase == UInt64(archive.count)
     else { throw .notCanonical("a replica of another cluster", at: start) }
   }

@@ -27,6 +27,9 @@ extension Replica {
       SlotRecord(batch: batch, certificate: certificate, outcomes: outcomes.digests),
       digest: digest, bodies: outcomes.bodies, isAdopted: isAdopted, &context)
     keepState()
+    if certificate.view == view, let own = known(batch.slot)?.proposal, own.body.batch != digest {
+      backoff.suspend()
+    }
     settle(batch, hashes, &context)
     context.observe(
       .executed(replica: index, slot: state.slot, execution: execution), .latch)

@@ -17,12 +17,14 @@ extension Replica {
       place.map { slots[$0].anchors.contains(body.replica) }
       ?? (body.slot <= heights[Int(body.replica)])
     if isKnown {
+      heard(from: sender, &context)
       // A peer that says it again has missed the quorum's anchors.
       if body.slot <= lastFinal { helpFinalise(sender, body.slot, &context) }
       return
     }
     guard context.verify(anchor.signature, of: body, .anchor, by: key) else { return }
     heard(of: body.slot, from: body.replica, &context)
+    heard(from: sender, &context)
     guard let place else { return }
     slots[place].anchors.add(
       Vote(replica: body.replica, digest: body.execution, signature: anchor.signature))
@@ -192,7 +194,7 @@ extension Replica {
       FinalityProof(chain: [], kind: .checkpoints, endorsements: proof.endorsements), &context)
   }
 
-  /// Takes a NEWVIEW's stable checkpoint for the low mark, whether or not the replica has executed as
+  /// Takes a peer's stable checkpoint for the low mark, whether or not the replica has executed as
   /// far: it votes above it, and fetches what is below.
   mutating func adoptLowMark(_ proof: CheckpointProof, _ context: inout Context<Ledger>) {
     guard proof.slot > stable else { return }

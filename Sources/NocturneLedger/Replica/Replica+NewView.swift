@@ -134,12 +134,10 @@ extension Replica {
   /// NEWVIEW is logged, and the view begins.
   mutating func enter(_ newView: UInt32, _ context: inout Context<Ledger>) {
     guard newView == view, let begin = views.entering, begin.body.newView == view else { return }
-    let patience = patience(
-      setup.timing.requestTimeout, max(timed.outlived, views.fruitless))
     if views.isTimerSet { context.cancelTimer(.viewChange) }
     views.isTimerSet = false
     views.entering = nil
-    views.told = Array(repeating: context.now, count: setup.replicas)
+    views.told = Array(repeating: true, count: setup.replicas)
     let early = slots.compactMap(\.early).filter { $0.body.view == newView }
     install(begin, &context)
     context.observe(.view(replica: index, view: newView), .latch)
@@ -151,7 +149,7 @@ extension Replica {
       fetchBatches(&context)
       frame(&context)
     } else {
-      restartTimers(patience, &context)
+      restartTimers(&context)
       for proposal in early.sorted(by: { $0.body.slot < $1.body.slot }) {
         if let place = place(of: proposal.body.slot) { take(proposal, at: place, &context) }
       }
@@ -268,9 +266,10 @@ extension Replica {
     let place = Int(sender.index)
     guard views.isActive, setup.rules.tellsViews, let beginning = views.beginning,
       place < setup.replicas,
-      place != Int(index), context.now - views.told[place] >= setup.timing.resend
+      place != Int(index), !views.told[place]
     else { return }
-    views.told[place] = context.now
+    views.told[place] = true
+    armResend(&context)
     context.send(.newView(beginning), to: sender)
   }
 

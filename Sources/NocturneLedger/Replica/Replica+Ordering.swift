@@ -76,7 +76,7 @@ extension Replica {
 
   /// P3, MG.gate: accepts proposals that wait, in the order of slots.
   mutating func passGate(_ context: inout Context<Ledger>) {
-    if isPrimary { return }
+    if isPrimary || !setup.rules.votesAfterFetch && archive.contains(where: \.isAdopted) { return }
     while views.isActive, let place = nextToAccept() {
       if slots[place].stage == .open {
         guard let proposal = slots[place].proposal else { return }
@@ -159,6 +159,7 @@ extension Replica {
     else { return }
     slots[place].stage = .voted
     context.measure(.voted(1))
+    context.observe(.voted(replica: index, view: view, slot: slot), .latch)
     sendVote(at: place, &context)
     if !setup.rules.commitsPrepared { sendCommit(at: place, &context) }
     prepare(slot, &context)

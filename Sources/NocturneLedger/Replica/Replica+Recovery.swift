@@ -8,7 +8,12 @@ extension Replica {
     from durable: [LedgerRecord], _ context: inout Context<Ledger>
   ) {
     context.measure(.voted(0))
-    if durable.isEmpty { return observeStanding(&context) }
+    if setup.rules.fetchesSlots { unheard = Array(peers) }
+    if durable.isEmpty {
+      // The timer asks the peers. In a busy cluster their ANCHORs come first, and nothing is sent.
+      if setup.replicas > 1 { armResend(&context) }
+      return observeStanding(&context)
+    }
     var last: CheckpointProof?
     for case .stable(let proof) in durable where proof.slot > last?.slot ?? 0 { last = proof }
     restoreLedger(durable, stable: last?.slot ?? 0, &context)

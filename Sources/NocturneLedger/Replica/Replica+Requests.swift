@@ -33,8 +33,10 @@ extension Replica {
     }
     guard command.sequence > state.lanes[lane]?.floor ?? 0 else { return }  // Past answering.
     if requests.contains(hash, of: lane) {
-      // Under way; but the primary may not know.
-      return isRelayed ? () : relay(signed, &context)
+      if isRelayed { return }
+      // The primary may not know it. And if a peer's copy came first, no timer runs for it yet.
+      relay(signed, &context)
+      return keepTime(for: QueuedRequest(hash: hash, signed: signed), &context)
     }
     if setup.rules.verifiesCommands,
       !context.verify(signed.signature, of: command, .command, by: command.client)

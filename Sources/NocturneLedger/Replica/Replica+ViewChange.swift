@@ -38,7 +38,7 @@ extension Replica {
 
   /// Waits for a view to begin.
   mutating func move(to newView: UInt32, _ context: inout Context<Ledger>) {
-    timed.outlive(newView - view)
+    if setup.rules.doublesTimeouts { backoff.fail(views: newView - view, at: context.now) }
     views.number = newView
     views.isActive = false
     (views.entering, views.change, views.isChangeSent) = (nil, nil, false)
@@ -97,9 +97,7 @@ extension Replica {
       views.changes.count(where: { $0.body.newView >= view }) >= setup.quorum
     {
       views.isTimerSet = true
-      context.setTimer(
-        .viewChange,
-        after: patience(setup.timing.viewTimeout, max(timed.outlived, views.fruitless)))
+      context.setTimer(.viewChange, after: backoff.timeout(setup.timing.viewTimeout, setup.timing))
     }
     begin(&context)
   }
@@ -109,12 +107,6 @@ extension Replica {
     views.isTimerSet = false
     guard !views.isActive, views.entering == nil else { return }
     leave(for: next(after: view), &context)
-  }
-
-  /// How long the replica waits when `count` views before were in vain: twice as long each time.
-  func patience(_ base: Ticks, _ count: UInt32) -> Ticks {
-    guard setup.rules.doublesTimeouts else { return base }
-    return max(base, min(base * (1 << UInt64(min(count, 30))), setup.timing.timeoutLimit))
   }
 
   // MARK: What proves itself

@@ -24,6 +24,9 @@ public struct Replica: Canonical {
   var acceptedThrough: UInt64 = 0
   var requests = RequestQueue()
   var timed = TimedCommands()
+  var backoff = Backoff()
+  /// Messages for slots above the window, by link, oldest first.
+  var ahead: [[LedgerMessage]]
 
   // Execution.
   /// The state after the last judged slot.
@@ -65,6 +68,12 @@ public struct Replica: Canonical {
   var progress = Progress()
   /// Counts the peers that it asked for slots.
   var asked: UInt16 = 0
+  /// How far its peers were when it last asked.
+  var askedFor: UInt64 = 0
+  /// The last slot for which it has brought the resend timer forward.
+  var overdue: UInt64 = 0
+  /// The peers that have not reported how far they are since it started.
+  var unheard: [NodeID] = []
   /// Where clients with keys that the genesis does not know were heard of.
   var addresses = OrderedMap<PublicKey, NodeID>()
   var rejections = Rejections()
@@ -78,6 +87,7 @@ public struct Replica: Canonical {
     views = ViewState(replicas: setup.replicas)
     execution = setup.start
     baseExecution = setup.start
+    ahead = Array(repeating: [], count: setup.replicas)
     heights = Array(repeating: 0, count: setup.replicas)
   }
 
@@ -132,9 +142,12 @@ public struct Replica: Canonical {
 
   /// Takes one input.
   mutating func step(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {
+    let low = stable
     switch input {
     case .start(let durable): recover(from: durable, &context)
-    case .received(let message, let sender): receive(message, from: sender, &context)
+    case .received(let message, let sender):
+      bufferIfAhead(message, from: sender)
+      receive(message, from: sender, &context)
     case .timerFired(let timer):
       switch timer {
       case .resend: resendTimerFired(&context)
@@ -147,9 +160,10 @@ public struct Replica: Canonical {
     case .stored(let ticket): stored(ticket, &context)
     case .storeFailed(let ticket): storeFailed(ticket, &context)
     }
+    if stable > low { replayBuffered(&context) }
   }
 
-  private mutating func receive(
+  mutating func receive(
     _ message: LedgerMessage, from sender: NodeID, _ context: inout Context<Ledger>
   ) {
     switch message {
@@ -161,6 +175,7 @@ public struct Replica: Canonical {
     case .checkpoint(let vote): receive(checkpoint: vote, from: sender, &context)
     case .fetch(let range):
       if range.view < view { tell(sender, &context) }
+      if range.last == 0 { return answerProbe(of: sender, &context) }
       answer(range, to: sender, &context)
     case .slots(let transfer): receive(transfer: transfer, from: sender, &context)
     case .viewChange(let change): receive(viewChange: change, from: sender, &context)

@@ -24,19 +24,16 @@ struct ViewState: Canonical {
   @Omissible(.patience) var isTimerSet = false
   /// The highest view in which each replica was seen.
   @Omissible(.recovery) var seen: [UInt32]
-  /// When each replica was last sent the NEWVIEW, by the replica's own clock.
-  var told: [Ticks]
+  /// Whether each replica has to wait for the resend timer before it is sent the NEWVIEW again.
+  var told: [Bool]
 
   init(replicas: Int) {
     seen = Array(repeating: 0, count: replicas)
-    told = Array(repeating: .zero, count: replicas)
+    told = Array(repeating: true, count: replicas)
   }
 
   /// The view that began last.
   var lastBegun: UInt32 { beginning?.body.newView ?? 0 }
-
-  /// How many views have failed to begin in a row.
-  var fruitless: UInt32 { number > lastBegun ? number - lastBegun - 1 : 0 }
 
   /// The VIEWCHANGEs for the view.
   var current: [ViewChange] { changes.filter { $0.body.newView == number } }
