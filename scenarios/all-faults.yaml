@@ -216,6 +216,8 @@ draw:
   parameters.viewTimeout: {chance: 20 %, between: [20 ms, 300 ms]}
   # So late that a timeout that doubles without a limit has become far too long.
   liveness.after: {chance: 35 %, oneOf: [13 s, 14 s]}
+  # Load that goes on long after GST, when all of the core have to vote again.
+  clients.load: {chance: 10 %, oneOf: [{rate: 1/s, commands: 22}]}
 
 canary:
   - {set: {mutant: frozenSequence}, seeds: 1..3, breaks: S1}
@@ -249,3 +251,4 @@ expect:
   ViewMonotone: [holds, vacuous]
   LagBound: [holds, vacuous]
   SummaryRate: [holds, vacuous]
+  Participation: [holds, vacuous]

@@ -317,3 +317,4 @@ expect:
   ViewMonotone: [holds, vacuous]
   LagBound: [holds, vacuous]
   SummaryRate: [holds, vacuous]
+  Participation: [holds, vacuous]

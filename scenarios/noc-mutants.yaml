@@ -227,6 +227,17 @@ cases:
       liveness: {core: replicas, after: 3 s, within: 5 s}
     expect: {LagBound: violated}
 
+  # Replica 3 fetches the first slots. It keeps up from then on, so that no other property notices.
+  - name: passiveAfterFetch
+    set:
+      mutant: passiveAfterFetch
+      n: 4
+      f: 1
+      clients.load: {rate: 10/s, commands: 60}
+      partitions: [{from: 0 s, until: 200 ms, sides: [replica 3, [replicas 0..2, clients]]}]
+      liveness: {core: replicas, after: 1 s, within: 2 s}
+    expect: {Participation: violated}
+
   # From here on the bug needs Byzantine nodes. The primary proposes two batches and commits to both; each side has a
   # vote from everybody.
   - name: skipVoteSignature
@@ -373,3 +384,4 @@ expect:
   ViewMonotone: [holds, vacuous]
   LagBound: [holds, vacuous]
   SummaryRate: [holds, vacuous]
+  Participation: [holds, vacuous]

@@ -100,7 +100,7 @@ struct LiarTests {
     switch setting.name {
     case "doublePrepare", "doubleCommit": (["equivocatePrePrepare"], 7, setting.fields)
     case "lieViewChange", "staleCheckpoint", "forgeNewView", "claimPrepared":
-      ([], 4, "pauses: [{node: replica 0, at: 700 ms, until: 4 s}]\n")
+      ([], 4, "pauses: [{node: replica 0, at: 530 ms, until: 4 s}]\n")
     default: ([], 4, setting.fields)
     }
   }

@@ -63,14 +63,14 @@ final class ProgressBoundTests {
 
   @Test("It is the sum of the waits, hops and writes that can come after each other")
   func sum() throws {
-    // A client's wait and a hop; three times both timers, a resend and two hops; six hops and the writes;
+    // A client's wait and a hop; three times 2 T_req, T_vc, a resend and two hops; six hops and the writes;
     // what a replica that lags asks for twice, in milliseconds.
-    let views = 3 * (1_200 + 1_200 + 1_000 + 100)
+    let views = 3 * (2_400 + 1_200 + 1_000 + 100)
     let transfer = 2 * 1_000 + 4 * 50 + 40
     #expect(
       try bound() == .milliseconds(UInt64(1_000 + 50 + views + 300 + 3 * 2 + 40 + transfer)))
     // Waits cannot have grown in a time in which none has run out; those for views go on doubling.
-    let waits = 2 * (301 + 602 + 1_200)
+    let waits = 3 * (301 + 602 + 1_200)
     let sooner = 201 + 50 + waits + 3 * (251 + 100) + 300 + 6 + 40 + 2 * 251 + 200 + 40
     #expect(try bound([("liveness.after", "1 ms")]) == .milliseconds(UInt64(sooner)))
   }
@@ -81,12 +81,12 @@ final class ProgressBoundTests {
     let (exit, output) = run("--seed", "1")
     #expect(exit == .met)
     #expect(output.contains("Derived from other fields\n"))
-    #expect(output.contains("  liveness.within  14.136 s\n"))
+    #expect(output.contains("  liveness.within  17.736 s\n"))
     let settings = Path.join(folder.path, "dead-primaries/repaired/default/1/run.txt")
     let text = String(decoding: try FileSystem.content(of: settings), as: UTF8.self)
-    #expect(text.contains("liveness.within = 14.136 s\n"))
+    #expect(text.contains("liveness.within = 17.736 s\n"))
     #expect(
-      run("--seed", "1", "--json").output.contains(#""computed":{"liveness.within":"14.136 s"}"#))
+      run("--seed", "1", "--json").output.contains(#""computed":{"liveness.within":"17.736 s"}"#))
     let given = run("--seed", "1", "--set", "liveness.within=9 s").output
     #expect(!given.contains("Derived from"))
     #expect(try bound([("liveness.within", "9 s")]) == .seconds(9))

@@ -31,7 +31,7 @@ struct ShrinkLiarTests {
 
   static let liars: [Subject] = [
     .allFaults(
-      "countEveryCommit", 133, "Agreement", steps: 40,
+      "countEveryCommit", 134, "Agreement", steps: 40,
       kept: ["behaviours: [equivocatePrePrepare, doubleCommit]"]),
     .allFaults(
       "believeOneWord", 1, "S2", steps: 20,

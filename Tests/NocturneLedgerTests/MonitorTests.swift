@@ -156,7 +156,8 @@ struct MonitorTests {
     let end = Moment(step: 0, microseconds: 0, node: 0)
     for property in Ledger.properties where property.published == nil {
       #expect(property.monitor().judge(end: end) == Judgement(.vacuous))
-      #expect(property.tla?.contains("!") == true)
+      // The specifications have no time, which Participation needs.
+      #expect(property.tla?.contains("!") ?? (property.name == "Participation"))
     }
   }
 
@@ -187,7 +188,7 @@ struct MonitorTests {
         .anchored(replica: 1, slot: 2, execution: .zero),
         .height(replica: 1, slot: 2, lag: 3),
         .delivered(client: 1, session: Name(known: "s"), sequence: 3, event: .zero),
-        .snapshot(replica: 1, slot: 2),
+        .snapshot(replica: 1, slot: 2), .voted(replica: 1, view: 2, slot: 3),
         .declined(.init(client: Self.key, lane: 1, number: 2, command: .zero)),
       ]
     for fact in facts { #expect(try LedgerFact(canonicalBytes: fact.canonicalBytes) == fact) }

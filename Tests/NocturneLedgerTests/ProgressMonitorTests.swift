@@ -96,7 +96,33 @@ struct ProgressMonitorTests {
       Ending(
         property: "ReceiptComplete", description: "of nobody", verdict: .vacuous,
         facts: [submitted(1), rejected(2)]),
-    ] + lags
+    ] + lags + [
+      absence("misses as many as it may", .holds, proposals: 4),
+      absence("misses one more", .violated),
+      absence("votes just in time", .holds, then: (250, .voted(replica: 2, view: 0, slot: 5))),
+      absence("votes too late", .violated, then: (251, .voted(replica: 2, view: 0, slot: 5))),
+      absence("asks for the next view", .holds, then: (210, .view(replica: 2, view: 1))),
+      absence("may still be catching up", .vacuous, at: 149),
+      absence("has a primary outside the core", .vacuous, view: 3),
+    ]
+
+  /// A primary proposes, and replica 1 votes each time. Replica 2 does not.
+  static func absence(
+    _ description: String, _ verdict: Verdict, proposals: UInt64 = 5, view: UInt32 = 0,
+    at time: UInt64 = 200,
+    then last: (at: UInt64, fact: LedgerFact)? = nil
+  ) -> Ending {
+    var facts = [height(0, 0), (10, MonitorTests.cluster(4, 1, 3))]
+    for slot in 1...proposals {
+      for replica in [UInt16(view), 1] {
+        facts.append((time, .voted(replica: replica, view: view, slot: slot)))
+      }
+    }
+    if let last { facts.append(last) }
+    return Ending(
+      property: "Participation", description: description, verdict: verdict, healed: (100, 50),
+      facts: facts)
+  }
 
   static let lags: [Ending] = [
     Ending(

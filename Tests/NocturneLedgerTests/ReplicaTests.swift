@@ -20,6 +20,10 @@ struct ReplicaTests {
   static let ledger = StoreID(1)
   static let armed = Effect<Ledger>.setTimer(.resend, after: .milliseconds(500))
 
+  static func voted(_ replica: UInt16) -> Effect<Ledger> {
+    .observe(.voted(replica: replica, view: 0, slot: 1), .latch)
+  }
+
   @Test("Alone, it goes from request to finality, one durable write after the other")
   func alone() throws {
     var table = try Self.table(1)
@@ -33,7 +37,7 @@ struct ReplicaTests {
       body: proposal.body, signature: proposal.signature, endorsements: [])
     #expect(
       table.effects(0, .stored(ticket))
-        == [.write(.prepared(prepared), to: Self.log, ticket: ticket)])
+        == [Self.voted(0), .write(.prepared(prepared), to: Self.log, ticket: ticket)])
     let decided = table.effects(0, .stored(ticket))
     let commit = table.ballot(proposal, Tag("c"), by: 0)
     guard decided.count == 3, case .write(.slot(let record), _, _) = decided[2],
@@ -101,7 +105,8 @@ struct ReplicaTests {
         == [Self.armed, .write(.accepted(proposal), to: Self.log, ticket: ticket)])
     #expect(table.effects(1, .received(.prePrepare(proposal), from: NodeID(0))) == [])
     let own = table.ballot(proposal, Tag("p"), by: 1)
-    #expect(table.effects(1, .stored(ticket)) == [.broadcast(.prepare(own), to: peers)])
+    #expect(
+      table.effects(1, .stored(ticket)) == [Self.voted(1), .broadcast(.prepare(own), to: peers)])
     // The proposal stands for the primary's PREPARE: with the own one and another there are three.
     let second = table.ballot(proposal, Tag("p"), by: 2)
     let prepared = PreparedCertificate(
@@ -318,6 +323,6 @@ struct ReplicaTests {
     let own = table.ballot(proposal, Tag("p"), by: 1)
     #expect(
       table.effects(1, .stored(Ticket(0)))
-        == [.broadcast(.prepare(own), to: [NodeID(0), NodeID(2), NodeID(3)])])
+        == [Self.voted(1), .broadcast(.prepare(own), to: [NodeID(0), NodeID(2), NodeID(3)])])
   }
 }

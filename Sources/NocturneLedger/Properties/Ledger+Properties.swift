@@ -14,7 +14,7 @@ extension Ledger {
     "S1", "S2", "S2f", "L2", "L2c", "Agreement", "Validity", "Integrity", "OutcomeUnique", "S3",
     "S4", "S5", "L1", "L1t", "ReceiptComplete", "QuorumIntersection", "Durability",
     "MonotoneFinality",
-    "ViewMonotone", "LagBound", "SummaryRate",
+    "ViewMonotone", "LagBound", "SummaryRate", "Participation",
     "S1_pub", "S4_pub", "S5_pub", "L1_pub_transient", "L1_pub_latched", "L2_pub",
   ].map(book.property)
 }

@@ -1,0 +1,74 @@
+import Cryptography
+import Determinism
+import Machine
+import Testing
+
+@testable import NocturneLedger
+
+/// The details behind the scenario `noc-keeping-up`.
+@Suite("Keeping up")
+struct KeepingUpTests {
+  @Test("With a full window every replica votes for every slot, and nobody fetches")
+  func fullWindow() throws {
+    var configuration = ViewChangeTests.configuration(replicas: 4, commands: 150, outstanding: 16)
+    configuration.parameters.window = 4
+    let run = try ClusterRun(configuration, delay: 1...20, ledger: 60)
+    try run.complete(150)
+    #expect(run.count("voted") == run.count("ordered"))
+    #expect(run.deliveries("FETCH") == 0)
+  }
+
+  @Test("A peer that floods the slots above the window displaces only its own messages")
+  func flood() throws {
+    var table = try Table(ViewChangeTests.configuration(replicas: 4, commands: 1))
+    for (peer, slot) in [(2, 17), (2, 17)] + (17..<300).map({ (3, $0) }) {
+      let anchor = Anchor(
+        body: .init(epoch: 0, slot: UInt64(slot), execution: .zero, replica: 0), signature: .zero)
+      _ = table.effects(1, .received(.anchor(anchor), from: NodeID(peer)))
+    }
+    guard case .replica(let replica) = table.nodes[1] else { preconditionFailure("no replica") }
+    #expect(replica.ahead.map(\.count) == [0, 0, 1, 128])
+  }
+
+  @Test("A new cluster without requests asks once, and is then quiet")
+  func idle() throws {
+    let run = try ClusterRun(NormalCaseTests.configuration(replicas: 4, commands: 0))
+    try run.finish()
+    #expect(run.deliveries("FETCH") == 12 && run.delivered.count == 24)
+  }
+
+  @Test("A client's request starts the timer, also if a peer's copy came first")
+  func relayedFirst() throws {
+    var table = try ReplicaTests.table(4)
+    let request = LedgerMessage.request(table.request(4))
+    #expect(table.effects(1, .received(request, from: NodeID(2))) == [])
+    let effects = table.effects(1, .received(request, from: NodeID(4)))
+    #expect(effects.contains(.setTimer(.request, after: .milliseconds(500))))
+  }
+
+  @Test("A replica that missed the NEWVIEW gets it while it fetches")
+  func missedNewView() throws {
+    let run = try ClusterRun(ViewChangeTests.configuration(replicas: 7, commands: 80))
+    run.crash(0, at: 0)
+    run.admits = { input, _, context in
+      guard case .received(.newView, _) = input else { return true }
+      return context.me != NodeID(6) || context.now > .seconds(1)
+    }
+    try run.complete(80, from: 1)
+    #expect(run.facts.contains { $0.fact == .voted(replica: 6, view: 1, slot: 40) })
+  }
+
+  @Test(
+    "Timeouts shrink after a period, to four times its longest wait",
+    arguments: [(0, 0), (125, 0), (126, 1), (900, 3)] as [(UInt64, UInt32)])
+  func shrinks(wait: UInt64, doublings: UInt32) {
+    var backoff = Backoff()
+    backoff.fail(views: 3, at: .zero)
+    for slot in 1...UInt64(16) {
+      #expect(backoff.doublings == 3)
+      let now = Ticks.seconds(slot)
+      backoff.succeed(armed: slot == 2 ? now - .milliseconds(wait) : nil, at: now, LedgerTiming())
+    }
+    #expect(backoff.doublings == doublings)
+  }
+}
