@@ -15,7 +15,7 @@ public enum LedgerFact: Labelled {
   case offered(request: UInt64)
   /// The client sent it for the first time.
   case admitted(request: UInt64)
-  /// The client signed the command of a request, or, `again`, found as it booted that it had: it may have told
+  /// The client signed the command of a request, or, `again`, found as it started that it had: it may have told
   /// before it went down.
   case submitted(request: UInt64, command: Digest, again: Bool = false)
   /// A replica did not take a request.
@@ -40,13 +40,13 @@ public enum LedgerFact: Labelled {
   case shown(Showing)
   /// A client accepted an outcome as final; `durable` correct replicas must have it by then.
   case shownFinal(Showing, durable: UInt16)
-  /// A subscriber took the next event of a session, or, `again`, found as it booted that it had: it may have
+  /// A subscriber took the next event of a session, or, `again`, found as it started that it had: it may have
   /// told before it went down.
   case delivered(
     client: UInt16, session: Name, sequence: UInt64, event: Digest, again: Bool = false)
   /// The sizes of the cluster, as a client has them.
   case cluster(replicas: UInt16, faults: UInt16, quorum: UInt16)
-  /// What the stores of a replica have given back as it booted again.
+  /// What the stores of a replica have given back as it restarted.
   case kept(Kept)
   /// A replica signed the summary of what it had rejected unjudged.
   case summarised(Summary)
@@ -64,7 +64,7 @@ public enum LedgerFact: Labelled {
   /// A replica sent its PREPARE, or as primary its PREPREPARE. Once for a view and a slot: resending does not count.
   case voted(replica: UInt16, view: UInt32, slot: UInt64)
 
-  /// The outcomes in the ledger of a replica that boots again.
+  /// The outcomes in the ledger of a replica that restarts.
   @Canonical
   public struct Kept: Hashable, CustomStringConvertible, Canonical {
     /// The replica.
@@ -96,7 +96,7 @@ public enum LedgerFact: Labelled {
     }
   }
 
-  /// An outcome in the ledger of a replica that boots again.
+  /// An outcome in the ledger of a replica that restarts.
   @Canonical
   public struct KeptOutcome: Hashable, Canonical {
     /// The slot.
@@ -163,7 +163,7 @@ public enum LedgerFact: Labelled {
     }
   }
 
-  /// The fact as a client tells it that boots, and that may have told it before.
+  /// The fact as a client tells it that starts, and that may have told it before.
   var again: LedgerFact {
     switch self {
     case .submitted(let request, let command, _):

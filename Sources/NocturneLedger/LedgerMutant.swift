@@ -83,7 +83,7 @@ public enum LedgerMutant: UInt8, CaseIterable, Canonical {
   /// Forgets the ledger below a checkpoint too.
   case forgetsLedger
 
-  // What only liars run into.
+  // What only Byzantine nodes run into.
   /// Counts PREPAREs and COMMITs whatever their signature.
   case skipVoteSignature
   /// Counts the COMMITs of a view for a digest whatever digest they name.

@@ -87,7 +87,7 @@ extension Replica {
     }
   }
 
-  /// Whether it proves slots by COMMITs alone, which only liars do, to a replica that holds the batches: it decides by these
+  /// Whether it proves slots by COMMITs alone, which only Byzantine nodes do, to a replica that holds the batches: it decides by these
   /// COMMITs as well, which are on their way to it too.
   private func provesKnown(_ transfer: SlotTransfer) -> Bool {
     transfer.anchors.isEmpty && transfer.stable == nil && transfer.headers.isEmpty
@@ -121,7 +121,7 @@ extension Replica {
     return Int(sender.index) < setup.replicas && isKnown ? .late : .due
   }
 
-  /// A primary says again what it has proposed once it has booted again. What comes before its view begins is kept for then,
+  /// A primary says again what it has proposed once it has restarted. What comes before its view begins is kept for then,
   /// and may as well come then.
   private func timeliness(of proposal: Proposal.Body) -> Timeliness {
     if proposal.view < view || proposal.slot <= lastExecuted { return .late }

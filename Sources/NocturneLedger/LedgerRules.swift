@@ -120,7 +120,7 @@ public struct LedgerRules: Hashable, Canonical {
   /// Whether the ledger keeps its slots for ever.
   var keepsLedger: Bool { mutant != .forgetsLedger }
 
-  // MARK: Where only liars are in the way
+  // MARK: Where only Byzantine nodes are in the way
 
   /// Whether replicas verify the signatures of PREPAREs and COMMITs.
   var checksVotes: Bool { mutant != .skipVoteSignature }

@@ -1,3 +1,4 @@
+import Determinism
 import Outcomes
 import Reporting
 import Testing
@@ -87,7 +88,7 @@ final class CampaignTests {
   func alone() throws {
     var report = RunReport(
       scenario: "two", reference: "two", scenarioDigest: "", variant: "repaired", crypto: "ideal",
-      seeds: .init(from: 1, to: 20, count: 10),
+      seeds: SeedRange(1, 20),
       cases: [("a", UInt64(20)), ("b", 10)].map { name, runs in
         var item = CaseReport(name: name, parameters: [])
         item.runs = runs

@@ -78,7 +78,7 @@ final class ProgressBoundTests {
   @Test(
     "It is told in the report, in the document and with the settings; a bound that is given wins")
   func told() throws {
-    let (exit, output) = run("--seed", "1")
+    let (exit, output) = run("--seed", "1", "--verbose")
     #expect(exit == .met)
     #expect(output.contains("Derived from other fields\n"))
     #expect(output.contains("  liveness.within  17.736 s\n"))
@@ -87,7 +87,7 @@ final class ProgressBoundTests {
     #expect(text.contains("liveness.within = 17.736 s\n"))
     #expect(
       run("--seed", "1", "--json").output.contains(#""computed":{"liveness.within":"17.736 s"}"#))
-    let given = run("--seed", "1", "--set", "liveness.within=9 s").output
+    let given = run("--seed", "1", "--set", "liveness.within=9 s", "--verbose").output
     #expect(!given.contains("Derived from"))
     #expect(try bound([("liveness.within", "9 s")]) == .seconds(9))
   }

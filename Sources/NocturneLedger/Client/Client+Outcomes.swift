@@ -115,7 +115,7 @@ extension Client {
   ) -> Bool {
     var (last, digest) = (header, execution)
     for next in proof.chain {
-      // A liar may well name the last slot that there is; it has no next.
+      // A Byzantine node may well name the last slot that there is; it has no next.
       guard last.slot < .max, next.slot == last.slot + 1,
         next.previous == digest || !setup.rules.checksChains
       else { return false }

@@ -25,7 +25,7 @@ public struct Client: Canonical {
   /// The most events of a session that wait for one before them.
   static let earlyLimit = 4_096
 
-  /// A client before it boots.
+  /// A client before it starts.
   init(setup: LedgerSetup, index: UInt16, workload: LedgerWorkload) {
     self.setup = setup
     self.index = index

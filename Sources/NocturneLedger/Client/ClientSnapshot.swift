@@ -34,7 +34,7 @@ public struct ClientSnapshot: Canonical {
   /// The number of the last event taken, by session.
   let cursors: OrderedMap<Name, UInt64>
   /// The facts that were to be told when the snapshot would be durable, the oldest first. The client may go
-  /// down between the two, so that they are told, perhaps again, when it boots.
+  /// down between the two, so that they are told, perhaps again, when it starts.
   var untold: [LedgerFact] = []
 
   /// What a client knows now.

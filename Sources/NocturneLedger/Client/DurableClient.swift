@@ -52,12 +52,12 @@ public struct DurableClient: Canonical {
   private(set) var client: Client
   /// The last snapshot, durable or on its way, without what it leaves to be told.
   private var kept: ClientSnapshot
-  /// The writes under way, oldest first, each with what waits for it.
+  /// The writes in flight, oldest first, each with what waits for it.
   private var outbox: [Unsaid] = []
   /// The last durable snapshot.
   private var durable: Ticket?
 
-  /// A client before it boots.
+  /// A client before it starts.
   init(_ client: Client) {
     self.client = client
     kept = ClientSnapshot(of: client)

@@ -31,7 +31,7 @@ struct OpenRequest: Canonical {
 struct ClientLane: Canonical {
   /// The number of the last command.
   var sequence: UInt64 = 0
-  /// The requests under way.
+  /// The requests in flight.
   var open: [OpenRequest] = []
 
   init() {}

@@ -2,7 +2,7 @@ import Cryptography
 public import Determinism
 import Machine
 
-/// The votes that a liar has lately given to single peers: what they say again, and what other liars
+/// The votes that a Byzantine node has lately given to single peers: what they say again, and what other Byzantine nodes
 /// answer, must not make it answer for ever.
 @Canonical
 public struct Answers: Hashable, Canonical {

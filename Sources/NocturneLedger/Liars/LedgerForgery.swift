@@ -71,9 +71,9 @@ public enum LedgerForgery: Forger {
   /// VIEWCHANGEs without a reason.
   @Canonical
   public struct ViewSpam: Hashable, Canonical {
-    /// How long the liar waits between two of them, at least.
+    /// How long the Byzantine node waits between two of them, at least.
     public var interval: Ticks
-    /// When the last one left, by the liar's clock.
+    /// When the last one left, by the Byzantine node's clock.
     var last: Ticks?
     /// The view of the last one.
     var view: UInt32 = 0

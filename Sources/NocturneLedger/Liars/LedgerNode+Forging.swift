@@ -43,7 +43,7 @@ extension LedgerNode: Forging {
   }
 
   /// The votes of another replica for what the message is about, and its word for an outcome; the
-  /// signatures are the liar's, which are not the other's.
+  /// signatures are the Byzantine node's, which are not the other's.
   public func counterfeits(of message: LedgerMessage, as other: NodeID) -> [LedgerMessage] {
     guard case .replica(let replica) = self, Int(other.index) < replica.setup.replicas else {
       return []

@@ -2,13 +2,13 @@ import Cryptography
 import Determinism
 public import Machine
 
-// What a liar makes of what others have signed.
+// What a Byzantine node makes of what others have signed.
 extension LedgerNode {
   /// Whether it is a replica.
   public var isScheming: Bool { if case .replica = self { true } else { false } }
 
-  /// Whether it is a vote that can make a certificate together with the liar's own; PREPAREs for view 0, where the second view
-  /// begins with them, and VIEWCHANGEs for that if the liar leads it.
+  /// Whether it is a vote that can make a certificate together with the Byzantine node's own; PREPAREs for view 0, where the second view
+  /// begins with them, and VIEWCHANGEs for that if the Byzantine node leads it.
   public func makesUse(of message: LedgerMessage) -> Bool {
     guard case .replica(let replica) = self else { return false }
     return switch message {
@@ -63,7 +63,7 @@ extension LedgerNode {
   }
 }
 
-/// A liar that listens. The replica inside takes no part in anything: its slots are where the votes stand that do not prove
+/// A Byzantine node that listens. The replica inside takes no part in anything: its slots are where the votes stand that do not prove
 /// anything yet, and then that they do.
 struct SchemingReplica {
   private(set) var replica: Replica
@@ -116,7 +116,7 @@ struct SchemingReplica {
     }
   }
 
-  /// The certificate of view 0 that the PREPAREs at a place make together with the liar's own, or with its proposal.
+  /// The certificate of view 0 that the PREPAREs at a place make together with the Byzantine node's own, or with its proposal.
   private func certificate(
     at place: Int, _ context: inout Context<Ledger>
   ) -> PreparedCertificate? {

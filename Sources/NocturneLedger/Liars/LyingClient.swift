@@ -6,14 +6,14 @@ import Machine
 extension LedgerForgery {
   /// Requests that prove no author.
   public struct RequestSpam: Hashable, Canonical {
-    /// How long the liar waits between two of them.
+    /// How long the Byzantine node waits between two of them.
     public var interval: Ticks
-    /// When those up to now had left, by the liar's clock.
+    /// When those up to now had left, by the Byzantine node's clock.
     var last = Ticks.zero
     /// How many have left.
     var count: UInt64 = 0
 
-    /// The most that leave in one step: a liar that has slept does not make up for all of it.
+    /// The most that leave in one step: a Byzantine node that has slept does not make up for all of it.
     static let most: UInt64 = 1_000
 
     /// One in every interval.
@@ -49,7 +49,7 @@ extension LedgerForgery {
   }
 }
 
-/// The client inside a liar, as the liar sees it.
+/// The client inside a Byzantine node, as the Byzantine node sees it.
 struct LyingClient {
   let client: Client
 

@@ -3,7 +3,7 @@ import Faults
 public import Machine
 
 extension LedgerForgery {
-  /// The batches for which a liar has claimed to be prepared; whoever asks for one gets it.
+  /// The batches for which a Byzantine node has claimed to be prepared; whoever asks for one gets it.
   @Canonical
   public struct Claims: Canonical {
     /// One a slot, ascending.
@@ -45,7 +45,7 @@ extension LyingReplica {
   // MARK: Claims
 
   /// Claims in VIEWCHANGEs to be prepared, in the view just before, for other batches than it is, with the
-  /// signatures of liars alone; and has these batches for those who ask.
+  /// signatures of Byzantine nodes alone; and has these batches for those who ask.
   func claimPrepared(
     _ deeds: inout Deeds<Ledger>, after input: Input<Ledger>,
     _ claims: inout LedgerForgery.Claims, _ context: inout Context<Ledger>

@@ -24,7 +24,7 @@ extension LyingReplica {
   ) -> [OutcomeReport] {
     let word = invented(from: report, at: report.header.slot, &context)
     var lies = [word, word]  // The same word twice is one word.
-    // As many signatures as the liars have together, all for the same header; and bad ones for the rest.
+    // As many signatures as the Byzantine nodes have together, all for the same header; and bad ones for the rest.
     let execution = word.header.digest(&context)
     let own = colludingReplicas.map { endorsement(of: word.header, execution, by: $0, &context) }
     let all = setup.everyone.map { other in
@@ -55,7 +55,7 @@ extension LyingReplica {
     return lies
   }
 
-  /// A report that holds together, under a header that the liar has made up and vouches for. It depends
+  /// A report that holds together, under a header that the Byzantine node has made up and vouches for. It depends
   /// on the true one alone, so that colluders tell the same.
   private func invented(
     from report: OutcomeReport, at slot: UInt64, _ context: inout Context<Ledger>
@@ -65,7 +65,7 @@ extension LyingReplica {
     return self.report(falsehood(about: report, index: 0, slot: slot), header, &context)
   }
 
-  /// A report that holds together, of an outcome that is the only one of its slot, under a header that the liar has made up
+  /// A report that holds together, of an outcome that is the only one of its slot, under a header that the Byzantine node has made up
   /// and vouches for.
   func report(
     _ outcome: Outcome, _ header: ExecutionHeader, _ context: inout Context<Ledger>
@@ -79,7 +79,7 @@ extension LyingReplica {
       backing: .anchor(endorsement(of: header, &context)))
   }
 
-  /// The liar's own word for a header.
+  /// The Byzantine node's own word for a header.
   func endorsement(of header: ExecutionHeader, _ context: inout Context<Ledger>) -> Endorsement {
     let own = NodeID(Int(replica.index))
     return endorsement(of: header, header.digest(&context), by: own, &context)
@@ -176,7 +176,7 @@ extension LyingReplica {
     return SlotRecord(batch: batch, certificate: certificate, outcomes: outcomes)
   }
 
-  /// A record under the COMMITs that the liars can sign; bad ones make up for the others' if it is padded.
+  /// A record under the COMMITs that the Byzantine nodes can sign; bad ones make up for the others' if it is padded.
   private func recertified(
     _ record: SlotRecord, _ isPadded: Bool, _ context: inout Context<Ledger>
   ) -> SlotRecord {

@@ -19,7 +19,7 @@ extension LyingReplica {
     return lie
   }
 
-  /// A state of a checkpoint that nobody has reached, made of one that the liar keeps.
+  /// A state of a checkpoint that nobody has reached, made of one that the Byzantine node keeps.
   func invented(after slot: UInt64, _ context: inout Context<Ledger>) -> Snapshot? {
     guard let known = replica.kept.first(where: { $0.header.slot == slot }) else { return nil }
     let proof = CheckpointProof(
@@ -32,7 +32,7 @@ extension LyingReplica {
     return certified(lie, &context)
   }
 
-  /// A state under a header that fits it, and a proof with the signatures of liars alone.
+  /// A state under a header that fits it, and a proof with the signatures of Byzantine nodes alone.
   func certified(_ snapshot: Snapshot, _ context: inout Context<Ledger>) -> Snapshot {
     var lie = snapshot
     lie.header.state = lie.state.digest(setup: setup, crypto: &context)

@@ -29,7 +29,7 @@ extension LyingReplica {
       body: lie, signature: context.sign(lie, .viewChange, as: NodeID(Int(lie.replica))))
   }
 
-  /// A NEWVIEW with a quorum's VIEWCHANGEs that know the least: those of the liars, who hide all, and of
+  /// A NEWVIEW with a quorum's VIEWCHANGEs that know the least: those of the Byzantine nodes, who hide all, and of
   /// the others who have prepared the fewest slots.
   private func ignorant(_ begin: NewView, _ context: inout Context<Ledger>) -> NewView {
     var lie = begin.body

@@ -3,10 +3,10 @@ import Determinism
 import Faults
 import Machine
 
-/// The replica inside a liar, as the liar sees it.
+/// The replica inside a Byzantine node, as the Byzantine node sees it.
 struct LyingReplica {
   let replica: Replica
-  /// The liars in whose names it can sign, and itself.
+  /// The Byzantine nodes in whose names it can sign, and itself.
   let colluders: NodeSet
 
   init(_ replica: Replica, _ colluders: NodeSet) {
@@ -45,7 +45,7 @@ struct LyingReplica {
     return Proposal(body: body, signature: context.sign(body, .prePrepare), batch: batch)
   }
 
-  /// The liar's own proposal for its own view, if that is what leaves.
+  /// The Byzantine node's own proposal for its own view, if that is what leaves.
   private func ownProposal(_ departure: Departure<Ledger>) -> Proposal? {
     guard case .prePrepare(let proposal) = departure.message, isPrimary(of: proposal.body.view),
       !proposal.batch.commands.isEmpty

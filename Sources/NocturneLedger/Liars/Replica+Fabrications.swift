@@ -2,7 +2,7 @@ import Cryptography
 import Determinism
 import Machine
 
-// What nobody has signed who would have to. Whoever looks at signatures takes no notice of it.
+// What nobody has signed who would have to. Whoever looks at signatures ignores it.
 extension Replica {
   func fabrications(
     of requests: [SignedCommand], _ context: inout Context<Ledger>

@@ -21,7 +21,7 @@ public struct ViewChangeBody: Hashable, Canonical {
   /// The slot of the stable checkpoint; 0 before the first.
   public var stableSlot: UInt64 { checkpoint?.slot ?? 0 }
 
-  /// Describes a change of view.
+  /// Describes a view change.
   public init(
     epoch: UInt32, newView: UInt32, checkpoint: CheckpointProof?, prepared: [PreparedCertificate],
     replica: UInt16

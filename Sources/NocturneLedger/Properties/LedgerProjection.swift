@@ -15,7 +15,7 @@ public struct LedgerProjection: FactProjection {
   /// The numbers that a run sets, by number.
   private enum Number: Int { case within, replicas, quorum, lag }
 
-  /// The propositions; the bound of progress after a core has healed, the sizes of the cluster, and how many slots a
+  /// The propositions; the bound of progress after a core has stabilised, the sizes of the cluster, and how many slots a
   /// replica may lag behind.
   public static let schema = FactSchema(
     [
@@ -180,7 +180,7 @@ public struct LedgerProjection: FactProjection {
   /// What it keeps of the run.
   public var memory: MonitorMemory { MonitorMemory(window: outcomes.bytes) }
 
-  /// Sets the bound, and tells that a core has healed.
+  /// Sets the bound, and tells that a core has stabilised.
   public mutating func healed(
     core: NodeSet, within bound: UInt64, at moment: Moment, _ base: inout FactBase
   ) {

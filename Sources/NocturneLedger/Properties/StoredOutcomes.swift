@@ -22,7 +22,7 @@ struct StoredOutcomes: Sendable {
     /// The correct replicas with which it is durable.
     var replicas = NodeSet()
     let slot: UInt64
-    /// Its command; nil as long as only a boot has told of it.
+    /// Its command; nil as long as only a start has told of it.
     var command: Digest?
     /// Whether a client took it as final.
     var isShown = false

@@ -1,7 +1,7 @@
 import Determinism
 
 /// Tells apart what a client has submitted for the first time from what it tells again: a client submits its
-/// requests in the order of their numbers, and one that boots tells what its log holds, which it may have told
+/// requests in the order of their numbers, and one that starts tells what its log holds, which it may have told
 /// before it went down.
 struct Submissions: Sendable {
   /// The greatest number of a request that was submitted, by client.

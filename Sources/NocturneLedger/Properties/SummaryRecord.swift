@@ -38,7 +38,7 @@ struct SummaryRecord: Sendable {
     }
   }
 
-  /// A replica boots.
+  /// A replica starts.
   mutating func boot(_ kept: LedgerFact.Kept) {
     standings[place(of: kept.replica)] = Standing(interval: kept.interval)
   }

@@ -1,7 +1,7 @@
 import Determinism
 import Machine
 
-/// A write that is under way, and what waits for it.
+/// A write that is in flight, and what waits for it.
 struct PendingWrite: Hashable, Canonical {
   /// What becomes possible once the write is durable.
   enum Purpose: UInt8, Canonical {

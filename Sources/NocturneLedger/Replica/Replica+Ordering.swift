@@ -54,7 +54,7 @@ extension Replica {
       guard accepts(body.batch, besides: slots[place]),
         let hashes = proposal.batch.orderedHashes(&context)
       else { return }
-      // Each is accepted once, so that a liar cannot keep it going to and fro.
+      // Each is accepted once, so that a Byzantine node cannot keep it going to and fro.
       if let known = slots[place].proposal.flatMap({ slots[place].batch(of: $0.body.batch) }) {
         slots[place].batches.append(known)
       }

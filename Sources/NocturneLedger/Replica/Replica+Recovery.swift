@@ -1,7 +1,7 @@
 import Determinism
 import Machine
 
-/// P16: a replica boots, for the first time or after a crash.
+/// P16: a replica starts, for the first time or after a crash.
 extension Replica {
   /// Takes up what the stores kept, so that no vote ever contradicts an earlier one.
   mutating func recover(

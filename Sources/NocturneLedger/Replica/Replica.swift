@@ -14,7 +14,7 @@ public struct Replica: Canonical {
 
   // Ordering.
   var views: ViewState
-  /// The stable checkpoint, the low mark of the window. After a change of view it may be ahead of what
+  /// The stable checkpoint, the low mark of the window. After a view change it may be ahead of what
   /// the replica has executed.
   var stable: UInt64 = 0
   var stableProof: CheckpointProof?
@@ -78,7 +78,7 @@ public struct Replica: Canonical {
   var addresses = OrderedMap<PublicKey, NodeID>()
   var rejections = Rejections()
 
-  /// A replica at its first boot.
+  /// A replica at its first start.
   init(setup: LedgerSetup, index: UInt16, state: LedgerState) {
     self.setup = setup
     self.index = index
