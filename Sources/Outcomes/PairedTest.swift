@@ -29,7 +29,7 @@ public struct PairedTest: Sendable {
     self.ratio = ratio { $0 }
     interval = ratios[50]...ratios[1_949]
 
-    let differences = pairs.map { Int128($0.0) - Int128($0.1) }
+    let differences = pairs.map { Int128($0) - Int128($1) }
     let observed = abs(differences.reduce(0, +))
     let patterns = 1 << min(pairs.count, 14)
     let extreme = (0..<patterns).count { pattern in

@@ -76,6 +76,8 @@ public struct Simulator<N: Node>: ~Copyable {
   var unfeltCuts: [Int] = []
   /// The twinned nodes, by position in the plan, whose second copies have talked with another node.
   var feltTwins: [Bool]
+  /// The types of messages that show no values in traces.
+  var plainLabels: [UInt8] = []
   var isFinished = false
   /// The limit that was reached, unless it is that on events.
   @usableFromInline

@@ -11,7 +11,6 @@ import Testing
 
 /// The event ledger, explored with what it can say of its nodes.
 enum LedgerPipeline {
-  /// What is explored.
   struct Case: Sendable, CustomStringConvertible {
     var replicas = 2
     var clients = 1

@@ -99,10 +99,10 @@ final class CampaignTests {
     #expect(text.contains("1 to 20, 10 to 20 runs of each case\n"))
     #expect(text.contains("Limits: 10 to 20 seeds of each case are samples;"))
     let whole = ScenarioRun.alone(report, 0, of: 20)
-    #expect(whole.seeds.count == 20 && !whole.hasFailedFast && whole.outcome == .met)
+    #expect(whole.runs == 20 && !whole.hasFailedFast && whole.outcome == .met)
     #expect(TextReport(whole).text.contains("1 to 20, 20 runs\n"))
     let part = ScenarioRun.alone(report, 1, of: 20)
-    #expect(part.seeds.count == 10 && part.hasFailedFast)
+    #expect(part.runs == 10 && part.hasFailedFast)
     report.isCut = true
     #expect(ScenarioRun.alone(report, 0, of: 20).outcome == .met, "it had ended before")
     #expect(ScenarioRun.alone(report, 1, of: 20).outcome == .inconclusive)
@@ -117,7 +117,7 @@ final class CampaignTests {
         alone.split(separator: "\"each\":[").last?.split(separator: "]").first)
       #expect(campaign.contains(part))
     }
-    let text = run("--seed", "2").output
+    let text = run("--seed", "2", "--verbose").output
     #expect(text.contains("Drawn from the seed"))
     let console = CapturedConsole()
     _ = Command.main(["replay", file, "--seed", "2"], console: console)
@@ -143,16 +143,17 @@ final class CampaignTests {
   func canary() throws {
     let canary = "canary: {set: {mutant: skipWAL}, seeds: 1..30, breaks: Agreement}\n"
     try AtomicFile.write(Self.scenario + "\n" + canary, to: file)
-    let caught = run("--seeds", "1..3")
+    let caught = run("--seeds", "1..3", "--verbose")
     #expect(caught.exit == .met)
     #expect(caught.output.contains("Canary caught: mutant=skipWAL fails by Agreement with seed "))
     #expect(!run("--seed", "1").output.contains("anary"), "one seed is no campaign")
     // The same canary, of a property that the mutant does not break.
     try AtomicFile.write(
       Self.scenario + "\n" + canary.replacing("Agreement", with: "L2"), to: file)
-    let missed = run("--seeds", "1..3")
+    let missed = run("--seeds", "1..3", "--verbose")
     #expect(missed.exit == .unmet)
     #expect(missed.output.contains("CANARY NOT CAUGHT: mutant=skipWAL"))
+    #expect(run("--seeds", "1..3").output.contains("The canary mutant=skipWAL should fail"))
     let document = run("--seeds", "1..3", "--json").output
     #expect(document.contains("\"canaries\":[{\"case\":\"default\",\"set\":\"mutant=skipWAL\","))
     #expect(document.contains("\"caught\":false,\"seed\":null"))

@@ -29,7 +29,8 @@ struct OwnFormulaTests {
     try AtomicFile.write(scenario, to: file)
     let console = CapturedConsole()
     let exit = Command.main(
-      ["run", file, "--out", Path.join(folder.path, "results")] + words, console: console)
+      ["run", file, "--verbose", "--out", Path.join(folder.path, "results")] + words,
+      console: console)
     return (exit, console.output, console.errors)
   }
 

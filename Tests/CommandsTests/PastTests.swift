@@ -7,7 +7,7 @@ struct PastTests {
   private func output(_ words: [String]) throws -> String {
     let folder = try TemporaryFolder()
     let console = CapturedConsole()
-    let out = words[0] == "run" ? ["--out", folder.path] : []
+    let out = words[0] == "run" ? ["--verbose", "--out", folder.path] : []
     _ = Command.main(words + out, console: console)
     #expect(console.errors == "")
     return console.output
@@ -35,7 +35,9 @@ struct PastTests {
     #expect(here.first?.contains("replica 1: COMMIT") == true)
     #expect(
       here.last?.contains("replica 3: COMMIT view 0 slot 1 from replica 0′, Byzantine") == true)
-    #expect(lines.contains { $0.contains("replica 1: PREPREPARE") && $0.contains("replica 0, a") })
+    #expect(
+      lines.contains { $0.contains("replica 1: PREPREPARE") && $0.contains("replica 0, Byzantine") }
+    )
     #expect(lines.contains { $0.contains("slots.1.stage: accepted → voted") })
     #expect(
       lines.allSatisfy { $0.count <= 100 || $0.hasPrefix("digest") || $0.hasPrefix("replay") })

@@ -43,14 +43,14 @@ struct ReportTests {
     let scenario = """
       clients: {lanes: 64, load: {rate: 1/s, commands: 3}}
       links: {default: {delay: 1 ms}}
-      pauses: [{node: replicas, at: 900 ms, until: 1300 ms}]
+      pauses: [{node: replicas, at: 900 ms, until: 1200 ms}]
       """
     let json = try TemporaryFolder().run(scenario, "--json").output
     // Three writes to the log and three hops decide; the ledger's write and two more hops make it final.
     let expected: [(String, UInt64)] = [
       ("latencyUs/consensus/max", 9_000), ("latencyUs/final/min", 112_000),
-      ("latencyUs/final/max", 411_000),
-      ("faultWindows/0/recoveryUs", 111_000), ("phasesUs/0/value", 302_000),
+      ("latencyUs/final/max", 311_000),
+      ("faultWindows/0/recoveryUs", 111_000), ("phasesUs/0/value", 202_000),
       ("phasesUs/4/value", 300_000),
     ]
     for (path, number) in expected {

@@ -49,7 +49,7 @@ struct ScreenTests {
     ("\(few)crashes: [{node: replica 3, at: 1 ms}]", "by crash"),
     ("\(few)crashes: [{node: replica 3, at: 500 ms}]", "2 (replica 2), 1 (replica 3)"),
     (
-      "clients: {load: {rate: 1000/s, commands: 20}}\nparameters: {perLane: 8}\nlinks: {default: {delay: {uniform: [1 ms, 50 ms]}}}",
+      "clients: {load: {rate: 1000/s, commands: 20}}\nparameters: {perLane: 4}\nlinks: {default: {delay: {uniform: [1 ms, 50 ms]}}}",
       "OUT_OF_ORDER"
     ),
   ]

@@ -137,7 +137,7 @@ struct CanonicalTests {
       try NodeSet(canonicalBytes: list([1, 3, 3]))
     }
     #expect(throws: CanonicalError.notCanonical("node positions out of order", at: 4)) {
-      try NodeSet(canonicalBytes: [0, 0, 0, 1, 1, 0])
+      try NodeSet(canonicalBytes: [0, 0, 0, 1, 64, 0])
     }
     #expect(throws: Never.self) { try NodeSet(canonicalBytes: list([0, 1, 255])) }
   }

@@ -45,7 +45,8 @@ struct FileTests {
     #expect(folder.path == "noc-write-pbft-sweep/repaired/d_r=1.000%20ms/1-200")
     #expect(
       folder.files.map(\.name) == [
-        "run.txt", "result.json", "report.txt", "figures.csv", "trace.txt", "trace.jsonl",
+        "run.txt", "result.json", "report.txt", "figures.csv", "record.bin", "trace.txt",
+        "trace.jsonl",
       ])
     let result = String(decoding: folder.files[1].bytes, as: UTF8.self)
     let json = try #require(JSONValue(result))
@@ -59,7 +60,7 @@ struct FileTests {
     named.cases[0].name = "default"
     let same = ResultFolder(named, case: 0, exit: 0, settings: Self.settings)
     #expect(same.path == happy.path)
-    #expect(happy.files.count == 4)
+    #expect(happy.files.count == 5)
     // What the command line changes is another result.
     let changed = ["crypto=full", "mutant=skipWAL"]
     let mutant = ResultFolder(named, case: 0, exit: 0, changes: changed, settings: Self.settings)

@@ -55,7 +55,7 @@ struct FixtureTests {
       path: "Sources/Machine/A.swift",
       text: "public final class Faults {}\nstruct Traces {}\npublic struct Fault {}")
     let violations = PackageRules.names(
-      targets: ["Faults", "Outcomes", "traces", "Machine"], files: [file])
+      targets: ["Faults", "Traces", "traces", "Machine"], files: [file])
     #expect(violations.map(\.path) == ["Package.swift", "Sources/Machine/A.swift"])
     #expect(violations.map(\.line) == [1, 1])
   }

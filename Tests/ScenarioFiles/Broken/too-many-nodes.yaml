@@ -1,4 +1,4 @@
 name: broken
 system: ledger
 n: 250
-clients: {count: 10}
+clients: {count: 16200}
