@@ -54,6 +54,10 @@ public struct CaseFold: Sendable {
     }
     let isVacuous = unmet.allSatisfy { property in
       let verdicts = expectations.property(property.name).verdicts
+      // A sweep that is to find a violation need not find it in every seed.
+      if verdicts.contains(.violated), VerdictExpectation.unsaid.isMet(by: property.judgement) {
+        return true
+      }
       return property.judgement.verdict == .vacuous
         && (verdicts.contains(.holds) || verdicts.contains(.presumablyHolds))
     }

@@ -11,7 +11,7 @@ public struct CaseSum: Canonical {
   var measured = Measurements()
   var tallies: [PropertyTally] = []
   var seeds: [SeedSummary] = []
-  /// The seeds that miss an expectation only because a property was not exercised.
+  /// The seeds that miss an expectation only because a property was not exercised, or an expected violation did not occur.
   var vacuous: [UInt64] = []
   /// What clients waited for, by the last digit of the seed.
   var sections = [Histogram](repeating: Histogram(digits: .five), count: 10)

@@ -42,6 +42,7 @@ public struct SeedSummary: Canonical {
       return
     }
     sample = SeedSample(seed: seed, p50: latency.value(at: .p50), p99: latency.value(at: .p99))
+    sample?.offeredMilli = record.load.offered * 1_000 / max(record.load.completed, 1)
   }
 }
 
@@ -54,6 +55,9 @@ public struct SeedSample: Canonical {
   public var p50: UInt64?
   /// The 99th percentile.
   public var p99: UInt64?
+
+  /// Requests offered for each thousand that completed.
+  public var offeredMilli: UInt64? = 1_000
 
   /// The latencies of a seed.
   public init(seed: UInt64, p50: UInt64?, p99: UInt64?) {

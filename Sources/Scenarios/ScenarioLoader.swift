@@ -39,7 +39,9 @@ struct ScenarioLoader {
       ])
       return result([])
     }
-    let values = read(overrides, for: &tree).filter { $0.key != "regions.table" }
+    let values = read(overrides, for: &tree).filter {
+      $0.key != "regions.table" && ($0.key != "regions" || $0.value["table"] == nil)
+    }
     guard includeTable(in: &tree) else { return result([]) }
     canonicalText = tree.flowText
     let reading = Reading(tree, texts: texts, systems: systems)

@@ -72,7 +72,7 @@ extension Simulator {
 
   /// Runs to the end, by the plan's schedule if it has one, and says what the run was.
   ///
-  /// - Throws: ``ScheduleError`` for a schedule that cannot be followed.
+  /// - Throws: `ScheduleError` for a schedule that cannot be followed.
   public mutating func record() throws(ScheduleError) -> RunRecord {
     if let schedule = plan.schedule {
       return finish(try run(schedule))

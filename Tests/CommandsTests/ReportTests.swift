@@ -102,6 +102,30 @@ struct ReportTests {
     }
   }
 
+  @Test("Lost requests count as slower, and no run hides another")
+  func hidden() throws {
+    let folder = try TemporaryFolder()
+    let (good, bad) = (folder.path + "/good", folder.path + "/bad")
+    let few = "clients: {load: {commands: 4}}\nduration: 5 s\nseeds: 1..8\n"
+    _ = try folder.run(few, "--out", good)
+    _ = try folder.run(few + "crashes: [{node: replicas, at: 500 ms}]", "--out", bad)
+    #expect(nocturne(["report", bad, "--compare", good]).exit == .unmet)
+    #expect(nocturne(["report", good, bad, "--format", "junit"]).output.contains("<failure"))
+    _ = try folder.run(few, "--set", "n=7", "--out", good)
+    #expect(nocturne(["report", good, "--compare", bad]).errors.contains("2 different runs"))
+  }
+
+  @Test("Seeds without the violation that a sweep is to find are no failures")
+  func expectedViolation() throws {
+    let folder = try TemporaryFolder()
+    let root = folder.path
+    #expect(
+      nocturne(["run", "signed-vote", "--case", "broken", "--fail-fast", "1", "--out", root]).exit
+        == .met)
+    #expect(try FileSystem.names(in: root + "/signed-vote/repaired/broken") == ["1-200"])
+    #expect(nocturne(["replay", root + "/signed-vote/repaired/broken/1-200"]).exit == .met)
+  }
+
   @Test("A changed result is refused, and somebody's file is not replaced")
   func refusals() throws {
     let folder = try TemporaryFolder()

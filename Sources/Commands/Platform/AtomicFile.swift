@@ -81,11 +81,15 @@ public enum AtomicFile {
 
   /// Tries whether files can be made in a folder, which may not exist yet; leaves nothing behind.
   public static func check(folder: String) throws(FileError) {
-    let made = try FileSystem.makeFolders(folder)
+    // Other processes may be about to use the same new folder, so it is not made and removed again.
+    var place = folder
+    while !place.isEmpty, FileSystem.kind(of: place) == nil { place = Path.parent(of: place) }
+    let isFolder = place.isEmpty || FileSystem.kind(of: place) == .folder
+    let made = isFolder ? [] : try FileSystem.makeFolders(folder)
     var temporary: UnfinishedFile?
     defer { undo(temporary, made) }
     do throws(FileError) {
-      temporary = try UnfinishedFile(for: Path.join(folder, "check"), isFolder: false)
+      temporary = try UnfinishedFile(for: Path.join(place, "check"), isFolder: false)
     } catch {
       throw FileError("write", folder, reason: error.reason)
     }

@@ -150,6 +150,8 @@ struct ScenarioRun {
 
   /// Writes the folders of results.
   func writeFolders(_ report: RunReport) throws(RunFailure) {
+    // A page of the results that are replaced now would be stale.
+    if input.cases.count > 1, !OwnFile.isForeign(pagePath) { try? FileSystem.remove(pagePath) }
     for index in report.cases.indices {
       try writeFolder(index, of: report)
       if seeds.count == 1 { continue }
@@ -185,14 +187,19 @@ struct ScenarioRun {
     if input.cases.count == 1 {
       return Path.join(
         path(of: input.cases[0])
-          + (Self.alone(report, 0, of: UInt64(seeds.count)).isCut ? ".interrupted" : ""),
+          + ResultFolder.suffix(of: Self.alone(report, 0, of: UInt64(seeds.count))),
         "report.html")
     }
-    let path = Path.join(folder, FileName.of(report.scenario) + "/report.html")
+    let path = pagePath
     do throws(FileError) { try OwnFile.replace(page: page(report).html, at: path) } catch {
       throw .file(error)
     }
     return path
+  }
+
+  private var pagePath: String {
+    let name = FileName.of((["report"] + input.changes).joined(separator: ","))
+    return Path.join(folder, "\(FileName.of(input.cases[0].scenario.name))/\(name).html")
   }
 
   private func path(of one: ScenarioCase) -> String {

@@ -18,6 +18,8 @@ struct StandingResult {
     for name in ResultFolder.otherFiles where names.contains(name) {
       let path = Path.join(folder, name)
       guard FileSystem.kind(of: path) == .file else { continue }
+      // A page that `report` has put here has a seal of its own.
+      if name == "report.html", !OwnFile.isForeign(path) { continue }
       others.append(.init(name, try FileSystem.content(of: path)))
     }
     let command = Path.join(folder, ResultFolder.commandFile)
@@ -27,7 +29,8 @@ struct StandingResult {
 
   /// The folders of results at or below a path, in order.
   static func all(below path: String, depth: Int = 6) -> [String] {
-    if FileSystem.kind(of: Path.join(path, ResultFolder.commandFile)) == .file { return [path] }
+    func has(_ name: String) -> Bool { FileSystem.kind(of: Path.join(path, name)) == .file }
+    if has(ResultFolder.commandFile), ResultFolder.otherFiles.contains(where: has) { return [path] }
     guard depth > 0, FileSystem.kind(of: path) == .folder else { return [] }
     // Folders that are being written are hidden.
     let names = ((try? FileSystem.names(in: path)) ?? []).filter { !$0.hasPrefix(".") }

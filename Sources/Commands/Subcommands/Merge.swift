@@ -50,7 +50,8 @@ extension Shard {
       else {
         throw .record(
           folder, "this shard is of another sweep than '\(first)'",
-          hint: "name the folders of one sweep only")
+          hint: "all shards need one command and one scenario file; this one ran: "
+            + ShellWord.line(shard.command))
       }
       guard seen.insert(shard.number).inserted else { continue }
       for (index, sum) in zip(whole.sums.indices, shard.sums) { whole.sums[index].merge(sum) }

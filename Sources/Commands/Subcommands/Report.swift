@@ -8,16 +8,16 @@ extension Subcommand {
   static let report = Subcommand(
     summary: "Make a page of results, export their numbers, or compare them with others",
     details: """
-      RESULT is a folder that 'run' wrote, or one above it such as results/<scenario>; if that holds several runs of a \
-      scenario, the largest is taken. The page goes to report.html unless --out says otherwise; other forms are printed. \
+      RESULT is a folder that 'run' wrote, or one above it such as results/<scenario> if that holds one run of each \
+      scenario. The page goes to report.html unless --out says otherwise; other forms are printed. \
       With --compare the exit code is 1 if RESULT is slower than the baseline, and 2 if there are too few seeds to tell.
       """,
     operands: Operands("RESULT…", count: 1...Operands.many)
   ) { arguments, console, systems in
     do throws(RunFailure) {
-      let results = try StoredResults(arguments.operands, console)
+      let results = try StoredResults(arguments.operands)
       if let baseline = arguments.text(.compare) {
-        return try results.compare(with: StoredResults([baseline], console), arguments, console)
+        return try results.compare(with: StoredResults([baseline]), arguments, console)
       }
       try results.write(arguments, console, systems)
       return .met
@@ -33,7 +33,7 @@ private struct StoredResults {
   private var runs: [(report: RunReport, folder: String)] = []
   private let name: String
 
-  init(_ roots: [String], _ console: any Console) throws(RunFailure) {
+  init(_ roots: [String]) throws(RunFailure) {
     name = roots.joined(separator: " ")
     for root in roots {
       var found: [(report: RunReport, folder: String)] = []
@@ -46,19 +46,23 @@ private struct StoredResults {
           root, "there is no result of 'run' here",
           hint: "name a folder such as results/<scenario>; 'check' writes its report.html itself")
       }
-      func size(_ report: RunReport) -> (UInt64, Int) {
-        (report.cases.map(\.runs).reduce(0, +), -report.settings.count)
+      // Single seeds of a sweep, such as the failing ones that it keeps, are no runs of their own.
+      let whole = found.filter { part, _ in
+        !found.contains { other, _ in
+          other.scenarioDigest == part.scenarioDigest && other.seeds.count > part.seeds.count
+            && other.seeds.first <= part.seeds.first && part.seeds.last <= other.seeds.last
+            && other.cases.count >= part.cases.count
+        }
       }
-      for scenario in Set(found.map(\.report.scenario)).sorted() {
-        let own = found.filter { $0.report.scenario == scenario }.sorted {
-          size($0.report) > size($1.report)
+      for run in whole {
+        let rivals = whole.filter { $0.report.scenario == run.report.scenario }.map(\.folder)
+        if rivals.count > 1 {
+          throw .record(
+            root, "there are \(rivals.count) different runs of '\(run.report.scenario)' here",
+            hint: "name the folders of one; they begin with "
+              + rivals.prefix(4).joined(separator: " and "))
         }
-        if own.count > 1 {
-          console.writeErrorLine(
-            "note: of \(own.count) runs of \(scenario), the one that wrote \(own[0].folder) is taken"
-          )
-        }
-        Self.add(own[0], to: &runs)
+        Self.add(run, to: &runs)
       }
     }
   }
@@ -70,7 +74,14 @@ private struct StoredResults {
     func key(_ report: RunReport) -> (String, SeedRange, String, Bool) {
       (report.scenarioDigest, report.seeds, report.crypto, report.isCut)
     }
-    guard let index = runs.firstIndex(where: { key($0.report) == key(new.report) }) else {
+    // Two builds give different results for the same key.
+    func isSameRun(_ known: RunReport) -> Bool {
+      key(known) == key(new.report)
+        && !known.cases.contains { one in
+          new.report.cases.contains { $0.name == one.name && $0.digest != one.digest }
+        }
+    }
+    guard let index = runs.firstIndex(where: { isSameRun($0.report) }) else {
       return runs.append(new)
     }
     runs[index].report.append(new.report)
@@ -83,9 +94,9 @@ private struct StoredResults {
     var whole = runs[0].report
     (whole.cases, whole.canaries, whole.settings, whole.about) = ([], [], [], "")
     whole.scenario = Set(runs.map(\.report.scenario)).sorted().joined(separator: ", ")
-    for var run in runs.map(\.report) {
+    for (var run, folder) in runs {
       let label =
-        ([run.scenario] + run.settings + ["seeds \(run.seeds)"]).joined(separator: " ") + ": "
+        (runs.count { $0.report.scenario == run.scenario } > 1 ? folder : run.scenario) + ": "
       for index in run.cases.indices { run.cases[index].name = label + run.cases[index].name }
       for index in run.canaries.indices {
         run.canaries[index].caseName = label + run.canaries[index].caseName
@@ -98,10 +109,12 @@ private struct StoredResults {
   func write(_ arguments: ParsedArguments, _ console: any Console, _ systems: [SystemEntry])
     throws(RunFailure)
   {
+    let suffix = arguments.text(.out)?.split(separator: ".").last.map(String.init)
+    let implied = suffix.map { ["md": "markdown", "xml": "junit"][$0] ?? $0 }
     let text =
       arguments.has(.json)
       ? RunDocument([report], exit: 0).json(command: "report") + "\n"
-      : arguments.text(.format).flatMap(Export.init)?.text(report)
+      : (arguments.text(.format) ?? implied).flatMap(Export.init)?.text(report)
     if let text, !arguments.has(.out) { return console.write(text) }
     let path = arguments.text(.out) ?? "report.html"
     do throws(FileError) {
@@ -114,7 +127,7 @@ private struct StoredResults {
     } catch {
       throw .file(error)
     }
-    console.writeLine("report: \(path)")
+    console.writeErrorLine("report: \(path)")
   }
 
   private func page(_ systems: [SystemEntry]) -> Page {

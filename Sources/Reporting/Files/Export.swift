@@ -59,7 +59,9 @@ public enum Export: String, CaseIterable, Sendable {
     if item.agreesWithRealSignatures == false {
       tests.append(("real signatures", "they give other verdicts"))
     }
-    if report.mismatches > 0 || report.isCut { tests.append(("run", report.conclusion)) }
+    if report.mismatches > 0 || report.isCut || item.isInconclusive {
+      tests.append(("run", report.conclusion))
+    }
     let name = "\(report.scenario).\(item.name)"
     let cases = tests.map { test -> Markup in
       "<testcase classname='\(name)' name='\(test.name)'>\(test.failure.map { "<failure message='\($0)'/>" as Markup } ?? "")</testcase>\n"

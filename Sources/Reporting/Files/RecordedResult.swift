@@ -20,6 +20,7 @@ public struct RecordedResult: Sendable {
   public var digest: String
   /// The seeds that failed, or all where the run was asked for each.
   public var each: [Seed]
+  private var firstViolating: UInt64?
 
   /// Reads the file that a ``ResultFolder`` holds; nil for any other text.
   public init?(_ bytes: [UInt8]) {
@@ -33,6 +34,8 @@ public struct RecordedResult: Sendable {
     self.from = from
     self.to = to
     self.digest = digest
+    firstViolating = one["properties"]?.elements?.filter { $0["verdict"]?.string == "violated" }
+      .compactMap { $0["firstSeed"]?.number }.min()
     self.each = each.compactMap { entry in
       guard let seed = entry["seed"]?.number, let digest = entry["traceDigest"]?.string,
         let isMet = entry["met"]?.bool
@@ -42,7 +45,7 @@ public struct RecordedResult: Sendable {
   }
 
   /// The first seed that failed, if one did.
-  public var firstFailing: UInt64? { each.first { !$0.isMet }?.seed }
+  public var firstFailing: UInt64? { each.first { !$0.isMet }?.seed ?? firstViolating }
 
   /// The digest of a run, if the file keeps it.
   public func traceDigest(of seed: UInt64) -> String? {

@@ -59,6 +59,11 @@ public struct ResultFolder: Sendable {
     ].joined(separator: "/")
   }
 
+  /// What the name of a folder ends with if not all seeds ran, so that it does not replace a whole result.
+  public static func suffix(of report: RunReport) -> String {
+    report.isCut ? ".interrupted" : report.hasFailedFast ? ".partial" : ""
+  }
+
   /// The result of one case.
   ///
   /// - Parameters:
@@ -79,8 +84,7 @@ public struct ResultFolder: Sendable {
     let place = Self.path(
       scenario: report.scenario, variant: report.variant, caseName: report.cases[0].name,
       changes: changes, from: report.seeds.first, to: report.seeds.last)
-    // One that was interrupted does not take the place of a whole one.
-    let path = report.isCut ? place + ".interrupted" : place
+    let path = place + Self.suffix(of: report)
     let document = RunDocument([report], exit: exit)
     var files = [
       File("result.json", document.json(command: "run", isPretty: true)),

@@ -45,7 +45,7 @@ struct Plot {
         "<line class='whisker' x1='\(left)%' x2='\(left)%' y1='\(at(1 - y.share(low)))%' y2='\(at(1 - y.share(high)))%'/>"
     }
     var legend: Markup = ""
-    for (number, line) in lines.enumerated().reversed() {
+    for (number, line) in lines.enumerated() {
       var (path, dots) = ("", [Markup]())
       for (index, point) in line.points.enumerated() {
         guard let point else { continue }
@@ -63,7 +63,7 @@ struct Plot {
       svg +=
         "<g class='s\(number % 7)'><svg viewBox='0 0 100 100' preserveAspectRatio='none'><path d='\(path)'/></svg>\(dots)</g>"
       legend =
-        "<span><svg class='s\(number % 7)' width='26' height='8'><path d='M0 4H26'/></svg> \(line.name)</span> \(legend)"
+        "\(legend)<span><svg class='s\(number % 7)' width='26' height='8'><path d='M0 4H26'/></svg> \(line.name)</span> "
     }
     let scale = y.isLogarithmic ? ", log scale" : ""
     return

@@ -33,6 +33,11 @@ public struct SpaceTimeDiagram {
   ///   - violating: The steps that are marked as the violation.
   ///   - caption: A sentence above the picture.
   public init(_ entries: [TraceEntry], violating: [UInt64] = [], caption: String) {
+    // A first start that sends nothing shown says nothing.
+    let entries = entries.filter { one in
+      one.action != "start" || one.causes?.previous != 0 || violating.contains(one.step)
+        || entries.contains { $0.from != nil && $0.causes?.origin == one.step }
+    }
     (self.entries, self.violating) = (entries, violating)
     self.caption = Array(Text.wrapped(Text.short(caption)).prefix(3))
     let names = Set(entries.flatMap { [$0.node] + $0.dropped.map(\.to) }).subtracting(["network"])
@@ -167,7 +172,12 @@ public struct SpaceTimeDiagram {
   }
 
   private func event(_ row: Int) -> Markup {
-    let (entry, y) = (entries[row], y(row))
+    var entry = entries[row]
+    let y = y(row)
+    // The sending event knows which twin it was.
+    if entry.from != nil, let origin = entries.first(where: { $0.step == entry.causes?.origin }) {
+      entry.from = origin.node
+    }
     let isViolation = violating.contains(entry.step)
     let facts = entry.facts.map { Text.short(String($0.trimmingPrefix("+"))) }
     let drops = entry.dropped.map { "\($0.label) to \($0.to) dropped by \($0.reason)" }

@@ -45,14 +45,19 @@ public struct Comparison: Sendable {
     self.percent = percent
     for (name, samples, baseline) in cases {
       let others = Dictionary(baseline.map { ($0.seed, $0) }) { first, _ in first }
-      for (figure, path) in [("p50", \SeedSample.p50), ("p99", \.p99)] {
+      var figures = [("p50", \SeedSample.p50), ("p99", \.p99)]
+      // Unfinished requests are in no percentile, so a system that drops the slow ones would look fast.
+      if (samples + baseline).contains(where: { $0.offeredMilli != 1_000 }) {
+        figures.append(("offered/completed", \.offeredMilli))
+      }
+      for (figure, path) in figures {
         let both = samples.compactMap { one in
           others[one.seed].map { (one[keyPath: path], $0[keyPath: path]) }
         }
         let pairs = both.compactMap { one, other in one.flatMap { one in other.map { (one, $0) } } }
         var row = Row(name: name, figure: figure, seeds: pairs.count)
         // All tests together err in 5 % of the comparisons at most (Bonferroni).
-        if !pairs.isEmpty { decide(&row, pairs, level: 0.05 / Double(2 * cases.count)) }
+        if !pairs.isEmpty { decide(&row, pairs, level: 0.05 / Double(figures.count * cases.count)) }
         // No answer at all is slower than any answer.
         if both.count(where: { $0.0 == nil }) > both.count(where: { $0.1 == nil }) {
           row.answer = .slower

@@ -11,7 +11,7 @@ enum CaseTable {
       (.right("hold"), { "\($0.properties.count { $0.verdict == .holds })" }),
       (.left("violated"), violated),
       (
-        .right("per s"),
+        .right("req/s"),
         { $0.load.completed == 0 ? nil : Quantity.tenths($0.measured.activePerSecondMilli) }
       ),
       (.right("p50"), { $0.measured.clientLatency?.reportable(.p50).map(Quantity.tenths) }),

@@ -40,7 +40,8 @@ public struct Screen: Sendable {
   private mutating func addAnswer() {
     let name = report.cases.count == 1 ? report.cases[0].name : "default"
     let subject =
-      [report.scenario] + (["", "default"].contains(name) ? [] : ["case \(name)"]) + report.settings
+      [report.scenario] + (["", "default"].contains(name) ? [] : ["case \(name)"])
+      + report.settings.filter { $0 != name }
       + [(report.seeds.count == 1 ? "seed " : "seeds ") + report.seeds.description]
     lines += [Text.printable(subject.joined(separator: ", ") + ": " + report.conclusion), ""]
     let news = report.news

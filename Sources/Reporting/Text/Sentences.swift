@@ -139,7 +139,8 @@ extension CaseReport {
       var counts = Array(rest.prefix { $0.name == name })
       rest.removeFirst(counts.count)
       if counts.allSatisfy({ $0.value == counts[0].value }) {
-        texts.append("\(name): \(Quantity.count(counts[0].value)) at each of \(counts.count)")
+        texts.append(
+          "\(name): \(Quantity.count(counts[0].value)) at each of \(counts.count) correct nodes")
         continue
       }
       let isLong = counts.count > 4

@@ -19,7 +19,7 @@ struct RoundTrip: Sendable {
   /// Reads `from,to,rtt_p50_ms,rtt_p90_ms`.
   init(_ line: String) throws(Malformed) {
     let cells = line.utf8.split(separator: UInt8(ascii: ","), omittingEmptySubsequences: false)
-      .map { String(decoding: $0.filter { $0 > 32 }, as: UTF8.self) }
+      .map { String(decoding: $0.filter { $0 > 32 && $0 != UInt8(ascii: "\"") }, as: UTF8.self) }
     let hint = "a row is from, to, median and 90th percentile in ms: paris,tokyo,215.2,221"
     guard cells.count == 4, cells[..<2].allSatisfy(FieldPath.isName) else {
       throw Malformed(
@@ -46,7 +46,7 @@ struct RoundTrip: Sendable {
 
   /// The rows of a CSV file as a list, each with its place in the file.
   static func rows(of file: SourceText, textIndex: Int) -> YAMLNode {
-    let lines = file.bytes.split { $0 == 10 || $0 == 13 }.drop { $0.starts(with: "from,".utf8) }
+    let lines = file.bytes.split { $0 == 10 || $0 == 13 }.drop { $0.contains("p50".utf8) }
     let rows = lines.map {
       YAMLNode(
         content: .scalar(String(decoding: $0, as: UTF8.self), isPlain: false),
@@ -81,6 +81,15 @@ enum RegionFields {
 
   private static func read(_ node: YAMLNode, _ reading: Reading) -> Placement? {
     if reading.system.isStandIn { return nil }
+    // A broken table would make every region unknown.
+    if let rows = node[table.name],
+      reading.quietly({ reading.read(table.kind, rows) })??.count ?? 0 < max(rows.size - 1, 1)
+    {
+      if reading.read(table.kind, rows) != nil, rows.size == 1 {
+        reading.report(.missingValue, node.place, "the table has no rows")
+      }
+      return nil
+    }
     let trips =
       reading.quietly { node[table.name].flatMap { reading.read(table.kind, $0) } ?? nil }
       ?? RoundTrip.aws
