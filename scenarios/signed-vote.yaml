@@ -16,6 +16,7 @@ formulas:
 # `check` tries every order of messages, while replica 0 sends anything that it can sign to anyone.
 check:
   with: {byzantine: []}
+  timers: 1  # How often timers may fire at each node, once the protocol has some.
   byzantine: {nodes: replica 0, closure: {perTypeViewSlot: 2}}
 
 cases:

@@ -206,7 +206,9 @@ extension ClusterCore {
   func text(local: UInt32) -> (seat: String, inbox: String) {
     locked {
       let known = seats[locals[Int(local)].seat]
-      var text = known.node.map(textOfNode) ?? "down"
+      var text =
+        known.node.map(textOfNode)
+        ?? (adversary.contains(NodeID(Int(known.place))) ? "Byzantine" : "down")
       for (number, store) in known.stores.enumerated() {
         let name = members[Int(known.place)].stores[number]
         if !store.durable.isEmpty { text += "; \(name) keeps \(store.durable.count)" }

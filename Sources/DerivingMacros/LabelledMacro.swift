@@ -22,6 +22,11 @@ struct LabelledMacro: ExtensionMacro {
     }
     let numbers = cases.enumerated().map { "case .\($1.name): \($0)" }
     let access = declaration.access
+    let isMessage = declaration.as(EnumDeclSyntax.self)?.name.text == "Message"
+    var places = ""
+    for (name, kind) in [("view", "UInt32"), ("slot", "UInt64")] where isMessage {
+      places += try place(name, kind, of: cases, in: declaration)
+    }
     return [
       try ExtensionDeclSyntax(
         """
@@ -32,8 +37,32 @@ struct LabelledMacro: ExtensionMacro {
             \(raw: numbers.joined(separator: "\n"))
             }
           }
+          \(raw: places)
         }
         """)
     ]
+  }
+
+  /// `view` or `slot` of a message, from the values with that label; empty if there are none, or the author has written it.
+  private static func place(
+    _ name: String, _ kind: String, of cases: [Cases.Case], in declaration: some DeclGroupSyntax
+  ) throws -> String {
+    let variables = declaration.memberBlock.members.compactMap {
+      $0.decl.as(VariableDeclSyntax.self)
+    }
+    if let own = variables.flatMap(\.bindings).first(where: {
+      $0.pattern.trimmedDescription == name
+    }) {
+      if own.typeAnnotation?.type.trimmedDescription == kind { return "" }
+      throw MacroError("'\(name)' must be a \(kind); the engines would not see one of another type")
+    }
+    guard cases.contains(where: { $0.labels.contains(name) }) else { return "" }
+    let lines = cases.map { one in
+      guard one.labels.contains(name) else { return "case .\(one.name): 0" }
+      let pattern = one.labels.map { $0 == name ? "let value" : "_" }.joined(separator: ", ")
+      return "case .\(one.name)(\(pattern)): \(kind)(clamping: value)"
+    }
+    return
+      "\(declaration.access)var \(name): \(kind) {\nswitch self {\n\(lines.joined(separator: "\n"))\n}\n}\n"
   }
 }

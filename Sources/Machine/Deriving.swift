@@ -16,7 +16,9 @@ public macro Omissible(_ condition: Omissions) =
 
 /// Gives the cases of an enumeration the names that traces, reports and schedules call them by.
 ///
+/// An enumeration called `Message` also gets its `view` and `slot` from the values with these labels.
+///
 /// - Parameter names: One for each case, in their order; the names of the cases themselves if there are none.
-@attached(extension, names: named(labels), named(label))
+@attached(extension, names: named(labels), named(label), named(view), named(slot))
 public macro Labelled(_ names: String...) =
   #externalMacro(module: "DerivingMacros", type: "LabelledMacro")

@@ -25,7 +25,7 @@ extension Facts {
   public static var revocable: [String] { [] }
 }
 
-/// What a fact can hold: unsigned integers, `Bool`, `NodeID`, `Ticks` and `Digest`.
+/// What a fact can hold: integers that are not negative, `Bool`, `NodeID`, `Ticks` and `Digest`.
 public protocol FactValue {
   /// How reports print it.
   static var factKind: ValueKind { get }
@@ -38,11 +38,12 @@ extension FactValue {
   public static var factKind: ValueKind { .number }
 }
 
-extension FactValue where Self: UnsignedInteger {
+extension FactValue where Self: BinaryInteger {
   /// The number itself.
   public var factValue: UInt64 { UInt64(self) }
 }
 
+extension Int: FactValue {}
 extension UInt8: FactValue {}
 extension UInt16: FactValue {}
 extension UInt32: FactValue {}

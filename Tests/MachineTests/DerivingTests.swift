@@ -59,4 +59,21 @@ struct DerivingTests {
     #expect(Message.vote(Ballot(slot: 1)).labelText == "vote-for" && Message.ask.labelText == "ASK")
     #expect(Plain.labels == ["one", "two"] && Plain.two.label == 1)
   }
+
+  enum Rounds {
+    @Canonical @Labelled
+    enum Message: Labelled {
+      case vote(Bool, view: UInt8, slot: Int)
+      case hello
+    }
+  }
+
+  @Test("A message has the view and the slot that its labels name")
+  func places() {
+    let messages: [any Labelled] = [
+      Rounds.Message.vote(true, view: 2, slot: 7), Rounds.Message.hello,
+    ]
+    #expect(messages.map(\.view) == [2, 0])
+    #expect(messages.map(\.slot) == [7, 0])
+  }
 }

@@ -28,6 +28,9 @@ public enum Command: String, CaseIterable, Sendable {
     }
   }
 
+  /// What replay lines call the program. The script of a new package sets it.
+  static let program = Subprocess.environment("NOCTURNE_PROGRAM") ?? "nocturne"
+
   /// The commands that this version can do, in the order of the overall help.
   public static var available: [Command] { allCases.filter { $0.subcommand.action != nil } }
 }

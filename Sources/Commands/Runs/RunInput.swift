@@ -121,7 +121,7 @@ struct RunInput {
   func replayLine(
     _ case: ScenarioCase, seed: UInt64, with more: [Setting] = []
   ) -> String {
-    var words = ["nocturne", "replay", reference, "--seed", "\(seed)"]
+    var words = [Command.program, "replay", reference, "--seed", "\(seed)"]
     if !isSingle { words += ["--case", `case`.name] }
     if let crypto { words += ["--crypto", crypto.rawValue] }
     for setting in settings + more { words += ["--set", setting.words] }

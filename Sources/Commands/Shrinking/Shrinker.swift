@@ -27,6 +27,8 @@ struct Shrinker {
   /// The scenario of the run by time that became a schedule.
   private var timed: ScenarioDocument?
 
+  private var mostSteps = UInt64.max
+
   /// Whether nothing more can be left out.
   private(set) var isFinished = false
   /// Whether all was tried that could turn the run into a schedule.
@@ -45,6 +47,11 @@ struct Shrinker {
   /// Does all that the budget allows, and ends with the best that was found.
   mutating func shrink() {
     shrinkAll()
+    if isFinished, best.size.steps > first.size.steps {
+      // A smaller scenario has failed later. Start again, and accept no longer run.
+      (best, isFinished, mostSteps) = (first, false, first.size.steps)
+      shrinkAll()
+    }
     if !isFinished { best = smallest }
     if isFinished, best.faultActions > 0 { seekCalmerRun() }
   }
@@ -93,7 +100,9 @@ struct Shrinker {
 
   /// Runs a candidate, and keeps it if it fails as wanted.
   private mutating func attempt(_ document: ScenarioDocument, _ steps: [Schedule.Step]?) -> Bool {
-    guard trial.mayGoOn, let run = trial.run(document, steps) else { return false }
+    guard trial.mayGoOn, let run = trial.run(document, steps), run.size.steps <= mostSteps else {
+      return false
+    }
     keep(run)
     return true
   }

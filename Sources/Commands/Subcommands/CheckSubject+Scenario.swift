@@ -190,6 +190,10 @@ extension CheckSubject {
   /// Writes down what is expected of properties and of counts. Where steps were left out or states not told apart, counts are
   /// others; and only some searches look for the fewest steps.
   private static func expect(_ check: Check, _ record: inout CheckRecord) {
+    for index in record.properties.indices
+    where record.properties[index].verdict == .vacuous && check.timers == .all(0) {
+      record.properties[index].premise = "no timer was allowed to fire; see '--bounds timers=1'"
+    }
     for expectation in check.expectations {
       switch expectation.content {
       case .verdict(let verdicts, let steps):

@@ -263,7 +263,7 @@ struct CheckWork {
 
   /// The command that checks one property in the same way.
   private var replay: @Sendable (String) -> String {
-    let line = ShellWord.line(command)
+    let line = ShellWord.line([Command.program] + command.dropFirst())
     return { "\(line) --property \(ShellWord.quoted($0))" }
   }
 }

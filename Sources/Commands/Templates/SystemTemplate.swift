@@ -25,6 +25,7 @@ extension Template {
     #!/bin/sh
     # Builds this package and runs it. It shares the build folder of Nocturne's checkout, so the libraries are built once.
     # NOCTURNE_BUILD=release builds for longer, and runs many times faster.
+    export NOCTURNE_PROGRAM="$0"
     exec swift run --quiet -c "${NOCTURNE_BUILD:-debug}" --package-path "$(dirname "$0")" \\
       --scratch-path \(ShellWord.quoted(Path.join(package, ".build"))) {{NAME}} "$@"
 

@@ -105,7 +105,7 @@ extension TextReport {
     if item.load.offered == 0, item.latencies.isEmpty { return }
     let load = item.load
     var table = TextTable(
-      ["offered", "admitted", "completed", "refused", "unfinished", "completed per second"]
+      ["offered", "admitted", "completed", "refused", "unfinished", "per second of the whole run"]
         .map { .right($0) })
     table.rows = [
       [load.offered, load.admitted, load.completed, load.rejected, load.censored]
