@@ -1,42 +1,43 @@
 import Determinism
 import Machine
 
-/// What comes once the network is timely, Byzantine nodes are silent, and whoever waits for others repeats what it has said.
+/// One run after GST: the network is timely, and Byzantine nodes are silent.
 ///
-/// A run may come to rest with something open: a Byzantine node has helped some members on and left one behind, who has to ask for what
-/// it lacks. To explore when it asks would take very many states. Instead each state of rest is taken for the moment from
-/// which on messages arrive, in the order in which they are sent, and the timers fire by which nodes repeat themselves.
-/// Where that is of no use for long, whoever still waits for something times out, but in the last view.
+/// A run may come to rest with an obligation open, because a node must ask again for a message.
+/// Exploring every moment of that request takes too many states. So each state of rest is taken as
+/// GST: messages arrive in the order of sending, and the timers that are set fire in rounds.
 ///
 /// - Source: the global stabilisation time of Dwork, Lynch and Stockmeyer, *Consensus in the Presence of Partial Synchrony*
 ///   (JACM 1988), §2.
 struct Healing<N: Node> {
   private let core: ClusterCore<N>
-  /// The timers by which nodes repeat themselves.
-  private let timers: [N.S.Timer]
+  /// Resend timers that count as set at every node, because a search with hints forgets them.
+  private var assumedTimers: [N.S.Timer] = []
   /// As they are, and not as states are told apart: it matters now what a node has said.
   private var seats: [Seat<N>]
-  /// Which other timers are set, oldest first.
+  /// The timers that are set, oldest first.
   private var set: [(place: Int, timer: N.S.Timer)] = []
   /// What is on its way, oldest first.
   private var inputs: [(place: Int, input: Input<N.S>)] = []
   /// What properties know.
   private var facts: UInt32
 
-  /// After so many rounds of repetition nothing new comes.
-  private static var mostRounds: Int { 24 }
-  /// As many rounds are shorter than anybody's patience.
-  private static var patience: Int { 6 }
+  private static var maxRounds: Int { 24 }
+  /// Nodes resend for this many rounds before they time out.
+  private static var roundsPerTimeout: Int { 6 }
+  /// Ends a round of a protocol whose messages never stop.
+  private static var maxStepsPerRound: Int { 10_000 }
 
   init(
     of members: [(seat: UInt32, waiting: [UInt32])], _ facts: UInt32, in core: ClusterCore<N>
   ) {
     (self.core, self.facts) = (core, facts)
-    timers = core.inputs.things.compactMap { pending in
-      guard case .timer(let timer) = pending else { return nil }
-      return core.setting.insight?.repeating.contains(timer.label) ?? false ? timer : nil
-    }
     seats = members.map { core.seats[$0.seat] }
+    if core.hints != nil {
+      for case .timer(let timer) in core.inputs.things where isResend(timer) {
+        assumedTimers.append(timer)
+      }
+    }
     for (place, member) in members.enumerated() {
       for input in member.waiting {
         switch core.inputs[input] {
@@ -49,28 +50,41 @@ struct Healing<N: Node> {
 
   /// What properties know in the end, or as soon as none has anything open.
   mutating func outcome() -> UInt32 {
-    for round in 1...Self.mostRounds {
-      deliver()
-      if !core.facts.hasOpen(facts) { break }
+    deliver()
+    for round in 1...Self.maxRounds where core.facts.hasOpen(facts) {
       for place in seats.indices where !core.isLying(place) {
-        inputs += timers.map { (place, .timerFired($0)) }
+        inputs += assumedTimers.map { (place, .timerFired($0)) }
       }
-      if round.isMultiple(of: Self.patience) { losePatience() }
+      fireTimers(resends: true)
+      let isResending = !assumedTimers.isEmpty || set.contains { isResend($0.timer) }
+      if !isResending && inputs.isEmpty || round.isMultiple(of: Self.roundsPerTimeout) {
+        fireTimers(resends: false)
+      }
+      deliver()
     }
     return facts
   }
 
-  private mutating func losePatience() {
-    let due = set.filter { !core.isLying($0.place) && core.viewsLeft(to: seats[$0.place]) > 0 }
-    for (place, timer) in due {
+  private func isResend(_ timer: N.S.Timer) -> Bool {
+    core.views?.resendTimers.contains(timer.label) ?? false
+  }
+
+  /// Fires the resend timers of correct nodes, or their other timers.
+  private mutating func fireTimers(resends: Bool) {
+    let due = set.filter {
+      !core.isLying($0.place) && isResend($0.timer) == resends
+        && (resends || core.viewsLeft(to: seats[$0.place]) > 0)
+    }
+    // An earlier timer's step may cancel a later one.
+    for (place, timer) in due where set.contains(where: { $0 == (place, timer) }) {
       stop(timer, at: place)
-      inputs.append((place, .timerFired(timer)))
+      take(.timerFired(timer), at: place)
     }
   }
 
   private mutating func start(_ timer: N.S.Timer, at place: Int) {
     stop(timer, at: place)
-    if !timers.contains(timer) { set.append((place, timer)) }
+    if !assumedTimers.contains(timer) { set.append((place, timer)) }
   }
 
   private mutating func stop(_ timer: N.S.Timer, at place: Int) {
@@ -79,11 +93,11 @@ struct Healing<N: Node> {
 
   private mutating func deliver() {
     var next = 0
-    while next < inputs.count {
+    while next < min(inputs.count, Self.maxStepsPerRound) {
       take(inputs[next].input, at: inputs[next].place)
       next += 1
     }
-    inputs.removeAll(keepingCapacity: true)
+    inputs.removeFirst(next)
   }
 
   /// Byzantine nodes are neither heard nor told anything.
@@ -95,7 +109,9 @@ struct Healing<N: Node> {
   /// A member takes an input; what it writes is durable at once.
   private mutating func take(_ input: Input<N.S>, at place: Int) {
     if seats[place].node == nil { return }
-    guard let outcome = core.outcomes(of: input, at: seats[place]).first else { return }
+    let outcomes = core.outcomes(of: input, at: seats[place])
+    guard let outcome = outcomes.first else { return }
+    if outcomes.count > 1 { core.skipped.choicesAfterGST = true }
     seats[place] = outcome.seat
     var told: [(N.S.Fact, FactChange)] = []
     for effect in outcome.effects {

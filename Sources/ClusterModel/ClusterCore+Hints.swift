@@ -1,7 +1,7 @@
 import Determinism
 import Machine
 
-// What a system says of the use for messages is believed only as far as the real step of the node agrees.
+// A bug often lies in the handling of a message that the protocol calls obsolete. So the real step overrides the hint.
 extension ClusterCore {
   /// The use that a member has for a message, as its system says; due where the step says otherwise.
   func checked(_ use: Timeliness, of input: UInt32, at seat: UInt32) -> Timeliness {
@@ -15,22 +15,12 @@ extension ClusterCore {
     case .early, .vote: break
     }
     let isRemembered = found.allSatisfy { result in
-      if !isSilent(result, at: seat) || !canWait(cause, at: seat, result.seat) { return false }
+      if !isSilent(result, at: seat) { return false }
       // What a Byzantine node sends again must not count again.
       return !canConstruct(cause.sender)
         || all(of: cause, at: result.seat).allSatisfy { isNothing($0, at: result.seat) }
     }
     return isRemembered ? use : .due
-  }
-
-  /// Whether a member comes to the same when it takes a message before the end of a write, or after it.
-  private func canWait(_ cause: Cause, at seat: UInt32, _ after: UInt32) -> Bool {
-    ownCauses(at: seat).filter { $0.kind == .stored }.allSatisfy { write in
-      let ends = all(of: write, at: seat).flatMap { written in
-        all(of: cause, at: written.seat).map(\.seat)
-      }
-      return ends == all(of: write, at: after).map(\.seat)
-    }
   }
 
   /// The results by themselves: as long as a slice of them is held, each step that is new copies all that there are.
@@ -52,11 +42,11 @@ extension ClusterCore {
 
   /// A member without what is left out of its bytes, where that would decide what it does about messages that come again.
   func simplified(_ seat: Seat<N>) -> Seat<N> {
-    guard let insight, let node = seat.node, !mayCrash(seat), !isLying(Int(seat.place)) else {
+    guard let hints, let node = seat.node, !mayCrash(seat), !isLying(Int(seat.place)) else {
       return seat
     }
     var simple = seat
-    simple.node = insight.simplified(node, omissionsThatHold(omissions, for: seat))
+    simple.node = hints.simplified(node, omissionsThatHold(omissions, for: seat))
     return simple
   }
 }

@@ -120,7 +120,7 @@ extension ClusterCore {
   /// - Parameter position: Where the input waited, if it does so no longer; in a `set` it still does.
   private func append(_ cause: Cause, _ list: inout MoveList, removing position: Int? = nil) {
     let (kind, pending) = (cause.kind, cause.pending)
-    let use = insight != nil && kind == .deliver ? use(of: pending, at: list.number) : .due
+    let use = hints != nil && kind == .deliver ? use(of: pending, at: list.number) : .due
     if !matters(pending, for: use, in: list) { return }
     var rest = list.inbox
     if let position, kind != .deliver || bounds.network != .set { rest.remove(at: position) }
@@ -129,13 +129,13 @@ extension ClusterCore {
       var inbox = rest
       for edit in result.edits { change(&inbox, by: edit) }
       // Timers that cannot run out any more are as good as none.
-      if insight != nil {
+      if hints != nil {
         inbox.removeAll { !isMessage($0) && !canRunOut($0, at: result.seat) }
       }
       // What comes too early may still have set a timer.
       if use == .early, isSilent, inbox == rest { continue }
       // So are messages that come too late.
-      if insight != nil {
+      if hints != nil {
         inbox.removeAll { isMessage($0) && self.use(of: $0, at: result.seat) == .late }
       }
       var move = move(cause, result, at: list.number)

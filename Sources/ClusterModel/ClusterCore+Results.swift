@@ -202,21 +202,21 @@ extension ClusterCore {
     case .boot:
       // No timer of an earlier life is left.
       seat.timers = bounds.timerCounts
-      if cause.cost == .restart { seat.isBack = insight != nil }
+      if cause.cost == .restart { seat.isBack = hints != nil }
     case .duplicate, .drop, .request, .crash: break
     }
   }
 
   private func complete(_ store: inout Seat<N>.Store, of seat: UInt32) {
     let write = store.pending.removeFirst()
-    if insight != nil, !seatMarks[Int(seat)].mayCrash { return }  // Nobody will read it.
+    if hints != nil, !seatMarks[Int(seat)].mayCrash { return }  // Nobody will read it.
     if let forgotten = store.forgotten, write.ticket <= forgotten { return }
     // A start makes the same of what was written for different slots and views in any order.
     func order(_ record: N.S.Record) -> (UInt64, UInt32, UInt8) {
       (record.slot, record.view, record.label)
     }
     let place =
-      insight == nil
+      hints == nil
       ? nil : store.durable.firstIndex { order($0.record) > order(write.record) }
     store.durable.insert(write, at: place ?? store.durable.count)
   }
@@ -229,7 +229,7 @@ extension ClusterCore {
     let mark = seatMarks[Int(number)]
     // What a Byzantine node hears makes a difference only once somebody takes what it has made of it.
     if takesRoutine, adversary.contains(NodeID(mark.place)) { return .yes }
-    guard takesRoutine, let insight, let node = seats[number].node, !isLying(mark.place) else {
+    guard takesRoutine, let hints, let node = seats[number].node, !isLying(mark.place) else {
       return .no
     }
     var outlook = Outlook()
@@ -241,7 +241,7 @@ extension ClusterCore {
       if case .received = input, bounds.network != .set { return .no }
       outlook.mayCrash = true
     }
-    return insight.routine(node, input, outlook)
+    return hints.routine(node, input, outlook)
   }
 
   /// Carries out the effects of a step.
@@ -313,6 +313,7 @@ extension ClusterCore {
   ) {
     if adversary.contains(NodeID(place)), !setting.isSaid(message) { return }
     let input = number(.message(message, from: UInt16(place)))
+    if skipsForView(input) { return }
     if let number = overheard.firstIndex(of: input) {
       result.overheard |= Budgets.Cost.overheard[number + 1].mask
     }

@@ -66,7 +66,7 @@ extension ClusterCore {
   func timely(_ local: UInt32) -> UInt32 { locked { withoutLate(local) } }
 
   private func withoutLate(_ local: UInt32) -> UInt32 {
-    if insight == nil { return local }
+    if hints == nil { return local }
     let (seat, waiting) = (locals[Int(local)].seat, inbox(of: local))
     let timely = waiting.filter { !isMessage($0) || use(of: $0, at: seat) != .late }
     return timely.count == waiting.count ? local : replace(inboxOf: local, with: timely)
@@ -87,12 +87,12 @@ extension ClusterCore {
 
   func useNow(of input: UInt32, at seat: UInt32) -> Timeliness {
     let mark = seatMarks[Int(seat)]
-    guard let insight, mark.isUp, !isLying(mark.place),
+    guard let hints, mark.isUp, !isLying(mark.place),
       let node = seats[seat].node, case .message(let message, let sender) = inputs[input],
       !isLying(Int(sender)) || canConstruct(sender)
     else { return .due }
     var use = checked(
-      insight.timeliness(node, message, routes.identity(Int(sender)), mark.isInLastView),
+      hints.timeliness(node, message, routes.identity(Int(sender)), mark.isInLastView),
       of: input, at: seat)
     // A Byzantine node's vote may not come in the end, so that it cannot stand for those of others.
     if setting.isFair, isLying(Int(sender)), case .vote(let matter, _, let missing) = use {

@@ -60,11 +60,12 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
   var marks: [InputMark] = []
   let setting: ClusterSetting<N>
   /// What makes no difference to honest nodes, where states are told apart by less than whatever differs.
-  let insight: NodeInsight<N>?
+  let hints: ReductionHints<N>?
   let omissions: Omissions
   let takesRoutine: Bool
   // By themselves, as the whole setting would be copied whenever they are asked for.
-  private let viewOfNode: (@Sendable (N) -> UInt32?)?
+  let views: ViewStructure<N>?
+  var skipped = SkippedSteps()
   /// Whether what comes has to be taken in the end, and cannot be taken again.
   let hasOneChance: Bool
   var symmetry: Symmetry
@@ -76,8 +77,9 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
   init(_ setting: ClusterSetting<N>, _ names: ActionNames, _ detail: Detail = .all) {
     self.setting = setting
     // On a link in order, what makes no difference is in the way of what does.
-    insight = detail == .all || setting.bounds.network == .fifo ? nil : setting.insight
-    omissions = insight.map { setting.bounds.omissions(repeating: $0.repeating) } ?? []
+    hints = detail == .all || setting.bounds.network == .fifo ? nil : setting.hints
+    omissions =
+      hints == nil ? [] : setting.bounds.omissions(repeating: setting.views?.resendTimers ?? [])
     takesRoutine = detail == .verdicts
     let groups = detail == .all ? setting.interchangeable : []
     symmetry = Symmetry(Permutations(of: groups, among: setting.members.count))
@@ -91,7 +93,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
       setting.requests.first { $0.node.index == place }?.timer
     }
     letterOfNode = setting.letterOfNode
-    viewOfNode = setting.insight?.view
+    views = setting.views
     hasOneChance = setting.isFair && setting.bounds.network != .set
     textOfNode = setting.textOfNode
     differencesOfNodes = setting.differences
@@ -133,7 +135,9 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
     func add(_ message: N.S.Message, _ cost: Budgets.Cost, group: Int) {
       if !setting.isSaid(message) { return }
       let input = number(.message(message, from: liar.index))
-      if constructed[first...].contains(where: { $0.input == input }) { return }
+      if skipsForView(input) || constructed[first...].contains(where: { $0.input == input }) {
+        return
+      }
       constructed.append(Construction(input: input, cost: cost, liar: liar, group: group))
     }
     for (messages, cost) in zip(messages, Budgets.Cost.overheard) {
@@ -157,7 +161,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
   /// What does not change in condensed steps; nil where there are none.
   var condensedTraits: CondensedTraits? {
     // Where somebody lies as it goes, it makes a difference whose word comes first.
-    if insight == nil || lying != adversary || members.count > 64 { return nil }
+    if hints == nil || lying != adversary || members.count > 64 { return nil }
     return CondensedTraits(
       isSet: bounds.network == .set, hasAdversary: !adversary.isEmpty,
       mayLose: bounds.network != .set && bounds.drops > 0)
@@ -258,7 +262,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
     guard case .message(let message, let sender) = pending, !isLying(Int(sender)) else {
       return false
     }
-    return setting.insight?.isAnybodys(message) ?? false
+    return setting.hints?.isAnybodys(message) ?? false
   }
 
   func isLying(_ place: Int) -> Bool { lying.contains(NodeID(place)) }
@@ -275,7 +279,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
       // It may restart in an earlier view.
       return seat.bytes(without: omissions, keepsTimers: true)
     }
-    let isRead = insight == nil || seat.node == nil || isLying(Int(seat.place))
+    let isRead = hints == nil || seat.node == nil || isLying(Int(seat.place))
     return (isRead ? seat : seat.withoutWritten).bytes(without: omissions)
   }
 
@@ -296,13 +300,6 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
       place: Int(seat.place), isUp: seat.node != nil, mayCrash: mayCrash(seat),
       timers: seat.timers, viewsLeft: viewsLeft(to: seat), heard: seat.heard,
       pending: seat.stores.map { $0.pending.first?.ticket })
-  }
-
-  /// How many views a member may still enter; more than there are where nobody knows.
-  func viewsLeft(to seat: Seat<N>) -> UInt32 {
-    guard let views = bounds.views, let view = seat.node.flatMap({ viewOfNode?($0) })
-    else { return .max }
-    return view < views ? views - view - 1 : 0
   }
 
   func key(of seat: Seat<N>) -> Fingerprint128 { Fingerprint.hash128(bytes(of: seat)) }
@@ -374,6 +371,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
   func canRunOut(_ input: UInt32, at seat: UInt32) -> Bool {
     let (mark, seat) = (marks[Int(input)], seatMarks[Int(seat)])
     return !mark.isMessage && !seat.isInLastView && bounds.canRunOut(mark.timer, with: seat.timers)
+      && !skipsForView(input)
   }
 
   func add(_ input: UInt32, to local: UInt32) -> UInt32 {

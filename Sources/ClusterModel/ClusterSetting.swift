@@ -90,14 +90,15 @@ public struct ClusterSetting<N: Node> {
   public var properties: [Property<N.S.Fact>] = []
   /// Whether messages between honest members arrive, timers fire, writes end and nodes restart in the end.
   public var isFair = false
-  /// Whether what is open in a state of rest may still come: from then on messages arrive, Byzantine nodes are silent, nodes repeat
-  /// what they have said, and who still waits times out.
+  /// Whether liveness is checked after GST: messages arrive, Byzantine nodes are silent, and timers fire.
   public var heals = false
   /// Groups of members that are said to be interchangeable, so that of states that differ in who is who one is explored. The
   /// search sees whether they are; see ``ClusterSystem/asymmetry``.
   public var interchangeable: [NodeSet] = []
-  /// What the system can say of its nodes; nil for nothing.
-  public var insight: NodeInsight<N>?
+  /// The protocol's views; nil to read them from its messages and timers.
+  public var views: ViewStructure<N>?
+  /// Hints for a reduced search, which then proves nothing; nil for a sound search.
+  public var hints: ReductionHints<N>?
   /// What tells two states of a node apart, part by part; nil for both in words.
   public var differences: (@Sendable (N, N) -> [ModelVariable])?
   /// A node in words.

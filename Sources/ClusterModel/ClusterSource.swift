@@ -55,6 +55,8 @@ protocol ClusterSource: AnyObject, Sendable {
   var memoryBytes: Int { get }
   /// Of each property of facts, whether something happened that it speaks of.
   var exercised: [Bool] { get }
+  /// The steps that were left out so far.
+  var skippedSteps: SkippedSteps { get }
   /// Notes that something happened that some of them speak of.
   func exercise(_ properties: [Bool])
 }
@@ -95,6 +97,7 @@ extension ClusterCore {
   }
 
   var exercised: [Bool] { locked { facts.exercised } }
+  var skippedSteps: SkippedSteps { locked { skipped } }
 
   func exercise(_ properties: [Bool]) { locked { facts.exercise(properties) } }
 

@@ -44,7 +44,8 @@ public struct FaultPlan: Equatable, Sendable {
 
 /// A network partition, for a time.
 ///
-/// A message sent across the partition is lost. One that is already in flight arrives.
+/// A message sent across the partition is lost. So is one that still waits for bandwidth. One that is
+/// already in flight arrives.
 public struct Partition: Equatable, Sendable {
   /// What the partition does to the links between its sides.
   public enum Shape: Equatable, Sendable {
@@ -90,8 +91,8 @@ public struct Crash: Equatable, Sendable {
   public var at: Ticks
   /// When it restarts from its stores; `Ticks.never` if it does not.
   public var restart: Ticks
-  /// The period with which the crash repeats; `Ticks.never` for a single crash. A repeat is skipped
-  /// if the node is down.
+  /// The period with which the crash repeats; `Ticks.never` for a single crash. If crashes overlap,
+  /// the node restarts when the last one ends.
   public var every: Ticks
 
   /// A crash, for ever unless `restart` says otherwise, and once unless `every` does.

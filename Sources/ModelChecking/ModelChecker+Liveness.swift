@@ -28,22 +28,14 @@ extension ModelChecker {
     if system.hasConstraint {
       throw .unsound("a constraint cuts off runs that a temporal formula speaks of")
     }
-    if options.reducesOrders && !properties.contains(where: \.speaksOfSteps),
-      let condensed = system.condensed
-    {
-      do {
-        let judgement = try judge(properties, stuttering, options, condensed)
-        return try secondOpinion(on: judgement, properties, stuttering, options)
-      } catch .failed, .unsound {
-        // It has not enough room for what there is, or a run of it that goes on for ever stands for several; this system tells
-        // all by itself.
-      }
+    if options.reducesOrders, system.compound != nil {
+      return try judgeReduced(properties, stuttering, options)
     }
     return try judge(properties, stuttering, options, nil)
   }
 
   /// - Parameter condensed: The form of the system of which the graph is kept; nil for itself.
-  private func judge(
+  func judge(
     _ properties: [TemporalProperty], _ stuttering: Stuttering, _ options: SearchOptions,
     _ condensed: System?
   ) throws(ExplorationError) -> TemporalJudgement {
@@ -58,8 +50,7 @@ extension ModelChecker {
     var results: [TemporalResult] = []
     for property in properties {
       if builder.limit != nil {
-        results.append(
-          TemporalResult(name: property.name, verdict: .inconclusive, run: nil, search: nil))
+        results.append(TemporalResult(property.name, coverage: .partial))
       } else {
         results.append(try judge(property, stuttering, options, &graph, condensed))
       }
@@ -77,7 +68,9 @@ extension ModelChecker {
     _ graph: inout StateGraph, _ condensed: System?
   ) throws(ExplorationError) -> TemporalResult {
     if graph.count == 0 {
-      return TemporalResult(name: property.name, verdict: .vacuous, run: nil, search: nil)
+      var result = TemporalResult(property.name, coverage: .complete)
+      result.evidence.isExercised = false
+      return result
     }
     let judgement: GraphJudgement
     do {
@@ -97,8 +90,13 @@ extension ModelChecker {
         run = try FairRun(replaying: lasso.walk, of: graph, on: system)
       }
     }
-    return TemporalResult(
-      name: property.name, verdict: judgement.verdict, run: run, search: judgement.counts)
+    let isHinted = options.reducesOrders && system.usesHints
+    var result = TemporalResult(
+      property.name, run: run,
+      coverage: judgement.verdict == .inconclusive ? .partial : isHinted ? .heuristic : .complete,
+      search: judgement.counts)
+    result.evidence.isExercised = judgement.verdict != .vacuous
+    return result
   }
 
   /// What may be left out, unless a formula could tell: one that speaks of the next step or of pulses, or where fairness

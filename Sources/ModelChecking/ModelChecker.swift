@@ -49,7 +49,7 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
         throw .unsound("what no compound step leaves, a single one may leave")
       }
       if options.checkpoints != nil || saved != nil { throw .checkpoint(.compound) }
-      return try explore(compound, properties, options)
+      return try exploreReduced(compound, properties, options)
     }
     switch options.identity {
     case .fingerprint64:
@@ -63,29 +63,6 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
     case .exact:
       return try BreadthFirstSearch<System, RowTable>(system, properties, options).run(from: saved)
     }
-  }
-
-  /// Explores in compound steps; where nothing is found whose path should be a shortest one, in those that leave the
-  /// fewest states.
-  private func explore(
-    _ compound: System, _ properties: [LetterProperty], _ options: SearchOptions
-  ) throws(ExplorationError) -> Exploration {
-    var first: Exploration?
-    if let condensed = system.condensed {
-      var search = CompoundSearch(condensed, of: system, properties, options)
-      // Where it has not enough room for what there is, there is still the other way.
-      first = try? search.run()
-      if let first, !first.isSuspicious {
-        return first.isComplete ? try secondOpinion(properties, options) ?? first : first
-      }
-    }
-    var search = CompoundSearch(compound, of: system, properties, options)
-    let exploration = try search.run()
-    guard let first, first.properties.contains(where: { $0.path != nil }),
-      exploration.properties.allSatisfy({ $0.path == nil })
-    else { return exploration }
-    // A path that is longer than it has to be is better than none; and it was replayed, whatever this search has left out.
-    return first.ended(by: exploration.limit)
   }
 
   private func validateSpill(
@@ -158,7 +135,7 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
 
 extension Exploration {
   /// Whether something was found whose path should be a shortest one.
-  var isSuspicious: Bool {
+  var hasPath: Bool {
     failure != nil || properties.contains { $0.path != nil }
   }
 

@@ -12,15 +12,18 @@ extension SystemEntry {
     nocturneSchema,
     Blueprint<LedgerNode>(
       properties: Ledger.properties, due: .due, behaviours: Lying.all + Lying.ledger,
-      insight: { cluster in
-        let isAlone = cluster.hasOneRequest
+      views: { cluster in
         let replicas = cluster.members.count { $0.node.view != nil }
-        return NodeInsight(
-          view: \.view, timeliness: { $0.timeliness(of: $1, from: $2, isInLastView: $3) },
+        return ViewStructure(
+          view: \.view, primary: { NodeID(Int($0) % replicas) },
+          resendTimers: [LedgerTimer.resend.label, LedgerTimer.summary.label])
+      },
+      hints: { cluster in
+        let isAlone = cluster.hasOneRequest
+        return ReductionHints(
+          timeliness: { $0.timeliness(of: $1, from: $2, isInLastView: $3) },
           routine: { $0.routine($1, $2, hasOneRequest: isAlone) }, isAnybodys: \.isAnybodys,
-          simplified: { $0.simplified($1) },
-          repeating: [LedgerTimer.resend.label, LedgerTimer.summary.label],
-          primary: { NodeID(Int($0) % replicas) })
+          simplified: { $0.simplified($1) })
       }
     ) { scenario, cryptographer in
       do throws(LedgerConfigurationError) {

@@ -160,7 +160,7 @@ public struct CaseFold: Sendable {
     let unexpected = report.properties.filter { !$0.isExpected }
     let broken = report.properties.filter {
       switch $0.verdict {
-      case .violated, .presumablyViolated, .inconclusive: true
+      case .violated, .presumablyViolated, .inconclusive, .notFound: true
       case .holds, .presumablyHolds, .vacuous: false
       }
     }

@@ -28,12 +28,16 @@ public struct CheckRecord: Sendable {
   public var network: String?
   /// The bounds, by name.
   public var bounds: [(name: String, value: Int)] = []
-  /// What was left out because nothing can tell: `por`, `symmetry`.
+  /// The reductions: `por`, `hints`, `symmetry`.
   public var reductions: [String] = []
   /// Whether no run to a state is longer than it has to be. Where steps are left out, a first search finds longer ones.
   public var givesShortest: Bool {
-    ["bfs", "iddfs"].contains(search) && (reductions.isEmpty || limit == nil)
+    ["bfs", "iddfs"].contains(search) && (reductions.isEmpty || limit == nil) && !usesHints
   }
+  /// Whether the search relied on a system's hints, and so proves nothing.
+  public var usesHints: Bool { reductions.contains("hints") }
+  /// Whether the scenario expects `not-found` of some property. It then accepts that for the properties that it does not name.
+  public var acceptsNotFound = false
   /// The steps of the run around which was searched, with what happens on it and nothing else; nil for all that can
   /// happen.
   public var around: Int?
@@ -109,7 +113,9 @@ public struct CheckRecord: Sendable {
     /// The operator of a TLA+ module that says the same, such as `Teleport!Fresh`; nil if there is none.
     public var tla: String?
     /// What is known.
-    public var verdict: Verdict
+    public let verdict: Verdict
+    /// Whether any of its events happened in the search.
+    public var isExercised = true
     /// On what the verdict rests besides the bounds, in a sentence without a full stop; nil if on nothing.
     public var premise: String?
     /// What should be; nil if nothing is expected.
@@ -127,7 +133,14 @@ public struct CheckRecord: Sendable {
     }
 
     /// Whether it is as expected; nil if nothing is.
-    public var isMet: Bool? { expected.map { $0 == verdict } }
+    public var isMet: Bool? {
+      // A proof is more than `not-found` asks for. A search without the property's events is less.
+      guard expected == .notFound else { return expected.map { $0 == verdict } }
+      return verdict == .holds || verdict == .notFound && isExercised
+    }
+
+    /// Whether the property was neither proved nor refuted.
+    public var isUndecided: Bool { verdict == .inconclusive || verdict == .notFound }
   }
 
   /// A run, step by step.
@@ -196,14 +209,16 @@ public struct CheckRecord: Sendable {
 extension CheckRecord {
   /// Whether something that is not as it should be is not known either.
   public var isInconclusive: Bool {
-    properties.contains { $0.verdict == .inconclusive && $0.expected != .inconclusive }
+    properties.contains {
+      $0.isUndecided && !($0.isMet ?? (acceptsNotFound && $0.verdict == .notFound))
+    }
       || figures.contains { $0.value == nil }
   }
 
   /// Whether something is known to be other than it should be.
   public var isRefuted: Bool {
     properties.contains { property in
-      guard property.verdict != .inconclusive else { return false }
+      if property.isUndecided { return false }
       return !(property.isMet ?? (property.verdict != .violated))
     } || figures.contains { $0.value != nil && !$0.isMet }
   }

@@ -9,7 +9,7 @@ extension Verdict {
     case .vacuous: 0
     case .holds: 1
     case .presumablyHolds: 2
-    case .inconclusive: 3
+    case .inconclusive, .notFound: 3
     case .presumablyViolated: 4
     case .violated: 5
     }

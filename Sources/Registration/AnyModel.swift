@@ -29,6 +29,7 @@ struct AnyModel: CompiledModel {
 
   var compound: Self? { Self.compound(of: model) }
   var condensed: Self? { Self.condensed(of: model) }
+  var usesHints: Bool { model.usesHints }
 
   private static func compound(of model: some CompiledModel) -> Self? {
     model.compound.map { Self($0) }

@@ -3,10 +3,8 @@ import Cryptography
 import Determinism
 import Faults
 import Machine
-import Outcomes
 import Scenarios
 import Simulation
-import TemporalLogic
 
 extension Blueprint {
   /// A cluster with nothing but what the schedule of a scenario lets happen.
@@ -92,15 +90,5 @@ extension Blueprint {
     else { return nil }
     var context = cluster.context(of: liar, cryptographer)
     return speech(liar, message, &context)
-  }
-}
-
-extension CheckRecord {
-  /// What holds around one run is not decided of others.
-  mutating func tellAround(_ steps: Int) {
-    (around, isComplete) = (steps, false)
-    for index in properties.indices where properties[index].verdict != .violated {
-      properties[index].verdict = .inconclusive
-    }
   }
 }

@@ -120,7 +120,7 @@ extension ClusterSystem {
   mutating func explored(
     _ request: ModelRequest, _ name: String, _ bounds: [(name: String, value: Int)]
   ) throws(ExplorationError) -> (record: CheckRecord, scripts: [CheckedScript]) {
-    var run = ModelRun(self, request)
+    var run = ModelRun(.shared(self), request)
     let record = try run.record(name, network: nil, bounds)
     var scripts: [CheckedScript] = []
     for (name, path, isOpen) in run.paths {
@@ -144,13 +144,13 @@ extension Blueprint {
   /// What is to be explored of a scenario with some nodes.
   ///
   /// - Parameters:
-  ///   - insight: What the system can say of nodes.
+  ///   - hints: What the system can say of nodes.
   ///   - inside: The part of a node that is told.
   @usableFromInline
   static func model<Wrapped: Node>(
     of cluster: Cluster<Wrapped>, _ cryptographer: Cryptographer, _ scenario: Scenario,
     _ check: Check, _ properties: [Property<Wrapped.S.Fact>], due: Wrapped.S.Timer?,
-    isFair: Bool, insight: NodeInsight<Wrapped>?, adversary: Adversary? = nil,
+    views: ViewStructure<Wrapped>?, hints: ReductionHints<Wrapped>?, adversary: Adversary? = nil,
     schemes: ClusterSetting<Wrapped>.Schemes? = nil,
     inside: @escaping @Sendable (Wrapped) -> Any
   ) -> ClusterSystem where Wrapped.S == N.S {
@@ -179,10 +179,10 @@ extension Blueprint {
     }
     setting.schemes = schemes
     setting.coalitions = plan.coalitions
-    setting.isFair = isFair
+    setting.isFair = properties.contains { $0.isOfTheEnd }
     setting.heals = check.heals
     setting.interchangeable = check.symmetry
-    setting.insight = insight
+    (setting.views, setting.hints) = (views, hints)
     setting.properties = properties
     if let due, scenario.clients.load.model == .open {
       setting.requests = scenario.clientNodes.map { .init($0, due) }
@@ -194,28 +194,22 @@ extension Blueprint {
 
   /// What is to be explored of a scenario.
   func clusterSystem(
-    _ scenario: Scenario, _ check: Check, _ names: [String], isAround: Bool = false
+    _ scenario: Scenario, _ check: Check, _ names: [String], isAround: Bool = false,
+    usesHints: Bool = false
   ) throws(CheckFailure) -> ClusterSystem {
     if let obstacle = scenario.obstacle(check) { throw .obstacle(obstacle) }
-    if check.views != nil, insight == nil {
-      throw .obstacle(CheckObstacle("check.views", "'\(scenario.system)' has no views to bound"))
-    }
-    if check.heals, insight == nil {
-      throw .obstacle(
-        CheckObstacle("check.heals", "'\(scenario.system)' does not declare how its nodes resend"))
-    }
     let properties = try explored(scenario, names)
-    let isFair = properties.contains { $0.isOfTheEnd }
     let cryptographer = Cryptographer(mode: .ideal, seed: CheckOutcome.seed)
     let adversary = try adversary(scenario, check, cryptographer)
     let cluster = cluster(scenario, cryptographer)
+    let hints = usesHints ? hints?(cluster) : nil
     let speakers = isAround ? try speakers(scenario, cluster, cryptographer) : nil
     if speakers == nil, let modelLiars, !scenario.faultPlan.coalitions.isEmpty {
-      return modelLiars(cryptographer, scenario, check, properties, isFair)
+      return modelLiars(cryptographer, scenario, check, properties, hints)
     }
     return Self.model(
       of: cluster, cryptographer, scenario, check, properties,
-      due: due, isFair: isFair, insight: insight?(cluster), adversary: speakers ?? adversary,
+      due: due, views: views?(cluster), hints: hints, adversary: speakers ?? adversary,
       schemes: adversary.flatMap { speakers == nil ? schemes?(cluster, $0) : nil }
     ) { $0 }
   }
@@ -247,8 +241,7 @@ extension Blueprint {
 
   /// Explores a scenario.
   ///
-  /// What has to come in the end tells states apart that are one to all other properties, where steps are left out. So it has
-  /// a search of its own then; what was counted is told of the other one.
+  /// Liveness weakens partial-order reduction, so it gets a separate search. The counts are those of the safety search.
   func explore(
     _ scenario: Scenario, _ check: Check, _ request: ModelRequest
   ) throws(CheckFailure) -> CheckOutcome {
@@ -273,12 +266,11 @@ extension Blueprint {
     let isSymmetric = request.options.usesSymmetry && !request.isAround
     var system = try clusterSystem(
       scenario, isSymmetric ? check : check.withoutSymmetry, request.properties,
-      isAround: request.isAround)
+      isAround: request.isAround, usesHints: request.usesHints)
     if request.isAround { system = try around(scenario, system) }
     do throws(ExplorationError) {
       var (record, scripts) = try system.explored(request, scenario.name, check.named)
-      if request.isAround { record.tellAround(scenario.schedule?.steps.count ?? 0) }
-      if insight != nil, check.network != .fifo { record.tellBelief(in: scenario.system) }
+      if request.isAround { record.around = scenario.schedule?.steps.count }
       return CheckOutcome(record: record, scripts: scripts)
     } catch {
       if case .unsound(let why) = error, system.asymmetry != nil {
@@ -314,20 +306,6 @@ extension Blueprint {
           "properties", "there are \(chosen.count), and at most 32 are checked at a time"))
     }
     return chosen
-  }
-}
-
-extension CheckRecord {
-  /// Says of what holds that it rests on what a system says of its own nodes, where orders of steps were left out. Steps check
-  /// what it says of the use for messages, and not what it says of the order of steps.
-  fileprivate mutating func tellBelief(in system: String) {
-    guard reductions.contains("por") else { return }
-    let belief =
-      "relies on what '\(system)' declares about the order of its nodes' steps; only a small part of that is checked"
-    for index in properties.indices where properties[index].verdict == .holds {
-      properties[index].premise = [properties[index].premise, belief].compactMap(\.self)
-        .joined(separator: "; ")
-    }
   }
 }
 

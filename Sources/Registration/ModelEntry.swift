@@ -54,7 +54,8 @@ public struct ModelEntry: Sendable {
     run = { request throws(ExplorationError) in
       let model = make(request.variant, request.bounds)
       let named = zip(bounds, request.bounds).map { ($0.0.name, $0.1) }
-      return try engine.record(model, request, name, network, named)
+      var run = ModelRun(engine.searches(model), request)
+      return try run.record(name, network: network, named)
     }
   }
 }
@@ -62,29 +63,18 @@ public struct ModelEntry: Sendable {
 extension ModelEntry {
   /// What explores a model.
   public struct Engine<Model: CompiledModel>: Sendable {
-    let record:
-      @Sendable (Model, ModelRequest, String, String?, [(name: String, value: Int)])
-        throws(ExplorationError) -> CheckRecord
+    let searches: @Sendable (Model) -> ModelSearches
+
+    @usableFromInline
+    init(_ searches: @escaping @Sendable (Model) -> ModelSearches) { self.searches = searches }
 
     /// One engine that takes every model.
-    public static var common: Self {
-      Self { model, request, name, network, bounds throws(ExplorationError) in
-        if var cluster = model as? ClusterSystem {
-          return try cluster.explored(request, name, bounds).record
-        }
-        var run = ModelRun(AnyModel(model), request)
-        return try run.record(name, network: network, bounds)
-      }
-    }
+    public static var common: Self { Self { .shared($0) } }
 
     /// An engine specialised for this model, for benchmarks. It takes half a minute more to
     /// compile, and saves some nanoseconds a step.
-    public static var own: Self {
-      Self { model, request, name, network, bounds throws(ExplorationError) in
-        var run = ModelRun(model, request)
-        return try run.record(name, network: network, bounds)
-      }
-    }
+    @inlinable
+    public static var own: Self { Self { ModelSearches($0) } }
   }
 }
 
@@ -142,6 +132,8 @@ public struct ModelRequest: Sendable {
   public var resumes = false
   /// Whether the search only reorders and skips the steps of the scenario's schedule.
   public var isAround = false
+  /// Whether partial-order reduction uses the system's hints. The search then proves nothing.
+  public var usesHints = false
   /// Limits, reductions and workers.
   public var options = SearchOptions()
 

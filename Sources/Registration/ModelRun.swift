@@ -5,14 +5,17 @@ import Outcomes
 import TemporalLogic
 
 /// One check of one model: its searches, and what they found as a record.
-struct ModelRun<Model: CompiledModel> {
-  private let model: Model
+struct ModelRun {
+  private let searches: ModelSearches
+  private var model: any CompiledModel { searches.model }
   private let request: ModelRequest
   /// The paths that violate properties, by the properties' names; those that leave something open when nothing more has to
   /// happen come last.
   private(set) var paths: [(property: String, path: StatePath, isOpen: Bool)] = []
 
-  init(_ model: Model, _ request: ModelRequest) { (self.model, self.request) = (model, request) }
+  init(_ searches: ModelSearches, _ request: ModelRequest) {
+    (self.searches, self.request) = (searches, request)
+  }
 
   /// Checks what is asked for.
   ///
@@ -35,7 +38,7 @@ struct ModelRun<Model: CompiledModel> {
     if !needsStates, request.options.spill != nil {
       throw .spill(.unavailable("only temporal formulas are checked"))
     }
-    let states = needsStates ? try explore(ofLetters) : nil
+    let states = needsStates ? try searches.explore(ofLetters, request) : nil
     if let (one, other) = (model as? ClusterSystem)?.asymmetry {
       throw .unsound("\(one) and \(other) are not interchangeable")
     }
@@ -47,65 +50,60 @@ struct ModelRun<Model: CompiledModel> {
     var record = CheckRecord(
       model: name, variant: request.variant, search: request.search.rawValue,
       workers: states == nil || request.search != .bfs ? 1 : request.options.workers.count,
-      isComplete: (states?.isComplete ?? true) && limit == nil && !isWalk,
+      isComplete: (states?.isComplete ?? true) && limit == nil && !isWalk && !request.isAround
+        && !model.usesHints,
       limit: limit?.rawValue, counts: CheckRecord.Counts(counts),
       collisionProbability: states?.collisionProbability ?? runs?.collisionProbability ?? "0")
     record.network = model.networkName ?? network
     if model is ClusterSystem { record.engine = .cluster }
     record.bounds = bounds
-    if states != nil {
-      if request.options.reducesOrders { record.reductions.append("por") }
-      if request.options.usesSymmetry { record.reductions.append("symmetry") }
-    } else if runs?.isReduced == true {
+    if model.usesHints {
+      record.reductions = ["hints"]
+    } else if states == nil ? runs?.isReduced == true : request.options.reducesOrders {
       record.reductions = ["por"]
     }
+    if states != nil, request.options.usesSymmetry { record.reductions.append("symmetry") }
     record.properties = properties(states, runs)
-    // What holds because nothing happens that it speaks of, holds of nothing.
-    if let system = model as? ClusterSystem {
-      for index in record.properties.indices
-      where record.properties[index].verdict == .holds
-        && system.isExercised(record.properties[index].name) == false
-      {
-        record.properties[index].verdict = .vacuous
-      }
+    for property in record.properties where property.verdict == .violated {
+      if let path = states?[property.name]?.path { paths.append((property.name, path, false)) }
     }
-    let cut = tellLastPrimary(&record, runs?.properties ?? [])
-    paths = (states?.properties ?? []).compactMap { result in
-      result.verdict == .violated ? result.path.map { (result.name, $0, false) } : nil
-    }
-    paths += (runs?.properties ?? []).compactMap { result in
-      cut.contains(result.name) ? nil : result.run?.ending.map { (result.name, $0, true) }
+    for property in record.properties where property.verdict == .violated {
+      if let path = runs?[property.name]?.run?.ending { paths.append((property.name, path, true)) }
     }
     return record
   }
 
-  /// Says who leads the last view where something has to come in the end, since nobody leaves that view.
+  /// Adds the effect of a cluster's bounds to the evidence about a liveness property.
   ///
-  /// - Returns: The properties of which something stays open that another view might bring: they are not violated.
-  @_semantics("optimize.sil.specialize.generic.never")
-  private func tellLastPrimary(
-    _ record: inout CheckRecord, _ results: [TemporalResult]
+  /// - Returns: The assumptions behind the verdict, in words.
+  private func applyBounds(
+    of cluster: ClusterSystem, to evidence: inout Evidence, _ result: TemporalResult
   ) -> [String] {
-    guard let last = (model as? ClusterSystem)?.lastPrimary else { return [] }
-    var cut: [String] = []
-    for result in results {
-      guard let index = record.properties.firstIndex(where: { $0.name == result.name }) else {
-        continue
-      }
-      if last.isCorrect {
-        record.properties[index].premise = "the last view has a correct primary, \(last.name)"
-      } else if let run = result.run, !breaks(run, result.name) {
-        record.properties[index].premise =
+    if let run = result.run, !breaks(run, result.name) {
+      if let last = cluster.lastPrimary, !last.isCorrect {
+        evidence.run = .cutByBound
+        return [
           "nobody leaves the last view, whose primary, \(last.name), is not correct: a further view might make progress"
-        (record.properties[index].verdict, record.properties[index].example) = (.inconclusive, nil)
-        cut.append(result.name)
+        ]
+      }
+      if cluster.skippedSteps.laterViews {
+        evidence.run = .cutByBound
+        return ["'check.views' stopped some steps: a further view might make progress"]
       }
     }
-    return cut
+    var premises: [String] = []
+    if let last = cluster.lastPrimary, last.isCorrect {
+      premises.append("the last view has a correct primary, \(last.name)")
+    }
+    if cluster.heals { premises.append("after GST, messages arrive in the order of sending") }
+    if cluster.skippedSteps.choicesAfterGST {
+      evidence.coverage = min(evidence.coverage, .heuristic)
+      premises.append("after GST, only the first answer to each choice was explored")
+    }
+    return premises
   }
 
   /// Whether a property is violated on a run whatever else comes.
-  @_semantics("optimize.sil.specialize.generic.never")
   private func breaks(_ run: FairRun, _ name: String) -> Bool {
     let bit = model.propositions.firstIndex(of: "\(name)_violated")
     return bit.map { bit in run.cycle.contains { $0.letter >> UInt64(bit) & 1 == 1 } } ?? false
@@ -113,61 +111,50 @@ struct ModelRun<Model: CompiledModel> {
 
   var isWalk: Bool { request.search == .random }
 
-  func explore(_ properties: [LetterProperty]) throws(ExplorationError) -> Exploration {
-    let checker = ModelChecker(model)
-    var options = request.options
-    options.refusesDeadlock = !model.mayEnd
-    switch request.search {
-    case .bfs:
-      if request.resumes, let store = options.checkpoints?.store {
-        return try checker.resume(from: store, properties, options)
-      }
-      return try checker.explore(properties, options)
-    case .dfs: return try checker.exploreDepthFirst(properties, options)
-    case .iddfs: return try checker.exploreDeepening(properties, options)
-    case .random: return try checker.walk(request.walks, properties, options)
-    }
-  }
-
   /// Walks decide nothing about runs that never end; every other search decides it on the graph of all states.
   func judge(_ properties: [TemporalProperty]) throws(ExplorationError) -> TemporalJudgement? {
     if isWalk { return nil }
     var options = request.options
     // To temporal formulas, symmetric states are different ones.
     options.usesSymmetry = false
-    return try ModelChecker(model).judge(properties, stuttering: .everywhere, options)
+    return try searches.judge(properties, options)
   }
 
   /// What is known of each property that was asked about, in the order of the model.
-  @_semantics("optimize.sil.specialize.generic.never")
   func properties(_ states: Exploration?, _ runs: TemporalJudgement?) -> [CheckRecord.Property] {
     let isTaken = model.properties.contains { $0.name == ModelProperty.noDeadlock.name }
     let all = model.properties + (isTaken ? [] : [.noDeadlock])
     return all.filter { request.properties.contains($0.name) }.map { property in
-      var (verdict, example) = (Verdict.inconclusive, nil as CheckRecord.Example?)
+      var evidence = Evidence(run: nil, coverage: .partial)
+      var (example, premises) = (nil as CheckRecord.Example?, [String]())
+      let cluster = model as? ClusterSystem
       if property == .noDeadlock, let states {
         example = states.deadlock.map { self.example($0) }
-        verdict =
-          example != nil ? .violated : states.isComplete ? .holds : .inconclusive
+        evidence = Evidence(run: example == nil ? nil : .counterexample, coverage: states.coverage)
       } else if let result = states?[property.name] {
-        (verdict, example) = (result.verdict, result.path.map { self.example($0) })
+        (evidence, example) = (result.evidence, result.path.map { self.example($0) })
       } else if let result = runs?[property.name] {
-        (verdict, example) = (result.verdict, result.run.map { self.example($0) })
+        evidence = result.evidence
+        if let cluster { premises = applyBounds(of: cluster, to: &evidence, result) }
+        if evidence.run != .cutByBound { example = result.run.map { self.example($0) } }
       }
-      return CheckRecord.Property(
-        name: property.name, about: property.about, tla: property.tla, verdict: verdict,
+      if cluster?.isExercised(property.name) == false { evidence.isExercised = false }
+      if request.isAround { evidence.coverage = .partial }
+      var result = CheckRecord.Property(
+        name: property.name, about: property.about, tla: property.tla, verdict: evidence.verdict,
         expected: nil, example: example)
+      result.isExercised = evidence.isExercised
+      result.premise = premises.isEmpty ? nil : premises.joined(separator: "; ")
+      return result
     }
   }
 
   // MARK: Examples
 
-  @_semantics("optimize.sil.specialize.generic.never")
   private func variables(_ row: [UInt32]) -> [CheckRecord.Example.Variable] {
     model.variables(of: row.span).map { CheckRecord.Example.Variable($0.name, $0.value) }
   }
 
-  @_semantics("optimize.sil.specialize.generic.never")
   private func steps(
     from initial: [UInt32], _ steps: [(action: Int?, row: [UInt32])]
   ) -> [CheckRecord.Example.Step] {
@@ -185,14 +172,12 @@ struct ModelRun<Model: CompiledModel> {
     }
   }
 
-  @_semantics("optimize.sil.specialize.generic.never")
   private func example(_ path: StatePath) -> CheckRecord.Example {
     CheckRecord.Example(
       initial: variables(path.initial),
       steps: steps(from: path.initial, path.steps.map { ($0.action, $0.row) }))
   }
 
-  @_semantics("optimize.sil.specialize.generic.never")
   private func example(_ run: FairRun) -> CheckRecord.Example {
     let all = run.stem + run.cycle
     var example = CheckRecord.Example(

@@ -17,6 +17,7 @@ extension SimulationPlan {
     self.init(seed: seed)
     let table = LinkTable(scenario)
     profiles = table.profiles
+    bandwidth = scenario.bandwidth
     profile = { table.kind(from: $0, to: $1) }
     let storeProfiles = stores.map { name in
       scenario.stores.first { $0.name == name }.map {

@@ -30,6 +30,9 @@ public struct SystemEntry: Sendable {
   /// Whether a scenario's named property can be explored, and whether it is a liveness property.
   public let explorable: @Sendable (Scenario, String) -> (isFormula: Bool, isOfTheEnd: Bool)
 
+  /// Whether the system has hints for `--reduce hints`.
+  public let hasHints: Bool
+
   /// The Byzantine behaviour that every system has, because the engines carry it out.
   private static let twins = SystemSchema.Behaviour(
     "twins", about: "runs as two copies with one key",
@@ -56,6 +59,7 @@ public struct SystemEntry: Sendable {
       (property.name, property.summary + (property.published.map { " (\($0))" } ?? ""))
     }
     facts = N.S.Fact.labels
+    hasHints = blueprint.hints != nil
     run = { scenario, request throws(ScheduleError) in try blueprint.run(scenario, request) }
     explore = { scenario, check, request throws(CheckFailure) in
       try blueprint.explore(scenario, check, request)
@@ -151,7 +155,8 @@ public struct Blueprint<N: Node>: Sendable {
   /// What is explored of a scenario in which nodes have such behaviours.
   let modelLiars:
     (
-      @Sendable (Cryptographer, Scenario, Check, [Property<N.S.Fact>], Bool) -> ClusterSystem
+      @Sendable (Cryptographer, Scenario, Check, [Property<N.S.Fact>], ReductionHints<N>?) ->
+        ClusterSystem
     )?
   /// What a member could construct as a Byzantine node.
   let constructions: (@Sendable (Scenario, Cryptographer, NodeID) -> Constructions<N.S>)?
@@ -159,8 +164,10 @@ public struct Blueprint<N: Node>: Sendable {
   let schemes: (@Sendable (Cluster<N>, Blueprint.Adversary) -> ClusterSetting<N>.Schemes?)?
   /// How the members of a cluster say what a schedule has them say.
   let speech: (@Sendable (Cluster<N>) -> SimulationPlan<N.S>.Speech)?
-  /// What the system can say of nodes to an exploration.
-  let insight: (@Sendable (Cluster<N>) -> NodeInsight<N>)?
+  /// The protocol's views, for bounds on them.
+  let views: (@Sendable (Cluster<N>) -> ViewStructure<N>)?
+  /// The hints for `--reduce hints`.
+  let hints: (@Sendable (Cluster<N>) -> ReductionHints<N>)?
   /// What can be checked, as formulas, where that differs from what runs are checked by.
   let formulas: [Property<N.S.Fact>]
   /// The facts that a scenario's own formulas may use.
@@ -177,12 +184,14 @@ public struct Blueprint<N: Node>: Sendable {
   ///     another way.
   ///   - due: The input that signals a client's next request under an open load.
   ///   - behaviours: What Byzantine nodes may do.
-  ///   - insight: Knowledge about the nodes that lets an exploration skip states; nil for none.
+  ///   - views: The protocol's views; nil to read them from its messages and timers.
+  ///   - hints: Claims about the nodes that let `--reduce hints` skip states; nil for none.
   ///   - cluster: Makes the members.
   public init(
     properties: [Property<N.S.Fact>], formulas: [Property<N.S.Fact>]? = nil,
     due: N.S.Timer? = nil, behaviours: [Lying<N>],
-    insight: (@Sendable (Cluster<N>) -> NodeInsight<N>)? = nil,
+    views: (@Sendable (Cluster<N>) -> ViewStructure<N>)? = nil,
+    hints: (@Sendable (Cluster<N>) -> ReductionHints<N>)? = nil,
     cluster: @escaping @Sendable (Scenario, Cryptographer) -> Cluster<N>
   ) where N: Forging {
     self.properties = properties
@@ -205,11 +214,11 @@ public struct Blueprint<N: Node>: Sendable {
       ) { $0.node }
     }
     speech = { Self.speech(of: $0) }
-    modelLiars = { cryptographer, scenario, check, properties, isFair in
+    modelLiars = { cryptographer, scenario, check, properties, hints in
       let honest = cluster(scenario, cryptographer)
       return Self.model(
         wrapped: honest.lying(scenario, behaviours), cryptographer, scenario, check, properties,
-        due: due, isFair: isFair, insight: insight?(honest))
+        due: due, views: views?(honest), hints: hints)
     }
     constructions = { scenario, cryptographer, liar in
       Constructions(by: liar, in: cluster(scenario, cryptographer), cryptographer)
@@ -222,7 +231,7 @@ public struct Blueprint<N: Node>: Sendable {
         overhear: { $0.overhear($1, hearing: heard, &$2) }, proof: N.proof(of:))
     }
     self.formulas = formulas ?? properties
-    self.insight = insight
+    (self.views, self.hints) = (views, hints)
   }
 
   /// Compiled once for all systems: nodes with behaviours are seldom explored, and each of their steps only once.
@@ -231,11 +240,13 @@ public struct Blueprint<N: Node>: Sendable {
   private static func model(
     wrapped: Cluster<Member<N>>, _ cryptographer: Cryptographer, _ scenario: Scenario,
     _ check: Check,
-    _ properties: [Property<N.S.Fact>], due: N.S.Timer?, isFair: Bool, insight: NodeInsight<N>?
+    _ properties: [Property<N.S.Fact>], due: N.S.Timer?, views: ViewStructure<N>?,
+    hints: ReductionHints<N>?
   ) -> ClusterSystem where N: Forging {
     model(
-      of: wrapped, cryptographer, scenario, check, properties, due: due, isFair: isFair,
-      insight: insight?.inside { (member: Member<N>) in (member.node, member.behaviours.isEmpty) }
+      of: wrapped, cryptographer, scenario, check, properties, due: due,
+      views: views?.inside { $0.node },
+      hints: hints?.inside { (member: Member<N>) in (member.node, member.behaviours.isEmpty) }
     ) { $0.node }
   }
 
@@ -267,7 +278,7 @@ public struct Blueprint<N: Node>: Sendable {
     schemes = nil
     speech = nil
     formulas = properties
-    insight = nil
+    (views, hints) = (nil, nil)
   }
 
   /// The same blueprint, with a projection that lets scenarios write formulas over its facts.

@@ -18,6 +18,8 @@ enum FaultAction: UInt8 {
   case restart
   /// The core of the second phase heals.
   case healCore
+  /// The first byte of a message reaches a node with limited bandwidth. It is no event of the trace.
+  case reachDownlink
 
   /// The word for it in traces.
   var word: String {
@@ -30,6 +32,7 @@ enum FaultAction: UInt8 {
     case .heal: "heal"
     case .restart: "restart"
     case .healCore: "heal core"
+    case .reachDownlink: "arrival"
     }
   }
 }

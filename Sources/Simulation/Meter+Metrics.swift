@@ -85,12 +85,6 @@ extension Meter {
     for name in nodes[seat].gauges.keys { nodes[seat].gauges[name]?.set(false, now: now) }
   }
 
-  mutating func use(link ends: UInt32, for microseconds: UInt64) {
-    let time = (linkTimes[UInt64(ends)] ?? .zero) + Ticks(microseconds)
-    linkTimes.insert(UInt64(ends), time)
-    if time > busiestLink.time { busiestLink = (ends, time) }
-  }
-
   /// What was measured of load, latency and resources, at the end of a run.
   ///
   /// - Parameter seats: The name and the number of cores of each node; only correct ones have counters.
@@ -132,10 +126,7 @@ extension Meter {
       note("cores", nodes[seat].work.microseconds / UInt64(max(cores, 1)), at: name)
       for gauge in nodes[seat].gauges { note(gauge.key, gauge.value.total, at: name) }
     }
-    let (ends, time) = busiestLink
-    note(
-      "link", time.microseconds,
-      at: "\(seats[Int(ends >> 16)].name) → \(seats[Int(ends & 0xFFFF)].name)")
+    note("link", busiestLink.time, at: busiestLink.name)
     if load.offered > load.completed + load.rejected { endWait(at: now) }
     // A wait that is not much longer than the quickest request is no stall.
     if let stall, stall.time / 4 > measured.clientLatency?.histogram.min ?? 0 {

@@ -30,9 +30,8 @@ struct Meter {
   var regions: [(clients: NodeSet, latency: LatencyRecord)] = []
   var nodes: [NodeMeter]
   var refusals = OrderedMap<String, UInt64>()
-  /// How long each link with a bandwidth has been sending, and the busiest one.
-  var linkTimes = LookupTable<UInt64, Ticks>()
-  var busiestLink: (ends: UInt32, time: Ticks) = (0, .zero)
+  /// The link or network interface that was busy for longest, and that time in microseconds.
+  var busiestLink: (name: String, time: UInt64) = ("", 0)
   var slots = LookupTable<UInt64, SlotTimes>()
   /// Microseconds that completed requests spent in each phase.
   var phaseTimes: [UInt64]

@@ -14,9 +14,6 @@ struct Network: ~Copyable {
   struct Link {
     @usableFromInline
     var stream: RandomStream
-    /// When the link has sent what departed so far, in microseconds; for links with a bandwidth.
-    @usableFromInline
-    var busyUntil: UInt64 = 0
     /// The latest arrival so far, in microseconds; for links that keep the order.
     @usableFromInline
     var lastArrival: UInt64 = 0

@@ -37,6 +37,8 @@ struct Seat {
   var boots: UInt32 = 0
   @usableFromInline
   var nextTicket: UInt32 = 0
+  /// The planned crashes that keep it down now.
+  var crashes: UInt32 = 0
   /// The pauses that hold it now.
   @usableFromInline
   var pauses: UInt32 = 0

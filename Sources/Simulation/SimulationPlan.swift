@@ -12,6 +12,8 @@ public struct SimulationPlan<S: System>: Sendable {
   public var profiles: [LinkProfile]
   /// The kind of the link from one member to another, or to itself, by position in ``profiles``.
   public var profile: @Sendable (_ from: NodeID, _ to: NodeID) -> Int
+  /// The bandwidth of members; later rules override earlier ones.
+  public var bandwidth: [NodeBandwidth] = []
   /// How a member's stores behave, by position in the cluster and by store; the last one serves further stores.
   public var stores: @Sendable (NodeID, StoreID) -> StoreProfile
   /// How many inputs a member works on at a time.

@@ -28,6 +28,7 @@ extension Simulator {
     let members = (0..<seatCount).map {
       (name(ofSeat: $0), unsafe Int(seats[$0].cores), unsafe seats[$0].isCorrect)
     }
+    meter.busiestLink = bandwidth.busiest(at: .init(Ticks(now)), names: members.map(\.0))
     record.measured = meter.finish(at: now, stages: N.S.stages, phases: N.S.phases, seats: members)
     recorder.finish(into: &record)
     record.ending = ending

@@ -30,6 +30,9 @@ public struct Simulator<N: Node>: ~Copyable {
   let seatCount: Int
   @usableFromInline
   var network: Network
+  var bandwidth: BandwidthQueues
+  /// Whether the steps of a schedule are being taken.
+  var isScripted = false
   @usableFromInline
   var slab = MessageSlab<N.S.Message>()
   @usableFromInline
@@ -58,7 +61,7 @@ public struct Simulator<N: Node>: ~Copyable {
   let cryptographer: Cryptographer
   @usableFromInline
   var plan: SimulationPlan<N.S>
-  /// Whether every message goes the long way: some node has a twin, or the network keeps a bound.
+  /// Whether every message goes the long way: some node has a twin or a bandwidth, or the network keeps a bound.
   @usableFromInline
   let isRouted: Bool
   /// The clocks that are not exact, by node.
@@ -128,11 +131,14 @@ public struct Simulator<N: Node>: ~Copyable {
     healingTime = plan.schedule?.heals == true ? nil : plan.healing?.at
     Self.check(plan, members: members.count)
     seatCount = count
-    isRouted = !plan.faults.twins.isEmpty || plan.synchrony != nil || plan.healing != nil
+    isRouted =
+      !plan.faults.twins.isEmpty || plan.synchrony != nil || plan.healing != nil
+      || !plan.bandwidth.isEmpty
     clocks = members.indices.map { NodeClock(NodeID($0), plan.faults.clocks) }
     hasClocks = clocks.contains { $0 != nil }
     feltTwins = plan.faults.twins.map { _ in false }
-    isMeasured = plan.isDigested || plan.profiles.contains { $0.bytesPerSecond > 0 }
+    isMeasured =
+      plan.isDigested || !plan.bandwidth.isEmpty || plan.profiles.contains { $0.bytesPerSecond > 0 }
     eventBudget = min(plan.eventLimit, Self.checkInterval)
     context = Context(
       cryptographer: cryptographer, prices: plan.prices,
@@ -142,6 +148,8 @@ public struct Simulator<N: Node>: ~Copyable {
     unsafe seats = .allocate(capacity: count)
     network = Network(
       size: members.count, seed: plan.seed, profiles: plan.profiles, profile: plan.profile)
+    bandwidth = BandwidthQueues(
+      plan.bandwidth, seats: members.indices.map(NodeID.init) + plan.faults.twins.map(\.node))
     timers = TimerTable(seats: count)
     stores = []
     recorder = TraceRecorder(isOn: plan.isDigested)

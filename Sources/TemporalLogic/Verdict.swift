@@ -15,6 +15,8 @@ public enum Verdict: String, CaseIterable, Sendable {
   case vacuous
   /// A limit was reached first; never success.
   case inconclusive
+  /// A search that can miss violations found none. This is not a proof.
+  case notFound = "not-found"
 }
 
 /// A judgement of one property over one run, with what explains it.

@@ -56,9 +56,8 @@ struct ChoiceAfterCrashTests {
     ) { "\($0)" }
     setting.propositions = [.init("shown") { _, node in node.side == side }]
     setting.modelProperties = [ModelProperty("Shown", .sometimes, "shown", about: "the side")]
-    setting.insight = NodeInsight(
-      view: { _ in nil }, timeliness: { _, _, _, _ in .due }, routine: { _, _, _ in .no },
-      repeating: [])
+    setting.hints = ReductionHints(
+      timeliness: { _, _, _, _ in .due }, routine: { _, _, _ in .no })
     var model = ClusterSystem(setting)
     let both = try CompoundClusterTests.Both(model)
     both.agree()

@@ -14,6 +14,7 @@ struct CompoundClusterTests {
   struct Both {
     let single: Exploration
     let compound: Exploration
+    let usesHints: Bool
 
     init(_ model: ClusterSystem) throws {
       func explore(reduces: Bool) throws -> Exploration {
@@ -22,13 +23,15 @@ struct CompoundClusterTests {
         options.reducesOrders = reduces
         return try ModelChecker(model).explore(model.letterProperties, options)
       }
+      usesHints = model.usesHints
       (single, compound) = (try explore(reduces: false), try explore(reduces: true))
     }
 
     /// Whether both say the same, in as few steps.
     func agree() {
-      #expect(single.isComplete && compound.isComplete)
-      #expect(compound.properties.map(\.verdict) == single.properties.map(\.verdict))
+      #expect(single.isComplete && compound.coverage == (usesHints ? .heuristic : .complete))
+      let expected = single.properties.map { usesHints && $0.path == nil ? .notFound : $0.verdict }
+      #expect(compound.properties.map(\.verdict) == expected)
       #expect(
         compound.properties.map { $0.path?.steps.count }
           == single.properties.map { $0.path?.steps.count })

@@ -57,9 +57,8 @@ struct DrawnProtocolTests {
     var violated = 0
     for seed in UInt64(1)...100 {
       var setting = DrawnProtocol.setting(seed: seed)
-      setting.insight = NodeInsight(
-        view: { _ in nil }, timeliness: { _, _, _, _ in .late }, routine: { _, _, _ in .no },
-        repeating: [])
+      setting.hints = ReductionHints(
+        timeliness: { _, _, _, _ in .late }, routine: { _, _, _ in .no })
       let model = ClusterSystem(setting)
       var options = SearchOptions()
       (options.refusesDeadlock, options.stopsAtViolation) = (false, false)
@@ -70,6 +69,7 @@ struct DrawnProtocolTests {
       let reduced = try ModelChecker(model).explore(model.letterProperties, options)
       let found = reduced.properties.contains { $0.verdict == .violated }
       #expect(found == whole.properties.contains { $0.verdict == .violated }, "seed \(seed)")
+      #expect(!reduced.properties.contains { $0.verdict == .holds && $0.path == nil })
       if found { violated += 1 }
     }
     #expect(violated > 0)

@@ -85,10 +85,13 @@ enum LedgerPipeline {
     setting.isFair = properties.contains("L1")
     if let silent = explored.silent { setting.adversary = [silent] }
     if !explored.lying.isEmpty { letLie(explored.lying, in: &setting) }
-    setting.insight = NodeInsight(
-      view: \.view, timeliness: { $0.timeliness(of: $1, from: $2, isInLastView: $3) },
+    setting.hints = ReductionHints(
+      timeliness: { $0.timeliness(of: $1, from: $2, isInLastView: $3) },
       routine: { $0.routine($1, $2, hasOneRequest: isAlone) }, isAnybodys: \.isAnybodys,
-      simplified: { $0.simplified($1) }, repeating: [LedgerTimer.resend, .summary].map(\.label))
+      simplified: { $0.simplified($1) })
+    setting.views = ViewStructure(
+      view: \.view, primary: { NodeID(Int($0) % explored.replicas) },
+      resendTimers: [LedgerTimer.resend, .summary].map(\.label))
     return ClusterSystem(setting)
   }
 
@@ -256,7 +259,7 @@ struct LedgerPipelineTests {
       #expect(judged.isReduced)
       return judged["L1"]?.verdict
     }
-    #expect(try verdict() == .holds)
+    #expect(try verdict() == .notFound)
     explored.mutant = "neverViewChange"
     #expect(try verdict() == .violated)
     explored.mutant = nil

@@ -21,7 +21,7 @@ struct LedgerSlipTests {
       replicas: replicas, timers: [(.request, 1)], asksEveryone: true)
     if replicas == 4 { explored.silent = NodeID(3) }
     if property == "ViewMonotone" { explored.crashing = NodeID(1) }
-    #expect(try Self.verdict(of: property, in: explored) == .holds)
+    #expect(try Self.verdict(of: property, in: explored) == .notFound)
     explored.mutant = mutant
     #expect(try Self.verdict(of: property, in: explored) == .violated)
   }

@@ -20,7 +20,7 @@ struct RunReportTests {
     let outcome = Self.report([(verdict, .unsaid)]).outcome
     switch verdict {
     case .holds, .presumablyHolds, .vacuous: #expect(outcome == .met)
-    case .violated, .presumablyViolated: #expect(outcome == .unmet)
+    case .violated, .presumablyViolated, .notFound: #expect(outcome == .unmet)
     case .inconclusive: #expect(outcome == .inconclusive)
     }
   }

@@ -42,7 +42,7 @@ struct CrashTests {
     }
     #expect(
       outcome.lines.filter { $0.contains("crash") || $0.contains("start") } == [
-        "0 0: start", "10 0: crash", "15 0: start", "40 0: crash", "42 0: crash", "43 0: start",
+        "0 0: start", "10 0: crash", "15 0: start", "40 0: crash", "42 0: crash", "45 0: start",
         "70 0: crash", "75 0: start", "100 0: crash",
       ])
     #expect(outcome.fault(.crash) == FaultCount(5, 4, 4))
@@ -150,7 +150,7 @@ struct CrashTests {
     #expect(outcome.log(0) == ["20: start [2]", "25: stored 3", "1020: stored 2"])
   }
 
-  @Test("Crashes of a node that is down, and restarts of one that is up, do nothing")
+  @Test("A node restarts when the last of overlapping crashes ends")
   func idle() {
     let outcome = simulate([ToyNode()]) { plan in
       plan.faults.crashes = [
@@ -159,9 +159,21 @@ struct CrashTests {
         Crash(NodeID(0), at: .never, restart: Ticks(50)),
       ]
     }
-    #expect(outcome.log(0) == ["30: start"])
+    #expect(outcome.log(0) == ["40: start"])
     #expect(outcome.fault(.crash) == FaultCount(3, 1, 1))
     #expect(outcome.fault(.restart) == FaultCount(3, 1, 1))
+  }
+
+  @Test("A periodic crash does not undo a permanent one")
+  func permanentAndPeriodic() {
+    let outcome = simulate([ToyNode()]) { plan in
+      plan.duration = Ticks(200)
+      plan.faults.crashes = [
+        Crash(NodeID(0), at: Ticks(40)),
+        Crash(NodeID(0), at: Ticks(10), restart: Ticks(20), every: Ticks(50)),
+      ]
+    }
+    #expect(outcome.fault(.restart).injected == 1 && outcome.log(0).isEmpty)
   }
 
   @Test("A restart before its crash comes right after it")

@@ -161,15 +161,16 @@ struct LinkTests {
   }
 
   @Test(
-    "Sending times are rounded up to whole microseconds",
+    "Arrivals are rounded up to whole microseconds, and the rounding does not add up",
     arguments: [
-      (7_000_000, 2), (12_000_000, 1), (11_999_999, 2), (.max, 1), (1, 12_000_000),
-    ] as [(UInt64, UInt64)])
-  func roundedBandwidth(bytesPerSecond: UInt64, time: UInt64) {
+      (7_000_000, [2, 4]), (12_000_000, [1, 2]), (11_999_000, [2, 3]), (.max, [1, 1]),
+      (1, [12_000_000, 24_000_000]),
+    ] as [(UInt64, [UInt64])])
+  func roundedBandwidth(bytesPerSecond: UInt64, times: [UInt64]) {
     let outcome = simulate([ToyNode([.start: [.flood(2, to: 1)]]), ToyNode()]) { plan in
       plan.profiles[0].bytesPerSecond = bytesPerSecond
     }
-    #expect(outcome.nodes[1].arrivals == [10 + time, 10 + 2 * time])
+    #expect(outcome.nodes[1].arrivals == times.map { 10 + $0 })
   }
 
   @Test("An ordered link never lets a message overtake")

@@ -69,14 +69,12 @@ struct BenchmarkResult: Sendable {
 
 /// A program that measures the same work, found in a folder that the user names.
 ///
-/// Its last line of output is comma-separated; one column holds nanoseconds an item.
+/// Its last line of output is comma-separated; the first column holds nanoseconds an item.
 struct Peer: Sendable {
   /// The executable's name.
   let program: String
   /// Its arguments.
   let arguments: [String]
-  /// The column of nanoseconds an item, from 0.
-  let column: Int
   /// What reports call it.
   let name: String
 
@@ -89,7 +87,7 @@ struct Peer: Sendable {
       let line = outcome.outputText.split(separator: "\n").last
     else { return nil }
     let columns = line.split(separator: ",", omittingEmptySubsequences: false)
-    guard column < columns.count, let value = Double(columns[column]), value > 0, value < 1e12
+    guard let value = Double(columns[0]), value > 0, value < 1e12
     else { return nil }
     return UInt64(value * 1_000)
   }

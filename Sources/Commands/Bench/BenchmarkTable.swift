@@ -14,7 +14,7 @@ enum BenchmarkTable {
       name: "queue-phold-\(population)", unit: "event", measure: .nanoseconds, gateMilli: 900,
       rival: .program(
         Peer(
-          program: "phold", arguments: ["h4r", "\(population)", "2000000"], column: 5,
+          program: "phold", arguments: ["\(population)", "2000000"],
           name: "C++ 4-ary heap")),
       run: {
         let clock = ItemClock(items: 2_000_000)
@@ -28,7 +28,7 @@ enum BenchmarkTable {
       name: "engine-phold-\(population)", unit: "event", measure: .nanoseconds, gateMilli: 500,
       rival: .program(
         Peer(
-          program: "phold", arguments: ["h4r", "\(population)", "2000000"], column: 5,
+          program: "phold", arguments: ["\(population)", "2000000"],
           name: "C++ 4-ary heap")),
       run: { EngineLoops.phold(population: population, events: 2_000_000) })
   }
@@ -38,7 +38,7 @@ enum BenchmarkTable {
       name: "three-phase-\(replicas)", unit: "message", measure: .nanoseconds, gateMilli: 500,
       rival: .program(
         Peer(
-          program: "pbft", arguments: ["\(replicas)", "2000000", "share", "none", "1"], column: 5,
+          program: "pbft", arguments: ["\(replicas)", "2000000", "unsigned"],
           name: "C++ with digest")),
       run: { EngineLoops.threePhase(replicas: replicas, messages: 2_000_000, mode: nil) })
   }
@@ -50,7 +50,7 @@ enum BenchmarkTable {
       gateMilli: replicas > 16 ? nil : 870,
       rival: .program(
         Peer(
-          program: "pbft", arguments: ["\(replicas)", "60000", "share", "memo", "1"], column: 5,
+          program: "pbft", arguments: ["\(replicas)", "60000", "signed"],
           name: "C++ memoised")),
       run: { EngineLoops.threePhase(replicas: replicas, messages: 60_000, mode: .memo) })
   }

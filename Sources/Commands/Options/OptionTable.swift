@@ -145,8 +145,8 @@ extension Option {
     "The search order (default: bfs, which gives shortest counterexamples)")
   /// What may be left out.
   public static let reduce = value(
-    "reduce", "WHAT", .words(["none", "por", "symmetry"]), [.check],
-    "Use partial-order reduction (por) or symmetry reduction (default: none)")
+    "reduce", "WHAT", .words(["none", "por", "hints", "symmetry"]), [.check],
+    "Explore fewer states; 'hints' finds bugs fastest, but proves nothing (default: none)")
   /// Threads of a search.
   public static let workers = value(
     "workers", "N", .integer(1...256), [.check],

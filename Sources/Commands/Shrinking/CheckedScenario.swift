@@ -129,6 +129,12 @@ struct CheckedScenario {
   private func scripted(_ document: ScenarioDocument) -> ScenarioDocument {
     var document = document
     for field in ["expect", "check", "canary", "draw", "schedule"] { document.remove(field) }
+    // A search has no send queues that a crash could empty.
+    for field in ["bandwidth", "regions.bandwidth"]
+      + document.keys("links").map({ "links.\($0).bandwidth" })
+    {
+      document.remove(field)
+    }
     let liars = one.scenario.check?.byzantine.nodes ?? NodeSet()
     if !liars.isEmpty {
       let names = liars.map(one.scenario.name).joined(separator: ", ")

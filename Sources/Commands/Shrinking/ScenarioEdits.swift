@@ -77,6 +77,7 @@ struct ScenarioEdits {
       let faults = "stores.\(store).faults"
       for item in (0..<document.itemCount(faults)).reversed() { drop("\(faults).\(item)") }
     }
+    for rule in document.keys("bandwidth") { drop("bandwidth.\(rule)") }
     for clock in document.keys("clocks") { drop("clocks.\(clock)") }
   }
 

@@ -206,7 +206,9 @@ struct Shrinker {
   /// - Parameter keepsCuts: Whether cuts and pauses stay that no healing ends.
   private func calmed(keepsCuts: Bool) -> ScenarioDocument {
     var document = best.document
-    for field in ["crashes", "gst", "mode"] + (keepsCuts ? [] : ["partitions", "pauses"]) {
+    for field in ["crashes", "gst", "mode", "bandwidth"]
+      + (keepsCuts ? [] : ["partitions", "pauses"])
+    {
       document.remove(field)
     }
     setSteps(of: &document, isHealed: true)
@@ -240,7 +242,8 @@ struct Shrinker {
   private static let longestSchedule = 20_000
 
   private static let scripted = [
-    "links", "costs", "cores", "partitions", "crashes", "pauses", "gst", "delta", "duration",
+    "links", "bandwidth", "costs", "cores", "partitions", "crashes", "pauses", "gst", "delta",
+    "duration",
     "mode",
     "liveness", "schedule",
   ]

@@ -8,7 +8,7 @@ extension Subcommand {
     details: """
       Each row is the median of five rounds of CPU time, ours and the peer's in turn, since other \
       load moves absolute figures. The peers are programs in the folder that --peers names: phold \
-      and pbft, which print comma-separated values; for 'check', SPIN and gcc where they are installed. Only a release build is measured. \
+      and pbft, which '.ci/bench' builds from Tests/Baselines; for 'check', SPIN and gcc where they are installed. Only a release build is measured. \
       The rows 'translate-241' need the folder Tests/Vectors of the sources that were built.
       """,
     operands: Operands("[NAME…]", count: 0...Operands.many), action: runBenchmarks)

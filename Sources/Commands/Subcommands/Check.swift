@@ -17,7 +17,8 @@ extension Subcommand {
       'check: expect:' or --property names them. The search continues after a violation. Each \
       variant declares what it violates, and the exit code is 0 if exactly that is violated. With \
       --no-expect any violation gives 1. So does a model's deadlock (NoDeadlock), even if its runs \
-      may end. The exit code is 2 if a limit or Ctrl-C came first. --checkpoint saves a \
+      may end. The exit code is 2 if a limit or Ctrl-C came first. It is also 2 if \
+      '--reduce hints' finds nothing, unless the scenario expects 'not-found'. --checkpoint saves a \
       breadth-first search periodically, at its end, and on a limit, Ctrl-C or SIGTERM. --resume \
       continues it and gives the same report; limits and workers may differ. The graph for \
       temporal formulas is not saved, nor is a scenario's search with '--reduce por'. If a \

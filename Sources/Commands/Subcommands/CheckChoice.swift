@@ -56,7 +56,7 @@ struct CheckChoice {
 
   /// Of nodes not both are left out at a time: orders of steps are by far the most.
   static func ofNodes(_ words: [String]) -> [String] {
-    words.contains("por") ? ["por"] : words
+    words.contains("hints") ? ["hints"] : words.contains("por") ? ["por"] : words
   }
 
   /// The values of all bounds, in their order.

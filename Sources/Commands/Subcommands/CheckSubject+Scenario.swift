@@ -39,7 +39,7 @@ extension CheckSubject {
     if let variant = arguments.text(.variant) { words += ["--variant", variant] }
     if arguments.has(.around) { words.append("--around") }
     self.words = words
-    reductions = try Self.reductions(name, check, arguments)
+    reductions = try Self.reductions(name, check, input.system, arguments)
     digest = input.digest.hex
     let names = properties
     let explored = check
@@ -65,9 +65,14 @@ extension CheckSubject {
 
   /// What may be left out.
   private static func reductions(
-    _ name: String, _ check: Check, _ arguments: ParsedArguments
+    _ name: String, _ check: Check, _ system: SystemEntry, _ arguments: ParsedArguments
   ) throws(CheckRefusal) -> [String] {
     let words = CheckChoice.ofNodes(CheckChoice.reductions(arguments))
+    if words == ["hints"], !system.hasHints {
+      throw CheckRefusal(
+        .usage, ["check", name, "--reduce", "hints"], at: 3, CheckFinding.noReduction,
+        "the system '\(system.schema.name)' has no hints", hint: "'--reduce por' needs none")
+    }
     if words == ["symmetry"], check.symmetry.isEmpty {
       throw CheckRefusal(
         .usage, ["check", name, "--reduce", "symmetry"], at: 3, CheckFinding.noReduction,
@@ -197,6 +202,7 @@ extension CheckSubject {
     for expectation in check.expectations {
       switch expectation.content {
       case .verdict(let verdicts, let steps):
+        if verdicts.contains(.notFound) { record.acceptsNotFound = true }
         guard
           let index = record.properties.firstIndex(where: { $0.name == expectation.subject })
         else { continue }

@@ -59,10 +59,9 @@ struct CheckWork {
         walks: arguments.count(.walks) ?? 1_000,
         steps: arguments.count(.steps) ?? 100))
     request.search = arguments.text(.search).flatMap(ModelRequest.Search.init) ?? .bfs
-    for reduction in subject.reductions {
-      if reduction == "por" { request.options.reducesOrders = true }
-      if reduction == "symmetry" { request.options.usesSymmetry = true }
-    }
+    request.usesHints = subject.reductions.contains("hints")
+    request.options.reducesOrders = request.usesHints || subject.reductions.contains("por")
+    request.options.usesSymmetry = subject.reductions.contains("symmetry")
     request.isAround = arguments.has(.around)
     request.options.stopsAtViolation = subject.stopsAtViolation
     request.options.workers = ThreadPool(count: arguments.count(.workers) ?? processorCount)
@@ -79,7 +78,7 @@ struct CheckWork {
     }
     if request.options.reducesOrders && request.search != .bfs {
       throw CheckRefusal(
-        .usage, ["check"] + arguments.operands + ["--reduce", "por"], at: 3,
+        .usage, ["check"] + arguments.operands + ["--reduce", subject.reductions[0]], at: 3,
         CheckFinding.noReduction,
         "a search '\(request.search.rawValue)' cannot use partial-order reduction",
         hint: "leave '--reduce' or '--search' out")

@@ -24,10 +24,17 @@ public struct TemporalJudgement: Sendable {
 public struct TemporalResult: Sendable {
   /// The property's name.
   public let name: String
-  /// `holds`, `violated`, `inconclusive` if a limit was reached, or `vacuous` if there is no run.
-  public let verdict: Verdict
+  /// The findings about it.
+  public internal(set) var evidence: Evidence
+  /// The verdict that follows from the evidence; `vacuous` if the system has no run.
+  public var verdict: Verdict { evidence.verdict }
   /// A run that violates it, if that is the verdict.
   public let run: FairRun?
   /// What the search for such a run did.
   public let search: SearchCounts?
+
+  init(_ name: String, run: FairRun? = nil, coverage: Coverage, search: SearchCounts? = nil) {
+    (self.name, self.run, self.search) = (name, run, search)
+    evidence = Evidence(run: run == nil ? nil : .counterexample, coverage: coverage)
+  }
 }

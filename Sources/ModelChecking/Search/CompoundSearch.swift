@@ -139,7 +139,8 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
         counts.actions[buffer.action(index)].taken += 1
         find(index, length: length + Int(buffer.lengths[index]))
       }
-      if place & 0xFFF == 0 {
+      // One compound state can take milliseconds, so the clock is read more often than the other limits.
+      if place & 0xFFF == 0 || place & 0xF == 0 && options.limits.shouldStop() {
         if isBeyondLimits { return }
         frontier.release(before: place)
       }
@@ -201,13 +202,14 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
     counts.distinct = links.count
     counts.tableBytes = lengths.bytes
     counts.linkBytes = links.bytes
-    let isComplete = limit == nil && !isCut
+    let coverage: Coverage =
+      limit != nil || isCut ? .partial : plain.usesHints ? .heuristic : .complete
     var results: [PropertyResult] = []
     for (property, link) in zip(properties, found) {
-      results.append(PropertyResult(property, path: try replayed(link), isComplete: isComplete))
+      results.append(PropertyResult(property, path: try replayed(link), coverage: coverage))
     }
     return Exploration(
-      counts: counts, limit: limit, isComplete: isComplete, properties: results,
+      counts: counts, limit: limit, coverage: coverage, properties: results,
       deadlock: nil, failure: try replayed(failure), fingerprintBits: 128)
   }
 }

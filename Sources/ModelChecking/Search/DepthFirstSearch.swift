@@ -180,14 +180,14 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
   }
 
   private func result() throws(ExplorationError) -> Exploration {
-    let isComplete = limit == nil && frames.isEmpty
+    let coverage: Coverage = limit == nil && frames.isEmpty ? .complete : .partial
     var results: [PropertyResult] = []
     for (property, found) in zip(properties, choices) {
       results.append(
-        PropertyResult(property, path: try replayed(found), isComplete: isComplete))
+        PropertyResult(property, path: try replayed(found), coverage: coverage))
     }
     return Exploration(
-      counts: counts, limit: limit, isComplete: isComplete, properties: results,
+      counts: counts, limit: limit, coverage: coverage, properties: results,
       deadlock: try replayed(deadlock), failure: try replayed(failure), fingerprintBits: 128)
   }
 }

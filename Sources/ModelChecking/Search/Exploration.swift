@@ -5,11 +5,11 @@ public struct Exploration: Sendable {
   /// What the search did.
   public let counts: ExplorationCounts
   /// Why the search ended before everything was explored; nil if it did not, or if a violation ended it.
-  public let limit: SearchLimits.Reason?
-  /// Whether everything was explored.
-  public let isComplete: Bool
+  public internal(set) var limit: SearchLimits.Reason?
+  /// The share of all runs that the search covered.
+  public internal(set) var coverage: Coverage
   /// What is known of each property, in their order.
-  public let properties: [PropertyResult]
+  public internal(set) var properties: [PropertyResult]
   /// A path to a deadlock, if there is one.
   public let deadlock: StatePath?
   /// A path to a state in which the system reported an error, if there is one.
@@ -23,11 +23,15 @@ public struct Exploration: Sendable {
     return CollisionProbability(states: counts.distinct, bits: fingerprintBits).description
   }
 
-  /// The same where a search for shorter paths has found none, by a limit if it came to one.
+  /// Whether everything was explored.
+  public var isComplete: Bool { coverage == .complete }
+
+  /// The same findings, from a search that stopped early.
   func ended(by limit: SearchLimits.Reason?) -> Self {
-    Self(
-      counts: counts, limit: limit, isComplete: false, properties: properties, deadlock: deadlock,
-      failure: failure, fingerprintBits: fingerprintBits)
+    var result = self
+    (result.limit, result.coverage) = (limit, .partial)
+    for index in properties.indices { result.properties[index].evidence.coverage = .partial }
+    return result
   }
 
   /// What is known of the property of a name.
@@ -38,25 +42,18 @@ public struct Exploration: Sendable {
 public struct PropertyResult: Hashable, Sendable {
   /// The property's name.
   public let name: String
-  /// `holds`, `violated`, or `inconclusive` if the search ended before it was decided.
-  public let verdict: Verdict
+  /// The findings about it.
+  public internal(set) var evidence: Evidence
+  /// The verdict that follows from the evidence.
+  public var verdict: Verdict { evidence.verdict }
   /// A run that decides it: that violates it, or that is a witness of it; a shortest one if the search gives such.
   public let path: StatePath?
 
-  /// What is known after a search.
-  ///
-  /// - Parameters:
-  ///   - property: The property.
-  ///   - path: What decides it, if something does.
-  ///   - isComplete: Whether everything was explored.
-  init(_ property: LetterProperty, path: StatePath?, isComplete: Bool) {
+  init(_ property: LetterProperty, path: StatePath?, coverage: Coverage) {
     (name, self.path) = (property.name, path)
-    verdict =
-      switch (property.quantity, path == nil) {
-      case (.always, false): .violated
-      case (.sometimes, false): .holds
-      case (.always, true): isComplete ? .holds : .inconclusive
-      case (.sometimes, true): isComplete ? .violated : .inconclusive
-      }
+    let needsWitness = property.quantity == .sometimes
+    evidence = Evidence(
+      run: path == nil ? nil : needsWitness ? .witness : .counterexample, coverage: coverage)
+    evidence.needsWitness = needsWitness
   }
 }

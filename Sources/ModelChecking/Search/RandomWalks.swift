@@ -147,10 +147,10 @@ private struct WalkSearch<System: TransitionSystem>: ~Copyable {
   func result() throws(ExplorationError) -> Exploration {
     var results: [PropertyResult] = []
     for (property, choices) in zip(properties, found) {
-      results.append(PropertyResult(property, path: try replayed(choices), isComplete: false))
+      results.append(PropertyResult(property, path: try replayed(choices), coverage: .partial))
     }
     return Exploration(
-      counts: counts, limit: limit, isComplete: false, properties: results,
+      counts: counts, limit: limit, coverage: .partial, properties: results,
       deadlock: try replayed(ends.first), failure: try replayed(failure), fingerprintBits: nil)
   }
 }

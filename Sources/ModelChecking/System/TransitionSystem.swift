@@ -29,6 +29,8 @@ public protocol TransitionSystem: Sendable {
   var compound: Self? { get }
   /// One with fewer states still, whose paths may be longer than they have to be; nil unless said.
   var condensed: Self? { get }
+  /// Whether ``compound`` and ``condensed`` rely on unverified hints. A search of them then proves nothing. False by default.
+  var usesHints: Bool { get }
   /// Whether some states have the same canonical row; false by default.
   var hasSymmetry: Bool { get }
   /// Whether some steps lead out of what is to be explored; false by default.
@@ -121,6 +123,8 @@ extension TransitionSystem {
   public var compound: Self? { nil }
   /// It has no such form.
   public var condensed: Self? { nil }
+  /// False.
+  public var usesHints: Bool { false }
   /// No.
   public var hasSymmetry: Bool { false }
   /// No.

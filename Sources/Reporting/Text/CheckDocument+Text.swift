@@ -45,6 +45,8 @@ extension CheckDocument {
     }
     if let limit = record.limit {
       search += limit == "interrupt" ? ": interrupted" : ": it ended at its limit of \(limit)"
+    } else if record.usesHints {
+      search += ": hints can hide a violation, so this is no proof"
     }
     var table = TextTable([.left(""), .left("")])
     if let network = record.network { table.rows.append(["network", network]) }
@@ -79,7 +81,8 @@ extension CheckDocument {
       [Text.printable($0.name), Quantity.count($0.taken), Quantity.count($0.distinct)]
     }
     // Where steps are joined, the last one of them is counted.
-    let isJoined = record.engine == .cluster && record.reductions.contains("por")
+    let isJoined =
+      record.engine == .cluster && (record.usesHints || record.reductions.contains("por"))
     let never = isJoined ? [] : record.counts.actions.filter { $0.taken == 0 }.map(\.name)
     return table.lines()
       + (never.isEmpty
@@ -105,9 +108,9 @@ extension CheckDocument {
     lines += Text.wrapped(property.about, indent: 4, hanging: 6)
     var notes: [String] = []
     if let expected = property.expected, let isMet = property.isMet {
-      let isOpen = property.verdict == .inconclusive
       notes.append(
-        "expected \(expected.rawValue): " + (isMet ? "met" : isOpen ? "not known" : "NOT MET"))
+        "expected \(expected.rawValue): "
+          + (isMet ? "met" : property.isUndecided ? "not known" : "NOT MET"))
     }
     if let tla = property.tla { notes.append("TLA+ \(tla)") }
     if !notes.isEmpty { lines.append("    " + notes.joined(separator: " · ")) }
@@ -125,6 +128,8 @@ extension CheckDocument {
       lines.append("    not reachable")
     } else if property.verdict == .vacuous {
       lines.append("    none of its events happens within these bounds")
+    } else if property.verdict == .notFound, !property.isExercised {
+      lines.append("    none of its events happened in this search")
     }
     if property.verdict != .holds { lines.append("    replay: " + replay(property.name)) }
     if let saved, saved.property == property.name {

@@ -16,7 +16,7 @@ extension PropertySummary {
       switch verdict {
       case .violated: "\(name) is violated"
       case .presumablyViolated: "\(name) is still unmet at the end"
-      case .inconclusive: "\(name) is undecided"
+      case .inconclusive, .notFound: "\(name) is undecided"
       case .vacuous: "\(name) was not exercised"
       case .presumablyHolds: "\(name) is not violated so far"
       case .holds: "\(name) holds"

@@ -43,7 +43,7 @@ extension TextReport {
     case .holds: return []
     case .presumablyHolds: return ["pending, not violated so far"]
     case .vacuous: return ["not exercised"]
-    case .inconclusive:
+    case .inconclusive, .notFound:
       let open = property.judgement.obligation.map { ": \($0)" } ?? ""
       return runs == 0
         ? ["not checked"] : ["a limit came first" + (isOne ? "" : " in \(seed)") + open]

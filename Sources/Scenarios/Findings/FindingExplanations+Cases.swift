@@ -69,11 +69,9 @@ extension ScenarioFinding {
       .overlappingFaults,
       Explanation(
         "Two faults of a node exclude each other",
-        "A crash lasts until its restart, or for ever if it has none; a node that is down cannot "
-          + "crash. A node has at most one second copy.",
-        example: "crashes:\n  - {node: replica 0, at: 1 s}\n  - {node: replica 0, at: 5 s}\n\n"
-          + "# mended\ncrashes:\n  - {node: replica 0, at: 1 s, restart: 3 s}\n"
-          + "  - {node: replica 0, at: 5 s}")
+        "A periodic crash must end before it repeats. A node has at most one second copy.",
+        example: "crashes: [{node: replica 0, at: 1 s, restart: 9 s, every: 5 s}]\n\n"
+          + "# mended\ncrashes: [{node: replica 0, at: 1 s, restart: 3 s, every: 5 s}]")
     ),
     (
       .tooFewReplicas,

@@ -30,6 +30,8 @@ public struct Scenario: Sendable {
   public internal(set) var regions: [Named<NodeSet>]
   /// The stores, in the order of the system's schema.
   public internal(set) var stores: [Named<StoreSettings>]
+  /// The bandwidth of nodes; later rules override earlier ones.
+  public internal(set) var bandwidth: [NodeBandwidth]
   /// Clocks that are not exact.
   public internal(set) var clocks: [ClockRule]
   /// The cost of each operation, in the order of the system's schema.

@@ -18,7 +18,7 @@ enum CheckFields {
   )
   private static let views = Field.optional(
     "views", Kind<Int>.count(1...1_000), saying: "unlimited",
-    "The number of views. In the last view, nodes that have a view do not time out.")
+    "The number of views, counted from 0. Timers do not fire in the last view.")
   private static let budgets = Field(
     "budgets", BudgetFields.kind, "{}", "How often the adversary may act.")
   private static let crashing = Field(

@@ -13,7 +13,6 @@ struct CrossChecks {
     checkSizes()
     checkLiars()
     checkTwins()
-    checkCrashes()
     checkLiveness()
     checkHealing()
     checkSaying()
@@ -92,29 +91,6 @@ struct CrossChecks {
         "\(reading.groups.name(of: twin.node)) has twins twice",
         hint: "a node exists twice at most; give its second copy one side")
       return
-    }
-  }
-
-  /// A node that is down cannot crash; of crashes that come again and again only each by itself is
-  /// looked at, for the simulator leaves a node alone that is down.
-  private func checkCrashes() {
-    let crashes = scenario.crashes
-    let order = crashes.indices.sorted { (crashes[$0].from, $0) < (crashes[$1].from, $1) }
-    var last: [Outage?] = Array(repeating: nil, count: max(1, scenario.nodeCount))
-    for position in order where crashes[position].every == .never {
-      let next = crashes[position]
-      for node in next.nodes {
-        if let down = last[Int(node.index)], next.from < down.until {
-          let item = reader.node.at([TopFields.crashes.name, String(position)])
-          reading.report(
-            .overlappingFaults, item?.place ?? reader.place(of: TopFields.crashes),
-            "\(reading.groups.name(of: node)) is down since \(durationText(down.from)) and "
-              + "cannot crash at \(durationText(next.from))",
-            hint: "let it restart before, or crash it once")
-          return
-        }
-        last[Int(node.index)] = next
-      }
     }
   }
 

@@ -1,4 +1,5 @@
 import Determinism
+import Faults
 
 /// The fields of `links:`.
 enum LinkFields {
@@ -85,6 +86,23 @@ enum LinkFields {
         value: YAMLNode(content: .mapping(fields), place: Reading.nowhere))
     return [rule] + entries.filter { $0.key != "default" }
   }
+}
+
+/// The fields of `bandwidth:`.
+enum BandwidthFields {
+  private static let nodes = Field("nodes", Kind<NodeSet>.nodes, "all", "The nodes.")
+  private static let incoming = Field.optional(
+    "in", Kind<UInt64>.bandwidth, saying: "from earlier rules, else unlimited",
+    "The rate at which each node receives, over all its links.")
+  private static let outgoing = Field.optional(
+    "out", Kind<UInt64>.bandwidth, saying: "from earlier rules, else unlimited",
+    "The rate at which each node sends, over all its links.")
+
+  static let rules = Kind<[Named<NodeBandwidth>]>.map(
+    from: "names of rules",
+    to: Kind<NodeBandwidth>.object("a bandwidth rule", [nodes, incoming, outgoing]) {
+      NodeBandwidth($0[nodes], incoming: $0[incoming], outgoing: $0[outgoing])
+    })
 }
 
 /// How a link holds messages back.

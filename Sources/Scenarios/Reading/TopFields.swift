@@ -48,6 +48,9 @@ enum TopFields {
       + "`jitter: false`, `bandwidth` (between regions).")
   static let stores = Field(
     "stores", StoreFields.stores, "{}", "The stores of a node, by name.")
+  static let bandwidth = Field(
+    "bandwidth", BandwidthFields.rules, "{}",
+    "The bandwidth of each node, shared by its links. Later rules override earlier ones.")
   static let clocks = Field(
     "clocks", ClockFields.clocks, "{}",
     "Inexact clocks, by name. A node follows the rule that began last.")
@@ -150,7 +153,8 @@ enum TopFields {
 
   static let all: [any AnyField] = [
     name, about, system, variant, replicas, faults, quorum, unsafe, letValues, parameters, clients,
-    links, regions, stores, clocks, costs, cores, partitions, crashes, pauses, byzantine, gst,
+    links, bandwidth, regions, stores, clocks, costs, cores, partitions, crashes, pauses, byzantine,
+    gst,
     delta,
     duration, limits, seeds, crypto, mode, formulas, properties, mutant, liveness, draw, canary,
     schedule,
@@ -186,6 +190,7 @@ extension Scenario {
     links = reader[TopFields.links]
     regions = Self.place(&links, reader)
     stores = reader[TopFields.stores]
+    bandwidth = reader[TopFields.bandwidth].map(\.value)
     clocks = reader[TopFields.clocks]
     costs = reader[TopFields.costs]
     cores = reader[TopFields.cores]

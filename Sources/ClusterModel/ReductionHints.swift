@@ -1,14 +1,12 @@
 public import Determinism
 public import Machine
 
-/// What a system can say of its nodes to a search, beyond what nodes do: in which view they are, and what makes no
-/// difference to them, so that a search in compound steps has fewer states to tell apart.
+/// A system's claims about which inputs and fields make no difference to its nodes.
 ///
-/// Besides, a system that says anything of its nodes promises that they start alike from what a store has kept and from the same
-/// in the order of slots, views and labels.
-public struct NodeInsight<N: Node>: Sendable {
-  /// The view that a node is in; nil for one that has none.
-  public let view: @Sendable (N) -> UInt32?
+/// Hints shrink a search by orders of magnitude, but a wrong hint can hide a bug. So a search with
+/// hints finds violations and never proves a property. It also assumes that a node recovers the
+/// same state from its records in any order.
+public struct ReductionHints<N: Node>: Sendable {
   /// Whether a node, as it is, has a use for a message of somebody; it may be told that it is in the last view. Where the node's
   /// step says otherwise, that counts.
   public let timeliness: @Sendable (N, N.S.Message, NodeID, _ isInLastView: Bool) -> Timeliness
@@ -20,31 +18,23 @@ public struct NodeInsight<N: Node>: Sendable {
   public let isAnybodys: @Sendable (N.S.Message) -> Bool
   /// A node without what its bytes leave out under some conditions.
   public let simplified: @Sendable (N, Omissions) -> N
-  /// The timers by which nodes repeat what they have said, by label.
-  public let repeating: [UInt8]
-  /// Who leads a view; nil if nobody does.
-  public let primary: (@Sendable (_ view: UInt32) -> NodeID)?
 
   /// What is known of nodes.
   public init(
-    view: @escaping @Sendable (N) -> UInt32?,
     timeliness: @escaping @Sendable (N, N.S.Message, NodeID, _ isInLastView: Bool) -> Timeliness,
     routine: @escaping @Sendable (N, Input<N.S>, Outlook) -> Routine,
     isAnybodys: @escaping @Sendable (N.S.Message) -> Bool = { _ in false },
-    simplified: @escaping @Sendable (N, Omissions) -> N = { node, _ in node },
-    repeating: [UInt8], primary: (@Sendable (_ view: UInt32) -> NodeID)? = nil
+    simplified: @escaping @Sendable (N, Omissions) -> N = { node, _ in node }
   ) {
-    (self.view, self.timeliness, self.primary) = (view, timeliness, primary)
-    (self.routine, self.isAnybodys, self.repeating) = (routine, isAnybodys, repeating)
-    self.simplified = simplified
+    (self.timeliness, self.routine) = (timeliness, routine)
+    (self.isAnybodys, self.simplified) = (isAnybodys, simplified)
   }
 
-  /// The same of nodes that contain such ones; nothing is known of some of them but the view.
+  /// The hints for a wrapper of such nodes. They apply only where `isKnown` is true.
   public func inside<Outer: Node>(
     _ inner: @escaping @Sendable (Outer) -> (node: N, isKnown: Bool)
-  ) -> NodeInsight<Outer> where Outer.S == N.S {
-    NodeInsight<Outer>(
-      view: { [view] in view(inner($0).node) },
+  ) -> ReductionHints<Outer> where Outer.S == N.S {
+    ReductionHints<Outer>(
       timeliness: { [timeliness] outer, message, sender, isInLastView in
         let (node, isKnown) = inner(outer)
         return isKnown ? timeliness(node, message, sender, isInLastView) : .due
@@ -52,8 +42,7 @@ public struct NodeInsight<N: Node>: Sendable {
       routine: { [routine] outer, input, outlook in
         let (node, isKnown) = inner(outer)
         return isKnown ? routine(node, input, outlook) : .no
-      }, isAnybodys: isAnybodys, repeating: repeating,
-      primary: primary)
+      }, isAnybodys: isAnybodys)
   }
 }
 

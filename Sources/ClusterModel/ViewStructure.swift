@@ -1,0 +1,81 @@
+public import Determinism
+public import Machine
+
+/// The views of a protocol, for ``ClusterBounds/views`` and ``ClusterSetting/heals``.
+///
+/// It is optional. Without it, the checker reads the `view` of each message and timer: it drops
+/// messages of views beyond the bound, and does not fire timers of the last view.
+public struct ViewStructure<N: Node>: Sendable {
+  let view: @Sendable (N) -> UInt32?
+  let primary: @Sendable (UInt32) -> NodeID
+  let resendTimers: [UInt8]
+
+  /// Describes a protocol's views.
+  ///
+  /// - Parameters:
+  ///   - view: The current view of a node; nil for a node without views, such as a client.
+  ///   - primary: The leader of a view.
+  ///   - resendTimers: The labels of the timers that only resend messages. After GST they fire
+  ///     before other timers, and also in the last view.
+  public init(
+    view: @escaping @Sendable (N) -> UInt32?, primary: @escaping @Sendable (UInt32) -> NodeID,
+    resendTimers: [UInt8] = []
+  ) {
+    (self.view, self.primary, self.resendTimers) = (view, primary, resendTimers)
+  }
+
+  /// The structure for a wrapper of such nodes.
+  public func inside<Outer: Node>(_ inner: @escaping @Sendable (Outer) -> N) -> ViewStructure<Outer>
+  {
+    .init(view: { [view] in view(inner($0)) }, primary: primary, resendTimers: resendTimers)
+  }
+}
+
+/// The steps that a search left out. They limit what it can say about liveness.
+public struct SkippedSteps: Sendable {
+  /// Whether the bound on views stopped a message or timer of a system without a ``ViewStructure``.
+  public var laterViews = false
+  /// Whether a node had a choice after GST, where only the first answer is explored.
+  public var choicesAfterGST = false
+}
+
+extension ClusterCore {
+  /// The number of views that a member may still enter; `.max` if unknown.
+  func viewsLeft(to seat: Seat<N>) -> UInt32 {
+    guard let bound = bounds.views, let view = seat.node.flatMap({ views?.view($0) })
+    else { return .max }
+    return view < bound ? bound - view - 1 : 0
+  }
+
+  /// Whether the `view` of a message or timer puts it beyond the bound. Records that it does.
+  func skipsForView(_ input: UInt32) -> Bool {
+    guard let bound = bounds.views, views == nil else { return false }
+    let isBeyond =
+      switch inputs[input] {
+      case .message(let message, _): message.view >= bound
+      case .timer(let timer): timer.view >= bound - 1
+      }
+    if isBeyond { skipped.laterViews = true }
+    return isBeyond
+  }
+}
+
+/// The primary of the last view that an exploration allows. Nobody leaves that view, so that what has to come in the end can be
+/// asked for only where this one is correct: a run that waits for another is cut by the bound, and no violation.
+public struct LastPrimary: Hashable, Sendable {
+  /// The member's name.
+  public let name: String
+  /// Whether it is honest, and restarts whenever it has crashed.
+  public let isCorrect: Bool
+
+  /// - Returns: Nil where views have no end, or nobody leads them.
+  init?<N: Node>(_ setting: ClusterSetting<N>) {
+    guard let views = setting.bounds.views, let primary = setting.views?.primary(views - 1)
+    else { return nil }
+    name = setting.memberNames[Int(primary.index)]
+    let mayStayDown =
+      setting.bounds.crashes > setting.bounds.restarts
+      && setting.bounds.crashing?.contains(primary) ?? true
+    isCorrect = !mayStayDown && !setting.lyingPlaces.contains(primary)
+  }
+}

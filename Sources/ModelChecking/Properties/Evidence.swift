@@ -1,0 +1,47 @@
+public import TemporalLogic
+
+/// The share of the runs within the bounds that a search has covered.
+public enum Coverage: Comparable, Hashable, Sendable {
+  /// The search stopped early, or looked at a sample.
+  case partial
+  /// The search ended, but skipped runs that might matter.
+  case heuristic
+  /// Every run, or a run equivalent to it.
+  case complete
+}
+
+/// The findings of a search about one property. Every verdict of a check is decided here.
+public struct Evidence: Hashable, Sendable {
+  /// A run that decides a property. It has been replayed on the unreduced system.
+  public enum Run: Sendable {
+    /// The run violates the property.
+    case counterexample
+    /// The run reaches the state that a reachability property asks for.
+    case witness
+    /// The run leaves an obligation open, but a bound may have prevented progress.
+    case cutByBound
+  }
+
+  /// The run that was found, if any.
+  public var run: Run?
+  /// The coverage of the search.
+  public var coverage: Coverage
+  /// Whether the property asks that some state is reachable.
+  public var needsWitness = false
+  /// Whether any of the property's events happened.
+  public var isExercised = true
+
+  /// Describes the findings of a search.
+  public init(run: Run?, coverage: Coverage) { (self.run, self.coverage) = (run, coverage) }
+
+  /// The verdict. Without a deciding run, only a complete search proves anything.
+  public var verdict: Verdict {
+    switch (run, coverage) {
+    case (.counterexample, _): .violated
+    case (.witness, _): .holds
+    case (.cutByBound, _), (nil, .partial): .inconclusive
+    case (nil, .heuristic): .notFound
+    case (nil, .complete): needsWitness ? .violated : isExercised ? .holds : .vacuous
+    }
+  }
+}

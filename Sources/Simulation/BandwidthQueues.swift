@@ -1,0 +1,149 @@
+import Determinism
+import Faults
+
+/// A copy of a message on a path with limited bandwidth.
+struct Transfer: Sendable {
+  /// Picoseconds, so that the rounding of sending times does not add up.
+  typealias Time = UInt128
+
+  /// The message's slot in the slab, and its length in bytes.
+  var message: UInt32, length: UInt32
+  /// The seats at both ends.
+  var sender: Int, receiver: Int
+  /// Bytes a second of the link; 0 for no limit.
+  var linkRate: UInt64
+  var isOrdered: Bool
+  /// The propagation delay.
+  var delay: Time = 0
+  /// The latest arrival that partial synchrony allows.
+  var latestArrival = Time(Ticks.never)
+  /// The turn that it has reserved in each queue.
+  var uplink: Range<Time>?, link: Range<Time>?, downlink: Range<Time>?
+  /// The times at which its first and last byte reach the receiver's queue.
+  var firstByte: Time = 0, lastByte: Time = 0
+  /// The time of the first partition or crash on its path. It is lost unless it was sent by then.
+  var interruption: (time: Time, isCrash: Bool)?
+}
+
+extension Transfer.Time {
+  init(_ time: Ticks) { self = Self(time.microseconds) * 1_000_000 }
+
+  /// Rounded up.
+  var microseconds: UInt64 { UInt64(clamping: (self + 999_999) / 1_000_000) }
+}
+
+/// The FIFO queues on a message's path: the sender's uplink, the link, and the receiver's downlink.
+///
+/// A message streams through them, as packets do. So on an idle path only the slowest one counts.
+@usableFromInline
+struct BandwidthQueues {
+  typealias Time = Transfer.Time
+
+  /// A queue, named by the seats at its ends. An uplink or downlink has only one.
+  struct Queue {
+    var sender: Int?, receiver: Int?
+    var key: UInt64 { UInt64(sender ?? 0xFFFF) << 16 | UInt64(receiver ?? 0xFFFF) }
+  }
+
+  /// Bytes a second by seat, 0 for no limit; empty without rules.
+  private var rates: [(incoming: UInt64, outgoing: UInt64)] = []
+  /// The end of each queue's last turn, and the sum of its turns.
+  private var usage: [(queue: Queue, freeAt: Time, busy: Time)] = []
+  /// The position of each queue in `usage`.
+  private var positions = LookupTable<UInt64, Int>()
+  /// The latest transfer on each link that keeps the order.
+  private var latest = LookupTable<UInt64, (firstByte: Time, lastByte: Time)>()
+  /// The transfers in flight, by the insertion number of their events. Some may have arrived.
+  var transfers = LookupTable<UInt64, Transfer>()
+
+  /// - Parameter seats: The member at each seat.
+  init(_ rules: [NodeBandwidth], seats: @autoclosure () -> [NodeID]) {
+    if rules.isEmpty { return }
+    rates = seats().map { node in
+      let own = rules.filter { $0.nodes.contains(node) }
+      return (own.compactMap(\.incoming).last ?? 0, own.compactMap(\.outgoing).last ?? 0)
+    }
+  }
+
+  /// The rates of the sender's uplink and the receiver's downlink. A node reaches itself without them.
+  func rates(from sender: Int, to receiver: Int) -> (uplink: UInt64, downlink: UInt64) {
+    rates.isEmpty || sender == receiver
+      ? (0, 0) : (rates[sender].outgoing, rates[receiver].incoming)
+  }
+
+  /// Reserves a transfer's turns on the uplink and the link.
+  mutating func send(_ transfer: inout Transfer, now: Time) {
+    let (sender, receiver) = (transfer.sender, transfer.receiver)
+    let path = Queue(sender: sender, receiver: receiver)
+    let uplink =
+      transfer.uplink
+      ?? nextTurn(
+        Queue(sender: sender), transfer, rates(from: sender, to: receiver).uplink, from: now)
+    let link =
+      transfer.link
+      ?? nextTurn(path, transfer, transfer.linkRate, from: max(now, uplink.lowerBound))
+    (transfer.uplink, transfer.link) = (uplink, link)
+    reserve(uplink, in: Queue(sender: sender))
+    reserve(link, in: path)
+    var first = min(link.lowerBound + transfer.delay, transfer.latestArrival)
+    var last = min(max(uplink.upperBound, link.upperBound) + transfer.delay, transfer.latestArrival)
+    if transfer.isOrdered {
+      if let before = latest[path.key] {
+        (first, last) = (max(first, before.firstByte), max(last, before.lastByte))
+      }
+      latest.insert(path.key, (first, last))
+    }
+    (transfer.firstByte, transfer.lastByte) = (first, last)
+  }
+
+  /// Reserves a transfer's turn on the downlink.
+  ///
+  /// - Returns: The time of its arrival; nil if its interruption comes first.
+  mutating func receive(_ transfer: inout Transfer, from ready: Time) -> Time? {
+    let queue = Queue(receiver: transfer.receiver)
+    let rate = rates(from: transfer.sender, to: transfer.receiver).downlink
+    let turn = transfer.downlink ?? nextTurn(queue, transfer, rate, from: ready)
+    // A slow receiver holds the sender back, so the last byte leaves one delay before it arrives.
+    if let cut = transfer.interruption, rate > 0, turn.upperBound > cut.time + transfer.delay {
+      return nil
+    }
+    transfer.downlink = turn
+    reserve(turn, in: queue)
+    return max(transfer.lastByte, min(turn.upperBound, transfer.latestArrival))
+  }
+
+  /// Empties all queues.
+  mutating func reset(at now: Time) {
+    (latest, transfers) = (.init(), .init())
+    for index in usage.indices where usage[index].freeAt > now {
+      usage[index].busy -= min(usage[index].busy, usage[index].freeAt - now)
+      usage[index].freeAt = now
+    }
+  }
+
+  /// The queue that has been busy for longest, as `replica 0 → all`, and that time in microseconds.
+  func busiest(at now: Time, names: [String]) -> (name: String, time: UInt64) {
+    var past = self
+    past.reset(at: now)
+    guard let (queue, _, busy) = past.usage.max(by: { $0.busy < $1.busy }) else { return ("", 0) }
+    let ends = [queue.sender, queue.receiver].map { $0.map { names[$0] } ?? "all" }
+    return (ends.joined(separator: " → "), busy.microseconds)
+  }
+
+  private func nextTurn(_ queue: Queue, _ transfer: Transfer, _ rate: UInt64, from ready: Time)
+    -> Range<Time>
+  {
+    if rate == 0 { return ready..<ready }
+    let start = max(ready, positions[queue.key].map { usage[$0].freeAt } ?? 0)
+    return start..<start + max(1, Time(transfer.length) * 1_000_000_000_000 / Time(rate))
+  }
+
+  private mutating func reserve(_ turn: Range<Time>, in queue: Queue) {
+    if turn.isEmpty { return }
+    let index = positions.intern(queue.key, usage.count)
+    if index == usage.count { usage.append((queue, 0, 0)) }
+    guard turn.upperBound > usage[index].freeAt else { return }
+    usage[index].busy += turn.upperBound - max(turn.lowerBound, usage[index].freeAt)
+    usage[index].freeAt = turn.upperBound
+  }
+}

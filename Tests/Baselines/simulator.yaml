@@ -1,0 +1,8 @@
+name: simulator
+about: A kernel of .ci/instructions.py, in which the simulator does most of the work.
+system: three-phase
+n: 16
+crypto: ideal
+parameters: {slots: 1000, signed: false}
+links: {default: {delay: {lognormal: {median: 20 ms, sigma: 0.4}}}}
+duration: 10 min
