@@ -218,6 +218,8 @@ draw:
   liveness.after: {chance: 35 %, oneOf: [13 s, 14 s]}
   # Load that goes on long after GST, when all of the core have to vote again.
   clients.load: {chance: 10 %, oneOf: [{rate: 1/s, commands: 22}]}
+  # So large that retries use HAVE and WANT.
+  clients.payload: {chance: 20 %, oneOf: [300 B]}
 
 canary:
   - {set: {mutant: frozenSequence}, seeds: 1..3, breaks: S1}

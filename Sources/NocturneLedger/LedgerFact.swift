@@ -150,16 +150,20 @@ public enum LedgerFact: Labelled {
     public var command: Digest
     /// What became of it.
     public var outcome: OutcomeDigest
+    /// The lane of the command.
+    public var lane: UInt16
 
     /// Describes what a client accepted.
     public init(
-      client: UInt16, request: UInt64, slot: UInt64, command: Digest, outcome: OutcomeDigest
+      client: UInt16, request: UInt64, slot: UInt64, command: Digest, outcome: OutcomeDigest,
+      lane: UInt16 = 0
     ) {
       self.client = client
       self.request = request
       self.slot = slot
       self.command = command
       self.outcome = outcome
+      self.lane = lane
     }
   }
 

@@ -73,7 +73,9 @@ extension Replica {
       // The last view's backups only tell its primary.
       hasOneRequest && (setup.rules.judgesOnce || !mayBegin(outlook)) || hasAnswer(to: signed)
         || isInLastView && !isPrimary && views.isActive
-    case .checkpoint, .fetch, .slots, .viewChange, .state, .refusal, .outcome, .deliver: false
+    case .checkpoint, .fetch, .slots, .viewChange, .state, .refusal, .outcome, .deliver, .have,
+      .want:
+      false
     }
   }
 

@@ -83,7 +83,7 @@ extension Replica {
     case .fetchBatch(let name): return batch(of: name) != nil ? .due : .wasted
     case .fetch(let range): return range.first <= lastExecuted ? .due : .wasted
     case .checkpoint(let vote): return timeliness(of: vote.body)
-    case .state: return .due
+    case .state, .have, .want: return .due
     }
   }
 
@@ -208,9 +208,10 @@ extension Client {
       return .vote(matter: matter, missing: setup.faults + 1 - equal)
     case .deliver: return setup.subscriptions.isEmpty ? .late : .due
     case .refusal: return .late
+    case .want: return .due
     case .request, .prePrepare, .prepare, .commit, .anchor, .checkpoint, .fetch, .slots,
       .viewChange,
-      .newView, .state, .fetchBatch, .batch:
+      .newView, .state, .fetchBatch, .batch, .have:
       return .late
     }
   }

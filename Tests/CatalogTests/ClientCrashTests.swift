@@ -65,6 +65,17 @@ struct ClientCrashTests {
     #expect(isOpen > 0)
   }
 
+  @Test("Monitors still know an outcome that a client took as final but had not logged")
+  func asksAgain() throws {
+    _ = try SlowLinkTests.run(
+      """
+      clients: {count: 2, lanes: 8, load: {rate: 40/s, commands: 80}}
+      stores: {wal: {delay: 30 ms}, ledger: {delay: 1 ms}}
+      parameters: {retention: 1, checkpoint: 4, window: 8}
+      crashes: [{node: client 0, at: 500 ms, restart: 3 s}]
+      """)
+  }
+
   private static func hasLog(_ scenario: Scenario) -> Bool {
     LedgerConfiguration(scenario).hasDurableClients
   }

@@ -90,7 +90,7 @@ struct Liar {
     case .outcome(let report), .deliver(let report):
       let lie = self.report(report)
       return (samples.flag() ? .outcome(lie) : .deliver(lie), false)
-    case .fetch, .slots, .refusal, .viewChange, .newView, .state, .fetchBatch, .batch:
+    case .fetch, .slots, .refusal, .viewChange, .newView, .state, .fetchBatch, .batch, .have, .want:
       return (samples.message(samples.below(LedgerMessage.labels.count)), false)
     }
   }

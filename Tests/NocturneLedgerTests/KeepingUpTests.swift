@@ -46,6 +46,17 @@ struct KeepingUpTests {
     #expect(effects.contains(.setTimer(.request, after: .milliseconds(500))))
   }
 
+  @Test("One copy of a body answers all earlier offers, and a lost copy is sent again")
+  func offers() {
+    var served = ServedOffers()
+    let answers = [(0, 1), (0, 1), (0, 2), (2, 1)].map { serial, peer in
+      served.admit(
+        Offer(subject: .slots(SlotRange(first: 1, last: 1)), serial: UInt64(serial)),
+        from: NodeID(peer))
+    }
+    #expect(answers == [true, false, true, true])
+  }
+
   @Test("A replica that missed the NEWVIEW gets it while it fetches")
   func missedNewView() throws {
     let run = try ClusterRun(ViewChangeTests.configuration(replicas: 7, commands: 80))

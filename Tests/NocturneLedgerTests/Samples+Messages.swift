@@ -44,8 +44,21 @@ extension Samples {
     case 12: return .newView(newView())
     case 13: return .state(snapshot())
     case 14: return .fetchBatch(BatchName(slot: number(), batch: digest()))
-    default: return .batch(batch())
+    case 15: return .batch(batch())
+    case 16: return .have(offer())
+    default: return .want(offer())
     }
+  }
+
+  private mutating func offer() -> Offer {
+    let first: UInt64 = number()
+    let subjects: [Offer.Subject] = [
+      .request(LaneKey(command()), digest()),
+      .proposal(.init(epoch: 0, view: number(), slot: first, batch: digest())),
+      .batch(BatchName(slot: first, batch: digest())),
+      .slots(SlotRange(first: first, last: max(first, number()), wantsHeaders: flag())),
+    ]
+    return Offer(subject: subjects[below(4)], serial: number())
   }
 
   mutating func proof(slot: UInt64? = nil) -> CheckpointProof {

@@ -12,6 +12,7 @@ extension Client {
     writer.put(thinking)
     writer.encode(lanes)
     writer.encode(cursors)
+    writer.encode(served)
   }
 
   /// Reads the whole state.
@@ -26,6 +27,7 @@ extension Client {
     let start = reader.offset
     lanes = try reader.decode()
     cursors = try reader.decode()
+    served = try reader.decode()
     guard Int(index) < setup.genesis.clientKeys.count, lanes.count == Int(workload.lanes) else {
       throw .notCanonical("a client of another cluster", at: start)
     }

@@ -63,7 +63,7 @@ extension Client {
   }
 
   /// The request that a command is of.
-  private func find(_ command: Digest) -> (lane: Int, place: Int)? {
+  func find(_ command: Digest) -> (lane: Int, place: Int)? {
     for lane in lanes.indices {
       if let place = lanes[lane].open.firstIndex(where: { $0.hash == command }) {
         return (lane, place)
@@ -91,7 +91,7 @@ extension Client {
     let request = lanes[lane].open[place]
     return .init(
       client: index, request: request.number, slot: report.header.slot, command: request.hash,
-      outcome: outcome)
+      outcome: outcome, lane: UInt16(lane))
   }
 
   /// The outcome's digest, if it stands among those of the header's slot, and the header's digest.

@@ -18,7 +18,7 @@ extension Client {
         return open
       }
       for request in lanes[lane].open {
-        context.broadcast(.request(request.signed), to: setup.everyone)
+        context.broadcast(served.repeating(request.signed, request.hash), to: setup.everyone)
       }
       if !lanes[lane].open.isEmpty { setRetry(lane, attempt: 1, &context) }
     }

@@ -21,6 +21,7 @@ public struct Client: Canonical {
   var thinking: UInt64 = 0
   var lanes: [ClientLane]
   var cursors = OrderedMap<Name, DeliveryCursor>()
+  var served = ServedOffers()
 
   /// The most events of a session that wait for one before them.
   static let earlyLimit = 4_096
@@ -45,8 +46,9 @@ public struct Client: Canonical {
       case .outcome(let report): receive(outcome: report, from: sender, &context)
       case .deliver(let report): receive(delivery: report, &context)
       case .refusal(let refusal): receive(refusal, &context)
+      case .want(let offer): receive(want: offer, from: sender, &context)
       case .request, .prePrepare, .prepare, .commit, .anchor, .checkpoint, .fetch, .slots,
-        .viewChange, .newView, .state, .fetchBatch, .batch:
+        .viewChange, .newView, .state, .fetchBatch, .batch, .have:
         break  // For replicas.
       }
     case .timerFired(let timer):
@@ -159,9 +161,22 @@ public struct Client: Canonical {
     guard lane < lanes.count, !lanes[lane].open.isEmpty else { return }
     for place in lanes[lane].open.indices {
       lanes[lane].open[place].attempt = min(lanes[lane].open[place].attempt + 1, 30)
-      context.broadcast(.request(lanes[lane].open[place].signed), to: setup.everyone)
+      let request = lanes[lane].open[place]
+      context.broadcast(served.repeating(request.signed, request.hash), to: setup.everyone)
     }
-    setRetry(lane, attempt: lanes[lane].open[0].attempt, &context)
+    // The lanes share the links, so they back off together.
+    let attempt = lanes.reduce(0) { max($0, $1.open.first?.attempt ?? 0) }
+    setRetry(lane, attempt: attempt, &context)
+  }
+
+  /// Sends a replica the request that it lacks.
+  private mutating func receive(
+    want offer: Offer, from sender: NodeID, _ context: inout Context<Ledger>
+  ) {
+    guard case .request(_, let hash) = offer.subject, let (lane, place) = find(hash),
+      served.admit(offer, from: sender)
+    else { return }
+    context.send(.request(lanes[lane].open[place].signed), to: sender)
   }
 
   /// The request has its final outcome: its place in the lane is free.

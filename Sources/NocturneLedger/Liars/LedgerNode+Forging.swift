@@ -38,7 +38,7 @@ extension LedgerNode: Forging {
     case .newView(var begin):
       begin.signature.spoil()
       return .newView(begin)
-    case .fetch, .slots, .state, .fetchBatch, .batch: return nil  // Nobody signs them.
+    case .fetch, .slots, .state, .fetchBatch, .batch, .have, .want: return nil  // Nobody signs them.
     }
   }
 
@@ -76,7 +76,8 @@ extension LedgerNode: Forging {
     case .viewChange(var change):
       change.body.replica = author
       return [.viewChange(change)]
-    case .request, .fetch, .slots, .refusal, .deliver, .newView, .state, .fetchBatch, .batch:
+    case .request, .fetch, .slots, .refusal, .deliver, .newView, .state, .fetchBatch, .batch, .have,
+      .want:
       return []
     }
   }

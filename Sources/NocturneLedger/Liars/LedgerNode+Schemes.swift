@@ -17,7 +17,8 @@ extension LedgerNode {
     case .prePrepare(let proposal): proposal.body.view == 0
     case .prepare(let ballot): ballot.body.view == 0
     case .commit, .anchor, .checkpoint: true
-    case .request, .refusal, .outcome, .deliver, .fetch, .slots, .newView, .state, .fetchBatch,
+    case .request, .refusal, .outcome, .deliver, .fetch, .slots, .newView, .state, .have, .want,
+      .fetchBatch,
       .batch:
       false
     }

@@ -41,7 +41,7 @@ extension LedgerNode {
     case .refusal(let refusal):
       let (command, reason) = (refusal.body.command, refusal.body.reason)
       return .refusal(replica.refusal(of: command, reason, &context))
-    case .fetch, .fetchBatch: return nil
+    case .fetch, .fetchBatch, .have, .want: return nil
     }
   }
 

@@ -4,7 +4,7 @@ public import Machine
 @Canonical
 @Labelled(
   "REQUEST", "PREPREPARE", "PREPARE", "COMMIT", "ANCHOR", "CHECKPOINT", "FETCH", "SLOTS", "NACK",
-  "OUTCOME", "DELIVER", "VIEWCHANGE", "NEWVIEW", "STATE", "FETCHBATCH", "BATCH")
+  "OUTCOME", "DELIVER", "VIEWCHANGE", "NEWVIEW", "STATE", "FETCHBATCH", "BATCH", "HAVE", "WANT")
 public enum LedgerMessage: Labelled {
   /// A client's command, from the client or relayed by a replica.
   case request(SignedCommand)
@@ -38,6 +38,10 @@ public enum LedgerMessage: Labelled {
   case fetchBatch(BatchName)
   /// BATCH: gives a batch.
   case batch(Batch)
+  /// HAVE: offers a large body.
+  indirect case have(Offer)
+  /// WANT: asks for an offered body.
+  indirect case want(Offer)
 
   /// The view of a proposal or vote; otherwise 0.
   public var view: UInt32 {
@@ -47,7 +51,7 @@ public enum LedgerMessage: Labelled {
     case .viewChange(let change): change.body.newView
     case .newView(let begin): begin.body.newView
     case .request, .anchor, .checkpoint, .fetch, .slots, .refusal, .outcome, .deliver, .state,
-      .fetchBatch, .batch:
+      .fetchBatch, .batch, .have, .want:
       0
     }
   }
@@ -67,7 +71,7 @@ public enum LedgerMessage: Labelled {
     case .state(let snapshot): snapshot.proof.slot
     case .fetchBatch(let name): name.slot
     case .batch(let batch): batch.slot
-    case .request, .refusal: 0
+    case .request, .refusal, .have, .want: 0
     }
   }
 }

@@ -5,9 +5,9 @@ import TemporalLogic
 /// With which correct replicas each outcome is durable: those that have its record, and those with a snapshot that
 /// stands for its slot.
 ///
-/// An outcome is let go of once its slot is over and its client has taken it as final: nobody will be shown it again,
-/// and every correct replica has a snapshot that stands for it. Of those that were shown as final the one with the
-/// greatest slot stays, for all of them: a replica that loses its ledger loses that one too.
+/// An outcome is dropped once every correct replica has a snapshot for its slot, and its client has taken it as final.
+/// The last such outcome of each lane stays: a client that crashes before it has logged the outcome asks again. It also
+/// stands for the dropped ones, as a replica that loses its ledger loses this one too.
 struct StoredOutcomes: Sendable {
   /// The propositions that are told.
   struct Propositions: Sendable {
@@ -24,15 +24,15 @@ struct StoredOutcomes: Sendable {
     let slot: UInt64
     /// Its command; nil as long as only a start has told of it.
     var command: Digest?
-    /// Whether a client took it as final.
-    var isShown = false
+    /// The client and the lane that took it as final.
+    var lane: UInt32?
   }
 
   private let propositions: Propositions
   private var rows = DigestTable<Row>()
   private var order = SlotQueue<Fingerprint128>()
-  /// The outcome that stands for those that were let go of.
-  private var last: (key: Fingerprint128, slot: UInt64)?
+  /// The last outcome below the horizon, by client and lane.
+  private var last = OrderedMap<UInt32, (slot: UInt64, key: Fingerprint128)>()
   /// The commands of correct clients that have taken no outcome as final yet.
   private var isOpen = DigestTable<Bool>()
   /// The sum of these commands, which tells the set of them.
@@ -50,7 +50,7 @@ struct StoredOutcomes: Sendable {
 
   /// Appends what the future depends on.
   func encode(into writer: inout CanonicalWriter) {
-    for (slot, key) in (last.map { [($0.slot, $0.key)] } ?? []) + order.live {
+    for (slot, key) in last.values + order.live {
       writer.put(key.high)
       writer.put(key.low)
       writer.put(slot)
@@ -60,10 +60,10 @@ struct StoredOutcomes: Sendable {
       writer.put(row.slot)
       writer.encode(row.command != nil)
       writer.put(row.command?.value ?? 0)
-      writer.encode(row.isShown)
+      writer.encode(row.lane)
     }
     writer.put(UInt32(order.live.count))
-    writer.encode(last != nil)
+    writer.put(UInt32(last.count))
     writer.put(openSum)
   }
 
@@ -127,11 +127,7 @@ struct StoredOutcomes: Sendable {
   }
 
   /// The outcomes that are known.
-  private var kept: [Fingerprint128] {
-    let live = order.live.map(\.key)
-    guard let last else { return live }
-    return [last.key] + live
-  }
+  private var kept: [Fingerprint128] { last.values.map(\.key) + order.live.map(\.key) }
 
   // MARK: Clients
 
@@ -149,8 +145,8 @@ struct StoredOutcomes: Sendable {
     isOpen[showing.command] = nil
     if isOver(showing, horizon) { return base.miss(propositions.shownFinal, slot: showing.slot) }
     let key = DigestTable<Row>.key(showing.outcome.hash)
-    if var row = rows[key], !row.isShown {
-      row.isShown = true
+    if var row = rows[key], row.lane == nil {
+      row.lane = UInt32(showing.client) << 16 | UInt32(showing.lane)
       rows[key] = row
     }
     let values = Self.values(showing)
@@ -186,12 +182,12 @@ struct StoredOutcomes: Sendable {
         order.append(entry.key, slot: slot + 1)
         continue
       }
-      guard row.isShown, row.slot >= last?.slot ?? 0 else {
+      guard let lane = row.lane, row.slot >= last[lane]?.slot ?? 0 else {
         release(entry.key, &base)
         continue
       }
-      if let last { release(last.key, &base) }
-      last = (entry.key, row.slot)
+      if let before = last[lane] { release(before.key, &base) }
+      last[lane] = (row.slot, entry.key)
     }
   }
 

@@ -101,7 +101,7 @@ extension Replica {
       for slot in state.slot + 1...last {
         guard let place = place(of: slot) else { continue }
         if slots[place].stage.rawValue >= SlotState.Stage.voted.rawValue {
-          sendVote(at: place, &context)
+          sendVote(at: place, isRepeated: true, &context)
         }
         if slots[place].stage == .committed { sendCommit(at: place, &context) }
       }
@@ -187,10 +187,20 @@ extension Replica {
 
   /// Gives a peer the slots that it asks for, as far as they are durable.
   mutating func answer(
-    _ range: SlotRange, to sender: NodeID, _ context: inout Context<Ledger>
+    _ range: SlotRange, to sender: NodeID, isWanted: Bool = false, _ context: inout Context<Ledger>
   ) {
     let last = min(range.last, lastExecuted)
     guard Int(sender.index) < setup.replicas, range.first > 0, range.first <= last else { return }
+    let count = Int(min(last - range.first + 1, UInt64(SlotTransfer.limit)))
+    if !isWanted,
+      archive.dropFirst(archived(range.first) ?? 0).prefix(count).contains(where: {
+        $0.record.batch.isLarge
+      })
+    {
+      var offered = range
+      (offered.last, offered.view) = (last, 0)
+      return context.send(served.offer(.slots(offered)), to: sender)
+    }
     if !range.wantsHeaders, sendState(to: sender, lacking: range.first, &context) { return }
     guard let first = archived(range.first), let final = archived(last) else { return }
     let given = archive[first..<min(final + 1, first + SlotTransfer.limit)]

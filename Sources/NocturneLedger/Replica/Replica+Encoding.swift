@@ -38,6 +38,7 @@ extension Replica {
     writer.encode(overdue, unless: .repetition)
     writer.encode(unheard, unless: .repetition)
     writer.encode(addresses)
+    writer.encode(served)
     writer.encode(rejections, unless: .repetition)
   }
 
@@ -112,6 +113,7 @@ extension Replica {
     overdue = try reader.take()
     unheard = try reader.decode()
     addresses = try reader.decode()
+    served = try reader.decode()
     rejections = try reader.decode()
     guard slots.count == Int(setup.genesis.parameters.window), index < setup.genesis.replicas,
       heights.count == setup.replicas, views.seen.count == setup.replicas,

@@ -233,7 +233,7 @@ extension Replica {
   /// Gives a peer a batch, if the replica holds it.
   func answer(_ name: BatchName, to sender: NodeID, _ context: inout Context<Ledger>) {
     guard Int(sender.index) < setup.replicas, let batch = batch(of: name) else { return }
-    context.send(.batch(batch), to: sender)
+    context.send(batch.isLarge ? served.offer(.batch(name)) : .batch(batch), to: sender)
   }
 
   /// The batch of that name, if the replica holds it.

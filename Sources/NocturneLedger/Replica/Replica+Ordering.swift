@@ -80,7 +80,7 @@ extension Replica {
     while views.isActive, let place = nextToAccept() {
       if slots[place].stage == .open {
         guard let proposal = slots[place].proposal else { return }
-        guard proposal.body.slot <= views.base || isTimely(proposal.batch, context.now) else {
+        guard proposal.body.slot <= views.base || admitTime(of: proposal.batch, context.now) else {
           return armResend(&context)
         }
         guard let hashes = wellFormedHashes(proposal, &context) else {
@@ -102,11 +102,19 @@ extension Replica {
     return place(of: acceptedThrough + 1)
   }
 
-  /// Whether a batch's time is near the replica's own clock.
-  private func isTimely(_ batch: Batch, _ now: Ticks) -> Bool {
-    let time = Ticks(batch.time)
-    let tolerance = Ticks(parameters.clockTolerance)
-    return time - now <= tolerance && now - time <= tolerance
+  /// Checks a batch's time against the replica's clock.
+  ///
+  /// Once a view has failed, a batch may be older by T_req, which grows until it covers the links' delay. The bound
+  /// for the future never grows: such a time would raise the times of all later slots.
+  private mutating func admitTime(of batch: Batch, _ now: Ticks) -> Bool {
+    let (time, tolerance) = (Ticks(batch.time), Ticks(parameters.clockTolerance))
+    let lateness = now - time - tolerance
+    if lateness == .zero { return time - now <= tolerance }
+    guard view > 0, lateness <= backoff.timeout(setup.timing.requestTimeout, setup.timing) else {
+      return false
+    }
+    backoff.record(wait: lateness)
+    return true
   }
 
   /// The hashes of a proposal's commands; nil when anything about it is wrong. Whether the commands
@@ -160,15 +168,19 @@ extension Replica {
     slots[place].stage = .voted
     context.measure(.voted(1))
     context.observe(.voted(replica: index, view: view, slot: slot), .latch)
-    sendVote(at: place, &context)
+    sendVote(at: place, isRepeated: slot <= views.base, &context)
     if !setup.rules.commitsPrepared { sendCommit(at: place, &context) }
     prepare(slot, &context)
   }
 
-  /// Sends the proposal, as the primary, or the PREPARE.
-  mutating func sendVote(at place: Int, _ context: inout Context<Ledger>) {
+  /// Sends the proposal, as the primary, or the PREPARE. A large batch that was sent before is only offered.
+  mutating func sendVote(at place: Int, isRepeated: Bool, _ context: inout Context<Ledger>) {
     guard let proposal = slots[place].proposal else { return }
-    if primary(of: proposal.body.view) == index { return say(.prePrepare(proposal), &context) }
+    if primary(of: proposal.body.view) == index {
+      let isOffered = isRepeated && proposal.batch.isLarge
+      return say(
+        isOffered ? served.offer(.proposal(proposal.body)) : .prePrepare(proposal), &context)
+    }
     let ballot = ballot(for: proposal.body, .prepare, &context)
     slots[place].prepares.add(Vote(ballot))
     say(.prepare(ballot), &context)

@@ -13,7 +13,7 @@ extension Replica {
     switch message {
     case .prePrepare, .prepare, .commit, .anchor, .checkpoint: break
     case .request, .fetch, .slots, .refusal, .outcome, .deliver, .viewChange, .newView, .state,
-      .fetchBatch, .batch:
+      .fetchBatch, .batch, .have, .want:
       return
     }
     let (link, slot) = (Int(sender.index), message.slot)

@@ -18,26 +18,8 @@ extension Replica {
       return refuse(hash, .unknownKey, to: sender, isRelayed, &context)
     }
     let lane = LaneKey(command)
-    if let known = state.lanes[lane], known.lastCommand == hash {
-      return repeatOutcome(
-        known.lastOutcome, for: command.client, of: lane, askedBy: isRelayed ? nil : sender,
-        &context)
-    }
-    if let judged = state.findJudged(hash) {
-      // Without its outcome there is nothing to tell: to order it again would only waste a slot.
-      guard let place = archived(judged.slot),
-        case .some(.some(let outcome)) = archive[place].bodies.element(at: Int(judged.index))
-      else { return }
-      return repeatOutcome(
-        outcome, for: command.client, of: nil, askedBy: isRelayed ? nil : sender, &context)
-    }
+    if answerIfKnown(hash, of: lane, from: sender, &context) { return }
     guard command.sequence > state.lanes[lane]?.floor ?? 0 else { return }  // Past answering.
-    if requests.contains(hash, of: lane) {
-      if isRelayed { return }
-      // The primary may not know it. And if a peer's copy came first, no timer runs for it yet.
-      relay(signed, &context)
-      return keepTime(for: QueuedRequest(hash: hash, signed: signed), &context)
-    }
     if setup.rules.verifiesCommands,
       !context.verify(signed.signature, of: command, .command, by: command.client)
     {
@@ -50,16 +32,40 @@ extension Replica {
     let request = QueuedRequest(hash: hash, signed: signed)
     requests.append(request)
     if !isRelayed {
-      relay(signed, &context)
+      relay(request, &context)
       keepTime(for: request, &context)
     }
     frame(&context)
   }
 
+  /// Handles a request that is executed or queued already. Returns false for any other.
+  mutating func answerIfKnown(
+    _ hash: Digest, of lane: LaneKey, from sender: NodeID, _ context: inout Context<Ledger>
+  ) -> Bool {
+    let client = Int(sender.index) < setup.replicas ? nil : sender
+    if let known = state.lanes[lane], known.lastCommand == hash {
+      repeatOutcome(known.lastOutcome, for: lane.client, of: lane, askedBy: client, &context)
+    } else if let judged = state.findJudged(hash) {
+      // Without its outcome there is nothing to tell: to order it again would only waste a slot.
+      guard let place = archived(judged.slot),
+        case .some(.some(let outcome)) = archive[place].bodies.element(at: Int(judged.index))
+      else { return true }
+      repeatOutcome(outcome, for: lane.client, of: nil, askedBy: client, &context)
+    } else {
+      guard let request = requests.request(hash, of: lane) else { return false }
+      if client != nil, request.signed.command.sequence > state.lanes[lane]?.floor ?? 0 {
+        // The primary may not know it. And if a peer's copy came first, no timer runs for it yet.
+        relay(request, &context)
+        keepTime(for: request, &context)
+      }
+    }
+    return true
+  }
+
   /// Passes a client's request on to the primary. A backup keeps it too, in case the view changes.
-  private func relay(_ signed: SignedCommand, _ context: inout Context<Ledger>) {
+  func relay(_ request: QueuedRequest, _ context: inout Context<Ledger>) {
     if isPrimary || !views.isActive { return }
-    context.send(.request(signed), to: NodeID(Int(primary)))
+    context.send(served.repeating(request.signed, request.hash), to: NodeID(Int(primary)))
   }
 
   /// P2, NC.frame: proposes what waits, as far as the window allows.

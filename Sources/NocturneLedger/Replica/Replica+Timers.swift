@@ -74,7 +74,7 @@ extension Replica {
     for request in all { time(request) }
     for command in timed.commands {
       if let request = requests.request(of: command.lane, number: command.sequence) {
-        context.send(.request(request.signed), to: NodeID(Int(primary)))
+        relay(request, &context)
       }
     }
     armRequestTimer(&context)

@@ -76,6 +76,7 @@ public struct Replica: Canonical {
   var unheard: [NodeID] = []
   /// Where clients with keys that the genesis does not know were heard of.
   var addresses = OrderedMap<PublicKey, NodeID>()
+  var served = ServedOffers()
   var rejections = Rejections()
 
   /// A replica at its first start.
@@ -183,6 +184,8 @@ public struct Replica: Canonical {
     case .fetchBatch(let name): answer(name, to: sender, &context)
     case .batch(let batch): receive(batch: batch, &context)
     case .state(let snapshot): receive(state: snapshot, from: sender, &context)
+    case .have(let offer): receive(have: offer, from: sender, &context)
+    case .want(let offer): receive(want: offer, from: sender, &context)
     case .refusal, .outcome, .deliver: break  // For clients.
     }
   }

@@ -45,9 +45,9 @@ struct RequestQueue: Canonical {
   /// Whether none waits.
   var isEmpty: Bool { count == 0 }
 
-  /// Whether the request waits or is proposed already.
-  func contains(_ hash: Digest, of lane: LaneKey) -> Bool {
-    lanes[lane]?.contains { $0.hash == hash } ?? false
+  /// The request with a hash, if it waits or is proposed.
+  func request(_ hash: Digest, of lane: LaneKey) -> QueuedRequest? {
+    lanes[lane]?.first { $0.hash == hash }
   }
 
   /// The first request of a lane with a number.

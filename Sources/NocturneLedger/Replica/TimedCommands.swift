@@ -63,13 +63,16 @@ struct Backoff: Hashable, Canonical {
     (start, slots, longest) = (now, 0, .zero)
   }
 
+  /// Records a wait that the timeouts must still cover after this period.
+  mutating func record(wait: Ticks) { longest = max(longest, wait) }
+
   /// Counts an executed slot; `armed` is when the request timer was set, if it runs.
   mutating func succeed(armed: Ticks?, at now: Ticks, _ timing: LedgerTiming) {
     // A clock that stands still, as in an exploration, measures nothing.
     guard doublings > 0, now != start else { return }
     func since(_ time: Ticks) -> Ticks { max(now, time) - min(now, time) }
     slots += 1
-    longest = max(longest, since(armed ?? now))
+    record(wait: since(armed ?? now))
     let base = timing.requestTimeout
     guard slots >= Self.period, since(start) >= timeout(base, timing) else { return }
     let needed = longest * Self.margin
