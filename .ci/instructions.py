@@ -9,9 +9,9 @@ import pathlib, platform, re, shutil, subprocess, sys, tempfile
 KERNELS = {
     "simulator": "run Tests/Baselines/simulator.yaml --jobs 1",
     "ledger run": "run Tests/Baselines/ledger.yaml --jobs 1",
-    "compiled model": "check two-phase-commit --bounds managers=7 --property Consistent --workers 1",
-    "cluster model": "check noc-pipeline --case crashed-client --property Agreement --workers 1",
-    "cluster search": "check atomic-commit --bounds managers=7 --property Consistent --workers 1",
+    "compiled model": "check two-phase-commit --bounds managers=6 --property Consistent --workers 1",
+    "ledger model": "check noc-pipeline --case crashed-client --property Agreement --workers 1",
+    "cluster model": "check atomic-commit --bounds managers=6 --property Consistent --workers 1",
 }
 TABLE = pathlib.Path("results/reference/instructions.tsv")
 

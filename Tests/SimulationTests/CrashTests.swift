@@ -36,7 +36,7 @@ struct CrashTests {
       plan.duration = Ticks(100)
       plan.faults.crashes = [
         Crash(NodeID(0), at: Ticks(10), restart: Ticks(15), every: Ticks(30)),
-        // Down already, or up before the other one's restart.
+        // It lies inside the other crash, so its restart does nothing.
         Crash(NodeID(0), at: Ticks(42), restart: Ticks(43), every: Ticks(60)),
       ]
     }

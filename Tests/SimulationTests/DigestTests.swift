@@ -49,7 +49,8 @@ struct DigestTests {
         let chance: Probability = kind.isOfCrashes ? .always : .percent(20)
         return StoreFault(
           kind, of: StoreID(1), at: NodeSet(2), until: Ticks(kind == .torn ? 10_000 : 20_000),
-          chance: chance, by: Ticks(kind == .rollback ? 2_000 : 400))
+          chance: kind == .ackBeforeDurable ? .percent(80) : chance,
+          by: Ticks(kind == .rollback ? 2_000 : 400))
       }
       plan.faults.clocks = [ClockFault(NodeSet(0, 2), skew: 1_000, drift: 50_000)]
       change(&plan)
