@@ -46,6 +46,8 @@ public struct CaseReport: Measured, Canonical {
   public var traps: [Trap] = []
   /// Whether the first seed has the same verdicts with real signatures; nil where that was not tried.
   public var agreesWithRealSignatures: Bool?
+  /// Whether its clean seeds prove nothing: work is missing, a canary was not caught, or a second process disagreed.
+  public var isUnconfirmed = false
 
   /// A case without results yet.
   public init(name: String, parameters: [(name: String, value: String)]) {
@@ -54,8 +56,14 @@ public struct CaseReport: Measured, Canonical {
   }
 
   /// Whether every expectation was met.
-  public var isMet: Bool {
-    !hasFailed && properties.allSatisfy(\.isExpected) && figures.allSatisfy(\.isMet)
+  public var isMet: Bool { !hasFailed && !isInconclusive && !isUnconfirmed }
+
+  /// Whether it has a failure that no further step or seed can undo.
+  public var hasFailedForGood: Bool {
+    !traps.isEmpty || agreesWithRealSignatures == false
+      || properties.contains {
+        $0.verdict == .violated && !$0.expectation.verdicts.contains(.violated)
+      }
   }
 
   /// The limit that cut runs short, as scenario files call it: the first in the order of

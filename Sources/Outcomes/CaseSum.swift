@@ -19,6 +19,9 @@ public struct CaseSum: Canonical {
   /// No runs.
   public init() {}
 
+  /// The seeds that ran or trapped, in order.
+  public var coveredSeeds: [UInt64] { (seeds.map(\.seed) + traps.map(\.seed)).sorted() }
+
   mutating func add(_ record: RunRecord, isMet: Bool) {
     seeds.append(SeedSummary(record, isMet: isMet))
     measured.merge(record.measured)

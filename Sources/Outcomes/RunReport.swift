@@ -32,8 +32,10 @@ public struct RunReport: Canonical {
   public var canaries: [CanaryReport] = []
   /// Whether it ended early because enough seeds had failed.
   public var hasFailedFast = false
-  /// Whether it was stopped before all seeds of all cases had run.
+  /// Whether it was stopped before all planned work was done: seeds, canaries and verification.
   public var isCut = false
+  /// The planned cases that have no result.
+  public var missing: [String] = []
 
   /// A report.
   public init(
@@ -49,17 +51,19 @@ public struct RunReport: Canonical {
     self.cases = cases
   }
 
-  /// Whether every expectation of every case was met, and every canary caught.
-  public var isMet: Bool {
-    cases.allSatisfy(\.isMet) && canaries.allSatisfy(\.isCaught)
-  }
+  /// Whether all planned work was done and came out as expected.
+  public var isMet: Bool { outcome == .met }
+  /// Whether all planned work has a result.
+  public var isComplete: Bool { !isCut && !hasFailedFast && missing.isEmpty }
   /// Whether some property was left undecided by a limit, or some runs were never made.
-  public var isInconclusive: Bool { isCut || cases.contains { $0.isInconclusive } }
+  public var isInconclusive: Bool { !isComplete || cases.contains { $0.isInconclusive } }
 
-  /// What decides the exit code.
+  /// The status. Exit codes and every form of output take their answer from here.
   public var outcome: Conclusion {
-    if cases.contains(where: \.hasFailed) || !canaries.allSatisfy(\.isCaught) { return .unmet }
-    return isInconclusive ? .inconclusive : .met
+    if mismatches > 0 || cases.contains(where: \.hasFailed) || !canaries.allSatisfy(\.isCaught) {
+      return .unmet
+    }
+    return isInconclusive || !cases.allSatisfy(\.isMet) ? .inconclusive : .met
   }
 }
 

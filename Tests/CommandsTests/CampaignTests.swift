@@ -98,14 +98,14 @@ final class CampaignTests {
     let text = TextReport(report).text
     #expect(text.contains("1 to 20, 10 to 20 runs of each case\n"))
     #expect(text.contains("Limits: 10 to 20 seeds of each case are samples;"))
-    let whole = ScenarioRun.alone(report, 0, of: 20)
+    let whole = ScenarioRun.alone(report, 0)
     #expect(whole.runs == 20 && !whole.hasFailedFast && whole.outcome == .met)
     #expect(TextReport(whole).text.contains("1 to 20, 20 runs\n"))
-    let part = ScenarioRun.alone(report, 1, of: 20)
+    let part = ScenarioRun.alone(report, 1)
     #expect(part.runs == 10 && part.hasFailedFast)
     report.isCut = true
-    #expect(ScenarioRun.alone(report, 0, of: 20).outcome == .met, "it had ended before")
-    #expect(ScenarioRun.alone(report, 1, of: 20).outcome == .inconclusive)
+    #expect(ScenarioRun.alone(report, 0).outcome == .met, "it had ended before")
+    #expect(ScenarioRun.alone(report, 1).outcome == .inconclusive)
   }
 
   @Test("A seed alone draws the same as in a campaign, and so does replay")

@@ -112,10 +112,10 @@ struct CheckCheckpointTests {
       #expect(stopped.exit == .inputOutput && stopped.errors.contains("[unwritten-checkpoint]"))
       #expect(stopped.output.contains(#""exit":74"#))
       try FileSystem.remove(obstacle)
-      try AtomicFile.write([1], to: Path.join(folder, ".head.writing-1"))
+      try AtomicFile.write([1], to: Path.join(folder, ".nocturne.writing-1"))
       #expect(Self.document(words + ["--resume", folder]) == plain)
       let names = try FileSystem.names(in: folder)
-      #expect(!names.contains(".head.writing-1"))
+      #expect(!names.contains(".nocturne.writing-1"))
     }
   }
 }

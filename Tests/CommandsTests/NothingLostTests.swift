@@ -35,7 +35,7 @@ struct NothingLostTests {
     try AtomicFile.write(try text(report).replacing("\"violated\"", with: "\"holds\""), to: report)
     #expect(again().errors.contains("somebody has changed what 'run' wrote there"))
     let replayed = run("replay", result)
-    #expect(replayed.exit == .unmet && replayed.errors.contains("is not as 'run' wrote it"))
+    #expect(replayed.exit == .badInput && replayed.errors.contains("is damaged"))
   }
 
   @Test("Two scenarios of one name do not take each other's results")
@@ -75,6 +75,9 @@ struct NothingLostTests {
     busy.letGo()
     try AtomicFile.write("z", to: folder.path + "/file")
     #expect(try FileSystem.names(in: folder.path) == ["file"])
+    let mine = [".my.writing-1", ".nocturne.writing-notes", ".paper.writing-plan.md.swp", "file"]
+    for name in mine { _ = try folder.file(name, "mine") }
+    #expect(try FileSystem.names(in: folder.path) == mine)
   }
 
   @Test("One process at a time saves to a folder of checkpoints")

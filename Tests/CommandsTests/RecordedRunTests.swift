@@ -1,3 +1,4 @@
+import Outcomes
 import Reporting
 import Testing
 
@@ -61,8 +62,7 @@ struct RecordedRunTests {
   func failing() throws {
     let folder = try TemporaryFolder()
     let result = try Self.campaign(in: folder.path, seeds: "1..20")
-    let bytes = try FileSystem.content(of: Path.join(result, "result.json"))
-    let failing = try #require(RecordedResult(bytes)?.firstFailing)
+    let failing = try #require(StandingResult(result).report?.cases[0].each.first?.seed)
     try #require(failing > 1)
     let replayed = run(["replay", result])
     #expect(replayed.exit == .unmet)
@@ -81,67 +81,14 @@ struct RecordedRunTests {
     #expect(first.errors.contains("in which none failed"))
   }
 
-  @Test("Another scenario, or another run, than the folder recorded is told, and not met")
-  func differences() throws {
-    let folder = try TemporaryFolder()
-    let result = try Self.campaign(in: folder.path, seeds: "1..20")
-    let file = Path.join(folder.path, "swarm.yaml")
-    try AtomicFile.write(
-      Self.scenario.replacing("between: [1 ms, 2 ms]", with: "between: [1 ms, 3 ms]"), to: file)
-    let edited = run(["replay", result, "--seed", "1"])
-    #expect(edited.exit == .unmet)
-    #expect(edited.errors.contains("\(result)/result.json:"))
-    #expect(edited.errors.contains("warning: the scenario differs from the recorded one"))
-    let document = run(["replay", result, "--seed", "1", "--json"]).output
-    #expect(document.contains(#""exit":1"#) && document.contains(#""code":"other-result""#))
-
-    // Another build would give another digest of the same scenario.
-    try AtomicFile.write(Self.scenario, to: file)
-    let path = Path.join(result, "result.json")
-    let text = String(decoding: try FileSystem.content(of: path), as: UTF8.self)
-    let digest = try #require(RecordedResult(Array(text.utf8))?.each.first?.traceDigest)
-    let spoiled = String(digest.reversed())
-    try AtomicFile.write(text.replacing(digest, with: spoiled), to: path)
-    let rebuilt = run(["replay", result])
-    #expect(rebuilt.exit == .unmet)
-    #expect(
-      rebuilt.errors.contains("differs from the recorded one: its digest is \(digest)"))
-    #expect(rebuilt.errors.contains("so the result was made by another build"))
-
-    try FileSystem.remove(path)
-    let alone = run(["replay", result])
-    #expect(alone.exit == .met, "seed 1 is the first of run.txt")
-    #expect(alone.errors.contains("so nothing can be compared"))
-  }
-
-  @Test("A folder whose run.txt was spoiled is a finding in that file")
-  func spoiled() throws {
-    let folder = try TemporaryFolder()
-    let file = Path.join(folder.path, RecordedRun.commandFile)
-    for (text, column) in [
-      ("", 1), ("rm -rf x\n", 1), ("nocturne run 'open\n", 1), ("nocturne run --seed 1\n", 22),
-      ("nocturne run --help\n", 1), ("nocturne run three-phase --seed banana\n", 33),
-      ("nocturne run three-pha", 14), ("nocturne run three-phase --se", 26),
-      ("nocturne run three-phase --seed 1\n", 34),
-      ("nocturne run three-phase --case n=4 --seed 1 --set n=some\n", 54),
-      ("nocturne run three-phase --case n=4 --seed 1 --set 'n=some more'\n", 55),
-      ("nocturne run three-phase --case n=5 --seed 1\r\n\r\nn = 5\n", 14),
-    ] {
-      try AtomicFile.write(text, to: file)
-      let replayed = run(["replay", folder.path])
-      #expect(replayed.exit == .badInput, "\(text)")
-      #expect(replayed.errors.hasPrefix("\(file):1:\(column): error: "), "\(replayed.errors)")
-    }
-  }
-
   @Test("A folder without a run.txt that can be read is told as that, and so is a folder to run")
   func missing() throws {
     let folder = try TemporaryFolder()
-    let file = Path.join(folder.path, RecordedRun.commandFile)
+    let file = Path.join(folder.path, ResultFolder.commandFile)
     let none = run(["replay", folder.path])
-    #expect(none.exit == .badInput && none.errors.contains("holds no run.txt [unreadable-record]"))
-    try FileSystem.makeFolders(file)
-    #expect(run(["replay", folder.path]).errors.contains("'\(file)' is a folder, not a file"))
+    #expect(
+      none.exit == .badInput && none.errors.contains("holds no result of 'run' [unreadable-record]")
+    )
     let device = run(["replay", "/dev/null"])
     #expect(device.exit == .badInput && device.errors.contains("'/dev/null' is a device"))
     for command in ["run", "shrink"] {
@@ -149,7 +96,6 @@ struct RecordedRunTests {
       #expect(refused.exit == .badInput)
       #expect(refused.errors.contains("'\(folder.path)' is a folder, not a scenario"))
     }
-    try FileSystem.remove(file)
     try AtomicFile.write("nocturne run three-phase\n", to: file)
     #expect(run(["run", folder.path]).errors.contains("'nocturne replay' repeats them"))
     let overridden = run(["replay", folder.path, "--set", "n=7"])
@@ -167,40 +113,25 @@ struct RecordedRunTests {
     #expect(stopped.output.split(separator: "\n").count == 3)
     let both = run(words + ["--trace", "jsonl", "--json"])
     #expect(both.exit == .usage)
-    #expect(both.errors.contains("'--json' contradicts '--trace jsonl' [conflicting-options]"))
+    #expect(both.errors.contains("'--trace' has no effect here"))
     #expect(both.output.contains(#""exit":64"#))
   }
 
   @Test("A file above its limit is a finding, however large it is")
   func tooLarge() throws {
     let folder = try TemporaryFolder()
-    let record = Path.join(folder.path, RecordedRun.commandFile)
     let scenario = Path.join(folder.path, "large.yaml")
     for size in [(1 << 20) + 1, (2 << 20) + 1, 3_000_000_000] {
-      for path in [record, scenario] {
-        // A file that is all holes: it takes no room on the disk.
-        try AtomicFile.write("#", to: path)
-        // The path is passed as a C string for the call only.
-        try #require(unsafe truncate(path, size) == 0)
-      }
-      for words in [["run", scenario], ["replay", scenario], ["replay", folder.path]] {
+      // A file that is all holes: it takes no room on the disk.
+      try AtomicFile.write("#", to: scenario)
+      // The path is passed as a C string for the call only.
+      try #require(unsafe truncate(scenario, size) == 0)
+      for words in [["run", scenario], ["replay", scenario]] {
         let ran = run(words)
         #expect(ran.exit == .badInput, "\(words)")
         #expect(ran.errors.contains("[file-too-large]") && ran.errors.contains("= hint: "))
         #expect(ran.errors.contains("more than 1048576 bytes"))
       }
     }
-  }
-
-  @Test("Words come back from the line that was made of them")
-  func words() {
-    for words in [
-      ["a"], ["", "b c", "it's"], ["--set", "x={a: 1}"], ["'", "''", "\\"],
-      ["a\n'b\\\u{85}c", "d"],
-    ] {
-      #expect(ShellWord.words(of: ShellWord.line(words)) == words)
-    }
-    #expect(ShellWord.words(of: "a 'b") == nil)
-    #expect(ShellWord.words(of: "a  b") == nil)
   }
 }

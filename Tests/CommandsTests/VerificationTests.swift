@@ -25,5 +25,10 @@ struct VerificationTests {
     #expect(
       outcome.errorText.contains("the first difference is in event 9004"), "\(outcome.errorText)")
     #expect(outcome.errorText.contains("the other process:"))
+    let root = folder.path + "/results"
+    let stored = nocturne(["results", "show", "impure", "--json", "--out", root])
+    #expect(stored.exit == .internalFault && stored.output.contains(#""met": false"#))
+    #expect(nocturne(["results", "list", "--out", root]).output.contains(" NO "))
+    #expect(nocturne(["report", root, "--format", "junit"]).output.contains("NOT DETERMINISTIC"))
   }
 }

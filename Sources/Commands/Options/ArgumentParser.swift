@@ -28,14 +28,7 @@ public struct ArgumentParser {
   public static func parse(
     _ words: [String], available: [Command] = Command.available
   ) throws(Failure) -> ParsedArguments {
-    try parse(CommandLineText(words), available: available)
-  }
-
-  /// Reads the words after `nocturne` as they stand in a text.
-  static func parse(
-    _ line: CommandLineText, available: [Command] = Command.available
-  ) throws(Failure) -> ParsedArguments {
-    let words = line.words
+    let line = CommandLineText(words)
     if let word = words.first, ["--help", "-h"].contains(word) {
       return ParsedArguments(command: .help, operands: [], options: [])
     }
@@ -50,6 +43,7 @@ public struct ArgumentParser {
     parser.readWords()
     parser.checkOperands()
     parser.checkConflicts()
+    parser.checkEffects(try parser.result())
     return try parser.result()
   }
 
@@ -190,6 +184,17 @@ public struct ArgumentParser {
         OptionFinding.conflicting, at: given.index,
         "'--\(given.option.name)' contradicts '--\(earlier.option.name)'",
         hint: "leave one of them out")
+    }
+  }
+
+  private mutating func checkEffects(_ arguments: ParsedArguments) {
+    let rules = IdleOptions.rules(for: arguments).filter(\.applies)
+    for (index, option, _) in options where problems.count < Self.mostFindings {
+      guard let rule = rules.first(where: { $0.options.contains { $0.name == option.name } })
+      else { continue }
+      report(
+        OptionFinding.idle, at: index, "'--\(option.name)' has no effect here: \(rule.why)",
+        hint: "leave it out")
     }
   }
 

@@ -8,24 +8,17 @@ struct CommandLineText {
   /// Where each word lies in the text.
   private let places: [Range<Int>]
 
-  /// - Parameters:
-  ///   - words: The words.
-  ///   - name: What diagnostics call the text.
-  ///   - quoted: How a word stands in it.
-  init(
-    _ words: [String], named name: String = "command line",
-    quoted: (String) -> String = Self.quoted
-  ) {
+  init(_ words: [String]) {
     self.words = words
     var text = "nocturne"
     var places: [Range<Int>] = []
     for word in words {
       text += " "
       let start = text.utf8.count
-      text += quoted(word)
+      text += Self.quoted(word)
       places.append(start..<text.utf8.count)
     }
-    source = SourceText(name: name, text: text)
+    source = SourceText(name: "command line", text: text)
     self.places = places
   }
 
@@ -36,24 +29,6 @@ struct CommandLineText {
     let end = source.bytes.count
     let place = index < places.count ? places[index] : end..<end
     return Finding(in: source, at: place, code: code, message: message, hint: hint)
-  }
-
-  /// A diagnostic about the value of an override, moved to where the override stands in this text.
-  func moved(_ finding: Finding) -> Finding {
-    let prefix = "--set "
-    guard finding.file.hasPrefix(prefix),
-      let index = words.firstIndex(of: String(finding.file.dropFirst(prefix.count)))
-    else { return finding }
-    let place = places[index]
-    // A word in quotes begins one column later.
-    let isQuoted = source.bytes[place.lowerBound] == UInt8(ascii: "'")
-    let start = source.position(at: place.lowerBound).column + (isQuoted ? 1 : 0)
-    let column = start + finding.column - 1
-    let first = source.offset(of: SourcePosition(line: 1, column: column))
-    let last = source.offset(of: SourcePosition(line: 1, column: column + finding.length))
-    var moved = finding
-    moved.move(to: first..<max(first, last), in: source)
-    return moved
   }
 
   /// A word as a shell would need it.

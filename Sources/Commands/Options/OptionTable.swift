@@ -5,7 +5,7 @@ import TemporalLogic
 
 /// Every option there is; parsing, help, completion and usage errors come from this table alone.
 ///
-/// Adding one: a static constant, and its name in ``all``.
+/// Adding one: a static constant, its name in ``all``, and a rule in `IdleOptions` if it does not always apply.
 public enum OptionTable {
   /// In the order of the help.
   public static let all: [Option] = [
@@ -69,10 +69,11 @@ extension Option {
     "verify", [.run], excludes: ["emit", "shard"],
     "Run everything twice, in two processes, and compare byte for byte")
   /// Every seed's line.
-  public static let each = flag("each", [.run], "Report every seed, not only those that fail")
+  public static let each = flag(
+    "each", [.run, .merge], "Report every seed, not only those that fail")
   /// Why.
   public static let explain = flag(
-    "explain", [.run], "Print the causal history of expected violations too")
+    "explain", [.run, .merge], "Print the causal history of expected violations too")
   /// Step checking.
   public static let spec = flag(
     "spec", [.run], isAvailable: false, "Check every step against the system's TLA+ module")
@@ -89,7 +90,7 @@ extension Option {
   /// What is printed in place of a report.
   public static let emit = value(
     "emit", "WHAT", .text, [.run], excludes: ["json", "verify", "shard"],
-    "Print no report but 'digests', 'marks', or the events A..B")
+    "Check nothing, and print 'digests', 'marks', or the events A..B")
   /// The folder of results.
   public static let out = value(
     "out", "PATH", .path, [.run, .check, .shrink, .report, .merge, .results],
@@ -115,11 +116,11 @@ extension Option {
   public static let format = value(
     "format", "FORM", .word(["html"] + Export.allCases.map(\.rawValue)), [.report],
     excludes: ["json", "compare"],
-    "The form of the report (default: html)")
+    "The form of the report (default: as the name of --out says, or html)")
   /// A baseline.
   public static let compare = value(
     "compare", "BASELINE", .path, [.report], excludes: ["format"],
-    "Compare latencies with those of another result, seed by seed")
+    "Compare verdicts and figures with those of another result, seed by seed")
   /// What counts as a difference.
   public static let threshold = value(
     "threshold", "PERCENT", .integer(0...1_000), [.report],

@@ -1,5 +1,6 @@
 public import Determinism
 import Diagnostics
+import Machine
 
 /// The value of an option, checked against its ``Option/Form-swift.enum``.
 public enum OptionValue: Hashable, Sendable {
@@ -14,7 +15,8 @@ public enum OptionValue: Hashable, Sendable {
 }
 
 /// An override of one field of a scenario; what `--set KEY=VALUE` says.
-public struct Setting: Hashable, Sendable {
+@Canonical
+public struct Setting: Hashable, Canonical {
   /// The field, with dots between the levels.
   public let key: String
   /// As in the scenario file.

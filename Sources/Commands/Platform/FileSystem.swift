@@ -24,15 +24,15 @@ public enum FileSystem {
     case file
     /// A folder.
     case folder
-    /// A device, a socket, a pipe.
+    /// A device, a socket, a pipe, or a link that is not followed.
     case other
   }
 
-  /// What stands at a path, links followed; nil when nothing does.
-  public static func kind(of path: String) -> Kind? {
+  /// The kind of the entry at a path; nil if there is none.
+  public static func kind(of path: String, followsLink: Bool = true) -> Kind? {
     var status = stat()
     // stat only fills the structure that we own.
-    guard unsafe stat(path, &status) == 0 else { return nil }
+    guard unsafe (followsLink ? stat(path, &status) : lstat(path, &status)) == 0 else { return nil }
     switch status.st_mode & S_IFMT {
     case S_IFREG: return .file
     case S_IFDIR: return .folder

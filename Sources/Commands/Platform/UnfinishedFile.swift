@@ -20,7 +20,7 @@ struct UnfinishedFile {
 
   /// What the name of a complete folder ends with that is about to be put back.
   static let former = "-former"
-  private static let mark = ".writing-"
+  private static let mark = ".nocturne.writing-"
 
   /// Makes an empty one.
   init(for target: String, isFolder: Bool) throws(FileError) {
@@ -34,7 +34,7 @@ struct UnfinishedFile {
     defer { if gate >= 0 { close(gate) } }
     try? Self.removeAbandoned(in: parent)
     let number = String(UInt64.random(in: 0 ... .max), radix: 16)
-    path = Path.join(parent, ".nocturne\(Self.mark)\(number)")
+    path = Path.join(parent, Self.mark + number)
     if isFolder {
       try FileSystem.makeFolders(path)
       descriptor = unsafe nocturne_open_read(path)
@@ -69,6 +69,6 @@ struct UnfinishedFile {
 
   /// Whether a name is one that we give until something is complete.
   static func isUnfinished(_ name: String) -> Bool {
-    name.hasPrefix(".") && name.contains(mark) && !name.hasSuffix(former)
+    name.hasPrefix(mark) && UInt64(name.dropFirst(mark.count), radix: 16) != nil
   }
 }

@@ -1,4 +1,5 @@
 import Outcomes
+import Reporting
 import TemporalLogic
 
 /// What `run --quiet` prints: the lines that programs look for, and nothing else.
@@ -14,6 +15,6 @@ enum BriefReport {
       }
       text += "digest: \(one.digest)\nreplay: \(one.replay)\n"
     }
-    return text
+    return report.isMet ? text : text + "status: \(report.conclusion)\n"
   }
 }

@@ -30,8 +30,6 @@ struct Campaign: Sendable {
   struct Outcome {
     /// How many seeds ran, from the first on: fewer than all when it was stopped.
     var ran: UInt64 = 0
-    /// Whether it ended because enough seeds had failed.
-    var hasFailedFast = false
     var traps: [Trap] = []
   }
 
@@ -56,7 +54,6 @@ struct Campaign: Sendable {
           failures += 1
         }
         if failures >= failFast ?? .max || outcome.traps.count >= Self.mostTraps {
-          outcome.hasFailedFast = outcome.ran < count
           return outcome
         }
       }

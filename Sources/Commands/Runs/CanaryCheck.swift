@@ -15,9 +15,10 @@ struct CanaryCheck {
     var reports: [CanaryReport] = []
     for one in input.cases {
       for canary in one.canaries {
-        if Interrupt.isRequested { return reports }
         do throws(SeedFailure) {
-          reports.append(try report(one, canary))
+          let report = try report(one, canary)
+          if Interrupt.isRequested { return reports }
+          reports.append(report)
         } catch {
           throw .seed(one, path: input.path, error)
         }

@@ -25,12 +25,9 @@ struct Emission {
     if console is TerminalConsole { nocturne_end_with_reader() }
     let window = EventWindow.parse(what)
     guard what == "digests" || what == "marks" || window != nil else {
-      let line = CommandLineText(["run", input.reference, "--emit", what])
-      throw .usage([
-        line.finding(
-          RunFinding.unknownForm, at: 3, "a run cannot print '\(what)'",
-          hint: "digests, marks, or the numbers A..B of the first and the last event")
-      ])
+      throw .option(
+        .emit, arguments, RunFinding.unknownForm, "a run cannot print '\(what)'",
+        hint: "digests, marks, or the numbers A..B of the first and the last event")
     }
     for one in input.cases {
       let seeds = arguments.seeds ?? one.scenario.seeds

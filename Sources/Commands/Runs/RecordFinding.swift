@@ -2,7 +2,7 @@ public import Diagnostics
 
 /// What can be wrong with a folder of results that is replayed.
 public enum RecordFinding: String, FindingCode {
-  /// A folder of results does not tell its command.
+  /// A folder of results is damaged or incomplete.
   case unreadableRecord = "unreadable-record"
   /// A replay is another run than the one in the folder of results.
   case otherResult = "other-result"
@@ -15,8 +15,8 @@ public enum RecordFinding: String, FindingCode {
     case .unreadableRecord:
       Explanation(
         "The folder of results cannot be used",
-        "The first line of run.txt is the command that made the results; 'replay' repeats it. "
-          + "'report' and 'merge' need the folder as 'run' wrote it, and 'merge' needs every shard.",
+        "'replay', 'report' and 'merge' need the folder as 'run' wrote it, and 'merge' needs every shard. "
+          + "The first line of run.txt is the command that makes it again.",
         example: "nocturne replay results/noc-happy-160/repaired/default/1 --trace text")
     case .badQuery:
       Explanation(
@@ -27,8 +27,8 @@ public enum RecordFinding: String, FindingCode {
       Explanation(
         "The replay differs from the recorded run",
         """
-        result.json holds the digests of the scenario and of its runs. A scenario that was edited \
-        has another digest; the same scenario runs differently only in another build.
+        The folder holds the scenario and the digests of its runs. The same scenario and seed run \
+        differently only in another build, or if a node is not deterministic.
         """, example: "nocturne replay results/noc-happy-160/repaired/default/1")
     }
   }

@@ -61,8 +61,8 @@ extension ExitCode {
     }
   }
 
-  /// How a case ended.
-  init(_ outcome: CaseReport) {
-    self = outcome.hasFailed ? .unmet : outcome.isInconclusive ? .inconclusive : .met
+  /// The status of a report. Runs that are not deterministic are an internal fault.
+  init(_ report: RunReport) {
+    self = report.mismatches > 0 ? .internalFault : ExitCode(report.outcome)
   }
 }

@@ -1,14 +1,13 @@
 import CSQLite
+import Outcomes
 import Reporting
 
-/// An SQLite database over a folder of results.
+/// An SQLite database in memory, built from a folder of results.
 ///
-/// The folders are the truth. Runs never touch the index: whoever opens it brings it up to date, in one transaction.
-/// So no number of writers and no kill can lose a result. Safe although it holds a pointer: nobody else sees the handle.
+/// Safe although it holds a pointer: nobody else sees the handle.
 @safe final class ResultIndex {
   /// What SQLite says is wrong.
   struct Failure: Error {
-    let code: Int32
     let message: String
   }
 
@@ -16,64 +15,56 @@ import Reporting
   private var handle: OpaquePointer?
 
   private static let schema = [
-    "CREATE TABLE IF NOT EXISTS folders (path TEXT PRIMARY KEY, seal TEXT, command TEXT, json TEXT)",
+    "CREATE TABLE folders (path TEXT PRIMARY KEY, exit INTEGER, command TEXT, json TEXT)",
     """
-    CREATE VIEW IF NOT EXISTS results AS SELECT path, json->>'command' AS kind,
+    CREATE VIEW results AS SELECT path, json->>'command' AS kind,
       coalesce(json->>'scenario', json->>'model') AS scenario, json->>'variant' AS variant,
-      json->>'$.cases[0].case' AS name, json->>'$.seeds.count' AS seeds, json->>'exit' AS exit,
+      json->>'$.cases[0].case' AS name, json->>'$.seeds.count' AS seeds, exit,
       json->>'$.cases[0].load.completed' AS completed, json->>'$.cases[0].digest' AS digest, command FROM folders
     """,
     """
-    CREATE VIEW IF NOT EXISTS verdicts AS SELECT f.path, value->>'name' AS property, value->>'verdict' AS verdict,
+    CREATE VIEW verdicts AS SELECT f.path, value->>'name' AS property, value->>'verdict' AS verdict,
       value->>'met' AS met, value->>'replay' AS replay
       FROM folders f, json_each(coalesce(f.json->'$.cases[0].properties', f.json->'properties'))
     """,
     """
-    CREATE VIEW IF NOT EXISTS latencies AS SELECT f.path, key AS stage, value->>'count' AS count, value->>'mean' AS mean,
+    CREATE VIEW latencies AS SELECT f.path, key AS stage, value->>'count' AS count, value->>'mean' AS mean,
       value->>'p50' AS p50, value->>'p99' AS p99, value->>'max' AS max
       FROM folders f, json_each(f.json, '$.cases[0].latencyUs')
     """,
   ]
 
-  /// Opens the index of a folder. A damaged one is made anew; where none can be written, one in memory serves.
-  static func open(_ root: String) throws(Failure) -> ResultIndex {
-    let path = Path.join(root, "index.sqlite")
-    do throws(Failure) {
-      return try ResultIndex(root, at: path)
-    } catch {
-      if error.code == SQLITE_CORRUPT || error.code == SQLITE_NOTADB {
-        try? FileSystem.remove(path)
-      }
-      return try ResultIndex(root, at: ":memory:")
-    }
-  }
-
-  private init(_ root: String, at path: String) throws(Failure) {
-    // SQLite gives a handle even where it cannot open the file; the first statement fails then.
-    unsafe sqlite3_open(path, &handle)
-    unsafe sqlite3_busy_timeout(handle, 30_000)
-    for statement in ["BEGIN IMMEDIATE"] + Self.schema { try run(statement) }
-    var known: [String: String] = [:]
-    for row in try run("SELECT path, seal FROM folders").rows { known[row[0] ?? ""] = row[1] }
-    for folder in StandingResult.all(below: root) {
-      func text(_ name: String) -> String? {
-        (try? FileSystem.content(of: Path.join(folder, name))).map {
-          String(decoding: $0, as: UTF8.self)
-        }
-      }
-      let path = String(folder.dropFirst(root.count).drop { $0 == "/" })
-      let lines = (text(ResultFolder.commandFile) ?? "").utf8.split(separator: 10).map {
-        String(Substring($0))
-      }
-      guard let seal = lines.last, known.removeValue(forKey: path) != seal,
-        let json = text(RecordedRun.resultFile)
-      else { continue }
+  /// Builds the index. Damaged results have the exit code 65, and unfinished plans have 2.
+  init(_ root: String, _ console: any Console) throws(Failure) {
+    // SQLite gives a handle even where it fails; the first statement fails then.
+    unsafe sqlite3_open(":memory:", &handle)
+    for statement in Self.schema { try run(statement) }
+    func add(_ path: String, _ exit: ExitCode?, _ command: String, _ json: String) throws(Failure) {
       try run(
-        "REPLACE INTO folders SELECT ?1, ?2, ?3, json(?4) WHERE json_valid(?4)",
-        [path, seal, lines[0], json])
+        """
+        REPLACE INTO folders SELECT ?1, iif(json_valid(?4), coalesce(nullif(?2, ''), ?4->>'exit', 65), 65), ?3,
+          iif(json_valid(?4), json(?4), '{}')
+        """,
+        [
+          String(path.trimmingPrefix(root).drop { $0 == "/" }), exit.map { "\($0.rawValue)" } ?? "",
+          command, json,
+        ])
     }
-    for path in known.keys { try run("DELETE FROM folders WHERE path = ?1", [path]) }
-    try run("COMMIT")
+    let tree = ResultTree(root, console)
+    for entry in tree.entries where entry.record == nil || entry.report != nil {
+      if entry.isDamaged {
+        console.writeErrorLine("warning: '\(entry.path)' is damaged, or of another version")
+      }
+      let command = String(entry.text(ResultFolder.commandFile).prefix { $0 != "\n" })
+      try add(
+        entry.path, entry.report.map { ExitCode($0) }, command,
+        entry.isDamaged ? "" : entry.text("result.json"))
+    }
+    for gap in tree.gaps {
+      let exit = ExitCode(gap.report)
+      let json = RunDocument([gap.report], exit: Int(exit.rawValue)).json(command: "plan")
+      try add(gap.path, exit, ShellWord.line(gap.plan.command), json)
+    }
     try run("PRAGMA query_only = 1")
   }
 
@@ -93,7 +84,7 @@ import Reporting
       unsafe nocturne_bind_text(statement, Int32(place + 1), value)
     }
     if unsafe code == SQLITE_OK && statement == nil {
-      throw Failure(code: SQLITE_ERROR, message: "there is no statement")
+      throw Failure(message: "there is no statement")
     }
     while code == SQLITE_OK || code == SQLITE_ROW {
       code = unsafe sqlite3_step(statement)
@@ -102,11 +93,11 @@ import Reporting
         columns.map { unsafe sqlite3_column_text(statement, $0).map { unsafe String(cString: $0) } }
       )
       if result.rows.count > 1_000_000 {
-        throw Failure(code: SQLITE_TOOBIG, message: "more than a million rows")
+        throw Failure(message: "more than a million rows")
       }
     }
     guard code == SQLITE_DONE else {
-      throw Failure(code: code, message: unsafe String(cString: sqlite3_errmsg(handle)))
+      throw Failure(message: unsafe String(cString: sqlite3_errmsg(handle)))
     }
     return result
   }

@@ -38,6 +38,23 @@ enum RunFailure: Error {
     ])
   }
 
+  /// A stored result or plan cannot be trusted.
+  static func damaged(_ path: String) -> RunFailure {
+    .record(
+      path, "the result is damaged: it was changed, or another version wrote it",
+      hint: "remove it, and run the scenario again")
+  }
+
+  /// The value of an option cannot be used with this input.
+  static func option(
+    _ option: Option, _ arguments: ParsedArguments, _ code: some FindingCode, _ message: String,
+    hint: String
+  ) -> RunFailure {
+    let value = arguments.text(option).map { [$0] } ?? []
+    let words = [arguments.command.rawValue] + arguments.operands + ["--\(option.name)"] + value
+    return .usage([CommandLineText(words).finding(code, at: words.count - 1, message, hint: hint)])
+  }
+
   /// Tells the user, also in a document if one is asked for.
   func refuse(_ arguments: ParsedArguments, _ console: any Console) -> ExitCode {
     let (exit, findings) = tell(console)

@@ -1,14 +1,19 @@
 import Cryptography
 import Determinism
 import Diagnostics
+import Outcomes
 import Registration
 import Reporting
 import Scenarios
 
 /// A scenario that is ready to run: its cases, and what the command line has chosen of them.
 struct RunInput {
-  /// What replay lines call it.
-  let reference: String
+  /// The texts and choices that it was read from.
+  let source: ScenarioSource
+  /// Its name in replay lines.
+  var reference: String { source.reference }
+  /// The seeds of the command line, or else of the scenario.
+  let seeds: SeedRange
   /// The file's path.
   let path: String
   /// The chosen cases, at least one, in the order of the file.
@@ -22,13 +27,11 @@ struct RunInput {
   /// The digest of the file with its overrides.
   let digest: Digest
   /// The overrides in the order of the command line.
-  let settings: [Setting]
+  var settings: [Setting] { source.settings }
   /// The mode that takes the place of the scenario's, if one does.
   let crypto: CryptoMode?
   /// Whether signatures are ideal because many seeds are run and nobody chose a mode.
   let isIdealByDefault: Bool
-  /// The text of which the command line was read, if that is a file.
-  private let record: CommandLineText?
   /// What is worth knowing although the scenario runs.
   let warnings: [Finding]
 
@@ -39,18 +42,10 @@ struct RunInput {
     _ word: String, at position: Int, _ arguments: ParsedArguments, _ systems: [SystemEntry],
     with more: [Setting] = []
   ) throws(RunFailure) {
-    let line =
-      arguments.record ?? CommandLineText([arguments.command.rawValue] + arguments.operands)
-    let place = arguments.record?.words.lastIndex(of: word) ?? position + 1
-    record = arguments.record
-    guard let found = ScenarioLocator.find(word) else {
-      throw .findings([
-        ScenarioLocator.missing(word, line, at: place)
-      ])
+    let line = CommandLineText([arguments.command.rawValue] + arguments.operands)
+    guard let path = ScenarioLocator.find(word) else {
+      throw .findings([ScenarioLocator.missing(word, line, at: position + 1)])
     }
-    reference = found.reference
-    path = found.path
-    settings = arguments.settings + Self.implied(arguments) + more
     let bytes: [UInt8]
     do throws(FileError) {
       // Of a file that is too large one byte too many is enough to say so.
@@ -58,30 +53,60 @@ struct RunInput {
     } catch {
       throw .file(error)
     }
-    let file = ScenarioFile.load(
-      SourceText(name: path, bytes: bytes),
-      overrides: settings.map { Override(key: $0.key, value: $0.value) },
-      only: arguments.text(.case), systems: systems.map(\.schema),
-      readFile: ScenarioLocator.reader(beside: found.path))
-    guard !file.findings.contains(where: { $0.severity == .error }) else {
-      throw .findings(file.findings.map { arguments.record?.moved($0) ?? $0 })
-    }
-    if let name = arguments.text(.case), !file.caseNames.contains(name) {
+    let source = ScenarioSource(
+      reference: word, text: bytes, settings: arguments.settings + Self.implied(arguments) + more,
+      caseName: arguments.text(.case), crypto: arguments.text(.crypto))
+    try self.init(
+      source, path: path, seeds: arguments.seeds, isRun: arguments.command == .run, systems,
+      readFile: ScenarioLocator.reader(beside: path))
+    if let name = source.caseName, !caseNames.contains(name) {
       throw .findings([
         line.finding(
-          RunFinding.unknownCase, at: place, "'\(word)' has no case '\(name)'",
-          hint: DidYouMean.hint(for: name, among: file.caseNames, kind: "cases"))
+          RunFinding.unknownCase, at: position + 1, "'\(word)' has no case '\(name)'",
+          hint: DidYouMean.hint(for: name, among: caseNames, kind: "cases"))
       ])
     }
+  }
+
+  /// Reads the scenario of a stored plan. No file is opened: the folder only names the place in diagnostics.
+  init(_ plan: RunPlan, in folder: String, _ systems: [SystemEntry]) throws(RunFailure) {
+    let path = Path.join(folder, ResultFolder.recordFile)
+    try self.init(plan.source, path: path, seeds: plan.outline.seeds, isRun: true, systems) {
+      name in
+      plan.source.tables.first { $0.name == name }.map { SourceText(name: path, bytes: $0.bytes) }
+    }
+    guard RunPlan(self) == plan else { throw .damaged(folder) }
+  }
+
+  private init(
+    _ source: ScenarioSource, path: String, seeds: SeedRange?, isRun: Bool,
+    _ systems: [SystemEntry],
+    readFile: @escaping (String) -> SourceText?
+  ) throws(RunFailure) {
+    var complete = source
+    let file = ScenarioFile.load(
+      SourceText(name: path, bytes: source.text),
+      overrides: source.settings.map { Override(key: $0.key, value: $0.value) },
+      only: source.caseName, systems: systems.map(\.schema)
+    ) { name in
+      let table = readFile(name)
+      if let table, !complete.tables.contains(where: { $0.name == name }) {
+        complete.tables.append(.init(name: name, bytes: table.bytes))
+      }
+      return table
+    }
+    if file.findings.hasErrors { throw .findings(file.findings) }
+    (self.source, self.path) = (complete, path)
+    let seeds = seeds ?? file.cases[0].scenario.seeds
+    self.seeds = seeds
     warnings = file.findings
     digest = Hashing.blake2b(Array(file.canonicalText.utf8))
     cases = file.cases
     caseNames = file.caseNames
-    let chosen = arguments.text(.crypto).flatMap(CryptoMode.init)
-    let isSweep =
-      arguments.command == .run && (arguments.seeds ?? file.cases[0].scenario.seeds).count > 1
+    let chosen = source.crypto.flatMap(CryptoMode.init)
     isIdealByDefault =
-      isSweep && chosen == nil && !file.cases.contains(where: \.scenario.hasChosenCrypto)
+      isRun && seeds.count > 1 && chosen == nil
+      && !file.cases.contains(where: \.scenario.hasChosenCrypto)
     crypto = isIdealByDefault ? .ideal : chosen
     let name = cases[0].scenario.system
     guard let entry = systems.first(where: { $0.schema.name == name }) else {
@@ -98,12 +123,12 @@ struct RunInput {
   /// The one case that a command looks at.
   func onlyCase(_ command: String) throws(RunFailure) -> ScenarioCase {
     if cases.count == 1 { return cases[0] }
-    let line = record ?? CommandLineText([command, reference])
+    let line = CommandLineText([command, reference])
     let finding = line.finding(
       RunFinding.manyCases, at: line.words.count,
       "'\(reference)' has \(cases.count) cases: say which with --case",
       hint: cases.map(\.name).joined(separator: ", "))
-    throw record == nil ? .usage([finding]) : .findings([finding])
+    throw .usage([finding])
   }
 
   /// The mode in which a case runs.

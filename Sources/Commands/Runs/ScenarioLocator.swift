@@ -1,4 +1,5 @@
 import Diagnostics
+import Reporting
 
 /// Finds scenario files: by path, or by name under `scenarios/`.
 enum ScenarioLocator {
@@ -7,20 +8,12 @@ enum ScenarioLocator {
   /// What a scenario file's name ends on.
   static let suffix = ".yaml"
 
-  /// A file that was found.
-  struct Found {
-    /// What the user called it, which replay lines repeat.
-    let reference: String
-    /// Its path.
-    let path: String
-  }
-
   /// The file that a word means; nil when there is none.
-  static func find(_ word: String) -> Found? {
-    if FileSystem.kind(of: word) == .file { return Found(reference: word, path: word) }
+  static func find(_ word: String) -> String? {
+    if FileSystem.kind(of: word) == .file { return word }
     let path = Path.join(folder, word + suffix)
     guard !word.contains("/"), FileSystem.kind(of: path) == .file else { return nil }
-    return Found(reference: word, path: path)
+    return path
   }
 
   /// Reads the files that a scenario names.
@@ -38,7 +31,7 @@ enum ScenarioLocator {
   static func missing(_ word: String, _ line: CommandLineText, at index: Int) -> Finding {
     switch FileSystem.kind(of: word) {
     case .folder:
-      let isResult = FileSystem.kind(of: Path.join(word, RecordedRun.commandFile)) == .file
+      let isResult = FileSystem.kind(of: Path.join(word, ResultFolder.commandFile)) == .file
       return line.finding(
         RunFinding.unknownScenario, at: index, "'\(word)' is a folder, not a scenario",
         hint: isResult

@@ -12,6 +12,7 @@ struct ScenarioRun {
   let input: RunInput
   let arguments: ParsedArguments
   let console: any Console
+  let plan: RunPlan
   private let jobs: Int
   /// What shards have run, for each case; nil if the seeds are run here.
   var sums: [CaseSum]?
@@ -28,34 +29,35 @@ struct ScenarioRun {
     self.input = input
     self.arguments = arguments
     self.console = console
+    plan = RunPlan(input)
     jobs = arguments.count(.jobs) ?? processorCount
   }
 
   private var folder: String { arguments.resultsFolder }
-  var seeds: SeedRange { arguments.seeds ?? input.cases[0].scenario.seeds }
+  var seeds: SeedRange { input.seeds }
 
   /// Runs everything and gives the report.
-  func perform() throws(RunFailure) -> (report: RunReport, exit: ExitCode) {
+  func perform() throws(RunFailure) -> RunReport {
     var digests: [String: [UInt64: String]] = [:]
     var reports: [CaseReport] = []
     let (runs, isHuge) = UInt64(seeds.count).multipliedReportingOverflow(
       by: UInt64(input.cases.count))
     let progress = ProgressBar(on: console, total: isHuge ? .max : runs, unit: "runs", parts: 1_000)
-    var hasFailedFast = false
     let start = ProcessClock.elapsedMicroseconds
     for one in input.cases {
       let begun = ProcessClock.elapsedMicroseconds
-      let (report, isShort) = try run(one, progress) { record in
+      let report = try run(one, progress) { record in
         if arguments.has(.verify) {
           digests[one.name, default: [:]][record.seed] = Verification.digests(record)
         }
       }
-      hasFailedFast = hasFailedFast || isShort
       reports.append(report)
       if Interrupt.isRequested || reports.count == input.cases.count { break }
       let now = ProcessClock.elapsedMicroseconds
       if now - begun > Self.worthKeeping {
-        try writeFolder(reports.count - 1, of: RunReport(input, seeds, reports))
+        var early = RunReport(input, seeds, [report])
+        (early.isCut, early.cases[0].isUnconfirmed) = (true, true)
+        _ = try writeFolder(one, early)
       }
       if now - start > Self.worthKeeping, console is TerminalConsole, !arguments.has(.quiet) {
         progress.finish()
@@ -65,49 +67,79 @@ struct ScenarioRun {
     }
     progress.finish()
     var report = RunReport(input, seeds, reports)
-    report.hasFailedFast = hasFailedFast
     if seeds.count > 1 {
       report.canaries = try CanaryCheck(input: input, jobs: jobs).perform()
     }
-    var exit = ExitCode(report.outcome)
     if arguments.has(.verify), !Interrupt.isRequested {
       let most = reports.map { $0.runs + UInt64($0.traps.count) }.max() ?? 1
-      exit = exit.combined(with: try verify(digests, through: most, &report))
+      try verify(digests, through: most, &report)
     }
     if Interrupt.isRequested {
       report.isCut = true
-      exit = exit.combined(with: .inconclusive)
       console.writeErrorLine(
         "interrupted: \(report.runs) of \(seeds.count) seeds and \(reports.count) of "
           + "\(input.cases.count) cases were run; the figures are of those")
     }
-    return (report, exit)
+    return heldAgainstPlan(report)
   }
 
-  /// Runs the seeds of a case.
-  ///
-  /// - Returns: Also whether it ended early because enough seeds had failed.
+  /// Marks the planned work that a report lacks, and the cases whose seeds prove nothing.
+  func heldAgainstPlan(_ report: RunReport) -> RunReport {
+    var report = report
+    report.missing = input.cases.dropFirst(report.cases.count).map(\.name)
+    for (index, item) in report.cases.enumerated() {
+      let isShort = item.runs + UInt64(item.traps.count) < seeds.count
+      let caught = report.canaries.count { $0.caseName == item.name && $0.isCaught }
+      let lacksCanary = seeds.count > 1 && caught < input.cases[index].canaries.count
+      let isUnverified = arguments.has(.verify) && (report.isCut || report.mismatches > 0)
+      report.cases[index].isUnconfirmed = isShort || lacksCanary || isUnverified
+      if isShort, !report.isCut { report.hasFailedFast = true }
+      // No single seed shows these failures, so the replay line repeats the whole case.
+      let missesFigure = seeds.count > 1 && item.figures.contains { !$0.isMet }
+      if missesFigure || lacksCanary || isUnverified || item.agreesWithRealSignatures == false {
+        report.cases[index].replay = sweepLine(item.name)
+      }
+    }
+    for (index, canary) in report.canaries.enumerated() where !canary.isCaught {
+      report.canaries[index].replay = sweepLine(canary.caseName)
+    }
+    return report
+  }
+
+  private func sweepLine(_ name: String) -> String {
+    var plan = plan
+    if !input.isSingle { plan.source.caseName = name }
+    let verify = arguments.has(.verify) ? ["--verify"] : []
+    return ShellWord.line([Command.program] + plan.command.dropFirst() + verify)
+  }
+
+  /// Runs the seeds of a case, unless shards have.
   private func run(
     _ one: ScenarioCase, _ progress: ProgressBar, _ take: (RunRecord) -> Void
-  ) throws(RunFailure) -> (CaseReport, Bool) {
-    var fold = CaseFold(one, input.system, keepsEverySeed: arguments.has(.each))
-    var isShort = false
-    if let sums, let index = input.cases.firstIndex(where: { $0.name == one.name }) {
-      fold.sum = sums[index]
-    } else {
-      (fold.sum, isShort) = try sum(one, seeds, progress, take)
-    }
-    var report = fold.report { input.replayLine(one, seed: $0) }
+  ) throws(RunFailure) -> CaseReport {
+    let total =
+      if let sums, let index = input.cases.firstIndex(where: { $0.name == one.name }) {
+        sums[index]
+      } else {
+        try sum(one, seeds, progress, take)
+      }
+    var report = report(of: one, total)
     report.position = input.caseNames.firstIndex(of: one.name) ?? 0
     try input.explain(
       one, &report, includesExpected: arguments.has(.explain) || arguments.text(.trace) == "svg")
-    return (report, isShort)
+    return report
+  }
+
+  func report(of one: ScenarioCase, _ sum: CaseSum) -> CaseReport {
+    var fold = CaseFold(one, input.system, keepsEverySeed: arguments.has(.each))
+    fold.sum = sum
+    return fold.report { input.replayLine(one, seed: $0) }
   }
 
   /// Runs some of the seeds of a case.
   func sum(
     _ one: ScenarioCase, _ part: SeedRange, _ progress: ProgressBar, _ take: (RunRecord) -> Void
-  ) throws(RunFailure) -> (CaseSum, isShort: Bool) {
+  ) throws(RunFailure) -> CaseSum {
     let campaign = Campaign(
       run: input.seeded(one), crypto: input.mode(of: one.scenario), seeds: part, jobs: jobs,
       failFast: arguments.number(.failFast), progress: progress)
@@ -129,54 +161,76 @@ struct ScenarioRun {
       fold.sum.agreesWithRealSignatures =
         real?.properties.map(\.judgement.verdict) == first.properties.map(\.judgement.verdict)
     }
-    return (fold.sum, outcome.hasFailedFast)
+    return fold.sum
   }
 
   private func verify(
     _ digests: [String: [UInt64: String]], through count: UInt64, _ report: inout RunReport
-  ) throws(RunFailure) -> ExitCode {
+  ) throws(RunFailure) {
     let range = SeedRange(seeds.first, seeds.first + count - 1)
     let verification = Verification(input: input, seeds: range, jobs: jobs)
     let result = try verification.compare(digests)
     report.verified = result.verified
     report.mismatches = UInt64(result.mismatches.count)
-    guard let (one, seed) = result.mismatches.first else { return .met }
+    guard let (one, seed) = result.mismatches.first else { return }
     console.writeErrorLine(
       "error: \(result.mismatches.count) of \(result.verified) runs came out differently in a second "
         + "process [\(RunFinding.notDeterministic.rawValue)]")
     for line in try verification.explain(one, seed: seed) { console.writeErrorLine(line) }
-    return .internalFault
   }
 
-  /// Writes the folders of results.
-  func writeFolders(_ report: RunReport) throws(RunFailure) {
+  /// Writes the plan before anything runs, and refuses what could not be written afterwards.
+  func begin() throws(RunFailure) {
+    if arguments.has(.trace), seeds.count > 1 {
+      throw .option(
+        .trace, arguments, OptionFinding.idle,
+        "'--trace' needs one seed, but '\(input.reference)' runs \(seeds)",
+        hint: "choose one with '--seed \(seeds.first)'")
+    }
+    do throws(FileError) {
+      for one in input.cases {
+        try StandingResult.refuseForeign(StandingResult.place(path(of: one), below: folder))
+      }
+    } catch {
+      throw .file(error)
+    }
+    try writePlan(results: nil)
     // A page of the results that are replaced now would be stale.
-    if input.cases.count > 1, !OwnFile.isForeign(pagePath) { try? FileSystem.remove(pagePath) }
-    for index in report.cases.indices {
-      try writeFolder(index, of: report)
+    if !OwnFile.isForeign(pagePath, comment: "<!--") { try? FileSystem.remove(pagePath) }
+  }
+
+  private func writePlan(results: [String]?) throws(RunFailure) {
+    let record = ResultRecord(
+      content: .plan(cases: input.cases.map(\.name), results: results), plan: plan)
+    let path = "\(FileName.of(plan.outline.scenario))/\(plan.name)\(RunPlan.suffix)"
+    do throws(FileError) { try AtomicFile.write(record.bytes, to: Path.join(folder, path)) } catch {
+      throw .file(error)
+    }
+  }
+
+  /// Writes the folders of results, and then lists them in the plan.
+  func writeFolders(_ report: RunReport) throws(RunFailure) {
+    var results: [String] = []
+    for (index, one) in zip(report.cases.indices, input.cases) {
+      let alone = Self.alone(report, index)
+      results.append(try writeFolder(one, alone))
+      let early = Path.join(folder, path(of: one) + ".interrupted")
+      if !alone.isCut, (try? StandingResult.refuseForeign(early)) != nil,
+        FileSystem.kind(of: early) == .folder
+      {
+        try? FileSystem.remove(early)
+      }
       if seeds.count == 1 { continue }
       for summary in report.cases[index].each.filter({ !$0.isMet }).prefix(Self.keptSeeds) {
-        try writeFailed(input.cases[index], seed: summary.seed)
+        results.append(try writeFailed(one, seed: summary.seed))
       }
     }
-  }
-
-  /// The command that runs the same, without the options that change no result.
-  var command: [String] {
-    var words = [
-      "nocturne", "run", input.reference, seeds.count == 1 ? "--seed" : "--seeds",
-      seeds.description,
-    ]
-    for option in [Option.case, .crypto] {
-      words += arguments.text(option).map { ["--\(option.name)", $0] } ?? []
-    }
-    words += [Option.each, .explain].filter(arguments.has).map { "--\($0.name)" }
-    return words + input.settings.flatMap { ["--set", $0.words] }
+    try writePlan(results: results)
   }
 
   private func page(_ report: RunReport) -> Page {
     Page(
-      report, commands: [ShellWord.line(command + ["--report"])],
+      report, commands: [ShellWord.line(plan.command + ["--report"])],
       diagrams: input.diagrams(of: report))
   }
 
@@ -185,10 +239,8 @@ struct ScenarioRun {
   /// - Returns: The page's path.
   func writePage(_ report: RunReport) throws(RunFailure) -> String {
     if input.cases.count == 1 {
-      return Path.join(
-        path(of: input.cases[0])
-          + ResultFolder.suffix(of: Self.alone(report, 0, of: UInt64(seeds.count))),
-        "report.html")
+      let place = path(of: input.cases[0]) + ResultFolder.suffix(of: Self.alone(report, 0))
+      return Path.join(folder, place + "/report.html")
     }
     let path = pagePath
     do throws(FileError) { try OwnFile.replace(page: page(report).html, at: path) } catch {
@@ -203,59 +255,59 @@ struct ScenarioRun {
   }
 
   private func path(of one: ScenarioCase) -> String {
-    let path = ResultFolder.path(
+    ResultFolder.path(
       scenario: one.scenario.name, variant: one.scenario.variant.text, caseName: one.name,
       changes: input.changes, from: seeds.first, to: seeds.last)
-    return Path.join(folder, path)
   }
 
-  private func writeFolder(_ index: Int, of report: RunReport) throws(RunFailure) {
-    let one = input.cases[index]
-    let outcome = report.cases[index]
-    let report = Self.alone(report, index, of: UInt64(seeds.count))
+  /// Writes the report of one case.
+  ///
+  /// - Returns: The digest of its record.
+  private func writeFolder(_ one: ScenarioCase, _ report: RunReport) throws(RunFailure) -> String {
+    var report = report
+    (report.variant, report.crypto) = (
+      one.scenario.variant.text, input.mode(of: one.scenario).rawValue
+    )
+    let (outcome, seeds) = (report.cases[0], report.seeds)
     let failed = outcome.each.first { !$0.isMet }?.seed
-    let isTraced = seeds.count == 1 && arguments.has(.trace) && outcome.traps.isEmpty
+    let isTraced = arguments.has(.trace)
     var trace: [TraceEntry]?
     if isTraced || (seeds.count == 1 && failed != nil) {
       let events = isTraced ? UInt64.max : Self.keptEvents + 1
-      trace = try input.run(one, seed: seeds.first, captured: 1..<events).captured
+      // The trace of a run that trapped ends before the trap.
+      let last = outcome.traps.first.map { max($0.event?.step ?? 0, 1) - 1 }
+      let until = last ?? (outcome.events > events ? events : nil)
+      trace = try? input.run(one, seed: seeds.first, captured: 1..<events, until: until).captured
     }
+    let record = ResultRecord(content: .result(report), plan: plan).bytes
+    let hasPage = arguments.has(.report) && input.cases.count == 1 && seeds == input.seeds
     try write(
       ResultFolder(
-        report, case: 0, exit: Int(ExitCode(report.outcome).rawValue), changes: input.changes,
-        settings: try settings(one, seeds), trace: trace,
-        form: arguments.text(.trace).flatMap(TraceForm.init),
-        page: arguments.has(.report) && input.cases.count == 1 ? page(report) : nil))
+        report, case: 0, exit: Int(ExitCode(report).rawValue), changes: input.changes,
+        settings: try settings(one, seeds), record: record, trace: trace,
+        form: arguments.text(.trace).flatMap(TraceForm.init), page: hasPage ? page(report) : nil))
+    return Hashing.blake2b(record).hex
   }
 
-  /// The report of one case, as it stands in its folder: how many runs were made of it does not hang on
-  /// the other cases. What was interrupted is undecided.
-  static func alone(_ report: RunReport, _ index: Int, of seeds: UInt64) -> RunReport {
+  /// The report of one case, as it stands in its folder. It is complete if all its own work was done.
+  static func alone(_ report: RunReport, _ index: Int) -> RunReport {
     var alone = report
-    alone.cases = [report.cases[index]]
-    alone.canaries = report.canaries.filter { $0.caseName == report.cases[index].name }
-    let isWhole = alone.runs + UInt64(alone.cases[0].traps.count) == seeds
-    (alone.hasFailedFast, alone.isCut) = (
-      report.hasFailedFast && !isWhole, report.isCut && !isWhole
-    )
+    let item = report.cases[index]
+    (alone.cases, alone.missing) = ([item], [])
+    alone.canaries = report.canaries.filter { $0.caseName == item.name }
+    let isShort = item.runs + UInt64(item.traps.count) < report.seeds.count
+    alone.hasFailedFast = report.hasFailedFast && isShort
+    alone.isCut = report.isCut && (isShort || item.isUnconfirmed)
     return alone
   }
 
   /// Keeps a failing seed of a seed sweep with its trace.
-  private func writeFailed(
-    _ one: ScenarioCase, seed: UInt64
-  ) throws(RunFailure) {
-    let outcome = try input.run(one, seed: seed, captured: 1..<Self.keptEvents + 1)
+  private func writeFailed(_ one: ScenarioCase, seed: UInt64) throws(RunFailure) -> String {
     var fold = CaseFold(one, input.system, keepsEverySeed: true)
-    fold.add(outcome.record)
-    let range = SeedRange(seed, seed)
+    fold.add(try input.run(one, seed: seed).record)
     var item = fold.report { input.replayLine(one, seed: $0) }
     try input.explain(one, &item, includesExpected: arguments.has(.explain))
-    let report = RunReport(input, range, [item])
-    try write(
-      ResultFolder(
-        report, case: 0, exit: Int(ExitCode(report.cases[0]).rawValue), changes: input.changes,
-        settings: try settings(one, range), trace: outcome.captured))
+    return try writeFolder(one, RunReport(input, SeedRange(seed, seed), [item]))
   }
 
   /// The command of a case, and every field; of one seed with what it has drawn.
@@ -280,17 +332,6 @@ struct ScenarioRun {
     }
     return RunSettings(
       command: words, settings: settings.map { ($0.name, $0.name == "crypto" ? crypto : $0.value) })
-  }
-
-  /// Refuses before the runs what could not be written after them.
-  func checkFolders() throws(RunFailure) {
-    for one in input.cases {
-      do throws(FileError) {
-        try StandingResult.refuseForeign(path(of: one))
-      } catch {
-        throw .file(error)
-      }
-    }
   }
 
   func write(_ files: ResultFolder) throws(RunFailure) {

@@ -1,56 +1,87 @@
+import Cryptography
 import Determinism
+import Outcomes
+import Registration
 import Reporting
 
-/// A folder of results that stands on disk already: whether it is as `run` has written it.
+/// A folder of results or a plan's file, as it is on disk. It is untrusted data.
 struct StandingResult {
-  /// Something in it that `run` has not written.
-  let stranger: String?
-  /// Whether its files are as they were written.
-  let isIntact: Bool
+  let path: String
+  /// Whether its files match their seal.
+  private var isSealed = false
+  /// Its record; nil for a result of `check`, and if it is damaged.
+  private(set) var record: ResultRecord?
+  /// The digest of the record's file; nil without one.
+  private(set) var digest: String?
 
-  /// Reads a folder.
-  init(_ folder: String) throws(FileError) {
-    let names = try FileSystem.names(in: folder)
-    stranger = names.first {
-      $0 != ResultFolder.commandFile && !ResultFolder.otherFiles.contains($0)
-    }
-    var others: [ResultFolder.File] = []
-    for name in ResultFolder.otherFiles where names.contains(name) {
-      let path = Path.join(folder, name)
-      guard FileSystem.kind(of: path) == .file else { continue }
-      // A page that `report` has put here has a seal of its own.
-      if name == "report.html", !OwnFile.isForeign(path) { continue }
-      others.append(.init(name, try FileSystem.content(of: path)))
-    }
-    let command = Path.join(folder, ResultFolder.commandFile)
-    let isThere = FileSystem.kind(of: command) == .file
-    isIntact = isThere ? Seal.isIntact(try FileSystem.content(of: command), with: others) : false
+  var isDamaged: Bool { !isSealed || digest != nil && record == nil }
+
+  /// The result of one case of `run`, if it is that.
+  var report: RunReport? {
+    if case .result(let report)? = record?.content { report } else { nil }
   }
 
-  /// The folders of results at or below a path, in order.
-  static func all(below path: String, depth: Int = 6) -> [String] {
-    func has(_ name: String) -> Bool { FileSystem.kind(of: Path.join(path, name)) == .file }
-    if has(ResultFolder.commandFile), ResultFolder.otherFiles.contains(where: has) { return [path] }
-    guard depth > 0, FileSystem.kind(of: path) == .folder else { return [] }
+  /// Reads a folder or a plan's file. Links in it are not followed.
+  init(_ path: String) {
+    self.path = path
+    var bytes: [UInt8]?
+    if FileSystem.kind(of: path) == .folder {
+      let others = ResultFolder.otherFiles.compactMap { name -> ResultFolder.File? in
+        guard let bytes = Self.content(Path.join(path, name)) else { return nil }
+        // A page that `report` has put here has a seal of its own.
+        return name == "report.html" && Seal.isIntact(bytes) ? nil : .init(name, bytes)
+      }
+      isSealed = Seal.isIntact(
+        Self.content(Path.join(path, ResultFolder.commandFile)) ?? [], with: others)
+      bytes = others.first { $0.name == ResultFolder.recordFile }?.bytes
+    } else {
+      (isSealed, bytes) = (true, Self.content(path) ?? [])
+    }
+    guard isSealed, let bytes else { return }
+    (record, digest) = (ResultRecord.read(bytes), Hashing.blake2b(bytes).hex)
+  }
+
+  /// The text of one of its files; empty if there is none.
+  func text(_ name: String) -> String {
+    String(decoding: Self.content(Path.join(path, name)) ?? [], as: UTF8.self)
+  }
+
+  private static func content(_ path: String) -> [UInt8]? {
+    FileSystem.kind(of: path, followsLink: false) == .file ? try? FileSystem.content(of: path) : nil
+  }
+
+  /// The results and plans at or below a path, in order. A folder that cannot be read counts as a damaged result.
+  static func all(below path: String, _ console: any Console) -> [StandingResult] {
+    guard FileSystem.kind(of: path) == .folder else { return [] }
+    let own = [ResultFolder.commandFile] + ResultFolder.otherFiles.filter { $0 != "report.html" }
+    guard let names = try? FileSystem.names(in: path), !names.contains(ResultFolder.recordFile),
+      !names.contains(where: [ResultFolder.commandFile, "result.json"].contains)
+        || names.count(where: own.contains) < 2
+    else { return [StandingResult(path)] }
     // Folders that are being written are hidden.
-    let names = ((try? FileSystem.names(in: path)) ?? []).filter { !$0.hasPrefix(".") }
-    return names.flatMap { all(below: Path.join(path, $0), depth: depth - 1) }
+    return names.filter { !$0.hasPrefix(".") }.flatMap { name -> [StandingResult] in
+      let entry = Path.join(path, name)
+      if FileSystem.kind(of: entry, followsLink: false) == .folder {
+        return all(below: entry, console)
+      }
+      if FileSystem.kind(of: entry) == .folder {
+        console.writeErrorLine("note: the link '\(entry)' is not followed")
+      }
+      return name.hasSuffix(RunPlan.suffix) ? [StandingResult(entry)] : []
+    }
   }
 
-  /// The record of a folder.
-  ///
-  /// - Throws: If the folder was changed, or is of another version.
-  static func record<Record: Canonical>(in folder: String) throws(RunFailure) -> Record {
-    let path = Path.join(folder, ResultFolder.recordFile)
-    guard (try? StandingResult(folder).isIntact) == true,
-      let bytes = try? FileSystem.content(of: path),
-      let record: Record = ResultFolder.record(in: bytes)
-    else {
-      throw .record(
-        path, "the result was changed, or another version wrote it",
-        hint: "run the command of its run.txt again")
+  /// A path below the folder of all results. A link on the way could lead outside, and is refused.
+  static func place(_ path: String, below root: String) throws(FileError) -> String {
+    var place = root
+    for name in path.split(separator: "/") {
+      place = Path.join(place, String(name))
+      if FileSystem.kind(of: place, followsLink: false) == .other {
+        throw FileError(
+          "write", place, reason: "it is a link or a device; choose another place by --out")
+      }
     }
-    return record
+    return place
   }
 
   /// Refuses to replace what is not ours: a folder with somebody's files, or whose files were changed.
@@ -58,13 +89,14 @@ struct StandingResult {
     if FileSystem.kind(of: folder) != .folder { return }
     let names = try FileSystem.names(in: folder)
     if names.isEmpty { return }
-    let standing = try StandingResult(folder)
     let advice = "move the folder, or choose another place by --out"
-    if let name = standing.stranger {
+    if let name = names.first(where: {
+      $0 != ResultFolder.commandFile && !ResultFolder.otherFiles.contains($0)
+    }) {
       throw FileError(
         "replace", folder, reason: "it holds '\(name)', which 'run' has not written; \(advice)")
     }
-    if !standing.isIntact {
+    if !StandingResult(folder).isSealed {
       throw FileError(
         "replace", folder, reason: "somebody has changed what 'run' wrote there; \(advice)")
     }
@@ -82,7 +114,7 @@ enum OwnFile {
 
   /// Writes a page, unless somebody's own file stands there.
   static func replace(page: String, at path: String) throws(FileError) {
-    if isForeign(path) {
+    if isForeign(path, comment: "<!--") {
       throw FileError(
         "replace", path, reason: "it is not a report as the program wrote it; move it, or use --out"
       )
@@ -91,19 +123,22 @@ enum OwnFile {
   }
 
   /// Whether something else stands at a path, or one that somebody has changed.
-  static func isForeign(_ path: String) -> Bool {
+  ///
+  /// - Parameter comment: The start of a comment, which tells a scenario from a page or a graph.
+  static func isForeign(_ path: String, comment: String = "#") -> Bool {
     guard let kind = FileSystem.kind(of: path) else { return false }
     guard kind == .file, let bytes = try? FileSystem.content(of: path, limit: 1 << 26) else {
       return true
     }
     return !Seal.isIntact(bytes)
+      || bytes.suffix(100).split(separator: 10).last?.starts(with: comment.utf8) != true
   }
 }
 
 extension ResultFolder {
   /// Writes the folder, whole or not at all, below the folder of all results.
   func write(below root: String) throws(FileError) {
-    let folder = Path.join(root, path)
+    let folder = try StandingResult.place(path, below: root)
     // Another process may replace the same folder while this one looks at it.
     for attempt in 1...3 {
       do throws(FileError) {
@@ -112,6 +147,25 @@ extension ResultFolder {
       } catch {
         if attempt == 3 { throw error }
       }
+    }
+  }
+}
+
+extension Subcommand {
+  /// An action that computes with stored records. Anyone can renew a seal, so their numbers may overflow or
+  /// contradict each other. A trap then gives a diagnostic.
+  static func readingRecords(
+    _ body:
+      @escaping @Sendable (ParsedArguments, any Console, [SystemEntry]) throws(RunFailure) ->
+      ExitCode
+  ) -> Action {
+    { arguments, console, systems in
+      let exit = Thread.survivingTraps { () -> ExitCode in
+        do throws(RunFailure) { return try body(arguments, console, systems) } catch {
+          return error.refuse(arguments, console)
+        }
+      }
+      return exit ?? RunFailure.damaged(arguments.operands[0]).refuse(arguments, console)
     }
   }
 }

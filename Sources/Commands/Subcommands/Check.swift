@@ -40,13 +40,17 @@ private func checkModel(
   do throws(CheckRefusal) {
     let name = arguments.operands[0]
     let entry = Models.all.first { $0.name == name }
-    try CheckOptions.refuseIdle(arguments, isModel: entry != nil)
     let subject =
       if let entry {
         try CheckSubject(entry, arguments)
       } else {
         try CheckSubject(scenario: name, arguments, console, systems)
       }
+    for word in CheckChoice.reductions(arguments) where !subject.reductions.contains(word) {
+      console.writeErrorLine(
+        "warning: '--reduce \(word)' is left out: it cannot be combined with the other reduction here"
+      )
+    }
     return try CheckWork(subject, arguments, console).perform()
   } catch {
     if !error.isTold { console.writeError(error.findings.rendered) }

@@ -110,7 +110,9 @@ extension CheckSubject {
     let others = with.map { Setting(key: $0.name, value: $0.value) }
     // Other values that have taken their places are no others any more.
     let own = one.scenario.check == nil ? "check" : with.isEmpty ? nil : "check.with"
-    let more = (own.map { [Setting(key: $0, value: "{}")] } ?? []) + others + bounds
+    // The command line wins over `check.with`, so its overrides are applied again.
+    let again = with.isEmpty ? [] : first.settings.filter { !$0.key.hasPrefix("check") }
+    let more = (own.map { [Setting(key: $0, value: "{}")] } ?? []) + others + again + bounds
     if more.isEmpty { return (first, one) }
     do throws(RunFailure) {
       let input = try RunInput(name, at: 0, arguments, systems, with: more)

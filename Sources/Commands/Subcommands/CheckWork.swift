@@ -159,7 +159,7 @@ struct CheckWork {
 
   /// Writes the graph of states.
   private func draw(_ path: String) throws(CheckRefusal) -> ExitCode {
-    if OwnFile.isForeign(path) {
+    if OwnFile.isForeign(path, comment: "//") {
       throw occupied(path, ["check"] + arguments.operands + ["--graph", path])
     }
     var graph = CheckGraph(

@@ -19,14 +19,15 @@ private func listAll(
   if let name = arguments.text(.propositions) {
     return listing.propositions(of: name, arguments, console)
   }
+  func shows(_ part: Option) -> Bool { chosen.isEmpty || arguments.has(part) }
   if arguments.has(.json) {
-    console.writeLine(listing.document)
+    console.writeLine(listing.document(shows))
     return .met
   }
-  if chosen.isEmpty || arguments.has(.scenarios) { listing.showScenarios(console) }
-  if chosen.isEmpty || arguments.has(.systems) { listing.showSystems(console) }
-  if chosen.isEmpty || arguments.has(.models) { listing.showModels(console) }
-  if chosen.isEmpty || arguments.has(.mutants) { listing.showMutants(console) }
+  if shows(.scenarios) { listing.showScenarios(console) }
+  if shows(.systems) { listing.showSystems(console) }
+  if shows(.models) { listing.showModels(console) }
+  if shows(.mutants) { listing.showMutants(console) }
   return .met
 }
 
@@ -106,12 +107,12 @@ struct Listing {
     }
   }
 
-  /// The document of `list --json`.
-  var document: String {
+  /// The document of `list --json`. Parts that are not shown are empty.
+  func document(_ shows: (Option) -> Bool) -> String {
     var json = JSONWriter()
     json.envelope(command: "list", exit: 0) { json in
       json.array("scenarios") { json in
-        for line in scenarios {
+        for line in shows(.scenarios) ? scenarios : [] {
           json.object { json in
             json.member("name", line.name)
             json.member("system", line.system)
@@ -120,9 +121,9 @@ struct Listing {
           }
         }
       }
-      json.array("systems", of: systems.map(\.schema.name))
+      json.array("systems", of: shows(.systems) ? systems.map(\.schema.name) : [])
       json.array("mutants") { json in
-        for system in systems {
+        for system in systems where shows(.mutants) {
           for mutant in system.schema.mutants {
             json.object { json in
               json.member("name", mutant.name)
@@ -133,7 +134,7 @@ struct Listing {
         }
       }
       json.array("behaviours") { json in
-        for system in systems {
+        for system in systems where shows(.systems) {
           for behaviour in system.schema.behaviours {
             json.object { json in
               json.member("name", behaviour.name)
@@ -146,7 +147,7 @@ struct Listing {
         }
       }
       json.array("models") { json in
-        for model in Models.all { json.object { $0.members(of: model) } }
+        for model in Models.all where shows(.models) { json.object { $0.members(of: model) } }
       }
       json.array("propositions", of: [])
     }

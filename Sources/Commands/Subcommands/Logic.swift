@@ -32,21 +32,13 @@ private func answer(
   let verb = arguments.operands[0]
   let isMatched = arguments.has(.automaton)
   let wanted = verb == "equivalent" && !isMatched ? 3 : 2
-  guard arguments.operands.count == wanted, verb == "equivalent" || !isMatched else {
+  guard arguments.operands.count == wanted else {
     let code = arguments.operands.count < wanted ? UsageFinding.missingOperand : .extraOperand
     let taken =
       wanted == 3
       ? "two formulas" : verb == "equivalent" ? "one formula beside an automaton" : "one word"
-    let finding =
-      verb != "equivalent" && isMatched
-      ? line.finding(
-        OptionFinding.badValue, at: arguments.operands.count + 1,
-        "'ltl \(verb)' takes no automaton", hint: "ltl equivalent FORMULA --automaton FILE")
-      : line.finding(
-        code, at: min(arguments.operands.count, wanted) + 1, "'ltl \(verb)' takes \(taken)")
-    return Command.refuse([finding], .usage, arguments, console)
-  }
-  if let finding = unused(verb, line, arguments) {
+    let finding = line.finding(
+      code, at: min(arguments.operands.count, wanted) + 1, "'ltl \(verb)' takes \(taken)")
     return Command.refuse([finding], .usage, arguments, console)
   }
   if verb == "batch" { return LogicBatch.answer(arguments, console) }
@@ -82,23 +74,6 @@ private func answer(
     }
   }
   return tell(question.answer(store), findings, arguments, console)
-}
-
-/// What is wrong with the first option that would do nothing.
-private func unused(
-  _ verb: String, _ line: CommandLineText, _ arguments: ParsedArguments
-) -> Finding? {
-  let words = ["eval", "explain", "monitor"]
-  let owners: [(option: Option, verbs: [String])] = [
-    (.to, ["translate"]), (.quick, ["translate", "batch"]), (.task, ["batch"]),
-    (.prefix, words), (.cycle, words), (.finite, words),
-  ]
-  guard let idle = owners.first(where: { arguments.has($0.option) && !$0.verbs.contains(verb) })
-  else { return nil }
-  let verbs = idle.verbs.map { "'ltl \($0)'" }.joined(separator: ", ")
-  return line.finding(
-    OptionFinding.unknown, at: arguments.operands.count + 1,
-    "'ltl \(verb)' takes no '--\(idle.option.name)'", hint: "it belongs to \(verbs)")
 }
 
 /// Compares a formula with the automaton that the command line names.

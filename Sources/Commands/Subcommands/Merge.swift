@@ -1,3 +1,4 @@
+import Determinism
 import Outcomes
 import Registration
 import Reporting
@@ -7,62 +8,55 @@ extension Subcommand {
     summary: "Put the shards of a sweep together",
     details: """
       Finds what 'run --shard' wrote below the folders, and gives the output, the results and the exit code of one \
-      'run', byte for byte. It needs the scenario file too, because it runs failing seeds again to explain them.
+      'run', byte for byte. The shards hold the scenario, so no other file is needed.
       """,
-    operands: Operands("FOLDER…", count: 1...Operands.many)
-  ) { arguments, console, systems in
-    do throws(RunFailure) {
-      let (shard, folder) = try Shard.merged(below: arguments.operands)
-      let run = try RecordedRun.command(Path.join(folder, ResultFolder.commandFile))
-      let options = run.options.filter { $0.name != Option.shard.name } + arguments.options
-      var work = RunWork(
-        ParsedArguments(
-          command: .run, operands: run.operands, options: options, record: run.record), console,
-        systems)
-      if work.checkOutput() { work.perform(run.operands[0], at: 0, merged: shard) }
-      return work.finish()
-    } catch {
-      return error.refuse(arguments, console)
-    }
-  }
+    operands: Operands("FOLDER…", count: 1...Operands.many),
+    action: readingRecords(mergeShards))
 }
 
-extension Shard {
-  /// The sum of all shards below some folders, and the folder of one. A shard that is there twice counts once.
-  fileprivate static func merged(below roots: [String]) throws(RunFailure) -> (
-    Shard, folder: String
-  ) {
-    let folders = roots.flatMap { StandingResult.all(below: $0) }.filter {
-      Path.name(of: $0).hasPrefix(prefix)
-    }
-    guard let first = folders.first else {
-      throw .record(
-        roots[0], "there is no shard here", hint: "'nocturne run SCENARIO --shard 1/4' writes one")
-    }
-    var whole: Shard = try StandingResult.record(in: first)
-    var seen: Set = [whole.number]
-    for folder in folders.dropFirst() {
-      let shard: Shard = try StandingResult.record(in: folder)
-      guard
-        (shard.scenarioDigest, shard.command, shard.count) == (
-          whole.scenarioDigest, whole.command, whole.count
-        )
-      else {
-        throw .record(
-          folder, "this shard is of another sweep than '\(first)'",
-          hint: "all shards need one command and one scenario file; this one ran: "
-            + ShellWord.line(shard.command))
+/// Adds up all shards below some folders. A shard that is there twice counts once.
+private func mergeShards(
+  _ arguments: ParsedArguments, _ console: any Console, _ systems: [SystemEntry]
+) throws(RunFailure) -> ExitCode {
+  var found: [(shard: Shard, plan: RunPlan, path: String)] = []
+  for root in arguments.operands {
+    let before = found.count
+    for entry in StandingResult.all(below: root, console) {
+      if entry.isDamaged, Path.name(of: entry.path).hasPrefix("shard-") {
+        throw .damaged(entry.path)
       }
-      guard seen.insert(shard.number).inserted else { continue }
-      for (index, sum) in zip(whole.sums.indices, shard.sums) { whole.sums[index].merge(sum) }
+      guard let record = entry.record, case .shard(let shard) = record.content else { continue }
+      found.append((shard, record.plan, entry.path))
     }
-    let missing = (1...whole.count).filter { !seen.contains($0) }
-    if let number = missing.first {
+    if found.count == before {
       throw .record(
-        Path.parent(of: first),
-        "of \(whole.count) shards these are missing: \(missing.prefix(20).map { "\($0)" }.joined(separator: ", "))",
-        hint: ShellWord.line(whole.command + ["--shard", "\(number)/\(whole.count)"]))
+        root, "there is no shard here", hint: "'nocturne run SCENARIO --shard 1/4' writes one")
     }
-    return (whole, first)
   }
+  let (first, plan, folder) = found[0]
+  var (sums, seen) = (first.sums, [first.number: first])
+  for (shard, other, path) in found.dropFirst() {
+    guard other.identity == plan.identity, other.outline.seeds == plan.outline.seeds,
+      shard.count == first.count,
+      other.source.caseName == plan.source.caseName, other.source.crypto == plan.source.crypto,
+      other.caseCount == plan.caseCount, seen[shard.number] ?? shard == shard
+    else {
+      throw .record(
+        path, "this shard is of another sweep than '\(folder)'",
+        hint: "all shards need the same options, scenario text and build; this one ran: "
+          + ShellWord.line(other.command))
+    }
+    guard seen.updateValue(shard, forKey: shard.number) == nil else { continue }
+    for index in sums.indices { sums[index].merge(shard.sums[index]) }
+  }
+  let missing = (1...first.count).filter { seen[$0] == nil }
+  if let number = missing.first {
+    throw .record(
+      Path.parent(of: folder),
+      "of \(first.count) shards these are missing: \(missing.prefix(20).map { "\($0)" }.joined(separator: ", "))",
+      hint: ShellWord.line(plan.command + ["--shard", "\(number)/\(first.count)"]))
+  }
+  var work = RunWork(arguments, console, systems)
+  if work.checkOutput() { try work.plan(RunInput(plan, in: folder, systems), sums: sums) }
+  return work.finish()
 }

@@ -3,6 +3,7 @@ import Determinism
 import Outcomes
 import Registration
 import Reporting
+import TemporalLogic
 
 extension Subcommand {
   static let report = Subcommand(
@@ -10,143 +11,125 @@ extension Subcommand {
     details: """
       RESULT is a folder that 'run' wrote, or one above it such as results/<scenario> if that holds one run of each \
       scenario. The page goes to report.html unless --out says otherwise; other forms are printed. \
-      With --compare the exit code is 1 if RESULT is slower than the baseline, and 2 if there are too few seeds to tell.
+      The exit code is that of the run, and 2 if planned results are missing. With --compare it is also 1 if RESULT \
+      is slower than the baseline, and 2 if that cannot be decided.
       """,
-    operands: Operands("RESULT…", count: 1...Operands.many)
-  ) { arguments, console, systems in
-    do throws(RunFailure) {
-      let results = try StoredResults(arguments.operands)
-      if let baseline = arguments.text(.compare) {
-        return try results.compare(with: StoredResults([baseline]), arguments, console)
-      }
-      try results.write(arguments, console, systems)
-      return .met
-    } catch {
-      return error.refuse(arguments, console)
-    }
+    operands: Operands("RESULT…", count: 1...Operands.many), action: readingRecords(makeReport))
+}
+
+private func makeReport(
+  _ arguments: ParsedArguments, _ console: any Console, _ systems: [SystemEntry]
+) throws(RunFailure) -> ExitCode {
+  let form = try form(of: arguments)
+  let results = try StoredResults(arguments.operands, console)
+  let report = results.report
+  var (text, exit) = (Export(rawValue: form)?.text(report), ExitCode(report))
+  if let name = arguments.text(.compare) {
+    let comparison: Comparison
+    (comparison, exit) = try results.compare(
+      with: StoredResults([name], console), arguments, console)
+    text =
+      form == "json"
+      ? comparison.json(exit: Int(exit.rawValue)) + "\n"
+      : comparison.text(of: results.name, against: name)
+  } else if form == "json" {
+    text = RunDocument([report], exit: Int(exit.rawValue)).json(command: "report") + "\n"
+  } else if !report.isMet {
+    console.writeErrorLine("\(report.scenario): \(report.conclusion)")
   }
+  if let text, !arguments.has(.out) {
+    console.write(text)
+    return exit
+  }
+  let path = arguments.text(.out) ?? "report.html"
+  do throws(FileError) {
+    // These forms have no room for a seal, so nobody can tell whose an existing file is.
+    if let text {
+      try AtomicFile.write(text, to: path, existing: .refuse)
+    } else {
+      try OwnFile.replace(page: results.page(systems).html, at: path)
+    }
+  } catch {
+    throw .file(error)
+  }
+  console.writeErrorLine("report: \(path)")
+  return exit
+}
+
+/// The form to write. The options and the name of the file must agree on it.
+private func form(of arguments: ParsedArguments) throws(RunFailure) -> String {
+  let all = ["html", "json"] + Export.allCases.map(\.rawValue)
+  let forms = arguments.has(.compare) ? ["txt", "json"] : all
+  let chosen = arguments.has(.json) ? "json" : arguments.text(.format)
+  let parts = Path.name(of: arguments.text(.out) ?? "").lowercased().split(separator: ".")
+  guard let suffix = parts.dropFirst().last.map(String.init) else { return chosen ?? forms[0] }
+  let implied = ["md": "markdown", "xml": "junit", "htm": "html"][suffix] ?? suffix
+  if let chosen, !all.contains(implied) { return chosen }
+  if forms.contains(implied), chosen ?? implied == implied { return implied }
+  throw .option(
+    .out, arguments, OptionFinding.badValue, "this report cannot be written to a '.\(suffix)' file",
+    hint: "end the name in ." + (chosen ?? forms.joined(separator: ", .")))
 }
 
 /// Results read from their folders.
 private struct StoredResults {
-  /// The cases of each run, and the folder of one of them.
-  private var runs: [(report: RunReport, folder: String)] = []
-  private let name: String
+  private var runs: [ResultTree.Run] = []
+  let name: String
 
-  init(_ roots: [String]) throws(RunFailure) {
+  init(_ roots: [String], _ console: any Console) throws(RunFailure) {
     name = roots.joined(separator: " ")
-    for root in roots {
-      var found: [(report: RunReport, folder: String)] = []
-      for folder in StandingResult.all(below: root)
-      where !["check", Shard.prefix].contains(where: Path.name(of: folder).hasPrefix) {
-        Self.add((try StandingResult.record(in: folder), folder), to: &found)
-      }
-      if found.isEmpty {
+    // A plan's file stands for its folder, because `results/<scenario>/*` matches it.
+    for root in roots.map({
+      $0.hasSuffix(RunPlan.suffix) ? Path.join(Path.parent(of: $0), ".") : $0
+    }) {
+      let found = try ResultTree(root, console).runs(console)
+      if found.allSatisfy(\.report.cases.isEmpty) {
         throw .record(
           root, "there is no result of 'run' here",
           hint: "name a folder such as results/<scenario>; 'check' writes its report.html itself")
       }
-      // Single seeds of a sweep, such as the failing ones that it keeps, are no runs of their own.
-      let whole = found.filter { part, _ in
-        !found.contains { other, _ in
-          other.scenarioDigest == part.scenarioDigest && other.seeds.count > part.seeds.count
-            && other.seeds.first <= part.seeds.first && part.seeds.last <= other.seeds.last
-            && other.cases.count >= part.cases.count
-        }
-      }
-      for run in whole {
-        let rivals = whole.filter { $0.report.scenario == run.report.scenario }.map(\.folder)
-        if rivals.count > 1 {
-          throw .record(
-            root, "there are \(rivals.count) different runs of '\(run.report.scenario)' here",
-            hint: "name the folders of one; they begin with "
-              + rivals.prefix(4).joined(separator: " and "))
-        }
-        Self.add(run, to: &runs)
-      }
+      for run in found { run.add(to: &runs) }
     }
-  }
-
-  /// Adds cases to the run that they are of.
-  private static func add(
-    _ new: (report: RunReport, folder: String), to runs: inout [(report: RunReport, folder: String)]
-  ) {
-    func key(_ report: RunReport) -> (String, SeedRange, String, Bool) {
-      (report.scenarioDigest, report.seeds, report.crypto, report.isCut)
+    for run in runs where run.absent > 0 && run.report.isComplete {
+      console.writeErrorLine(
+        "note: only \(run.report.cases.count) of the \(run.plan.caseCount) cases of '\(run.report.scenario)' were named"
+      )
     }
-    // Two builds give different results for the same key.
-    func isSameRun(_ known: RunReport) -> Bool {
-      key(known) == key(new.report)
-        && !known.cases.contains { one in
-          new.report.cases.contains { $0.name == one.name && $0.digest != one.digest }
-        }
-    }
-    guard let index = runs.firstIndex(where: { isSameRun($0.report) }) else {
-      return runs.append(new)
-    }
-    runs[index].report.append(new.report)
-    runs[index].report.cases.sort { $0.position < $1.position }
   }
 
   /// All cases in one report. Cases of different runs are told apart by a longer name.
-  private var report: RunReport {
+  var report: RunReport {
     if runs.count == 1 { return runs[0].report }
     var whole = runs[0].report
-    (whole.cases, whole.canaries, whole.settings, whole.about) = ([], [], [], "")
+    (whole.cases, whole.canaries, whole.missing, whole.settings, whole.about) = ([], [], [], [], "")
     whole.scenario = Set(runs.map(\.report.scenario)).sorted().joined(separator: ", ")
-    for (var run, folder) in runs {
+    for (var run, folder) in runs.map({ ($0.report, $0.path) }) {
       let label =
         (runs.count { $0.report.scenario == run.scenario } > 1 ? folder : run.scenario) + ": "
       for index in run.cases.indices { run.cases[index].name = label + run.cases[index].name }
       for index in run.canaries.indices {
         run.canaries[index].caseName = label + run.canaries[index].caseName
       }
+      run.missing = run.missing.map { label + $0 }
       whole.append(run)
     }
     return whole
   }
 
-  func write(_ arguments: ParsedArguments, _ console: any Console, _ systems: [SystemEntry])
-    throws(RunFailure)
-  {
-    let suffix = arguments.text(.out)?.split(separator: ".").last.map(String.init)
-    let implied = suffix.map { ["md": "markdown", "xml": "junit"][$0] ?? $0 }
-    let text =
-      arguments.has(.json)
-      ? RunDocument([report], exit: 0).json(command: "report") + "\n"
-      : (arguments.text(.format) ?? implied).flatMap(Export.init)?.text(report)
-    if let text, !arguments.has(.out) { return console.write(text) }
-    let path = arguments.text(.out) ?? "report.html"
-    do throws(FileError) {
-      // These forms have no room for a seal, so nobody can tell whose an existing file is.
-      if let text {
-        try AtomicFile.write(text, to: path, existing: .refuse)
-      } else {
-        try OwnFile.replace(page: page(systems).html, at: path)
-      }
-    } catch {
-      throw .file(error)
-    }
-    console.writeErrorLine("report: \(path)")
-  }
-
-  private func page(_ systems: [SystemEntry]) -> Page {
+  func page(_ systems: [SystemEntry]) -> Page {
     var (commands, diagrams) = ([String](), [(name: String, diagram: SpaceTimeDiagram)]())
-    for (report, folder) in runs {
-      guard let run = try? RecordedRun.command(Path.join(folder, ResultFolder.commandFile)),
-        var words = run.record?.words
-      else { continue }
-      if report.cases.count > 1, let place = words.firstIndex(of: "--case") {
-        words.removeSubrange(place...place + 1)
+    for run in runs {
+      var plan = run.plan
+      plan.outline.seeds = run.report.seeds
+      if run.absent != 0 {
+        plan.source.caseName = run.report.cases.count == 1 ? run.report.cases[0].name : nil
       }
-      commands.append(ShellWord.line(["nocturne"] + words))
-      if diagrams.count < 3, let all = try? ArgumentParser.parse(words),
-        let input = try? RunInput(run.operands[0], at: 0, all, systems),
-        input.digest.hex == report.scenarioDigest
-      {
-        diagrams += input.diagrams(of: report)
-      } else if diagrams.count < 3 {
-        diagrams += report.cases.compactMap { item in
+      commands.append(ShellWord.line(plan.command))
+      if diagrams.count >= 3 { continue }
+      if let input = try? RunInput(run.plan, in: run.path, systems) {
+        diagrams += input.diagrams(of: run.report)
+      } else {
+        diagrams += run.report.cases.compactMap { item in
           SpaceTimeDiagram(item).map { (name: item.name, diagram: $0) }
         }.prefix(3)
       }
@@ -155,42 +138,70 @@ private struct StoredResults {
   }
 
   func compare(with baseline: StoredResults, _ arguments: ParsedArguments, _ console: any Console)
-    throws(RunFailure) -> ExitCode
+    throws(RunFailure) -> (Comparison, ExitCode)
   {
-    let (ours, theirs) = (report.cases, baseline.report.cases)
-    let pairs = ours.filter { !$0.samples.isEmpty }.compactMap { item in
-      theirs.first { $0.name == item.name || ours.count + theirs.count == 2 }.map {
-        (item.name, item.samples, $0.samples)
-      }
+    var (ours, theirs) = (report, baseline.report)
+    guard ours.scenario == theirs.scenario else {
+      throw .record(
+        baseline.name,
+        "the baseline is of '\(theirs.scenario)', but the result is of '\(ours.scenario)'",
+        hint: "compare runs of the same scenarios; two files can have the same 'name:'")
+    }
+    if ours.cases.count + theirs.cases.count == 2, ours.cases[0].name != theirs.cases[0].name {
+      ours.cases[0].name += " against " + theirs.cases[0].name
+      theirs.cases[0].name = ours.cases[0].name
+      console.writeErrorLine("note: two different cases are compared: \(ours.cases[0].name)")
+    }
+    let pairs = ours.cases.filter { !$0.samples.isEmpty }.compactMap { item in
+      theirs.cases.first { $0.name == item.name }.map { (item.name, item.samples, $0.samples) }
+    }
+    var comparison = Comparison(pairs, percent: arguments.count(.threshold) ?? 2)
+    let exit: ExitCode =
+      comparison.answer == .slower
+      ? .unmet : comparison.answer == .tooFewSeeds ? .inconclusive : .met
+    if let (status, reason) = Self.objection(to: ours, against: theirs) {
+      let word =
+        status != .inconclusive
+        ? "failed" : exit == .unmet ? comparison.answer.rawValue : "undecided"
+      comparison.objection = (word, reason)
+      return (comparison, exit.combined(with: status))
     }
     if pairs.isEmpty {
       throw .record(
         baseline.name, "the two results share no case with requests",
         hint: "run the same cases and seeds for both")
     }
-    if pairs.count < max(ours.count, theirs.count) {
+    if pairs.count < ours.cases.count || ours.seeds != theirs.seeds {
       console.writeErrorLine(
-        "note: only the \(pairs.count) cases with requests that both results have are compared")
+        "note: only the seeds and the \(pairs.count) cases with requests that both results have are compared"
+      )
     }
-    let comparison = Comparison(pairs, percent: arguments.count(.threshold) ?? 2)
-    let exit: ExitCode =
-      comparison.answer == .slower
-      ? .unmet : comparison.answer == .tooFewSeeds ? .inconclusive : .met
-    console.write(
-      arguments.has(.json)
-        ? comparison.json(exit: Int(exit.rawValue)) + "\n"
-        : comparison.text(of: name, against: baseline.name))
-    return exit
+    return (comparison, exit)
   }
-}
 
-extension RunReport {
-  /// Adds the cases of another report that this one lacks.
-  fileprivate mutating func append(_ other: RunReport) {
-    cases += other.cases.filter { new in !cases.contains { $0.name == new.name } }
-    canaries += other.canaries.filter { !canaries.contains($0) }
-    seeds = SeedRange(min(seeds.first, other.seeds.first), max(seeds.last, other.seeds.last))
-    (isCut, hasFailedFast) = (isCut || other.isCut, hasFailedFast || other.hasFailedFast)
-    mismatches = max(mismatches, other.mismatches)
+  /// The reason why figures alone cannot decide a comparison; nil if they can.
+  private static func objection(to ours: RunReport, against theirs: RunReport) -> (
+    ExitCode, String
+  )? {
+    var doubt = theirs.isMet ? nil : "The baseline is \(theirs.conclusion)."
+    for old in theirs.cases {
+      guard let new = ours.cases.first(where: { $0.name == old.name }),
+        old.samples.isEmpty || !new.samples.isEmpty
+      else {
+        doubt = "The case '\(old.name)' of the baseline is missing, or has no requests."
+        continue
+      }
+      for property in old.properties where [.holds, .presumablyHolds].contains(property.verdict) {
+        let verdict = new.properties.first { $0.name == property.name }?.verdict
+        let change =
+          "\(property.name) holds in the baseline, but is \(verdict?.rawValue ?? "not checked") in case '\(new.name)'."
+        if verdict == .violated || verdict == .presumablyViolated {
+          return (ExitCode(ours).combined(with: .unmet), change)
+        }
+        if verdict == nil || verdict == .inconclusive { doubt = change }
+      }
+    }
+    if !ours.isMet { return (ExitCode(ours), "The result is \(ours.conclusion).") }
+    return doubt.map { (.inconclusive, $0) }
   }
 }

@@ -6,7 +6,7 @@ extension Subcommand {
     summary: "List, show or query the results on disk",
     details: """
       'list' takes a part of a path to filter by, 'show' a path as 'list' prints it, and 'query' a SELECT of SQLite. \
-      \(indexViews). The index is index.sqlite in the folder of results; remove it at any time, and it is made anew.
+      \(indexViews). Damaged results and unfinished plans have rows too. 'show' exits as the result did.
       """,
     operands: Operands(
       "list [TEXT] | show PATH | query SQL", count: 1...2, kind: .verb(["list", "show", "query"]))
@@ -17,23 +17,26 @@ extension Subcommand {
         .finding(RecordFinding.badQuery, at: arguments.operands.count, message, hint: hint)
       return Command.refuse([finding], word.isEmpty ? .usage : .badInput, arguments, console)
     }
-    if verb == "show" {
-      let folders = [Path.join(arguments.resultsFolder, word), word].map {
-        word.isEmpty ? [] : StandingResult.all(below: $0)
-      }
-      let name = arguments.has(.json) ? RecordedRun.resultFile : "report.txt"
-      guard let folder = folders.first(where: { $0.count == 1 })?.first,
-        let bytes = try? FileSystem.content(of: Path.join(folder, name))
-      else {
-        return refuse(
-          "'show' needs the path of exactly one result",
-          hint: "'nocturne results list' prints the paths")
-      }
-      console.write(String(decoding: bytes, as: UTF8.self))
-      return .met
-    }
     do throws(ResultIndex.Failure) {
-      let index = try ResultIndex.open(arguments.resultsFolder)
+      if verb == "show" {
+        let places = word.isEmpty ? [] : [Path.join(arguments.resultsFolder, word), word]
+        let root = places.first { FileSystem.kind(of: $0) == .folder } ?? ""
+        let rows = try ResultIndex(root, console).run("SELECT path, exit FROM results").rows
+        guard rows.count == 1 else {
+          return refuse(
+            "'show' needs the path of exactly one result",
+            hint: "'nocturne results list' prints the paths")
+        }
+        let result = StandingResult(Path.join(root, rows[0][0] ?? ""))
+        if result.isDamaged { return RunFailure.damaged(result.path).refuse(arguments, console) }
+        let text = result.text(arguments.has(.json) ? "result.json" : "report.txt")
+        if text.isEmpty {
+          return refuse("the run has no result yet", hint: "run it again, or merge its shards")
+        }
+        console.write(text)
+        return rows[0][1].flatMap { Int32($0) }.flatMap(ExitCode.init(rawValue:)) ?? .badInput
+      }
+      let index = try ResultIndex(arguments.resultsFolder, console)
       let result = verb == "list" ? try index.run(listQuery, [word]) : try index.run(word)
       console.write(arguments.has(.json) ? result.json : result.text)
       return .met
@@ -47,7 +50,7 @@ extension Subcommand {
     + "property, verdict, met, replay), latencies(path, stage, count, mean, p50, p99, max) in microseconds"
 
   private static let listQuery = """
-    SELECT path, CASE exit WHEN 0 THEN 'yes' WHEN 2 THEN 'undecided' ELSE 'NO' END AS met, seeds,
+    SELECT path, CASE exit WHEN 0 THEN 'yes' WHEN 2 THEN 'undecided' WHEN 65 THEN 'DAMAGED' ELSE 'NO' END AS met, seeds,
       (SELECT group_concat(property, ' ') FROM verdicts v WHERE v.path = r.path AND verdict = 'violated') AS violated
       FROM results r WHERE instr(path, ?1) ORDER BY path
     """

@@ -24,8 +24,7 @@ private func runScenarios(
   var work = RunWork(arguments, console, systems)
   guard work.checkOutput() else { return work.finish() }
   for (position, word) in arguments.operands.enumerated() {
-    work.perform(word, at: position)
-    if Interrupt.isRequested { break }
+    work.plan(word, at: position)
   }
   return work.finish()
 }
@@ -35,6 +34,7 @@ struct RunWork {
   private let arguments: ParsedArguments
   private let console: any Console
   private let systems: [SystemEntry]
+  private var runs: [ScenarioRun] = []
   private var reports: [RunReport] = []
   private var findings: [Finding] = []
   private var exit = ExitCode.met
@@ -60,41 +60,46 @@ struct RunWork {
     }
   }
 
-  /// Runs one scenario, or puts together what its shards have run.
-  mutating func perform(_ word: String, at position: Int, merged: Shard? = nil) {
+  /// Reads a scenario and writes its plan. All plans are written before the first run.
+  mutating func plan(_ word: String, at position: Int) {
     do throws(RunFailure) {
       let input = try RunInput(word, at: position, arguments, systems)
-      console.writeError(input.warnings.rendered)
-      findings += input.warnings
-      if let emission = arguments.text(.emit) {
-        exit = exit.combined(with: try Emission(input, arguments, console).write(emission))
-        return
-      }
-      try refuseNamesake(of: input, called: word, at: position)
-      var run = ScenarioRun(input, arguments, console)
-      if let shard = arguments.text(.shard) {
-        return exit = exit.combined(with: try run.perform(shard: shard))
-      }
-      if let merged, merged.scenarioDigest != input.digest.hex {
-        throw .record(
-          input.path, "the scenario has changed since the shards ran",
-          hint: "merge with the file as it was")
-      }
-      run.sums = merged?.sums
-      try run.checkFolders()
-      let result = try run.perform()
-      exit = exit.combined(with: result.exit)
-      // Shown first: what cannot be written is not lost.
-      show(result.report)
-      try run.writeFolders(result.report)
-      if arguments.has(.report) {
-        console.writeErrorLine("report: \(try run.writePage(result.report))")
-      }
+      if !arguments.has(.emit) { try refuseNamesake(of: input, called: word, at: position) }
+      try plan(input)
     } catch {
-      let failure = error.tell(console)
-      exit = exit.combined(with: failure.exit)
-      findings += failure.findings
+      fail(error)
     }
+  }
+
+  /// Writes the plan of a scenario, whose seeds shards may have run.
+  mutating func plan(_ input: RunInput, sums: [CaseSum]? = nil) throws(RunFailure) {
+    console.writeError(input.warnings.rendered)
+    findings += input.warnings
+    var run = ScenarioRun(input, arguments, console)
+    run.sums = sums
+    if !arguments.has(.emit), !arguments.has(.shard) { try run.begin() }
+    runs.append(run)
+  }
+
+  private mutating func perform(_ run: ScenarioRun) throws(RunFailure) {
+    if let emission = arguments.text(.emit) {
+      return exit = exit.combined(with: try Emission(run.input, arguments, console).write(emission))
+    }
+    if let shard = arguments.text(.shard) {
+      return exit = exit.combined(with: try run.perform(shard: shard))
+    }
+    let report = try run.perform()
+    exit = exit.combined(with: ExitCode(report))
+    // Shown first: what cannot be written is not lost.
+    show(report)
+    try run.writeFolders(report)
+    if arguments.has(.report) { console.writeErrorLine("report: \(try run.writePage(report))") }
+  }
+
+  private mutating func fail(_ error: RunFailure) {
+    let failure = error.tell(console)
+    exit = exit.combined(with: failure.exit)
+    findings += failure.findings
   }
 
   /// Two files whose scenarios have one name would take each other's results.
@@ -126,8 +131,16 @@ struct RunWork {
     }
   }
 
-  /// Prints the document, if one is asked for.
-  func finish() -> ExitCode {
+  /// Does the planned work, and prints the document if one is asked for.
+  mutating func finish() -> ExitCode {
+    for run in runs {
+      if Interrupt.isRequested {
+        console.writeErrorLine("interrupted: '\(run.input.reference)' was not run")
+        exit = exit.combined(with: .inconclusive)
+        continue
+      }
+      do throws(RunFailure) { try perform(run) } catch { fail(error) }
+    }
     if arguments.has(.json) {
       let document = RunDocument(reports, exit: Int(exit.rawValue), findings: findings)
       console.writeLine(document.json(command: "run"))

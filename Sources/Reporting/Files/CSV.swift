@@ -8,6 +8,9 @@ struct CSV {
   }
 
   private static func field(_ value: String) -> String {
+    // A spreadsheet would run such a field as a formula.
+    let isFormula = value.utf8.first { $0 > 32 }.map { "=+-@".utf8.contains($0) } ?? false
+    let value = isFormula ? "'" + value : value
     let special = ",\"\n\r".utf8
     guard value.utf8.contains(where: special.contains) else { return value }
     var quoted = "\""

@@ -25,6 +25,8 @@ public enum Export: String, CaseIterable, Sendable {
         json.object { json in
           json.member("scenario", report.scenario)
           json.members(of: item)
+          json.member("met", item.isMet)
+          json.member("complete", report.isComplete)
         }
         return json.text + "\n"
       }.joined()
@@ -32,17 +34,28 @@ public enum Export: String, CaseIterable, Sendable {
       let (title, table) = CaseTable.of(report.cases)
       let rows =
         [table.columns.map(\.title), table.columns.map { $0.isRight ? "---:" : "---" }] + table.rows
-      return "**\(report.scenario)**: \(report.conclusion). \(title):\n\n"
-        + rows.map {
-          "| " + $0.map { $0.replacing("|", with: "\\|") }.joined(separator: " | ") + " |\n"
-        }.joined()
+      return
+        "**\(Self.escaped(report.scenario))**: \(Self.escaped("\(report.conclusion). \(title)")):\n\n"
+        + rows.map { "| " + $0.map(Self.escaped).joined(separator: " | ") + " |\n" }.joined()
     case .junit:
-      let suites = report.cases.map { Self.suite($0, of: report) }
+      var suites = report.cases.map { Self.suite($0, of: report) }
+      if !report.isMet {
+        let missing = report.missing.map { ($0, "planned, but there is no result" as String?) }
+        suites.append(Self.suite(report.scenario, [("status", report.conclusion)] + missing))
+      }
       return
         ("<?xml version='1.0' encoding='UTF-8'?>\n<testsuites>\n\(suites)</testsuites>\n" as Markup)
         .text
     case .hlog: return HistogramLog.text(report)
     }
+  }
+
+  /// Text that Markdown shows as it is, without HTML or links.
+  private static func escaped(_ text: String) -> String {
+    Text.printable(text).unicodeScalars.map { scalar -> String in
+      if scalar == "<" { return "&lt;" }
+      return ("\\`*[]|&".unicodeScalars.contains(scalar) ? "\\" : "") + String(scalar)
+    }.joined()
   }
 
   private static func suite(_ item: CaseReport, of report: RunReport) -> Markup {
@@ -59,10 +72,10 @@ public enum Export: String, CaseIterable, Sendable {
     if item.agreesWithRealSignatures == false {
       tests.append(("real signatures", "they give other verdicts"))
     }
-    if report.mismatches > 0 || report.isCut || item.isInconclusive {
-      tests.append(("run", report.conclusion))
-    }
-    let name = "\(report.scenario).\(item.name)"
+    return suite("\(report.scenario).\(item.name)", tests)
+  }
+
+  private static func suite(_ name: String, _ tests: [(name: String, failure: String?)]) -> Markup {
     let cases = tests.map { test -> Markup in
       "<testcase classname='\(name)' name='\(test.name)'>\(test.failure.map { "<failure message='\($0)'/>" as Markup } ?? "")</testcase>\n"
     }

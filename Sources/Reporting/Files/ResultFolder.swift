@@ -1,4 +1,4 @@
-public import Determinism
+import Determinism
 public import Outcomes
 
 /// The folder of a result: where it stands and what is in it, for someone else to write.
@@ -30,20 +30,12 @@ public struct ResultFolder: Sendable {
   public static let otherFiles =
     ["result.json", "report.txt", "report.html", "figures.csv", recordFile]
     + TraceForm.allCases.map(\.fileName)
-  /// The file that holds the whole result, histograms included, for `report` and `merge`.
+  /// The file that holds the plan and the whole result, histograms included.
   public static let recordFile = "record.bin"
-  /// What that file begins with. The number changes with the types of `Outcomes`.
-  private static let recordMark = Array("nocturne record 1\n".utf8)
-
-  /// What a ``recordFile`` holds; nil if it is of another kind or version.
-  public static func record<Record: Canonical>(in bytes: [UInt8]) -> Record? {
-    bytes.starts(with: recordMark)
-      ? try? Record(canonicalBytes: Array(bytes.dropFirst(recordMark.count))) : nil
-  }
 
   /// A folder with one record and its command.
-  public init(_ record: some Canonical, at path: String, settings: RunSettings) {
-    self.init(path, settings, [File(Self.recordFile, Self.recordMark + record.canonicalBytes)])
+  public init(record: [UInt8], at path: String, settings: RunSettings) {
+    self.init(path, settings, [File(Self.recordFile, record)])
   }
 
   /// Where the result of a case stands.
@@ -72,12 +64,13 @@ public struct ResultFolder: Sendable {
   ///   - exit: The exit code for this case alone.
   ///   - changes: What the command line has changed about the scenario, `key=value`.
   ///   - settings: The command of the case, for `run.txt`.
+  ///   - record: The content of the ``recordFile``.
   ///   - trace: The trace, where one is asked for or something failed.
   ///   - form: A form of the trace besides text and JSON Lines.
   ///   - page: The page, where one is asked for.
   public init(
     _ report: RunReport, case index: Int, exit: Int, changes: [String] = [], settings: RunSettings,
-    trace: [TraceEntry]? = nil, form: TraceForm? = nil, page: Page? = nil
+    record: [UInt8] = [], trace: [TraceEntry]? = nil, form: TraceForm? = nil, page: Page? = nil
   ) {
     var report = report
     report.cases = [report.cases[index]]
@@ -90,7 +83,7 @@ public struct ResultFolder: Sendable {
       File("result.json", document.json(command: "run", isPretty: true)),
       File("report.txt", TextReport(report).text),
       File("figures.csv", FigureTable.csv(report)),
-      File(Self.recordFile, Self.recordMark + report.canonicalBytes),
+      File(Self.recordFile, record),
     ]
     if let page { files.append(File("report.html", page.html)) }
     for each in TraceForm.allCases where [.text, .jsonl, form].contains(each) {

@@ -50,11 +50,11 @@ public struct RunDocument: Sendable {
     json.envelope(command: command, exit: exit, findings: findings) { json in
       if isRefused { return }
       if reports.count == 1 {
-        json.members(of: reports[0])
+        json.members(of: reports[0], isMet: exit == 0 && reports[0].isMet)
       } else {
-        json.member("met", reports.allSatisfy(\.isMet))
+        json.member("met", exit == 0 && reports.allSatisfy(\.isMet))
         json.array("runs") { json in
-          for report in reports { json.object { $0.members(of: report) } }
+          for report in reports { json.object { $0.members(of: report, isMet: report.isMet) } }
         }
       }
       guard let stop else { return }
@@ -68,7 +68,7 @@ public struct RunDocument: Sendable {
 }
 
 extension JSONWriter {
-  fileprivate mutating func members(of report: RunReport) {
+  fileprivate mutating func members(of report: RunReport, isMet: Bool) {
     member("scenario", report.scenario)
     member("scenarioDigest", report.scenarioDigest)
     member("variant", report.variant)
@@ -80,11 +80,12 @@ extension JSONWriter {
       json.member("verified", report.verified)
       json.member("mismatches", report.mismatches)
     }
-    member("met", report.isMet)
+    member("met", isMet)
     array("cases") { json in
       for item in report.cases { json.object { $0.members(of: item) } }
     }
-    member("complete", !report.isCut && !report.hasFailedFast)
+    member("complete", report.isComplete)
+    if !report.missing.isEmpty { array("missing", of: report.missing) }
     if report.canaries.isEmpty { return }
     array("canaries") { json in
       for canary in report.canaries {

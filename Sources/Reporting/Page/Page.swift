@@ -32,7 +32,7 @@ public struct Page {
     let diagram: Markup =
       pictures.isEmpty
       ? Self.note(
-        "A diagram is drawn by running the scenario again, and it was not found as it was.")
+        "A diagram is drawn by running the scenario again, and this build does not repeat the run.")
       : "\(Self.note("Time runs down, one event a row. Each arrow is a message."))\(pictures)"
     return Self.document(
       report.scenario
@@ -55,14 +55,14 @@ public struct Page {
 
   private var answer: Markup {
     let news = report.news.map { Text.short($0.sentence) }
-    let isMet = report.outcome == .met && report.mismatches == 0
+    let lead = news.first ?? (report.isMet ? "No property is violated." : report.conclusion + ".")
     var html: Markup =
-      "<p class='lead \(isMet ? "met" : "unmet")'>\(news.first ?? "No property is violated.") \(speed)</p>"
+      "<p class='lead \(report.isMet ? "met" : "unmet")'>\(lead) \(speed)</p>"
     let seeds = (report.seeds.count == 1 ? "Seed " : "Seeds ") + report.seeds.description
     html +=
       "<p><b>\(([seeds] + report.settings).joined(separator: ", ")): \(report.conclusion).</b> \(report.about)</p>"
-    if report.isCut || report.hasFailedFast {
-      html += "<p class='bad'>It ended before all seeds had run.</p>"
+    if !report.isComplete {
+      html += "<p class='bad'>Some planned runs have no result.</p>"
     }
     return (2...6).contains(report.cases.count) ? "\(html)\(overview)" : html
   }

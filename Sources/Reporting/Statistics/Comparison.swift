@@ -33,6 +33,8 @@ public struct Comparison: Sendable {
 
   private var rows: [Row] = []
   private let percent: Int
+  /// An answer that takes the place of the figures' answer, such as `failed`, and its reason.
+  public var objection: (answer: String, reason: String)?
 
   /// Compares cases.
   ///
@@ -114,15 +116,17 @@ public struct Comparison: Sendable {
       ]
     }
     let head =
-      "\(answer.rawValue): \(subject) against the baseline \(baseline), with a threshold of \(percent) %"
-    return ([Text.printable(head), ""] + table.lines()).joined(separator: "\n") + "\n"
+      "\(objection?.answer ?? answer.rawValue): \(subject) against the baseline \(baseline), with a threshold of \(percent) %"
+    return ([head, objection?.reason, ""].compactMap { $0.map(Text.printable) } + table.lines())
+      .joined(separator: "\n") + "\n"
   }
 
   /// The same as a JSON document.
   public func json(exit: Int) -> String {
     var json = JSONWriter()
     json.envelope(command: "report", exit: exit, findings: []) { json in
-      json.member("answer", answer.rawValue)
+      json.member("answer", objection?.answer ?? answer.rawValue)
+      if let objection { json.member("reason", objection.reason) }
       json.member("thresholdPercent", percent)
       json.array("rows") { json in
         for row in rows {

@@ -157,11 +157,14 @@ extension CaseReport {
 
 extension RunReport {
   /// Whether it came out as the scenario says, in a few words.
-  var conclusion: String {
+  public var conclusion: String {
     if mismatches > 0 { return "NOT DETERMINISTIC: a second process gave other runs" }
     return switch outcome {
     case .met: "all expectations are met"
     case .unmet: "NOT as expected"
+    case .inconclusive where !missing.isEmpty:
+      "UNDECIDED, because results are missing: " + Text.cut(missing.joined(separator: ", "), to: 60)
+    case .inconclusive where !isComplete: "UNDECIDED, because the run did not finish"
     case .inconclusive: "UNDECIDED, because a limit came first"
     }
   }

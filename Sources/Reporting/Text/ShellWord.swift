@@ -31,55 +31,6 @@ public enum ShellWord {
     words.map(quoted).joined(separator: " ")
   }
 
-  /// The words of a command line that ``line(_:)`` made; nil for any other text.
-  public static func words(of line: String) -> [String]? {
-    var words: [String] = []
-    var word = ""
-    var rest = line.unicodeScalars[...]
-    while let scalar = rest.popFirst() {
-      switch scalar {
-      case " ":
-        words.append(word)
-        word = ""
-      case "'":
-        guard let end = rest.firstIndex(of: "'") else { return nil }
-        word.unicodeScalars.append(contentsOf: rest[..<end])
-        rest = rest[rest.index(after: end)...]
-      case "\\":
-        guard let next = rest.popFirst() else { return nil }
-        word.unicodeScalars.append(next)
-      case "$":
-        guard rest.popFirst() == "'", let text = unescaped(&rest) else { return nil }
-        word += text
-      default: word.unicodeScalars.append(scalar)
-      }
-    }
-    words.append(word)
-    return Self.line(words) == line ? words : nil
-  }
-
-  /// What stands in `$'…'`, up to its end, which is taken too.
-  private static func unescaped(_ rest: inout Substring.UnicodeScalarView) -> String? {
-    var bytes: [UInt8] = []
-    while let scalar = rest.popFirst(), scalar != "'" {
-      guard scalar == "\\" else {
-        bytes += String(scalar).utf8
-        continue
-      }
-      if let next = rest.first, next == "'" || next == "\\" {
-        bytes += String(next).utf8
-        rest.removeFirst()
-      } else {
-        let digits = rest.prefix(3)
-        guard let byte = UInt8(String(digits), radix: 8) else { return nil }
-        bytes.append(byte)
-        rest.removeFirst(digits.count)
-      }
-    }
-    // ``words(of:)`` compares all with what it was made of, its end too.
-    return String(decoding: bytes, as: UTF8.self)
-  }
-
   private static func escaped(_ word: String) -> String {
     let digits = Array("01234567".unicodeScalars)
     var text = "$'".unicodeScalars

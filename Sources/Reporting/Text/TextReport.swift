@@ -91,11 +91,11 @@ public struct TextReport: Sendable {
     }
     addCanaries()
     let unmet = report.cases.flatMap(unmetExpectations)
-    if unmet.isEmpty {
+    if report.isMet {
       add(Text.wrapped("All expectations are met: \(expectations)."))
     } else {
-      let isUndecided = report.outcome == .inconclusive
-      add(isUndecided ? "UNDECIDED, because a limit came first:" : "NOT all expectations are met:")
+      let answer = report.outcome == .unmet ? "NOT all expectations are met" : report.conclusion
+      add(Text.wrapped(answer + (unmet.isEmpty ? "." : ":")))
       for line in unmet.prefix(Self.listed) { add(Text.wrapped(line, indent: 2, hanging: 4)) }
       if unmet.count > Self.listed {
         add("  … and \(Quantity.count(unmet.count - Self.listed)) more")

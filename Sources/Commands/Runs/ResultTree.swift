@@ -1,0 +1,177 @@
+import Determinism
+import Outcomes
+import Reporting
+
+/// The results below one folder, held against their plans.
+struct ResultTree {
+  /// Some or all cases of a plan, and the path of one of them.
+  struct Run {
+    var report: RunReport
+    var plan: RunPlan
+    let path: String
+    fileprivate(set) var digest: String?
+  }
+
+  private let root: String
+  /// The entries, without the results that a later run has replaced.
+  private(set) var entries: [StandingResult]
+  /// A run without cases for each plan or shard whose work is unfinished, or whose results are missing.
+  private(set) var gaps: [Run] = []
+  /// A run for each result of a case, and the paths of those that are replaced.
+  private var cases: [Run]
+  private var replaced: Set<String> = []
+
+  init(_ root: String, _ console: any Console) {
+    self.root = root
+    entries = StandingResult.all(below: root, console)
+    cases = entries.compactMap { entry in
+      guard let report = entry.report, let plan = entry.record?.plan else { return nil }
+      return Run(report: report, plan: plan, path: entry.path, digest: entry.digest)
+    }
+    let scenarios = Dictionary(grouping: cases, by: \.report.scenario)
+    for entry in entries where entry.report == nil {
+      guard let record = entry.record else { continue }
+      check(record, at: entry.path, against: scenarios[record.plan.outline.scenario] ?? [])
+    }
+    // A failing seed that a sweep kept is replaced once the sweep no longer has that failure.
+    for siblings in Dictionary(grouping: cases, by: { Path.parent(of: $0.path) }).values {
+      for kept in siblings where kept.isKeptSeed {
+        let sweeps = siblings.filter { $0.report.seeds == kept.plan.outline.seeds }
+        let failures = sweeps.flatMap { $0.report.cases[0].each }.filter { !$0.isMet }.map(
+          \.traceDigest)
+        if !sweeps.isEmpty, !failures.contains(kept.report.cases[0].digest) {
+          replaced.insert(kept.path)
+        }
+      }
+    }
+    entries = entries.filter { !replaced.contains($0.path) }
+    cases = cases.filter { !replaced.contains($0.path) }
+    if let first = replaced.min() {
+      console.writeErrorLine(
+        "note: a later run replaced \(replaced.count) of the results, such as '\(first)'")
+    }
+    if gaps.isEmpty { countCases() }
+  }
+
+  /// Holds the results of a scenario against a plan's file or a shard.
+  private mutating func check(_ record: ResultRecord, at path: String, against results: [Run]) {
+    let plan = record.plan
+    var report = plan.outline
+    if case .plan(let names, let written) = record.content {
+      let (folder, command, digests) = (
+        path.dropLast(Path.name(of: path).count), plan.command, written.map { Set($0) }
+      )
+      var present: Set<String> = []
+      for result in results where result.path.hasPrefix(folder) {
+        if result.plan.command == command, digests?.contains(result.digest ?? "") == false {
+          replaced.insert(result.path)
+        } else if result.place == plan.place(report.seeds) {
+          present.insert(result.report.cases[0].name)
+        }
+      }
+      (report.missing, report.isCut) = (names.filter { !present.contains($0) }, written == nil)
+    } else if !results.contains(where: {
+      $0.plan.identity == plan.identity && $0.plan.name == plan.name
+    }) {
+      report.missing = ["the shards are not merged"]
+    }
+    if !report.isComplete { gaps.append(Run(report: report, plan: plan, path: path)) }
+  }
+
+  /// Finds missing cases where the plan's file is lost too. The user may still name the folder of one case or seed.
+  private mutating func countCases() {
+    var counts = Dictionary(grouping: cases, by: \.place).mapValues(\.count)
+    for run in cases where run.path.trimmingPrefix(root).split(separator: "/").count > 1 {
+      var report = run.plan.outline
+      let place = run.plan.place(report.seeds)
+      let absent = run.plan.caseCount - counts[place, default: 0]
+      guard absent > 0 else { continue }
+      counts[place] = run.plan.caseCount
+      report.missing = ["\(absent) of \(run.plan.caseCount) cases"]
+      let folder = (1...3).reduce(run.path) { path, _ in Path.parent(of: path) }
+      gaps.append(
+        Run(report: report, plan: run.plan, path: Path.join(folder, run.plan.name + RunPlan.suffix))
+      )
+    }
+  }
+
+  /// The one run of each scenario.
+  ///
+  /// - Throws: If a result is damaged, or a scenario has several runs.
+  func runs(_ console: any Console) throws(RunFailure) -> [Run] {
+    if let damaged = entries.first(where: \.isDamaged) { throw .damaged(damaged.path) }
+    if entries.contains(where: { $0.record == nil }) {
+      console.writeErrorLine(
+        "note: the results of 'check' are left out; 'nocturne results list' shows them")
+    }
+    let namesakes = Dictionary(grouping: cases) { $0.report.cases[0].name }
+    var runs: [Run] = []
+    for part in cases
+    where namesakes[part.report.cases[0].name]?.contains(where: part.isCovered) != true {
+      part.add(to: &runs)
+    }
+    for gap in gaps {
+      console.writeErrorLine("note: '\(gap.path)' is \(gap.report.conclusion)")
+      gap.add(to: &runs)
+    }
+    for run in runs {
+      let rivals = runs.filter { $0.report.scenario == run.report.scenario }.map(\.path)
+      if rivals.count > 1 {
+        throw .record(
+          root, "there are \(rivals.count) different runs of '\(run.report.scenario)' here",
+          hint: "name the folders of one; they begin with "
+            + rivals.prefix(4).joined(separator: " and "))
+      }
+    }
+    return runs
+  }
+}
+
+extension ResultTree.Run {
+  /// The number of planned cases that it lacks.
+  var absent: Int { plan.caseCount - report.cases.count }
+
+  fileprivate var place: [String] { plan.place(report.seeds) }
+  /// Whether it is a failing seed that a sweep keeps in a folder of its own.
+  fileprivate var isKeptSeed: Bool { report.seeds != plan.outline.seeds }
+
+  /// Whether a wider sweep of the same case says all that this result says.
+  fileprivate func isCovered(by other: Self) -> Bool {
+    let (part, whole) = (report.seeds, other.report.seeds)
+    guard plan.identity == other.plan.identity, part != whole, whole.first <= part.first,
+      part.last <= whole.last
+    else { return false }
+    let status = ExitCode(other.report)
+    return plan.outline.seeds == whole || status.combined(with: ExitCode(report)) == status
+  }
+
+  /// Adds its cases to the run that they are of.
+  func add(to runs: inout [Self]) {
+    let index = runs.firstIndex { known in
+      known.plan.identity == plan.identity && known.report.seeds == report.seeds
+        && known.plan.source.crypto == plan.source.crypto
+        // Two builds give different results for the same plan.
+        && !known.report.cases.contains { one in
+          report.cases.contains {
+            $0.name == one.name && ($0.digest != one.digest || $0.hasFailed != one.hasFailed)
+          }
+        }
+    }
+    guard let index else { return runs.append(self) }
+    if plan.caseCount > runs[index].plan.caseCount { runs[index].plan = plan }
+    runs[index].report.append(report)
+    runs[index].report.cases.sort { $0.position < $1.position }
+  }
+}
+
+extension RunReport {
+  /// Adds the cases of another report that this one lacks, and all that speaks against it.
+  mutating func append(_ other: RunReport) {
+    cases += other.cases.filter { new in !cases.contains { $0.name == new.name } }
+    canaries += other.canaries.filter { !canaries.contains($0) }
+    missing += other.missing.filter { !missing.contains($0) }
+    seeds = SeedRange(min(seeds.first, other.seeds.first), max(seeds.last, other.seeds.last))
+    (isCut, hasFailedFast) = (isCut || other.isCut, hasFailedFast || other.hasFailedFast)
+    mismatches = max(mismatches, other.mismatches)
+  }
+}

@@ -1,0 +1,230 @@
+import Catalog
+import Determinism
+import FoundationEssentials
+import Outcomes
+import Reporting
+import Testing
+
+@testable import Commands
+
+@Suite("One status for a run and its stored results")
+final class StatusTests {
+  static let vote = """
+    name: v
+    system: signed-vote
+    n: 4
+    crypto: ideal
+    seeds: 1..4
+    links: {default: {delay: {uniform: [1 ms, 20 ms]}}}
+    byzantine: [{nodes: replica 0, behaviours: [equivocate]}]
+    formulas: {Agreement: "G (count v: decided(value: v) <= 1)"}
+    cases: [{name: good}, {name: bad, set: {parameters.votesOnce: false}}]
+
+    """
+  private let sound = vote.replacing("false", with: "true")
+  private let folder: TemporaryFolder
+  private var root: String { folder.path + "/r" }
+  private var good: String { root + "/v/repaired/good/1-4" }
+
+  init() throws { folder = try TemporaryFolder() }
+
+  /// Runs a command line in which `@` stands for the test's folder.
+  @discardableResult
+  private func call(_ line: String) -> Answer {
+    nocturne(line.split(separator: " ").map { String($0).replacing("@", with: folder.path) })
+  }
+
+  @discardableResult
+  private func run(_ text: String, _ options: String = "--out @/r") throws -> Answer {
+    call("run \(try folder.file("v.yaml", text)) \(options)")
+  }
+
+  private func expectEverywhere(_ exit: ExitCode, at place: SourceLocation = #_sourceLocation) {
+    let answers = [
+      "--format junit", "--json", "--format markdown", "--format csv", "--out @/p.html",
+    ].map { call("report @/r \($0)") }
+    #expect(answers.allSatisfy { $0.exit == exit }, "\(answers[0])", sourceLocation: place)
+    let passes = [
+      answers[0].output.contains("<testsuite") && !answers[0].output.contains("<failure"),
+      answers[1].output.contains(#""met":true,"cases""#), answers[2].output.contains("are met"),
+      !call("results list --out @/r").output.contains(/\s(NO|undecided|DAMAGED)\s/),
+    ]
+    #expect(passes.allSatisfy { $0 == (exit == .met) }, "\(passes)", sourceLocation: place)
+  }
+
+  /// Changes a record and renews its seal.
+  private func forge(_ path: String, _ change: (inout ResultRecord) -> Void) throws {
+    var record = try #require(StandingResult(path).record)
+    change(&record)
+    let settings = RunSettings(
+      command: ["nocturne", "run", "v", "--out", folder.path + "/elsewhere"], settings: [])
+    try ResultFolder(record: record.bytes, at: Path.name(of: path), settings: settings).write(
+      below: Path.parent(of: path))
+  }
+
+  private func forgeCase(_ path: String, _ change: (inout CaseReport) -> Void) throws {
+    var report = try #require(StandingResult(path).report)
+    change(&report.cases[0])
+    try forge(path) { $0.content = .result(report) }
+  }
+
+  private func planned(_ text: String) throws -> ScenarioRun {
+    let line = try ArgumentParser.parse(["run", folder.file("v.yaml", text), "--out", root])
+    let run = try ScenarioRun(
+      RunInput(line.operands[0], at: 0, line, Systems.all), line, CapturedConsole())
+    try run.begin()
+    return run
+  }
+
+  @Test("A failed result does not pass by being damaged or lost")
+  func lost() throws {
+    try run(Self.vote)
+    expectEverywhere(.unmet)
+    _ = try folder.file("r/v/repaired/bad/1-4/result.json", "{")
+    expectEverywhere(.badInput)
+    #expect(call("results list bad/1-4 --out @/r").output.contains("DAMAGED"))
+    #expect(call("results show v/repaired/bad/1-4 --out @/r").exit == .badInput)
+    try FileSystem.remove(root + "/v/repaired/bad")
+    expectEverywhere(.inconclusive)
+    try FileSystem.remove(root + "/v/1-4.plan.bin")
+    expectEverywhere(.inconclusive)
+    #expect(call("report \(good) --json").exit == .met)
+  }
+
+  @Test("A killed run is undecided, also over the results of an earlier one")
+  func killed() throws {
+    try run(sound)
+    expectEverywhere(.met)
+    _ = try planned(sound)
+    expectEverywhere(.inconclusive)
+    try run(sound)
+    expectEverywhere(.met)
+  }
+
+  @Test("A case is undecided if Ctrl-C came before its canary")
+  func interrupted() throws {
+    let run = try planned(sound + "canary: {set: {parameters.votesOnce: false}, seeds: 1..4}")
+    var report = try run.perform()
+    #expect(report.isMet)
+    (report.isCut, report.canaries) = (true, [])
+    try run.writeFolders(run.heldAgainstPlan(report))
+    expectEverywhere(.inconclusive)
+    #expect(call("replay \(good).interrupted").exit == .inconclusive)
+  }
+
+  @Test(
+    "The replay line and the folder show a failure of the whole sweep",
+    arguments: ["expect: {virtualTime: at most 20 ms}", "canary: {set: {n: 5}, seeds: 1..2}"])
+  func sweepFailure(field: String) throws {
+    let output = try run(sound + field).output
+    expectEverywhere(.unmet)
+    let line = try #require(output.firstMatch(of: /replay: nocturne (.*)/)).1
+    #expect(call("\(line) --out @/again").exit == .unmet)
+    #expect(call("replay \(good)").exit == .unmet)
+    #expect(call("replay \(good) --seed 1").exit == .met)
+    #expect(try !fileText(good + "/report.txt").contains("All expectations are met"))
+  }
+
+  @Test(
+    "A run after a fix replaces the failed one",
+    arguments: [("", "renamed"), ("--fail-fast 1", "bad"), ("--case bad", "bad")])
+  func fixed(options: String, name: String) throws {
+    #expect(try run(Self.vote, "--out @/r \(options)").exit == .unmet)
+    try run(sound.replacing("bad", with: name))
+    expectEverywhere(.met)
+  }
+
+  @Test("A wider sweep of one case does not hide another case")
+  func hidden() throws {
+    try run(Self.vote, "--out @/r --case good --seeds 1..9")
+    try run(Self.vote, "--out @/r --case bad")
+    expectEverywhere(.badInput)
+  }
+
+  @Test("Results replay and merge without the scenario's file and table")
+  func selfContained() throws {
+    for number in 1...2 {
+      _ = try folder.file("\(number)/t.csv", "from,to,rtt_p50_ms,rtt_p90_ms\na,b,80,90\n")
+      _ = try folder.file("\(number)/v.yaml", sound + "regions: {replicas: [a, b], table: t.csv}")
+      #expect(call("merge @/r --out @/r").exit == .badInput)
+      call("run @/\(number)/v.yaml --shard \(number)/2 --out @/r")
+      try FileSystem.remove(folder.path + "/\(number)")
+    }
+    expectEverywhere(.badInput)
+    #expect(call("merge @/r --out @/r --each").exit == .met)
+    expectEverywhere(.met)
+    #expect(call("replay \(good)").exit == .met)
+    try forgeCase(good) { $0.each[0].traceDigest = "another build" }
+    #expect(call("replay \(good)").exit == .unmet)
+  }
+
+  @Test("A shard supplies no option, and must hold its planned seeds")
+  func forgedShard() throws {
+    #expect(try run(Self.vote, "--shard 1/1 --out @/s").exit == .unmet)
+    let path = folder.path + "/s/v/shards/1-4/shard-1-of-1"
+    try forge(path) { _ in }
+    #expect(call("merge @/s --out @/r").exit == .unmet)
+    #expect(FileSystem.kind(of: folder.path + "/elsewhere") == nil)
+    for (count, cases) in [(0, 2), (1, 1), (1, 2)] {
+      try run(sound, "--shard 1/1 --out @/s")
+      try forge(path) {
+        $0.content = .shard(
+          Shard(number: 1, count: count, sums: .init(repeating: CaseSum(), count: cases)))
+      }
+      #expect(call("merge @/s --out @/r").exit == .badInput)
+    }
+  }
+
+  @Test("A forged record injects nothing and crashes nothing")
+  func forgedRecord() throws {
+    try run(sound)
+    try forgeCase(good) { $0.name = "=1<img>[a](b)" }
+    #expect(call("report \(good) --format csv").output.contains("\n'=1"))
+    #expect(call("report \(good) --format markdown").output.contains(#"=1&lt;img>\[a\](b)"#))
+    try forgeCase(good) { $0.measured.messages.drops = [.max, .max] }
+    #expect(call("report \(good) --format csv").exit == .badInput)
+  }
+
+  @Test("Links among results are not followed")
+  func links() throws {
+    try run(sound)
+    try FileSystem.makeFolders(folder.path + "/outside")
+    for (name, target) in [("loop", "."), ("w", "../outside"), ("index.sqlite", "../outside/db")] {
+      try FileManager.default.createSymbolicLink(
+        atPath: root + "/" + name, withDestinationPath: target)
+    }
+    #expect(call("results list --out @/r").output.split(separator: "\n").count == 3)
+    #expect(try run(sound, "--set name=w --out @/r").exit == .inputOutput)
+    #expect(try FileSystem.names(in: folder.path + "/outside").isEmpty)
+  }
+
+  @Test("The file of --out has the form that its name says, and a page replaces only a page")
+  func output() throws {
+    try run(sound)
+    call("report @/r --out @/x.json")
+    #expect(try fileText(folder.path + "/x.json").hasPrefix("{"))
+    for options in ["x.pdf", "x.csv --format junit", "x.html --compare @/r"] {
+      #expect(call("report @/r --out @/\(options)").exit == .usage)
+    }
+    try OwnFile.write(sound, to: folder.path + "/small.yaml")
+    #expect(call("report @/r --format html --out @/small.yaml").exit == .inputOutput)
+  }
+
+  @Test("A comparison does not pass a failure, a lost case or another scenario")
+  func comparison() throws {
+    try run(sound)
+    let expected = Self.vote.replacing("false}", with: "false}, expect: {Agreement: violated}")
+    let rows: [(String, String, ExitCode, String)] = [
+      (Self.vote, "", .unmet, "failed"), (expected, "", .unmet, "failed"),
+      (sound, "--case good", .inconclusive, "undecided"),
+    ]
+    for (index, (text, options, exit, word)) in rows.enumerated() {
+      try run(text, "--out @/\(index) \(options)")
+      #expect(call("report @/\(index) --compare @/r --out @/\(index).txt").exit == exit)
+      #expect(try fileText(folder.path + "/\(index).txt").hasPrefix(word))
+    }
+    #expect(call("report @/r --compare @/0").exit == .inconclusive)
+    try run(sound, "--set name=w --out @/w")
+    #expect(call("report @/w --compare @/r").errors.contains("is of 'v', but the result is of 'w'"))
+  }
+}
