@@ -122,7 +122,7 @@ final class StatusTests {
     #expect(call("\(line) --out @/again").exit == .unmet)
     #expect(call("replay \(good)").exit == .unmet)
     #expect(call("replay \(good) --seed 1").exit == .met)
-    #expect(try !fileText(good + "/report.txt").contains("All expectations are met"))
+    #expect(try fileText(good + "/report.txt").contains("NOT all expectations are met"))
   }
 
   @Test(
