@@ -8,13 +8,15 @@ n: 4
 regions:
   replicas: [us-west-2, eu-west-1, sa-east-1, ap-southeast-2]
   clients: [us-west-2, eu-west-1, sa-east-1, ap-southeast-2]
-clients: {count: 4, load: {rate: 1/s, commands: 50}}
+clients: {count: 4, load: {rate: 1/s, commands: 51}}
+warmup: 1 s
 # As in that deployment: nothing waits for a disk, and clients send to all replicas.
 stores: {wal: {delay: 0 ms}, ledger: {delay: 0 ms}}
 parameters: {askAll: true}
 
 # Each tolerance is 1 %.
 expect:
+  throughput: 4/s +- 0.04/s
   consensus.mean: 237.142 ms +- 2.371 ms
   us-west-2.mean: 353.938 ms +- 3.539 ms
   eu-west-1.mean: 415.892 ms +- 4.158 ms

@@ -7,11 +7,12 @@ system: nocturne
 let: {rate: 10/s}
 sweep:
   n: [4, 7, 16, 64]
-  rate: [20/s, 50/s, 100/s, 200/s, 300/s, 500/s]
+  rate: [50/s, 100/s, 200/s, 300/s, 500/s]
 
-# Three seconds of load, and then time to finish.
-clients: {lanes: 2000, payload: 0 B, load: {pattern: poisson, rate: $rate, rest: 57 s}}
-duration: 60 s
+# Over 1,000 requests follow the warm-up at every rate, which is enough for a p99. All have time to finish.
+clients: {lanes: 2000, payload: 0 B, load: {pattern: poisson, rate: $rate, commands: 2100}}
+warmup: 2 s
+duration: 120 s
 links:
   default: {delay: 1 ms}
 stores: {wal: {delay: 1 ms}, ledger: {delay: 2 ms}}
@@ -21,4 +22,4 @@ parameters: {window: 2, checkpoint: 1, batch: 64, retry: 30 s, resend: 30 s, res
 crypto: ideal
 properties: [Agreement, L1]
 
-expect: {Agreement: holds, L1: holds, censored: 0}
+expect: {Agreement: holds, L1: holds, censored: 0, final.count: at least 1000}

@@ -107,7 +107,8 @@ public struct Unused: Labelled {
 
 /// What a fact means for the figures of a run: load offered and served, and latency by stage.
 ///
-/// A request is known by a number that the system chooses, unique in a run.
+/// A request is known by a number that the system chooses, unique in a run. Under an open load, a client reports
+/// `offered` or `started` for each due request. One that it never reports counts as unfinished.
 public enum Milestone: Hashable, Sendable {
   /// A client was due to make the request: its latencies count from the instant when it was due,
   /// however late the client got to it.

@@ -20,6 +20,8 @@ public struct CaseFold: Sendable {
   public let expectations: CaseExpectations
   /// How requests come: `open` or `closed`.
   public var loadModel = "open"
+  /// The place of the case on the axes of a sweep.
+  public var point = SweepPoint()
   /// Whether the report lists every seed, and not only those that fail.
   public var keepsEverySeed = false
   /// The order in which the report lists message types; others follow by name.
@@ -82,6 +84,7 @@ public struct CaseFold: Sendable {
     }
     var report = CaseReport(name: name, parameters: parameters)
     report.loadModel = loadModel
+    report.point = point
     report.runs = UInt64(seeds.count)
     fill(&report)
     report.properties = summaries(first: seeds.first?.seed, replay)

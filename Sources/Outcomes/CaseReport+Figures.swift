@@ -6,10 +6,10 @@ extension CaseReport {
   /// - `<stage>.min`, `.mean`, `.p50`, `.p90`, `.p95`, `.p99`, `.p999`, `.p9999`, `.max`, `.count`:
   ///   latencies over all seeds together. The mean is rounded to a whole microsecond. A percentile
   ///   with fewer than ten samples above it has no value, unless all samples are equal.
-  /// - `offered`, `admitted`, `completed`, `rejected`, `censored`, `events`, `virtualTime` (also
+  /// - `offered`, `admitted`, `completed`, `rejected`, `censored`, `missed`, `events`, `virtualTime` (also
   ///   `virtual`), `messages.*`, `messages.<TYPE>.*`, `faults.<kind>.*`, `crypto.*`: per run, so that one
   ///   expectation serves any number of seeds; over several seeds the mean.
-  /// - `throughput` (also `perSecond`): completed requests per second of virtual time, in thousandths.
+  /// - `throughput` (also `perSecond`): completed requests per second of the measurement window, in thousandths.
   /// - `queue.longest`, `memory.peak`, `memory.quarter1` to `4`, `memory.history`: over all runs.
   /// - `runs` and `digest.distinct`: of the case.
   public func figure(_ name: String) -> FigureValue? {
@@ -35,7 +35,7 @@ extension CaseReport {
     for latency in measured.latencies + measured.details {
       add("\(latency.stage).", LatencyRecord.figureNames)
     }
-    add("", ["offered", "admitted", "completed", "rejected", "censored", "throughput"])
+    add("", ["offered", "admitted", "completed", "rejected", "censored", "missed", "throughput"])
     add("", ["virtualTime", "events", "queue.longest"])
     add("memory.", ["peak", "quarter1", "quarter2", "quarter3", "quarter4", "history"])
     add("messages.", ["sent", "delivered", "dropped", "duplicated", "bytes"])
@@ -57,10 +57,12 @@ extension CaseReport {
     case "completed": perRun(measured.load.completed)
     case "rejected": perRun(measured.load.rejected)
     case "censored": perRun(measured.load.censored)
+    case "missed": perRun(measured.load.missed)
     case "events": perRun(measured.events)
     case "virtual", "virtualTime": perRun(measured.virtualUs, .microseconds)
     case "perSecond", "throughput":
-      measured.virtualUs == 0 ? nil : FigureValue(.perSecondMilli, measured.perSecondMilli)
+      measured.throughput.time == .zero
+        ? nil : FigureValue(.perSecondMilli, measured.perSecondMilli)
     case "queue.longest": FigureValue(.count, measured.longestQueue)
     case "runs": FigureValue(.count, runs)
     case "digest.distinct": FigureValue(.count, distinctDigests)

@@ -10,9 +10,11 @@ public struct CaseReport: Measured, Canonical {
   /// The parameters that make the case, as they were written.
   public var parameters: [(name: String, value: String)] { values.map { ($0.path, $0.value) } }
   private var values: [DrawnValue]
+  /// Its place on the axes of a sweep.
+  public var point = SweepPoint()
   /// Its position among the cases of the scenario file.
   public var position = 0
-  /// The median and the 99th percentile of what a client waits for, for each seed with requests.
+  /// Latency and throughput of each seed with requests.
   public var samples: [SeedSample] = []
   /// The ``LatencyRecord/percentiles`` of the same in each of up to ten groups of seeds; intervals are made of them.
   public var sections: [[UInt64]] = []
@@ -76,14 +78,14 @@ public struct CaseReport: Measured, Canonical {
   public var hasFailed: Bool {
     !traps.isEmpty || agreesWithRealSignatures == false
       || properties.contains { !$0.isExpected && $0.verdict != .inconclusive }
-      || limit == nil && figures.contains { !$0.isMet }
+      || limit == nil && figures.contains { !$0.isMet && !$0.isUndecided }
   }
 
   /// Whether a limit has left something undecided although that is not expected: a property, a
   /// figure, or all there was, if nothing was expected.
   public var isInconclusive: Bool {
     if properties.contains(where: { $0.verdict == .inconclusive && !$0.isExpected }) { return true }
-    guard limit != nil else { return false }
+    guard limit != nil else { return figures.contains(where: \.isUndecided) }
     return figures.contains { !$0.isMet } || properties.isEmpty && figures.isEmpty
   }
 

@@ -28,8 +28,8 @@ public struct CaseSum: Canonical {
     tallies.merge(record.properties.map { PropertyTally($0, seed: record.seed) }, by: \.name) {
       $0.merge($1)
     }
-    if record.load.completed > 0, let latency = record.measured.clientLatency {
-      sections[Int(record.seed % 10)].merge(latency.histogram)
+    if record.load.offered > 0, let latency = record.measured.clientLatency {
+      sections[Int(record.seed % 10)].merge(latency.all)
     }
   }
 

@@ -18,8 +18,14 @@ public struct FaultWindow: Canonical {
   /// The time to recover, in the slowest run; never if a run ended first, nil if no request could tell.
   ///
   /// It lasts from the end of the fault until every request from before the end is answered. If the fault has no end,
-  /// it lasts from the start until the first later request is answered.
+  /// it lasts from the start until the first later request is answered, and at least for the ``longestGap``. It is never
+  /// if some client gets no more answers.
   public var recovery: Ticks?
+  /// The longest gap in service that overlaps the fault: a time in which some client waited and got no answer.
+  public var longestGap: Ticks?
+
+  /// Whether it is in force from the start of the run to the end.
+  public var isConstant: Bool { from == .zero && until == .never }
 
   /// A window.
   public init(_ kind: String, _ nodes: String, from: Ticks, until: Ticks) {
@@ -35,6 +41,7 @@ public struct FaultWindow: Canonical {
         })
       else { return nil }
       other.recovery = [one.recovery, other.recovery].compactMap(\.self).max()
+      other.longestGap = [one.longestGap, other.longestGap].compactMap(\.self).max()
       return other
     }
   }

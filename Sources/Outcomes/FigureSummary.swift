@@ -14,6 +14,10 @@ public struct FigureSummary: Canonical {
   public var limit: FigureLimit
   /// Whether the value is one of them.
   public var isMet: Bool
+  /// Whether unfinished requests make the value a lower bound.
+  public var isLowerBound = false
+  /// Whether unfinished requests or a limit leave the expectation undecided.
+  public var isUndecided = false
 
   /// A figure beside its expectation.
   public init(name: String, unit: String, value: UInt64?, limit: FigureLimit, isMet: Bool) {
@@ -30,5 +34,11 @@ public struct FigureSummary: Canonical {
     self.init(
       name: name, unit: figure?.unit.rawValue ?? unit, value: figure?.value, limit: limit,
       isMet: figure?.meets(limit) ?? false)
+    isLowerBound = figure?.ceiling != nil
+    isUndecided = figure?.leavesOpen(limit) ?? false
+    // In a run that was cut short, a count is a lower bound, and other figures can still move either way.
+    if report.limit != nil, figure?.unit != .count || !limit.isMet(by: .max) {
+      (isMet, isUndecided) = (false, true)
+    }
   }
 }

@@ -6,6 +6,8 @@ public struct FigureValue: Equatable, Sendable {
   let numerator: UInt128
   /// … divided by this one, at least 1.
   let denominator: UInt64
+  /// The most that the true value can be, if the value is only a lower bound.
+  var ceiling: UInt64?
 
   init(_ unit: FigureUnit, _ numerator: UInt128, over denominator: UInt64 = 1) {
     precondition(denominator > 0, "a figure over nothing")
@@ -24,9 +26,15 @@ public struct FigureValue: Equatable, Sendable {
     return UInt64(clamping: rest * 2 >= divisor ? whole + 1 : whole)
   }
 
-  /// Whether the exact value meets an expectation.
+  /// Whether the exact value meets an expectation, however long unfinished requests take.
   public func meets(_ limit: FigureLimit) -> Bool {
-    limit.isMet(by: numerator, over: denominator)
+    limit.isMet(by: numerator, over: denominator) && ceiling.map(limit.isMet) != false
+  }
+
+  /// Whether the unfinished requests decide if an expectation is met.
+  func leavesOpen(_ limit: FigureLimit) -> Bool {
+    guard let ceiling, !meets(limit) else { return false }
+    return [value, ceiling, min(max(limit.expected, value), ceiling)].contains(where: limit.isMet)
   }
 }
 

@@ -10,35 +10,66 @@ extension LatencyRecord {
     ("p999", "p99.9", .p999), ("p9999", "p99.99", .p9999),
   ]
 
+  /// All requests, the unfinished ones with their ages. The mean, the percentiles and the maximum are taken from it.
+  public var all: Histogram {
+    var all = histogram
+    if isConsistent { all.merge(unfinished) }
+    return all
+  }
+
+  /// False only for a damaged record.
+  private var isConsistent: Bool {
+    histogram.digits == unfinished.digits && unfinished.count <= .max - histogram.count
+      && unfinished.sum <= .max - histogram.sum
+  }
+
   /// The percentile in microseconds, or nil when fewer than ``samplesNeeded`` samples lie above it.
   public func reportable(_ percentile: Percentile) -> UInt64? {
-    histogram.samplesAbove(percentile) >= Self.samplesNeeded
-      ? histogram.value(at: percentile) : nil
+    let all = all
+    return all.samplesAbove(percentile) >= Self.samplesNeeded ? all.value(at: percentile) : nil
+  }
+
+  /// The percentile if no unfinished request ever finishes.
+  func ceiling(_ percentile: Percentile) -> UInt64 {
+    var worst = self
+    worst.unfinished = Histogram(digits: histogram.digits)
+    worst.unfinished.record(.max, count: unfinished.count)
+    return worst.all.value(at: percentile) ?? .max
   }
 
   /// The mean, rounded to the nearest microsecond.
   public var mean: UInt64? {
-    guard let (whole, remainder) = histogram.mean else { return nil }
-    return remainder >= histogram.count - remainder ? whole + 1 : whole
+    let all = all
+    return all.isEmpty ? nil : FigureValue(.microseconds, all.sum, over: all.count).value
+  }
+
+  mutating func merge(_ other: Self) {
+    histogram.merge(other.histogram)
+    unfinished.merge(other.unfinished)
   }
 
   static let figureNames = ["count", "min", "mean"] + percentiles.map(\.name) + ["max"]
 
   func figure(_ name: String) -> FigureValue? {
+    if name == "count" { return FigureValue(.count, histogram.count) }
+    guard let least = histogram.min else { return nil }
     switch name {
-    case "count": return FigureValue(.count, histogram.count)
-    case "min": return time(histogram.min)
-    case "mean": return time(mean)
-    case "max": return time(histogram.max)
+    case "min": return time(all.min, atMost: least)
+    case "mean": return time(mean, atMost: .max)
+    case "max": return time(all.max, atMost: .max)
     default:
-      guard let entry = Self.percentiles.first(where: { $0.name == name }) else { return nil }
+      guard let rank = Self.percentiles.first(where: { $0.name == name })?.percentile else {
+        return nil
+      }
       // Equal samples have every percentile, however few they are.
       return time(
-        histogram.min == histogram.max ? histogram.min : reportable(entry.percentile))
+        least == histogram.max ? all.value(at: rank) : reportable(rank), atMost: ceiling(rank))
     }
   }
 
-  private func time(_ value: UInt64?) -> FigureValue? {
-    value.map { FigureValue(.microseconds, $0) }
+  private func time(_ value: UInt64?, atMost ceiling: UInt64) -> FigureValue? {
+    var figure = value.map { FigureValue(.microseconds, $0) }
+    if !unfinished.isEmpty, ceiling != value { figure?.ceiling = ceiling }
+    return figure
   }
 }

@@ -27,14 +27,20 @@ public struct Measurements: Canonical {
   /// Load, latency, queues and faults over virtual time.
   public var series = TimeSeries()
 
+  /// The measurement window, and the requests that completed in it.
+  public var throughput = Throughput()
+  /// The time when the load is over and no request is open, or else the end; of the longest run.
+  public var idleFrom = Ticks.zero
   /// Microseconds from the first request to the last answer, or to the end if one is missing.
   public var activeUs: UInt64 = 0
   /// The position in ``latencies`` of the stage that completes a request.
   public var completingStage: UInt64 = 0
   /// Further latencies: `consensus`, and those of the clients in each region.
   public var details: [LatencyRecord] = []
-  /// Microseconds that all completed requests spent in each phase.
+  /// Microseconds that the completed requests of ``clientLatency`` spent in each phase.
   public var phases: [Count] = []
+  /// The slots that their proposers decided, including those of the warm-up.
+  public var decisions: UInt64 = 0
   /// Refused requests, by reason.
   public var refusals: [Count] = []
   /// What nodes have counted, such as the slots that they voted for.
@@ -48,11 +54,10 @@ public struct Measurements: Canonical {
   /// Nothing measured.
   public init() {}
 
-  /// Completed requests per thousand seconds of virtual time.
-  public var perSecondMilli: UInt64 { Self.perSecondMilli(load.completed, in: virtualUs) }
-
-  /// The same of ``activeUs``, without the idle time before and after the load.
-  public var activePerSecondMilli: UInt64 { Self.perSecondMilli(load.completed, in: activeUs) }
+  /// Completed requests per thousand seconds of the measurement window.
+  public var perSecondMilli: UInt64 {
+    Self.perSecondMilli(throughput.completed, in: throughput.time.microseconds)
+  }
 
   /// A rate in thousandths a second; 0 if no time has passed.
   public static func perSecondMilli(_ count: UInt64, in microseconds: UInt64) -> UInt64 {
@@ -63,7 +68,10 @@ public struct Measurements: Canonical {
   public mutating func merge(_ other: Self) {
     events += other.events
     virtualUs += other.virtualUs
-    latencies.merge(other.latencies, by: \.stage) { $0.histogram.merge($1.histogram) }
+    // A run in which nothing completes names the last stage.
+    completingStage =
+      [self, other].filter { !$0.latencies.isEmpty }.map(\.completingStage).min() ?? 0
+    latencies.merge(other.latencies, by: \.stage) { $0.merge($1) }
     load += other.load
     faults.merge(other.faults, by: \.kind) {
       $0.requested += $1.requested
@@ -88,8 +96,10 @@ public struct Measurements: Canonical {
       windows = windows.map { FaultWindow.shared($0, others) } ?? others
     }
     activeUs += other.activeUs
-    completingStage = max(completingStage, other.completingStage)
-    details.merge(other.details, by: \.stage) { $0.histogram.merge($1.histogram) }
+    decisions &+= other.decisions
+    throughput.merge(other.throughput)
+    idleFrom = max(idleFrom, other.idleFrom)
+    details.merge(other.details, by: \.stage) { $0.merge($1) }
     details.sort {
       ($0.stage == "consensus" ? "" : $0.stage) < ($1.stage == "consensus" ? "" : $1.stage)
     }
@@ -104,10 +114,11 @@ public struct Measurements: Canonical {
     latencies.dropFirst(Int(clamping: completingStage)).first
   }
 
-  /// The resource that limits throughput, and the share of the time for which it was full; nil if none does.
+  /// The resource that limits throughput, and the share of the time for which it was full; nil if the load is served.
   ///
   /// Busy cores and links, and stalls during faults, fill the windows and lanes before them, so they are named first.
   public var bottleneck: (resource: String, node: String, percent: UInt64)? {
+    if throughput.keepsUp == true { return nil }
     let physical = ["cores", "link"]
     for resource in physical + ["faults"] + busy.map(\.name).filter({ $0 != "lanes" }) + ["lanes"] {
       let parts = busy.filter { $0.name == resource }
@@ -166,7 +177,7 @@ extension Measured {
     set { measured[keyPath: path] = newValue }
   }
 
-  /// Completed requests per thousand seconds of virtual time.
+  /// Completed requests per thousand seconds of the measurement window.
   public var perSecondMilli: UInt64 { measured.perSecondMilli }
 }
 

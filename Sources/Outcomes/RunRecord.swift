@@ -82,13 +82,16 @@ public struct PropertyRecord: Equatable, Sendable {
 public struct LatencyRecord: Canonical {
   /// The stage, such as `visible`.
   public var stage: String
-  /// Microseconds from the instant when a request was due.
+  /// Microseconds from the instant when a request was due, for those that reached the stage.
   public var histogram: Histogram
+  /// The ages of the other requests at the end of the run. Each is a lower bound of a latency.
+  public var unfinished: Histogram
 
   /// The latencies of a stage.
   public init(stage: String, histogram: Histogram) {
     self.stage = stage
     self.histogram = histogram
+    unfinished = Histogram(digits: histogram.digits)
   }
 }
 
@@ -103,8 +106,10 @@ public struct LoadRecord: Canonical {
   public var completed: UInt64 = 0
   /// Requests refused for good.
   public var rejected: UInt64 = 0
-  /// Requests still open at the end of the run, whose latency nobody knows.
+  /// Requests still open at the end of the run.
   public var censored: UInt64 = 0
+  /// Requests that were due at a crashed client, which restarted without them. Latencies count them as unfinished.
+  public var missed: UInt64 = 0
 
   /// Nothing offered.
   public init() {}
@@ -116,6 +121,7 @@ public struct LoadRecord: Canonical {
     left.completed += right.completed
     left.rejected += right.rejected
     left.censored += right.censored
+    left.missed &+= right.missed
   }
 }
 

@@ -38,10 +38,12 @@ public struct SeedSummary: Canonical {
     self.isMet = isMet
     drawn = record.drawn
     computed = record.computed
-    guard record.load.offered > 0, let latency = record.measured.clientLatency?.histogram else {
-      return
-    }
-    sample = SeedSample(seed: seed, p50: latency.value(at: .p50), p99: latency.value(at: .p99))
+    guard record.load.offered > 0, let latency = record.measured.clientLatency else { return }
+    let all = latency.histogram.isEmpty ? nil : latency.all
+    sample = SeedSample(seed: seed, p50: all?.value(at: .p50), p99: all?.value(at: .p99))
+    sample?.hasOpenTail =
+      !latency.unfinished.isEmpty && latency.ceiling(.p99) == Histogram.greatestValue
+    sample?.perSecondMilli = record.throughput.time == .zero ? nil : record.perSecondMilli
     sample?.offeredMilli = record.load.offered * 1_000 / max(record.load.completed, 1)
   }
 }
@@ -55,7 +57,10 @@ public struct SeedSample: Canonical {
   public var p50: UInt64?
   /// The 99th percentile.
   public var p99: UInt64?
-
+  /// Whether so many requests are unfinished that the 99th percentile has no upper bound.
+  public var hasOpenTail = false
+  /// The throughput in thousandths a second; nil if the measurement window is empty.
+  public var perSecondMilli: UInt64?
   /// Requests offered for each thousand that completed.
   public var offeredMilli: UInt64? = 1_000
 

@@ -83,12 +83,12 @@ public struct TimeSeries: Canonical {
     }
   }
 
-  /// Drops the windows after the last request, unless some request is unanswered.
-  public mutating func trim() {
-    guard windows.map(\.offered).reduce(0, +) == windows.map(\.completed).reduce(0, +) else {
-      return
+  /// Keeps so many windows, one at least, and adds the later ones to the last.
+  public mutating func shorten(to count: Int) {
+    while windows.count > max(count, 1) {
+      let last = windows.removeLast()
+      windows[windows.count - 1].merge(last)
     }
-    while windows.last?.completed == 0 { windows.removeLast() }
   }
 
   /// Joins neighbouring windows.

@@ -45,12 +45,14 @@ extension SimulationPlan {
     timeLimit = scenario.limits.virtualTime
     eventLimit = scenario.limits.events
     memoryLimit = scenario.limits.memory
-    if let due { loads = Self.loads(scenario, due: due) }
+    if let due { loads = Self.loads(scenario, seed: seed, due: due) }
     schedule = scenario.schedule
     windows = scenario.faultWindows
     regions = scenario.regions.map { ($0.name, $0.value.intersection(scenario.clientNodes)) }.filter
     { !$0.1.isEmpty }
     let load = scenario.clients.load
+    measurement = MeasurementPlan(
+      start: load.start, warmup: scenario.warmup, end: loads.isEmpty ? nil : scenario.loadEnd)
     isLoadEndless =
       scenario.clients.count > 0 && load.commands == nil
       && (load.model == .closed || load.rest == nil)
@@ -75,7 +77,8 @@ extension SimulationPlan {
     }
   }
 
-  private static func loads(_ scenario: Scenario, due: S.Timer) -> [LoadPlan<S.Timer>] {
+  private static func loads(_ scenario: Scenario, seed: UInt64, due: S.Timer) -> [LoadPlan<S.Timer>]
+  {
     let load = scenario.clients.load
     guard load.model == .open else { return [] }
     let arrivals: LoadPlan<S.Timer>.Arrivals =
@@ -84,9 +87,18 @@ extension SimulationPlan {
       case .poisson: .poisson(load.rate.count, per: load.rate.span)
       case .burst: .bursts(of: UInt64(load.burst), load.rate.count, per: load.rate.span)
       }
-    return scenario.clientNodes.map { client in
-      LoadPlan(
-        node: client, timer: due, arrivals: arrivals, first: load.start,
+    // The clients start out of phase, unless a schedule says when each one sends.
+    let interval = scenario.schedule == nil ? load.rate.span.microseconds / load.rate.count : 0
+    let gap =
+      load.pattern == .poisson
+      ? try? Sampler.exponential(mean: min(interval, Sampler.longest)) : nil
+    let clients = scenario.clientNodes
+    return clients.enumerated().map { position, client in
+      var stream = RandomStream(seed: seed, name: "phase", index: UInt64(position))
+      let phase = Ticks(
+        gap?.draw(from: &stream) ?? interval / UInt64(clients.count) * UInt64(position))
+      return LoadPlan(
+        node: client, timer: due, arrivals: arrivals, first: load.start + phase,
         count: load.commands.map(UInt64.init) ?? .max,
         until: load.rest.map { scenario.duration - $0 } ?? .never)
     }

@@ -8,6 +8,9 @@ struct NodeMeter {
   var work = Ticks.zero
   var counters = OrderedMap<String, UInt64>()
   var gauges = OrderedMap<String, Gauge>()
+  /// The due times of the requests that the node has not reported: it is busy, paused or down, or has lost them.
+  var unreported: ArraySlice<UInt64> = []
+  var wait = Wait()
 
   /// For how long a resource was full, in microseconds.
   struct Gauge {
@@ -50,8 +53,10 @@ extension Meter {
       while times.ends.count <= phase { times.ends.append(now) }
       slots.insert(slot, times)
     case .decided(let slot):
+      highestDecided = max(highestDecided ?? 0, slot)
       guard var times = slots[slot], times.proposer == seat else { return }
-      consensus.record(now - times.ends[0])
+      if measures(times.ends[0]) { consensus.record(now - times.ends[0]) }
+      decisions += 1
       times.proposer = nil
       slots.insert(slot, times)
     }
@@ -68,51 +73,100 @@ extension Meter {
     phaseTimes[phaseTimes.count - 1] &+= now - time
   }
 
-  /// Ends a time in which requests were open and none was answered.
-  mutating func endWait(at now: UInt64) {
-    let since = waitingSince
-    waitingSince = now
-    guard now - since > stall?.time ?? 0,
-      let fault = recoveries.last(where: {
-        $0.window.from < Ticks(now) && Ticks(since) < $0.window.until
-      })
-    else { return }
-    stall = (now - since, fault.window.kind)
-  }
-
   /// Nothing waits at a node any more: it has crashed, or the run is over.
   mutating func release(seat: Int, now: UInt64) {
     for name in nodes[seat].gauges.keys { nodes[seat].gauges[name]?.set(false, now: now) }
   }
 
-  /// What was measured of load, latency and resources, at the end of a run.
+  /// Writes the latencies of a finished run. Unfinished requests count with their ages, even those of the warm-up.
+  @inline(never)
+  func fillLatencies(of measured: inout Measurements, stages: [String], phases: [String]) {
+    measured.latencies = zip(stages, histograms).map(LatencyRecord.init)
+    measured.details = regions.map(\.latency)
+    measured.phases = zip(phases, phaseTimes).map { Count($0, $1) }
+    let unreported = nodes.indices.flatMap { seat in
+      nodes[seat].unreported.map { Request(due: $0, sent: $0, seat: UInt16(seat)) }
+    }
+    for request in open.sorted().map(\.value) + unreported + missed where request.due <= end {
+      for stage in stages.indices.dropFirst(Int(request.stages)) {
+        measured.latencies[stage].unfinished.record(end - request.due)
+      }
+      for index in regions.indices
+      where !request.isAnswered && regions[index].clients.contains(NodeID(Int(request.seat))) {
+        measured.details[index].unfinished.record(end - request.due)
+      }
+    }
+    if phases.isEmpty { return }
+    measured.details.insert(LatencyRecord(stage: "consensus", histogram: consensus), at: 0)
+    for (slot, times) in slots.sorted()
+    where times.ends[0] <= end && highestDecided.map({ slot > $0 }) != false {
+      measured.details[0].unfinished.record(end - times.ends[0])
+    }
+  }
+
+  private var throughput: Throughput {
+    var result = Throughput()
+    (result.from, result.completed) = (plan.from, inWindow.completed)
+    result.until = Ticks(wait.open > 0 ? end : wait.lastAnswer)
+    if let planned = plan.loadEnd {
+      // The last requests of a Poisson process can come after the planned end.
+      let loadEnd = min(
+        plan.hasWarmup ? planned : max(planned, Ticks(dueTimes?.last ?? 0)), Ticks(end))
+      result.until = plan.hasWarmup ? loadEnd : max(loadEnd, Ticks(wait.lastAnswer))
+      // Requests in flight are no backlog, so the time of two quick answers is not demanded.
+      let time = result.until - plan.from - (quickest ?? .zero) * 2
+      let requests = UInt128(inWindow.offered - min(inWindow.rejected, inWindow.offered))
+      result.demanded = UInt64(
+        clamping: requests * UInt128(time.microseconds)
+          / UInt128(max((loadEnd - plan.from).microseconds, 1)))
+    }
+    result.time = result.until - result.from
+    return result
+  }
+
+  /// Ends the waits that are open at the end.
+  ///
+  /// - Returns: The time for which faults stalled the cluster or one client, and the kind of the worst fault.
+  private mutating func endWaits() -> (time: UInt64, fault: String)? {
+    // A wait that is not much longer than the quickest request is no stall.
+    let stall = (quickest ?? .zero) * 4
+    if wait.open > 0 { noteGap(until: end) }
+    for node in nodes where node.wait.open > 0 {
+      for index in recoveries.indices { recoveries[index].leave(node.wait, end: end, stall: stall) }
+    }
+    guard let longest = recoveries.compactMap(\.window.longestGap).max(), longest > stall,
+      let worst = recoveries.last(where: { $0.window.longestGap == longest })
+    else { return nil }
+    let total = gaps.filter { Ticks($0.lowest) > stall }.reduce(Ticks.zero) {
+      $0 + Ticks($1.lowest) * $1.count
+    }
+    return (max(total, longest).microseconds, worst.window.kind)
+  }
+
+  /// The load, the faults and the resources at the end of a run.
   ///
   /// - Parameter seats: The name and the number of cores of each node; only correct ones have counters.
   @inline(never)
   mutating func finish(
-    at now: UInt64, stages: [String], phases: [String],
-    seats: [(name: String, cores: Int, isCorrect: Bool)]
+    at now: UInt64, seats: [(name: String, cores: Int, isCorrect: Bool)]
   ) -> Measurements {
     var measured = Measurements()
-    measured.virtualUs = now
-    measured.latencies = zip(stages, histograms).map(LatencyRecord.init)
+    end = now
+    measured.decisions = decisions
     measured.load = load
-    measured.load.censored = load.offered - min(load.completed + load.rejected, load.offered)
+    measured.load.censored = UInt64(wait.open)
     measured.completingStage = UInt64(completingStage)
-    let span = active.map { (measured.load.censored > 0 ? now : $0.until) - $0.from } ?? now
+    measured.throughput = throughput
+    let last = Ticks(wait.open > 0 || dueTimes == nil ? now : wait.lastAnswer)
+    if dueTimes != nil { measured.idleFrom = max(last, measured.throughput.until) }
+    let span = (last - Ticks(dueTimes?.first ?? 0)).microseconds
     measured.activeUs = span
     measured.messages.drops = drops
-    // The last instant would open a window of its own.
-    series.extend(to: max(now, 1) - 1)
     measured.series = series
+    // The last instant would open a window of its own.
+    measured.series.shorten(to: Int((max(now, 1) - 1) / series.widthUs) + 1)
     measured.longestQueue = series.windows.map(\.longestQueue).max() ?? 0
     measured.refusals = refusals.map { Count($0.key, $0.value) }
-    measured.phases = zip(phases, phaseTimes).map { Count($0, $1) }
-    if !phases.isEmpty {
-      measured.details = [LatencyRecord(stage: "consensus", histogram: consensus)]
-    }
-    measured.details += regions.map(\.latency)
-    measured.windows = recoveries.map(\.result)
     var busiest = OrderedMap<String, Count>()
     func note(_ resource: String, _ time: UInt64, at node: @autoclosure () -> String) {
       guard min(time, span) > busiest[resource]?.value ?? 0 else { return }
@@ -127,11 +181,8 @@ extension Meter {
       for gauge in nodes[seat].gauges { note(gauge.key, gauge.value.total, at: name) }
     }
     note("link", busiestLink.time, at: busiestLink.name)
-    if load.offered > load.completed + load.rejected { endWait(at: now) }
-    // A wait that is not much longer than the quickest request is no stall.
-    if let stall, stall.time / 4 > measured.clientLatency?.histogram.min ?? 0 {
-      note("faults", stall.time, at: stall.fault)
-    }
+    if let stall = endWaits() { note("faults", stall.time, at: stall.fault) }
+    measured.windows = recoveries.map(\.result)
     measured.busy = busiest.values
     return measured
   }

@@ -19,12 +19,21 @@ struct Meter {
   @usableFromInline
   var open = LookupTable<UInt64, Request>()
 
-  /// The first and the last milestone, in microseconds.
-  var active: (from: UInt64, until: UInt64)?
-  var completingStage = 0
-  /// The longest time around a fault in which no open request was answered.
-  var stall: (time: UInt64, fault: String)?
-  var waitingSince: UInt64 = 0
+  /// The requests that clients never made, because they were down.
+  var missed: [Request] = []
+  var plan = MeasurementPlan()
+  /// The requests that became due, completed and were refused in the measurement window.
+  var inWindow = LoadRecord()
+  /// When the first and the last request were due, in microseconds.
+  var dueTimes: (first: UInt64, last: UInt64)?
+  /// The end of the run, once it is known. Later requests are not measured.
+  var end = UInt64.max
+  var completingStage: Int
+  /// The shortest time from sending to answer during which no fault began or ended.
+  var quickest: Ticks?
+  var wait = Wait()
+  /// The times around faults in which no open request was answered.
+  var gaps = Histogram(digits: .two)
   var recoveries: [Recovery] = []
   /// The completing stage in each region that has clients.
   var regions: [(clients: NodeSet, latency: LatencyRecord)] = []
@@ -33,6 +42,8 @@ struct Meter {
   /// The link or network interface that was busy for longest, and that time in microseconds.
   var busiestLink: (name: String, time: UInt64) = ("", 0)
   var slots = LookupTable<UInt64, SlotTimes>()
+  var decisions: UInt64 = 0
+  var highestDecided: UInt64?
   /// Microseconds that completed requests spent in each phase.
   var phaseTimes: [UInt64]
   /// From a proposal to its proposer's decision, in microseconds.
@@ -41,21 +52,20 @@ struct Meter {
   @usableFromInline
   struct Request: Sendable {
     /// When it was due, in microseconds.
-    @usableFromInline
     let due: UInt64
+    /// When it was sent, if it is admitted.
+    var sent: UInt64
+    let seat: UInt16
     /// How many stages it has reached; they come in order.
-    @usableFromInline
     var stages: UInt8 = 0
-    @usableFromInline
-    var isAdmitted: Bool
-
-    @usableFromInline
-    init(due: UInt64, isAdmitted: Bool) { (self.due, self.isAdmitted) = (due, isAdmitted) }
+    var isAdmitted = false
+    var isAnswered = false
   }
 
   @usableFromInline
   init(stages: Int, phases: Int, seats: Int) {
     nodes = Array(repeating: NodeMeter(), count: seats)
+    completingStage = max(stages - 1, 0)
     phaseTimes = Array(repeating: 0, count: phases)
     // Five digits: every latency below 262 ms is exact to the microsecond.
     histograms = (0..<stages).map { _ in Histogram(digits: .five) }
@@ -85,34 +95,25 @@ struct Meter {
   mutating func take(
     _ milestone: Milestone, slot: UInt64, seat: Int, due instant: UInt64, now: UInt64
   ) {
-    active = (active?.from ?? min(instant, now), now)
     switch milestone {
     case .offered(let request):
       guard open[request] == nil else { return }
-      offer(at: instant)
-      open.insert(request, Request(due: instant, isAdmitted: false))
+      let due = claim(instant, seat: seat)
+      open.insert(request, Request(due: due, sent: due, seat: UInt16(seat)))
     case .started(let request):
-      guard open[request] == nil else { return }
-      offer(at: instant)
-      load.admitted += 1
-      open.insert(request, Request(due: instant, isAdmitted: true))
+      take(.offered(request: request), slot: slot, seat: seat, due: instant, now: now)
+      take(.admitted(request: request), slot: slot, seat: seat, due: instant, now: now)
     case .admitted(let request):
       guard var start = open[request], !start.isAdmitted else { return }
       load.admitted += 1
-      start.isAdmitted = true
+      (start.isAdmitted, start.sent) = (true, now)
       open.insert(request, start)
     case .reached(let request, let stage, let completes):
       guard var start = open[request], start.stages <= stage else { return }
-      histograms[stage].record(now - start.due)
-      if completes {
-        load.completed += 1
-        completingStage = stage
-        answer(due: start.due, at: now)
-        for index in regions.indices where regions[index].clients.contains(NodeID(seat)) {
-          regions[index].latency.histogram.record(now - start.due)
-        }
-        divide(from: start.due, to: now, slot: slot)
-        series[at: now].latency.record(now - start.due)
+      if measures(start.due) { histograms[stage].record(now - start.due) }
+      if completes, !start.isAnswered {
+        (completingStage, start.isAnswered) = (stage, true)
+        complete(start, slot: slot, at: now)
       }
       // Nothing is measured of a request after its last stage.
       if stage == histograms.count - 1 {
@@ -122,21 +123,92 @@ struct Meter {
         open.insert(request, start)
       }
     case .rejected(let request):
-      guard let start = open.remove(request) else { return }
+      guard let start = open.remove(request), !start.isAnswered else { return }
       load.rejected += 1
-      answer(due: start.due, at: now)
+      if plan.contains(now) { inWindow.rejected += 1 }
+      answer(start, at: now)
     }
   }
 
-  private mutating func answer(due: UInt64, at now: UInt64) {
-    if recoveries.isEmpty { return }
-    for index in recoveries.indices { recoveries[index].answered(due: due, now: now) }
-    endWait(at: now)
+  /// Whether a latency that began at an instant is measured.
+  func measures(_ start: UInt64) -> Bool {
+    start <= end && (!plan.hasWarmup || Ticks(start) >= plan.from)
   }
 
-  private mutating func offer(at instant: UInt64) {
-    if load.offered == load.completed + load.rejected { waitingSince = instant }
+  /// Counts a request of an open load, whether or not its client can take it.
+  mutating func becomeDue(at instant: UInt64, seat: Int) {
+    if histograms.isEmpty { return }
+    offer(at: instant, seat: seat)
+    nodes[seat].unreported.append(instant)
+  }
+
+  /// Gives up the requests that a starting client has never heard of, or has forgotten.
+  mutating func missUnreported(seat: Int, now: UInt64) {
+    while let due = nodes[seat].unreported.popFirst() {
+      missed.append(Request(due: due, sent: due, seat: UInt16(seat)))
+      load.missed += 1
+      for index in recoveries.indices {
+        recoveries[index].missed(due: due)
+        recoveries[index].waited(nodes[seat].wait.since, now)
+      }
+      nodes[seat].wait.open -= 1
+      wait.open -= 1
+      if wait.open == 0 { noteGap(until: now) }
+    }
+  }
+
+  /// The due time of a request that a client reports: that of the step's input, or else the oldest unreported one.
+  private mutating func claim(_ instant: UInt64, seat: Int) -> UInt64 {
+    guard let latest = nodes[seat].unreported.last else {
+      offer(at: instant, seat: seat)
+      return instant
+    }
+    if instant <= latest, let place = nodes[seat].unreported.firstIndex(of: instant) {
+      let first = nodes[seat].unreported.startIndex
+      nodes[seat].unreported.swapAt(first, place)
+    }
+    return nodes[seat].unreported.removeFirst()
+  }
+
+  private mutating func complete(_ request: Request, slot: UInt64, at now: UInt64) {
+    load.completed += 1
+    if plan.contains(now) { inWindow.completed += 1 }
+    answer(request, at: now)
+    series[at: now].latency.record(now - request.due)
+    if Ticks(now - request.sent) < quickest ?? .never,
+      !recoveries.contains(where: { $0.changes(request.sent, now) })
+    {
+      quickest = Ticks(now - request.sent)
+    }
+    guard measures(request.due) else { return }
+    for index in regions.indices where regions[index].clients.contains(NodeID(Int(request.seat))) {
+      regions[index].latency.histogram.record(now - request.due)
+    }
+    divide(from: request.due, to: now, slot: slot)
+  }
+
+  private mutating func answer(_ request: Request, at now: UInt64) {
+    for index in recoveries.indices {
+      recoveries[index].answered(due: request.due, now: now)
+      recoveries[index].waited(nodes[Int(request.seat)].wait.since, now)
+    }
+    noteGap(until: now)
+    wait.answer(at: now)
+    nodes[Int(request.seat)].wait.answer(at: now)
+  }
+
+  mutating func noteGap(until now: UInt64) {
+    if recoveries.contains(where: { $0.overlaps(wait.since, now) }) {
+      gaps.record(now - wait.since)
+    }
+  }
+
+  private mutating func offer(at instant: UInt64, seat: Int) {
     load.offered += 1
+    if plan.contains(instant) { inWindow.offered += 1 }
+    dueTimes = (dueTimes?.first ?? instant, instant)
+    wait.offer(at: instant)
+    nodes[seat].wait.offer(at: instant)
     series[at: instant].offered += 1
     for index in recoveries.indices { recoveries[index].offered(due: instant) }
   }

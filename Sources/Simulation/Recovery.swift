@@ -1,7 +1,7 @@
 import Determinism
 import Outcomes
 
-/// Measures `FaultWindow.recovery`.
+/// Measures `FaultWindow.recovery` and `FaultWindow.longestGap`.
 struct Recovery {
   private(set) var window: FaultWindow
   /// The open requests that count.
@@ -19,6 +19,10 @@ struct Recovery {
     if counts(due: due) { open += 1 }
   }
 
+  mutating func missed(due: UInt64) {
+    if counts(due: due) { open -= 1 }
+  }
+
   mutating func answered(due: UInt64, now: UInt64) {
     guard counts(due: due) else { return }
     open -= 1
@@ -26,10 +30,53 @@ struct Recovery {
       isPermanent ? window.recovery ?? Ticks(now) - window.from : Ticks(now) - window.until
   }
 
+  func overlaps(_ since: UInt64, _ now: UInt64) -> Bool {
+    window.from < Ticks(now) && Ticks(since) < window.until
+  }
+
+  /// Whether the fault begins or ends in a span of time.
+  func changes(_ since: UInt64, _ now: UInt64) -> Bool {
+    overlaps(since, now) && (Ticks(since) <= window.from || window.until <= Ticks(now))
+  }
+
+  /// Notes a time in which a client waited and got no answer.
+  mutating func waited(_ since: UInt64, _ now: UInt64) {
+    if overlaps(since, now) {
+      window.longestGap = max(window.longestGap ?? .zero, Ticks(now - since))
+    }
+  }
+
+  /// Notes a client that still waits at the end. It starves if the wait is a stall, and longer than any that ended.
+  mutating func leave(_ client: Wait, end: UInt64, stall: Ticks) {
+    if overlaps(client.lastAnswer, end),
+      Ticks(end - client.since) > max(stall, window.longestGap ?? .zero)
+    {
+      window.recovery = .never
+    }
+    waited(client.since, end)
+  }
+
   /// The window at the end of the run.
   var result: FaultWindow {
     var window = window
     if open > 0, !isPermanent || window.recovery == nil { window.recovery = .never }
+    if isPermanent, let gap = window.longestGap {
+      window.recovery = max(window.recovery ?? gap, gap)
+    }
     return window
   }
+}
+
+/// The wait of one client, or of all, for the next answer. Times are in microseconds.
+struct Wait {
+  var open = 0
+  private(set) var since: UInt64 = 0
+  private(set) var lastAnswer: UInt64 = 0
+
+  mutating func offer(at due: UInt64) {
+    if open == 0 { since = max(due, lastAnswer) }
+    open += 1
+  }
+
+  mutating func answer(at now: UInt64) { (open, since, lastAnswer) = (open - 1, now, now) }
 }

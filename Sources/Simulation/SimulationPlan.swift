@@ -69,6 +69,8 @@ public struct SimulationPlan<S: System>: Sendable {
   public var stopsAtViolation = false
   /// Whether requests keep arriving until the end, so that the last ones are always unfinished.
   public var isLoadEndless = false
+  /// When latency and throughput are measured.
+  public var measurement = MeasurementPlan()
   /// The faults after which the time to recover is measured.
   public var windows: [FaultWindow] = []
   /// The regions for which latency is measured apart.

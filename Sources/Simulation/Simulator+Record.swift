@@ -8,6 +8,7 @@ import TemporalLogic
 extension Simulator {
   mutating func beginMeasuring() {
     context.takesMetrics = true
+    meter.plan = plan.measurement
     meter.recoveries = plan.windows.map(Recovery.init)
     meter.regions = plan.regions.map {
       ($0.clients, LatencyRecord(stage: $0.name, histogram: Histogram(digits: .four)))
@@ -29,12 +30,15 @@ extension Simulator {
       (name(ofSeat: $0), unsafe Int(seats[$0].cores), unsafe seats[$0].isCorrect)
     }
     meter.busiestLink = bandwidth.busiest(at: .init(Ticks(now)), names: members.map(\.0))
-    record.measured = meter.finish(at: now, stages: N.S.stages, phases: N.S.phases, seats: members)
-    recorder.finish(into: &record)
-    record.ending = ending
     // Where nothing is left to happen, nothing happens until the duration is over.
     let isOver = ending == .quiet && plan.duration != .never
     let end = isOver ? max(now, plan.duration.microseconds) : now
+    record.measured = meter.finish(at: meter.load.offered > 0 ? end : now, seats: members)
+    record.measured.virtualUs = now
+    record.measured.series.extend(to: max(now, record.idleFrom.microseconds, 1) - 1)
+    meter.fillLatencies(of: &record.measured, stages: N.S.stages, phases: N.S.phases)
+    recorder.finish(into: &record)
+    record.ending = ending
     record.properties = board.judge(
       end: Moment(step: recorder.events, microseconds: end, node: 0), isCut: ending.isCut)
     for index in record.properties.indices {
@@ -90,6 +94,7 @@ extension Simulator {
     recorder.isOn = false
     plan.progress = nil
     if plan.witness == nil { plan.captured = 0..<0 }
+    awaitLastAnswers(of: &record, end: end)
     for shift in (0...6).reversed() {
       let open = record.properties.indices.filter {
         record.properties[$0].judgement.openSince != nil
@@ -106,6 +111,17 @@ extension Simulator {
         }
         record.properties[index].judgement = Judgement(.presumablyHolds)
       }
+    }
+  }
+
+  /// Learns the latencies of the requests in flight at the end. It waits for twice the longest latency so far at most.
+  @_semantics("optimize.sil.specialize.generic.never")
+  private mutating func awaitLastAnswers(of record: inout RunRecord, end: Ticks) {
+    let longest = min(Ticks(record.measured.clientLatency?.histogram.max ?? 0) * 2, end)
+    for shift in [6, 3, 1, 0] where record.measured.clientLatency?.unfinished.isEmpty == false {
+      plan.duration = end + Ticks(longest.microseconds >> shift)
+      if run().isCut { return }
+      meter.fillLatencies(of: &record.measured, stages: N.S.stages, phases: N.S.phases)
     }
   }
 

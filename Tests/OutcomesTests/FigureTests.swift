@@ -63,13 +63,14 @@ struct FigureTests {
     #expect(report.figure("completed") == nil)
   }
 
-  @Test("Throughput is over virtual time, in thousandths a second")
+  @Test("Throughput is over the measurement window, in thousandths a second")
   func throughput() {
     var report = Self.report()
     #expect(report.figure("throughput") == nil)
     report.virtualUs = 3_000_000
-    report.load.completed = 1_000
-    #expect(report.figure("throughput") == FigureValue(.perSecondMilli, 333_333))
+    report.throughput.time = .seconds(2)
+    report.throughput.completed = 1_000
+    #expect(report.figure("throughput") == FigureValue(.perSecondMilli, 500_000))
     #expect(report.figure("perSecond") == report.figure("throughput"))
     #expect(report.figure("virtual") == FigureValue(.microseconds, 3_000_000))
   }
@@ -77,7 +78,7 @@ struct FigureTests {
   @Test("Every listed figure has a value when there are enough samples")
   func names() {
     var report = Self.report(Array(1...200_000))
-    report.virtualUs = 1
+    report.throughput.time = Ticks(1)
     report.messages.byType = [MessageRecord.ByType(label: "VOTE")]
     report.faults = [FaultRecord(kind: "drop", requested: 3, injected: 2, effective: 1)]
     for name in report.figureNames { #expect(report.figure(name) != nil, "\(name)") }
@@ -105,6 +106,33 @@ struct FigureTests {
     #expect(summary.value == nil)
     #expect(summary.unit == "us")
     #expect(!summary.isMet)
+  }
+
+  @Test(
+    "An expectation is met only if it holds however long unfinished requests take",
+    arguments: [
+      ("max", .atMost(150), .unmet), ("max", .atMost(300), .inconclusive),
+      ("max", .above(150), .met),
+      ("max", .equal(200, tolerance: 0), .inconclusive), ("mean", .below(1_000), .inconclusive),
+      ("p50", .atMost(51), .met), ("p50", .atMost(50), .inconclusive), ("p50", .above(51), .unmet),
+      ("min", .atMost(0), .inconclusive), ("count", .above(100), .unmet),
+    ] as [(String, FigureLimit, Conclusion)])
+  func unfinished(name: String, limit: FigureLimit, conclusion: Conclusion) {
+    var report = Self.report(Array(1...100))
+    for age: UInt64 in [0, 200] { report.latencies[0].unfinished.record(age) }
+    report.figures = [FigureSummary(name: "visible." + name, unit: "us", limit: limit, in: report)]
+    #expect(
+      [report.isMet, report.hasFailed, report.isInconclusive]
+        == [Conclusion.met, .unmet, .inconclusive].map { $0 == conclusion })
+  }
+
+  @Test("A run that was cut short proves no upper bound")
+  func cut() {
+    var report = Self.report([5])
+    report.endings = [.init(ending: .eventLimit, runs: 1)]
+    #expect(!FigureSummary(name: "visible.max", unit: "us", limit: .atMost(9), in: report).isMet)
+    #expect(
+      FigureSummary(name: "visible.count", unit: "count", limit: .atLeast(1), in: report).isMet)
   }
 
   @Test("Limits hold between the numbers that they name", arguments: 0...6 as ClosedRange<UInt64>)

@@ -1,3 +1,4 @@
+import Determinism
 import Outcomes
 import Testing
 
@@ -22,13 +23,13 @@ struct RecordTests {
   func rate() {
     var report = CaseReport(name: "", parameters: [])
     #expect(report.perSecondMilli == 0, "no time, no rate")
-    report.load.completed = 250
-    report.virtualUs = 2_000_000
+    report.throughput.completed = 250
+    report.throughput.time = Ticks(2_000_000)
     #expect(report.perSecondMilli == 125_000)
-    report.load.completed = 1 << 60
-    report.virtualUs = 1 << 60
+    report.throughput.completed = 1 << 60
+    report.throughput.time = Ticks(1 << 60)
     #expect(report.perSecondMilli == 1_000_000_000)
-    report.virtualUs = 1
+    report.throughput.time = Ticks(1)
     #expect(report.perSecondMilli == .max)
   }
 

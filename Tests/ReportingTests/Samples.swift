@@ -19,6 +19,11 @@ enum Samples {
     record.events = 12 * requests
     record.virtualUs = 100_000 * requests
     record.activeUs = record.virtualUs
+    record.idleFrom = Ticks(record.virtualUs)
+    record.throughput.from = .zero
+    record.throughput.until = record.idleFrom
+    record.throughput.time = record.idleFrom
+    record.throughput.completed = requests
     record.longestQueue = 3
     record.properties = [
       PropertyRecord(name: "S1", tla: "EventLedger!S1", judgement: Judgement(.holds)),

@@ -35,6 +35,25 @@ struct StatisticsTests {
     #expect(count(.slower, slowdown: 0, noise: 40, threshold: 0) <= 50)
   }
 
+  @Test("Throughput and the tail count, and an undecided row is not 'no difference'")
+  func worstRow() {
+    let baseline = (1...10 as ClosedRange<UInt64>).map { seed in
+      var sample = SeedSample(seed: seed, p50: 30, p99: 30)
+      sample.perSecondMilli = 1_600
+      return sample
+    }
+    func answer(seeds: Int, _ change: (inout SeedSample) -> Void) -> Comparison.Answer {
+      var samples = baseline
+      for index in 0..<seeds { change(&samples[index]) }
+      return Comparison([("", samples, baseline)], percent: 2).answer
+    }
+    #expect(answer(seeds: 10) { $0.perSecondMilli = 1_599 } == .noDifference)
+    #expect(answer(seeds: 10) { $0.perSecondMilli = 528 } == .slower)
+    #expect(answer(seeds: 10) { $0.perSecondMilli = .max } == .faster)
+    #expect(answer(seeds: 4) { $0.p99 = 980 } == .tooFewSeeds)
+    #expect(answer(seeds: 1) { $0.hasOpenTail = true } == .undecided)
+  }
+
   @Test("Fisher's example of Darwin's plants has his p-value, 5.267 %")
   func darwin() {
     let differences = [49, -67, 8, 16, 6, 23, 28, 41, 14, 29, 56, 24, 75, 60, -48]

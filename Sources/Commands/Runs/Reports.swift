@@ -26,6 +26,7 @@ extension CaseFold {
       name: one.name, parameters: one.parameters.map { ($0.name, $0.value) },
       expectations: expectations)
     loadModel = one.scenario.clients.load.model.rawValue
+    point = one.point
     self.keepsEverySeed = keepsEverySeed
     messageTypes = system.schema.messages
   }

@@ -46,7 +46,7 @@ extension RunInput {
     guard
       let all = try? run(
         one, seed: seed, captured: 1..<20_001,
-        until: one.scenario.faultWindows.isEmpty ? 500 : 20_000
+        until: one.scenario.faultWindows.allSatisfy(\.isConstant) ? 500 : 20_000
       ).captured
     else { return nil }
     let start =

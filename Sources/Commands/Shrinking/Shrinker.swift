@@ -243,6 +243,7 @@ struct Shrinker {
 
   private static let scripted = [
     "links", "bandwidth", "costs", "cores", "partitions", "crashes", "pauses", "gst", "delta",
+    "warmup",
     "duration",
     "mode",
     "liveness", "schedule",

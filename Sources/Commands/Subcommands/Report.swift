@@ -158,7 +158,7 @@ private struct StoredResults {
     var comparison = Comparison(pairs, percent: arguments.count(.threshold) ?? 2)
     let exit: ExitCode =
       comparison.answer == .slower
-      ? .unmet : comparison.answer == .tooFewSeeds ? .inconclusive : .met
+      ? .unmet : [.tooFewSeeds, .undecided].contains(comparison.answer) ? .inconclusive : .met
     if let (status, reason) = Self.objection(to: ours, against: theirs) {
       let word =
         status != .inconclusive

@@ -42,6 +42,14 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
   @inlinable
   public var isEmpty: Bool { count == 0 }
 
+  /// The entries in the order of their keys, which does not depend on the table's history.
+  public func sorted() -> [(key: Key, value: Value)] where Key: Comparable {
+    (slots + [Slot(key: Key.vacant, value: vacantValue)])
+      .compactMap { slot in slot.value.map { (key: slot.key, value: $0) } }.sorted {
+        $0.key < $1.key
+      }
+  }
+
   /// The value of a key, or nil when it has none.
   ///
   /// - Complexity: O(1) for scattered keys

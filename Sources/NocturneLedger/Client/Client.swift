@@ -70,8 +70,19 @@ public struct Client: Canonical {
       .cluster(
         replicas: setup.genesis.replicas, faults: setup.genesis.faults,
         quorum: UInt16(setup.quorum)), .latch)
-    guard case .closed(let outstanding, _, let commands) = workload.arrivals else { return }
-    for _ in 0..<min(UInt64(outstanding), commands) { offer(&context) }
+    guard case .closed(let outstanding, let think, let commands) = workload.arrivals else { return }
+    // The clients start one after another, spread over one pause.
+    let phase = Ticks(think.microseconds / UInt64(setup.genesis.clientKeys.count)) * UInt64(index)
+    for count in 0..<min(UInt64(outstanding), commands) {
+      offer(after: phase, timer: count, &context)
+    }
+  }
+
+  /// The next request of a closed load is due after a pause.
+  private mutating func offer(after pause: Ticks, timer: UInt64, _ context: inout Context<Ledger>) {
+    if pause == .zero { return offer(&context) }
+    thinking += 1
+    context.setTimer(.think(request: timer), after: pause)
   }
 
   /// The next request is due; it waits for a lane if it must.
@@ -186,12 +197,7 @@ public struct Client: Canonical {
     if case .closed(_, let think, let commands) = workload.arrivals,
       offered + thinking < commands
     {
-      if think == .zero {
-        offer(&context)
-      } else {
-        thinking += 1
-        context.setTimer(.think(request: closed.number), after: think)
-      }
+      offer(after: think, timer: closed.number, &context)
     }
     sendWaiting(&context)
   }

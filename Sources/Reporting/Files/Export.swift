@@ -92,11 +92,11 @@ enum HistogramLog {
     text +=
       "\"StartTimestamp\",\"Interval_Length\",\"Interval_Max\",\"Interval_Compressed_Histogram\"\n"
     for item in report.cases {
-      for latency in item.latencies + item.details where !latency.histogram.isEmpty {
-        let numbers = [0, item.virtualUs / 1_000, latency.histogram.max ?? 0].map {
+      for latency in item.latencies + item.details where !latency.all.isEmpty {
+        let numbers = [0, item.virtualUs / 1_000, latency.all.max ?? 0].map {
           Quantity.thousandths($0).filter { $0 != "," }
         }
-        let line = (numbers + [base64(encoded(latency.histogram))]).joined(separator: ",") + "\n"
+        let line = (numbers + [base64(encoded(latency.all))]).joined(separator: ",") + "\n"
         if latency.stage == item.measured.clientLatency?.stage { text += line }
         text +=
           "Tag=\(String("\(item.name)/\(latency.stage)".map { $0 == "," || $0.isWhitespace ? "_" : $0 })),\(line)"

@@ -20,18 +20,7 @@ extension JSONWriter {
         json.object(latency.stage) { $0.members(of: latency) }
       }
     }
-    object("load") { json in
-      json.member("model", item.loadModel)
-      json.member("offered", item.load.offered)
-      json.member("admitted", item.load.admitted)
-      json.member("completed", item.load.completed)
-      json.member("rejected", item.load.rejected)
-      json.member("censored", item.load.censored)
-      json.member("perSecondMilli", item.perSecondMilli)
-      json.member("activeUs", item.activeUs)
-      json.member("activePerSecondMilli", item.measured.activePerSecondMilli)
-      json.member("limitedBy", item.measured.bottleneck?.resource)
-    }
+    object("load") { $0.load(of: item) }
     array("faults") { json in
       for fault in item.faults { json.object { $0.members(of: fault) } }
     }
@@ -63,6 +52,21 @@ extension JSONWriter {
     member("limit", item.limit)
     member("replay", item.replay)
     details(of: item)
+  }
+
+  private mutating func load(of item: CaseReport) {
+    member("model", item.loadModel)
+    member("offered", item.load.offered)
+    member("admitted", item.load.admitted)
+    member("completed", item.load.completed)
+    member("rejected", item.load.rejected)
+    member("censored", item.load.censored)
+    member("perSecondMilli", item.perSecondMilli)
+    member("activeUs", item.activeUs)
+    member("activePerSecondMilli", item.perSecondMilli)
+    member("limitedBy", item.measured.bottleneck?.resource)
+    object("window") { $0.members(of: item.throughput) }
+    member("missed", item.load.missed)
   }
 
   private mutating func details(of item: CaseReport) {
@@ -109,6 +113,13 @@ extension JSONWriter {
     object("series") { $0.members(of: item.series) }
   }
 
+  private mutating func members(of throughput: Throughput) {
+    member("fromUs", min(throughput.from, throughput.until).microseconds)
+    member("untilUs", throughput.until.microseconds)
+    member("totalUs", throughput.time.microseconds)
+    member("completed", throughput.completed)
+  }
+
   private mutating func members(of window: FaultWindow) {
     member("kind", window.kind)
     member("nodes", window.nodes)
@@ -116,6 +127,7 @@ extension JSONWriter {
     member("untilUs", window.until == .never ? nil : window.until.microseconds)
     member("recovered", window.recovery != .never)
     member("recoveryUs", window.recovery == .never ? nil : window.recovery?.microseconds)
+    member("longestGapUs", window.longestGap?.microseconds)
   }
 
   /// An array for each figure, with an element for each window. Latencies are 0 where nothing completed.
@@ -193,16 +205,18 @@ extension JSONWriter {
     member("tolerance", figure.limit.tolerance)
     member("met", figure.isMet)
     member("bound", figure.limit.word)
+    if figure.isLowerBound { member("lowerBound", true) }
   }
 
   private mutating func members(of latency: LatencyRecord) {
     member("count", latency.histogram.count)
-    member("min", latency.histogram.min)
+    member("min", latency.all.min)
     for entry in LatencyRecord.percentiles {
       member(entry.name, latency.reportable(entry.percentile))
     }
-    member("max", latency.histogram.max)
+    member("max", latency.all.max)
     member("mean", latency.mean)
+    member("unfinished", latency.unfinished.count)
   }
 
   private mutating func members(of fault: FaultRecord) {

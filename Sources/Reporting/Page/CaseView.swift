@@ -25,13 +25,15 @@ struct CaseView {
     }
     let waits = overTime(
       "Latency in ms, by time of completion", allowsLogarithm: true,
-      [("median", { $0.latency.value(at: .p50) }), ("slowest", { $0.latency.max })])
-    let time = min(series.widthUs, .max / item.runs) * item.runs
+      [
+        ("median", { window, _ in window.latency.value(at: .p50) }),
+        ("slowest", { window, _ in window.latency.max }),
+      ])
     let rates = overTime(
       "Requests per second",
       [
-        ("completed", { Measurements.perSecondMilli($0.completed, in: time) }),
-        ("offered", { Measurements.perSecondMilli($0.offered, in: time) }),
+        ("completed", { Measurements.perSecondMilli($0.completed, in: $1) }),
+        ("offered", { Measurements.perSecondMilli($0.offered, in: $1) }),
       ])
     let more: Markup =
       "\(percentiles(client))<div class='pair'>\(percentilePlot(client))<div>\(phases)</div></div>"
@@ -42,17 +44,20 @@ struct CaseView {
   /// The series without the idle time at its end, in windows wide enough to hold a few requests of each run.
   private var series: TimeSeries {
     var series = item.series
-    series.trim()
-    while series.windows.count > 12, item.load.offered / item.runs < 2 * series.windows.count {
-      series.widen()
+    var whole: Int {
+      min(Int(clamping: item.idleFrom.microseconds / max(series.widthUs, 1)), series.windows.count)
     }
+    while whole > 12, item.load.offered / max(item.runs, 1) < 2 * whole { series.widen() }
+    // A part of a window has too few requests for a rate, so it joins the one before.
+    let count = whole
+    series.shorten(to: count)
     return series
   }
 
   /// A plot of values in thousandths over virtual time, with the faults shaded.
   private func overTime(
     _ title: String, allowsLogarithm: Bool = false,
-    _ lines: [(String, (TimeSeries.Window) -> UInt64?)]
+    _ lines: [(String, (TimeSeries.Window, _ microsecondsOfAllRuns: UInt64) -> UInt64?)]
   ) -> Markup {
     let series = series
     let width = Double(series.widthUs) / 1e6
@@ -62,10 +67,15 @@ struct CaseView {
         Plot.Line(
           name: name,
           points: series.windows.enumerated().map { place, window in
-            value(window).map { ((Double(place) + 0.5) * width, Double($0) / 1_000) }
+            let step = Ticks(series.widthUs)
+            let time =
+              place == series.windows.count - 1 ? item.idleFrom - step * UInt64(place) : step
+            return value(window, (time * item.runs).microseconds).map {
+              ((Double(place) + 0.5) * width, Double($0) / 1_000)
+            }
           })
-      }, end: Double(max(series.windows.count, 1)) * width,
-      bands: (item.windows ?? []).map {
+      }, end: max(Double(item.idleFrom.microseconds) / 1e6, width),
+      bands: (item.windows ?? []).filter { !$0.isConstant }.map {
         ($0.kind, Double($0.from.microseconds) / 1e6, Double($0.until.microseconds) / 1e6)
       },
       allowsLogarithm: allowsLogarithm
@@ -78,10 +88,12 @@ struct CaseView {
     var rows = stages.map { stage -> [Markup] in
       let times =
         [("mean", stage.mean)] + all.map { ($0.name, stage.reportable($0.percentile)) } + [
-          ("max", stage.histogram.max)
+          ("max", stage.all.max)
         ]
       return ["\(stage.stage)", number(stage.histogram.count, "latencyUs/\(stage.stage)/count")]
-        + times.map { number($1, "latencyUs/\(stage.stage)/\($0)", isMilli: true) }
+        + times.map { name, time -> Markup in
+          "\(time == nil ? "" : stage.sign)\(number(time, "latencyUs/\(stage.stage)/\(name)", isMilli: true))"
+        }
     }
     if item.sections.count > 1 {
       let ranges = all.indices.map { place -> Markup in
@@ -96,6 +108,8 @@ struct CaseView {
     var html = Page.table(["in ms", "count", "mean"] + all.map(\.title) + ["max"], rows)
     html += Page.note(
       "A client waits for '\(client.stage)', counted from when its request was due. A dash: fewer than ten samples lie above."
+        + (client.unfinished.isEmpty
+          ? "" : " Unfinished requests count with their age, so these are lower bounds.")
     )
     return html
   }
@@ -121,12 +135,13 @@ struct CaseView {
   }
 
   private var phases: Markup {
+    let count = max(item.measured.clientLatency?.histogram.count ?? 0, 1)
     let longest = Double(max(item.phases.map(\.value).max() ?? 1, 1))
     return Page.table(
       ["where the time goes", "mean ms", ""],
       item.phases.map { phase in
         [
-          "\(phase.name)", "\(Quantity.thousandths(phase.value / item.load.completed))",
+          "\(phase.name)", "\(Quantity.thousandths(phase.value / count))",
           "<span class='bar' style='width:\(Int(Double(phase.value) / longest * 120))px'></span>",
         ]
       })
@@ -137,12 +152,10 @@ struct CaseView {
   var throughput: Markup {
     var html: Markup = ""
     let (load, messages) = (item.load, item.messages)
-    if let limit = item.limitText {
-      let rate = number(
-        item.measured.activePerSecondMilli, "load/activePerSecondMilli", isMilli: true)
-      html += "<p><b>\(rate) requests a second</b> while under load, limited by \(limit).</p>"
-    }
     if load.offered > 0 {
+      let rate = number(item.perSecondMilli, "load/perSecondMilli", isMilli: true)
+      let limit = item.limitText.map { ", limited by \($0)" } ?? ""
+      html += "<p><b>\(rate) requests a second</b> \(item.windowText)\(limit).</p>"
       let counts = [
         ("offered", load.offered), ("admitted", load.admitted), ("completed", load.completed),
         ("rejected", load.rejected), ("censored", load.censored),
@@ -151,10 +164,10 @@ struct CaseView {
         ["offered", "admitted", "completed", "refused", "unfinished"],
         [counts.map { number($1, "load/\($0)") }])
     }
-    var notes = (item.refusals.isEmpty ? [] : [item.requestsText]) + item.counterTexts
-    if let decisions = item.details.first(where: { $0.stage == "consensus" })?.histogram.count,
-      decisions > 0
-    {
+    var notes =
+      (item.refusals.isEmpty && load.missed == 0 ? [] : [item.requestsText]) + item.counterTexts
+    let decisions = item.decisions
+    if decisions > 0 {
       notes.insert(
         "\(Quantity.count(messages.sent / decisions)) messages and \(Quantity.count(messages.bytes / decisions)) bytes a decision",
         at: 0)
@@ -171,14 +184,18 @@ struct CaseView {
 
   var faults: Markup {
     if item.faults.isEmpty { return Page.note("None.") }
-    func seconds(_ time: Ticks) -> String { Axis.text(Double(time.microseconds) / 1e6) + " s" }
+    func seconds(_ time: Ticks) -> String { Quantity.seconds(time.microseconds) }
     let windows = (item.windows ?? []).enumerated().map { place, window -> [Markup] in
       let time = number(
         window.recovery?.microseconds, "faultWindows/\(place)/recoveryUs", isMilli: true)
       return [
         "\(window.kind): \(window.nodes)",
         "\(seconds(window.from)) to \(window.until == .never ? "the end" : seconds(window.until))",
-        window.recovery == .never ? "<b class='bad'>not by the end</b>" : time,
+        number(
+          window.longestGap?.microseconds, "faultWindows/\(place)/longestGapUs", isMilli: true),
+        window.recovery == .never
+          ? "<b class='bad'>not by the end</b>"
+          : window.recovery == .zero ? "no backlog at its end" : time,
       ]
     }
     let counts = item.faults.enumerated().map { place, fault -> [Markup] in
@@ -189,7 +206,7 @@ struct CaseView {
       return ["\(fault.kind)"] + counts.map { number($1, "faults/\(place)/\($0)") }
     }
     return
-      "<div class='pair'>\(Page.table(["fault", "when", "ms to recover"], windows, isText: true))\(Page.table(["kind", "requested", "injected", "effective"], counts))</div>"
+      "<div class='pair'>\(Page.table(["fault", "when", "longest gap in ms", "ms to recover"], windows, isText: true))\(Page.table(["kind", "requested", "injected", "effective"], counts))</div>"
   }
 
   var verdicts: Markup {

@@ -3,14 +3,15 @@ import Outcomes
 
 /// The cases of a sweep as curves: latency against throughput if the load is swept, else against the swept field.
 struct Curves {
-  private let field: String
+  /// The greatest value of the swept field; the axis has its unit.
+  private let greatest: SweepPoint.Coordinate
   /// The cases that differ in that field only, in its order.
   private var groups: [(name: String, cases: [CaseReport])] = []
   private let isOfLoad: Bool
 
   /// Nil if no numeric field is swept.
   init?(_ all: [CaseReport]) {
-    let cases = all.filter { $0.load.completed > 0 }
+    let cases = all.filter { $0.measured.clientLatency?.histogram.isEmpty == false }
     let candidates = (cases.first?.parameters ?? []).map(\.name).compactMap {
       Curves(cases, field: $0)
     }
@@ -23,42 +24,41 @@ struct Curves {
   }
 
   private init?(_ cases: [CaseReport], field: String) {
-    guard cases.allSatisfy({ Self.number(field, of: $0) != nil }) else { return nil }
-    self.field = field
+    let values = cases.compactMap { Self.value(field, of: $0) }
+    guard values.count == cases.count, let greatest = values.max(by: { $0.steps < $1.steps }),
+      values.allSatisfy({ $0.dimension == greatest.dimension || $0.steps == 0 })
+    else { return nil }
+    self.greatest = greatest
     for item in cases {
       let name = item.parameters.filter { $0.name != field }.map { "\($0.name) = \($0.value)" }
         .joined(separator: ", ")
       let index = groups.firstIndex { $0.name == name } ?? groups.count
       if index == groups.count { groups.append((name, [])) }
       groups[index].cases.append(item)
-      groups[index].cases.sort {
-        Self.number(field, of: $0)?.value ?? 0 < Self.number(field, of: $1)?.value ?? 0
-      }
     }
     if groups.count == cases.count { return nil }
-    isOfLoad = groups.allSatisfy {
-      ($0.cases.last?.load.offered ?? 0) / 3 > $0.cases[0].load.offered / 2
+    let isOfLoad = groups.contains { _, cases in
+      cases.contains { $0.point.load != cases[0].point.load }
     }
+    self.isOfLoad = isOfLoad
+    func rank(_ item: CaseReport) -> UInt64 {
+      isOfLoad ? item.point.load : Self.value(field, of: item)?.steps ?? 0
+    }
+    for index in groups.indices { groups[index].cases.sort { rank($0) < rank($1) } }
   }
 
-  /// The value of a field; times are in milliseconds.
-  private static func number(_ field: String, of item: CaseReport) -> (value: Double, unit: String)?
-  {
-    guard let text = item.parameters.first(where: { $0.name == field })?.value else { return nil }
-    let digits = text.prefix { $0.isNumber || $0 == "." }
-    let unit = text.dropFirst(digits.count).filter { $0 != " " }
-    let factors: [String: (Double, String)] = [
-      "us": (0.001, "ms"), "s": (1e3, "ms"), "min": (6e4, "ms"), "h": (3.6e6, "ms"),
-      "B": (1.0 / 1_024, "KiB"),
-      "MiB": (1_024, "KiB"), "kB/s": (0.001, "MB/s"), "GB/s": (1e3, "MB/s"),
-    ]
-    let (factor, base) = factors[unit] ?? (1, unit)
-    return Double(digits).map { ($0 * factor, base) }
+  private static func value(_ field: String, of item: CaseReport) -> SweepPoint.Coordinate? {
+    item.point.coordinates.first { $0.name == field }
+  }
+
+  /// The value of the swept field in the unit of the axis.
+  private func position(_ item: CaseReport) -> Double {
+    Double(Self.value(greatest.name, of: item)?.steps ?? 0) / Double(max(greatest.unitSteps, 1))
   }
 
   private static func point(_ item: CaseReport) -> (x: Double, y: Double) {
     (
-      Double(item.measured.activePerSecondMilli) / 1_000,
+      Double(item.perSecondMilli) / 1_000,
       Double(item.measured.clientLatency?.mean ?? 0) / 1_000
     )
   }
@@ -77,11 +77,11 @@ struct Curves {
       Plot.Line(
         name: name.isEmpty ? "mean" : name,
         points: cases.map {
-          isOfLoad ? Self.point($0) : (Self.number(field, of: $0)?.value ?? 0, Self.point($0).y)
+          isOfLoad ? Self.point($0) : (position($0), Self.point($0).y)
         },
         ringed: isOfLoad ? Self.knee(cases) : nil)
     }
-    let unit = Self.number(field, of: groups[0].cases[0])?.unit ?? ""
+    let (field, unit) = (greatest.name, greatest.unit)
     let xTitle =
       isOfLoad ? "completed requests per second" : field + (unit.isEmpty ? "" : " in \(unit)")
     var html = Plot(
@@ -89,6 +89,11 @@ struct Curves {
     ).markup
     if groups.count > shown.count {
       html += Page.note("The first \(shown.count) of \(groups.count) curves.")
+    }
+    if shown.flatMap(\.cases).contains(where: {
+      $0.measured.clientLatency?.unfinished.isEmpty == false
+    }) {
+      html += Page.note("Some cases have unfinished requests. Their means are lower bounds.")
     }
     guard isOfLoad else { return html }
     html += Page.note(
@@ -101,7 +106,7 @@ struct Curves {
         let most = cases.map { Self.point($0).x.rounded() }.max() ?? 0
         return [
           "\(name)", "\(knee ?? "not reached")", "\(Axis.text(most))",
-          "\(cases.last?.measured.bottleneck?.resource ?? "the load")",
+          "\(cases.last?.measured.bottleneck?.resource ?? "–")",
         ]
       })
     return html

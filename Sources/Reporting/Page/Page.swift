@@ -87,10 +87,12 @@ public struct Page {
       let (low, high) = (Quantity.tenths(values.min() ?? 0), Quantity.tenths(values.max() ?? 0))
       return low == high ? low : "\(low) to \(high)"
     }
-    if served.isEmpty { return "" }
+    let means = served.compactMap(\.clientLatency?.mean)
+    if means.isEmpty { return "" }
+    let bound = served.contains { $0.clientLatency?.unfinished.isEmpty == false } ? "at least " : ""
     return (served.count > 1 ? "Depending on the case, a" : "A")
-      + " client waits \(range(served.compactMap(\.clientLatency?.mean))) ms on average, at "
-      + "\(range(served.map(\.activePerSecondMilli))) requests a second."
+      + " client waits \(bound)\(range(means)) ms on average, at "
+      + "\(range(served.map(\.perSecondMilli))) requests a second."
   }
 
   /// A part of each case. Of many cases each is folded, and those that failed come first.
@@ -116,8 +118,9 @@ public struct Page {
   private var faults: Markup {
     if report.cases.allSatisfy(\.faults.isEmpty) { return Self.note("None.") }
     let note = Self.note(
-      "A fault is effective if it changed a delivery or a state. The time to recover is that of the slowest seed: from the "
-        + "end of a fault until all earlier requests are answered, or from the start of a lasting one to the next answer."
+      "A fault is effective if it changed a delivery or a state. A gap is a time in which a client waited and got no answer. "
+        + "Recovery lasts from the end of a fault until all earlier requests are answered, or from the start of a lasting "
+        + "one until service resumes. Both are those of the slowest seed."
     )
     return "\(each { $0.faults })\(note)"
   }

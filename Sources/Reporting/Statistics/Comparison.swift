@@ -3,7 +3,7 @@ public import Outcomes
 
 /// Whether clients wait longer in one result than in a baseline, decided on the seeds that both have.
 ///
-/// Each seed gives a pair of medians and a pair of 99th percentiles. `PairedTest` gives the statistics.
+/// Each seed gives a pair of medians, of 99th percentiles and of throughputs. `PairedTest` gives the statistics.
 public struct Comparison: Sendable {
   /// The answer, from the best to the worst.
   public enum Answer: String, CaseIterable, Sendable {
@@ -13,11 +13,13 @@ public struct Comparison: Sendable {
     case faster
     /// The seeds neither show a difference beyond the threshold nor rule it out.
     case tooFewSeeds = "too few seeds"
+    /// Unfinished requests hide the tail of the latency.
+    case undecided
     /// Significantly slower, and by more than the threshold.
     case slower
   }
 
-  /// One percentile of one case.
+  /// One figure of one case.
   struct Row: Sendable {
     var name: String
     var figure: String
@@ -29,6 +31,9 @@ public struct Comparison: Sendable {
     var high = 1.0
     var p = 1.0
     var answer = Answer.tooFewSeeds
+
+    /// Whether it is in thousandths a second, so that more is better.
+    var isRate: Bool { figure == "throughput" }
   }
 
   private var rows: [Row] = []
@@ -47,8 +52,8 @@ public struct Comparison: Sendable {
     self.percent = percent
     for (name, samples, baseline) in cases {
       let others = Dictionary(baseline.map { ($0.seed, $0) }) { first, _ in first }
-      var figures = [("p50", \SeedSample.p50), ("p99", \.p99)]
-      // Unfinished requests are in no percentile, so a system that drops the slow ones would look fast.
+      var figures = [("p50", \SeedSample.p50), ("p99", \.p99), ("throughput", \.perSecondMilli)]
+      // Refused requests are in no percentile, so a system that refuses the slow ones would look fast.
       if (samples + baseline).contains(where: { $0.offeredMilli != 1_000 }) {
         figures.append(("offered/completed", \.offeredMilli))
       }
@@ -64,14 +69,17 @@ public struct Comparison: Sendable {
         if both.count(where: { $0.0 == nil }) > both.count(where: { $0.1 == nil }) {
           row.answer = .slower
         }
+        if figure == "p99", row.answer != .slower, samples.contains(where: \.hasOpenTail) {
+          row.answer = .undecided
+        }
         rows.append(row)
       }
     }
   }
 
-  /// The worst answer. A 99th percentile that is too noisy to decide leaves the answer to the median.
+  /// The worst answer.
   public var answer: Answer {
-    let answers = rows.filter { $0.figure == "p50" || $0.answer != .tooFewSeeds }.map(\.answer)
+    let answers = rows.map(\.answer)
     return Answer.allCases.last(where: answers.contains) ?? .tooFewSeeds
   }
 
@@ -88,7 +96,7 @@ public struct Comparison: Sendable {
     // With so few pairs even the most one-sided result is not significant.
     if 2 / Double(1 << min(pairs.count, 30)) > level { return }
     if row.p <= level, abs(row.ratio - 1) > margin {
-      row.answer = row.ratio > 1 ? .slower : .faster
+      row.answer = (row.ratio > 1) == row.isRate ? .faster : .slower
     } else if row.low >= 1 - margin, row.high <= 1 + margin {
       row.answer = .noDifference
     }
@@ -102,7 +110,7 @@ public struct Comparison: Sendable {
   public func text(of subject: String, against baseline: String) -> String {
     var table = TextTable(
       [.left("case"), .left("figure")]
-        + ["seeds", "ms", "baseline", "ratio", "95 % interval", "p"].map { .right($0) } + [
+        + ["seeds", "ms or /s", "baseline", "ratio", "95 % interval", "p"].map { .right($0) } + [
           .left("answer")
         ])
     table.rows = rows.map { row in
@@ -143,6 +151,7 @@ public struct Comparison: Sendable {
               json.member(name, row.seeds == 0 ? nil : Self.milli(value))
             }
             json.member("answer", row.answer.rawValue)
+            if row.isRate { json.member("unit", FigureUnit.perSecondMilli.rawValue) }
           }
         }
       }

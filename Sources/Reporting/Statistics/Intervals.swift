@@ -12,13 +12,13 @@ extension CaseReport {
   /// - Parameter index: A position in `LatencyRecord.percentiles`.
   /// - Source: Sectioning; Asmussen and Glynn, *Stochastic Simulation* (2007), III.5a.
   func interval(ofPercentile index: Int) -> ClosedRange<UInt64>? {
-    guard sections.count > 1,
+    guard (2...10).contains(sections.count), sections.allSatisfy({ index < $0.count }),
       let whole = measured.clientLatency?.reportable(LatencyRecord.percentiles[index].percentile)
     else { return nil }
     let count = Double(sections.count)
     let squares = sections.map { Double($0[index]) - Double(whole) }.map { $0 * $0 }.reduce(0, +)
     let error = (squares / (count - 1) / count).squareRoot()
     let half = UInt64(min(Self.student[sections.count - 2] * error, 9e18).rounded(.up))
-    return (whole - min(half, whole))...(whole + half)
+    return (whole - min(half, whole))...(whole + min(half, .max - whole))
   }
 }

@@ -5,18 +5,18 @@ import TemporalLogic
 /// One row for each case of a sweep.
 enum CaseTable {
   static func of(_ cases: [CaseReport]) -> (title: String, table: TextTable) {
-    let stage = cases.first { $0.load.completed > 0 }?.measured.clientLatency?.stage
+    let stage = cases.first { $0.load.offered > 0 }?.measured.clientLatency?.stage
     let columns: [(TextTable.Column, (CaseReport) -> String?)] = [
       (.left("case"), { Text.printable($0.name) }), (.left("met"), { $0.isMet ? "yes" : "NO" }),
       (.right("hold"), { "\($0.properties.count { $0.verdict == .holds })" }),
       (.left("violated"), violated),
       (
         .right("req/s"),
-        { $0.load.completed == 0 ? nil : Quantity.tenths($0.measured.activePerSecondMilli) }
+        { $0.load.offered == 0 ? nil : Quantity.tenths($0.perSecondMilli) }
       ),
-      (.right("p50"), { $0.measured.clientLatency?.reportable(.p50).map(Quantity.tenths) }),
-      (.right("p99"), { $0.measured.clientLatency?.reportable(.p99).map(Quantity.tenths) }),
-      (.right("max"), { $0.measured.clientLatency?.histogram.max.map(Quantity.tenths) }),
+      (.right("p50"), latency { $0.reportable(.p50) }),
+      (.right("p99"), latency { $0.reportable(.p99) }),
+      (.right("max"), latency { $0.all.max }),
       (.right("dropped"), { $0.messages.dropped == 0 ? nil : Quantity.count($0.messages.dropped) }),
       (.left("limited by"), { $0.measured.bottleneck?.resource }),
     ]
@@ -26,6 +26,16 @@ enum CaseTable {
     return (
       stage.map { "Cases, with the latency of '\(Text.printable($0))' in ms" } ?? "Cases", table
     )
+  }
+
+  private static func latency(_ figure: @escaping (LatencyRecord) -> UInt64?) -> (CaseReport) ->
+    String?
+  {
+    { item in
+      item.measured.clientLatency.flatMap { one in
+        figure(one).map { one.sign + Quantity.tenths($0) }
+      }
+    }
   }
 
   private static func violated(_ item: CaseReport) -> String? {

@@ -1,4 +1,4 @@
-/// Numbers as reports print them, by integer arithmetic alone.
+/// Numbers as reports print them.
 enum Quantity {
   /// A number with commas between groups of three digits: `12,345`.
   static func count(_ value: some BinaryInteger) -> String {
@@ -27,6 +27,11 @@ enum Quantity {
 
   /// Microseconds as milliseconds: `160.064 ms`.
   static func milliseconds(_ microseconds: UInt64) -> String { thousandths(microseconds) + " ms" }
+
+  /// Microseconds as seconds, without trailing zeros: `2.5 s`.
+  static func seconds(_ microseconds: UInt64) -> String {
+    Axis.text(Double(microseconds) / 1e6) + " s"
+  }
 
   /// A value with its unit, for the units that documents use.
   static func text(_ value: UInt64, unit: String) -> String {

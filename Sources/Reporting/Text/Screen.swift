@@ -62,16 +62,16 @@ public struct Screen: Sendable {
     if !item.traps.isEmpty {
       lines += Self.row("seeds", "\(item.runs) ran to the end, \(item.traps.count) trapped")
     }
-    if let first = item.measured.clientLatency, !first.histogram.isEmpty {
+    if let first = item.measured.clientLatency, !first.all.isEmpty {
       let others = (item.latencies + item.details).filter {
-        $0.stage != first.stage && !$0.histogram.isEmpty
+        $0.stage != first.stage && !$0.all.isEmpty
       }
       for latency in [first] + others.prefix(6) {
         lines += Self.row(latency.stage == first.stage ? "latency" : "", Self.words(latency))
       }
       lines += Self.row(
         "throughput",
-        Quantity.tenths(item.measured.activePerSecondMilli) + " requests/s while under load")
+        Quantity.tenths(item.perSecondMilli) + " requests/s " + item.windowText)
     }
     if let limit = item.limitText { lines += Self.row("limited by", limit) }
     if item.load.offered > 0 { lines += Self.row("requests", item.requestsText) }
@@ -82,15 +82,16 @@ public struct Screen: Sendable {
     }
     lines += Self.row(
       "faults", faults.isEmpty ? "none" : faults.joined(separator: ", ") + " had an effect")
+    if let gap = item.gapTexts.first { lines += Self.row("longest gap", gap) }
   }
 
   private static func words(_ latency: LatencyRecord) -> String {
     let figures = [
       ("mean", latency.mean), ("p50", latency.reportable(.p50)), ("p99", latency.reportable(.p99)),
-      ("max", latency.histogram.max),
+      ("max", latency.all.max),
     ]
     let parts = figures.compactMap { name, value in
-      value.map { "\(name) \(Quantity.milliseconds($0))" }
+      value.map { "\(name) \(latency.sign)\(Quantity.milliseconds($0))" }
     }
     return "\(latency.stage): " + parts.joined(separator: ", ")
   }

@@ -34,6 +34,11 @@ extension PropertySummary {
   }
 }
 
+extension LatencyRecord {
+  /// The sign before a figure that unfinished requests make a lower bound.
+  var sign: String { unfinished.isEmpty ? "" : "≥ " }
+}
+
 extension CaseReport {
   /// The properties to name, the most important first: surprises, then violations, then the earliest disagreement.
   var notable: [PropertySummary] {
@@ -62,9 +67,12 @@ extension CaseReport {
       }
     }
     if let limit { news.append(("The run was cut short by 'limits.\(limit)'.", replay)) }
-    let missed = figures.filter { !$0.isMet }.map {
+    let missed = figures.filter { !$0.isMet && limit == nil }.map {
       (
-        "\($0.name) is \(TextReport.value($0)), but the scenario expects \(TextReport.limit($0)).",
+        "\($0.name) is \(TextReport.value($0)), but the scenario expects \(TextReport.limit($0))."
+          + ($0.isUndecided
+            ? " Unfinished requests leave that undecided: let the run last longer than the load."
+            : ""),
         replay
       )
     }
@@ -87,18 +95,36 @@ extension CaseReport {
     return parts.isEmpty ? "none are checked" : parts.joined(separator: ", ")
   }
 
-  /// What bounds the throughput; nil without requests.
+  /// `from 2 s to 60 s`: the measurement window.
+  var windowText: String {
+    let window = measured.throughput
+    if window.time == .zero { return "in an empty measurement window" }
+    return
+      "from \(Quantity.seconds(window.from.microseconds)) to \(Quantity.seconds(window.until.microseconds))"
+      + ((window.until - window.from) * runs > window.time ? " at the latest" : "")
+  }
+
+  /// The gap in service around each fault, the worst first.
+  var gapTexts: [String] {
+    (measured.windows ?? []).sorted { $0.longestGap ?? .zero > $1.longestGap ?? .zero }.compactMap {
+      window in
+      window.longestGap.map {
+        "\(Quantity.milliseconds($0.microseconds)) without an answer (\(window.kind): \(window.nodes))"
+          + (window.recovery == .never ? ", not recovered by the end" : "")
+      }
+    }
+  }
+
+  /// The reason why the load is not served; nil if it is served.
   var limitText: String? {
     guard let (resource, node, percent) = measured.bottleneck else {
-      if measured.load.completed == 0 { return nil }
-      return loadModel == "closed"
-        ? "its clients: each waits for an answer before it asks again"
-        : "the offered load: no resource was saturated"
+      return measured.throughput.keepsUp == false
+        ? "an unknown cause: answers fell behind, but no resource was saturated" : nil
     }
     let share = "\(percent) % of the time"
     return switch resource {
     case "cores": "its cores: \(node) was busy \(share)"
-    case "faults": "a fault (\(node)): no request was answered for \(share)"
+    case "faults": "a fault (\(node)): a client got no answer for \(share)"
     case "link": "its links: \(node) was sending \(share)"
     case "lanes": "its clients: all lanes of \(node) were full \(share) (see clients.lanes)"
     default: "its \(resource): full at \(node) \(share)"
@@ -115,6 +141,7 @@ extension CaseReport {
       text += ", \(Quantity.count(load.rejected)) refused"
       if !reasons.isEmpty { text += " (\(reasons.joined(separator: ", ")))" }
     }
+    if load.missed > 0 { text += ", \(Quantity.count(load.missed)) missed by crashed clients" }
     return load.censored == 0
       ? text : text + ", \(Quantity.count(load.censored)) unfinished at the end"
   }
@@ -165,6 +192,9 @@ extension RunReport {
     case .inconclusive where !missing.isEmpty:
       "UNDECIDED, because results are missing: " + Text.cut(missing.joined(separator: ", "), to: 60)
     case .inconclusive where !isComplete: "UNDECIDED, because the run did not finish"
+    case .inconclusive
+    where cases.contains(where: { $0.limit == nil && $0.figures.contains(where: \.isUndecided) }):
+      "UNDECIDED, because requests are unfinished"
     case .inconclusive: "UNDECIDED, because a limit came first"
     }
   }

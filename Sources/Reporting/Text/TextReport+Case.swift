@@ -63,7 +63,9 @@ extension TextReport {
   }
 
   static func value(_ figure: FigureSummary) -> String {
-    figure.value.map { Quantity.text($0, unit: figure.unit) } ?? "none"
+    guard let value = figure.value else { return "none" }
+    return (figure.isLowerBound ? "≥ " : "") + Quantity.text(value, unit: figure.unit)
+      + (figure.isUndecided ? " so far" : "")
   }
 
   static func limit(_ figure: FigureSummary) -> String { limit(figure.limit, unit: figure.unit) }
@@ -87,10 +89,10 @@ extension TextReport {
         + LatencyRecord.percentiles.map { .right($0.title) } + [.right("max")])
     for latency in item.latencies + item.details {
       let percentiles = LatencyRecord.percentiles.map { latency.reportable($0.percentile) }
-      let times = [latency.histogram.min] + percentiles + [latency.histogram.max]
+      let times = [latency.all.min] + percentiles + [latency.all.max]
       table.rows.append(
         [Text.printable(latency.stage), Quantity.count(latency.histogram.count)]
-          + times.map { $0.map(Quantity.thousandths) ?? "-" })
+          + times.map { $0.map { latency.sign + Quantity.thousandths($0) } ?? "-" })
     }
     if table.width + 2 > Text.width { table = table.transposed }
     let isThin = item.latencies.contains { latency in
@@ -105,14 +107,18 @@ extension TextReport {
     if item.load.offered == 0, item.latencies.isEmpty { return }
     let load = item.load
     var table = TextTable(
-      ["offered", "admitted", "completed", "refused", "unfinished", "per second of the whole run"]
-        .map { .right($0) })
+      [
+        "offered", "admitted", "completed", "refused", "unfinished",
+        "per second \(item.windowText)",
+      ]
+      .map { .right($0) })
     table.rows = [
       [load.offered, load.admitted, load.completed, load.rejected, load.censored]
         .map { Quantity.count($0) } + [Quantity.thousandths(item.perSecondMilli)]
     ]
     add("Requests, \(Text.printable(item.loadModel)) loop", table)
-    let notes = (item.refusals.isEmpty ? [] : [item.requestsText]) + item.counterTexts
+    let notes =
+      (item.refusals.isEmpty && load.missed == 0 ? [] : [item.requestsText]) + item.counterTexts
     for note in notes + (item.limitText.map { ["limited by \($0)"] } ?? []) {
       add(Text.wrapped(note, indent: 2, hanging: 4))
     }
@@ -145,6 +151,7 @@ extension TextReport {
         + [$0.requested, $0.injected, $0.effective].map { Quantity.count($0) }
     }
     add("Faults", table)
+    for gap in item.gapTexts { add(Text.wrapped("longest gap: " + gap, indent: 2, hanging: 4)) }
     add()
   }
 

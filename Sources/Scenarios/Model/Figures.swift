@@ -4,7 +4,7 @@ import Outcomes
 extension SystemSchema {
   /// The figures that every run has.
   public static let commonFigures: [Figure] = {
-    var figures = ["offered", "admitted", "completed", "rejected", "censored", "events"]
+    var figures = ["offered", "admitted", "completed", "rejected", "censored", "missed", "events"]
       .map { Figure($0, .count) }
     figures.append(Figure("throughput", .perSecondMilli))
     figures.append(Figure("virtualTime", .microseconds))

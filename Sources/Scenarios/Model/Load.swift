@@ -34,8 +34,11 @@ public struct Load: Hashable, Sendable {
   public internal(set) var think: Delay
   /// How many commands one client sends; nil if it goes on to the end.
   public internal(set) var commands: Int?
-  /// When the first is due.
+  /// When the load begins.
   public internal(set) var start: Ticks
   /// How long before the end of the run an open load stops; nil if it does not.
   public internal(set) var rest: Ticks?
+
+  /// The number of commands that an open load makes due together.
+  var atOnce: Int { pattern == .burst ? burst : 1 }
 }

@@ -1,9 +1,21 @@
-import Determinism
+public import Determinism
 import Faults
 public import Outcomes
 
 extension Scenario {
-  /// The first planned faults that begin or end during the run, in the order of time.
+  /// The planned end of an open load: the end of the interval of its last command. Nil for other loads.
+  public var loadEnd: Ticks? {
+    let load = clients.load
+    guard clients.count > 0, load.model == .open else { return nil }
+    let length = load.commands.map { commands in
+      let rounds = UInt128((commands + load.atOnce - 1) / load.atOnce)
+      return Ticks(
+        UInt64(clamping: rounds * UInt128(load.rate.span.microseconds) / UInt128(load.rate.count)))
+    }
+    return min(load.start + (length ?? .never), duration - (load.rest ?? .zero))
+  }
+
+  /// The first planned faults that are in force during the run, in the order of time.
   public var faultWindows: [FaultWindow] {
     var windows: [FaultWindow] = []
     func add(_ kind: String, _ sides: [NodeSet], _ from: Ticks, _ until: Ticks) {
@@ -15,7 +27,7 @@ extension Scenario {
       }
       if kind == "partition" { until = min(until, gst) }
       if until >= duration { until = .never }
-      guard from < min(until, duration), from > .zero || until < .never else { return }
+      guard from < min(until, duration) else { return }
       let names = sides.map { groups.names(of: $0).joined(separator: ", ") }
       windows.append(FaultWindow(kind, names.joined(separator: " | "), from: from, until: until))
     }

@@ -52,6 +52,8 @@ public struct Scenario: Sendable {
   public internal(set) var delta: Ticks
   /// When a run ends.
   public internal(set) var duration: Ticks
+  /// The time from which latency and throughput are measured.
+  public internal(set) var warmup: Ticks
   /// What cuts a run short and makes it inconclusive.
   public internal(set) var limits: RunLimits
   /// The seeds that are run if the command line names none.

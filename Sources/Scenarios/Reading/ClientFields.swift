@@ -44,7 +44,8 @@ enum LoadFields {
   private static let commands = Field(
     "commands", Kind<Int?>.countOrUnlimited, "unlimited", "How many commands one client sends.")
   private static let start = Field(
-    "start", Kind<Ticks>.duration, "0 ms", "When the first command is due.")
+    "start", Kind<Ticks>.duration, "0 ms",
+    "When the load begins. The clients start one after another, spread over one interval.")
   private static let rest = Field.optional(
     "rest", Kind<Ticks>.duration, saying: "an open load goes on to the end",
     "An open load stops this long before the end of the run, so that pending commands can finish.")

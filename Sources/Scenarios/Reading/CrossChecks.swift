@@ -11,6 +11,7 @@ struct CrossChecks {
 
   func run() {
     checkSizes()
+    checkWarmup()
     checkLiars()
     checkTwins()
     checkLiveness()
@@ -19,6 +20,21 @@ struct CrossChecks {
     checkExpectations()
     checkFeatures()
     if !reading.findings.hasErrors, !reading.system.isStandIn { runSystemCheck() }
+  }
+
+  private func checkWarmup() {
+    let end = scenario.loadEnd ?? scenario.duration
+    guard scenario.warmup > .zero, !reading.system.isStandIn else { return }
+    if reading.system.stages.isEmpty {
+      reading.report(
+        .conflictingFields, reader.place(of: TopFields.warmup),
+        "'\(scenario.system)' has no requests to measure", hint: "leave 'warmup' out")
+    } else if scenario.warmup >= end {
+      reading.report(
+        .outOfRange, reader.place(of: TopFields.warmup),
+        "the warm-up leaves nothing to measure: the load ends at \(durationText(end))",
+        hint: "shorten 'warmup', or let the load last longer")
+    }
   }
 
   private func checkSizes() {

@@ -80,6 +80,10 @@ enum TopFields {
     "delta", Kind<Ticks>.duration, "100 ms", "The longest delay of such a link from `gst` on.")
   static let duration = Field(
     "duration", Kind<Ticks>.positiveDuration, "60 s", "When a run ends.")
+  static let warmup = Field(
+    "warmup", Kind<Ticks>.duration, "0 ms",
+    "Latency and throughput are measured from this time on. Properties and counts cover the whole run."
+  )
   static let limits = Field(
     "limits", LimitFields.kind, "{}",
     "What cuts a run short; reaching one makes it inconclusive.")
@@ -156,7 +160,8 @@ enum TopFields {
     links, bandwidth, regions, stores, clocks, costs, cores, partitions, crashes, pauses, byzantine,
     gst,
     delta,
-    duration, limits, seeds, crypto, mode, formulas, properties, mutant, liveness, draw, canary,
+    duration, warmup, limits, seeds, crypto, mode, formulas, properties, mutant, liveness, draw,
+    canary,
     schedule,
     check, cases, sweep,
     expect,
@@ -201,6 +206,7 @@ extension Scenario {
     gst = reader[TopFields.gst]
     delta = reader[TopFields.delta]
     duration = reader[TopFields.duration]
+    warmup = reader[TopFields.warmup]
     limits = reader[TopFields.limits]
     seeds = reader[TopFields.seeds]
     (crypto, hasChosenCrypto) = reader.read(TopFields.crypto)

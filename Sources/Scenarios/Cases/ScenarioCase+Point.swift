@@ -1,0 +1,45 @@
+import Determinism
+public import Outcomes
+
+extension ScenarioCase {
+  /// Its place on the axes of a sweep.
+  public var point: SweepPoint {
+    let load = scenario.clients.load
+    let each =
+      load.model == .open
+      ? UInt128(Self.millionths(load.rate)) * UInt128(load.atOnce) : UInt128(load.outstanding)
+    var point = SweepPoint()
+    point.load = UInt64(clamping: each * UInt128(scenario.clients.count))
+    point.coordinates = parameters.compactMap(Self.coordinate)
+    return point
+  }
+
+  /// A rate in millionths a second.
+  private static func millionths(_ rate: Rate) -> UInt64 {
+    UInt64(clamping: UInt128(rate.count) * 1_000_000_000_000 / UInt128(rate.span.microseconds))
+  }
+
+  /// A parameter as the fields read it; nil if it is no quantity.
+  private static func coordinate(_ parameter: Named<String>) -> SweepPoint.Coordinate? {
+    var (name, text) = (parameter.name, parameter.value)
+    if text.contains("/"), let fraction = try? Probability(parsing: text) {
+      text = fraction.percentText
+    }
+    if let rate = try? Rate(parsing: text) {
+      return .init(
+        name, dimension: "a rate", steps: millionths(rate), unit: "1/s", unitSteps: 1_000_000)
+    }
+    var number = Dimension.count(0...Int64.max)
+    for index in number.units.indices { number.units[index].numerator *= 1_000_000 }
+    for dimension in [number, .duration, .size, .bandwidth, .share] {
+      guard let steps = try? dimension.parse(text) else { continue }
+      let units = dimension.units.filter { $0.denominator == 1 }
+      let written = String(text.drop { "0123456789._ ".contains($0) })
+      let unit = units.first { $0.spellings.contains(written) } ?? units[0]
+      return .init(
+        name, dimension: dimension.noun, steps: UInt64(steps), unit: unit.spellings[0],
+        unitSteps: UInt64(unit.numerator))
+    }
+    return nil
+  }
+}
