@@ -13,14 +13,8 @@ extension LatencyRecord {
   /// All requests, the unfinished ones with their ages. The mean, the percentiles and the maximum are taken from it.
   public var all: Histogram {
     var all = histogram
-    if isConsistent { all.merge(unfinished) }
+    all.merge(unfinished)
     return all
-  }
-
-  /// False only for a damaged record.
-  private var isConsistent: Bool {
-    histogram.digits == unfinished.digits && unfinished.count <= .max - histogram.count
-      && unfinished.sum <= .max - histogram.sum
   }
 
   /// The percentile in microseconds, or nil when fewer than ``samplesNeeded`` samples lie above it.

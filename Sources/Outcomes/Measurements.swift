@@ -66,27 +66,27 @@ public struct Measurements: Canonical {
 
   /// Adds what other runs measured.
   public mutating func merge(_ other: Self) {
-    events += other.events
-    virtualUs += other.virtualUs
+    events &+= other.events
+    virtualUs &+= other.virtualUs
     // A run in which nothing completes names the last stage.
     completingStage =
       [self, other].filter { !$0.latencies.isEmpty }.map(\.completingStage).min() ?? 0
     latencies.merge(other.latencies, by: \.stage) { $0.merge($1) }
     load += other.load
     faults.merge(other.faults, by: \.kind) {
-      $0.requested += $1.requested
-      $0.injected += $1.injected
-      $0.effective += $1.effective
+      $0.requested &+= $1.requested
+      $0.injected &+= $1.injected
+      $0.effective &+= $1.effective
     }
-    messages.sent += other.messages.sent
-    messages.delivered += other.messages.delivered
-    messages.drops = zip(messages.drops, other.messages.drops).map(+)
-    messages.duplicated += other.messages.duplicated
-    messages.bytes += other.messages.bytes
+    messages.sent &+= other.messages.sent
+    messages.delivered &+= other.messages.delivered
+    messages.drops = zip(messages.drops, other.messages.drops).map(&+)
+    messages.duplicated &+= other.messages.duplicated
+    messages.bytes &+= other.messages.bytes
     messages.byType.merge(other.messages.byType, by: \.label) {
-      $0.sent += $1.sent
-      $0.delivered += $1.delivered
-      $0.bytes += $1.bytes
+      $0.sent &+= $1.sent
+      $0.delivered &+= $1.delivered
+      $0.bytes &+= $1.bytes
     }
     crypto += other.crypto
     longestQueue = max(longestQueue, other.longestQueue)
@@ -95,7 +95,7 @@ public struct Measurements: Canonical {
     if let others = other.windows {
       windows = windows.map { FaultWindow.shared($0, others) } ?? others
     }
-    activeUs += other.activeUs
+    activeUs &+= other.activeUs
     decisions &+= other.decisions
     throughput.merge(other.throughput)
     idleFrom = max(idleFrom, other.idleFrom)

@@ -22,7 +22,7 @@ struct PropertyTally: Canonical {
   }
 
   mutating func merge(_ other: PropertyTally) {
-    violations += other.violations
+    violations &+= other.violations
     let (mine, theirs) = (judgement.verdict.severity, other.judgement.verdict.severity)
     guard theirs > mine || theirs == mine && other.seed < seed else { return }
     judgement = other.judgement

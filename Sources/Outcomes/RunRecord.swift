@@ -116,11 +116,11 @@ public struct LoadRecord: Canonical {
 
   /// Adds another run's load.
   public static func += (left: inout Self, right: Self) {
-    left.offered += right.offered
-    left.admitted += right.admitted
-    left.completed += right.completed
-    left.rejected += right.rejected
-    left.censored += right.censored
+    left.offered &+= right.offered
+    left.admitted &+= right.admitted
+    left.completed &+= right.completed
+    left.rejected &+= right.rejected
+    left.censored &+= right.censored
     left.missed &+= right.missed
   }
 }
@@ -189,7 +189,7 @@ public struct MessageRecord: Canonical {
   /// Copies that never arrived, by the raw value of their ``Drop``.
   public var drops = [UInt64](repeating: 0, count: Drop.allCases.count)
   /// Copies that never arrived.
-  public var dropped: UInt64 { drops.reduce(0, +) }
+  public var dropped: UInt64 { drops.reduce(0, &+) }
   /// Second copies that links made.
   public var duplicated: UInt64 = 0
   /// Canonical bytes that departed.
@@ -216,8 +216,8 @@ public struct CryptoRecord: Canonical {
 
   /// Adds another run's work.
   public static func += (left: inout Self, right: Self) {
-    left.signs += right.signs
-    left.verifies += right.verifies
-    left.distinct += right.distinct
+    left.signs &+= right.signs
+    left.verifies &+= right.verifies
+    left.distinct &+= right.distinct
   }
 }

@@ -25,11 +25,11 @@ public struct TimeSeries: Canonical {
     public var completed: UInt64 { latency.count }
 
     mutating func merge(_ other: Self) {
-      offered += other.offered
+      offered &+= other.offered
       latency.merge(other.latency)
       longestQueue = max(longestQueue, other.longestQueue)
-      dropped += other.dropped
-      faults += other.faults
+      dropped &+= other.dropped
+      faults &+= other.faults
     }
   }
 

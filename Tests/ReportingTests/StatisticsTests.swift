@@ -81,6 +81,21 @@ struct StatisticsTests {
     #expect(isSame)
   }
 
+  @Test("Damaged measurements are refused, or can be merged and shown")
+  func damaged() {
+    var report = Samples.happy
+    let sound = report.cases[0].measured
+    #expect(sound.isWellFormed)
+    for (place, byte) in sound.canonicalBytes.enumerated() {
+      var bytes = sound.canonicalBytes
+      bytes[place] = byte == 0 ? .max : byte - 1
+      guard let read = try? Measurements(canonicalBytes: bytes), read.isWellFormed else { continue }
+      report.cases[0].measured = read
+      for other in [read, sound] { report.cases[0].measured.merge(other) }
+      #expect(!Page(report, commands: [], diagrams: []).html.isEmpty)
+    }
+  }
+
   @Test("Exports are as on record", arguments: [Export.markdown, .junit, .hlog])
   func exports(form: Export) throws {
     try expectGolden(

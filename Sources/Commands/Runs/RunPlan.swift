@@ -103,9 +103,10 @@ struct ResultRecord: Canonical {
     else { return nil }
     switch record.content {
     case .plan(let cases, _): return cases.count == record.plan.caseCount ? record : nil
-    case .shard(let shard): return shard.follows(record.plan) ? record : nil
+    case .shard(let shard):
+      return shard.follows(record.plan) && shard.sums.allSatisfy(\.isWellFormed) ? record : nil
     case .result(let report):
-      guard report.cases.count == 1 else { return nil }
+      guard report.cases.count == 1, report.cases[0].measured.isWellFormed else { return nil }
       return !report.isMet || report.runs == report.seeds.count ? record : nil
     }
   }
