@@ -17,16 +17,18 @@ extension SystemEntry {
   ///   - about: One sentence.
   ///   - parameters: The fields of `parameters:`.
   ///   - stores: The names of a replica's stores, in the order of their `StoreID`s.
+  ///   - implements: `[.quorum]` if the replicas use the scenario's quorum; otherwise a file cannot set it.
   ///   - replica: Makes the state in which every replica starts, given the public keys of all.
   @inlinable
   public init<N: Forging>(
     replicated name: String, about: String, parameters: [SystemSchema.Parameter] = [],
-    stores: [String] = [],
+    stores: [String] = [], implements: [SystemSchema.NodeSetting] = [],
     replica: @escaping @Sendable (Scenario, _ keys: [PublicKey]) -> N
   ) where N.S.Fact: Facts {
     var schema = SystemSchema(name: name, about: about)
     schema.groups = [.init("replica", "replicas", count: .replicas)]
     schema.parameters = parameters
+    schema.implements = implements
     schema.stores = stores.map { .init($0) }
     let blueprint = Blueprint<N>(properties: [], behaviours: [.equivocate] + Lying.common) {
       scenario, cryptographer in

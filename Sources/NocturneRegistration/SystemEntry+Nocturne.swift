@@ -42,6 +42,7 @@ extension SystemEntry {
       .init("replica", "replicas", count: .replicas), .init("client", "clients", count: .clients),
     ]
     schema.stores = [.init("wal", delay: "2 ms"), .init("ledger", delay: "100 ms")]
+    schema.implements = [.quorum, .lanes, .payload, .closedLoad, .think]
     schema.operations = nocturneOperations
     schema.parameters = nocturneParameters
     schema.mutants = LedgerMutant.allCases.map { .init($0.name, breaks: $0.breaks) }

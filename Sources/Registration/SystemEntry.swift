@@ -53,6 +53,7 @@ public struct SystemEntry: Sendable {
     schema.facts = blueprint.facts
     schema.behaviours = blueprint.behaviours + [Self.twins] + schema.behaviours
     schema.executable.removeAll { $0 == .exploration || $0 == .saying && blueprint.speech == nil }
+    if blueprint.due != nil { schema.implements.append(.openLoad) }
     self.schema = schema
     operators = blueprint.properties.map { ($0.name, $0.tla) }
     summaries = blueprint.properties.map { property in

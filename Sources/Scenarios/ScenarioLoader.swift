@@ -39,10 +39,12 @@ struct ScenarioLoader {
       ])
       return result([])
     }
-    let values = read(overrides, for: &tree).filter {
-      $0.key != "regions.table" && ($0.key != "regions" || $0.value["table"] == nil)
-    }
+    let original = tree
+    var values = read(overrides, for: &tree)
     guard includeTable(in: &tree) else { return result([]) }
+    for index in values.indices where ["regions", "table"].starts(with: values[index].path) {
+      values[index].value = tree.at(values[index].path[...]) ?? values[index].value
+    }
     canonicalText = tree.flowText
     let reading = Reading(tree, texts: texts, systems: systems)
     guard LetExpansion.count(in: tree, reading) != nil else {
@@ -55,6 +57,7 @@ struct ScenarioLoader {
       add(reading.findings)
       return result([])
     }
+    expansion.reportLostValues(in: tree, original: original)
     expansion.forEach { each, _ in caseNames.append(each) }
     let only = name.flatMap { caseNames.contains($0) ? $0 : nil }
     var cases: [ScenarioCase] = []
@@ -71,7 +74,9 @@ struct ScenarioLoader {
 
   /// Puts the rows of a table of round trips in place of its path, so that the scenario's digest covers them.
   private mutating func includeTable(in tree: inout YAMLNode) -> Bool {
-    guard let node = tree["regions"]?["table"], let path = node.text else { return true }
+    guard let node = tree["regions"]?["table"], let path = node.text, !node.isAbsent else {
+      return true
+    }
     let reading = Reading(tree, texts: texts, systems: systems)
     defer { add(reading.findings) }
     guard let file = readFile(path) else {
@@ -80,8 +85,24 @@ struct ScenarioLoader {
         hint: "name a CSV file of at most 1 MiB, relative to the scenario's folder")
       return false
     }
-    texts.append(file)
-    let rows = RoundTrip.rows(of: file, textIndex: texts.count - 1)
+    let lines = file.text.trimmingPrefix("\u{FEFF}").split(
+      omittingEmptySubsequences: false, whereSeparator: \.isNewline
+    ).map(String.init)
+    do throws(LatencyTable.Mistake) {
+      _ = try LatencyTable(lines)
+    } catch {
+      reading.add(
+        Finding(
+          file: file.name, position: SourcePosition(line: error.line + 1, column: 1),
+          code: ScenarioFinding.badValue,
+          message: error.message, hint: LatencyTable.Mistake.hint))
+      return false
+    }
+    var rows = node
+    rows.content = .sequence(
+      lines.filter { !$0.isEmpty }.map {
+        YAMLNode(content: .scalar($0, isPlain: false), place: node.place)
+      })
     return tree.put(
       PathValue(key: "regions.table", path: ["regions", "table"], place: node.place, value: rows),
       reading)

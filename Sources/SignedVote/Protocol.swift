@@ -82,7 +82,8 @@ extension SystemEntry {
   /// Makes the replicas that a scenario file describes.
   public static let signedVote = SystemEntry(
     replicated: "signed-vote", about: "One round of signed votes on a leader's proposal",
-    parameters: [.init("votesOnce", .boolean, "true", about: "whether a replica votes only once")]
+    parameters: [.init("votesOnce", .boolean, "true", about: "whether a replica votes only once")],
+    implements: [.quorum]
   ) { scenario, keys in
     Replica(
       keys: keys, quorum: UInt16(scenario.cluster.quorum),

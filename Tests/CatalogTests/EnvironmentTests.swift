@@ -46,10 +46,11 @@ struct EnvironmentTests {
       "delay", "unavailable", "ackBeforeDurable", "torn", "truncateTail", "rollback", "bitRot",
     ], ["wal", "ledger"])
   func stores(kind: String, store: String) throws {
+    let by = ["unavailable", "torn", "bitRot"].contains(kind) ? "off" : "200 ms"
     let records = try Self.run(
       """
       stores:
-        \(store): {delay: 400 ms, faults: [{kind: \(kind), nodes: replica 2, by: 200 ms}]}
+        \(store): {delay: 400 ms, faults: [{kind: \(kind), nodes: replica 2, by: \(by)}]}
       crashes:
         - {node: replica 2, at: 1 s, restart: 1500 ms}
         - {node: replica 2, at: 2111 ms, restart: 3 s}

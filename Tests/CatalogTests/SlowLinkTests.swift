@@ -50,6 +50,6 @@ struct SlowLinkTests {
       \(fault)
       """)
     #expect(record.load.completed == 60)
-    #expect(record.messages.bytes < 60 * 12 * 10_000, "four copies of a body are the least")
+    #expect(record.messages.bytes < 60 * 16 * 10_000, "one copy for each link to a replica")
   }
 }

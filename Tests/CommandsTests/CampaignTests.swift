@@ -166,15 +166,15 @@ final class CampaignTests {
       name: unfit
       system: nocturne
       duration: 3 s
-      crashes: [{node: replica 0, at: 1 s, restart: 2 s}, {node: replica 1, at: 1 s, restart: 2 s}]
+      partitions: [{from: 1 s, until: 2 s, sides: [replica 0, replica 1]}]
       draw:
-        crashes.0.node: {oneOf: [replica 0, replica 2]}
-        crashes.1.node: {oneOf: [replica 1, replica 2]}
+        partitions.0.sides.0: {oneOf: [replica 0, replica 2]}
+        partitions.0.sides.1: {oneOf: [replica 1, replica 2]}
       """
     try AtomicFile.write(text, to: file)
     let result = run("--seeds", "1..40")
     #expect(result.exit == .badInput)
-    #expect(result.errors.contains("[overlapping-faults]"))
+    #expect(result.errors.contains("[overlapping-sides]"))
     #expect(result.errors.contains("draws values that do not fit together"))
   }
 }

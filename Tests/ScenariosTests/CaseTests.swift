@@ -61,6 +61,22 @@ struct CaseTests {
     #expect(ScenarioTests.load(text, set).cases.map(\.scenario.cores) == [4, 4, 4, 4])
   }
 
+  @Test("Neither a case's expectation nor a draw replaces a value from the command line")
+  func lastWord() throws {
+    let text = """
+      name: last
+      system: ledger
+      draw: {clients: {oneOf: [{lanes: 2}]}}
+      cases: [{name: one, expect: {S1: violated}}]
+      """
+    let set = [
+      Override(key: "expect.S1", value: "holds"), Override(key: "clients.lanes", value: "3"),
+    ]
+    let one = try #require(ScenarioTests.load(text, set).cases.first)
+    #expect(one.settings.contains(Named("expect.S1", "holds")))
+    #expect(try one.drawn(by: 1).scenario.clients.lanes == 3)
+  }
+
   @Test("A value that does not fit every case can be set where only one is read")
   func onlyOneCase() {
     let text = """

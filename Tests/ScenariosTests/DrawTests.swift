@@ -152,10 +152,10 @@ struct DrawTests {
     let text = """
       name: unfit
       system: ledger
-      crashes: [{node: replica 0, at: 1 s, restart: 2 s}, {node: replica 1, at: 1 s, restart: 2 s}]
+      partitions: [{from: 1 s, until: 2 s, sides: [replica 0, replica 1]}]
       draw:
-        crashes.0.node: {oneOf: [replica 0, replica 2]}
-        crashes.1.node: {oneOf: [replica 1, replica 2]}
+        partitions.0.sides.0: {oneOf: [replica 0, replica 2]}
+        partitions.0.sides.1: {oneOf: [replica 1, replica 2]}
       """
     let one = try #require(ScenarioTests.load(text).cases.first)
     var failures = 0
@@ -165,7 +165,7 @@ struct DrawTests {
       } catch {
         failures += 1
         #expect(error.seed == seed)
-        #expect(error.findings.map(\.code) == ["overlapping-faults"])
+        #expect(error.findings.map(\.code) == ["overlapping-sides"])
         #expect(error.findings.first?.hint?.contains("seed \(seed) draws") == true)
       }
     }

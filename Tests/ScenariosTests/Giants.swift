@@ -55,7 +55,7 @@ enum Giants {
     (
       "names in canaries",
       head + lets(10, levels: 5) + "canary:\n"
-        + (1...50).map { "- {set: {seeds: \($0)}}\n" }.joined()
+        + (1...50).map { "- {set: {cores: \($0)}}\n" }.joined()
     ),
   ]
 

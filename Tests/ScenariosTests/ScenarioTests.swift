@@ -153,7 +153,8 @@ struct ScenarioTests {
   @Test("Expectations speak of properties and figures, with each case's values")
   func expectations() throws {
     let file = try Self.everything()
-    let slow = try #require(file.cases.first { $0.name == "large,replicaDelay=13.3ms,rate=1-s" })
+    let slow = try #require(
+      file.cases.first { $0.name == "large,replicaDelay=13.3ms,outstanding=1" })
     func content(_ subject: String) -> ScenarioExpectation.Content? {
       slow.scenario.expectations.first { $0.subject == subject }?.content
     }

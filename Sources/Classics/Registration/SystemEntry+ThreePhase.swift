@@ -27,6 +27,7 @@ extension SystemEntry {
       name: "three-phase",
       about: "PBFT's three phases under one leader, without view changes: the yardstick exchange")
     schema.groups = [.init("replica", "replicas", count: .replicas)]
+    schema.implements = [.quorum]
     schema.operations = [
       .init("sign.3p", about: "signing a message"),
       .init("verify.3p", about: "verifying a message's signature"),

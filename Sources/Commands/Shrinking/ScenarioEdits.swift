@@ -30,7 +30,14 @@ struct ScenarioEdits {
   /// Takes something out, if it is there.
   private mutating func drop(_ path: String) {
     guard document.holds(path) else { return }
-    add { $0.remove(path) }
+    add { document in
+      document.remove(path)
+      // A field that has lost its effect would be refused.
+      if path == "clients.load.pattern" { document.remove("clients.load.burst") }
+      if !document.holds("gst"), !document.keys("").contains("liveness") {
+        document.remove("delta")
+      }
+    }
   }
 
   /// Smaller numbers, the smallest first: 1, 2, 4, … below the present one, and the one before it.

@@ -39,6 +39,38 @@ struct CaseExpansion {
     }
   }
 
+  /// Reports values that reach no field: a later value replaces them, or nothing uses their name.
+  ///
+  /// A name counts as used even if the command line has removed its field from the `original`.
+  func reportLostValues(in tree: YAMLNode, original: YAMLNode) {
+    let used = Set(tree.usedNames() + original.usedNames())
+    func check(_ path: [String], _ place: Place, before later: [[String]]) {
+      if path.count == 2, path[0] == "let", !used.contains(path[1]) {
+        reading.report(
+          .noEffect, place, "no field uses '\(path[1])'",
+          hint: "write '$\(path[1])' as the value of a field")
+      } else if let other = later.first(where: { path.starts(with: $0) }) {
+        reading.report(
+          .noEffect, place,
+          "this value has no effect: '\(other.joined(separator: "."))' is set again after it",
+          hint: "a case's values apply first, then those of 'sweep:', then those of --set")
+      }
+    }
+    let swept = axes.map(\.path)
+    for values in specs.compactMap({ $0?.values }) {
+      for value in values { check(value.path, value.place, before: swept) }
+    }
+    for (index, axis) in axes.enumerated() {
+      check(
+        axis.path, axis.place,
+        before: swept[(index + 1)...] + overrides.map(\.path).filter { $0 != axis.path })
+    }
+    for entry in tree["draw"]?.entries ?? [] where reading.end(of: entry.key) != nil {
+      check(["let", entry.key], entry.place, before: [])
+    }
+    for value in overrides { check(value.path, value.place, before: []) }
+  }
+
   private func reportEqualValues(of axis: SweepAxis) {
     var seen: Set<String> = []
     for (position, value) in axis.values.enumerated() {
@@ -122,8 +154,8 @@ struct CaseExpansion {
         key: axes[axis].key, path: axes[axis].path, place: axes[axis].place, value: value)
       isWhole = tree.put(target, reading) && isWhole
     }
-    for override in overrides { isWhole = tree.put(override, reading) && isWhole }
     if let own = spec?.expectations { mergeExpectations(own, into: &tree) }
+    for override in overrides { isWhole = tree.put(override, reading) && isWhole }
     let pinned = (spec?.values ?? []).map(\.path) + axes.map(\.path) + overrides.map(\.path)
     return isWhole
       ? Expanded(name: name, parameters: parameters, tree: tree, pinned: pinned) : nil
@@ -166,6 +198,21 @@ struct CaseExpansion {
 }
 
 extension YAMLNode {
+  /// The words that may be names of `let:`. Expectations need no `$`, and their `-` may be a minus.
+  fileprivate func usedNames(isExpectation: Bool = false) -> [String] {
+    switch content {
+    case .scalar(let text, _):
+      guard isExpectation || text.utf8.contains(UInt8(ascii: "$")) else { return [] }
+      let words = text.split { !$0.isLetter && !$0.isNumber && $0 != "_" && $0 != "-" }
+      return (words + words.flatMap { $0.split(separator: "-") }).map(String.init)
+    case .sequence(let items): return items.flatMap { $0.usedNames(isExpectation: isExpectation) }
+    case .mapping(let entries):
+      return entries.flatMap {
+        $0.value.usedNames(isExpectation: isExpectation || $0.key.contains("expect"))
+      }
+    }
+  }
+
   /// Puts a value at its path; reports it if there is no such place.
   mutating func put(_ target: PathValue, _ reading: Reading) -> Bool {
     do throws(PathProblem) {

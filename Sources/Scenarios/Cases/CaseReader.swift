@@ -34,6 +34,7 @@ struct CaseReader {
       budget.report(at: place, reading)
       return Outcome(scenario: nil, settings: [], findings: reading.findings)
     }
+    reading.pinned = expanded.pinned
     let scenario = scenario(expanded.tree, reading)
     var swarm: Swarm?
     if let scenario, !scenario.draw.isEmpty {

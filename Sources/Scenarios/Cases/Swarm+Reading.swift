@@ -11,7 +11,9 @@ extension Swarm {
     let entries = tree["draw"].flatMap(reading.resolved)?.entries ?? []
     rules = draws.compactMap { draw in
       let path = reading.components(draw.name)
-      guard !pinned.contains(where: { path.starts(with: $0) }),
+      // A drawn value would also replace a set field inside it.
+      let replaces = if case .asWritten = draw.value.source { false } else { true }
+      guard !pinned.contains(where: { path.starts(with: $0) || replaces && $0.starts(with: path) }),
         let entry = entries.first(where: { $0.key == draw.name }),
         let node = reading.resolved(entry.value)
       else { return nil }

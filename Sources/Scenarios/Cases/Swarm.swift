@@ -142,7 +142,7 @@ extension YAMLNode {
     return node
   }
 
-  private var isAbsent: Bool {
+  var isAbsent: Bool {
     if case .scalar(Swarm.off, isPlain: true) = content { true } else { false }
   }
 

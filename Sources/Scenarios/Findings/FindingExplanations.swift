@@ -179,6 +179,13 @@ extension ScenarioFinding {
         example: "crypto: fast\n\n# mended\ncrypto: ideal")
     ),
     (
+      .noEffect,
+      Explanation(
+        "A field would not change the run",
+        "The system does not implement it, it needs another field, or a later value replaces it.",
+        example: "load: {think: 5 ms}\n\n# mended\nload: {model: closed, think: 5 ms}")
+    ),
+    (
       .conflictingFields,
       Explanation(
         "Two fields exclude each other",

@@ -25,6 +25,7 @@ public enum ScenarioFinding: String, FindingCode {
   case badName = "bad-name"
   case unknownWord = "unknown-word"
   case conflictingFields = "conflicting-fields"
+  case noEffect = "no-effect"
 
   case unknownSystem = "unknown-system"
   case unknownParameter = "unknown-parameter"
@@ -67,7 +68,8 @@ public enum ScenarioFinding: String, FindingCode {
     case .fileTooLarge, .notUTF8, .controlCharacter, .yamlSyntax, .yamlAlias, .yamlTag,
       .severalDocuments, .duplicateKey, .keyNotText, .tooDeep, .tooLarge, .unknownField,
       .missingField, .missingValue, .wrongShape, .badValue, .badUnit, .notWhole, .outOfRange,
-      .badName, .unknownWord, .conflictingFields, .unknownSystem, .unknownLet, .circularLet,
+      .badName, .unknownWord, .conflictingFields, .noEffect, .unknownSystem, .unknownLet,
+      .circularLet,
       .badExpression, .badPath, .badDraw, .duplicateCase, .tooManyCases, .timesInverted,
       .overlappingSides,
       .overlappingFaults, .tooFewReplicas, .quorumTooSmall, .tooManyLiars, .misplacedBehaviour:

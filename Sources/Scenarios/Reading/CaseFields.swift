@@ -82,7 +82,7 @@ enum CaseFields {
         return nil
       }
       return entries.compactMap { entry in
-        guard reading.checkPath(entry) else { return nil }
+        guard reading.checkCasePath(entry) else { return nil }
         guard let values = reading.read(axisValues, entry.value) else { return nil }
         if values.isEmpty {
           reading.report(
@@ -105,14 +105,8 @@ extension Kind where Value == [PathValue] {
       shape: .map(key: "field paths", value: .anything("a value of the field")),
       read: { node, reading in
         reading.mapping(node)?.compactMap { entry in
-          guard reading.checkPath(entry) else { return nil }
+          guard reading.checkCasePath(entry) else { return nil }
           let path = reading.components(entry.key)
-          if ["cases", "sweep"].contains(path[0]) {
-            reading.report(
-              .badPath, entry.place, "a case cannot change '\(path[0])'",
-              hint: "write it at the top of the file")
-            return nil
-          }
           return PathValue(key: entry.key, path: path, place: entry.place, value: entry.value)
         }
       },
@@ -128,6 +122,16 @@ extension Kind where Value == YAMLNode {
 }
 
 extension Reading {
+  /// Whether a key is a path whose value may differ between cases; reports it if not.
+  fileprivate func checkCasePath(_ entry: YAMLEntry) -> Bool {
+    guard checkPath(entry) else { return false }
+    guard let field = field(among: TopFields.ofFile, changedBy: entry.key) else { return true }
+    report(
+      .badPath, entry.place, "a case cannot change '\(field)'",
+      hint: "write it at the top of the file")
+    return false
+  }
+
   /// The entries of a mapping; nil after a diagnostic if it is something else.
   func mapping(_ node: YAMLNode) -> [YAMLEntry]? {
     if case .mapping(let entries) = node.content { return entries }

@@ -1,4 +1,5 @@
 import Determinism
+import Diagnostics
 
 /// The fields of `clients:`.
 enum ClientFields {
@@ -15,7 +16,9 @@ enum ClientFields {
 
   /// The clients.
   static let kind = Kind<Clients>.object("clients", [count, lanes, payload, load]) {
-    Clients(count: $0[count], lanes: $0[lanes], payloadBytes: $0[payload], load: $0[load])
+    $0.require(.lanes, for: [lanes])
+    $0.require(.payload, for: [payload])
+    return Clients(count: $0[count], lanes: $0[lanes], payloadBytes: $0[payload], load: $0[load])
   }
 }
 
@@ -63,9 +66,25 @@ enum LoadFields {
     }
     let effective = rate ?? every.map { Rate(1, per: $0) } ?? Rate(1, per: .seconds(1))
     if rate == nil, every == nil { reader.note(Self.rate, effective.description) }
-    return Load(
+    let load = Load(
       model: model, pattern: pattern, rate: effective, burst: reader[burst],
       outstanding: reader[outstanding], think: reader[think], commands: reader[commands],
       start: reader[start], rest: reader[rest])
+    // A misspelt model or pattern is reported alone.
+    if !reader.reading.findings.hasErrors { checkEffects(of: load, reader) }
+    return load
+  }
+
+  private static func checkEffects(of load: Load, _ reader: ObjectReader) {
+    let ofOpen: [any AnyField] = [pattern, rate, every, burst, start, rest]
+    if load.model == .closed {
+      reader.exclude(ofOpen, "with 'model: closed'")
+      reader.require(.closedLoad, for: [model])
+      reader.require(.think, for: [think])
+    } else {
+      reader.exclude([outstanding, think], "without 'model: closed'")
+      if load.pattern != .burst { reader.exclude([burst], "without 'pattern: burst'") }
+      reader.require(.openLoad, for: ofOpen + [model, commands])
+    }
   }
 }

@@ -19,6 +19,7 @@ struct CrossChecks {
     checkSaying()
     checkExpectations()
     checkFeatures()
+    checkEffects()
     if !reading.findings.hasErrors, !reading.system.isStandIn { runSystemCheck() }
   }
 

@@ -38,6 +38,7 @@ enum DrawFields {
         "a draw has one of 'oneOf', 'between', 'some' and 'split'",
         hint: "write 'oneOf: [0 %, 1 %]' or 'between: [0 %, 5 %]'")
     }
+    if !reader.has(some) { reader.exclude([count], "without 'some'") }
     if !values.isEmpty { return .oneOf(values) }
     if let first = ends.first {
       if ends.count != 2 {
@@ -66,16 +67,16 @@ enum DrawFields {
   }
 
   /// Fields that decide what a run is, or what is said of it; no seed may change them.
-  private static let fixed = [
-    "name", "about", "system", "variant", "seeds", "crypto", "mode", "properties", "draw",
-    "canary", "schedule", "check", "cases", "sweep", "expect",
-  ]
+  private static let fixed =
+    TopFields.ofFile + [
+      "variant", "crypto", "formulas", "properties", "draw", "canary", "schedule", "check",
+      "expect",
+    ]
 
   /// What is drawn, by field path.
   static let draws = Kind<[Named<Draw>]>.map(from: "field paths", to: one) { entry, reading in
     guard reading.checkPath(entry) else { return false }
-    let field = reading.components(entry.key)[0]
-    guard fixed.contains(field) else { return true }
+    guard let field = reading.field(among: fixed, changedBy: entry.key) else { return true }
     reading.report(
       .badPath, entry.place, "'\(field)' cannot be drawn",
       hint: "it is the same for all seeds of a case")

@@ -24,6 +24,9 @@ enum LiarFields {
     let how = reader[behaviours]
     checkPlaces(of: how, at: who, reader)
     let (start, end) = reader.window(from, until)
+    if how.map(\.kind) == ["twins"] {
+      reader.refuse([from, until], "on twins, which exist for the whole run")
+    }
     return Liars(nodes: who, behaviours: how, from: start, until: end)
   }
 

@@ -110,6 +110,35 @@ final class ObjectReader {
     keepSettings(of: outer.name, from: mark)
   }
 
+  /// Reports those of some fields that are written although they have no effect.
+  func refuse(
+    _ idle: [any AnyField], _ reason: String, severity: Severity = .error,
+    hint: String = "remove it; a case or --set removes a field with the value 'off'"
+  ) {
+    for entry in node.entries
+    where entry.place.text != Reading.nowhere.text && idle.contains(where: { $0.name == entry.key })
+    {
+      reading.report(
+        .noEffect, entry.place, severity: severity, "'\(entry.key)' has no effect \(reason)",
+        hint: hint)
+    }
+  }
+
+  /// The same for fields that were read, whose defaults then leave the list of settings.
+  func exclude(_ idle: [any AnyField], _ reason: String) {
+    refuse(idle, reason)
+    settings.removeAll { part in idle.contains { $0.name == fields[part.field].name } }
+  }
+
+  /// Refuses some fields unless the system implements them.
+  func require(_ setting: SystemSchema.NodeSetting, for written: [any AnyField]) {
+    let system = reading.system
+    if system.isStandIn || system.implements.contains(setting) { return }
+    refuse(
+      written, "in the system '\(system.name)'",
+      hint: "remove it; if the nodes do use it, add '.\(setting)' to the system's 'implements'")
+  }
+
   /// Says that the mapping is read; its settings are put into the order of the table.
   ///
   /// - Precondition: Every field of its table was; otherwise one would be silently ignored.

@@ -34,6 +34,9 @@ final class Reading {
   var groups: [GroupSize] = []
   /// What expressions may name besides the values of `let:`.
   var clusterNames: [Named<String>] = []
+  /// The paths that the case, the sweep and the command line set.
+  var pinned: [[String]] = []
+  private let tree: YAMLNode
   private var path: [String] = []
   private var quiet = 0
   /// The reference that the value being read stands for, if it does.
@@ -42,6 +45,7 @@ final class Reading {
   /// Reads a tree for the system that it names.
   init(_ tree: YAMLNode, texts: [SourceText], systems: [SystemSchema]) {
     self.texts = texts
+    self.tree = tree
     lets = Array((tree["let"]?.entries ?? []).prefix(Self.mostLets))
     values = Dictionary(lets.map { ($0.key, $0.value) }) { first, _ in first }
     let name = tree["system"]?.text
@@ -217,6 +221,21 @@ final class Reading {
       name = String(text.dropFirst())
     }
     return nil
+  }
+
+  /// The first of some top-level fields that a path would change, directly or through names of `let:`.
+  func field(among fields: [String], changedBy key: String) -> String? {
+    let path = components(key)
+    guard path[0] == "let" else { return fields.first { $0 == path[0] } }
+    return fields.first { field in
+      var node = tree[field]
+      for _ in 0...Self.longestChain {
+        guard let text = node?.text, text.hasPrefix("$") else { break }
+        if path.count == 1 || path[1] == text.dropFirst() { return true }
+        node = values[String(text.dropFirst())]
+      }
+      return false
+    }
   }
 
   /// In words, where the value of a reference `$name` stands.

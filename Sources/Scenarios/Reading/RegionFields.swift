@@ -1,4 +1,3 @@
-import CData
 import Determinism
 import Diagnostics
 
@@ -8,69 +7,10 @@ struct Placement: Sendable {
   var rules: [LinkRule] = []
 }
 
-/// The measured round trips from one region to another.
-struct RoundTrip: Sendable {
-  var from: String
-  var to: String
-  /// The median and the 90th percentile, in microseconds.
-  var p50: UInt64
-  var p90: UInt64
-
-  /// Reads `from,to,rtt_p50_ms,rtt_p90_ms`.
-  init(_ line: String) throws(Malformed) {
-    let cells = line.utf8.split(separator: UInt8(ascii: ","), omittingEmptySubsequences: false)
-      .map { String(decoding: $0.filter { $0 > 32 && $0 != UInt8(ascii: "\"") }, as: UTF8.self) }
-    let hint = "a row is from, to, median and 90th percentile in ms: paris,tokyo,215.2,221"
-    guard cells.count == 4, cells[..<2].allSatisfy(FieldPath.isName) else {
-      throw Malformed(
-        .badValue, "expected two names and two numbers, found '\(line.prefix(60))'", hint: hint)
-    }
-    (from, to) = (cells[0], cells[1])
-    p50 = UInt64(clamping: try Dimension.duration.parse(cells[2] + " ms"))
-    p90 = UInt64(clamping: try Dimension.duration.parse(cells[3] + " ms"))
-    guard p50 <= p90, p90 <= 3_600_000_000 else {
-      throw Malformed(
-        .outOfRange, "the 90th percentile must lie between the median and an hour", hint: hint)
-    }
-  }
-
-  /// One way: lognormal with half the median, and so spread that two ways have about the 90th percentile.
-  func delay(hasJitter: Bool) -> Delay {
-    // σ = √2 · ln(p90 / p50) / 1.2816, where ln x is close to 2 (x − 1) / (x + 1).
-    let sigma = 2_207_000 * (p90 - p50) / max(p90 + p50, 1)
-    guard hasJitter, sigma > 0,
-      let sampler = try? Sampler.lognormal(median: p50 / 2, sigmaMillionths: .init(sigma))
-    else { return Delay(constant: Ticks(p50 / 2)) }
-    return Delay("\(from) to \(to)", sampler)
-  }
-
-  /// The rows of a CSV file as a list, each with its place in the file.
-  static func rows(of file: SourceText, textIndex: Int) -> YAMLNode {
-    let lines = file.bytes.split { $0 == 10 || $0 == 13 }.drop { $0.contains("p50".utf8) }
-    let rows = lines.map {
-      YAMLNode(
-        content: .scalar(String(decoding: $0, as: UTF8.self), isPlain: false),
-        place: Place(text: textIndex, range: $0.indices))
-    }
-    return YAMLNode(content: .sequence(rows), place: Place(text: textIndex, range: 0..<0))
-  }
-
-  /// The table that ships with the program.
-  static let aws: [RoundTrip] = {
-    // The text is static, and ends in a zero.
-    let text = unsafe String(cString: nocturne_aws_round_trips())
-    return text.split(separator: "\n").dropFirst().compactMap { try? RoundTrip(String($0)) }
-  }()
-}
-
 /// The fields of `regions:`.
 enum RegionFields {
-  private static let row = Kind<RoundTrip>.scalar(
-    "a row of round trips", example: "paris,tokyo,215.2,221",
-    parse: { (text, _) throws(Malformed) in try RoundTrip(text) },
-    write: { "\($0.from) to \($0.to)" })
   private static let table = Field.optional(
-    "table", Kind<[RoundTrip]>.list(of: row), saying: "AWS", "")
+    "table", Kind<YAMLNode>.any("a table"), saying: "AWS", "")
   private static let jitter = Field("jitter", Kind<Bool>.boolean, "true", "")
   private static let bandwidth = Field.optional(
     "bandwidth", Kind<UInt64>.bandwidth, saying: "unlimited", "")
@@ -79,23 +19,66 @@ enum RegionFields {
     shape: .map(key: "groups and options", value: .anything("regions, or the value of an option")),
     read: read, write: { _ in nil })
 
-  private static func read(_ node: YAMLNode, _ reading: Reading) -> Placement? {
-    if reading.system.isStandIn { return nil }
-    // A broken table would make every region unknown.
-    if let rows = node[table.name],
-      reading.quietly({ reading.read(table.kind, rows) })??.count ?? 0 < max(rows.size - 1, 1)
-    {
-      if reading.read(table.kind, rows) != nil, rows.size == 1 {
-        reading.report(.missingValue, node.place, "the table has no rows")
-      }
+  /// One way: lognormal with half the median, and so spread that two ways have about the 90th percentile.
+  private static func delay(_ name: String, _ trip: LatencyTable.RoundTrip, hasJitter: Bool)
+    -> Delay
+  {
+    // σ = √2 · ln(p90 / p50) / 1.2816, where ln x is close to 2 (x − 1) / (x + 1).
+    let sigma = 2_207_000 * (trip.p90 - trip.p50) / max(trip.p90 + trip.p50, 1)
+    guard hasJitter, sigma > 0,
+      let sampler = try? Sampler.lognormal(median: trip.p50 / 2, sigmaMillionths: .init(sigma))
+    else { return Delay(constant: Ticks(trip.p50 / 2)) }
+    return Delay(name, sampler)
+  }
+
+  /// Reads a table from a list of its lines. The loader has put a file's lines in place of its path.
+  private static func readTable(_ written: YAMLNode?, _ reading: Reading) -> LatencyTable? {
+    guard let written else { return LatencyTable.aws }
+    guard let node = reading.resolved(written) else { return nil }
+    guard case .sequence(let lines) = node.content, !lines.isEmpty,
+      lines.allSatisfy({ $0.text != nil })
+    else {
+      reading.report(
+        .wrongShape, node.place, "expected the lines of a table, found \(node.noun)",
+        hint: "a file can be named only in 'regions:' at the top of the scenario, or by --set")
       return nil
     }
-    let trips =
-      reading.quietly { node[table.name].flatMap { reading.read(table.kind, $0) } ?? nil }
-      ?? RoundTrip.aws
-    let known = Set(trips.flatMap { [$0.from, $0.to] }).sorted()
-    let names = Kind<[String]>.list(
-      of: Kind<String>.known("region", .unknownWord) { _ in known }, most: 64, allowsSingle: true)
+    do throws(LatencyTable.Mistake) {
+      let table = try LatencyTable(lines.compactMap(\.text))
+      for column in table.unused where !column.isEmpty {
+        reading.report(
+          .noEffect, node.place, severity: .warning,
+          "the table's column '\(column.prefix(60))' is not used",
+          hint: "delays follow from the median and the 90th percentile")
+      }
+      return table
+    } catch {
+      reading.report(
+        .badValue, lines[error.line].place, error.message, hint: LatencyTable.Mistake.hint)
+      return nil
+    }
+  }
+
+  private static func region(in table: LatencyTable) -> Kind<String> {
+    .scalar(
+      "a region", example: "eu-west-1",
+      parse: { (text, _) throws(Malformed) -> String in
+        let name = LatencyTable.name(text)
+        if table.regions.contains(name) { return name }
+        // A file without a header may be no table at all, so its words are not shown.
+        throw Malformed(
+          .unknownWord, "unknown region '\(text.prefix(60))'",
+          hint: table.hasHeader
+            ? DidYouMean.hint(for: name, among: table.regions, kind: "regions")
+            : "add a row for it to the table")
+      }, write: { $0 })
+  }
+
+  private static func read(_ node: YAMLNode, _ reading: Reading) -> Placement? {
+    guard !reading.system.isStandIn, let trips = readTable(node[table.name], reading) else {
+      return nil
+    }
+    let names = Kind<[String]>.list(of: region(in: trips), most: 64, allowsSingle: true)
     let groups = reading.groups.map { Field($0.plural, names, "[]", "") }
     guard
       let reader = ObjectReader(
@@ -108,7 +91,7 @@ enum RegionFields {
         reading.report(
           .missingField, node.place, "the \(group.plural) have no region",
           hint:
-            "add '\(group.plural): [\(known.first ?? "")]', or '\(group.plural): []' to leave them to 'links:'"
+            "add '\(group.plural): [REGION]', or '\(group.plural): []' to leave them to 'links:'"
         )
       }
       for index in 0..<group.count where !list.isEmpty {
@@ -118,13 +101,11 @@ enum RegionFields {
     let (_, hasJitter, rate) = (reader[table], reader[jitter], reader[bandwidth])
     reader.finish()
     var placement = Placement(regions: regions.map { Named($0.key, $0.value) })
-    let used = trips.filter { regions[$0.from] != nil && regions[$0.to] != nil }
+    if regions.count < 2 { reader.refuse([bandwidth], "within one region", severity: .warning) }
     for from in placement.regions {
       for to in placement.regions {
         let isLocal = from.name == to.name
-        let trip =
-          used.last { $0.from == from.name && $0.to == to.name }
-          ?? used.last { $0.from == to.name && $0.to == from.name }
+        let (name, trip) = ("\(from.name) to \(to.name)", trips[from.name, to.name])
         if trip == nil, from.name < to.name {
           reading.report(
             .missingField, node.place,
@@ -133,8 +114,9 @@ enum RegionFields {
         }
         placement.rules.append(
           LinkRule(
-            name: "\(from.name) to \(to.name)", from: from.value, to: to.value,
-            delay: trip?.delay(hasJitter: hasJitter), bytesPerSecond: isLocal ? nil : rate))
+            name: name, from: from.value, to: to.value,
+            delay: trip.map { delay(name, $0, hasJitter: hasJitter) },
+            bytesPerSecond: isLocal ? nil : rate))
       }
     }
     return placement

@@ -69,8 +69,12 @@ enum StoreFaultFields {
     "a store fault", [fault, nodes, from, until, chance, by]
   ) { reader in
     let (start, end) = reader.window(from, until)
+    let kind = reader[fault]
+    if [.unavailable, .torn, .bitRot].contains(kind) {
+      reader.refuse([by], "with 'kind: \(kind.rawValue)'")
+    }
     return StoreFault(
-      reader[fault], of: StoreID(0), at: reader[nodes], from: start, until: end,
+      kind, of: StoreID(0), at: reader[nodes], from: start, until: end,
       chance: reader[chance], by: reader[by])
   }
 }

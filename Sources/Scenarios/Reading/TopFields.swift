@@ -147,6 +147,9 @@ enum TopFields {
     return false
   }
 
+  /// The fields that all cases of a file share.
+  static let ofFile = ["name", "about", "system", "seeds", "mode", "cases", "sweep"]
+
   /// The fields that scenarios of a system have.
   static func of(_ system: SystemSchema) -> [any AnyField] {
     let ofReplicas = [replicas.name, faults.name, quorum.name, Self.unsafe.name]
@@ -289,6 +292,7 @@ extension Scenario {
     let quorum =
       reader[TopFields.quorum] ?? ClusterSize.quorum(replicas: replicas, faults: faults)
     if !reader.has(TopFields.quorum) { reader.note(TopFields.quorum, "\(quorum)") }
+    reader.require(.quorum, for: [TopFields.quorum])
     reading.clusterNames = [Named("n", "\(replicas)"), Named("f", "\(faults)")]
     return ClusterSize(
       replicas: replicas, faults: faults, quorum: quorum, isUnsafe: reader[TopFields.unsafe])

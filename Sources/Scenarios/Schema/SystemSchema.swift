@@ -48,6 +48,8 @@ public struct SystemSchema: Sendable {
   public var figures: [Figure] = []
   /// What the engine can do with this system; the rest is validated and then refused.
   public var executable: [ScenarioFeature] = ScenarioFeature.allCases
+  /// The settings that the nodes take from a scenario. Files that write any other are refused.
+  public var implements: [NodeSetting] = []
   /// Values of scenario fields where a file leaves them out, such as `n`; paths as in `--set`.
   public var defaults: [Named<String>] = []
   /// The system's own cross-checks, run on a scenario that is valid otherwise.
@@ -71,6 +73,16 @@ public struct SystemSchema: Sendable {
 }
 
 extension SystemSchema {
+  /// A setting that takes effect only if the system passes it to its nodes.
+  public enum NodeSetting: CaseIterable, Sendable {
+    /// The fields `quorum`, `clients.lanes`, `clients.payload` and `clients.load.think`.
+    case quorum, lanes, payload, think
+    /// `clients.load` with `model: open`. A blueprint with a `due` timer implements it.
+    case openLoad
+    /// `clients.load` with `model: closed`, `outstanding` and `commands`.
+    case closedLoad
+  }
+
   /// A group of nodes.
   public struct Group: Hashable, Sendable {
     /// Its name for one node, as in `replica 0`.

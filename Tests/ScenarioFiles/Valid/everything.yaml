@@ -30,13 +30,9 @@ clients:
   payload: 500 B
   load:
     model: closed
-    pattern: constant
-    rate: 12.5/s
-    burst: 5
     outstanding: 4
     think: {exponential: {mean: 10 ms}}
     commands: 1k
-    start: 1 s
 
 links:
   default: {jitter: {normal: {mean: 1 ms, deviation: 0.5 ms}}, bandwidth: 20 Mbit/s}
@@ -131,7 +127,7 @@ cases:
 
 sweep:
   replicaDelay: [1 ms, 13.3 ms]
-  clients.load.rate: [1/s, 200/s]
+  clients.load.outstanding: [1, 200]
 
 expect:
   Agreement: holds

@@ -1,0 +1,193 @@
+import CData
+import Determinism
+
+/// A table of measured round trips: one row for each pair of regions, or a matrix.
+///
+/// A scenario can name any file as its table. So no error quotes the text.
+struct LatencyTable: Sendable {
+  /// A mistake, with the index of its line.
+  struct Mistake: Error {
+    let line: Int
+    let message: String
+
+    static let hint =
+      "a table has the columns from,to,rtt_p50_ms and optionally rtt_p90_ms; "
+      + "or it is a matrix in ms, with the regions in its first row and first column"
+  }
+
+  /// The median and the 90th percentile of a round trip, in microseconds.
+  typealias RoundTrip = (p50: UInt64, p90: UInt64)
+
+  private var trips: [[String]: RoundTrip] = [:]
+  /// The regions, sorted.
+  private(set) var regions: [String] = []
+  /// Whether a header shows that the text is meant as a table.
+  private(set) var hasHeader = true
+  /// The names of the columns that are not read.
+  private(set) var unused: [String] = []
+
+  /// The table that ships with the program.
+  static let aws: LatencyTable? = {
+    // The text is static, and ends in a zero.
+    let text = unsafe String(cString: nocturne_aws_round_trips())
+    return try? LatencyTable(text.split(separator: "\n").map(String.init))
+  }()
+
+  /// The round trip from one region to another, or else the one in the other direction.
+  subscript(from: String, to: String) -> RoundTrip? { trips[[from, to]] ?? trips[[to, from]] }
+
+  init(_ lines: [String]) throws(Mistake) {
+    let used = lines.enumerated().filter {
+      !$1.hasPrefix("#") && $1.utf8.contains(where: Self.isWordByte)
+    }
+    let (top, first) = used.first ?? (0, "")
+    let separator = "\t;".utf8.first(where: first.utf8.contains) ?? UInt8(ascii: ",")
+    var rows = used.map { (line: $0.offset, cells: Self.cells(of: $0.element, separator)) }
+    var header = Self.cells(of: first, separator)
+    if let row = rows.first(where: { $0.cells.count != header.count }) {
+      throw Mistake(
+        line: row.line,
+        message: "this line has \(row.cells.count) cells, the first has \(header.count)")
+    }
+    if (3...4).contains(header.count), Column("").microseconds(header[2]) != nil {
+      (header, hasHeader) = (Array(["from", "to", "p50", "p90"].prefix(header.count)), false)
+    } else {
+      rows = Array(rows.dropFirst())
+    }
+    let columns = header.map(Column.init)
+    func find(_ role: Column.Role) throws(Mistake) -> Int? {
+      let found = columns.indices.filter { columns[$0].role == role }
+      if found.count > 1 {
+        throw Mistake(
+          line: top, message: "columns \(found[0] + 1) and \(found[1] + 1) mean the same")
+      }
+      return found.first
+    }
+    if let from = try find(.from), let to = try find(.to) {
+      guard let p50 = try find(columns.contains { $0.role == .p50 } ? .p50 : .typical) else {
+        throw Mistake(line: top, message: "no column holds the median")
+      }
+      let p90 = try find(.p90)
+      unused = header.indices.filter { ![from, to, p50, p90].contains($0) }.map { header[$0] }
+      for (line, cells) in rows {
+        try add(cells[from], cells[to], [p50, p90 ?? p50].map { (cells[$0], columns[$0]) }, line)
+      }
+    } else if header[0].isEmpty
+      || !Set(header.dropFirst()).isDisjoint(with: rows.map { $0.cells[0] })
+    {
+      for (line, cells) in rows {
+        for (to, cell) in zip(header, cells).dropFirst() {
+          try add(cells[0], to, [(cell, columns[0])], line)
+        }
+      }
+    }
+    if trips.isEmpty { throw Mistake(line: top, message: "this is not a table of round trips") }
+    regions = Set(trips.keys.joined()).sorted()
+  }
+
+  /// Adds a pair from its cells: the median, and perhaps the 90th percentile.
+  private mutating func add(_ from: String, _ to: String, _ cells: [(String, Column)], _ line: Int)
+    throws(Mistake)
+  {
+    var times: [UInt64] = []
+    for (cell, column) in cells.prefix(while: {
+      !["", "-", "—", "na", "n/a", "nan"].contains($0.0.lowercased())
+    }) {
+      guard let time = column.microseconds(cell) else {
+        throw Mistake(line: line, message: "a cell of this line is not a time between 0 and 1 h")
+      }
+      times.append(time)
+    }
+    guard let p50 = times.first, let p90 = times.last else { return }
+    if p90 < p50 { throw Mistake(line: line, message: "the 90th percentile is below the median") }
+    if let old = trips.updateValue((p50, p90), forKey: [from, to].map(Self.name)), old != (p50, p90)
+    {
+      throw Mistake(line: line, message: "a pair of regions comes again with another time")
+    }
+  }
+
+  /// A region's name as reports and expectations have it: "New York" is `New-York`.
+  static func name(_ text: String) -> String {
+    let words = text.utf8.split { !isWordByte($0) && $0 != UInt8(ascii: "_") }
+    return String(decoding: Array(words.joined(separator: "-".utf8)), as: UTF8.self)
+  }
+
+  private static func isWordByte(_ byte: UInt8) -> Bool {
+    (0x30...0x39).contains(byte) || (0x61...0x7A).contains(byte | 0x20)
+  }
+
+  /// The cells of a line, without quotes and outer spaces. Beside semicolons a comma is a decimal point.
+  private static func cells(of line: String, _ separator: UInt8) -> [String] {
+    var (cells, isQuoted) = ([[UInt8]()], false)
+    for byte in line.utf8 {
+      switch byte {
+      case UInt8(ascii: "\""): isQuoted.toggle()
+      case separator where !isQuoted: cells.append([])
+      case UInt8(ascii: ",") where separator == UInt8(ascii: ";"):
+        cells[cells.count - 1] += ".".utf8
+      default: cells[cells.count - 1].append(byte)
+      }
+    }
+    return cells.map {
+      String(decoding: Array($0.split { $0 <= 32 }.joined(separator: [32])), as: UTF8.self)
+    }
+  }
+}
+
+/// The meaning and unit of a column, read from the words of its name.
+private struct Column {
+  enum Role { case from, to, p50, p90, typical }
+
+  private static let roles: [(role: Role, names: [String])] = [
+    (.from, ["from", "src", "source", "origin"]),
+    (.to, ["to", "dst", "dest", "destination", "target"]),
+    (.p50, ["p50", "50", "50th", "median"]), (.p90, ["p90", "90", "90th"]),
+    (.typical, ["mean", "avg", "average"]),
+  ]
+  /// Units, as powers of ten of a microsecond.
+  private static let units = [
+    "ns": -3, "nanoseconds": -3, "us": 0, "µs": 0, "μs": 0, "usec": 0, "microseconds": 0, "ms": 3,
+    "msec": 3,
+    "milliseconds": 3, "s": 6, "sec": 6, "seconds": 6,
+  ]
+  private static let measures = [
+    "rtt", "latency", "ping", "trip", "roundtrip", "way", "oneway", "owd",
+  ]
+  private static let fillers = ["region", "city", "round", "one", "time", "in", "percentile"]
+
+  let role: Role?
+  private let exponent: Int
+  private let isOneWay: Bool
+
+  init(_ name: String) {
+    let words = name.lowercased().split { !$0.isLetter && !$0.isNumber }.map(String.init)
+    let unit = words.compactMap { Self.units[$0] }.last
+    let rest = words.filter {
+      Self.units[$0] == nil && !(Self.measures + Self.fillers).contains($0)
+    }.joined()
+    let isTime = unit != nil || words.contains(where: Self.measures.contains)
+    role = rest.isEmpty && isTime ? .typical : Self.roles.first { $0.names.contains(rest) }?.role
+    exponent = unit ?? 3
+    isOneWay = words.contains("owd") || words.joined().contains("oneway")
+  }
+
+  /// The round trip in a cell such as `100.1234`, `1e2` or `0.1 s`, rounded; nil if it is none, or above an hour.
+  func microseconds(_ cell: String) -> UInt64? {
+    let text = cell.lowercased()
+    let unit = String(text.reversed().prefix(while: \.isLetter).reversed())
+    let number = text.dropLast(unit.count + (text.hasSuffix(" " + unit) ? 1 : 0))
+    let parts = number.split(separator: "e", maxSplits: 1, omittingEmptySubsequences: false)
+    let sides = parts[0].split(separator: ".", maxSplits: 1, omittingEmptySubsequences: false)
+    let digits = sides.flatMap(\.utf8).map { UInt64($0 &- 0x30) }
+    guard !digits.isEmpty, digits.allSatisfy({ $0 < 10 }),
+      let scale = unit.isEmpty ? exponent : Self.units[unit],
+      let power = parts.count == 1 ? 0 : Int8(parts[1])
+    else { return nil }
+    var tenths: UInt64 = 0
+    for place in 0..<max(0, sides[0].utf8.count + scale + Int(power) + 1) {
+      tenths = tenths * 10 + (place < digits.count ? digits[place] : 0)
+      if tenths > 36_000_000_000 { return nil }
+    }
+    return (tenths + 5) / 10 * (isOneWay ? 2 : 1)
+  }
+}
