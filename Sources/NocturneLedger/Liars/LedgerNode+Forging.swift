@@ -38,7 +38,7 @@ extension LedgerNode: Forging {
     case .newView(var begin):
       begin.signature.spoil()
       return .newView(begin)
-    case .fetch, .slots, .state, .fetchBatch, .batch, .have, .want: return nil  // Nobody signs them.
+    case .fetch, .slots, .state, .fetchBatch, .batch, .have, .want: return nil  // Unsigned.
     }
   }
 
