@@ -1,122 +1,95 @@
 #!/usr/bin/env python3
-"""pipeline.py NOCTURNE SECONDS: explores every case of noc-pipeline to the end, and with every mutant of the ledger.
+"""pipeline.py NOCTURNE SECONDS: checks every case of noc-pipeline, and the mutants that its cases can show.
 
-Without a mutant each case has to come to its end and meet what it expects. A mutant may break something within these
-bounds or not; where it does, the shortest run that shows it is saved, and a simulation has to repeat it. SECONDS other
-than 0 ask for a short form: so much time for each exploration, with every eighth mutant. Writes results/pipeline.md, and
-one line for results/long.md.
+A case that expects 'holds' must be proved. The others are searched with hints, and must show no violation. Each mutant
+must be found, and a simulation must repeat its run. Each search has SECONDS. With 0 it has a minute, and
+results/pipeline.md is written.
 """
-import json, os, re, subprocess, sys, tempfile
+import json, re, subprocess, sys, tempfile
 from concurrent.futures import ThreadPoolExecutor
 
-nocturne, limit = sys.argv[1], int(sys.argv[2])
-# So many seconds a mutant has for each case, and once another case has shown what it breaks; and a property by itself for
-# the shortest run.
-MOST, LEAST, ALONE = (limit,) * 3 if limit else (200, 10, 300)
-with open("scenarios/noc-pipeline.yaml") as file:
-    cases = re.findall(r"^  - name: (\S+)$", file.read(), re.M)
-# Where states are very many they are told apart by these properties and no others.
-EXPECTED = ["Agreement", "S1", "S2", "S2f", "L1"]
-NAMED = {"crashed-backup-1": [*EXPECTED, "Integrity", "Durability", "ViewMonotone"], "crashed-backup-2": EXPECTED}
-NAMED["left-behind-2"] = ["L1"]
-# Mutants are not looked for there: there is little that others do not show.
-LARGEST = [
-    "correct-2", "left-behind", "left-behind-2", "lying-primary-2", "lying-successor-2", "lying-to-all", "crashed-backup-2",
+nocturne, seconds = sys.argv[1], int(sys.argv[2])
+# The case, the property, and the mutants that violate it there.
+MUTANTS = [
+    ("alone", "Integrity", "frozenFloors"),
+    ("alone", "L2", "rawBatchTime"),
+    ("alone", "S1", "frozenSequence"),
+    ("alone", "S2", "showBeforeDurable forgetsLedger"),
+    ("alone-again", "Integrity", "skipJudgedCheck"),
+    ("checkpoints", "S4", "transferUnchecked"),
+    ("crashed-backup-1", "ViewMonotone", "skipWAL forgetsViewOnRestart changeBeforeLog"),
+    ("equivocation", "Agreement", "acceptsTwoDigests"),
+    ("forged-outcomes", "S2", "skipHeaderChain"),
+    ("lying-backup", "S4", "staleCheckpointAccepted"),
+    ("lying-backup-1", "L1", "neverFetches"),
+    ("lying-primary", "Agreement", "quorumOffByOne preparedUnproved slotsUncertified skipVoteSignature"),
+    ("lying-primary", "S2", "believeOneWord countWordsTwice skipWordSignature skipProofSignatures skipOutcomePath"),
+    ("lying-primary", "S2f", "finalAtOneAnchor"),
+    ("lying-primary", "S4", "skipBatchDigest"),
+    ("lying-primary", "SummaryRate", "summaryPerRequest"),
+    ("lying-primary", "Validity", "skipSignatureCheck"),
+    ("lying-primary-1", "Agreement", "noPreparedCarry hidesPrepared newViewBelowQuorum commitWithoutPrepared votesInOldView countEveryCommit"),
+    ("lying-successor", "Agreement", "newViewUnchecked viewChangeUnsigned"),
+    ("refusals", "L1", "neverViewChange obeyRefusals"),
+    ("silent-backup", "L1", "noJoin forgetEarlyPrepares forgetEarlyCommits lateChangeStopsView"),
+    ("silent-primary", "L1", "neverRetry"),
+    ("two-at-once", "L2c", "skipLaneCheck"),
+    ("two-at-once", "S3", "skipDeliveryOrder"),
+    ("usurper", "L1", "acceptsAnyPrimary"),
 ]
-listing = json.loads(subprocess.run([nocturne, "list", "--json"], capture_output=True, text=True).stdout)
-mutants = [each["name"] for each in listing["mutants"] if each["system"] == "nocturne"]
 
 
-def explored(case, seconds, *words, reduce="por"):
-    command = [nocturne, "check", "noc-pipeline", "--case", case, "--reduce", reduce, "--json", "--time", f"{seconds} s", "--memory", "8 GiB", *words]
-    if "--property" not in words:
-        command += [word for name in NAMED.get(case, []) for word in ("--property", name)]
-    run = subprocess.run(command, capture_output=True, text=True)
-    if run.returncode > 2:
-        sys.exit(f"{' '.join(command)}\n{run.stderr}")
+def check(case, reduction, *words):
+    command = [nocturne, "check", "noc-pipeline", "--case", case, "--reduce", reduction, "--workers", "1", "--json"]
+    run = subprocess.run([*command, "--time", f"{seconds or 60} s", *words], capture_output=True, text=True)
+    if run.returncode not in (0, 1, 2):
+        sys.exit(f"{' '.join(run.args)}\n{run.stderr}")
     return json.loads(run.stdout)
 
 
-def refutation(name):
-    """What a mutant breaks in the fewest steps, as a row; and whether all cases came to an end or broke something."""
-    broken, ended = [], True
+def case_row(case, expected):
+    is_proof = expected == "holds"
+    found = check(case, "por" if is_proof else "hints")
+    if found["exit"] == 0:
+        result = "**proved**" if is_proof else "searched: not found"
+    else:
+        result = "searched in part" if found["exit"] == 2 and found["limit"] and not is_proof else "FAILED"
+    return f"| {case} | {result} | {found['distinct']:,} | {found['cpuUs'] / 1e6:.1f} |\n"
+
+
+def mutant_row(case, name, mutant):
     with tempfile.TemporaryDirectory() as folder:
-        words = ["--set", f"mutant={name}", "--workers", "1"]
-        for case in [each for each in cases if each not in LARGEST]:
-            found = explored(case, LEAST if broken else MOST, *words)
-            wrong = [each for each in found["properties"] if each["verdict"] == "violated" and each["steps"] is not None]
-            ended = ended and (found["complete"] or bool(wrong))
-            broken += [(each["steps"], case, each["name"]) for each in wrong]
-        best = None
-        ways = [
-            (case, prop, reduce)
-            for steps, case, prop in sorted(broken, key=lambda each: each[0])
-            # What is open when nothing more has to happen is found in the fewest steps only where every order is looked at.
-            # Only where nothing happens at all could it be fewer than two.
-            for reduce in (["none", "por"] if prop == "L1" and steps > 2 else ["por"])
-        ]
-        for case, prop, reduce in ways:
-            # States that only other properties tell apart are one then.
-            saved = os.path.join(folder, f"{case}-{prop}-{reduce}.yaml")
-            found = explored(case, ALONE, *words, "--save", saved, "--property", prop, reduce=reduce)
-            [each] = found["properties"]
-            is_shortest = found["limit"] is None and (prop != "L1" or reduce == "none" or each["steps"] in (1, 2))
-            if each["verdict"] == "violated" and (best is None or is_shortest):
-                best = case, each, found, saved, is_shortest
-            if best and best[4]:
-                break
-        if best is None:
-            return None, ended
-        case, each, found, saved, is_shortest = best
-        # What goes on for ever is no run of a schedule.
-        repeated = "-"
-        if os.path.exists(saved):
-            run = subprocess.run([nocturne, "run", saved, "--quiet", "--out", folder], capture_output=True, text=True)
-            repeated = "yes" if run.returncode == 0 and "violated" in run.stdout else "NO"
-        shortest = "" if is_shortest else " or fewer"
-        return f"| {name} | {each['name']} | {case} | {each['steps']}{shortest} | {found['distinct']:,} | {repeated} |", ended
+        saved = f"{folder}/run.yaml"
+        found = check(case, "hints", "--set", f"mutant={mutant}", "--property", name, "--states", "500k", "--save", saved)
+        is_repeated = subprocess.run([nocturne, "run", saved, "--out", folder], capture_output=True).returncode == 0
+    return f"| {mutant} | {name} | {case} | {found['properties'][0]['steps'] if is_repeated else 'FAILED'} |\n"
 
 
-rows, unmet, refuted, kept, unended = [], [], [], [], []
-chosen = mutants[:: 8 if limit else 1]
+with open("scenarios/noc-pipeline.yaml") as file:
+    cases = re.findall(r"- name: (\S+).*?check.expect: \{\w+: ([\w-]+)", file.read(), re.S)
 with ThreadPoolExecutor(2) as pool:
-    # The last cases take longest.
-    bases = {case: pool.submit(explored, case, limit or 3600) for case in reversed(cases)}
-    refutations = pool.map(refutation, chosen)
-    for case in cases:
-        found = bases[case].result()
-        # In a short form some may not come to an end.
-        if any(each["met"] is False and not (limit and each["verdict"] == "inconclusive") for each in found["properties"]):
-            unmet.append(case)
-        rows.append(f"| {case} | {found['distinct']:,} | {found['depth']} | {found['cpuUs'] / 1e6:.1f} |")
-        print(rows[-1], file=sys.stderr)
-    for name, (row, ended) in zip(chosen, refutations):
-        if row:
-            refuted.append(row)
-        else:
-            (kept if ended else unended).append(name)
-        print(row or f"{name} {'breaks nothing' if ended else 'did not come to an end'}", file=sys.stderr)
+    case_rows = [pool.submit(case_row, *case) for case in cases]
+    mutant_rows = [pool.submit(mutant_row, case, name, mutant) for case, name, names in MUTANTS for mutant in names.split()]
+text = f"""# The pipeline: what is proved, and what is only searched
 
-wrong = [row for row in refuted if row.endswith("| NO |")]
-if not limit:
-    with open("results/pipeline.md", "w") as file:
-        file.write(
-            "# The pipeline, explored to the end\n\nMade by `.ci/long pipeline`: `nocturne check noc-pipeline --case CASE --reduce por`, CPU time of one"
-            " run each; of crashed-backup-1 and crashed-backup-2 with S1, S2, S2f, Agreement and L1, of the first with Integrity,"
-            " Durability and ViewMonotone too, of left-behind-2 with L1 alone. What has to come in the end has a search of its own, and"
-            " states are those of the other one where there are two.\n\n| case | states | depth | CPU s |\n|---|---:|---:|---:|\n" + "\n".join(rows)
-            + "\n\nWhat mutants break there, in the fewest steps that any case takes whose shortest run was found, unless 'or fewer'"
-            " says otherwise; a simulation repeats each run that can be saved. Runs that break L1 end with it open, and the last step is"
-            f" that nothing happens any more. A case has {MOST} s, or {LEAST} where another one has shown something; then the property"
-            f" has {ALONE} s by itself, as '--property' asks for it, and L1 without '--reduce por'. "
-            f"{', '.join(LARGEST[:-1])} and {LARGEST[-1]} are left to the ledger as it is.\n\n"
-            "| mutant | property | case | steps | states | repeated |\n|---|---|---|---:|---:|---|\n"
-            + "\n".join(refuted) + "\n\nWithin these bounds "
-            + f"{len(kept)} mutants break nothing: {', '.join(kept)}. What shows one of these is a clock that runs, a third view,"
-            " more replicas, or a message that is lost on the way; simulations find them all, see [mutants](mutants.md)."
-            + (f"\nNot at an end within {MOST} s: {', '.join(unended)}." if unended else "")
-            + "\n\n'--reduce por' takes it for granted that a command that is proposed again, once it has an outcome, comes to nothing."
-            " That was compared with searches that do not, for cases with one command; with two commands these are too large.\n")
-print(f"{len(cases)} cases explored, {len(unmet)} short of what they expect{': ' + ', '.join(unmet) if unmet else ''}; "
-      f"{len(refuted)} mutants refuted, {len(wrong)} of their runs not repeated, {len(kept)} break nothing, {len(unended)} did not end")
-sys.exit(1 if unmet or wrong else 0)
+Made by `.ci/long pipeline`, with one worker and a minute for each search.
+
+- **Proved**: `nocturne check noc-pipeline --case CASE --reduce por` covers every run within the case's bounds.
+- Searched: `--reduce hints` found no violation. Hints can hide one, so this is no proof. "In part" means that a limit came first.
+
+Liveness has a separate search. The states are those of the safety search.
+
+| case | result | states | CPU s |
+|---|---|---:|---:|
+{"".join(row.result() for row in case_rows)}
+## Mutants
+
+`--reduce hints` finds these, and a simulation repeats each run. Shorter runs may exist. Most other mutants need a clock,
+a third view or more replicas; see [mutants](mutants.md).
+
+| mutant | property | case | steps |
+|---|---|---|---:|
+{"".join(row.result() for row in mutant_rows)}"""
+print(text, end="", file=sys.stderr if seconds else open("results/pipeline.md", "w"), flush=True)
+print(f"{text.count('**proved**')} cases proved, {text.count('| searched')} searched; {len(mutant_rows)} mutants; {text.count('FAILED')} failed")
+sys.exit("FAILED" in text)

@@ -20,7 +20,7 @@ extension ModelChecker {
     return probing
   }
 
-  /// Runs random walks, and a breadth-first search of about the same cost.
+  /// Runs random walks, and a breadth-first search that is smaller where states have many successors.
   ///
   /// - Returns: The result with the shorter paths; nil if neither found a path.
   private func probe(
@@ -28,7 +28,7 @@ extension ModelChecker {
   ) throws(ExplorationError) -> Exploration? {
     var probing = Self.probing(options)
     let walked = try walk(Self.walks, properties, probing)
-    probing.limits.states = min(options.limits.states, 2 * walked.counts.generated)
+    probing.limits.states = min(options.limits.states, 10 * walked.counts.generated, 10_000)
     return [try explore(properties, probing), walked].first { $0.hasPath }
   }
 

@@ -105,6 +105,10 @@ extension Scenario {
     if case .ticks = check.time {
       return CheckObstacle("check.time", "exploration has no clock: only 'untimed' is explored")
     }
+    if let late = byzantine.firstIndex(where: { $0.from > .zero }) {
+      return CheckObstacle(
+        "byzantine.\(late).from", "exploration has no clock, so this behaviour would never begin")
+    }
     // More than a file may say is on long schedules only.
     for (name, value) in check.named where name != "views" && value > ClusterBounds.most {
       return CheckObstacle(

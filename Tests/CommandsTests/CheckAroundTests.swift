@@ -40,7 +40,7 @@ struct CheckAroundTests {
     let folder = try TemporaryFolder()
     let (saved, shorter) = (folder.path + "/saved.yaml", folder.path + "/shorter.yaml")
     let found = Self.check(
-      "noc-pipeline", "--case", "lying-primary", "--reduce", "por", "--set",
+      "noc-pipeline", "--case", "lying-primary", "--reduce", "hints", "--set",
       "mutant=quorumOffByOne", "--set", "clients.count=1", "--set",
       "check.byzantine.closure.types=[PREPREPARE, PREPARE, COMMIT]", "--property", "Agreement",
       "--states", "200", "--save", saved)

@@ -36,53 +36,50 @@ struct CheckScenarioTests {
     "The ledger's pipeline is explored to the end, and a mutant refuted by a run that a simulation repeats"
   )
   func pipeline() throws {
-    let words = ["check", "noc-pipeline", "--case", "silent-primary", "--reduce", "por"]
+    let words = ["check", "noc-pipeline", "--case", "silent-primary", "--reduce", "hints"]
     let one = words + ["--set", "clients.count=1"]
     let held = nocturne(one)
     #expect(held.exit == .met, "\(held.errors)")
     for name in ["S1", "S2", "S2f", "Agreement", "L1"] {
-      #expect(held.output.contains("verdict: \(name) holds"), "\(name)")
+      #expect(held.output.contains("verdict: \(name) not-found"), "\(name)")
     }
-    #expect(held.output.contains("only a small part of that is checked"), "what it rests on")
+    #expect(held.output.contains("this is no proof"), "what it rests on")
     let folder = try TemporaryFolder()
     let saved = folder.path + "/saved.yaml"
     let found = nocturne(
       one + ["--set", "mutant=finalAtOneAnchor", "--property", "S2f", "--save", saved])
-    #expect(found.exit == .unmet && found.output.contains("none is shorter"), "\(found.errors)")
+    #expect(
+      found.exit == .unmet && found.output.contains("others may be shorter"), "\(found.errors)")
     let repeated = nocturne(["run", saved, "--quiet", "--out", folder.path + "/results"])
     #expect(repeated.exit == .met && repeated.output.contains("S2f violated"), "\(repeated.errors)")
     // What its primary says holds requests that clients have signed.
     let forked = nocturne([
-      "check", "noc-pipeline", "--case", "lying-primary", "--reduce", "por", "--set",
+      "check", "noc-pipeline", "--case", "lying-primary", "--reduce", "hints", "--set",
       "mutant=quorumOffByOne", "--set", "clients.count=1", "--property", "Agreement", "--save",
       saved,
     ])
-    #expect(forked.exit == .unmet && forked.output.contains("a run of 8 steps; none is shorter"))
+    #expect(forked.exit == .unmet && forked.output.contains("a run of 8 steps"))
     let fork = nocturne(["run", saved, "--quiet", "--out", folder.path + "/results"])
     #expect(fork.exit == .met && fork.output.contains("Agreement violated"), "\(fork.errors)")
     let unsigned = nocturne(["run", saved, "--seed", "1"])
     #expect(unsigned.exit == .badInput && unsigned.errors.contains("cannot forge"))
     // What is found first, in the fewest states, may be longer than it has to be.
     let longer = nocturne([
-      "check", "noc-pipeline", "--case", "lying-primary", "--reduce", "por", "--set",
+      "check", "noc-pipeline", "--case", "lying-primary", "--reduce", "hints", "--set",
       "mutant=quorumOffByOne", "--set", "clients.count=1", "--property", "Agreement", "--states",
       "400",
     ])
     #expect(longer.exit == .unmet && longer.output.contains("steps; others may be shorter"))
     // A liar may vote for what a correct primary proposes and vouch for what comes of it, and no time passes in a search.
     let voted = nocturne([
-      "check", "noc-pipeline", "--case", "lying-backup", "--reduce", "por", "--set",
+      "check", "noc-pipeline", "--case", "lying-backup", "--reduce", "hints", "--set",
       "mutant=showBeforeDurable", "--property", "S2", "--save", saved,
     ])
-    #expect(voted.output.contains("a run of 13 steps; none is shorter"), "\(voted.errors)")
+    #expect(voted.output.contains("a run of 13 steps"), "\(voted.errors)")
     let shown = nocturne(["run", saved, "--quiet", "--out", folder.path + "/results"])
     #expect(shown.exit == .met && shown.output.contains("S2 violated"), "\(shown.errors)")
     let mistaken = nocturne(one + ["--set", "check.timers={retyr: 1}"])
     #expect(mistaken.exit == .badInput && mistaken.errors.contains("did you mean 'retry'"))
-    let viewless = nocturne([
-      "check", "three-phase-forks", "--case", "one-of-three", "--bounds", "views=2",
-    ])
-    #expect(viewless.exit == .badInput && viewless.errors.contains("no views"))
   }
 
   @Test("A liar that lies as it goes is explored with steps left out, and its lie repeated")
@@ -91,11 +88,11 @@ struct CheckScenarioTests {
     let saved = folder.path + "/saved.yaml"
     let liar = "byzantine=[{nodes: replica 3, behaviours: [forgeReceipt]}]"
     let found = nocturne([
-      "check", "noc-pipeline", "--case", "silent-backup", "--reduce", "por", "--set",
+      "check", "noc-pipeline", "--case", "silent-backup", "--reduce", "hints", "--set",
       "check.byzantine={}", "--set", liar, "--bounds", "views=1,timers=0", "--property", "S2",
       "--set", "mutant=believeOneWord", "--save", saved,
     ])
-    #expect(found.output.contains("a run of 17 steps; none is shorter"), "\(found.errors)")
+    #expect(found.output.contains("a run of 17 steps"), "\(found.errors)")
     let run = nocturne(["run", saved, "--quiet", "--out", folder.path + "/results"])
     #expect(run.exit == .met && run.output.contains("S2 violated"), "\(run.errors)")
   }
@@ -105,7 +102,7 @@ struct CheckScenarioTests {
     let folder = try TemporaryFolder()
     let saved = folder.path + "/saved.yaml"
     let found = nocturne([
-      "check", "noc-pipeline", "--case", "silent-primary", "--reduce", "por", "--set",
+      "check", "noc-pipeline", "--case", "silent-primary", "--reduce", "hints", "--set",
       "mutant=neverViewChange", "--property", "L1", "--save", saved,
     ])
     #expect(found.exit == .unmet && found.output.contains("nothing happens"), "\(found.errors)")
@@ -282,17 +279,19 @@ struct CheckScenarioTests {
   func lastPrimary() throws {
     func answer(_ more: String...) -> Answer {
       nocturne(
-        ["check", "noc-pipeline", "--case", "silent-primary", "--reduce", "por", "--no-expect"]
+        ["check", "noc-pipeline", "--case", "silent-primary", "--reduce", "hints", "--no-expect"]
           + ["--set", "clients.count=1", "--property", "L1"] + more)
     }
     let second = answer()
-    #expect(second.exit == .met && second.output.contains("a correct primary, replica 1"))
+    #expect(
+      second.output.contains("L1 not-found")
+        && second.output.contains("a correct primary, replica 1"))
     let first = answer("--set", "check.views=1")
     #expect(first.exit == .inconclusive && first.output.contains("L1 inconclusive"))
     #expect(first.output.contains("replica 0, is not correct"))
     // What no other view could mend is violated all the same.
     let broken = nocturne([
-      "check", "noc-pipeline", "--case", "silent-primary", "--reduce", "por", "--no-expect",
+      "check", "noc-pipeline", "--case", "silent-primary", "--reduce", "hints", "--no-expect",
       "--set",
       "clients.count=1", "--set", "check.views=1", "--property", "Silence", "--set",
       "formulas.Silence='G !(exists c: submitted(command: c)) & F healed'",

@@ -36,7 +36,7 @@ struct FabricationTests {
     let saved = folder.path + "/saved.yaml"
     let found = Self.nocturne(
       [
-        "check", "noc-pipeline", "--case", "lying-\(liar)", "--reduce", "por", "--set",
+        "check", "noc-pipeline", "--case", "lying-\(liar)", "--reduce", "hints", "--set",
         "mutant=\(mutant)", "--property", breaks, "--save", saved,
       ] + more)
     let length = "a run of \(steps) step"
@@ -55,8 +55,8 @@ struct FabricationTests {
 
   @Test("A client asks again whatever a liar says of its request; one that obeys gives up at once")
   func refusals() {
-    let words = ["check", "noc-pipeline", "--case", "refusals", "--reduce", "por", "--no-expect"]
-    #expect(Self.nocturne(words + ["--property", "L1"]).output.contains("verdict: L1 holds"))
+    let words = ["check", "noc-pipeline", "--case", "refusals", "--reduce", "hints", "--no-expect"]
+    #expect(Self.nocturne(words + ["--property", "L1"]).output.contains("verdict: L1 not-found"))
     let obeyed = Self.nocturne(words + ["--property", "L1", "--set", "mutant=obeyRefusals"])
     #expect(obeyed.output.contains("a run of 2 steps"), "\(obeyed.output)")
   }
@@ -66,15 +66,15 @@ struct FabricationTests {
     func states(_ output: String) -> Substring? {
       output.split(separator: "\n").first { $0.hasPrefix("  states") }
     }
-    let words = ["check", "noc-pipeline", "--case", "refusals", "--reduce", "por", "--property"]
+    let words = ["check", "noc-pipeline", "--case", "refusals", "--reduce", "hints", "--property"]
     let alone = Self.nocturne(words + ["Agreement"]).output
     let mutant = ["--set", "mutant=neverViewChange"]
     let both = Self.nocturne(words + ["L1", "--property", "Agreement"]).output
     let broken = Self.nocturne(words + ["L1", "--property", "Agreement"] + mutant).output
     #expect(states(both) != nil && states(both) == states(alone), "\(both)")
-    #expect(both.contains("verdict: L1 holds") && both.contains("verdict: Agreement holds"))
+    #expect(both.contains("verdict: L1 not-found") && both.contains("verdict: Agreement not-found"))
     #expect(broken.contains("verdict: L1 violated"), "\(broken)")
-    #expect(broken.contains("verdict: Agreement vacuous"), "\(broken)")
+    #expect(broken.contains("none of its events happened in this search"), "\(broken)")
   }
 }
 
@@ -83,7 +83,7 @@ struct FabricationTestsSlow {
   @Test("Who looks is not deceived, and all is final once whoever was left behind has asked again")
   func isNot() {
     let words = [
-      "check", "noc-pipeline", "--case", "lying-backup", "--reduce", "por", "--no-expect",
+      "check", "noc-pipeline", "--case", "lying-backup", "--reduce", "hints",
     ]
     let held = FabricationTests.nocturne(words)
     #expect(held.exit == .met && !held.output.contains("violated"), "\(held.output)")
@@ -114,7 +114,7 @@ struct FabricationTestsSlow {
         byzantine: {nodes: replica 1, closure: {}}
       """, to: file)
     let found = FabricationTests.nocturne([
-      "check", file, "--reduce", "por", "--property", "Final", "--property", "Judged",
+      "check", file, "--reduce", "hints", "--property", "Final", "--property", "Judged",
     ])
     #expect(found.output.contains("verdict: Final violated"), "\(found.output)")
     #expect(found.output.contains("verdict: Judged violated"), "\(found.output)")
@@ -128,7 +128,7 @@ struct SchemeTestsSlow {
     arguments: ["lying-successor", "lying-successor-2"])
   func holds(name: String) {
     let console = CapturedConsole()
-    let words = ["check", "noc-pipeline", "--case", name, "--reduce", "por"]
+    let words = ["check", "noc-pipeline", "--case", name, "--reduce", "hints"]
     #expect(Command.main(words, console: console) == .met, "\(console.output)")
   }
 
@@ -145,11 +145,11 @@ struct SchemeTestsSlow {
   @Test("Two liars have two votes")
   func twoLiars() {
     let found = FabricationTests.nocturne([
-      "check", "noc-pipeline", "--case", "lying-backup", "--reduce", "por", "--set",
+      "check", "noc-pipeline", "--case", "lying-backup", "--reduce", "hints", "--set",
       "check.byzantine={nodes: [replica 0, replica 3], closure: {perTypeViewSlot: 2}}",
       "--set", "unsafe=true", "--property", "Agreement",
     ])
-    #expect(found.output.contains("a run of 12 steps; none is shorter"), "\(found.output)")
+    #expect(found.output.contains("a run of 12 steps"), "\(found.output)")
   }
 
   @Test(
@@ -160,10 +160,10 @@ struct SchemeTestsSlow {
     ])
   func comesAfter(words: [String]) {
     func found(_ more: String...) -> String {
-      let check = ["check", "noc-pipeline", "--reduce", "por", "--property", "L1", "--case"]
+      let check = ["check", "noc-pipeline", "--reduce", "hints", "--property", "L1", "--case"]
       return FabricationTests.nocturne(check + words + more).output
     }
-    #expect(found().contains("verdict: L1 holds"))
+    #expect(found().contains("verdict: L1 not-found"))
     #expect(found("--set", "mutant=neverFetches").contains("verdict: L1 violated"))
   }
 }

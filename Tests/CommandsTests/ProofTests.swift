@@ -1,0 +1,117 @@
+import NocturneKit
+import Testing
+
+@testable import Commands
+
+@Suite("'holds' is a proof within the bounds")
+struct ProofTests {
+  private func check(_ name: String, _ more: String...) -> Answer {
+    nocturne(["check", "noc-pipeline", "--case", name] + more)
+  }
+
+  @Test("A bug that the ledger's hints hide is found", arguments: ["none", "por", "hints"])
+  func hiddenByHints(reduction: String) {
+    let answer = check(
+      "crashed-backup", "--property", "ViewMonotone", "--set", "mutant=changeBeforeLog", "--set",
+      "check.network=set",
+      "--set", "check.timers.retry=1", "--set", "check.crashing=replica 0", "--reduce", reduction,
+      "--states", "20k")
+    #expect(answer.exit == .unmet && answer.output.contains("a run of 9 steps"), "\(answer)")
+  }
+
+  @Test("A search with hints proves nothing, and passes only if the scenario expects that")
+  func notFound() {
+    let proved = check("one-view")
+    #expect(proved.exit == .met && proved.output.contains("3,710 distinct"))
+    let searched = check("one-view", "--reduce", "hints", "--json")
+    #expect(searched.exit == .inconclusive && searched.output.contains(#""complete":false"#))
+    #expect(!searched.output.contains(#""verdict":"holds""#))
+    let expectation = "check.expect={Agreement: not-found}"
+    #expect(check("one-view", "--set", expectation).exit == .met)
+    #expect(check("one-view", "--reduce", "hints", "--set", expectation).exit == .met)
+    #expect(
+      check("one-view", "--reduce", "hints", "--set", expectation, "--states", "2").exit
+        == .inconclusive)
+    // No view changes, so the search says nothing about this property.
+    #expect(
+      check("one-view", "--reduce", "hints", "--set", "check.expect={ViewMonotone: not-found}").exit
+        == .inconclusive)
+    #expect(
+      nocturne(["check", "signed-vote", "--case", "correct", "--reduce", "hints"]).exit == .usage)
+  }
+
+  @Test("A lost message is made up for only after GST")
+  func lostMessage() {
+    #expect(check("lost-message").exit == .met)
+    #expect(check("lost-message", "--set", "check.heals=false").exit == .unmet)
+  }
+
+  @Test("A behaviour that would never begin is refused")
+  func lateBehaviour() {
+    #expect(check("usurper", "--set", "byzantine.0.from=1 s").exit == .badInput)
+  }
+
+  @Test(
+    "Views and GST work for a system without hints",
+    arguments: [
+      ("timers: 9, views: 2", "Early", "holds"), ("timers: 9, views: 3", "Early", "violated"),
+      ("timers: 9, views: 2", "Arrives", "inconclusive"),
+      ("timers: 9, views: 3", "Arrives", "holds"),
+      ("timers: 0", "Arrives", "violated"), ("timers: 0, heals: true", "Arrives", "holds"),
+      // The last view sets no timer, so none may fire.
+      ("timers: 1, heals: true", "Beyond", "violated"),
+    ])
+  func withoutHints(bounds: String, property: String, verdict: String) throws {
+    let folder = try TemporaryFolder()
+    let file = folder.path + "/views.yaml"
+    try AtomicFile.write(
+      """
+      name: views
+      system: pacemaker
+      n: 1
+      formulas:
+        Early: "G (count v: entered(view: v) <= 2)"
+        Arrives: "F (count v: entered(view: v) >= 3)"
+        Beyond: "F (count v: entered(view: v) >= 5)"
+      check: {\(bounds)}
+      """, to: file)
+    let system = SystemEntry(replicated: "pacemaker", about: "Times out three times") { _, _ in
+      Pacemaker()
+    }
+    let console = CapturedConsole()
+    _ = Command.main(["check", file, "--property", property], console: console, systems: [system])
+    #expect(
+      console.output.contains("verdict: \(property) \(verdict)"),
+      "\(console.output)\(console.errors)")
+  }
+}
+
+enum Views: System {
+  typealias Message = Unused
+  typealias Record = Unused
+  @Canonical @Labelled enum Timer: Labelled { case timeout(view: UInt32) }
+  @Canonical @Labelled @Facts enum Fact: Facts { case entered(view: UInt32) }
+}
+
+@Canonical
+struct Pacemaker: Forging {
+  var view: UInt32 = 0
+
+  mutating func step(_ input: Input<Views>, _ context: inout Context<Views>) {
+    if case .timerFired = input { view += 1 }
+    context.observe(.entered(view: view), .latch)
+    if view < 3 { context.setTimer(.timeout(view: view), after: Ticks(1)) }
+  }
+}
+
+@Suite("The larger proofs of the ledger")
+struct ProofTestsSlow {
+  @Test(
+    "The case is proved, and its bounds are wide enough to show a mutant",
+    arguments: [("byzantine-primary", "quorumOffByOne"), ("view-change", "neverViewChange")])
+  func proved(name: String, mutant: String) {
+    let words = ["check", "noc-pipeline", "--case", name, "--reduce", "por"]
+    #expect(nocturne(words).exit == .met)
+    #expect(nocturne(words + ["--set", "mutant=\(mutant)"]).exit == .unmet)
+  }
+}
