@@ -32,6 +32,14 @@ private func runBenchmarks(
           hint: DidYouMean.hint(for: word, among: names, kind: "benchmarks")))
     }
   }
+  if let folder = arguments.text(.peers),
+    ["phold", "pbft"].contains(where: { FileSystem.kind(of: Path.join(folder, $0)) != .file })
+  {
+    findings.append(
+      CommandLineText(["bench", "--peers", folder]).finding(
+        UsageFinding.unknownWord, at: 2, "'\(folder)' lacks the program 'phold' or 'pbft'",
+        hint: "'.ci/bench' builds them"))
+  }
   if !findings.isEmpty { return Command.refuse(findings, .badInput, arguments, console) }
   guard Build.isMeasurable else {
     console.writeErrorLine(

@@ -1,0 +1,83 @@
+import Determinism
+import ModelChecking
+
+@testable import ClusterModel
+
+extension ClusterSystem {
+  /// Calls with every state, and whether nothing can happen there any more.
+  private mutating func forEachState(_ body: (inout ClusterSystem, [UInt32], Bool) -> Void) {
+    var (waiting, known) = ([initialRow()], LookupTable<Fingerprint128, Bool>())
+    while let row = waiting.popLast() {
+      let after = successors(row)
+      body(&self, row, after.isEmpty)
+      for row in after
+      where known.insert(fingerprint128(of: row.span), true) == nil { waiting.append(row) }
+    }
+  }
+
+  /// What holds in each state.
+  mutating func letters() -> Set<UInt64> {
+    var letters = Set<UInt64>()
+    forEachState { system, row, _ in letters.insert(system.letter(of: row.span)) }
+    return letters
+  }
+
+  /// What properties know in a state, and how they stand.
+  private mutating func knowledge(_ row: [UInt32]) -> [UInt64] {
+    learn()
+    let (key, letter) = (
+      known.factKeys[Int(row[factWord])], known.factLetters[Int(row[factWord])]
+    )
+    return [key.high, key.low, letter]
+  }
+
+  /// What properties know where nothing can happen any more, or in every state, by all runs.
+  mutating func ends(orOnTheWay: Bool = false) -> Set<[UInt64]> {
+    var ends = Set<[UInt64]>()
+    forEachState { system, row, isLast in
+      if orOnTheWay || isLast { ends.insert(system.knowledge(row)) }
+    }
+    return ends
+  }
+
+  /// The same at the end of a run that a seed draws; or after so many steps that only a liar goes on, of whom clients learn
+  /// nothing more (they have learned all after some 250).
+  mutating func randomEnd(_ seed: UInt64) -> [UInt64] {
+    var random = RandomStream(seed: seed, name: "end", index: 0)
+    var row = initialRow()
+    for _ in 0..<600 {
+      let after = successors(row)
+      if after.isEmpty { break }
+      row = after[Int(random.below(UInt64(after.count)))]
+    }
+    return knowledge(row)
+  }
+
+  /// Which of the first two propositions held by then, at the ends of runs; found as soon as there are all four.
+  mutating func histories() -> Set<UInt64> {
+    var (waiting, ends) = ([initialRow() + [0]], Set<UInt64>())
+    var known = Set(waiting)
+    while ends.count < 4, let state = waiting.popLast() {
+      let (row, held) = (Array(state.dropLast()), state[width])
+      let after = successors(row)
+      if after.isEmpty { ends.insert(UInt64(held)) }
+      for row in after {
+        let state = row + [held | UInt32(letter(of: row.span) & 0b11)]
+        if known.insert(state).inserted { waiting.append(state) }
+      }
+    }
+    return ends
+  }
+
+  private mutating func initialRow() -> [UInt32] {
+    var buffer = SuccessorBuffer(width: width)
+    appendInitialStates(to: &buffer)
+    return buffer.row(0)
+  }
+
+  private mutating func successors(_ row: [UInt32]) -> [[UInt32]] {
+    var buffer = SuccessorBuffer(width: width)
+    appendSuccessors(of: row.span, to: &buffer)
+    return (0..<buffer.count).map { buffer.row($0) }
+  }
+}
