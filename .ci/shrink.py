@@ -19,8 +19,8 @@ import time
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 LINKS = ("links.default={delay: {uniform: [1 ms, 20 ms]}, loss: 1 %, duplicate: 3 %, "
          "reorder: {chance: 5 %, by: 30 ms}}")
-LOAD = "clients.load={rate: 20/s, commands: 20}"
-BURSTS = "clients.load={pattern: burst, burst: 2, rate: 10/s, commands: 20}"
+LOAD = "clients.load={rate: 20/s, commands: 20, together: true}"
+BURSTS = "clients.load={pattern: burst, burst: 2, rate: 10/s, commands: 20, together: true}"
 # What makes a case larger, by its name.
 NOISE = {
     "frozenSequence": [LINKS, LOAD, "n=4", "f=1", "clients.count=3"],

@@ -16,7 +16,7 @@ let:
 clients:
   count: 2
   lanes: 2
-  load: {rate: 10/s, commands: 12}
+  load: {rate: 10/s, commands: 12, together: true}
 links:
   default: {delay: {uniform: [1 ms, 10 ms]}}
 stores:
@@ -217,7 +217,7 @@ draw:
   # So late that a timeout that doubles without a limit has become far too long.
   liveness.after: {chance: 35 %, oneOf: [13 s, 14 s]}
   # Load that goes on long after GST, when all of the core have to vote again.
-  clients.load: {chance: 10 %, oneOf: [{rate: 1/s, commands: 22}]}
+  clients.load: {chance: 10 %, oneOf: [{rate: 1/s, commands: 22, together: true}]}
   # So large that retries use HAVE and WANT.
   clients.payload: {chance: 20 %, oneOf: [300 B]}
 

@@ -10,7 +10,7 @@ f: 1
 
 clients:
   count: 2
-  load: {rate: 4/s, commands: 20}
+  load: {rate: 4/s, commands: 20, together: true}
 links:
   default: {delay: {uniform: [1 ms, 20 ms]}, loss: 1 %}
 stores:

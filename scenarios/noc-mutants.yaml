@@ -59,7 +59,7 @@ cases:
       mutant: quorumOffByOne
       n: 4
       f: 1
-      clients: {count: 2, load: {every: 1 us, commands: 1}}  # Both send at once.
+      clients: {count: 2, load: {commands: 1, together: true}}
       byzantine:
         - {nodes: replica 0, behaviours: [{kind: twins, side: [replica 3, client 1]}]}
     expect:

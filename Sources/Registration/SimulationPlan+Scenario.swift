@@ -88,7 +88,8 @@ extension SimulationPlan {
       case .burst: .bursts(of: UInt64(load.burst), load.rate.count, per: load.rate.span)
       }
     // The clients start out of phase, unless a schedule says when each one sends.
-    let interval = scenario.schedule == nil ? load.rate.span.microseconds / load.rate.count : 0
+    let isSpread = scenario.schedule == nil && (!load.isInPhase || load.pattern == .poisson)
+    let interval = isSpread ? load.rate.span.microseconds / load.rate.count : 0
     let gap =
       load.pattern == .poisson
       ? try? Sampler.exponential(mean: min(interval, Sampler.longest)) : nil

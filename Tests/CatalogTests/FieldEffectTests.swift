@@ -47,6 +47,7 @@ struct FieldEffectTests {
     ("", "links.wal.corrupt=50 %; links.wal.bandwidth=1 Mbit/s"),
     ("clients.load.rate=off", "clients.load.model=closed; clients.load.every=9 ms"),
     ("clients.load.pattern=burst", "clients.load.burst=1"),
+    ("clients.count=2", "clients.load.together=true"),
     (closed, "clients.load.outstanding=2; clients.load.think=9 ms"),
     ("unsafe=true", "quorum=2"), ("unsafe=true; quorum=2", "unsafe=false"),
     ("let={x: 4}; n=$x", "let={x: 5}"), ("costs={verify.p: 5 ms}", "cores=4"),

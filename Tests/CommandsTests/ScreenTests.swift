@@ -39,7 +39,8 @@ struct ScreenTests {
   private static let few = "clients: {load: {commands: 2}}\n"
 
   static let causes: [(String, String)] = [
-    (busy, "the offered load"), ("\(busy)costs: {verify.p: 5 ms}", "its cores: replica 0"),
+    (busy, "requests/s from 0 s to 1 s\nrequests "),
+    ("\(busy)costs: {verify.p: 5 ms}", "its cores: replica 0"),
     ("\(busy)links: {default: {bandwidth: 20 kB/s}}", "its links: "),
     ("\(busy)parameters: {window: 1, checkpoint: 1, batch: 1}", "its window: full at replica 0"),
     ("clients: {load: {rate: 100/s, commands: 20}}", "all lanes of client 0"),

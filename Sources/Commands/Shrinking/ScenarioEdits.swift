@@ -159,7 +159,7 @@ struct ScenarioEdits {
   /// What may well stand in a small scenario as it does by default.
   private static let plain = [
     "clients.count", "clients.lanes", "clients.load.pattern", "clients.load.burst",
-    "clients.load.start", "warmup", "unsafe", "quorum", "f", "crypto",
+    "clients.load.start", "clients.load.together", "warmup", "unsafe", "quorum", "f", "crypto",
   ]
 }
 

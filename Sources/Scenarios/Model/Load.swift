@@ -36,6 +36,8 @@ public struct Load: Hashable, Sendable {
   public internal(set) var commands: Int?
   /// When the load begins.
   public internal(set) var start: Ticks
+  /// Whether all clients send at the same instants.
+  public internal(set) var isInPhase: Bool
   /// How long before the end of the run an open load stops; nil if it does not.
   public internal(set) var rest: Ticks?
 

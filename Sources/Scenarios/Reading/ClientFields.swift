@@ -48,14 +48,19 @@ enum LoadFields {
     "commands", Kind<Int?>.countOrUnlimited, "unlimited", "How many commands one client sends.")
   private static let start = Field(
     "start", Kind<Ticks>.duration, "0 ms",
-    "When the load begins. The clients start one after another, spread over one interval.")
+    "When the load begins.")
+  private static let together = Field(
+    "together", Kind<Bool>.boolean, "false",
+    "Whether all clients send at the same instants, to provoke races. Otherwise they are spread over one interval."
+  )
   private static let rest = Field.optional(
     "rest", Kind<Ticks>.duration, saying: "an open load goes on to the end",
     "An open load stops this long before the end of the run, so that pending commands can finish.")
 
   /// The load.
   static let kind = Kind<Load>.object(
-    "a load", [model, pattern, rate, every, burst, outstanding, think, commands, start, rest]
+    "a load",
+    [model, pattern, rate, every, burst, outstanding, think, commands, start, together, rest]
   ) { reader in
     let (model, pattern) = (reader[Self.model], reader[Self.pattern])
     let (rate, every) = (reader[Self.rate], reader[Self.every])
@@ -69,14 +74,14 @@ enum LoadFields {
     let load = Load(
       model: model, pattern: pattern, rate: effective, burst: reader[burst],
       outstanding: reader[outstanding], think: reader[think], commands: reader[commands],
-      start: reader[start], rest: reader[rest])
+      start: reader[start], isInPhase: reader[together], rest: reader[rest])
     // A misspelt model or pattern is reported alone.
     if !reader.reading.findings.hasErrors { checkEffects(of: load, reader) }
     return load
   }
 
   private static func checkEffects(of load: Load, _ reader: ObjectReader) {
-    let ofOpen: [any AnyField] = [pattern, rate, every, burst, start, rest]
+    let ofOpen: [any AnyField] = [pattern, rate, every, burst, start, together, rest]
     if load.model == .closed {
       reader.exclude(ofOpen, "with 'model: closed'")
       reader.require(.closedLoad, for: [model])
@@ -84,6 +89,7 @@ enum LoadFields {
     } else {
       reader.exclude([outstanding, think], "without 'model: closed'")
       if load.pattern != .burst { reader.exclude([burst], "without 'pattern: burst'") }
+      if load.pattern == .poisson { reader.exclude([together], "with 'pattern: poisson'") }
       reader.require(.openLoad, for: ofOpen + [model, commands])
     }
   }
