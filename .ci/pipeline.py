@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""pipeline.py NOCTURNE SECONDS: checks every case of noc-pipeline, and the mutants that its cases can show.
+"""pipeline.py NOCTURNE SECONDS: checks every case of noc-pipeline, and the mutants that its cases can catch.
 
 A case that expects 'holds' must be proved. The others are searched with hints, and must show no violation. Each mutant
-must be found, and a simulation must repeat its run. Each search has SECONDS. With 0 it has a minute, and
+must be found, and a simulation must repeat its run. SECONDS limits each search. With 0 the limit is a minute, and
 results/pipeline.md is written.
 """
 import json, re, subprocess, sys, tempfile

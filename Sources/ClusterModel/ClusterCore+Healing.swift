@@ -23,9 +23,9 @@ struct Healing<N: Node> {
   private var facts: UInt32
 
   private static var maxRounds: Int { 24 }
-  /// Nodes resend for this many rounds before they time out.
+  /// The most rounds between two timeouts. Until then, nodes only resend.
   private static var roundsPerTimeout: Int { 6 }
-  /// Ends a round of a protocol whose messages never stop.
+  /// The limit that ends a round if the nodes never stop sending.
   private static var maxStepsPerRound: Int { 10_000 }
 
   init(

@@ -47,7 +47,7 @@ extension ClusterCore {
     return view < bound ? bound - view - 1 : 0
   }
 
-  /// Whether the `view` of a message or timer puts it beyond the bound. Records that it does.
+  /// Whether the `view` of a message or timer puts it beyond the bound. If so, sets `skipped.laterViews`.
   func skipsForView(_ input: UInt32) -> Bool {
     guard let bound = bounds.views, views == nil else { return false }
     let isBeyond =
@@ -60,15 +60,15 @@ extension ClusterCore {
   }
 }
 
-/// The primary of the last view that an exploration allows. Nobody leaves that view, so that what has to come in the end can be
-/// asked for only where this one is correct: a run that waits for another is cut by the bound, and no violation.
+/// The primary of the last view that an exploration allows. No node leaves that view, so liveness can be
+/// required only if this primary is correct. Otherwise a run without progress is no violation: the bound stopped it.
 public struct LastPrimary: Hashable, Sendable {
   /// The member's name.
   public let name: String
   /// Whether it is honest, and restarts whenever it has crashed.
   public let isCorrect: Bool
 
-  /// - Returns: Nil where views have no end, or nobody leads them.
+  /// - Returns: Nil if views are unbounded, or the system has no `ViewStructure`.
   init?<N: Node>(_ setting: ClusterSetting<N>) {
     guard let views = setting.bounds.views, let primary = setting.views?.primary(views - 1)
     else { return nil }

@@ -4,7 +4,7 @@ public import Determinism
 public struct NodeBandwidth: Hashable, Sendable {
   /// The nodes.
   public var nodes: NodeSet
-  /// Bytes a second that each can receive: 0 for no limit, nil to keep the value of earlier rules.
+  /// Bytes per second that each node can receive: 0 for no limit, nil to keep the value of earlier rules.
   public var incoming: UInt64?
   /// The same for sending.
   public var outgoing: UInt64?

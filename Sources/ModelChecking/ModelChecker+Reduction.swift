@@ -22,7 +22,7 @@ extension ModelChecker {
 
   /// Runs random walks, and a breadth-first search that is smaller where states have many successors.
   ///
-  /// - Returns: The result with the shorter paths; nil if neither found a path.
+  /// - Returns: The breadth-first result if it has a path, or else that of the walks; nil if neither has one.
   private func probe(
     _ properties: [LetterProperty], _ options: SearchOptions
   ) throws(ExplorationError) -> Exploration? {

@@ -48,7 +48,7 @@ public struct CaseReport: Measured, Canonical {
   public var traps: [Trap] = []
   /// Whether the first seed has the same verdicts with real signatures; nil where that was not tried.
   public var agreesWithRealSignatures: Bool?
-  /// Whether its clean seeds prove nothing: work is missing, a canary was not caught, or a second process disagreed.
+  /// Whether its passing seeds prove nothing: work is missing, a canary was not caught, or a second process disagreed.
   public var isUnconfirmed = false
 
   /// A case without results yet.

@@ -134,7 +134,7 @@ public struct CheckRecord: Sendable {
 
     /// Whether it is as expected; nil if nothing is.
     public var isMet: Bool? {
-      // A proof is more than `not-found` asks for. A search without the property's events is less.
+      // A proof also meets `not-found`. A search in which the property's events never happened does not.
       guard expected == .notFound else { return expected.map { $0 == verdict } }
       return verdict == .holds || verdict == .notFound && isExercised
     }

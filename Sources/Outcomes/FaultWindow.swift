@@ -18,7 +18,7 @@ public struct FaultWindow: Canonical {
   /// The time to recover, in the slowest run; never if a run ended first, nil if no request could tell.
   ///
   /// It lasts from the end of the fault until every request from before the end is answered. If the fault has no end,
-  /// it lasts from the start until the first later request is answered, and at least for the ``longestGap``. It is never
+  /// it lasts from the start until the first later request is answered, and at least for the ``longestGap``. It is `Ticks.never`
   /// if some client gets no more answers.
   public var recovery: Ticks?
   /// The longest gap in service that overlaps the fault: a time in which some client waited and got no answer.

@@ -6,7 +6,7 @@ public struct FigureValue: Equatable, Sendable {
   let numerator: UInt128
   /// … divided by this one, at least 1.
   let denominator: UInt64
-  /// The most that the true value can be, if the value is only a lower bound.
+  /// The upper bound of the true value, if the value is only a lower bound.
   var ceiling: UInt64?
 
   init(_ unit: FigureUnit, _ numerator: UInt128, over denominator: UInt64 = 1) {

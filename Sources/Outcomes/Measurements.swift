@@ -29,7 +29,7 @@ public struct Measurements: Canonical {
 
   /// The measurement window, and the requests that completed in it.
   public var throughput = Throughput()
-  /// The time when the load is over and no request is open, or else the end; of the longest run.
+  /// The time when the load is over and no request is open, or else the end of the run. The latest over all runs.
   public var idleFrom = Ticks.zero
   /// Microseconds from the first request to the last answer, or to the end if one is missing.
   public var activeUs: UInt64 = 0
@@ -39,7 +39,7 @@ public struct Measurements: Canonical {
   public var details: [LatencyRecord] = []
   /// Microseconds that the completed requests of ``clientLatency`` spent in each phase.
   public var phases: [Count] = []
-  /// The slots that their proposers decided, including those of the warm-up.
+  /// The number of slots that their proposers decided, including those of the warm-up.
   public var decisions: UInt64 = 0
   /// Refused requests, by reason.
   public var refusals: [Count] = []

@@ -59,7 +59,7 @@ public struct SeedSample: Canonical {
   public var p99: UInt64?
   /// Whether so many requests are unfinished that the 99th percentile has no upper bound.
   public var hasOpenTail = false
-  /// The throughput in thousandths a second; nil if the measurement window is empty.
+  /// The throughput in thousandths of a request per second; nil if the measurement window is empty.
   public var perSecondMilli: UInt64?
   /// Requests offered for each thousand that completed.
   public var offeredMilli: UInt64? = 1_000

@@ -15,7 +15,7 @@ public struct SweepPoint: Canonical {
     public var steps: UInt64
     /// A unit that suits the value.
     public var unit: String
-    /// The steps in that unit.
+    /// The number of steps that make one `unit`.
     public var unitSteps: UInt64
 
     /// A quantity.

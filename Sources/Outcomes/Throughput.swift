@@ -4,7 +4,7 @@ import Machine
 /// The requests that completed in the measurement window.
 @Canonical
 public struct Throughput: Canonical {
-  /// The start of the window, in the run where it is earliest; never without runs.
+  /// The start of the window, in the run where it is earliest; `Ticks.never` if there are no runs.
   public var from = Ticks.never
   /// The end of the window, in the run where it is latest.
   public var until = Ticks.zero

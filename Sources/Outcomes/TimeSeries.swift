@@ -83,7 +83,7 @@ public struct TimeSeries: Canonical {
     }
   }
 
-  /// Keeps so many windows, one at least, and adds the later ones to the last.
+  /// Keeps `count` windows, at least one, and merges the later ones into the last.
   public mutating func shorten(to count: Int) {
     while windows.count > max(count, 1) {
       let last = windows.removeLast()

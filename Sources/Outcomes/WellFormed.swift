@@ -20,7 +20,7 @@ extension CaseSum {
 }
 
 extension Histogram {
-  /// Whether it has some digits, and is small enough to be added to others.
+  /// Whether it has the given precision, and is small enough to be added to others.
   fileprivate func fits(_ digits: SignificantDigits) -> Bool {
     self.digits == digits && count < 1 << 40 && sum <= UInt128(count) << 63
   }

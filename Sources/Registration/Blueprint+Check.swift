@@ -148,7 +148,7 @@ extension Blueprint {
   /// What is to be explored of a scenario with some nodes.
   ///
   /// - Parameters:
-  ///   - hints: What the system can say of nodes.
+  ///   - hints: The hints for `--reduce hints`; nil for a sound search.
   ///   - inside: The part of a node that is told.
   @usableFromInline
   static func model<Wrapped: Node>(

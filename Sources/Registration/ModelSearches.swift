@@ -37,7 +37,7 @@ struct ModelSearches {
     }
   }
 
-  /// The searches that all clusters share, or those that all other models share.
+  /// Searches that are compiled only twice: once for all clusters, and once for all other models.
   @inline(never)
   static func shared(_ model: any CompiledModel) -> Self {
     if let cluster = model as? ClusterSystem { Self(cluster) } else { Self(AnyModel(model)) }

@@ -10,14 +10,14 @@ struct Transfer: Sendable {
   var message: UInt32, length: UInt32
   /// The seats at both ends.
   var sender: Int, receiver: Int
-  /// Bytes a second of the link; 0 for no limit.
+  /// The link's bandwidth in bytes per second; 0 for no limit.
   var linkRate: UInt64
   var isOrdered: Bool
   /// The propagation delay.
   var delay: Time = 0
   /// The latest arrival that partial synchrony allows.
   var latestArrival = Time(Ticks.never)
-  /// The turn that it has reserved in each queue.
+  /// Its turn in each queue: the span of time reserved for its bytes.
   var uplink: Range<Time>?, link: Range<Time>?, downlink: Range<Time>?
   /// The times at which its first and last byte reach the receiver's queue.
   var firstByte: Time = 0, lastByte: Time = 0
@@ -45,7 +45,7 @@ struct BandwidthQueues {
     var key: UInt64 { UInt64(sender ?? 0xFFFF) << 16 | UInt64(receiver ?? 0xFFFF) }
   }
 
-  /// Bytes a second by seat, 0 for no limit; empty without rules.
+  /// Bytes per second by seat, 0 for no limit; empty without rules.
   private var rates: [(incoming: UInt64, outgoing: UInt64)] = []
   /// The end of each queue's last turn, and the sum of its turns.
   private var usage: [(queue: Queue, freeAt: Time, busy: Time)] = []

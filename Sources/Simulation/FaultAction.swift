@@ -18,7 +18,7 @@ enum FaultAction: UInt8 {
   case restart
   /// The core of the second phase heals.
   case healCore
-  /// The first byte of a message reaches a node with limited bandwidth. It is no event of the trace.
+  /// The first byte of a message reaches a node with limited bandwidth. Traces do not show it.
   case reachDownlink
 
   /// The word for it in traces.

@@ -9,7 +9,7 @@ public struct MeasurementPlan: Sendable {
   let hasWarmup: Bool
   let loadEnd: Ticks?
 
-  /// A plan from the start of the load, the end of the warm-up, and the end of the load if that is open.
+  /// A plan from the start of the load, the end of the warm-up, and the end of an open load.
   public init(start: Ticks = .zero, warmup: Ticks = .zero, end: Ticks? = nil) {
     (from, hasWarmup, loadEnd) = (max(start, warmup), warmup > start, end)
   }

@@ -113,7 +113,7 @@ extension Meter {
       let loadEnd = min(
         plan.hasWarmup ? planned : max(planned, Ticks(dueTimes?.last ?? 0)), Ticks(end))
       result.until = plan.hasWarmup ? loadEnd : max(loadEnd, Ticks(wait.lastAnswer))
-      // Requests in flight are no backlog, so the time of two quick answers is not demanded.
+      // Requests in flight are no backlog, so leave twice the shortest latency out of the demand.
       let time = result.until - plan.from - (quickest ?? .zero) * 2
       let requests = UInt128(inWindow.offered - min(inWindow.rejected, inWindow.offered))
       result.demanded = UInt64(
@@ -132,7 +132,9 @@ extension Meter {
     let stall = (quickest ?? .zero) * 4
     if wait.open > 0 { noteGap(until: end) }
     for node in nodes where node.wait.open > 0 {
-      for index in recoveries.indices { recoveries[index].leave(node.wait, end: end, stall: stall) }
+      for index in recoveries.indices {
+        recoveries[index].noteOpenWait(node.wait, end: end, stall: stall)
+      }
     }
     guard let longest = recoveries.compactMap(\.window.longestGap).max(), longest > stall,
       let worst = recoveries.last(where: { $0.window.longestGap == longest })

@@ -32,7 +32,7 @@ struct Meter {
   /// The shortest time from sending to answer during which no fault began or ended.
   var quickest: Ticks?
   var wait = Wait()
-  /// The times around faults in which no open request was answered.
+  /// The lengths of the gaps in service that overlap a fault. In a gap, no open request is answered.
   var gaps = Histogram(digits: .two)
   var recoveries: [Recovery] = []
   /// The completing stage in each region that has clients.
@@ -98,7 +98,7 @@ struct Meter {
     switch milestone {
     case .offered(let request):
       guard open[request] == nil else { return }
-      let due = claim(instant, seat: seat)
+      let due = takeDueTime(instant, seat: seat)
       open.insert(request, Request(due: due, sent: due, seat: UInt16(seat)))
     case .started(let request):
       take(.offered(request: request), slot: slot, seat: seat, due: instant, now: now)
@@ -142,8 +142,8 @@ struct Meter {
     nodes[seat].unreported.append(instant)
   }
 
-  /// Gives up the requests that a starting client has never heard of, or has forgotten.
-  mutating func missUnreported(seat: Int, now: UInt64) {
+  /// Counts as missed the due requests that a restarting client never reported.
+  mutating func countUnreportedAsMissed(seat: Int, now: UInt64) {
     while let due = nodes[seat].unreported.popFirst() {
       missed.append(Request(due: due, sent: due, seat: UInt16(seat)))
       load.missed += 1
@@ -158,7 +158,7 @@ struct Meter {
   }
 
   /// The due time of a request that a client reports: that of the step's input, or else the oldest unreported one.
-  private mutating func claim(_ instant: UInt64, seat: Int) -> UInt64 {
+  private mutating func takeDueTime(_ instant: UInt64, seat: Int) -> UInt64 {
     guard let latest = nodes[seat].unreported.last else {
       offer(at: instant, seat: seat)
       return instant
@@ -176,7 +176,7 @@ struct Meter {
     answer(request, at: now)
     series[at: now].latency.record(now - request.due)
     if Ticks(now - request.sent) < quickest ?? .never,
-      !recoveries.contains(where: { $0.changes(request.sent, now) })
+      !recoveries.contains(where: { $0.beginsOrEnds(request.sent, now) })
     {
       quickest = Ticks(now - request.sent)
     }

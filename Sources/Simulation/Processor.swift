@@ -37,7 +37,7 @@ struct Seat {
   var boots: UInt32 = 0
   @usableFromInline
   var nextTicket: UInt32 = 0
-  /// The planned crashes that keep it down now.
+  /// The number of planned crashes that keep it down now.
   var crashes: UInt32 = 0
   /// The pauses that hold it now.
   @usableFromInline

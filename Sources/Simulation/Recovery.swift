@@ -35,7 +35,7 @@ struct Recovery {
   }
 
   /// Whether the fault begins or ends in a span of time.
-  func changes(_ since: UInt64, _ now: UInt64) -> Bool {
+  func beginsOrEnds(_ since: UInt64, _ now: UInt64) -> Bool {
     overlaps(since, now) && (Ticks(since) <= window.from || window.until <= Ticks(now))
   }
 
@@ -46,8 +46,8 @@ struct Recovery {
     }
   }
 
-  /// Notes a client that still waits at the end. It starves if the wait is a stall, and longer than any that ended.
-  mutating func leave(_ client: Wait, end: UInt64, stall: Ticks) {
+  /// Notes a client that still waits at the end. There is no recovery if its wait exceeds `stall` and all earlier gaps.
+  mutating func noteOpenWait(_ client: Wait, end: UInt64, stall: Ticks) {
     if overlaps(client.lastAnswer, end),
       Ticks(end - client.since) > max(stall, window.longestGap ?? .zero)
     {

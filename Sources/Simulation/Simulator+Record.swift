@@ -114,7 +114,7 @@ extension Simulator {
     }
   }
 
-  /// Learns the latencies of the requests in flight at the end. It waits for twice the longest latency so far at most.
+  /// Learns the latencies of the requests in flight at the end. The run continues for at most twice the longest latency so far.
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func awaitLastAnswers(of record: inout RunRecord, end: Ticks) {
     let longest = min(Ticks(record.measured.clientLatency?.histogram.max ?? 0) * 2, end)

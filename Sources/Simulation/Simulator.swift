@@ -61,7 +61,7 @@ public struct Simulator<N: Node>: ~Copyable {
   let cryptographer: Cryptographer
   @usableFromInline
   var plan: SimulationPlan<N.S>
-  /// Whether every message goes the long way: some node has a twin or a bandwidth, or the network keeps a bound.
+  /// Whether every message takes the slow path: some node has a twin or limited bandwidth, or delays are bounded.
   @usableFromInline
   let isRouted: Bool
   /// The clocks that are not exact, by node.

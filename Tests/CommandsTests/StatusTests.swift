@@ -107,7 +107,7 @@ final class StatusTests {
     var report = try run.perform()
     #expect(report.isMet)
     (report.isCut, report.canaries) = (true, [])
-    try run.writeFolders(run.heldAgainstPlan(report))
+    try run.writeFolders(run.checkedAgainstPlan(report))
     expectEverywhere(.inconclusive)
     #expect(call("replay \(good).interrupted").exit == .inconclusive)
   }

@@ -69,7 +69,7 @@ struct BenchmarkResult: Sendable {
 
 /// A program that measures the same work, found in a folder that the user names.
 ///
-/// Its last line of output is comma-separated; the first column holds nanoseconds an item.
+/// Its last line of output is comma-separated; the first column holds nanoseconds per item.
 struct Peer: Sendable {
   /// The executable's name.
   let program: String

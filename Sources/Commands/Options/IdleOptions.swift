@@ -1,7 +1,7 @@
 import Catalog
 import Registration
 
-/// The options that would have no effect beside the other words of a command line. The parser refuses them.
+/// The options that would have no effect, given the rest of the command line. The parser refuses them.
 enum IdleOptions {
   typealias Rule = (applies: Bool, options: [Option], why: String)
 
@@ -38,7 +38,7 @@ enum IdleOptions {
     return common + own
   }
 
-  /// An option that changes what the command does. It takes only the listed options, so a new one is refused by default.
+  /// The rule for an option that changes what the command does. It refuses every option that `takes` does not list.
   private static func mode(_ mode: Option, takes: [Option], _ line: ParsedArguments, _ why: String)
     -> Rule
   {

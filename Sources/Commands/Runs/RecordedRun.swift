@@ -60,7 +60,7 @@ struct RecordedRun {
     return failing ?? seeds.first
   }
 
-  /// The status that the folder adds to that of a replay, with the reason; nil if it adds nothing.
+  /// An exit code and a warning if the replay differs from the record, or passes although the record did not.
   ///
   /// - Parameter isWhole: Whether the replay stands for the whole folder, because the user chose no seed.
   func objection(to replay: RunReport, isWhole: Bool) -> (exit: ExitCode, finding: Finding)? {

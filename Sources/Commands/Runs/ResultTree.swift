@@ -2,7 +2,7 @@ import Determinism
 import Outcomes
 import Reporting
 
-/// The results below one folder, held against their plans.
+/// The results below one folder, checked against their plans.
 struct ResultTree {
   /// Some or all cases of a plan, and the path of one of them.
   struct Run {
@@ -17,7 +17,7 @@ struct ResultTree {
   private(set) var entries: [StandingResult]
   /// A run without cases for each plan or shard whose work is unfinished, or whose results are missing.
   private(set) var gaps: [Run] = []
-  /// A run for each result of a case, and the paths of those that are replaced.
+  /// One run for each stored result of a case.
   private var cases: [Run]
   private var replaced: Set<String> = []
 
@@ -33,7 +33,7 @@ struct ResultTree {
       guard let record = entry.record else { continue }
       check(record, at: entry.path, against: scenarios[record.plan.outline.scenario] ?? [])
     }
-    // A failing seed that a sweep kept is replaced once the sweep no longer has that failure.
+    // The folder of a failing seed is stale if the latest sweep no longer has that failure.
     for siblings in Dictionary(grouping: cases, by: { Path.parent(of: $0.path) }).values {
       for kept in siblings where kept.isKeptSeed {
         let sweeps = siblings.filter { $0.report.seeds == kept.plan.outline.seeds }
@@ -50,10 +50,10 @@ struct ResultTree {
       console.writeErrorLine(
         "note: a later run replaced \(replaced.count) of the results, such as '\(first)'")
     }
-    if gaps.isEmpty { countCases() }
+    if gaps.isEmpty { findMissingCases() }
   }
 
-  /// Holds the results of a scenario against a plan's file or a shard.
+  /// Compares a scenario's results with a plan's file or a shard, and records the missing and replaced ones.
   private mutating func check(_ record: ResultRecord, at path: String, against results: [Run]) {
     let plan = record.plan
     var report = plan.outline
@@ -78,16 +78,16 @@ struct ResultTree {
     if !report.isComplete { gaps.append(Run(report: report, plan: plan, path: path)) }
   }
 
-  /// Finds missing cases where the plan's file is lost too. The user may still name the folder of one case or seed.
-  private mutating func countCases() {
+  /// Finds missing cases even if the plan's file is lost. Reports none if the root is the folder of one case or seed.
+  private mutating func findMissingCases() {
     var counts = Dictionary(grouping: cases, by: \.place).mapValues(\.count)
     for run in cases where run.path.trimmingPrefix(root).split(separator: "/").count > 1 {
       var report = run.plan.outline
       let place = run.plan.place(report.seeds)
-      let absent = run.plan.caseCount - counts[place, default: 0]
-      guard absent > 0 else { continue }
+      let missingCaseCount = run.plan.caseCount - counts[place, default: 0]
+      guard missingCaseCount > 0 else { continue }
       counts[place] = run.plan.caseCount
-      report.missing = ["\(absent) of \(run.plan.caseCount) cases"]
+      report.missing = ["\(missingCaseCount) of \(run.plan.caseCount) cases"]
       let folder = (1...3).reduce(run.path) { path, _ in Path.parent(of: path) }
       gaps.append(
         Run(report: report, plan: run.plan, path: Path.join(folder, run.plan.name + RunPlan.suffix))
@@ -129,13 +129,13 @@ struct ResultTree {
 
 extension ResultTree.Run {
   /// The number of planned cases that it lacks.
-  var absent: Int { plan.caseCount - report.cases.count }
+  var missingCaseCount: Int { plan.caseCount - report.cases.count }
 
   fileprivate var place: [String] { plan.place(report.seeds) }
   /// Whether it is a failing seed that a sweep keeps in a folder of its own.
   fileprivate var isKeptSeed: Bool { report.seeds != plan.outline.seeds }
 
-  /// Whether a wider sweep of the same case says all that this result says.
+  /// Whether `other` is a wider sweep of the same case that makes this result redundant.
   fileprivate func isCovered(by other: Self) -> Bool {
     let (part, whole) = (report.seeds, other.report.seeds)
     guard plan.identity == other.plan.identity, part != whole, whole.first <= part.first,
@@ -145,12 +145,12 @@ extension ResultTree.Run {
     return plan.outline.seeds == whole || status.combined(with: ExitCode(report)) == status
   }
 
-  /// Adds its cases to the run that they are of.
+  /// Merges it into the matching run, or appends it as a new run.
   func add(to runs: inout [Self]) {
     let index = runs.firstIndex { known in
       known.plan.identity == plan.identity && known.report.seeds == report.seeds
         && known.plan.source.crypto == plan.source.crypto
-        // Two builds give different results for the same plan.
+        // Two builds can give different results for the same plan.
         && !known.report.cases.contains { one in
           report.cases.contains {
             $0.name == one.name && ($0.digest != one.digest || $0.hasFailed != one.hasFailed)
@@ -165,7 +165,7 @@ extension ResultTree.Run {
 }
 
 extension RunReport {
-  /// Adds the cases of another report that this one lacks, and all that speaks against it.
+  /// Adds the cases of another report that this one lacks, and its canaries, mismatches and missing work.
   mutating func append(_ other: RunReport) {
     cases += other.cases.filter { new in !cases.contains { $0.name == new.name } }
     canaries += other.canaries.filter { !canaries.contains($0) }

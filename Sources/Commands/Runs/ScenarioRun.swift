@@ -80,11 +80,11 @@ struct ScenarioRun {
         "interrupted: \(report.runs) of \(seeds.count) seeds and \(reports.count) of "
           + "\(input.cases.count) cases were run; the figures are of those")
     }
-    return heldAgainstPlan(report)
+    return checkedAgainstPlan(report)
   }
 
   /// Marks the planned work that a report lacks, and the cases whose seeds prove nothing.
-  func heldAgainstPlan(_ report: RunReport) -> RunReport {
+  func checkedAgainstPlan(_ report: RunReport) -> RunReport {
     var report = report
     report.missing = input.cases.dropFirst(report.cases.count).map(\.name)
     for (index, item) in report.cases.enumerated() {
@@ -113,7 +113,7 @@ struct ScenarioRun {
     return ShellWord.line([Command.program] + plan.command.dropFirst() + verify)
   }
 
-  /// Runs the seeds of a case, unless shards have.
+  /// Runs the seeds of a case, or takes their results from the shards.
   private func run(
     _ one: ScenarioCase, _ progress: ProgressBar, _ take: (RunRecord) -> Void
   ) throws(RunFailure) -> CaseReport {
@@ -179,7 +179,7 @@ struct ScenarioRun {
     for line in try verification.explain(one, seed: seed) { console.writeErrorLine(line) }
   }
 
-  /// Writes the plan before anything runs, and refuses what could not be written afterwards.
+  /// Writes the plan before anything runs, and fails early if the results could not be written.
   func begin() throws(RunFailure) {
     if arguments.has(.trace), seeds.count > 1 {
       throw .option(
@@ -195,7 +195,7 @@ struct ScenarioRun {
       throw .file(error)
     }
     try writePlan(results: nil)
-    // A page of the results that are replaced now would be stale.
+    // This run replaces the earlier results, so their page becomes stale.
     if !OwnFile.isForeign(pagePath, comment: "<!--") { try? FileSystem.remove(pagePath) }
   }
 

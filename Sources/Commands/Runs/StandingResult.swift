@@ -16,7 +16,7 @@ struct StandingResult {
 
   var isDamaged: Bool { !isSealed || digest != nil && record == nil }
 
-  /// The result of one case of `run`, if it is that.
+  /// The result of one case of `run`; nil for a plan, a shard or a result of `check`.
   var report: RunReport? {
     if case .result(let report)? = record?.content { report } else { nil }
   }
@@ -124,7 +124,7 @@ enum OwnFile {
 
   /// Whether something else stands at a path, or one that somebody has changed.
   ///
-  /// - Parameter comment: The start of a comment, which tells a scenario from a page or a graph.
+  /// - Parameter comment: The comment marker of the expected file type: a scenario, a page or a graph.
   static func isForeign(_ path: String, comment: String = "#") -> Bool {
     guard let kind = FileSystem.kind(of: path) else { return false }
     guard kind == .file, let bytes = try? FileSystem.content(of: path, limit: 1 << 26) else {
@@ -152,8 +152,8 @@ extension ResultFolder {
 }
 
 extension Subcommand {
-  /// An action that computes with stored records. Anyone can renew a seal, so their numbers may overflow or
-  /// contradict each other. A trap then gives a diagnostic.
+  /// Wraps an action that reads stored records. Anyone can recompute a seal, so the numbers may overflow or
+  /// contradict each other. The wrapper turns the resulting trap into a diagnostic.
   static func readingRecords(
     _ body:
       @escaping @Sendable (ParsedArguments, any Console, [SystemEntry]) throws(RunFailure) ->

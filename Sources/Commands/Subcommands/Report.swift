@@ -43,7 +43,7 @@ private func makeReport(
   }
   let path = arguments.text(.out) ?? "report.html"
   do throws(FileError) {
-    // These forms have no room for a seal, so nobody can tell whose an existing file is.
+    // These forms have no room for a seal, so an existing file may be the user's own. Never replace it.
     if let text {
       try AtomicFile.write(text, to: path, existing: .refuse)
     } else {
@@ -90,7 +90,7 @@ private struct StoredResults {
       }
       for run in found { run.add(to: &runs) }
     }
-    for run in runs where run.absent > 0 && run.report.isComplete {
+    for run in runs where run.missingCaseCount > 0 && run.report.isComplete {
       console.writeErrorLine(
         "note: only \(run.report.cases.count) of the \(run.plan.caseCount) cases of '\(run.report.scenario)' were named"
       )
@@ -121,7 +121,7 @@ private struct StoredResults {
     for run in runs {
       var plan = run.plan
       plan.outline.seeds = run.report.seeds
-      if run.absent != 0 {
+      if run.missingCaseCount != 0 {
         plan.source.caseName = run.report.cases.count == 1 ? run.report.cases[0].name : nil
       }
       commands.append(ShellWord.line(plan.command))

@@ -71,7 +71,7 @@ struct RunWork {
     }
   }
 
-  /// Writes the plan of a scenario, whose seeds shards may have run.
+  /// Writes the plan of a scenario and queues its run. For `merge`, `sums` holds the results of the shards.
   mutating func plan(_ input: RunInput, sums: [CaseSum]? = nil) throws(RunFailure) {
     console.writeError(input.warnings.rendered)
     findings += input.warnings

@@ -24,7 +24,7 @@ public struct TemporalJudgement: Sendable {
 public struct TemporalResult: Sendable {
   /// The property's name.
   public let name: String
-  /// The findings about it.
+  /// The evidence that the search found.
   public internal(set) var evidence: Evidence
   /// The verdict that follows from the evidence; `vacuous` if the system has no run.
   public var verdict: Verdict { evidence.verdict }

@@ -10,7 +10,7 @@ public enum Coverage: Comparable, Hashable, Sendable {
   case complete
 }
 
-/// The findings of a search about one property. Every verdict of a check is decided here.
+/// The evidence that a search found about one property. Every verdict of a check is decided here.
 public struct Evidence: Hashable, Sendable {
   /// A run that decides a property. It has been replayed on the unreduced system.
   public enum Run: Sendable {
@@ -31,7 +31,7 @@ public struct Evidence: Hashable, Sendable {
   /// Whether any of the property's events happened.
   public var isExercised = true
 
-  /// Describes the findings of a search.
+  /// Describes the evidence of a search.
   public init(run: Run?, coverage: Coverage) { (self.run, self.coverage) = (run, coverage) }
 
   /// The verdict. Without a deciding run, only a complete search proves anything.

@@ -26,7 +26,7 @@ public struct Exploration: Sendable {
   /// Whether everything was explored.
   public var isComplete: Bool { coverage == .complete }
 
-  /// The same findings, from a search that stopped early.
+  /// A copy with partial coverage, for a search that stopped early.
   func ended(by limit: SearchLimits.Reason?) -> Self {
     var result = self
     (result.limit, result.coverage) = (limit, .partial)
@@ -42,7 +42,7 @@ public struct Exploration: Sendable {
 public struct PropertyResult: Hashable, Sendable {
   /// The property's name.
   public let name: String
-  /// The findings about it.
+  /// The evidence that the search found.
   public internal(set) var evidence: Evidence
   /// The verdict that follows from the evidence.
   public var verdict: Verdict { evidence.verdict }

@@ -71,14 +71,14 @@ public struct Client: Canonical {
         replicas: setup.genesis.replicas, faults: setup.genesis.faults,
         quorum: UInt16(setup.quorum)), .latch)
     guard case .closed(let outstanding, let think, let commands) = workload.arrivals else { return }
-    // The clients start one after another, spread over one pause.
+    // The clients start one after another, spread over one think time.
     let phase = Ticks(think.microseconds / UInt64(setup.genesis.clientKeys.count)) * UInt64(index)
     for count in 0..<min(UInt64(outstanding), commands) {
       offer(after: phase, timer: count, &context)
     }
   }
 
-  /// The next request of a closed load is due after a pause.
+  /// Makes the next request of a closed load due after a pause.
   private mutating func offer(after pause: Ticks, timer: UInt64, _ context: inout Context<Ledger>) {
     if pause == .zero { return offer(&context) }
     thinking += 1

@@ -41,7 +41,7 @@ struct ServedOffers: Canonical {
     .have(Offer(subject: subject, serial: count))
   }
 
-  /// The message that repeats or relays a request: a small one itself, and HAVE for a large one.
+  /// The message that repeats or relays a request: REQUEST for a small one, HAVE for a large one.
   func repeating(_ signed: SignedCommand, _ hash: Digest) -> LedgerMessage {
     signed.isLarge ? offer(.request(LaneKey(signed.command), hash)) : .request(signed)
   }
@@ -60,7 +60,7 @@ struct ServedOffers: Canonical {
 }
 
 extension SignedCommand {
-  /// Whether an offer is worth its round trip. PBFT sends requests by digest from the same size on.
+  /// Whether an offer is worth its round trip. PBFT uses the same threshold to send requests by digest.
   var isLarge: Bool { command.payload.count > 255 }
 }
 

@@ -24,7 +24,7 @@ struct StoredOutcomes: Sendable {
     let slot: UInt64
     /// Its command; nil as long as only a start has told of it.
     var command: Digest?
-    /// The client and the lane that took it as final.
+    /// The client (high 16 bits) and the lane (low 16 bits) that took it as final.
     var lane: UInt32?
   }
 

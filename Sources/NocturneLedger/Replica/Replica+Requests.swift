@@ -46,7 +46,7 @@ extension Replica {
     if let known = state.lanes[lane], known.lastCommand == hash {
       repeatOutcome(known.lastOutcome, for: lane.client, of: lane, askedBy: client, &context)
     } else if let judged = state.findJudged(hash) {
-      // Without its outcome there is nothing to tell: to order it again would only waste a slot.
+      // If the outcome is no longer archived, send nothing. Ordering the request again would waste a slot.
       guard let place = archived(judged.slot),
         case .some(.some(let outcome)) = archive[place].bodies.element(at: Int(judged.index))
       else { return true }

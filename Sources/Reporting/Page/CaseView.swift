@@ -48,7 +48,7 @@ struct CaseView {
       min(Int(clamping: item.idleFrom.microseconds / max(series.widthUs, 1)), series.windows.count)
     }
     while whole > 12, item.load.offered / max(item.runs, 1) < 2 * whole { series.widen() }
-    // A part of a window has too few requests for a rate, so it joins the one before.
+    // An incomplete last window has too few requests for a rate, so it joins the previous one.
     let count = whole
     series.shorten(to: count)
     return series

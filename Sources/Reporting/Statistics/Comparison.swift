@@ -32,7 +32,7 @@ public struct Comparison: Sendable {
     var p = 1.0
     var answer = Answer.tooFewSeeds
 
-    /// Whether it is in thousandths a second, so that more is better.
+    /// Whether the figure is a rate, for which more is better.
     var isRate: Bool { figure == "throughput" }
   }
 

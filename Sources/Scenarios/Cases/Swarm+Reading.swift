@@ -11,7 +11,7 @@ extension Swarm {
     let entries = tree["draw"].flatMap(reading.resolved)?.entries ?? []
     rules = draws.compactMap { draw in
       let path = reading.components(draw.name)
-      // A drawn value would also replace a set field inside it.
+      // Do not draw a value that contains a pinned field: it would replace that field.
       let replaces = if case .asWritten = draw.value.source { false } else { true }
       guard !pinned.contains(where: { path.starts(with: $0) || replaces && $0.starts(with: path) }),
         let entry = entries.first(where: { $0.key == draw.name }),

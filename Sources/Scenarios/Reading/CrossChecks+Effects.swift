@@ -5,12 +5,12 @@ import Faults
 /// Fields that are written but would not change the run.
 extension CrossChecks {
   func checkEffects() {
-    // A stand-in for a wrong value would lead to false reports.
+    // After an error some values are placeholders, which would cause false diagnostics.
     guard !reader.reading.findings.hasErrors else { return }
     if !reader.has(TopFields.gst), scenario.liveness == nil {
       reader.refuse([TopFields.delta], "without 'gst' or 'liveness'")
     }
-    // A file is warned about once, not for each seed.
+    // Warn once for the file, not for each seed.
     guard reader.reading.listsSettings else { return }
     checkOverriddenLinks()
     let starts = [

@@ -110,7 +110,7 @@ final class ObjectReader {
     keepSettings(of: outer.name, from: mark)
   }
 
-  /// Reports those of some fields that are written although they have no effect.
+  /// Reports `no-effect` for each of these fields that the scenario sets.
   func refuse(
     _ idle: [any AnyField], _ reason: String, severity: Severity = .error,
     hint: String = "remove it; a case or --set removes a field with the value 'off'"
@@ -124,13 +124,13 @@ final class ObjectReader {
     }
   }
 
-  /// The same for fields that were read, whose defaults then leave the list of settings.
+  /// Refuses these fields, and removes their defaults from the list of settings.
   func exclude(_ idle: [any AnyField], _ reason: String) {
     refuse(idle, reason)
     settings.removeAll { part in idle.contains { $0.name == fields[part.field].name } }
   }
 
-  /// Refuses some fields unless the system implements them.
+  /// Refuses these fields unless the system implements them.
   func require(_ setting: SystemSchema.NodeSetting, for written: [any AnyField]) {
     let system = reading.system
     if system.isStandIn || system.implements.contains(setting) { return }

@@ -223,7 +223,7 @@ final class Reading {
     return nil
   }
 
-  /// The first of some top-level fields that a path would change, directly or through names of `let:`.
+  /// The first of these top-level fields that a path would change, directly or through names of `let:`.
   func field(among fields: [String], changedBy key: String) -> String? {
     let path = components(key)
     guard path[0] == "let" else { return fields.first { $0 == path[0] } }

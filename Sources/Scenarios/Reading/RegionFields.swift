@@ -19,7 +19,7 @@ enum RegionFields {
     shape: .map(key: "groups and options", value: .anything("regions, or the value of an option")),
     read: read, write: { _ in nil })
 
-  /// One way: lognormal with half the median, and so spread that two ways have about the 90th percentile.
+  /// The one-way delay: lognormal with half the median. Its spread gives round trips about the measured 90th percentile.
   private static func delay(_ name: String, _ trip: LatencyTable.RoundTrip, hasJitter: Bool)
     -> Delay
   {

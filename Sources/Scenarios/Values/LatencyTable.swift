@@ -116,7 +116,7 @@ struct LatencyTable: Sendable {
     (0x30...0x39).contains(byte) || (0x61...0x7A).contains(byte | 0x20)
   }
 
-  /// The cells of a line, without quotes and outer spaces. Beside semicolons a comma is a decimal point.
+  /// The cells of a line, without quotes and outer spaces. If semicolons separate them, a comma is a decimal point.
   private static func cells(of line: String, _ separator: UInt8) -> [String] {
     var (cells, isQuoted) = ([[UInt8]()], false)
     for byte in line.utf8 {
@@ -171,7 +171,7 @@ private struct Column {
     isOneWay = words.contains("owd") || words.joined().contains("oneway")
   }
 
-  /// The round trip in a cell such as `100.1234`, `1e2` or `0.1 s`, rounded; nil if it is none, or above an hour.
+  /// The round trip in a cell such as `100.1234`, `1e2` or `0.1 s`, rounded; nil if it is not a time, or exceeds an hour.
   func microseconds(_ cell: String) -> UInt64? {
     let text = cell.lowercased()
     let unit = String(text.reversed().prefix(while: \.isLetter).reversed())
