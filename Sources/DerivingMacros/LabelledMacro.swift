@@ -22,9 +22,10 @@ struct LabelledMacro: ExtensionMacro {
     }
     let numbers = cases.enumerated().map { "case .\($1.name): \($0)" }
     let access = declaration.access
-    let isMessage = declaration.as(EnumDeclSyntax.self)?.name.text == "Message"
+    let typeName = declaration.as(EnumDeclSyntax.self)?.name.text
     var places = ""
-    for (name, kind) in [("view", "UInt32"), ("slot", "UInt64")] where isMessage {
+    for (name, kind) in [("view", "UInt32"), ("slot", "UInt64")]
+    where typeName == "Message" || typeName == "Timer" && name == "view" {
       places += try place(name, kind, of: cases, in: declaration)
     }
     return [
@@ -43,7 +44,7 @@ struct LabelledMacro: ExtensionMacro {
     ]
   }
 
-  /// `view` or `slot` of a message, from the values with that label; empty if there are none, or the author has written it.
+  /// `view` or `slot` of a message or timer, from the values with that label; empty if there are none, or the author has written it.
   private static func place(
     _ name: String, _ kind: String, of cases: [Cases.Case], in declaration: some DeclGroupSyntax
   ) throws -> String {

@@ -37,12 +37,21 @@ extension ModelChecker {
     _ compound: System, _ properties: [LetterProperty], _ options: SearchOptions
   ) throws(ExplorationError) -> Exploration {
     var earlier = try probe(properties, options)
-    if earlier == nil, let condensed = system.condensed {
-      var search = CompoundSearch(condensed, of: system, properties, options)
-      // On overflow, use the compound search.
-      earlier = try? search.run()
-      if let earlier, !earlier.hasPath { return earlier }
+    // On overflow, only the compound search runs.
+    if let condensed = system.condensed,
+      let result = try? search(condensed, improving: earlier, properties, options)
+    {
+      if !result.hasPath { return result }
+      earlier = result
     }
+    return try search(compound, improving: earlier, properties, options)
+  }
+
+  /// Searches a reduced form. Keeps each earlier path, unless it finds a shorter one.
+  private func search(
+    _ form: System, improving earlier: Exploration?, _ properties: [LetterProperty],
+    _ options: SearchOptions
+  ) throws(ExplorationError) -> Exploration {
     var bounded = options
     if options.stopsAtViolation {
       // A longer counterexample than the known one is of no use.
@@ -51,14 +60,14 @@ extension ModelChecker {
         bounded.limits.depth = min(bounded.limits.depth, path.steps.count + 1)
       }
     }
-    var search = CompoundSearch(compound, of: system, properties, bounded)
+    var search = CompoundSearch(form, of: system, properties, bounded)
     var result = try search.run()
-    guard let earlier, !(options.stopsAtViolation && result.isViolated(options)) else {
-      return result
-    }
+    // A sound search that ends by itself has found the shortest violation.
+    let isShortest = !system.usesHints && options.stopsAtViolation && result.isViolated(options)
+    guard let earlier, !isShortest else { return result }
     if result.limit == .depth, bounded.limits.depth < options.limits.depth { result.limit = nil }
     for (index, known) in earlier.properties.enumerated()
-    where known.path != nil && result.properties[index].path == nil {
+    where known.path?.steps.count ?? .max < result.properties[index].path?.steps.count ?? .max {
       result = result.ended(by: result.limit)
       result.properties[index] = known
     }

@@ -95,7 +95,11 @@ struct ModelRun {
     if let last = cluster.lastPrimary, last.isCorrect {
       premises.append("the last view has a correct primary, \(last.name)")
     }
-    if cluster.heals { premises.append("after GST, messages arrive in the order of sending") }
+    if cluster.heals {
+      premises.append(
+        "'heals' assumes one schedule after GST: messages in the order of sending, timers in turn, 24 rounds"
+      )
+    }
     if cluster.skippedSteps.choicesAfterGST {
       evidence.coverage = min(evidence.coverage, .heuristic)
       premises.append("after GST, only the first answer to each choice was explored")

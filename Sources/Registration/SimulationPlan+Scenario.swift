@@ -93,11 +93,17 @@ extension SimulationPlan {
     let gap =
       load.pattern == .poisson
       ? try? Sampler.exponential(mean: min(interval, Sampler.longest)) : nil
+    // A phase must not push the last of a fixed number of commands past the end.
+    let gaps = load.commands.map { max($0 - 1, 0) / (load.pattern == .burst ? load.burst : 1) }
+    let slack = gaps.map {
+      scenario.duration - (load.rest ?? .zero) - load.start - Ticks(interval) * UInt64($0)
+    }
+    let spread = slack.flatMap { $0 > .zero ? min(interval, $0.microseconds) : nil } ?? interval
     let clients = scenario.clientNodes
     return clients.enumerated().map { position, client in
       var stream = RandomStream(seed: seed, name: "phase", index: UInt64(position))
       let phase = Ticks(
-        gap?.draw(from: &stream) ?? interval / UInt64(clients.count) * UInt64(position))
+        gap?.draw(from: &stream) ?? spread / UInt64(clients.count) * UInt64(position))
       return LoadPlan(
         node: client, timer: due, arrivals: arrivals, first: load.start + phase,
         count: load.commands.map(UInt64.init) ?? .max,

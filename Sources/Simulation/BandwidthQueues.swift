@@ -13,6 +13,8 @@ struct Transfer: Sendable {
   /// The link's bandwidth in bytes per second; 0 for no limit.
   var linkRate: UInt64
   var isOrdered: Bool
+  /// Whether the link loses it. It then only takes its turns at the sender.
+  var isLost = false
   /// The propagation delay.
   var delay: Time = 0
   /// The latest arrival that partial synchrony allows.

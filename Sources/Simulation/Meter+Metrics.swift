@@ -87,6 +87,7 @@ extension Meter {
     let unreported = nodes.indices.flatMap { seat in
       nodes[seat].unreported.map { Request(due: $0, sent: $0, seat: UInt16(seat)) }
     }
+    let missed = missed.filter { measures($0.due) }
     for request in open.sorted().map(\.value) + unreported + missed where request.due <= end {
       for stage in stages.indices.dropFirst(Int(request.stages)) {
         measured.latencies[stage].unfinished.record(end - request.due)

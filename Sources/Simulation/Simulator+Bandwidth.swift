@@ -20,7 +20,9 @@ extension Simulator {
   /// Spends the sender's bandwidth on a message that is lost on the way.
   mutating func sendLost(_ transfer: Transfer?) {
     guard var transfer else { return }
-    bandwidth.send(&transfer, now: .init(Ticks(now)))
+    transfer.isLost = true
+    insertions += 1
+    send(transfer, insertion: insertions)
   }
 
   /// Puts a transfer into the sender's queues.
@@ -35,20 +37,24 @@ extension Simulator {
     bandwidth.send(&transfer, now: .init(Ticks(now)))
     bandwidth.transfers.insert(insertion, transfer)
     // A schedule picks its steps among deliveries, so these must exist at once.
-    if isScripted || bandwidth.rates(from: transfer.sender, to: transfer.receiver).downlink == 0 {
+    if !transfer.isLost,
+      isScripted || bandwidth.rates(from: transfer.sender, to: transfer.receiver).downlink == 0
+    {
       return receiveTransfer(insertion)
     }
     // After an interruption, a turn that has begun must be reserved again before all others.
+    let time =
+      transfer.downlink != nil ? 0 : transfer.isLost ? transfer.lastByte : transfer.firstByte
     queue.push(
       EventQueue.Entry(
-        time: (transfer.downlink == nil ? transfer.firstByte : 0).microseconds,
+        time: time.microseconds,
         order: EventClass.fault.order(insertion), slot: 0, to: 0,
         from: UInt16(FaultAction.reachDownlink.rawValue)))
   }
 
   /// Puts a transfer into the receiver's queue, and schedules its delivery.
   mutating func receiveTransfer(_ insertion: UInt64) {
-    guard var transfer = bandwidth.transfers[insertion] else { return }
+    guard var transfer = bandwidth.transfers[insertion], !transfer.isLost else { return }
     // Events are up to a microsecond later than the exact time.
     let ready = transfer.firstByte.microseconds < now ? .init(Ticks(now)) : transfer.firstByte
     guard let arrival = bandwidth.receive(&transfer, from: ready) else {
@@ -97,6 +103,7 @@ extension Simulator {
 
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func dropInterrupted(_ transfer: Transfer, _ insertion: UInt64) {
+    if transfer.isLost { return }
     let isCrash = transfer.interruption?.isCrash == true
     drop(isCrash ? .crash : .partition, transfer.message, to: transfer.receiver, order: insertion)
     slab.release(transfer.message)

@@ -67,7 +67,7 @@ struct LiarTests {
       system: nocturne
       n: \(replicas)
       f: \((replicas - 1) / 3)
-      clients: {count: 2, lanes: 4, load: {pattern: burst, burst: 4, rate: 2/s, commands: 8}}
+      clients: {count: 2, lanes: 4, load: {pattern: burst, burst: 4, rate: 2/s, commands: 8, together: true}}
       links: {default: {delay: {uniform: [1 ms, 20 ms]}, loss: 2 %}}
       stores: {wal: {delay: 1 ms}, ledger: {delay: 10 ms}}
       parameters: {window: 4, checkpoint: 2}

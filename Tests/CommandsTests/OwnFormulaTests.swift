@@ -29,7 +29,7 @@ struct OwnFormulaTests {
     try AtomicFile.write(scenario, to: file)
     let console = CapturedConsole()
     let exit = Command.main(
-      ["run", file, "--verbose", "--out", Path.join(folder.path, "results")] + words,
+      ["run", file] + (words.contains("--emit") ? [] : ["--verbose", "--out", folder.path]) + words,
       console: console)
     return (exit, console.output, console.errors)
   }

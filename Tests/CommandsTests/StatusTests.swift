@@ -76,6 +76,20 @@ final class StatusTests {
     return run
   }
 
+  @Test("A result of another file, or of before the shards, does not stand in for the planned one")
+  func standIn() throws {
+    let (failed, passed) = (try TemporaryFolder(), try TemporaryFolder())
+    let scenario = "crypto: ideal\nclients: {load: {commands: 1}}\n"
+    #expect(try failed.run(scenario + "expect: {completed: 9}").exit == .unmet)
+    #expect(try passed.run(scenario).exit == .met)
+    let copy = ["-c", "rm -r $1/trial/*/; cp -r $0/trial/*/ $1/trial", passed.path, failed.path]
+    #expect(try Subprocess(executable: "/bin/sh", arguments: copy).run().exitCode == 0)
+    #expect(nocturne(["report", failed.path, "--json"]).exit != .met)
+    #expect(nocturne(["report", passed.path, "--json"]).exit == .met)
+    #expect(try passed.run(scenario, "--shard", "1/2").exit == .met)
+    #expect(nocturne(["report", passed.path, "--json"]).exit == .inconclusive)
+  }
+
   @Test("A failed result does not pass by being damaged or lost")
   func lost() throws {
     try run(Self.vote)

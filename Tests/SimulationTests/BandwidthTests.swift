@@ -104,10 +104,11 @@ struct BandwidthTests {
       simulate([sender, sender, ToyNode(), ToyNode()]) { plan in
         bottleneck.apply(to: &plan)
         (plan.profiles[0].delay, plan.profiles[0].isOrdered) = (delay, isOrdered)
+        plan.profiles[0].loss = .percent(20)
         plan.duration = Ticks(10_000)
         plan.faults.crashes = [Crash(NodeID(3), at: first, restart: Ticks(9), every: Ticks(37))]
       }.nodes[2].arrivals
     }
-    #expect(arrivals[0].count == 60 && arrivals[0] == arrivals[1])
+    #expect(arrivals[0].count > 40 && arrivals[0] == arrivals[1])
   }
 }

@@ -45,6 +45,7 @@ struct PropertyTests {
     #expect(
       Verdict.allCases.map(\.rawValue) == [
         "holds", "violated", "presumably-holds", "presumably-violated", "vacuous", "inconclusive",
+        "not-found",
       ])
     #expect(Verdict(rawValue: "refuted") == nil)
   }

@@ -20,6 +20,8 @@ struct ResultTree {
   /// One run for each stored result of a case.
   private var cases: [Run]
   private var replaced: Set<String> = []
+  /// The digests of the results that some plan here lists.
+  private var listed: Set<String> = []
 
   init(_ root: String, _ console: any Console) {
     self.root = root
@@ -28,6 +30,7 @@ struct ResultTree {
       guard let report = entry.report, let plan = entry.record?.plan else { return nil }
       return Run(report: report, plan: plan, path: entry.path, digest: entry.digest)
     }
+    for case .plan(_, let results?)? in entries.map(\.record?.content) { listed.formUnion(results) }
     let scenarios = Dictionary(grouping: cases, by: \.report.scenario)
     for entry in entries where entry.report == nil {
       guard let record = entry.record else { continue }
@@ -65,7 +68,9 @@ struct ResultTree {
       for result in results where result.path.hasPrefix(folder) {
         if result.plan.command == command, digests?.contains(result.digest ?? "") == false {
           replaced.insert(result.path)
-        } else if result.place == plan.place(report.seeds) {
+        } else if result.place == plan.place(report.seeds),
+          result.plan.identity == plan.identity || listed.contains(result.digest ?? "")
+        {
           present.insert(result.report.cases[0].name)
         }
       }

@@ -199,11 +199,14 @@ struct ScenarioRun {
     if !OwnFile.isForeign(pagePath, comment: "<!--") { try? FileSystem.remove(pagePath) }
   }
 
-  private func writePlan(results: [String]?) throws(RunFailure) {
+  var planPath: String {
+    Path.join(folder, "\(FileName.of(plan.outline.scenario))/\(plan.name)\(RunPlan.suffix)")
+  }
+
+  func writePlan(results: [String]?) throws(RunFailure) {
     let record = ResultRecord(
       content: .plan(cases: input.cases.map(\.name), results: results), plan: plan)
-    let path = "\(FileName.of(plan.outline.scenario))/\(plan.name)\(RunPlan.suffix)"
-    do throws(FileError) { try AtomicFile.write(record.bytes, to: Path.join(folder, path)) } catch {
+    do throws(FileError) { try AtomicFile.write(record.bytes, to: planPath) } catch {
       throw .file(error)
     }
   }

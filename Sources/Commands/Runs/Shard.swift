@@ -44,6 +44,8 @@ extension ScenarioRun {
         .shard, arguments, RunFinding.unknownForm, "'\(text)' is not a shard",
         hint: "write 3/16 for the third of 16; the first is 1")
     }
+    // An earlier result of this sweep must not stand in for shards that are not merged yet.
+    if FileSystem.kind(of: planPath) != nil { try writePlan(results: nil) }
     let parts = input.cases.indices.map { shard.part(of: seeds, case: $0) }
     let runs = parts.reduce(UInt64(0)) { $0 &+ UInt64($1?.count ?? 0) }
     let progress = ProgressBar(on: console, total: runs, unit: "runs", parts: 1_000)
