@@ -58,7 +58,7 @@ protocol ClusterSource: AnyObject, Sendable {
   /// The steps that were left out so far.
   var skippedSteps: SkippedSteps { get }
   /// Notes that something happened that some of them speak of.
-  func exercise(_ properties: [Bool])
+  func exercise(_ properties: [Bool], hasDiscarded: Bool)
 }
 
 /// What one worker knows of all that was met, by number.
@@ -97,9 +97,19 @@ extension ClusterCore {
   }
 
   var exercised: [Bool] { locked { facts.exercised } }
-  var skippedSteps: SkippedSteps { locked { skipped } }
+  var skippedSteps: SkippedSteps {
+    locked {
+      skipped.discardedFacts = facts.hasDiscarded
+      return skipped
+    }
+  }
 
-  func exercise(_ properties: [Bool]) { locked { facts.exercise(properties) } }
+  func exercise(_ properties: [Bool], hasDiscarded: Bool) {
+    locked {
+      facts.exercise(properties)
+      if hasDiscarded { facts.hasDiscarded = true }
+    }
+  }
 
   func marks(of input: UInt32) -> (label: UInt8, view: UInt32, slot: UInt64) {
     locked { marksOf(input) }

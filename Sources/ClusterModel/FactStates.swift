@@ -44,6 +44,8 @@ struct FactStates<Fact: Canonical & Sendable> {
   private let isLasting: Bool
   /// Of each property, whether something happened that it speaks of.
   var exercised: [Bool]
+  /// Whether some property depended on facts that its monitor had discarded.
+  var hasDiscarded = false
   private var told = Things<Told>()
   private var states = Things<State>()
   private(set) var letters: [UInt64] = []
@@ -137,6 +139,7 @@ struct FactStates<Fact: Canonical & Sendable> {
         let standing = judge.standing(index)
         if standing.isViolated { state.letter |= 1 << UInt64(2 * index) }
         if standing.isOpen { state.letter |= 2 << UInt64(2 * index) }
+        if standing.isUnsure { hasDiscarded = true }
         if standing.isExercised { exercised[index] = true }
       }
       if !judge.encodeState(into: &writer) {

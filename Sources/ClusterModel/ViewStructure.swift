@@ -37,6 +37,8 @@ public struct SkippedSteps: Sendable {
   public var laterViews = false
   /// Whether a node had a choice after GST, where only the first answer is explored.
   public var choicesAfterGST = false
+  /// Whether a property depended on the facts of old steps, which its monitor had discarded.
+  public var discardedFacts = false
 }
 
 extension ClusterCore {

@@ -44,7 +44,16 @@ extension ModelChecker {
       if !result.hasPath { return result }
       earlier = result
     }
-    return try search(compound, improving: earlier, properties, options)
+    var shortening = options
+    if system.usesHints, options.stopsAtViolation, earlier?.isViolated(options) == true {
+      // Hints promise no shortest counterexample, so the user should not wait long for one.
+      shortening.limits.states = min(options.limits.states, 50_000)
+    }
+    var result = try search(compound, improving: earlier, properties, shortening)
+    if result.limit == .states, shortening.limits.states < options.limits.states {
+      result.limit = nil
+    }
+    return result
   }
 
   /// Searches a reduced form. Keeps each earlier path, unless it finds a shorter one.

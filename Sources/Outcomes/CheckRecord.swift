@@ -51,6 +51,8 @@ public struct CheckRecord: Sendable {
   public var collisionProbability: String
   /// What is known of each property.
   public var properties: [Property] = []
+  /// The scenario's properties that were left out, because they need fairness or timers.
+  public var unchecked: [String] = []
   /// What is expected of counts, and of the steps to what is violated; without a value where it is not known.
   public var figures: [FigureSummary] = []
 

@@ -109,6 +109,14 @@ extension Scenario {
       return CheckObstacle(
         "byzantine.\(late).from", "exploration has no clock, so this behaviour would never begin")
     }
+    let offered =
+      clients.count == 0
+      ? 0 : clients.load.model == .closed ? clients.load.commands.map { $0 * clients.count } : nil
+    if let offered, check.commands > max(offered, 1) {
+      return CheckObstacle(
+        "check.commands",
+        "only an open load takes 'commands' from here; the clients send \(offered)")
+    }
     // More than a file may say is on long schedules only.
     for (name, value) in check.named where name != "views" && value > ClusterBounds.most {
       return CheckObstacle(
@@ -203,6 +211,12 @@ extension Blueprint {
   ) throws(CheckFailure) -> ClusterSystem {
     if let obstacle = scenario.obstacle(check) { throw .obstacle(obstacle) }
     let properties = try explored(scenario, names)
+    if check.network == .set, check.budgets.drop > 0, properties.contains(where: \.isOfTheEnd) {
+      throw .obstacle(
+        CheckObstacle(
+          "check.budgets.drop",
+          "on a fair run the network 'set' loses nothing; check liveness with 'bag'"))
+    }
     let cryptographer = Cryptographer(mode: .ideal, seed: CheckOutcome.seed)
     let adversary = try adversary(scenario, check, cryptographer)
     let cluster = cluster(scenario, cryptographer)
@@ -300,6 +314,12 @@ extension Blueprint {
       guard let property = all.first(where: { $0.name == name }), property.isFormula else {
         throw .obstacle(
           CheckObstacle("properties", "'\(name)' has no formula, so it is not explored"))
+      }
+      if case .formula(let formula) = property.judge, formula.countsSteps, formula.isOfTheEnd {
+        throw .obstacle(
+          CheckObstacle(
+            "formulas.\(name)",
+            "'\(name)' waits for a next step, but a search's runs end; write it with G or U"))
       }
       chosen.append(property)
     }

@@ -143,6 +143,10 @@ struct ModelRun {
         if evidence.run != .cutByBound { example = result.run.map { self.example($0) } }
       }
       if cluster?.isExercised(property.name) == false { evidence.isExercised = false }
+      if cluster?.skippedSteps.discardedFacts == true, evidence.run == nil {
+        evidence.coverage = .partial
+        premises.append("a monitor needed facts that it had discarded")
+      }
       if request.isAround { evidence.coverage = .partial }
       var result = CheckRecord.Property(
         name: property.name, about: property.about, tla: property.tla, verdict: evidence.verdict,

@@ -57,6 +57,13 @@ extension Simulator {
     guard var transfer = bandwidth.transfers[insertion], !transfer.isLost else { return }
     // Events are up to a microsecond later than the exact time.
     let ready = transfer.firstByte.microseconds < now ? .init(Ticks(now)) : transfer.firstByte
+    // The receiver's seat exists. A node that is down does not begin to receive.
+    if !isScripted, transfer.downlink == nil, unsafe seats[transfer.receiver].gate.contains(.down),
+      bandwidth.rates(from: transfer.sender, to: transfer.receiver).downlink > 0
+    {
+      transfer.interruption = (ready, true)
+      return dropInterrupted(transfer, insertion)
+    }
     guard let arrival = bandwidth.receive(&transfer, from: ready) else {
       return dropInterrupted(transfer, insertion)
     }
@@ -82,7 +89,11 @@ extension Simulator {
       let isHit =
         seat.map { $0 == transfer.sender || $0 == transfer.receiver } ?? isPartitioned(transfer)
       if isHit, transfer.interruption == nil { transfer.interruption = (time, seat != nil) }
-      if isHit, [transfer.uplink, transfer.link].contains(where: { $0?.upperBound ?? 0 > time }) {
+      let receiving =
+        seat == transfer.receiver && transfer.downlink?.isEmpty == false ? transfer.downlink : nil
+      if isHit,
+        [transfer.uplink, transfer.link, receiving].contains(where: { $0?.upperBound ?? 0 > time })
+      {
         dropInterrupted(transfer, insertion)
         continue
       }

@@ -70,6 +70,11 @@ public struct FormulaProperty<Fact: Sendable>: Sendable {
     return (0..<table.stateCount).contains { table.verdict(UInt16($0)) == .presumablyFalse }
   }
 
+  /// Whether it speaks of the next or the previous step.
+  public var countsSteps: Bool {
+    text.store.usesNext(text.formula)
+  }
+
   /// Makes what judges such properties of one system together on one run; nil for none.
   public static func judge(_ properties: [Self]) -> (any FormulaJudge<Fact>)? {
     properties.first.map { $0.makeJudge(properties.map(\.text)) }
@@ -160,5 +165,19 @@ public struct Moment: Equatable, Sendable {
     self.step = step
     self.microseconds = microseconds
     self.node = node
+  }
+}
+
+extension FormulaStore {
+  /// Whether a formula has a next or previous operator.
+  public func usesNext(_ formula: FormulaID) -> Bool {
+    parts(of: formula).contains {
+      switch form($0) {
+      case .next, .strongNext, .weakNext, .previous, .weakPrevious: true
+      case .true, .false, .atom, .not, .and, .or, .xor, .implies, .iff, .eventually, .always,
+        .until, .weakUntil, .release, .strongRelease, .once, .historically, .since, .triggered:
+        false
+      }
+    }
   }
 }

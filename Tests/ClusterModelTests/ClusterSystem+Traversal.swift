@@ -31,11 +31,11 @@ extension ClusterSystem {
     return [key.high, key.low, letter]
   }
 
-  /// What properties know where nothing can happen any more, or in every state, by all runs.
-  mutating func ends(orOnTheWay: Bool = false) -> Set<[UInt64]> {
+  /// What properties know where nothing can happen any more, by all runs.
+  mutating func ends() -> Set<[UInt64]> {
     var ends = Set<[UInt64]>()
     forEachState { system, row, isLast in
-      if orOnTheWay || isLast { ends.insert(system.knowledge(row)) }
+      if isLast { ends.insert(system.knowledge(row)) }
     }
     return ends
   }

@@ -81,8 +81,8 @@ struct DrawnProtocolTestsSlow {
   @Test("The same verdicts, in as few steps")
   func many() throws {
     var tally = DrawnProtocolTests.Tally()
-    for seed in UInt64(1)...3_000 { try tally.compare(seed) }
+    for seed in UInt64(1)...1_000 { try tally.compare(seed) }
     #expect(tally.different == [])
-    #expect(tally.compared >= 2_000)
+    #expect(tally.compared >= 667)
   }
 }

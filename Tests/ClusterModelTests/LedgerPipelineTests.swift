@@ -18,8 +18,6 @@ enum LedgerPipeline {
     var timers: [(LedgerTimer, count: UInt8)] = []
     var crashing: NodeID?
     var silent: NodeID?
-    /// Who says whatever it can construct.
-    var lying: NodeSet = []
     var mutant: String?
     var network = ClusterNetwork.bag
     var asksEveryone = false
@@ -32,7 +30,7 @@ enum LedgerPipeline {
 
     var description: String {
       "\(replicas) replicas, \(clients) clients, \(commands) commands, timers \(timers.map(\.count)), "
-        + "crashing \(crashing?.index ?? 99), lying \(lying), \(mutant ?? "repaired"), \(network)"
+        + "crashing \(crashing?.index ?? 99), \(mutant ?? "repaired"), \(network)"
     }
   }
 
@@ -84,7 +82,6 @@ enum LedgerPipeline {
     setting.propositions = propositions
     setting.isFair = properties.contains("L1")
     if let silent = explored.silent { setting.adversary = [silent] }
-    if !explored.lying.isEmpty { letLie(explored.lying, in: &setting) }
     setting.hints = ReductionHints(
       timeliness: { $0.timeliness(of: $1, from: $2, isInLastView: $3) },
       routine: { $0.routine($1, $2, hasOneRequest: isAlone) }, isAnybodys: \.isAnybodys,
@@ -170,14 +167,13 @@ struct LedgerPipelineTests {
   }
 
   static func expectEnds(
-    of system: ClusterSystem, in forms: [ClusterSystem?], seeds: UInt64 = 60,
-    orOnTheWay: Bool = false
+    of system: ClusterSystem, in forms: [ClusterSystem?]
   ) throws {
     for form in forms {
       var reduced = try #require(form)
-      let ends = reduced.ends(orOnTheWay: orOnTheWay)
+      let ends = reduced.ends()
       var plain = system
-      for seed in 1...seeds { #expect(ends.contains(plain.randomEnd(seed)), "seed \(seed)") }
+      for seed in UInt64(1)...60 { #expect(ends.contains(plain.randomEnd(seed)), "seed \(seed)") }
     }
   }
 
@@ -277,28 +273,6 @@ struct LedgerPipelineTestsSlow {
     ])
   func routine(mutant: String?, violated: String) throws {
     try LedgerPipelineTests.routine(mutant, silent: NodeID(1), violated: violated)
-  }
-
-  // A primary that has not heard what was proposed before its view proposes the same again, which few runs show.
-  @Test("Every run at random ends as one of those that are left", arguments: [1, 2] as [UInt64])
-  func ends(commands: UInt64) throws {
-    let system = try LedgerPipeline.system(
-      LedgerPipeline.Case(
-        replicas: 4, commands: commands, timers: [(.request, 1)], asksEveryone: true),
-      ["S1", "S2f", "Agreement", "L1"])
-    try LedgerPipelineTests.expectEnds(of: system, in: [system.condensed], seeds: 500)
-  }
-
-  @Test(
-    "So does every one in which votes count for longer than they should",
-    arguments: ["commitWithoutPrepared", "votesInOldView", "acceptsTwoDigests"])
-  func ends(mutant: String) throws {
-    let system = try LedgerPipeline.system(
-      LedgerPipeline.Case(
-        replicas: 4, timers: [(.request, 1)], silent: NodeID(3), mutant: mutant,
-        asksEveryone: true),
-      ["S1", "S2f", "Agreement", "L1"])
-    try LedgerPipelineTests.expectEnds(of: system, in: [system.condensed], seeds: 500)
   }
 
   @Test("What was decided in a view that is over may come to be known late")

@@ -17,7 +17,8 @@ struct DeterminismTests {
   @Test("Some scenarios are short, some long")
   func both() {
     #expect(Watched.short.count >= 8 && !Watched.long.isEmpty)
-    #expect((Watched.short + Watched.long).sorted() == ReferenceTests.scenarios.sorted())
+    #expect(
+      (Watched.short + Watched.long + Watched.huge).sorted() == ReferenceTests.scenarios.sorted())
   }
 }
 
@@ -38,7 +39,11 @@ struct DeterminismTestsSlow {
 private enum Watched {
   /// The scenarios that take at most 6,000 events, by the digests on record, and the others.
   static let short = ReferenceTests.scenarios.filter { ReferenceTests.events($0) <= 6_000 }
-  static let long = ReferenceTests.scenarios.filter { ReferenceTests.events($0) > 6_000 }
+  static let long = ReferenceTests.scenarios.filter {
+    (6_001...100_000).contains(ReferenceTests.events($0))
+  }
+  /// These are left to `.ci/long verify`.
+  static let huge = ["noc-soak.yaml", "noc-throughput.yaml"]
 
   private static func lines(_ scenario: String, _ words: String...) -> [[Substring]] {
     let console = CapturedConsole()

@@ -46,9 +46,46 @@ struct ProofTests {
     #expect(check("lost-message", "--set", "check.heals=false").exit == .unmet)
   }
 
-  @Test("A behaviour that would never begin is refused")
-  func lateBehaviour() {
-    #expect(check("usurper", "--set", "byzantine.0.from=1 s").exit == .badInput)
+  @Test(
+    "A setting that the search would ignore is refused",
+    arguments: [
+      ("usurper", "byzantine.0.from=1 s"), ("lost-message", "check.network=set"),
+      ("one-view", "check.commands=3"),
+      ("one-view", "check.crashing=replica 1"), ("one-view", "links.default.loss=50 %"),
+      ("one-view", "crashes=[{node: replica 1, at: 1 ms}]"),
+      ("one-view", "check.expect.S1={verdict: holds, steps: 9}"),
+    ])
+  func ignored(name: String, setting: String) {
+    let answer = check(name, "--set", setting)
+    #expect(
+      answer.exit == .badInput && answer.errors.contains(/no-effect|cannot be explored/),
+      "\(answer)")
+  }
+
+  @Test("A formula that would wait for a step after the last one is refused")
+  func next() {
+    let answer = check(
+      "alone", "--set", "formulas.Stays='G (ordered() -> X ordered())'", "--property", "Stays")
+    #expect(answer.errors.contains("waits for a next step"), "\(answer)")
+  }
+
+  @Test("A client that thinks still sends all its commands, and unchecked properties are named")
+  func thinking() {
+    let answer = check(
+      "alone", "--set", "clients.load.think=1 ms", "--set",
+      "formulas.Once='G (count k: ordered(slot: k) <= 1)'")
+    #expect(
+      answer.output.contains("Once violated") && answer.output.contains(/NOT checked: .*L1/),
+      "\(answer)")
+  }
+
+  @Test("A failed check keeps the report of its folder from passing", arguments: [true, false])
+  func report(heals: Bool) throws {
+    let folder = try TemporaryFolder()
+    #expect(try folder.run("clients: {load: {commands: 1}}").exit == .met)
+    _ = check("lost-message", "--set", "check.heals=\(heals)", "--out", folder.path)
+    #expect(
+      nocturne(["report", folder.path, "--format", "junit"]).exit == (heals ? .met : .inconclusive))
   }
 
   @Test(

@@ -78,7 +78,8 @@ final class StatusTests {
 
   @Test("A result of another file, or of before the shards, does not stand in for the planned one")
   func standIn() throws {
-    let (failed, passed) = (try TemporaryFolder(), try TemporaryFolder())
+    let failed = try TemporaryFolder()
+    let passed = try TemporaryFolder()
     let scenario = "crypto: ideal\nclients: {load: {commands: 1}}\n"
     #expect(try failed.run(scenario + "expect: {completed: 9}").exit == .unmet)
     #expect(try passed.run(scenario).exit == .met)

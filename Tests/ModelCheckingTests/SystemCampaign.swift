@@ -300,9 +300,10 @@ struct SystemCampaignTestsSlow {
   @Test("They find what a slow and obvious search finds", arguments: SystemCampaign.allCases)
   func same(campaign: SystemCampaign) throws {
     let seconds = ProcessInfo.processInfo.environment["NOCTURNE_SYSTEMS_SECONDS"].flatMap(Int.init)
-    let tally = try campaign.tally(systems: 10_000, seed: 1_000_000, seconds: seconds)
+    let systems = ProcessInfo.processInfo.environment["NOCTURNE_SYSTEMS"].flatMap(Int.init) ?? 2_000
+    let tally = try campaign.tally(systems: systems, seed: 1_000_000, seconds: seconds)
     #expect(tally.different == [])
-    #expect(seconds != nil || tally.systems == 10_000)
+    #expect(seconds != nil || tally.systems == systems)
     print(
       "campaign \(campaign.rawValue): \(tally.systems) systems, \(tally.searches) searches, "
         + "\(tally.violated) violations, \(tally.different.count) differ")

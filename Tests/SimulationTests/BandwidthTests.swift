@@ -84,6 +84,18 @@ struct BandwidthTests {
     #expect(outcome.nodes[2].arrivals == [110, 210])
   }
 
+  @Test(
+    "A receiver loses a message if it is down for a part of it",
+    arguments: [900, 1_050] as [UInt64])
+  func partlyReceived(crash: UInt64) {
+    let outcome = simulate([ToyNode([.start: [.flood(1, to: 1)]]), ToyNode()]) { plan in
+      Bottleneck.downlink.apply(to: &plan)
+      plan.profiles[0].delay = .always(Ticks(1_000))
+      plan.faults.crashes = [Crash(NodeID(1), at: Ticks(crash), restart: Ticks(1_090))]
+    }
+    #expect(outcome.record.messages.delivered == 0)
+  }
+
   @Test("A lost message has used the link")
   func lost() {
     let outcome = simulate([

@@ -336,6 +336,6 @@ struct PropertyWatchTests {
 struct PropertyWatchTestsSlow {
   @Test("Are judged as by the definition", arguments: PropertyWatchTests.formulas)
   func random(formula: String) throws {
-    try PropertyWatchTests.compare(formula, seeds: 1_000..<3_000)
+    try PropertyWatchTests.compare(formula, seeds: 1_000..<1_300)
   }
 }

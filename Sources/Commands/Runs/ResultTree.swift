@@ -128,6 +128,9 @@ struct ResultTree {
             + rivals.prefix(4).joined(separator: " and "))
       }
     }
+    for check in entries where check.record == nil && !runs.isEmpty && !check.isPassedCheck {
+      runs[0].report.missing.append("a pass of the check '\(check.path)'")
+    }
     return runs
   }
 }

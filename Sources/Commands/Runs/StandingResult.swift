@@ -16,6 +16,11 @@ struct StandingResult {
 
   var isDamaged: Bool { !isSealed || digest != nil && record == nil }
 
+  /// Whether it is a result of `check` with the exit code 0.
+  var isPassedCheck: Bool {
+    text("result.json").prefix(200).filter { !$0.isWhitespace }.contains(#""exit":0,"#)
+  }
+
   /// The result of one case of `run`; nil for a plan, a shard or a result of `check`.
   var report: RunReport? {
     if case .result(let report)? = record?.content { report } else { nil }

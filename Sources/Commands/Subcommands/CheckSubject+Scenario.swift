@@ -1,5 +1,6 @@
 import Catalog
 import Cryptography
+import Determinism
 import Diagnostics
 import Faults
 import ModelChecking
@@ -22,10 +23,17 @@ extension CheckSubject {
     }
     let scenario = one.scenario
     if arguments.has(.around) { check = check.covering(try Self.script(name, scenario)) }
+    self.name = scenario.name
     variant = scenario.variant.base.rawValue
     settings =
       (input.isSingle ? [] : ["case \(one.name)"]) + arguments.settings.map(\.words)
     properties = try Self.properties(scenario, check, input, arguments)
+    let idle = one.fieldsIgnored(by: check, overrides: arguments.settings)
+    if idle.hasErrors { throw CheckRefusal(exit: .badInput, findings: idle) }
+    console.writeError(idle.rendered)
+    if !arguments.has(.property) {
+      unchecked = scenario.properties.filter { [properties] in !properties.contains($0) }
+    }
     states = Int(clamping: check.limits.states)
     bytes = check.limits.memory
     // Counts are of all states.
@@ -112,7 +120,13 @@ extension CheckSubject {
     let own = one.scenario.check == nil ? "check" : with.isEmpty ? nil : "check.with"
     // The command line wins over `check.with`, so its overrides are applied again.
     let again = with.isEmpty ? [] : first.settings.filter { !$0.key.hasPrefix("check") }
-    let more = (own.map { [Setting(key: $0, value: "{}")] } ?? []) + others + again + bounds
+    // Like every delay, thinking takes no time. As a timer it would need a budget.
+    let thinks =
+      one.scenario.clients.load.think.sampler != .instant && one.scenario.schedule == nil
+      && !with.contains { "clients.load.model".hasPrefix($0.name) }
+    let instant = thinks ? [Setting(key: "clients.load.think", value: "0 ms")] : []
+    let more =
+      (own.map { [Setting(key: $0, value: "{}")] } ?? []) + others + again + instant + bounds
     if more.isEmpty { return (first, one) }
     do throws(RunFailure) {
       let input = try RunInput(name, at: 0, arguments, systems, with: more)

@@ -7,6 +7,8 @@ import TemporalLogic
 
 /// What is checked, as a command line says it.
 struct CheckSubject {
+  /// The name of the model or scenario.
+  let name: String
   /// The words by which a command line says it again, after `nocturne check`.
   let words: [String]
   /// The variant's name.
@@ -17,6 +19,8 @@ struct CheckSubject {
   var bounds: [Int] = []
   /// The properties that are checked, by name.
   let properties: [String]
+  /// The properties of a scenario that are not checked by default.
+  var unchecked: [String] = []
   /// What is left out, by the words of `--reduce`.
   var reductions: [String] = []
   /// The most states and bytes, unless the command line says it.
@@ -45,7 +49,7 @@ extension CheckSubject {
   init(_ entry: ModelEntry, _ arguments: ParsedArguments) throws(CheckRefusal) {
     let choice = CheckChoice(entry, arguments)
     let variant = try choice.variant()
-    self.variant = variant.name
+    (name, self.variant) = (entry.name, variant.name)
     bounds = try choice.bounds()
     properties = try choice.properties()
     reductions = try choice.reductions()

@@ -4,6 +4,7 @@ import ModelChecking
 import Outcomes
 import Registration
 import Reporting
+import TemporalLogic
 
 /// Why something was not checked.
 struct CheckRefusal: Error {
@@ -105,6 +106,7 @@ struct CheckWork {
       defer { hold?.letGo() }
       let scratch = try CheckSpill(arguments)?.prepare(&request, console, progress)
       defer { scratch?.close() }
+      keepUnfinished()
       outcome = try subject.run(request)
     } catch {
       progress.finish()
@@ -112,7 +114,7 @@ struct CheckWork {
     }
     progress.finish()
     var record = outcome.record
-    record.settings = subject.settings
+    (record.settings, record.unchecked) = (subject.settings, subject.unchecked)
     // What was found is told even where it cannot be saved.
     var (saved, unsaved) = (nil as (property: String, path: String)?, nil as CheckRefusal?)
     do throws(CheckRefusal) { saved = try save(outcome) } catch { unsaved = error }
@@ -135,6 +137,20 @@ struct CheckWork {
     if Interrupt.isRequested { console.writeErrorLine("interrupted before the end") }
     if console.isTerminal { tellCost(record, spent) }
     return exit
+  }
+
+  /// Writes an undecided result first, so that a killed search does not leave an earlier pass in its place.
+  private func keepUnfinished() {
+    // Input that will be refused must not replace anything.
+    guard (try? subject.walk()) != nil else { return }
+    var record = CheckRecord(
+      model: subject.name, variant: subject.variant, search: request.search.rawValue, workers: 1,
+      isComplete: false, limit: "interrupt", counts: .init(), collisionProbability: "0")
+    record.properties = subject.properties.map {
+      .init(name: $0, about: "", verdict: .inconclusive, expected: nil, example: nil)
+    }
+    // A failure here recurs with the final result, and is reported then.
+    try? keep(CheckDocument(record, replay: replay, cpuUs: 0, peakBytes: 0), .inconclusive)
   }
 
   /// Writes the folder of results.

@@ -19,14 +19,7 @@ public struct TemporalProperty: Sendable {
 
   /// Whether doing nothing for a step, or one step more, may matter to it by the way that it is written.
   var speaksOfSteps: Bool {
-    store.parts(of: formula).contains {
-      switch store.form($0) {
-      case .next, .strongNext, .weakNext, .previous, .weakPrevious: true
-      case .true, .false, .atom, .not, .and, .or, .xor, .implies, .iff, .eventually, .always,
-        .until, .weakUntil, .release, .strongRelease, .once, .historically, .since, .triggered:
-        false
-      }
-    }
+    store.usesNext(formula)
   }
 
   /// The propositions that it speaks of, as bits.

@@ -67,6 +67,7 @@ public struct CheckDocument: Sendable {
       json.array("figures") { json in
         for figure in record.figures { json.object { $0.members(of: figure) } }
       }
+      json.array("unchecked", of: record.unchecked)
     }
     return json.text
   }

@@ -23,6 +23,14 @@ extension CheckDocument {
       lines += open.map(Self.title)
       lines.append("    the search ended before these were decided; '--property NAME' decides one")
     }
+    if !record.unchecked.isEmpty {
+      let names = record.unchecked.joined(separator: ", ")
+      lines +=
+        [""]
+        + Text.wrapped(
+          "NOT checked: \(names); name them under 'check: expect:' or with '--property'", indent: 0,
+          hanging: 4)
+    }
     return lines.map { $0 + "\n" }.joined()
   }
 

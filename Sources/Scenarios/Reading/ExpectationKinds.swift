@@ -86,7 +86,11 @@ enum ExpectationKinds {
 
   private static let verdictObject = Kind<ScenarioExpectation.Content>.object(
     "a verdict", [verdictField, steps]
-  ) { .verdict([$0[verdictField]], steps: $0[steps]) }
+  ) { reader in
+    let verdict = reader[verdictField]
+    if verdict != .violated { reader.refuse([steps], "unless the verdict is 'violated'") }
+    return .verdict([verdict], steps: reader[steps])
+  }
 
   private static let boundShape = Shape.either([
     .scalar(noun: "a value or a bound", example: "at least 10", pattern: nil),

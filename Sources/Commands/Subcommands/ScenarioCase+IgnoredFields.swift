@@ -1,0 +1,54 @@
+import Determinism
+import Diagnostics
+import Faults
+import Scenarios
+
+extension ScenarioCase {
+  /// Diagnoses the faults that `check` would not explore.
+  ///
+  /// A file also serves `run`, so its fields get warnings. An override without effect is an error.
+  func fieldsIgnored(by check: Check, overrides: [Setting]) -> [Finding] {
+    let budgets = check.budgets
+    let isSet = check.network == .set
+    let loses = scenario.links.contains { $0.loss ?? .never != .never }
+    let duplicates = scenario.links.contains { $0.duplicate ?? .never != .never }
+    let faults: [(field: String, isIgnored: Bool, budget: String)] = [
+      ("crashes", !scenario.crashes.isEmpty && budgets.crash == 0, "crash"),
+      ("check.crashing", !check.crashing.isEmpty && budgets.crash == 0, "crash"),
+      ("check.budgets.restart", budgets.restart > 0 && budgets.crash == 0, "crash"),
+      ("partitions", !scenario.partitions.isEmpty && budgets.drop == 0 && !isSet, "drop"),
+      ("links", loses && budgets.drop == 0 && !isSet, "drop"),
+      ("links", duplicates && budgets.duplicate == 0 && !isSet, "duplicate"),
+    ]
+    var ignored = faults.filter(\.isIgnored).map {
+      (field: $0.field, hint: "its faults come from budgets, such as '--bounds \($0.budget)=1'")
+    }
+    if !scenario.draw.isEmpty {
+      ignored.append(("draw", "it has no seed; choose values with '--set'"))
+    }
+    if !scenario.faultPlan.stores.isEmpty {
+      ignored.append(("stores", "its only store fault is a failed write: '--bounds store=1'"))
+    }
+    func isOverridden(_ field: String) -> Bool {
+      overrides.contains { ($0.key + ".").hasPrefix(field + ".") }
+    }
+    for field in Self.simulationFields
+    where isOverridden(field) && !ignored.contains(where: { $0.field == field }) {
+      ignored.append(
+        (field, "it has no clock and no seed; its faults and expectations stand under 'check:'"))
+    }
+    return ignored.compactMap { field, hint in
+      guard let place = place(of: field.split(separator: ".").map(String.init)) else { return nil }
+      return Finding(
+        in: place.text, at: place.range, code: ScenarioFinding.noEffect,
+        severity: isOverridden(field) ? .error : .warning,
+        message: "'check' ignores '\(field)' here", hint: hint)
+    }
+  }
+
+  private static let simulationFields = [
+    "links", "bandwidth", "regions", "stores", "clocks", "costs", "cores", "partitions", "crashes",
+    "pauses",
+    "gst", "duration", "warmup", "limits", "seeds", "crypto",
+  ]
+}
