@@ -23,6 +23,8 @@ public struct FaultWindow: Canonical {
   public var recovery: Ticks?
   /// The longest gap in service that overlaps the fault: a time in which some client waited and got no answer.
   public var longestGap: Ticks?
+  /// Whether a run ended during its longest gap, which is then a lower bound.
+  public var isGapOpen = false
 
   /// Whether it is in force from the start of the run to the end.
   public var isConstant: Bool { from == .zero && until == .never }
@@ -42,6 +44,7 @@ public struct FaultWindow: Canonical {
       else { return nil }
       other.recovery = [one.recovery, other.recovery].compactMap(\.self).max()
       other.longestGap = [one.longestGap, other.longestGap].compactMap(\.self).max()
+      other.isGapOpen = one.isGapOpen || other.isGapOpen
       return other
     }
   }

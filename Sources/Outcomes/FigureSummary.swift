@@ -8,7 +8,7 @@ public struct FigureSummary: Canonical {
   public var name: String
   /// Its unit: `us`, `count`, `perSecondMilli`, `bytes`.
   public var unit: String
-  /// The value, rounded to a whole number; nil when the runs give none, which meets no expectation.
+  /// The value, rounded to a whole number; nil when the runs give none.
   public var value: UInt64?
   /// The values that are expected.
   public var limit: FigureLimit
@@ -16,8 +16,10 @@ public struct FigureSummary: Canonical {
   public var isMet: Bool
   /// Whether unfinished requests make the value a lower bound.
   public var isLowerBound = false
-  /// Whether unfinished requests or a limit leave the expectation undecided.
+  /// Whether unfinished requests, too few samples or a limit leave the expectation undecided.
   public var isUndecided = false
+  /// Whether it is a percentile with too few samples for a value. The minimum and the maximum then bound it.
+  public var hasFewSamples = false
 
   /// A figure beside its expectation.
   public init(name: String, unit: String, value: UInt64?, limit: FigureLimit, isMet: Bool) {
@@ -36,6 +38,13 @@ public struct FigureSummary: Canonical {
       isMet: figure?.meets(limit) ?? false)
     isLowerBound = figure?.ceiling != nil
     isUndecided = figure?.leavesOpen(limit) ?? false
+    let parts = name.split(separator: ".").map(String.init)
+    if figure == nil, parts.count == 2, LatencyRecord.figureNames.contains(parts[1]),
+      var range = report.figure(parts[0] + ".min"), let most = report.figure(parts[0] + ".max")
+    {
+      range.ceiling = most.ceiling ?? most.value
+      (isMet, isUndecided, hasFewSamples) = (range.meets(limit), range.leavesOpen(limit), true)
+    }
     // In a run that was cut short, a count is a lower bound, and other figures can still move either way.
     if report.limit != nil, figure?.unit != .count || !limit.isMet(by: .max) {
       (isMet, isUndecided) = (false, true)

@@ -120,14 +120,16 @@ public struct Measurements: Canonical {
   public var bottleneck: (resource: String, node: String, percent: UInt64)? {
     if throughput.keepsUp == true { return nil }
     let physical = ["cores", "link"]
-    for resource in physical + ["faults"] + busy.map(\.name).filter({ $0 != "lanes" }) + ["lanes"] {
+    let order = physical + ["faults"] + busy.map(\.name).filter { $0 != "lanes" } + ["lanes"]
+    var thresholds: [(String, UInt64)] = order.map { ($0, physical.contains($0) ? 90 : 25) }
+    // If nothing was saturated, a short stall explains why answers fell behind.
+    if throughput.keepsUp == false { thresholds.append(("faults", 3)) }
+    for (resource, threshold) in thresholds {
       let parts = busy.filter { $0.name == resource }
       guard let worst = parts.max(by: { $0.value < $1.value }) else { continue }
       let percent = UInt64(
         clamping: parts.reduce(0) { $0 + UInt128($1.value) } * 100 / UInt128(max(activeUs, 1)))
-      if percent >= (physical.contains(resource) ? 90 : 25) {
-        return (resource, worst.node, percent)
-      }
+      if percent >= threshold { return (resource, worst.node, percent) }
     }
     return nil
   }

@@ -53,6 +53,11 @@ extension SimulationPlan {
     let load = scenario.clients.load
     measurement = MeasurementPlan(
       start: load.start, warmup: scenario.warmup, end: loads.isEmpty ? nil : scenario.loadEnd)
+    if load.model == .closed {
+      measurement.closedLoad = (
+        scenario.clientNodes.subtracting(scenario.liars), load.commands ?? .max
+      )
+    }
     isLoadEndless =
       scenario.clients.count > 0 && load.commands == nil
       && (load.model == .closed || load.rest == nil)

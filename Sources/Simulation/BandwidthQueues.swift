@@ -123,13 +123,15 @@ struct BandwidthQueues {
     }
   }
 
-  /// The queue that has been busy for longest, as `replica 0 → all`, and that time in microseconds.
+  /// The queue that has been busy for longest, in words, and that time in microseconds.
   func busiest(at now: Time, names: [String]) -> (name: String, time: UInt64) {
     var past = self
     past.reset(at: now)
     guard let (queue, _, busy) = past.usage.max(by: { $0.busy < $1.busy }) else { return ("", 0) }
-    let ends = [queue.sender, queue.receiver].map { $0.map { names[$0] } ?? "all" }
-    return (ends.joined(separator: " → "), busy.microseconds)
+    let ends = [queue.sender, queue.receiver].compactMap { $0.map { names[$0] } }
+    let side = queue.sender == nil ? "inbound" : "outbound"
+    let kind = ends.count == 2 ? "" : "the \(side) bandwidth of "
+    return (kind + ends.joined(separator: " → "), busy.microseconds)
   }
 
   private func nextTurn(_ queue: Queue, _ transfer: Transfer, _ rate: UInt64, from ready: Time)

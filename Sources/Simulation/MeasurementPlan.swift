@@ -8,6 +8,8 @@ public struct MeasurementPlan: Sendable {
   let from: Ticks
   let hasWarmup: Bool
   let loadEnd: Ticks?
+  /// The clients of a closed load, and the commands of each. The load lasts until all are sent.
+  public var closedLoad: (clients: NodeSet, commands: Int) = (NodeSet(), 0)
 
   /// A plan from the start of the load, the end of the warm-up, and the end of an open load.
   public init(start: Ticks = .zero, warmup: Ticks = .zero, end: Ticks? = nil) {

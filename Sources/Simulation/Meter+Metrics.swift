@@ -11,6 +11,7 @@ struct NodeMeter {
   /// The due times of the requests that the node has not reported: it is busy, paused or down, or has lost them.
   var unreported: ArraySlice<UInt64> = []
   var wait = Wait()
+  var offered = 0
 
   /// For how long a resource was full, in microseconds.
   struct Gauge {
@@ -55,7 +56,7 @@ extension Meter {
     case .decided(let slot):
       highestDecided = max(highestDecided ?? 0, slot)
       guard var times = slots[slot], times.proposer == seat else { return }
-      if measures(times.ends[0]) { consensus.record(now - times.ends[0]) }
+      if measures(times.ends[0], now) { consensus.record(now - times.ends[0]) }
       decisions += 1
       times.proposer = nil
       slots.insert(slot, times)
@@ -87,7 +88,6 @@ extension Meter {
     let unreported = nodes.indices.flatMap { seat in
       nodes[seat].unreported.map { Request(due: $0, sent: $0, seat: UInt16(seat)) }
     }
-    let missed = missed.filter { measures($0.due) }
     for request in open.sorted().map(\.value) + unreported + missed where request.due <= end {
       for stage in stages.indices.dropFirst(Int(request.stages)) {
         measured.latencies[stage].unfinished.record(end - request.due)
@@ -105,21 +105,25 @@ extension Meter {
     }
   }
 
+  var hasUnsentCommands: Bool {
+    plan.closedLoad.clients.contains { nodes[Int($0.index)].offered < plan.closedLoad.commands }
+  }
+
   private var throughput: Throughput {
     var result = Throughput()
     (result.from, result.completed) = (plan.from, inWindow.completed)
-    result.until = Ticks(wait.open > 0 ? end : wait.lastAnswer)
+    result.until = Ticks(wait.open > 0 || hasUnsentCommands ? end : wait.lastAnswer)
     if let planned = plan.loadEnd {
       // The last requests of a Poisson process can come after the planned end.
       let loadEnd = min(
         plan.hasWarmup ? planned : max(planned, Ticks(dueTimes?.last ?? 0)), Ticks(end))
       result.until = plan.hasWarmup ? loadEnd : max(loadEnd, Ticks(wait.lastAnswer))
-      // Requests in flight are no backlog, so leave twice the shortest latency out of the demand.
+      // Requests in flight are no backlog, so leave twice the shortest latency out of the demand, up to half of it.
       let time = result.until - plan.from - (quickest ?? .zero) * 2
       let requests = UInt128(inWindow.offered - min(inWindow.rejected, inWindow.offered))
+      let length = UInt128(max((loadEnd - plan.from).microseconds, 1))
       result.demanded = UInt64(
-        clamping: requests * UInt128(time.microseconds)
-          / UInt128(max((loadEnd - plan.from).microseconds, 1)))
+        clamping: max(requests * UInt128(time.microseconds) / length, requests / 2))
     }
     result.time = result.until - result.from
     return result

@@ -110,7 +110,7 @@ struct Meter {
       open.insert(request, start)
     case .reached(let request, let stage, let completes):
       guard var start = open[request], start.stages <= stage else { return }
-      if measures(start.due) { histograms[stage].record(now - start.due) }
+      if measures(start.due, now) { histograms[stage].record(now - start.due) }
       if completes, !start.isAnswered {
         (completingStage, start.isAnswered) = (stage, true)
         complete(start, slot: slot, at: now)
@@ -130,9 +130,9 @@ struct Meter {
     }
   }
 
-  /// Whether a latency that began at an instant is measured.
-  func measures(_ start: UInt64) -> Bool {
-    start <= end && (!plan.hasWarmup || Ticks(start) >= plan.from)
+  /// Whether a latency is measured. It is left out only if it ends within the warm-up.
+  func measures(_ start: UInt64, _ now: UInt64) -> Bool {
+    start <= end && (!plan.hasWarmup || Ticks(start) >= plan.from || Ticks(now) > plan.from)
   }
 
   /// Counts a request of an open load, whether or not its client can take it.
@@ -145,7 +145,7 @@ struct Meter {
   /// Counts as missed the due requests that a restarting client never reported.
   mutating func countUnreportedAsMissed(seat: Int, now: UInt64) {
     while let due = nodes[seat].unreported.popFirst() {
-      missed.append(Request(due: due, sent: due, seat: UInt16(seat)))
+      if measures(due, now) { missed.append(Request(due: due, sent: due, seat: UInt16(seat))) }
       load.missed += 1
       for index in recoveries.indices {
         recoveries[index].missed(due: due)
@@ -180,7 +180,7 @@ struct Meter {
     {
       quickest = Ticks(now - request.sent)
     }
-    guard measures(request.due) else { return }
+    guard measures(request.due, now) else { return }
     for index in regions.indices where regions[index].clients.contains(NodeID(Int(request.seat))) {
       regions[index].latency.histogram.record(now - request.due)
     }
@@ -205,6 +205,7 @@ struct Meter {
 
   private mutating func offer(at instant: UInt64, seat: Int) {
     load.offered += 1
+    nodes[seat].offered += 1
     if plan.contains(instant) { inWindow.offered += 1 }
     dueTimes = (dueTimes?.first ?? instant, instant)
     wait.offer(at: instant)

@@ -53,7 +53,9 @@ struct Recovery {
     {
       window.recovery = .never
     }
+    let longest = window.longestGap
     waited(client.since, end)
+    if window.longestGap != longest { window.isGapOpen = true }
   }
 
   /// The window at the end of the run.

@@ -33,7 +33,8 @@ extension Simulator {
     // Where nothing is left to happen, nothing happens until the duration is over.
     let isOver = ending == .quiet && plan.duration != .never
     let end = isOver ? max(now, plan.duration.microseconds) : now
-    record.measured = meter.finish(at: meter.load.offered > 0 ? end : now, seats: members)
+    record.measured = meter.finish(
+      at: meter.load.offered > 0 || meter.hasUnsentCommands ? end : now, seats: members)
     record.measured.virtualUs = now
     record.measured.series.extend(to: max(now, record.idleFrom.microseconds, 1) - 1)
     meter.fillLatencies(of: &record.measured, stages: N.S.stages, phases: N.S.phases)

@@ -117,6 +117,55 @@ struct LoadFigureTests {
     #expect(run["completed"] == "4" && run["min"] == run["max"])
   }
 
+  private static let closed = "clients: {load: {model: closed, think: 1 s, commands: "
+  private static let open = "clients: {lanes: 9, load: {rate: 4/s}}\n"
+  private static let dead = "crashes: [{node: clients, at: 500 ms}]"
+  private static let stall = "pauses: [{node: replicas, at: 10 ms, until: 1 s}]\n"
+  static let screens: [(String, String)] = [
+    ("\(closed)unlimited}}", "from 0 s to 3 s"), ("\(closed)2}}\n\(dead)", "from 0 s to 3 s"),
+    ("\(closed)1}}\nwarmup: 1 s", "ended within the warm-up"),
+    ("\(closed)2}}\n\(stall)warmup: 20 ms\nexpect: {final.max: below 900 ms}", "NOT as expected"),
+    (open + dead, "NOT SERVED"), (open + dead, "longest gap ≥ 2,500"),
+    ("\(open)crashes: [{node: clients, at: 1 s, restart: 1600 ms}]", "a fault (crash)"),
+    ("\(open)bandwidth: {a: {out: 4 kB/s}, default: {out: 1 GB/s}}", "outbound bandwidth of"),
+    ("\(stall)sweep: {cores: [1, 2]}", " gap"),
+    ("\(stall)expect: {final.p99: below 2 s}", "all expectations are met"),
+    ("\(stall)expect: {final.p99: below 500 ms}", "UNDECIDED, because of too few samples"),
+    ("\(stall)expect: {final.p99: below 1 ms}", "NOT as expected"),
+  ]
+
+  @Test("The screen hides no stall, dead client or lack of samples", arguments: screens)
+  func screen(scenario: String, words: String) throws {
+    let answer = try TemporaryFolder().run("duration: 3 s\ncrypto: ideal\n" + scenario)
+    #expect(answer.output.contains(words), "\(answer)")
+  }
+
+  @Test(
+    "A late or idle setting is reported, and is an error if no load starts",
+    arguments: [
+      "clients: {load: {start: 2 s}}", "gst: 2 s", "clocks: {a: {skew: 1 s, from: 2 s}}",
+      "byzantine: [{nodes: replica 0, behaviours: [silent], from: 2 s}]",
+      "stores: {wal: {faults: [{kind: torn, from: 2 s}]}}",
+      "stores: {wal: {faults: [{kind: delay}]}}", "bandwidth: {a: {nodes: all}}",
+      "bandwidth: {a: {in: 1 B/s}, b: {in: 1 GB/s}}",
+    ])
+  func idle(field: String) throws {
+    let answer = try TemporaryFolder().run("duration: 1 s\n" + field)
+    #expect("\(answer)".contains("[no-effect]"))
+    #expect((answer.exit == .badInput) == field.hasPrefix("clients"))
+  }
+
+  @Test("A page stays until one of its results is replaced")
+  func stalePage() throws {
+    let folder = try TemporaryFolder()
+    let text = "duration: 1 s\nsweep: {cores: [1, 2]}"
+    _ = try folder.run(text, "--seeds", "1..2", "--report")
+    for seeds in ["1..1", "1..1", "1..2"] {
+      _ = try folder.run(text, "--seeds", seeds, "--case", "cores=1")
+      #expect(((try? fileText(folder.path + "/trial/report.html")) == nil) == (seeds == "1..2"))
+    }
+  }
+
   @Test("The plot of a steady rate is level to its end", arguments: ["1 s", "1010 ms"])
   func level(duration: String) throws {
     let points = try Run("clients: {load: {rate: 16/s}}", "duration: \(duration)").points(

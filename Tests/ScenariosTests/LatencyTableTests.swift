@@ -24,6 +24,7 @@ struct LatencyTableTests {
       "\u{FEFF}# measured\r\n\"from\",\"to\",\"rtt_us\"\r\n\r\n\"@\", b ,\"100000\"\r\n",
       "src\tdst\tp50_s\n@\tb\t1.0e-1", "from;to;one_way_ms\n@;b;50,0", "from,to,avg\r@,b,0.1 s",
       ",@,b\n@,10,100\nb,100,10", "from\\to (us)\t@\tb\n@\t-\t\nb\t100000\tN/A", ",b\n@,100ms",
+      "rtt_micros,b\n@,1e5\nb,1", "rttUs,b\n@,1e5\nb,1", "RTTs,b\n@,100\nb,1",
     ])
   func forms(table: String) throws {
     let file = Self.load(table)
@@ -35,7 +36,8 @@ struct LatencyTableTests {
   func directions() throws {
     let matrix = try LatencyTable([",a,b", "a,0,1", "b,2,0"])
     #expect(matrix["a", "b"]?.p50 == 1_000 && matrix["b", "a"]?.p50 == 2_000)
-    #expect(try LatencyTable(["to,from,p99,p90_us,p50", "b,a,9,2500,1"])["a", "b"]?.p90 == 2_500)
+    #expect(
+      try LatencyTable(["to,from,p99,p90_us,p50_ms", "b,a,9,2500,1"])["a", "b"]?.p90 == 2_500)
     #expect(Self.load("from,to,p50,p99\n@,b,1,2").findings.map(\.code) == ["no-effect"])
     #expect(LatencyTable.aws?.regions.count == 33)
   }
@@ -46,7 +48,7 @@ struct LatencyTableTests {
       "", "TOKEN=secret", "alice,secret,1234", "name,pin\nsecret,1234", "from,to,p50\nsecret",
       "from,to,p50\n@,b,secret", "from,to,min,max\n@,b,1,2", "from,to,p50,median\n@,b,1,2",
       "from,to,p50_min\n@,b,1", "@,b,2,1", "@,b,1\n@,b,2", "@,b,1,-1", "@,b,1,1e99",
-      ",b\n@,\"1,000\"",
+      ",b\n@,\"1,000\"", "from,to,p50_us,p90\n@,b,1,2", "from,to,one_way_p50,p90\n@,b,1,3",
     ])
   func refused(table: String) {
     let findings = Self.load(table).findings

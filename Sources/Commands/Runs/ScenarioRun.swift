@@ -195,8 +195,15 @@ struct ScenarioRun {
       throw .file(error)
     }
     try writePlan(results: nil)
-    // This run replaces the earlier results, so their page becomes stale.
-    if !OwnFile.isForeign(pagePath, comment: "<!--") { try? FileSystem.remove(pagePath) }
+    // This run replaces the earlier results of the same seeds, so their page becomes stale.
+    let option = "\(seeds.count == 1 ? "--seed" : "--seeds") \(seeds) "
+    if !OwnFile.isForeign(pagePath, comment: "<!--"),
+      let page = try? FileSystem.content(of: pagePath, limit: 1 << 26),
+      String(decoding: page, as: UTF8.self).split(whereSeparator: "<\n".contains)
+        .contains(where: { $0.hasSuffix(" --report") && $0.contains(option) })
+    {
+      try? FileSystem.remove(pagePath)
+    }
   }
 
   var planPath: String {

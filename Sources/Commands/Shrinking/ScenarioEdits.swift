@@ -144,7 +144,8 @@ struct ScenarioEdits {
     for item in 0..<document.itemCount("\(store).faults") {
       let fault = "\(store).faults.\(item)"
       dropSome(of: "\(fault).nodes")
-      for field in ["chance", "from", "until", "by"] { drop("\(fault).\(field)") }
+      for field in ["chance", "from", "until"] { drop("\(fault).\(field)") }
+      if document.text("\(fault).kind") != "delay" { drop("\(fault).by") }
     }
     for field in ["checksums", "delay"] { drop("\(store).\(field)") }
   }

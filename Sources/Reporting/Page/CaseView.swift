@@ -188,11 +188,12 @@ struct CaseView {
     let windows = (item.windows ?? []).enumerated().map { place, window -> [Markup] in
       let time = number(
         window.recovery?.microseconds, "faultWindows/\(place)/recoveryUs", isMilli: true)
+      let gap = number(
+        window.longestGap?.microseconds, "faultWindows/\(place)/longestGapUs", isMilli: true)
       return [
         "\(window.kind): \(window.nodes)",
         "\(seconds(window.from)) to \(window.until == .never ? "the end" : seconds(window.until))",
-        number(
-          window.longestGap?.microseconds, "faultWindows/\(place)/longestGapUs", isMilli: true),
+        "\(window.sign)\(gap)",
         window.recovery == .never
           ? "<b class='bad'>not by the end</b>"
           : window.recovery == .zero ? "no backlog at its end" : time,

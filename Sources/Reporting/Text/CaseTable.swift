@@ -17,6 +17,7 @@ enum CaseTable {
       (.right("p50"), latency { $0.reportable(.p50) }),
       (.right("p99"), latency { $0.reportable(.p99) }),
       (.right("max"), latency { $0.all.max }),
+      (.right("gap"), gap),
       (.right("dropped"), { $0.messages.dropped == 0 ? nil : Quantity.count($0.messages.dropped) }),
       (.left("limited by"), { $0.measured.bottleneck?.resource }),
     ]
@@ -36,6 +37,11 @@ enum CaseTable {
         figure(one).map { one.sign + Quantity.tenths($0) }
       }
     }
+  }
+
+  private static func gap(_ item: CaseReport) -> String? {
+    guard let worst = item.windowsByGap.first, let gap = worst.longestGap else { return nil }
+    return worst.sign + Quantity.tenths(gap.microseconds)
   }
 
   private static func violated(_ item: CaseReport) -> String? {

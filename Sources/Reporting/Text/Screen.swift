@@ -53,6 +53,10 @@ public struct Screen: Sendable {
       }
     }
     if news.count > 3 { lines.append("… and \(Quantity.count(news.count - 3)) more.") }
+    if let item = report.cases.first(where: { $0.loadWarning != nil }), let text = item.loadWarning
+    {
+      lines += Self.lines((report.cases.count > 1 ? "Case \(item.name): " : "") + text, hanging: 2)
+    }
     if report.hasFailedFast { lines.append("It ENDED EARLY, because enough seeds had failed.") }
     if report.isCut { lines.append("It was STOPPED before all runs were made.") }
   }

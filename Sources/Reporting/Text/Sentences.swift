@@ -39,6 +39,11 @@ extension LatencyRecord {
   var sign: String { unfinished.isEmpty ? "" : "≥ " }
 }
 
+extension FaultWindow {
+  /// The sign before a gap that is still open at the end.
+  var sign: String { isGapOpen ? "≥ " : "" }
+}
+
 extension CaseReport {
   /// The properties to name, the most important first: surprises, then violations, then the earliest disagreement.
   var notable: [PropertySummary] {
@@ -70,9 +75,12 @@ extension CaseReport {
     let missed = figures.filter { !$0.isMet && limit == nil }.map {
       (
         "\($0.name) is \(TextReport.value($0)), but the scenario expects \(TextReport.limit($0))."
-          + ($0.isUndecided
-            ? " Unfinished requests leave that undecided: let the run last longer than the load."
-            : ""),
+          + ($0.hasFewSamples
+            ? ($0.isUndecided
+              ? " Send more requests, or run more seeds." : " No sample meets that.")
+            : $0.isUndecided
+              ? " Unfinished requests leave that undecided: let the run last longer than the load."
+              : ""),
         replay
       )
     }
@@ -104,12 +112,25 @@ extension CaseReport {
       + ((window.until - window.from) * runs > window.time ? " at the latest" : "")
   }
 
-  /// The gap in service around each fault, the worst first.
+  /// A warning about the load that no verdict gives.
+  var loadWarning: String? {
+    let (load, window) = (measured.load, measured.throughput)
+    if load.offered > 0, window.until <= window.from, measured.clientLatency?.all.isEmpty == true {
+      return "The load ended within the warm-up, so nothing was measured: shorten 'warmup'."
+    }
+    return window.demanded != nil && load.completed < load.offered / 2
+      ? "Most requests were NOT SERVED: \(requestsText)." : nil
+  }
+
+  /// The faults, the one with the longest gap in service first.
+  var windowsByGap: [FaultWindow] {
+    (measured.windows ?? []).sorted { $0.longestGap ?? .zero > $1.longestGap ?? .zero }
+  }
+
   var gapTexts: [String] {
-    (measured.windows ?? []).sorted { $0.longestGap ?? .zero > $1.longestGap ?? .zero }.compactMap {
-      window in
+    windowsByGap.compactMap { window in
       window.longestGap.map {
-        "\(Quantity.milliseconds($0.microseconds)) without an answer (\(window.kind): \(window.nodes))"
+        "\(window.sign)\(Quantity.milliseconds($0.microseconds)) without an answer (\(window.kind): \(window.nodes))"
           + (window.recovery == .never ? ", not recovered by the end" : "")
       }
     }
@@ -125,7 +146,7 @@ extension CaseReport {
     return switch resource {
     case "cores": "its cores: \(node) was busy \(share)"
     case "faults": "a fault (\(node)): a client got no answer for \(share)"
-    case "link": "its links: \(node) was sending \(share)"
+    case "link": "its links: \(node) was in use \(share)"
     case "lanes": "its clients: all lanes of \(node) were full \(share) (see clients.lanes)"
     default: "its \(resource): full at \(node) \(share)"
     }
@@ -194,7 +215,8 @@ extension RunReport {
     case .inconclusive where !isComplete: "UNDECIDED, because the run did not finish"
     case .inconclusive
     where cases.contains(where: { $0.limit == nil && $0.figures.contains(where: \.isUndecided) }):
-      "UNDECIDED, because requests are unfinished"
+      cases.flatMap(\.figures).contains { $0.isUndecided && $0.hasFewSamples }
+        ? "UNDECIDED, because of too few samples" : "UNDECIDED, because requests are unfinished"
     case .inconclusive: "UNDECIDED, because a limit came first"
     }
   }

@@ -63,7 +63,9 @@ extension TextReport {
   }
 
   static func value(_ figure: FigureSummary) -> String {
-    guard let value = figure.value else { return "none" }
+    guard let value = figure.value else {
+      return figure.hasFewSamples ? "unknown (too few samples)" : "none"
+    }
     return (figure.isLowerBound ? "≥ " : "") + Quantity.text(value, unit: figure.unit)
       + (figure.isUndecided ? " so far" : "")
   }

@@ -10,20 +10,70 @@ extension CrossChecks {
     if !reader.has(TopFields.gst), scenario.liveness == nil {
       reader.refuse([TopFields.delta], "without 'gst' or 'liveness'")
     }
+    if scenario.schedule == nil, let end = scenario.loadEnd, scenario.clients.load.start > end {
+      report(
+        ["clients", "load", "start"], "the load never starts",
+        hint: "start it before \(durationText(end)), or raise 'duration'", isError: true)
+    }
     // Warn once for the file, not for each seed.
     guard reader.reading.listsSettings else { return }
     checkOverriddenLinks()
-    let starts = [
-      ("crashes", scenario.crashes.map(\.from)), ("pauses", scenario.pauses.map(\.from)),
-      ("partitions", scenario.partitions.map(\.from)),
-    ]
-    for (field, times) in starts {
-      guard let late = times.firstIndex(where: { $0 > scenario.duration }) else { continue }
-      reader.reading.report(
-        .noEffect, reader.node.at([field, "\(late)"])?.place ?? reader.node.place,
-        severity: .warning,
-        "this fault begins after the end of the run",
-        hint: "'duration' is \(durationText(scenario.duration))")
+    checkOverriddenBandwidth()
+    checkStarts(["crashes"], scenario.crashes.map(\.from))
+    checkStarts(["pauses"], scenario.pauses.map(\.from))
+    checkStarts(["partitions"], scenario.partitions.map(\.from))
+    // The steps of a schedule can go beyond the duration.
+    guard scenario.schedule == nil else { return }
+    checkStarts(["byzantine"], scenario.byzantine.map(\.from))
+    for rule in scenario.clocks { checkStarts(["clocks", rule.name], [rule.from]) }
+    if scenario.gst != .never { checkStarts(["gst"], [scenario.gst], of: "synchrony") }
+    for store in scenario.stores {
+      let (path, faults) = (["stores", store.name, "faults"], store.value.faults)
+      checkStarts(path, faults.map(\.from))
+      if let idle = faults.firstIndex(where: { $0.kind == .delay && $0.by == .zero }) {
+        report(
+          path + ["\(idle)"], "this fault delays no write", hint: "set 'by', as in 'by: 20 ms'")
+      }
+    }
+  }
+
+  /// Reports `no-effect` at a path, or at its nearest parent in the file.
+  private func report(_ path: [String], _ message: String, hint: String, isError: Bool = false) {
+    let node = path.indices.compactMap { reader.node.at(path[...$0]) }.last ?? reader.node
+    reader.reading.report(
+      .noEffect, node.place, severity: isError ? .error : .warning, message, hint: hint)
+  }
+
+  private func checkStarts(_ path: [String], _ times: [Ticks], of subject: String = "this fault") {
+    guard let late = times.firstIndex(where: { $0 > scenario.duration }) else { return }
+    report(
+      path + ["\(late)"], "\(subject) begins after the end of the run",
+      hint: "'duration' is \(durationText(scenario.duration))")
+  }
+
+  /// Reports a bandwidth rule that is empty, or whose rate later rules replace at every node.
+  private func checkOverriddenBandwidth() {
+    let written = reader.node["bandwidth"].flatMap(reader.reading.resolved)?.entries ?? []
+    let names = BandwidthFields.defaultFirst(written, \.key).map(\.key)
+    var (incoming, outgoing) = (NodeSet(), NodeSet())
+    for (name, rule) in zip(names, scenario.bandwidth).reversed() {
+      func check(_ key: String, _ covered: inout NodeSet) {
+        defer { covered = covered.union(rule.nodes) }
+        guard rule.nodes.subtracting(covered).isEmpty else { return }
+        let path = ["bandwidth", name, key]
+        report(
+          path, "'\(key)' has no effect: later rules replace it at every node",
+          hint: "'default' applies first, then the other rules in order",
+          isError: reader.reading.pinned.contains(path))
+      }
+      if rule.nodes.isEmpty || rule.incoming == nil && rule.outgoing == nil {
+        report(
+          ["bandwidth", name], "this rule limits nothing", hint: "it needs nodes, and 'in' or 'out'"
+        )
+        continue
+      }
+      if rule.incoming != nil { check("in", &incoming) }
+      if rule.outgoing != nil { check("out", &outgoing) }
     }
   }
 

@@ -103,6 +103,11 @@ enum BandwidthFields {
     to: Kind<NodeBandwidth>.object("a bandwidth rule", [nodes, incoming, outgoing]) {
       NodeBandwidth($0[nodes], incoming: $0[incoming], outgoing: $0[outgoing])
     })
+
+  /// The rules in the order in which they apply.
+  static func defaultFirst<Rule>(_ rules: [Rule], _ name: (Rule) -> String) -> [Rule] {
+    rules.filter { name($0) == "default" } + rules.filter { name($0) != "default" }
+  }
 }
 
 /// How a link holds messages back.

@@ -198,7 +198,7 @@ extension Scenario {
     links = reader[TopFields.links]
     regions = Self.place(&links, reader)
     stores = reader[TopFields.stores]
-    bandwidth = reader[TopFields.bandwidth].map(\.value)
+    bandwidth = BandwidthFields.defaultFirst(reader[TopFields.bandwidth], \.name).map(\.value)
     clocks = reader[TopFields.clocks]
     costs = reader[TopFields.costs]
     cores = reader[TopFields.cores]

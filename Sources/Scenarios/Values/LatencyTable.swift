@@ -68,6 +68,11 @@ struct LatencyTable: Sendable {
         throw Mistake(line: top, message: "no column holds the median")
       }
       let p90 = try find(.p90)
+      if let p90, !columns[p50].agrees(with: columns[p90]) {
+        throw Mistake(
+          line: top,
+          message: "only one of columns \(p50 + 1) and \(p90 + 1) names a unit or 'one way'")
+      }
       unused = header.indices.filter { ![from, to, p50, p90].contains($0) }.map { header[$0] }
       for (line, cells) in rows {
         try add(cells[from], cells[to], [p50, p90 ?? p50].map { (cells[$0], columns[$0]) }, line)
@@ -145,30 +150,51 @@ private struct Column {
     (.typical, ["mean", "avg", "average"]),
   ]
   /// Units, as powers of ten of a microsecond.
-  private static let units = [
-    "ns": -3, "nanoseconds": -3, "us": 0, "µs": 0, "μs": 0, "usec": 0, "microseconds": 0, "ms": 3,
-    "msec": 3,
-    "milliseconds": 3, "s": 6, "sec": 6, "seconds": 6,
-  ]
+  private static let units: [String: Int] = [
+    "n": -3, "nano": -3, "u": 0, "µ": 0, "μ": 0, "micro": 0, "m": 3, "milli": 3, "": 6,
+  ].reduce(into: ["nano": -3, "micro": 0, "milli": 3]) { units, prefix in
+    for name in ["s", "sec", "secs", "second", "seconds"] {
+      units[prefix.key + name] = prefix.value
+    }
+  }
   private static let measures = [
     "rtt", "latency", "ping", "trip", "roundtrip", "way", "oneway", "owd",
   ]
   private static let fillers = ["region", "city", "round", "one", "time", "in", "percentile"]
 
   let role: Role?
-  private let exponent: Int
+  private let exponent: Int?
   private let isOneWay: Bool
 
   init(_ name: String) {
-    let words = name.lowercased().split { !$0.isLetter && !$0.isNumber }.map(String.init)
-    let unit = words.compactMap { Self.units[$0] }.last
+    let words = name.lowercased().split { !$0.isLetter && !$0.isNumber }.flatMap(Self.splitUnit)
+    // The smallest, because "micro seconds" has two.
+    let unit = words.compactMap { Self.units[$0] }.min()
     let rest = words.filter {
       Self.units[$0] == nil && !(Self.measures + Self.fillers).contains($0)
     }.joined()
     let isTime = unit != nil || words.contains(where: Self.measures.contains)
     role = rest.isEmpty && isTime ? .typical : Self.roles.first { $0.names.contains(rest) }?.role
-    exponent = unit ?? 3
+    exponent = unit
     isOneWay = words.contains("owd") || words.joined().contains("oneway")
+  }
+
+  /// Splits a word such as `rttus` before its unit. A final `s` alone is a plural.
+  private static func splitUnit(_ word: Substring) -> [String] {
+    let stems = measures + fillers + roles.flatMap(\.names) + ["delay"]
+    for length in 2...12 where units[String(word.suffix(length))] != nil {
+      let stem = String(word.dropLast(length))
+      if stems.contains(where: { stem.hasSuffix($0) }) {
+        return [stem, String(word.suffix(length))]
+      }
+    }
+    return [String(word)]
+  }
+
+  /// Whether the scale of both columns is clear. Beside `p50_us`, a plain `p90` could be in either unit.
+  func agrees(with other: Column) -> Bool {
+    let named = [exponent, other.exponent].compactMap(\.self)
+    return isOneWay == other.isOneWay && (named.count != 1 || named == [3])
   }
 
   /// The round trip in a cell such as `100.1234`, `1e2` or `0.1 s`, rounded; nil if it is not a time, or exceeds an hour.
@@ -180,7 +206,7 @@ private struct Column {
     let sides = parts[0].split(separator: ".", maxSplits: 1, omittingEmptySubsequences: false)
     let digits = sides.flatMap(\.utf8).map { UInt64($0 &- 0x30) }
     guard !digits.isEmpty, digits.allSatisfy({ $0 < 10 }),
-      let scale = unit.isEmpty ? exponent : Self.units[unit],
+      let scale = unit.isEmpty ? exponent ?? 3 : Self.units[unit],
       let power = parts.count == 1 ? 0 : Int8(parts[1])
     else { return nil }
     var tenths: UInt64 = 0
