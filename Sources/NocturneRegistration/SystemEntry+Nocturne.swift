@@ -92,7 +92,9 @@ extension SystemEntry {
     .init(
       "viewTimeout", .duration, "1 s",
       about: "how long a replica waits for a view to begin, T_vc(0); doubles with view changes"),
-    .init("timeoutLimit", .duration, "64 s", about: "the longest of those two waits"),
+    .init(
+      "timeoutLimit", .duration, "64 s",
+      about: "the longest of those two waits; 64 s is raised to 8 times `delta` if that is longer"),
     .init(
       "retention", .count(0...65_536), "0",
       about: "checkpoints' worth of slots that a replica keeps at least; 0 for all"),
@@ -207,7 +209,9 @@ extension LedgerConfiguration {
     timing.summary = given.duration("summary") ?? timing.summary
     timing.requestTimeout = given.duration("requestTimeout") ?? timing.requestTimeout
     timing.viewTimeout = given.duration("viewTimeout") ?? timing.viewTimeout
-    timing.timeoutLimit = given.duration("timeoutLimit") ?? timing.timeoutLimit
+    // A timeout must cover several hops, so the default grows with Δ. Any other limit is kept.
+    let limit = given.duration("timeoutLimit") ?? timing.timeoutLimit
+    timing.timeoutLimit = limit == timing.timeoutLimit ? max(limit, scenario.delta * 8) : limit
     retention = UInt32(given.count("retention") ?? 0)
     // One that never crashes has no use for a log, and no run changes for the possibility.
     let crashing = scenario.crashingNodes

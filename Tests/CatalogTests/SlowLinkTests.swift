@@ -52,4 +52,30 @@ struct SlowLinkTests {
     #expect(record.load.completed == 60)
     #expect(record.messages.bytes < 60 * 16 * 10_000, "one copy for each link to a replica")
   }
+
+  @Test("A new primary's backlog does not make its view fail")
+  func slowStart() throws {
+    let record = try Self.run(
+      """
+      links: {default: {delay: 5 ms}}
+      bandwidth: {default: {in: 600 kbit/s}}
+      clients: {lanes: 100, payload: 10 kB, load: {rate: 3/s, commands: 75}}
+      partitions: [{from: 5 s, until: 15 s, sides: [replicas 0..1, replicas 2..3]}]
+      duration: 55 s
+      """)
+    #expect(record.load.completed == 75)
+  }
+
+  @Test("The default limit of the timeouts follows delta")
+  func longDelta() throws {
+    let record = try Self.run(
+      """
+      links: {default: {delay: 70 s}}
+      clients: {load: {commands: 1}}
+      gst: 0 s
+      delta: 100 s
+      duration: 2 h
+      """)
+    #expect(record.load.completed == 1)
+  }
 }

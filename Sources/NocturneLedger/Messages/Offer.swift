@@ -62,6 +62,9 @@ struct ServedOffers: Canonical {
 extension SignedCommand {
   /// Whether an offer is worth its round trip. PBFT uses the same threshold to send requests by digest.
   var isLarge: Bool { command.payload.count > 255 }
+
+  /// The size of the payload if it is large, otherwise 0.
+  var largeBytes: Int { isLarge ? command.payload.count : 0 }
 }
 
 extension Batch {

@@ -311,6 +311,7 @@ extension Replica {
     context.measure(.ended(.commit, slot: slot))
     context.measure(.decided(slot: slot))
     judgeDecided(&context)
+    if view > 0 { frame(&context) }  // Slow start may have room again.
   }
 }
 

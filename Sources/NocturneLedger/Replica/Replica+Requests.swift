@@ -73,9 +73,13 @@ extension Replica {
     guard isPrimary, views.isActive, !requests.isEmpty else { return }
     // Slots that were proposed before a crash, or adopted, are taken.
     while !requests.isEmpty, let place = nextToAccept() {
+      let room = proposalRoom
+      if room <= 0 { break }
       acceptedThrough += 1
       if slots[place].stage != .open { continue }
-      let chosen = requests.take(Int(parameters.batchLimit)).sorted { $0.hash < $1.hash }
+      let chosen = requests.take(Int(parameters.batchLimit), bytes: room).sorted {
+        $0.hash < $1.hash
+      }
       let batch = Batch(
         slot: acceptedThrough, time: context.now.microseconds, epoch: state.epoch,
         commands: chosen.map(\.signed))
@@ -86,6 +90,20 @@ extension Replica {
       accept(Proposal(body: body, signature: signature, batch: batch), at: place, &context)
     }
     context.measure(.full("window", !requests.isEmpty))
+  }
+
+  /// Slow start: the bytes of large payloads that the primary may still propose.
+  ///
+  /// A new primary has a backlog. Sent at once, it would delay the votes until this view fails too.
+  /// The room doubles with every second new slot that the view executes.
+  private var proposalRoom: Int {
+    let done = max(state.slot, stable, views.base)
+    guard view > 0, done - views.base < 32 else { return .max }
+    var room = 16_384 << Int((done - views.base) / 2)
+    for slot in done..<max(done, acceptedThrough) {
+      for signed in known(slot + 1)?.proposal?.batch.commands ?? [] { room -= signed.largeBytes }
+    }
+    return room
   }
 
   /// Tells the client why its request was not taken, unless a peer relayed it.

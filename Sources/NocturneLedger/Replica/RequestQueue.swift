@@ -93,14 +93,15 @@ struct RequestQueue: Canonical {
   }
 
   /// Takes up to `limit` requests, one of each lane first, in the order of arrival; they stay known
-  /// until they are forgotten.
-  mutating func take(_ limit: Int) -> [QueuedRequest] {
+  /// until they are forgotten. It stops early once the large payloads reach `bytes`.
+  mutating func take(_ limit: Int, bytes: Int = .max) -> [QueuedRequest] {
+    var room = bytes
     var taken: [QueuedRequest] = []
     var skipped: [Place] = []
     var seen: [LaneKey] = []
     let isShort = count <= limit
     var end = head
-    while taken.count < limit, end < order.count, isShort || end < head + 4 * limit {
+    while taken.count < limit, room > 0, end < order.count, isShort || end < head + 4 * limit {
       let place = order[end]
       end += 1
       if !isShort, seen.contains(place.lane) {
@@ -108,12 +109,14 @@ struct RequestQueue: Canonical {
       } else if let request = take(place.hash, of: place.lane) {
         if !isShort { seen.append(place.lane) }
         taken.append(request)
+        room -= request.signed.largeBytes
       }
     }
     var passed: [Place] = []
     for place in skipped {
-      if taken.count < limit, let request = take(place.hash, of: place.lane) {
+      if taken.count < limit, room > 0, let request = take(place.hash, of: place.lane) {
         taken.append(request)
+        room -= request.signed.largeBytes
       } else {
         passed.append(place)
       }
