@@ -49,7 +49,8 @@ struct ProofTests {
   @Test(
     "A setting that the search would ignore is refused",
     arguments: [
-      ("usurper", "byzantine.0.from=1 s"), ("lost-message", "check.network=set"),
+      ("usurper", "byzantine=[{nodes: replica 3, behaviours: [usurp], from: 1 s}]"),
+      ("lost-message", "check.network=set"),
       ("one-view", "check.commands=3"),
       ("one-view", "check.crashing=replica 1"), ("one-view", "links.default.loss=50 %"),
       ("one-view", "crashes=[{node: replica 1, at: 1 ms}]"),

@@ -95,21 +95,29 @@ struct CheckWork {
       return explorer.perform()
     }
     if let path = arguments.text(.graph) { return try draw(path) }
+    return try search()
+  }
+
+  private func search() throws(CheckRefusal) -> ExitCode {
     let progress = ProgressBar(on: console, total: 0, unit: "states")
     var request = request
     request.options.limits = limits(progress)
     let start = ProcessClock.cpuMicroseconds
     let outcome: CheckOutcome
+    // A killed search must not leave an earlier pass as the last word. If this write fails, so does the final one.
+    let marker = Path.join(arguments.resultsFolder, unfinishedResult.path)
+    let wasMarked = FileSystem.kind(of: marker) != nil
+    if !wasMarked { try? unfinishedResult.write(below: arguments.resultsFolder) }
     do throws(CheckRefusal) {
       try checkOutput()
       let hold = try CheckCheckpoint(arguments)?.prepare(&request, subject, arguments, console)
       defer { hold?.letGo() }
       let scratch = try CheckSpill(arguments)?.prepare(&request, console, progress)
       defer { scratch?.close() }
-      keepUnfinished()
       outcome = try subject.run(request)
     } catch {
       progress.finish()
+      if !wasMarked { try? FileSystem.remove(marker) }
       throw error
     }
     progress.finish()
@@ -124,7 +132,12 @@ struct CheckWork {
     let document = CheckDocument(
       record, replay: replay, saved: saved, cpuUs: spent, peakBytes: ProcessClock.peakBytes)
     var exit = ExitCode(record.outcome)
-    do throws(FileError) { try keep(document, exit) } catch {
+    do throws(FileError) {
+      try folder(document, exit).write(below: arguments.resultsFolder)
+      if record.limit != "interrupt", (try? StandingResult.refuseForeign(marker)) != nil {
+        try? FileSystem.remove(marker)
+      }
+    } catch {
       unsaved = CheckRefusal(error, console)
     }
     if let unsaved { exit = exit.combined(with: unsaved.exit) }
@@ -139,22 +152,19 @@ struct CheckWork {
     return exit
   }
 
-  /// Writes an undecided result first, so that a killed search does not leave an earlier pass in its place.
-  private func keepUnfinished() {
-    // Input that will be refused must not replace anything.
-    guard (try? subject.walk()) != nil else { return }
+  /// The undecided result that stands on disk while the search runs.
+  private var unfinishedResult: ResultFolder {
     var record = CheckRecord(
       model: subject.name, variant: subject.variant, search: request.search.rawValue, workers: 1,
       isComplete: false, limit: "interrupt", counts: .init(), collisionProbability: "0")
     record.properties = subject.properties.map {
       .init(name: $0, about: "", verdict: .inconclusive, expected: nil, example: nil)
     }
-    // A failure here recurs with the final result, and is reported then.
-    try? keep(CheckDocument(record, replay: replay, cpuUs: 0, peakBytes: 0), .inconclusive)
+    return folder(CheckDocument(record, replay: replay, cpuUs: 0, peakBytes: 0), .inconclusive)
   }
 
-  /// Writes the folder of results.
-  private func keep(_ document: CheckDocument, _ exit: ExitCode) throws(FileError) {
+  /// The folder of results.
+  private func folder(_ document: CheckDocument, _ exit: ExitCode) -> ResultFolder {
     var words = command + arguments.texts(.property).flatMap { ["--property", $0] }
     if let time = arguments.number(.time) { words += ["--time", "\(time) ms"] }
     if let bytes = arguments.number(.memory) { words += ["--memory", "\(bytes) B"] }
@@ -167,10 +177,9 @@ struct CheckWork {
       return (["case", "set", "bounds"].contains(name) ? "" : name + "=") + words[index + 1]
     }
     let bounds = document.record.bounds.map { ($0.name, "\($0.value)") }
-    try ResultFolder(
+    return ResultFolder(
       document, exit: Int(exit.rawValue), changes: changes,
-      settings: RunSettings(command: words, settings: bounds)
-    ).write(below: arguments.resultsFolder)
+      settings: RunSettings(command: words, settings: bounds))
   }
 
   /// Writes the graph of states.
