@@ -78,7 +78,8 @@ struct LiarTests {
     let file = ScenarioFile.load(
       SourceText(name: "liars.yaml", bytes: Array(text.utf8)),
       systems: [SystemEntry.nocturne.schema])
-    #expect(file.findings.map(\.description) == [])
+    // A window after the end gets a warning.
+    #expect(window.isEmpty ? file.findings.isEmpty : !file.findings.hasErrors, "\(file.findings)")
     return try #require(file.cases.first).scenario
   }
 

@@ -36,7 +36,7 @@ struct CheckMistakeTests {
       ("check: {time: {ticks: 3}}", "small.yaml:8:15: error: ", "not-explored"),
       ("check: {expect: {distinct: -1}}", "small.yaml:8:28: error: ", "out-of-range"),
       (
-        "check: {expect: {Agreement: {verdict: holds, steps: -3}}}", "small.yaml:8:53: error: ",
+        "check: {expect: {Agreement: {verdict: violated, steps: -3}}}", "small.yaml:8:56: error: ",
         "out-of-range"
       ),
       (

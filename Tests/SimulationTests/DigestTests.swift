@@ -93,14 +93,14 @@ struct DigestTests {
   @Test("The digests of a busy run are those of every build")
   func golden() {
     let record = Self.busy().record
-    #expect(record.events == 21_746)
+    #expect(record.events == 21_620)
     #expect(
-      record.traceDigest == "709000e0274cca956f098bdbda0c31c0a2690c5c4f4f04dcf0a3409fa8220088")
-    #expect(record.shapeDigest == "4289344178abf43474f9971820cd45f8")
+      record.traceDigest == "b2038f0ba8cd5f6e81ddcaece9986a578b19c63c82db4acd4f2452788a98c821")
+    #expect(record.shapeDigest == "14a619bc5a3724b6114fa98fad69ef8a")
     #expect(
       record.marks == [
-        15_968_164_989_430_378_917, 14_036_381_669_952_492_497, 14_006_891_976_936_189_556,
-        5_274_143_435_769_140_689, 16_237_020_902_940_222_167,
+        17_919_495_948_579_105_512, 14_059_036_237_654_921_685, 9_207_140_663_135_575_231,
+        11_274_157_898_645_145_008, 6_660_672_763_658_488_155,
       ])
   }
 
