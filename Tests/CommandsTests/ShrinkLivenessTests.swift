@@ -34,7 +34,7 @@ struct ShrinkLivenessTests {
     .allFaults("neverRetry", 4, "L1t", "violated", steps: 2),
     .allFaults("neverRetry", 4, "L1", "presumably-violated", steps: 2),
     .allFaults("neverViewChange", 4, "L1t", "violated", steps: 60),
-    .allFaults("noViewTimer", 9, "L1t", "violated", steps: 200),
+    .allFaults("noViewTimer", 22, "L1t", "violated", steps: 200),
     Subject(
       words: ["noc-mutants", "--case", "unboundedBackoff", "--seed", "1"], property: "L1t",
       verdict: "violated", steps: 6, isFair: false),
