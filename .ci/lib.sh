@@ -4,6 +4,9 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # Results that tests leave stay out of the checkout's own.
 export NOCTURNE_RESULTS=$PWD/.build/results
 
+# Warnings are errors.
+export NOCTURNE_STRICT=1
+
 stage_names=() stage_seconds=()
 
 # stage NAME COMMAND…: says what it does, does it, and remembers the time.

@@ -65,7 +65,7 @@ def mutant_row(case, name, mutant):
     return f"| {mutant} | {name} | {case} | {found['properties'][0]['steps'] if is_repeated else 'FAILED'} |\n"
 
 
-with open("scenarios/noc-pipeline.yaml") as file:
+with open("scenarios/ledger/noc-pipeline.yaml") as file:
     cases = re.findall(r"- name: (\S+).*?check.expect: \{\w+: ([\w-]+)", file.read(), re.S)
 with ThreadPoolExecutor(2) as pool:
     case_rows = [pool.submit(case_row, *case) for case in cases]

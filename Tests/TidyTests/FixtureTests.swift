@@ -13,7 +13,7 @@ struct Fixture: Sendable, CustomTestStringConvertible {
   }
 
   init(_ rule: Rule, _ text: String, _ lines: [Int]) {
-    self.init(rule, "Sources/Machine/A.swift", text, lines)
+    self.init(rule, "Sources/Core/Machine/A.swift", text, lines)
   }
 
   init(_ rule: Rule, _ path: String, _ text: String, _ lines: [Int]) {
@@ -42,21 +42,21 @@ struct FixtureTests {
 
   @Test("A violation reads like a compiler's error and names the way out")
   func message() {
-    let file = SourceFile(path: "Sources/Machine/A.swift", text: "let a = Date()")
+    let file = SourceFile(path: "Sources/Core/Machine/A.swift", text: "let a = Date()")
     #expect(
       Rule.determinism.check(file).map(\.description) == [
-        "Sources/Machine/A.swift:1: error: Date( is banned, use virtual time"
+        "Sources/Core/Machine/A.swift:1: error: Date( is banned, use virtual time"
       ])
   }
 
   @Test("Names of targets and public types must differ in more than case")
   func names() {
     let file = SourceFile(
-      path: "Sources/Machine/A.swift",
+      path: "Sources/Core/Machine/A.swift",
       text: "public final class Faults {}\nstruct Traces {}\npublic struct Fault {}")
     let violations = PackageRules.names(
       targets: ["Faults", "Traces", "traces", "Machine"], files: [file])
-    #expect(violations.map(\.path) == ["Package.swift", "Sources/Machine/A.swift"])
+    #expect(violations.map(\.path) == ["Package.swift", "Sources/Core/Machine/A.swift"])
     #expect(violations.map(\.line) == [1, 1])
   }
 
@@ -111,7 +111,7 @@ struct FixtureTests {
         state = state &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
         text += pieces[Int((state >> 33) % UInt64(pieces.count))]
       }
-      let file = SourceFile(path: "Sources/Machine/A.swift", text: text)
+      let file = SourceFile(path: "Sources/Core/Machine/A.swift", text: text)
       for rule in Rule.all { _ = rule.check(file) }
     }
   }

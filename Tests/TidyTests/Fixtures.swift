@@ -10,12 +10,12 @@ extension Fixture {
     Fixture(.imports, "import struct Traces.Trace", [1]),
     Fixture(.imports, "import FoundationEssentials", [1]),
     Fixture(.imports, "import Glibc", [1]),
-    Fixture(.imports, "Sources/Scenarios/A.swift", "import FoundationEssentials", []),
-    Fixture(.imports, "Sources/Commands/A.swift", "import Machine\nimport Glibc", []),
-    Fixture(.imports, "Sources/Commands/A.swift", "import Foundation", [1]),
-    Fixture(.imports, "Sources/ModelChecking/A.swift", "import Machine", [1]),
-    Fixture(.imports, "Sources/Simulation/A.swift", "import NocturneLedger", [1]),
-    Fixture(.imports, "Tests/MachineTests/A.swift", "import Simulation\nimport Foundation", [2]),
+    Fixture(.imports, "Sources/Experiment/Scenarios/A.swift", "import FoundationEssentials", []),
+    Fixture(.imports, "Sources/Tool/Commands/A.swift", "import Machine\nimport Glibc", []),
+    Fixture(.imports, "Sources/Tool/Commands/A.swift", "import Foundation", [1]),
+    Fixture(.imports, "Sources/Engines/ModelChecking/A.swift", "import Machine", [1]),
+    Fixture(.imports, "Sources/Engines/Simulation/A.swift", "import NocturneLedger", [1]),
+    Fixture(.imports, "Tests/Core/MachineTests/A.swift", "import Simulation\nimport Foundation", [2]),
   ]
 
   private static let sizes: [Fixture] = [
@@ -63,15 +63,15 @@ extension Fixture {
     Fixture(.determinism, "func f() async {\n  await g()\n}\nTask { f() }", [1, 2, 4]),
     Fixture(.determinism, "ContinuousClock().now", [1]),
     Fixture(
-      .determinism, "Sources/Determinism/LookupTable.swift", "var a: [Int: Int]\nvar h: Hasher", []),
-    Fixture(.determinism, "Sources/Determinism/LookupTable.swift", "Date()", [1]),
-    Fixture(.determinism, "Sources/Commands/A.swift", "var a: Set<Int> = [Date()]", []),
-    Fixture(.determinism, "Tests/MachineTests/A.swift", "var a: Set<Int>", []),
+      .determinism, "Sources/Core/Determinism/LookupTable.swift", "var a: [Int: Int]\nvar h: Hasher", []),
+    Fixture(.determinism, "Sources/Core/Determinism/LookupTable.swift", "Date()", [1]),
+    Fixture(.determinism, "Sources/Tool/Commands/A.swift", "var a: Set<Int> = [Date()]", []),
+    Fixture(.determinism, "Tests/Core/MachineTests/A.swift", "var a: Set<Int>", []),
   ]
 
   private static let everywhere: [Fixture] = [
     Fixture(.everywhere, "try! f()\nlet a = try f()", [1]),
-    Fixture(.everywhere, "Tests/MachineTests/A.swift", "print(1)\ntry! f()", [2]),
+    Fixture(.everywhere, "Tests/Core/MachineTests/A.swift", "print(1)\ntry! f()", [2]),
     Fixture(.everywhere, "nonisolated(unsafe) let a = 1", [1]),
     Fixture(.everywhere, "print(\"x\")\nfatalError()\ndebugPrint(1)", [1, 2, 3]),
     Fixture(.everywhere, "func print(_ a: Int) {}\nconsole.print(a)\n// print(a)", []),
@@ -85,13 +85,13 @@ extension Fixture {
     Fixture(.globals, "enum E {\n  static var a = 1\n  public static var b: Int { 1 }\n}", [2]),
     Fixture(.globals, "struct S {\n  var a = 1\n  static let b = { () in var c = 1 }\n}", []),
     Fixture(.globals, "protocol P {\n  static var a: Int { get }\n}", []),
-    Fixture(.globals, "Tests/MachineTests/A.swift", "var a = 1", []),
+    Fixture(.globals, "Tests/Core/MachineTests/A.swift", "var a = 1", []),
   ]
 
   private static let floatingPoint: [Fixture] = [
     Fixture(.floatingPoint, "let a: Double = 1\nlet b = 0.5\nlet c: [Float]", [1, 2, 3]),
     Fixture(.floatingPoint, "let a = b.0.1 + 1...2 // 0.5\nlet c = \"Double 0.5\"", []),
-    Fixture(.floatingPoint, "Sources/Reporting/A.swift", "let a = 0.5", []),
+    Fixture(.floatingPoint, "Sources/Tool/Reporting/A.swift", "let a = 0.5", []),
   ]
 
   private static let leftovers: [Fixture] = [
@@ -107,7 +107,7 @@ extension Fixture {
     Fixture(.documented, "public import A\npublic extension B {}\nlet a = \"public let\"", []),
     Fixture(.documented, "/// A.\npublic private(set) var a = 1", []),
     Fixture(.documented, "/// A.\n#if DEBUG\npublic let a = 1\n#endif", []),
-    Fixture(.documented, "Tests/MachineTests/A.swift", "public let a = 1", []),
+    Fixture(.documented, "Tests/Core/MachineTests/A.swift", "public let a = 1", []),
   ]
 
   private static let reasons: [Fixture] = [

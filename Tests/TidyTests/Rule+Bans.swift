@@ -17,7 +17,7 @@ extension Rule {
 
   static let determinism = Rule(name: "tiers 0 to 4 are deterministic") { file in
     guard let tier = file.tier, tier <= 4 else { return [] }
-    let isLookup = file.path.hasPrefix("Sources/Determinism/Lookup")
+    let isLookup = file.path.hasPrefix("Sources/Core/Determinism/Lookup")
     let bans = isLookup ? chance : chance + hashing
     let found =
       find(bans, in: file) + bareRandom(in: file) + (isLookup ? [] : dictionaries(in: file))

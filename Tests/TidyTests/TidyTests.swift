@@ -51,9 +51,9 @@ struct TidyTests {
       }
       return names.reduce(into: [:]) { $0[$1, default: 0] += 1 }
     }
-    let passedOn = try members("Sources/Registration/AnyModel.swift")
+    let passedOn = try members("Sources/Kit/Registration/AnyModel.swift")
     for name in ["TransitionSystem", "CompiledModel"] {
-      let asked = try members("Sources/ModelChecking/System/\(name).swift")
+      let asked = try members("Sources/Engines/ModelChecking/System/\(name).swift")
       #expect(asked.count > 5)
       for (member, count) in asked { #expect(passedOn[member, default: 0] >= count, "\(member)") }
     }
@@ -63,7 +63,7 @@ struct TidyTests {
   func reach() {
     let paths = Repository.files.map(\.path)
     #expect(paths.contains("Package.swift"))
-    #expect(paths.contains("Sources/nocturne/main.swift"))
+    #expect(paths.contains("Sources/Tool/nocturne/main.swift"))
     #expect(paths.contains("Tests/TidyTests/TidyTests.swift"))
   }
 

@@ -1,0 +1,81 @@
+import Diagnostics
+import NocturneLedger
+import Outcomes
+import Registration
+import Scenarios
+import TemporalLogic
+import Testing
+
+@Suite("The ledger on slow links")
+struct SlowLinkTests {
+  /// Runs a scenario, and expects that no property is violated or undecided.
+  static func run(_ fields: String) throws -> RunRecord {
+    let file = ScenarioFile.load(
+      SourceText(name: "slow", text: "name: slow\nsystem: nocturne\n" + fields),
+      systems: [SystemEntry.nocturne.schema])
+    let record = try LiarTests.run(try #require(file.cases.first).scenario, seed: 1)
+    #expect(
+      record.properties.filter { ![.holds, .vacuous].contains($0.judgement.verdict) }.map(\.name)
+        == [])
+    return record
+  }
+
+  @Test(
+    "Links slower than the clock tolerance cost a few views, once",
+    arguments: [("2.1 s", "2 s"), ("50 ms", "1 ms")])
+  func lateProposals(delay: String, tolerance: String) throws {
+    let record = try Self.run(
+      """
+      links: {default: {delay: \(delay)}}
+      parameters: {clockTolerance: \(tolerance)}
+      clients: {load: {commands: 40}}
+      formulas: {FewViews: "forall r, v: G (view(replica: r, view: v) -> v <= 5)"}
+      duration: 1 h
+      """)
+    #expect(record.load.completed == 40)
+  }
+
+  @Test(
+    "Retries do not fill the links with copies",
+    arguments: [
+      "crashes: [{node: 0, at: 5 s}]",
+      "partitions: [{from: 5 s, until: 10 s, sides: [replicas 0..1, replicas 2..3]}]",
+    ])
+  func retries(fault: String) throws {
+    let record = try Self.run(
+      """
+      links: {default: {delay: 5 ms, bandwidth: 1 Mbit/s}}
+      clients: {lanes: 100, payload: 10 kB, load: {rate: 3/s, commands: 60}}
+      duration: 30 s
+      \(fault)
+      """)
+    #expect(record.load.completed == 60)
+    #expect(record.messages.bytes < 60 * 16 * 10_000, "one copy for each link to a replica")
+  }
+
+  @Test("A new primary's backlog does not make its view fail")
+  func slowStart() throws {
+    let record = try Self.run(
+      """
+      links: {default: {delay: 5 ms}}
+      bandwidth: {default: {in: 600 kbit/s}}
+      clients: {lanes: 100, payload: 10 kB, load: {rate: 3/s, commands: 75}}
+      partitions: [{from: 5 s, until: 15 s, sides: [replicas 0..1, replicas 2..3]}]
+      duration: 55 s
+      """)
+    #expect(record.load.completed == 75)
+  }
+
+  @Test("The default limit of the timeouts follows delta")
+  func longDelta() throws {
+    let record = try Self.run(
+      """
+      links: {default: {delay: 70 s}}
+      clients: {load: {commands: 1}}
+      gst: 0 s
+      delta: 100 s
+      duration: 2 h
+      """)
+    #expect(record.load.completed == 1)
+  }
+}

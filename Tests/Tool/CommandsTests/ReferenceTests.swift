@@ -1,0 +1,60 @@
+import FoundationEssentials
+import Testing
+
+@testable import Commands
+
+/// `results/reference/digests.tsv` holds what seed 1 of every shipped scenario must give anywhere: in
+/// debug and in release, in any process, on any machine.
+@Suite("Reference digests")
+struct ReferenceTests {
+  static let root = (0..<4).reduce(#filePath) { path, _ in Path.parent(of: path) }
+  /// What is on record.
+  static let file = Path.join(root, "results/reference/digests.tsv")
+
+  /// Where the shipped scenarios are.
+  static let folder = Path.join(root, "scenarios")
+
+  static let scenarios = ScenarioLocator.files(in: folder)
+
+  /// What is on record, line by line.
+  private static let record: [Substring] = {
+    let content = (try? FileSystem.content(of: file)) ?? []
+    return String(decoding: content, as: UTF8.self).split(separator: "\n")
+  }()
+
+  /// How many events the cases of a scenario take together, by what is on record.
+  static func events(_ scenario: String) -> Int {
+    record.reduce(0) { sum, line in
+      let fields = line.split(separator: "\t")
+      return fields[0] == scenario ? sum + (Int(fields[5]) ?? 0) : sum
+    }
+  }
+
+  /// What a scenario gives now: a line for each case, led by the file's name.
+  private func actual(_ scenario: String) -> (text: String, exit: ExitCode) {
+    let console = CapturedConsole()
+    let exit = Command.main(
+      ["run", Path.join(Self.root, "scenarios/\(scenario)"), "--seed", "1", "--emit", "digests"],
+      console: console)
+    let lines = console.output.split(separator: "\n").map { "\(scenario)\t\($0)\n" }
+    return (lines.joined(), exit)
+  }
+
+  /// Those with very many events are compared in release only, by `.ci/run`.
+  @Test("Every shipped scenario gives the digests that are on record")
+  func digestsAreOnRecord() throws {
+    let isRecording = ProcessInfo.processInfo.environment["UPDATE_GOLDEN"] != nil
+    let scenarios = Self.scenarios.filter { isRecording || Self.events($0) <= 15_000 }
+    #expect(scenarios.count > 10)
+    var all = ""
+    for scenario in scenarios {
+      let (text, exit) = actual(scenario)
+      #expect(exit == .met, "\(scenario) did not run")
+      all += text
+    }
+    if isRecording { return try AtomicFile.write(all, to: Self.file) }
+    let expected = Self.record.filter { line in scenarios.contains { line.hasPrefix($0 + "\t") } }
+    #expect(
+      all.split(separator: "\n") == expected, "run with UPDATE_GOLDEN=1, then read the diff")
+  }
+}
