@@ -35,8 +35,8 @@ struct FuzzTarget: Sendable {
     FuzzTarget(name: "scenario") { bytes in
       let text = SourceText(name: "fuzz.yaml", bytes: bytes)
       let file = ScenarioFile.load(text, systems: Systems.schemas(Systems.all))
-      precondition(file.cases.isEmpty == file.findings.hasErrors, "neither cases nor an error")
-      precondition(!file.findings.hasErrors || !file.findings.rendered.isEmpty)
+      precondition(file.cases.isEmpty == file.diagnostics.hasErrors, "neither cases nor an error")
+      precondition(!file.diagnostics.hasErrors || !file.diagnostics.rendered.isEmpty)
     },
     FuzzTarget(name: "command-line") { bytes in
       let text = String(decoding: bytes, as: UTF8.self)
@@ -44,7 +44,7 @@ struct FuzzTarget: Sendable {
       do throws(ArgumentParser.Failure) {
         _ = try ArgumentParser.parse(words, available: Command.allCases)
       } catch {
-        precondition(!error.findings.isEmpty, "refused without a word")
+        precondition(!error.diagnostics.isEmpty, "refused without a word")
       }
     },
     LogicTargets.formula,

@@ -11,13 +11,13 @@ enum LogicTargets {
     let dialect = Dialect.allCases[Int(choice) % Dialect.allCases.count]
     let text = SourceText(name: "formula", bytes: Array(bytes.dropFirst()))
     var store = FormulaStore()
-    let (formula, findings) = FormulaParser.read(
+    let (formula, diagnostics) = FormulaParser.read(
       text, dialect: dialect, isLenient: choice >= 128, into: &store)
     guard let formula else {
-      precondition(findings.hasErrors && !findings.rendered.isEmpty, "refused without a word")
+      precondition(diagnostics.hasErrors && !diagnostics.rendered.isEmpty, "refused without a word")
       return
     }
-    precondition(!findings.hasErrors, "read, and an error all the same")
+    precondition(!diagnostics.hasErrors, "read, and an error all the same")
     locate(text, dialect, isLenient: choice >= 128, store.text(formula))
     for style in [FormulaStore.TextStyle.readable, .full] { reread(formula, style, store) }
     if store.parts(of: formula).count <= 10 { evaluate(formula, store, bytes) }
@@ -26,12 +26,12 @@ enum LogicTargets {
   /// What is read is written, read again the same, and accepts the same word.
   static let automaton = FuzzTarget(name: "automaton") { bytes in
     let text = SourceText(name: "automaton", bytes: bytes)
-    let (automaton, findings) = HOAReader.read(text)
+    let (automaton, diagnostics) = HOAReader.read(text)
     guard let automaton else {
-      precondition(findings.hasErrors && !findings.rendered.isEmpty, "refused without a word")
+      precondition(diagnostics.hasErrors && !diagnostics.rendered.isEmpty, "refused without a word")
       return
     }
-    precondition(!findings.hasErrors, "read, and an error all the same")
+    precondition(!diagnostics.hasErrors, "read, and an error all the same")
     // A label of many propositions may have exponentially many products, and a short text very many states.
     if automaton.atoms.count > 10 || automaton.stateCount > 500 { return }
     let written = automaton.hoa()
@@ -48,7 +48,8 @@ enum LogicTargets {
   static let properties = FuzzTarget(name: "properties") { bytes in
     let text = SourceText(name: "properties", bytes: bytes)
     let book = PropertyBook<LedgerProjection>(text)
-    precondition(book.findings.isEmpty || !book.findings.rendered.isEmpty, "refused without a word")
+    precondition(
+      book.diagnostics.isEmpty || !book.diagnostics.rendered.isEmpty, "refused without a word")
     for (number, name) in book.names.enumerated() {
       precondition(!name.isEmpty && !book.names.prefix(number).contains(name), "two of one name")
       _ = book.property(name).monitor()
@@ -88,12 +89,12 @@ enum LogicTargets {
   ) {
     var store = store
     let written = SourceText(name: "again", text: store.text(formula, style))
-    let (again, findings) = FormulaParser.read(written, isLenient: true, into: &store)
+    let (again, diagnostics) = FormulaParser.read(written, isLenient: true, into: &store)
     guard let again else {
       // Parentheses may be deeper than those of the text, which had none.
       precondition(
-        findings.contains { $0.code == LogicFinding.formulaTooLarge.rawValue },
-        "refused what was written: \(findings.rendered)")
+        diagnostics.contains { $0.code == LogicDiagnostic.formulaTooLarge.rawValue },
+        "refused what was written: \(diagnostics.rendered)")
       return
     }
     // Chains of `&`, and of `|`, are compared as wholes.

@@ -62,7 +62,7 @@ extension Node {
     key: SigningKey? = nil
   ) -> [Effect<S>] {
     var context = Context<S>(
-      cryptographer: cryptographer, prices: PriceList(),
+      cryptographer: cryptographer, prices: CostModel(),
       choices: .scripted(answers: [], alternatives: []))
     context.begin(as: node, at: now, key: key, nextTicket: 0)
     step(input, &context)

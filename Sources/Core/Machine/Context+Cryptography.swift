@@ -50,7 +50,7 @@ extension Context {
 
   @inlinable
   @inline(__always)
-  mutating func charge(_ operation: PriceList.Operation, _ tag: Tag) {
+  mutating func charge(_ operation: CostModel.Operation, _ tag: Tag) {
     if prices.isFree { return }
     spent = spent + prices.cost(of: operation, tag)
   }

@@ -40,7 +40,7 @@ public struct Context<S: System>: ~Copyable {
   @usableFromInline
   let cryptographer: Cryptographer
   @usableFromInline
-  let prices: PriceList
+  let prices: CostModel
   @usableFromInline
   var choices: Choices
   @usableFromInline
@@ -60,7 +60,7 @@ public struct Context<S: System>: ~Copyable {
   ///   - prices: What each cryptographic operation and each named piece of work costs.
   ///   - choices: Where the answers of ``choose(_:)`` come from.
   @inlinable
-  public init(cryptographer: Cryptographer, prices: PriceList, choices: Choices) {
+  public init(cryptographer: Cryptographer, prices: CostModel, choices: Choices) {
     self.cryptographer = cryptographer
     self.prices = prices
     self.choices = choices

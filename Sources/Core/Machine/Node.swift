@@ -48,7 +48,7 @@ public enum Effect<S: System> {
   /// Reports something for the figures of a run.
   case measure(Metric)
   /// Misbehaviour, reported by a Byzantine node's wrapper. An array keeps the effect small.
-  case lies([Lie<S>])
+  case lies([ByzantineEffect<S>])
 }
 
 extension Effect: Equatable {}

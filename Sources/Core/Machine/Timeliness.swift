@@ -19,11 +19,11 @@ public enum Timeliness: Hashable, Sendable {
 }
 
 /// Whether the timing of an input is irrelevant, so that the model checker may perform it at once.
-public enum Routine: Hashable, Sendable {
+public enum Commutativity: Hashable, Sendable {
   /// The timing matters.
   case no
   /// It matters only to a property that observes the facts that the node then emits.
-  case unlessTold
+  case unlessObserved
   /// It matters only to a property that could be harder to satisfy if those facts came later.
   case unlessHarderLater
   /// It never matters, whatever the node emits.
@@ -31,7 +31,7 @@ public enum Routine: Hashable, Sendable {
 }
 
 /// What a node may assume about the rest of a run when it classifies an input.
-public struct Outlook: Hashable, Sendable {
+public struct SearchAssumptions: Hashable, Sendable {
   /// How many views there may be after the one that the node is in.
   public var viewsLeft = UInt32.max
   /// The number of Byzantine nodes.

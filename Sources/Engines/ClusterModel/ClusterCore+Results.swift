@@ -15,7 +15,7 @@ extension ClusterCore {
   }
 
   /// Something that the adversary can say to a member, with the use that it has for that.
-  struct Lie {
+  struct ByzantineEffect {
     let cause: Cause
     let use: Use
     /// Of the same Byzantine node, type, view and slot; `.max` for what others would have to vouch for.
@@ -29,7 +29,7 @@ extension ClusterCore {
     var firstSend: UInt32
     var sendCount: UInt32 = 0
     var overheard: UInt32 = 0
-    var routine = Routine.no
+    var routine = Commutativity.no
     /// What changes in what waits for the node itself.
     var edits: [InboxEdit] = []
   }
@@ -49,15 +49,16 @@ extension ClusterCore {
   }
 
   /// What the adversary can say to a member that changes anything, with the use that the member has for it.
-  func noticedLies(at seat: UInt32) -> [Lie] {
+  func noticedLies(at seat: UInt32) -> [ByzantineEffect] {
     if constructed.isEmpty || !seatMarks[Int(seat)].isUp || isLying(seatMarks[Int(seat)].place) {
       return []
     }
     if let known = liesTo[UInt64(seat)] { return known }
-    let lies = lyingCauses(at: seat).compactMap { cause, group -> Lie? in
+    let lies = lyingCauses(at: seat).compactMap { cause, group -> ByzantineEffect? in
       let use = use(of: useNow(of: cause.pending, at: seat))
       if use == .gone || use == .none { return nil }
-      return isNoticed(cause, at: seat) ? Lie(cause: cause, use: use, group: group) : nil
+      return isNoticed(cause, at: seat)
+        ? ByzantineEffect(cause: cause, use: use, group: group) : nil
     }
     liesTo.insert(UInt64(seat), lies)
     return lies
@@ -225,14 +226,14 @@ extension ClusterCore {
   ///
   /// In a `set` a node that may crash can take its messages again. So it may as well have taken them before a crash, if all
   /// that it does is to say something.
-  func routine(_ input: Input<N.S>, at number: UInt32) -> Routine {
+  func routine(_ input: Input<N.S>, at number: UInt32) -> Commutativity {
     let mark = seatMarks[Int(number)]
     // What a Byzantine node hears makes a difference only once somebody takes what it has made of it.
     if takesRoutine, adversary.contains(NodeID(mark.place)) { return .yes }
     guard takesRoutine, let hints, let node = seats[number].node, !isLying(mark.place) else {
       return .no
     }
-    var outlook = Outlook()
+    var outlook = SearchAssumptions()
     (outlook.viewsLeft, outlook.liars) = (
       mark.viewsLeft, constructed.isEmpty ? 0 : adversary.count
     )

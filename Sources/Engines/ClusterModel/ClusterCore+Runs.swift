@@ -164,7 +164,7 @@ extension ClusterCore {
   }
 
   /// So many places at most are looked at before a run has to end: one of many messages has very many.
-  private static var mostPlaces: Int { 4_096 }
+  private static var maxPlaces: Int { 4_096 }
 
   /// All that a member can become by silent moves, by the least number of them; those from `left` on were not left, since
   /// there are too many.
@@ -175,7 +175,7 @@ extension ClusterCore {
     var known = LookupTable<UInt64, Bool>()
     known.insert(places[0].key, true)
     var next = 0
-    while next < places.count, places.count < Self.mostPlaces {
+    while next < places.count, places.count < Self.maxPlaces {
       let place = places[next]
       if place.length < length {
         for number in singleMoves(of: place.local).range

@@ -33,10 +33,10 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
   let adversary: NodeSet
   let lying: NodeSet
 
-  var inputs = Things<Pending<N.S>>()
-  var seats = Things<Seat<N>>()
+  var inputs = Interner<Pending<N.S>>()
+  var seats = Interner<Seat<N>>()
   /// What waits for members, by the numbers of inputs.
-  var inboxes = Things<[UInt32]>()
+  var inboxes = Interner<[UInt32]>()
   /// Members as they are with what waits for them: the words of states.
   private(set) var locals: [LocalState] = []
   private(set) var localKeys: [Fingerprint128] = []
@@ -72,7 +72,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
   /// What is known of the use that members have for messages.
   var uses = LookupTable<UInt64, Timeliness>()
   /// What Byzantine nodes can send to members as they are.
-  var liesTo = LookupTable<UInt64, [Lie]>()
+  var liesTo = LookupTable<UInt64, [ByzantineEffect]>()
 
   init(_ setting: ClusterSetting<N>, _ names: ActionNames, _ detail: Detail = .all) {
     self.setting = setting
@@ -193,7 +193,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
     var (outcomes, answers): ([Outcome], [Int]?) = ([], [])
     while let given = answers {
       var context = Context<N.S>(
-        cryptographer: cryptographer, prices: PriceList(),
+        cryptographer: cryptographer, prices: CostModel(),
         choices: .scripted(answers: given, alternatives: []))
       for grant in grants { context.grant(grant.key, of: grant.owner, to: grant.holder) }
       let place = Int(seat.place)
@@ -253,16 +253,17 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
       guard let kind = setting.schemes?.proof(message) else { return pending.bytes() }
       return [.max, kind] + pending.bytes(without: omissions.intersection(.evidence))
     }
-    return (!omissions.isEmpty && isAnybodys(pending) ? .message(message, from: .max) : pending)
+    return
+      (!omissions.isEmpty && isSenderIndependent(pending) ? .message(message, from: .max) : pending)
       .bytes(without: omissions)
   }
 
   /// Whether it means the same whoever sends it.
-  func isAnybodys(_ pending: Pending<N.S>) -> Bool {
+  func isSenderIndependent(_ pending: Pending<N.S>) -> Bool {
     guard case .message(let message, let sender) = pending, !isLying(Int(sender)) else {
       return false
     }
-    return setting.hints?.isAnybodys(message) ?? false
+    return setting.hints?.isSenderIndependent(message) ?? false
   }
 
   func isLying(_ place: Int) -> Bool { lying.contains(NodeID(place)) }

@@ -62,7 +62,7 @@ protocol ClusterSource: AnyObject, Sendable {
 }
 
 /// What one worker knows of all that was met, by number.
-struct ClusterKnowledge: Sendable {
+struct WorkerCache: Sendable {
   var localKeys: [Fingerprint128] = []
   var localLetters: [UInt64] = []
   var factKeys: [Fingerprint128] = []
@@ -81,7 +81,7 @@ extension ClusterCore {
     return number(seat: number(seat), inbox: number(ofInbox: [], at: place))
   }
 
-  func learn(into known: inout ClusterKnowledge) {
+  func learn(into known: inout WorkerCache) {
     // Only what is new is copied.
     func extend<Thing>(_ list: inout [Thing], _ all: [Thing]) {
       if list.count < all.count { list += all[list.count...] }
@@ -165,8 +165,9 @@ extension ClusterCore {
     locked {
       var writer = CanonicalWriter(capacity: 128)
       // A message that is anybody's may be another's here.
-      let isAnybodys = !omissions.isEmpty && move.input != .max && isAnybodys(inputs[move.input])
-      writer.put(isAnybodys ? .max - UInt32(move.kind.rawValue) : move.action)
+      let isSenderIndependent =
+        !omissions.isEmpty && move.input != .max && isSenderIndependent(inputs[move.input])
+      writer.put(isSenderIndependent ? .max - UInt32(move.kind.rawValue) : move.action)
       writer.put(move.store)
       if move.input != .max { writer.put(bytes: bytes(of: inputs[move.input], without: omissions)) }
       return MoveLikeness(

@@ -14,7 +14,7 @@ struct ClusterSteps: Sendable {
   /// What properties know once something was told.
   let telling: @Sendable (_ told: UInt32, _ state: UInt32) -> UInt32
   /// Tells what was met since it was asked last.
-  let learn: @Sendable (_ known: inout ClusterKnowledge) -> Void
+  let learn: @Sendable (_ known: inout WorkerCache) -> Void
   /// The same cluster, with states told apart in another way.
   let told: @Sendable (_ apart: Detail) -> ClusterSteps
 

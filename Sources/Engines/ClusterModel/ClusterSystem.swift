@@ -55,7 +55,7 @@ public struct ClusterSystem: CompiledModel {
   /// Whether its steps are runs of a member, of which others can notice the last move only.
   var isCompound = false
 
-  var known = ClusterKnowledge()
+  var known = WorkerCache()
   /// What may happen to members, by their numbers; unknown where nobody has asked.
   private var parts: [Part] = []
   private var additions = LookupTable<UInt64, UInt32>()
@@ -106,7 +106,7 @@ public struct ClusterSystem: CompiledModel {
       preconditionFailure("\(property.name) has no formula")
     }
     let safe = "!\(property.name)_violated"
-    if !formula.isOfTheEnd {
+    if !formula.isLiveness {
       return ModelProperty(property.name, .always, safe, about: property.summary, tla: property.tla)
     }
     return ModelProperty(
@@ -136,7 +136,7 @@ public struct ClusterSystem: CompiledModel {
     let links = honest.flatMap { receiver in
       senders(to: receiver).map { weak(.deliver, receiver, from: $0) }
     }
-    if demands.count + links.count <= mostDemands { return links + demands }
+    if demands.count + links.count <= maxDemands { return links + demands }
     // Too many links for a word: something arrives at each member in the end, if anything waits.
     return honest.map { receiver in
       ActionFairness(
@@ -148,11 +148,11 @@ public struct ClusterSystem: CompiledModel {
   }
 
   /// More demands of fairness than these are no set of bits.
-  private static let mostDemands = 64
+  private static let maxDemands = 64
 
   /// Forgets all numbers, which are another source's.
   mutating func forget() {
-    (known, parts, timely) = (ClusterKnowledge(), [], LookupTable())
+    (known, parts, timely) = (WorkerCache(), [], LookupTable())
     (additions, tellings) = (LookupTable(), LookupTable())
     view = SymmetricView(source.permutations)
   }

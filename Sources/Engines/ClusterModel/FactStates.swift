@@ -46,8 +46,8 @@ struct FactStates<Fact: Canonical & Sendable> {
   var exercised: [Bool]
   /// Whether some property depended on facts that its monitor had discarded.
   var hasDiscarded = false
-  private var told = Things<Told>()
-  private var states = Things<State>()
+  private var told = Interner<Told>()
+  private var states = Interner<State>()
   private(set) var letters: [UInt64] = []
 
   /// - Parameters:

@@ -13,21 +13,21 @@ public struct ReductionHints<N: Node>: Sendable {
   /// Whether it makes a difference to anybody when a node takes an input, so that it may as well do so at once. Of a node
   /// that may crash that is asked only of messages that it can take again, and of writes that end: one that a crash undoes
   /// is as good as one that was never begun.
-  public let routine: @Sendable (N, Input<N.S>, Outlook) -> Routine
+  public let routine: @Sendable (N, Input<N.S>, SearchAssumptions) -> Commutativity
   /// Whether a message means the same whoever sends it.
-  public let isAnybodys: @Sendable (N.S.Message) -> Bool
+  public let isSenderIndependent: @Sendable (N.S.Message) -> Bool
   /// A node without what its bytes leave out under some conditions.
   public let simplified: @Sendable (N, Omissions) -> N
 
   /// What is known of nodes.
   public init(
     timeliness: @escaping @Sendable (N, N.S.Message, NodeID, _ isInLastView: Bool) -> Timeliness,
-    routine: @escaping @Sendable (N, Input<N.S>, Outlook) -> Routine,
-    isAnybodys: @escaping @Sendable (N.S.Message) -> Bool = { _ in false },
+    routine: @escaping @Sendable (N, Input<N.S>, SearchAssumptions) -> Commutativity,
+    isSenderIndependent: @escaping @Sendable (N.S.Message) -> Bool = { _ in false },
     simplified: @escaping @Sendable (N, Omissions) -> N = { node, _ in node }
   ) {
     (self.timeliness, self.routine) = (timeliness, routine)
-    (self.isAnybodys, self.simplified) = (isAnybodys, simplified)
+    (self.isSenderIndependent, self.simplified) = (isSenderIndependent, simplified)
   }
 
   /// The hints for a wrapper of such nodes. They apply only where `isKnown` is true.
@@ -42,7 +42,7 @@ public struct ReductionHints<N: Node>: Sendable {
       routine: { [routine] outer, input, outlook in
         let (node, isKnown) = inner(outer)
         return isKnown ? routine(node, input, outlook) : .no
-      }, isAnybodys: isAnybodys)
+      }, isSenderIndependent: isSenderIndependent)
   }
 }
 

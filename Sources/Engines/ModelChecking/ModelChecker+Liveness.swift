@@ -28,7 +28,7 @@ extension ModelChecker {
     if system.hasConstraint {
       throw .unsound("a constraint cuts off runs that a temporal formula speaks of")
     }
-    if options.reducesOrders, system.compound != nil {
+    if options.usesPartialOrderReduction, system.compound != nil {
       return try judgeReduced(properties, stuttering, options)
     }
     return try judge(properties, stuttering, options, nil)
@@ -40,7 +40,7 @@ extension ModelChecker {
     _ condensed: System?
   ) throws(ExplorationError) -> TemporalJudgement {
     let reduction =
-      options.reducesOrders && condensed == nil ? stubbornSets(for: properties) : nil
+      options.usesPartialOrderReduction && condensed == nil ? stubbornSets(for: properties) : nil
     var builder = GraphBuilder(condensed ?? system, options.limits, reduction: reduction)
     var graph = try builder.build()
     if let condensed {
@@ -90,7 +90,7 @@ extension ModelChecker {
         run = try FairRun(replaying: lasso.walk, of: graph, on: system)
       }
     }
-    let isHinted = options.reducesOrders && system.usesHints
+    let isHinted = options.usesPartialOrderReduction && system.usesHints
     var result = TemporalResult(
       property.name, run: run,
       coverage: judgement.verdict == .inconclusive ? .partial : isHinted ? .heuristic : .complete,

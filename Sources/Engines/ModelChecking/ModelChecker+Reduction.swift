@@ -14,7 +14,7 @@ extension ModelChecker {
   /// The probe's options. It has its own budget of states.
   private static func probing(_ options: SearchOptions) -> SearchOptions {
     var probing = options
-    probing.reducesOrders = false
+    probing.usesPartialOrderReduction = false
     probing.limits = SearchLimits(
       depth: options.limits.depth, shouldStop: options.limits.shouldStop)
     return probing

@@ -44,7 +44,7 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
     try validate(properties, options)
     try validateSpill(options, resumes: saved != nil)
     let isSymmetric = options.usesSymmetry && system.hasSymmetry
-    if options.reducesOrders, !isSymmetric, let compound = system.compound {
+    if options.usesPartialOrderReduction, !isSymmetric, let compound = system.compound {
       if options.refusesDeadlock {
         throw .unsound("what no compound step leaves, a single one may leave")
       }
@@ -70,7 +70,9 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
   ) throws(ExplorationError) {
     if options.spill == nil { return }
     if options.identity == .exact { throw .spill(.unavailable("states are kept whole")) }
-    if options.reducesOrders { throw .spill(.unavailable("partial-order reduction is on")) }
+    if options.usesPartialOrderReduction {
+      throw .spill(.unavailable("partial-order reduction is on"))
+    }
     if resumes || options.checkpoints != nil {
       throw .spill(.unavailable("the search is saved"))
     }
@@ -126,7 +128,7 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
       ("demands of fairness", system.fairness.count),
     ]
     for (what, count) in counts where count > 64 { throw .tooMany(what, count: count) }
-    if options.reducesOrders && system.hasConstraint {
+    if options.usesPartialOrderReduction && system.hasConstraint {
       throw .unsound(
         "a constraint may cut off the one interleaving that partial-order reduction keeps")
     }

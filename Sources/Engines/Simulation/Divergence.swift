@@ -16,7 +16,7 @@ public struct Divergence<Entry: Equatable & Sendable>: Equatable, Sendable {
   }
 
   /// What a comparison of two runs finds.
-  public enum Finding: Equatable, Sendable {
+  public enum Diagnostic: Equatable, Sendable {
     /// All marks, and all events after the last one, are the same.
     case none
     /// The first event that differs.
@@ -40,7 +40,7 @@ extension Divergence {
   /// - Throws: What a run throws.
   public static func find<Failure: Error>(
     _ first: RunProbe<Entry, Failure>, _ second: RunProbe<Entry, Failure>, context: UInt64 = 8
-  ) throws(Failure) -> Finding {
+  ) throws(Failure) -> Diagnostic {
     let (left, right) = (try first.marks(), try second.marks())
     let window = suspects(left, right)
     // Without a difference in the marks, the events after the last one may still hide one.

@@ -19,18 +19,18 @@ public struct SimulationPlan<S: System>: Sendable {
   /// How many inputs a member works on at a time.
   public var cores: @Sendable (NodeID) -> Int
   /// What operations cost.
-  public var prices: PriceList
+  public var prices: CostModel
   /// What goes wrong by plan.
   public var faults = FaultPlan()
   /// The names of the Byzantine nodes' behaviours, by number.
   public var behaviours: [String] = []
   /// A message as a Byzantine node sends it by a step of a schedule, signed by nobody else; nil for what it cannot construct.
-  public typealias Speech =
+  public typealias MessageInjector =
     @Sendable (
       _ liar: NodeID, _ message: S.Message, _ context: inout Context<S>
     ) -> S.Message?
   /// How Byzantine nodes send what steps of the schedule have them say; nil where they cannot.
-  public var speech: Speech?
+  public var speech: MessageInjector?
   /// From when the network keeps a bound, if it ever does.
   public var synchrony: Synchrony?
   /// The second phase, in which progress is demanded.
@@ -93,7 +93,7 @@ public struct SimulationPlan<S: System>: Sendable {
     profile = { _, _ in 0 }
     stores = { _, _ in StoreProfile() }
     cores = { _ in 1 }
-    prices = PriceList()
+    prices = CostModel()
   }
 }
 

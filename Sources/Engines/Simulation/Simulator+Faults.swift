@@ -277,7 +277,7 @@ extension Simulator {
     record(.cut, seat: nil)
     tally[.partition].injected += 1
     network.setCut(partition, closed: true)
-    unfeltCuts.append(position)
+    partitionsWithoutDrops.append(position)
     interruptTransfers(crashed: nil)
     switch partition.shape {
     case .symmetric, .oneWay:
@@ -293,7 +293,7 @@ extension Simulator {
     let partition = plan.faults.partitions[position]
     record(.heal, seat: nil)
     network.setCut(partition, closed: false)
-    unfeltCuts.removeAll { $0 == position }
+    partitionsWithoutDrops.removeAll { $0 == position }
     guard case .flapping(_, let open) = partition.shape else { return }
     let again = Ticks(now) + open
     if again < partition.until {
@@ -306,8 +306,8 @@ extension Simulator {
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func feelCut(from sender: NodeID, to receiver: NodeID) {
     let partitions = plan.faults.partitions
-    let before = unfeltCuts.count
-    unfeltCuts.removeAll { partitions[$0].closes(from: sender, to: receiver) }
-    tally[.partition].effective += UInt64(before - unfeltCuts.count)
+    let before = partitionsWithoutDrops.count
+    partitionsWithoutDrops.removeAll { partitions[$0].closes(from: sender, to: receiver) }
+    tally[.partition].effective += UInt64(before - partitionsWithoutDrops.count)
   }
 }

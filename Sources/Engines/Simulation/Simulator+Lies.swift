@@ -18,7 +18,7 @@ extension Simulator {
   /// Carries out the lies of a node.
   @usableFromInline
   @inline(never)
-  mutating func perform(lies: [Lie<N.S>], of seat: Int) {
+  mutating func perform(lies: [ByzantineEffect<N.S>], of seat: Int) {
     // Callers name existing seats.
     precondition(
       unsafe !seats[seat].isCorrect,

@@ -256,7 +256,7 @@ extension Simulator {
 
   @_semantics("optimize.sil.specialize.generic.never")
   private func pendingInWords() -> [String] {
-    pending().prefix(ScheduleError.mostPending).map { entry in
+    pending().prefix(ScheduleError.maxPending).map { entry in
       let kind = EventClass(order: entry.order)
       // A fault has no node; all other entries name existing seats.
       let node = kind == .fault ? "" : name(ofSeat: Int(entry.to))

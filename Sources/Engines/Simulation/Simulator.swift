@@ -76,7 +76,7 @@ public struct Simulator<N: Node>: ~Copyable {
   @usableFromInline
   var eventBudget: UInt64
   /// The partitions, by position in the plan, that are closed and have not lost a message yet.
-  var unfeltCuts: [Int] = []
+  var partitionsWithoutDrops: [Int] = []
   /// The twinned nodes, by position in the plan, whose second copies have talked with another node.
   var feltTwins: [Bool]
   /// The types of messages that show no values in traces.

@@ -50,7 +50,7 @@ public struct Behaviour<N: Forging>: Canonical {
 
   /// Whether the honest node gets an input. May change the input, and records what it did.
   mutating func admits(
-    _ input: inout Input<N.S>, at node: N, _ deeds: inout Deeds<N.S>,
+    _ input: inout Input<N.S>, at node: N, _ deeds: inout InterceptedEffects<N.S>,
     _ context: inout Context<N.S>
   ) -> Bool {
     deeds.behaviour = number
@@ -82,7 +82,8 @@ public struct Behaviour<N: Forging>: Canonical {
 
   /// Rewrites what the node did.
   mutating func rewrite(
-    _ deeds: inout Deeds<N.S>, after input: Input<N.S>, at node: N, among colluders: NodeSet,
+    _ deeds: inout InterceptedEffects<N.S>, after input: Input<N.S>, at node: N,
+    among colluders: NodeSet,
     _ context: inout Context<N.S>
   ) {
     deeds.behaviour = number
@@ -135,7 +136,9 @@ public struct Behaviour<N: Forging>: Canonical {
   }
 
   @_semantics("optimize.sil.specialize.generic.never")
-  private func equivocate(_ deeds: inout Deeds<N.S>, at node: N, _ context: inout Context<N.S>) {
+  private func equivocate(
+    _ deeds: inout InterceptedEffects<N.S>, at node: N, _ context: inout Context<N.S>
+  ) {
     deeds.rewrite { departure, deeds in
       let honest = departure.message
       let versions = node.constructions(hearing: [], &context).filter {

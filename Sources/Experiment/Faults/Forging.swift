@@ -38,7 +38,7 @@ public protocol Forging: Node {
   func foreseen(_ context: inout Context<S>) -> [S.Message]
 
   /// Whether the node, if Byzantine, can build messages from those that others sign in a small run.
-  var isScheming: Bool { get }
+  var reusesObservedSignatures: Bool { get }
 
   /// Whether the node can build a forgery from this message.
   func makesUse(of message: S.Message) -> Bool
@@ -83,7 +83,7 @@ extension Forging {
   /// None by default.
   public func foreseen(_ context: inout Context<S>) -> [S.Message] { [] }
   /// False by default.
-  public var isScheming: Bool { false }
+  public var reusesObservedSignatures: Bool { false }
   /// False by default.
   public func makesUse(of message: S.Message) -> Bool { false }
   /// Does nothing.
@@ -103,7 +103,7 @@ extension Forging {
 /// An attack on one protocol, with its own state.
 ///
 /// A forger wraps an honest node. Before each step it may drop the input. After the step it
-/// rewrites the node's ``Deeds``. It signs through the context, which allows only the keys of the
+/// rewrites the node's ``InterceptedEffects``. It signs through the context, which allows only the keys of the
 /// node and its colluders.
 public protocol Forger: Canonical {
   /// The honest node that it wraps.
@@ -121,7 +121,8 @@ public protocol Forger: Canonical {
   ///   - colluders: The nodes whose keys it holds, including itself.
   ///   - context: Signs messages and makes choices.
   mutating func rewrite(
-    _ deeds: inout Deeds<N.S>, after input: Input<N.S>, at node: N, among colluders: NodeSet,
+    _ deeds: inout InterceptedEffects<N.S>, after input: Input<N.S>, at node: N,
+    among colluders: NodeSet,
     _ context: inout Context<N.S>)
 }
 
@@ -136,7 +137,8 @@ extension Forger {
 public enum NoForgery<N: Node>: Forger {
   /// Never called: there is no value.
   public mutating func rewrite(
-    _ deeds: inout Deeds<N.S>, after input: Input<N.S>, at node: N, among colluders: NodeSet,
+    _ deeds: inout InterceptedEffects<N.S>, after input: Input<N.S>, at node: N,
+    among colluders: NodeSet,
     _ context: inout Context<N.S>
   ) {}
 

@@ -42,14 +42,14 @@ public struct Member<N: Forging>: Node {
     let now = context.now
     let active = behaviours.indices.filter { behaviours[$0].isOn(at: now) }
     var taken = input
-    var before = Deeds<N.S>([])
+    var before = InterceptedEffects<N.S>([])
     var isTaken = true
     for position in active where isTaken {
       isTaken = behaviours[position].admits(&taken, at: node, &before, &context)
     }
     let mark = context.count
     if isTaken { node.step(taken, &context) }
-    var deeds = Deeds(context.withdraw(since: mark))
+    var deeds = InterceptedEffects(context.withdraw(since: mark))
     for position in active {
       behaviours[position].rewrite(&deeds, after: taken, at: node, among: colluders, &context)
     }

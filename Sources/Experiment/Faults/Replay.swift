@@ -17,7 +17,7 @@ public struct Replay<S: System>: Canonical {
   }
 
   /// Adds one replayed message to the first outgoing one, for the same receivers.
-  mutating func rewrite(_ deeds: inout Deeds<S>, _ context: inout Context<S>) {
+  mutating func rewrite(_ deeds: inout InterceptedEffects<S>, _ context: inout Context<S>) {
     let departures = deeds.departures
     guard let first = departures.first else { return }
     if remembered.isEmpty {

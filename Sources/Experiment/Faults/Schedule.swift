@@ -119,9 +119,9 @@ public struct ScheduleError: Error, Equatable, Sendable {
   /// What is wrong with it.
   public var reason: Reason
   /// The most pending inputs that an error lists.
-  public static let mostPending = 40
+  public static let maxPending = 40
 
-  /// The pending inputs in words, earliest first; at most ``mostPending``.
+  /// The pending inputs in words, earliest first; at most ``maxPending``.
   public var pending: [String]
 
   /// A step that cannot happen.

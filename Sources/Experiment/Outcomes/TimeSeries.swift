@@ -3,7 +3,7 @@ import Machine
 
 /// What happened in each window of virtual time.
 ///
-/// There are at most ``mostWindows``. When time passes the last one, neighbours are joined and the width doubles.
+/// There are at most ``maxWindows``. When time passes the last one, neighbours are joined and the width doubles.
 /// So series of any lengths add up, in any order, to the same series.
 @Canonical
 public struct TimeSeries: Canonical {
@@ -42,7 +42,7 @@ public struct TimeSeries: Canonical {
   ]
 
   /// The bound on the number of windows.
-  public static let mostWindows = 128
+  public static let maxWindows = 128
 
   /// The width of a window in microseconds. It starts at 1/64 s, so that it doubles to round times.
   public private(set) var widthUs: UInt64 = 15_625
@@ -69,7 +69,7 @@ public struct TimeSeries: Canonical {
   /// - Returns: The position of the instant's window.
   @discardableResult
   public mutating func extend(to time: UInt64) -> Int {
-    while time / widthUs >= Self.mostWindows { widen() }
+    while time / widthUs >= Self.maxWindows { widen() }
     let index = Int(time / widthUs)
     while windows.count <= index { windows.append(Window()) }
     return index

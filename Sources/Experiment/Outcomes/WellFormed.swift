@@ -8,7 +8,7 @@ extension Measurements {
     latencies.allSatisfy { $0.histogram.fits(.five) && $0.unfinished.fits(.five) }
       && details.allSatisfy { $0.histogram.fits(.four) && $0.unfinished.fits(.four) }
       && (0...42).contains { TimeSeries().widthUs << $0 == series.widthUs }
-      && series.windows.count <= TimeSeries.mostWindows
+      && series.windows.count <= TimeSeries.maxWindows
       && series.windows.allSatisfy { $0.latency.fits(.two) }
       && messages.drops.count == MessageRecord.Drop.allCases.count && memory.quarters.count == 4
   }

@@ -18,7 +18,7 @@ public struct DrawError: Error {
   /// The seed.
   public let seed: UInt64
   /// What is wrong.
-  public let findings: [Finding]
+  public let diagnostics: [Diagnostic]
 }
 
 extension ScenarioCase {
@@ -39,15 +39,15 @@ extension ScenarioCase {
     let values = swarm.values(of: seed)
     let reader = CaseReader(texts: texts, systems: systems)
     let outcome = reader.read(swarm, values, listsSettings: listsSettings)
-    guard let scenario = outcome.scenario, !outcome.findings.hasErrors else {
-      let errors = outcome.findings.filter { $0.severity == .error }
+    guard let scenario = outcome.scenario, !outcome.diagnostics.hasErrors else {
+      let errors = outcome.diagnostics.filter { $0.severity == .error }
       throw DrawError(
         seed: seed,
-        findings: errors.map { finding in
-          var finding = finding
+        diagnostics: errors.map { diagnostic in
+          var diagnostic = diagnostic
           let words = "seed \(seed) draws values that do not fit together"
-          finding.hint = finding.hint.map { "\($0); \(words)" } ?? words
-          return finding
+          diagnostic.hint = diagnostic.hint.map { "\($0); \(words)" } ?? words
+          return diagnostic
         })
     }
     return DrawnCase(

@@ -3,14 +3,14 @@ public import Diagnostics
 /// A scenario file, read and validated: its cases, or what is wrong with it.
 public struct ScenarioFile: Sendable {
   /// A larger file is refused.
-  public static let mostBytes = YAMLLimits.standard.bytes
+  public static let maxBytes = YAMLLimits.standard.bytes
 
   /// The cases in order; none if there is an error.
   public let cases: [ScenarioCase]
   /// The names of all its cases in order, whether they were asked for or not.
   public let caseNames: [String]
   /// All that is wrong or worth knowing, in the order of the file.
-  public let findings: [Finding]
+  public let diagnostics: [Diagnostic]
   /// The file as data on one line, with the overrides applied: equal for two files that differ in
   /// comments, spaces or quotes alone. What scenario digests are taken of.
   public let canonicalText: String

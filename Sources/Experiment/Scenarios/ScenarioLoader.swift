@@ -4,10 +4,10 @@ import Diagnostics
 struct ScenarioLoader {
   private let systems: [SystemSchema]
   private var texts: [SourceText]
-  private var findings: [Finding] = []
-  private var known: Set<Finding> = []
+  private var diagnostics: [Diagnostic] = []
+  private var known: Set<Diagnostic> = []
   private var errorCount = 0
-  private var isFull: Bool { errorCount >= Reading.mostFindings }
+  private var isFull: Bool { errorCount >= Reading.maxDiagnostics }
   private var canonicalText = ""
   private var caseNames: [String] = []
   /// Whether the first case is read alone, as it stands: without canaries, and without trying what may be drawn.
@@ -32,8 +32,8 @@ struct ScenarioLoader {
     guard var tree = parsed else { return result([]) }
     guard case .mapping = tree.content else {
       add([
-        Finding(
-          in: texts[0], at: tree.place.range, code: ScenarioFinding.wrongShape,
+        Diagnostic(
+          in: texts[0], at: tree.place.range, code: ScenarioDiagnostic.wrongShape,
           message: "a scenario is a mapping, found \(tree.noun)",
           hint: "begin with 'name: my-experiment'")
       ])
@@ -48,13 +48,13 @@ struct ScenarioLoader {
     canonicalText = tree.flowText
     let reading = Reading(tree, texts: texts, systems: systems)
     guard LetExpansion.count(in: tree, reading) != nil else {
-      add(reading.findings)
+      add(reading.diagnostics)
       return result([])
     }
     let expansion = CaseExpansion(tree, overrides: values, reading: reading)
     let place = ["sweep", "cases"].lazy.compactMap { tree[$0]?.place }.first ?? tree.place
     guard expansion.isBounded(at: place) else {
-      add(reading.findings)
+      add(reading.diagnostics)
       return result([])
     }
     expansion.reportLostValues(in: tree, original: original)
@@ -68,7 +68,7 @@ struct ScenarioLoader {
       else { return }
       cases.append(read)
     }
-    add(reading.findings)
+    add(reading.diagnostics)
     return result(cases)
   }
 
@@ -78,7 +78,7 @@ struct ScenarioLoader {
       return true
     }
     let reading = Reading(tree, texts: texts, systems: systems)
-    defer { add(reading.findings) }
+    defer { add(reading.diagnostics) }
     guard let file = readFile(path) else {
       reading.report(
         .badValue, node.place, "the table '\(path.prefix(200))' cannot be read",
@@ -92,9 +92,9 @@ struct ScenarioLoader {
       _ = try LatencyTable(lines)
     } catch {
       reading.add(
-        Finding(
+        Diagnostic(
           file: file.name, position: SourcePosition(line: error.line + 1, column: 1),
-          code: ScenarioFinding.badValue,
+          code: ScenarioDiagnostic.badValue,
           message: error.message, hint: LatencyTable.Mistake.hint))
       return false
     }
@@ -123,7 +123,7 @@ struct ScenarioLoader {
         key: override.key, path: reading.components(override.key), place: keyPlace, value: value)
       if tree.put(target, reading) { values.append(target) }
     }
-    add(reading.findings)
+    add(reading.diagnostics)
     return values
   }
 
@@ -135,7 +135,7 @@ struct ScenarioLoader {
   ) -> ScenarioCase? {
     let reader = CaseReader(texts: texts, systems: systems)
     let outcome = reader.read(expanded, &budget, at: place)
-    add(outcome.findings)
+    add(outcome.diagnostics)
     guard let scenario = outcome.scenario else { return nil }
     if let swarm = outcome.swarm, errorCount == 0, !isOutline { check(swarm, reader) }
     let canaries = (isOutline ? [] : scenario.canaries).compactMap {
@@ -157,12 +157,12 @@ struct ScenarioLoader {
     let reading = Reading(expanded.tree, texts: texts, systems: systems)
     var isWhole = true
     for value in spec.values { isWhole = expanded.tree.put(value, reading) && isWhole }
-    add(reading.findings)
+    add(reading.diagnostics)
     guard isWhole else { return nil }
     expanded.pinned += spec.values.map(\.path)
     let place = expanded.tree["canary"]?.place ?? expanded.tree.place
     let outcome = reader.read(expanded, &budget, at: place)
-    add(outcome.findings)
+    add(outcome.diagnostics)
     guard let scenario = outcome.scenario else { return nil }
     let one = ScenarioCase(
       name: expanded.name, parameters: expanded.parameters, scenario: scenario,
@@ -175,64 +175,67 @@ struct ScenarioLoader {
   }
 
   /// More sets of drawn values than this are not tried beforehand.
-  private static let mostSamples = 2_000
+  private static let maxSamples = 2_000
 
   /// Reads the case with values that may be drawn, so that mistakes show before any seed runs.
   private mutating func check(_ swarm: Swarm, _ reader: CaseReader) {
-    var seen: [Finding] = []
+    var seen: [Diagnostic] = []
     for sample in swarm.samples {
-      guard samples < Self.mostSamples, !isFull, !sampleBudget.isSpent else { return }
+      guard samples < Self.maxSamples, !isFull, !sampleBudget.isSpent else { return }
       samples += 1
       let outcome = reader.read(swarm, sample.others + sample.tried, listsSettings: false)
       sampleBudget.take(swarm.tree, expanded: outcome.expanded)
-      guard let finding = outcome.findings.first(where: { $0.severity == .error }),
-        !seen.contains(finding)
+      guard let diagnostic = outcome.diagnostics.first(where: { $0.severity == .error }),
+        !seen.contains(diagnostic)
       else { continue }
-      seen.append(finding)
-      add([Self.moved(finding, to: sample.tried, texts)])
+      seen.append(diagnostic)
+      add([Self.moved(diagnostic, to: sample.tried, texts)])
     }
   }
 
   /// A diagnostic that does not stand in a draw, said of the draw that leads to it.
   private static func moved(
-    _ finding: Finding, to values: [PathValue], _ texts: [SourceText]
-  ) -> Finding {
-    guard let last = values.last, texts.indices.contains(last.place.text) else { return finding }
+    _ diagnostic: Diagnostic, to values: [PathValue], _ texts: [SourceText]
+  ) -> Diagnostic {
+    guard let last = values.last, texts.indices.contains(last.place.text) else { return diagnostic }
     let source = texts[last.place.text]
     let isAtDraw = values.contains { value in
       [value.place, value.value.place].contains { place in
-        texts.indices.contains(place.text) && texts[place.text].name == finding.file
-          && texts[place.text].position(at: place.range.lowerBound) == finding.position
+        texts.indices.contains(place.text) && texts[place.text].name == diagnostic.file
+          && texts[place.text].position(at: place.range.lowerBound) == diagnostic.position
       }
     }
-    if isAtDraw { return finding }
+    if isAtDraw { return diagnostic }
     let words = values.map { "'\($0.key)' drawn as '\($0.value.flowText.prefix(60))'" }
-    var moved = Finding(
-      in: source, at: last.place.range, code: ScenarioFinding.badDraw,
-      message: "with \(words.joined(separator: " and ")): \(finding.message)", hint: finding.hint)
+    var moved = Diagnostic(
+      in: source, at: last.place.range, code: ScenarioDiagnostic.badDraw,
+      message: "with \(words.joined(separator: " and ")): \(diagnostic.message)",
+      hint: diagnostic.hint)
     moved.severity = .error
     return moved
   }
 
   /// Adds diagnostics, each once: cases share most of their text.
-  private mutating func add(_ more: [Finding]) {
-    for finding in more {
-      let isError = finding.severity == .error
-      guard isError ? !isFull : findings.count - errorCount < Reading.mostWarnings else { continue }
-      guard known.insert(finding).inserted else { continue }
-      findings.append(finding)
+  private mutating func add(_ more: [Diagnostic]) {
+    for diagnostic in more {
+      let isError = diagnostic.severity == .error
+      guard isError ? !isFull : diagnostics.count - errorCount < Reading.maxWarnings else {
+        continue
+      }
+      guard known.insert(diagnostic).inserted else { continue }
+      diagnostics.append(diagnostic)
       if isError { errorCount += 1 }
     }
   }
 
   private func result(_ cases: [ScenarioCase]) -> ScenarioFile {
     let order = texts.map(\.name)
-    let ranked = findings.map { (rank: order.firstIndex(of: $0.file) ?? 0, finding: $0) }
+    let ranked = diagnostics.map { (rank: order.firstIndex(of: $0.file) ?? 0, diagnostic: $0) }
     let sorted = ranked.sorted {
-      ($0.rank, $0.finding.position) < ($1.rank, $1.finding.position)
+      ($0.rank, $0.diagnostic.position) < ($1.rank, $1.diagnostic.position)
     }
     return ScenarioFile(
-      cases: findings.hasErrors ? [] : cases, caseNames: caseNames,
-      findings: sorted.map(\.finding), canonicalText: canonicalText)
+      cases: diagnostics.hasErrors ? [] : cases, caseNames: caseNames,
+      diagnostics: sorted.map(\.diagnostic), canonicalText: canonicalText)
   }
 }

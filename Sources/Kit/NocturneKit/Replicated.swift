@@ -30,7 +30,9 @@ extension SystemEntry {
     schema.parameters = parameters
     schema.implements = implements
     schema.stores = stores.map { .init($0) }
-    let blueprint = Blueprint<N>(properties: [], behaviours: [.equivocate] + Lying.common) {
+    let blueprint = Blueprint<N>(
+      properties: [], behaviours: [.equivocate] + BehaviourDefinition.common
+    ) {
       scenario, cryptographer in
       let keys = (0..<scenario.cluster.replicas).map {
         cryptographer.makeKey(role: "replica", index: UInt32($0))

@@ -191,7 +191,7 @@ extension Blueprint {
     }
     setting.schemes = schemes
     setting.coalitions = plan.coalitions
-    setting.isFair = properties.contains { $0.isOfTheEnd }
+    setting.isFair = properties.contains { $0.isLiveness }
     setting.heals = check.heals
     setting.interchangeable = check.symmetry
     (setting.views, setting.hints) = (views, hints)
@@ -211,7 +211,7 @@ extension Blueprint {
   ) throws(CheckFailure) -> ClusterSystem {
     if let obstacle = scenario.obstacle(check) { throw .obstacle(obstacle) }
     let properties = try explored(scenario, names)
-    if check.network == .set, check.budgets.drop > 0, properties.contains(where: \.isOfTheEnd) {
+    if check.network == .set, check.budgets.drop > 0, properties.contains(where: \.isLiveness) {
       throw .obstacle(
         CheckObstacle(
           "check.budgets.drop",
@@ -263,8 +263,8 @@ extension Blueprint {
   func explore(
     _ scenario: Scenario, _ check: Check, _ request: ModelRequest
   ) throws(CheckFailure) -> CheckOutcome {
-    let ofTheEnd = request.properties.filter { explorable(scenario, $0).isOfTheEnd }
-    if !request.options.reducesOrders || request.search != .bfs || ofTheEnd.isEmpty
+    let ofTheEnd = request.properties.filter { explorable(scenario, $0).isLiveness }
+    if !request.options.usesPartialOrderReduction || request.search != .bfs || ofTheEnd.isEmpty
       || ofTheEnd.count == request.properties.count
     {
       return try exploreAtOnce(scenario, check, request)
@@ -299,9 +299,9 @@ extension Blueprint {
   }
 
   /// Whether a property can be explored, and whether it speaks of what has to come in the end.
-  func explorable(_ scenario: Scenario, _ name: String) -> (isFormula: Bool, isOfTheEnd: Bool) {
+  func explorable(_ scenario: Scenario, _ name: String) -> (isFormula: Bool, isLiveness: Bool) {
     let property = (formulas + own(scenario.formulas)).first { $0.name == name }
-    return (property?.isFormula ?? false, property?.isOfTheEnd ?? false)
+    return (property?.isFormula ?? false, property?.isLiveness ?? false)
   }
 
   /// The properties that are asked for, as formulas.
@@ -315,7 +315,7 @@ extension Blueprint {
         throw .obstacle(
           CheckObstacle("properties", "'\(name)' has no formula, so it is not explored"))
       }
-      if case .formula(let formula) = property.judge, formula.countsSteps, formula.isOfTheEnd {
+      if case .formula(let formula) = property.judge, formula.countsSteps, formula.isLiveness {
         throw .obstacle(
           CheckObstacle(
             "formulas.\(name)",
@@ -340,7 +340,7 @@ extension Property {
   }
 
   /// Whether something may have to come in the end.
-  var isOfTheEnd: Bool {
-    if case .formula(let formula) = judge { formula.isOfTheEnd } else { false }
+  var isLiveness: Bool {
+    if case .formula(let formula) = judge { formula.isLiveness } else { false }
   }
 }

@@ -54,7 +54,7 @@ extension Cluster {
   /// In which a member speaks by itself, at the beginning.
   func context(of node: NodeID, _ cryptographer: Cryptographer) -> Context<N.S> {
     var context = Context<N.S>(
-      cryptographer: cryptographer, prices: PriceList(),
+      cryptographer: cryptographer, prices: CostModel(),
       choices: .scripted(answers: [], alternatives: []))
     context.begin(as: node, at: .zero, key: members[Int(node.index)].key, nextTicket: 0)
     return context

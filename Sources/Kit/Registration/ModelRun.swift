@@ -59,7 +59,7 @@ struct ModelRun {
     record.bounds = bounds
     if model.usesHints {
       record.reductions = ["hints"]
-    } else if states == nil ? runs?.isReduced == true : request.options.reducesOrders {
+    } else if states == nil ? runs?.isReduced == true : request.options.usesPartialOrderReduction {
       record.reductions = ["por"]
     }
     if states != nil, request.options.usesSymmetry { record.reductions.append("symmetry") }

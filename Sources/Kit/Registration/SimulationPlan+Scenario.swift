@@ -63,9 +63,9 @@ extension SimulationPlan {
       && (load.model == .closed || load.rest == nil)
   }
 
-  private static func prices(_ scenario: Scenario) -> PriceList {
-    do throws(PriceError) {
-      return try PriceList(scenario.costs.map { ($0.name, $0.value) })
+  private static func prices(_ scenario: Scenario) -> CostModel {
+    do throws(CostError) {
+      return try CostModel(scenario.costs.map { ($0.name, $0.value) })
     } catch {
       preconditionFailure("the schema names an operation that has no cost: \(error)")
     }

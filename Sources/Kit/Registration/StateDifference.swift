@@ -13,7 +13,7 @@ struct StateDifference {
   /// More changes of one step are left out.
   private static let most = 64
   /// Of more elements, those that moved are not looked for.
-  private static let mostMoved = 64
+  private static let maxMoved = 64
 
   /// The changes from one state to another, in the order of the fields.
   @usableFromInline
@@ -75,7 +75,7 @@ struct StateDifference {
     { tail += 1 }
     var before = Array(head..<old.count - tail)
     var after = Array(head..<new.count - tail)
-    if before.count <= Self.mostMoved, after.count <= Self.mostMoved {
+    if before.count <= Self.maxMoved, after.count <= Self.maxMoved {
       after.removeAll { index in
         guard let same = before.firstIndex(where: { Self.areEqual(old[$0], new[index]) }) else {
           return false

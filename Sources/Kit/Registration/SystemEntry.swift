@@ -28,7 +28,7 @@ public struct SystemEntry: Sendable {
   /// Walks through the states of a scenario within the bounds of an exploration, given the names of properties.
   public let walk: @Sendable (Scenario, Check, [String]) throws(CheckFailure) -> any ModelWalk
   /// Whether a scenario's named property can be explored, and whether it is a liveness property.
-  public let explorable: @Sendable (Scenario, String) -> (isFormula: Bool, isOfTheEnd: Bool)
+  public let explorable: @Sendable (Scenario, String) -> (isFormula: Bool, isLiveness: Bool)
 
   /// Whether the system has hints for `--reduce hints`.
   public let hasHints: Bool
@@ -164,7 +164,7 @@ public struct Blueprint<N: Node>: Sendable {
   /// What Byzantine nodes make of others' messages; nil where nobody does.
   let schemes: (@Sendable (Cluster<N>, Blueprint.Adversary) -> ClusterSetting<N>.Schemes?)?
   /// How the members of a cluster say what a schedule has them say.
-  let speech: (@Sendable (Cluster<N>) -> SimulationPlan<N.S>.Speech)?
+  let speech: (@Sendable (Cluster<N>) -> SimulationPlan<N.S>.MessageInjector)?
   /// The protocol's views, for bounds on them.
   let views: (@Sendable (Cluster<N>) -> ViewStructure<N>)?
   /// The hints for `--reduce hints`.
@@ -190,7 +190,7 @@ public struct Blueprint<N: Node>: Sendable {
   ///   - cluster: Makes the members.
   public init(
     properties: [Property<N.S.Fact>], formulas: [Property<N.S.Fact>]? = nil,
-    due: N.S.Timer? = nil, behaviours: [Lying<N>],
+    due: N.S.Timer? = nil, behaviours: [BehaviourDefinition<N>],
     views: (@Sendable (Cluster<N>) -> ViewStructure<N>)? = nil,
     hints: (@Sendable (Cluster<N>) -> ReductionHints<N>)? = nil,
     cluster: @escaping @Sendable (Scenario, Cryptographer) -> Cluster<N>
@@ -225,7 +225,9 @@ public struct Blueprint<N: Node>: Sendable {
       Constructions(by: liar, in: cluster(scenario, cryptographer), cryptographer)
     }
     schemes = { cluster, adversary in
-      let liars = adversary.liars.filter { cluster.members[Int($0.liar.index)].node.isScheming }
+      let liars = adversary.liars.filter {
+        cluster.members[Int($0.liar.index)].node.reusesObservedSignatures
+      }
       guard adversary.perSlot > 0, let heard = liars.first?.says?.heard else { return nil }
       return .init(
         NodeSet(liars.map(\.liar)), makesUse: { $0.makesUse(of: $1) },
@@ -251,7 +253,7 @@ public struct Blueprint<N: Node>: Sendable {
     ) { $0.node }
   }
 
-  private static func speech(of cluster: Cluster<N>) -> SimulationPlan<N.S>.Speech
+  private static func speech(of cluster: Cluster<N>) -> SimulationPlan<N.S>.MessageInjector
   where N: Forging {
     { liar, message, context in
       cluster.members[Int(liar.index)].node.spoken(message, &context)
@@ -315,7 +317,7 @@ extension RunOutcome {
   init<N: Node>(
     of cluster: Cluster<N>, _ scenario: Scenario, _ request: RunRequest,
     _ cryptographer: Cryptographer, _ properties: [Property<N.S.Fact>], _ due: N.S.Timer?,
-    behaviours: [String], _ speech: SimulationPlan<N.S>.Speech?,
+    behaviours: [String], _ speech: SimulationPlan<N.S>.MessageInjector?,
     digestState: (@Sendable (N, inout CanonicalWriter) -> Void)? = nil,
     inside: @escaping @Sendable (N) -> Any
   ) throws(ScheduleError) {

@@ -65,7 +65,7 @@ public struct FormulaProperty<Fact: Sendable>: Sendable {
   let makeJudge: @Sendable ([PropertyText]) -> any FormulaJudge<Fact>
 
   /// Whether something may have to come in the end, so that no beginning of a run decides it.
-  public var isOfTheEnd: Bool {
+  public var isLiveness: Bool {
     guard let table = text.table else { return false }
     return (0..<table.stateCount).contains { table.verdict(UInt16($0)) == .presumablyFalse }
   }

@@ -16,19 +16,19 @@ extension LedgerNode {
   ///   - outlook: What is known of the rest of the run.
   ///   - hasOneRequest: Whether there is one request at a time, of which all replicas are told at once.
   public func routine(
-    _ input: Input<Ledger>, _ outlook: Outlook, hasOneRequest: Bool
-  ) -> Routine {
+    _ input: Input<Ledger>, _ outlook: SearchAssumptions, hasOneRequest: Bool
+  ) -> Commutativity {
     switch (self, input) {
     case (.replica(let replica), .stored(let ticket)):
       let write = replica.writes.first { $0.ticket == ticket }
       return write.map { replica.routine($0.purpose, outlook) } ?? .no
     case (.replica(let replica), .received(let message, _)):
-      return replica.isRoutine(message, outlook, hasOneRequest) ? .unlessTold : .no
+      return replica.isRoutine(message, outlook, hasOneRequest) ? .unlessObserved : .no
     case (.client(let client), .received(.outcome, _)):
       if client.turnsToAnswerers { return .no }
       // There is no other outcome that it could take instead, unless the ledger may fork.
       let isOnly = outlook.liars <= client.setup.faults && client.setup.rules.mutant == nil
-      return isOnly ? .unlessHarderLater : .unlessTold
+      return isOnly ? .unlessHarderLater : .unlessObserved
     default: return .no
     }
   }
@@ -39,7 +39,9 @@ extension Replica {
   ///
   /// Before a slot is durable nothing leaves for it. So whoever is to tell late that it is may as well judge it late, unless
   /// that happens at once; and a crash in between is one before it was judged.
-  fileprivate func routine(_ purpose: PendingWrite.Purpose, _ outlook: Outlook) -> Routine {
+  fileprivate func routine(_ purpose: PendingWrite.Purpose, _ outlook: SearchAssumptions)
+    -> Commutativity
+  {
     let isRoutine =
       switch purpose {
       case .slot: true
@@ -51,11 +53,11 @@ extension Replica {
       }
     if !isRoutine { return .no }
     let isJudgedLate = !outlook.isInLastView && setup.rules.awaitsDurability
-    return purpose == .slot && isJudgedLate ? .yes : .unlessTold
+    return purpose == .slot && isJudgedLate ? .yes : .unlessObserved
   }
 
   fileprivate func isRoutine(
-    _ message: LedgerMessage, _ outlook: Outlook, _ hasOneRequest: Bool
+    _ message: LedgerMessage, _ outlook: SearchAssumptions, _ hasOneRequest: Bool
   ) -> Bool {
     if mayProposeAgain { return false }
     let (isInLastView, hasLiars) = (outlook.isInLastView, outlook.liars > 0)
@@ -80,7 +82,7 @@ extension Replica {
   }
 
   /// Whether a view may yet begin with what it has heard.
-  private func mayBegin(_ outlook: Outlook) -> Bool {
+  private func mayBegin(_ outlook: SearchAssumptions) -> Bool {
     let next = view + (views.isActive ? 1 : 0)
     return (next..<view + 1 + min(outlook.viewsLeft, UInt32(setup.replicas)))
       .contains { primary(of: $0) == index }
@@ -103,7 +105,7 @@ extension Replica {
 
 extension LedgerMessage {
   /// Whether it means the same whoever sends it: slots prove themselves.
-  public var isAnybodys: Bool {
+  public var isSenderIndependent: Bool {
     if case .slots(let transfer) = self { transfer.headers.isEmpty } else { false }
   }
 }

@@ -1,7 +1,7 @@
 import Diagnostics
 
 /// A small set of codes to test with.
-enum Kitchen: String, FindingCode {
+enum Kitchen: String, DiagnosticCode {
   case unknownFault = "unknown-fault"
   case tooSalty = "too-salty"
 

@@ -139,7 +139,7 @@ struct ContextTests {
 
   @Test("A step costs what its work and its cryptography cost; the next one starts from nothing")
   func cost() throws {
-    let prices = try PriceList([
+    let prices = try CostModel([
       (name: "sign", cost: Ticks(64)), (name: "verify.a", cost: Ticks(100)),
       (name: "hash", cost: Ticks(3)), (name: "work.fan", cost: Ticks(10)),
     ])

@@ -20,7 +20,7 @@ struct CompoundClusterTests {
       func explore(reduces: Bool) throws -> Exploration {
         var options = SearchOptions()
         (options.refusesDeadlock, options.stopsAtViolation) = (false, false)
-        options.reducesOrders = reduces
+        options.usesPartialOrderReduction = reduces
         return try ModelChecker(model).explore(model.letterProperties, options)
       }
       usesHints = model.usesHints
@@ -67,7 +67,7 @@ struct CompoundClusterTests {
   func memory(reduces: Bool) throws {
     let model = Self.slot(ClusterBounds(network: .set), replicas: 3, quorum: 3)
     var options = SearchOptions()
-    (options.refusesDeadlock, options.reducesOrders) = (false, reduces)
+    (options.refusesDeadlock, options.usesPartialOrderReduction) = (false, reduces)
     let whole = try ModelChecker(model).explore(model.letterProperties, options)
     #expect(whole.isComplete)
     options.limits.bytes = whole.counts.bytes + 1_000

@@ -27,7 +27,7 @@ struct DrawnProtocolTests {
       var options = Self.options
       let whole = try ModelChecker(model).explore(model.letterProperties, options)
       if whole.limit != nil { return }
-      options.reducesOrders = true
+      options.usesPartialOrderReduction = true
       let reduced = try ModelChecker(model).explore(model.letterProperties, options)
       if reduced.counts.distinct < whole.counts.distinct { smaller += 1 }
       func found(_ exploration: Exploration) -> [String] {
@@ -65,7 +65,7 @@ struct DrawnProtocolTests {
       options.limits.states = 1_000
       let whole = try ModelChecker(model).explore(model.letterProperties, options)
       if whole.limit != nil { continue }
-      options.reducesOrders = true
+      options.usesPartialOrderReduction = true
       let reduced = try ModelChecker(model).explore(model.letterProperties, options)
       let found = reduced.properties.contains { $0.verdict == .violated }
       #expect(found == whole.properties.contains { $0.verdict == .violated }, "seed \(seed)")

@@ -84,7 +84,8 @@ enum LedgerPipeline {
     if let silent = explored.silent { setting.adversary = [silent] }
     setting.hints = ReductionHints(
       timeliness: { $0.timeliness(of: $1, from: $2, isInLastView: $3) },
-      routine: { $0.routine($1, $2, hasOneRequest: isAlone) }, isAnybodys: \.isAnybodys,
+      routine: { $0.routine($1, $2, hasOneRequest: isAlone) },
+      isSenderIndependent: \.isSenderIndependent,
       simplified: { $0.simplified($1) })
     setting.views = ViewStructure(
       view: \.view, primary: { NodeID(Int($0) % explored.replicas) },
@@ -235,7 +236,7 @@ struct LedgerPipelineTests {
       asksEveryone: true)
     explored.network = .set
     var options = SearchOptions()
-    (options.reducesOrders, options.refusesDeadlock) = (true, false)
+    (options.usesPartialOrderReduction, options.refusesDeadlock) = (true, false)
     let system = try LedgerPipeline.system(explored, ["S2"])
     let found = try ModelChecker(system).explore(system.letterProperties, options)["S2"]
     #expect(found?.verdict == .violated)
@@ -249,7 +250,7 @@ struct LedgerPipelineTests {
     func verdict() throws -> Verdict? {
       let system = try LedgerPipeline.system(explored, ["L1"])
       var options = SearchOptions()
-      options.reducesOrders = true
+      options.usesPartialOrderReduction = true
       let judged = try ModelChecker(system).judge(
         system.properties.compactMap(\.ofRuns), stuttering: .everywhere, options)
       #expect(judged.isReduced)

@@ -31,7 +31,7 @@ struct LedgerSlipTests {
   ) throws -> Verdict? {
     let system = try LedgerPipeline.system(explored, [property])
     var options = SearchOptions()
-    (options.reducesOrders, options.refusesDeadlock) = (true, false)
+    (options.usesPartialOrderReduction, options.refusesDeadlock) = (true, false)
     if property != "L1" {
       return try ModelChecker(system).explore(system.letterProperties, options)[property]?.verdict
     }

@@ -101,7 +101,7 @@ struct SlowCluster<N: Node> {
     var (found, answers): ([State], [[Int]]) = ([], [[]])
     while let given = answers.popLast() {
       var context = Context<S>(
-        cryptographer: cryptographer, prices: PriceList(),
+        cryptographer: cryptographer, prices: CostModel(),
         choices: .scripted(answers: given, alternatives: []))
       context.begin(
         as: NodeID(place), at: .zero, key: cluster.members[place].key, nextTicket: 0)

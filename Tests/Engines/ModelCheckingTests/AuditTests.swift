@@ -6,10 +6,10 @@ import Testing
 
 /// Breaks one promise.
 struct Liar: TransitionSystem {
-  enum Lie: CaseIterable {
+  enum ByzantineEffect: CaseIterable {
     case none, steps, pulse, letter, stepPulse, action, enabled, symmetry
   }
-  let lie: Lie
+  let lie: ByzantineEffect
   var asked = 0
 
   var width: Int { 2 }
@@ -19,7 +19,7 @@ struct Liar: TransitionSystem {
   var hasSymmetry: Bool { true }
   var fairness: [ActionFairness] { [ActionFairness(.weak("WF left"), actions: [0])] }
 
-  init(_ lie: Lie) { self.lie = lie }
+  init(_ lie: ByzantineEffect) { self.lie = lie }
 
   func appendInitialStates(to buffer: inout SuccessorBuffer) { buffer.emit(0, [0, 0]) }
 
@@ -46,8 +46,8 @@ struct Liar: TransitionSystem {
 
 @Suite("Audits of systems")
 struct AuditTests {
-  @Test("Every broken promise is found", arguments: Liar.Lie.allCases)
-  func lies(lie: Liar.Lie) {
+  @Test("Every broken promise is found", arguments: Liar.ByzantineEffect.allCases)
+  func lies(lie: Liar.ByzantineEffect) {
     let audit = SystemAudit(Liar(lie))
     #expect(audit.broken.isEmpty == (lie == .none), "\(audit.broken)")
     #expect(audit.states > 0)

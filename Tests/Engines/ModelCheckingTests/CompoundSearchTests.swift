@@ -105,7 +105,7 @@ struct CompoundSearchTests {
 
   static func options(reduces: Bool) -> SearchOptions {
     var options = SearchOptions()
-    (options.reducesOrders, options.stopsAtViolation) = (reduces, false)
+    (options.usesPartialOrderReduction, options.stopsAtViolation) = (reduces, false)
     options.refusesDeadlock = false
     return options
   }

@@ -10,8 +10,8 @@ extension TemporalProperty {
   init(_ text: String) throws {
     var store = FormulaStore()
     let source = SourceText(name: "formula", text: text)
-    let (formula, findings) = FormulaParser.read(source, into: &store)
-    try self.init(text, #require(formula, "\(findings)"), in: store)
+    let (formula, diagnostics) = FormulaParser.read(source, into: &store)
+    try self.init(text, #require(formula, "\(diagnostics)"), in: store)
   }
 }
 

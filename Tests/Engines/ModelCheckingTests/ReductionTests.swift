@@ -18,7 +18,7 @@ struct ReductionTests {
 
   static func options(orders: Bool = false, symmetry: Bool = false) -> SearchOptions {
     var options = SearchOptions()
-    (options.reducesOrders, options.usesSymmetry) = (orders, symmetry)
+    (options.usesPartialOrderReduction, options.usesSymmetry) = (orders, symmetry)
     options.stopsAtViolation = false
     return options
   }

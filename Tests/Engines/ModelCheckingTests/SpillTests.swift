@@ -35,7 +35,7 @@ struct SpillTests {
           let scratch = MemoryScratch()
           let spilled = try Self.explore(
             system, TwoPhaseCommit.known, options, bytes: bytes, to: scratch)
-          #expect(SystemCampaign.facts(spilled) == SystemCampaign.facts(plain))
+          #expect(SystemSweep.facts(spilled) == SystemSweep.facts(plain))
           // Not all states are in memory at the end, and what is on disk is not forgotten.
           let key = identity == .fingerprint64 ? 8 : 16
           #expect(spilled.counts.spilledBytes > key * spilled.counts.distinct / 2)
@@ -52,7 +52,7 @@ struct SpillTests {
     var options = SearchOptions()
     options.round = 32
     let spilled = try Self.explore(system, TwoPhaseCommit.known, options, bytes: 0)
-    #expect(SystemCampaign.facts(spilled) == SystemCampaign.facts(plain))
+    #expect(SystemSweep.facts(spilled) == SystemSweep.facts(plain))
     #expect(plain.counts.distinct < 1_000)
   }
 
@@ -112,7 +112,7 @@ struct SpillTests {
   @Test("What is not there for searches that spill is refused")
   func refused() {
     for change: (inout SearchOptions) -> Void in [
-      { $0.identity = .exact }, { $0.reducesOrders = true },
+      { $0.identity = .exact }, { $0.usesPartialOrderReduction = true },
       { $0.checkpoints = Checkpoints(MemoryBlocks()) },
     ] {
       var options = SearchOptions()

@@ -96,9 +96,9 @@ struct DivergenceTests {
   func shorter() {
     let payloads = (UInt64(1)...10_000).map { $0 }
     for count in [9_999, 8_192, 8_191, 4_096, 1] {
-      let finding = Divergence.find(
+      let diagnostic = Divergence.find(
         Self.probe(of: payloads), Self.probe(of: Array(payloads.prefix(count))), context: 2)
-      guard case .event(let divergence) = finding else {
+      guard case .event(let divergence) = diagnostic else {
         Issue.record("nothing found at \(count)")
         continue
       }
@@ -113,9 +113,9 @@ struct DivergenceTests {
     let payloads = (UInt64(1)...10_000).map { $0 }
     var other = payloads
     other[5_000] += 1
-    let finding = Divergence.find(
+    let diagnostic = Divergence.find(
       Self.probe(of: payloads), Self.probe(of: other, shown: payloads))
-    #expect(finding == .window(4_097..<8_193))
+    #expect(diagnostic == .window(4_097..<8_193))
     #expect(Divergence.find(Self.probe(of: []), Self.probe(of: [])) == .none)
     #expect(Divergence.find(Self.probe(of: [1]), Self.probe(of: [1])) == .none)
   }

@@ -30,6 +30,6 @@ struct TimeSeriesTests {
   func bounded() {
     var series = TimeSeries()
     series[at: .max].offered = 1
-    #expect(series.windows.count <= TimeSeries.mostWindows)
+    #expect(series.windows.count <= TimeSeries.maxWindows)
   }
 }

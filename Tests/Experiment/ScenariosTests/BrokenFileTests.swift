@@ -12,8 +12,8 @@ struct BrokenFileTests {
     let text = SourceText(name: "\(name).yaml", bytes: bytes)
     let file = ScenarioFile.load(
       text, overrides: Self.overrides(in: text), systems: SampleSystems.all)
-    try Golden.expect(file.findings.rendered, "Broken/\(name).txt")
-    #expect(file.findings.hasErrors)
+    try Golden.expect(file.diagnostics.rendered, "Broken/\(name).txt")
+    #expect(file.diagnostics.hasErrors)
     #expect(file.cases.isEmpty)
   }
 
@@ -24,13 +24,13 @@ struct BrokenFileTests {
     for name in Self.names {
       let golden = String(
         decoding: try Golden.bytes(of: "Broken/\(name).txt"), as: UTF8.self)
-      for code in ScenarioFinding.allCases where golden.contains("[\(code.rawValue)]") {
+      for code in ScenarioDiagnostic.allCases where golden.contains("[\(code.rawValue)]") {
         seen.insert(code.rawValue)
       }
     }
     // These need a file that is too large to keep; other tests make it.
     let elsewhere: Set = ["file-too-large", "too-large"]
-    let missing = ScenarioFinding.allCases.map(\.rawValue)
+    let missing = ScenarioDiagnostic.allCases.map(\.rawValue)
       .filter { !seen.contains($0) && !elsewhere.contains($0) }
     #expect(missing.isEmpty)
   }

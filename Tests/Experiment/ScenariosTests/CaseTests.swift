@@ -93,16 +93,16 @@ struct CaseTests {
         SourceText(name: "only.yaml", text: text), overrides: [Override(key: key, value: value)],
         only: name, systems: SampleSystems.all)
     }
-    #expect(load(nil).findings.hasErrors, "there is no replica 6 to crash")
-    #expect(load("crash").findings.hasErrors)
+    #expect(load(nil).diagnostics.hasErrors, "there is no replica 6 to crash")
+    #expect(load("crash").diagnostics.hasErrors)
     let quiet = load("quiet")
-    #expect(quiet.findings.rendered == "")
+    #expect(quiet.diagnostics.rendered == "")
     #expect(quiet.cases.map(\.name) == ["quiet"])
     #expect(quiet.cases.first?.scenario.cluster.replicas == 4)
     #expect(quiet.caseNames == ["crash", "quiet"])
-    #expect(load("unknown").findings.hasErrors, "all are read where there is no such case")
-    #expect(load(nil, "pauses.0.until", "3 s").findings.hasErrors, "one case has no pause")
-    #expect(load("quiet", "pauses.0.until", "3 s").findings.rendered == "")
+    #expect(load("unknown").diagnostics.hasErrors, "all are read where there is no such case")
+    #expect(load(nil, "pauses.0.until", "3 s").diagnostics.hasErrors, "one case has no pause")
+    #expect(load("quiet", "pauses.0.until", "3 s").diagnostics.rendered == "")
   }
 
   @Test("Overrides reach into names, lists and sections that the file does not have")
@@ -123,7 +123,7 @@ struct CaseTests {
         Override(key: "let.x", value: "9 ms"),
         Override(key: "stores.wal.delay", value: "$x"),
       ])
-    let scenario = try #require(file.cases.first?.scenario, "\(file.findings.rendered)")
+    let scenario = try #require(file.cases.first?.scenario, "\(file.diagnostics.rendered)")
     #expect(scenario.crashes[0].from == .seconds(2))
     #expect(scenario.costs.first { $0.name == "hash.3p" }?.value == Ticks(2))
     #expect(scenario.links[0].delay?.description == "{uniform: [1 ms, 2 ms]}")
@@ -146,7 +146,7 @@ struct CaseTests {
     let again = ScenarioFile.load(
       SourceText(name: "again.yaml", text: body), overrides: overrides,
       systems: SampleSystems.all)
-    #expect(again.findings.rendered == "")
+    #expect(again.diagnostics.rendered == "")
     let twin = try #require(again.cases.first)
     let names = Set(plain.map(\.name))
     #expect(twin.settings.filter { names.contains($0.name) }.map(\.value) == plain.map(\.value))
@@ -171,14 +171,14 @@ struct CaseTests {
     let cases = (0..<300).map { "  - {name: c\($0), set: {check: {views: \($0 + 1)}}}\n" }
     let file = ScenarioTests.load("name: w\nsystem: counter\ncases:\n" + cases.joined())
     #expect(file.cases.count == 300)
-    #expect(file.findings.count == 100)
-    #expect(!file.findings.hasErrors)
+    #expect(file.diagnostics.count == 100)
+    #expect(!file.diagnostics.hasErrors)
   }
 
   @Test("Warnings leave the cases usable")
   func warnings() {
     let file = ScenarioTests.load("name: w\nsystem: counter\ncheck: {commands: 1}\n")
-    #expect(file.findings.map(\.code) == ["not-yet-executable"])
+    #expect(file.diagnostics.map(\.code) == ["not-yet-executable"])
     #expect(file.cases.count == 1)
   }
 }

@@ -20,7 +20,7 @@ struct DocumentTests {
   @Test("A document has the case's values and the author's words, references looked up")
   func words() throws {
     let file = ScenarioTests.load(Self.text)
-    #expect(file.findings.rendered == "")
+    #expect(file.diagnostics.rendered == "")
     let document = try #require(file.cases[0].document)
     #expect(document.text("n") == "4")
     #expect(document.text("links.default.delay") == "30 ms")
@@ -45,7 +45,7 @@ struct DocumentTests {
       document.remove("check")
       document.remove("draw")
       let again = ScenarioTests.load(document.yaml)
-      #expect(again.cases.count == 1, "\(again.findings.rendered)")
+      #expect(again.cases.count == 1, "\(again.diagnostics.rendered)")
       let isSame = again.cases.first?.settings.filter(isPart) == one.settings.filter(isPart)
       #expect(isSame)
     }

@@ -29,7 +29,7 @@ struct DrawTests {
 
   static func drawn(_ text: String, by seed: UInt64) throws -> DrawnCase {
     let file = ScenarioTests.load(text)
-    return try #require(file.cases.first, "\(file.findings.rendered)").drawn(by: seed)
+    return try #require(file.cases.first, "\(file.diagnostics.rendered)").drawn(by: seed)
   }
 
   @Test("Over many seeds every value occurs about as often as it should, and no other")
@@ -70,7 +70,7 @@ struct DrawTests {
       let drawn = try one.drawn(by: seed, listsSettings: true)
       let again = ScenarioTests.load(
         Self.swarm, drawn.drawn.map { Override(key: $0.name, value: $0.value) })
-      let fixed = try #require(again.cases.first, "\(again.findings.rendered)")
+      let fixed = try #require(again.cases.first, "\(again.diagnostics.rendered)")
       // Draws of values that another draw has left out stay, and stay without effect.
       let values = drawn.settings.filter { !$0.name.hasPrefix("draw") }
       let settings = try fixed.drawn(by: seed, listsSettings: true).settings
@@ -165,8 +165,8 @@ struct DrawTests {
       } catch {
         failures += 1
         #expect(error.seed == seed)
-        #expect(error.findings.map(\.code) == ["overlapping-sides"])
-        #expect(error.findings.first?.hint?.contains("seed \(seed) draws") == true)
+        #expect(error.diagnostics.map(\.code) == ["overlapping-sides"])
+        #expect(error.diagnostics.first?.hint?.contains("seed \(seed) draws") == true)
       }
     }
     #expect(abs(failures - 25) < 22)
@@ -187,7 +187,7 @@ struct DrawTests {
       Override(key: "crashes.0", value: "off"), Override(key: "links.default.loss", value: "off"),
     ]
     let file = ScenarioTests.load(Self.swarm, set)
-    let scenario = try #require(file.cases.first, "\(file.findings.rendered)").scenario
+    let scenario = try #require(file.cases.first, "\(file.diagnostics.rendered)").scenario
     #expect(scenario.crashes.isEmpty)
     #expect(scenario.link(from: NodeID(0), to: NodeID(1)).loss == .never)
   }

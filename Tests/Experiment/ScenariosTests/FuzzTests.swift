@@ -27,11 +27,11 @@ struct FuzzTests {
       for _ in 0...generator.next() % 6 { mutate(&bytes, &generator) }
       let text = SourceText(name: "fuzz.yaml", bytes: bytes)
       let file = ScenarioFile.load(text, systems: SampleSystems.all)
-      #expect(!file.cases.isEmpty || file.findings.hasErrors, "seed \(seed), round \(round)")
-      for finding in file.findings {
-        let lines = finding.file == text.name ? text.lineCount : 1
-        #expect(finding.line >= 1 && finding.line <= lines, "seed \(seed), round \(round)")
-        #expect(finding.column >= 1 && !finding.description.isEmpty)
+      #expect(!file.cases.isEmpty || file.diagnostics.hasErrors, "seed \(seed), round \(round)")
+      for diagnostic in file.diagnostics {
+        let lines = diagnostic.file == text.name ? text.lineCount : 1
+        #expect(diagnostic.line >= 1 && diagnostic.line <= lines, "seed \(seed), round \(round)")
+        #expect(diagnostic.column >= 1 && !diagnostic.description.isEmpty)
       }
     }
   }
@@ -50,7 +50,7 @@ struct FuzzTests {
       let override = Override(
         key: String(decoding: key, as: UTF8.self), value: String(decoding: value, as: UTF8.self))
       let file = ScenarioFile.load(text, overrides: [override], systems: SampleSystems.all)
-      #expect(!file.cases.isEmpty || file.findings.hasErrors, "\(override)")
+      #expect(!file.cases.isEmpty || file.diagnostics.hasErrors, "\(override)")
     }
   }
 
@@ -77,9 +77,9 @@ struct FuzzTests {
   func giants(name: String) throws {
     let text = try #require(Giants.files.first { $0.name == name }?.text)
     let file = ScenarioTests.load(text)
-    #expect(file.findings.hasErrors)
-    #expect(file.findings.count <= 200)
-    #expect(file.findings.rendered.utf8.count < 1 << 20)
+    #expect(file.diagnostics.hasErrors)
+    #expect(file.diagnostics.count <= 200)
+    #expect(file.diagnostics.rendered.utf8.count < 1 << 20)
     let codes = [
       "tens of tens": "too-large", "doubles in a sweep": "too-large",
       "doubles of text": "too-large", "a name in itself": "circular-let",
@@ -89,8 +89,8 @@ struct FuzzTests {
       "too large": "file-too-large", "many values": "too-large", "unknown fields": "too-large",
       "a large sweep": "too-many-cases", "brackets": "too-deep", "aliases": "yaml-alias",
     ]
-    if let code = codes[name] { #expect(file.findings.first?.code == code) }
-    #expect(file.findings.allSatisfy { $0.hint != nil })
+    if let code = codes[name] { #expect(file.diagnostics.first?.code == code) }
+    #expect(file.diagnostics.allSatisfy { $0.hint != nil })
   }
 
   @Test("Names on the command line that stand for ever more are refused at their place")
@@ -98,10 +98,10 @@ struct FuzzTests {
     let names = (1..<40).map { "a\($0): [$a\($0 - 1), $a\($0 - 1)]" }.joined(separator: ", ")
     let file = ScenarioTests.load(
       "name: bomb\nsystem: ledger\n", [Override(key: "let", value: "{a0: [1, 1], \(names)}")])
-    let finding = try #require(file.findings.first)
-    #expect(finding.code == "too-large")
-    #expect(finding.file.hasPrefix("--set let="))
-    #expect(finding.column > 100)
+    let diagnostic = try #require(file.diagnostics.first)
+    #expect(diagnostic.code == "too-large")
+    #expect(diagnostic.file.hasPrefix("--set let="))
+    #expect(diagnostic.column > 100)
   }
 
   @Test("Names may bring in many values, and each counts where it is used")
@@ -111,10 +111,10 @@ struct FuzzTests {
       let uses = Array(repeating: "$many", count: lists).joined(separator: ", ")
       return "name: many\nsystem: ledger\nlet:\n  many: [\(values)]\n  all: [\(uses)]\n"
     }
-    #expect(ScenarioTests.load(text(1_980)).findings.isEmpty)
+    #expect(ScenarioTests.load(text(1_980)).diagnostics.isEmpty)
     let over = ScenarioTests.load(text(1_981))
-    #expect(over.findings.map(\.code) == ["too-large"])
-    #expect(over.findings.first?.line == 5)
-    #expect(over.findings.first?.column == 9 + 1_980 * 7, "the first use too many")
+    #expect(over.diagnostics.map(\.code) == ["too-large"])
+    #expect(over.diagnostics.first?.line == 5)
+    #expect(over.diagnostics.first?.column == 9 + 1_980 * 7, "the first use too many")
   }
 }

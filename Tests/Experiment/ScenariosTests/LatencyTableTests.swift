@@ -28,7 +28,7 @@ struct LatencyTableTests {
     ])
   func forms(table: String) throws {
     let file = Self.load(table)
-    let scenario = try #require(file.cases.first, "\(file.findings.rendered)").scenario
+    let scenario = try #require(file.cases.first, "\(file.diagnostics.rendered)").scenario
     #expect(scenario.link(from: NodeID(0), to: NodeID(4)).delay == .always(.milliseconds(50)))
   }
 
@@ -38,7 +38,7 @@ struct LatencyTableTests {
     #expect(matrix["a", "b"]?.p50 == 1_000 && matrix["b", "a"]?.p50 == 2_000)
     #expect(
       try LatencyTable(["to,from,p99,p90_us,p50_ms", "b,a,9,2500,1"])["a", "b"]?.p90 == 2_500)
-    #expect(Self.load("from,to,p50,p99\n@,b,1,2").findings.map(\.code) == ["no-effect"])
+    #expect(Self.load("from,to,p50,p99\n@,b,1,2").diagnostics.map(\.code) == ["no-effect"])
     #expect(LatencyTable.aws?.regions.count == 33)
   }
 
@@ -51,7 +51,7 @@ struct LatencyTableTests {
       ",b\n@,\"1,000\"", "from,to,p50_us,p90\n@,b,1,2", "from,to,one_way_p50,p90\n@,b,1,3",
     ])
   func refused(table: String) {
-    let findings = Self.load(table).findings
-    #expect(findings.hasErrors && !findings.rendered.contains("secret"))
+    let diagnostics = Self.load(table).diagnostics
+    #expect(diagnostics.hasErrors && !diagnostics.rendered.contains("secret"))
   }
 }

@@ -26,7 +26,7 @@ struct ScenarioTests {
     let text = SourceText(
       name: "\(name).yaml", bytes: try Golden.bytes(of: "Valid/\(name).yaml"))
     let file = ScenarioFile.load(text, systems: SampleSystems.all)
-    #expect(file.findings.rendered == "")
+    #expect(file.diagnostics.rendered == "")
     var golden = "canonical: \(file.canonicalText)\n"
     for one in file.cases {
       golden += "\ncase \(one.name)\n"
@@ -65,7 +65,7 @@ struct ScenarioTests {
       """
     let override = Override(key: "schedule.1.at", value: "2 s")
     let file = Self.load(text, [override])
-    let one = try #require(file.cases.first, "\(file.findings.rendered)")
+    let one = try #require(file.cases.first, "\(file.diagnostics.rendered)")
     #expect(one.scenario.schedule?.steps.count == 3)
     let places = try (0..<3).map { try #require(one.place(ofStep: $0)) }
     #expect(places.map { $0.text.position(at: $0.range.lowerBound).line } == [5, 6, 9])
@@ -82,7 +82,7 @@ struct ScenarioTests {
     // libfyaml reads past the end of such a file when it is handed over as it is.
     for text in ["about: |\n  ", "about: >-\n  ", "about: |\n  a\n  ", "about: \"a\\n\""] {
       let file = Self.load("name: cut\nsystem: counter\n" + text)
-      #expect(file.findings.isEmpty)
+      #expect(file.diagnostics.isEmpty)
       let about = file.cases.first?.scenario.about ?? "?"
       #expect(["", "\n", "a\n"].contains(about), "\(text): \(about)")
     }
@@ -101,7 +101,7 @@ struct ScenarioTests {
         default: {delay: 5 ms, loss: 2 %}
         three-to-zero: {from: replica 3, to: replica 0, delay: 20 ms, jitter: {uniform: [0 ms, 1 ms]}}
       """)
-    let scenario = try #require(file.cases.first?.scenario, "\(file.findings.rendered)")
+    let scenario = try #require(file.cases.first?.scenario, "\(file.diagnostics.rendered)")
     let loss = { (percent: UInt64) in
       try #require(Probability(partsPerBillion: percent * 10_000_000))
     }

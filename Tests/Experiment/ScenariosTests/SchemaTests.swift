@@ -10,7 +10,7 @@ struct SchemaTests {
   func defaults() {
     // Reading an empty scenario reads every default; a bad one traps.
     let file = ScenarioTests.load("name: d\nsystem: ledger\n")
-    #expect(file.findings.isEmpty)
+    #expect(file.diagnostics.isEmpty)
     let empty = ScenarioTests.load(
       """
       name: d
@@ -22,7 +22,7 @@ struct SchemaTests {
       stores: {wal: {faults: [{kind: torn}]}}
       draw: {n: {oneOf: [4]}}
       """)
-    #expect(empty.findings.rendered == "")
+    #expect(empty.diagnostics.rendered == "")
   }
 
   @Test("Every field has words, and its name can be part of a path")
@@ -45,9 +45,9 @@ struct SchemaTests {
 
   @Test("Every code has an explanation, and names are unique")
   func explanations() {
-    let registry = FindingRegistry([ScenarioFinding.self])
-    #expect(registry.entries.count == ScenarioFinding.allCases.count)
-    #expect(ScenarioFinding.entries.count == ScenarioFinding.allCases.count)
+    let registry = DiagnosticRegistry([ScenarioDiagnostic.self])
+    #expect(registry.entries.count == ScenarioDiagnostic.allCases.count)
+    #expect(ScenarioDiagnostic.entries.count == ScenarioDiagnostic.allCases.count)
   }
 
   @Test("The JSON Schema for editors is the one of the tables")

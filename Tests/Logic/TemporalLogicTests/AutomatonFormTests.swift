@@ -6,8 +6,8 @@ import Testing
 @Suite("Automata written down")
 struct AutomatonFormTests {
   static func read(_ text: String) throws -> Automaton {
-    let (automaton, findings) = HOAReader.read(SourceText(name: "a.hoa", text: text))
-    #expect(findings.isEmpty, "\(findings.rendered)")
+    let (automaton, diagnostics) = HOAReader.read(SourceText(name: "a.hoa", text: text))
+    #expect(diagnostics.isEmpty, "\(diagnostics.rendered)")
     return try #require(automaton)
   }
 

@@ -4,11 +4,11 @@ import Testing
 
 @Suite("Formulas that are hardly meant")
 struct FormulaLintTests {
-  private func findings(_ text: String) throws -> [Finding] {
+  private func diagnostics(_ text: String) throws -> [Diagnostic] {
     var store = FormulaStore()
     let formula = try Vectors.formula(text, into: &store)
     let check = try #require(FormulaCheck(formula, in: store))
-    return check.findings(of: formula, in: store, SourceText(name: "formula", text: text))
+    return check.diagnostics(of: formula, in: store, SourceText(name: "formula", text: text))
   }
 
   @Test(
@@ -33,9 +33,9 @@ struct FormulaLintTests {
       ("F (a & Y Y b)", ["stutter-sensitive"]),
     ])
   func told(text: String, codes: [String]) throws {
-    let findings = try findings(text)
-    #expect(findings.map(\.code) == codes)
-    #expect(findings.allSatisfy { $0.severity == .warning && $0.hint != nil })
+    let diagnostics = try diagnostics(text)
+    #expect(diagnostics.map(\.code) == codes)
+    #expect(diagnostics.allSatisfy { $0.severity == .warning && $0.hint != nil })
   }
 
   @Test(
@@ -45,19 +45,19 @@ struct FormulaLintTests {
       "G (a -> b)", "F a -> F b", "F (a & X !a)", "a & !b", "1", "0", "G (a -> O b)",
       "(a -> b) U c",
     ])
-  func leftAlone(text: String) throws { #expect(try findings(text).isEmpty) }
+  func leftAlone(text: String) throws { #expect(try diagnostics(text).isEmpty) }
 
   @Test("Another reading is shown")
   func readings() throws {
-    let recurring = try #require(try findings("G F (sent -> final)").first)
+    let recurring = try #require(try diagnostics("G F (sent -> final)").first)
     #expect(
       recurring.hint == "perhaps 'G (sent -> F final)' or 'G F sent -> G F final' is meant",
       "\(recurring)")
-    let eventual = try #require(try findings("F (sent -> final)").first)
+    let eventual = try #require(try diagnostics("F (sent -> final)").first)
     #expect(
       eventual.hint == "perhaps 'G (sent -> F final)' or 'F (sent & final)' is meant", "\(eventual)"
     )
-    let sensitive = try #require(try findings("X a").first)
+    let sensitive = try #require(try diagnostics("X a").first)
     #expect(sensitive.hint?.contains("it holds on --prefix '") == true, "\(sensitive)")
   }
 }

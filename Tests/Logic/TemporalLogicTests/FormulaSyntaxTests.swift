@@ -12,20 +12,21 @@ struct FormulaSyntaxTests {
       let dialect: Dialect = row["dialect"]?.hasPrefix("spot") == true ? .spot : .spin
       var store = FormulaStore()
       let source = SourceText(name: "formula", text: row["input"] ?? "")
-      let (formula, findings) = FormulaParser.read(source, dialect: dialect, into: &store)
+      let (formula, diagnostics) = FormulaParser.read(source, dialect: dialect, into: &store)
       let full = formula.map { store.text($0, dialect == .spot ? .full : .spin) }
       #expect((row["result"] == "ok") == (formula != nil), "\(row)")
       #expect(formula == nil || full == row["full_parentheses"], "\(row)")
-      #expect((formula == nil) == findings.hasErrors)
+      #expect((formula == nil) == diagnostics.hasErrors)
     }
   }
 
   /// What our own dialect makes of a text: the formula in full, or the code of the finding and its place.
   static func reading(_ text: String) -> String {
     var store = FormulaStore()
-    let (formula, findings) = FormulaParser.read(SourceText(name: "f", text: text), into: &store)
+    let (formula, diagnostics) = FormulaParser.read(SourceText(name: "f", text: text), into: &store)
     if let formula { return store.text(formula, .full) }
-    return findings.map { "\($0.code) at \($0.column), \($0.length) long" }.joined(separator: "; ")
+    return diagnostics.map { "\($0.code) at \($0.column), \($0.length) long" }.joined(
+      separator: "; ")
   }
 
   @Test(
@@ -60,12 +61,12 @@ struct FormulaSyntaxTests {
   @Test("Both readings are shown")
   func readings() throws {
     var store = FormulaStore()
-    let (_, findings) = FormulaParser.read(
+    let (_, diagnostics) = FormulaParser.read(
       SourceText(name: "f", text: "G (a || b && c)"), into: &store)
-    let finding = try #require(findings.first)
+    let diagnostic = try #require(diagnostics.first)
     #expect(
-      finding.hint == "Spot reads a | (b & c), SPIN (a | b) & c: put parentheses")
-    #expect((finding.column, finding.length) == (4, 11))
+      diagnostic.hint == "Spot reads a | (b & c), SPIN (a | b) & c: put parentheses")
+    #expect((diagnostic.column, diagnostic.length) == (4, 11))
   }
 
   @Test(
@@ -81,7 +82,7 @@ struct FormulaSyntaxTests {
       (String(repeating: "(", count: 300), "formula-too-large at 257, 1 long"),
       (String(repeating: "!", count: 2_000) + "p", "formula-too-large at 1, 1 long"),
     ])
-  func mistakes(text: String, finding: String) { #expect(Self.reading(text) == finding) }
+  func mistakes(text: String, diagnostic: String) { #expect(Self.reading(text) == diagnostic) }
 
   private static let bounds: [(String, String)] = [
     ("X[0]p", "p"), ("X[2]p", "X X p"), ("X[2!]p", "X[!] X[!] p"), ("F[2]p", "X X p"),

@@ -149,9 +149,9 @@ struct HOAReaderTests {
   func inconsistent(row: [String]) {
     let text =
       "HOA: v1 Start: 0 AP: 1 \"a\" Acceptance: 1 Inf(0) \(row[0]) --BODY-- \(row[1]) --END--"
-    let (automaton, findings) = HOAReader.read(SourceText(name: "a.hoa", text: text))
+    let (automaton, diagnostics) = HOAReader.read(SourceText(name: "a.hoa", text: text))
     #expect(automaton == nil)
-    #expect(findings.map(\.message).joined().hasSuffix(row[2]))
+    #expect(diagnostics.map(\.message).joined().hasSuffix(row[2]))
   }
 
   @Test("However deep it is, it is refused and not run into")
@@ -183,8 +183,8 @@ struct HOAReaderTests {
   }
 
   private func expect(_ text: String, _ expected: String) {
-    let (automaton, findings) = HOAReader.read(SourceText(name: "a.hoa", text: text))
-    let told = findings.map { "\($0.position): \($0.code): \($0.message)" }.joined()
+    let (automaton, diagnostics) = HOAReader.read(SourceText(name: "a.hoa", text: text))
+    let told = diagnostics.map { "\($0.position): \($0.code): \($0.message)" }.joined()
     #expect(automaton == nil && told.hasPrefix(expected), "\(told)")
   }
 
@@ -214,8 +214,8 @@ struct HOAReaderTests {
         }
         if bytes.isEmpty { bytes = [0] }
       }
-      let (automaton, findings) = HOAReader.read(SourceText(name: "a.hoa", bytes: bytes))
-      #expect((automaton == nil) == findings.hasErrors)
+      let (automaton, diagnostics) = HOAReader.read(SourceText(name: "a.hoa", bytes: bytes))
+      #expect((automaton == nil) == diagnostics.hasErrors)
       guard let automaton else { continue }
       readable += 1
       let written = automaton.hoa()

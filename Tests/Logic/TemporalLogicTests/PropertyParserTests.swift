@@ -21,16 +21,16 @@ struct PropertyParserTests {
 
   private static func read(
     _ text: String
-  ) -> (properties: [PropertyText], findings: [Finding]) {
+  ) -> (properties: [PropertyText], diagnostics: [Diagnostic]) {
     PropertyParser.read(
       SourceText(name: "toy.properties", bytes: Array(text.utf8)), ToyProjection.schema)
   }
 
   @Test("Have names, sentences, claims, operators of TLA+, and definitions that are put in")
   func reads() throws {
-    let (properties, findings) = Self.read(
+    let (properties, diagnostics) = Self.read(
       Self.file.replacing("define one(a) = exists z: both_(a, z)", with: ""))
-    #expect(findings == [], "\(findings)")
+    #expect(diagnostics == [], "\(diagnostics)")
     #expect(properties.map(\.name) == ["Asked", "Low"])
     let asked = try #require(properties.first)
     #expect(asked.summary == "Pairs are asked for." && asked.tla == "Toy!Asked")
@@ -39,15 +39,15 @@ struct PropertyParserTests {
     #expect(properties[1].tla == nil && properties[1].summary == "")
     let book = PropertyBook<ToyProjection>(
       SourceText(name: "toy", bytes: Array("property A = forall x: G (u(x) -> q(x))".utf8)))
-    #expect(book.findings == [] && book.all.map(\.name) == ["A"])
+    #expect(book.diagnostics == [] && book.all.map(\.name) == ["A"])
   }
 
   @Test("What is written over several lines is quoted in one")
   func lines() throws {
-    let (properties, findings) = Self.read(
+    let (properties, diagnostics) = Self.read(
       "property A = forall x: G (exists y: (p(x, y)\n  & u(y)))\n")
     let property = try #require(properties.first)
-    #expect(findings == [] && property.bodyText == "G (exists y: (p(x, y) & u(y)))")
+    #expect(diagnostics == [] && property.bodyText == "G (exists y: (p(x, y) & u(y)))")
     #expect(property.store.atoms == ["exists y: (p(x, y) & u(y))"])
   }
 
@@ -68,7 +68,7 @@ struct PropertyParserTests {
       property Hope = F go
       """
     let book = PropertyBook<ToyProjection>(SourceText(name: "toy", bytes: Array(text.utf8)))
-    let lines = book.findings.map { "\($0.position.line):\($0.position.column) \($0.code)" }
+    let lines = book.diagnostics.map { "\($0.position.line):\($0.position.column) \($0.code)" }
     #expect(
       lines.sorted() == [
         "10:18 bad-property", "2:10 bad-property", "3:8 bad-property", "4:26 unknown-proposition",
@@ -89,19 +89,19 @@ struct PropertyParserTests {
     ])
   func hints(formula: String, message: String, hint: String) throws {
     let source = SourceText(name: "formula", text: formula)
-    let (_, findings) = PropertyFormula.read(name: "P", source, ToyProjection.schema)
-    let finding = try #require(findings.first)
-    #expect(findings.count == 1)
-    #expect("\(finding.position) \(finding.message)".hasPrefix(message), "\(finding)")
-    #expect(finding.hint?.contains(hint) == true, "\(finding)")
+    let (_, diagnostics) = PropertyFormula.read(name: "P", source, ToyProjection.schema)
+    let diagnostic = try #require(diagnostics.first)
+    #expect(diagnostics.count == 1)
+    #expect("\(diagnostic.position) \(diagnostic.message)".hasPrefix(message), "\(diagnostic)")
+    #expect(diagnostic.hint?.contains(hint) == true, "\(diagnostic)")
   }
 
   @Test("A mistake is not told once more as a doubt")
   func onceOnly() {
     let source = SourceText(name: "formula", text: "forall x: G (q(x) -> X u(x))")
-    let (_, findings) = PropertyFormula.read(name: "P", source, ToyProjection.schema)
-    #expect(findings.map(\.code) == ["stutter-sensitive"])
-    #expect(findings.map(\.severity) == [.error])
+    let (_, diagnostics) = PropertyFormula.read(name: "P", source, ToyProjection.schema)
+    #expect(diagnostics.map(\.code) == ["stutter-sensitive"])
+    #expect(diagnostics.map(\.severity) == [.error])
   }
 
   @Test("Definitions that double each other are not put in for ever")
@@ -111,8 +111,8 @@ struct PropertyParserTests {
       let use = "d\(number - 1)(a)"
       text += "define d\(number)(a) = \(use) & \(use) & \(use) & \(use)\n"
     }
-    let (properties, findings) = Self.read(text + "property A = forall x: G d15(x)\n")
-    #expect(properties.isEmpty && findings.map(\.code) == ["formula-too-large"])
+    let (properties, diagnostics) = Self.read(text + "property A = forall x: G d15(x)\n")
+    #expect(properties.isEmpty && diagnostics.map(\.code) == ["formula-too-large"])
   }
 
   @Test("Nor are very many propositions, or queries of very many parts, made ready")
@@ -121,8 +121,8 @@ struct PropertyParserTests {
     let parts = Array(repeating: "p(x, y)", count: 3_000).joined(separator: " & ")
     for text in ["G (\(atoms))", "forall x: G (count y: (\(parts)) <= 1)"] {
       let source = SourceText(name: "formula", text: text)
-      let (_, findings) = PropertyFormula.read(name: "P", source, ToyProjection.schema)
-      #expect(findings.map(\.code) == ["formula-too-large"])
+      let (_, diagnostics) = PropertyFormula.read(name: "P", source, ToyProjection.schema)
+      #expect(diagnostics.map(\.code) == ["formula-too-large"])
     }
   }
 
@@ -130,8 +130,8 @@ struct PropertyParserTests {
   func tooLong() {
     let source = SourceText(
       name: "formula", bytes: Array(repeating: 0x20, count: FormulaParser.longest + 1))
-    let (_, findings) = PropertyFormula.read(name: "P", source, ToyProjection.schema)
-    #expect(findings.map(\.code) == ["formula-too-large"])
+    let (_, diagnostics) = PropertyFormula.read(name: "P", source, ToyProjection.schema)
+    #expect(diagnostics.map(\.code) == ["formula-too-large"])
   }
 
   @Test("Mutations of a file end as properties or as findings", arguments: UInt64(0)..<2)
@@ -155,7 +155,7 @@ struct PropertyParserTests {
       }
       let book = PropertyBook<ToyProjection>(SourceText(name: "toy", bytes: bytes))
       kept += book.names.count
-      for finding in book.findings { #expect(!finding.message.isEmpty) }
+      for diagnostic in book.diagnostics { #expect(!diagnostic.message.isEmpty) }
     }
     #expect(kept > 100)
   }

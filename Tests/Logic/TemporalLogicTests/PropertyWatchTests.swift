@@ -9,9 +9,9 @@ import Testing
 struct PropertyWatchTests {
   static func read(_ formula: String) throws -> PropertyText {
     let text = SourceText(name: "test", bytes: Array(formula.utf8))
-    let (property, findings) = PropertyParser.read(
+    let (property, diagnostics) = PropertyParser.read(
       text, name: "P", summary: "", ToyProjection.schema)
-    #expect(findings == [], "\(findings.map(\.description))")
+    #expect(diagnostics == [], "\(diagnostics.map(\.description))")
     var read = try #require(property)
     var layout = FactLayout(ToyProjection.schema)
     let (plan, refused) = PropertyPlanner.plan(read, &layout)
@@ -170,12 +170,12 @@ struct PropertyWatchTests {
     ])
   func refused(formula: String, code: String, column: Int) throws {
     let text = SourceText(name: "test", bytes: Array(formula.utf8))
-    let (property, findings) = PropertyParser.read(
+    let (property, diagnostics) = PropertyParser.read(
       text, name: "P", summary: "", ToyProjection.schema)
     var layout = FactLayout(ToyProjection.schema)
-    let refused = property.map { PropertyPlanner.plan($0, &layout).findings } ?? []
-    let finding = try #require((findings + refused).first, "\(formula)")
-    #expect(finding.code == code && finding.position.column == column, "\(finding)")
+    let refused = property.map { PropertyPlanner.plan($0, &layout).diagnostics } ?? []
+    let diagnostic = try #require((diagnostics + refused).first, "\(formula)")
+    #expect(diagnostic.code == code && diagnostic.position.column == column, "\(diagnostic)")
   }
 
   @Test("A violation names the binding, what holds, and the steps that told it")
@@ -291,9 +291,9 @@ struct PropertyWatchTests {
     ])
   func doubts(formula: String, codes: [String]) throws {
     let text = SourceText(name: "test", bytes: Array(formula.utf8))
-    let (read, findings) = PropertyFormula.read(name: "P", text, ToyProjection.schema)
-    #expect(findings.map(\.code) == codes)
-    #expect((read == nil) == findings.contains { $0.severity == .error })
+    let (read, diagnostics) = PropertyFormula.read(name: "P", text, ToyProjection.schema)
+    #expect(diagnostics.map(\.code) == codes)
+    #expect((read == nil) == diagnostics.contains { $0.severity == .error })
   }
 
   @Test("A parameter that is set late bears upon what was told before")

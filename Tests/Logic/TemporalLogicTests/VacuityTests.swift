@@ -8,8 +8,9 @@ struct VacuityTests {
   private static func read(_ text: String, _ dialect: Dialect = .nocturne) throws -> LocatedFormula
   {
     let source = SourceText(name: "formula", text: text)
-    let (located, findings) = FormulaParser.readLocated(source, dialect: dialect, isLenient: true)
-    #expect(findings.isEmpty, "\(findings.rendered)")
+    let (located, diagnostics) = FormulaParser.readLocated(
+      source, dialect: dialect, isLenient: true)
+    #expect(diagnostics.isEmpty, "\(diagnostics.rendered)")
     return try #require(located)
   }
 
@@ -85,9 +86,10 @@ struct VacuityTests {
       Issue.record("p never holds")
       return
     }
-    let finding = located.finding(parts[0])
+    let diagnostic = located.diagnostic(parts[0])
     #expect(
-      finding.description.hasPrefix("formula:1:9: warning: 'F q' is never asked for [idle-part]"))
+      diagnostic.description.hasPrefix("formula:1:9: warning: 'F q' is never asked for [idle-part]")
+    )
   }
 
   @Test("Where everything matters, nothing is said; nor where the formula fails")

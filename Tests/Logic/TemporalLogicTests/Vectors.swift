@@ -12,7 +12,7 @@ enum Vectors {
     let lines = String(decoding: bytes, as: UTF8.self).split(separator: "\n").map {
       $0.split(separator: ",", omittingEmptySubsequences: false).map(String.init)
     }
-    if lines.isEmpty { throw Broken(findings: "cannot read \(path)") }
+    if lines.isEmpty { throw Broken(diagnostics: "cannot read \(path)") }
     return lines.dropFirst().map { Dictionary(uniqueKeysWithValues: zip(lines[0], $0)) }
   }
 
@@ -21,11 +21,11 @@ enum Vectors {
     _ text: String, _ dialect: Dialect = .nocturne, into store: inout FormulaStore
   ) throws -> FormulaID {
     let source = SourceText(name: "formula", text: text)
-    let (formula, findings) = FormulaParser.read(
+    let (formula, diagnostics) = FormulaParser.read(
       source, dialect: dialect, isLenient: true, into: &store)
-    guard let formula else { throw Broken(findings: findings.rendered) }
+    guard let formula else { throw Broken(diagnostics: diagnostics.rendered) }
     return formula
   }
 
-  struct Broken: Error { let findings: String }
+  struct Broken: Error { let diagnostics: String }
 }

@@ -113,7 +113,7 @@ struct WordExplanationTests {
   func huge() throws {
     let wide = (1...5_000).map { "p\($0)" }.joined(separator: " & ")
     let told = try Self.explain("G (\(wide))", Word(prefix: [["p1"]]))
-    #expect(told.rows.count == WordExplanation.mostRows && told.rowsLeftOut > 4_000)
+    #expect(told.rows.count == WordExplanation.maxRows && told.rowsLeftOut > 4_000)
     #expect(told.rows.allSatisfy { $0.text.count <= WordExplanation.longestText + 1 })
     #expect(told.lines().count < 220)
     let deep = String(repeating: "X ", count: 900) + "p"

@@ -26,7 +26,7 @@ struct ClientCrashTests {
     let file = ScenarioFile.load(
       SourceText(name: "clients.yaml", bytes: Array(text.utf8)),
       systems: [SystemEntry.nocturne.schema])
-    #expect(file.findings.map(\.description) == [])
+    #expect(file.diagnostics.map(\.description) == [])
     return try #require(file.cases.first).scenario
   }
 

@@ -29,7 +29,7 @@ struct EnvironmentTests {
       """
     let file = ScenarioFile.load(
       SourceText(name: "environment.yaml", text: text), systems: Systems.schemas(Systems.all))
-    #expect(file.findings.map(\.message) == [])
+    #expect(file.diagnostics.map(\.message) == [])
     let one = try #require(file.cases.first)
     return try seeds.map {
       try SystemEntry.nocturne.run(one.scenario, RunRequest(seed: $0, crypto: .ideal)).record

@@ -170,7 +170,7 @@ struct FieldEffectTests {
       let file = ScenarioFile.load(
         SourceText(name: "f", text: "name: f\nsystem: own"), overrides: Self.overrides(values),
         systems: [schema])
-      #expect(file.findings.map(\.code) == (isImplemented ? [] : ["no-effect"]))
+      #expect(file.diagnostics.map(\.code) == (isImplemented ? [] : ["no-effect"]))
     }
   }
 }

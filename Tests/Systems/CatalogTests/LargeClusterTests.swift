@@ -80,6 +80,6 @@ struct LargeClusterTests {
     "A system without replicas and clients has no fields for them",
     arguments: ["n: 4", "f: 1", "quorum: 3", "clients: {}"])
   func fields(line: String) {
-    #expect(load(line).findings.map(\.code) == ["unknown-field"])
+    #expect(load(line).diagnostics.map(\.code) == ["unknown-field"])
   }
 }

@@ -17,7 +17,7 @@ struct LiarMutantTests {
     let text = String(decoding: try Data(contentsOf: URL(filePath: path)), as: UTF8.self)
     let file = ScenarioFile.load(
       SourceText(name: path, bytes: Array(text.utf8)), systems: [SystemEntry.nocturne.schema])
-    #expect(file.findings.map(\.description) == [])
+    #expect(file.diagnostics.map(\.description) == [])
     return try #require(file.cases.first { $0.name == wanted }).scenario
   }
 

@@ -79,7 +79,9 @@ struct LiarTests {
       SourceText(name: "liars.yaml", bytes: Array(text.utf8)),
       systems: [SystemEntry.nocturne.schema])
     // A window after the end gets a warning.
-    #expect(window.isEmpty ? file.findings.isEmpty : !file.findings.hasErrors, "\(file.findings)")
+    #expect(
+      window.isEmpty ? file.diagnostics.isEmpty : !file.diagnostics.hasErrors, "\(file.diagnostics)"
+    )
     return try #require(file.cases.first).scenario
   }
 

@@ -37,7 +37,7 @@ struct NewViewLiarTests {
     let file = ScenarioFile.load(
       SourceText(name: "new-view.yaml", bytes: Array(text.utf8)),
       systems: [SystemEntry.nocturne.schema])
-    #expect(file.findings.map(\.description) == [])
+    #expect(file.diagnostics.map(\.description) == [])
     return try #require(file.cases.first).scenario
   }
 
@@ -64,8 +64,8 @@ struct NewViewLiarTests {
     let file = ScenarioFile.load(
       SourceText(name: "misplaced.yaml", bytes: Array(text.utf8)),
       systems: [SystemEntry.nocturne.schema])
-    #expect(file.findings.map(\.code) == ["misplaced-behaviour"])
-    #expect(file.findings.first?.hint?.contains("badSignature") == true)
-    #expect(file.findings.first?.hint?.contains("forgeReceipt") == false)
+    #expect(file.diagnostics.map(\.code) == ["misplaced-behaviour"])
+    #expect(file.diagnostics.first?.hint?.contains("badSignature") == true)
+    #expect(file.diagnostics.first?.hint?.contains("forgeReceipt") == false)
   }
 }

@@ -68,7 +68,7 @@ struct ModelTests {
     var options = SearchOptions()
     options.refusesDeadlock = false
     let whole = try ModelChecker(model).explore(model.letterProperties, options)
-    options.reducesOrders = true
+    options.usesPartialOrderReduction = true
     let part = try ModelChecker(model).explore(model.letterProperties, options)
     #expect(part.counts.distinct < whole.counts.distinct)
     #expect(part.properties.map(\.verdict) == whole.properties.map(\.verdict))

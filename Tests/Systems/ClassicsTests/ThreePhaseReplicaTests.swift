@@ -60,7 +60,7 @@ struct ThreePhaseReplicaTests {
       .init(replicas: 4, payload: 4, isSigned: isSigned), cryptographer
     ).members
     var context = Context<ThreePhase>(
-      cryptographer: cryptographer, prices: PriceList(),
+      cryptographer: cryptographer, prices: CostModel(),
       choices: .scripted(answers: [], alternatives: []))
     func said(_ message: ThreePhaseMessage, by liar: Int) throws -> ThreePhaseMessage {
       context.begin(as: NodeID(liar), at: .zero, key: members[liar].key, nextTicket: 0)

@@ -18,7 +18,7 @@ struct ArgumentParserTests {
       _ = try parse(line)
       return []
     } catch {
-      return error.findings.map { "\($0.column) \($0.code)" }
+      return error.diagnostics.map { "\($0.column) \($0.code)" }
     }
   }
 
@@ -84,7 +84,7 @@ struct ArgumentParserTests {
     let failure = #expect(throws: ArgumentParser.Failure.self) {
       try parse("run a --seeds 5..3")
     }
-    #expect(failure?.findings.first?.hint == "did you mean '3..5'?")
+    #expect(failure?.diagnostics.first?.hint == "did you mean '3..5'?")
   }
 
   @Test("All findings of a line come at once, in the order of its words")
@@ -109,7 +109,7 @@ struct ArgumentParserTests {
     let failure = #expect(throws: ArgumentParser.Failure.self) {
       try ArgumentParser.parse(["hunt", "--anything"], available: [.run])
     }
-    #expect(failure?.findings.map(\.code) == ["not-available"])
+    #expect(failure?.diagnostics.map(\.code) == ["not-available"])
   }
 
   @Test("A line with very many mistakes is answered at once", .timeLimit(.minutes(10)))
@@ -118,7 +118,7 @@ struct ArgumentParserTests {
     let failure = #expect(throws: ArgumentParser.Failure.self) {
       try ArgumentParser.parse(words, available: Command.allCases)
     }
-    #expect(failure?.findings.count == 21, "twenty, and that a scenario is missing")
+    #expect(failure?.diagnostics.count == 21, "twenty, and that a scenario is missing")
   }
 
   @Test("Every line made of pieces of the table is read or refused, never a crash")
@@ -138,7 +138,7 @@ struct ArgumentParserTests {
       do throws(ArgumentParser.Failure) {
         _ = try ArgumentParser.parse(words, available: Command.allCases)
       } catch {
-        #expect(!error.findings.isEmpty, "\(words)")
+        #expect(!error.diagnostics.isEmpty, "\(words)")
       }
     }
   }

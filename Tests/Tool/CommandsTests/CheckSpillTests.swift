@@ -88,13 +88,13 @@ struct CheckSpillTests {
   func disk() throws {
     let arguments = try ArgumentParser.parse(["check"] + Self.commit + ["--spill", "folder"])
     for (error, code) in [
-      (BlockStoreError.refused(name: "block-3", reason: "full"), SpillFinding.unwrittenSpill),
+      (BlockStoreError.refused(name: "block-3", reason: "full"), SpillDiagnostic.unwrittenSpill),
       (.missing("block-3"), .damagedSpill),
     ] {
       let refusal = CheckRefusal("two-phase-commit", .spill(.store(error)), arguments)
       #expect(refusal.exit == .inputOutput)
-      #expect(refusal.findings.map(\.file) == ["folder/block-3"])
-      #expect(refusal.findings.rendered.contains("[\(code.rawValue)]"))
+      #expect(refusal.diagnostics.map(\.file) == ["folder/block-3"])
+      #expect(refusal.diagnostics.rendered.contains("[\(code.rawValue)]"))
     }
     let damaged = CheckRefusal("two-phase-commit", .spill(.damaged("block-3")), arguments)
     #expect(damaged.exit == .inputOutput)

@@ -57,7 +57,7 @@ final class ProgressBoundTests {
     let result = ScenarioFile.load(
       SourceText(name: file, text: Self.scenario), overrides: overrides,
       systems: Systems.schemas(Systems.all))
-    #expect(result.findings.isEmpty)
+    #expect(result.diagnostics.isEmpty)
     return try #require(result.cases.first?.scenario.liveness).within
   }
 

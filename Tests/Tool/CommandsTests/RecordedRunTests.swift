@@ -27,7 +27,8 @@ struct RecordedRunTests {
 
   /// Broken where the seed cuts three replicas off after the primary's crash without a log.
   private static let scenario =
-    CampaignTests.scenario.replacing("crashes.0: {chance: 50 %}", with: "crashes.0: {chance: 30 %}")
+    SeedSweepTests.scenario.replacing(
+      "crashes.0: {chance: 50 %}", with: "crashes.0: {chance: 30 %}")
     + "\nmutant: skipWAL\n"
 
   private func run(_ words: [String]) -> (exit: ExitCode, output: String, errors: String) {

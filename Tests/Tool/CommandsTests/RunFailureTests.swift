@@ -23,7 +23,7 @@ struct RunFailureTests {
       """
     let file = ScenarioFile.load(
       SourceText(name: "steps.yaml", text: text), systems: Systems.all.map(\.schema))
-    return try #require(file.cases.first, "\(file.findings.rendered)")
+    return try #require(file.cases.first, "\(file.diagnostics.rendered)")
   }
 
   @Test(
@@ -39,23 +39,23 @@ struct RunFailureTests {
       step: 1, reason: .nothingWaits, pending: (0..<count).map { "a\($0)" })
     let told = RunFailure.step(try scheduled(), path: "steps.yaml", error).tell(CapturedConsole())
     #expect(told.exit == .badInput)
-    let finding = try #require(told.findings.first)
-    #expect(finding.file == "steps.yaml")
-    #expect(finding.position == SourcePosition(line: 6, column: 5))
-    #expect(finding.sourceLine == "  - $again")
-    #expect(finding.hint == hint)
+    let diagnostic = try #require(told.diagnostics.first)
+    #expect(diagnostic.file == "steps.yaml")
+    #expect(diagnostic.position == SourcePosition(line: 6, column: 5))
+    #expect(diagnostic.sourceLine == "  - $again")
+    #expect(diagnostic.hint == hint)
   }
 
   @Test("A step that lies in the past is not taken for one whose input does not wait")
   func pastStep() throws {
     let error = ScheduleError(step: 1, reason: .past(now: Ticks(12_000)), pending: ["a0"])
     let told = RunFailure.step(try scheduled(), path: "steps.yaml", error).tell(CapturedConsole())
-    let finding = try #require(told.findings.first)
+    let diagnostic = try #require(told.diagnostics.first)
     #expect(
-      finding.message
+      diagnostic.message
         == "step 2 of the schedule of case 'default' lies before 12.000 ms, when the step before it "
         + "happened")
     #expect(
-      finding.hint == "steps come in the order of time; leave out 'at' for the earliest instant")
+      diagnostic.hint == "steps come in the order of time; leave out 'at' for the earliest instant")
   }
 }

@@ -85,7 +85,7 @@ struct ShrinkLiarTests {
     let text = String(decoding: try FileSystem.content(of: file), as: UTF8.self)
     let result = ScenarioFile.load(
       SourceText(name: file, text: text), systems: Systems.schemas(Systems.all))
-    #expect(result.findings.isEmpty)
+    #expect(result.diagnostics.isEmpty)
     let steps = try #require(result.cases.first?.scenario.schedule).steps.count
     #expect(steps <= subject.steps, "\(steps) steps")
     for words in subject.kept { #expect(text.contains(words), "\(words) in\n\(text)") }

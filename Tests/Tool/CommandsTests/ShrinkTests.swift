@@ -122,7 +122,7 @@ struct ShrinkTests {
     let result = ScenarioFile.load(
       SourceText(name: file, text: text), systems: Systems.schemas(Systems.all))
     let scenario = try #require(result.cases.first).scenario
-    #expect(result.findings.isEmpty)
+    #expect(result.diagnostics.isEmpty)
     let steps = try #require(scenario.schedule).steps
     #expect(steps.count <= run.entries.count)
     let size = Self.largest[subject.caseName ?? "noc-quorum-fork"] ?? 0
@@ -230,7 +230,7 @@ struct ShrinkTests {
       """
     let file = ScenarioFile.load(
       SourceText(name: "faulty", text: yaml), systems: Systems.schemas(Systems.all))
-    #expect(file.findings.isEmpty)
+    #expect(file.diagnostics.isEmpty)
     let one = try #require(file.cases.first)
     let drawn = try one.drawn(by: 1, listsSettings: true)
     let document = try #require(drawn.document)
@@ -238,7 +238,7 @@ struct ShrinkTests {
     var trial = ShrinkTrial(
       systems: Systems.all, seed: 1, crypto: nil, property: "Agreement", budget: 200
     ) {}
-    let run = CalmerRun(of: document, below: 3).find(&trial)
+    let run = FewerFaultsSearch(of: document, below: 3).find(&trial)
     let calm = try #require(run)
     #expect(calm.faultActions == 0)
     #expect(calm.document.itemCount("byzantine") == 0)
@@ -253,7 +253,7 @@ struct ShrinkTests {
     var sound = document
     sound.remove("mutant")
     trial.count = 0
-    #expect(CalmerRun(of: sound, below: 3).find(&trial) == nil)
+    #expect(FewerFaultsSearch(of: sound, below: 3).find(&trial) == nil)
     #expect(trial.count == 200)
   }
 

@@ -11,13 +11,13 @@ struct DocumentTests {
 
   private static func read(_ text: String) throws -> JSONValue { try #require(JSONValue(text)) }
 
-  private static func finding() -> Finding {
-    Finding(
+  private static func diagnostic() -> Diagnostic {
+    Diagnostic(
       file: "a.yaml", position: SourcePosition(line: 7, column: 11), code: Code.odd,
       message: "unknown fault 'x'", hint: "did you mean 'y'?")
   }
 
-  private enum Code: String, FindingCode {
+  private enum Code: String, DiagnosticCode {
     case odd
     var explanation: Explanation { Explanation("Odd", "It is odd.", example: "x") }
   }
@@ -101,7 +101,7 @@ struct DocumentTests {
 
   @Test("A refusal is the envelope alone, with its findings", arguments: [64, 65])
   func refusal(exit: Int) throws {
-    let text = RunDocument([Samples.happy], exit: exit, findings: [Self.finding()])
+    let text = RunDocument([Samples.happy], exit: exit, diagnostics: [Self.diagnostic()])
       .json(command: "run")
     let json = try Self.read(text)
     #expect(json.keys == Self.envelope + ["findings"])

@@ -160,14 +160,14 @@ extension ClusterCore {
 
   /// Whether it makes no difference when a result comes about. Whoever is down may as well restart, if it may at all.
   private func isRoutine(_ result: Result, _ cause: Cause, at seat: UInt32) -> Bool {
-    let routine: Routine =
+    let routine: Commutativity =
       cause.kind == .boot
-      ? bounds.restarts >= bounds.crashes ? .unlessTold : .no
+      ? bounds.restarts >= bounds.crashes ? .unlessObserved : .no
       : cause.cost.price == 0 ? result.routine : .no
     let isFree =
       switch routine {
       case .no: false
-      case .unlessTold: facts.order(of: result.told) == .indifferent
+      case .unlessObserved: facts.order(of: result.told) == .indifferent
       case .unlessHarderLater: facts.order(of: result.told) != .any
       case .yes: true
       }

@@ -83,7 +83,7 @@ struct CondensedRun<System: TransitionSystem> {
   private mutating func closeCycle() throws(ExplorationError) -> Int {
     let corner = stem == 0 ? told.initial : told.steps[stem - 1].row
     var ends = [path.steps.count]
-    for _ in 0..<Self.mostRounds {
+    for _ in 0..<Self.maxRounds {
       try path.take(told.steps[stem...], after: corner, in: &condensed, on: &system)
       try giveDue(since: ends[ends.count - 1])
       let last = path.last
@@ -94,7 +94,7 @@ struct CondensedRun<System: TransitionSystem> {
   }
 
   /// Every round leaves out less than the one before.
-  private static var mostRounds: Int { 64 }
+  private static var maxRounds: Int { 64 }
 
   private func row(_ state: Int) -> [UInt32] {
     state == 0 ? path.initial : path.steps[state - 1].row

@@ -18,7 +18,7 @@ extension BreadthFirstSearch {
     }
     writer.put(UInt32(Visited.keyWords))
     for flag in [
-      workers[0].isSymmetric, workers[0].isConstrained, options.reducesOrders,
+      workers[0].isSymmetric, workers[0].isConstrained, options.usesPartialOrderReduction,
       options.stopsAtViolation, options.refusesDeadlock,
     ] { writer.put(UInt8(flag ? 1 : 0)) }
     return Fingerprint.hash64(writer.bytes)

@@ -43,7 +43,7 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
     counts = ExplorationCounts(actions: system.actions)
     found = Array(repeating: nil, count: properties.count)
     let reads = properties.reduce(0 as UInt64) { $0 | $1.condition.reads }
-    let independence = options.reducesOrders ? system.independence : nil
+    let independence = options.usesPartialOrderReduction ? system.independence : nil
     sets = independence.map { StubbornSets($0, reads: reads) }
     let judge = LetterJudge(properties, pulses: system.pulses)
     let count = max(1, min(options.workers.count, Segments.count))

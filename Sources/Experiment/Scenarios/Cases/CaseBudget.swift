@@ -2,15 +2,15 @@
 /// lines can ask for more than any memory holds.
 struct CaseBudget {
   /// More values in all cases together than this are refused.
-  static let mostValues = 5_000_000
+  static let maxValues = 5_000_000
   /// More values that names of `let:` bring in, in all cases together, than this are refused.
-  static let mostExpanded = 2_000_000
+  static let maxExpanded = 2_000_000
 
   private var values = 0
   private var expanded = 0
 
   /// Whether nothing more can be read.
-  var isSpent: Bool { values > Self.mostValues || expanded > Self.mostExpanded }
+  var isSpent: Bool { values > Self.maxValues || expanded > Self.maxExpanded }
 
   /// Takes what reading a tree once more costs.
   ///
@@ -25,8 +25,8 @@ struct CaseBudget {
     reading.report(
       .tooManyCases, place,
       "the cases with their canaries come to more than "
-        + (values > Self.mostValues
-          ? "\(Self.mostValues) values" : "\(Self.mostExpanded) values of 'let:'"),
+        + (values > Self.maxValues
+          ? "\(Self.maxValues) values" : "\(Self.maxExpanded) values of 'let:'"),
       hint: "make fewer cases and canaries, or smaller ones")
   }
 }

@@ -13,7 +13,7 @@ struct CaseExpansion {
   }
 
   /// More cases than this are refused.
-  static let mostCases = 10_000
+  static let maxCases = 10_000
   /// The file without `cases` and `sweep`.
   private var base: YAMLNode
   private var specs: [CaseSpec?]
@@ -88,7 +88,7 @@ struct CaseExpansion {
       let (product, overflow) = count.multipliedReportingOverflow(by: axis.values.count)
       count = overflow ? Int.max : product
     }
-    let most = min(Self.mostCases, CaseBudget.mostValues / (base.size + 100 + largestValues))
+    let most = min(Self.maxCases, CaseBudget.maxValues / (base.size + 100 + largestValues))
     guard count <= most else {
       reading.report(
         .tooManyCases, place, "the file makes \(count == Int.max ? "very many" : "\(count)") cases",

@@ -10,7 +10,7 @@ struct CaseReader {
     /// Of use only without errors.
     var scenario: Scenario?
     var settings: [Named<String>]
-    var findings: [Finding]
+    var diagnostics: [Diagnostic]
     /// What was read, without defaults; nil where nobody asks for it.
     var document: ScenarioDocument?
     /// How many values the names of `let:` have brought in.
@@ -27,12 +27,12 @@ struct CaseReader {
   ) -> Outcome {
     let reading = Reading(expanded.tree, texts: texts, systems: systems)
     guard let more = LetExpansion.count(in: expanded.tree, reading) else {
-      return Outcome(scenario: nil, settings: [], findings: reading.findings)
+      return Outcome(scenario: nil, settings: [], diagnostics: reading.diagnostics)
     }
     budget.take(expanded.tree, expanded: more)
     guard !budget.isSpent else {
       budget.report(at: place, reading)
-      return Outcome(scenario: nil, settings: [], findings: reading.findings)
+      return Outcome(scenario: nil, settings: [], diagnostics: reading.diagnostics)
     }
     reading.pinned = expanded.pinned
     let scenario = scenario(expanded.tree, reading)
@@ -41,7 +41,7 @@ struct CaseReader {
       swarm = Swarm(expanded.tree, scenario.draw, pinned: expanded.pinned, reading)
     }
     return Outcome(
-      scenario: scenario, settings: reading.settings, findings: reading.findings,
+      scenario: scenario, settings: reading.settings, diagnostics: reading.diagnostics,
       document: ScenarioDocument(expanded.tree, reading: reading), expanded: more, swarm: swarm)
   }
 
@@ -50,18 +50,18 @@ struct CaseReader {
     let problems = Reading(swarm.tree, texts: texts, systems: systems)
     guard let tree = swarm.tree(with: values, problems) else {
       return Outcome(
-        scenario: nil, settings: [], findings: problems.findings)
+        scenario: nil, settings: [], diagnostics: problems.diagnostics)
     }
     let reading = Reading(tree, texts: texts, systems: systems)
     guard let more = LetExpansion.count(in: tree, reading) else {
-      return Outcome(scenario: nil, settings: [], findings: reading.findings)
+      return Outcome(scenario: nil, settings: [], diagnostics: reading.diagnostics)
     }
     reading.listsSettings = listsSettings
     let scenario = scenario(tree, reading)
     var document = listsSettings ? ScenarioDocument(tree, reading: reading) : nil
     document?.remove("draw")
     return Outcome(
-      scenario: scenario, settings: reading.settings, findings: reading.findings,
+      scenario: scenario, settings: reading.settings, diagnostics: reading.diagnostics,
       document: document, expanded: more)
   }
 

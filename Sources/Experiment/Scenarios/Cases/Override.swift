@@ -17,7 +17,7 @@ public struct Override: Hashable, Sendable {
   var source: SourceText { SourceText(name: "--set \(key)=\(value)", text: "\(key)=\(value)") }
 
   /// The value as a tree, with places in ``source``.
-  func parse(textIndex: Int) -> (tree: YAMLNode?, findings: [Finding]) {
+  func parse(textIndex: Int) -> (tree: YAMLNode?, diagnostics: [Diagnostic]) {
     let source = source
     let start = key.utf8.count + 1
     guard value.utf8.contains(where: { $0 != UInt8(ascii: " ") }) else {
@@ -27,10 +27,10 @@ public struct Override: Hashable, Sendable {
     // The key becomes spaces, so that the offsets stay right.
     let padded = SourceText(
       name: source.name, text: String(repeating: " ", count: start) + value)
-    var (tree, findings) = YAMLParser.parse(padded, textIndex: textIndex)
-    for index in findings.indices where findings[index].line == 1 {
-      findings[index].sourceLine = source.line(1)
+    var (tree, diagnostics) = YAMLParser.parse(padded, textIndex: textIndex)
+    for index in diagnostics.indices where diagnostics[index].line == 1 {
+      diagnostics[index].sourceLine = source.line(1)
     }
-    return (tree, findings)
+    return (tree, diagnostics)
   }
 }

@@ -1,7 +1,7 @@
 import Diagnostics
 
-extension ScenarioFinding {
-  static let caseEntries: [(code: ScenarioFinding, explanation: Explanation)] = [
+extension ScenarioDiagnostic {
+  static let caseEntries: [(code: ScenarioDiagnostic, explanation: Explanation)] = [
     (
       .badExpression,
       Explanation(
@@ -47,7 +47,7 @@ extension ScenarioFinding {
     ),
   ]
 
-  static let checkEntries: [(code: ScenarioFinding, explanation: Explanation)] = [
+  static let checkEntries: [(code: ScenarioDiagnostic, explanation: Explanation)] = [
     (
       .timesInverted,
       Explanation(

@@ -1,7 +1,7 @@
 import Diagnostics
 
-extension ScenarioFinding {
-  static let nameEntries: [(code: ScenarioFinding, explanation: Explanation)] = [
+extension ScenarioDiagnostic {
+  static let nameEntries: [(code: ScenarioDiagnostic, explanation: Explanation)] = [
     (
       .unknownSystem,
       Explanation(

@@ -1,6 +1,6 @@
 public import Diagnostics
 
-extension ScenarioFinding {
+extension ScenarioDiagnostic {
   /// What `nocturne explain` says; every code has an entry, which a test holds.
   public var explanation: Explanation {
     guard let entry = Self.entries.first(where: { $0.code == self }) else {
@@ -10,10 +10,10 @@ extension ScenarioFinding {
   }
 
   /// All explanations.
-  static let entries: [(code: ScenarioFinding, explanation: Explanation)] =
+  static let entries: [(code: ScenarioDiagnostic, explanation: Explanation)] =
     textEntries + fieldEntries + nameEntries + caseEntries + checkEntries
 
-  private static let textEntries: [(code: ScenarioFinding, explanation: Explanation)] = [
+  private static let textEntries: [(code: ScenarioDiagnostic, explanation: Explanation)] = [
     (
       .fileTooLarge,
       Explanation(
@@ -103,7 +103,7 @@ extension ScenarioFinding {
     ),
   ]
 
-  private static let fieldEntries: [(code: ScenarioFinding, explanation: Explanation)] = [
+  private static let fieldEntries: [(code: ScenarioDiagnostic, explanation: Explanation)] = [
     (
       .unknownField,
       Explanation(

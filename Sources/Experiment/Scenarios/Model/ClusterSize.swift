@@ -10,7 +10,7 @@ public struct ClusterSize: Hashable, Sendable {
   public internal(set) var isUnsafe: Bool
 
   /// Replicas talk all to all, so their number is bounded more tightly than that of other nodes.
-  static let mostReplicas = 1_024
+  static let maxReplicas = 1_024
 
   /// ⌈(n + f + 1) / 2⌉: any two quorums meet in an honest replica.
   static func quorum(replicas: Int, faults: Int) -> Int { (replicas + faults) / 2 + 1 }

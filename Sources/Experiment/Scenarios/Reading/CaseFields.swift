@@ -68,17 +68,17 @@ enum CaseFields {
     write: { _ in nil })
 
   /// More fields than this cannot run through values.
-  private static let mostAxes = 100
+  private static let maxAxes = 100
   private static let axisValues = Kind<[YAMLNode]>.list(of: .any("a value of the field"))
 
   static let sweep = Kind<[SweepAxis]>(
     shape: .map(key: "field paths", value: axisValues.shape),
     read: { node, reading in
       guard let entries = reading.mapping(node) else { return nil }
-      guard entries.count <= mostAxes else {
+      guard entries.count <= maxAxes else {
         reading.report(
-          .tooLarge, node.place, "\(entries.count) fields, more than \(mostAxes)",
-          hint: "at most \(mostAxes) fields can be swept")
+          .tooLarge, node.place, "\(entries.count) fields, more than \(maxAxes)",
+          hint: "at most \(maxAxes) fields can be swept")
         return nil
       }
       return entries.compactMap { entry in

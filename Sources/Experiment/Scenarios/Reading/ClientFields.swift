@@ -76,7 +76,7 @@ enum LoadFields {
       outstanding: reader[outstanding], think: reader[think], commands: reader[commands],
       start: reader[start], isInPhase: reader[together], rest: reader[rest])
     // A misspelt model or pattern is reported alone.
-    if !reader.reading.findings.hasErrors { checkEffects(of: load, reader) }
+    if !reader.reading.diagnostics.hasErrors { checkEffects(of: load, reader) }
     return load
   }
 

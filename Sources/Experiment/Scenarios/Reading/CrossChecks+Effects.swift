@@ -6,7 +6,7 @@ import Faults
 extension CrossChecks {
   func checkEffects() {
     // After an error some values are placeholders, which would cause false diagnostics.
-    guard !reader.reading.findings.hasErrors else { return }
+    guard !reader.reading.diagnostics.hasErrors else { return }
     if !reader.has(TopFields.gst), scenario.liveness == nil {
       reader.refuse([TopFields.delta], "without 'gst' or 'liveness'")
     }

@@ -15,7 +15,7 @@ extension CrossChecks {
       if case .say(_, let speaker, _, _) = step.action { speaker } else { nil }
     }
     // Of a step that could not be read something worse was said.
-    guard speakers.count == lies.count, !reading.findings.hasErrors else { return }
+    guard speakers.count == lies.count, !reading.diagnostics.hasErrors else { return }
     for (lie, speaker) in zip(lies, speakers) where !scenario.liars.contains(speaker) {
       let name = reading.groups.name(of: speaker)
       reading.report(

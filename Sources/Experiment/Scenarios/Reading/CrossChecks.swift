@@ -20,7 +20,7 @@ struct CrossChecks {
     checkExpectations()
     checkFeatures()
     checkEffects()
-    if !reading.findings.hasErrors, !reading.system.isStandIn { runSystemCheck() }
+    if !reading.diagnostics.hasErrors, !reading.system.isStandIn { runSystemCheck() }
   }
 
   private func checkWarmup() {
@@ -68,7 +68,7 @@ struct CrossChecks {
   /// faults.
   private func boundedSize(_ size: ClusterSize) -> String {
     let needed = 3 * size.faults + 1
-    return needed <= ClusterSize.mostReplicas
+    return needed <= ClusterSize.maxReplicas
       ? "n: \(needed)" : "f: \((size.replicas - 1) / 3) or less"
   }
 

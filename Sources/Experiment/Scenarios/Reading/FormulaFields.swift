@@ -39,8 +39,8 @@ enum FormulaFields {
           return nil
         }
         let source = SourceText(name: entry.key, bytes: Array(text.utf8))
-        let (formula, findings) = PropertyFormula.read(name: entry.key, source, schema)
-        for finding in findings { reading.report(finding, inside: entry.value, text) }
+        let (formula, diagnostics) = PropertyFormula.read(name: entry.key, source, schema)
+        for diagnostic in diagnostics { reading.report(diagnostic, inside: entry.value, text) }
         return formula
       }
     },
@@ -50,25 +50,25 @@ enum FormulaFields {
 extension Reading {
   /// Adds a diagnostic about a text that is the value of a node: at its place in the file, where the text stands there
   /// as it is, and else at the node.
-  func report(_ finding: Finding, inside node: YAMLNode, _ text: String) {
+  func report(_ diagnostic: Diagnostic, inside node: YAMLNode, _ text: String) {
     guard texts.indices.contains(node.place.text) else { return }
     let source = texts[node.place.text]
     let written = source.bytes[node.place.range]
     var range = node.place.range
-    var message = finding.message
+    var message = diagnostic.message
     let bytes = Array(text.utf8)
     let shift = [0, 1].first { written.dropFirst($0).starts(with: bytes) }
-    if let shift, finding.position.line == 1 {
-      let before = text.unicodeScalars.prefix(finding.position.column - 1)
+    if let shift, diagnostic.position.line == 1 {
+      let before = text.unicodeScalars.prefix(diagnostic.position.column - 1)
       let start = range.lowerBound + shift + String(String.UnicodeScalarView(before)).utf8.count
-      range = start..<min(start + max(finding.length, 1), range.upperBound)
+      range = start..<min(start + max(diagnostic.length, 1), range.upperBound)
     } else {
       message +=
-        " (line \(finding.position.line), column \(finding.position.column) of the formula)"
+        " (line \(diagnostic.position.line), column \(diagnostic.position.column) of the formula)"
     }
     add(
-      Finding(
-        in: source, at: range, code: LogicFinding(rawValue: finding.code) ?? .badFormula,
-        severity: finding.severity, message: message, hint: finding.hint))
+      Diagnostic(
+        in: source, at: range, code: LogicDiagnostic(rawValue: diagnostic.code) ?? .badFormula,
+        severity: diagnostic.severity, message: message, hint: diagnostic.hint))
   }
 }

@@ -3,7 +3,7 @@
 struct LetExpansion {
   /// Why a tree is not expanded.
   struct Refusal: Error {
-    var code: ScenarioFinding
+    var code: ScenarioDiagnostic
     /// The name with which it becomes too much.
     var place: Place
     var message: String
@@ -21,7 +21,7 @@ struct LetExpansion {
   }
 
   /// More values than these are not brought in by the names of one case.
-  static let mostValues = YAMLLimits.standard.nodes
+  static let maxValues = YAMLLimits.standard.nodes
 
   private let reading: Reading
   private var known: [String: Extent] = [:]
@@ -66,10 +66,10 @@ struct LetExpansion {
     whole.values += part.values
     whole.expanded += part.expanded
     whole.levels = max(whole.levels, part.levels + 1)
-    guard whole.expanded > Self.mostValues else { return }
+    guard whole.expanded > Self.maxValues else { return }
     throw Refusal(
       code: .tooLarge, place: node.place,
-      message: "with the values of 'let:' in their places there are more than \(Self.mostValues) "
+      message: "with the values of 'let:' in their places there are more than \(Self.maxValues) "
         + "values",
       hint: "let fewer lists name other lists: every use of a name counts all that it stands for")
   }

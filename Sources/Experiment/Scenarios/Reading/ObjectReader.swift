@@ -18,7 +18,7 @@ final class ObjectReader {
   ///   - noun: What its keys are; names of the system at hand have a code of their own.
   init?(
     _ node: YAMLNode, name: String, fields: [any AnyField], reading: Reading,
-    noun: String = "field", code: ScenarioFinding = .unknownField
+    noun: String = "field", code: ScenarioDiagnostic = .unknownField
   ) {
     self.node = node
     self.reading = reading

@@ -4,13 +4,13 @@ import Diagnostics
 /// The state of reading one case of a scenario: diagnostics, settings, and what names mean.
 final class Reading {
   /// More errors than this help nobody: reading stops there.
-  static let mostFindings = 200
+  static let maxDiagnostics = 200
   /// More warnings and notes than this are dropped; they stop nothing.
-  static let mostWarnings = 100
+  static let maxWarnings = 100
   /// A value of `let:` may be a name, for so many turns.
   static let longestChain = 16
   /// More values of `let:` than this are refused.
-  static let mostLets = 1_000
+  static let maxLets = 1_000
   /// The place of what stands nowhere: defaults of the table.
   static let nowhere = Place(text: -1, range: 0..<0)
 
@@ -25,7 +25,7 @@ final class Reading {
   /// The systems there are.
   let systemNames: [String]
   /// What is wrong.
-  private(set) var findings: [Finding] = []
+  private(set) var diagnostics: [Diagnostic] = []
   /// Every field with its value, in order.
   private(set) var settings: [Named<String>] = []
   /// Whether ``settings`` are wanted.
@@ -46,7 +46,7 @@ final class Reading {
   init(_ tree: YAMLNode, texts: [SourceText], systems: [SystemSchema]) {
     self.texts = texts
     self.tree = tree
-    lets = Array((tree["let"]?.entries ?? []).prefix(Self.mostLets))
+    lets = Array((tree["let"]?.entries ?? []).prefix(Self.maxLets))
     values = Dictionary(lets.map { ($0.key, $0.value) }) { first, _ in first }
     let name = tree["system"]?.text
     system = systems.first { $0.name == name } ?? SystemSchema(name: "", about: "")
@@ -54,47 +54,47 @@ final class Reading {
   }
 
   /// Whether so much is wrong that further diagnostics are dropped.
-  var isFull: Bool { errorCount >= Self.mostFindings }
+  var isFull: Bool { errorCount >= Self.maxDiagnostics }
   private var errorCount = 0
 
   /// Adds a diagnostic about a text within a value, unless a default is being read or there are too many.
-  func add(_ finding: Finding) {
+  func add(_ diagnostic: Diagnostic) {
     guard quiet == 0, !isFull else { return }
-    if finding.severity == .error {
+    if diagnostic.severity == .error {
       errorCount += 1
-    } else if findings.count - errorCount >= Self.mostWarnings {
+    } else if diagnostics.count - errorCount >= Self.maxWarnings {
       return
     }
-    findings.append(finding)
+    diagnostics.append(diagnostic)
   }
 
   /// Adds a diagnostic, unless a default is being read or there are too many.
   func report(
-    _ code: ScenarioFinding, _ place: Place, severity: Severity = .error,
+    _ code: ScenarioDiagnostic, _ place: Place, severity: Severity = .error,
     _ message: @autoclosure () -> String, hint: @autoclosure () -> String? = nil
   ) {
     guard quiet == 0, !isFull else { return }
     if severity == .error {
       errorCount += 1
-    } else if findings.count - errorCount >= Self.mostWarnings {
+    } else if diagnostics.count - errorCount >= Self.maxWarnings {
       return
     }
     // What follows from a default stands nowhere; it is shown at the start of the file.
     let place = texts.indices.contains(place.text) ? place : Place(text: 0, range: 0..<1)
-    var finding = Finding(
+    var diagnostic = Diagnostic(
       in: texts[place.text], at: place.range, code: code, severity: severity,
       message: message(), hint: hint())
     if code != .unknownLet, code != .circularLet, let origin = origin.flatMap(originText) {
-      finding.hint = (finding.hint.map { "\($0); " } ?? "") + origin
+      diagnostic.hint = (diagnostic.hint.map { "\($0); " } ?? "") + origin
     }
-    findings.append(finding)
+    diagnostics.append(diagnostic)
   }
 
   /// Adds a diagnostic about a name that is not known, with a suggestion; an unknown system knows
   /// everything.
   func reportUnknown(
     _ name: String, _ place: Place, noun: String, plural: String? = nil, of owner: String? = nil,
-    known: [String], code: ScenarioFinding
+    known: [String], code: ScenarioDiagnostic
   ) {
     guard !(system.isStandIn && code.isAboutSystem) else { return }
     let plural = plural ?? (noun.hasSuffix("y") ? "\(noun.dropLast())ies" : noun + "s")

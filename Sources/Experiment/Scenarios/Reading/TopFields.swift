@@ -17,14 +17,14 @@ enum TopFields {
     "variant", Kind<VariantChoice>.variant.optional, absent: .derived(nil, saying: "the system's"),
     "`published`, `repaired`, or a mapping from operators (and `default`) to these.")
   static let replicas = Field(
-    "n", Kind<Int>.count(1...ClusterSize.mostReplicas), "4",
+    "n", Kind<Int>.count(1...ClusterSize.maxReplicas), "4",
     "The number of replicas, in a system that has them.")
   static let faults = Field(
-    "f", Kind<Int>.count(0...ClusterSize.mostReplicas).optional,
+    "f", Kind<Int>.count(0...ClusterSize.maxReplicas).optional,
     absent: .derived(nil, saying: "(n - 1) / 3"),
     "The number of Byzantine replicas that the system tolerates.")
   static let quorum = Field(
-    "quorum", Kind<Int>.count(1...ClusterSize.mostReplicas).optional,
+    "quorum", Kind<Int>.count(1...ClusterSize.maxReplicas).optional,
     absent: .derived(nil, saying: "(n + f) / 2 + 1"),
     "How many votes decide; the default lets any two quorums meet in an honest replica.")
   static let unsafe = Field(
@@ -136,8 +136,8 @@ enum TopFields {
     guard reading.checkName(entry) else { return false }
     guard reading.lets.contains(where: { $0.key == entry.key }) else {
       reading.report(
-        .tooLarge, entry.place, "more than \(Reading.mostLets) names",
-        hint: "at most \(Reading.mostLets)")
+        .tooLarge, entry.place, "more than \(Reading.maxLets) names",
+        hint: "at most \(Reading.maxLets)")
       return false
     }
     guard all.contains(where: { $0.name == entry.key }) else { return true }
@@ -246,7 +246,7 @@ extension Scenario {
   /// How soon everything asked for must be done, by the system's own account of the scenario.
   private func bound(_ reader: ObjectReader) -> Ticks {
     let reading = reader.reading
-    guard !reading.findings.hasErrors, !reading.system.isStandIn else { return Ticks(1) }
+    guard !reading.diagnostics.hasErrors, !reading.system.isStandIn else { return Ticks(1) }
     guard let bound = reading.system.progressBound(self) else {
       reading.report(
         .missingField, reader.place(of: TopFields.liveness), "'within' is missing",

@@ -83,7 +83,7 @@ extension Kind where Value == String {
   /// One of some words; others get a suggestion.
   static func readWord(
     _ node: YAMLNode, _ reading: Reading, words: [String], noun: String,
-    code: ScenarioFinding = .unknownWord
+    code: ScenarioDiagnostic = .unknownWord
   ) -> String? {
     guard let text = node.text else {
       reading.report(

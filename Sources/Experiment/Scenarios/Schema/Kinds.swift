@@ -30,7 +30,8 @@ extension Kind where Value == String {
 
   /// One of the names that a system has for something.
   static func known(
-    _ noun: String, _ code: ScenarioFinding, among names: @escaping @Sendable (Reading) -> [String]
+    _ noun: String, _ code: ScenarioDiagnostic,
+    among names: @escaping @Sendable (Reading) -> [String]
   ) -> Kind {
     Kind(
       shape: .scalar(noun: "the name of a \(noun)", example: noun, pattern: nil),

@@ -12,7 +12,7 @@ struct Expression {
   }
 
   /// More terms and factors than this are refused.
-  private static let mostFactors = 100
+  private static let maxFactors = 100
 
   private let text: String
   private let dimension: Dimension
@@ -77,7 +77,7 @@ struct Expression {
 
   private mutating func factor() throws(Malformed) -> Factor {
     factors += 1
-    guard factors <= Self.mostFactors else { throw bad("the expression is too long") }
+    guard factors <= Self.maxFactors else { throw bad("the expression is too long") }
     skipSpaces()
     if let (number, after) = Decimal.prefix(of: rest) {
       rest = after

@@ -2,7 +2,7 @@
 struct TreeBuilder {
   /// Why the document is refused.
   struct Refusal {
-    var code: ScenarioFinding
+    var code: ScenarioDiagnostic
     var range: Range<Int>
     var message: String
     var hint: String?
@@ -35,13 +35,13 @@ struct TreeBuilder {
   init(limits: YAMLLimits) { self.limits = limits }
 
   private mutating func refuse(
-    _ code: ScenarioFinding, at node: YAMLNode, _ message: String, hint: String? = nil,
+    _ code: ScenarioDiagnostic, at node: YAMLNode, _ message: String, hint: String? = nil,
     isLast: Bool = false
   ) {
     guard !isOver else { return }
     refusals.append(
       Refusal(code: code, range: node.place.range, message: message, hint: hint))
-    isOver = isLast || refusals.count >= Reading.mostFindings
+    isOver = isLast || refusals.count >= Reading.maxDiagnostics
   }
 
   private mutating func count(_ node: YAMLNode) {

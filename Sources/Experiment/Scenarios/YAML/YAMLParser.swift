@@ -10,7 +10,7 @@ struct YAMLParser {
   private let source: SourceText
   private let textIndex: Int
   private let limits: YAMLLimits
-  private var findings: [Finding] = []
+  private var diagnostics: [Diagnostic] = []
   /// Whether the tree is of no use.
   private var isOver = false
   /// Where the last event ended.
@@ -25,11 +25,11 @@ struct YAMLParser {
   ///   mapping.
   static func parse(
     _ source: SourceText, textIndex: Int, limits: YAMLLimits = .standard
-  ) -> (tree: YAMLNode?, findings: [Finding]) {
+  ) -> (tree: YAMLNode?, diagnostics: [Diagnostic]) {
     var parser = YAMLParser(source: source, textIndex: textIndex, limits: limits)
-    guard parser.checkBytes() else { return (nil, parser.findings) }
+    guard parser.checkBytes() else { return (nil, parser.diagnostics) }
     let tree = parser.parseEvents()
-    return (tree, parser.findings)
+    return (tree, parser.diagnostics)
   }
 
   private init(source: SourceText, textIndex: Int, limits: YAMLLimits) {
@@ -39,12 +39,12 @@ struct YAMLParser {
   }
 
   private mutating func report(
-    _ code: ScenarioFinding, _ range: Range<Int>, _ message: String, hint: String? = nil,
+    _ code: ScenarioDiagnostic, _ range: Range<Int>, _ message: String, hint: String? = nil,
     isLast: Bool = true
   ) {
     if isLast { isOver = true }
-    guard findings.count < Reading.mostFindings else { return }
-    findings.append(Finding(in: source, at: range, code: code, message: message, hint: hint))
+    guard diagnostics.count < Reading.maxDiagnostics else { return }
+    diagnostics.append(Diagnostic(in: source, at: range, code: code, message: message, hint: hint))
   }
 
   /// Refuses what should not reach the C library at all.
@@ -78,11 +78,11 @@ struct YAMLParser {
     var quiet = unsafe fy_diag_cfg()
     unsafe fy_diag_cfg_default(&quiet)
     unsafe quiet.fp = nil  // Nothing is printed; findings are ours to show.
-    let diagnostics = unsafe fy_diag_create(&quiet)
-    defer { unsafe fy_diag_destroy(diagnostics) }  // Made above, used no more.
-    unsafe fy_diag_set_collect_errors(diagnostics, true)  // A live object.
+    let errorLog = unsafe fy_diag_create(&quiet)
+    defer { unsafe fy_diag_destroy(errorLog) }  // Made above, used no more.
+    unsafe fy_diag_set_collect_errors(errorLog, true)  // A live object.
     var configuration = unsafe fy_parse_cfg()  // Pointers that are nil.
-    unsafe configuration.diag = diagnostics  // Lives longer than the parser.
+    unsafe configuration.diag = errorLog  // Lives longer than the parser.
     unsafe configuration.flags = fy_parse_cfg_flags(  // A field of a plain struct.
       FYPCF_QUIET.rawValue | FYPCF_COLLECT_DIAG.rawValue | FYPCF_JSON_NONE.rawValue
         | FYPCF_DEFAULT_VERSION_1_2.rawValue)
@@ -101,7 +101,7 @@ struct YAMLParser {
       guard unsafe fy_parser_set_string(parser, characters, buffer.count) == 0 else { return nil }
       return unsafe takeEvents(from: parser)  // A live parser.
     }
-    if !isOver { unsafe takeErrors(from: diagnostics) }  // A live object.
+    if !isOver { unsafe takeErrors(from: errorLog) }  // A live object.
     guard !isOver else { return nil }
     return root ?? node(.mapping([]), 0..<0)
   }
@@ -219,10 +219,10 @@ struct YAMLParser {
   private static let blanks = Array(" \t\r\n,[]{}".utf8)
 
   /// The library's own complaints; the first is the cause, the rest usually follow from it.
-  private mutating func takeErrors(from diagnostics: OpaquePointer?) {
-    // The list and its strings belong to the diagnostics object, which is live.
+  private mutating func takeErrors(from errorLog: OpaquePointer?) {
+    // The list and its strings belong to the errorLog object, which is live.
     var previous: UnsafeMutableRawPointer?
-    guard let error = unsafe fy_diag_errors_iterate(diagnostics, &previous) else { return }
+    guard let error = unsafe fy_diag_errors_iterate(errorLog, &previous) else { return }
     let message = unsafe error.pointee.msg.map { unsafe String(cString: $0) } ?? "malformed"
     var offset = source.bytes.count
     if let token = unsafe error.pointee.fyt, let mark = unsafe fy_token_start_mark(token) {

@@ -36,12 +36,12 @@ extension Automaton {
     of formula: FormulaID, in store: FormulaStore, _ effort: TranslationEffort
   ) -> [Automaton] {
     // Before anything is rebuilt of a formula that is far too large.
-    if store.parts(of: formula).count(where: { store.form($0) == .atom }) > mostAtoms { return [] }
+    if store.parts(of: formula).count(where: { store.form($0) == .atom }) > maxAtoms { return [] }
     var store = store
     let (future, histories) = store.withoutPast(formula)
     let normal = store.normal(future).formula
     let numbers = store.parts(of: normal).compactMap { store.atomNumber($0) }.sorted()
-    if numbers.count > mostAtoms { return [] }
+    if numbers.count > maxAtoms { return [] }
     let atoms = numbers.map { store.atoms[$0] }
     var found: [Automaton]
     switch effort {
@@ -63,7 +63,7 @@ extension Automaton {
   }
 
   /// How many propositions a formula may have, those for past operators included.
-  static var mostAtoms: Int { 1_000 }
+  static var maxAtoms: Int { 1_000 }
 
   /// Merges what is alike, looking forward and backward, until nothing changes.
   mutating func reduce() {

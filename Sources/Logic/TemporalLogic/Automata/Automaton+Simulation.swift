@@ -22,7 +22,7 @@ extension Automaton {
   ///   - isStateBased: Whether marks are those of states, on every edge that leaves them.
   mutating func mergeSimilar(_ direction: Direction, isStateBased: Bool = false) {
     // Each edge is held against each other one.
-    if edgeCount > Self.mostComparedEdges { return }
+    if edgeCount > Self.maxComparedEdges { return }
     var simulation = Simulation(self, direction, isStateBased: isStateBased)
     simulation.refine()
     self = simulation.quotient()
@@ -31,7 +31,7 @@ extension Automaton {
 
 extension Automaton {
   /// With more edges than this simulation would take too long.
-  static var mostComparedEdges: Int { 10_000 }
+  static var maxComparedEdges: Int { 10_000 }
 }
 
 private struct Simulation {

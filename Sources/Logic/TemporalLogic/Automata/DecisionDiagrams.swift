@@ -41,10 +41,10 @@ struct DecisionDiagrams: Sendable {
   }
 
   /// More nodes than this do not fit into the key of a memo.
-  static let mostNodes = 1 << 30
+  static let maxNodes = 1 << 30
 
-  /// How many nodes there may be. With fewer than ``mostNodes``, operations that would make more are given up.
-  var limit = Self.mostNodes
+  /// How many nodes there may be. With fewer than ``maxNodes``, operations that would make more are given up.
+  var limit = Self.maxNodes
   /// Whether one was given up; what was computed since then means nothing.
   private(set) var isExhausted = false
 
@@ -118,7 +118,7 @@ struct DecisionDiagrams: Sendable {
       place = (place &+ 1) & (table.count &- 1)
     }
     if nodes.count >= limit {
-      precondition(limit < Self.mostNodes, "too many decision diagrams")
+      precondition(limit < Self.maxNodes, "too many decision diagrams")
       isExhausted = true
       return 0
     }

@@ -3,7 +3,7 @@ typealias Product = [(variable: Int, isTrue: Bool)]
 
 extension DecisionDiagrams {
   /// How many literals the products of a cover with a limit may have together.
-  private static let mostLiterals = 1 << 24
+  private static let maxLiterals = 1 << 24
 
   /// What a cover has so far.
   private struct Cover {
@@ -17,7 +17,7 @@ extension DecisionDiagrams {
     mutating func takePath() {
       literals += path.count
       products.append(path)
-      if let limit { isGivenUp = products.count > limit || literals > mostLiterals }
+      if let limit { isGivenUp = products.count > limit || literals > maxLiterals }
     }
   }
 

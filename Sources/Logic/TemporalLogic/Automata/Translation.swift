@@ -27,7 +27,7 @@ struct Translation {
   private func form(_ id: FormulaID) -> Operator { simplifier.store.form(id) }
 
   /// With more propositions than this automata are not made letter by letter.
-  private static let mostLetterAtoms = 12
+  private static let maxLetterAtoms = 12
 
   // MARK: As a whole
 
@@ -44,13 +44,13 @@ struct Translation {
   /// The formula in one piece; an obligation minimised.
   private mutating func direct(_ formula: FormulaID) -> [Automaton] {
     guard var first = raw(formula) else { return [] }
-    if first.edgeCount > Automaton.mostComparedEdges { return [first] }
+    if first.edgeCount > Automaton.maxComparedEdges { return [first] }
     first.reduce()
     if first.stateCount <= 1 { return [first] }
     if let weak = obligation(formula, first) {
       return weak.stateCount <= first.stateCount ? [weak] : [first, weak]
     }
-    guard first.stateCount <= 64, atoms.count <= Self.mostLetterAtoms,
+    guard first.stateCount <= 64, atoms.count <= Self.maxLetterAtoms,
       var second = raw(formula, byLetter: true)
     else { return [first] }
     second.reduce()

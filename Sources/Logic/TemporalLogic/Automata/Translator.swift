@@ -52,7 +52,7 @@ struct Translator {
     self.store = store
     self.atoms = atoms
     self.limits = limits
-    diagrams.limit = Self.mostNodes
+    diagrams.limit = Self.maxNodes
     numberOfAtom = store.atoms.map { atoms.firstIndex(of: $0) ?? -1 }
     variableOfAtom = Array(repeating: -1, count: atoms.count)
     // Letter by letter, those of letters come before all others.
@@ -100,12 +100,12 @@ struct Translator {
       atoms: atoms, markCount: promiseCount, edges: edges, initial: initial, diagrams: diagrams)
     automaton.mergeEdges()
     if automaton.diagrams.isExhausted { return nil }
-    automaton.diagrams.limit = DecisionDiagrams.mostNodes
+    automaton.diagrams.limit = DecisionDiagrams.maxNodes
     return automaton
   }
 
   /// How large the functions of letters and next states may become together, in nodes.
-  private static let mostNodes = 1 << 21
+  private static let maxNodes = 1 << 21
 
   /// Products whose sum is a function: those of an irredundant cover; or, `byLetter`, for the letters for which it is the
   /// same function of the rest, those of that one. Nil where there are more than the largest automaton may have.

@@ -29,8 +29,8 @@ extension Automaton {
     }
     ours.prune()
     // Labels that were read may be anything.
-    ours.diagrams.limit = Self.mostNodes
-    guard let extra = ours.product(fails, limit: Self.mostCompared), !extra.diagrams.isExhausted
+    ours.diagrams.limit = Self.maxNodes
+    guard let extra = ours.product(fails, limit: Self.maxCompared), !extra.diagrams.isExhausted
     else { return .undecided }
     if let word = extra.acceptedWord() {
       precondition(
@@ -46,7 +46,7 @@ extension Automaton {
   }
 
   /// How many pairs of states are looked at, and how large their labels may become together.
-  private static let (mostCompared, mostNodes) = (100_000, 1 << 21)
+  private static let (maxCompared, maxNodes) = (100_000, 1 << 21)
 
   /// A word that another automaton accepts and this one does not; none, or nil where that would take too long.
   ///
@@ -54,8 +54,8 @@ extension Automaton {
   private func rejected(among other: Automaton) -> Word?? {
     var automaton = self
     if automaton.isDeterministic() {
-      guard var complement = automaton.complement(limit: Self.mostCompared),
-        let missing = complement.product(other, limit: Self.mostCompared),
+      guard var complement = automaton.complement(limit: Self.maxCompared),
+        let missing = complement.product(other, limit: Self.maxCompared),
         !missing.diagrams.isExhausted
       else { return nil }
       return .some(missing.acceptedWord())

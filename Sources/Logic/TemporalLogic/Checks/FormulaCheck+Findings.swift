@@ -8,14 +8,14 @@ extension FormulaCheck {
   ///   - store: Where it is.
   ///   - text: What it was read from.
   ///   - range: Where it stands there; nil for the whole text.
-  public func findings(
+  public func diagnostics(
     of formula: FormulaID, in store: FormulaStore, _ text: SourceText, at range: Range<Int>? = nil
-  ) -> [Finding] {
+  ) -> [Diagnostic] {
     var store = store
-    var findings: [Finding] = []
-    func warn(_ code: LogicFinding, _ message: String, _ hint: String) {
-      findings.append(
-        Finding(
+    var diagnostics: [Diagnostic] = []
+    func warn(_ code: LogicDiagnostic, _ message: String, _ hint: String) {
+      diagnostics.append(
+        Diagnostic(
           in: text, at: range ?? 0..<text.bytes.count, code: code, severity: .warning,
           message: message,
           hint: hint))
@@ -43,7 +43,7 @@ extension FormulaCheck {
         "it holds on \(holds) and not on \(fails); without X, 'p, and q as soon as p has ended' is p & (p U q)"
       )
     }
-    return findings
+    return diagnostics
   }
 
   private static func options(_ word: Word) -> String {
@@ -59,7 +59,7 @@ extension FormulaCheck {
     let conclusion: FormulaID
     let isRecurring: Bool
 
-    var code: LogicFinding { isRecurring ? .recurringImplication : .eventualImplication }
+    var code: LogicDiagnostic { isRecurring ? .recurringImplication : .eventualImplication }
 
     func message(_ store: FormulaStore) -> String {
       "\(store.text(formula)) holds "

@@ -47,7 +47,7 @@ extension Automaton {
     let names = store.parts(of: formula).compactMap { store.atomNumber($0) }.sorted()
       .map { store.atoms[$0] }
     let (future, histories) = store.withoutPast(formula)
-    if names.count + histories.count > mostAtoms { return nil }
+    if names.count + histories.count > maxAtoms { return nil }
     let normal = store.normal(future).formula
     var simplifier = Simplifier(store)
     let simple = simplifier.simplify(normal)

@@ -38,7 +38,7 @@ struct InclusionSearch {
   private let (first, start): (Int, Int)
 
   /// How many kinds of letters, stems and rounds there may be.
-  private static let (mostLetters, mostStems, mostRounds) = (1 << 10, 10_000, 20_000)
+  private static let (maxLetters, maxStems, maxRounds) = (1 << 10, 10_000, 20_000)
 
   /// Prepares; nil where there is too much to look at.
   ///
@@ -86,7 +86,7 @@ struct InclusionSearch {
       kinds = kinds.flatMap { kind in
         [other.diagrams.and(kind, label), other.diagrams.minus(kind, label)].filter { $0 != .never }
       }
-      if kinds.count > mostLetters || other.diagrams.isExhausted { return nil }
+      if kinds.count > maxLetters || other.diagrams.isExhausted { return nil }
     }
     return kinds.map { other.diagrams.letter(of: $0, count: other.atoms.count) }
   }
@@ -122,7 +122,7 @@ struct InclusionSearch {
           if known[key.value] != nil { continue }
           known.insert(key.value, true)
           stems.append(Stem(state: step.target, states: states, before: next, letter: letter))
-          if stems.count > Self.mostStems { return nil }
+          if stems.count > Self.maxStems { return nil }
         }
       }
       next += 1
@@ -165,7 +165,7 @@ struct InclusionSearch {
           if known[made.key] != nil { continue }
           known.insert(made.key, true)
           rounds.append(made)
-          if rounds.count > Self.mostRounds { return nil }
+          if rounds.count > Self.maxRounds { return nil }
           guard made.state == home, made.isMarked else { continue }
           let accepted = made.acceptedStarts
           if let stem = stems.first(where: { $0.states & accepted == 0 }) {

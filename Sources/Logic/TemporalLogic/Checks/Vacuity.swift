@@ -38,7 +38,7 @@ public struct IdlePart: Hashable, Sendable {
 
 extension LocatedFormula {
   /// How many occurrences are asked about.
-  public static let mostAsked = 1_000
+  public static let maxAsked = 1_000
 
   /// Looks for parts that do not matter.
   ///
@@ -65,7 +65,7 @@ extension LocatedFormula {
       if part == FormulaStore.true || part == FormulaStore.false { continue }
       // The copies in a bounded operator are one occurrence.
       if idle.contains(where: { $0.occurrence == number }) { continue }
-      if asked == Self.mostAsked {
+      if asked == Self.maxAsked {
         isComplete = false
         break
       }
@@ -137,7 +137,7 @@ extension LocatedFormula {
   }
 
   /// What there is to say of an idle part, at its place.
-  public func finding(_ part: IdlePart) -> Finding {
+  public func diagnostic(_ part: IdlePart) -> Diagnostic {
     let (message, hint) =
       switch part.meaning {
       case .nothingThere:
@@ -152,8 +152,9 @@ extension LocatedFormula {
       case .doesNotMatter:
         ("'\(part.text)' does not matter", "the formula holds whatever stands in its place")
       }
-    return Finding(
-      in: text, at: part.range, code: LogicFinding.idlePart, severity: .warning, message: message,
+    return Diagnostic(
+      in: text, at: part.range, code: LogicDiagnostic.idlePart, severity: .warning,
+      message: message,
       hint: hint)
   }
 }

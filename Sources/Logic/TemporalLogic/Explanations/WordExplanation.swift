@@ -46,7 +46,7 @@ public struct WordExplanation: Sendable {
   public let failure: Failure?
 
   /// How many parts are shown, and how many characters of each.
-  public static let (mostRows, longestText) = (200, 200)
+  public static let (maxRows, longestText) = (200, 200)
 
   /// Whether the formula holds at the first position.
   public var holds: Bool { failure == nil }
@@ -64,12 +64,12 @@ public struct WordExplanation: Sendable {
     let formula = store.rebuilt(formula) { store, form, parts in store.make(form, parts) }
     let evaluator = WordEvaluator(formula, in: store, on: word)
     let order = store.readingOrder(of: formula)
-    rows = order.prefix(Self.mostRows).map { part, depth in
+    rows = order.prefix(Self.maxRows).map { part, depth in
       Row(
         text: store.text(part, longest: Self.longestText), depth: depth,
         values: (0..<evaluator.positions).map { evaluator[part, $0] })
     }
-    rowsLeftOut = max(0, order.count - Self.mostRows)
+    rowsLeftOut = max(0, order.count - Self.maxRows)
     (positions, loop) = (evaluator.positions, evaluator.loop)
     if evaluator.holds {
       failure = nil
@@ -78,7 +78,7 @@ public struct WordExplanation: Sendable {
     let (found, reason) = FaultSearch(store, evaluator).search(formula)
     let faults = found.map { fault in
       Fault(
-        row: order.prefix(Self.mostRows).firstIndex { $0.part == fault.part },
+        row: order.prefix(Self.maxRows).firstIndex { $0.part == fault.part },
         text: store.text(fault.part, longest: Self.longestText), position: fault.position,
         isWanted: fault.isWanted)
     }

@@ -203,14 +203,14 @@ public struct FactBase: Sendable {
       if turn == .retires {
         hasRetired = true
       } else {
-        if revocations.count == Self.mostRevocations { revocations.removeFirst() }
+        if revocations.count == Self.maxRevocations { revocations.removeFirst() }
         revocations.append((view, tuple, origin.step))
       }
     }
   }
 
   /// So many revocations are named.
-  private static let mostRevocations = 256
+  private static let maxRevocations = 256
 
   /// Leaves undecided what speaks of a proposition, since something that cannot be compared any more was to be told of
   /// it.

@@ -19,7 +19,7 @@ extension HOAReader {
   }
 
   private mutating func stateNumber() throws(Stop) -> Int {
-    let number = try number("a state", below: stateCount ?? Self.mostStates)
+    let number = try number("a state", below: stateCount ?? Self.maxStates)
     reserve(number + 1)
     return number
   }
@@ -49,8 +49,8 @@ extension HOAReader {
       let target = try stateNumber()
       try refuseConjunction()
       edgeCount += 1
-      if edgeCount > Self.mostEdges {
-        throw tooLarge("there are more than \(Self.mostEdges) edges")
+      if edgeCount > Self.maxEdges {
+        throw tooLarge("there are more than \(Self.maxEdges) edges")
       }
       let marks = try marks()
       if marks != 0 { usage.edgeMarks = true }
@@ -69,7 +69,7 @@ extension HOAReader {
     guard unlabelled == edges[state].count else {
       throw bad("some edges of the state \(state) have labels and some have none", at: place)
     }
-    guard count <= Self.mostListed, unlabelled == 1 << count else {
+    guard count <= Self.maxListed, unlabelled == 1 << count else {
       throw bad(
         "the state \(state) has \(unlabelled) edges without labels", at: place,
         hint: "without labels there is an edge for each of the 2^\(count) letters")

@@ -57,7 +57,7 @@ extension HOAReader {
         value = diagrams.literal(try self.number("a proposition", below: atoms.count))
       } else {
         if number >= unchecked?.number ?? 0 { unchecked = (number, token.range) }
-        value = diagrams.literal(try self.number("a proposition", below: Automaton.mostAtoms))
+        value = diagrams.literal(try self.number("a proposition", below: Automaton.maxAtoms))
       }
     case .alias(let name):
       guard let known = aliases[name] else {
@@ -84,8 +84,8 @@ extension HOAReader {
 
   func bad(_ message: String, at range: Range<Int>, hint: String? = nil) -> Stop {
     Stop(
-      finding: Finding(
-        in: text, at: range, code: LogicFinding.badAutomaton, message: message, hint: hint))
+      diagnostic: Diagnostic(
+        in: text, at: range, code: LogicDiagnostic.badAutomaton, message: message, hint: hint))
   }
 
   func unexpected(_ expected: String) -> Stop {
@@ -96,8 +96,8 @@ extension HOAReader {
 
   func unsupported(_ message: String, at range: Range<Int>? = nil, hint: String? = nil) -> Stop {
     Stop(
-      finding: Finding(
-        in: text, at: range ?? token.range, code: LogicFinding.unsupportedAutomaton,
+      diagnostic: Diagnostic(
+        in: text, at: range ?? token.range, code: LogicDiagnostic.unsupportedAutomaton,
         message: message, hint: hint))
   }
 
@@ -105,7 +105,7 @@ extension HOAReader {
 
   func tooLarge(_ message: String) -> Stop {
     Stop(
-      finding: Finding(
-        in: text, at: token.range, code: LogicFinding.automatonTooLarge, message: message))
+      diagnostic: Diagnostic(
+        in: text, at: token.range, code: LogicDiagnostic.automatonTooLarge, message: message))
   }
 }

@@ -9,17 +9,17 @@ public struct HOAReader {
   /// How long the text may be, in bytes.
   public static let longest = 1 << 26
   /// How many states there may be, and how many edges.
-  public static let (mostStates, mostEdges) = (1 << 20, 1 << 22)
+  public static let (maxStates, maxEdges) = (1 << 20, 1 << 22)
   /// How many labels may have names.
-  static let mostAliases = 1 << 16
+  static let maxAliases = 1 << 16
   /// How deep parentheses may be.
   static let deepest = 256
   /// How large the functions of letters may become together, in nodes.
-  static let mostNodes = 1 << 20
+  static let maxNodes = 1 << 20
   /// With more propositions the edges of every letter cannot be listed.
-  static let mostListed = 16
+  static let maxListed = 16
 
-  struct Stop: Error { let finding: Finding }
+  struct Stop: Error { let diagnostic: Diagnostic }
 
   let text: SourceText
   var lexer: HOALexer
@@ -45,25 +45,26 @@ public struct HOAReader {
   private init(_ text: SourceText) {
     self.text = text
     lexer = HOALexer(text)
-    diagrams.limit = Self.mostNodes
+    diagrams.limit = Self.maxNodes
     token = lexer.next()
   }
 
   /// Reads an automaton.
   ///
   /// - Returns: The automaton, or nil and what is wrong with the text, or not understood.
-  public static func read(_ text: SourceText) -> (automaton: Automaton?, findings: [Finding]) {
+  public static func read(_ text: SourceText) -> (automaton: Automaton?, diagnostics: [Diagnostic])
+  {
     if text.bytes.count > longest {
-      let finding = Finding(
-        in: text, at: 0..<1, code: LogicFinding.automatonTooLarge,
+      let diagnostic = Diagnostic(
+        in: text, at: 0..<1, code: LogicDiagnostic.automatonTooLarge,
         message: "the automaton has \(text.bytes.count) bytes", hint: "at most \(longest) are read")
-      return (nil, [finding])
+      return (nil, [diagnostic])
     }
     var reader = HOAReader(text)
     do throws(Stop) {
       return (try reader.automaton(), [])
     } catch {
-      return (nil, [error.finding])
+      return (nil, [error.diagnostic])
     }
   }
 
@@ -120,7 +121,7 @@ public struct HOAReader {
     automaton.mergeEdges()
     try checkClaims(of: &automaton, starts: places.count)
     if automaton.diagrams.isExhausted { throw labelsTooLarge() }
-    automaton.diagrams.limit = DecisionDiagrams.mostNodes
+    automaton.diagrams.limit = DecisionDiagrams.maxNodes
     return automaton
   }
 
@@ -140,19 +141,19 @@ public struct HOAReader {
     case "properties": claims += values()
     case "acc-name": acceptanceName = values()
     case "States":
-      let count = try number("the number of states", below: Self.mostStates + 1)
+      let count = try number("the number of states", below: Self.maxStates + 1)
       stateCount = count
       reserve(count)
     case "Start":
       let range = token.range
-      starts.append((try number("a state", below: Self.mostStates), range))
+      starts.append((try number("a state", below: Self.maxStates), range))
       try refuseConjunction()
     case "AP": try propositions(place)
     case "Alias":
       guard case .alias(let alias) = token.kind else { throw unexpected("a name such as '@a'") }
       if aliases[alias] != nil { throw bad("the alias '@\(alias)' stands twice", at: token.range) }
-      if aliases.count == Self.mostAliases {
-        throw tooLarge("there are more than \(Self.mostAliases) aliases")
+      if aliases.count == Self.maxAliases {
+        throw tooLarge("there are more than \(Self.maxAliases) aliases")
       }
       advance()
       aliases[alias] = try label(depth: 0)
@@ -180,7 +181,7 @@ public struct HOAReader {
   }
 
   private mutating func propositions(_ place: Range<Int>) throws(Stop) {
-    let count = try number("the number of propositions", below: Automaton.mostAtoms + 1)
+    let count = try number("the number of propositions", below: Automaton.maxAtoms + 1)
     var names: [String] = []
     while case .text(let name) = token.kind {
       if names.count == count { throw bad("there are more than \(count) names", at: token.range) }

@@ -48,7 +48,7 @@ struct MonitorBuilder {
     _ = number(Place(left: progression.initial, states: automata.initial))
     var current = 0
     while current < places.count {
-      guard places.count << atoms.count <= MonitorTable.mostEntries else { return false }
+      guard places.count << atoms.count <= MonitorTable.maxEntries else { return false }
       let place = places[current]
       for letter in 0..<UInt64(1) << UInt64(atoms.count) {
         if verdicts[current].isFinal {

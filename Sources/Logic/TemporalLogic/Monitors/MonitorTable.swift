@@ -33,7 +33,7 @@ public struct MonitorTable: Sendable {
   public func verdict(_ state: UInt16) -> RunVerdict { verdicts[Int(state)] }
 
   /// The largest table that is made, in entries.
-  public static var mostEntries: Int { 1 << 18 }
+  public static var maxEntries: Int { 1 << 18 }
 
   /// Makes the table of a formula.
   ///

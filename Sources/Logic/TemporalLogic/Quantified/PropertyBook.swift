@@ -68,13 +68,13 @@ extension FactProjection {
 public struct PropertyBook<Projection: FactProjection>: Sendable {
   private let properties: [PropertyText]
   /// What is wrong with the file.
-  public let findings: [Finding]
+  public let diagnostics: [Diagnostic]
 
-  /// Reads the properties of a file; what is wrong with some of them stands in ``findings``.
+  /// Reads the properties of a file; what is wrong with some of them stands in ``diagnostics``.
   public init(_ text: SourceText) {
-    let (read, findings) = PropertyParser.read(text, Projection.schema)
+    let (read, diagnostics) = PropertyParser.read(text, Projection.schema)
     var layout = FactLayout(Projection.schema)
-    var (kept, wrong): ([PropertyText], [Finding]) = ([], findings)
+    var (kept, wrong): ([PropertyText], [Diagnostic]) = ([], diagnostics)
     for var property in read {
       let (plan, more) = PropertyPlanner.plan(property, &layout)
       wrong += more
@@ -83,11 +83,11 @@ public struct PropertyBook<Projection: FactProjection>: Sendable {
       kept.append(property)
     }
     properties = kept
-    self.findings = wrong
+    self.diagnostics = wrong
   }
 
   /// What is probably not meant as it is written, in formulas that can be checked.
-  public var doubts: [Finding] { properties.flatMap(\.doubts) }
+  public var doubts: [Diagnostic] { properties.flatMap(\.doubts) }
 
   /// The names of the properties, in the order of the file.
   public var names: [String] { properties.map(\.name) }
@@ -97,7 +97,7 @@ public struct PropertyBook<Projection: FactProjection>: Sendable {
   /// - Precondition: There is one of that name.
   public func property(_ name: String) -> Property<Projection.Fact> {
     guard let text = properties.first(where: { $0.name == name }) else {
-      let why = findings.map(\.description).joined(separator: "\n")
+      let why = diagnostics.map(\.description).joined(separator: "\n")
       preconditionFailure("there is no property '\(name)'; \(why)")
     }
     return Property(text, Projection.self)

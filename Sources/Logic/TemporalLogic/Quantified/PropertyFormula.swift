@@ -16,16 +16,16 @@ public struct PropertyFormula: Sendable {
   /// - Returns: The formula, or nil and what is wrong with it; warnings come with a formula too.
   public static func read(
     name: String, _ text: SourceText, _ schema: FactSchema
-  ) -> (formula: PropertyFormula?, findings: [Finding]) {
-    var (property, findings) = PropertyParser.read(text, name: name, summary: "", schema)
-    guard let read = property else { return (nil, findings) }
+  ) -> (formula: PropertyFormula?, diagnostics: [Diagnostic]) {
+    var (property, diagnostics) = PropertyParser.read(text, name: name, summary: "", schema)
+    guard let read = property else { return (nil, diagnostics) }
     var layout = FactLayout(schema)
     let (plan, more) = PropertyPlanner.plan(read, &layout)
     // What is wrong with it may come of what is not meant; nothing is told twice.
-    findings += more + read.doubts.filter { doubt in !more.contains { $0.code == doubt.code } }
-    guard let plan else { return (nil, findings) }
+    diagnostics += more + read.doubts.filter { doubt in !more.contains { $0.code == doubt.code } }
+    guard let plan else { return (nil, diagnostics) }
     property?.table = plan.table
-    return (property.map { PropertyFormula(text: $0) }, findings)
+    return (property.map { PropertyFormula(text: $0) }, diagnostics)
   }
 
   /// The property for the engines.

@@ -11,9 +11,9 @@ extension PropertyParser {
     }
     if ambiguous == nil, chain.isReadTwoWays() {
       let (spot, spin) = (chain.grouped(as: .spot, &store), chain.grouped(as: .spin, &store))
-      ambiguous = Finding(
+      ambiguous = Diagnostic(
         in: text, at: start..<tokens[place - 1].range.upperBound,
-        code: LogicFinding.ambiguousFormula, message: "SPIN and Spot read this differently",
+        code: LogicDiagnostic.ambiguousFormula, message: "SPIN and Spot read this differently",
         hint: "Spot reads \(store.text(spot, longest: 200)), "
           + "SPIN \(store.text(spin, longest: 200)): put parentheses")
     }
@@ -72,7 +72,7 @@ extension PropertyParser {
   /// What is wrong with a time that cannot be read.
   private func noTime() -> Stop {
     var stop = unexpected("a time such as 500ms, or a parameter")
-    stop.finding.hint =
+    stop.diagnostic.hint =
       switch token.kind {
       case .number: "a time is one word, with its unit: us, ms, s or min"
       case .unknown: "a time is a whole number below 2^53 us, in us, ms, s or min"
@@ -144,9 +144,9 @@ extension PropertyParser {
     _ atom: StateAtom, _ start: Range<Int>
   ) throws(Stop) -> FormulaID {
     if let known = atoms.firstIndex(of: atom) { return store.atom(store.atoms[known]) }
-    guard atoms.count < Self.mostAtoms else {
+    guard atoms.count < Self.maxAtoms else {
       throw mistake(
-        start, "there are more than \(Self.mostAtoms) propositions", "split the property",
+        start, "there are more than \(Self.maxAtoms) propositions", "split the property",
         .formulaTooLarge)
     }
     var name = text.words(in: start.lowerBound..<tokens[place - 1].range.upperBound)
@@ -177,9 +177,9 @@ extension PropertyParser {
       throw mistake(start, "definitions use each other more than \(Self.deepest) deep", nil)
     }
     expansions += 1
-    guard expansions <= Self.mostExpansions else {
+    guard expansions <= Self.maxExpansions else {
       throw mistake(
-        start, "definitions are put in more than \(Self.mostExpansions) times", nil,
+        start, "definitions are put in more than \(Self.maxExpansions) times", nil,
         .formulaTooLarge)
     }
     let (outside, back) = (scope, place)

@@ -130,9 +130,9 @@ extension PropertyParser {
     var literals = [try literal()]
     while case .infix(.and) = token.kind, isBracketed {
       place += 1
-      guard literals.count < Self.mostLiterals else {
+      guard literals.count < Self.maxLiterals else {
         throw mistake(
-          token.range, "a query has more than \(Self.mostLiterals) parts", nil, .formulaTooLarge)
+          token.range, "a query has more than \(Self.maxLiterals) parts", nil, .formulaTooLarge)
       }
       literals.append(try literal())
     }
@@ -176,8 +176,8 @@ extension PropertyParser {
     for separator in [Token.Kind.infix(.implies), .sign(":")] {
       let range = token.range
       let name = try name("the name of a variable")
-      guard variables.count < Self.mostVariables else {
-        throw mistake(range, "there are more than \(Self.mostVariables) variables", nil)
+      guard variables.count < Self.maxVariables else {
+        throw mistake(range, "there are more than \(Self.maxVariables) variables", nil)
       }
       scope.append((name, .variable(variables.count)))
       pair.append(variables.count)

@@ -15,7 +15,7 @@ import Diagnostics
 /// which `count x: …`, `max x: …` and `min x: …` may stand; `exists x: …`; `increasing x -> y: name(…)`. `F[<=500ms]` bounds
 /// a wait in virtual time, `G[<=500ms]` what has to stay. `forall r in 0..3` gives the values of a variable.
 struct PropertyParser {
-  struct Stop: Error { var finding: Finding }
+  struct Stop: Error { var diagnostic: Diagnostic }
 
   /// What a name means where it stands.
   enum Meaning {
@@ -34,11 +34,11 @@ struct PropertyParser {
   /// How deep definitions may use each other.
   static let deepest = 16
   /// How often definitions may be put in, in one property.
-  static let mostExpansions = 4_096
+  static let maxExpansions = 4_096
   /// How many different propositions, comparisons and queries a property may have, and how many parts a query.
-  static let (mostAtoms, mostLiterals) = (256, 64)
+  static let (maxAtoms, maxLiterals) = (256, 64)
   /// How many variables a property may have.
-  static let mostVariables = 12
+  static let maxVariables = 12
 
   let text: SourceText
   let schema: FactSchema
@@ -54,7 +54,7 @@ struct PropertyParser {
   var domains: [ClosedRange<UInt64>] = []
   var bound: TimeBound?
   var (depth, expansions) = (0, 0)
-  var ambiguous: Finding?
+  var ambiguous: Diagnostic?
 
   private init(_ text: SourceText, _ schema: FactSchema) {
     (self.text, self.schema) = (text, schema)
@@ -67,8 +67,8 @@ struct PropertyParser {
   /// - Returns: The properties, and all that is wrong; a property that is wrong is left out.
   static func read(
     _ text: SourceText, _ schema: FactSchema
-  ) -> (properties: [PropertyText], findings: [Finding]) {
-    if let finding = tooLong(text, "properties have") { return ([], [finding]) }
+  ) -> (properties: [PropertyText], diagnostics: [Diagnostic]) {
+    if let diagnostic = tooLong(text, "properties have") { return ([], [diagnostic]) }
     var parser = PropertyParser(text, schema)
     return parser.file()
   }
@@ -76,8 +76,8 @@ struct PropertyParser {
   /// Reads one formula, such as a scenario has, as a property.
   static func read(
     _ formula: SourceText, name: String, summary: String, _ schema: FactSchema
-  ) -> (property: PropertyText?, findings: [Finding]) {
-    if let finding = tooLong(formula, "formula has") { return (nil, [finding]) }
+  ) -> (property: PropertyText?, diagnostics: [Diagnostic]) {
+    if let diagnostic = tooLong(formula, "formula has") { return (nil, [diagnostic]) }
     var parser = PropertyParser(formula, schema)
     do throws(Stop) {
       let property = try parser.body(
@@ -85,14 +85,14 @@ struct PropertyParser {
       if parser.token.kind != .end { throw parser.unexpected("an operator or the end") }
       return (property, [])
     } catch {
-      return (nil, [error.finding])
+      return (nil, [error.diagnostic])
     }
   }
 
-  private static func tooLong(_ text: SourceText, _ what: String) -> Finding? {
+  private static func tooLong(_ text: SourceText, _ what: String) -> Diagnostic? {
     if text.bytes.count <= FormulaParser.longest { return nil }
-    return Finding(
-      in: text, at: 0..<1, code: LogicFinding.formulaTooLarge,
+    return Diagnostic(
+      in: text, at: 0..<1, code: LogicDiagnostic.formulaTooLarge,
       message: "the \(what) \(text.bytes.count) bytes",
       hint: "at most \(FormulaParser.longest) are read")
   }
@@ -126,8 +126,8 @@ struct PropertyParser {
     var published: String?
   }
 
-  private mutating func file() -> (properties: [PropertyText], findings: [Finding]) {
-    var (properties, findings): ([PropertyText], [Finding]) = ([], [])
+  private mutating func file() -> (properties: [PropertyText], diagnostics: [Diagnostic]) {
+    var (properties, diagnostics): ([PropertyText], [Diagnostic]) = ([], [])
     while token.kind != .end {
       var summary: [String] = []
       while case .doc(let line) = token.kind {
@@ -145,13 +145,13 @@ struct PropertyParser {
           throw unexpected("'property' or 'define'")
         }
       } catch {
-        findings.append(error.finding)
+        diagnostics.append(error.diagnostic)
         // A mistake within a definition that is put in leaves the place there.
         place = start
         skip()
       }
     }
-    return (properties, findings)
+    return (properties, diagnostics)
   }
 
   /// Goes on behind a mistake, with the next declaration.
@@ -238,8 +238,8 @@ struct PropertyParser {
     let quantified = variables.count
     let inner = token.range.lowerBound
     let formula = try chain(depth: 0)
-    if let ambiguous { throw Stop(finding: ambiguous) }
-    if store.depth(of: formula) > FormulaParser.mostNested {
+    if let ambiguous { throw Stop(diagnostic: ambiguous) }
+    if store.depth(of: formula) > FormulaParser.maxNested {
       throw mistake(start..<start + 1, "the operators are nested too deep", nil)
     }
     let end = max(inner + 1, tokens[max(place - 1, 0)].range.upperBound)
@@ -252,7 +252,7 @@ struct PropertyParser {
   }
 
   /// How many bindings given values may make.
-  private static let mostBindings = 4_096
+  private static let maxBindings = 4_096
 
   /// Reads `x, y:`, or `x in 0..3, y in 1..2:`; the names are in scope from then on.
   mutating func declare(takesDomains: Bool = false) throws(Stop) {
@@ -266,8 +266,8 @@ struct PropertyParser {
       if variables[first...].contains(where: { $0.name == name }) {
         throw mistake(range, "'\(name)' is a variable already", "choose another name")
       }
-      guard variables.count < Self.mostVariables else {
-        throw mistake(range, "there are more than \(Self.mostVariables) variables", nil)
+      guard variables.count < Self.maxVariables else {
+        throw mistake(range, "there are more than \(Self.maxVariables) variables", nil)
       }
       scope.append((name, .variable(variables.count)))
       variables.append((name, nil))
@@ -300,14 +300,14 @@ struct PropertyParser {
     domains.append(low...high)
     variables[variables.count - 1].kind = .number
     var count: UInt64 = 1
-    for domain in domains where count <= Self.mostBindings {
+    for domain in domains where count <= Self.maxBindings {
       let (size, isHuge) = (domain.upperBound - domain.lowerBound).addingReportingOverflow(1)
       count = isHuge ? .max : count.multipliedReportingOverflow(by: size).partialValue
-      if isHuge || size > Self.mostBindings { count = .max }
+      if isHuge || size > Self.maxBindings { count = .max }
     }
-    if count > Self.mostBindings {
+    if count > Self.maxBindings {
       throw mistake(
-        range, "there are more than \(Self.mostBindings) bindings", "give smaller ranges")
+        range, "there are more than \(Self.maxBindings) bindings", "give smaller ranges")
     }
   }
 
@@ -321,9 +321,9 @@ struct PropertyParser {
 
   func mistake(
     _ range: Range<Int>, _ message: String, _ hint: String?,
-    _ code: LogicFinding = .badProperty
+    _ code: LogicDiagnostic = .badProperty
   ) -> Stop {
-    Stop(finding: Finding(in: text, at: range, code: code, message: message, hint: hint))
+    Stop(diagnostic: Diagnostic(in: text, at: range, code: code, message: message, hint: hint))
   }
 
   func unexpected(_ expected: String) -> Stop {

@@ -100,11 +100,11 @@ struct SettledLetters: Sendable {
   private let settled: [Bool]
 
   /// Larger tables are not looked through.
-  private static let mostAtoms = 6
+  private static let maxAtoms = 6
 
   init?(_ table: MonitorTable, premise: [Bool]?) {
     atoms = table.atoms.count
-    if atoms > Self.mostAtoms { return nil }
+    if atoms > Self.maxAtoms { return nil }
     var settled = [Bool](repeating: false, count: table.stateCount << (atoms + 1))
     for state in 0..<table.stateCount {
       let first = state << (atoms + 1)

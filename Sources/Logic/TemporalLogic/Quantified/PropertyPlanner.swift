@@ -22,34 +22,34 @@ struct PropertyPlanner {
   /// - Returns: Nil and what is wrong with it, where it cannot be checked by binding.
   static func plan(
     _ text: PropertyText, _ layout: inout FactLayout
-  ) -> (plan: PropertyPlan?, findings: [Finding]) {
+  ) -> (plan: PropertyPlan?, diagnostics: [Diagnostic]) {
     var planner = PropertyPlanner(text, layout)
     let result = planner.plan()
     if result.plan != nil { layout = planner.views }
     return result
   }
 
-  private func finding(
-    _ code: LogicFinding, _ message: String, _ hint: String? = nil
-  ) -> (plan: PropertyPlan?, findings: [Finding]) {
-    (nil, [Finding(in: text.text, at: text.range, code: code, message: message, hint: hint)])
+  private func diagnostic(
+    _ code: LogicDiagnostic, _ message: String, _ hint: String? = nil
+  ) -> (plan: PropertyPlan?, diagnostics: [Diagnostic]) {
+    (nil, [Diagnostic(in: text.text, at: text.range, code: code, message: message, hint: hint)])
   }
 
-  private mutating func plan() -> (plan: PropertyPlan?, findings: [Finding]) {
+  private mutating func plan() -> (plan: PropertyPlan?, diagnostics: [Diagnostic]) {
     guard let table = text.table ?? MonitorTable(text.formula, in: text.store) else {
-      return finding(
+      return diagnostic(
         .formulaTooLarge, "the formula is too large for a table, or looks forward within the past",
         "a monitor takes at most 12 propositions; split the property")
     }
     if text.table == nil, let check = FormulaCheck(text.formula, in: text.store),
       check.isStutterInvariant == false
     {
-      return finding(
+      return diagnostic(
         .stutterSensitive, "the formula counts steps, which happen elsewhere too",
         "leave out X, or say with U, F and past operators what comes in which order")
     }
     if let bound = text.bound, !text.store.isBounded(text.formula, by: bound.form) {
-      return finding(
+      return diagnostic(
         .badProperty, "what has a bound in time stands by itself, with a premise or without",
         "write G (p -> F[<=500ms] q) or G (p -> G[<=500ms] q), and anything else in another property"
       )
@@ -66,10 +66,10 @@ struct PropertyPlanner {
       rest = table.initial
     } else {
       if full.isEmpty {
-        return finding(.unboundFormula, "no proposition names all variables", hint)
+        return diagnostic(.unboundFormula, "no proposition names all variables", hint)
       }
       guard let quiet = restingState(table, numbers) else {
-        return finding(
+        return diagnostic(
           .unboundFormula, "the formula constrains values that were never emitted",
           "begin with G, and let a proposition that names all variables be the premise")
       }

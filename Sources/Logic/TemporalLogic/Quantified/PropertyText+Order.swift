@@ -8,7 +8,7 @@
 extension FormulaProperty {
   /// Whether runs that tell the same things in different orders are checked alike.
   public var ignoresOrder: Bool {
-    guard let table = text.table, text.bound == nil, table.atoms.count <= Self.mostOrdered else {
+    guard let table = text.table, text.bound == nil, table.atoms.count <= Self.maxOrdered else {
       return false
     }
     var changes: [AtomChange] = []
@@ -24,7 +24,7 @@ extension FormulaProperty {
   /// Whether it can only be harder to keep where a pulse comes sooner, whatever else is emitted, as long as nothing is revoked:
   /// so is it with what has to be true already at the moment of the pulse, as of an outcome that somebody is shown.
   public func isStrictest(withPulseFirst proposition: Int) -> Bool {
-    guard let table = text.table, text.bound == nil, table.atoms.count <= Self.mostOrdered else {
+    guard let table = text.table, text.bound == nil, table.atoms.count <= Self.maxOrdered else {
       return false
     }
     var (changes, pulses): ([AtomChange], UInt64) = ([], 0)
@@ -44,7 +44,7 @@ extension FormulaProperty {
   }
 
   /// Of more atoms there are too many orders.
-  private static var mostOrdered: Int { 6 }
+  private static var maxOrdered: Int { 6 }
 }
 
 /// How an atom may change while more and more is emitted.

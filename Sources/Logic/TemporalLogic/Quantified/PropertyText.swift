@@ -138,8 +138,8 @@ extension SourceText {
 extension PropertyText {
   /// What is probably not meant as it is written: warnings about the formula as a whole, its atoms taken for
   /// propositions that have nothing to do with each other.
-  var doubts: [Finding] {
+  var doubts: [Diagnostic] {
     guard let check = FormulaCheck(formula, in: store) else { return [] }
-    return check.findings(of: formula, in: store, text, at: range)
+    return check.diagnostics(of: formula, in: store, text, at: range)
   }
 }

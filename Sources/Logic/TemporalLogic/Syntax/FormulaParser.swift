@@ -10,7 +10,7 @@ public struct FormulaParser {
   /// How deep its parentheses may be.
   public static let deepest = 256
   /// How many operators may be nested; a chain of `&` or of `|` counts as one.
-  public static let mostNested = 1_000
+  public static let maxNested = 1_000
 
   private let text: SourceText
   private let dialect: Dialect
@@ -24,9 +24,9 @@ public struct FormulaParser {
   private var occurrences: [LocatedFormula.Occurrence] = []
   private let isLocated: Bool
   /// The grouping of chains that has to be told, if one has.
-  private var ambiguous: Finding?
+  private var ambiguous: Diagnostic?
 
-  private struct Stop: Error { let finding: Finding }
+  private struct Stop: Error { let diagnostic: Diagnostic }
 
   /// A part as it is read: with all of its text, and the number of its occurrence.
   private struct Piece {
@@ -58,8 +58,8 @@ public struct FormulaParser {
   public static func read(
     _ text: SourceText, dialect: Dialect = .nocturne, isLenient: Bool = false,
     keepsNames: Bool = false, into store: inout FormulaStore
-  ) -> (formula: FormulaID?, findings: [Finding]) {
-    if let finding = tooLong(text) { return (nil, [finding]) }
+  ) -> (formula: FormulaID?, diagnostics: [Diagnostic]) {
+    if let diagnostic = tooLong(text) { return (nil, [diagnostic]) }
     var parser = FormulaParser(text, dialect, isLenient: isLenient, keepsNames: keepsNames, store)
     do throws(Stop) {
       var formula = try parser.whole()
@@ -67,7 +67,7 @@ public struct FormulaParser {
       store = parser.store
       return (formula, parser.warnings)
     } catch {
-      return (nil, [error.finding])
+      return (nil, [error.diagnostic])
     }
   }
 
@@ -77,31 +77,31 @@ public struct FormulaParser {
   /// - Returns: The formula, or nil and what is wrong with the text.
   public static func readLocated(
     _ text: SourceText, dialect: Dialect = .nocturne, isLenient: Bool = false
-  ) -> (formula: LocatedFormula?, findings: [Finding]) {
-    if let finding = tooLong(text) { return (nil, [finding]) }
+  ) -> (formula: LocatedFormula?, diagnostics: [Diagnostic]) {
+    if let diagnostic = tooLong(text) { return (nil, [diagnostic]) }
     var parser = FormulaParser(
       text, dialect, isLenient: isLenient, isLocated: true, FormulaStore())
     do throws(Stop) {
       _ = try parser.whole()
       return (LocatedFormula(text, parser.store, parser.occurrences), [])
     } catch {
-      return (nil, [error.finding])
+      return (nil, [error.diagnostic])
     }
   }
 
-  private static func tooLong(_ text: SourceText) -> Finding? {
+  private static func tooLong(_ text: SourceText) -> Diagnostic? {
     if text.bytes.count <= longest { return nil }
-    return Finding(
-      in: text, at: 0..<1, code: LogicFinding.formulaTooLarge,
+    return Diagnostic(
+      in: text, at: 0..<1, code: LogicDiagnostic.formulaTooLarge,
       message: "the formula has \(text.bytes.count) bytes", hint: "at most \(longest) are read")
   }
 
   private mutating func whole() throws(Stop) -> FormulaID {
     let formula = try chain(depth: 0).formula
     if token.kind != .end { throw unexpected("an operator or the end") }
-    if let ambiguous { throw Stop(finding: ambiguous) }
-    if store.depth(of: formula) > Self.mostNested {
-      throw tooDeep(0..<1, "operators", Self.mostNested)
+    if let ambiguous { throw Stop(diagnostic: ambiguous) }
+    if store.depth(of: formula) > Self.maxNested {
+      throw tooDeep(0..<1, "operators", Self.maxNested)
     }
     return formula
   }
@@ -120,7 +120,7 @@ public struct FormulaParser {
       chain.append(form, pieces[pieces.count - 1].formula)
     }
     if dialect == .nocturne, !isLenient, ambiguous == nil, chain.isReadTwoWays() {
-      ambiguous = finding(of: chain, start..<tokens[place - 1].range.upperBound)
+      ambiguous = diagnostic(of: chain, start..<tokens[place - 1].range.upperBound)
     }
     return chain.grouped(pieces, as: dialect) { form, left, right in
       piece(
@@ -195,17 +195,17 @@ public struct FormulaParser {
     let last = bound.last ?? bound.first
     if last < bound.first {
       throw Stop(
-        finding: Finding(
-          in: text, at: sign, code: LogicFinding.badFormula,
+        diagnostic: Diagnostic(
+          in: text, at: sign, code: LogicDiagnostic.badFormula,
           message: "the range ends before it begins"))
     }
-    if last > Self.mostNested { throw tooDeep(sign, "operators", Self.mostNested) }
+    if last > Self.maxNested { throw tooDeep(sign, "operators", Self.maxNested) }
     // The store shares the copies, but nested bounds multiply the printed text.
     size += operandSize * (last - bound.first)
     if size > Self.longest {
       throw Stop(
-        finding: Finding(
-          in: text, at: sign, code: LogicFinding.formulaTooLarge,
+        diagnostic: Diagnostic(
+          in: text, at: sign, code: LogicDiagnostic.formulaTooLarge,
           message: "the bounds expand to more than \(Self.longest) operators"))
     }
     var made = bound.last == nil ? applied(bound.form, at: sign, to: [operand]) : operand
@@ -232,7 +232,7 @@ public struct FormulaParser {
   // MARK: Diagnostics
 
   /// Words such as `Final`, which look like a name and begin with an operator.
-  private var warnings: [Finding] {
+  private var warnings: [Diagnostic] {
     let words: [Range<Int>] = zip(tokens, tokens.dropFirst()).compactMap { first, second in
       let range = first.range.lowerBound..<second.range.upperBound
       guard dialect == .nocturne, case .prefix = first.kind, case .name = second.kind,
@@ -243,8 +243,8 @@ public struct FormulaParser {
     }
     return words.prefix(10).map { range in
       let word = String(decoding: text.bytes[range], as: UTF8.self)
-      return Finding(
-        in: text, at: range, code: LogicFinding.ambiguousFormula, severity: .warning,
+      return Diagnostic(
+        in: text, at: range, code: LogicDiagnostic.ambiguousFormula, severity: .warning,
         message: "'\(word)' is read as '\(word.prefix(1)) \(word.dropFirst())'",
         hint: "write the space, or \"\(word)\" in quotes for a proposition")
     }
@@ -252,8 +252,8 @@ public struct FormulaParser {
 
   private func tooDeep(_ range: Range<Int>, _ what: String, _ limit: Int) -> Stop {
     Stop(
-      finding: Finding(
-        in: text, at: range, code: LogicFinding.formulaTooLarge,
+      diagnostic: Diagnostic(
+        in: text, at: range, code: LogicDiagnostic.formulaTooLarge,
         message: "the \(what) are nested more than \(limit) deep"))
   }
 
@@ -269,8 +269,8 @@ public struct FormulaParser {
       hint = "SPIN knows [] <> X U V ! && || -> <-> and names that begin with a small letter"
     }
     return Stop(
-      finding: Finding(
-        in: text, at: token.range, code: LogicFinding.badFormula,
+      diagnostic: Diagnostic(
+        in: text, at: token.range, code: LogicDiagnostic.badFormula,
         message: "expected \(expected), found \(found)", hint: hint))
   }
 
@@ -288,10 +288,10 @@ public struct FormulaParser {
   private static let factsHint =
     "'forall', values and bounds in time are for formulas on runs: 'formulas:' in a scenario"
 
-  private mutating func finding(of chain: Chain, _ range: Range<Int>) -> Finding {
+  private mutating func diagnostic(of chain: Chain, _ range: Range<Int>) -> Diagnostic {
     let (spot, spin) = (chain.grouped(as: .spot, &store), chain.grouped(as: .spin, &store))
-    return Finding(
-      in: text, at: range, code: LogicFinding.ambiguousFormula,
+    return Diagnostic(
+      in: text, at: range, code: LogicDiagnostic.ambiguousFormula,
       message: "SPIN and Spot read this differently",
       hint: "Spot reads \(store.text(spot, longest: 200)), "
         + "SPIN \(store.text(spin, longest: 200)): put parentheses")

@@ -9,7 +9,8 @@ extension SystemEntry {
   public static let threePhase = SystemEntry(
     threePhaseSchema,
     Blueprint<ThreePhaseReplica>(
-      properties: ThreePhase.properties, formulas: ThreePhase.formulas, behaviours: Lying.common
+      properties: ThreePhase.properties, formulas: ThreePhase.formulas,
+      behaviours: BehaviourDefinition.common
     ) { scenario, cryptographer in
       var configuration = ThreePhase.Configuration(replicas: scenario.cluster.replicas)
       configuration.quorum = scenario.cluster.quorum

@@ -5,7 +5,7 @@ public import Machine
 
 extension ThreePhaseReplica: Forging {
   /// So many messages at most are constructed.
-  private static let mostConstructed: UInt64 = 256
+  private static let maxConstructed: UInt64 = 256
 
   /// Votes for every payload in every slot, and proposals if it leads.
   public func constructions(
@@ -13,7 +13,7 @@ extension ThreePhaseReplica: Forging {
   ) -> [ThreePhaseMessage] {
     let phases = ThreePhaseMessage.Phase.allCases.filter { $0 != .prePrepare || id == NodeID(0) }
     let count = lastSlot.multipliedReportingOverflow(by: UInt64(payloads) * UInt64(phases.count))
-    guard !count.overflow, count.partialValue <= Self.mostConstructed else { return [] }
+    guard !count.overflow, count.partialValue <= Self.maxConstructed else { return [] }
     var messages: [ThreePhaseMessage] = []
     for slot in 0..<lastSlot {
       for number in 0..<Int(payloads) {

@@ -84,14 +84,14 @@ public enum LedgerForgery: Forger {
 
   /// Makes lies of what the node did.
   public mutating func rewrite(
-    _ deeds: inout Deeds<Ledger>, after input: Input<Ledger>, at node: LedgerNode,
+    _ deeds: inout InterceptedEffects<Ledger>, after input: Input<Ledger>, at node: LedgerNode,
     among colluders: NodeSet, _ context: inout Context<Ledger>
   ) {
     guard case .replica(let replica) = node else {
-      if case .client(let client) = node { lie(LyingClient(client), &deeds, &context) }
+      if case .client(let client) = node { lie(ByzantineClient(client), &deeds, &context) }
       return
     }
-    let liar = LyingReplica(replica, colluders)
+    let liar = ByzantineReplica(replica, colluders)
     switch self {
     case .equivocate(let split): liar.equivocate(&deeds, split, &context)
     case .doublePrepare(var answers):
@@ -123,7 +123,8 @@ public enum LedgerForgery: Forger {
   }
 
   private mutating func lie(
-    _ liar: LyingClient, _ deeds: inout Deeds<Ledger>, _ context: inout Context<Ledger>
+    _ liar: ByzantineClient, _ deeds: inout InterceptedEffects<Ledger>,
+    _ context: inout Context<Ledger>
   ) {
     if case .spamRequests(var spam) = self {
       liar.flood(&deeds, &spam, &context)

@@ -99,7 +99,7 @@ extension Replica {
     let header = ExecutionHeader(
       epoch: state.epoch, slot: slot, previous: digest, batch: digest, outcomes: digest,
       state: digest)
-    return LyingReplica(self, [NodeID(Int(index))]).report(.receipt(receipt), header, &context)
+    return ByzantineReplica(self, [NodeID(Int(index))]).report(.receipt(receipt), header, &context)
   }
 
   /// Every batch of some requests; beside a single one, that with what was judged before, or at another time.

@@ -5,7 +5,7 @@ public import Machine
 // What a Byzantine node makes of what others have signed.
 extension LedgerNode {
   /// Whether it is a replica.
-  public var isScheming: Bool { if case .replica = self { true } else { false } }
+  public var reusesObservedSignatures: Bool { if case .replica = self { true } else { false } }
 
   /// Whether it is a vote that can make a certificate together with the Byzantine node's own; PREPAREs for view 0, where the second view
   /// begins with them, and VIEWCHANGEs for that if the Byzantine node leads it.
@@ -75,7 +75,7 @@ struct SchemingReplica {
     (self.replica, self.requests) = (replica, requests)
   }
 
-  private var liar: LyingReplica { LyingReplica(replica, [NodeID(Int(replica.index))]) }
+  private var liar: ByzantineReplica { ByzantineReplica(replica, [NodeID(Int(replica.index))]) }
 
   mutating func hear(_ message: LedgerMessage, _ context: inout Context<Ledger>) {
     switch message {

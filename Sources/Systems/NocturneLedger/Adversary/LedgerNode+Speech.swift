@@ -166,7 +166,7 @@ extension Replica {
     switch report.backing {
     case .anchor(let word):
       if word.signature != .zero {
-        let liar = LyingReplica(self, [NodeID(Int(index))])
+        let liar = ByzantineReplica(self, [NodeID(Int(index))])
         report.backing = .anchor(liar.endorsement(of: report.header, &context))
       }
     case .proof(var proof):

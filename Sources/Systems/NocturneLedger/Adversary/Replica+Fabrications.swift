@@ -38,7 +38,7 @@ extension Replica {
       word.backing = .proof(FinalityProof(chain: [], kind: .anchors, endorsements: unsigned))
       messages.append(.outcome(word))
     }
-    let liar = LyingReplica(self, [NodeID(Int(index))])
+    let liar = ByzantineReplica(self, [NodeID(Int(index))])
     for var ledger in ledgers(of: batches, &context) {
       for var report in ledger.lastReports(&context) {
         report.outcome = liar.falsehood(about: report, index: report.path.index)
@@ -61,7 +61,7 @@ extension Replica {
       state: nothing)
     let proof = CheckpointProof(
       epoch: state.epoch, slot: state.slot, execution: nothing, state: nothing, endorsements: [])
-    return LyingReplica(self, [NodeID(Int(index))])
+    return ByzantineReplica(self, [NodeID(Int(index))])
       .certified(Snapshot(state: state, header: header, proof: proof), &context)
   }
 

@@ -8,7 +8,7 @@ extension Replica {
   /// ledgers there may be too many, and then there are none.
   func ledgers(of batches: [Batch], _ context: inout Context<Ledger>) -> [Replica] {
     var (all, last): ([Replica], [Replica]) = ([], [self])
-    while !last.isEmpty, last.count <= Self.mostLedgers {
+    while !last.isEmpty, last.count <= Self.maxLedgers {
       last = last.flatMap { ledger in
         batches.filter { $0.slot == ledger.state.slot + 1 }.map { ledger.judging($0, &context) }
       }
@@ -18,7 +18,7 @@ extension Replica {
   }
 
   /// Of how many ledgers it looks for longer ones.
-  private static let mostLedgers = 8
+  private static let maxLedgers = 8
 
   private func judging(_ batch: Batch, _ context: inout Context<Ledger>) -> Replica {
     var ledger = self

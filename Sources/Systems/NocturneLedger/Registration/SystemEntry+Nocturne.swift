@@ -10,7 +10,8 @@ extension SystemEntry {
   public static let nocturne = SystemEntry(
     nocturneSchema,
     Blueprint<LedgerNode>(
-      properties: Ledger.properties, due: .due, behaviours: Lying.all + Lying.ledger,
+      properties: Ledger.properties, due: .due,
+      behaviours: BehaviourDefinition.all + BehaviourDefinition.ledger,
       views: { cluster in
         let replicas = cluster.members.count { $0.node.view != nil }
         return ViewStructure(
@@ -21,7 +22,8 @@ extension SystemEntry {
         let isAlone = cluster.hasOneRequest
         return ReductionHints(
           timeliness: { $0.timeliness(of: $1, from: $2, isInLastView: $3) },
-          routine: { $0.routine($1, $2, hasOneRequest: isAlone) }, isAnybodys: \.isAnybodys,
+          routine: { $0.routine($1, $2, hasOneRequest: isAlone) },
+          isSenderIndependent: \.isSenderIndependent,
           simplified: { $0.simplified($1) })
       }
     ) { scenario, cryptographer in

@@ -77,7 +77,7 @@ enum LedgerKernel {
       SourceText(name: "benchmark", bytes: Array(text.utf8)), overrides: [],
       systems: Systems.all.map(\.schema))
     guard let only = file.cases.first else {
-      preconditionFailure("a benchmark's scenario is wrong: \(file.findings.rendered)")
+      preconditionFailure("a benchmark's scenario is wrong: \(file.diagnostics.rendered)")
     }
     return only
   }

@@ -9,11 +9,11 @@ enum LogicAnswer {
   case beginning(strong: Bool, weak: Bool, verdict: PrefixVerdict)
   /// Of automata, and one of them written down.
   case sizes(Sizes, text: String?)
-  case explained(WordExplanation, [Finding])
+  case explained(WordExplanation, [Diagnostic])
   case followed(FollowedRun)
   case equivalent
   case different(Word, holdsFor: String)
-  case checked(FormulaCheck, [Finding])
+  case checked(FormulaCheck, [Diagnostic])
   case tooLarge
 
   /// How large automata are.
@@ -39,9 +39,9 @@ enum LogicAnswer {
   }
 
   /// What is said besides, as warnings.
-  var findings: [Finding] {
+  var diagnostics: [Diagnostic] {
     switch self {
-    case .checked(_, let findings), .explained(_, let findings): findings
+    case .checked(_, let diagnostics), .explained(_, let diagnostics): diagnostics
     default: []
     }
   }
@@ -120,13 +120,13 @@ enum LogicAnswer {
         json.member("cycle", Word.text(word.cycle))
         json.member("holdsFor", name)
       }
-    case .checked(let check, let findings): Self.write(check, findings, &json)
+    case .checked(let check, let diagnostics): Self.write(check, diagnostics, &json)
     case .tooLarge: json.member("limit", "states")
     }
   }
 
   private static func write(
-    _ check: FormulaCheck, _ findings: [Finding], _ json: inout JSONWriter
+    _ check: FormulaCheck, _ diagnostics: [Diagnostic], _ json: inout JSONWriter
   ) {
     json.member("satisfiable", check.isSatisfiable)
     json.member("valid", check.isValid)
@@ -137,7 +137,9 @@ enum LogicAnswer {
       json.null("stutterInvariant")
     }
     var codes: [String] = []
-    for finding in findings where !codes.contains(finding.code) { codes.append(finding.code) }
+    for diagnostic in diagnostics where !codes.contains(diagnostic.code) {
+      codes.append(diagnostic.code)
+    }
     json.array("lint", of: codes)
     if !check.isComplete { json.member("limit", "states") }
   }

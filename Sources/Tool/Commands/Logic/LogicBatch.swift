@@ -39,8 +39,8 @@ struct LogicBatch {
         task: arguments.text(.task).flatMap(Task.init) ?? .eval, text: text,
         dialect: arguments.text(.dialect).flatMap(Dialect.init),
         effort: arguments.has(.quick) ? .quick : .full)
-      if let finding = batch.readHeader() {
-        return Command.refuse([finding], .badInput, arguments, console)
+      if let diagnostic = batch.readHeader() {
+        return Command.refuse([diagnostic], .badInput, arguments, console)
       }
       return batch.answerRows(console)
     } catch {
@@ -52,7 +52,7 @@ struct LogicBatch {
     (self.task, self.text, self.dialect, self.effort) = (task, text, dialect, effort)
   }
 
-  private mutating func readHeader() -> Finding? {
+  private mutating func readHeader() -> Diagnostic? {
     var first = text.lineBytes(1)
     // Some programs begin a table with a byte order mark.
     if first.starts(with: [0xEF, 0xBB, 0xBF]) { first = first.dropFirst(3) }
@@ -63,8 +63,8 @@ struct LogicBatch {
       guard let name = wanted.first(where: header.contains),
         let place = header.firstIndex(of: name)
       else {
-        return Finding(
-          in: text, at: 0..<text.lineBytes(1).count, code: LogicFinding.badTable,
+        return Diagnostic(
+          in: text, at: 0..<text.lineBytes(1).count, code: LogicDiagnostic.badTable,
           message: "the table has no column "
             + wanted.map { "'\($0)'" }.joined(separator: " or "),
           hint: "'--task \(task.rawValue)' reads the columns "
@@ -84,15 +84,17 @@ struct LogicBatch {
       let fields = Self.fields(bytes)
       func value(_ place: Int) -> String { place < fields.count ? fields[place] : "" }
       var json = JSONWriter()
-      let (answer, findings) =
+      let (answer, diagnostics) =
         fields.count > width
         ? (nil, [tooWide(line, fields.count)])
         : answer(places.map(value), dialectPlace.map(value))
       json.object { json in
         json.member("row", line - 1)
         answer?.write(&json)
-        if !findings.isEmpty {
-          json.array("findings") { json in for finding in findings { json.element(finding) } }
+        if !diagnostics.isEmpty {
+          json.array("findings") { json in
+            for diagnostic in diagnostics { json.element(diagnostic) }
+          }
         }
       }
       // What a formula of a table is refused for is an answer, too.
@@ -103,14 +105,14 @@ struct LogicBatch {
     return exit
   }
 
-  private func tooWide(_ line: Int, _ count: Int) -> Finding {
-    Finding(
+  private func tooWide(_ line: Int, _ count: Int) -> Diagnostic {
+    Diagnostic(
       in: text, at: text.offset(of: SourcePosition(line: line, column: 1))..<text.bytes.count,
-      code: LogicFinding.badTable, message: "the row has \(count) fields, the header \(width)",
+      code: LogicDiagnostic.badTable, message: "the row has \(count) fields, the header \(width)",
       hint: "a field with a comma in it stands between quotes")
   }
 
-  private func answer(_ values: [String], _ spelling: String?) -> (LogicAnswer?, [Finding]) {
+  private func answer(_ values: [String], _ spelling: String?) -> (LogicAnswer?, [Diagnostic]) {
     var store = FormulaStore()
     let read =
       spelling.map { spelling in Dialect.allCases.first { spelling.hasPrefix($0.rawValue) } }
@@ -118,32 +120,33 @@ struct LogicBatch {
     let chosen = dialect ?? read ?? .nocturne
     // A table says by its column how it is spelled, so that a mix is read as Spot does.
     let text = SourceText(name: "formula", text: values[0])
-    let (formula, findings) = FormulaParser.read(
+    let (formula, diagnostics) = FormulaParser.read(
       text, dialect: chosen, isLenient: task != .parse, into: &store)
-    guard let formula else { return (nil, findings) }
+    guard let formula else { return (nil, diagnostics) }
     switch task {
-    case .parse: return (LogicQuestion.parse(formula, chosen).answer(store), findings)
-    case .check: return (LogicQuestion.check(formula, text).answer(store), findings)
-    case .translate: return (LogicQuestion.translate(formula, nil, effort).answer(store), findings)
+    case .parse: return (LogicQuestion.parse(formula, chosen).answer(store), diagnostics)
+    case .check: return (LogicQuestion.check(formula, text).answer(store), diagnostics)
+    case .translate:
+      return (LogicQuestion.translate(formula, nil, effort).answer(store), diagnostics)
     case .equivalent:
       let (other, more) = FormulaParser.read(
         SourceText(name: "other", text: values[1]), dialect: chosen, isLenient: true, into: &store)
       guard let other else { return (nil, more) }
-      return (LogicQuestion.equivalent(formula, other).answer(store), findings + more)
+      return (LogicQuestion.equivalent(formula, other).answer(store), diagnostics + more)
     case .eval, .finite:
       let letters = values.dropFirst().map { Word.letters($0, among: store.atoms) }
       guard letters.allSatisfy({ $0 != nil }), letters[letters.count - 1]?.isEmpty == false else {
-        let finding = Finding(
+        let diagnostic = Diagnostic(
           in: SourceText(name: "word", text: values.dropFirst().joined(separator: ",")), at: 0..<1,
-          code: LogicFinding.badTable, message: "this is no word",
+          code: LogicDiagnostic.badTable, message: "this is no word",
           hint: LogicQuestion.hint)
-        return (nil, [finding])
+        return (nil, [diagnostic])
       }
       if task == .finite {
-        return (LogicQuestion.follow(formula, letters: letters[0] ?? []).answer(store), findings)
+        return (LogicQuestion.follow(formula, letters: letters[0] ?? []).answer(store), diagnostics)
       }
       let word = Word(prefix: letters[0] ?? [], cycle: letters[1] ?? [])
-      return (LogicQuestion.evaluate(formula, on: word).answer(store), findings)
+      return (LogicQuestion.evaluate(formula, on: word).answer(store), diagnostics)
     }
   }
 

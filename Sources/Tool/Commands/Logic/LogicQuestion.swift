@@ -83,14 +83,14 @@ enum LogicQuestion {
   }
 
   /// How many values of parts at positions are computed at most.
-  private static let mostValues = 1 << 28
+  private static let maxValues = 1 << 28
 
   /// Whether a formula and a word are together small enough to be evaluated, some times over.
   private static func isSmall(
     _ formula: FormulaID, _ store: FormulaStore, _ word: Word, times: Int = 1
   ) -> Bool {
     let size = WordEvaluator.size(of: formula, in: store, on: word)
-    return size <= mostValues / times
+    return size <= maxValues / times
   }
 
   /// The answer.
@@ -131,18 +131,18 @@ enum LogicQuestion {
       }
     case .check(let formula, let text):
       guard let check = FormulaCheck(formula, in: store) else { return .tooLarge }
-      return .checked(check, check.findings(of: formula, in: store, text))
+      return .checked(check, check.diagnostics(of: formula, in: store, text))
     }
   }
 
   /// What a formula that holds on a word never asks for there. Of what else does not matter on one word there is
   /// mostly too much.
-  private static func unasked(_ located: LocatedFormula?, on word: Word) -> [Finding] {
+  private static func unasked(_ located: LocatedFormula?, on word: Word) -> [Diagnostic] {
     guard let located,
       isSmall(located.formula, located.store, word, times: 4 * located.occurrences.count),
       case .idle(let parts) = located.vacuity(on: [word])
     else { return [] }
-    return parts.filter { $0.meaning == .premiseNeverHolds }.map(located.finding)
+    return parts.filter { $0.meaning == .premiseNeverHolds }.map(located.diagnostic)
   }
 
   private static func followed(

@@ -7,17 +7,17 @@ public struct ArgumentParser {
     /// The command, if the line has one.
     public let command: Command?
     /// Everything that is wrong, in the order of the words.
-    public let findings: [Finding]
+    public let diagnostics: [Diagnostic]
   }
 
-  private static let mostFindings = 20
+  private static let maxDiagnostics = 20
 
   private let line: CommandLineText
   private let command: Command
   private let known: [Option]
   private var operands: [Int] = []
   private var options: [(index: Int, option: Option, value: OptionValue?)] = []
-  private var problems: [(index: Int, finding: Finding)] = []
+  private var problems: [(index: Int, diagnostic: Diagnostic)] = []
 
   /// Reads the words after `nocturne`.
   ///
@@ -55,8 +55,8 @@ public struct ArgumentParser {
 
   private func result() throws(Failure) -> ParsedArguments {
     guard problems.isEmpty else {
-      let inOrder = problems.sorted { $0.index < $1.index }.map(\.finding)
-      throw Failure(command: command, findings: inOrder)
+      let inOrder = problems.sorted { $0.index < $1.index }.map(\.diagnostic)
+      throw Failure(command: command, diagnostics: inOrder)
     }
     return ParsedArguments(
       command: command, operands: operands.map { line.words[$0] },
@@ -70,22 +70,23 @@ public struct ArgumentParser {
   ) throws(Failure) -> Command {
     let hint = "'nocturne help' lists the commands"
     guard let word = line.words.first else {
-      let finding = line.finding(
-        UsageFinding.missingCommand, at: 0, "a command is missing", hint: hint)
-      throw Failure(command: nil, findings: [finding])
+      let diagnostic = line.diagnostic(
+        UsageDiagnostic.missingCommand, at: 0, "a command is missing", hint: hint)
+      throw Failure(command: nil, diagnostics: [diagnostic])
     }
     guard let command = Command(rawValue: word) else {
       let near = DidYouMean.nearest(to: word, among: Command.allCases.map(\.rawValue))
-      let finding = line.finding(
-        UsageFinding.unknownCommand, at: 0,
+      let diagnostic = line.diagnostic(
+        UsageDiagnostic.unknownCommand, at: 0,
         word.hasPrefix("-") ? "the command comes first" : "unknown command '\(word)'",
         hint: near.map { "did you mean '\($0)'? " + hint } ?? hint)
-      throw Failure(command: nil, findings: [finding])
+      throw Failure(command: nil, diagnostics: [diagnostic])
     }
     guard available.contains(command) else {
-      let finding = line.finding(
-        UsageFinding.notAvailable, at: 0, "'\(word)' is not available in this version", hint: hint)
-      throw Failure(command: nil, findings: [finding])
+      let diagnostic = line.diagnostic(
+        UsageDiagnostic.notAvailable, at: 0, "'\(word)' is not available in this version",
+        hint: hint)
+      throw Failure(command: nil, diagnostics: [diagnostic])
     }
     return command
   }
@@ -95,7 +96,7 @@ public struct ArgumentParser {
   private mutating func readWords() {
     var index = 1
     // A shell can pass a hundred thousand words; no one reads more diagnostics than these.
-    while index < line.words.count && problems.count < Self.mostFindings {
+    while index < line.words.count && problems.count < Self.maxDiagnostics {
       let word = line.words[index]
       if word == "--" {
         operands += (index + 1)..<line.words.count
@@ -123,7 +124,7 @@ public struct ArgumentParser {
     case .flag:
       if text != nil {
         report(
-          OptionFinding.unexpectedValue, at: start, "'\(spelling)' takes no value",
+          OptionDiagnostic.unexpectedValue, at: start, "'\(spelling)' takes no value",
           hint: "write \(spelling) alone")
       }
     case .value, .repeated:
@@ -133,7 +134,7 @@ public struct ArgumentParser {
       }
       if text == nil {
         report(
-          OptionFinding.missingValue, at: start, "'\(spelling)' needs a value",
+          OptionDiagnostic.missingValue, at: start, "'\(spelling)' needs a value",
           hint: "write \(option.usage)")
       }
     }
@@ -144,11 +145,11 @@ public struct ArgumentParser {
     let spelling = "--\(option.name)"
     guard option.isAvailable else {
       return report(
-        UsageFinding.notAvailable, at: start, "'\(spelling)' is not available in this version")
+        UsageDiagnostic.notAvailable, at: start, "'\(spelling)' is not available in this version")
     }
     if option.kind != .repeated, options.contains(where: { $0.option.name == option.name }) {
       return report(
-        OptionFinding.repeated, at: start, "'\(spelling)' stands twice",
+        OptionDiagnostic.repeated, at: start, "'\(spelling)' stands twice",
         hint: "it takes one value: leave one of the two out")
     }
     guard option.kind != .flag, let text else {
@@ -158,7 +159,7 @@ public struct ArgumentParser {
     case .success(let value): options.append((start, option, value))
     case .failure(let mistake):
       report(
-        OptionFinding.badValue, at: valueAt,
+        OptionDiagnostic.badValue, at: valueAt,
         "'\(text)' cannot be the value of '\(spelling)': \(mistake.reason)", hint: mistake.hint)
     }
   }
@@ -172,7 +173,7 @@ public struct ArgumentParser {
       : "it belongs to \(others.map { "'\($0.rawValue)'" }.joined(separator: ", ")); "
         + DidYouMean.list(names, kind: "options")
     report(
-      OptionFinding.unknown, at: index, "'\(command.rawValue)' has no option '\(spelling)'",
+      OptionDiagnostic.unknown, at: index, "'\(command.rawValue)' has no option '\(spelling)'",
       hint: hint)
   }
 
@@ -181,7 +182,7 @@ public struct ArgumentParser {
       let earlier = options[..<position].first { given.option.excludes.contains($0.option.name) }
       guard let earlier else { continue }
       report(
-        OptionFinding.conflicting, at: given.index,
+        OptionDiagnostic.conflicting, at: given.index,
         "'--\(given.option.name)' contradicts '--\(earlier.option.name)'",
         hint: "leave one of them out")
     }
@@ -189,11 +190,11 @@ public struct ArgumentParser {
 
   private mutating func checkEffects(_ arguments: ParsedArguments) {
     let rules = IdleOptions.rules(for: arguments).filter(\.applies)
-    for (index, option, _) in options where problems.count < Self.mostFindings {
+    for (index, option, _) in options where problems.count < Self.maxDiagnostics {
       guard let rule = rules.first(where: { $0.options.contains { $0.name == option.name } })
       else { continue }
       report(
-        OptionFinding.idle, at: index, "'--\(option.name)' has no effect here: \(rule.why)",
+        OptionDiagnostic.idle, at: index, "'--\(option.name)' has no effect here: \(rule.why)",
         hint: "leave it out")
     }
   }
@@ -207,27 +208,28 @@ public struct ArgumentParser {
     let isSure = problems.isEmpty
     if operands.count < expected.count.lowerBound {
       report(
-        UsageFinding.missingOperand, at: line.words.count, "'\(command.rawValue)' needs more words",
+        UsageDiagnostic.missingOperand, at: line.words.count,
+        "'\(command.rawValue)' needs more words",
         hint: usage)
     } else if operands.count > expected.count.upperBound, isSure {
       let first = operands[expected.count.upperBound]
       report(
-        UsageFinding.extraOperand, at: first, "'\(line.words[first])' is one word too many",
+        UsageDiagnostic.extraOperand, at: first, "'\(line.words[first])' is one word too many",
         hint: usage)
     }
     guard let first = operands.first, let words = expected.kind.words else { return }
     let word = line.words[first]
     guard !words.contains(word) else { return }
     report(
-      UsageFinding.unknownWord, at: first,
+      UsageDiagnostic.unknownWord, at: first,
       "'\(word)' cannot follow 'nocturne \(command.rawValue)'",
       hint: DidYouMean.hint(for: word, among: words, kind: "words"))
   }
 
   private mutating func report(
-    _ code: some FindingCode, at index: Int, _ message: String, hint: String? = nil
+    _ code: some DiagnosticCode, at index: Int, _ message: String, hint: String? = nil
   ) {
-    problems.append((index, line.finding(code, at: index, message, hint: hint)))
+    problems.append((index, line.diagnostic(code, at: index, message, hint: hint)))
   }
 }
 

@@ -35,12 +35,12 @@ extension Command {
       }
       return action(arguments, console, systems)
     } catch {
-      console.writeError(error.findings.rendered)
+      console.writeError(error.diagnostics.rendered)
       if words.contains("--\(Option.json.name)") {
         var json = JSONWriter()
         json.envelope(
           command: error.command?.rawValue, exit: Int(ExitCode.usage.rawValue),
-          findings: error.findings)
+          diagnostics: error.diagnostics)
         console.writeLine(json.text)
       }
       return .usage
@@ -49,10 +49,11 @@ extension Command {
 
   /// Tells what is wrong with a command line, or with what it names; in a document too, where one is asked for.
   static func refuse(
-    _ findings: [Finding], _ exit: ExitCode, _ arguments: ParsedArguments, _ console: any Console
+    _ diagnostics: [Diagnostic], _ exit: ExitCode, _ arguments: ParsedArguments,
+    _ console: any Console
   ) -> ExitCode {
-    console.writeError(findings.rendered)
-    document(findings, exit, arguments, console)
+    console.writeError(diagnostics.rendered)
+    document(diagnostics, exit, arguments, console)
     return exit
   }
 
@@ -61,23 +62,24 @@ extension Command {
     _ error: FileError, _ arguments: ParsedArguments, _ console: any Console
   ) -> ExitCode {
     let exit = report(error, console)
-    document([error.finding], exit, arguments, console)
+    document([error.diagnostic], exit, arguments, console)
     return exit
   }
 
   static func document(
-    _ findings: [Finding], _ exit: ExitCode, _ arguments: ParsedArguments, _ console: any Console
+    _ diagnostics: [Diagnostic], _ exit: ExitCode, _ arguments: ParsedArguments,
+    _ console: any Console
   ) {
     guard arguments.has(.json) else { return }
     var json = JSONWriter()
     json.envelope(
-      command: arguments.command.rawValue, exit: Int(exit.rawValue), findings: findings)
+      command: arguments.command.rawValue, exit: Int(exit.rawValue), diagnostics: diagnostics)
     console.writeLine(json.text)
   }
 
   /// Tells of a file that could not be read or written.
   static func report(_ error: FileError, _ console: any Console) -> ExitCode {
-    console.writeErrorLine("error: \(error) [\(UsageFinding.fileSystem.rawValue)]")
+    console.writeErrorLine("error: \(error) [\(UsageDiagnostic.fileSystem.rawValue)]")
     return .inputOutput
   }
 }

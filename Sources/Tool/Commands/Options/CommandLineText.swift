@@ -23,12 +23,12 @@ struct CommandLineText {
   }
 
   /// A diagnostic that points to a word, or behind the last one.
-  func finding(
-    _ code: some FindingCode, at index: Int, _ message: String, hint: String? = nil
-  ) -> Finding {
+  func diagnostic(
+    _ code: some DiagnosticCode, at index: Int, _ message: String, hint: String? = nil
+  ) -> Diagnostic {
     let end = source.bytes.count
     let place = index < places.count ? places[index] : end..<end
-    return Finding(in: source, at: place, code: code, message: message, hint: hint)
+    return Diagnostic(in: source, at: place, code: code, message: message, hint: hint)
   }
 
   /// A word as a shell would need it.

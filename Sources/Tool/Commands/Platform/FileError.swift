@@ -32,9 +32,9 @@ public struct FileError: Error, Hashable, Sendable, CustomStringConvertible {
   }
 
   /// The same for a document.
-  var finding: Finding {
-    Finding(
-      file: path, position: SourcePosition(line: 1, column: 1), code: UsageFinding.fileSystem,
+  var diagnostic: Diagnostic {
+    Diagnostic(
+      file: path, position: SourcePosition(line: 1, column: 1), code: UsageDiagnostic.fileSystem,
       message: "cannot \(action) it: \(reason)")
   }
 

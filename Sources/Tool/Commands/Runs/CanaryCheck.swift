@@ -32,7 +32,7 @@ struct CanaryCheck {
   ) throws(SeedFailure) -> CanaryReport {
     var fold = CaseFold(canary.one, input.system, keepsEverySeed: false)
     var caught: (seed: UInt64, property: String)?
-    let campaign = Campaign(
+    let campaign = SeedSweep(
       run: input.seeded(canary.one), crypto: input.mode(of: canary.one.scenario),
       seeds: canary.seeds, jobs: jobs, failFast: 1)
     _ = try campaign.perform { record in

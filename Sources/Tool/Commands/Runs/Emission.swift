@@ -26,7 +26,7 @@ struct Emission {
     let window = EventWindow.parse(what)
     guard what == "digests" || what == "marks" || window != nil else {
       throw .option(
-        .emit, arguments, RunFinding.unknownForm, "a run cannot print '\(what)'",
+        .emit, arguments, RunDiagnostic.unknownForm, "a run cannot print '\(what)'",
         hint: "digests, marks, or the numbers A..B of the first and the last event")
     }
     for one in input.cases {
@@ -45,7 +45,7 @@ struct Emission {
   }
 
   private func digests(_ one: ScenarioCase, _ seeds: SeedRange) throws(RunFailure) {
-    let campaign = Campaign(
+    let campaign = SeedSweep(
       run: input.seeded(one), crypto: input.mode(of: one.scenario), seeds: seeds,
       jobs: arguments.count(.jobs) ?? processorCount)
     do throws(SeedFailure) {

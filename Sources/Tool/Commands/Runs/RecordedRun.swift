@@ -23,7 +23,7 @@ struct RecordedRun {
     if !hasRecord, ScenarioLocator.find(folder) != nil { return nil }
     for option in [Option.case, .set, .variant, .crypto] where arguments.has(option) {
       throw .option(
-        option, arguments, OptionFinding.conflicting,
+        option, arguments, OptionDiagnostic.conflicting,
         "'--\(option.name)' contradicts the folder of results",
         hint: "leave it out, or replay the scenario that run.txt names")
     }
@@ -63,10 +63,11 @@ struct RecordedRun {
   /// An exit code and a warning if the replay differs from the record, or passes although the record did not.
   ///
   /// - Parameter isWhole: Whether the replay stands for the whole folder, because the user chose no seed.
-  func objection(to replay: RunReport, isWhole: Bool) -> (exit: ExitCode, finding: Finding)? {
-    func warning(_ message: String, hint: String) -> Finding {
-      Finding(
-        file: folder, position: SourcePosition(line: 1, column: 1), code: RecordFinding.otherResult,
+  func objection(to replay: RunReport, isWhole: Bool) -> (exit: ExitCode, diagnostic: Diagnostic)? {
+    func warning(_ message: String, hint: String) -> Diagnostic {
+      Diagnostic(
+        file: folder, position: SourcePosition(line: 1, column: 1),
+        code: RecordDiagnostic.otherResult,
         severity: .warning, message: message, hint: hint)
     }
     let (item, seed, digest) = (report.cases[0], replay.seeds.first, replay.cases[0].digest)

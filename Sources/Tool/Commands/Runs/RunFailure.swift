@@ -7,9 +7,9 @@ import Simulation
 /// Why a scenario could not be run to its end.
 enum RunFailure: Error {
   /// The file or an override is wrong.
-  case findings([Finding])
+  case diagnostics([Diagnostic])
   /// The command line is wrong.
-  case usage([Finding])
+  case usage([Diagnostic])
   /// A schedule's step cannot be followed.
   case step(ScenarioCase, path: String, ScheduleError)
   /// A file could not be read or written.
@@ -22,7 +22,7 @@ enum RunFailure: Error {
   /// Why a seed of a case could not be run.
   static func seed(_ one: ScenarioCase, path: String, _ failure: SeedFailure) -> RunFailure {
     switch failure {
-    case .draw(let findings): .findings(findings)
+    case .draw(let diagnostics): .diagnostics(diagnostics)
     case .trap(let trap): .trap(trap)
     case .step(let error): .step(one, path: path, error)
     }
@@ -31,9 +31,9 @@ enum RunFailure: Error {
   /// Something is wrong with results that were handed in.
   static func record(_ path: String, _ message: String, hint: String) -> RunFailure {
     let start = SourcePosition(line: 1, column: 1)
-    return .findings([
-      Finding(
-        file: path, position: start, code: RecordFinding.unreadableRecord, message: message,
+    return .diagnostics([
+      Diagnostic(
+        file: path, position: start, code: RecordDiagnostic.unreadableRecord, message: message,
         hint: hint)
     ])
   }
@@ -47,31 +47,33 @@ enum RunFailure: Error {
 
   /// The value of an option cannot be used with this input.
   static func option(
-    _ option: Option, _ arguments: ParsedArguments, _ code: some FindingCode, _ message: String,
+    _ option: Option, _ arguments: ParsedArguments, _ code: some DiagnosticCode, _ message: String,
     hint: String
   ) -> RunFailure {
     let value = arguments.text(option).map { [$0] } ?? []
     let words = [arguments.command.rawValue] + arguments.operands + ["--\(option.name)"] + value
-    return .usage([CommandLineText(words).finding(code, at: words.count - 1, message, hint: hint)])
+    return .usage([
+      CommandLineText(words).diagnostic(code, at: words.count - 1, message, hint: hint)
+    ])
   }
 
   /// Tells the user, also in a document if one is asked for.
   func refuse(_ arguments: ParsedArguments, _ console: any Console) -> ExitCode {
-    let (exit, findings) = tell(console)
-    Command.document(findings, exit, arguments, console)
+    let (exit, diagnostics) = tell(console)
+    Command.document(diagnostics, exit, arguments, console)
     return exit
   }
 
   /// Tells the user; what the shell and a document should see.
-  func tell(_ console: any Console) -> (exit: ExitCode, findings: [Finding]) {
+  func tell(_ console: any Console) -> (exit: ExitCode, diagnostics: [Diagnostic]) {
     switch self {
-    case .findings(let findings):
-      console.writeError(findings.rendered)
-      return (.badInput, findings)
-    case .usage(let findings):
-      console.writeError(findings.rendered)
-      return (.usage, findings)
-    case .file(let error): return (Command.report(error, console), [error.finding])
+    case .diagnostics(let diagnostics):
+      console.writeError(diagnostics.rendered)
+      return (.badInput, diagnostics)
+    case .usage(let diagnostics):
+      console.writeError(diagnostics.rendered)
+      return (.usage, diagnostics)
+    case .file(let error): return (Command.report(error, console), [error.diagnostic])
     case .trap(let trap):
       console.writeErrorLine("error: \(trap)")
       if let step = trap.event?.step {
@@ -84,9 +86,9 @@ enum RunFailure: Error {
       console.writeErrorLine("error: the second process failed: \(words) [internal]")
       return (.internalFault, [])
     case .step(let one, let path, let impossible):
-      let finding = Self.finding(one, path, impossible)
-      console.writeError([finding].rendered)
-      return (.badInput, [finding])
+      let diagnostic = Self.diagnostic(one, path, impossible)
+      console.writeError([diagnostic].rendered)
+      return (.badInput, [diagnostic])
     }
   }
 
@@ -103,21 +105,21 @@ enum RunFailure: Error {
   }
 
   /// More pending inputs than this are not listed.
-  private static let mostPending = 6
+  private static let maxPending = 6
 
-  private static func finding(
+  private static func diagnostic(
     _ one: ScenarioCase, _ path: String, _ impossible: ScheduleError
-  ) -> Finding {
+  ) -> Diagnostic {
     var pending = impossible.pending
-    let others = pending.count - mostPending
+    let others = pending.count - maxPending
     if others > 0 {
-      let isCut = pending.count == ScheduleError.mostPending
-      pending = pending.prefix(mostPending) + ["and \(isCut ? "at least " : "")\(others) more"]
+      let isCut = pending.count == ScheduleError.maxPending
+      pending = pending.prefix(maxPending) + ["and \(isCut ? "at least " : "")\(others) more"]
     }
     let place = one.place(ofStep: impossible.step)
-    return Finding(
+    return Diagnostic(
       in: place?.text ?? SourceText(name: path, bytes: []), at: place?.range ?? 0..<0,
-      code: RunFinding.impossibleStep,
+      code: RunDiagnostic.impossibleStep,
       message:
         "step \(impossible.step + 1) of the schedule of case '\(one.name)' \(impossible.reason)",
       hint: hint(impossible.reason, pending))

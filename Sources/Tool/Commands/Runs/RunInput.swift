@@ -33,7 +33,7 @@ struct RunInput {
   /// Whether signatures are ideal because many seeds are run and nobody chose a mode.
   let isIdealByDefault: Bool
   /// What is worth knowing although the scenario runs.
-  let warnings: [Finding]
+  let warnings: [Diagnostic]
 
   /// Reads the scenario that a word of the command line means.
   ///
@@ -44,12 +44,12 @@ struct RunInput {
   ) throws(RunFailure) {
     let line = CommandLineText([arguments.command.rawValue] + arguments.operands)
     guard let path = ScenarioLocator.find(word) else {
-      throw .findings([ScenarioLocator.missing(word, line, at: position + 1)])
+      throw .diagnostics([ScenarioLocator.missing(word, line, at: position + 1)])
     }
     let bytes: [UInt8]
     do throws(FileError) {
       // Of a file that is too large one byte too many is enough to say so.
-      bytes = try FileSystem.beginning(of: path, bytes: ScenarioFile.mostBytes + 1)
+      bytes = try FileSystem.beginning(of: path, bytes: ScenarioFile.maxBytes + 1)
     } catch {
       throw .file(error)
     }
@@ -60,9 +60,9 @@ struct RunInput {
       source, path: path, seeds: arguments.seeds, isRun: arguments.command == .run, systems,
       readFile: ScenarioLocator.reader(beside: path))
     if let name = source.caseName, !caseNames.contains(name) {
-      throw .findings([
-        line.finding(
-          RunFinding.unknownCase, at: position + 1, "'\(word)' has no case '\(name)'",
+      throw .diagnostics([
+        line.diagnostic(
+          RunDiagnostic.unknownCase, at: position + 1, "'\(word)' has no case '\(name)'",
           hint: DidYouMean.hint(for: name, among: caseNames, kind: "cases"))
       ])
     }
@@ -95,11 +95,11 @@ struct RunInput {
       }
       return table
     }
-    if file.findings.hasErrors { throw .findings(file.findings) }
+    if file.diagnostics.hasErrors { throw .diagnostics(file.diagnostics) }
     (self.source, self.path) = (complete, path)
     let seeds = seeds ?? file.cases[0].scenario.seeds
     self.seeds = seeds
-    warnings = file.findings
+    warnings = file.diagnostics
     digest = Hashing.blake2b(Array(file.canonicalText.utf8))
     cases = file.cases
     caseNames = file.caseNames
@@ -124,11 +124,11 @@ struct RunInput {
   func onlyCase(_ command: String) throws(RunFailure) -> ScenarioCase {
     if cases.count == 1 { return cases[0] }
     let line = CommandLineText([command, reference])
-    let finding = line.finding(
-      RunFinding.manyCases, at: line.words.count,
+    let diagnostic = line.diagnostic(
+      RunDiagnostic.manyCases, at: line.words.count,
       "'\(reference)' has \(cases.count) cases: say which with --case",
       hint: cases.map(\.name).joined(separator: ", "))
-    throw .usage([finding])
+    throw .usage([diagnostic])
   }
 
   /// The mode in which a case runs.

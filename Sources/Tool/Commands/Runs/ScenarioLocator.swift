@@ -26,22 +26,22 @@ enum ScenarioLocator {
   }
 
   /// A diagnostic that nothing is called so, or that what is called so is no scenario.
-  static func missing(_ word: String, _ line: CommandLineText, at index: Int) -> Finding {
+  static func missing(_ word: String, _ line: CommandLineText, at index: Int) -> Diagnostic {
     switch FileSystem.kind(of: word) {
     case .folder:
       let isResult = FileSystem.kind(of: Path.join(word, ResultFolder.commandFile)) == .file
-      return line.finding(
-        RunFinding.unknownScenario, at: index, "'\(word)' is a folder, not a scenario",
+      return line.diagnostic(
+        RunDiagnostic.unknownScenario, at: index, "'\(word)' is a folder, not a scenario",
         hint: isResult
           ? "it holds results; 'nocturne replay' repeats them, and its run.txt holds the command"
           : "name the file of a scenario")
     case .other:
-      return line.finding(
-        RunFinding.unknownScenario, at: index, "'\(word)' is a device or a pipe, not a file",
+      return line.diagnostic(
+        RunDiagnostic.unknownScenario, at: index, "'\(word)' is a device or a pipe, not a file",
         hint: "name the file of a scenario")
     case .file, nil:
-      return line.finding(
-        RunFinding.unknownScenario, at: index, "there is no scenario '\(word)'",
+      return line.diagnostic(
+        RunDiagnostic.unknownScenario, at: index, "there is no scenario '\(word)'",
         hint: DidYouMean.hint(for: word, among: names, kind: "scenarios"))
     }
   }

@@ -140,12 +140,12 @@ struct ScenarioRun {
   func sum(
     _ one: ScenarioCase, _ part: SeedRange, _ progress: ProgressBar, _ take: (RunRecord) -> Void
   ) throws(RunFailure) -> CaseSum {
-    let campaign = Campaign(
+    let campaign = SeedSweep(
       run: input.seeded(one), crypto: input.mode(of: one.scenario), seeds: part, jobs: jobs,
       failFast: arguments.number(.failFast), progress: progress)
     var fold = CaseFold(one, input.system, keepsEverySeed: arguments.has(.each))
     var first: RunRecord?
-    let outcome: Campaign.Outcome
+    let outcome: SeedSweep.Outcome
     do throws(SeedFailure) {
       outcome = try campaign.perform { record in
         if record.seed == seeds.first { first = record }
@@ -175,7 +175,7 @@ struct ScenarioRun {
     guard let (one, seed) = result.mismatches.first else { return }
     console.writeErrorLine(
       "error: \(result.mismatches.count) of \(result.verified) runs came out differently in a second "
-        + "process [\(RunFinding.notDeterministic.rawValue)]")
+        + "process [\(RunDiagnostic.notDeterministic.rawValue)]")
     for line in try verification.explain(one, seed: seed) { console.writeErrorLine(line) }
   }
 
@@ -183,7 +183,7 @@ struct ScenarioRun {
   func begin() throws(RunFailure) {
     if arguments.has(.trace), seeds.count > 1 {
       throw .option(
-        .trace, arguments, OptionFinding.idle,
+        .trace, arguments, OptionDiagnostic.idle,
         "'--trace' needs one seed, but '\(input.reference)' runs \(seeds)",
         hint: "choose one with '--seed \(seeds.first)'")
     }
@@ -337,7 +337,7 @@ struct ScenarioRun {
       do throws(DrawError) {
         settings = try one.drawn(by: seeds.first, listsSettings: true).settings
       } catch {
-        throw .findings(error.findings)
+        throw .diagnostics(error.diagnostics)
       }
     }
     return RunSettings(

@@ -19,7 +19,7 @@ struct SeededRun: Sendable {
     do throws(DrawError) {
       drawn = try one.drawn(by: request.seed)
     } catch {
-      throw .draw(error.findings)
+      throw .draw(error.diagnostics)
     }
     guard let result = system.attempt(drawn.scenario, request) else {
       throw .trap(locateTrap(drawn.scenario, request))
@@ -52,7 +52,7 @@ extension SystemEntry {
 /// Why a seed of a case cannot be run.
 enum SeedFailure: Error {
   /// It draws values that do not fit together.
-  case draw([Finding])
+  case draw([Diagnostic])
   /// A step of the schedule cannot be followed.
   case step(ScheduleError)
   /// A node trapped.

@@ -41,7 +41,7 @@ extension ScenarioRun {
     var shard = Shard(number: numbers[0], count: numbers.last ?? 0)
     guard numbers.count == 2, shard.isInRange else {
       throw .option(
-        .shard, arguments, RunFinding.unknownForm, "'\(text)' is not a shard",
+        .shard, arguments, RunDiagnostic.unknownForm, "'\(text)' is not a shard",
         hint: "write 3/16 for the third of 16; the first is 1")
     }
     // An earlier result of this sweep must not stand in for shards that are not merged yet.

@@ -14,7 +14,7 @@ struct CheckedScenario {
   let systems: [SystemEntry]
 
   /// So many seeds are tried for the choices that nodes make on the path.
-  static let mostSeeds: UInt64 = 1_000
+  static let maxSeeds: UInt64 = 1_000
 
   /// The scenario file of a path that violates a property; nil if no seed repeats the path.
   ///
@@ -107,7 +107,7 @@ struct CheckedScenario {
     of steps: [Schedule.Step],
     _ make: (_ seed: UInt64, _ crypto: CryptoMode?, ScenarioDocument) -> String?
   ) -> String? {
-    var trials = ([one.scenario.seeds.first] + (1...Self.mostSeeds)).map {
+    var trials = ([one.scenario.seeds.first] + (1...Self.maxSeeds)).map {
       (seed: $0, crypto: input.crypto)
     }
     // What Byzantine nodes send may hold signatures of others, as the search has seen them.

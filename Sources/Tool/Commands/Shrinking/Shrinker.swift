@@ -27,7 +27,7 @@ struct Shrinker {
   /// The scenario of the run by time that became a schedule.
   private var timed: ScenarioDocument?
 
-  private var mostSteps = UInt64.max
+  private var maxSteps = UInt64.max
 
   /// Whether nothing more can be left out.
   private(set) var isFinished = false
@@ -49,7 +49,7 @@ struct Shrinker {
     shrinkAll()
     if isFinished, best.size.steps > first.size.steps {
       // A smaller scenario has failed later. Start again, and accept no longer run.
-      (best, isFinished, mostSteps) = (first, false, first.size.steps)
+      (best, isFinished, maxSteps) = (first, false, first.size.steps)
       shrinkAll()
     }
     if !isFinished { best = smallest }
@@ -59,7 +59,7 @@ struct Shrinker {
   /// Takes a run of another seed instead if that shows the same with fewer faults.
   private mutating func seekCalmerRun() {
     var other = trial
-    let run = CalmerRun(of: timed ?? best.document, below: best.faultActions).find(&other)
+    let run = FewerFaultsSearch(of: timed ?? best.document, below: best.faultActions).find(&other)
     trial.count = other.count
     guard let run else { return }
     var shrinker = Shrinker(run, other)
@@ -100,7 +100,7 @@ struct Shrinker {
 
   /// Runs a candidate, and keeps it if it fails as wanted.
   private mutating func attempt(_ document: ScenarioDocument, _ steps: [Schedule.Step]?) -> Bool {
-    guard trial.mayGoOn, let run = trial.run(document, steps), run.size.steps <= mostSteps else {
+    guard trial.mayGoOn, let run = trial.run(document, steps), run.size.steps <= maxSteps else {
       return false
     }
     keep(run)

@@ -20,27 +20,27 @@ private func runBenchmarks(
   let line = CommandLineText([arguments.command.rawValue] + arguments.operands)
   let names = BenchmarkTable.all.map(\.name)
   var chosen: [Benchmark] = []
-  var findings: [Finding] = []
+  var diagnostics: [Diagnostic] = []
   for (index, word) in arguments.operands.enumerated() {
     // A family's name stands for all its rows.
     let rows = BenchmarkTable.all.filter { $0.name == word || $0.name.hasPrefix(word + "-") }
     chosen += rows
     if rows.isEmpty {
-      findings.append(
-        line.finding(
-          UsageFinding.unknownWord, at: index + 1, "there is no benchmark '\(word)'",
+      diagnostics.append(
+        line.diagnostic(
+          UsageDiagnostic.unknownWord, at: index + 1, "there is no benchmark '\(word)'",
           hint: DidYouMean.hint(for: word, among: names, kind: "benchmarks")))
     }
   }
   if let folder = arguments.text(.peers),
     ["phold", "pbft"].contains(where: { FileSystem.kind(of: Path.join(folder, $0)) != .file })
   {
-    findings.append(
-      CommandLineText(["bench", "--peers", folder]).finding(
-        UsageFinding.unknownWord, at: 2, "'\(folder)' lacks the program 'phold' or 'pbft'",
+    diagnostics.append(
+      CommandLineText(["bench", "--peers", folder]).diagnostic(
+        UsageDiagnostic.unknownWord, at: 2, "'\(folder)' lacks the program 'phold' or 'pbft'",
         hint: "'.ci/bench' builds them"))
   }
-  if !findings.isEmpty { return Command.refuse(findings, .badInput, arguments, console) }
+  if !diagnostics.isEmpty { return Command.refuse(diagnostics, .badInput, arguments, console) }
   guard Build.isMeasurable else {
     console.writeErrorLine(
       "error: this build was made without cross-module optimisation, so its speed says nothing; "

@@ -53,10 +53,10 @@ private func checkModel(
     }
     return try CheckWork(subject, arguments, console).perform()
   } catch {
-    if !error.isTold { console.writeError(error.findings.rendered) }
+    if !error.isTold { console.writeError(error.diagnostics.rendered) }
     if arguments.has(.json) {
       console.writeLine(
-        CheckDocument.refusal(exit: Int(error.exit.rawValue), findings: error.findings))
+        CheckDocument.refusal(exit: Int(error.exit.rawValue), diagnostics: error.diagnostics))
     }
     return error.exit
   }

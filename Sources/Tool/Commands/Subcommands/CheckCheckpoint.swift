@@ -35,23 +35,23 @@ struct CheckCheckpoint {
   ) throws(CheckRefusal) -> FolderBlocks.Hold {
     if request.search != .bfs {
       throw refusal(
-        .usage, CheckpointFinding.notCheckpointed, at: 2,
+        .usage, CheckpointDiagnostic.notCheckpointed, at: 2,
         "a search '\(request.search.rawValue)' is not saved", hint: "searches 'bfs' are")
     }
     if !resumes, hasHead {
       throw refusal(
-        .usage, UsageFinding.occupied, at: 3, "'\(folder)' holds a checkpoint",
+        .usage, UsageDiagnostic.occupied, at: 3, "'\(folder)' holds a checkpoint",
         hint: "go on with it by '--resume \(folder)', or remove it first")
     }
     if resumes, !hasHead {
       throw refusal(
-        .badInput, CheckpointFinding.noCheckpoint, at: 3, "'\(folder)' holds no checkpoint",
+        .badInput, CheckpointDiagnostic.noCheckpoint, at: 3, "'\(folder)' holds no checkpoint",
         hint: "begin with '--checkpoint \(folder)'")
     }
     let store = FolderBlocks(folder: folder)
     if !resumes, let name = store.foreign {
       throw refusal(
-        .usage, UsageFinding.occupied, at: 3,
+        .usage, UsageDiagnostic.occupied, at: 3,
         "'\(folder)' holds '\(name)', which 'check --checkpoint' has not written",
         hint: "name a folder that is empty, or is not there yet")
     }
@@ -64,7 +64,7 @@ struct CheckCheckpoint {
     }
     guard let hold else {
       throw refusal(
-        .usage, CheckpointFinding.takenCheckpoint, at: 3, "another process saves to '\(folder)'",
+        .usage, CheckpointDiagnostic.takenCheckpoint, at: 3, "another process saves to '\(folder)'",
         hint: "name another folder, or wait until it has ended")
     }
     let interval = 1_000 * (arguments.number(.checkpointEvery) ?? Self.usualInterval)
@@ -84,7 +84,7 @@ struct CheckCheckpoint {
   }
 
   private func refusal(
-    _ exit: ExitCode, _ code: some FindingCode, at place: Int, _ message: String, hint: String
+    _ exit: ExitCode, _ code: some DiagnosticCode, at place: Int, _ message: String, hint: String
   ) -> CheckRefusal {
     CheckRefusal(exit, words, at: place, code, message, hint: hint)
   }
@@ -95,37 +95,37 @@ struct CheckCheckpoint {
     case .unsaved(let error):
       let (name, reason) = Self.words(error)
       return refusal(
-        .inputOutput, CheckpointFinding.unwrittenCheckpoint, block: name, reason,
+        .inputOutput, CheckpointDiagnostic.unwrittenCheckpoint, block: name, reason,
         hint: hasHead
           ? "an earlier checkpoint is whole: make room, and go on with '--resume \(folder)'"
           : "make room, or name a folder on another disk, and start again")
     case .store(.refused(let name, let reason)):
       return refusal(
-        .inputOutput, CheckpointFinding.damagedCheckpoint, block: name, reason,
+        .inputOutput, CheckpointDiagnostic.damagedCheckpoint, block: name, reason,
         hint: "see who may read the file")
     case .store(.missing(let name)):
       return refusal(
-        .badInput, CheckpointFinding.damagedCheckpoint, block: name,
+        .badInput, CheckpointDiagnostic.damagedCheckpoint, block: name,
         "this part of the checkpoint is missing",
         hint: "start again in another folder")
     case .damaged(let name):
       return refusal(
-        .badInput, CheckpointFinding.damagedCheckpoint, block: name,
+        .badInput, CheckpointDiagnostic.damagedCheckpoint, block: name,
         "this part of the checkpoint is not as it was written",
         hint: "start again in another folder")
     case .other(let subject):
       return refusal(
-        .badInput, CheckpointFinding.otherCheckpoint, block: "head",
+        .badInput, CheckpointDiagnostic.otherCheckpoint, block: "head",
         "the checkpoint belongs to another search",
         hint: "it belongs to: \(subject.isEmpty ? "an unknown search" : subject)")
     case .compound:
       return refusal(
-        .usage, CheckpointFinding.notCheckpointed, at: 2,
+        .usage, CheckpointDiagnostic.notCheckpointed, at: 2,
         "a scenario's search with partial-order reduction cannot be saved",
         hint: "leave '--reduce' or '--\(resumes ? "resume" : "checkpoint")' out")
     case .formulas:
       return refusal(
-        .usage, CheckpointFinding.notCheckpointed, at: 2,
+        .usage, CheckpointDiagnostic.notCheckpointed, at: 2,
         "only temporal formulas are checked, and their graph is not saved",
         hint:
           "check a state property too, or leave '--\(resumes ? "resume" : "checkpoint")' out"
@@ -141,7 +141,7 @@ struct CheckCheckpoint {
   }
 
   private func refusal(
-    _ exit: ExitCode, _ code: CheckpointFinding, block: String, _ message: String, hint: String
+    _ exit: ExitCode, _ code: CheckpointDiagnostic, block: String, _ message: String, hint: String
   ) -> CheckRefusal {
     CheckRefusal(exit, block: block, of: folder, code, message, hint: hint)
   }

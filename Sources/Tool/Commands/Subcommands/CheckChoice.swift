@@ -16,7 +16,7 @@ struct CheckChoice {
     guard let name = arguments.text(.variant) else { return entry.variants[0] }
     if let variant = entry.variants.first(where: { $0.name == name }) { return variant }
     throw refusal(
-      .variant, name, CheckFinding.unknownVariant, "'\(entry.name)' has no variant '\(name)'",
+      .variant, name, CheckDiagnostic.unknownVariant, "'\(entry.name)' has no variant '\(name)'",
       DidYouMean.hint(for: name, among: entry.variants.map(\.name), kind: "variants"),
       exit: .badInput)
   }
@@ -31,7 +31,7 @@ struct CheckChoice {
     let chosen = arguments.texts(.property)
     for name in chosen where !names.contains(name) {
       throw refusal(
-        .property, name, RunFinding.unknownProperty, "'\(entry.name)' has no property '\(name)'",
+        .property, name, RunDiagnostic.unknownProperty, "'\(entry.name)' has no property '\(name)'",
         DidYouMean.hint(for: name, among: names, kind: "properties"), exit: .badInput)
     }
     return !chosen.isEmpty ? chosen : arguments.has(.noExpect) ? names : usual
@@ -42,7 +42,7 @@ struct CheckChoice {
     let (text, words) = (arguments.text(.reduce) ?? "", Self.reductions(arguments))
     for word in words where !entry.reductions.contains(word) {
       throw refusal(
-        .reduce, text, CheckFinding.noReduction,
+        .reduce, text, CheckDiagnostic.noReduction,
         "'\(entry.name)' does not support the reduction '\(word)'",
         "it allows: \((["none"] + entry.reductions).joined(separator: ", "))")
     }
@@ -73,19 +73,19 @@ struct CheckChoice {
       guard let place = entry.bounds.firstIndex(where: { $0.name == sides[0] }) else {
         let near = DidYouMean.nearest(to: sides[0], among: entry.bounds.map(\.name))
         throw refusal(
-          .bounds, text, CheckFinding.badBound, "'\(entry.name)' has no bound '\(sides[0])'",
+          .bounds, text, CheckDiagnostic.badBound, "'\(entry.name)' has no bound '\(sides[0])'",
           (near.map { "did you mean '\($0)'? " } ?? "") + allowed)
       }
       guard sides.count == 2, sides[1].utf8.allSatisfy({ (0x30...0x39).contains($0) }),
         let value = Int(sides[1]), entry.bounds[place].range.contains(value)
       else {
         throw refusal(
-          .bounds, text, CheckFinding.badBound, "'\(part)' is not a bound of '\(entry.name)'",
+          .bounds, text, CheckDiagnostic.badBound, "'\(part)' is not a bound of '\(entry.name)'",
           allowed)
       }
       guard seen.insert(place).inserted else {
         throw refusal(
-          .bounds, text, CheckFinding.badBound, "'\(sides[0])' stands twice", allowed)
+          .bounds, text, CheckDiagnostic.badBound, "'\(sides[0])' stands twice", allowed)
       }
       values[place] = value
     }
@@ -93,11 +93,12 @@ struct CheckChoice {
   }
 
   private func refusal(
-    _ option: Option, _ text: String, _ code: some FindingCode, _ message: String, _ hint: String,
+    _ option: Option, _ text: String, _ code: some DiagnosticCode, _ message: String,
+    _ hint: String,
     exit: ExitCode = .usage
   ) -> CheckRefusal {
     let line = CommandLineText(["check", entry.name, "--\(option.name)", text])
     return CheckRefusal(
-      exit: exit, findings: [line.finding(code, at: 3, message, hint: hint)])
+      exit: exit, diagnostics: [line.diagnostic(code, at: 3, message, hint: hint)])
   }
 }

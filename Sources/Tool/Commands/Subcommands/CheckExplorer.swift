@@ -180,7 +180,7 @@ struct CheckExplorer {
     let violated = walk.propositions(of: last.row).filter { $0.hasSuffix(ending) }
       .map { String($0.dropLast(ending.count)) }
     guard let text = save(steps, violated) else {
-      console.writeLine("no simulation of \(CheckedScenario.mostSeeds) seeds repeats the path")
+      console.writeLine("no simulation of \(CheckedScenario.maxSeeds) seeds repeats the path")
       return nil
     }
     return text

@@ -26,7 +26,7 @@ struct CheckSpill {
     if request.search != .bfs {
       throw unavailable("a search '\(request.search.rawValue)' keeps all in memory")
     }
-    if request.options.reducesOrders {
+    if request.options.usesPartialOrderReduction {
       throw unavailable("partial-order reduction keeps everything in memory")
     }
     let scratch = try open(console)
@@ -43,11 +43,11 @@ struct CheckSpill {
       switch error {
       case .taken:
         throw refusal(
-          .usage, SpillFinding.takenSpill, at: 3, "another process spills to '\(folder)'",
+          .usage, SpillDiagnostic.takenSpill, at: 3, "another process spills to '\(folder)'",
           hint: "name another folder, or wait until it has ended")
       case .occupied(let name):
         throw refusal(
-          .usage, UsageFinding.occupied, at: 3,
+          .usage, UsageDiagnostic.occupied, at: 3,
           "'\(folder)' holds '\(name)', which 'check --spill' has not written",
           hint: "name a folder that is empty, or is not there yet")
       case .file(let error):
@@ -63,12 +63,12 @@ struct CheckSpill {
       return unavailable(why)
     case .damaged(let name), .store(.missing(let name)):
       return refusal(
-        .inputOutput, SpillFinding.damagedSpill, block: name,
+        .inputOutput, SpillDiagnostic.damagedSpill, block: name,
         "this part of the search is not as it was written",
         hint: "see who else writes there, or whether the disk is sound; then start again")
     case .store(.refused(let name, let reason)):
       return refusal(
-        .inputOutput, SpillFinding.unwrittenSpill, block: name, reason,
+        .inputOutput, SpillDiagnostic.unwrittenSpill, block: name, reason,
         hint:
           "make room, or name a folder on another disk, and start again; or allow more '--memory'")
     }
@@ -76,18 +76,18 @@ struct CheckSpill {
 
   private func unavailable(_ why: String) -> CheckRefusal {
     refusal(
-      .usage, SpillFinding.notSpilled, at: 2, why,
+      .usage, SpillDiagnostic.notSpilled, at: 2, why,
       hint: "only 'bfs' searches for state properties can spill, also with '--reduce symmetry'")
   }
 
   private func refusal(
-    _ exit: ExitCode, _ code: some FindingCode, at place: Int, _ message: String, hint: String
+    _ exit: ExitCode, _ code: some DiagnosticCode, at place: Int, _ message: String, hint: String
   ) -> CheckRefusal {
     CheckRefusal(exit, words, at: place, code, message, hint: hint)
   }
 
   private func refusal(
-    _ exit: ExitCode, _ code: SpillFinding, block: String, _ message: String, hint: String
+    _ exit: ExitCode, _ code: SpillDiagnostic, block: String, _ message: String, hint: String
   ) -> CheckRefusal {
     CheckRefusal(exit, block: block, of: folder, code, message, hint: hint)
   }

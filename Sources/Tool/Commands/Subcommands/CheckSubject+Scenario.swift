@@ -29,7 +29,7 @@ extension CheckSubject {
       (input.isSingle ? [] : ["case \(one.name)"]) + arguments.settings.map(\.words)
     properties = try Self.properties(scenario, check, input, arguments)
     let idle = one.fieldsIgnored(by: check, overrides: arguments.settings)
-    if idle.hasErrors { throw CheckRefusal(exit: .badInput, findings: idle) }
+    if idle.hasErrors { throw CheckRefusal(exit: .badInput, diagnostics: idle) }
     console.writeError(idle.rendered)
     if !arguments.has(.property) {
       unchecked = scenario.properties.filter { [properties] in !properties.contains($0) }
@@ -78,12 +78,12 @@ extension CheckSubject {
     let words = CheckChoice.ofNodes(CheckChoice.reductions(arguments))
     if words == ["hints"], !system.hasHints {
       throw CheckRefusal(
-        .usage, ["check", name, "--reduce", "hints"], at: 3, CheckFinding.noReduction,
+        .usage, ["check", name, "--reduce", "hints"], at: 3, CheckDiagnostic.noReduction,
         "the system '\(system.schema.name)' has no hints", hint: "'--reduce por' needs none")
     }
     if words == ["symmetry"], check.symmetry.isEmpty {
       throw CheckRefusal(
-        .usage, ["check", name, "--reduce", "symmetry"], at: 3, CheckFinding.noReduction,
+        .usage, ["check", name, "--reduce", "symmetry"], at: 3, CheckDiagnostic.noReduction,
         "'\(name)' does not say which nodes are interchangeable",
         hint: "say it under 'check:', as in 'symmetry: [replicas 1..3]'")
     }
@@ -96,7 +96,7 @@ extension CheckSubject {
   ) throws(CheckRefusal) -> Schedule {
     if let schedule = scenario.schedule { return schedule }
     throw CheckRefusal(
-      .usage, ["check", name, "--around"], at: 2, CheckFinding.notAround,
+      .usage, ["check", name, "--around"], at: 2, CheckDiagnostic.notAround,
       "'\(name)' has no schedule to look around",
       hint: "'check --save', 'shrink', or a 'schedule:' of one's own gives one")
   }
@@ -132,24 +132,24 @@ extension CheckSubject {
       let input = try RunInput(name, at: 0, arguments, systems, with: more)
       return (input, try input.onlyCase("check"))
     } catch {
-      guard case .findings(var findings) = error else { throw refusal(error, console) }
-      for index in findings.indices {
+      guard case .diagnostics(var diagnostics) = error else { throw refusal(error, console) }
+      for index in diagnostics.indices {
         func isAbout(_ setting: Setting) -> Bool {
-          findings[index].file == "--set \(setting.words)"
+          diagnostics[index].file == "--set \(setting.words)"
         }
         // Nobody has written these as overrides.
         if bounds.contains(where: isAbout), let text = arguments.text(.bounds) {
           throw CheckRefusal(
-            .usage, ["check", name, "--bounds", text], at: 3, CheckFinding.badBound,
-            findings[index].message, hint: findings[index].hint)
+            .usage, ["check", name, "--bounds", text], at: 3, CheckDiagnostic.badBound,
+            diagnostics[index].message, hint: diagnostics[index].hint)
         }
         if let other = others.first(where: isAbout),
           let place = one.place(of: ["check", "with", other.key])
         {
-          findings[index].move(to: place.range, in: place.text)
+          diagnostics[index].move(to: place.range, in: place.text)
         }
       }
-      throw CheckRefusal(exit: .badInput, findings: findings)
+      throw CheckRefusal(exit: .badInput, diagnostics: diagnostics)
     }
   }
 
@@ -169,7 +169,7 @@ extension CheckSubject {
         (direct + budgets).contains(sides[0])
       else {
         throw CheckRefusal(
-          .usage, ["check", name, "--bounds", text], at: 3, CheckFinding.badBound,
+          .usage, ["check", name, "--bounds", text], at: 3, CheckDiagnostic.badBound,
           isTwice ? "'\(sides[0])' stands twice" : "'\(part)' is not a bound of a scenario",
           hint: "bounds: \((direct + budgets).joined(separator: ", ")), each a count")
       }
@@ -186,24 +186,24 @@ extension CheckSubject {
     for name in asked where !scenario.properties.contains(name) {
       throw CheckRefusal(
         .badInput, ["check", input.reference, "--property", name], at: 3,
-        RunFinding.unknownProperty,
+        RunDiagnostic.unknownProperty,
         "'\(input.reference)' checks no property '\(name)'",
         hint: DidYouMean.hint(for: name, among: scenario.properties, kind: "properties"))
     }
     let isAround = arguments.has(.around)
-    for name in asked where isAround && input.system.explorable(scenario, name).isOfTheEnd {
+    for name in asked where isAround && input.system.explorable(scenario, name).isLiveness {
       throw CheckRefusal(
         .usage, ["check", input.reference, "--around", "--property", name], at: 4,
-        CheckFinding.engine,
+        CheckDiagnostic.engine,
         "'\(name)' is a liveness property, which '--around' cannot check",
         hint: "leave out '--around' to search all runs")
     }
     if !asked.isEmpty { return asked }
     let expected = isAround ? [] : check.expectations.map(\.subject)
     return scenario.properties.filter { name in
-      let (isFormula, isOfTheEnd) = input.system.explorable(scenario, name)
+      let (isFormula, isLiveness) = input.system.explorable(scenario, name)
       let timed = input.system.schema.timed.first { $0.property == name }
-      return isFormula && (!isOfTheEnd || expected.contains(name))
+      return isFormula && (!isLiveness || expected.contains(name))
         && timed.map { check.timers.allow($0.timer) } ?? true
     }
   }
@@ -251,16 +251,17 @@ extension CheckSubject {
   private static func unknown(_ name: String) -> CheckRefusal {
     let names = Models.all.map(\.name) + ScenarioLocator.names
     return CheckRefusal(
-      .badInput, ["check", name], at: 1, CheckFinding.unknownSubject,
+      .badInput, ["check", name], at: 1, CheckDiagnostic.unknownSubject,
       "there is no model and no scenario '\(name)'",
       hint: DidYouMean.hint(for: name, among: names, kind: "models and scenarios"))
   }
 
   private static func refusal(_ failure: RunFailure, _ console: any Console) -> CheckRefusal {
     switch failure {
-    case .findings(let findings): CheckRefusal(exit: .badInput, findings: findings)
-    case .usage(let findings): CheckRefusal(exit: .usage, findings: findings)
-    case .step, .file, .child, .trap: CheckRefusal(exit: failure.tell(console).exit, findings: [])
+    case .diagnostics(let diagnostics): CheckRefusal(exit: .badInput, diagnostics: diagnostics)
+    case .usage(let diagnostics): CheckRefusal(exit: .usage, diagnostics: diagnostics)
+    case .step, .file, .child, .trap:
+      CheckRefusal(exit: failure.tell(console).exit, diagnostics: [])
     }
   }
 
@@ -271,12 +272,12 @@ extension CheckSubject {
     case .engine(let error): return CheckRefusal(name, error, arguments)
     case .obstacle(let obstacle):
       let line = CommandLineText(["check", name])
-      var finding = line.finding(
-        CheckFinding.notExplored, at: 1, "'\(name)' cannot be explored: \(obstacle.text)",
+      var diagnostic = line.diagnostic(
+        CheckDiagnostic.notExplored, at: 1, "'\(name)' cannot be explored: \(obstacle.text)",
         hint: "it is about '\(obstacle.field)'")
       let path = obstacle.field.split(separator: ".").map(String.init)
-      if let place = one.place(of: path) { finding.move(to: place.range, in: place.text) }
-      return CheckRefusal(exit: .badInput, findings: [finding])
+      if let place = one.place(of: path) { diagnostic.move(to: place.range, in: place.text) }
+      return CheckRefusal(exit: .badInput, diagnostics: [diagnostic])
     }
   }
 }

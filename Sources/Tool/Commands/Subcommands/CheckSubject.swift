@@ -93,7 +93,7 @@ extension CheckRefusal {
         (.internalFault, nil)
       }
     self.init(
-      exit, ["check", name], at: 1, CheckFinding.engine,
+      exit, ["check", name], at: 1, CheckDiagnostic.engine,
       "'\(name)' cannot be checked: \(Self.words(error))", hint: hint)
   }
 

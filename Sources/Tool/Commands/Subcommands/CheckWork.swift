@@ -9,7 +9,7 @@ import TemporalLogic
 /// Why something was not checked.
 struct CheckRefusal: Error {
   let exit: ExitCode
-  let findings: [Finding]
+  let diagnostics: [Diagnostic]
   /// Whether the user has been told already.
   var isTold = false
 }
@@ -17,27 +17,27 @@ struct CheckRefusal: Error {
 extension CheckRefusal {
   /// Something is wrong with a word of a command line.
   init(
-    _ exit: ExitCode, _ words: [String], at place: Int, _ code: some FindingCode,
+    _ exit: ExitCode, _ words: [String], at place: Int, _ code: some DiagnosticCode,
     _ message: String, hint: String?
   ) {
     let line = CommandLineText(words)
-    self.init(exit: exit, findings: [line.finding(code, at: place, message, hint: hint)])
+    self.init(exit: exit, diagnostics: [line.diagnostic(code, at: place, message, hint: hint)])
   }
 
   /// A file could not be read or written, which the user is told at once.
   init(_ error: FileError, _ console: any Console) {
-    self.init(exit: Command.report(error, console), findings: [error.finding], isTold: true)
+    self.init(exit: Command.report(error, console), diagnostics: [error.diagnostic], isTold: true)
   }
 
   /// Something is wrong with a block of a folder.
   init(
-    _ exit: ExitCode, block: String, of folder: String, _ code: some FindingCode,
+    _ exit: ExitCode, block: String, of folder: String, _ code: some DiagnosticCode,
     _ message: String, hint: String
   ) {
-    let finding = Finding(
+    let diagnostic = Diagnostic(
       file: Path.join(folder, block), position: SourcePosition(line: 1, column: 1), code: code,
       message: message, hint: hint)
-    self.init(exit: exit, findings: [finding])
+    self.init(exit: exit, diagnostics: [diagnostic])
   }
 }
 
@@ -61,7 +61,8 @@ struct CheckWork {
         steps: arguments.count(.steps) ?? 100))
     request.search = arguments.text(.search).flatMap(ModelRequest.Search.init) ?? .bfs
     request.usesHints = subject.reductions.contains("hints")
-    request.options.reducesOrders = request.usesHints || subject.reductions.contains("por")
+    request.options.usesPartialOrderReduction =
+      request.usesHints || subject.reductions.contains("por")
     request.options.usesSymmetry = subject.reductions.contains("symmetry")
     request.isAround = arguments.has(.around)
     request.options.stopsAtViolation = subject.stopsAtViolation
@@ -73,14 +74,14 @@ struct CheckWork {
   private func refuseContradictions() throws(CheckRefusal) {
     if request.isAround && subject.save == nil {
       throw CheckRefusal(
-        .usage, ["check"] + arguments.operands + ["--around"], at: 2, CheckFinding.notAround,
+        .usage, ["check"] + arguments.operands + ["--around"], at: 2, CheckDiagnostic.notAround,
         "a model has no schedule to look around",
         hint: "check a scenario with 'schedule:'")
     }
-    if request.options.reducesOrders && request.search != .bfs {
+    if request.options.usesPartialOrderReduction && request.search != .bfs {
       throw CheckRefusal(
         .usage, ["check"] + arguments.operands + ["--reduce", subject.reductions[0]], at: 3,
-        CheckFinding.noReduction,
+        CheckDiagnostic.noReduction,
         "a search '\(request.search.rawValue)' cannot use partial-order reduction",
         hint: "leave '--reduce' or '--search' out")
     }
@@ -143,7 +144,7 @@ struct CheckWork {
     if let unsaved { exit = exit.combined(with: unsaved.exit) }
     if arguments.has(.json) {
       console.writeLine(
-        document.json(exit: Int(exit.rawValue), findings: unsaved?.findings ?? []))
+        document.json(exit: Int(exit.rawValue), diagnostics: unsaved?.diagnostics ?? []))
     } else {
       console.write(document.text)
     }
@@ -207,7 +208,7 @@ struct CheckWork {
     let words = ["check"] + arguments.operands + ["--save", path]
     if subject.save == nil {
       throw CheckRefusal(
-        .usage, words, at: 2, CheckFinding.notSaved,
+        .usage, words, at: 2, CheckDiagnostic.notSaved,
         "a model's run cannot be saved as a scenario",
         hint: "check a scenario, or a model's counterexample with '--explore'")
     }
@@ -216,7 +217,7 @@ struct CheckWork {
 
   private func occupied(_ path: String, _ words: [String]) -> CheckRefusal {
     CheckRefusal(
-      .usage, words, at: words.count - 1, UsageFinding.occupied,
+      .usage, words, at: words.count - 1, UsageDiagnostic.occupied,
       "'\(path)' exists, and 'check' has not written it, or somebody has changed it since",
       hint: "name another file, or remove this one first")
   }
@@ -232,7 +233,7 @@ struct CheckWork {
     }
     guard let text = save(script, replay(script.property), outcome.record.givesShortest) else {
       console.writeErrorLine(
-        "nothing was saved: no simulation of \(CheckedScenario.mostSeeds) seeds repeats the path"
+        "nothing was saved: no simulation of \(CheckedScenario.maxSeeds) seeds repeats the path"
       )
       return nil
     }

@@ -11,11 +11,11 @@ extension Subcommand {
     operands: Operands("[CODE…]", count: 0...Operands.many), action: printExplanations)
 
   /// Every kind of diagnostic that this program makes.
-  static let findings = FindingRegistry([
-    OptionFinding.self, UsageFinding.self, RunFinding.self, CheckFinding.self,
-    CheckpointFinding.self, SpillFinding.self,
-    RecordFinding.self,
-    ScenarioFinding.self, LogicFinding.self,
+  static let diagnostics = DiagnosticRegistry([
+    OptionDiagnostic.self, UsageDiagnostic.self, RunDiagnostic.self, CheckDiagnostic.self,
+    CheckpointDiagnostic.self, SpillDiagnostic.self,
+    RecordDiagnostic.self,
+    ScenarioDiagnostic.self, LogicDiagnostic.self,
   ])
 }
 
@@ -27,9 +27,9 @@ private func printExplanations(
     return .met
   }
   let line = CommandLineText([arguments.command.rawValue] + arguments.operands)
-  var unknown: [Finding] = []
+  var unknown: [Diagnostic] = []
   for (index, code) in arguments.operands.enumerated() {
-    if let page = Subcommand.findings.page(for: code) {
+    if let page = Subcommand.diagnostics.page(for: code) {
       if index > 0 { console.writeLine("") }
       // The example, which is indented, keeps its lines.
       for line in page.split(separator: "\n", omittingEmptySubsequences: false).dropLast() {
@@ -40,10 +40,10 @@ private func printExplanations(
       }
     } else {
       unknown.append(
-        line.finding(
-          UsageFinding.unknownCode, at: index + 1, "no diagnostic has the code '\(code)'",
+        line.diagnostic(
+          UsageDiagnostic.unknownCode, at: index + 1, "no diagnostic has the code '\(code)'",
           hint: DidYouMean.hint(
-            for: code, among: Subcommand.findings.entries.map(\.code), kind: "codes")))
+            for: code, among: Subcommand.diagnostics.entries.map(\.code), kind: "codes")))
     }
   }
   console.writeError(unknown.rendered)
@@ -52,7 +52,7 @@ private func printExplanations(
 
 /// Every code with its one line.
 private func listCodes(_ console: any Console) {
-  let entries = Subcommand.findings.entries
+  let entries = Subcommand.diagnostics.entries
   let widest = entries.map(\.code.count).max() ?? 0
   for entry in entries {
     let space = String(repeating: " ", count: widest - entry.code.count + 2)

@@ -48,7 +48,7 @@ struct Listing {
   private var scenarios: [ScenarioLine] {
     ScenarioLocator.names.map { name in
       let path = Path.join(ScenarioLocator.folder, name + ScenarioLocator.suffix)
-      let most = ScenarioFile.mostBytes + 1
+      let most = ScenarioFile.maxBytes + 1
       let bytes = (try? FileSystem.beginning(of: path, bytes: most)) ?? []
       let file = ScenarioFile.outline(
         SourceText(name: path, bytes: bytes), systems: systems.map(\.schema),
@@ -159,10 +159,10 @@ struct Listing {
   ) -> ExitCode {
     guard let system = systems.first(where: { $0.schema.name == name }) else {
       let line = CommandLineText(["list", "--propositions", name])
-      let finding = line.finding(
-        RunFinding.unknownSystem, at: 2, "there is no system '\(name)'",
+      let diagnostic = line.diagnostic(
+        RunDiagnostic.unknownSystem, at: 2, "there is no system '\(name)'",
         hint: DidYouMean.hint(for: name, among: systems.map(\.schema.name), kind: "systems"))
-      return Command.refuse([finding], .badInput, arguments, console)
+      return Command.refuse([diagnostic], .badInput, arguments, console)
     }
     let propositions = system.schema.facts?.propositions ?? []
     if arguments.has(.json) {

@@ -33,26 +33,26 @@ private func answer(
   let isMatched = arguments.has(.automaton)
   let wanted = verb == "equivalent" && !isMatched ? 3 : 2
   guard arguments.operands.count == wanted else {
-    let code = arguments.operands.count < wanted ? UsageFinding.missingOperand : .extraOperand
+    let code = arguments.operands.count < wanted ? UsageDiagnostic.missingOperand : .extraOperand
     let taken =
       wanted == 3
       ? "two formulas" : verb == "equivalent" ? "one formula beside an automaton" : "one word"
-    let finding = line.finding(
+    let diagnostic = line.diagnostic(
       code, at: min(arguments.operands.count, wanted) + 1, "'ltl \(verb)' takes \(taken)")
-    return Command.refuse([finding], .usage, arguments, console)
+    return Command.refuse([diagnostic], .usage, arguments, console)
   }
   if verb == "batch" { return LogicBatch.answer(arguments, console) }
   var store = FormulaStore()
   var formulas: [FormulaID] = []
-  var findings: [Finding] = []
+  var diagnostics: [Diagnostic] = []
   let dialect = arguments.text(.dialect).flatMap(Dialect.init) ?? .nocturne
   let texts = arguments.operands.dropFirst().map { SourceText(name: "formula", text: $0) }
   for text in texts {
     let (formula, found) = FormulaParser.read(text, dialect: dialect, into: &store)
-    findings += found
+    diagnostics += found
     if let formula { formulas.append(formula) }
   }
-  if findings.hasErrors { return Command.refuse(findings, .badInput, arguments, console) }
+  if diagnostics.hasErrors { return Command.refuse(diagnostics, .badInput, arguments, console) }
   let question: LogicQuestion
   switch verb {
   case "parse": question = .parse(formulas[0], dialect)
@@ -61,24 +61,26 @@ private func answer(
     question = .translate(
       formulas[0], arguments.text(.to).flatMap(AutomatonForm.init),
       arguments.has(.quick) ? .quick : .full)
-  case "equivalent" where isMatched: return match(formulas[0], store, findings, arguments, console)
+  case "equivalent" where isMatched:
+    return match(formulas[0], store, diagnostics, arguments, console)
   case "equivalent": question = .equivalent(formulas[0], formulas[1])
   default:
     switch LogicQuestion.along(verb, formulas[0], texts[0], dialect, store.atoms, arguments) {
     case .success(let evaluation): question = evaluation
     case .failure(let problem):
       let place = arguments.operands.count + 1
-      let finding = line.finding(
-        OptionFinding.badValue, at: place, problem.reason, hint: problem.hint)
-      return Command.refuse([finding], .usage, arguments, console)
+      let diagnostic = line.diagnostic(
+        OptionDiagnostic.badValue, at: place, problem.reason, hint: problem.hint)
+      return Command.refuse([diagnostic], .usage, arguments, console)
     }
   }
-  return tell(question.answer(store), findings, arguments, console)
+  return tell(question.answer(store), diagnostics, arguments, console)
 }
 
 /// Compares a formula with the automaton that the command line names.
 private func match(
-  _ formula: FormulaID, _ store: FormulaStore, _ warnings: [Finding], _ arguments: ParsedArguments,
+  _ formula: FormulaID, _ store: FormulaStore, _ warnings: [Diagnostic],
+  _ arguments: ParsedArguments,
   _ console: any Console
 ) -> ExitCode {
   let path = arguments.text(.automaton) ?? ""
@@ -94,17 +96,18 @@ private func match(
 }
 
 private func tell(
-  _ answer: LogicAnswer, _ warnings: [Finding], _ arguments: ParsedArguments, _ console: any Console
+  _ answer: LogicAnswer, _ warnings: [Diagnostic], _ arguments: ParsedArguments,
+  _ console: any Console
 ) -> ExitCode {
-  let findings = warnings + answer.findings
+  let diagnostics = warnings + answer.diagnostics
   if arguments.has(.json) {
     var json = JSONWriter()
     json.envelope(
-      command: "ltl", exit: Int(answer.exit.rawValue), findings: findings, answer.write)
+      command: "ltl", exit: Int(answer.exit.rawValue), diagnostics: diagnostics, answer.write)
     console.writeLine(json.text)
   } else {
     for line in answer.lines { console.writeLine(line) }
-    console.writeError(findings.rendered)
+    console.writeError(diagnostics.rendered)
   }
   return answer.exit
 }

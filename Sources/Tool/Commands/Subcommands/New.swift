@@ -22,9 +22,9 @@ private func makeNew(
   let problem = kind == "scenario" ? NewName.problem(scenario: name) : NewName.problem(system: name)
   if let problem {
     let line = CommandLineText([arguments.command.rawValue] + arguments.operands)
-    let finding = line.finding(
-      UsageFinding.badName, at: 2, "'\(name)' cannot name a \(kind)", hint: problem)
-    console.writeError([finding].rendered)
+    let diagnostic = line.diagnostic(
+      UsageDiagnostic.badName, at: 2, "'\(name)' cannot name a \(kind)", hint: problem)
+    console.writeError([diagnostic].rendered)
     return .usage
   }
   do throws(FileError) {

@@ -70,14 +70,14 @@ private struct Replay {
     let report = RunReport(input, SeedRange(seed, seed), [item])
     // A run that stops early has no digest to compare, and only a violation decides anything.
     var exit = step == nil || item.hasFailedForGood ? ExitCode(report) : .met
-    var findings = input.warnings
+    var diagnostics = input.warnings
     if step == nil, let objection = record?.objection(to: report, isWhole: !arguments.has(.seed)) {
-      console.writeError([objection.finding].rendered)
-      findings.append(objection.finding)
+      console.writeError([objection.diagnostic].rendered)
+      diagnostics.append(objection.diagnostic)
       exit = exit.combined(with: objection.exit)
     }
     if arguments.has(.json) {
-      var document = RunDocument([report], exit: Int(exit.rawValue), findings: findings)
+      var document = RunDocument([report], exit: Int(exit.rawValue), diagnostics: diagnostics)
       if step != nil {
         document.stop = .init(
           step: outcome.record.events, state: outcome.states.map { ($0.node, $0.text) })

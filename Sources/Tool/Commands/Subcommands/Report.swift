@@ -67,7 +67,8 @@ private func form(of arguments: ParsedArguments) throws(RunFailure) -> String {
   if let chosen, !all.contains(implied) { return chosen }
   if forms.contains(implied), chosen ?? implied == implied { return implied }
   throw .option(
-    .out, arguments, OptionFinding.badValue, "this report cannot be written to a '.\(suffix)' file",
+    .out, arguments, OptionDiagnostic.badValue,
+    "this report cannot be written to a '.\(suffix)' file",
     hint: "end the name in ." + (chosen ?? forms.joined(separator: ", .")))
 }
 

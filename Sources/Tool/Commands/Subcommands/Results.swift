@@ -13,9 +13,9 @@ extension Subcommand {
   ) { arguments, console, _ in
     let (verb, word) = (arguments.operands[0], arguments.operands.dropFirst().first ?? "")
     func refuse(_ message: String, hint: String) -> ExitCode {
-      let finding = CommandLineText(["results"] + arguments.operands)
-        .finding(RecordFinding.badQuery, at: arguments.operands.count, message, hint: hint)
-      return Command.refuse([finding], word.isEmpty ? .usage : .badInput, arguments, console)
+      let diagnostic = CommandLineText(["results"] + arguments.operands)
+        .diagnostic(RecordDiagnostic.badQuery, at: arguments.operands.count, message, hint: hint)
+      return Command.refuse([diagnostic], word.isEmpty ? .usage : .badInput, arguments, console)
     }
     do throws(ResultIndex.Failure) {
       if verb == "show" {

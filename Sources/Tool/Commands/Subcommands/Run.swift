@@ -36,7 +36,7 @@ struct RunWork {
   private let systems: [SystemEntry]
   private var runs: [ScenarioRun] = []
   private var reports: [RunReport] = []
-  private var findings: [Finding] = []
+  private var diagnostics: [Diagnostic] = []
   private var exit = ExitCode.met
   /// The files of the scenarios, by their names.
   private var files: [String: String] = [:]
@@ -55,7 +55,7 @@ struct RunWork {
       return true
     } catch {
       exit = Command.report(error, console)
-      findings.append(error.finding)
+      diagnostics.append(error.diagnostic)
       return false
     }
   }
@@ -74,7 +74,7 @@ struct RunWork {
   /// Writes the plan of a scenario and queues its run. For `merge`, `sums` holds the results of the shards.
   mutating func plan(_ input: RunInput, sums: [CaseSum]? = nil) throws(RunFailure) {
     console.writeError(input.warnings.rendered)
-    findings += input.warnings
+    diagnostics += input.warnings
     var run = ScenarioRun(input, arguments, console)
     run.sums = sums
     if !arguments.has(.emit), !arguments.has(.shard) { try run.begin() }
@@ -99,7 +99,7 @@ struct RunWork {
   private mutating func fail(_ error: RunFailure) {
     let failure = error.tell(console)
     exit = exit.combined(with: failure.exit)
-    findings += failure.findings
+    diagnostics += failure.diagnostics
   }
 
   /// Two files whose scenarios have one name would take each other's results.
@@ -111,8 +111,8 @@ struct RunWork {
       return
     }
     throw .usage([
-      CommandLineText(["run"] + arguments.operands).finding(
-        UsageFinding.occupied, at: position + 1,
+      CommandLineText(["run"] + arguments.operands).diagnostic(
+        UsageDiagnostic.occupied, at: position + 1,
         "'\(word)' is called '\(name)' like '\(other)', and its results would take the place of those",
         hint: "change one 'name:', or run the two with an --out of their own")
     ])
@@ -142,7 +142,7 @@ struct RunWork {
       do throws(RunFailure) { try perform(run) } catch { fail(error) }
     }
     if arguments.has(.json) {
-      let document = RunDocument(reports, exit: Int(exit.rawValue), findings: findings)
+      let document = RunDocument(reports, exit: Int(exit.rawValue), diagnostics: diagnostics)
       console.writeLine(document.json(command: "run"))
     }
     return exit

@@ -7,7 +7,7 @@ extension ScenarioCase {
   /// Diagnoses the faults that `check` would not explore.
   ///
   /// A file also serves `run`, so its fields get warnings. An override without effect is an error.
-  func fieldsIgnored(by check: Check, overrides: [Setting]) -> [Finding] {
+  func fieldsIgnored(by check: Check, overrides: [Setting]) -> [Diagnostic] {
     let budgets = check.budgets
     let isSet = check.network == .set
     let loses = scenario.links.contains { $0.loss ?? .never != .never }
@@ -39,8 +39,8 @@ extension ScenarioCase {
     }
     return ignored.compactMap { field, hint in
       guard let place = place(of: field.split(separator: ".").map(String.init)) else { return nil }
-      return Finding(
-        in: place.text, at: place.range, code: ScenarioFinding.noEffect,
+      return Diagnostic(
+        in: place.text, at: place.range, code: ScenarioDiagnostic.noEffect,
         severity: isOverridden(field) ? .error : .warning,
         message: "'check' ignores '\(field)' here", hint: hint)
     }

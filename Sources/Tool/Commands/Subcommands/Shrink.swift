@@ -33,7 +33,7 @@ private func shrinkScenario(
     let failure = error.tell(console)
     if arguments.has(.json) {
       console.writeLine(
-        ShrinkDocument.refusal(exit: Int(failure.exit.rawValue), findings: failure.findings))
+        ShrinkDocument.refusal(exit: Int(failure.exit.rawValue), diagnostics: failure.diagnostics))
     }
     return failure.exit
   }
@@ -74,7 +74,7 @@ struct ShrinkWork {
     ) { progress.advance() }
     guard let first = trial.run(one) else {
       console.writeErrorLine(
-        "error: \(property) is violated too late to be looked into [\(RunFinding.nothingFails.rawValue)]"
+        "error: \(property) is violated too late to be looked into [\(RunDiagnostic.nothingFails.rawValue)]"
       )
       return .unmet
     }
@@ -88,7 +88,7 @@ struct ShrinkWork {
   private func firstViolating(_ one: ScenarioCase) -> UInt64 {
     var found = one.scenario.seeds.first
     if one.scenario.seeds.count == 1 { return found }
-    let campaign = Campaign(
+    let campaign = SeedSweep(
       run: input.seeded(one), crypto: input.mode(of: one.scenario), seeds: one.scenario.seeds,
       jobs: processorCount, failFast: 1)
     _ = try? campaign.perform { record in
@@ -112,8 +112,8 @@ struct ShrinkWork {
       if OwnFile.isForeign(path) {
         let line = CommandLineText(["shrink", input.reference, "--out", path])
         throw .usage([
-          line.finding(
-            UsageFinding.occupied, at: 3,
+          line.diagnostic(
+            UsageDiagnostic.occupied, at: 3,
             "'\(path)' exists, and 'shrink' has not written it, or somebody has changed it since",
             hint: "name another file, or remove this one first")
         ])
@@ -134,9 +134,9 @@ struct ShrinkWork {
     let names = one.scenario.properties
     if let name = arguments.text(.property), !names.contains(name) {
       let line = CommandLineText(["shrink", input.reference, "--property", name])
-      throw .findings([
-        line.finding(
-          RunFinding.unknownProperty, at: 3, "'\(input.reference)' checks no property '\(name)'",
+      throw .diagnostics([
+        line.diagnostic(
+          RunDiagnostic.unknownProperty, at: 3, "'\(input.reference)' checks no property '\(name)'",
           hint: DidYouMean.hint(for: name, among: names, kind: "properties"))
       ])
     }
@@ -169,20 +169,21 @@ struct ShrinkWork {
     if names.count < 2 { return }
     let words = ["shrink"] + arguments.operands + names.flatMap { ["--property", $0] }
     throw .usage([
-      CommandLineText(words).finding(
-        OptionFinding.repeated, at: 4, "'--property' stands twice",
+      CommandLineText(words).diagnostic(
+        OptionDiagnostic.repeated, at: 4, "'--property' stands twice",
         hint: "it takes one value: leave one of the two out")
     ])
   }
 
   private func tellNothing(_ words: String) {
-    let finding = CommandLineText(["shrink", input.reference]).finding(
-      RunFinding.nothingFails, at: 1, words, hint: "'nocturne run' with --seeds finds seeds that do"
+    let diagnostic = CommandLineText(["shrink", input.reference]).diagnostic(
+      RunDiagnostic.nothingFails, at: 1, words,
+      hint: "'nocturne run' with --seeds finds seeds that do"
     )
-    console.writeError([finding].rendered)
+    console.writeError([diagnostic].rendered)
     if arguments.has(.json) {
       console.writeLine(
-        ShrinkDocument.refusal(exit: Int(ExitCode.unmet.rawValue), findings: [finding]))
+        ShrinkDocument.refusal(exit: Int(ExitCode.unmet.rawValue), diagnostics: [diagnostic]))
     }
   }
 
@@ -214,9 +215,9 @@ struct ShrinkWork {
     var exit = Interrupt.isRequested ? ExitCode.inconclusive : .met
     if unwritten != nil { exit = exit.combined(with: .inputOutput) }
     if arguments.has(.json) {
-      let findings = unwritten.map { [$0.finding] } ?? []
+      let diagnostics = unwritten.map { [$0.diagnostic] } ?? []
       console.writeLine(
-        document.json(exit: Int(exit.rawValue), text: scenario.text, findings: findings))
+        document.json(exit: Int(exit.rawValue), text: scenario.text, diagnostics: diagnostics))
     } else if path == nil {
       console.write(scenario.text)
       if document.isCut {

@@ -45,7 +45,7 @@ public struct TraceWriter: Sendable {
     case .text: return TraceText.plain(entries)
     case .jsonl: return TraceText.jsonLines(entries)
     case .svg:
-      last = (last + entries).suffix(SpaceTimeDiagram.mostEvents)
+      last = (last + entries).suffix(SpaceTimeDiagram.maxEvents)
       return ""
     case .perfetto: return head + entries.map { perfetto($0) }.joined()
     case .shiviz: return head + entries.map { shiviz($0) }.joined()

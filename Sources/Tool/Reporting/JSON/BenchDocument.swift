@@ -36,9 +36,9 @@ public struct BenchDocument: Sendable {
   }
 
   /// The document.
-  public func json(exit: Int, findings: [Finding] = []) -> String {
+  public func json(exit: Int, diagnostics: [Diagnostic] = []) -> String {
     var json = JSONWriter()
-    json.envelope(command: "bench", exit: exit, findings: findings) { json in
+    json.envelope(command: "bench", exit: exit, diagnostics: diagnostics) { json in
       json.array("rows") { json in
         for row in rows { json.object { $0.members(of: row) } }
       }

@@ -25,16 +25,16 @@ public struct CheckDocument: Sendable {
   }
 
   /// The document of a check that was not made.
-  public static func refusal(exit: Int, findings: [Finding]) -> String {
+  public static func refusal(exit: Int, diagnostics: [Diagnostic]) -> String {
     var json = JSONWriter()
-    json.envelope(command: "check", exit: exit, findings: findings)
+    json.envelope(command: "check", exit: exit, diagnostics: diagnostics)
     return json.text
   }
 
   /// The document.
-  public func json(exit: Int, findings: [Finding] = []) -> String {
+  public func json(exit: Int, diagnostics: [Diagnostic] = []) -> String {
     var json = JSONWriter()
-    json.envelope(command: "check", exit: exit, findings: findings) { json in
+    json.envelope(command: "check", exit: exit, diagnostics: diagnostics) { json in
       json.members(of: record)
       json.array("properties") { json in
         for property in record.properties {

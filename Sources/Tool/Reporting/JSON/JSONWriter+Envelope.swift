@@ -12,10 +12,10 @@ extension JSONWriter {
   /// - Parameters:
   ///   - command: The command's word; nil, hence null, when the line had none.
   ///   - exit: The exit code.
-  ///   - findings: What was found in the input, or in the command line.
+  ///   - diagnostics: What was found in the input, or in the command line.
   ///   - body: The command's own members, which come before the diagnostics.
   public mutating func envelope(
-    command: String?, exit: Int, findings: [Finding] = [],
+    command: String?, exit: Int, diagnostics: [Diagnostic] = [],
     _ body: (inout JSONWriter) -> Void = { _ in }
   ) {
     object { json in
@@ -25,21 +25,21 @@ extension JSONWriter {
       json.member("exit", exit)
       body(&json)
       json.array("findings") { json in
-        for finding in findings { json.element(finding) }
+        for diagnostic in diagnostics { json.element(diagnostic) }
       }
     }
   }
 
   /// A diagnostic, in the form that it has everywhere.
-  public mutating func element(_ finding: Finding) {
+  public mutating func element(_ diagnostic: Diagnostic) {
     object { json in
-      json.member("file", finding.file)
-      json.member("line", finding.line)
-      json.member("column", finding.column)
-      json.member("code", finding.code)
-      json.member("severity", finding.severity.rawValue)
-      json.member("message", finding.message)
-      json.member("hint", finding.hint)
+      json.member("file", diagnostic.file)
+      json.member("line", diagnostic.line)
+      json.member("column", diagnostic.column)
+      json.member("code", diagnostic.code)
+      json.member("severity", diagnostic.severity.rawValue)
+      json.member("message", diagnostic.message)
+      json.member("hint", diagnostic.hint)
     }
   }
 }

@@ -52,9 +52,9 @@ public struct ListDocument: Sendable {
   }
 
   /// The document.
-  public func json(exit: Int = 0, findings: [Finding] = []) -> String {
+  public func json(exit: Int = 0, diagnostics: [Diagnostic] = []) -> String {
     var json = JSONWriter()
-    json.envelope(command: "list", exit: exit, findings: findings) { json in
+    json.envelope(command: "list", exit: exit, diagnostics: diagnostics) { json in
       if let scenarios {
         json.array("scenarios") { json in
           for scenario in scenarios { json.object { $0.members(of: scenario) } }

@@ -18,7 +18,7 @@ public struct QueryResult: Sendable {
   /// A JSON document with an object for each row.
   public var json: String {
     var json = JSONWriter()
-    json.envelope(command: "results", exit: 0, findings: []) { json in
+    json.envelope(command: "results", exit: 0, diagnostics: []) { json in
       json.array("rows") { json in
         for row in rows {
           json.object { json in

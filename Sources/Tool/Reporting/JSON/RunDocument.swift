@@ -9,17 +9,18 @@ public struct RunDocument: Sendable {
   /// The exit code.
   public var exit: Int
   /// What was found in the scenarios, or in the command line.
-  public var findings: [Finding]
+  public var diagnostics: [Diagnostic]
   /// The state at a step, where `replay --until` asks for one.
   public var stop: Stop?
 
   /// A document about scenarios.
   ///
   /// With exit code 64 or 65 it is the envelope alone, with its diagnostics.
-  public init(_ reports: [RunReport], exit: Int, findings: [Finding] = [], stop: Stop? = nil) {
+  public init(_ reports: [RunReport], exit: Int, diagnostics: [Diagnostic] = [], stop: Stop? = nil)
+  {
     self.reports = reports
     self.exit = exit
-    self.findings = findings
+    self.diagnostics = diagnostics
     self.stop = stop
   }
 
@@ -47,7 +48,7 @@ public struct RunDocument: Sendable {
   public func json(command: String, isPretty: Bool = false) -> String {
     var json = JSONWriter(isPretty: isPretty)
     let isRefused = exit == 64 || exit == 65 || (exit == 74 && reports.isEmpty)
-    json.envelope(command: command, exit: exit, findings: findings) { json in
+    json.envelope(command: command, exit: exit, diagnostics: diagnostics) { json in
       if isRefused { return }
       if reports.count == 1 {
         json.members(of: reports[0], isMet: exit == 0 && reports[0].isMet)

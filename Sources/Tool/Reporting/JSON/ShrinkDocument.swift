@@ -63,9 +63,9 @@ public struct ShrinkDocument: Sendable {
   }
 
   /// The document; without a file that was written it holds the scenario itself.
-  public func json(exit: Int, text: String, findings: [Finding] = []) -> String {
+  public func json(exit: Int, text: String, diagnostics: [Diagnostic] = []) -> String {
     var json = JSONWriter()
-    json.envelope(command: "shrink", exit: exit, findings: findings) { json in
+    json.envelope(command: "shrink", exit: exit, diagnostics: diagnostics) { json in
       json.member("scenario", scenario)
       json.member("case", caseName)
       json.member("seed", seed)
@@ -82,9 +82,9 @@ public struct ShrinkDocument: Sendable {
   }
 
   /// The document of a run that cannot be shrunk.
-  public static func refusal(exit: Int, findings: [Finding]) -> String {
+  public static func refusal(exit: Int, diagnostics: [Diagnostic]) -> String {
     var json = JSONWriter()
-    json.envelope(command: "shrink", exit: exit, findings: findings)
+    json.envelope(command: "shrink", exit: exit, diagnostics: diagnostics)
     return json.text
   }
 

@@ -38,7 +38,7 @@ extension CheckDocument {
   private func diagram(of property: CheckRecord.Property) -> SpaceTimeDiagram? {
     guard let example = property.example else { return nil }
     let steps = [.init(action: "start", changes: example.initial)] + example.steps
-    let entries = steps.enumerated().suffix(SpaceTimeDiagram.mostEvents).map { number, step in
+    let entries = steps.enumerated().suffix(SpaceTimeDiagram.maxEvents).map { number, step in
       var entry = TraceEntry(
         step: UInt64(number), microseconds: 0, action: step.action ?? "nothing happens",
         node: "steps", from: nil,

@@ -5,7 +5,7 @@ import TemporalLogic
 /// `report.html`: one file without scripts or requests, for screens of any width and for print.
 public struct Page {
   /// So many cases are shown in detail, so that the file stays small. The overview has more.
-  public static let mostCases = 40
+  public static let maxCases = 40
 
   private let report: RunReport
   private let commands: [String]
@@ -102,7 +102,7 @@ public struct Page {
     }
     if views.count == 1 { return part(views[0]) }
     let shown = (views.filter { !$0.item.isMet } + views.filter(\.item.isMet)).prefix(
-      Self.mostCases)
+      Self.maxCases)
     let parts = shown.map {
       Self.folded(
         $0.item.name + ($0.item.isMet ? "" : ": not as expected"), part($0),
@@ -126,14 +126,14 @@ public struct Page {
   }
 
   private var again: Markup {
-    var html: Markup = "<pre>\(commands.prefix(Self.mostCases).map { "\($0)\n" as Markup })</pre>"
+    var html: Markup = "<pre>\(commands.prefix(Self.maxCases).map { "\($0)\n" as Markup })</pre>"
     html += Self.note(
       "Nocturne \(ProductVersion.text), variant \(report.variant). Signatures: \(report.signaturesText). Times are computed "
         + "from the delays, costs and faults of the scenario. Seeds are samples, and prove nothing of other seeds."
     )
     let digests =
       [("scenario", report.scenarioDigest)]
-      + report.cases.prefix(Self.mostCases).map { ($0.name, $0.digest) }
+      + report.cases.prefix(Self.maxCases).map { ($0.name, $0.digest) }
     html += Self.folded(
       "Digests",
       Self.table(["of", "digest"], digests.map { ["\($0)", "<code>\($1)</code>"] }, isText: true))

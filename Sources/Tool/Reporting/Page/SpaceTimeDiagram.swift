@@ -7,7 +7,7 @@ public import Outcomes
 /// - Source: Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System* (1978), figure 1.
 public struct SpaceTimeDiagram {
   /// How many events a diagram of a window has at most.
-  public static let mostEvents = 120
+  public static let maxEvents = 120
 
   private let entries: [TraceEntry]
   private let violating: [UInt64]

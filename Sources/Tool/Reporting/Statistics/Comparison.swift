@@ -132,7 +132,7 @@ public struct Comparison: Sendable {
   /// The same as a JSON document.
   public func json(exit: Int) -> String {
     var json = JSONWriter()
-    json.envelope(command: "report", exit: exit, findings: []) { json in
+    json.envelope(command: "report", exit: exit, diagnostics: []) { json in
       json.member("answer", objection?.answer ?? answer.rawValue)
       if let objection { json.member("reason", objection.reason) }
       json.member("thresholdPercent", percent)

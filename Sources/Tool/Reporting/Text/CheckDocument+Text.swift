@@ -197,8 +197,8 @@ extension CheckDocument {
   }
 
   /// Of what a step changes in a cluster, so much is shown at most: a node has much that a reader never asks for.
-  private static let mostChanges = 8
-  private static let mostColumns = 80
+  private static let maxChanges = 8
+  private static let maxColumns = 80
 
   private func step(
     _ number: Int, _ action: String, _ variables: [CheckRecord.Example.Variable]
@@ -209,10 +209,10 @@ extension CheckDocument {
       changes = changes.map { ($0.name, Text.short($0.value)) }
       if number == 0 {
         // How a large node begins tells nobody anything.
-        changes.removeAll { $0.value == "nothing" || $0.value.count > Self.mostColumns }
+        changes.removeAll { $0.value == "nothing" || $0.value.count > Self.maxColumns }
       } else {
-        left = max(changes.count - Self.mostChanges, 0)
-        changes = changes.dropLast(left).map { ($0.name, Text.cut($0.value, to: Self.mostColumns)) }
+        left = max(changes.count - Self.maxChanges, 0)
+        changes = changes.dropLast(left).map { ($0.name, Text.cut($0.value, to: Self.maxColumns)) }
       }
     }
     var words = changes.map { "\($0.name) = \($0.value)" }

@@ -3,9 +3,9 @@ import Outcomes
 // Why a property was violated: the causal history of the violation.
 extension TextReport {
   /// The facts of one step that are shown at most.
-  private static let mostFacts = 4
+  private static let maxFacts = 4
   /// The fields of one step that are shown at most.
-  private static let mostChanges = 3
+  private static let maxChanges = 3
 
   mutating func add(_ past: CausalPast) {
     let whole = UInt64(past.steps.count) + past.leftOut + past.cut
@@ -33,18 +33,18 @@ extension TextReport {
 
   private mutating func addDetails(_ step: TraceEntry, indent: Int) {
     let margin = Text.spaces(indent + 2)
-    for fact in step.facts.prefix(Self.mostFacts) {
+    for fact in step.facts.prefix(Self.maxFacts) {
       add(Text.cut(margin + Text.short(fact), to: Text.width))
     }
-    if step.facts.count > Self.mostFacts {
-      add(margin + "… and \(Quantity.of(step.facts.count - Self.mostFacts, "fact", "facts")) more")
+    if step.facts.count > Self.maxFacts {
+      add(margin + "… and \(Quantity.of(step.facts.count - Self.maxFacts, "fact", "facts")) more")
     }
     // What had a value before tells more than what is new.
     let known = step.changes.filter { $0.before != nil }
     let changes = known + step.changes.filter { $0.before == nil }
     if changes.isEmpty { return }
-    var text = changes.prefix(Self.mostChanges).map { Self.words($0) }.joined(separator: "; ")
-    if changes.count > Self.mostChanges { text += "; … \(changes.count - Self.mostChanges) more" }
+    var text = changes.prefix(Self.maxChanges).map { Self.words($0) }.joined(separator: "; ")
+    if changes.count > Self.maxChanges { text += "; … \(changes.count - Self.maxChanges) more" }
     add(Text.wrapped(text, indent: indent + 2, hanging: indent + 4))
   }
 

@@ -42,7 +42,7 @@ final class Bench {
   let cryptographer: Cryptographer
 
   init(
-    prices: PriceList = PriceList(),
+    prices: CostModel = CostModel(),
     choices: Choices = .scripted(answers: [], alternatives: []), mode: CryptoMode = .ideal
   ) {
     cryptographer = Cryptographer(mode: mode, seed: 1)

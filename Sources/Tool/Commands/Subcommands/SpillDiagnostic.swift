@@ -1,0 +1,47 @@
+public import Diagnostics
+
+/// What can be wrong with a check that goes on on disk.
+public enum SpillDiagnostic: String, DiagnosticCode {
+  /// The search is of a kind that keeps all in memory.
+  case notSpilled = "not-spilled"
+  /// Another process uses the folder.
+  case takenSpill = "taken-spill-folder"
+  /// Something could not be written, read or removed.
+  case unwrittenSpill = "unwritten-spill"
+  /// Something is not as it was written.
+  case damagedSpill = "damaged-spill"
+
+  /// What `nocturne explain` says about it.
+  public var explanation: Explanation {
+    switch self {
+    case .notSpilled:
+      Explanation(
+        "This kind of search cannot spill to disk",
+        """
+        '--spill' works for breadth-first searches, also with '--reduce symmetry'. Random walks, \
+        depth-first searches, '--reduce por' and the graph for temporal formulas must fit in \
+        memory.
+        """, example: "nocturne check philosophers --search dfs --spill /tmp/spill")
+    case .takenSpill:
+      Explanation(
+        "Another process uses the folder of '--spill'",
+        "Each check needs its own folder. If a check is killed, the next one in that folder removes its files.",
+        example: "nocturne check two-phase-commit --spill /tmp/spill")
+    case .unwrittenSpill:
+      Explanation(
+        "The search could not spill to disk",
+        """
+        The disk may be full, or the folder gone. The search stops and removes its files. Each \
+        state takes 16 bytes on disk, plus its full size until it is expanded.
+        """,
+        example:
+          "nocturne check two-phase-commit --bounds managers=9 --memory '64 MiB' --spill /full/spill"
+      )
+    case .damagedSpill:
+      Explanation(
+        "A spilled file is damaged",
+        "Each file has a checksum in memory. Somebody else has changed one, or the disk is not sound.",
+        example: "nocturne check two-phase-commit --spill /tmp/spill")
+    }
+  }
+}
