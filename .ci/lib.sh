@@ -4,9 +4,6 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # Results that tests leave stay out of the checkout's own.
 export NOCTURNE_RESULTS=$PWD/.build/results
 
-# Warnings are errors.
-export NOCTURNE_STRICT=1
-
 stage_names=() stage_seconds=()
 
 # stage NAME COMMAND…: says what it does, does it, and remembers the time.
@@ -43,8 +40,12 @@ measure_cpu() {
 }
 
 # swift_build ARGUMENTS…: `swift build` without its line for each file.
+# With NOCTURNE_STRICT set, a warning fails the build. A compiler flag for that would make `swift build` rebuild everything.
 swift_build() {
-  swift build "$@" 2>&1 | { grep -vE '^\[[0-9]+/[0-9]+\]' || true; }
+  swift build "$@" 2>&1 | awk -v strict="${NOCTURNE_STRICT:-}" '
+    !/^\[[0-9]+\/[0-9]+\]/ { print }
+    strict && /warning: / { failed = 1 }
+    END { exit failed }'
 }
 
 # swift_test ARGUMENTS…: `swift test` without its lines for each test that starts or passes; failures

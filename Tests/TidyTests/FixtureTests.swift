@@ -65,16 +65,18 @@ struct FixtureTests {
     let file = SourceFile(
       path: "Package.swift",
       text: """
-        let layers = [
-          Layer(name: "Machine", imports: ["Determinism", "Cryptography", "CSodium"]),
-          Layer(name: "Faults", imports: ["Simulation"], isProduct: true),
-          Layer(name: "Extras"),
-        ]
+        Module("Core/Machine", imports: ["CSodium"], tests: ["Simulation"]),
+        Module("Engines/Simulation", imports: []),
+        Module("Experiment/Faults", imports: ["Simulation"]),
+        Module("Other/Extras", imports: []),
+        Module("Engines/ModelChecking", imports: ["Machine"]),
+        Module("Systems/Catalog", imports: []),
+        Module("Tool/Commands", imports: ["Catalog"]),
         """)
-    #expect(PackageRules.manifest(file).map(\.line) == [3, 4])
+    #expect(PackageRules.manifest(file).map(\.line) == [3, 4, 5, 7])
   }
 
-  @Test("Comments and strings are told from code, and interpolations from strings")
+  @Test("The lexer separates code, comments, strings and interpolations")
   func lexing() {
     let lexer = Lexer(
       ##"""

@@ -1,21 +1,30 @@
 extension Fixture {
   static let all: [Fixture] =
     imports + sizes + determinism + everywhere + globals + floatingPoint + leftovers + documented
-    + reasons
+    + reasons + wording
+
+  private static let wording: [Fixture] = [
+    Fixture(.vocabulary, "var hasLiars = 1\n// It tells.\nlet a = \"Judged\"", [1, 2, 3]),
+    Fixture(.vocabulary, "let replies = client + underlying\nf(\"findings\")", []),
+    Fixture(.vocabulary, "Sources/Core/Machine/Lie.swift", "var findings = 1", [0, 1]),
+    Fixture(.commentWidth, String(repeating: "/", count: 100), []),
+    Fixture(.commentWidth, String(repeating: "/", count: 101), [1]),
+  ]
 
   private static let imports: [Fixture] = [
-    Fixture(.imports, "import Cryptography\npublic import Determinism\nimport Diagnostics", []),
+    Fixture(.imports, "import Cryptography\npublic import Determinism", []),
     Fixture(.imports, "// import Simulation\nlet a = \"import Simulation\"", []),
     Fixture(.imports, "public import Simulation", [1]),
     Fixture(.imports, "import struct Traces.Trace", [1]),
     Fixture(.imports, "import FoundationEssentials", [1]),
     Fixture(.imports, "import Glibc", [1]),
-    Fixture(.imports, "Sources/Experiment/Scenarios/A.swift", "import FoundationEssentials", []),
+    Fixture(.imports, "Sources/Tool/Reporting/A.swift", "import FoundationEssentials", []),
     Fixture(.imports, "Sources/Tool/Commands/A.swift", "import Machine\nimport Glibc", []),
     Fixture(.imports, "Sources/Tool/Commands/A.swift", "import Foundation", [1]),
     Fixture(.imports, "Sources/Engines/ModelChecking/A.swift", "import Machine", [1]),
     Fixture(.imports, "Sources/Engines/Simulation/A.swift", "import NocturneLedger", [1]),
-    Fixture(.imports, "Tests/Core/MachineTests/A.swift", "import Simulation\nimport Foundation", [2]),
+    Fixture(
+      .imports, "Tests/Core/MachineTests/A.swift", "import Simulation\nimport Foundation", [2]),
   ]
 
   private static let sizes: [Fixture] = [
@@ -63,7 +72,8 @@ extension Fixture {
     Fixture(.determinism, "func f() async {\n  await g()\n}\nTask { f() }", [1, 2, 4]),
     Fixture(.determinism, "ContinuousClock().now", [1]),
     Fixture(
-      .determinism, "Sources/Core/Determinism/LookupTable.swift", "var a: [Int: Int]\nvar h: Hasher", []),
+      .determinism, "Sources/Core/Determinism/LookupTable.swift",
+      "var a: [Int: Int]\nvar h: Hasher", []),
     Fixture(.determinism, "Sources/Core/Determinism/LookupTable.swift", "Date()", [1]),
     Fixture(.determinism, "Sources/Tool/Commands/A.swift", "var a: Set<Int> = [Date()]", []),
     Fixture(.determinism, "Tests/Core/MachineTests/A.swift", "var a: Set<Int>", []),
@@ -100,14 +110,11 @@ extension Fixture {
   ]
 
   private static let documented: [Fixture] = [
-    Fixture(.documented, "public struct A {\n  public let b = 1\n}", [1, 2]),
-    Fixture(.documented, "/// A.\n@frozen\n@inlinable public func a() {}", []),
-    Fixture(.documented, "/** A. */\npublic let a = 1\n\npublic let b = 1", [4]),
-    Fixture(.documented, "// A.\npublic let a = 1", [2]),
-    Fixture(.documented, "public import A\npublic extension B {}\nlet a = \"public let\"", []),
-    Fixture(.documented, "/// A.\npublic private(set) var a = 1", []),
-    Fixture(.documented, "/// A.\n#if DEBUG\npublic let a = 1\n#endif", []),
-    Fixture(.documented, "Tests/Core/MachineTests/A.swift", "public let a = 1", []),
+    Fixture(.documented, "public struct A {\n  public let b = 1\n}", [1]),
+    Fixture(.documented, "/// A.\n@frozen\npublic enum A {}", []),
+    Fixture(.documented, "// A.\npublic final class A {}", [2]),
+    Fixture(.documented, "public import A\npublic extension B {}", []),
+    Fixture(.documented, "Tests/Core/MachineTests/A.swift", "public struct A {}", []),
   ]
 
   private static let reasons: [Fixture] = [

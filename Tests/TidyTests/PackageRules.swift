@@ -4,12 +4,13 @@ enum PackageRules {
   static func names(targets: [String], files: [SourceFile]) -> [Violation] {
     var violations: [Violation] = []
     for (index, target) in targets.enumerated() {
-      let twins = targets[..<index].filter { $0.lowercased() == target.lowercased() }
-      for twin in twins {
+      let others = targets[..<index].filter { $0.lowercased() == target.lowercased() }
+      for other in others {
         violations.append(
           Violation(
             path: "Package.swift", line: 1,
-            message: "\(target) beside \(twin) is banned, use names that differ in more than case"))
+            message: "\(target) beside \(other) is banned, use names that differ in more than case")
+        )
       }
     }
     for file in files where file.isSource {
@@ -22,32 +23,27 @@ enum PackageRules {
     return violations
   }
 
-  /// Every target of the manifest stands in the import table, and imports no more than it says.
+  /// A module imports no higher layer, and keeps the separations of `Sources/README.md`.
   static func manifest(_ file: SourceFile) -> [Violation] {
-    layers(of: file).flatMap { layer -> [Violation] in
-      guard let allowed = ImportTable.allowed(for: layer.name) else {
-        return [
-          file.violation(
-            layer.line, "\(layer.name) outside the layers is banned, use a row in the table")
-        ]
+    let modules = Module.parse(file)
+    return modules.flatMap { module -> [Violation] in
+      guard let rank = Module.layers.firstIndex(of: module.layer) else {
+        return [file.violation(module.line, "\(module.layer) is banned, use one of the layers")]
       }
-      return layer.imports.filter { !allowed.contains($0) }.map {
-        file.violation(
-          layer.line, "\($0) is banned in \(layer.name), use what its layer may import")
-      }
+      // Host implements the engines' protocols for threads and disk.
+      let top = module.name == "Host" ? Module.layers.firstIndex(of: "Engines")! : rank
+      let dependencies = module.dependencies(among: modules)
+      return modules.filter { other in
+        dependencies.contains(other.name)
+          && (!Module.layers[...top].contains(other.layer) || isSeparated(module, from: other))
+      }.map { file.violation(module.line, "\($0.name) is banned in \(module.name)") }
     }
   }
 
-  /// The `Layer(name: …, imports: […])` of the manifest.
-  static func layers(of file: SourceFile) -> [(name: String, imports: [String], line: Int)] {
-    file.tokens.indices.compactMap { index in
-      guard file.tokens[index].isWord("Layer"), file.token(index + 1)?.isSymbol("(") == true else {
-        return nil
-      }
-      let strings = file.tokens[index...file.closing(index + 1)].filter { $0.kind == .string }
-      guard let name = strings.first else { return nil }
-      return (name.text, strings.dropFirst().map(\.text), name.line)
-    }
+  private static func isSeparated(_ module: Module, from other: Module) -> Bool {
+    module.layer != "Tool" && other.name == "Host"
+      || module.name == "ModelChecking" && other.name == "Machine"
+      || module.layer == "Tool" && module.name != "Benchmarks" && other.layer == "Systems"
   }
 
   private static func publicTypes(of file: SourceFile) -> [(name: String, line: Int)] {

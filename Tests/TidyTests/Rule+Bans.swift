@@ -13,18 +13,18 @@ extension Rule {
     }
   }
 
-  // MARK: Tiers 0 to 4
+  // MARK: Determinism
 
-  static let determinism = Rule(name: "tiers 0 to 4 are deterministic") { file in
-    guard let tier = file.tier, tier <= 4 else { return [] }
+  static let determinism = Rule(name: "engines and nodes are deterministic") { file in
+    guard file.mustBeDeterministic else { return [] }
     let isLookup = file.path.hasPrefix("Sources/Core/Determinism/Lookup")
-    let bans = isLookup ? chance : chance + hashing
+    let bans = isLookup ? nondeterminism : nondeterminism + hashing
     let found =
       find(bans, in: file) + bareRandom(in: file) + (isLookup ? [] : dictionaries(in: file))
     return found.sorted { $0.line < $1.line }
   }
 
-  private static let chance: [Ban] = [
+  private static let nondeterminism: [Ban] = [
     Ban("Date (", use: "virtual time"),
     Ban("ContinuousClock", use: "virtual time"),
     Ban("SuspendingClock", use: "virtual time"),
@@ -149,8 +149,8 @@ extension Rule {
     return violations
   }
 
-  static let floatingPoint = Rule(name: "tiers 0 to 4 have no floating point") { file in
-    guard let tier = file.tier, tier <= 4 else { return [] }
+  static let floatingPoint = Rule(name: "engines and nodes have no floating point") { file in
+    guard file.mustBeDeterministic else { return [] }
     let types = ["Double", "Float", "Float16", "Float32", "Float64", "Float80", "CGFloat"]
     return file.tokens.compactMap { token in
       let isType = token.kind == .word && types.contains(token.text)

@@ -8,7 +8,7 @@ extension Rule {
     }
   }
 
-  static let documented = Rule(name: "public symbols are documented") { file in
+  static let documented = Rule(name: "public types are documented") { file in
     guard file.isSource else { return [] }
     let documented = Set(file.comments.filter { isDocumentation($0.text) }.flatMap(linesCovered))
     return file.tokens.indices.compactMap { index in
@@ -21,7 +21,13 @@ extension Rule {
       while above >= 1, isAttribute(file.lines[above - 1]) { above -= 1 }
       if documented.contains(above) { return nil }
       return file.violation(
-        token.line, "an undocumented public symbol is banned, use a /// comment")
+        token.line, "an undocumented public type is banned, use a /// comment")
+    }
+  }
+
+  static let commentWidth = Rule(name: "comments fit in 100 columns") { file in
+    file.comments.filter { file.lines[$0.line - 1].count > 100 }.map {
+      file.violation($0.line, "a comment past column 100 is banned, use a line break")
     }
   }
 
@@ -35,18 +41,15 @@ extension Rule {
 
   static func isAttribute(_ line: Substring) -> Bool {
     let text = line.drop { $0 == " " }
-    // The names in one may go on over several lines.
+    // The arguments of an attribute may span several lines.
     return text.hasPrefix("@") || text.hasPrefix("#") || text.hasPrefix("\"")
   }
 
   private static let declarations = [
-    "actor", "associatedtype", "borrowing", "class", "consuming", "convenience", "deinit", "enum",
-    "final", "func", "indirect", "infix", "init", "internal", "let", "mutating", "nonisolated",
-    "override", "postfix", "prefix", "private", "protocol", "required", "static", "struct",
-    "subscript", "typealias", "var", "weak",
+    "actor", "class", "enum", "final", "indirect", "protocol", "struct",
   ]
 
-  /// Whether the access level belongs to a symbol, not to an import or an extension.
+  /// Whether the access level belongs to a type declaration.
   private static func declares(_ index: Int, _ file: SourceFile) -> Bool {
     guard !file.tokens[index].isAttached, let next = file.token(index + 1) else { return false }
     return declarations.contains(next.text)

@@ -18,16 +18,17 @@ struct SourceFile: Sendable {
     comments = lexer.comments
   }
 
-  /// The folder directly below `Sources` or `Tests`.
-  var target: String {
-    let parts = path.split(separator: "/")
-    return parts.count > 2 ? String(parts[1]) : ""
-  }
+  /// The library that contains this file; nil for tests, macros and executables.
+  var module: Module? { Module.all.first { path.hasPrefix("Sources/\($0.layer)/\($0.name)/") } }
 
   var isSource: Bool { path.hasPrefix("Sources/") }
 
-  /// The layer of the design; nil for tests and for what is not in the table.
-  var tier: Int? { isSource ? ImportTable.rows.first { $0.target == target }?.tier : nil }
+  /// Whether the code runs inside a simulation or a search.
+  var mustBeDeterministic: Bool {
+    guard let module else { return false }
+    return !["Platform", "Tool"].contains(module.layer)
+      && !["Scenarios", "Registration"].contains(module.name)
+  }
 
   func violation(_ line: Int, _ message: String) -> Violation {
     Violation(path: path, line: line, message: message)
@@ -91,7 +92,7 @@ struct Violation: Sendable, CustomStringConvertible {
   var description: String { "\(path):\(line): error: \(message)" }
 }
 
-/// A rule of the house for one file at a time.
+/// A rule that is checked on each file.
 struct Rule: Sendable, CustomTestStringConvertible {
   let name: String
   let check: @Sendable (SourceFile) -> [Violation]
@@ -100,6 +101,6 @@ struct Rule: Sendable, CustomTestStringConvertible {
 
   static let all: [Rule] = [
     .imports, .fileSize, .functionSize, .determinism, .everywhere, .globals, .floatingPoint,
-    .leftovers, .documented, .unsafeReasons,
+    .leftovers, .documented, .unsafeReasons, .vocabulary, .commentWidth,
   ]
 }

@@ -12,7 +12,7 @@ struct TidyTests {
 
   @Test("Targets and public types have names of their own")
   func names() {
-    let violations = PackageRules.names(targets: Repository.targets, files: Repository.files)
+    let violations = PackageRules.names(targets: Module.all.map(\.name), files: Repository.files)
     #expect(violations.isEmpty, "\n\(Self.lines(violations))")
   }
 
@@ -21,28 +21,26 @@ struct TidyTests {
     let manifest = try #require(Repository.files.first { $0.path == "Package.swift" })
     let violations = PackageRules.manifest(manifest)
     #expect(violations.isEmpty, "\n\(Self.lines(violations))")
-    let layers = PackageRules.layers(of: manifest).map(\.name)
-    #expect(!layers.isEmpty)
-    let swift = Repository.targets.filter { ImportTable.allowed(for: $0) != nil }
-    #expect(Set(layers).isSubset(of: swift))
-    let known = ["CSodium", "CFYAML", "CSQLite", "CData", "CPlatform"]
-    #expect(Set(Repository.targets).subtracting(swift).isSubset(of: known))
+    let unlisted = Repository.files.filter { $0.isSource && $0.module == nil }
+    #expect(
+      Set(unlisted.map { $0.path.split(separator: "/")[2] }) == ["DerivingMacros", "nocturne"])
+    for module in Module.all {
+      let folder = "\(Repository.root)/Tests/\(module.layer)/\(module.name)Tests"
+      #expect(FileManager.default.fileExists(atPath: folder) == module.hasTests, "\(module.name)")
+    }
   }
 
   @Test("Every library has its page of reference")
-  func pages() throws {
-    let manifest = try #require(Repository.files.first { $0.path == "Package.swift" })
-    let pages = PackageRules.layers(of: manifest).map { layer in
-      "Sources/\(layer.name)/\(layer.name).docc/\(layer.name).md"
-    }
+  func pages() {
+    let pages = Module.all.map { "Sources/\($0.layer)/\($0.name)/\($0.name).docc/\($0.name).md" }
     let missing = pages.filter { page in
       !FileManager.default.fileExists(atPath: "\(Repository.root)/\(page)")
     }
     #expect(missing.isEmpty, "\n\(missing.joined(separator: "\n"))")
   }
 
-  /// One that has a standard form would be missed without a word.
-  @Test("A model whatever its type passes on everything that models are asked")
+  /// The compiler does not report a missing requirement that has a default implementation.
+  @Test("AnyModel forwards every requirement of a model")
   func anyModel() throws {
     func members(_ path: String) throws -> [String: Int] {
       let file = try #require(Repository.files.first { $0.path == path })
@@ -56,6 +54,28 @@ struct TidyTests {
       let asked = try members("Sources/Engines/ModelChecking/System/\(name).swift")
       #expect(asked.count > 5)
       for (member, count) in asked { #expect(passedOn[member, default: 0] >= count, "\(member)") }
+    }
+  }
+
+  @Test("Guides, specs, scenarios and results use no retired word")
+  func vocabulary() {
+    let found = Repository.documents.flatMap { path, text in
+      (path + "\n" + text).split(separator: "\n", omittingEmptySubsequences: false).enumerated()
+        .flatMap { line, text in
+          Vocabulary.complaints(text).map { Violation(path: path, line: line, message: $0) }
+        }
+    }
+    #expect(found.isEmpty, "\n\(Self.lines(found))")
+  }
+
+  @Test("Relative links in Markdown files lead to a file")
+  func links() {
+    for (path, text) in Repository.documents where path.hasSuffix(".md") {
+      let folder = URL(filePath: "\(Repository.root)/\(path)").deletingLastPathComponent()
+      for link in text.matches(of: /\w`?\]\(([\w.\/+-]+)[#)]/) {
+        let exists = FileManager.default.fileExists(atPath: folder.appending(path: link.1).path)
+        #expect(exists, "\(path): \(link.1)")
+      }
     }
   }
 
@@ -79,19 +99,28 @@ enum Repository {
     return here.dropLast(3).joined(separator: "/")
   }()
 
-  static let files: [SourceFile] = {
-    var paths = ["Package.swift"]
-    for folder in ["Sources", "Tests"] {
-      let found = (try? FileManager.default.subpathsOfDirectory(atPath: "\(root)/\(folder)")) ?? []
-      paths += found.filter { $0.hasSuffix(".swift") }.map { "\(folder)/\($0)" }
-    }
-    return paths.sorted().compactMap { path in
-      guard let data = FileManager.default.contents(atPath: "\(root)/\(path)") else { return nil }
-      return SourceFile(path: path, text: String(decoding: data, as: UTF8.self))
-    }
-  }()
+  static let files = read(["Package.swift"], ["Sources", "Tests"], suffixes: [".swift"])
+    .map { SourceFile(path: $0.path, text: $0.text) }
 
-  /// The folders below `Sources`.
-  static let targets: [String] =
-    ((try? FileManager.default.contentsOfDirectory(atPath: "\(root)/Sources")) ?? []).sorted()
+  static let documents = read(
+    ["README.md"], ["Sources", "specs", "scenarios", "results"],
+    suffixes: [".md", ".tla", ".cfg", ".yaml", ".properties"])
+
+  private static func read(
+    _ files: [String], _ folders: [String], suffixes: [String]
+  ) -> [(path: String, text: String)] {
+    let found = folders.flatMap { folder in
+      ((try? FileManager.default.subpathsOfDirectory(atPath: "\(root)/\(folder)")) ?? [])
+        // The subfolders of `results` hold the user's own runs.
+        .filter {
+          suffixes.contains(where: $0.hasSuffix) && !(folder == "results" && $0.contains("/"))
+        }
+        .map { "\(folder)/\($0)" }
+    }
+    return (files + found).sorted().compactMap { path in
+      FileManager.default.contents(atPath: "\(root)/\(path)")
+        .map { (path, String(decoding: $0, as: UTF8.self)) }
+    }
+  }
+
 }

@@ -25,10 +25,11 @@ public struct RandomStream: Hashable, Sendable {
     hash.update(UInt32(bytes.count).bigEndianBytes)
     hash.update(bytes)
     hash.update(index.bigEndianBytes)
-    let halves = hash.words().map { UInt64($0) }
-    generator = Xoshiro256PlusPlus(
-      halves[0] << 32 | halves[1], halves[2] << 32 | halves[3],
-      halves[4] << 32 | halves[5], halves[6] << 32 | halves[7])
+    let digest = hash.digest()
+    func word(at start: Int) -> UInt64 {
+      digest[start..<start + 8].reduce(0) { $0 << 8 | UInt64($1) }
+    }
+    generator = Xoshiro256PlusPlus(word(at: 0), word(at: 8), word(at: 16), word(at: 24))
   }
 
   /// Returns the next 64 random bits.

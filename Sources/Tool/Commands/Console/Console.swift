@@ -1,17 +1,16 @@
-/// Where a command's words go: results to standard output, progress and errors to standard error.
+/// The standard streams of a command. Tests replace them with a ``CapturedConsole``.
 ///
-/// Commands speak to the user only through this, so a test reads what a terminal would show. Any
-/// thread may write; a call's text stays together.
+/// Any thread may write. The text of one call is never interleaved with another's.
 public protocol Console: AnyObject, Sendable {
-  /// Results.
+  /// Writes to standard output.
   func write(_ text: String)
-  /// Progress and errors.
+  /// Writes to standard error.
   func writeError(_ text: String)
-  /// Draws the last line of a terminal anew.
+  /// Replaces the last line of the terminal.
   func redraw(_ line: String)
-  /// The next line that somebody types, after a prompt; nil at the end.
+  /// Prints the prompt and reads a line; nil at the end of input.
   func readLine(prompt: String) -> String?
-  /// Whether progress has someone to watch it: standard error is a terminal.
+  /// Whether standard error is a terminal.
   var isTerminal: Bool { get }
   /// The columns to wrap prose at.
   var width: Int { get }
@@ -20,9 +19,7 @@ public protocol Console: AnyObject, Sendable {
 }
 
 extension Console {
-  /// A line of results.
   public func writeLine(_ line: String) { write(line + "\n") }
 
-  /// A line of progress or error.
   public func writeErrorLine(_ line: String) { writeError(line + "\n") }
 }

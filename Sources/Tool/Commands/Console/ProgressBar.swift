@@ -1,9 +1,8 @@
 import Synchronization
 
-/// One line on a terminal that shows how far a long piece of work is, its rate and the time left.
+/// A terminal line that shows progress, rate and time left. Any thread may update it.
 ///
-/// It appears after one second and is redrawn ten times a second at most, by whichever thread
-/// reports; without a terminal it draws nothing, or tells a line now and then.
+/// It appears after one second and is redrawn at most ten times a second.
 public final class ProgressBar: Sendable {
   private struct State {
     var done: UInt64 = 0
@@ -23,13 +22,12 @@ public final class ProgressBar: Sendable {
   private let state = Mutex(State())
 
   /// - Parameters:
-  ///   - console: Where the line is drawn.
-  ///   - total: How many pieces the work has; 0 when nobody knows.
-  ///   - unit: What a piece is, in the plural.
-  ///   - parts: Into how many parts a piece divides; progress is reported in these.
-  ///   - linesEvery: Without a terminal, after how many microseconds a line of its own tells how far the
-  ///     work is; nil for never.
-  ///   - clock: Microseconds that only grow.
+  ///   - total: The number of work items; 0 if unknown.
+  ///   - unit: The plural name of an item, such as "seeds".
+  ///   - parts: The number of progress steps in one item.
+  ///   - linesEvery: Without a terminal, the microseconds between progress lines; nil for none.
+  ///   - clock: A monotonic clock in microseconds.
+  ///   - console: The destination.
   public init(
     on console: any Console, total: UInt64, unit: String, parts: UInt64 = 1,
     linesEvery: UInt64? = nil,
@@ -45,13 +43,12 @@ public final class ProgressBar: Sendable {
     self.isEnabled = console.isTerminal || linesEvery != nil
   }
 
-  /// Says that so many more pieces are done.
   public func advance(by pieces: UInt64 = 1) { update { $0 + pieces } }
 
-  /// Says that so many pieces are done in all.
+  /// Sets the number of completed steps.
   public func reach(_ pieces: UInt64) { update { _ in pieces } }
 
-  /// Says what the line ends with from now on.
+  /// Sets the text at the end of the progress line.
   public func add(_ more: String) { state.withLock { $0.more = more } }
 
   private func update(_ done: (UInt64) -> UInt64) {
@@ -72,7 +69,7 @@ public final class ProgressBar: Sendable {
     }
   }
 
-  /// Takes the line away, so that results start on a clean one.
+  /// Erases the progress line.
   public func finish() {
     state.withLock { state in
       if state.isShown { console.redraw("") }
@@ -83,7 +80,7 @@ public final class ProgressBar: Sendable {
   /// `seeds 412/1,000  41 %  812/s  7 s left`
   private func line(done partsDone: UInt64, elapsed: UInt64) -> String {
     let done = partsDone / parts
-    // Floating point, because virtual microseconds times real ones pass 64 bits; no one decides by it.
+    // Floating point avoids overflow here, and affects only the display.
     let seconds = Double(max(1, elapsed)) / 1_000_000
     let perSecond = UInt64(Double(done) / seconds)
     guard total > 0 else { return "\(unit) \(Self.grouped(done))  \(Self.grouped(perSecond))/s" }

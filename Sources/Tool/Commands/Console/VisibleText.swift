@@ -1,17 +1,17 @@
-/// Text as a terminal may have it: characters that steer it, or turn the direction of what is read, are shown and not obeyed.
+/// Escapes terminal control characters and bidirectional overrides.
 ///
-/// They come with names of files, cases and propositions, which are somebody else's. The form `\u001B` means the same in JSON.
+/// Names of files and cases are untrusted input. The escapes are also valid in JSON.
 enum VisibleText {
-  /// The bytes of a text; lines and tabs stay.
+  /// The escaped text as UTF-8. Line breaks and tabs are kept.
   static func bytes(_ text: String) -> [UInt8] {
     let bytes = Array(text.utf8)
-    guard bytes.indices.contains(where: { steering(at: $0, in: bytes) != nil }) else {
+    guard bytes.indices.contains(where: { controlCharacter(at: $0, in: bytes) != nil }) else {
       return bytes
     }
     var visible: [UInt8] = []
     var index = 0
     while index < bytes.count {
-      guard let (scalar, length) = steering(at: index, in: bytes) else {
+      guard let (scalar, length) = controlCharacter(at: index, in: bytes) else {
         visible.append(bytes[index])
         index += 1
         continue
@@ -25,8 +25,10 @@ enum VisibleText {
 
   static func of(_ text: String) -> String { String(decoding: bytes(text), as: UTF8.self) }
 
-  /// The character that steers a terminal at a place, and how many bytes it has.
-  private static func steering(at index: Int, in bytes: [UInt8]) -> (scalar: UInt32, length: Int)? {
+  /// The control character at `index` and its length in bytes; nil for any other character.
+  private static func controlCharacter(at index: Int, in bytes: [UInt8]) -> (
+    scalar: UInt32, length: Int
+  )? {
     let byte = bytes[index]
     if byte < 0x20 || byte == 0x7F { return byte == 0x0A || byte == 0x09 ? nil : (UInt32(byte), 1) }
     if byte == 0xC2, index + 1 < bytes.count, bytes[index + 1] < 0xA0 {

@@ -2,21 +2,20 @@ import Diagnostics
 import Reporting
 import TemporalLogic
 
-/// What is said of formulas, in lines and as members of a JSON object.
+/// The result of a `nocturne ltl` command, as text and as JSON.
 enum LogicAnswer {
-  case reading(formula: String, full: String)
+  case parsed(formula: String, full: String)
   case verdict(Bool, WordExplanation.Failure?)
-  case beginning(strong: Bool, weak: Bool, verdict: PrefixVerdict)
-  /// Of automata, and one of them written down.
+  case finiteVerdict(strong: Bool, weak: Bool, verdict: PrefixVerdict)
+  /// The sizes of the automata, and the automaton in the format of `--to`.
   case sizes(Sizes, text: String?)
   case explained(WordExplanation, [Diagnostic])
-  case followed(FollowedRun)
+  case monitored(MonitorTrace)
   case equivalent
   case different(Word, holdsFor: String)
   case checked(FormulaCheck, [Diagnostic])
   case tooLarge
 
-  /// How large automata are.
   struct Sizes {
     var buchi: Int
     var general: Int
@@ -27,18 +26,17 @@ enum LogicAnswer {
   /// 0 for yes, 1 for no, 2 where a limit was reached.
   var exit: ExitCode {
     switch self {
-    case .reading, .verdict(true, _), .sizes, .equivalent: .met
+    case .parsed, .verdict(true, _), .sizes, .equivalent: .met
     case .verdict(false, _), .different: .unmet
-    case .beginning(let strong, _, _): strong ? .met : .unmet
+    case .finiteVerdict(let strong, _, _): strong ? .met : .unmet
     case .explained(let explanation, _): explanation.holds ? .met : .unmet
-    case .followed(let run): run.holds ? .met : .unmet
+    case .monitored(let run): run.holds ? .met : .unmet
     case .checked(let check, _):
       !check.isSatisfiable ? .unmet : check.isComplete ? .met : .inconclusive
     case .tooLarge: .inconclusive
     }
   }
 
-  /// What is said besides, as warnings.
   var diagnostics: [Diagnostic] {
     switch self {
     case .checked(_, let diagnostics), .explained(_, let diagnostics): diagnostics
@@ -46,19 +44,18 @@ enum LogicAnswer {
     }
   }
 
-  /// For a person.
   var lines: [String] {
     switch self {
-    case .reading(let formula, let full): [formula, full]
+    case .parsed(let formula, let full): [formula, full]
     case .verdict(let holds, let failure): [String(holds)] + (failure.map { [$0.sentence] } ?? [])
-    case .beginning(let strong, let weak, let verdict):
+    case .finiteVerdict(let strong, let weak, let verdict):
       [
         "as a finite word: \(strong)" + (strong == weak ? "" : ", with a weak X \(weak)"),
         "whatever comes:   \(verdict.rawValue)",
         "with four values: \(RunVerdict(verdict, holdsSoFar: strong).rawValue)",
       ]
     case .explained(let explanation, _): explanation.lines()
-    case .followed(let run): run.lines
+    case .monitored(let run): run.lines
     case .sizes(_, let text?): text.split(separator: "\n").map(String.init)
     case .sizes(let sizes, nil):
       [
@@ -88,16 +85,15 @@ enum LogicAnswer {
     ]
   }
 
-  /// For a program.
   func write(_ json: inout JSONWriter) {
     switch self {
-    case .reading(let formula, let full):
+    case .parsed(let formula, let full):
       json.member("formula", formula)
       json.member("full", full)
     case .verdict(let holds, let failure):
       json.member("verdict", holds)
       failure?.write(&json)
-    case .beginning(let strong, let weak, let verdict):
+    case .finiteVerdict(let strong, let weak, let verdict):
       json.member("ltlf", strong)
       json.member("ltlfWeakNext", weak)
       json.member("ltl3", verdict.rawValue)
@@ -109,7 +105,7 @@ enum LogicAnswer {
       json.member("deterministic", sizes.isDeterministic)
       if let text { json.member("text", text) }
     case .explained(let explanation, _): explanation.write(&json)
-    case .followed(let run): run.write(&json)
+    case .monitored(let run): run.write(&json)
     case .equivalent:
       json.member("equivalent", true)
       json.null("word")

@@ -2,13 +2,12 @@ import Diagnostics
 import Reporting
 import TemporalLogic
 
-/// Questions of a table, a row each, answered with a JSON document each, in order.
+/// `nocturne ltl batch`: answers each row of a CSV file with one JSON document.
 struct LogicBatch {
-  /// What is done with every row.
   enum Task: String, CaseIterable {
     case parse, check, eval, finite, translate, equivalent
 
-    /// The columns that it reads; of several names of one the first that the table has.
+    /// The columns that the task reads, each with its accepted names in order of preference.
     var columns: [[String]] {
       switch self {
       case .parse: [["input", "formula", "spot"]]
@@ -24,13 +23,12 @@ struct LogicBatch {
   private let text: SourceText
   private let dialect: Dialect?
   private let effort: TranslationEffort
-  /// The place of each column that the task reads.
-  private var places: [Int] = []
+  /// The index of each column that the task reads.
+  private var columnIndices: [Int] = []
   private var names: [String] = []
-  /// How many columns the table has, and which says how formulas are spelled.
-  private var (width, dialectPlace): (Int, Int?) = (0, nil)
+  /// The number of columns, and the index of the column `dialect`.
+  private var (width, dialectColumn): (Int, Int?) = (0, nil)
 
-  /// Answers all rows of the table that the command line names.
   static func answer(_ arguments: ParsedArguments, _ console: any Console) -> ExitCode {
     let path = arguments.operands[1]
     do throws(FileError) {
@@ -58,10 +56,10 @@ struct LogicBatch {
     if first.starts(with: [0xEF, 0xBB, 0xBF]) { first = first.dropFirst(3) }
     let header = Self.fields(first)
     width = header.count
-    if task == .parse { dialectPlace = header.firstIndex(of: "dialect") }
+    if task == .parse { dialectColumn = header.firstIndex(of: "dialect") }
     for wanted in task.columns {
       guard let name = wanted.first(where: header.contains),
-        let place = header.firstIndex(of: name)
+        let index = header.firstIndex(of: name)
       else {
         return Diagnostic(
           in: text, at: 0..<text.lineBytes(1).count, code: LogicDiagnostic.badTable,
@@ -70,7 +68,7 @@ struct LogicBatch {
           hint: "'--task \(task.rawValue)' reads the columns "
             + task.columns.map { $0[0] }.joined(separator: ", "))
       }
-      places.append(place)
+      columnIndices.append(index)
       names.append(name)
     }
     return nil
@@ -82,12 +80,12 @@ struct LogicBatch {
       let bytes = line <= text.lineCount ? text.lineBytes(line) : []
       if bytes.isEmpty { continue }
       let fields = Self.fields(bytes)
-      func value(_ place: Int) -> String { place < fields.count ? fields[place] : "" }
+      func value(_ index: Int) -> String { index < fields.count ? fields[index] : "" }
       var json = JSONWriter()
       let (answer, diagnostics) =
         fields.count > width
-        ? (nil, [tooWide(line, fields.count)])
-        : answer(places.map(value), dialectPlace.map(value))
+        ? (nil, [tooManyFieldsError(line, fields.count)])
+        : answer(columnIndices.map(value), dialectColumn.map(value))
       json.object { json in
         json.member("row", line - 1)
         answer?.write(&json)
@@ -97,7 +95,7 @@ struct LogicBatch {
           }
         }
       }
-      // What a formula of a table is refused for is an answer, too.
+      // For `--task parse`, a syntax error is a regular answer.
       if answer == nil, task != .parse { exit = .badInput }
       if answer?.exit == .inconclusive { exit = exit.combined(with: .inconclusive) }
       console.writeLine(json.text)
@@ -105,7 +103,7 @@ struct LogicBatch {
     return exit
   }
 
-  private func tooWide(_ line: Int, _ count: Int) -> Diagnostic {
+  private func tooManyFieldsError(_ line: Int, _ count: Int) -> Diagnostic {
     Diagnostic(
       in: text, at: text.offset(of: SourcePosition(line: line, column: 1))..<text.bytes.count,
       code: LogicDiagnostic.badTable, message: "the row has \(count) fields, the header \(width)",
@@ -118,7 +116,7 @@ struct LogicBatch {
       spelling.map { spelling in Dialect.allCases.first { spelling.hasPrefix($0.rawValue) } }
       ?? (names[0] == "spot" ? .spot : nil)
     let chosen = dialect ?? read ?? .nocturne
-    // A table says by its column how it is spelled, so that a mix is read as Spot does.
+    // Lenient parsing groups mixed operators as Spot does.
     let text = SourceText(name: "formula", text: values[0])
     let (formula, diagnostics) = FormulaParser.read(
       text, dialect: chosen, isLenient: task != .parse, into: &store)
@@ -143,14 +141,17 @@ struct LogicBatch {
         return (nil, [diagnostic])
       }
       if task == .finite {
-        return (LogicQuestion.follow(formula, letters: letters[0] ?? []).answer(store), diagnostics)
+        return (
+          LogicQuestion.evaluateFinite(formula, letters: letters[0] ?? []).answer(store),
+          diagnostics
+        )
       }
       let word = Word(prefix: letters[0] ?? [], cycle: letters[1] ?? [])
       return (LogicQuestion.evaluate(formula, on: word).answer(store), diagnostics)
     }
   }
 
-  /// The fields of a line; one in quotes may hold commas, and quotes twice.
+  /// Splits a CSV line. A quoted field may contain commas and escaped quotes (RFC 4180).
   static func fields(_ line: ArraySlice<UInt8>) -> [String] {
     var fields: [[UInt8]] = [[]]
     let quote = UInt8(ascii: "\"")

@@ -2,14 +2,14 @@ import Diagnostics
 import Reporting
 import TemporalLogic
 
-/// What may be asked of formulas.
+/// A parsed `nocturne ltl` request.
 enum LogicQuestion {
   case parse(FormulaID, Dialect)
   case evaluate(FormulaID, on: Word)
-  case follow(FormulaID, letters: [[String]])
-  /// With an answer that says why it fails, if it does.
-  case judge(FormulaID, on: Word)
-  /// With the parts at their places, if these are known.
+  case evaluateFinite(FormulaID, letters: [[String]])
+  /// Like `evaluate`, but a negative answer includes the reason.
+  case evaluateWithReason(FormulaID, on: Word)
+  /// The last value gives the source positions of the subformulas.
   case explain(FormulaID, on: Word, LocatedFormula?)
   case monitor(FormulaID, letters: [[String]])
   case translate(FormulaID, AutomatonForm? = nil, TranslationEffort = .full)
@@ -17,14 +17,14 @@ enum LogicQuestion {
   case matches(FormulaID, Automaton)
   case check(FormulaID, SourceText)
 
-  /// Why a word cannot be taken.
+  /// An error in `--prefix`, `--cycle` or `--finite`.
   struct Problem: Error {
     let reason: String
     let hint: String
   }
 
-  /// What a verb that takes a word asks: `eval`, `explain` or `monitor`.
-  static func along(
+  /// Builds the request for `eval`, `explain` or `monitor`.
+  static func makeEvaluation(
     _ verb: String, _ formula: FormulaID, _ text: SourceText, _ dialect: Dialect,
     _ names: [String], _ arguments: ParsedArguments
   ) -> Result<LogicQuestion, Problem> {
@@ -34,14 +34,15 @@ enum LogicQuestion {
     return evaluation(of: formula, verb, names, arguments).flatMap { question in
       switch (verb, question) {
       case ("explain", .evaluate(_, let word)): .success(explanation(on: word))
-      case ("explain", .follow(_, let letters)):
+      case ("explain", .evaluateFinite(_, let letters)):
         .success(explanation(on: Word(prefix: letters)))
-      case ("monitor", .follow(_, let letters)): .success(.monitor(formula, letters: letters))
+      case ("monitor", .evaluateFinite(_, let letters)):
+        .success(.monitor(formula, letters: letters))
       case ("monitor", _):
         .failure(
           Problem(
             reason: "'ltl monitor' follows a run that has come so far: --finite W", hint: hint))
-      case ("eval", .evaluate(_, let word)): .success(.judge(formula, on: word))
+      case ("eval", .evaluate(_, let word)): .success(.evaluateWithReason(formula, on: word))
       default: .success(question)
       }
     }
@@ -51,7 +52,7 @@ enum LogicQuestion {
     "letters are joined by '.', propositions by '+', '-' is the empty letter: p+q.-.r; "
     + "quote other names: \"proc.cs\" is one name, \"proc\".cs two letters"
 
-  /// The evaluation that options ask for.
+  /// Reads the word from `--finite`, or from `--prefix` and `--cycle`.
   private static func evaluation(
     of formula: FormulaID, _ verb: String, _ names: [String], _ arguments: ParsedArguments
   ) -> Result<LogicQuestion, Problem> {
@@ -68,7 +69,7 @@ enum LogicQuestion {
       return .failure(problem)
     case (.success(let finite), .success(let prefix), .success(let cycle)):
       if arguments.has(.finite), !finite.isEmpty {
-        return .success(.follow(formula, letters: finite))
+        return .success(.evaluateFinite(formula, letters: finite))
       }
       if !cycle.isEmpty {
         return .success(.evaluate(formula, on: Word(prefix: prefix, cycle: cycle)))
@@ -82,45 +83,44 @@ enum LogicQuestion {
     }
   }
 
-  /// How many values of parts at positions are computed at most.
+  /// The limit on subformulas times word positions in one evaluation.
   private static let maxValues = 1 << 28
 
-  /// Whether a formula and a word are together small enough to be evaluated, some times over.
-  private static func isSmall(
+  /// Whether `times` evaluations of the formula on the word stay within `maxValues`.
+  private static func isWithinLimit(
     _ formula: FormulaID, _ store: FormulaStore, _ word: Word, times: Int = 1
   ) -> Bool {
     let size = WordEvaluator.size(of: formula, in: store, on: word)
     return size <= maxValues / times
   }
 
-  /// The answer.
   func answer(_ store: FormulaStore) -> LogicAnswer {
     switch self {
-    case .evaluate(let formula, let word), .judge(let formula, let word),
+    case .evaluate(let formula, let word), .evaluateWithReason(let formula, let word),
       .explain(let formula, let word, _):
-      if !Self.isSmall(formula, store, word) { return .tooLarge }
-    case .follow(let formula, let letters), .monitor(let formula, let letters):
-      if !Self.isSmall(formula, store, Word(prefix: letters)) { return .tooLarge }
+      if !Self.isWithinLimit(formula, store, word) { return .tooLarge }
+    case .evaluateFinite(let formula, let letters), .monitor(let formula, let letters):
+      if !Self.isWithinLimit(formula, store, Word(prefix: letters)) { return .tooLarge }
     default: break
     }
     switch self {
     case .parse(let formula, let dialect):
-      return .reading(
+      return .parsed(
         formula: store.text(formula),
         full: store.text(formula, dialect == .spin ? .spin : .full))
     case .evaluate(let formula, let word):
       return .verdict(WordEvaluator(formula, in: store, on: word).holds, nil)
-    case .judge(let formula, let word):
+    case .evaluateWithReason(let formula, let word):
       let explanation = WordExplanation(formula, in: store, on: word)
       return .verdict(explanation.holds, explanation.failure)
-    case .follow(let formula, let letters): return Self.followed(formula, letters, store)
+    case .evaluateFinite(let formula, let letters): return Self.monitored(formula, letters, store)
     case .explain(let formula, let word, let located):
       return .explained(
-        WordExplanation(formula, in: store, on: word), Self.unasked(located, on: word))
+        WordExplanation(formula, in: store, on: word), Self.vacuityWarnings(located, on: word))
     case .monitor(let formula, let letters):
-      return FollowedRun(formula, in: store, letters: letters).map { .followed($0) } ?? .tooLarge
+      return MonitorTrace(formula, in: store, letters: letters).map { .monitored($0) } ?? .tooLarge
     case .translate(let formula, let form, let effort):
-      return Self.translated(formula, form, effort, store)
+      return Self.translationAnswer(formula, form, effort, store)
     case .equivalent(let one, let other): return Self.compared(one, other, store)
     case .matches(let formula, let automaton):
       switch automaton.compared(with: formula, in: store) {
@@ -135,29 +135,29 @@ enum LogicQuestion {
     }
   }
 
-  /// What a formula that holds on a word never asks for there. Of what else does not matter on one word there is
-  /// mostly too much.
-  private static func unasked(_ located: LocatedFormula?, on word: Word) -> [Diagnostic] {
+  /// Warns of implications whose premise never holds on the word. Other kinds of vacuity are too
+  /// common on a single word to report.
+  private static func vacuityWarnings(_ located: LocatedFormula?, on word: Word) -> [Diagnostic] {
     guard let located,
-      isSmall(located.formula, located.store, word, times: 4 * located.occurrences.count),
+      isWithinLimit(located.formula, located.store, word, times: 4 * located.occurrences.count),
       case .idle(let parts) = located.vacuity(on: [word])
     else { return [] }
     return parts.filter { $0.meaning == .premiseNeverHolds }.map(located.diagnostic)
   }
 
-  private static func followed(
+  private static func monitored(
     _ formula: FormulaID, _ letters: [[String]], _ store: FormulaStore
   ) -> LogicAnswer {
     guard var monitor = PrefixMonitor(formula, in: store) else { return .tooLarge }
     for letter in letters { monitor.take(letter) }
     let word = Word(prefix: letters)
-    return .beginning(
+    return .finiteVerdict(
       strong: WordEvaluator(formula, in: store, on: word).holds,
       weak: WordEvaluator(formula, in: store, on: word, next: .weak).holds,
       verdict: monitor.verdict)
   }
 
-  private static func translated(
+  private static func translationAnswer(
     _ formula: FormulaID, _ form: AutomatonForm?, _ effort: TranslationEffort, _ store: FormulaStore
   ) -> LogicAnswer {
     guard case (var general, let buchi)? = Automaton.translate(formula, in: store, effort: effort)

@@ -2,7 +2,7 @@ import Reporting
 import TemporalLogic
 
 extension WordExplanation {
-  /// For a program: the parts in reading order, and the faults from the whole formula to what is to blame.
+  /// Writes the truth values of each subformula, then the reason for a failure.
   func write(_ json: inout JSONWriter) {
     json.member("verdict", holds)
     json.member("positions", positions)

@@ -1,12 +1,12 @@
 public import Diagnostics
 
-/// Reads a command line by the option table.
+/// Parses a command line according to ``OptionTable``.
 public struct ArgumentParser {
-  /// What is wrong with a command line.
+  /// The errors of an invalid command line.
   public struct Failure: Error {
     /// The command, if the line has one.
     public let command: Command?
-    /// Everything that is wrong, in the order of the words.
+    /// The diagnostics, from left to right.
     public let diagnostics: [Diagnostic]
   }
 
@@ -204,7 +204,7 @@ public struct ArgumentParser {
   private mutating func checkOperands() {
     let expected = command.subcommand.operands
     let usage = "usage: \(command.usage)"
-    // After an unknown option we cannot tell its value from an operand.
+    // The value of an unknown option would be mistaken for an extra operand.
     let isSure = problems.isEmpty
     if operands.count < expected.count.lowerBound {
       report(
@@ -234,7 +234,7 @@ public struct ArgumentParser {
 }
 
 extension Operands.Kind {
-  /// The words that may come first, where only some may.
+  /// The allowed values of the first operand; nil if any value is allowed.
   var words: [String]? {
     switch self {
     case .text, .scenario, .scenarioOr: nil

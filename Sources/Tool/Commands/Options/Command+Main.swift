@@ -47,7 +47,7 @@ extension Command {
     }
   }
 
-  /// Tells what is wrong with a command line, or with what it names; in a document too, where one is asked for.
+  /// Prints the diagnostics, also as JSON under `--json`, and returns `exit`.
   static func refuse(
     _ diagnostics: [Diagnostic], _ exit: ExitCode, _ arguments: ParsedArguments,
     _ console: any Console
@@ -57,7 +57,7 @@ extension Command {
     return exit
   }
 
-  /// The same of a file that could not be read or written.
+  /// Prints the file error, also as JSON under `--json`.
   static func refuse(
     _ error: FileError, _ arguments: ParsedArguments, _ console: any Console
   ) -> ExitCode {
@@ -77,7 +77,6 @@ extension Command {
     console.writeLine(json.text)
   }
 
-  /// Tells of a file that could not be read or written.
   static func report(_ error: FileError, _ console: any Console) -> ExitCode {
     console.writeErrorLine("error: \(error) [\(UsageDiagnostic.fileSystem.rawValue)]")
     return .inputOutput

@@ -28,7 +28,7 @@ public enum Command: String, CaseIterable, Sendable {
     }
   }
 
-  /// What replay lines call the program. The script of a new package sets it.
+  /// The program's name in replay commands. The launcher of a user's package sets it.
   static let program = Subprocess.environment("NOCTURNE_PROGRAM") ?? "nocturne"
 
   /// The commands that this version can do, in the order of the overall help.

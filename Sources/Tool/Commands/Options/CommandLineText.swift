@@ -5,7 +5,7 @@ struct CommandLineText {
   /// The words after `nocturne`.
   let words: [String]
   private let source: SourceText
-  /// Where each word lies in the text.
+  /// The byte range of each word in `source`.
   private let places: [Range<Int>]
 
   init(_ words: [String]) {
@@ -22,7 +22,7 @@ struct CommandLineText {
     self.places = places
   }
 
-  /// A diagnostic that points to a word, or behind the last one.
+  /// A diagnostic at the word `index`, or at the end of the line if there is no such word.
   func diagnostic(
     _ code: some DiagnosticCode, at index: Int, _ message: String, hint: String? = nil
   ) -> Diagnostic {
@@ -31,7 +31,7 @@ struct CommandLineText {
     return Diagnostic(in: source, at: place, code: code, message: message, hint: hint)
   }
 
-  /// A word as a shell would need it.
+  /// Quotes the word for a POSIX shell, if needed.
   static func quoted(_ word: String) -> String {
     let plain = "-_./=:,+@%^[]"
     let isPlain =

@@ -5,10 +5,10 @@ enum CompletionScript {
   static var bash: String {
     var lines = [
       "# Completion of nocturne for bash: source <(nocturne completion bash)",
-      // Not by 'compgen -W', which expands what it is given: a command in a file's name would run.
+      // Avoids 'compgen -W': it expands its input, so a command in a file name would run.
       "_nocturne_scenarios() {",
       "  local file",
-      "  for file in scenarios/*.yaml; do",
+      "  for file in scenarios/{,*/}*.yaml; do",
       #"    if [ ! -e "$file" ]; then continue; fi"#,
       "    file=${file##*/}",
       "    file=${file%.yaml}",
@@ -29,7 +29,7 @@ enum CompletionScript {
         switch option.form {
         case .word(let words), .words(let words):
           "\(bashReply(words.joined(separator: " "))); return"
-        // Where there is no reply, bash completes names of files, and quotes them.
+        // Without a reply, bash completes file names.
         case .path, .text, .letters, .integer, .seed, .seeds, .setting, .amount: "return"
         }
       lines.append("    --\(option.name)) \(action) ;;")
@@ -66,7 +66,7 @@ enum CompletionScript {
       "#compdef nocturne",
       "_nocturne_scenarios() {",
       "  local -a names",
-      "  names=(scenarios/*.yaml(N:t:r))",
+      "  names=(scenarios/{,*/}*.yaml(N:t:r))",
       "  compadd -a names",
       "  _files",
       "}",
@@ -154,7 +154,7 @@ enum CompletionScript {
       case .scenario:
         lines.append(
           "\(base) \(condition) -F "
-            + #"-a '(for f in scenarios/*.yaml; string replace -r ".*/(.*)\\.yaml" "\$1" $f; end)'"#
+            + #"-a '(for f in scenarios/{,*/}*.yaml; string replace -r ".*/(.*)\\.yaml" "\$1" $f; end)'"#
         )
       case .scenarioOr(let names):
         lines.append("\(base) \(condition) -F -a '\(names.joined(separator: " "))'")

@@ -3,7 +3,7 @@ struct HelpText {
   private let width: Int
   private var lines: [String] = []
 
-  /// The commands, and where to read on.
+  /// The text of `nocturne help`.
   static func overall(width: Int) -> String {
     var help = HelpText(width: width)
     help.lines += [
@@ -33,7 +33,7 @@ struct HelpText {
     return help.text
   }
 
-  /// One command: its usage, its sentence and its options.
+  /// The text of `nocturne help COMMAND`.
   static func of(_ command: Command, width: Int) -> String {
     var help = HelpText(width: width)
     let subcommand = command.subcommand
@@ -55,7 +55,7 @@ struct HelpText {
 
   private var text: String { lines.joined(separator: "\n") + "\n" }
 
-  /// Terms on the left, what they mean on the right; a long term has its own line.
+  /// Appends a table of two columns. A long term gets its own line.
   private mutating func table(_ rows: [(term: String, meaning: String)]) {
     let widest = 24
     let column = min(widest, rows.map(\.term.count).max() ?? 0) + 4
@@ -76,7 +76,7 @@ struct HelpText {
     lines += Self.wrapped(text, width: width)
   }
 
-  /// Lines of whole words, at most `width` wide where the words allow; at least one line.
+  /// Wraps the text at `width` columns. Returns at least one line.
   static func wrapped(_ text: String, width: Int) -> [String] {
     var lines: [String] = []
     var line = ""
@@ -100,7 +100,7 @@ extension Command {
 }
 
 extension Option.Form {
-  /// What the help adds about the values.
+  /// The allowed values or an example, appended to the option's help.
   fileprivate var remark: String {
     switch self {
     case .word(let words), .words(let words): ": \(words.joined(separator: ", "))"

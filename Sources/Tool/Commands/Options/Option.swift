@@ -1,20 +1,19 @@
 /// One option of the command line; the table of them is ``OptionTable``.
 public struct Option: Sendable {
-  /// How often it may come, and whether a value follows.
+  /// Whether an option takes a value, and how often it may appear.
   public enum Kind: Sendable {
-    /// There or not.
     case flag
-    /// Once, with a value.
+    /// Takes a value and appears at most once.
     case value
-    /// Any number of times, each with a value.
+    /// Takes a value and may appear many times.
     case repeated
   }
 
-  /// What a value must look like.
+  /// The syntax of an option's value.
   public enum Form: Hashable, Sendable {
-    /// Anything but nothing.
+    /// Any non-empty text.
     case text
-    /// The letters of a word of temporal logic, perhaps none.
+    /// A word of temporal logic, such as `p+q.-.r`; may be empty.
     case letters
     /// A path; completion offers files.
     case path
@@ -34,24 +33,21 @@ public struct Option: Sendable {
     case amount(Amount)
   }
 
-  /// Without the two dashes.
+  /// The name without the leading dashes.
   public let name: String
-  /// How often it may come, and whether a value follows.
   public let kind: Kind
-  /// What a value must look like.
   public let form: Form
   /// The value's name in the help.
   public let metavariable: String
-  /// One sentence without a full stop.
+  /// The help text: one sentence without a full stop.
   public let doc: String
-  /// The commands that take it.
+  /// The commands that accept this option.
   public let commands: [Command]
-  /// Options of which a command line may hold only one, this one included.
+  /// The names of the options that conflict with this one.
   public let excludes: [String]
   /// Whether this version can do what it says.
   public let isAvailable: Bool
 
-  /// A flag.
   static func flag(
     _ name: String, _ commands: [Command], excludes: [String] = [], isAvailable: Bool = true,
     _ doc: String
@@ -61,7 +57,6 @@ public struct Option: Sendable {
       excludes: excludes, isAvailable: isAvailable)
   }
 
-  /// An option with a value.
   static func value(
     _ name: String, _ metavariable: String, _ form: Form, _ commands: [Command],
     excludes: [String] = [], isAvailable: Bool = true, _ doc: String
@@ -71,7 +66,6 @@ public struct Option: Sendable {
       commands: commands, excludes: excludes, isAvailable: isAvailable)
   }
 
-  /// An option that may come several times.
   static func repeated(
     _ name: String, _ metavariable: String, _ form: Form, _ commands: [Command],
     _ doc: String
@@ -81,6 +75,6 @@ public struct Option: Sendable {
       commands: commands, excludes: [], isAvailable: true)
   }
 
-  /// As the help shows it: `--seed S`.
+  /// The form in the help, such as `--seed S`.
   var usage: String { "--\(name)" + (metavariable.isEmpty ? "" : " \(metavariable)") }
 }

@@ -1,23 +1,15 @@
 public import Diagnostics
 
-/// What can be wrong with an option of the command line.
+/// The diagnostic codes for command-line options.
 public enum OptionDiagnostic: String, DiagnosticCode {
-  /// The command has no such option.
   case unknown = "unknown-option"
-  /// It stands twice, and takes one value.
   case repeated = "repeated-option"
-  /// Two options contradict each other.
   case conflicting = "conflicting-options"
-  /// It says nothing beside the other words.
   case idle = "idle-option"
-  /// It needs a value.
   case missingValue = "missing-option-value"
-  /// It takes no value.
   case unexpectedValue = "unexpected-value"
-  /// The value is not of the option's form.
   case badValue = "bad-option-value"
 
-  /// What `nocturne explain` says about it.
   public var explanation: Explanation {
     switch self {
     case .unknown:

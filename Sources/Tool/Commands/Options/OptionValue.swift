@@ -4,27 +4,21 @@ import Machine
 
 /// The value of an option, checked against its ``Option/Form-swift.enum``.
 public enum OptionValue: Hashable, Sendable {
-  /// `.flag` has no value; `.text`, `.path`, `.word` and `.words` are kept as written.
   case text(String)
-  /// `.integer` and `.seed`; `.amount` in base steps.
   case number(UInt64)
-  /// `.seeds`.
   case seeds(SeedRange)
-  /// `.setting`.
   case setting(Setting)
 }
 
-/// An override of one field of a scenario; what `--set KEY=VALUE` says.
+/// An override of one scenario field, from `--set KEY=VALUE`.
 @Canonical
 public struct Setting: Hashable, Canonical {
   /// The field, with dots between the levels.
   public let key: String
-  /// As in the scenario file.
+  /// The value in YAML syntax.
   public let value: String
-  /// As `--set` takes it.
   var words: String { "\(key)=\(value)" }
 
-  /// An override.
   public init(key: String, value: String) {
     self.key = key
     self.value = value
@@ -32,14 +26,13 @@ public struct Setting: Hashable, Canonical {
 }
 
 extension Option.Form {
-  /// Reads a value, or says why it cannot be one.
-  func read(_ text: String) -> Result<OptionValue, Mistake> {
+  func read(_ text: String) -> Result<OptionValue, ValueError> {
     switch self {
     case .letters: .success(.text(text))
     case .text, .path:
       text.isEmpty
         ? .failure(
-          Mistake(
+          ValueError(
             "it is empty",
             hint: self == .path ? "write a path, such as 'results'" : "write a word or a name"))
         : .success(.text(text))
@@ -48,14 +41,14 @@ extension Option.Form {
     case .seeds: Self.seeds(text)
     case .setting: Self.setting(text)
     case .word(let words):
-      words.contains(text) ? .success(.text(text)) : .failure(Mistake(oneOf: words, not: text))
+      words.contains(text) ? .success(.text(text)) : .failure(ValueError(oneOf: words, not: text))
     case .words(let words): Self.words(text, words)
     case .amount(let amount): amount.read(text).map { .number($0) }
     }
   }
 
-  /// Why a value cannot be, and what could.
-  struct Mistake: Error {
+  /// The reason why a value is invalid, and a hint.
+  struct ValueError: Error {
     let reason: String
     let hint: String?
 
@@ -72,46 +65,46 @@ extension Option.Form {
 
   private static func integer(
     _ text: String, in range: ClosedRange<UInt64>
-  ) -> Result<UInt64, Mistake> {
+  ) -> Result<UInt64, ValueError> {
     let allowed = "allowed: \(range.lowerBound) to \(range.upperBound)"
     let isNumber = !text.isEmpty && text.utf8.allSatisfy { (0x30...0x39).contains($0) }
-    guard isNumber else { return .failure(Mistake("it is not a whole number", hint: allowed)) }
+    guard isNumber else { return .failure(ValueError("it is not a whole number", hint: allowed)) }
     guard let number = UInt64(text), range.contains(number) else {
-      return .failure(Mistake("it is out of range", hint: allowed))
+      return .failure(ValueError("it is out of range", hint: allowed))
     }
     return .success(number)
   }
 
-  private static func words(_ text: String, _ words: [String]) -> Result<OptionValue, Mistake> {
+  private static func words(_ text: String, _ words: [String]) -> Result<OptionValue, ValueError> {
     let parts = text.split(separator: ",", omittingEmptySubsequences: false).map(String.init)
     guard let wrong = parts.first(where: { !words.contains($0) }) else {
       return .success(.text(text))
     }
-    return .failure(Mistake(oneOf: words, not: wrong))
+    return .failure(ValueError(oneOf: words, not: wrong))
   }
 
-  private static func seeds(_ text: String) -> Result<OptionValue, Mistake> {
+  private static func seeds(_ text: String) -> Result<OptionValue, ValueError> {
     let ends = text.split(separator: "..", omittingEmptySubsequences: false)
     guard ends.count == 2 else {
-      return .failure(Mistake("it is not a range", hint: "write it as 1..200; both ends count"))
+      return .failure(ValueError("it is not a range", hint: "write it as 1..200; both ends count"))
     }
     let seed = Option.Form.seed
     switch (seed.read(String(ends[0])), seed.read(String(ends[1]))) {
     case (.success(.number(let first)), .success(.number(let last))) where first <= last:
       return .success(.seeds(SeedRange(first, last)))
     case (.success(.number(let first)), .success(.number(let last))):
-      return .failure(Mistake("it is empty", hint: "did you mean '\(last)..\(first)'?"))
+      return .failure(ValueError("it is empty", hint: "did you mean '\(last)..\(first)'?"))
     case (.failure(let mistake), _):
-      return .failure(Mistake("of '\(ends[0])', \(mistake.reason)", hint: mistake.hint))
+      return .failure(ValueError("of '\(ends[0])', \(mistake.reason)", hint: mistake.hint))
     case (_, .failure(let mistake)):
-      return .failure(Mistake("of '\(ends[1])', \(mistake.reason)", hint: mistake.hint))
+      return .failure(ValueError("of '\(ends[1])', \(mistake.reason)", hint: mistake.hint))
     case (.success, .success): preconditionFailure("a seed reads as a number")
     }
   }
 
-  private static func setting(_ text: String) -> Result<OptionValue, Mistake> {
+  private static func setting(_ text: String) -> Result<OptionValue, ValueError> {
     guard let equals = text.firstIndex(of: "=") else {
-      return .failure(Mistake("it has no '='", hint: "write it as 'links.default.loss=0.5 %'"))
+      return .failure(ValueError("it has no '='", hint: "write it as 'links.default.loss=0.5 %'"))
     }
     let key = String(text[..<equals])
     let isKey =
@@ -122,7 +115,7 @@ extension Option.Form {
       }
     guard isKey else {
       return .failure(
-        Mistake(
+        ValueError(
           "'\(key)' is not the name of a field",
           hint: "names are joined by dots, as in links.default.loss"))
     }

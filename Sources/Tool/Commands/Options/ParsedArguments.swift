@@ -1,15 +1,13 @@
 public import Determinism
 
-/// A command line that is right: its command, its words, and its options with typed values.
+/// A valid command line: its command, operands and typed option values.
 public struct ParsedArguments: Sendable {
-  /// The command.
   public let command: Command
   /// The words that are not options, in order.
   public let operands: [String]
   /// The options given, in order, by name; a flag's value is nil.
   let options: [(name: String, value: OptionValue?)]
 
-  /// Whether an option was given.
   public func has(_ option: Option) -> Bool {
     options.contains { $0.name == option.name }
   }
@@ -20,7 +18,7 @@ public struct ParsedArguments: Sendable {
     return nil
   }
 
-  /// The values of an option that may come several times, of the forms text, path and word.
+  /// All values of a repeated text option.
   public func texts(_ option: Option) -> [String] {
     options.compactMap { given in
       guard given.name == option.name, case .text(let text)? = given.value else { return nil }
@@ -34,7 +32,7 @@ public struct ParsedArguments: Sendable {
     return nil
   }
 
-  /// The value of an integer option whose range fits.
+  /// The value of an integer option whose range fits in `Int`.
   public func count(_ option: Option) -> Int? { number(option).map { Int($0) } }
 
   /// The seeds of `--seed` or `--seeds`; nil when neither was given.

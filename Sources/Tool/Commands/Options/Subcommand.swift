@@ -1,6 +1,6 @@
 public import Registration
 
-/// What one command does: its sentence for the help, its operands, and the function behind it.
+/// A subcommand: its help texts, its operands and its implementation.
 public struct Subcommand: Sendable {
   /// From what the user said, and the systems there are, to what the shell sees; all output goes to
   /// the console.
@@ -8,9 +8,8 @@ public struct Subcommand: Sendable {
 
   /// One sentence without a full stop, in the imperative.
   public let summary: String
-  /// What the help says beyond the summary and the options; may be empty.
+  /// Further help, printed after the summary; may be empty.
   public let details: String
-  /// The words that are not options.
   public let operands: Operands
   /// The work; nil for a word that this version knows but cannot do.
   public let action: Action?
@@ -31,36 +30,32 @@ public struct Subcommand: Sendable {
 
 /// The words of a command that are not options.
 public struct Operands: Sendable {
-  /// What the words stand for; completion offers accordingly.
+  /// The kind of the operands, for validation and shell completion.
   public enum Kind: Sendable {
-    /// No more is known than the usage line says.
+    /// Any text.
     case text
     /// The path of a scenario, or its name under `scenarios/`.
     case scenario
     /// The name of a command.
     case command
-    /// One of these comes first; what follows is free.
+    /// The first operand is one of these words; the others are any text.
     case verb([String])
-    /// One of these, or a scenario.
+    /// One of these model names, or a scenario.
     case scenarioOr([String])
   }
 
-  /// As the usage line shows them, such as `SCENARIO…`.
+  /// The form in the usage line, such as `SCENARIO…`.
   public let usage: String
-  /// How many there may be.
+  /// The allowed number of operands.
   public let count: ClosedRange<Int>
-  /// What they stand for.
   public let kind: Kind
 
-  /// Operands as a usage line shows them.
   public init(_ usage: String, count: ClosedRange<Int>, kind: Kind = .text) {
     self.usage = usage
     self.count = count
     self.kind = kind
   }
 
-  /// No operands.
   public static let none = Operands("", count: 0...0)
-  /// As many as a shell can pass.
   public static let many = Int.max
 }

@@ -1,29 +1,18 @@
 public import Diagnostics
 
-/// What can be wrong with the words of a command line that are not options.
+/// The diagnostic codes for commands and operands.
 public enum UsageDiagnostic: String, DiagnosticCode {
-  /// Nothing follows `nocturne`.
   case missingCommand = "missing-command"
-  /// The first word is no command.
   case unknownCommand = "unknown-command"
-  /// The command or option is part of the interface, but not of this version.
   case notAvailable = "not-available"
-  /// The command needs another word.
   case missingOperand = "missing-operand"
-  /// The command takes fewer words.
   case extraOperand = "extra-operand"
-  /// The word is none of those that may stand here.
   case unknownWord = "unknown-operand"
-  /// No kind of diagnostic is called so.
   case unknownCode = "unknown-code"
-  /// The name of something new cannot be one.
   case badName = "bad-new-name"
-  /// A file stands where one is to be written.
   case occupied = "occupied-path"
-  /// The system would not read or write.
   case fileSystem = "file-system"
 
-  /// What `nocturne explain` says about it.
   public var explanation: Explanation {
     switch self {
     case .missingCommand:

@@ -65,7 +65,9 @@ private func answer(
     return match(formulas[0], store, diagnostics, arguments, console)
   case "equivalent": question = .equivalent(formulas[0], formulas[1])
   default:
-    switch LogicQuestion.along(verb, formulas[0], texts[0], dialect, store.atoms, arguments) {
+    switch LogicQuestion.makeEvaluation(
+      verb, formulas[0], texts[0], dialect, store.atoms, arguments)
+    {
     case .success(let evaluation): question = evaluation
     case .failure(let problem):
       let place = arguments.operands.count + 1

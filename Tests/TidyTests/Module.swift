@@ -1,0 +1,77 @@
+/// An entry of the list `modules` in the manifest.
+struct Module {
+  let layer: String
+  let name: String
+  let imports: [String]
+  let hasTests: Bool
+  let line: Int
+
+  /// The folders of `Sources`, lowest first.
+  static let layers = [
+    "Platform", "Core", "Logic", "Experiment", "Engines", "Kit", "Systems", "Tool",
+  ]
+
+  static let all = Repository.files.filter { $0.path == "Package.swift" }.flatMap(parse)
+
+  /// Reads every `Module("Layer/Name", imports: […])`.
+  static func parse(_ file: SourceFile) -> [Module] {
+    file.tokens.indices.compactMap { index in
+      guard file.tokens[index].isWord("Module"), let path = file.token(index + 2),
+        path.kind == .string
+      else { return nil }
+      let parts = path.text.split(separator: "/").map(String.init)
+      let imports = file.tokens[(index + 3)...].prefix { !$0.isSymbol("]") }
+      return Module(
+        layer: parts.first ?? "", name: parts.last ?? "",
+        imports: imports.filter { $0.kind == .string }.map(\.text),
+        hasTests: file.token(imports.endIndex + 2)?.isWord("tests") == true, line: path.line)
+    }
+  }
+
+  /// The direct and indirect imports.
+  func dependencies(among modules: [Module] = all) -> [String] {
+    var reached = imports
+    var next = 0
+    while next < reached.count {
+      let imports = modules.first { $0.name == reached[next] }?.imports ?? []
+      reached += imports.filter { !reached.contains($0) }
+      next += 1
+    }
+    return reached
+  }
+
+  /// The modules of the toolchain that this module may import.
+  var toolchainImports: [String] {
+    switch layer {
+    case "Platform", "Tool": ["FoundationEssentials", "Synchronization", "Darwin", "Glibc", "Musl"]
+    case "Engines": ["Synchronization"]
+    default: []
+    }
+  }
+}
+
+extension Rule {
+  static let imports = Rule(name: "imports follow the layers") { file in
+    let allowed = file.module.map { $0.dependencies() + $0.toolchainImports }
+    return imports(of: file).compactMap { module, line in
+      if module == "Foundation" {
+        // Apple's SDK has no FoundationEssentials, so an `#else` branch may import Foundation.
+        let isFallback = line > 1 && file.lines[line - 2] == "#else"
+        if isFallback || file.path == "Package.swift" { return nil }
+        return file.violation(line, "Foundation is banned, use FoundationEssentials")
+      }
+      guard let allowed, !allowed.contains(module) else { return nil }
+      return file.violation(line, "\(module) is banned here, use the imports in Package.swift")
+    }
+  }
+
+  private static func imports(of file: SourceFile) -> [(module: String, line: Int)] {
+    let kinds = ["class", "enum", "func", "let", "protocol", "struct", "typealias", "var"]
+    return file.tokens.indices.compactMap { index in
+      guard file.tokens[index].isWord("import"), !file.tokens[index].isAttached else { return nil }
+      var name = index + 1
+      if let kind = file.token(name), kinds.contains(kind.text) { name += 1 }
+      return file.token(name).map { ($0.text, $0.line) }
+    }
+  }
+}
