@@ -1,10 +1,8 @@
 #!/usr/bin/env python3
-"""equivalence.py NOCTURNE PAIRS: whether `nocturne ltl equivalent` says of pairs of formulas what SPIN says.
+"""equivalence.py NOCTURNE PAIRS: compares `nocturne ltl equivalent` with SPIN on random pairs of formulas.
 
-SPIN's claims of A && !B and of !A && B are searched here: one accepts a word if and only if A and B differ on it. Half
-of the pairs are a formula and what a law makes of it, some of these laws wrong; the others are drawn one by one. Of a word
-that is shown for a difference the program itself has to say, of each formula, that they differ on it.
-Prints one line; exit 1 if any pair is judged differently.
+A and B differ if SPIN's never claim for A && !B or for !A && B accepts a word. Half of the pairs are a formula and a
+rewriting of it, sometimes by a wrong law. Each distinguishing word is also evaluated. Exits with 1 if any answer differs.
 """
 import csv
 import functools
@@ -20,13 +18,13 @@ import tempfile
 
 ATOMS = ["p", "q", "r"]
 # SPIN's own translation of some formulas takes very long: those are left out, and counted.
-PATIENCE = 0.2
-# So many pairs are drawn by each seed.
+TIMEOUT = 0.2
+# The number of pairs for each seed.
 PAIRS = 500
 
 
 def draw(size, rng):
-    """A formula of so many operators at most, as SPIN spells it, as a tuple."""
+    """A random formula of bounded size, as a tuple in SPIN's syntax."""
     if size <= 0:
         return (rng.choice(ATOMS + ["true", "false"] if rng.random() < 0.1 else ATOMS),)
     form = rng.choice(["!", "[]", "<>", "&&", "||", "->", "<->", "U", "V"])
@@ -49,7 +47,7 @@ def negated(formula):
 
 
 def rewritten(formula, rng):
-    """What a law makes of a formula, the laws of parts applied first; some of them do not hold."""
+    """Rewrites a formula bottom-up. Some of the laws are wrong on purpose."""
     form, parts = formula[0], [rewritten(part, rng) for part in formula[1:]]
     choices = [tuple([form] + parts)]
     if form == "<>":
@@ -72,7 +70,7 @@ def rewritten(formula, rng):
 
 @functools.cache
 def is_possible(label):
-    """Whether some letter has what an edge of a claim asks for."""
+    """Whether the guard of an edge is satisfiable."""
     expression = label.replace("&&", " and ").replace("||", " or ").replace("!", " not ")
     expression = re.sub(r"\btrue\b", "True", re.sub(r"\bfalse\b", "False", expression)).strip()
     letters = [dict(zip(ATOMS, values)) for values in itertools.product([False, True], repeat=len(ATOMS))]
@@ -83,7 +81,7 @@ def is_satisfiable(formula, folder):
     """Whether SPIN's claim of a formula accepts some word; None where it takes too long."""
     try:
         claim = subprocess.run(["spin", "-f", formula], cwd=folder, capture_output=True, text=True,
-                               timeout=PATIENCE).stdout
+                               timeout=TIMEOUT).stdout
     except subprocess.TimeoutExpired:
         return None
     edges, names, accepting, alias, state = {}, [], set(), {}, None
@@ -127,7 +125,7 @@ def is_satisfiable(formula, folder):
 
 
 def spin_differ(one, other, folder):
-    """Whether some word tells two formulas apart, by SPIN; None where it takes too long."""
+    """Whether some word distinguishes two formulas, by SPIN; None where it takes too long."""
     answers = []
     for formula in (f"({one}) && !({other})", f"!({one}) && ({other})"):
         answers.append(is_satisfiable(formula, folder))
@@ -137,7 +135,7 @@ def spin_differ(one, other, folder):
 
 
 def ask(program, folder, task, rows):
-    """What the program answers to the rows of a table."""
+    """The answers of `nocturne ltl batch`."""
     path = os.path.join(folder, "table.csv")
     with open(path, "w") as file:
         csv.writer(file).writerows(rows)
@@ -148,8 +146,8 @@ def ask(program, folder, task, rows):
     return answers
 
 
-def judge(job):
-    """Judges the pairs of one seed: how many are equivalent and were left out, and what was judged differently."""
+def compare(job):
+    """Compares the pairs of one seed. Returns the counts of equivalent and skipped pairs, and the mismatches."""
     program, seed, wanted = job
     rng, pairs, left_out = random.Random(seed), [], 0
     with tempfile.TemporaryDirectory() as folder:
@@ -180,12 +178,12 @@ def main():
     program, wanted = os.path.abspath(sys.argv[1]), int(sys.argv[2])
     jobs = [(program, seed, min(PAIRS, wanted - first)) for seed, first in enumerate(range(0, wanted, PAIRS), 1)]
     with multiprocessing.Pool() as pool:
-        results = pool.map(judge, jobs, chunksize=1)
+        results = pool.map(compare, jobs, chunksize=1)
     wrong = [pair for result in results for pair in result[2]]
     for pair in wrong:
-        print(f"judged differently: {pair}", file=sys.stderr)
+        print(f"differ: {pair}", file=sys.stderr)
     print(f"SPIN: {wanted} pairs, {sum(result[0] for result in results)} equivalent, {sum(result[1] for result in results)} "
-          f"left out as SPIN took more than {PATIENCE} s, {len(wrong)} judged differently")
+          f"left out as SPIN took more than {TIMEOUT} s, {len(wrong)} differ")
     return 1 if wrong else 0
 
 

@@ -1,10 +1,8 @@
 #!/usr/bin/env python3
-"""reductions.py NOCTURNE SECONDS: explores small ledgers with every mutant, once as they are and once with '--reduce por',
-or with '--reduce symmetry' where a setting says who is interchangeable.
+"""reductions.py NOCTURNE SECONDS: checks small ledgers with every mutant, with and without a reduction.
 
-Both have to judge every property alike, and what they find has to take as many steps, but for what is open in the end.
-SECONDS other than 0 ask for a short form, with every third mutant and the first settings. Writes one line for
-results/long.md.
+Both searches must give the same verdicts, and safety counterexamples of the same length. If SECONDS is not 0, only every
+third mutant and the first settings are checked. Prints one line for results/long.md.
 """
 import json, subprocess, sys
 from concurrent.futures import ThreadPoolExecutor
@@ -25,15 +23,15 @@ settings = [
     f"{late} n=2 clients.load.commands=1",
     f"{late} clients.load.commands=1 clients.count=2 check.symmetry=[clients]",
 ]
-# What has to come in the end, where one of two or three says some of what it can construct, or nothing.
-calm = f"{late} unsafe=true clients.load.commands=1 check.budgets={{}} check.timers=0 check.heals=true"
-liars = [
-    (f"{calm} n=2", "replica 1", "PREPARE, COMMIT, ANCHOR"),
-    (f"{calm} n=3", "replica 2", "ANCHOR, NACK"),
-    (f"{calm} n=3", "replica 2", "SLOTS, OUTCOME"),
+# Liveness with one Byzantine replica.
+stable = f"{late} unsafe=true clients.load.commands=1 check.budgets={{}} check.timers=0 check.heals=true"
+adversaries = [
+    (f"{stable} n=2", "replica 1", "PREPARE, COMMIT, ANCHOR"),
+    (f"{stable} n=3", "replica 2", "ANCHOR, NACK"),
+    (f"{stable} n=3", "replica 2", "SLOTS, OUTCOME"),
 ]
 settings += [
-    (setting, f"check.byzantine={{nodes: {liar}, closure: {{types: [{types}]}}}}") for setting, liar, types in liars
+    (setting, f"check.byzantine={{nodes: {node}, closure: {{types: [{types}]}}}}") for setting, node, types in adversaries
 ]
 listing = json.loads(subprocess.run([nocturne, "list", "--json"], capture_output=True, text=True).stdout)
 mutants = [None] + [each["name"] for each in listing["mutants"] if each["system"] == "nocturne"]
@@ -42,9 +40,9 @@ if limit:
 
 
 def verdicts(mutant, setting, *words):
-    """Verdicts with their steps by property, of all that are decided; None of a search that did not come to its end."""
+    """The verdict and counterexample length of each decided property; None if a limit was reached."""
     command = [nocturne, "check", "noc-pipeline", "--case", "alone", "--no-expect", "--json", "--workers", "1", "--memory", "8 GiB", *words]
-    # What a liar says has no end where nobody looks at it.
+    # Without a reduction, Byzantine messages make the state space too large.
     command += ["--states", "1M" if isinstance(setting, tuple) else "100M"]
     if isinstance(setting, tuple):
         command += ["--set", setting[1], *(word for name in ["L1", "Agreement", "Integrity", "S2"] for word in ("--property", name))]
@@ -57,7 +55,7 @@ def verdicts(mutant, setting, *words):
     found = json.loads(run.stdout)
     if found["limit"]:
         return None
-    # What is violated ends the search, and leaves the others open.
+    # A violation ends the search, so the other properties are inconclusive.
     return {
         each["name"]: (each["verdict"], None if each["name"] == "L1" else each["steps"])
         for each in found["properties"] if each["verdict"] != "inconclusive"
@@ -80,5 +78,5 @@ with ThreadPoolExecutor(2) as pool:
 found = [each for each in pairs if each]
 differing = sum(count > 0 for count, _ in found)
 print(f"{len(found)} pairs of explorations, {sum(violated for _, violated in found)} of them with a violation, {differing} differ; "
-      f"{len(pairs) - len(found)} did not come to an end")
+      f"{len(pairs) - len(found)} reached a limit")
 sys.exit(1 if differing else 0)

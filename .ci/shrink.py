@@ -1,10 +1,8 @@
 #!/usr/bin/env python3
 """Measures how small 'nocturne shrink' makes failing runs, and writes results/shrink.md.
 
-Usage: .ci/shrink.py PROGRAM [--seconds N]. Every mutant of noc-mutants is shrunk as its case has it, and again with
-more nodes and clients, and links that lose, double and hold back messages; and every mutant that all-faults finds
-soon, from a failing seed there. Prints one line that sums it up; fails if a result does not violate the same
-property when it is run, or if the goals are missed.
+Usage: .ci/shrink.py PROGRAM [--seconds N]. Prints a summary line. Fails if a shrunk run violates another
+property, or if the size goals are missed.
 """
 import json
 import pathlib
@@ -17,11 +15,17 @@ import tempfile
 import time
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
+INTRODUCTION = """Made by `.ci/long shrink`. Each row shrinks one failing run of a mutant. The settings are `all-faults`, the mutant's
+case in `noc-mutants`, and that case with noise: more nodes and unreliable links. Sizes count the run up to its violation.
+
+- *actions*: the faults left in the result. *least*: the fewest faults known to violate the mutant's own property.
+- *script*: whether the result is a schedule of steps.
+- *same*: whether the result violates the same property when it is run."""
 LINKS = ("links.default={delay: {uniform: [1 ms, 20 ms]}, loss: 1 %, duplicate: 3 %, "
          "reorder: {chance: 5 %, by: 30 ms}}")
 LOAD = "clients.load={rate: 20/s, commands: 20, together: true}"
 BURSTS = "clients.load={pattern: burst, burst: 2, rate: 10/s, commands: 20, together: true}"
-# What makes a case larger, by its name.
+# The overrides that add noise to each case.
 NOISE = {
     "frozenSequence": [LINKS, LOAD, "n=4", "f=1", "clients.count=3"],
     "showBeforeDurable": [LINKS, LOAD, "n=4", "f=1", "clients.count=3"],
@@ -34,8 +38,7 @@ NOISE = {
     "skipJudgedCheck": [LINKS, LOAD, "clients.count=2"],
     "frozenFloors": [LINKS, LOAD, "clients.count=2"],
 }
-# What has to go wrong in a run made by hand, as the mutant's setting has it: a behaviour of a liar, a twin, a fault of
-# a store, a cut, a pause, a crash, a boot after it, a copy or a flipped bit. Of the others nothing has to.
+# The fewest faults known to expose each mutant. The others need none.
 MINIMUM = {
     "quorumOffByOne": 1, "skipWAL": 2, "skipSignatureCheck": 1, "skipJudgedCheck": 2, "frozenFloors": 1,
     "obeyRefusals": 1, "forgetsLedger": 2, "skipVoteSignature": 3, "countEveryCommit": 2, "skipBatchDigest": 1,
@@ -46,16 +49,16 @@ MINIMUM = {
     "noViewTimer": 2, "neverTellsView": 1,
 }
 STORE_FAULTS = "delay|unavailable|ackBeforeDurable|torn|truncateTail|rollback|bitRot"
-# Seeds of all-faults that are looked through for one that fails.
-LOOKED = 40
+# The number of all-faults seeds to search for a failure.
+SWEEP_SEEDS = 40
 # Seeds that are known to fail, tried first: some mutants take long to find.
 KNOWN = {"countEveryCommit": 99, "acceptsTwoDigests": 67, "skipHeaderChain": 106, "skipBatchDigest": 42}
-# Seeds that are tried for one that fails.
-TRIED = 12
+# The same for noc-mutants.
+CASE_SEEDS = 12
 
 
 def actions(text, behaviours):
-    """How much goes wrong in a shrunk scenario."""
+    """Counts the faults in a shrunk scenario."""
     head, _, script = text.partition("\nschedule:\n")
     head = "\n".join(line for line in head.splitlines() if not line.startswith("#"))
     script = re.sub(" +#.*", "", script)
@@ -95,9 +98,9 @@ def first_failure(program, mutant, folder):
     """The first seed of all-faults that finds a mutant, and the property that it violates; None for none."""
     first = last = KNOWN.get(mutant["name"])
     if not first:
-        first, last = 1, LOOKED
+        first, last = 1, SWEEP_SEEDS
     while first <= last:
-        # Runs that never come to rest are of no use here.
+        # The event limit skips runs that never end.
         _, report = run(program, "run", "all-faults", "--case", "n4", "--seeds", f"{first}..{last}", "--fail-fast", "1",
                         "--set", f"mutant={mutant['name']}", "--set", "canary=[]", "--set", "limits.events=40k",
                         "--out", str(folder), timeout=40)
@@ -126,7 +129,7 @@ def rows(program, seconds, folder):
     for noise in (True, False):
         for name in cases:
             settings = NOISE.get(name, [LINKS]) if noise else []
-            for seed in range(1, TRIED + 1):
+            for seed in range(1, CASE_SEEDS + 1):
                 if name not in broken or is_late():
                     break
                 result = shrink(program, "noc-mutants", name, settings, seed, broken[name], folder, behaviours)
@@ -158,7 +161,7 @@ def main():
             old, new = result["before"], result["after"]
             shares[setting].append(new["steps"] / max(1, old["steps"]))
             names.setdefault(setting, set()).add(name)
-            # Of a property that a mutant breaks besides its own nobody knows the least.
+            # The minimum is known only for the mutant's own property.
             least = MINIMUM.get(name, 0) if result["property"] == result["own"] else None
             if least is not None:
                 extra.append((result["actions"] - least, name))
@@ -177,13 +180,7 @@ def main():
                + f"; fault actions beyond the least: {most[0]} at most" + (f" ({most[1]})" if most[0] > 0 else "")
                + f"; {wrong} violate something else")
     if not seconds:
-        head = ("# Shrinking failing runs\n\nMade by `.ci/long shrink`: the first failing seed of every mutant that "
-                f"`all-faults` finds in its first {LOOKED}, or a known one, and one failing\nseed of every mutant of `noc-mutants`, with more nodes "
-                "and clients and links that lose, double and hold back\nmessages, and as its case has it, which is small "
-                "to begin with. Sizes are of the run as far as its violation.\n*Actions*: what goes wrong in the result, "
-                "a behaviour, a twin, a fault of a store, a cut, a pause, a crash, a boot, a copy\nor a flipped bit; and "
-                "in the smallest\nsetting that one can think of, for the property that is the mutant's own. *Script*: whether it is a schedule of steps.\n*Same*: the "
-                "result, run by itself, violates the same property and passes.\n\n"
+        head = (f"# Shrinking failing runs\n\n{INTRODUCTION}\n\n"
                 f"{summary}.\n\n"
                 "| mutant | setting | seed | property | nodes | steps | messages | actions | least | script | candidates "
                 "| CPU s | same |\n|---|---|---:|---|---:|---:|---:|---:|---:|---|---:|---:|---|\n")

@@ -21,7 +21,7 @@ enum Vocabulary {
       words.split(separator: " ").map { (Array($0.utf8), use) }
     })
 
-  /// JSON keys, which the output format fixes.
+  /// Keys that the JSON and YAML formats fix. They are allowed before a quote or a colon.
   private static let keys: Set = [Array("findings".utf8), Array("censored".utf8)]
 
   /// One message for each retired word, also inside a camel-case name.
@@ -32,7 +32,7 @@ enum Vocabulary {
     for byte in Array(text.utf8) + [0] {
       let isLetter = (0x61...0x7A).contains(byte | 0x20)
       if !word.isEmpty, !isLetter || byte < 0x61 && previous >= 0x61 {
-        if let use = replacements[word], !(keys.contains(word) && #""`\"#.utf8.contains(byte)) {
+        if let use = replacements[word], !(keys.contains(word) && #""`:\"#.utf8.contains(byte)) {
           messages.append("'\(String(decoding: word, as: UTF8.self))' is banned, use \(use)")
         }
         word.removeAll(keepingCapacity: true)

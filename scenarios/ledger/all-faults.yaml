@@ -1,7 +1,7 @@
 name: all-faults
 about: >-
   Every kind of fault at once, against every property. The seed decides which faults a run has, when, where and how
-  strong. At most f replicas are Byzantine or have lying stores. All others may crash, pause, be partitioned and lose
+  strong. At most f replicas are Byzantine or have faulty stores. All others may crash, pause, be partitioned and lose
   messages. After four seconds a quorum of correct replicas and the clients stabilise. Everything else stays broken,
   and every command must complete.
 system: nocturne
@@ -211,7 +211,7 @@ draw:
 
   gst: {chance: 15 %, between: [1 s, 4 s]}
 
-  # So short that nothing is decided within it, until it has doubled.
+  # So short that nothing is decided within it, until the timeout grows.
   parameters.requestTimeout: {chance: 20 %, between: [10 ms, 200 ms]}
   parameters.viewTimeout: {chance: 20 %, between: [20 ms, 300 ms]}
   # So late that a timeout that doubles without a limit has become far too long.

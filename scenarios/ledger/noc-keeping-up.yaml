@@ -37,7 +37,7 @@ cases:
       duration: 5 s
     expect: {Participation: holds, Together: violated}
 
-  # Replica 3 restarts with empty stores in a quiet cluster, and its first questions are lost. Later the quorum needs it.
+  # Replica 3 restarts with empty stores in a quiet cluster, and its first requests are lost. Later the quorum needs it.
   - name: new-disk
     set:
       clients.load: {every: 30 s, commands: 2}
@@ -70,7 +70,7 @@ cases:
       duration: 10 s
     expect: {final.max: at most 1 s}
 
-  # A command takes longer than the first timeout. The doubled one has to outlast that command.
+  # A command takes longer than the first timeout. The second timeout has to outlast that command.
   - name: slow-links
     set:
       clients.load: {rate: 1/s, commands: 40}

@@ -9,9 +9,8 @@ n: 4
 f: 1
 crypto: ideal
 
-# A client breaks its own rule: it has two commands at a time in a lane. The links hold some of them back, and
-# what comes before its turn gets a receipt, as does all that follows in that lane. A bit flips in some requests;
-# they are refused, and sent again.
+# The clients violate the protocol: each sends two commands at a time in one lane. The links reorder some. A command
+# that arrives out of order gets a receipt, as do all later ones in its lane. Corrupted requests are refused and retried.
 clients:
   count: 2
   lanes: 4
@@ -26,14 +25,14 @@ parameters: {perLane: 2, window: 4, checkpoint: 2, batch: 4, summary: 1 s}
 duration: 20 s
 
 cases:
-  - {name: nobody-lies}
+  - {name: all-correct}
 
   - name: primary-crashes
     set: {crashes: [{node: replica 0, at: 510 ms, restart: 4 s}]}
 
   # Clients keep their rule here. A replica sets a timer only for the next command of a lane, so a command out of turn
   # may wait for ever if the primary ignores it.
-  - name: primary-lies
+  - name: byzantine-primary
     set:
       clients.lanes: 8
       parameters.perLane: 1
@@ -79,6 +78,6 @@ expect:
   Integrity: holds
   Validity: holds
   L1: holds
-  # Events and receipts, both in number.
+  # Many commands end as events, and many as receipts.
   completed: at least 10
   rejected: at least 1

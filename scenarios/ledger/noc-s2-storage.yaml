@@ -1,7 +1,7 @@
 name: noc-s2-storage
 about: >-
   What a client has seen stays durable. A power cut crashes all replicas during writes, and loses what their ledger
-  stores had acknowledged but not written. One such lying store is tolerated, because the other ledgers have the data.
+  stores had acknowledged but not written. One such faulty store is tolerated, because the other ledgers have the data.
   With two, a final outcome is in a single ledger; if the logs are lost too, the others decide the slot again. In the
   last case the power fails between a slot's write and its anchor, which is signed at the restart.
 system: nocturne
@@ -21,16 +21,16 @@ crashes: [{node: replicas, at: 560 ms, restart: 1 s}]
 duration: 20 s
 
 cases:
-  - {name: no-lying-store}
+  - {name: no-faulty-store}
 
-  - name: one-lying-store
+  - name: one-faulty-store
     set:
       stores.ledger.faults: [{kind: ackBeforeDurable, nodes: replica 3, by: 2 s}]
     expect: {faults.ackBeforeDurable.effective: at least 5}
 
-  # The two replicas with lying stores vouch for a slot first: it is visible, but durable nowhere.
+  # The two replicas with faulty stores vouch for a slot first: it is visible, but durable nowhere.
   # Replica 1 has a slow store, so that with the anchor of replica 0 it is final, and in one ledger alone.
-  - name: two-lying-stores
+  - name: two-faulty-stores
     set:
       unsafe: true
       stores.ledger.faults:
@@ -45,7 +45,7 @@ cases:
   # The same with the logs, while replica 1 and client 1 are cut off. Only replica 0 knows then of what client 0
   # was shown, and it does not come back: the other three give the slots to client 1, and refuse the last commands of
   # client 0, which to them has left out the beginning of its lane.
-  - name: two-lying-disks
+  - name: two-faulty-disks
     set:
       unsafe: true
       stores.wal.faults: [{kind: ackBeforeDurable, nodes: replicas 2..3, by: 2 s}]
@@ -60,7 +60,7 @@ cases:
       S2f: violated
       Durability: violated
       Agreement: violated
-      # What two slots with one number entail.
+      # These follow from deciding one slot twice.
       S1: violated
       S4: violated
       L2: violated

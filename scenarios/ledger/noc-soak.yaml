@@ -15,7 +15,7 @@ clients:
   count: 20
   lanes: 16
   payload: 32 B
-  # The load stops before the end, so that what is open can end too. All together make 1,000 commands a second.
+  # The load stops before the end, so that open requests can finish. All together make 1,000 commands a second.
   load: {pattern: poisson, rate: 50/s, rest: 3 s}
 links:
   default:
@@ -52,10 +52,10 @@ byzantine:
   - nodes: replica 3
     behaviours: [equivocatePrePrepare, doublePrepare, doubleCommit, lieState, staleCheckpoint]
 parameters:
-  # Eight slots at a time, in each of which many commands stand.
+  # Eight slots at a time, each with many commands.
   window: 8
   checkpoint: 4
-  # Some 64 slots are kept, and as many again until the snapshot that stands for them is written.
+  # About 64 slots are kept, and up to 64 more until the next snapshot is durable.
   retention: 16
   retry: 500 ms
   resend: 50 ms

@@ -1,7 +1,7 @@
 name: noc-view-change
 about: >-
   Seven replicas, and the primaries of the first two views are dead from the start. The backups learn of a command
-  when its client retries. They time out in views 0 and 1, and continue in view 2 at the usual latency. Nothing is
+  when its client retries. They time out in views 0 and 1, and continue in view 2 at the normal latency. Nothing is
   lost and nothing forks.
 system: nocturne
 n: 7

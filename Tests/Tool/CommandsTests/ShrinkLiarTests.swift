@@ -47,7 +47,7 @@ struct ShrinkLiarTests {
   /// Two replicas of four whose stores break their word: those that decided before forget it.
   static func disks(_ kind: String) -> String {
     """
-    name: two-lying-disks
+    name: two-faulty-disks
     system: nocturne
     n: 4
     f: 1
