@@ -56,6 +56,9 @@ public final class LedgerSetup: Canonical {
     (Int(replicas) + Int(faults)) / 2 + 1
   }
 
+  /// Whether this bug is planted in the run.
+  func mutant(_ bug: LedgerMutant) -> Bool { rules.mutant == bug }
+
   /// The number of replicas n.
   var replicas: Int { Int(genesis.replicas) }
   /// The number of faulty replicas f that the cluster tolerates.
