@@ -1,8 +1,8 @@
 import Determinism
 import ModelChecking
 
-/// A model whatever its type: so one engine is compiled for all of them, and not one for each. It costs a few nanoseconds a
-/// step.
+/// A type-erased model, so that the searches are compiled once for all models. The indirection
+/// costs a few nanoseconds per step.
 struct AnyModel: CompiledModel {
   private var model: any CompiledModel
 
@@ -18,7 +18,6 @@ struct AnyModel: CompiledModel {
   let mayEnd: Bool
   let networkName: String?
 
-  /// The same model.
   init(_ model: some CompiledModel) {
     self.model = model
     (width, actions, propositions) = (model.width, model.actions, model.propositions)

@@ -3,14 +3,13 @@ public import Faults
 import Machine
 public import Scenarios
 
-/// A Byzantine behaviour as scenario files see it: its name, its options and its action.
+/// A Byzantine behaviour that scenario files can name: its options and its action.
 public struct BehaviourDefinition<N: Forging>: Sendable {
-  /// Its name and options.
+  /// The name and options, as scenario files write them.
   public var behaviour: SystemSchema.Behaviour
   /// Makes the action from validated options.
   public var act: @Sendable (Parameters) -> Behaviour<N>.Act
 
-  /// Describes a behaviour.
   public init(
     _ behaviour: SystemSchema.Behaviour, act: @escaping @Sendable (Parameters) -> Behaviour<N>.Act
   ) {
@@ -28,7 +27,7 @@ extension BehaviourDefinition {
     [silent, delayTo, replay, badSignature, amnesia, censor]
   }
 
-  /// Equivocation, for a system that lists what its nodes can construct.
+  /// Equivocation. The system must list the messages that its nodes can sign.
   public static var equivocate: BehaviourDefinition {
     BehaviourDefinition(.init("equivocate", about: "sends conflicting messages")) { _ in .equivocate
     }
@@ -92,12 +91,10 @@ extension BehaviourDefinition {
 }
 
 extension Cluster {
-  /// The cluster with the Byzantine nodes of a scenario in it.
+  /// Wraps each node, and gives the scenario's Byzantine nodes their behaviours.
   ///
-  /// - Parameters:
-  ///   - scenario: A validated case.
-  ///   - behaviours: What its names mean; a behaviour's number is its position here.
-  func lying(_ scenario: Scenario, _ behaviours: [BehaviourDefinition<N>]) -> Cluster<
+  /// - Parameter behaviours: The system's behaviours. Traces identify each by its index here.
+  func withBehaviours(of scenario: Scenario, _ behaviours: [BehaviourDefinition<N>]) -> Cluster<
     Faults.Member<N>
   >
   where N: Forging {
@@ -105,16 +102,16 @@ extension Cluster {
     let everyone = NodeSet(0..<members.count)
     return map { node, honest in
       var acts: [Behaviour<N>] = []
-      for liars in scenario.byzantine where liars.nodes.contains(node) {
-        for chosen in liars.behaviours {
-          // Twins are the engine's.
+      for group in scenario.byzantine where group.nodes.contains(node) {
+        for chosen in group.behaviours {
+          // `twins` has no definition, because the engines implement it.
           guard let number = behaviours.firstIndex(where: { $0.behaviour.name == chosen.kind })
           else { continue }
           acts.append(
             Behaviour(
-              behaviours[number].act(chosen.options).addressing(everyone),
+              behaviours[number].act(chosen.options).defaultingReceivers(to: everyone),
               number: BehaviourSet(number),
-              from: liars.from, until: liars.until))
+              from: group.from, until: group.until))
         }
       }
       if acts.isEmpty { return Faults.Member(honest) }
@@ -124,8 +121,8 @@ extension Cluster {
 }
 
 extension Behaviour.Act {
-  /// The same act, on all nodes if it names none.
-  fileprivate func addressing(_ everyone: NodeSet) -> Self {
+  /// Replaces an empty set of receivers with `everyone`.
+  fileprivate func defaultingReceivers(to everyone: NodeSet) -> Self {
     switch self {
     case .silent(let nodes) where nodes.isEmpty: .silent(to: everyone)
     case .delay(let nodes, let delay) where nodes.isEmpty: .delay(to: everyone, by: delay)

@@ -7,9 +7,9 @@ import Scenarios
 import Simulation
 
 extension Blueprint {
-  /// A cluster with nothing but what the schedule of a scenario lets happen.
+  /// Restricts `system` to the steps of the scenario's schedule, in any order (`--around`).
   @_semantics("optimize.sil.specialize.generic.never")
-  func around(
+  func restrictToSchedule(
     _ scenario: Scenario, _ system: ClusterSystem
   ) throws(CheckFailure) -> ClusterSystem {
     guard let script = scenario.schedule else {
@@ -21,12 +21,14 @@ extension Blueprint {
     for (number, step) in script.steps.enumerated() {
       let obstacle = CheckObstacle("schedule.\(number)", "a step like this one is not explored")
       if step.flip != nil || step.action == .heal { throw .obstacle(obstacle) }
-      guard case .say(let label, let liar, let hearer, let bytes) = step.action else { continue }
-      guard let message = spoken(bytes, by: liar, cluster, cryptographer) else {
+      guard case .say(let label, let forger, let receiver, let bytes) = step.action else {
+        continue
+      }
+      guard let message = signInjected(bytes, by: forger, cluster, cryptographer) else {
         throw .obstacle(obstacle)
       }
       taken[number].action = .say(
-        label: label, from: liar, to: hearer, message: message.canonicalBytes)
+        label: label, from: forger, to: receiver, message: message.canonicalBytes)
     }
     var system = system
     do {
@@ -39,56 +41,55 @@ extension Blueprint {
         ))
     }
   }
-}
 
-// What Byzantine nodes send by steps of a schedule.
-extension Blueprint {
-  /// Byzantine nodes that say what a schedule has them say, at any time, and nothing else; nil where it has them say nothing, or somebody
-  /// lies in another way.
+  /// Returns an adversary that can send only the schedule's injected messages, at any time. Returns
+  /// nil if the schedule injects none, or if a Byzantine node has other behaviours.
   ///
-  /// - Throws: The first thing said that a Byzantine node cannot say at any time, as others have signed it on the way.
+  /// - Throws: An obstacle if an injected message reuses a signature made during the run.
   @_semantics("optimize.sil.specialize.generic.never")
-  func speakers(
+  func scriptedAdversary(
     _ scenario: Scenario, _ cluster: Cluster<N>, _ cryptographer: Cryptographer
   ) throws(CheckFailure) -> Adversary? {
-    var said: [(liar: NodeID, message: N.S.Message)] = []
-    // At any time there is what all sign as they begin, and nothing else.
+    var injected: [(forger: NodeID, message: N.S.Message)] = []
+    // Only the signatures that nodes make at their start exist in every reordering.
     let table = Cryptographer(mode: .ideal, seed: CheckOutcome.seed)
     table.keepTable()
     let beginning = self.cluster(scenario, table)
-    for (place, member) in beginning.members.enumerated() {
+    for (index, member) in beginning.members.enumerated() {
       var node = member.node
-      var context = beginning.context(of: NodeID(place), table)
+      var context = beginning.context(of: NodeID(index), table)
       node.step(.start(durable: []), &context)
     }
     for (number, step) in (scenario.schedule?.steps ?? []).enumerated() {
-      guard case .say(_, let liar, _, let bytes) = step.action else { continue }
-      guard let message = spoken(bytes, by: liar, cluster, cryptographer) else { return nil }
-      guard spoken(bytes, by: liar, beginning, table) != nil else {
+      guard case .say(_, let forger, _, let bytes) = step.action else { continue }
+      guard let message = signInjected(bytes, by: forger, cluster, cryptographer) else {
+        return nil
+      }
+      guard signInjected(bytes, by: forger, beginning, table) != nil else {
         throw .obstacle(
           CheckObstacle(
             "schedule.\(number)",
             "a Byzantine node reuses signatures that others may not have made in a reordered run"
           ))
       }
-      said.append((liar, message))
+      injected.append((forger, message))
     }
     let isSilent = scenario.byzantine.flatMap(\.behaviours).allSatisfy {
       $0.kind == "silent" && $0.options.nodes("to")?.isEmpty ?? true
     }
-    if said.isEmpty || !isSilent { return nil }
+    if injected.isEmpty || !isSilent { return nil }
     return Adversary(
-      liars: scenario.liars.map { liar in
-        (liar, Constructions(said.filter { $0.liar == liar }.map(\.message)))
-      }, perSlot: said.count)
+      forgers: scenario.liars.map { forger in
+        (forger, ForgeableMessages(injected.filter { $0.forger == forger }.map(\.message)))
+      }, perSlot: injected.count)
   }
 
-  private func spoken(
-    _ bytes: [UInt8], by liar: NodeID, _ cluster: Cluster<N>, _ cryptographer: Cryptographer
+  private func signInjected(
+    _ bytes: [UInt8], by forger: NodeID, _ cluster: Cluster<N>, _ cryptographer: Cryptographer
   ) -> N.S.Message? {
-    guard let speech = speech?(cluster), let message = try? N.S.Message(canonicalBytes: bytes)
+    guard let inject = injector?(cluster), let message = try? N.S.Message(canonicalBytes: bytes)
     else { return nil }
-    var context = cluster.context(of: liar, cryptographer)
-    return speech(liar, message, &context)
+    var context = cluster.context(of: forger, cryptographer)
+    return inject(forger, message, &context)
   }
 }

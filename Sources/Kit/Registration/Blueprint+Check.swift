@@ -9,25 +9,22 @@ public import Scenarios
 import Simulation
 public import TemporalLogic
 
-/// What keeps a scenario from being explored.
+/// A scenario field that the model checker does not support.
 public struct CheckObstacle: Error, Hashable, Sendable {
-  /// The field that is in the way.
+  /// The field's path, such as `check.time`.
   public let field: String
-  /// Why it cannot be explored.
-  public let text: String
+  public let reason: String
 
-  init(_ field: String, _ text: String) { (self.field, self.text) = (field, text) }
+  init(_ field: String, _ reason: String) { (self.field, self.reason) = (field, reason) }
 }
 
-/// Why a scenario was not explored.
+/// An error that prevents the model checking of a scenario.
 public enum CheckFailure: Error, Sendable {
-  /// Something in it cannot be explored.
   case obstacle(CheckObstacle)
-  /// The engine refused.
   case engine(ExplorationError)
 }
 
-/// What an exploration of a scenario has found.
+/// The result of model checking a scenario.
 public struct CheckOutcome: Sendable {
   /// The seed of the keys; nothing else is random. Forged messages may contain other nodes'
   /// signatures, which are valid only for this seed.
@@ -35,16 +32,15 @@ public struct CheckOutcome: Sendable {
 
   /// Counts and verdicts.
   public let record: CheckRecord
-  /// The paths that violate properties.
+  /// The counterexamples that a simulation can replay.
   public let scripts: [CheckedScript]
 
-  /// What was found.
   public init(record: CheckRecord, scripts: [CheckedScript]) {
     (self.record, self.scripts) = (record, scripts)
   }
 
-  /// With what was found of other properties of the same scenario.
-  func joined(with other: Self, inOrder names: [String]) -> Self {
+  /// Adds the results of a second search, which checked other properties of the same scenario.
+  func merged(with other: Self, inOrder names: [String]) -> Self {
     var joined = record
     joined.isComplete = record.isComplete && other.record.isComplete
     joined.limit = record.limit ?? other.record.limit
@@ -54,19 +50,17 @@ public struct CheckOutcome: Sendable {
   }
 }
 
-/// A path that violates a property, as the steps of a schedule.
+/// A counterexample as a schedule for the simulator.
 public struct CheckedScript: Sendable {
-  /// The property.
   public let property: String
-  /// What happens.
   public let steps: [Schedule.Step]
-  /// Whether the path ends with no step required and the property still unmet. If false, the last
+  /// True for a liveness counterexample: the run ends with an obligation unmet. False if the last
   /// step violates the property.
   public let isOpen: Bool
 }
 
 extension Check {
-  /// What the words of `check:` allow.
+  /// The bounds of the `check:` section, in the engine's form.
   var bounds: ClusterBounds {
     var bounds = ClusterBounds(network: network)
     switch timers {
@@ -85,14 +79,14 @@ extension Check {
     return bounds
   }
 
-  /// The bounds by name, as reports tell them.
-  var named: [(name: String, value: Int)] {
-    let ofTimers =
+  /// The bounds with the names that reports print.
+  var namedBounds: [(name: String, value: Int)] {
+    let timerBounds =
       switch timers {
       case .all(let count): [("timers", count)]
       case .kinds(let counts): counts.map { ("timers.\($0.name)", $0.count) }
       }
-    return [("commands", commands)] + ofTimers + (views.map { [("views", $0)] } ?? []) + [
+    return [("commands", commands)] + timerBounds + (views.map { [("views", $0)] } ?? []) + [
       ("drop", budgets.drop), ("duplicate", budgets.duplicate), ("crash", budgets.crash),
       ("restart", budgets.restart), ("store", budgets.store),
     ]
@@ -100,8 +94,8 @@ extension Check {
 }
 
 extension Scenario {
-  /// What keeps it from being explored.
-  func obstacle(_ check: Check) -> CheckObstacle? {
+  /// Returns the first field that the model checker does not support, if any.
+  func firstObstacle(to check: Check) -> CheckObstacle? {
     if case .ticks = check.time {
       return CheckObstacle("check.time", "exploration has no clock: only 'untimed' is explored")
     }
@@ -117,19 +111,19 @@ extension Scenario {
         "check.commands",
         "only an open load takes 'commands' from here; the clients send \(offered)")
     }
-    // More than a file may say is on long schedules only.
-    for (name, value) in check.named where name != "views" && value > ClusterBounds.most {
+    // Files are validated, so only bounds that `--around` derives from a schedule can be too large.
+    for (name, value) in check.namedBounds where name != "views" && value > ClusterBounds.most {
       return CheckObstacle(
-        "schedule", "its run needs \(name)=\(value), and \(ClusterBounds.most) is the most")
+        "schedule", "its run needs \(name)=\(value), and \(ClusterBounds.most) is the maximum")
     }
     return nil
   }
 }
 
 extension ClusterSystem {
-  /// Explores all runs: compiled once, whatever the nodes.
+  /// Runs the searches. It is not generic, so it is compiled once for all systems.
   @inline(never)
-  mutating func explored(
+  mutating func search(
     _ request: ModelRequest, _ name: String, _ bounds: [(name: String, value: Int)]
   ) throws(ExplorationError) -> (record: CheckRecord, scripts: [CheckedScript]) {
     var run = ModelRun(.shared(self), request)
@@ -144,33 +138,33 @@ extension ClusterSystem {
 }
 
 extension Blueprint {
-  /// Byzantine nodes that say whatever they can construct.
+  /// The Byzantine nodes of a search. Each may send any message that it can forge, at any time.
   @usableFromInline
   struct Adversary: Sendable {
-    let liars: [(liar: NodeID, says: Constructions<N.S>?)]
+    let forgers: [(forger: NodeID, forgeries: ForgeableMessages<N.S>?)]
+    /// The maximum number of variants per message type, view and slot that one node receives.
     let perSlot: Int
-    /// The types of what they say, by labels; nil for all.
+    /// The labels of the message types that they may send; nil for all types.
     var types: [UInt8]?
   }
 
-  /// What is to be explored of a scenario with some nodes.
+  /// Builds the transition system of a cluster.
   ///
-  /// - Parameters:
-  ///   - hints: The hints for `--reduce hints`; nil for a sound search.
-  ///   - inside: The part of a node that is told.
+  /// - Parameter hints: The hints for `--reduce hints`; nil for a sound search.
+  /// - Parameter unwrap: Returns the protocol's node without its wrapper, for printing.
   @usableFromInline
   static func model<Wrapped: Node>(
     of cluster: Cluster<Wrapped>, _ cryptographer: Cryptographer, _ scenario: Scenario,
     _ check: Check, _ properties: [Property<Wrapped.S.Fact>], due: Wrapped.S.Timer?,
     views: ViewStructure<Wrapped>?, hints: ReductionHints<Wrapped>?, adversary: Adversary? = nil,
     schemes: ClusterSetting<Wrapped>.Schemes? = nil,
-    inside: @escaping @Sendable (Wrapped) -> Any
+    unwrap: @escaping @Sendable (Wrapped) -> Any
   ) -> ClusterSystem where Wrapped.S == N.S {
     var setting = ClusterSetting(cluster, cryptographer, check.bounds) {
-      StateText.line(of: inside($0))
+      StateText.line(of: unwrap($0))
     }
     setting.differences = { before, after in
-      StateDifference.between(inside(before), inside(after)).map {
+      StateDifference.between(unwrap(before), unwrap(after)).map {
         ModelVariable($0.path, $0.after ?? "gone")
       }
     }
@@ -178,15 +172,15 @@ extension Blueprint {
     setting.liars = plan.byzantine
     setting.twins = plan.twins
     if let adversary {
-      setting.adversary = NodeSet(adversary.liars.map(\.liar))
+      setting.adversary = NodeSet(adversary.forgers.map(\.forger))
       setting.constructionsPerSlot = adversary.perSlot
       setting.constructedTypes = adversary.types
-      setting.overheard = adversary.liars.first?.says?.overheard ?? []
-      setting.constructions = { liar in
-        adversary.liars.first { $0.liar == liar }?.says?.messages ?? []
+      setting.overheard = adversary.forgers.first?.forgeries?.overheard ?? []
+      setting.constructions = { forger in
+        adversary.forgers.first { $0.forger == forger }?.forgeries?.messages ?? []
       }
-      setting.fabrications = { liar in
-        adversary.liars.first { $0.liar == liar }?.says?.fabrications ?? []
+      setting.fabrications = { forger in
+        adversary.forgers.first { $0.forger == forger }?.forgeries?.badlySigned ?? []
       }
     }
     setting.schemes = schemes
@@ -204,13 +198,13 @@ extension Blueprint {
     return ClusterSystem(setting)
   }
 
-  /// What is to be explored of a scenario.
+  /// Builds the transition system of a scenario, with monitors for the named properties.
   func clusterSystem(
     _ scenario: Scenario, _ check: Check, _ names: [String], isAround: Bool = false,
     usesHints: Bool = false
   ) throws(CheckFailure) -> ClusterSystem {
-    if let obstacle = scenario.obstacle(check) { throw .obstacle(obstacle) }
-    let properties = try explored(scenario, names)
+    if let obstacle = scenario.firstObstacle(to: check) { throw .obstacle(obstacle) }
+    let properties = try formulaProperties(scenario, names)
     if check.network == .set, check.budgets.drop > 0, properties.contains(where: \.isLiveness) {
       throw .obstacle(
         CheckObstacle(
@@ -221,73 +215,74 @@ extension Blueprint {
     let adversary = try adversary(scenario, check, cryptographer)
     let cluster = cluster(scenario, cryptographer)
     let hints = usesHints ? hints?(cluster) : nil
-    let speakers = isAround ? try speakers(scenario, cluster, cryptographer) : nil
-    if speakers == nil, let modelLiars, !scenario.faultPlan.coalitions.isEmpty {
-      return modelLiars(cryptographer, scenario, check, properties, hints)
+    let scripted = isAround ? try scriptedAdversary(scenario, cluster, cryptographer) : nil
+    if scripted == nil, let modelWithBehaviours, !scenario.faultPlan.coalitions.isEmpty {
+      return modelWithBehaviours(cryptographer, scenario, check, properties, hints)
     }
     return Self.model(
       of: cluster, cryptographer, scenario, check, properties,
-      due: due, views: views?(cluster), hints: hints, adversary: speakers ?? adversary,
-      schemes: adversary.flatMap { speakers == nil ? schemes?(cluster, $0) : nil }
+      due: due, views: views?(cluster), hints: hints, adversary: scripted ?? adversary,
+      schemes: adversary.flatMap { scripted == nil ? signatureReuse?(cluster, $0) : nil }
     ) { $0 }
   }
 
   private func adversary(
     _ scenario: Scenario, _ check: Check, _ cryptographer: Cryptographer
   ) throws(CheckFailure) -> Adversary? {
-    let liars = check.byzantine.nodes
-    if liars.isEmpty { return nil }
+    let nodes = check.byzantine.nodes
+    if nodes.isEmpty { return nil }
     func obstacle(_ text: String) -> CheckFailure {
       .obstacle(CheckObstacle("check.byzantine", text))
     }
     guard scenario.faultPlan.byzantine.isEmpty else {
       throw obstacle("it has nodes under 'byzantine:' too; only one of the two can be explored")
     }
-    // Who may say nothing is silent, whatever it could say.
+    // A limit of 0 makes the nodes silent, so their forgeries need not be known.
     let perSlot = check.byzantine.closure.perTypeViewSlot
-    if perSlot == 0 { return Adversary(liars: liars.map { ($0, nil) }, perSlot: 0) }
-    let made = liars.map { liar in (liar, constructions?(scenario, cryptographer, liar)) }
-    if let (liar, _) = made.first(where: { $0.1?.messages.first?.isEmpty ?? true }) {
+    if perSlot == 0 { return Adversary(forgers: nodes.map { ($0, nil) }, perSlot: 0) }
+    let made = nodes.map { forger in (forger, forgeries?(scenario, cryptographer, forger)) }
+    if let (forger, _) = made.first(where: { $0.1?.messages.first?.isEmpty ?? true }) {
       throw obstacle(
-        "the messages that \(scenario.name(of: liar)) could forge are unknown, or too many")
+        "the messages that \(scenario.name(of: forger)) could forge are unknown, or too many")
     }
     let types = check.byzantine.closure.types.compactMap { name in
       N.S.Message.labels.firstIndex(of: name).map { UInt8($0) }
     }
-    return Adversary(liars: made, perSlot: perSlot, types: types.isEmpty ? nil : types)
+    return Adversary(forgers: made, perSlot: perSlot, types: types.isEmpty ? nil : types)
   }
 
-  /// Explores a scenario.
+  /// Model checks a scenario.
   ///
-  /// Liveness weakens partial-order reduction, so it gets a separate search. The counts are those of the safety search.
+  /// Liveness weakens partial-order reduction, so it gets a separate search. The counts are those
+  /// of the safety search.
   func explore(
     _ scenario: Scenario, _ check: Check, _ request: ModelRequest
   ) throws(CheckFailure) -> CheckOutcome {
-    let ofTheEnd = request.properties.filter { explorable(scenario, $0).isLiveness }
-    if !request.options.usesPartialOrderReduction || request.search != .bfs || ofTheEnd.isEmpty
-      || ofTheEnd.count == request.properties.count
+    let livenessNames = request.properties.filter { classifyProperty(scenario, $0).isLiveness }
+    if !request.options.usesPartialOrderReduction || request.search != .bfs || livenessNames.isEmpty
+      || livenessNames.count == request.properties.count
     {
-      return try exploreAtOnce(scenario, check, request)
+      return try searchOnce(scenario, check, request)
     }
-    var (other, last) = (request, request)
-    (other.properties, last.properties) = (
-      request.properties.filter { !ofTheEnd.contains($0) }, ofTheEnd
+    var (safety, liveness) = (request, request)
+    (safety.properties, liveness.properties) = (
+      request.properties.filter { !livenessNames.contains($0) }, livenessNames
     )
-    let first = try exploreAtOnce(scenario, check, other)
-    return first.joined(
-      with: try exploreAtOnce(scenario, check, last), inOrder: request.properties)
+    let first = try searchOnce(scenario, check, safety)
+    return first.merged(
+      with: try searchOnce(scenario, check, liveness), inOrder: request.properties)
   }
 
-  private func exploreAtOnce(
+  private func searchOnce(
     _ scenario: Scenario, _ check: Check, _ request: ModelRequest
   ) throws(CheckFailure) -> CheckOutcome {
     let isSymmetric = request.options.usesSymmetry && !request.isAround
     var system = try clusterSystem(
       scenario, isSymmetric ? check : check.withoutSymmetry, request.properties,
       isAround: request.isAround, usesHints: request.usesHints)
-    if request.isAround { system = try around(scenario, system) }
+    if request.isAround { system = try restrictToSchedule(scenario, system) }
     do throws(ExplorationError) {
-      var (record, scripts) = try system.explored(request, scenario.name, check.named)
+      var (record, scripts) = try system.search(request, scenario.name, check.namedBounds)
       if request.isAround { record.around = scenario.schedule?.steps.count }
       return CheckOutcome(record: record, scripts: scripts)
     } catch {
@@ -298,17 +293,18 @@ extension Blueprint {
     }
   }
 
-  /// Whether a property can be explored, and whether it speaks of what has to come in the end.
-  func explorable(_ scenario: Scenario, _ name: String) -> (isFormula: Bool, isLiveness: Bool) {
-    let property = (formulas + own(scenario.formulas)).first { $0.name == name }
+  /// Classifies a property. Only a formula can be model checked.
+  func classifyProperty(_ scenario: Scenario, _ name: String) -> (isFormula: Bool, isLiveness: Bool)
+  {
+    let property = (formulas + compileFormulas(scenario.formulas)).first { $0.name == name }
     return (property?.isFormula ?? false, property?.isLiveness ?? false)
   }
 
-  /// The properties that are asked for, as formulas.
-  private func explored(
+  /// Looks up the named properties, and refuses any that cannot be model checked.
+  private func formulaProperties(
     _ scenario: Scenario, _ names: [String]
   ) throws(CheckFailure) -> [Property<N.S.Fact>] {
-    let all = formulas + own(scenario.formulas)
+    let all = formulas + compileFormulas(scenario.formulas)
     var chosen: [Property<N.S.Fact>] = []
     for name in names {
       guard let property = all.first(where: { $0.name == name }), property.isFormula else {
@@ -323,7 +319,7 @@ extension Blueprint {
       }
       chosen.append(property)
     }
-    // Each takes two bits of a letter.
+    // A state has 64 proposition bits, and each property takes two.
     if chosen.count > 32 {
       throw .obstacle(
         CheckObstacle(
@@ -334,12 +330,10 @@ extension Blueprint {
 }
 
 extension Property {
-  /// Whether a formula says it.
   var isFormula: Bool {
     if case .formula = judge { true } else { false }
   }
 
-  /// Whether something may have to come in the end.
   var isLiveness: Bool {
     if case .formula(let formula) = judge { formula.isLiveness } else { false }
   }

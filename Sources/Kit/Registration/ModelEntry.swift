@@ -2,41 +2,33 @@ import ClusterModel
 public import ModelChecking
 public import Outcomes
 
-/// A model that is part of the program, as `check` knows it.
+/// A compiled model, registered for `nocturne check`.
 public struct ModelEntry: Sendable {
-  /// Its name.
   public let name: String
-  /// What it is, in a sentence without a full stop.
+  /// A one-sentence description, without a full stop.
   public let about: String
   /// How messages are delivered: `set`, `bag` or `fifo`; nil if there are none.
   public let network: String?
-  /// The numbers that say how large it is.
+  /// The size parameters, such as the number of processes.
   public let bounds: [ModelBound]
-  /// Its variants. The first is the default.
+  /// The first variant is the default.
   public let variants: [ModelVariant]
-  /// Its properties, with the formulas for the default bounds.
+  /// The properties, instantiated for the default bounds.
   public let properties: [ModelProperty]
-  /// The reductions that it supports, as `--reduce` names them.
+  /// The supported reductions, as `--reduce` names them.
   public let reductions: [String]
-  /// Whether it consists of nodes.
+  /// Whether the model is a cluster of nodes.
   public let isCluster: Bool
-  /// Explores it.
-  ///
-  /// - Throws: What the engine refuses.
+  /// Checks the model.
   public let run: @Sendable (ModelRequest) throws(ExplorationError) -> CheckRecord
-  /// Walks through it, given a variant's name and the values of all bounds.
+  /// Starts an interactive walk, given a variant's name and the values of all bounds.
   public let walk: @Sendable (_ variant: String, _ bounds: [Int]) -> any ModelWalk
 
   /// Registers a model.
   ///
-  /// - Parameters:
-  ///   - name: Its name.
-  ///   - about: What it is.
-  ///   - network: How messages are delivered.
-  ///   - bounds: The numbers that set its size.
-  ///   - variants: Its variants, at least one.
-  ///   - engine: The engine that explores it.
-  ///   - make: Builds it from a variant's name and the values of all bounds, in order.
+  /// `make` builds the model from a variant's name and the values of all bounds, in order.
+  ///
+  /// - Precondition: There is at least one variant.
   public init<Model: CompiledModel>(
     _ name: String, about: String, network: String? = nil, bounds: [ModelBound],
     variants: [ModelVariant], engine: Engine<Model> = .common,
@@ -44,12 +36,12 @@ public struct ModelEntry: Sendable {
   ) {
     (self.name, self.about, self.network) = (name, about, network)
     (self.bounds, self.variants) = (bounds, variants)
-    let usual = make(variants[0].name, bounds.map(\.usual))
-    properties = usual.properties + (usual.mayEnd ? [] : [.noDeadlock])
+    let sample = make(variants[0].name, bounds.map(\.usual))
+    properties = sample.properties + (sample.mayEnd ? [] : [.noDeadlock])
     reductions =
-      (usual.independence == nil && usual.compound == nil ? [] : ["por"])
-      + (usual.hasSymmetry ? ["symmetry"] : [])
-    isCluster = usual is ClusterSystem
+      (sample.independence == nil && sample.compound == nil ? [] : ["por"])
+      + (sample.hasSymmetry ? ["symmetry"] : [])
+    isCluster = sample is ClusterSystem
     walk = { ModelWalker(make($0, $1)) }
     run = { request throws(ExplorationError) in
       let model = make(request.variant, request.bounds)
@@ -61,14 +53,14 @@ public struct ModelEntry: Sendable {
 }
 
 extension ModelEntry {
-  /// What explores a model.
+  /// Chooses between shared searches and searches that are specialised for one model.
   public struct Engine<Model: CompiledModel>: Sendable {
     let searches: @Sendable (Model) -> ModelSearches
 
     @usableFromInline
     init(_ searches: @escaping @Sendable (Model) -> ModelSearches) { self.searches = searches }
 
-    /// One engine that takes every model.
+    /// Searches that all models share.
     public static var common: Self { Self { .shared($0) } }
 
     /// An engine specialised for this model, for benchmarks. It takes half a minute more to
@@ -78,18 +70,14 @@ extension ModelEntry {
   }
 }
 
-/// A number that says how large a model is.
+/// A size parameter of a model, which `--bounds` can set.
 public struct ModelBound: Hashable, Sendable {
-  /// Its name, as `--bounds` takes it.
   public let name: String
-  /// What it counts.
+  /// A short description for `nocturne list`.
   public let about: String
-  /// The allowed values.
   public let range: ClosedRange<Int>
-  /// The default.
   public let usual: Int
 
-  /// A bound.
   public init(_ name: String, _ range: ClosedRange<Int>, usual: Int, about: String) {
     (self.name, self.range, self.usual, self.about) = (name, range, usual, about)
   }
@@ -97,14 +85,12 @@ public struct ModelBound: Hashable, Sendable {
 
 /// A variant of a model, with the properties that it is expected to violate.
 public struct ModelVariant: Hashable, Sendable {
-  /// Its name.
   public let name: String
-  /// What it is, in a sentence without a full stop.
+  /// A one-sentence description, without a full stop.
   public let about: String
-  /// The properties that are violated; all others hold.
+  /// All other properties are expected to hold.
   public let violates: [String]
 
-  /// A variant.
   public init(_ name: String, about: String, violates: [String] = []) {
     (self.name, self.about, self.violates) = (name, about, violates)
   }
@@ -114,19 +100,17 @@ public struct ModelVariant: Hashable, Sendable {
 public struct ModelRequest: Sendable {
   /// The search order.
   public enum Search: String, CaseIterable, Sendable {
-    /// Breadth first, depth first, depth first with a limit that grows, and by walks at random.
+    /// Breadth first, depth first, iterative deepening, and random walks.
     case bfs, dfs, iddfs, random
   }
 
-  /// The variant's name.
   public var variant: String
-  /// The values of all bounds, in their order.
+  /// The values of ``ModelEntry/bounds``, in order.
   public var bounds: [Int]
-  /// The properties that are checked, by name.
+  /// The names of the properties to check.
   public var properties: [String]
-  /// The search order.
   public var search = Search.bfs
-  /// The walks of a random search.
+  /// The seed, number and length of the walks in a random search.
   public var walks: RandomWalks
   /// Whether the search resumes from the checkpoint store in the options.
   public var resumes = false
@@ -137,7 +121,7 @@ public struct ModelRequest: Sendable {
   /// Limits, reductions and workers.
   public var options = SearchOptions()
 
-  /// A request for everything, of a variant and some bounds.
+  /// Requests a full search that continues after a violation.
   public init(variant: String, bounds: [Int], properties: [String], walks: RandomWalks) {
     (self.variant, self.bounds, self.properties) = (variant, bounds, properties)
     self.walks = walks

@@ -4,45 +4,38 @@ import ModelChecking
 import Outcomes
 import TemporalLogic
 
-/// One check of one model: its searches, and what they found as a record.
+/// Runs the searches for one model, and turns their evidence into a `CheckRecord`.
 struct ModelRun {
   private let searches: ModelSearches
   private var model: any CompiledModel { searches.model }
   private let request: ModelRequest
-  /// The paths that violate properties, by the properties' names; those that leave something open when nothing more has to
-  /// happen come last.
+  /// The finite counterexamples: safety first, then liveness (`isOpen`).
   private(set) var paths: [(property: String, path: StatePath, isOpen: Bool)] = []
 
   init(_ searches: ModelSearches, _ request: ModelRequest) {
     (self.searches, self.request) = (searches, request)
   }
 
-  /// Checks what is asked for.
-  ///
-  /// - Parameters:
-  ///   - name: The model's name.
-  ///   - network: What becomes of messages.
-  ///   - bounds: How large it is.
-  /// - Throws: What the engine refuses.
+  /// Checks the requested properties. The arguments are copied to the record.
   mutating func record(
     _ name: String, network: String?, _ bounds: [(name: String, value: Int)]
   ) throws(ExplorationError) -> CheckRecord {
     let chosen = model.properties.filter { request.properties.contains($0.name) }
-    let ofLetters = chosen.compactMap { $0.ofLetters(model.propositions) }
-    let ofRuns = chosen.compactMap(\.ofRuns)
-    // Temporal formulas alone need no search of their own for states; drawn runs are checked by none.
+    let invariants = chosen.compactMap { $0.ofLetters(model.propositions) }
+    let formulas = chosen.compactMap(\.ofRuns)
+    // Temporal formulas build their own graph, so they need no reachability search.
     let needsStates =
-      isWalk || ofRuns.isEmpty || !ofLetters.isEmpty
+      isRandomSearch || formulas.isEmpty || !invariants.isEmpty
       || request.properties.contains(ModelProperty.noDeadlock.name)
     if !needsStates, request.options.checkpoints != nil { throw .checkpoint(.formulas) }
     if !needsStates, request.options.spill != nil {
       throw .spill(.unavailable("only temporal formulas are checked"))
     }
-    let states = needsStates ? try searches.explore(ofLetters, request) : nil
+    let states = needsStates ? try searches.explore(invariants, request) : nil
     if let (one, other) = (model as? ClusterSystem)?.asymmetry {
       throw .unsound("\(one) and \(other) are not interchangeable")
     }
-    let runs = ofRuns.isEmpty ? nil : try judge(ofRuns)
+    let runs = formulas.isEmpty ? nil : try checkTemporal(formulas)
     guard let counts = states?.counts ?? runs?.counts else {
       preconditionFailure("a check without a search")
     }
@@ -50,7 +43,8 @@ struct ModelRun {
     var record = CheckRecord(
       model: name, variant: request.variant, search: request.search.rawValue,
       workers: states == nil || request.search != .bfs ? 1 : request.options.workers.count,
-      isComplete: (states?.isComplete ?? true) && limit == nil && !isWalk && !request.isAround
+      isComplete: (states?.isComplete ?? true) && limit == nil && !isRandomSearch
+        && !request.isAround
         && !model.usesHints,
       limit: limit?.rawValue, counts: CheckRecord.Counts(counts),
       collisionProbability: states?.collisionProbability ?? runs?.collisionProbability ?? "0")
@@ -79,7 +73,7 @@ struct ModelRun {
   private func applyBounds(
     of cluster: ClusterSystem, to evidence: inout Evidence, _ result: TemporalResult
   ) -> [String] {
-    if let run = result.run, !breaks(run, result.name) {
+    if let run = result.run, !violatesSafety(run, result.name) {
       if let last = cluster.lastPrimary, !last.isCorrect {
         evidence.run = .cutByBound
         return [
@@ -107,27 +101,29 @@ struct ModelRun {
     return premises
   }
 
-  /// Whether a property is violated on a run whatever else comes.
-  private func breaks(_ run: FairRun, _ name: String) -> Bool {
+  /// Whether a lasso violates the safety part of a property, which no larger bound could repair.
+  private func violatesSafety(_ run: FairRun, _ name: String) -> Bool {
     let bit = model.propositions.firstIndex(of: "\(name)_violated")
     return bit.map { bit in run.cycle.contains { $0.letter >> UInt64(bit) & 1 == 1 } } ?? false
   }
 
-  var isWalk: Bool { request.search == .random }
+  var isRandomSearch: Bool { request.search == .random }
 
-  /// Walks decide nothing about runs that never end; every other search decides it on the graph of all states.
-  func judge(_ properties: [TemporalProperty]) throws(ExplorationError) -> TemporalJudgement? {
-    if isWalk { return nil }
+  /// Checks temporal formulas on the state graph. Returns nil for random walks, which build none.
+  func checkTemporal(_ properties: [TemporalProperty]) throws(ExplorationError)
+    -> TemporalJudgement?
+  {
+    if isRandomSearch { return nil }
     var options = request.options
-    // To temporal formulas, symmetric states are different ones.
+    // Symmetry reduction is unsound for temporal formulas.
     options.usesSymmetry = false
-    return try searches.judge(properties, options)
+    return try searches.checkTemporal(properties, options)
   }
 
-  /// What is known of each property that was asked about, in the order of the model.
+  /// The result for each requested property, in the model's order.
   func properties(_ states: Exploration?, _ runs: TemporalJudgement?) -> [CheckRecord.Property] {
-    let isTaken = model.properties.contains { $0.name == ModelProperty.noDeadlock.name }
-    let all = model.properties + (isTaken ? [] : [.noDeadlock])
+    let declaresNoDeadlock = model.properties.contains { $0.name == ModelProperty.noDeadlock.name }
+    let all = model.properties + (declaresNoDeadlock ? [] : [.noDeadlock])
     return all.filter { request.properties.contains($0.name) }.map { property in
       var evidence = Evidence(run: nil, coverage: .partial)
       var (example, premises) = (nil as CheckRecord.Example?, [String]())
@@ -206,7 +202,6 @@ struct ModelRun {
 }
 
 extension CheckRecord.Counts {
-  /// The counts of a search.
   init(_ counts: ExplorationCounts) {
     self.init()
     (distinct, generated, depth) = (counts.distinct, counts.generated, counts.depth)

@@ -11,7 +11,7 @@ struct ModelSearches {
   @usableFromInline let model: any CompiledModel
   @usableFromInline let explore:
     ([LetterProperty], ModelRequest) throws(ExplorationError) -> Exploration
-  @usableFromInline let judge:
+  @usableFromInline let checkTemporal:
     ([TemporalProperty], SearchOptions) throws(ExplorationError) -> TemporalJudgement
 
   @inlinable
@@ -32,7 +32,7 @@ struct ModelSearches {
       case .random: return try checker.walk(request.walks, properties, options)
       }
     }
-    judge = { properties, options throws(ExplorationError) in
+    checkTemporal = { properties, options throws(ExplorationError) in
       try checker.judge(properties, stuttering: .everywhere, options)
     }
   }

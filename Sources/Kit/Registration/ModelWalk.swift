@@ -3,42 +3,36 @@ public import Faults
 public import ModelChecking
 import Simulation
 
-/// A model to walk through step by step, whatever it is: by hand, or to draw its states.
+/// Step-by-step access to a model's states, for `check --explore` and `check --graph`.
 public protocol ModelWalk: AnyObject {
-  /// The states in which runs begin.
   var initial: [[UInt32]] { get }
 
-  /// The steps that leave a state, in the order in which the model tells them.
+  /// The enabled steps of a state, in the model's order.
   func steps(from row: [UInt32]) -> [ModelWalkStep]
 
-  /// What tells two states apart.
+  /// The variables that differ between two states, with their values in `next`.
   func changes(from row: [UInt32], to next: [UInt32]) -> [ModelVariable]
 
-  /// A path as the steps of a scripted simulation; nil where none takes it: of what is no scenario, and where a write fails.
+  /// Converts a path to a schedule. Returns nil if the model is no cluster, or if a write fails.
   ///
-  /// - Parameters:
-  ///   - start: Which of the initial states it begins in.
-  ///   - ordinals: Which of the steps of each state it takes, from 0.
+  /// - Parameter start: The index of the initial state.
+  /// - Parameter ordinals: For each state of the path, the index of the step taken.
   func script(from start: Int, _ ordinals: [Int]) -> [Schedule.Step]?
 
-  /// The variables of a state.
   func variables(of row: [UInt32]) -> [ModelVariable]
 
   /// The names of the propositions that hold in a state.
   func propositions(of row: [UInt32]) -> [String]
 }
 
-/// A step of a model.
+/// An enabled step and its successor state.
 public struct ModelWalkStep: Hashable, Sendable {
-  /// The step in words.
   public let text: String
-  /// The state that it leads to.
+  /// The successor state.
   public let row: [UInt32]
-  /// What it changes.
   public let changes: [ModelVariable]
 }
 
-/// Walks through a model.
 final class ModelWalker: ModelWalk {
   private var model: AnyModel
   private let cluster: ClusterSystem?

@@ -6,19 +6,16 @@ public import Scenarios
 public import Simulation
 
 extension SimulationPlan {
-  /// The plan that a scenario describes.
+  /// Converts a validated scenario to the simulator's plan.
   ///
-  /// - Parameters:
-  ///   - scenario: A validated case.
-  ///   - seed: The seed of the run.
-  ///   - due: The input by which an open load tells a client that a request is due.
-  ///   - stores: The names of the cluster's stores, by position.
+  /// - Parameter due: The timer that signals a client's next request under an open load.
+  /// - Parameter stores: The names of the cluster's stores, indexed by `StoreID`.
   public init(_ scenario: Scenario, seed: UInt64, due: S.Timer?, stores: [String]) {
     self.init(seed: seed)
     let table = LinkTable(scenario)
     profiles = table.profiles
     bandwidth = scenario.bandwidth
-    profile = { table.kind(from: $0, to: $1) }
+    profile = { table.profileIndex(from: $0, to: $1) }
     let storeProfiles = stores.map { name in
       scenario.stores.first { $0.name == name }.map {
         StoreProfile(delay: $0.value.delay.sampler, hasChecksums: $0.value.hasChecksums)
@@ -27,7 +24,7 @@ extension SimulationPlan {
     self.stores = { _, store in storeProfiles[Int(store.index)] }
     let coreCount = scenario.cores
     cores = { _ in coreCount }
-    prices = Self.prices(scenario)
+    prices = Self.costModel(scenario)
     faults = scenario.faultPlan
     faults.stores = Self.storeFaults(scenario, stores: stores)
     if scenario.gst != .never {
@@ -63,7 +60,7 @@ extension SimulationPlan {
       && (load.model == .closed || load.rest == nil)
   }
 
-  private static func prices(_ scenario: Scenario) -> CostModel {
+  private static func costModel(_ scenario: Scenario) -> CostModel {
     do throws(CostError) {
       return try CostModel(scenario.costs.map { ($0.name, $0.value) })
     } catch {
@@ -71,7 +68,7 @@ extension SimulationPlan {
     }
   }
 
-  /// The faults of stores, by the cluster's order of stores and not by the schema's.
+  /// Renumbers the store faults from the schema's order of stores to the cluster's.
   private static func storeFaults(_ scenario: Scenario, stores: [String]) -> [StoreFault] {
     stores.enumerated().flatMap { position, name in
       (scenario.stores.first { $0.name == name }?.value.faults ?? []).map {
@@ -92,7 +89,7 @@ extension SimulationPlan {
       case .poisson: .poisson(load.rate.count, per: load.rate.span)
       case .burst: .bursts(of: UInt64(load.burst), load.rate.count, per: load.rate.span)
       }
-    // The clients start out of phase, unless a schedule says when each one sends.
+    // The clients start out of phase, unless a schedule decides when each client sends.
     let isSpread = scenario.schedule == nil && (!load.isInPhase || load.pattern == .poisson)
     let interval = isSpread ? load.rate.span.microseconds / load.rate.count : 0
     let gap =
@@ -117,13 +114,14 @@ extension SimulationPlan {
   }
 }
 
-/// The kinds of links of a scenario: nodes that the same rules name are told apart no further.
+/// Maps each pair of nodes to its link profile. Nodes that match the same link rules share a class,
+/// which keeps the table small.
 struct LinkTable: Sendable {
   private(set) var profiles: [LinkProfile] = []
-  /// The class of each node: which rules name it as sender, and which as receiver.
+  /// The class of each node.
   private var classes: [Int] = []
-  /// The kind of link between two classes, and of a node to itself at the end.
-  private var kinds: [Int] = []
+  /// The profile index for each pair of classes. The last element is for a node's link to itself.
+  private var profileIndices: [Int] = []
   private var classCount = 0
 
   init(_ scenario: Scenario) {
@@ -141,9 +139,9 @@ struct LinkTable: Sendable {
     }
     classCount = representatives.count
     for from in representatives {
-      for to in representatives { kinds.append(add(scenario.link(from: from, to: to))) }
+      for to in representatives { profileIndices.append(add(scenario.link(from: from, to: to))) }
     }
-    kinds.append(add(LinkProfile()))
+    profileIndices.append(add(LinkProfile()))
   }
 
   private mutating func add(_ profile: LinkProfile) -> Int {
@@ -152,9 +150,9 @@ struct LinkTable: Sendable {
     return profiles.count - 1
   }
 
-  /// The position in ``profiles`` of a link; a node reaches itself at once.
-  func kind(from: NodeID, to: NodeID) -> Int {
-    guard from != to else { return kinds[kinds.count - 1] }
-    return kinds[classes[Int(from.index)] * classCount + classes[Int(to.index)]]
+  /// The index of a link's profile in ``profiles``. A node reaches itself without delay.
+  func profileIndex(from: NodeID, to: NodeID) -> Int {
+    guard from != to else { return profileIndices[profileIndices.count - 1] }
+    return profileIndices[classes[Int(from.index)] * classCount + classes[Int(to.index)]]
   }
 }

@@ -1,18 +1,16 @@
 public import Outcomes
 
-/// What a step did to a node's state, told where the state differs.
+/// Finds the fields that differ between two states of a node, by reflection.
 ///
-/// Parts that are equal are passed over whole, so the work grows with what has changed and not with the
-/// state. What is new, or of another shape than before, is one change, however much it holds.
+/// Equal parts are skipped. A new value, or another enum case, counts as a single change.
 @usableFromInline
 struct StateDifference {
   private var changes: [StateChange] = []
 
-  /// Deeper values are told in a line.
-  private static let deepest = 16
-  /// More changes of one step are left out.
-  private static let most = 64
-  /// Of more elements, those that moved are not looked for.
+  /// Deeper values are compared as a whole.
+  private static let maxDepth = 16
+  private static let maxChanges = 64
+  /// Longer lists are not searched for moved elements.
   private static let maxMoved = 64
 
   /// The changes from one state to another, in the order of the fields.
@@ -24,7 +22,7 @@ struct StateDifference {
   }
 
   private mutating func add(_ path: String, _ before: Any?, _ after: Any?) {
-    guard changes.count < Self.most else { return }
+    guard changes.count < Self.maxChanges else { return }
     changes.append(
       StateChange(
         path, before: before.map(StateText.line(of:)), after: after.map(StateText.line(of:))))
@@ -32,10 +30,12 @@ struct StateDifference {
 
   private mutating func compare(_ before: Any, _ after: Any, at path: String, depth: Int) {
     if Self.areEqual(before, after) { return }
-    if let old = StateText.leaf(before), let new = StateText.leaf(after), old == new { return }
+    if let old = StateText.scalarText(before), let new = StateText.scalarText(after), old == new {
+      return
+    }
     let (old, new) = (Mirror(reflecting: before), Mirror(reflecting: after))
-    guard depth < Self.deepest, old.displayStyle == new.displayStyle,
-      StateText.leaf(before) == nil, StateText.leaf(after) == nil
+    guard depth < Self.maxDepth, old.displayStyle == new.displayStyle,
+      StateText.scalarText(before) == nil, StateText.scalarText(after) == nil
     else { return add(path, before, after) }
     switch new.displayStyle {
     case .collection, .set, .dictionary:
@@ -62,8 +62,8 @@ struct StateDifference {
     }
   }
 
-  /// Compares two lists, of which a step mostly changes a few elements, adds some or takes some away. What
-  /// is new is called by its later index, what is gone by its earlier one.
+  /// Compares two lists. An added element is named by its new index, a removed one by its old
+  /// index.
   private mutating func compareElements(
     _ old: [Any], _ new: [Any], at path: String, _ depth: Int
   ) {
@@ -86,8 +86,8 @@ struct StateDifference {
     }
     if old.count != new.count { add(Self.join(path, "count"), old.count, new.count) }
     if before.count == after.count {
-      for (one, other) in zip(before, after) {
-        compare(old[one], new[other], at: Self.join(path, "\(other)"), depth: depth + 1)
+      for (first, second) in zip(before, after) {
+        compare(old[first], new[second], at: Self.join(path, "\(second)"), depth: depth + 1)
       }
     } else {
       for index in before { add(Self.join(path, "\(index)"), old[index], nil) }
@@ -99,13 +99,13 @@ struct StateDifference {
     path.isEmpty ? name : path + "." + name
   }
 
-  /// Whether two values are known to be equal.
-  private static func areEqual(_ one: Any, _ other: Any) -> Bool {
-    guard let one = one as? any Equatable else { return false }
-    return isEqual(one, other)
+  /// False if the values differ or are not `Equatable`.
+  private static func areEqual(_ first: Any, _ second: Any) -> Bool {
+    guard let first = first as? any Equatable else { return false }
+    return isEqual(first, second)
   }
 
-  private static func isEqual<Value: Equatable>(_ one: Value, _ other: Any) -> Bool {
-    other as? Value == one
+  private static func isEqual<Value: Equatable>(_ first: Value, _ second: Any) -> Bool {
+    second as? Value == first
   }
 }

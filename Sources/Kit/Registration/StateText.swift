@@ -1,7 +1,7 @@
-/// A node's state as text for people, field by field; bytes are written as hexadecimal digits.
+/// Prints a node's state field by field, by reflection. Bytes are printed in hexadecimal.
 @usableFromInline
 enum StateText {
-  /// The lines of a value.
+  /// Prints a value as indented lines.
   @usableFromInline
   static func of(_ value: Any) -> String {
     var lines: [String] = []
@@ -9,55 +9,52 @@ enum StateText {
     return lines.joined(separator: "\n") + "\n"
   }
 
-  /// Deeper values are left out.
-  private static let deepest = 16
-  /// Longer collections are cut.
-  private static let longest = 16
+  private static let maxDepth = 16
+  private static let maxElements = 16
 
   private static func add(_ value: Any, named name: String?, depth: Int, to lines: inout [String]) {
     let margin = String(repeating: "  ", count: depth + 1)
     let head = margin + (name.map { $0 + ": " } ?? "")
-    if let text = leaf(value) { return lines.append(head + text) }
+    if let text = scalarText(value) { return lines.append(head + text) }
     let mirror = Mirror(reflecting: value)
     if mirror.displayStyle == .optional {
       guard let wrapped = mirror.children.first?.value else { return lines.append(head + "nil") }
       return add(wrapped, named: name, depth: depth, to: &lines)
     }
-    if mirror.children.isEmpty { return lines.append(head + empty(value, mirror)) }
-    if depth >= deepest { return lines.append(head + "…") }
+    if mirror.children.isEmpty { return lines.append(head + emptyText(value, mirror)) }
+    if depth >= maxDepth { return lines.append(head + "…") }
     lines.append(margin + (name ?? "\(mirror.subjectType)") + ":")
     for (index, child) in mirror.children.enumerated() {
-      if index == longest {
-        lines.append(margin + "  … and \(mirror.children.count - longest) more")
+      if index == maxElements {
+        lines.append(margin + "  … and \(mirror.children.count - maxElements) more")
         return
       }
       add(child.value, named: Self.name(of: child, at: index), depth: depth + 1, to: &lines)
     }
   }
 
-  /// A value in one line, cut where that gets long: `{slot: 3, votes: [0, 2, …]}`.
+  /// Prints a value in one truncated line: `{slot: 3, votes: [0, 2, …]}`.
   static func line(of value: Any) -> String {
     var text = ""
     addLine(value, depth: 0, to: &text)
     return text
   }
 
-  /// Longer lines are cut.
-  private static let longestLine = 100
+  private static let maxLineLength = 100
 
   private static func addLine(_ value: Any, depth: Int, to text: inout String) {
-    if let word = leaf(value) { return text.append(word) }
+    if let word = scalarText(value) { return text.append(word) }
     let mirror = Mirror(reflecting: value)
     if mirror.displayStyle == .optional {
       guard let wrapped = mirror.children.first?.value else { return text.append("nil") }
       return addLine(wrapped, depth: depth, to: &text)
     }
-    if mirror.children.isEmpty { return text.append(empty(value, mirror)) }
+    if mirror.children.isEmpty { return text.append(emptyText(value, mirror)) }
     let isList = mirror.displayStyle == .collection || mirror.displayStyle == .set
     text.append(isList ? "[" : "{")
     for (index, child) in mirror.children.enumerated() {
       if index > 0 { text.append(", ") }
-      guard text.utf8.count < longestLine, depth < deepest else {
+      guard text.utf8.count < maxLineLength, depth < maxDepth else {
         text.append("…")
         break
       }
@@ -67,13 +64,13 @@ enum StateText {
     text.append(isList ? "]" : "}")
   }
 
-  /// What a field is called: its label, or its position; those of a tuple without one are `.0` and so on.
+  /// A field's label, or its index if it has no label.
   static func name(of child: Mirror.Child, at index: Int) -> String {
     child.label.map { $0.hasPrefix(".") ? String($0.dropFirst()) : $0 } ?? "\(index)"
   }
 
-  /// What fits into a line: numbers, words, and bytes.
-  static func leaf(_ value: Any) -> String? {
+  /// The text of a value that is printed whole, such as a number; nil for a container.
+  static func scalarText(_ value: Any) -> String? {
     if let bytes = value as? [UInt8] { return hexadecimal(bytes) }
     let mirror = Mirror(reflecting: value)
     switch mirror.displayStyle {
@@ -83,7 +80,7 @@ enum StateText {
     return (value as? any CustomStringConvertible).map(\.description)
   }
 
-  private static func empty(_ value: Any, _ mirror: Mirror) -> String {
+  private static func emptyText(_ value: Any, _ mirror: Mirror) -> String {
     switch mirror.displayStyle {
     case .collection, .dictionary, .set: "none"
     default: "\(value)"

@@ -273,7 +273,7 @@ extension CheckSubject {
     case .obstacle(let obstacle):
       let line = CommandLineText(["check", name])
       var diagnostic = line.diagnostic(
-        CheckDiagnostic.notExplored, at: 1, "'\(name)' cannot be explored: \(obstacle.text)",
+        CheckDiagnostic.notExplored, at: 1, "'\(name)' cannot be explored: \(obstacle.reason)",
         hint: "it is about '\(obstacle.field)'")
       let path = obstacle.field.split(separator: ".").map(String.init)
       if let place = one.place(of: path) { diagnostic.move(to: place.range, in: place.text) }

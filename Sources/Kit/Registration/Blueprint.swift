@@ -1,0 +1,169 @@
+public import ClusterModel
+public import Cryptography
+import Determinism
+public import Faults
+public import Machine
+public import Scenarios
+import Simulation
+public import TemporalLogic
+
+/// Describes how to build a system's cluster from a scenario, and which properties it has.
+public struct Blueprint<N: Node>: Sendable {
+  /// Builds the nodes, with keys from the given cryptographer.
+  public let cluster: @Sendable (Scenario, Cryptographer) -> Cluster<N>
+  public let properties: [Property<N.S.Fact>]
+  /// The timer that signals a client's next request under an open load; nil without open loads.
+  public let due: N.S.Timer?
+  /// The behaviours that Byzantine nodes may have, besides those of the schema.
+  public let behaviours: [SystemSchema.Behaviour]
+  private let runSeed:
+    @Sendable (Scenario, RunRequest, [Property<N.S.Fact>]) throws(ScheduleError) -> RunOutcome
+  /// Builds the transition system of a scenario whose nodes have Byzantine behaviours.
+  let modelWithBehaviours:
+    (
+      @Sendable (Cryptographer, Scenario, Check, [Property<N.S.Fact>], ReductionHints<N>?) ->
+        ClusterSystem
+    )?
+  /// Lists the messages that a node could forge.
+  let forgeries: (@Sendable (Scenario, Cryptographer, NodeID) -> ForgeableMessages<N.S>)?
+  /// Describes the Byzantine nodes that reuse observed signatures; nil if there are none.
+  let signatureReuse: (@Sendable (Cluster<N>, Blueprint.Adversary) -> ClusterSetting<N>.Schemes?)?
+  /// Signs the messages that a schedule injects.
+  let injector: (@Sendable (Cluster<N>) -> SimulationPlan<N.S>.MessageInjector)?
+  /// The protocol's views, for the bound `check.views`.
+  let views: (@Sendable (Cluster<N>) -> ViewStructure<N>)?
+  /// The hints for `--reduce hints`.
+  let hints: (@Sendable (Cluster<N>) -> ReductionHints<N>)?
+  /// The properties in the form that the model checker uses.
+  let formulas: [Property<N.S.Fact>]
+  /// The facts that a scenario's own formulas may use.
+  public private(set) var facts: FactSchema?
+  /// Compiles a scenario's `formulas:` to properties.
+  @usableFromInline
+  var compileFormulas: @Sendable ([PropertyFormula]) -> [Property<N.S.Fact>] = { _ in [] }
+
+  /// Describes how a scenario becomes a cluster whose nodes can be Byzantine.
+  ///
+  /// - Parameters:
+  ///   - properties: The properties checked in simulation.
+  ///   - formulas: The same properties as formulas for exploration, if simulation checks them
+  ///     another way.
+  ///   - due: The input that signals a client's next request under an open load.
+  ///   - behaviours: The behaviours that scenarios may give to Byzantine nodes.
+  ///   - views: The protocol's views; nil to read them from its messages and timers.
+  ///   - hints: Claims about the nodes that let `--reduce hints` skip states; nil for none.
+  ///   - cluster: Builds the nodes.
+  public init(
+    properties: [Property<N.S.Fact>], formulas: [Property<N.S.Fact>]? = nil,
+    due: N.S.Timer? = nil, behaviours: [BehaviourDefinition<N>],
+    views: (@Sendable (Cluster<N>) -> ViewStructure<N>)? = nil,
+    hints: (@Sendable (Cluster<N>) -> ReductionHints<N>)? = nil,
+    cluster: @escaping @Sendable (Scenario, Cryptographer) -> Cluster<N>
+  ) where N: Forging {
+    self.properties = properties
+    self.due = due
+    self.cluster = cluster
+    self.behaviours = behaviours.map(\.behaviour)
+    let names = self.behaviours.map(\.name)
+    // Correct nodes are wrapped too. A second specialised simulator would add 30 s to the build.
+    runSeed = { scenario, request, properties throws(ScheduleError) in
+      let cryptographer = request.cryptographer(for: scenario)
+      let honest = cluster(scenario, cryptographer)
+      var setup = SimulationSetup(
+        scenario, honest.withBehaviours(of: scenario, behaviours), cryptographer, properties,
+        due: due
+      ) { $0.node }
+      setup.injector = Self.injector(for: honest)
+      if scenario.faultPlan.coalitions.isEmpty {
+        setup.digestState = { $0.node.encode(into: &$1) }
+      } else {
+        setup.behaviourNames = names
+      }
+      return try setup.simulate(request)
+    }
+    injector = { Self.injector(for: $0) }
+    modelWithBehaviours = { cryptographer, scenario, check, properties, hints in
+      let honest = cluster(scenario, cryptographer)
+      return Self.model(
+        wrapped: honest.withBehaviours(of: scenario, behaviours), cryptographer, scenario, check,
+        properties,
+        due: due, views: views?(honest), hints: hints)
+    }
+    forgeries = { scenario, cryptographer, forger in
+      ForgeableMessages(by: forger, in: cluster(scenario, cryptographer), cryptographer)
+    }
+    signatureReuse = { cluster, adversary in
+      let forgers = adversary.forgers.filter {
+        cluster.members[Int($0.forger.index)].node.reusesObservedSignatures
+      }
+      guard adversary.perSlot > 0, let observed = forgers.first?.forgeries?.observed else {
+        return nil
+      }
+      return .init(
+        NodeSet(forgers.map(\.forger)), makesUse: { $0.makesUse(of: $1) },
+        overhear: { $0.overhear($1, hearing: observed, &$2) }, proof: N.proof(of:))
+    }
+    self.formulas = formulas ?? properties
+    (self.views, self.hints) = (views, hints)
+  }
+
+  /// Not specialised, to save build time. The checker caches each step, so speed matters little.
+  @_semantics("optimize.sil.specialize.generic.never")
+  @inline(never)
+  private static func model(
+    wrapped: Cluster<Member<N>>, _ cryptographer: Cryptographer, _ scenario: Scenario,
+    _ check: Check,
+    _ properties: [Property<N.S.Fact>], due: N.S.Timer?, views: ViewStructure<N>?,
+    hints: ReductionHints<N>?
+  ) -> ClusterSystem where N: Forging {
+    model(
+      of: wrapped, cryptographer, scenario, check, properties, due: due,
+      views: views?.inside { $0.node },
+      hints: hints?.inside { (member: Member<N>) in (member.node, member.behaviours.isEmpty) }
+    ) { $0.node }
+  }
+
+  private static func injector(for cluster: Cluster<N>) -> SimulationPlan<N.S>.MessageInjector
+  where N: Forging {
+    { forger, message, context in
+      cluster.members[Int(forger.index)].node.spoken(message, &context)
+    }
+  }
+
+  /// Describes a cluster without Byzantine behaviours.
+  public init(
+    properties: [Property<N.S.Fact>], due: N.S.Timer? = nil,
+    cluster: @escaping @Sendable (Scenario, Cryptographer) -> Cluster<N>
+  ) {
+    self.properties = properties
+    self.due = due
+    self.cluster = cluster
+    behaviours = []
+    runSeed = { scenario, request, properties throws(ScheduleError) in
+      let cryptographer = request.cryptographer(for: scenario)
+      let setup = SimulationSetup(
+        scenario, cluster(scenario, cryptographer), cryptographer, properties, due: due
+      ) { $0 }
+      return try setup.simulate(request)
+    }
+    modelWithBehaviours = nil
+    forgeries = nil
+    signatureReuse = nil
+    injector = nil
+    formulas = properties
+    (views, hints) = (nil, nil)
+  }
+
+  /// Adds a projection, which lets scenarios write formulas over the system's facts.
+  public func telling<Projection: FactProjection>(_ projection: Projection.Type) -> Blueprint
+  where Projection.Fact == N.S.Fact {
+    var blueprint = self
+    blueprint.facts = Projection.schema
+    blueprint.compileFormulas = { formulas in formulas.map { $0.property(projection) } }
+    return blueprint
+  }
+
+  public func run(_ scenario: Scenario, _ request: RunRequest) throws(ScheduleError) -> RunOutcome {
+    try runSeed(scenario, request, properties + compileFormulas(scenario.formulas))
+  }
+}

@@ -1,0 +1,62 @@
+import Cryptography
+import Determinism
+import Faults
+import Machine
+
+/// The messages that one Byzantine node can forge in a search.
+struct ForgeableMessages<S: System>: Sendable {
+  /// Messages that a correct node sends later in the run, in order. Each enables more forgeries.
+  var overheard: [(message: S.Message, sender: NodeID)] = []
+  /// Validly signed forgeries. Element `i` is available after `i` messages were overheard.
+  var messages: [[S.Message]] = []
+  /// Forgeries with invalid signatures of other nodes, indexed like `messages`.
+  var badlySigned: [[S.Message]] = []
+
+  /// The messages that the other nodes send at their start, followed by `overheard`.
+  let observed: [S.Message]
+
+  /// A fixed list of messages.
+  init(_ fixed: [S.Message]) { (messages, badlySigned, observed) = ([fixed], [[]], []) }
+
+  /// Asks the node for its forgeries. The lists are empty if they are unknown or too long.
+  @_semantics("optimize.sil.specialize.generic.never")
+  init<N: Forging>(
+    by forger: NodeID, in cluster: Cluster<N>, _ cryptographer: Cryptographer
+  ) where N.S == S {
+    let members = cluster.members
+    var observed: [S.Message] = []
+    for node in members.indices.map({ NodeID($0) }) where node != forger {
+      var other = members[Int(node.index)].node
+      var context = cluster.context(of: node, cryptographer)
+      other.step(.start(durable: []), &context)
+      for effect in context.effects {
+        switch effect {
+        case .send(let message, _), .broadcast(let message, _): observed.append(message)
+        default: break
+        }
+      }
+      overheard += other.foreseen(&context).map { ($0, node) }
+    }
+    // The order is known only for a single sender, and a state can count only two messages.
+    if Set(overheard.map(\.sender)).count > 1 || overheard.count > 2 { overheard = [] }
+    for count in 0...overheard.count {
+      if count > 0 { observed.append(overheard[count - 1].message) }
+      let node = members[Int(forger.index)].node
+      var own = cluster.context(of: forger, cryptographer)
+      messages.append(node.constructions(hearing: observed, &own))
+      badlySigned.append(node.fabrications(hearing: observed, &own))
+    }
+    self.observed = observed
+  }
+}
+
+extension Cluster {
+  /// Makes a context for a node at time 0, outside any engine.
+  func context(of node: NodeID, _ cryptographer: Cryptographer) -> Context<N.S> {
+    var context = Context<N.S>(
+      cryptographer: cryptographer, prices: CostModel(),
+      choices: .scripted(answers: [], alternatives: []))
+    context.begin(as: node, at: .zero, key: members[Int(node.index)].key, nextTicket: 0)
+    return context
+  }
+}

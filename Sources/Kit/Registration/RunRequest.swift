@@ -1,0 +1,70 @@
+public import Cryptography
+public import Determinism
+public import Faults
+public import Outcomes
+public import Scenarios
+public import Simulation
+
+/// The settings for a run of one seed.
+public struct RunRequest: Sendable {
+  public var seed: UInt64
+  public var crypto: CryptoMode
+  /// The numbers of the events to keep as trace entries.
+  public var captured: Range<UInt64>
+  /// The event after which the run stops and reports the nodes' states; nil for the whole run.
+  public var until: UInt64?
+  /// The captured events to keep, with their state changes. Nil keeps all, without state changes.
+  public var kept: [UInt64]?
+  /// Whether the causes of all events are recorded.
+  public var isJournalled = false
+  /// If set, only this property is checked, and its violation ends the run.
+  public var property: String?
+  /// Replaces the scenario's schedule.
+  public var schedule: Schedule?
+
+  /// Called periodically with the virtual time.
+  public var progress: (@Sendable (Ticks) -> Void)?
+  /// Receives the captured events in batches. The last batch stays in ``RunOutcome/captured``.
+  public var stream: (@Sendable ([TraceEntry]) -> Void)?
+  /// Receives each captured event before its step runs. The outcome then holds no events.
+  public var witness: (@Sendable (TraceEntry) -> Void)?
+
+  public init(seed: UInt64, crypto: CryptoMode, captured: Range<UInt64> = 0..<0) {
+    self.seed = seed
+    self.crypto = crypto
+    self.captured = captured
+  }
+
+  /// Makes the run's signer. If the schedule injects messages, it records all signatures, so that
+  /// an injected message can reuse only signatures that exist.
+  @usableFromInline
+  func cryptographer(for scenario: Scenario) -> Cryptographer {
+    let cryptographer = Cryptographer(mode: crypto, seed: seed)
+    if (schedule ?? scenario.schedule)?.says == true { cryptographer.keepTable() }
+    return cryptographer
+  }
+}
+
+/// The result of a run of one seed.
+public struct RunOutcome: Sendable {
+  /// Verdicts, digests and figures.
+  public var record: RunRecord
+  /// The events that ``RunRequest/captured`` selects.
+  public var captured: [TraceEntry]
+  /// The nodes' states after the event ``RunRequest/until``.
+  public var states: [(node: String, text: String)]
+  /// The causes of all events, if ``RunRequest/isJournalled`` is set.
+  public var journal: RunJournal?
+  /// The schedule's steps that were performed, each identified exactly.
+  public var performed: [RunJournal.Entry] = []
+  /// The names of the stores, indexed by `StoreID`.
+  public var stores: [String] = []
+
+  public init(
+    record: RunRecord, captured: [TraceEntry], states: [(node: String, text: String)] = []
+  ) {
+    self.record = record
+    self.captured = captured
+    self.states = states
+  }
+}

@@ -1,0 +1,81 @@
+public import Cryptography
+public import Determinism
+public import Faults
+public import Machine
+public import Outcomes
+public import Scenarios
+public import Simulation
+public import TemporalLogic
+
+/// A scenario's cluster, built and ready for the simulator.
+@usableFromInline
+struct SimulationSetup<N: Node> {
+  @usableFromInline let scenario: Scenario
+  @usableFromInline let cluster: Cluster<N>
+  @usableFromInline let cryptographer: Cryptographer
+  @usableFromInline let properties: [Property<N.S.Fact>]
+  @usableFromInline let due: N.S.Timer?
+  /// Returns the protocol's node without its wrapper, for printing.
+  @usableFromInline let unwrap: @Sendable (N) -> Any
+  @usableFromInline var behaviourNames: [String] = []
+  @usableFromInline var injector: SimulationPlan<N.S>.MessageInjector?
+  /// Encodes a node's final state for the trace digest; nil to encode the whole node.
+  @usableFromInline var digestState: (@Sendable (N, inout CanonicalWriter) -> Void)?
+
+  @inlinable
+  init(
+    _ scenario: Scenario, _ cluster: Cluster<N>, _ cryptographer: Cryptographer,
+    _ properties: [Property<N.S.Fact>], due: N.S.Timer?, unwrap: @escaping @Sendable (N) -> Any
+  ) {
+    (self.scenario, self.cluster, self.cryptographer) = (scenario, cluster, cryptographer)
+    (self.properties, self.due, self.unwrap) = (properties, due, unwrap)
+  }
+
+  /// Runs one seed.
+  @inlinable
+  func simulate(_ request: RunRequest) throws(ScheduleError) -> RunOutcome {
+    var plan = SimulationPlan<N.S>(scenario, seed: request.seed, due: due, stores: cluster.stores)
+    plan.captured = request.captured
+    plan.behaviours = behaviourNames
+    plan.speech = injector
+    plan.isJournalled = request.isJournalled
+    plan.kept = request.kept
+    plan.progress = request.progress
+    plan.stream = request.stream
+    plan.witness = request.witness
+    plan.stopsAtViolation = request.property != nil
+    if let schedule = request.schedule { plan.schedule = schedule }
+    if let until = request.until { plan.eventLimit = min(plan.eventLimit, until) }
+    var simulator = Simulator(
+      cluster, cryptographer: cryptographer, plan: plan,
+      properties: properties.filter {
+        request.property.map([$0.name].contains) ?? scenario.properties.contains($0.name)
+      })
+    if let digestState { simulator.digestState = digestState }
+    if request.kept != nil {
+      simulator.compare = { [unwrap] in StateDifference.between(unwrap($0), unwrap($1)) }
+    }
+    let record = try simulator.record()
+    var states: [(node: String, text: String)] = []
+    if request.until != nil {
+      for (index, member) in cluster.members.enumerated() {
+        states.append((member.name, StateText.of(unwrap(simulator[NodeID(index)]))))
+      }
+    }
+    var outcome = RunOutcome(record: record, captured: simulator.captured, states: states)
+    outcome.journal = simulator.journal
+    outcome.performed = simulator.performed
+    outcome.stores = cluster.stores
+    return outcome
+  }
+}
+
+extension Cluster {
+  /// The distinct store names of all nodes, in order of first appearance.
+  @inlinable
+  var stores: [String] {
+    members.reduce(into: []) { names, member in
+      for store in member.stores where !names.contains(store) { names.append(store) }
+    }
+  }
+}
