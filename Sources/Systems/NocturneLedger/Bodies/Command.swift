@@ -2,34 +2,27 @@ public import Cryptography
 public import Determinism
 import Machine
 
-/// What a client wants the ledger to do.
-///
-/// Its hash is `H("cmd", ·)`; the signature under the client's key, over the same bytes, stands
-/// outside.
+/// A client's request to the ledger. Its hash is `H("cmd", ·)`.
 public struct Command: Canonical {
-  /// The most bytes of a payload: 64 KiB.
+  /// The maximum payload size: 64 KiB.
   public static let payloadLimit = 1 << 16
 
-  /// The key in whose name it is.
   public var client: PublicKey
-  /// The client's lane: commands of one lane are judged in the order of their numbers.
+  /// One of the client's independent command streams. Each lane executes in ``sequence`` order.
   public var lane: UInt16
-  /// The number in the lane, from 1.
+  /// The sequence number within the lane, from 1.
   public var sequence: UInt64
-  /// The session that it is for.
   public var session: Name
-  /// What it asks for.
   public var kind: CommandKind
-  /// The details, as the kind defines them; at most ``payloadLimit`` bytes.
+  /// The arguments, in the format of ``kind``; at most ``payloadLimit`` bytes.
   public var payload: [UInt8]
-  /// The head of the session on which the client insists, if it does.
+  /// If set, the command is rejected unless this is the session's current head (compare-and-swap).
   public var expectedHead: SessionHead?
-  /// The last slot in which the client wants it done.
+  /// The last slot in which the command may execute.
   public var expireSlot: UInt64?
   /// The client's clock in microseconds; advisory.
   public var clientTime: UInt64
 
-  /// Puts a command together.
   public init(
     client: PublicKey, lane: UInt16, sequence: UInt64, session: Name, kind: CommandKind,
     payload: [UInt8], expectedHead: SessionHead? = nil, expireSlot: UInt64? = nil,
@@ -46,7 +39,6 @@ public struct Command: Canonical {
     self.clientTime = clientTime
   }
 
-  /// Appends the fields in the order of the protocol.
   public func encode(into writer: inout CanonicalWriter) {
     writer.encode(client)
     writer.put(lane)
@@ -59,9 +51,7 @@ public struct Command: Canonical {
     writer.put(clientTime)
   }
 
-  /// Reads a command.
-  ///
-  /// - Throws: `CanonicalError`, also for a payload over the limit.
+  /// - Throws: `CanonicalError`, also if the payload exceeds ``payloadLimit``.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     client = try reader.decode()
     lane = try reader.take()
@@ -79,30 +69,26 @@ public struct Command: Canonical {
   }
 }
 
-/// The last event of a session: its number, 0 before the first, and its hash.
+/// The latest event in a session's hash chain.
 @Canonical
 public struct SessionHead: Hashable, Canonical {
-  /// The number of the event.
+  /// The event's sequence number; 0 if the session has no events.
   public var sequence: UInt64
-  /// The hash of the event; of the session's name before the first.
+  /// The event's hash; the hash of the session's name if it has no events.
   public var hash: Digest
 
-  /// Names a head.
   public init(sequence: UInt64, hash: Digest) {
     self.sequence = sequence
     self.hash = hash
   }
 }
 
-/// A command with the signature that should be its client's.
+/// A command with its client's signature, which may be unverified.
 @Canonical
 public struct SignedCommand: Canonical {
-  /// What is signed.
   public var command: Command
-  /// Over the command, with the tag `cmd`.
   public var signature: Signature
 
-  /// Joins a command with a signature.
   public init(command: Command, signature: Signature) {
     self.command = command
     self.signature = signature

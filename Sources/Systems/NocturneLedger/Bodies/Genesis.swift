@@ -2,31 +2,27 @@ public import Cryptography
 public import Determinism
 import Machine
 
-/// What a ledger starts from; the hash of its bytes names the chain.
+/// The initial configuration of a ledger. Its hash is the chain ID.
 public struct Genesis: Canonical {
-  /// The version of the protocol that this is.
+  /// The protocol version.
   public static let version: UInt32 = 1
 
   /// The number of replicas n.
   public var replicas: UInt16
-  /// The number of faulty replicas f that it tolerates.
+  /// The number of Byzantine replicas that the ledger tolerates, f.
   public var faults: UInt16
-  /// The replicas' keys, by position.
   public var replicaKeys: [PublicKey]
-  /// The clients' keys, by position.
   public var clientKeys: [PublicKey]
-  /// The governors' keys, by position.
+  /// The keys of the governors, who may register and revoke keys and quarantine domains.
   public var governorKeys: [PublicKey]
-  /// The number of governors m who decide together.
+  /// The number of governor signatures that a quarantine order needs.
   public var governorThreshold: UInt16
   /// The sessions that are open from the start, ascending by name.
   public var sessions: [GenesisSession]
   /// The domains, ascending by name.
   public var domains: [GenesisDomain]
-  /// The limits that all replicas must share.
   public var parameters: GenesisParameters
 
-  /// Puts a genesis together.
   public init(
     replicas: UInt16, faults: UInt16, replicaKeys: [PublicKey], clientKeys: [PublicKey],
     governorKeys: [PublicKey], governorThreshold: UInt16, sessions: [GenesisSession],
@@ -46,7 +42,6 @@ public struct Genesis: Canonical {
   /// The chain identifier: SHA-256 of the canonical bytes.
   public var chain: Digest { Hashing.sha256(canonicalBytes) }
 
-  /// Appends the fields in the order of the protocol.
   public func encode(into writer: inout CanonicalWriter) {
     writer.put(Self.version)
     writer.put(replicas)
@@ -62,7 +57,7 @@ public struct Genesis: Canonical {
 }
 
 extension Genesis {
-  /// Reads a genesis; other versions and names out of order are refused.
+  /// - Throws: `CanonicalError`, also for another version or unsorted names.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     let version: UInt32 = try reader.take()
     guard version == Self.version else { throw .unknownTag(UInt64(version), at: reader.offset - 4) }
@@ -84,28 +79,23 @@ extension Genesis {
 
 /// A session that is open from the start.
 public struct GenesisSession: Canonical {
-  /// Its name.
   public var name: Name
-  /// The domain that it belongs to.
   public var domain: Name
-  /// The keys that may use it, strictly ascending; all when empty.
+  /// The keys that may use the session, sorted. If empty, every key may.
   public var access: [PublicKey]
 
-  /// Describes a session.
   public init(name: Name, domain: Name, access: [PublicKey] = []) {
     self.name = name
     self.domain = domain
     self.access = access
   }
 
-  /// Appends the fields.
   public func encode(into writer: inout CanonicalWriter) {
     writer.encode(name)
     writer.encode(domain)
     writer.encode(access)
   }
 
-  /// Reads a session.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     name = try reader.decode()
     domain = try reader.decode()
@@ -113,33 +103,28 @@ public struct GenesisSession: Canonical {
   }
 }
 
-/// A domain: virtual nodes, and the objects that stand on them at the start.
+/// A domain: a set of virtual nodes, and the initial placement of objects on them.
 public struct GenesisDomain: Canonical {
   /// An object and the virtual node on which it starts.
   @Canonical
   public struct Placement: Canonical {
-    /// The object.
     public var object: Name
-    /// The virtual node.
     public var node: Name
 
-    /// Places an object.
     public init(object: Name, node: Name) {
       self.object = object
       self.node = node
     }
   }
 
-  /// Its name.
   public var name: Name
   /// The virtual nodes, strictly ascending.
   public var nodes: [Name]
   /// The objects, strictly ascending.
   public var objects: [Placement]
-  /// The difference of heights Λ, in slots, above which replicas count as lagging.
+  /// The maximum lasting difference between replicas' last executed slots, Λ.
   public var lag: UInt32
 
-  /// Describes a domain.
   public init(name: Name, nodes: [Name] = [], objects: [Placement] = [], lag: UInt32 = 16) {
     self.name = name
     self.nodes = nodes
@@ -147,7 +132,6 @@ public struct GenesisDomain: Canonical {
     self.lag = lag
   }
 
-  /// Appends the fields.
   public func encode(into writer: inout CanonicalWriter) {
     writer.encode(name)
     writer.encode(nodes)
@@ -155,7 +139,6 @@ public struct GenesisDomain: Canonical {
     writer.put(lag)
   }
 
-  /// Reads a domain.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     name = try reader.decode()
     nodes = try reader.takeAscending()
@@ -171,25 +154,25 @@ public struct GenesisDomain: Canonical {
 /// The limits that all replicas must share.
 @Canonical
 public struct GenesisParameters: Hashable, Canonical {
-  /// The window W: how many slots above the stable one may be open.
+  /// The distance between PBFT's low and high watermarks, W.
   public var window: UInt32 = 64
-  /// The most commands of a fresh batch.
+  /// The maximum number of commands in a new batch.
   public var batchLimit: UInt32 = 64
-  /// The slots K between checkpoints.
+  /// The number of slots between checkpoints, K.
   public var checkpointInterval: UInt32 = 16
   /// The number of lanes L of a client.
   public var lanes: UInt16 = 16
-  /// The most receipts for wrong numbers per client and checkpoint interval.
+  /// The maximum number of receipts for wrong sequence numbers, per client and checkpoint interval.
   public var receiptLimit: UInt16 = 64
-  /// The most microseconds Δ_ts that a fresh proposal's time may be off a voter's clock.
+  /// The maximum difference between a new proposal's timestamp and a backup's clock, in
+  /// microseconds.
   public var clockTolerance: UInt64 = 2_000_000
 
-  /// The defaults of the protocol.
   public init() {}
 }
 
 extension CanonicalReader {
-  /// Reads a list that stands strictly ascending.
+  /// Reads a list, and throws unless it is strictly ascending.
   mutating func takeAscending<Value: Canonical & Comparable>() throws(CanonicalError) -> [Value] {
     let start = offset
     let list = try decode([Value].self)

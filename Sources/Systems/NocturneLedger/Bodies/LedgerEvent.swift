@@ -1,33 +1,27 @@
 public import Cryptography
 public import Determinism
 
-/// What an accepted command becomes: a link of its session's hash chain. Its hash is
-/// `H("event", ·)`.
+/// The record of an accepted command: a link in its session's hash chain. Its hash is `H("event",
+/// ·)`.
 public struct LedgerEvent: Hashable, Canonical {
-  /// The epoch in which it was judged.
   public var epoch: UInt32
-  /// The slot of its command.
   public var slot: UInt64
-  /// The position of its command in the batch.
+  /// The index of the command in its batch.
   public var index: UInt32
-  /// The session that it belongs to.
   public var session: Name
-  /// Its number in the session, from 1.
+  /// The sequence number within the session, from 1.
   public var sequence: UInt64
-  /// The hash of the event before it; for the first, `H("session", session)`.
+  /// The hash of the session's previous event; for the first event, `H("session", session)`.
   public var previous: Digest
   /// The hash of the command.
   public var command: Digest
-  /// The client's key.
   public var client: PublicKey
-  /// What the command asked for.
   public var kind: CommandKind
-  /// `H("payload", payload)`.
+  /// The hash of the command's payload.
   public var payload: Digest
-  /// Microseconds: the effective time of the slot plus ``index``.
+  /// The slot's timestamp in microseconds, plus ``index`` to make it unique.
   public var time: UInt64
 
-  /// Puts an event together.
   public init(
     epoch: UInt32, slot: UInt64, index: UInt32, session: Name, sequence: UInt64, previous: Digest,
     command: Digest, client: PublicKey, kind: CommandKind, payload: Digest, time: UInt64
@@ -55,7 +49,6 @@ public struct LedgerEvent: Hashable, Canonical {
     return bytes
   }
 
-  /// Appends the fields in the order of the protocol.
   public func encode(into writer: inout CanonicalWriter) {
     writer.put(epoch)
     writer.put(slot)
@@ -72,7 +65,7 @@ public struct LedgerEvent: Hashable, Canonical {
 }
 
 extension LedgerEvent {
-  /// Reads an event; a number of 0 is refused.
+  /// - Throws: `CanonicalError`, also for sequence number 0.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     epoch = try reader.take()
     slot = try reader.take()

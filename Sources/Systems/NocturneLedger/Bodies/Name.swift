@@ -1,17 +1,16 @@
 public import Determinism
 
-/// The name of a session, domain, virtual node, object, key or counter: 1 to 64 bytes of printable
-/// ASCII without a space.
+/// The name of a session, domain, virtual node, object, key or counter: 1 to 64 printable ASCII
+/// characters, without spaces.
 ///
-/// So narrow an alphabet has the same NFC in every version of Unicode.
+/// ASCII avoids any dependence on Unicode normalisation.
 public struct Name: Hashable, Comparable, Canonical, CustomStringConvertible {
-  /// The most bytes of a name.
+  /// The maximum length in bytes.
   public static let limit = 64
 
-  /// The name as text.
   public let text: String
 
-  /// Takes a text for a name; nil unless it is 1 to 64 bytes of 0x21 to 0x7E.
+  /// Returns nil unless the text has 1 to 64 bytes, each from 0x21 to 0x7E.
   public init?(_ text: String) {
     let count = text.utf8.count
     guard count > 0, count <= Self.limit, text.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F }) else {
@@ -20,18 +19,14 @@ public struct Name: Hashable, Comparable, Canonical, CustomStringConvertible {
     self.text = text
   }
 
-  /// Names something in source.
-  ///
-  /// - Precondition: The text is a name.
+  /// - Precondition: The text is a valid name.
   public init(known text: String) {
     guard let name = Self(text) else { preconditionFailure("'\(text)' is no name") }
     self = name
   }
 
-  /// Orders as the bytes do.
   public static func < (left: Self, right: Self) -> Bool { left.text < right.text }
 
-  /// The same as ``text``.
   public var description: String { text }
 
   /// Appends a `u32` count and the bytes.
@@ -40,9 +35,7 @@ public struct Name: Hashable, Comparable, Canonical, CustomStringConvertible {
     for byte in text.utf8 { writer.put(byte) }
   }
 
-  /// Reads a name.
-  ///
-  /// - Throws: `CanonicalError`, also for text that is no name.
+  /// - Throws: `CanonicalError`, also for an invalid name.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     let start = reader.offset
     guard let name = Self(try reader.takeText()) else {

@@ -1,11 +1,9 @@
 public import Cryptography
 public import Determinism
 
-/// What became of a command: an event or a receipt.
+/// The result of a command: an event if it was accepted, or a receipt if it was rejected.
 public enum Outcome: Hashable, Canonical {
-  /// It was accepted.
   case event(LedgerEvent)
-  /// It was refused.
   case receipt(Receipt)
 
   /// The hash of the command.
@@ -16,7 +14,6 @@ public enum Outcome: Hashable, Canonical {
     }
   }
 
-  /// The slot of the command.
   public var slot: UInt64 {
     switch self {
     case .event(let event): event.slot
@@ -32,7 +29,6 @@ public enum Outcome: Hashable, Canonical {
     }
   }
 
-  /// What stands for it in the slot's record.
   public func digest(_ crypto: inout some LedgerCryptography & ~Copyable) -> OutcomeDigest {
     switch self {
     case .event(let event): OutcomeDigest(kind: .event, hash: crypto.hash(event, .event))
@@ -40,7 +36,6 @@ public enum Outcome: Hashable, Canonical {
     }
   }
 
-  /// Appends 1 and the event, or 2 and the receipt.
   public func encode(into writer: inout CanonicalWriter) {
     switch self {
     case .event(let event):
@@ -52,7 +47,6 @@ public enum Outcome: Hashable, Canonical {
     }
   }
 
-  /// Reads an outcome.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     switch try reader.decode(OutcomeDigest.Kind.self) {
     case .event: self = .event(try reader.decode())
@@ -62,47 +56,40 @@ public enum Outcome: Hashable, Canonical {
   }
 }
 
-/// The kind and the hash of an outcome, one per command in a slot's record.
+/// The kind and hash of an outcome. A slot's record has one for each command.
 public struct OutcomeDigest: Hashable, Canonical {
-  /// What became of the command.
+  /// The possible results of executing a command.
   public enum Kind: UInt8, Canonical {
-    /// Nothing: the judge's first line.
+    /// The command was skipped, for example as a duplicate.
     case none
-    /// An event.
     case event
-    /// A receipt.
     case receipt
   }
 
-  /// What became of the command.
   public var kind: Kind
-  /// The hash of the event or the receipt; zero for neither.
+  /// The hash of the event or receipt; zero if the command was skipped.
   public var hash: Digest
 
-  /// No outcome.
   public static let none = OutcomeDigest(kind: .none, hash: .zero)
 
-  /// Joins a kind and a hash.
   public init(kind: Kind, hash: Digest) {
     self.kind = kind
     self.hash = hash
   }
 
-  /// What stands in the slot's Merkle tree: SHA-256(kind ‖ hash).
+  /// The leaf in the slot's Merkle tree: SHA-256(kind ‖ hash).
   public var leaf: Digest { leaf(nil) }
 
-  /// What stands in the slot's Merkle tree, remembered where there is a memo.
   func leaf(_ memo: HashMemo?) -> Digest {
     MerkleTree.outcome(kind: kind.rawValue, hash: hash, memo)
   }
 
-  /// Appends kind and hash.
   public func encode(into writer: inout CanonicalWriter) {
     writer.encode(kind)
     writer.encode(hash)
   }
 
-  /// Reads kind and hash; a hash of no outcome is refused unless it is zero.
+  /// - Throws: `CanonicalError`, also if the kind is `none` and the hash is not zero.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     kind = try reader.decode()
     hash = try reader.decode()

@@ -1,33 +1,29 @@
 public import Cryptography
 public import Determinism
 
-/// Why a command was refused.
+/// The reason why a command was rejected.
 public enum ReceiptReason: UInt8, CaseIterable, Canonical {
-  /// Another command has this number in this lane.
+  /// The client has already used this sequence number in this lane.
   case duplicateSequence = 1
-  /// A command with a lower number is missing.
+  /// A command with a lower sequence number is missing.
   case outOfOrder
-  /// The session's head is not the expected one.
+  /// The session's head differs from the command's `expectedHead`.
   case staleHead
-  /// The payload breaks a rule of its kind.
+  /// The payload is malformed or violates a precondition of the operation.
   case invariantViolation
-  /// The signer may not do this.
+  /// The client is not authorised.
   case forbidden
-  /// There is no such session.
   case unknownSession
-  /// The session was closed.
   case sessionClosed
-  /// The slot is past the command's last one.
+  /// The command's `expireSlot` has passed.
   case expired
-  /// The signer's key was revoked before.
   case keyRevoked
-  /// The object is not where the command says.
+  /// The object is not on the teleport's source node.
   case teleportNotOwner
-  /// The object moved since the client looked.
+  /// The object's version differs from the expected version.
   case teleportVersion
-  /// The session's domain is in quarantine.
   case domainQuarantined
-  /// The slot was cut off when a new epoch began.
+  /// The slot was discarded when a new epoch began.
   case epochSuperseded
 
   /// The name that the protocol gives it, such as `STALE_HEAD`.
@@ -50,34 +46,27 @@ public enum ReceiptReason: UInt8, CaseIterable, Canonical {
   }
 }
 
-/// What a refused command becomes. Its hash is `H("receipt", ·)`.
+/// The record of a rejected command. Its hash is `H("receipt", ·)`.
 public struct Receipt: Hashable, Canonical {
-  /// The epoch in which it was judged.
   public var epoch: UInt32
-  /// The slot of its command.
   public var slot: UInt64
-  /// The position of its command in the batch.
+  /// The index of the command in its batch.
   public var index: UInt32
   /// The hash of the command.
   public var command: Digest
-  /// The client's key.
   public var client: PublicKey
-  /// The client's lane.
   public var lane: UInt16
-  /// The command's number in the lane.
+  /// The command's sequence number within its lane.
   public var clientSequence: UInt64
-  /// The session that it was for.
   public var session: Name
-  /// The number that its event would have had, when it got as far as the session's head.
+  /// The session sequence number that the command would have had; nil if it failed before rule 8.
   public var attemptedSequence: UInt64?
-  /// Why it was refused.
   public var reason: ReceiptReason
-  /// The line of the judge that refused it; 0 when an epoch's end did.
+  /// The number of the validation rule that failed; 0 if the epoch ended.
   public var violated: UInt8
-  /// Microseconds: the effective time of the slot plus ``index``.
+  /// The slot's timestamp in microseconds, plus ``index`` to make it unique.
   public var time: UInt64
 
-  /// Puts a receipt together.
   public init(
     epoch: UInt32, slot: UInt64, index: UInt32, command: Digest, client: PublicKey, lane: UInt16,
     clientSequence: UInt64, session: Name, attemptedSequence: UInt64?, reason: ReceiptReason,
@@ -97,7 +86,6 @@ public struct Receipt: Hashable, Canonical {
     self.time = time
   }
 
-  /// Appends the fields in the order of the protocol.
   public func encode(into writer: inout CanonicalWriter) {
     writer.put(epoch)
     writer.put(slot)
@@ -115,7 +103,7 @@ public struct Receipt: Hashable, Canonical {
 }
 
 extension Receipt {
-  /// Reads a receipt; a judge line that cannot give its reason is refused.
+  /// - Throws: `CanonicalError`, also if the rule number contradicts the other fields.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     epoch = try reader.take()
     slot = try reader.take()

@@ -2,15 +2,15 @@ import Cryptography
 import Determinism
 import Machine
 
-/// What a client believes: `committed` on f + 1 replicas' equal word, `final` on a quorum's anchors.
+/// A client accepts an outcome as committed on f + 1 matching replies, and as final on a quorum
+/// certificate.
 extension Client {
-  /// Takes an OUTCOME in.
   mutating func receive(
     outcome report: OutcomeReport, from sender: NodeID, _ context: inout Context<Ledger>
   ) {
     guard let (lane, place) = find(report.outcome.command) else { return }
     let isShown = lanes[lane].open[place].isShown
-    if isShown, report.level == .committed { return }  // Nothing new.
+    if isShown, report.level == .committed { return }
     guard let (outcome, execution) = verified(report, &context) else { return }
     if !isShown, !workload.asksEveryone, lanes[lane].open[place].attempt > 0,
       Int(sender.index) < setup.replicas
@@ -54,7 +54,8 @@ extension Client {
     }
   }
 
-  /// Takes a NACK in. It is advisory: the retry timer asks again.
+  /// Ignores a NACK, because a Byzantine replica could send one. The retry timer handles the
+  /// request.
   mutating func receive(_ refusal: Refusal, _ context: inout Context<Ledger>) {
     guard !setup.rules.doubtsRefusals, let (lane, place) = find(refusal.body.command) else {
       return
@@ -62,7 +63,7 @@ extension Client {
     close(lane, place, &context)
   }
 
-  /// The request that a command is of.
+  /// Finds the pending request with this command hash.
   func find(_ command: Digest) -> (lane: Int, place: Int)? {
     for lane in lanes.indices {
       if let place = lanes[lane].open.firstIndex(where: { $0.hash == command }) {
@@ -81,7 +82,7 @@ extension Client {
     _ context: inout Context<Ledger>
   ) {
     lanes[lane].open[place].isShown = true
-    lanes[lane].open[place].words = []  // Nobody is asked for one again.
+    lanes[lane].open[place].words = []
     context.observe(.shown(showing(outcome, report, lane, place)), .latch)
   }
 
@@ -94,7 +95,7 @@ extension Client {
       outcome: outcome, lane: UInt16(lane))
   }
 
-  /// The outcome's digest, if it stands among those of the header's slot, and the header's digest.
+  /// Verifies the outcome's Merkle path. Returns the digests of the outcome and the header, or nil.
   private func verified(
     _ report: OutcomeReport, _ context: inout Context<Ledger>
   ) -> (OutcomeDigest, Digest)? {
@@ -108,14 +109,14 @@ extension Client {
     return (digest, report.header.digest(&context))
   }
 
-  /// Whether a quorum vouches for a header, or for a later one that is chained to it.
+  /// Whether a quorum has signed the header, or a later header in the same hash chain.
   private func isFinal(
     _ header: ExecutionHeader, _ execution: Digest, _ proof: FinalityProof,
     _ context: inout Context<Ledger>
   ) -> Bool {
     var (last, digest) = (header, execution)
     for next in proof.chain {
-      // A Byzantine node may well name the last slot that there is; it has no next.
+      // A Byzantine replica could send the slot `.max` to cause an overflow.
       guard last.slot < .max, next.slot == last.slot + 1,
         next.previous == digest || !setup.rules.checksChains
       else { return false }
@@ -147,7 +148,7 @@ extension Client {
 
   // MARK: Deliveries
 
-  /// Takes a DELIVER in: an event counts once it is final and all before it were taken.
+  /// Handles a DELIVER. Final events are delivered to the subscriber in sequence order.
   mutating func receive(delivery report: OutcomeReport, _ context: inout Context<Ledger>) {
     guard case .proof(let proof) = report.backing, case .event(let event) = report.outcome,
       setup.subscriptions.contains(LedgerSubscription(session: event.session, client: index))

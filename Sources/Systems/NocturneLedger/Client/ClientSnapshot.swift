@@ -1,7 +1,7 @@
 public import Machine
 
-/// What a client has to know again after a crash: which numbers it has used, what it has asked for that has
-/// no final outcome yet, and how far it is in the sessions that it follows.
+/// The state that a client needs after a crash: its sequence numbers, pending requests and
+/// subscription cursors.
 @Canonical
 public struct ClientSnapshot: Canonical {
   /// A request without a final outcome.
@@ -16,7 +16,7 @@ public struct ClientSnapshot: Canonical {
     }
   }
 
-  /// A lane: the number of its last command, and its open requests.
+  /// The last sequence number and the pending requests of one lane.
   @Canonical
   struct Lane: Canonical {
     let sequence: UInt64
@@ -31,13 +31,12 @@ public struct ClientSnapshot: Canonical {
   let offered: UInt64
   let sent: UInt64
   let lanes: [Lane]
-  /// The number of the last event taken, by session.
+  /// The sequence number of the last delivered event, by session.
   let cursors: OrderedMap<Name, UInt64>
-  /// The facts that were to be told when the snapshot would be durable, the oldest first. The client may go
-  /// down between the two, so that they are told, perhaps again, when it starts.
+  /// The facts to emit once this snapshot is durable. A restarted client emits them again, in case
+  /// it crashed first.
   var untold: [LedgerFact] = []
 
-  /// What a client knows now.
   init(of client: Client) {
     offered = client.offered
     sent = client.sent

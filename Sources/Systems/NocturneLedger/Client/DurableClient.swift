@@ -1,16 +1,15 @@
 public import Machine
 
-/// A client that outlives its crashes: what it does is in its log before anybody hears of it.
+/// A client with a write-ahead log, so that it can recover from a crash.
 ///
-/// Around the client as it is: whenever a step has changed what the client must not forget, a snapshot of
-/// that is written, and what the step says leaves when the snapshot is durable, and not before what earlier
-/// steps have said. A client that is never to crash runs without it, at no cost.
+/// When a step changes the client's durable state, this wrapper writes a snapshot. It holds back
+/// the step's output until the write completes.
 ///
-/// - Source: Strom and Yemini, *Optimistic Recovery in Distributed Systems* (TOCS 1985), §3: nothing that
-///   depends on volatile state is committed to the outside.
+/// - Source: The output commit rule of Strom and Yemini, *Optimistic Recovery in Distributed
+///   Systems* (TOCS 1985), §3.
 @Canonical
 public struct DurableClient: Canonical {
-  /// What waits for a write.
+  /// The output that waits for one write.
   @Canonical
   struct Unsaid: Canonical {
     var ticket: Ticket
@@ -19,15 +18,14 @@ public struct DurableClient: Canonical {
     init(_ ticket: Ticket) { self.ticket = ticket }
   }
 
-  /// What others hear of the client.
+  /// An externally visible effect of the client.
   @Canonical
   enum Word: Canonical {
     case message(LedgerMessage, to: NodeSet)
-    /// That a command is submitted or admitted, which it is once it leaves; that an event was delivered,
-    /// which must not happen twice.
+    /// A submission or a delivery, which a crash must not undo.
     case fact(LedgerFact)
 
-    /// Nil for what nobody hears of, or what others have said.
+    /// Returns nil for an effect that need not wait for the log.
     init?(_ effect: Effect<Ledger>) {
       switch effect {
       case .send(let message, let receiver): self = .message(message, to: [receiver])
@@ -44,26 +42,22 @@ public struct DurableClient: Canonical {
       }
     }
 
-    /// The fact, if it is one.
     var fact: LedgerFact? { if case .fact(let fact) = self { fact } else { nil } }
   }
 
-  /// The client itself.
   private(set) var client: Client
-  /// The last snapshot, durable or on its way, without what it leaves to be told.
+  /// The last snapshot written, without its pending facts.
   private var kept: ClientSnapshot
-  /// The writes in flight, oldest first, each with what waits for it.
+  /// The writes in progress, oldest first.
   private var outbox: [Unsaid] = []
-  /// The last durable snapshot.
+  /// The ticket of the last durable snapshot.
   private var durable: Ticket?
 
-  /// A client before it starts.
   init(_ client: Client) {
     self.client = client
     kept = ClientSnapshot(of: client)
   }
 
-  /// Takes one input.
   mutating func step(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {
     switch input {
     case .start(let durable):
@@ -89,7 +83,7 @@ public struct DurableClient: Canonical {
     }
   }
 
-  /// Lets the client act; what it says waits for what it must not forget.
+  /// Runs one step of the client, logs its new state, and holds back its output.
   private mutating func perform(
     _ context: inout Context<Ledger>, _ act: (inout Client, inout Context<Ledger>) -> Void
   ) {
@@ -110,15 +104,14 @@ public struct DurableClient: Canonical {
     }
   }
 
-  /// Writes the snapshot, with the facts that wait for it and for those before it, and with those of some more
-  /// words.
+  /// Writes the snapshot, with all facts that are held back or are among `outputs`.
   private func write(and words: [Word], _ context: inout Context<Ledger>) -> Ticket {
     var snapshot = kept
     snapshot.untold = (outbox.flatMap(\.words) + words).compactMap(\.fact)
     return context.write(.client(snapshot), to: .log)
   }
 
-  /// A snapshot is durable: what waits for it and for those before it leaves, and those are of no more use.
+  /// Releases the output that waited for the writes up to `ticket`, and deletes older snapshots.
   private mutating func say(upTo ticket: Ticket, _ context: inout Context<Ledger>) {
     while let first = outbox.first, first.ticket <= ticket {
       outbox.removeFirst()
@@ -133,12 +126,12 @@ public struct DurableClient: Canonical {
     durable = ticket
   }
 
-  /// What a failed write was for waits for another one, after those that are under way.
+  /// Handles a failed write: its output waits for the next write.
   private mutating func writeAgain(_ ticket: Ticket, _ context: inout Context<Ledger>) {
     guard let place = outbox.firstIndex(where: { $0.ticket == ticket }) else { return }
     var late = outbox.remove(at: place)
     if place < outbox.count {
-      // The next snapshot holds all that this one did.
+      // The next snapshot supersedes the failed one.
       outbox[place].words = late.words + outbox[place].words
       return
     }

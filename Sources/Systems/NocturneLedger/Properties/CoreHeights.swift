@@ -1,12 +1,13 @@
 import Determinism
 
-/// How far replicas have executed, and who of them belongs to the core that has healed.
+/// Tracks each replica's last executed slot, and the core: the replicas that are synchronous after
+/// GST.
 struct CoreHeights: Sendable {
-  /// The slots up to which each replica has executed, by position; nil before it told so.
+  /// The last executed slot, by replica; nil until the replica reports one.
   private var heights: [UInt64?] = []
   private var core = NodeSet()
 
-  /// Takes notice of the core.
+  /// Records which replicas are synchronous after GST.
   mutating func heal(_ core: NodeSet) {
     self.core = core
     for node in core where (heights.element(at: Int(node.index)) ?? nil) == nil {
@@ -14,12 +15,11 @@ struct CoreHeights: Sendable {
     }
   }
 
-  /// The members of the core with their heights.
+  /// The last executed slot of each replica that is synchronous after GST.
   var ofCore: [(replica: UInt64, height: UInt64)] {
     core.map { node in (UInt64(node.index), heights[Int(node.index)] ?? 0) }
   }
 
-  /// Appends all of it.
   func encode(into writer: inout CanonicalWriter) {
     for height in heights {
       writer.encode(height != nil)
@@ -31,9 +31,7 @@ struct CoreHeights: Sendable {
 
   func isInCore(_ replica: UInt16) -> Bool { core.contains(NodeID(Int(replica))) }
 
-  /// A replica has executed all slots up to one.
-  ///
-  /// - Returns: The height that it had; nil if it had told none.
+  /// Records a replica's last executed slot, and returns the previous value.
   mutating func set(_ replica: UInt16, to slot: UInt64) -> UInt64? {
     while heights.count <= Int(replica) { heights.append(nil) }
     defer { heights[Int(replica)] = slot }

@@ -1,7 +1,7 @@
 import Cryptography
 import Determinism
 
-/// A table by digest. Half of a digest tells it apart as well as the whole.
+/// A hash table keyed by the first 128 bits of a digest.
 struct DigestTable<Value: Sendable>: Sendable {
   private var table = LookupTable<Fingerprint128, Value>()
 
@@ -27,10 +27,9 @@ struct DigestTable<Value: Sendable>: Sendable {
     }
   }
 
-  /// The bytes of the table.
+  /// The memory in use.
   var bytes: Int { table.bytes }
 
-  /// The half of a digest by which it is found.
   static func key(_ digest: Digest) -> Fingerprint128 {
     Fingerprint128(high: digest.raw.word0, low: digest.raw.word1)
   }

@@ -1,14 +1,14 @@
 public import Determinism
 public import TemporalLogic
 
-// What an explorer of all runs asks for, which keeps one projection for each of many states.
+// Support for the model checker, which stores a projection with each state.
 extension LedgerProjection {
-  /// Whether some formula asks about what a fact means, or about what the projection keeps of it.
+  /// Whether the fact can affect any formula that is being checked.
   public func hears(_ fact: LedgerFact, _ base: FactBase) -> Bool {
     func isAsked(_ said: Said...) -> Bool { said.contains { base.isAsked($0.rawValue) } }
     return switch fact {
     case .offered, .admitted, .durable, .anchored: false
-    // Sizes, and what stands for slots, bear on everything.
+    // These move the garbage collection horizon, which affects every proposition.
     case .cluster, .snapshot: true
     case .kept: isAsked(.summary) || keepsOutcomes(base)
     case .joined: isAsked(.joined)
@@ -21,7 +21,7 @@ extension LedgerProjection {
     case .finalised: isAsked(.final, .finalSlot)
     case .discarded: isAsked(.discarded, .finalSlot)
     case .shown: isAsked(.shown)
-    // What is shown as final is kept no longer.
+    // A final outcome may be garbage-collected.
     case .shownFinal: keepsOutcomes(base)
     case .delivered: isAsked(.delivered)
     case .view: isAsked(.view, .missed)
@@ -33,7 +33,7 @@ extension LedgerProjection {
     }
   }
 
-  /// What a client is shown.
+  /// The proposition that the fact makes true for one step, if any.
   public static func pulse(of fact: LedgerFact) -> Int? {
     switch fact {
     case .shown: Said.shown.rawValue
@@ -42,7 +42,6 @@ extension LedgerProjection {
     }
   }
 
-  /// Appends all that it keeps.
   public func encodeState(into writer: inout CanonicalWriter) -> Bool {
     horizon.encode(into: &writer)
     submissions.encode(into: &writer)

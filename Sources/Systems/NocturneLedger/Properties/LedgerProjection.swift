@@ -2,9 +2,9 @@ import Cryptography
 public import Determinism
 public import TemporalLogic
 
-/// What the ledger's facts mean in propositions.
+/// Translates the ledger's facts into the propositions that formulas use.
 public struct LedgerProjection: FactProjection {
-  /// The propositions, by number.
+  /// Indices into the propositions of ``schema``.
   enum Said: Int {
     case joined, submitted, rejected, ordered, executed, bound, accepted, outcome, final, discarded
     case shown, shownFinal, delivered, cluster, view, healed
@@ -12,11 +12,10 @@ public struct LedgerProjection: FactProjection {
     case candidate, resolved, claimed, missed
   }
 
-  /// The numbers that a run sets, by number.
+  /// Indices into the parameters of ``schema``.
   private enum Number: Int { case within, replicas, quorum, lag }
 
-  /// The propositions; the bound of progress after a core has stabilised, the sizes of the cluster, and how many slots a
-  /// replica may lag behind.
+  /// The propositions and parameters that formulas can name.
   public static let schema = FactSchema(
     [
       Proposition(
@@ -148,7 +147,7 @@ public struct LedgerProjection: FactProjection {
 
   private(set) var horizon = SlotHorizon()
   private(set) var submissions = Submissions()
-  /// The event that each subscriber took last of each session, and its number.
+  /// The last event delivered to each subscriber, per session.
   private(set) var taken = OrderedMap<Cursor, (event: UInt64, sequence: UInt64)>()
   private(set) var views: [UInt32] = []
   private(set) var outcomes = StoredOutcomes(
@@ -159,7 +158,7 @@ public struct LedgerProjection: FactProjection {
   private(set) var heights = CoreHeights()
   private(set) var missed = MissedProposals()
 
-  /// A subscriber's place in a session.
+  /// Identifies one client's subscription to one session.
   struct Cursor: Comparable, Sendable {
     let client: UInt16
     let session: UInt64
@@ -169,18 +168,15 @@ public struct LedgerProjection: FactProjection {
     }
   }
 
-  /// Before the first fact.
   public init() {}
 
-  /// Learns whose facts are told.
   public mutating func began(correct: NodeSet, _ base: inout FactBase) {
     horizon.began(correct: correct)
   }
 
-  /// What it keeps of the run.
   public var memory: MonitorMemory { MonitorMemory(window: outcomes.bytes) }
 
-  /// Sets the bound, and tells that a core has stabilised.
+  /// Records GST, and the time within which progress is required.
   public mutating func healed(
     core: NodeSet, within bound: UInt64, at moment: Moment, _ base: inout FactBase
   ) {
@@ -193,7 +189,6 @@ public struct LedgerProjection: FactProjection {
     }
   }
 
-  /// Tells what a fact means.
   public mutating func tell(
     _ fact: LedgerFact, _ change: FactChange, at moment: Moment, _ base: inout FactBase
   ) {
@@ -249,7 +244,7 @@ public struct LedgerProjection: FactProjection {
       tell(.height, replica, before, slot, &base)
       if heights.isInCore(replica) { tell(.coreHeight, replica, before, slot, &base) }
     case .offered, .admitted, .durable, .anchored, .shown, .shownFinal, .snapshot:
-      break  // No formula speaks of them, or the outcomes tell.
+      break  // Unused by formulas, or handled by `trackOutcomes`.
     }
   }
 
@@ -312,7 +307,7 @@ public struct LedgerProjection: FactProjection {
     let name = base.name(session.text)
     let cursor = Cursor(client: client, session: name)
     let last = taken[cursor]
-    // What the client told before it went down was judged then.
+    // A restarted client repeats deliveries that were already checked.
     if again, sequence <= last?.sequence ?? 0 { return }
     taken[cursor] = (event.value, sequence)
     base.tell(
@@ -320,7 +315,7 @@ public struct LedgerProjection: FactProjection {
       FactValues(UInt64(client), name, sequence, event.value, last?.event ?? 0))
   }
 
-  /// A replica's height is another one.
+  /// Replaces the proposition for a replica's last executed slot.
   private func tell(
     _ said: Said, _ replica: UInt16, _ before: UInt64?, _ slot: UInt64, _ base: inout FactBase
   ) {
@@ -328,12 +323,12 @@ public struct LedgerProjection: FactProjection {
     base.tell(said.rawValue, FactValues(UInt64(replica), slot))
   }
 
-  /// Whether some formula speaks of what is stored.
+  /// Whether any checked formula depends on where outcomes are stored.
   func keepsOutcomes(_ base: FactBase) -> Bool {
     [Said.stored, .shown, .shownFinal, .finalSlot].contains { base.isAsked($0.rawValue) }
   }
 
-  /// Tells what a fact says of outcomes that are in ledgers and that are shown.
+  /// Updates which outcomes are stored by replicas and accepted by clients.
   private mutating func keepOutcomes(_ fact: LedgerFact, _ base: inout FactBase) {
     switch fact {
     case .bound(let binding):
@@ -351,13 +346,13 @@ public struct LedgerProjection: FactProjection {
       outcomes.settle(outcome, at: replica, &base)
     case .joined, .offered, .admitted, .submitted, .rejected, .ordered, .executed, .durable,
       .anchored, .delivered, .cluster, .summarised, .view, .height, .resolved, .declined, .voted:
-      break  // They speak of no outcome.
+      break  // Unrelated to outcomes.
     }
   }
 }
 
 extension Digest {
-  /// The first 64 bits, which tell it apart from ten million others but for a chance of one in a million million.
+  /// The first 64 bits, which formulas compare in place of the whole digest.
   var value: UInt64 { raw.word0 }
 }
 

@@ -1,13 +1,13 @@
 import Determinism
 import TemporalLogic
 
-/// Counts, for each replica of the core, the proposals of the core since its last vote.
+/// Counts the proposals that each replica has not voted on since its last vote.
 ///
-/// Only those count that it can be blamed for. A primary outside the core may never reach it. Just after GST it may
-/// still be catching up. And once it has asked for a later view, PBFT forbids it to vote.
+/// A proposal counts only if the replica had to vote. Both it and the primary must be synchronous,
+/// it must have had time to catch up after GST, and it must not have started a view change.
 struct MissedProposals: Sendable {
   private var counts: [(replica: UInt16, missed: UInt64)] = []
-  /// From when proposals count, in microseconds.
+  /// The time from which proposals count, in microseconds.
   private var start = UInt64.max
 
   mutating func begin(core: NodeSet, at time: UInt64) {
@@ -15,7 +15,7 @@ struct MissedProposals: Sendable {
     start = time
   }
 
-  /// A primary has proposed in a view; `views` are those of all replicas.
+  /// Records a proposal. `views` holds the current view of every replica.
   mutating func propose(
     by primary: UInt16, in view: UInt32, views: [UInt32], at time: UInt64, _ base: inout FactBase
   ) {
@@ -34,7 +34,7 @@ struct MissedProposals: Sendable {
     counts[place].missed = missed
   }
 
-  /// Appends all of it but the core, which ``CoreHeights`` has.
+  /// Omits the replica IDs, which ``CoreHeights`` encodes.
   func encode(into writer: inout CanonicalWriter) {
     writer.put(start)
     for count in counts { writer.put(count.missed) }

@@ -1,24 +1,19 @@
 import Determinism
 
-/// The slot up to which all is over: each correct replica has a snapshot that stands for it, and will not
-/// order, judge or bind any slot up to it again.
+/// The highest slot that every correct replica has replaced by a snapshot.
 ///
-/// By it monitors let go of what a run has behind it. A replica that speaks of such a slot all the same
-/// can no longer be compared with the others, and the property is undecided then: no verdict is made
-/// up. Where replicas keep all slots it stays at 0, and nothing is let go of.
+/// Monitors discard their data up to this slot. If a replica later emits a fact about such a slot,
+/// the property becomes inconclusive. The horizon stays at 0 if replicas never truncate their logs.
 struct SlotHorizon: Sendable {
-  /// The slot.
   private(set) var slot: UInt64 = 0
-  /// The last snapshot of each replica, 0 for none.
+  /// The slot of each replica's latest snapshot; 0 if it has none.
   private(set) var snapshots: [UInt64] = []
-  /// The slots up to which each replica has forgotten all.
+  /// The slot up to which each replica has truncated its log.
   private var forgotten: [UInt64] = []
   private var correct = NodeSet()
 
-  /// Takes notice of the members whose facts are told.
   mutating func began(correct: NodeSet) { self.correct = correct }
 
-  /// Appends all that changes.
   func encode(into writer: inout CanonicalWriter) {
     writer.put(slot)
     for replica in snapshots.indices {
@@ -28,9 +23,7 @@ struct SlotHorizon: Sendable {
     writer.put(UInt32(snapshots.count))
   }
 
-  /// Takes notice of a fact.
-  ///
-  /// - Returns: Whether the horizon has risen.
+  /// Processes a fact, and returns whether the horizon has advanced.
   mutating func observe(_ fact: LedgerFact) -> Bool {
     switch fact {
     case .cluster(let replicas, _, _):
@@ -42,13 +35,13 @@ struct SlotHorizon: Sendable {
     case .snapshot(let replica, let slot, let forgets):
       return set(replica, forgets: forgets) { max($0, slot) }
     case .kept(let kept):
-      // What a replica has lost it may come to speak of again.
+      // A replica that has lost its snapshot may execute those slots again.
       let isLost = forgotten.element(at: Int(kept.replica)) ?? 0 > kept.snapshot
       return set(kept.replica, forgets: isLost) { _ in kept.snapshot }
     case .joined, .offered, .admitted, .submitted, .rejected, .ordered, .executed, .bound, .refused,
       .durable, .anchored, .finalised, .discarded, .shown, .shownFinal, .delivered, .summarised,
       .view, .height, .resolved, .declined, .voted:
-      return false  // They move no snapshot.
+      return false  // Unrelated to snapshots.
     }
   }
 

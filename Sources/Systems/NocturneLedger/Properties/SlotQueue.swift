@@ -1,17 +1,16 @@
-/// What stands in some table for each slot, in the order in which it came, so that it can be taken out
-/// once the slot is over.
+/// A FIFO queue of table keys with their slots, for garbage collection.
 struct SlotQueue<Key: Sendable>: Sendable {
   private var entries: [(slot: UInt64, key: Key)] = []
   private var head = 0
 
-  /// The bytes of the entries.
+  /// The memory in use.
   var bytes: Int { entries.count * MemoryLayout<(slot: UInt64, key: Key)>.stride }
   /// The entries, oldest first.
   var live: ArraySlice<(slot: UInt64, key: Key)> { entries[head...] }
 
   mutating func append(_ key: Key, slot: UInt64) { entries.append((slot, key)) }
 
-  /// Takes out the oldest entry if its slot is one of those up to a slot.
+  /// Removes and returns the oldest entry, unless its slot is above `slot`.
   mutating func popFirst(upTo slot: UInt64) -> (slot: UInt64, key: Key)? {
     guard head < entries.count, entries[head].slot <= slot else { return nil }
     let entry = entries[head]

@@ -2,14 +2,14 @@ import Cryptography
 import Determinism
 import TemporalLogic
 
-/// With which correct replicas each outcome is durable: those that have its record, and those with a snapshot that
-/// stands for its slot.
+/// Tracks which correct replicas store each outcome, in a slot record or in a snapshot.
 ///
-/// An outcome is dropped once every correct replica has a snapshot for its slot, and its client has taken it as final.
-/// The last such outcome of each lane stays: a client that crashes before it has logged the outcome asks again. It also
-/// stands for the dropped ones, as a replica that loses its ledger loses this one too.
+/// An outcome is dropped once every correct replica has a snapshot for its slot and its client has
+/// accepted it as final. The last such outcome of each lane is kept, because a restarted client may
+/// request it again. It also represents the dropped outcomes: a replica that loses its ledger loses
+/// this one too.
 struct StoredOutcomes: Sendable {
-  /// The propositions that are told.
+  /// The indices of the propositions that this type updates.
   struct Propositions: Sendable {
     let stored: Int
     let shown: Int
@@ -17,38 +17,36 @@ struct StoredOutcomes: Sendable {
     let finalSlot: Int
   }
 
-  /// What is known of an outcome.
   private struct Row: Sendable {
-    /// The correct replicas with which it is durable.
+    /// The correct replicas that store the outcome durably.
     var replicas = NodeSet()
     let slot: UInt64
-    /// Its command; nil as long as only a start has told of it.
+    /// The command's hash; nil if the outcome is known only from a restarted replica's store.
     var command: Digest?
-    /// The client (high 16 bits) and the lane (low 16 bits) that took it as final.
+    /// The client (high 16 bits) and lane (low 16 bits) that accepted the outcome as final.
     var lane: UInt32?
   }
 
   private let propositions: Propositions
   private var rows = DigestTable<Row>()
   private var order = SlotQueue<Fingerprint128>()
-  /// The last outcome below the horizon, by client and lane.
+  /// The latest outcome in a truncated slot, by client and lane.
   private var last = OrderedMap<UInt32, (slot: UInt64, key: Fingerprint128)>()
-  /// The commands of correct clients that have taken no outcome as final yet.
+  /// The commands for which a correct client still awaits a final outcome.
   private var isOpen = DigestTable<Bool>()
-  /// The sum of these commands, which tells the set of them.
+  /// The sum of the pending commands' hashes: an order-independent fingerprint.
   private var openSum: UInt64 = 0
 
   init(_ propositions: Propositions) { self.propositions = propositions }
 
   var bytes: Int { rows.bytes + order.bytes + isOpen.bytes }
 
-  /// A correct client has submitted a command.
+  /// Records that a correct client has submitted a command.
   mutating func submit(_ command: Digest) {
     if isOpen[command] == nil { openSum &+= command.value }
     isOpen[command] = true
   }
 
-  /// Appends what the future depends on.
   func encode(into writer: inout CanonicalWriter) {
     for (slot, key) in last.values + order.live {
       writer.put(key.high)
@@ -69,7 +67,7 @@ struct StoredOutcomes: Sendable {
 
   // MARK: Ledgers
 
-  /// A replica has an outcome.
+  /// Records that a replica has stored an outcome.
   mutating func add(
     _ outcome: Digest, _ slot: UInt64, _ command: Digest, with replica: UInt16,
     _ horizon: SlotHorizon, _ base: inout FactBase
@@ -93,14 +91,14 @@ struct StoredOutcomes: Sendable {
     rows[key] = row
   }
 
-  /// A replica has a snapshot that stands for all slots up to one.
+  /// Records that a replica's snapshot covers all outcomes up to `slot`.
   mutating func snapshot(_ slot: UInt64, with replica: UInt16, _ base: inout FactBase) {
     for key in kept {
       if let row = rows[key], row.slot <= slot { put(key, row.slot, nil, replica, &base) }
     }
   }
 
-  /// A replica has what its store has given back, and nothing else.
+  /// Resets a restarted replica's outcomes to those that its store returned.
   mutating func boot(
     _ kept: LedgerFact.Kept, _ horizon: SlotHorizon, _ base: inout FactBase
   ) {
@@ -109,7 +107,7 @@ struct StoredOutcomes: Sendable {
     for outcome in kept.outcomes {
       let key = DigestTable<Row>.key(outcome.hash)
       isKept[key] = true
-      // It may find what it was never told to be durable.
+      // The store may hold a write that was never acknowledged.
       if rows[key] != nil || outcome.slot > horizon.slot {
         put(key, outcome.slot, nil, kept.replica, &base)
       }
@@ -126,18 +124,19 @@ struct StoredOutcomes: Sendable {
     }
   }
 
-  /// The outcomes that are known.
+  /// The keys of all tracked outcomes.
   private var kept: [Fingerprint128] { last.values.map(\.key) + order.live.map(\.key) }
 
   // MARK: Clients
 
-  /// A client was shown an outcome.
+  /// Records that a client has accepted an outcome as committed.
   func show(_ showing: LedgerFact.Showing, _ horizon: SlotHorizon, _ base: inout FactBase) {
     if isOver(showing, horizon) { return base.miss(propositions.shown, slot: showing.slot) }
     base.tell(propositions.shown, Self.values(showing))
   }
 
-  /// A client was shown an outcome as final, of which so many replicas must have it.
+  /// Records that a client has accepted an outcome as final. `needed` correct replicas must store
+  /// it.
   mutating func showFinal(
     _ showing: LedgerFact.Showing, needed: UInt16, _ horizon: SlotHorizon, _ base: inout FactBase
   ) {
@@ -155,13 +154,13 @@ struct StoredOutcomes: Sendable {
       FactValues(values[0], values[1], values[2], values[3], UInt64(needed)))
   }
 
-  /// A replica has the proof that an outcome is final.
+  /// Records that a replica holds the finality proof of an outcome.
   func settle(_ outcome: Digest, at replica: UInt16, _ base: inout FactBase) {
     guard let row = rows[outcome] else { return }
     base.tell(propositions.finalSlot, FactValues(UInt64(replica), row.slot))
   }
 
-  /// Whether nothing can be said of an outcome, since its slot is over and it is not known any more.
+  /// Whether the outcome's slot was garbage-collected, so that it cannot be checked.
   private func isOver(_ showing: LedgerFact.Showing, _ horizon: SlotHorizon) -> Bool {
     showing.slot <= horizon.slot && rows[showing.outcome.hash] == nil
   }
@@ -171,14 +170,14 @@ struct StoredOutcomes: Sendable {
       UInt64(showing.client), showing.slot, showing.command.value, showing.outcome.hash.value)
   }
 
-  // MARK: Letting go
+  // MARK: Garbage collection
 
-  /// Lets go of what is over.
+  /// Drops the outcomes up to `slot` that no client still needs.
   mutating func forget(upTo slot: UInt64, _ base: inout FactBase) {
     while let entry = order.popFirst(upTo: slot) {
       guard let row = rows[entry.key] else { continue }
       if let command = row.command, isOpen[command] != nil {
-        // It may be shown yet; it is looked at again after all that are here now.
+        // Its client still waits for it, so it goes to the back of the queue.
         order.append(entry.key, slot: slot + 1)
         continue
       }

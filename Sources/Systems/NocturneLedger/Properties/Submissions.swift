@@ -1,20 +1,15 @@
 import Determinism
 
-/// Tells apart what a client has submitted for the first time from what it tells again: a client submits its
-/// requests in the order of their numbers, and one that starts tells what its log holds, which it may have told
-/// before it went down.
+/// Filters out the `submitted` facts that a restarted client repeats from its log.
 struct Submissions: Sendable {
-  /// The greatest number of a request that was submitted, by client.
+  /// The highest submitted request ID, by client. A client's IDs increase.
   private var greatest = OrderedMap<UInt64, UInt64>()
 
-  /// Appends all of it.
   func encode(into writer: inout CanonicalWriter) {
     writer.encode(greatest)
   }
 
-  /// Takes notice of a submitted request.
-  ///
-  /// - Returns: Whether it is new.
+  /// Records a submission, and returns false if it is a repetition.
   mutating func isNew(_ request: UInt64, again: Bool) -> Bool {
     let client = request >> 40
     if again, let known = greatest[client], request <= known { return false }

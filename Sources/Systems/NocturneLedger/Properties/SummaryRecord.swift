@@ -1,22 +1,19 @@
 import Determinism
 import TemporalLogic
 
-/// What replicas have rejected unjudged since they summed it up last.
+/// Counts the unauthenticated requests that each replica has dropped since its last REJECTSUMMARY.
 ///
-/// What proves no author costs a record an interval, and is counted. What a replica had counted before a crash is lost
-/// with it, and so is a summary that was not durable.
+/// A restart resets the count, because the replica's own count is volatile.
 struct SummaryRecord: Sendable {
-  /// What one replica has said and rejected.
   private struct Standing {
     /// The first interval that may still have a summary.
     var interval: UInt64 = 0
-    /// The rejected requests of which no summary has told.
+    /// The number of dropped requests that no summary covers yet.
     var count: UInt64 = 0
   }
 
   private var standings: [Standing] = []
 
-  /// Appends all of it.
   func encode(into writer: inout CanonicalWriter) {
     for standing in standings {
       writer.put(standing.interval)
@@ -30,22 +27,21 @@ struct SummaryRecord: Sendable {
     return Int(replica)
   }
 
-  /// A replica did not take a request.
+  /// Records that a replica has rejected a request.
   mutating func reject(_ replica: UInt16, _ reason: Refusal.Reason) {
     switch reason {
     case .badSignature, .malformed, .unknownKey: standings[place(of: replica)].count += 1
-    case .busy, .modeBlocked, .rateLimited: break  // Their authors are known.
+    case .busy, .modeBlocked, .rateLimited: break  // Authenticated requests are not summarised.
     }
   }
 
-  /// A replica starts.
   mutating func boot(_ kept: LedgerFact.Kept) {
     standings[place(of: kept.replica)] = Standing(interval: kept.interval)
   }
 
-  /// A replica sums up: the values of the proposition `summary`.
+  /// Records a summary, and returns the fields of the proposition `summary`.
   ///
-  /// An interval is over by the replica's own clock, which may be off; half an interval is left for that.
+  /// The replica's clock may be fast, so a summary may come half an interval early.
   mutating func take(_ summary: LedgerFact.Summary, at time: UInt64) -> FactValues {
     let place = place(of: summary.replica)
     let before = standings[place]

@@ -4,7 +4,7 @@ import Registration
 import Scenarios
 
 extension BehaviourDefinition where N == LedgerNode {
-  /// The lies that only the ledger can build.
+  /// The Byzantine behaviours that are specific to the ledger.
   static let ledger: [BehaviourDefinition] =
     [
       BehaviourDefinition(
@@ -90,7 +90,7 @@ extension BehaviourDefinition where N == LedgerNode {
       ) { .forge(.spamRequests(.init(every: max(Ticks(1), $0.duration("every") ?? .zero)))) },
     ].map { $0.only("client") }
 
-  /// The lie as one that only the members of a group can tell.
+  /// Restricts the behaviour to the nodes of one group.
   private func only(_ group: String) -> BehaviourDefinition {
     var lying = self
     lying.behaviour.groups = [group]
@@ -110,7 +110,6 @@ extension BehaviourDefinition where N == LedgerNode {
 }
 
 extension LedgerForgery.Split {
-  /// What the options of a behaviour say.
   fileprivate init(_ options: Parameters) {
     let side = options.nodes("side") ?? NodeSet()
     let swap = options.duration("swap") ?? .zero
@@ -119,7 +118,7 @@ extension LedgerForgery.Split {
 }
 
 extension SystemEntry {
-  /// The behaviours that the protocol's description names, and that this version cannot do yet.
+  /// Behaviours that the protocol description names, but that are not implemented.
   static let unavailableBehaviours: [SystemSchema.Behaviour] = [
     .init(
       "falseHalt", about: "cries halt", isAvailable: false,

@@ -2,23 +2,20 @@ import Determinism
 import Scenarios
 
 extension LedgerConfiguration {
-  /// How soon a healed core has done everything asked for, T.
+  /// The time after GST within which every request must complete; property L1t checks it.
   ///
-  /// T = T_retry + Δ + Σ (2 T_req + T_vc + T_resend + 2Δ) + 6Δ + store + transfer, where the sum goes over f
-  /// primaries that are dead or lie and over the view in which healing finds the core. A settled cluster
-  /// would need the first waits of each kind. Healing finds waits that have doubled for as long as nothing
-  /// came through: to no more than that time again, to no more than their limits, and T_req and T_vc go on
-  /// doubling in the views that follow. Δ is the bound of the links that heal; store is three writes to the
-  /// log, one to the ledger and the fan-out; a replica that lags asks twice for what it lacks.
+  /// T = T_retry + Δ + Σ (2 T_req + T_vc + T_resend + 2Δ) + 6Δ + store + transfer.
   ///
-  /// It is exact for no run, and for a Byzantine node that spoils views without being their primary it may be too
-  /// short: a scenario can give a bound of its own.
+  /// The sum covers the view at GST and f faulty primaries. Each timeout may have backed off before
+  /// GST, and T_req and T_vc double again in each later view. Δ bounds the message delay. "store"
+  /// is three log writes, one ledger write and the fan-out. "transfer" is two rounds of state
+  /// transfer.
   ///
-  /// - Source: The repaired protocol's bounded progress, L1t.
+  /// The bound can be too short if a Byzantine backup disrupts views. A scenario may set its own.
   func progressBound(_ scenario: Scenario) -> Ticks {
     let delta = scenario.delta
     let broken = scenario.liveness?.after ?? scenario.duration
-    /// A wait that has doubled as often as the time allowed, and some times more.
+    /// The longest that a timeout can be after backing off until GST, and `count` more times.
     func grown(_ base: Ticks, most limit: Ticks, again count: Int = 0) -> Ticks {
       max(base, min((base + broken) * (1 << UInt64(min(count, 30))), limit))
     }

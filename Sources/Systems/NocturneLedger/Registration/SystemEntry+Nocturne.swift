@@ -6,7 +6,7 @@ public import Registration
 import Scenarios
 
 extension SystemEntry {
-  /// The Nocturne event ledger, repaired: replicas that order, judge, keep and vouch for commands.
+  /// The repaired Nocturne event ledger.
   public static let nocturne = SystemEntry(
     nocturneSchema,
     Blueprint<LedgerNode>(
@@ -117,7 +117,7 @@ extension SystemEntry {
       about: "commands that a client has in flight in one lane; above 1 it breaks its own rule"),
   ]
 
-  /// What the ledger has against a scenario that is valid otherwise.
+  /// Checks the ledger's own constraints on a scenario.
   @Sendable
   private static func complaints(_ scenario: Scenario) -> [SystemSchema.Complaint] {
     var complaints: [SystemSchema.Complaint] = []
@@ -136,7 +136,7 @@ extension SystemEntry {
     return complaints
   }
 
-  /// An error in the words of a scenario.
+  /// Attaches a configuration error to the scenario field that caused it.
   private static func complaint(
     of error: LedgerConfigurationError
   ) -> SystemSchema.Complaint {
@@ -154,7 +154,7 @@ extension SystemEntry {
   private static func outOfRange(
     _ path: String, _ value: Int, _ allowed: ClosedRange<Int>
   ) -> SystemSchema.Complaint {
-    let isDuration = allowed.upperBound == .max  // Of times all above 0 are allowed.
+    let isDuration = allowed.upperBound == .max  // Only durations have no upper bound.
     return .init(
       path, "'\(path)' is \(isDuration ? "\(value) us" : "\(value)")",
       hint: isDuration
@@ -162,7 +162,7 @@ extension SystemEntry {
         : "allowed: \(allowed.lowerBound) to \(allowed.upperBound)")
   }
 
-  /// The field that a number of the configuration comes from.
+  /// The scenario field that sets a configuration value.
   private static func path(of name: String) -> String {
     switch name {
     case "replicas": "n"
@@ -188,7 +188,6 @@ extension SystemEntry {
 }
 
 extension LedgerConfiguration {
-  /// What a scenario says of the ledger.
   init(_ scenario: Scenario) {
     self.init()
     replicas = scenario.cluster.replicas
@@ -214,7 +213,7 @@ extension LedgerConfiguration {
     let limit = given.duration("timeoutLimit") ?? timing.timeoutLimit
     timing.timeoutLimit = limit == timing.timeoutLimit ? max(limit, scenario.delta * 8) : limit
     retention = UInt32(given.count("retention") ?? 0)
-    // One that never crashes has no use for a log, and no run changes for the possibility.
+    // Clients keep a log only if the scenario requests it or crashes a client.
     let crashing = scenario.crashingNodes
     hasDurableClients =
       (given.boolean("clientLog") ?? false)

@@ -2,8 +2,8 @@ import Cryptography
 import Determinism
 import Machine
 
-/// One domain of the replicated state: its sessions with their values and counters, and the places
-/// of its objects, as one sorted map.
+/// One domain of the replicated state: its sessions, values, counters and object placements, in one
+/// sorted map.
 struct DomainState: Canonical {
   let name: Name
   var entries = MerkleMap<DomainKey, DomainValue>()
@@ -17,12 +17,10 @@ struct DomainState: Canonical {
     return header
   }
 
-  /// A session of the domain.
   func session(_ name: Name) -> SessionState? {
     if case .session(let session) = entries[.session(name)] { session } else { nil }
   }
 
-  /// An object of the domain.
   func placement(_ object: Name) -> ObjectPlacement? {
     if case .placement(let place) = entries[.placement(object)] { place } else { nil }
   }
@@ -47,9 +45,8 @@ struct DomainState: Canonical {
   }
 }
 
-/// The key of an entry of a domain; the order is by kind, then by names.
+/// The key of an entry in a domain's map. Keys sort by kind, then by name.
 struct DomainKey: Hashable, Comparable, Canonical {
-  /// What the entry is about.
   enum Kind: UInt8, Canonical {
     case header, session, value, counter, placement
   }
@@ -133,7 +130,7 @@ enum DomainValue: Canonical {
   }
 }
 
-/// What a domain is besides its sessions and objects.
+/// A domain's configuration and quarantine status.
 struct DomainHeader: Canonical {
   var nodes: [Name]
   var lag: UInt32
@@ -186,7 +183,7 @@ struct SessionState: Canonical {
   }
 }
 
-/// Where an object is, and which command brought it there.
+/// The virtual node that holds an object, and the command that moved it there.
 @Canonical
 struct ObjectPlacement: Canonical {
   var node: Name

@@ -2,7 +2,7 @@ import Cryptography
 import Determinism
 import Machine
 
-/// The name of a lane: a client's key and a number.
+/// Identifies a lane: one of a client's independent command streams.
 @Canonical
 struct LaneKey: Hashable, Comparable, Canonical {
   let client: PublicKey
@@ -20,31 +20,27 @@ extension LaneKey {
   }
 }
 
-/// How far a lane has got.
+/// The last executed command of a lane, as in PBFT's reply cache.
 @Canonical
 struct Lane: Canonical {
-  /// The number of the last command that advanced it.
   var lastSequence: UInt64
-  /// Numbers up to this one are past answering; it rises at checkpoints.
+  /// Commands up to this sequence number are skipped without an outcome. Raised at checkpoints.
   var floor: UInt64 = 0
-  /// The hash of the command that advanced it last.
   var lastCommand: Digest
-  /// What became of that command.
   var lastOutcome: Outcome
 }
 
-/// What is known of a client's or governor's key.
+/// The validity period and receipt count of a client's or governor's key.
 @Canonical
 struct KeyStatus: Canonical {
-  /// The slot that registered it; 0 for the genesis.
+  /// The slot in which the key was registered; 0 for genesis keys.
   var addedSlot: UInt64 = 0
-  /// The slot that revoked it, if one did.
   var revokedSlot: UInt64?
-  /// The receipts for wrong numbers since the last checkpoint.
+  /// The number of receipts for wrong sequence numbers since the last checkpoint.
   var receipts: UInt16 = 0
 }
 
-/// A command that has an outcome, and where the outcome stands.
+/// An executed command and its position in the log, for duplicate detection.
 @Canonical
 struct JudgedCommand: Hashable, Canonical {
   let hash: Digest

@@ -1,26 +1,17 @@
 public import Cryptography
 import Determinism
 
-/// What judging a slot gave: the outcomes of its commands, nil for those without one, and what stands
-/// for them in the record.
+/// The results of executing a batch, in the order of its commands.
 public struct SlotOutcomes: Sendable {
-  /// One a command.
+  /// The outcome of each command; nil if it was skipped.
   public var bodies: [Outcome?] = []
-  /// One a command.
   public var digests: [OutcomeDigest] = []
 }
 
 extension LedgerState {
-  /// Judges the commands of the next slot in their order, and changes the state by those accepted.
+  /// Executes the next slot's commands in order. The result is deterministic.
   ///
-  /// It is a pure function of the state, the batch and the setup.
-  ///
-  /// - Parameters:
-  ///   - batch: What the slot ordered.
-  ///   - hashes: The hashes of its commands, ascending.
-  ///   - setup: The genesis and the rules.
-  ///   - crypto: What hashes, and verifies the signatures within payloads.
-  /// - Precondition: The batch is for the slot after the last.
+  /// - Precondition: The batch is for the next slot, and `hashes` are its commands' hashes.
   public mutating func apply(
     _ batch: Batch, hashes: [Digest], setup: LedgerSetup,
     crypto: inout some LedgerCryptography & ~Copyable
@@ -58,7 +49,7 @@ extension LedgerState {
     return outcomes
   }
 
-  /// Adds the slot's commands, which are ascending by hash, to the judged ones.
+  /// Merges a batch's commands, sorted by hash, into the list of executed commands.
   private mutating func remember(
     _ fresh: [JudgedCommand], crypto: inout some LedgerCryptography & ~Copyable
   ) {
@@ -72,7 +63,7 @@ extension LedgerState {
         merged.append(fresh[next])
         next += 1
       }
-      // Only a judge that looks for no earlier outcome meets a command twice.
+      // Only a mutant without duplicate detection executes a command twice.
       if next < fresh.count, fresh[next].hash == command.hash { continue }
       merged.append(command)
     }
@@ -80,8 +71,8 @@ extension LedgerState {
     judged = merged
   }
 
-  /// At a checkpoint: no number up to a lane's last is answered any more, and the judged commands
-  /// with such numbers are forgotten.
+  /// At a checkpoint, raises each lane's floor to its last sequence number, and forgets the
+  /// executed commands below it.
   private mutating func prune(
     rules: LedgerRules, crypto: inout some LedgerCryptography & ~Copyable
   ) {
@@ -102,25 +93,24 @@ extension LedgerState {
 }
 
 extension LedgerState {
-  /// Whether the judged commands are those that the digest binds, as they are after a checkpoint slot.
+  /// Whether the list of executed commands matches its digest. Valid only at a checkpoint slot.
   func isBound(_ crypto: inout some LedgerCryptography & ~Copyable) -> Bool {
     judgedDigest == crypto.hash(JudgedLink(previous: .zero, commands: judged), .judged)
   }
 }
 
-/// Where a command stands in the order.
+/// A command's position in the log.
 struct Place {
   /// The hash of the command.
   let hash: Digest
-  /// Its slot.
   let slot: UInt64
-  /// Its position in the batch.
+  /// The index in the batch.
   let index: UInt32
-  /// The time of its outcome.
+  /// The timestamp of the command's outcome, in microseconds.
   let time: UInt64
 }
 
-/// A link of the chain over the judged commands.
+/// One link of the hash chain over the executed commands.
 private struct JudgedLink: Canonical {
   let previous: Digest
   let commands: [JudgedCommand]
@@ -142,7 +132,7 @@ private struct JudgedLink: Canonical {
 }
 
 extension UInt64 {
-  /// The sum, or the largest number when there is no such sum.
+  /// Adds, and returns `.max` on overflow.
   func saturated(adding amount: UInt64) -> UInt64 {
     let (sum, overflow) = addingReportingOverflow(amount)
     return overflow ? .max : sum

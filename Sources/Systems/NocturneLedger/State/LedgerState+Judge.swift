@@ -1,25 +1,26 @@
 import Cryptography
 import Determinism
 
-/// A command was refused: why, and by which line of the judge.
+/// The reason why a command was rejected, and the number of the validation rule that failed.
 struct Refused: Error {
   let reason: ReceiptReason
   let line: UInt8
-  /// The number that its event would have had, from line 8 on.
+  /// The session sequence number that the command would have had; known from rule 8 on.
   var attempted: UInt64?
 }
 
 extension LedgerState {
-  /// Judges one command; the first line that applies decides.
+  /// Validates and executes one command. The first rule that fails decides the outcome.
+  /// `Protocol.md` numbers the rules.
   ///
-  /// - Returns: The outcome, or nil when line 1 decides that there is none.
+  /// - Returns: The outcome; nil if the command is skipped.
   mutating func judge(
     _ command: Command, at place: Place, setup: LedgerSetup,
     crypto: inout some LedgerCryptography & ~Copyable
   ) -> (Outcome, OutcomeDigest)? {
-    guard isAnswered(command, at: place, setup: setup) else { return nil }  // Line 1.
+    guard isAnswered(command, at: place, setup: setup) else { return nil }
     let laneKey = LaneKey(command)
-    if let refused = checkLane(command, laneKey, rules: setup.rules) {  // Lines 2 and 3.
+    if let refused = checkLane(command, laneKey, rules: setup.rules) {
       guard countReceipt(of: command.client, limit: setup.genesis.parameters.receiptLimit) else {
         return nil
       }
@@ -40,7 +41,7 @@ extension LedgerState {
     return (outcome, digest)
   }
 
-  /// Line 1: whether the command can have an outcome, and has none yet.
+  /// Rule 1: the command has a known key and lane, and is not a duplicate.
   private func isAnswered(_ command: Command, at place: Place, setup: LedgerSetup) -> Bool {
     guard command.lane < setup.genesis.parameters.lanes,
       let key = keys[command.client], key.addedSlot < place.slot,
@@ -49,7 +50,7 @@ extension LedgerState {
     return !setup.rules.checksJudged || findJudged(place.hash) == nil
   }
 
-  /// Lines 2 and 3: whether the command is the next of its lane.
+  /// Rules 2 and 3: the command has the next sequence number of its lane.
   private func checkLane(_ command: Command, _ key: LaneKey, rules: LedgerRules) -> Refused? {
     let last = lanes[key]?.lastSequence ?? 0
     guard rules.checksLanes else { return nil }
@@ -58,7 +59,8 @@ extension LedgerState {
     return nil
   }
 
-  /// Counts a receipt for a wrong number; false when the client has had its share.
+  /// Counts a receipt for a wrong sequence number. Returns false if the client has reached the
+  /// limit.
   private mutating func countReceipt(of client: PublicKey, limit: UInt16) -> Bool {
     let (position, found) = keys.find(client)
     guard found, keys.values[position].receipts < limit else { return false }
@@ -66,7 +68,7 @@ extension LedgerState {
     return true
   }
 
-  /// Lines 4 to 10: carries the command out, or says why not.
+  /// Rules 4 to 9: checks the key, expiry and session, and then performs the operation.
   private mutating func accept(
     _ command: Command, at place: Place, setup: LedgerSetup,
     crypto: inout some LedgerCryptography & ~Copyable
@@ -103,7 +105,7 @@ extension LedgerState {
       time: place.time)
   }
 
-  /// Line 10: the event becomes its session's head.
+  /// Rule 10: the event becomes its session's head.
   private mutating func setHead(of event: LedgerEvent, hash: Digest, rules: LedgerRules) {
     let sequence = rules.advancesSequence ? event.sequence : 0
     for index in domains.indices {
@@ -118,7 +120,7 @@ extension LedgerState {
     }
   }
 
-  /// The lane moves on, whatever became of the command.
+  /// Advances the lane, whether the command was accepted or rejected.
   private mutating func advance(
     _ key: LaneKey, _ sequence: UInt64, _ hash: Digest, _ outcome: Outcome
   ) {
@@ -146,7 +148,7 @@ extension LedgerState {
 }
 
 extension CommandKind {
-  /// Whether commands of this kind pass although their session's domain is in quarantine.
+  /// Whether commands of this kind are allowed in a quarantined domain.
   var isExemptFromQuarantine: Bool {
     switch self {
     case .registerKey, .revokeKey, .quarantineDomain: true

@@ -1,14 +1,12 @@
 import Cryptography
 import Determinism
 
-/// Line 9 of the judge: what each kind of command demands and does. Everything is checked before
-/// anything changes, so that a refused command has no partial effect.
+/// The operation of each command kind (rule 9). All checks come before any change, so a rejected
+/// command has no partial effect.
 extension LedgerState {
-  /// Carries a command out.
+  /// Performs a command's operation in the domain with the given index.
   ///
-  /// - Parameter domain: The position of the session's domain; nil when the command opens a session
-  ///   in no domain that there is.
-  /// - Returns: Why it was refused, or nil when it was carried out.
+  /// - Returns: The reason for rejecting the command; nil on success.
   mutating func carryOut(
     _ command: Command, in domain: Int?, at place: Place, setup: LedgerSetup,
     crypto: inout some LedgerCryptography & ~Copyable
@@ -25,7 +23,7 @@ extension LedgerState {
     }
   }
 
-  /// The domain that a command asks to open a session in.
+  /// The index of the domain that an `openSession` command names.
   func domainToOpenIn(_ command: Command) -> Int? {
     guard let opening = try? SessionOpening(canonicalBytes: command.payload) else { return nil }
     return domains.firstIndex { $0.name == opening.domain }
@@ -35,7 +33,7 @@ extension LedgerState {
     guard let operations = try? [StateOperation](canonicalBytes: command.payload) else {
       return .invariantViolation
     }
-    // The counters that the command changes; few, and the same one may come again.
+    // Check for overflow first. One command may add to the same counter several times.
     var sums: [(key: Name, value: Int64)] = []
     for case .add(let key, let amount) in operations {
       let known = sums.firstIndex { $0.key == key }
@@ -49,7 +47,7 @@ extension LedgerState {
       case .put(let key, let value):
         domains[domain].entries[.value(command.session, key)] = .value(value)
       case .delete(let key): domains[domain].entries[.value(command.session, key)] = nil
-      case .add: break  // Summed up above.
+      case .add: break  // Applied below.
       }
     }
     for (key, sum) in sums {
@@ -83,7 +81,7 @@ extension LedgerState {
     else { return .invariantViolation }
     let isGovernor = setup.genesis.governorKeys.contains(command.client)
     let (signer, _) = keys.find(command.client)
-    // A key that was rotated in this very slot has had its successor.
+    // A key may be rotated only once, even within one slot.
     guard isGovernor || keys.values[signer].revokedSlot == nil else { return .invariantViolation }
     let proof = KeyRegistration.Proof(key: registration.key, registrar: command.client)
     guard crypto.verify(registration.signature, of: proof, .keyProof, by: registration.key) else {

@@ -2,24 +2,20 @@ import Cryptography
 public import Determinism
 import Machine
 
-/// The replicated state: what every correct replica has in common after a slot.
-///
-/// It changes only by ``apply(_:hashes:setup:crypto:)``.
+/// The replicated state machine. It changes only by ``apply(_:hashes:setup:crypto:)``.
 public struct LedgerState: Canonical {
-  /// The epoch.
   public internal(set) var epoch: UInt32 = 0
   /// The last slot that was applied; 0 before the first.
   public internal(set) var slot: UInt64 = 0
-  /// Microseconds: no later event may be at or before this time.
+  /// The last timestamp used, in microseconds. Later events get greater timestamps.
   public internal(set) var lastTime: UInt64 = 0
-  /// In the order of their names.
+  /// Sorted by name.
   var domains: [DomainState] = []
   var keys = MerkleMap<PublicKey, KeyStatus>()
   var lanes = MerkleMap<LaneKey, Lane>()
-  /// The commands that have an outcome, ascending by hash; since the last checkpoint, and those
-  /// above their lane's floor.
+  /// The executed commands that could still be submitted again, sorted by hash.
   var judged: [JudgedCommand] = []
-  /// Binds ``judged``: chained over what each slot added, begun anew when a checkpoint prunes.
+  /// A hash chain over the executed commands. It restarts at each checkpoint.
   var judgedDigest = Digest.zero
 
   /// The state before slot 1.
@@ -49,7 +45,7 @@ public struct LedgerState: Canonical {
     SessionHead(sequence: 0, hash: crypto.hash(session, .session))
   }
 
-  /// The domain of a session, by position, and the session.
+  /// Returns a session and the index of its domain.
   func find(_ name: Name) -> (domain: Int, session: SessionState)? {
     for index in domains.indices {
       if let session = domains[index].session(name) { return (index, session) }
@@ -57,16 +53,15 @@ public struct LedgerState: Canonical {
     return nil
   }
 
-  /// Where an outcome stands, if the command has one that is still remembered.
+  /// Looks up an executed command; nil if it is unknown or was pruned.
   func findJudged(_ hash: Digest) -> JudgedCommand? {
     let position = judged.prefixCount(where: { $0.hash < hash })
     return position < judged.count && judged[position].hash == hash ? judged[position] : nil
   }
 
-  /// The head of a session, its number and last hash; nil when there is no such session.
+  /// The latest event of a session; nil if the session does not exist.
   public func head(of session: Name) -> SessionHead? { find(session)?.session.head }
 
-  /// A value of a session.
   public func value(of key: Name, in session: Name) -> [UInt8]? {
     guard let (domain, _) = find(session),
       case .value(let bytes) = domains[domain].entries[.value(session, key)]
@@ -79,13 +74,13 @@ public struct LedgerState: Canonical {
     find(session).map { domains[$0.domain].counter(session, key) } ?? 0
   }
 
-  /// The virtual node on which an object stands, and the object's version.
+  /// The virtual node that holds an object, and the object's version.
   public func owner(of object: Name, in domain: Name) -> (node: Name, version: UInt64)? {
     domains.first { $0.name == domain }?.placement(object).map { ($0.node, $0.version) }
   }
 
-  /// The digest of the whole state: the Merkle root over the domains' roots in the order of their
-  /// names, the roots of keys and lanes, and `H("global", epoch ‖ lastTime ‖ judged)`.
+  /// The state digest: the Merkle root over the roots of the domains, keys and lanes, and a hash of
+  /// the remaining fields.
   mutating func digest(
     setup: LedgerSetup, crypto: inout some LedgerCryptography & ~Copyable
   ) -> Digest {
@@ -102,7 +97,6 @@ public struct LedgerState: Canonical {
     return MerkleTree(of: parts, in: Domain(chain: setup.chain), crypto.hashMemo).root
   }
 
-  /// Appends all of it.
   public func encode(into writer: inout CanonicalWriter) {
     writer.put(epoch)
     writer.put(slot)
@@ -114,7 +108,6 @@ public struct LedgerState: Canonical {
     writer.encode(judgedDigest)
   }
 
-  /// Reads all of it.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     epoch = try reader.take()
     slot = try reader.take()
@@ -131,7 +124,7 @@ public struct LedgerState: Canonical {
   }
 }
 
-/// What the state holds outside its maps.
+/// The fields of the state that are outside the Merkle maps, for hashing.
 @Canonical
 private struct GlobalPart: Canonical {
   let epoch: UInt32
@@ -140,7 +133,8 @@ private struct GlobalPart: Canonical {
 }
 
 extension Array {
-  /// The number of elements at the front for which a test holds, when none behind them passes it.
+  /// Binary search: the number of leading elements that satisfy `isBefore`. The array must be
+  /// partitioned by it.
   func prefixCount(where isBefore: (Element) -> Bool) -> Int {
     var (low, high) = (0, count)
     while low < high {

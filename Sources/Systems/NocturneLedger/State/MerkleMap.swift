@@ -2,17 +2,16 @@ import Cryptography
 import Determinism
 import Machine
 
-/// A sorted map that knows the Merkle root over its entries and keeps it up to date cheaply.
+/// A sorted map with an incrementally updated Merkle root.
 ///
-/// The root is that of `MerkleTree` over `H("entry", key ‖ value)` in the order of
-/// the keys. Hashes are kept level by level; a changed entry voids its ancestors only, so that a new
-/// root costs a few hashes a change. A new or a removed key voids what stands behind it.
+/// The leaves are `H("entry", key ‖ value)` in key order. Changing a value invalidates only its
+/// ancestors. Inserting or removing a key invalidates the inner hashes to its right.
 struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
   /// The keys, strictly ascending.
   private(set) var keys: [Key] = []
   /// The values, in the order of the keys.
   private(set) var values: [Value] = []
-  /// The hashes, leaves first; a zero one is void. A cache: equal maps may differ in it.
+  /// The cached hashes by level, leaves first. Zero marks an invalid hash.
   private var levels: [[Digest]] = [[]]
 
   init() {}
@@ -23,7 +22,7 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
     left.keys == right.keys && left.values == right.values
   }
 
-  /// The position of a key, or where it would stand.
+  /// The index of a key, or the index at which it would be inserted.
   func find(_ key: Key) -> (position: Int, found: Bool) {
     var (low, high) = (0, keys.count)
     while low < high {
@@ -64,7 +63,7 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
     void(position)
   }
 
-  /// Voids the hashes that depend on one entry.
+  /// Invalidates the hashes that depend on one entry.
   private mutating func void(_ position: Int) {
     for level in levels.indices where position >> level < levels[level].count {
       levels[level][position >> level] = .zero
@@ -78,7 +77,7 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
     }
   }
 
-  /// The Merkle root over the entries; for none, that of an empty tree.
+  /// The Merkle root over the entries; `empty` if there are none.
   mutating func root(
     _ crypto: inout some LedgerCryptography & ~Copyable, empty: Digest
   ) -> Digest {
