@@ -42,7 +42,7 @@ struct FuzzTarget: Sendable {
       let text = String(decoding: bytes, as: UTF8.self)
       let words = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
       do throws(ArgumentParser.Failure) {
-        _ = try ArgumentParser.parse(words, available: Command.allCases)
+        _ = try ArgumentParser.parse(words, for: Program(systems: Systems.all, models: Models.all))
       } catch {
         precondition(!error.diagnostics.isEmpty, "refused without a word")
       }

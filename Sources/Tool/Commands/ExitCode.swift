@@ -1,4 +1,5 @@
 import CPlatform
+import Outcomes
 
 /// How a command ended, as the shell sees it. Numbers above 2 are those of BSD's `sysexits.h`.
 public enum ExitCode: Int32, CaseIterable, Sendable {
@@ -39,4 +40,20 @@ public enum ExitCode: Int32, CaseIterable, Sendable {
 extension ExitCode {
   /// Ends the process; for the last line of a program.
   public func exit() -> Never { nocturne_exit(rawValue) }
+}
+
+extension ExitCode {
+  /// How a scenario ended.
+  init(_ outcome: Conclusion) {
+    switch outcome {
+    case .met: self = .met
+    case .unmet: self = .unmet
+    case .inconclusive: self = .inconclusive
+    }
+  }
+
+  /// The status of a report. Runs that are not deterministic are an internal fault.
+  init(_ report: RunReport) {
+    self = report.mismatches > 0 ? .internalFault : ExitCode(report.outcome)
+  }
 }

@@ -1,3 +1,5 @@
+import Benchmarks
+import Catalog
 import Commands
 
-Command.main(Array(CommandLine.arguments.dropFirst()), console: TerminalConsole()).exit()
+Command.main(Program(systems: Systems.all, models: Models.all, bench: runBenchmarks)).exit()

@@ -1,4 +1,28 @@
+import Benchmarks
+import Catalog
+import Registration
+
 @testable import Commands
+@testable import Host
+
+extension Program {
+  static let shipped = Program(systems: Systems.all, models: Models.all, bench: runBenchmarks)
+}
+
+extension Command {
+  /// Performs a command line of the shipped program, or of a program with other systems.
+  static func main(_ words: [String], console: any Console, systems: [SystemEntry]? = nil)
+    -> ExitCode
+  {
+    main(words, console: console, program: systems.map { Program(systems: $0) } ?? .shipped)
+  }
+}
+
+extension ArgumentParser {
+  static func parse(_ words: [String]) throws(Failure) -> ParsedArguments {
+    try parse(words, for: .shipped)
+  }
+}
 
 /// What a command line has said.
 typealias Answer = (exit: ExitCode, output: String, errors: String)

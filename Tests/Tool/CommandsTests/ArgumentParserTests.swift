@@ -3,13 +3,14 @@ import Diagnostics
 import Testing
 
 @testable import Commands
+@testable import Runner
 
 @Suite("Argument parser")
 struct ArgumentParserTests {
   /// Reads as if every command were built, so that the table is tested before its commands are.
   private func parse(_ line: String) throws(ArgumentParser.Failure) -> ParsedArguments {
     let words = line.split(separator: " ").map(String.init)
-    return try ArgumentParser.parse(words, available: Command.allCases)
+    return try ArgumentParser.parse(words)
   }
 
   /// The codes and columns of what is wrong with a line.
@@ -105,18 +106,18 @@ struct ArgumentParserTests {
 
   @Test("What this version cannot do is said for options as for commands")
   func notAvailable() {
-    #expect(problems("run a --spec") == ["16 not-available"])
+    #expect(problems("run a --spec") == ["16 unknown-option"])
     let failure = #expect(throws: ArgumentParser.Failure.self) {
-      try ArgumentParser.parse(["hunt", "--anything"], available: [.run])
+      try ArgumentParser.parse(["bench"], for: Program(systems: []))
     }
-    #expect(failure?.diagnostics.map(\.code) == ["not-available"])
+    #expect(failure?.diagnostics.map(\.code) == ["unknown-command"])
   }
 
   @Test("A line with very many mistakes is answered at once", .timeLimit(.minutes(10)))
   func manyMistakes() {
     let words = ["run"] + (0..<50_000).map { "--x\($0)" }
     let failure = #expect(throws: ArgumentParser.Failure.self) {
-      try ArgumentParser.parse(words, available: Command.allCases)
+      try ArgumentParser.parse(words)
     }
     #expect(failure?.diagnostics.count == 21, "twenty, and that a scenario is missing")
   }
@@ -136,7 +137,7 @@ struct ArgumentParserTests {
     for length in 0..<3000 {
       let words = (0..<(length % 7)).map { _ in draw() }
       do throws(ArgumentParser.Failure) {
-        _ = try ArgumentParser.parse(words, available: Command.allCases)
+        _ = try ArgumentParser.parse(words)
       } catch {
         #expect(!error.diagnostics.isEmpty, "\(words)")
       }

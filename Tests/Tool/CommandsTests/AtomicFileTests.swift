@@ -2,6 +2,7 @@ import FoundationEssentials
 import Testing
 
 @testable import Commands
+@testable import Host
 
 #if canImport(Darwin)
   import Darwin

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Commands
+@testable import Host
 
 @Suite("Checks around a run")
 struct CheckAroundTests {
@@ -55,7 +56,8 @@ struct CheckAroundTests {
 
   @Test("What nobody has signed is worth nothing, though another run has the signatures")
   func borrowed() throws {
-    let path = Path.join(ReferenceTests.root, "Tests/Fixtures/ScenarioFiles/Runs/borrowed-proof.yaml")
+    let path = Path.join(
+      ReferenceTests.root, "Tests/Fixtures/ScenarioFiles/Runs/borrowed-proof.yaml")
     let folder = try TemporaryFolder()
     let run = CapturedConsole()
     #expect(Command.main(["run", path, "--out", folder.path], console: run) == .badInput)

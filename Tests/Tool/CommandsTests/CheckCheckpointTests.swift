@@ -2,6 +2,7 @@ import FoundationEssentials
 import Testing
 
 @testable import Commands
+@testable import Host
 
 @Suite("Checks that are saved")
 struct CheckCheckpointTests {

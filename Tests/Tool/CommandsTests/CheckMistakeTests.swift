@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Commands
+@testable import Host
 
 @Suite("What is wrong with a check")
 struct CheckMistakeTests {

@@ -6,6 +6,7 @@ import Registration
 import Testing
 
 @testable import Commands
+@testable import Host
 
 @Suite("Checks that go on on disk")
 struct CheckSpillTests {

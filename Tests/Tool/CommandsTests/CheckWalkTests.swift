@@ -2,6 +2,7 @@ import Registration
 import Testing
 
 @testable import Commands
+@testable import Host
 
 @Suite("Walks through models, and their graphs")
 struct CheckWalkTests {

@@ -1,7 +1,7 @@
 import Determinism
 import Testing
 
-@testable import Commands
+@testable import Runner
 
 @Suite("Delta debugging")
 struct DeltaDebuggingTests {

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Commands
+@testable import Host
 
 /// What may not change a run: the number of threads, the mode of the signatures, and being watched.
 @Suite("Shipped scenarios")

@@ -3,6 +3,8 @@ import Registration
 import Testing
 
 @testable import Commands
+@testable import Host
+@testable import Runner
 
 @Suite("Documents")
 struct DocumentationTests {

@@ -2,6 +2,7 @@ import Registration
 import Testing
 
 @testable import Commands
+@testable import Host
 
 /// Whoever does not look at who vouches for something, and what it takes to show that.
 @Suite("What liars say that nobody vouches for")

@@ -3,6 +3,7 @@ import FoundationEssentials
 import Testing
 
 @testable import Commands
+@testable import Host
 
 @Suite("Blocks in a folder")
 struct FolderBlocksTests {

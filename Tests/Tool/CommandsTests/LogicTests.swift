@@ -1,6 +1,8 @@
 import Testing
 
+@testable import Benchmarks
 @testable import Commands
+@testable import Host
 
 @Suite("Temporal formulas on the command line")
 struct LogicTests {

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Commands
+@testable import Host
 
 @Suite("New scenarios and systems")
 struct NewTests {

@@ -2,6 +2,7 @@ import FoundationEssentials
 import Testing
 
 @testable import Commands
+@testable import Host
 
 @Suite("What the user has written stays")
 struct NothingLostTests {

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Commands
+@testable import Host
 
 /// Adds every option of the table to command lines of every kind. `@` stands for the test's folder.
 @Suite("Every option takes effect or is refused")
@@ -88,7 +89,7 @@ struct OptionEffectTests {
 
   @Test("Every command with options is walked, except the one that measures time")
   func coverage() {
-    for command in Command.available
+    for command in Command.allCases
     where OptionTable.options(of: command).count > 1 && command != .bench {
       #expect(Self.lines.contains { $0.hasPrefix(command.rawValue + " ") }, "\(command)")
     }

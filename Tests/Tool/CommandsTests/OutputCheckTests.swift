@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Commands
+@testable import Host
 
 @Suite("Where results are to be written")
 struct OutputCheckTests {

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Commands
+@testable import Host
 
 @Suite("A scenario's own formulas")
 struct OwnFormulaTests {

@@ -6,6 +6,7 @@ import Scenarios
 import Testing
 
 @testable import Commands
+@testable import Host
 
 @Suite("The bound within which a healed core must be done")
 final class ProgressBoundTests {

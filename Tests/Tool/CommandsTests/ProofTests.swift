@@ -2,6 +2,7 @@ import NocturneKit
 import Testing
 
 @testable import Commands
+@testable import Host
 
 @Suite("'holds' is a proof within the bounds")
 struct ProofTests {

@@ -3,6 +3,7 @@ import Reporting
 import Testing
 
 @testable import Commands
+@testable import Host
 
 #if canImport(Darwin)
   import Darwin

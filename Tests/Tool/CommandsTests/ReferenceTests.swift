@@ -2,6 +2,8 @@ import FoundationEssentials
 import Testing
 
 @testable import Commands
+@testable import Host
+@testable import Runner
 
 /// `results/reference/digests.tsv` holds what seed 1 of every shipped scenario must give anywhere: in
 /// debug and in release, in any process, on any machine.

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Commands
+@testable import Host
 @testable import Reporting
 
 @Suite("Reports, shards and the index")

@@ -8,6 +8,7 @@ import Simulation
 import Testing
 
 @testable import Commands
+@testable import Runner
 
 @Suite("Why a run did not come to its end")
 struct RunFailureTests {

@@ -4,6 +4,7 @@ import Reporting
 import Testing
 
 @testable import Commands
+@testable import Host
 
 @Suite("Campaigns")
 final class SeedSweepTests {

@@ -6,6 +6,7 @@ import Scenarios
 import Testing
 
 @testable import Commands
+@testable import Host
 
 @Suite("Shrinking runs with liars and lying stores")
 struct ShrinkLiarTests {

@@ -6,6 +6,7 @@ import Scenarios
 import Testing
 
 @testable import Commands
+@testable import Host
 
 @Suite("Shrinking runs in which something stays open")
 struct ShrinkLivenessTests {

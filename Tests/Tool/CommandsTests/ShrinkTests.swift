@@ -10,6 +10,8 @@ import TemporalLogic
 import Testing
 
 @testable import Commands
+@testable import Host
+@testable import Runner
 
 @Suite("Shrinking failing runs")
 struct ShrinkTests {

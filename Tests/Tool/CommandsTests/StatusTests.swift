@@ -6,6 +6,8 @@ import Reporting
 import Testing
 
 @testable import Commands
+@testable import Host
+@testable import Runner
 
 @Suite("One status for a run and its stored results")
 final class StatusTests {

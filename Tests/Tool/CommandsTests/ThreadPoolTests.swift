@@ -2,6 +2,7 @@ import Synchronization
 import Testing
 
 @testable import Commands
+@testable import Host
 
 @Suite("Thread pool")
 struct ThreadPoolTests {

@@ -1,5 +1,6 @@
 import Commands
 import FoundationEssentials
+@testable import Host
 import Testing
 
 /// Each file in `Tests/Fixtures/Transcripts/` holds command lines and all they print: results as they are, errors

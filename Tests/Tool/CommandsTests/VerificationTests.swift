@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Commands
+@testable import Host
 
 @Suite("Verification in a second process")
 struct VerificationTests {

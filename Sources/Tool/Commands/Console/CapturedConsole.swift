@@ -1,3 +1,4 @@
+public import Host
 import Synchronization
 
 /// A console that keeps what is written, for tests of commands.

@@ -1,3 +1,5 @@
+public import Host
+
 /// Where a command's words go: results to standard output, progress and errors to standard error.
 ///
 /// Commands speak to the user only through this, so a test reads what a terminal would show. Any

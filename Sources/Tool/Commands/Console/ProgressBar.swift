@@ -1,3 +1,4 @@
+public import Host
 import Synchronization
 
 /// One line on a terminal that shows how far a long piece of work is, its rate and the time left.
@@ -94,7 +95,7 @@ public final class ProgressBar: Sendable {
   }
 
   /// Digits in groups of three.
-  static func grouped(_ number: UInt64) -> String {
+  package static func grouped(_ number: UInt64) -> String {
     let digits = Array(String(number))
     var text = ""
     for (index, digit) in digits.enumerated() {

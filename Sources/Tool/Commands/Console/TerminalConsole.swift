@@ -1,4 +1,5 @@
 import CPlatform
+public import Host
 import Synchronization
 
 #if canImport(Darwin)

@@ -1,9 +1,10 @@
 import Diagnostics
+import Host
 import Reporting
 import TemporalLogic
 
 /// Questions of a table, a row each, answered with a JSON document each, in order.
-struct LogicBatch {
+package struct LogicBatch {
   /// What is done with every row.
   enum Task: String, CaseIterable {
     case parse, check, eval, finite, translate, equivalent
@@ -151,7 +152,7 @@ struct LogicBatch {
   }
 
   /// The fields of a line; one in quotes may hold commas, and quotes twice.
-  static func fields(_ line: ArraySlice<UInt8>) -> [String] {
+  package static func fields(_ line: ArraySlice<UInt8>) -> [String] {
     var fields: [[UInt8]] = [[]]
     let quote = UInt8(ascii: "\"")
     var (rest, isQuoted) = (line.filter { $0 != UInt8(ascii: "\r") }[...], false)

@@ -1,4 +1,5 @@
 public import Diagnostics
+import Runner
 
 /// Reads a command line by the option table.
 public struct ArgumentParser {
@@ -21,12 +22,9 @@ public struct ArgumentParser {
 
   /// Reads the words after `nocturne`.
   ///
-  /// - Parameters:
-  ///   - words: The words.
-  ///   - available: The commands to accept; all others are answered honestly.
   /// - Throws: All diagnostics about the line at once.
-  public static func parse(
-    _ words: [String], available: [Command] = Command.available
+  package static func parse(
+    _ words: [String], for program: Program
   ) throws(Failure) -> ParsedArguments {
     let line = CommandLineText(words)
     if let word = words.first, ["--help", "-h"].contains(word) {
@@ -35,7 +33,7 @@ public struct ArgumentParser {
     if words.first == "--version" {
       return ParsedArguments(command: .version, operands: [], options: [])
     }
-    let command = try command(of: line, available)
+    let command = try command(of: line, program.commands)
     if words.prefix(while: { $0 != "--" }).contains(where: { ["--help", "-h"].contains($0) }) {
       return ParsedArguments(command: .help, operands: [command.rawValue], options: [])
     }
@@ -43,7 +41,7 @@ public struct ArgumentParser {
     parser.readWords()
     parser.checkOperands()
     parser.checkConflicts()
-    parser.checkEffects(try parser.result())
+    parser.checkEffects(try parser.result(), program)
     return try parser.result()
   }
 
@@ -74,18 +72,12 @@ public struct ArgumentParser {
         UsageDiagnostic.missingCommand, at: 0, "a command is missing", hint: hint)
       throw Failure(command: nil, diagnostics: [diagnostic])
     }
-    guard let command = Command(rawValue: word) else {
-      let near = DidYouMean.nearest(to: word, among: Command.allCases.map(\.rawValue))
+    guard let command = Command(rawValue: word), available.contains(command) else {
+      let near = DidYouMean.nearest(to: word, among: available.map(\.rawValue))
       let diagnostic = line.diagnostic(
         UsageDiagnostic.unknownCommand, at: 0,
         word.hasPrefix("-") ? "the command comes first" : "unknown command '\(word)'",
         hint: near.map { "did you mean '\($0)'? " + hint } ?? hint)
-      throw Failure(command: nil, diagnostics: [diagnostic])
-    }
-    guard available.contains(command) else {
-      let diagnostic = line.diagnostic(
-        UsageDiagnostic.notAvailable, at: 0, "'\(word)' is not available in this version",
-        hint: hint)
       throw Failure(command: nil, diagnostics: [diagnostic])
     }
     return command
@@ -143,10 +135,6 @@ public struct ArgumentParser {
 
   private mutating func accept(_ option: Option, _ text: String?, at start: Int, valueAt: Int) {
     let spelling = "--\(option.name)"
-    guard option.isAvailable else {
-      return report(
-        UsageDiagnostic.notAvailable, at: start, "'\(spelling)' is not available in this version")
-    }
     if option.kind != .repeated, options.contains(where: { $0.option.name == option.name }) {
       return report(
         OptionDiagnostic.repeated, at: start, "'\(spelling)' stands twice",
@@ -165,7 +153,7 @@ public struct ArgumentParser {
   }
 
   private mutating func reportUnknown(_ spelling: String, at index: Int) {
-    let names = known.filter(\.isAvailable).map { "--\($0.name)" }
+    let names = known.map { "--\($0.name)" }
     let others = OptionTable.all.first { "--\($0.name)" == spelling }?.commands ?? []
     let hint =
       others.isEmpty
@@ -188,8 +176,8 @@ public struct ArgumentParser {
     }
   }
 
-  private mutating func checkEffects(_ arguments: ParsedArguments) {
-    let rules = IdleOptions.rules(for: arguments).filter(\.applies)
+  private mutating func checkEffects(_ arguments: ParsedArguments, _ program: Program) {
+    let rules = IdleOptions.rules(for: arguments, program).filter(\.applies)
     for (index, option, _) in options where problems.count < Self.maxDiagnostics {
       guard let rule = rules.first(where: { $0.options.contains { $0.name == option.name } })
       else { continue }
@@ -237,7 +225,7 @@ extension Operands.Kind {
   /// The words that may come first, where only some may.
   var words: [String]? {
     switch self {
-    case .text, .scenario, .scenarioOr: nil
+    case .text, .scenario, .modelOrScenario: nil
     case .command: Command.allCases.map(\.rawValue)
     case .verb(let words): words
     }

@@ -1,39 +1,31 @@
-public import Catalog
-import Diagnostics
+package import Diagnostics
+package import Host
 public import Registration
 import Reporting
 
 extension Command {
-  /// Does what a command line says: the whole program but for the process's end.
-  ///
-  /// - Parameters:
-  ///   - words: What follows the program's name.
-  ///   - console: Where results, progress and errors go.
-  ///   - systems: What scenarios can run.
-  @inline(never)
-  public static func main(
-    _ words: [String], console: any Console, systems: [SystemEntry] = Systems.all
-  ) -> ExitCode {
-    let code = perform(words, console, systems)
+  /// Performs a command line in this process. `words` follow the program's name.
+  package static func main(_ words: [String], console: any Console, program: Program) -> ExitCode {
+    let code = perform(words, console, program)
     guard let failure = console.failure else { return code }
     return code.combined(with: report(failure, console))
   }
 
-  /// The whole program of a package with systems of its own: its arguments, its terminal.
-  @inline(never)
-  public static func main(systems: [SystemEntry]) -> ExitCode {
-    main(Array(CommandLine.arguments.dropFirst()), console: TerminalConsole(), systems: systems)
+  /// The entry point of a package with its own systems: `Command.main(systems: [.mine]).exit()`.
+  public static func main(systems: [SystemEntry], models: [ModelEntry] = []) -> ExitCode {
+    main(Program(systems: systems, models: models))
+  }
+
+  package static func main(_ program: Program) -> ExitCode {
+    main(Array(CommandLine.arguments.dropFirst()), console: TerminalConsole(), program: program)
   }
 
   private static func perform(
-    _ words: [String], _ console: any Console, _ systems: [SystemEntry]
+    _ words: [String], _ console: any Console, _ program: Program
   ) -> ExitCode {
     do throws(ArgumentParser.Failure) {
-      let arguments = try ArgumentParser.parse(words)
-      guard let action = arguments.command.subcommand.action else {
-        preconditionFailure("the parser lets no unavailable command through")
-      }
-      return action(arguments, console, systems)
+      let arguments = try ArgumentParser.parse(words, for: program)
+      return arguments.command.subcommand.action(arguments, console, program)
     } catch {
       console.writeError(error.diagnostics.rendered)
       if words.contains("--\(Option.json.name)") {
@@ -48,7 +40,7 @@ extension Command {
   }
 
   /// Tells what is wrong with a command line, or with what it names; in a document too, where one is asked for.
-  static func refuse(
+  package static func refuse(
     _ diagnostics: [Diagnostic], _ exit: ExitCode, _ arguments: ParsedArguments,
     _ console: any Console
   ) -> ExitCode {
@@ -58,7 +50,7 @@ extension Command {
   }
 
   /// The same of a file that could not be read or written.
-  static func refuse(
+  package static func refuse(
     _ error: FileError, _ arguments: ParsedArguments, _ console: any Console
   ) -> ExitCode {
     let exit = report(error, console)

@@ -1,8 +1,10 @@
+import Runner
+
 /// The words that may follow `nocturne`; each has a ``Subcommand``.
 ///
 /// Adding one: a case here, its line in ``subcommand``, and a file with the ``Subcommand``.
 public enum Command: String, CaseIterable, Sendable {
-  case run, replay, check, spec, ltl, audit, report, merge, results, claims, shrink, hunt, zoo
+  case run, replay, check, ltl, report, merge, results, shrink
   case list, new, explain, bench, completion, help, version
 
   /// What the word does.
@@ -23,14 +25,8 @@ public enum Command: String, CaseIterable, Sendable {
     case .report: .report
     case .merge: .merge
     case .results: .results
-    case .spec, .audit, .claims, .hunt, .zoo:
-      .unavailable
     }
   }
 
-  /// What replay lines call the program. The script of a new package sets it.
-  static let program = Subprocess.environment("NOCTURNE_PROGRAM") ?? "nocturne"
-
-  /// The commands that this version can do, in the order of the overall help.
-  public static var available: [Command] { allCases.filter { $0.subcommand.action != nil } }
+  static let program = CommandLineText.program
 }

@@ -1,8 +1,14 @@
+import Registration
+
 /// Completion scripts of shells, made from the commands and the option table.
-enum CompletionScript {
+struct CompletionScript {
+  let program: Program
+
+  private var models: String { program.models.map(\.name).joined(separator: " ") }
+
   // MARK: bash
 
-  static var bash: String {
+  var bash: String {
     var lines = [
       "# Completion of nocturne for bash: source <(nocturne completion bash)",
       // Not by 'compgen -W', which expands what it is given: a command in a file's name would run.
@@ -19,12 +25,12 @@ enum CompletionScript {
       #"  local word=${COMP_WORDS[COMP_CWORD]} previous=${COMP_WORDS[COMP_CWORD-1]}"#,
       "  COMPREPLY=()",
       "  if [ \"$COMP_CWORD\" -eq 1 ]; then",
-      "    \(bashReply(words(of: Command.available)))",
+      "    \(bashReply(words(of: program.commands)))",
       "    return",
       "  fi",
       #"  case "$previous" in"#,
     ]
-    for option in OptionTable.all where option.isAvailable && option.kind != .flag {
+    for option in OptionTable.all where option.kind != .flag {
       let action =
         switch option.form {
         case .word(let words), .words(let words):
@@ -35,14 +41,14 @@ enum CompletionScript {
       lines.append("    --\(option.name)) \(action) ;;")
     }
     lines += ["  esac", #"  case "${COMP_WORDS[1]}:$word" in"#]
-    for command in Command.available {
+    for command in program.commands {
       let name = command.rawValue
       lines.append("    \(name):-*) \(bashReply(spellings(of: command))) ;;")
       switch command.subcommand.operands.kind {
       case .scenario: lines.append("    \(name):*) _nocturne_scenarios ;;")
-      case .scenarioOr(let words):
+      case .modelOrScenario:
         lines.append(
-          "    \(name):*) \(bashReply(words.joined(separator: " "))); _nocturne_scenarios ;;")
+          "    \(name):*) \(bashReply(models)); _nocturne_scenarios ;;")
       case .verb, .command:
         let words = command.subcommand.operands.kind.words ?? []
         lines.append(
@@ -55,13 +61,13 @@ enum CompletionScript {
     return lines.joined(separator: "\n") + "\n"
   }
 
-  private static func bashReply(_ words: String) -> String {
+  private func bashReply(_ words: String) -> String {
     #"COMPREPLY=($(compgen -W ""# + words + #"" -- "$word"))"#
   }
 
   // MARK: zsh
 
-  static var zsh: String {
+  var zsh: String {
     var lines = [
       "#compdef nocturne",
       "_nocturne_scenarios() {",
@@ -74,7 +80,7 @@ enum CompletionScript {
       "  local -a commands",
       "  commands=(",
     ]
-    for command in Command.available {
+    for command in program.commands {
       lines.append("    '\(command.rawValue):\(zshEscaped(command.subcommand.summary))'")
     }
     lines += [
@@ -87,7 +93,7 @@ enum CompletionScript {
       "  (( CURRENT-- ))",
       "  case $words[1] in",
     ]
-    for command in Command.available {
+    for command in program.commands {
       lines.append("    \(command.rawValue))")
       lines.append("      _arguments \\")
       lines += zshOptions(of: command).map { "        \($0) \\" }
@@ -97,8 +103,8 @@ enum CompletionScript {
     return lines.joined(separator: "\n") + "\n"
   }
 
-  private static func zshOptions(of command: Command) -> [String] {
-    OptionTable.options(of: command).filter(\.isAvailable).map { option in
+  private func zshOptions(of command: Command) -> [String] {
+    OptionTable.options(of: command).map { option in
       let often = option.kind == .repeated ? "*" : ""
       let value =
         switch (option.kind, option.form) {
@@ -114,17 +120,17 @@ enum CompletionScript {
     }
   }
 
-  private static func zshOperands(_ kind: Operands.Kind) -> String {
+  private func zshOperands(_ kind: Operands.Kind) -> String {
     switch kind {
     case .scenario: "'*:scenario:_nocturne_scenarios'"
-    case .scenarioOr(let words):
-      "'*:model or scenario:{compadd \(words.joined(separator: " ")); _nocturne_scenarios}'"
+    case .modelOrScenario:
+      "'*:model or scenario:{compadd \(models); _nocturne_scenarios}'"
     case .verb, .command: "'1:word:(\((kind.words ?? []).joined(separator: " ")))' '*:name:'"
     case .text: "'*:word:'"
     }
   }
 
-  private static func zshEscaped(_ text: String) -> String {
+  private func zshEscaped(_ text: String) -> String {
     var escaped = ""
     for character in text {
       switch character {
@@ -138,13 +144,13 @@ enum CompletionScript {
 
   // MARK: fish
 
-  static var fish: String {
+  var fish: String {
     let base = "complete -c nocturne"
     var lines = [
       "# Completion of nocturne for fish: nocturne completion fish | source",
       "\(base) -f",
     ]
-    for command in Command.available {
+    for command in program.commands {
       let name = command.rawValue
       let condition = "-n '__fish_seen_subcommand_from \(name)'"
       lines.append(
@@ -156,14 +162,14 @@ enum CompletionScript {
           "\(base) \(condition) -F "
             + #"-a '(for f in scenarios/*.yaml; string replace -r ".*/(.*)\\.yaml" "\$1" $f; end)'"#
         )
-      case .scenarioOr(let names):
-        lines.append("\(base) \(condition) -F -a '\(names.joined(separator: " "))'")
+      case .modelOrScenario:
+        lines.append("\(base) \(condition) -F -a '\(models)'")
       case .verb, .command:
         let words = (command.subcommand.operands.kind.words ?? []).joined(separator: " ")
         lines.append("\(base) \(condition) -a '\(words)'")
       case .text: break
       }
-      for option in OptionTable.options(of: command) where option.isAvailable {
+      for option in OptionTable.options(of: command) {
         lines.append(
           "\(base) \(condition) -l \(option.name)\(fishValue(option)) -d '\(fishEscaped(option.doc))'"
         )
@@ -172,7 +178,7 @@ enum CompletionScript {
     return lines.joined(separator: "\n") + "\n"
   }
 
-  private static func fishValue(_ option: Option) -> String {
+  private func fishValue(_ option: Option) -> String {
     switch (option.kind, option.form) {
     case (.flag, _): ""
     case (_, .word(let words)), (_, .words(let words)): " -x -a '\(words.joined(separator: " "))'"
@@ -183,7 +189,7 @@ enum CompletionScript {
     }
   }
 
-  private static func fishEscaped(_ text: String) -> String {
+  private func fishEscaped(_ text: String) -> String {
     var escaped = ""
     for character in text {
       escaped += character == "'" || character == "\\" ? "\\\(character)" : String(character)
@@ -193,12 +199,12 @@ enum CompletionScript {
 
   // MARK: Words
 
-  private static func words(of commands: [Command]) -> String {
+  private func words(of commands: [Command]) -> String {
     commands.map(\.rawValue).joined(separator: " ")
   }
 
-  private static func spellings(of command: Command) -> String {
-    OptionTable.options(of: command).filter(\.isAvailable).map { "--\($0.name)" }
+  private func spellings(of command: Command) -> String {
+    OptionTable.options(of: command).map { "--\($0.name)" }
       .joined(separator: " ")
   }
 }

@@ -4,21 +4,16 @@ struct HelpText {
   private var lines: [String] = []
 
   /// The commands, and where to read on.
-  static func overall(width: Int) -> String {
+  static func overall(_ commands: [Command], width: Int) -> String {
     var help = HelpText(width: width)
     help.lines += [
       "nocturne: a deterministic simulator and model checker for Byzantine protocols", "",
       "usage: nocturne COMMAND …", "",
     ]
     help.table(
-      Command.available.map { command in
+      commands.map { command in
         (String(command.usage.dropFirst("nocturne ".count)), command.subcommand.summary)
       })
-    let missing = Command.allCases.filter { $0.subcommand.action == nil }.map(\.rawValue)
-    if !missing.isEmpty {
-      help.lines.append("")
-      help.paragraph("Not in this version: \(missing.joined(separator: ", ")).")
-    }
     help.lines.append("")
     help.paragraph(
       """
@@ -45,8 +40,7 @@ struct HelpText {
     help.table(
       OptionTable.options(of: command).map { option in
         let often = option.kind == .repeated ? "…" : ""
-        let doc = option.isAvailable ? option.doc : "Not in this version. \(option.doc)"
-        return (option.usage + often, doc + option.form.remark)
+        return (option.usage + often, option.doc + option.form.remark)
       })
     return help.text
   }

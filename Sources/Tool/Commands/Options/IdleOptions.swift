@@ -1,11 +1,11 @@
-import Catalog
 import Registration
+import Runner
 
 /// The options that would have no effect, given the rest of the command line. The parser refuses them.
 enum IdleOptions {
   typealias Rule = (applies: Bool, options: [Option], why: String)
 
-  static func rules(for line: ParsedArguments) -> [Rule] {
+  static func rules(for line: ParsedArguments, _ program: Program) -> [Rule] {
     let verb = line.operands.first ?? ""
     func sets(_ key: String) -> Bool {
       line.settings.contains { $0.key == key || $0.key.hasPrefix(key + ".") }
@@ -28,7 +28,7 @@ enum IdleOptions {
             .shard, takes: runs + [.out, .quiet], line, "a shard has no report; 'merge' makes it"),
         ]
       case .replay: [(line.has(.json), [.trace], "'--json' prints one document and no trace")]
-      case .check: check(line)
+      case .check: check(line, program.models)
       case .ltl: logic(verb, line)
       case .report: [(!line.has(.compare), [.threshold], "it belongs to '--compare'")]
       case .list: [mode(.propositions, takes: [.json], line, "'--propositions' lists nothing else")]
@@ -46,8 +46,8 @@ enum IdleOptions {
     return (line.has(mode), OptionTable.all.filter { !names.contains($0.name) }, why)
   }
 
-  private static func check(_ line: ParsedArguments) -> [Rule] {
-    let isModel = Models.all.contains { $0.name == line.operands[0] }
+  private static func check(_ line: ParsedArguments, _ models: [ModelEntry]) -> [Rule] {
+    let isModel = models.contains { $0.name == line.operands[0] }
     let search = line.text(.search) ?? "bfs"
     let reductions = line.text(.reduce)?.split(separator: ",") ?? []
     let subject: [Option] = [.variant, .case, .set, .bounds] + (isModel ? [] : [.property])

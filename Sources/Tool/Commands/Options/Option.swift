@@ -48,27 +48,25 @@ public struct Option: Sendable {
   public let commands: [Command]
   /// Options of which a command line may hold only one, this one included.
   public let excludes: [String]
-  /// Whether this version can do what it says.
-  public let isAvailable: Bool
 
   /// A flag.
   static func flag(
-    _ name: String, _ commands: [Command], excludes: [String] = [], isAvailable: Bool = true,
+    _ name: String, _ commands: [Command], excludes: [String] = [],
     _ doc: String
   ) -> Option {
     Option(
       name: name, kind: .flag, form: .text, metavariable: "", doc: doc, commands: commands,
-      excludes: excludes, isAvailable: isAvailable)
+      excludes: excludes)
   }
 
   /// An option with a value.
   static func value(
     _ name: String, _ metavariable: String, _ form: Form, _ commands: [Command],
-    excludes: [String] = [], isAvailable: Bool = true, _ doc: String
+    excludes: [String] = [], _ doc: String
   ) -> Option {
     Option(
       name: name, kind: .value, form: form, metavariable: metavariable, doc: doc,
-      commands: commands, excludes: excludes, isAvailable: isAvailable)
+      commands: commands, excludes: excludes)
   }
 
   /// An option that may come several times.
@@ -78,7 +76,7 @@ public struct Option: Sendable {
   ) -> Option {
     Option(
       name: name, kind: .repeated, form: form, metavariable: metavariable, doc: doc,
-      commands: commands, excludes: [], isAvailable: true)
+      commands: commands, excludes: [])
   }
 
   /// As the help shows it: `--seed S`.

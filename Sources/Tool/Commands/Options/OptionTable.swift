@@ -1,4 +1,3 @@
-import Catalog
 import Registration
 import Reporting
 import TemporalLogic
@@ -10,7 +9,7 @@ public enum OptionTable {
   /// In the order of the help.
   public static let all: [Option] = [
     .seed, .seeds, .jobs, .failFast, .variant, .case, .set, .crypto, .verify, .each, .explain,
-    .spec, .ledger, .until, .trace, .property, .budget, .out, .emit, .peers, .rounds,
+    .until, .trace, .property, .budget, .out, .emit, .peers, .rounds,
     .bounds, .search, .reduce, .workers, .walks, .steps, .states, .memory, .time, .depth,
     .spill, .checkpoint, .resume, .checkpointEvery, .noExpect, .graph, .save, .explore, .around,
     .scenarios, .systems, .models, .mutants, .propositions,
@@ -74,12 +73,6 @@ extension Option {
   /// Why.
   public static let explain = flag(
     "explain", [.run, .merge], "Print the causal history of expected violations too")
-  /// Step checking.
-  public static let spec = flag(
-    "spec", [.run], isAvailable: false, "Check every step against the system's TLA+ module")
-  /// Ledgers for audits.
-  public static let ledger = value(
-    "ledger", "DIR", .path, [.run], isAvailable: false, "Write each replica's ledger for audits")
   /// Where to stop.
   public static let until = value(
     "until", "STEP", .integer(0...(1 << 53)), [.replay], "Stop after this step and show the state")

@@ -1,6 +1,6 @@
 public import Determinism
 import Diagnostics
-import Machine
+public import Runner
 
 /// The value of an option, checked against its ``Option/Form-swift.enum``.
 public enum OptionValue: Hashable, Sendable {
@@ -12,23 +12,6 @@ public enum OptionValue: Hashable, Sendable {
   case seeds(SeedRange)
   /// `.setting`.
   case setting(Setting)
-}
-
-/// An override of one field of a scenario; what `--set KEY=VALUE` says.
-@Canonical
-public struct Setting: Hashable, Canonical {
-  /// The field, with dots between the levels.
-  public let key: String
-  /// As in the scenario file.
-  public let value: String
-  /// As `--set` takes it.
-  var words: String { "\(key)=\(value)" }
-
-  /// An override.
-  public init(key: String, value: String) {
-    self.key = key
-    self.value = value
-  }
 }
 
 extension Option.Form {

@@ -1,4 +1,5 @@
 public import Determinism
+public import Runner
 
 /// A command line that is right: its command, its words, and its options with typed values.
 public struct ParsedArguments: Sendable {

@@ -1,10 +1,7 @@
-public import Registration
-
 /// What one command does: its sentence for the help, its operands, and the function behind it.
 public struct Subcommand: Sendable {
-  /// From what the user said, and the systems there are, to what the shell sees; all output goes to
-  /// the console.
-  public typealias Action = @Sendable (ParsedArguments, any Console, [SystemEntry]) -> ExitCode
+  /// Performs a command. All output goes to the console.
+  package typealias Action = @Sendable (ParsedArguments, any Console, Program) -> ExitCode
 
   /// One sentence without a full stop, in the imperative.
   public let summary: String
@@ -12,12 +9,10 @@ public struct Subcommand: Sendable {
   public let details: String
   /// The words that are not options.
   public let operands: Operands
-  /// The work; nil for a word that this version knows but cannot do.
-  public let action: Action?
+  let action: Action
 
-  /// A command; without an action this version knows the word but answers that it cannot do it.
-  public init(
-    summary: String, details: String = "", operands: Operands = .none, action: Action?
+  init(
+    summary: String, details: String = "", operands: Operands = .none, action: @escaping Action
   ) {
     self.summary = summary
     self.details = details
@@ -25,8 +20,6 @@ public struct Subcommand: Sendable {
     self.action = action
   }
 
-  /// A word of the command line's contract that this version cannot do yet, and says so.
-  static let unavailable = Subcommand(summary: "", action: nil)
 }
 
 /// The words of a command that are not options.
@@ -41,8 +34,8 @@ public struct Operands: Sendable {
     case command
     /// One of these comes first; what follows is free.
     case verb([String])
-    /// One of these, or a scenario.
-    case scenarioOr([String])
+    /// The name of a model, or a scenario.
+    case modelOrScenario
   }
 
   /// As the usage line shows them, such as `SCENARIO…`.

@@ -6,8 +6,6 @@ public enum UsageDiagnostic: String, DiagnosticCode {
   case missingCommand = "missing-command"
   /// The first word is no command.
   case unknownCommand = "unknown-command"
-  /// The command or option is part of the interface, but not of this version.
-  case notAvailable = "not-available"
   /// The command needs another word.
   case missingOperand = "missing-operand"
   /// The command takes fewer words.
@@ -35,11 +33,6 @@ public enum UsageDiagnostic: String, DiagnosticCode {
         "There is no such command",
         "The first word after 'nocturne' is a command. 'nocturne help' lists them.",
         example: "nocturne rum noc-happy-160\nnocturne run noc-happy-160")
-    case .notAvailable:
-      Explanation(
-        "This version cannot do that yet",
-        "The word is reserved, but not implemented yet. 'nocturne help' lists what this version can do.",
-        example: "nocturne hunt")
     case .missingOperand:
       Explanation(
         "The command needs another word", "'nocturne help COMMAND' shows which.",

@@ -1,9 +1,11 @@
 import CPlatform
 import Determinism
 import Diagnostics
+import Host
 import Outcomes
 import Registration
 import Reporting
+import Runner
 import Scenarios
 import Simulation
 
@@ -82,28 +84,4 @@ enum EventWindow {
     else { return nil }
     return first..<last + 1
   }
-}
-
-extension RunInput {
-  /// Runs one seed of a case.
-  func run(
-    _ one: ScenarioCase, seed: UInt64, captured: Range<UInt64> = 0..<0, until: UInt64? = nil
-  ) throws(RunFailure) -> RunOutcome {
-    var request = RunRequest(seed: seed, crypto: mode(of: one.scenario), captured: captured)
-    request.until = until
-    request.isJournalled = captured.lowerBound == 1
-    return try run(one, request)
-  }
-
-  /// Runs one seed of a case as a request says.
-  func run(_ one: ScenarioCase, _ request: RunRequest) throws(RunFailure) -> RunOutcome {
-    do throws(SeedFailure) {
-      return try seeded(one).outcome(of: request)
-    } catch {
-      throw .seed(one, path: path, error)
-    }
-  }
-
-  /// A case on its system.
-  func seeded(_ one: ScenarioCase) -> SeededRun { SeededRun(system: system, one: one) }
 }

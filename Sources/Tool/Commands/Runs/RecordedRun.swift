@@ -1,8 +1,10 @@
 import Determinism
 import Diagnostics
+import Host
 import Outcomes
 import Registration
 import Reporting
+import Runner
 import Scenarios
 
 /// A folder of results, as `replay` repeats it.

@@ -1,6 +1,8 @@
 import Determinism
+import Host
 import Outcomes
 import Reporting
+import Runner
 
 /// The results below one folder, checked against their plans.
 struct ResultTree {

@@ -3,28 +3,8 @@ import Determinism
 import Machine
 import Outcomes
 import Reporting
+import Runner
 import Scenarios
-
-/// A scenario with all that is needed to read it again on another machine.
-@Canonical
-struct ScenarioSource: Canonical {
-  /// A file that the scenario names, such as a latency table.
-  @Canonical
-  struct Table: Canonical {
-    var name: String
-    var bytes: [UInt8]
-  }
-
-  /// The scenario's name in replay lines. It is never opened as a path.
-  var reference: String
-  var text: [UInt8]
-  var tables: [Table] = []
-  /// The overrides, in order.
-  var settings: [Setting]
-  /// The case and the mode of signatures, if the command line chose them.
-  var caseName: String?
-  var crypto: String?
-}
 
 /// The work that one `run` does on one scenario.
 @Canonical

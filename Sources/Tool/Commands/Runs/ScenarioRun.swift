@@ -1,9 +1,11 @@
 import Cryptography
 import Determinism
 import Diagnostics
+import Host
 import Outcomes
 import Registration
 import Reporting
+import Runner
 import Scenarios
 import TemporalLogic
 
@@ -142,7 +144,7 @@ struct ScenarioRun {
   ) throws(RunFailure) -> CaseSum {
     let campaign = SeedSweep(
       run: input.seeded(one), crypto: input.mode(of: one.scenario), seeds: part, jobs: jobs,
-      failFast: arguments.number(.failFast), progress: progress)
+      failFast: arguments.number(.failFast), progress: { progress.advance(by: $0) })
     var fold = CaseFold(one, input.system, keepsEverySeed: arguments.has(.each))
     var first: RunRecord?
     let outcome: SeedSweep.Outcome

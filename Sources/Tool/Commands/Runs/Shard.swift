@@ -1,9 +1,11 @@
 import Cryptography
 import Determinism
 import Diagnostics
+import Host
 import Machine
 import Outcomes
 import Reporting
+import Runner
 import Scenarios
 
 /// What one machine has run of a sweep.

@@ -1,8 +1,10 @@
 import Cryptography
 import Determinism
+import Host
 import Outcomes
 import Registration
 import Reporting
+import Runner
 
 /// A folder of results or a plan's file, as it is on disk. It is untrusted data.
 struct StandingResult {
@@ -161,12 +163,12 @@ extension Subcommand {
   /// contradict each other. The wrapper turns the resulting trap into a diagnostic.
   static func readingRecords(
     _ body:
-      @escaping @Sendable (ParsedArguments, any Console, [SystemEntry]) throws(RunFailure) ->
+      @escaping @Sendable (ParsedArguments, any Console, Program) throws(RunFailure) ->
       ExitCode
   ) -> Action {
-    { arguments, console, systems in
+    { arguments, console, program in
       let exit = Thread.survivingTraps { () -> ExitCode in
-        do throws(RunFailure) { return try body(arguments, console, systems) } catch {
+        do throws(RunFailure) { return try body(arguments, console, program) } catch {
           return error.refuse(arguments, console)
         }
       }

@@ -1,9 +1,11 @@
 import Cryptography
 import Determinism
 import Diagnostics
+import Host
 import Outcomes
 import Registration
 import Reporting
+import Runner
 import Scenarios
 import Simulation
 

@@ -1,6 +1,6 @@
-import Catalog
 import Determinism
 import Diagnostics
+import Host
 import ModelChecking
 import Outcomes
 import Registration
@@ -29,22 +29,22 @@ extension Subcommand {
       formulas.
       """,
     operands: Operands(
-      "MODEL-OR-SCENARIO", count: 1...1, kind: .scenarioOr(Models.all.map(\.name))),
+      "MODEL-OR-SCENARIO", count: 1...1, kind: .modelOrScenario),
     action: checkModel)
 }
 
 private func checkModel(
-  _ arguments: ParsedArguments, _ console: any Console, _ systems: [SystemEntry]
+  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
   Interrupt.catchFirst()
   do throws(CheckRefusal) {
     let name = arguments.operands[0]
-    let entry = Models.all.first { $0.name == name }
+    let entry = program.models.first { $0.name == name }
     let subject =
       if let entry {
         try CheckSubject(entry, arguments)
       } else {
-        try CheckSubject(scenario: name, arguments, console, systems)
+        try CheckSubject(scenario: name, arguments, console, program)
       }
     for word in CheckChoice.reductions(arguments) where !subject.reductions.contains(word) {
       console.writeErrorLine(

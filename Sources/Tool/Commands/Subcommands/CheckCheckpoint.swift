@@ -1,8 +1,10 @@
 import Determinism
 import Diagnostics
+import Host
 import ModelChecking
 import Registration
 import Reporting
+import Runner
 import Synchronization
 
 /// Where a check is saved, and whether it goes on with what was saved there, as a command line says it.

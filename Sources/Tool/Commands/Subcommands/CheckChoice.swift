@@ -1,6 +1,7 @@
 import Diagnostics
 import ModelChecking
 import Registration
+import Runner
 
 /// What a command line says of a model, held against what the model has.
 struct CheckChoice {

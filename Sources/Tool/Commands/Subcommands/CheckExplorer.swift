@@ -1,7 +1,9 @@
 import Faults
+import Host
 import ModelChecking
 import Registration
 import Reporting
+import Runner
 
 /// Walks through the states of a model by hand: shows what can happen, and lets it happen.
 struct CheckExplorer {

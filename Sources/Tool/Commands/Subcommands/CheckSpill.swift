@@ -1,5 +1,6 @@
 import Determinism
 import Diagnostics
+import Host
 import ModelChecking
 import Registration
 import Reporting

@@ -1,4 +1,3 @@
-import Catalog
 import Cryptography
 import Determinism
 import Diagnostics
@@ -6,6 +5,7 @@ import Faults
 import ModelChecking
 import Outcomes
 import Registration
+import Runner
 import Scenarios
 import TemporalLogic
 
@@ -13,9 +13,10 @@ extension CheckSubject {
   /// A scenario, with what its `check:` says.
   init(
     scenario name: String, _ arguments: ParsedArguments, _ console: any Console,
-    _ systems: [SystemEntry]
+    _ program: Program
   ) throws(CheckRefusal) {
-    guard ScenarioLocator.find(name) != nil else { throw Self.unknown(name) }
+    let systems = program.systems
+    guard ScenarioLocator.find(name) != nil else { throw Self.unknown(name, program.models) }
     let (input, one) = try Self.load(name, arguments, console, systems)
     console.writeError(input.warnings.rendered)
     guard var check = one.scenario.check else {
@@ -248,8 +249,8 @@ extension CheckSubject {
 
   // MARK: Refusals
 
-  private static func unknown(_ name: String) -> CheckRefusal {
-    let names = Models.all.map(\.name) + ScenarioLocator.names
+  private static func unknown(_ name: String, _ models: [ModelEntry]) -> CheckRefusal {
+    let names = models.map(\.name) + ScenarioLocator.names
     return CheckRefusal(
       .badInput, ["check", name], at: 1, CheckDiagnostic.unknownSubject,
       "there is no model and no scenario '\(name)'",
@@ -260,7 +261,7 @@ extension CheckSubject {
     switch failure {
     case .diagnostics(let diagnostics): CheckRefusal(exit: .badInput, diagnostics: diagnostics)
     case .usage(let diagnostics): CheckRefusal(exit: .usage, diagnostics: diagnostics)
-    case .step, .file, .child, .trap:
+    case .step, .file, .child, .trap, .nothingToShrink:
       CheckRefusal(exit: failure.tell(console).exit, diagnostics: [])
     }
   }

@@ -1,9 +1,11 @@
 import Determinism
 import Diagnostics
+import Host
 import ModelChecking
 import Outcomes
 import Registration
 import Reporting
+import Runner
 import TemporalLogic
 
 /// Why something was not checked.

@@ -11,12 +11,12 @@ extension Subcommand {
 }
 
 private func printCompletion(
-  _ arguments: ParsedArguments, _ console: any Console, _ systems: [SystemEntry]
+  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
   switch arguments.operands[0] {
-  case "bash": console.write(CompletionScript.bash)
-  case "zsh": console.write(CompletionScript.zsh)
-  default: console.write(CompletionScript.fish)
+  case "bash": console.write(CompletionScript(program: program).bash)
+  case "zsh": console.write(CompletionScript(program: program).zsh)
+  default: console.write(CompletionScript(program: program).fish)
   }
   return .met
 }

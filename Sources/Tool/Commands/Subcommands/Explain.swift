@@ -1,5 +1,6 @@
 import Diagnostics
 import Registration
+import Runner
 import Scenarios
 import TemporalLogic
 
@@ -20,7 +21,7 @@ extension Subcommand {
 }
 
 private func printExplanations(
-  _ arguments: ParsedArguments, _ console: any Console, _ systems: [SystemEntry]
+  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
   if arguments.operands.isEmpty {
     listCodes(console)

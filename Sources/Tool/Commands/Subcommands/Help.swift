@@ -6,14 +6,10 @@ extension Subcommand {
 }
 
 private func printHelp(
-  _ arguments: ParsedArguments, _ console: any Console, _ systems: [SystemEntry]
+  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
   guard let command = arguments.operands.first.flatMap(Command.init(rawValue:)) else {
-    console.write(HelpText.overall(width: console.width))
-    return .met
-  }
-  guard command.subcommand.action != nil else {
-    console.writeLine("'\(command.rawValue)' is not available in this version.")
+    console.write(HelpText.overall(program.commands, width: console.width))
     return .met
   }
   console.write(HelpText.of(command, width: console.width))

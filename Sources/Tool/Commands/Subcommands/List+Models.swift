@@ -1,4 +1,3 @@
-import Catalog
 import ModelChecking
 import Registration
 import Reporting
@@ -12,7 +11,7 @@ extension Listing {
         console.writeLine(spaces + line)
       }
     }
-    for model in Models.all {
+    for model in models {
       show("\(model.name): \(model.about)", indent: 2)
       for bound in model.bounds {
         let range = "\(bound.range.lowerBound) to \(bound.range.upperBound)"

@@ -1,7 +1,8 @@
-import Catalog
 import Diagnostics
+import Host
 import Registration
 import Reporting
+import Runner
 import Scenarios
 import TemporalLogic
 
@@ -12,10 +13,10 @@ extension Subcommand {
 }
 
 private func listAll(
-  _ arguments: ParsedArguments, _ console: any Console, _ systems: [SystemEntry]
+  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
   let chosen = [Option.scenarios, .systems, .models, .mutants].filter(arguments.has)
-  let listing = Listing(systems)
+  let listing = Listing(systems: program.systems, models: program.models)
   if let name = arguments.text(.propositions) {
     return listing.propositions(of: name, arguments, console)
   }
@@ -33,9 +34,8 @@ private func listAll(
 
 /// What there is: scenarios under `scenarios/`, systems of the catalog, and their mutants.
 struct Listing {
-  private let systems: [SystemEntry]
-
-  init(_ systems: [SystemEntry]) { self.systems = systems }
+  let systems: [SystemEntry]
+  let models: [ModelEntry]
 
   private struct ScenarioLine {
     let name: String
@@ -147,7 +147,7 @@ struct Listing {
         }
       }
       json.array("models") { json in
-        for model in Models.all where shows(.models) { json.object { $0.members(of: model) } }
+        for model in models where shows(.models) { json.object { $0.members(of: model) } }
       }
       json.array("propositions", of: [])
     }

@@ -1,6 +1,8 @@
 import Diagnostics
+import Host
 import Registration
 import Reporting
+import Runner
 import TemporalLogic
 
 extension Subcommand {
@@ -26,7 +28,7 @@ extension Subcommand {
 }
 
 private func answer(
-  _ arguments: ParsedArguments, _ console: any Console, _ systems: [SystemEntry]
+  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
   let line = CommandLineText([arguments.command.rawValue] + arguments.operands)
   let verb = arguments.operands[0]

@@ -1,7 +1,9 @@
 import Determinism
+import Host
 import Outcomes
 import Registration
 import Reporting
+import Runner
 
 extension Subcommand {
   static let merge = Subcommand(
@@ -16,7 +18,7 @@ extension Subcommand {
 
 /// Adds up all shards below some folders. A shard that is there twice counts once.
 private func mergeShards(
-  _ arguments: ParsedArguments, _ console: any Console, _ systems: [SystemEntry]
+  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) throws(RunFailure) -> ExitCode {
   var found: [(shard: Shard, plan: RunPlan, path: String)] = []
   for root in arguments.operands {
@@ -56,7 +58,7 @@ private func mergeShards(
       "of \(first.count) shards these are missing: \(missing.prefix(20).map { "\($0)" }.joined(separator: ", "))",
       hint: ShellWord.line(plan.command + ["--shard", "\(number)/\(first.count)"]))
   }
-  var work = RunWork(arguments, console, systems)
-  if work.checkOutput() { try work.plan(RunInput(plan, in: folder, systems), sums: sums) }
+  var work = RunWork(arguments, console, program.systems)
+  if work.checkOutput() { try work.plan(RunInput(plan, in: folder, program.systems), sums: sums) }
   return work.finish()
 }

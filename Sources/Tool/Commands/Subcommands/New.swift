@@ -1,6 +1,8 @@
 import Diagnostics
+import Host
 import Registration
 import Reporting
+import Runner
 
 extension Subcommand {
   static let new = Subcommand(
@@ -14,7 +16,7 @@ extension Subcommand {
 }
 
 private func makeNew(
-  _ arguments: ParsedArguments, _ console: any Console, _ systems: [SystemEntry]
+  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
   let kind = arguments.operands[0]
   let name = arguments.operands[1]

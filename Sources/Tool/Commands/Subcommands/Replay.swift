@@ -4,6 +4,7 @@ import Diagnostics
 import Outcomes
 import Registration
 import Reporting
+import Runner
 import Scenarios
 import Simulation
 import Synchronization
@@ -23,13 +24,13 @@ extension Subcommand {
 }
 
 private func replayScenario(
-  _ arguments: ParsedArguments, _ console: any Console, _ systems: [SystemEntry]
+  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
   do throws(RunFailure) {
-    let record = try RecordedRun.find(arguments, systems)
+    let record = try RecordedRun.find(arguments, program.systems)
     let input =
       if let record { record.input } else {
-        try RunInput(arguments.operands[0], at: 0, arguments, systems)
+        try RunInput(arguments.operands[0], at: 0, arguments, program.systems)
       }
     console.writeError(input.warnings.rendered)
     return try Replay(input: input, arguments: arguments, console: console, record: record)

@@ -1,8 +1,10 @@
 import Cryptography
 import Determinism
+import Host
 import Outcomes
 import Registration
 import Reporting
+import Runner
 import TemporalLogic
 
 extension Subcommand {
@@ -18,7 +20,7 @@ extension Subcommand {
 }
 
 private func makeReport(
-  _ arguments: ParsedArguments, _ console: any Console, _ systems: [SystemEntry]
+  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) throws(RunFailure) -> ExitCode {
   let form = try form(of: arguments)
   let results = try StoredResults(arguments.operands, console)
@@ -47,7 +49,7 @@ private func makeReport(
     if let text {
       try AtomicFile.write(text, to: path, existing: .refuse)
     } else {
-      try OwnFile.replace(page: results.page(systems).html, at: path)
+      try OwnFile.replace(page: results.page(program.systems).html, at: path)
     }
   } catch {
     throw .file(error)

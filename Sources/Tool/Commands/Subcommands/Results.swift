@@ -1,5 +1,7 @@
 import Diagnostics
+import Host
 import Reporting
+import Runner
 
 extension Subcommand {
   static let results = Subcommand(

@@ -1,9 +1,11 @@
 import Cryptography
 import Determinism
 import Diagnostics
+import Host
 import Outcomes
 import Registration
 import Reporting
+import Runner
 import Scenarios
 
 extension Subcommand {
@@ -18,10 +20,10 @@ extension Subcommand {
 }
 
 private func runScenarios(
-  _ arguments: ParsedArguments, _ console: any Console, _ systems: [SystemEntry]
+  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
   Interrupt.catchFirst()
-  var work = RunWork(arguments, console, systems)
+  var work = RunWork(arguments, console, program.systems)
   guard work.checkOutput() else { return work.finish() }
   for (position, word) in arguments.operands.enumerated() {
     work.plan(word, at: position)

@@ -1,6 +1,7 @@
 import Determinism
 import Diagnostics
 import Faults
+import Runner
 import Scenarios
 
 extension ScenarioCase {

@@ -7,7 +7,7 @@ extension Subcommand {
 }
 
 private func printVersion(
-  _ arguments: ParsedArguments, _ console: any Console, _ systems: [SystemEntry]
+  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
   console.writeLine("nocturne \(ProductVersion.text)")
   console.writeLine("\(Build.configuration) build for \(Build.processor) \(Build.system)")

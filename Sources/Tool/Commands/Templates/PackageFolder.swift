@@ -1,3 +1,5 @@
+import Host
+
 /// Where this package's sources are, for packages that depend on them.
 enum PackageFolder {
   /// The folder that `--package` names, or the one above this program, the current folder, or the

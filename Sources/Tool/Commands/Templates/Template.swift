@@ -1,3 +1,5 @@
+import Host
+
 /// Files to start from. In paths and in texts `{{NAME}}` stands for the name given, `{{DASHED}}` for
 /// the same in lower case with dashes.
 struct Template: Sendable {

@@ -1,0 +1,106 @@
+package import Commands
+import Diagnostics
+import Host
+import Registration
+import Reporting
+import Runner
+
+/// The action of `nocturne bench`.
+package func runBenchmarks(
+  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
+) -> ExitCode {
+  let line = CommandLineText([arguments.command.rawValue] + arguments.operands)
+  let names = BenchmarkTable.all.map(\.name)
+  var chosen: [Benchmark] = []
+  var diagnostics: [Diagnostic] = []
+  for (index, word) in arguments.operands.enumerated() {
+    // A family's name stands for all its rows.
+    let rows = BenchmarkTable.all.filter { $0.name == word || $0.name.hasPrefix(word + "-") }
+    chosen += rows
+    if rows.isEmpty {
+      diagnostics.append(
+        line.diagnostic(
+          UsageDiagnostic.unknownWord, at: index + 1, "there is no benchmark '\(word)'",
+          hint: DidYouMean.hint(for: word, among: names, kind: "benchmarks")))
+    }
+  }
+  if let folder = arguments.text(.peers),
+    ["phold", "pbft"].contains(where: { FileSystem.kind(of: Path.join(folder, $0)) != .file })
+  {
+    diagnostics.append(
+      CommandLineText(["bench", "--peers", folder]).diagnostic(
+        UsageDiagnostic.unknownWord, at: 2, "'\(folder)' lacks the program 'phold' or 'pbft'",
+        hint: "'.ci/bench' builds them"))
+  }
+  if !diagnostics.isEmpty { return Command.refuse(diagnostics, .badInput, arguments, console) }
+  guard Build.isMeasurable else {
+    console.writeErrorLine(
+      "error: this build was made without cross-module optimisation, so its speed says nothing; "
+        + "use 'swift build -c release' in the package itself")
+    return .unmet
+  }
+  let results = measure(
+    chosen.isEmpty ? BenchmarkTable.all : chosen, rounds: arguments.count(.rounds) ?? 5,
+    peers: arguments.text(.peers), console)
+  let exit: ExitCode = results.contains { $0.isMet == false } ? .unmet : .met
+  if arguments.has(.json) {
+    let document = BenchDocument(rows: results.map(BenchDocument.Row.init))
+    console.writeLine(document.json(exit: Int(exit.rawValue)))
+  } else {
+    for line in BenchmarkText.table(results) { console.writeLine(line) }
+  }
+  return exit
+}
+
+private func measure(
+  _ benchmarks: [Benchmark], rounds: Int, peers: String?, _ console: any Console
+) -> [BenchmarkResult] {
+  var ours = benchmarks.map { _ in [UInt64]() }
+  var theirs = benchmarks.map { _ in [UInt64]() }
+  for round in 1...max(rounds, 1) {
+    for (index, benchmark) in benchmarks.enumerated() {
+      if Interrupt.isRequested { break }
+      ours[index].append(benchmark.run())
+      switch benchmark.rival {
+      case .program(let peer):
+        if let peers, let figure = peer.run(in: peers) { theirs[index].append(figure) }
+      case .kernel(_, let run): theirs[index].append(run())
+      case .spin(let peer):
+        if let figure = peer.run({ console.writeErrorLine("\(benchmark.name): \($0)") }) {
+          theirs[index].append(figure)
+        }
+      case nil: break
+      }
+    }
+    console.writeErrorLine("round \(round) of \(max(rounds, 1)) done")
+  }
+  return benchmarks.indices.compactMap { index in
+    guard let median = BenchmarkText.median(ours[index]) else { return nil }
+    return BenchmarkResult(
+      benchmark: benchmarks[index], ours: median, peer: BenchmarkText.median(theirs[index]))
+  }
+}
+
+private enum Build {
+  /// Whether the hot path was optimised across modules.
+  static var isMeasurable: Bool {
+    #if NOCTURNE_CROSS_MODULE
+      true
+    #else
+      false
+    #endif
+  }
+}
+
+extension BenchDocument.Row {
+  init(_ result: BenchmarkResult) {
+    let benchmark = result.benchmark
+    self.init(
+      name: benchmark.name, unit: BenchmarkText.unit(of: benchmark), ours: result.ours)
+    peer = result.peer ?? BenchmarkText.limit(of: benchmark)
+    peerName = BenchmarkText.peerName(of: benchmark)
+    ratioMilli = result.ratioMilli
+    gateMilli = benchmark.gateMilli
+    isMet = result.isMet
+  }
+}

@@ -1,0 +1,81 @@
+import Catalog
+import Determinism
+import Host
+import ModelChecking
+import Outcomes
+import Registration
+import TemporalLogic
+
+/// What it costs to explore compiled models with one worker, beside SPIN on the same state spaces, and with two.
+enum ModelKernel {
+  static let rows = [
+    Benchmark(
+      name: "check-two-phase-commit-7", unit: "distinct state", measure: .nanoseconds,
+      gateMilli: 2_000,
+      rival: .spin(commitPeer),
+      run: {
+        check("two-phase-commit", "fair", 7, property: "Consistent", states: commitStates)
+      }),
+    Benchmark(
+      name: "check-atomic-commit-7", unit: "distinct state", measure: .nanoseconds,
+      gateMilli: 2_000,
+      rival: .spin(commitPeer),
+      run: { check("atomic-commit", "set", 7, 0, property: "Consistent", states: commitStates) }),
+    Benchmark(
+      name: "check-philosophers-12", unit: "state under weak fairness", measure: .nanoseconds,
+      gateMilli: 1_000,
+      rival: .spin(
+        SpinPeer(
+          model: SpinModel.philosophers(seats: 12), defines: ["-DNFAIR=4", "-DMEMLIM=4096"],
+          arguments: ["-a", "-f", "-m100000", "-w20"], proof: "errors: 0",
+          items: philosopherStates)),
+      run: {
+        check("philosophers", "weak", 12, property: "SomebodyEats", states: philosopherStates)
+      }),
+    // Two workers may take 1.15 times the CPU time of one.
+    Benchmark(
+      name: "check-two-workers", unit: "distinct state", measure: .nanoseconds, gateMilli: 870,
+      rival: .kernel("one worker", { checkCommit(workers: 1) }),
+      run: { checkCommit(workers: 2) }),
+  ]
+
+  /// What two-phase commit with nine managers takes.
+  private static func checkCommit(workers: Int) -> UInt64 {
+    check(
+      "two-phase-commit", "fair", 9, property: "Consistent", states: 10_340_352,
+      workers: workers)
+  }
+
+  /// SPIN on two-phase commit with seven managers.
+  private static let commitPeer = SpinPeer(
+    model: SpinModel.twoPhaseCommit(managers: 7),
+    defines: ["-DSAFETY", "-DNOREDUCE", "-DMEMLIM=4096"],
+    arguments: ["-m100000", "-w22"], proof: "\(commitStates) states, stored",
+    items: commitStates)
+  /// The states of two-phase commit with seven managers.
+  private static let commitStates: UInt64 = 296_448
+  /// The states of twelve philosophers, by which both times are divided, whatever either visits more.
+  private static let philosopherStates: UInt64 = 33_461
+
+  /// What `check` takes for a property of a model, all states of which are looked at.
+  private static func check(
+    _ name: String, _ variant: String, _ size: Int..., property: String, states: UInt64,
+    workers: Int = 1
+  ) -> UInt64 {
+    guard let entry = Models.all.first(where: { $0.name == name }) else {
+      preconditionFailure("there is no model \(name)")
+    }
+    var request = ModelRequest(
+      variant: variant, bounds: size, properties: [property],
+      walks: RandomWalks(seed: .standard, walks: 0, steps: 0))
+    if workers > 1 { request.options.workers = ThreadPool(count: workers) }
+    let clock = ItemClock(items: states)
+    clock.start()
+    let record = try? entry.run(request)
+    let figure = clock.stop()
+    precondition(
+      record?.counts.distinct == Int(states) && record?.properties[0].verdict == .holds,
+      "\(name) has other states")
+    return figure
+  }
+}

@@ -1,0 +1,52 @@
+package import Diagnostics
+import Host
+
+/// A command line as text, so that diagnostics can point into it.
+package struct CommandLineText {
+  /// The program's name in replay commands. The script of a new package sets it.
+  package static let program = Subprocess.environment("NOCTURNE_PROGRAM") ?? "nocturne"
+
+  /// The words after `nocturne`.
+  package let words: [String]
+  private let source: SourceText
+  /// Where each word lies in the text.
+  private let places: [Range<Int>]
+
+  package init(_ words: [String]) {
+    self.words = words
+    var text = "nocturne"
+    var places: [Range<Int>] = []
+    for word in words {
+      text += " "
+      let start = text.utf8.count
+      text += Self.quoted(word)
+      places.append(start..<text.utf8.count)
+    }
+    source = SourceText(name: "command line", text: text)
+    self.places = places
+  }
+
+  /// A diagnostic that points to a word, or behind the last one.
+  package func diagnostic(
+    _ code: some DiagnosticCode, at index: Int, _ message: String, hint: String? = nil
+  ) -> Diagnostic {
+    let end = source.bytes.count
+    let place = index < places.count ? places[index] : end..<end
+    return Diagnostic(in: source, at: place, code: code, message: message, hint: hint)
+  }
+
+  /// A word as a shell would need it.
+  package static func quoted(_ word: String) -> String {
+    let plain = "-_./=:,+@%^[]"
+    let isPlain =
+      !word.isEmpty
+      && word.unicodeScalars.allSatisfy {
+        $0.properties.isAlphabetic || ("0"..."9").contains($0) || plain.unicodeScalars.contains($0)
+      }
+    return isPlain
+      ? word
+      : "'"
+        + word.split(separator: "'", omittingEmptySubsequences: false)
+        .joined(separator: #"'\''"#) + "'"
+  }
+}

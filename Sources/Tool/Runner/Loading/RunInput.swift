@@ -1,0 +1,148 @@
+package import Cryptography
+package import Determinism
+package import Diagnostics
+import Host
+import Outcomes
+package import Registration
+import Reporting
+package import Scenarios
+
+/// A scenario that is ready to run: its cases, and what the command line has chosen of them.
+package struct RunInput {
+  /// The texts and choices that it was read from.
+  package let source: ScenarioSource
+  /// Its name in replay lines.
+  package var reference: String { source.reference }
+  /// The seeds of the command line, or else of the scenario.
+  package let seeds: SeedRange
+  /// The file's path.
+  package let path: String
+  /// The chosen cases, at least one, in the order of the file.
+  package let cases: [ScenarioCase]
+  /// Whether the file has one case only, so that its name need not be said.
+  package var isSingle: Bool { caseNames.count == 1 }
+  /// The names of all cases of the file, in order.
+  package let caseNames: [String]
+  /// The system under test.
+  package let system: SystemEntry
+  /// The digest of the file with its overrides.
+  package let digest: Digest
+  /// The overrides in the order of the command line.
+  package var settings: [Setting] { source.settings }
+  /// The mode that takes the place of the scenario's, if one does.
+  package let crypto: CryptoMode?
+  /// Whether signatures are ideal because many seeds are run and nobody chose a mode.
+  package let isIdealByDefault: Bool
+  /// What is worth knowing although the scenario runs.
+  package let warnings: [Diagnostic]
+
+  /// Finds and loads a scenario. Diagnostics point into the equivalent line of `command`.
+  package init(_ selection: ScenarioSelection, _ systems: [SystemEntry], command: String)
+    throws(RunFailure)
+  {
+    let word = selection.scenario
+    let line = CommandLineText([command, word])
+    guard let path = ScenarioLocator.find(word) else {
+      throw .diagnostics([ScenarioLocator.missing(word, line, at: 1)])
+    }
+    let bytes: [UInt8]
+    do throws(FileError) {
+      // Of a file that is too large one byte too many is enough to say so.
+      bytes = try FileSystem.beginning(of: path, bytes: ScenarioFile.maxBytes + 1)
+    } catch {
+      throw .file(error)
+    }
+    let source = ScenarioSource(
+      reference: word, text: bytes, settings: selection.settings,
+      caseName: selection.caseName, crypto: selection.crypto?.rawValue)
+    try self.init(
+      source, path: path, seeds: selection.seeds, isRun: command == "run", systems,
+      readFile: ScenarioLocator.reader(beside: path))
+    if let name = source.caseName, !caseNames.contains(name) {
+      throw .diagnostics([
+        line.diagnostic(
+          RunDiagnostic.unknownCase, at: 1, "'\(word)' has no case '\(name)'",
+          hint: DidYouMean.hint(for: name, among: caseNames, kind: "cases"))
+      ])
+    }
+  }
+
+  /// Loads a stored scenario. No file is opened: `path` appears only in diagnostics.
+  package init(
+    stored source: ScenarioSource, path: String, seeds: SeedRange, _ systems: [SystemEntry]
+  ) throws(RunFailure) {
+    try self.init(source, path: path, seeds: seeds, isRun: true, systems) { name in
+      source.tables.first { $0.name == name }.map { SourceText(name: path, bytes: $0.bytes) }
+    }
+  }
+
+  private init(
+    _ source: ScenarioSource, path: String, seeds: SeedRange?, isRun: Bool,
+    _ systems: [SystemEntry],
+    readFile: @escaping (String) -> SourceText?
+  ) throws(RunFailure) {
+    var complete = source
+    let file = ScenarioFile.load(
+      SourceText(name: path, bytes: source.text),
+      overrides: source.settings.map { Override(key: $0.key, value: $0.value) },
+      only: source.caseName, systems: systems.map(\.schema)
+    ) { name in
+      let table = readFile(name)
+      if let table, !complete.tables.contains(where: { $0.name == name }) {
+        complete.tables.append(.init(name: name, bytes: table.bytes))
+      }
+      return table
+    }
+    if file.diagnostics.hasErrors { throw .diagnostics(file.diagnostics) }
+    (self.source, self.path) = (complete, path)
+    let seeds = seeds ?? file.cases[0].scenario.seeds
+    self.seeds = seeds
+    warnings = file.diagnostics
+    digest = Hashing.blake2b(Array(file.canonicalText.utf8))
+    cases = file.cases
+    caseNames = file.caseNames
+    let chosen = source.crypto.flatMap(CryptoMode.init)
+    isIdealByDefault =
+      isRun && seeds.count > 1 && chosen == nil
+      && !file.cases.contains(where: \.scenario.hasChosenCrypto)
+    crypto = isIdealByDefault ? .ideal : chosen
+    let name = cases[0].scenario.system
+    guard let entry = systems.first(where: { $0.schema.name == name }) else {
+      preconditionFailure("validation has let the unknown system '\(name)' through")
+    }
+    system = entry
+  }
+
+  /// The one case that a command looks at.
+  package func onlyCase(_ command: String) throws(RunFailure) -> ScenarioCase {
+    if cases.count == 1 { return cases[0] }
+    let line = CommandLineText([command, reference])
+    let diagnostic = line.diagnostic(
+      RunDiagnostic.manyCases, at: line.words.count,
+      "'\(reference)' has \(cases.count) cases: say which with --case",
+      hint: cases.map(\.name).joined(separator: ", "))
+    throw .usage([diagnostic])
+  }
+
+  /// The mode in which a case runs.
+  package func mode(of scenario: Scenario) -> CryptoMode { crypto ?? scenario.crypto }
+
+  /// What the command line has changed about the scenario, as result paths have it.
+  package var changes: [String] {
+    (crypto.map { isIdealByDefault ? [] : ["crypto=\($0.rawValue)"] } ?? [])
+      + settings.map(\.words)
+  }
+
+  /// The command that runs one seed of a case again.
+  ///
+  /// - Parameter more: Values besides those of the command line.
+  package func replayLine(
+    _ case: ScenarioCase, seed: UInt64, with more: [Setting] = []
+  ) -> String {
+    var words = [CommandLineText.program, "replay", reference, "--seed", "\(seed)"]
+    if !isSingle { words += ["--case", `case`.name] }
+    if let crypto { words += ["--crypto", crypto.rawValue] }
+    for setting in settings + more { words += ["--set", setting.words] }
+    return ShellWord.line(words)
+  }
+}

@@ -1,0 +1,84 @@
+public import Diagnostics
+public import Faults
+public import Host
+public import Outcomes
+public import Scenarios
+import Simulation
+
+/// Why a scenario could not be run to its end.
+public enum RunFailure: Error {
+  /// The file or an override is wrong.
+  case diagnostics([Diagnostic])
+  /// The command line is wrong.
+  case usage([Diagnostic])
+  /// A schedule's step cannot be followed.
+  case step(ScenarioCase, path: String, ScheduleError)
+  /// A file could not be read or written.
+  case file(FileError)
+  /// The second process of a verification failed.
+  case child(String)
+  /// A node trapped.
+  case trap(Trap)
+  /// The run that should be shrunk violates no property.
+  case nothingToShrink(Diagnostic)
+
+  /// Why a seed of a case could not be run.
+  package static func seed(_ one: ScenarioCase, path: String, _ failure: SeedFailure) -> RunFailure
+  {
+    switch failure {
+    case .draw(let diagnostics): .diagnostics(diagnostics)
+    case .trap(let trap): .trap(trap)
+    case .step(let error): .step(one, path: path, error)
+    }
+  }
+
+  /// Something is wrong with results that were handed in.
+  package static func record(_ path: String, _ message: String, hint: String) -> RunFailure {
+    let start = SourcePosition(line: 1, column: 1)
+    return .diagnostics([
+      Diagnostic(
+        file: path, position: start, code: RecordDiagnostic.unreadableRecord, message: message,
+        hint: hint)
+    ])
+  }
+
+  /// A stored result or plan cannot be trusted.
+  package static func damaged(_ path: String) -> RunFailure {
+    .record(
+      path, "the result is damaged: it was changed, or another version wrote it",
+      hint: "remove it, and run the scenario again")
+  }
+
+  private static func hint(_ reason: ScheduleError.Reason, _ pending: [String]) -> String {
+    switch reason {
+    case .past: "steps come in the order of time; leave out 'at' for the earliest instant"
+    case .nothingHeals: "one 'heal' in a schedule, and only where the scenario has 'liveness'"
+    case .unsayable:
+      "the sender must be under 'byzantine', and the system must know that it can sign this message alone"
+    case .nothingWaits, .unknownNode:
+      pending.isEmpty
+        ? "nothing is pending then" : "pending then: " + pending.joined(separator: "; ")
+    }
+  }
+
+  /// More pending inputs than this are not listed.
+  private static let maxPending = 6
+
+  package static func diagnostic(
+    _ one: ScenarioCase, _ path: String, _ impossible: ScheduleError
+  ) -> Diagnostic {
+    var pending = impossible.pending
+    let others = pending.count - maxPending
+    if others > 0 {
+      let isCut = pending.count == ScheduleError.maxPending
+      pending = pending.prefix(maxPending) + ["and \(isCut ? "at least " : "")\(others) more"]
+    }
+    let place = one.place(ofStep: impossible.step)
+    return Diagnostic(
+      in: place?.text ?? SourceText(name: path, bytes: []), at: place?.range ?? 0..<0,
+      code: RunDiagnostic.impossibleStep,
+      message:
+        "step \(impossible.step + 1) of the schedule of case '\(one.name)' \(impossible.reason)",
+      hint: hint(impossible.reason, pending))
+  }
+}

@@ -1,0 +1,125 @@
+import Determinism
+import Diagnostics
+import Host
+import Outcomes
+import Registration
+public import Reporting
+import Scenarios
+import TemporalLogic
+
+/// The options of a call to `shrink`.
+public struct ShrinkOptions: Sendable {
+  /// The property that must stay violated. By default, an unexpected violation is preferred.
+  public var property: String?
+  /// The maximum number of candidate runs.
+  public var budget: Int
+
+  public init(property: String? = nil, budget: Int = 6_000) {
+    (self.property, self.budget) = (property, budget)
+  }
+}
+
+/// A failing run after shrinking.
+public struct ShrinkResult {
+  /// The text of a scenario file that reproduces the violation.
+  public let scenario: String
+  /// The seed, the property, and the run's size before and after.
+  public let summary: ShrinkDocument
+}
+
+extension ScenarioRunner {
+  /// Shrinks the first of the input's seeds that violates a property.
+  package func shrink(_ input: RunInput, options: ShrinkOptions) throws(RunFailure) -> ShrinkResult
+  {
+    let one = try input.onlyCase("shrink")
+    let names = one.scenario.properties
+    if let name = options.property, !names.contains(name) {
+      throw .diagnostics([
+        CommandLineText(["shrink", input.reference, "--property", name]).diagnostic(
+          RunDiagnostic.unknownProperty, at: 3, "'\(input.reference)' checks no property '\(name)'",
+          hint: DidYouMean.hint(for: name, among: names, kind: "properties"))
+      ])
+    }
+    let seed = input.firstSeed(of: one, violating: options.property) ?? input.seeds.first
+    let (property, verdict) = try input.chooseViolation(
+      of: one, seed: seed, named: options.property)
+    var candidates: UInt64 = 0
+    var trial = ShrinkTrial(
+      systems: systems, seed: seed, crypto: input.crypto, property: property, verdict: verdict,
+      budget: options.budget
+    ) {
+      candidates += 1
+      progress?(candidates, UInt64(clamping: options.budget))
+    }
+    guard let first = trial.run(one) else {
+      throw input.nothingToShrink("seed \(seed) violates \(property) too late for shrinking")
+    }
+    var shrinker = Shrinker(first, trial)
+    shrinker.shrink()
+    let scenario = ShrunkScenario(
+      source: .init(
+        reference: input.reference, caseName: input.isSingle ? nil : one.name,
+        replay: input.replayLine(one, seed: seed)), property: property, seed: seed,
+      before: first.size, run: shrinker.best, system: input.system, isCut: !shrinker.isFinished,
+      events: shrinker.events)
+    var summary = ShrinkDocument(
+      scenario: one.scenario.name, caseName: one.name, seed: seed, property: property,
+      isScripted: shrinker.best.steps != nil, before: first.size.figures,
+      after: shrinker.best.size.figures, candidates: shrinker.candidates, out: nil,
+      isCut: !shrinker.isFinished)
+    summary.isUntried = !shrinker.isFinished && !shrinker.hasTriedSchedule
+    return ShrinkResult(scenario: scenario.text, summary: summary)
+  }
+}
+
+extension RunInput {
+  /// Searches a range of several seeds for a violation of `property`, or of any property if nil.
+  fileprivate func firstSeed(of one: ScenarioCase, violating property: String?) -> UInt64? {
+    if seeds.count == 1 { return nil }
+    var found: UInt64?
+    let sweep = SeedSweep(
+      run: seeded(one), crypto: mode(of: one.scenario), seeds: seeds, jobs: processorCount,
+      failFast: 1)
+    _ = try? sweep.perform { record in
+      let fails = record.properties.contains {
+        $0.judgement.verdict == .violated && $0.name == property ?? $0.name
+      }
+      if fails { found = record.seed }
+      return fails
+    }
+    return found
+  }
+
+  /// Chooses the property that must stay violated, or presumably violated.
+  fileprivate func chooseViolation(
+    of one: ScenarioCase, seed: UInt64, named name: String?
+  ) throws(RunFailure) -> (property: String, verdict: Verdict) {
+    var fold = CaseFold(one, system, keepsEverySeed: false)
+    fold.add(try run(one, seed: seed).record)
+    let properties = fold.report { replayLine(one, seed: $0) }.properties
+      .filter { $0.name == name ?? $0.name }
+    let violated = properties.filter { $0.verdict == .violated }
+    let open = properties.filter { $0.verdict == .presumablyViolated }
+    // A violation that the scenario requires comes before one that it only allows.
+    let chosen =
+      violated.first { !$0.isExpected }
+      ?? violated.first { $0.expectation.verdicts == [.violated] } ?? violated.first
+      ?? open.first { !$0.isExpected } ?? open.first
+    if let chosen { return (chosen.name, chosen.verdict) }
+    throw nothingToShrink(
+      "seed \(seed) " + (name.map { "does not violate \($0)" } ?? "violates no property"))
+  }
+
+  fileprivate func nothingToShrink(_ message: String) -> RunFailure {
+    .nothingToShrink(
+      CommandLineText(["shrink", reference]).diagnostic(
+        RunDiagnostic.nothingFails, at: 1, message,
+        hint: "'nocturne run' with --seeds finds failing seeds"))
+  }
+}
+
+extension RunSize {
+  fileprivate var figures: ShrinkDocument.Size {
+    .init(nodes: nodes, faults: faults, steps: steps, messages: messages)
+  }
+}

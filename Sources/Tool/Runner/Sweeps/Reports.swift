@@ -1,0 +1,53 @@
+import Cryptography
+package import Determinism
+package import Outcomes
+package import Registration
+package import Scenarios
+
+// From what a scenario says to what a report is made of.
+
+extension CaseFold {
+  /// An empty fold of a case, with what the scenario expects.
+  package init(_ one: ScenarioCase, _ system: SystemEntry, keepsEverySeed: Bool) {
+    var expectations = CaseExpectations()
+    for expectation in one.scenario.expectations {
+      switch expectation.content {
+      case .verdict(let verdicts, let steps):
+        expectations.properties.append(
+          (
+            expectation.subject,
+            VerdictExpectation(verdicts, steps: steps)
+          ))
+      case .figure(let unit, let bound):
+        expectations.figures.append((expectation.subject, unit.rawValue, bound))
+      }
+    }
+    self.init(
+      name: one.name, parameters: one.parameters.map { ($0.name, $0.value) },
+      expectations: expectations)
+    loadModel = one.scenario.clients.load.model.rawValue
+    point = one.point
+    self.keepsEverySeed = keepsEverySeed
+    messageTypes = system.schema.messages
+  }
+}
+
+extension RunReport {
+  /// The report of a scenario's cases.
+  package init(_ input: RunInput, _ seeds: SeedRange, _ cases: [CaseReport]) {
+    let scenario = input.cases[0].scenario
+    self.init(
+      scenario: scenario.name, reference: input.reference, scenarioDigest: input.digest.hex,
+      variant: scenario.variant.text, crypto: input.mode(of: scenario).rawValue,
+      seeds: seeds, cases: cases)
+    about = scenario.about
+    settings = input.settings.filter { $0.key != "variant" }.map(\.words)
+  }
+}
+
+extension VariantChoice {
+  /// The variant as reports and result paths have it: `repaired`, or `repaired,xavier=published`.
+  package var text: String {
+    ([base.rawValue] + operators.map { "\($0.name)=\($0.value.rawValue)" }).joined(separator: ",")
+  }
+}

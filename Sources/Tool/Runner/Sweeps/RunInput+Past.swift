@@ -1,0 +1,81 @@
+import Determinism
+package import Outcomes
+import Registration
+package import Reporting
+package import Scenarios
+import Simulation
+import TemporalLogic
+
+extension RunInput {
+  /// Violations later than this are not explained: the journal would fill the memory.
+  private static let latestExplained: UInt64 = 500_000
+
+  /// Adds to each violated property of a report why it is, as far as it is wanted.
+  ///
+  /// - Parameter includesExpected: Whether violations that the scenario expects are explained too.
+  package func explain(
+    _ one: ScenarioCase, _ report: inout CaseReport, includesExpected: Bool
+  ) throws(RunFailure) {
+    for index in report.properties.indices {
+      let property = report.properties[index]
+      guard property.verdict == .violated, includesExpected || !property.isExpected,
+        let seed = property.firstSeed
+      else { continue }
+      report.properties[index].past = try past(one, seed: seed, of: property.name)
+    }
+  }
+
+  /// Diagrams for a page: of the first three cases with a violation, or else of the first fault of the first case.
+  package func diagrams(of report: RunReport) -> [(name: String, diagram: SpaceTimeDiagram)] {
+    let ordered = report.cases.filter { !$0.isMet } + report.cases.filter(\.isMet)
+    let violated = ordered.filter { $0.mainViolation != nil }.prefix(3)
+    return (violated.isEmpty ? ordered.prefix(1) : violated).compactMap { item in
+      guard let one = cases.first(where: { $0.name == item.name }) else { return nil }
+      guard var property = item.mainViolation, let seed = property.firstSeed else {
+        return window(one, seed: report.seeds.first).map { (item.name, $0) }
+      }
+      property.past = property.past ?? (try? past(one, seed: seed, of: property.name))
+      // Another build may not repeat the run.
+      guard property.past?.events == property.judgement.violation?.step else { return nil }
+      return SpaceTimeDiagram(property).map { (item.name, $0) }
+    }
+  }
+
+  /// Some events from the first fault on, or from the first request.
+  private func window(_ one: ScenarioCase, seed: UInt64) -> SpaceTimeDiagram? {
+    guard
+      let all = try? run(
+        one, seed: seed, captured: 1..<20_001,
+        until: one.scenario.faultWindows.allSatisfy(\.isConstant) ? 500 : 20_000
+      ).captured
+    else { return nil }
+    let start =
+      all.firstIndex { ["cut", "crash", "pause"].contains($0.action) } ?? all.firstIndex {
+        $0.action == "client"
+      } ?? 0
+    let shown = Array(all[start...].prefix(32))
+    return SpaceTimeDiagram(
+      shown, caption: "A window of seed \(seed): steps \(start + 1) to \(start + shown.count).")
+  }
+
+  /// Why a run violates a property; nil if it does not, or does too late.
+  ///
+  /// The run is made twice: once for what caused what, and again for what the causes changed.
+  private func past(
+    _ one: ScenarioCase, seed: UInt64, of property: String
+  ) throws(RunFailure) -> CausalPast? {
+    var request = RunRequest(
+      seed: seed, crypto: mode(of: one.scenario), captured: 1..<Self.latestExplained)
+    request.property = property
+    request.isJournalled = true
+    request.kept = []
+    let first = try run(one, request)
+    guard let violation = first.record.properties.first?.judgement.violation,
+      violation.step < Self.latestExplained, let history = first.journal?.history
+    else { return nil }
+    let wanted = CausalPast.wanted(history, violation)
+    request.kept = wanted.events
+    let second = try run(one, request)
+    return CausalPast(second.captured, violation, older: wanted.older)
+  }
+}
