@@ -8,21 +8,18 @@ import CPlatform
   import Musl
 #endif
 
-/// Writes a file or a folder whole or not at all.
+/// Writes a file or a folder atomically.
 ///
-/// The content goes to a temporary name beside the final one, is brought to the disk, and takes the
-/// final name in one step. A full disk, a missing permission or a power cut leaves what stood there
-/// before. Folders above the path are made, and removed again when the write fails.
+/// The content is written under a temporary name, synced and renamed. A full disk or a power
+/// failure leaves the old content. Missing parent folders are created, and removed if the write
+/// fails.
 public enum AtomicFile {
-  /// What to do when something stands at the path already.
+  /// The policy for a path that already exists.
   public enum Existing: Sendable {
-    /// Take its place.
     case replace
-    /// Leave it, and fail.
     case refuse
   }
 
-  /// Writes one file.
   public static func write(
     _ bytes: [UInt8], to path: String, existing: Existing = .replace
   ) throws(FileError) {
@@ -45,16 +42,13 @@ public enum AtomicFile {
     try FileSystem.synchronise(folder: Path.parent(of: path))
   }
 
-  /// Writes one file of text.
   public static func write(
     _ text: String, to path: String, existing: Existing = .replace
   ) throws(FileError) {
     try write(Array(text.utf8), to: path, existing: existing)
   }
 
-  /// Writes a folder of files; their paths are relative to it and may name folders below it.
-  ///
-  /// With `.replace` the former folder is gone afterwards, with all it held.
+  /// Writes a folder. The paths of `files` are relative to it. `.replace` deletes all old content.
   public static func writeFolder(
     _ files: [(path: String, bytes: [UInt8])], to folder: String, existing: Existing = .replace
   ) throws(FileError) {
@@ -79,9 +73,9 @@ public enum AtomicFile {
     try FileSystem.synchronise(folder: Path.parent(of: folder))
   }
 
-  /// Tries whether files can be made in a folder, which may not exist yet; leaves nothing behind.
+  /// Throws unless files can be created in `folder`, which need not exist. Leaves nothing behind.
   public static func check(folder: String) throws(FileError) {
-    // Other processes may be about to use the same new folder, so it is not made and removed again.
+    // Test the nearest existing ancestor: removing a new folder could disturb another process.
     var place = folder
     while !place.isEmpty, FileSystem.kind(of: place) == nil { place = Path.parent(of: place) }
     let isFolder = place.isEmpty || FileSystem.kind(of: place) == .folder
@@ -98,7 +92,7 @@ public enum AtomicFile {
   private static func refuse(_ path: String, _ existing: Existing) throws(FileError) {
     switch existing {
     case .replace:
-      // What is no file cannot be put back.
+      // A device or a pipe could not be restored.
       if FileSystem.kind(of: path) == .other {
         throw FileError("replace", path, reason: "it is neither a file nor a folder")
       }
@@ -109,39 +103,39 @@ public enum AtomicFile {
     }
   }
 
-  /// Makes a file and brings its content to the disk. Errors speak of `path`, not of the temporary.
+  /// Creates and syncs the file `temporary`. Errors name `path` instead.
   private static func create(
     _ temporary: String, holding bytes: [UInt8], named path: String
   ) throws(FileError) {
-    // The path is passed as a C string for the call only.
+    // The C call only borrows the path.
     let descriptor = unsafe nocturne_open_new(temporary)
     guard descriptor >= 0 else { throw FileError("write", path, code: descriptor) }
     defer { close(descriptor) }
-    if bytes.starts(with: "#!".utf8) { fchmod(descriptor, 0o755) }  // A script.
+    if bytes.starts(with: "#!".utf8) { fchmod(descriptor, 0o755) }  // Scripts are executable.
     try FileSystem.fill(descriptor, with: bytes, named: path)
   }
 
   private static func move(_ temporary: String, to path: String) throws(FileError) {
-    // The paths are passed as C strings for the call only.
+    // The C call only borrows the paths.
     if unsafe rename(temporary, path) != 0 { throw FileError("replace", path, code: errno) }
   }
 
-  /// Gives the content its name only if no one has it: link fails where rename would overwrite.
+  /// Uses `link`, which fails on an existing path where `rename` would overwrite it.
   private static func claim(_ temporary: String, to path: String) throws(FileError) {
-    // The paths are passed as C strings for the call only.
+    // The C call only borrows the paths.
     if unsafe link(temporary, path) != 0 { throw FileError("create", path, code: errno) }
     try FileSystem.remove(temporary)
   }
 
   private static func putInPlace(_ temporary: String, _ folder: String) throws(FileError) {
     guard FileSystem.kind(of: folder) != nil else { return try move(temporary, to: folder) }
-    // The paths are passed as C strings for the call only.
+    // The C call only borrows the paths.
     if unsafe nocturne_exchange(temporary, folder) == 0 {
-      // Now the former folder. What of it stays is removed by the next one that writes here.
+      // `temporary` is now the old folder. If this fails, the next writer removes it.
       try? FileSystem.remove(temporary)
       return
     }
-    // A file system without exchange: between the two renames the name is missing.
+    // This file system has no atomic swap. The folder is missing between the two renames.
     let former = temporary + UnfinishedFile.former
     try move(folder, to: former)
     do {
@@ -153,13 +147,13 @@ public enum AtomicFile {
     try FileSystem.remove(former)
   }
 
-  /// Removes what a failed write made. What cannot be removed is not worth a second error.
+  /// Cleans up after a failed write, and ignores further errors.
   private static func undo(_ temporary: UnfinishedFile?, _ made: [String]) {
     if let temporary {
       try? FileSystem.remove(temporary.path)
       temporary.letGo()
     }
-    // A folder that someone else has filled since stays: rmdir refuses it.
+    // rmdir only borrows the path. It keeps a folder that another process has filled.
     for folder in made.reversed() { unsafe rmdir(folder) }
   }
 }

@@ -8,9 +8,8 @@ import CPlatform
   import Musl
 #endif
 
-/// Files and folders, with errors that name the path.
+/// File operations whose errors name the path.
 public enum FileSystem {
-  /// The absolute path of the folder in which the process works.
   package static func currentFolder() throws(FileError) -> String {
     // realpath allocates the path, which is copied and freed here.
     guard let path = unsafe realpath(".", nil) else { throw FileError("read", ".", code: errno) }
@@ -18,11 +17,9 @@ public enum FileSystem {
     return unsafe String(cString: path)
   }
 
-  /// What stands at a path.
+  /// The type of a file system entry.
   public enum Kind: Sendable {
-    /// A regular file.
     case file
-    /// A folder.
     case folder
     /// A device, a socket, a pipe, or a link that is not followed.
     case other
@@ -40,10 +37,7 @@ public enum FileSystem {
     }
   }
 
-  /// The whole content of a file.
-  ///
-  /// - Throws: ``FileError``, also for a file above `limit` bytes, so that a wrong path cannot
-  ///   fill the memory.
+  /// Reads a whole file. Throws if it is larger than `limit` bytes.
   public static func content(
     of path: String, limit: Int = 1 << 30
   ) throws(FileError) -> [UInt8] {
@@ -54,9 +48,9 @@ public enum FileSystem {
     return content
   }
 
-  /// The first bytes of a file, all of them if it has no more.
+  /// Reads at most `bytes` bytes from the start of a file.
   package static func beginning(of path: String, bytes: Int) throws(FileError) -> [UInt8] {
-    // The path is passed as a C string for the call only.
+    // The C call only borrows the path.
     let descriptor = unsafe nocturne_open_read(path)
     guard descriptor >= 0 else { throw FileError("read", path, code: descriptor) }
     defer { close(descriptor) }
@@ -69,7 +63,7 @@ public enum FileSystem {
     return Array(content.prefix(bytes))
   }
 
-  /// Up to 64 KiB of what a descriptor holds now; nil at its end.
+  /// Reads up to 64 KiB; returns nil at the end of the file.
   static func readChunk(_ descriptor: CInt) throws(SystemError) -> [UInt8]? {
     while true {
       var failure: CInt = 0
@@ -85,14 +79,14 @@ public enum FileSystem {
     }
   }
 
-  /// Makes a folder and those above it; an existing folder is fine.
+  /// Creates a folder and its missing parents.
   ///
-  /// - Returns: The folders that did not exist before, outermost first.
+  /// - Returns: The created folders, outermost first.
   @discardableResult
   public static func makeFolders(_ path: String) throws(FileError) -> [String] {
     if path.isEmpty || kind(of: path) == .folder { return [] }
     var made = try makeFolders(Path.parent(of: path))
-    // The path is passed as a C string for the call only.
+    // The C call only borrows the path.
     if unsafe mkdir(path, 0o777) == 0 {
       made.append(path)
     } else if errno != EEXIST || kind(of: path) != .folder {
@@ -120,9 +114,9 @@ public enum FileSystem {
     return names.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
   }
 
-  /// Removes a file, or a folder with all it holds; nothing there is fine. Links are not followed.
+  /// Removes a file or a folder recursively, if it exists. Links are not followed.
   public static func remove(_ path: String) throws(FileError) {
-    // The path is passed as a C string for the call only.
+    // The C call only borrows the path.
     if unsafe unlink(path) == 0 || errno == ENOENT { return }
     let reason = errno
     guard reason == EISDIR || reason == EPERM else {
@@ -133,21 +127,19 @@ public enum FileSystem {
     if unsafe rmdir(path) != 0 { throw FileError("remove", path, code: errno) }
   }
 
-  /// Brings a folder's own entries to the disk, so that a rename in it survives a power cut.
+  /// Calls `fsync` on a folder, so that a rename in it survives a power failure.
   static func synchronise(folder: String) throws(FileError) {
-    // The path is passed as a C string for the call only.
+    // The C call only borrows the path.
     let descriptor = unsafe nocturne_open_read(folder.isEmpty ? "." : folder)
     guard descriptor >= 0 else { throw FileError("write", folder, code: descriptor) }
     defer { close(descriptor) }
-    // Some file systems know no fsync of folders; the rename itself has happened.
+    // Some file systems do not support fsync on folders.
     if fsync(descriptor) != 0 && errno != EINVAL && errno != ENOTSUP {
       throw FileError("write", folder, code: errno)
     }
   }
 
-  /// Writes all bytes to a file that is open, and brings them to the disk.
-  ///
-  /// - Parameter path: What errors speak of.
+  /// Writes all bytes and calls `fsync`. `path` is used in errors.
   static func fill(
     _ descriptor: CInt, with bytes: [UInt8], named path: String
   ) throws(FileError) {
@@ -159,7 +151,7 @@ public enum FileSystem {
     if fsync(descriptor) != 0 { throw FileError("write", path, code: errno) }
   }
 
-  /// Writes all bytes to a descriptor; throws the system's number.
+  /// Writes all bytes, and retries after partial writes.
   package static func writeAll(_ bytes: [UInt8], to descriptor: CInt) throws(SystemError) {
     var written = 0
     while written < bytes.count {
@@ -170,10 +162,10 @@ public enum FileSystem {
       if count < 0 {
         let code = errno
         guard code == EINTR || code == EAGAIN else { throw SystemError(code: code) }
-        // A pipe that does not wait is full: wait for its reader.
+        // A non-blocking pipe is full. Wait for its reader.
         if code == EAGAIN {
           var request = pollfd(fd: descriptor, events: Int16(POLLOUT), revents: 0)
-          _ = unsafe poll(&request, 1, -1)  // Only our own structure is filled.
+          _ = unsafe poll(&request, 1, -1)  // poll writes only to `request`.
         }
       }
       written += max(0, count)

@@ -9,30 +9,27 @@ public import Determinism
   import Musl
 #endif
 
-/// Keeps blocks as files of a folder, in which an empty file says that the others are ours.
+/// Stores the blocks of a checkpoint as files. A marker file identifies the folder.
 public struct FolderBlocks: BlockStore {
-  /// The folder, made when the first block is kept.
   public let folder: String
 
-  /// Blocks in a folder.
   public init(folder: String) { self.folder = folder }
 
   private static let mark = ".nocturne-checkpoint"
 
-  /// Keeps other processes from writing to a folder, until it is let go or the process ends.
+  /// An exclusive lock on the folder. The system releases it when the process ends.
   package struct Hold {
     fileprivate let descriptor: CInt
 
     package func letGo() { close(descriptor) }
   }
 
-  /// A file in the folder that is none of ours; nil if there is none.
+  /// The name of some file in a folder that lacks the marker; nil if the folder is safe to use.
   package var foreign: String? {
     let names = (try? FileSystem.names(in: folder)) ?? []
     return names.contains(Self.mark) ? nil : names.first { !UnfinishedFile.isUnfinished($0) }
   }
 
-  /// Keeps bytes in the file of that name, whole or not at all.
   public func write(_ bytes: [UInt8], to name: String) throws(BlockStoreError) {
     precondition(Self.isName(name), "a block named \(name)")
     do throws(FileError) {
@@ -42,9 +39,8 @@ public struct FolderBlocks: BlockStore {
     }
   }
 
-  /// The bytes of the file of that name.
   public func read(_ name: String) throws(BlockStoreError) -> [UInt8] {
-    // Names may come from a file that someone else wrote.
+    // The name may come from an untrusted file.
     guard Self.isName(name), FileSystem.kind(of: Path.join(folder, name)) == .file else {
       throw .missing(name)
     }
@@ -55,12 +51,12 @@ public struct FolderBlocks: BlockStore {
     }
   }
 
-  /// Takes the folder for this process, and removes what others that were killed have not written to the end.
+  /// Locks the folder, and removes the temporary files of killed processes.
   ///
-  /// - Returns: What keeps others out; nil if another process has it.
+  /// - Returns: Nil if another process holds the lock.
   package func take() throws(FileError) -> Hold? {
     try FileSystem.makeFolders(folder)
-    // The path is passed as a C string for the call only.
+    // The C call only borrows the path.
     let descriptor = unsafe nocturne_open_held(Path.join(folder, Self.mark))
     if descriptor == -EWOULDBLOCK { return nil }
     if descriptor < 0 { throw FileError("write", folder, code: descriptor) }

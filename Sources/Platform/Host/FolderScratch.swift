@@ -9,31 +9,28 @@ public import Determinism
   import Musl
 #endif
 
-/// Keeps blocks as files of a folder that is nobody else's, as long as it is open.
+/// Stores the blocks that a search spills to disk, in a locked folder.
 ///
-/// A file that the system lets go with the process marks the folder as taken. So what a process leaves that is killed is
-/// known, and removed by the next one that opens the folder. Nothing is brought to the disk before its time: the files
-/// need not outlive a power cut.
+/// The next user of the folder removes the blocks of a killed process. Files are not synced,
+/// because they need not survive a power failure.
 public final class FolderScratch: ScratchStore {
-  /// Why a folder is not opened.
+  /// An error from opening the folder.
   public enum Refusal: Error, Hashable, Sendable {
-    /// Another process has opened it.
+    /// Another process holds the lock.
     case taken
-    /// Something is in it that is none of our files.
+    /// The folder contains an unrelated file.
     case occupied(name: String)
-    /// The system refused.
     case file(FileError)
   }
 
-  /// The folder.
   public let folder: String
-  /// The folders that were made for it, outermost first.
+  /// The folders that `init` created, outermost first.
   private let made: [String]
   private let descriptor: CInt
 
   private static let mark = ".nocturne-spill"
 
-  /// Opens a folder, which is made if there is none, and removes what a process left that was killed.
+  /// Creates and locks the folder, and removes stale blocks.
   public init(folder: String) throws(Refusal) {
     self.folder = folder
     let names: [String]
@@ -43,12 +40,12 @@ public final class FolderScratch: ScratchStore {
     } catch {
       throw .file(error)
     }
-    // Without the mark no file is ours.
+    // Without the marker, every file belongs to the user.
     let isMarked = names.contains(Self.mark)
     if let name = names.first(where: { $0 != Self.mark && !(isMarked && Self.isBlock($0)) }) {
       throw .occupied(name: name)
     }
-    // The path is passed as a C string for the call only.
+    // The C call only borrows the path.
     descriptor = unsafe nocturne_open_held(Path.join(folder, Self.mark))
     if descriptor == -EWOULDBLOCK { throw .taken }
     if descriptor < 0 { throw .file(FileError("write", folder, code: descriptor)) }
@@ -60,12 +57,11 @@ public final class FolderScratch: ScratchStore {
     }
   }
 
-  /// Keeps bytes in a new file of that name.
   public func write(_ bytes: [UInt8], to name: String) throws(BlockStoreError) {
     precondition(Self.isBlock(name), "a block named \(name)")
     let path = Path.join(folder, name)
     do throws(FileError) {
-      // The path is passed as a C string for the call only.
+      // The C call only borrows the path.
       let file = unsafe nocturne_open_new(path)
       guard file >= 0 else { throw FileError("write", path, code: file) }
       do throws(SystemError) {
@@ -79,7 +75,6 @@ public final class FolderScratch: ScratchStore {
     }
   }
 
-  /// The bytes of the file of that name.
   public func read(_ name: String) throws(BlockStoreError) -> [UInt8] {
     let path = Path.join(folder, name)
     guard Self.isBlock(name), FileSystem.kind(of: path) == .file else { throw .missing(name) }
@@ -90,7 +85,6 @@ public final class FolderScratch: ScratchStore {
     }
   }
 
-  /// Removes the file of that name.
   public func remove(_ name: String) throws(BlockStoreError) {
     do throws(FileError) {
       try FileSystem.remove(Path.join(folder, name))
@@ -99,19 +93,18 @@ public final class FolderScratch: ScratchStore {
     }
   }
 
-  /// Removes all that was kept, and the folders that were made for it; called once. What cannot be removed is not worth
-  /// an error of its own.
+  /// Removes the blocks and the created folders, and ignores errors. Call it once.
   public func close() {
     for name in (try? FileSystem.names(in: folder)) ?? [] where Self.isBlock(name) {
       try? FileSystem.remove(Path.join(folder, name))
     }
     try? FileSystem.remove(Path.join(folder, Self.mark))
     letGo(descriptor)
-    // A folder that someone else has filled since stays: rmdir refuses it.
+    // rmdir only borrows the path. It keeps a folder that another process has filled.
     for folder in made.reversed() { unsafe rmdir(folder) }
   }
 
-  /// Whether a name is one that a search gives to what it writes out.
+  /// Whether `name` has the form `block-123`.
   private static func isBlock(_ name: String) -> Bool {
     let prefix = "block-"
     return name.hasPrefix(prefix) && !name.dropFirst(prefix.count).isEmpty
@@ -119,7 +112,7 @@ public final class FolderScratch: ScratchStore {
   }
 }
 
-/// Lets a descriptor go; `close` is a method above.
+/// Calls the C library's `close`, which the method of the same name hides.
 private func letGo(_ descriptor: CInt) {
   #if canImport(Darwin)
     Darwin.close(descriptor)

@@ -1,13 +1,12 @@
 import CPlatform
 
-/// Ctrl-C, or SIGTERM, as a flag: loops look at it between two pieces of work, keep what is done and say so.
+/// Turns SIGINT and SIGTERM into a flag, so that long loops can stop and keep their results.
 ///
-/// A second one ends the process at once, unless both come within a tenth of a second: some programs send it twice. What has not
-/// ended after two seconds is ended, with 2, unless it is writing files.
+/// A second signal kills the process, unless it follows within 0.1 s. The process exits with 2 if
+/// it is still running about two seconds after the signal or its last file write.
 public enum Interrupt {
-  /// From now on the first one only sets the flag.
+  /// Installs the signal handlers.
   public static func catchFirst() { nocturne_catch_interrupt() }
 
-  /// Whether one has come.
   public static var isRequested: Bool { nocturne_interrupted() != 0 }
 }

@@ -1,17 +1,10 @@
 import CPlatform
 import Synchronization
 
-/// Computes `body(0), body(1), …` on `jobs` threads and gives the results in index order.
+/// Computes `body(0), body(1), …` on up to `jobs` threads, and returns the results in index order.
 ///
-/// Indices are handed out in order and a started one is always finished, so when `shouldStop`
-/// becomes true the result is a prefix: fewer than `count` values means that the work was stopped.
-/// The values do not depend on `jobs`. With one job nothing leaves the calling thread.
-///
-/// - Parameters:
-///   - count: How many values there are.
-///   - jobs: How many threads work at most, from 1.
-///   - shouldStop: Asked before each index, from any of the threads.
-///   - body: Called once per index, from any of the threads.
+/// Each thread calls `shouldStop` before it takes an index. Every started call is finished, so a
+/// stopped map returns a prefix of the results.
 public func parallelMap<Value: Sendable>(
   count: Int, jobs: Int, shouldStop: @escaping @Sendable () -> Bool = { Interrupt.isRequested },
   _ body: @escaping @Sendable (Int) -> Value
@@ -19,15 +12,15 @@ public func parallelMap<Value: Sendable>(
   precondition(count >= 0 && jobs >= 1, "count \(count), jobs \(jobs)")
   let work = SharedWork(count: count, shouldStop: shouldStop, body: body)
   let threads = (1..<max(1, min(jobs, count))).compactMap { _ in Thread { work.run() } }
-  work.run()  // This thread is the first worker; if the system refuses the others, the only one.
+  work.run()  // The calling thread works too.
   for thread in threads { thread.join() }
   return work.values()
 }
 
-/// How many threads this process may usefully have, at least 1.
+/// The number of processors available to this process, at least 1.
 public var processorCount: Int { Int(nocturne_processors()) }
 
-/// The indices still to do and the values done.
+/// The next index and the results, shared by the threads of `parallelMap`.
 private final class SharedWork<Value: Sendable>: Sendable {
   private let count: Int
   private let shouldStop: @Sendable () -> Bool

@@ -1,4 +1,4 @@
-/// Paths as text with `/`, without asking the file system.
+/// String operations on paths. Unlike `URL`, they keep a relative path as the user typed it.
 public enum Path {
   /// The folder that holds a path: "" for a bare name, "/" for "/a".
   public static func parent(of path: String) -> String {
@@ -6,13 +6,12 @@ public enum Path {
     return slash == path.startIndex ? "/" : String(path[..<slash])
   }
 
-  /// The last component of a path.
   public static func name(of path: String) -> String {
     guard let slash = path.utf8.lastIndex(of: UInt8(ascii: "/")) else { return path }
     return String(path[path.utf8.index(after: slash)...])
   }
 
-  /// A path below a folder; "" and "." are the current folder.
+  /// Appends a relative path to a folder. "" and "." mean the current folder.
   public static func join(_ folder: String, _ path: String) -> String {
     if folder.isEmpty || folder == "." { return path }
     return folder.hasSuffix("/") ? folder + path : folder + "/" + path

@@ -8,31 +8,25 @@ import CPlatform
   import Musl
 #endif
 
-/// Another process: its output captured, its standard input empty, our environment.
+/// A child process with captured output, empty input and the environment of this process.
 public struct Subprocess: Sendable {
   /// The absolute path of the program.
   public let executable: String
-  /// What the program gets after its name.
   public let arguments: [String]
 
-  /// A process of the program at a path.
   public init(executable: String, arguments: [String]) {
     self.executable = executable
     self.arguments = arguments
   }
 
-  /// What a process left behind.
+  /// The status and the output of a finished process.
   public struct Outcome: Sendable {
-    /// Its exit code, or 128 + the signal that ended it.
+    /// The exit code, or 128 plus the number of the fatal signal.
     public let exitCode: Int
-    /// All of its standard output.
     public let output: [UInt8]
-    /// All of its standard error.
     public let errors: [UInt8]
 
-    /// Standard output as text; broken UTF-8 is replaced.
     public var outputText: String { String(decoding: output, as: UTF8.self) }
-    /// Standard error as text; broken UTF-8 is replaced.
     public var errorText: String { String(decoding: errors, as: UTF8.self) }
   }
 
@@ -70,7 +64,7 @@ public struct Subprocess: Sendable {
   private func spawn(output: CInt, errors: CInt) throws(FileError) -> pid_t {
     // Copies for the C side, ended by a nil; freed below.
     var words = unsafe ([executable] + arguments).map { unsafe strdup($0) } + [nil]
-    defer { unsafe words.forEach { unsafe free($0) } }  // As above.
+    defer { unsafe words.forEach { unsafe free($0) } }  // Each string came from strdup.
     var child: pid_t = 0
     // The words live until after the call, and the child has its own copy.
     let code = unsafe nocturne_spawn(executable, &words, output, errors, &child)
@@ -125,7 +119,7 @@ private final class Pipe {
     writing = ends[1]
   }
 
-  /// Ours must be closed before the child's end of file can be seen.
+  /// The reader sees the end of the file only after every write end is closed.
   func closeWriting() {
     if writing >= 0 { close(writing) }
     writing = -1

@@ -1,15 +1,15 @@
 import CPlatform
 import Synchronization
 
-/// One thread of the operating system, with a stack large enough for recursive parsers.
+/// An operating system thread with a stack of 8 MiB, for recursive parsers.
 ///
-/// Safe to use although it holds a pointer: no one else sees the handle.
+/// Safe, because its pointer is private.
 @safe
 package struct Thread {
   // The C side owns what this points to until `join`.
   private let handle: UnsafeMutableRawPointer
 
-  /// Starts a thread; nil when the system has none to give.
+  /// Starts a thread; returns nil if the system cannot create it.
   init?(_ body: @escaping @Sendable () -> Void) {
     // Retained here, released by the thread once it has run.
     let box = unsafe Unmanaged.passRetained(Box(body))
@@ -17,19 +17,19 @@ package struct Thread {
     // The closure captures nothing; the argument is the box from above.
     let code = unsafe nocturne_start_thread(
       { argument in
-        // The one retain from above is taken back here.
+        // Balances `passRetained`.
         let box = unsafe Unmanaged<Box>.fromOpaque(argument!).takeRetainedValue()
         box.body()
       }, box.toOpaque(), 8 << 20, &handle)
-    // Set by the call when it succeeds.
+    // The call sets the handle on success.
     guard code == 0, let started = unsafe handle else {
-      unsafe box.release()  // No thread will.
+      unsafe box.release()  // No thread will release the box.
       return nil
     }
-    unsafe self.handle = started  // As declared above.
+    unsafe self.handle = started  // Valid until `join`.
   }
 
-  /// Waits until the thread has ended; called once.
+  /// Waits for the thread to end. Call it once.
   func join() { unsafe nocturne_join(handle) }  // The handle is valid until here.
 
   /// Computes a value on a thread of its own; nil if that traps. The memory of a computation that traps is not given back.

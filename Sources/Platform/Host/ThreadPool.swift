@@ -2,16 +2,15 @@ import CPlatform
 public import Determinism
 import Synchronization
 
-/// Threads of the operating system that wait for work between one piece and the next: handing it over takes about a
-/// microsecond while they are awake, where starting a thread takes a hundred.
+/// Reusable threads for a parallel search. Waking a spinning thread takes about 1 µs; starting a
+/// new thread takes 100 µs.
 ///
-/// They are started with the first piece, and end with the pool. One piece is worked on at a time.
+/// The threads start on first use. Concurrent calls to `run` are serialised.
 public final class ThreadPool: WorkerPool {
-  /// How many threads work at the same time, the calling one among them.
+  /// The number of threads, including the caller's.
   public let count: Int
   private let crew: Mutex<Crew?>
 
-  /// A pool of so many threads, at least 1.
   public init(count: Int = processorCount) {
     precondition(count >= 1, "\(count) threads")
     self.count = count
@@ -20,7 +19,7 @@ public final class ThreadPool: WorkerPool {
 
   deinit { crew.withLock { $0?.end() } }
 
-  /// Calls the body with each number, each on a thread of its own, or on the calling one where the system refuses.
+  /// Calls `body` for each number in `0..<count` in parallel, and waits for all calls.
   public func run(_ body: @escaping @Sendable (Int) -> Void) {
     crew.withLock { crew in
       let working = crew ?? Crew(count: count - 1)
@@ -31,12 +30,12 @@ public final class ThreadPool: WorkerPool {
   }
 }
 
-/// The threads of a pool.
+/// The started threads of a pool.
 private struct Crew {
   private let work = Work()
   private var threads: [Thread] = []
 
-  /// How many work, the calling one among them.
+  /// The number of threads, including the caller's.
   var count: Int { threads.count + 1 }
 
   init(count: Int) {
@@ -46,7 +45,7 @@ private struct Crew {
     }
   }
 
-  /// Calls the body with 0, and on each thread with its number, from 1.
+  /// Calls `body(0)` on this thread, and `body(i)` on thread `i`.
   func run(_ body: @escaping @Sendable (Int) -> Void) {
     work.begin(body, by: threads.count)
     body(0)
@@ -59,9 +58,9 @@ private struct Crew {
   }
 }
 
-/// What the threads of a pool share.
+/// The task that the threads of a pool share.
 ///
-/// Unchecked, as the body is written only while all of them wait for `begun`, and read only after that.
+/// Unchecked, because `body` is written only while all threads wait for `begun`.
 @safe
 private final class Work: @unchecked Sendable {
   private var body: (@Sendable (Int) -> Void)?
@@ -70,20 +69,20 @@ private final class Work: @unchecked Sendable {
   private let finished = Turn()
   private var pieces: UInt32 = 0
 
-  /// Has threads call a body, or end if there is none.
+  /// Wakes the threads to call `body`. Nil makes them exit.
   func begin(_ body: (@Sendable (Int) -> Void)?, by threads: Int) {
     self.body = body
     working.store(threads, ordering: .relaxed)
     begun.next()
   }
 
-  /// Waits until they have.
+  /// Waits until all threads have returned from `body`.
   func finish(by threads: Int) {
     if threads > 0 { pieces = finished.wait(after: pieces) }
     body = nil
   }
 
-  /// What a thread does.
+  /// The main loop of thread `number`.
   func follow(_ number: Int) {
     var piece: UInt32 = 0
     while true {
@@ -95,23 +94,24 @@ private final class Work: @unchecked Sendable {
   }
 }
 
-/// A number that threads wait for.
+/// A counter whose next increment threads can wait for. Safe, because the C code is thread-safe.
 @safe
 private final class Turn: @unchecked Sendable {
-  // Unchecked, as the C side is made for threads; it owns what this points to until `deinit`.
+  // Valid until `deinit`.
   private let handle: UnsafeMutableRawPointer
 
   init() {
-    // As declared above.
+    // Freed in `deinit`.
     guard let handle = unsafe nocturne_make_turn() else {
       preconditionFailure("no memory for a thread")
     }
     unsafe self.handle = handle
   }
 
-  deinit { unsafe nocturne_free_turn(handle) }  // Nobody waits any more.
+  deinit { unsafe nocturne_free_turn(handle) }  // No thread waits any more.
 
   func next() { unsafe nocturne_next_turn(handle) }  // Valid until `deinit`.
 
-  func wait(after last: UInt32) -> UInt32 { unsafe nocturne_await_turn(handle, last) }  // As above.
+  // Valid until `deinit`.
+  func wait(after last: UInt32) -> UInt32 { unsafe nocturne_await_turn(handle, last) }
 }

@@ -8,27 +8,26 @@ import CPlatform
   import Musl
 #endif
 
-/// A file or a folder under a name of its own, until it is complete.
+/// A temporary file or folder that is renamed when it is complete.
 ///
-/// A lock holds it, which the system lets go with the process. So what a process leaves that is killed is known, and the next one
-/// that writes in the same folder removes it, in another container, too. Process numbers would not do: containers share them.
+/// Its writer holds a lock on it. So an unlocked file was left by a killed process, and can be
+/// removed. Process IDs could not show this, because containers share them.
 struct UnfinishedFile {
-  /// Where it stands, beside the path that it is for.
+  /// The temporary path, in the folder of the target.
   let path: String
   private let descriptor: CInt
   private let target: String
 
-  /// What the name of a complete folder ends with that is about to be put back.
+  /// The suffix of an old folder while it is being replaced.
   static let former = "-former"
   private static let mark = ".nocturne.writing-"
 
-  /// Makes an empty one.
   init(for target: String, isFolder: Bool) throws(FileError) {
     self.target = target
     nocturne_allow_time()
     let parent = Path.parent(of: target)
-    // The folder is held meanwhile, so that nobody takes for abandoned what is not locked yet.
-    // The path is passed as a C string for the call only, as below.
+    // Lock the parent, so that no process removes the new file before it is locked.
+    // The C calls only borrow their paths.
     let gate = unsafe nocturne_open_read(parent.isEmpty ? "." : parent)
     if gate >= 0 { _ = nocturne_hold(gate, 1) }
     defer { if gate >= 0 { close(gate) } }
@@ -42,24 +41,23 @@ struct UnfinishedFile {
       descriptor = unsafe nocturne_open_new(path)
     }
     guard descriptor >= 0 else { throw FileError("write", target, code: descriptor) }
-    // Some file systems know no locks; it is written all the same.
+    // Ignore a failure: some file systems have no locks.
     _ = nocturne_hold(descriptor, 0)
   }
 
-  /// Writes the content of a file, and brings it to the disk.
   func fill(with bytes: [UInt8]) throws(FileError) {
     try FileSystem.fill(descriptor, with: bytes, named: target)
   }
 
-  /// Ends the lock: it has its own name now, or is gone.
+  /// Releases the lock. Call it after renaming or removing the file.
   func letGo() { close(descriptor) }
 
-  /// Removes from a folder what processes that were killed have left there.
+  /// Removes the temporary files that killed processes left in `folder`.
   static func removeAbandoned(in folder: String) throws(FileError) {
     for name in try FileSystem.names(in: folder) where isUnfinished(name) {
       let path = Path.join(folder, name)
       if FileSystem.kind(of: path) == .other { continue }
-      // The path is passed as a C string for the call only.
+      // The C call only borrows the path.
       let descriptor = unsafe nocturne_open_read(path)
       if descriptor < 0 { continue }
       defer { close(descriptor) }
@@ -67,7 +65,7 @@ struct UnfinishedFile {
     }
   }
 
-  /// Whether a name is one that we give until something is complete.
+  /// Whether `name` is the name of a temporary file.
   static func isUnfinished(_ name: String) -> Bool {
     name.hasPrefix(mark) && UInt64(name.dropFirst(mark.count), radix: 16) != nil
   }

@@ -14,7 +14,7 @@ package func runBenchmarks(
   var chosen: [Benchmark] = []
   var diagnostics: [Diagnostic] = []
   for (index, word) in arguments.operands.enumerated() {
-    // A family's name stands for all its rows.
+    // A prefix such as `engine-phold` selects all its rows.
     let rows = BenchmarkTable.all.filter { $0.name == word || $0.name.hasPrefix(word + "-") }
     chosen += rows
     if rows.isEmpty {

@@ -1,27 +1,26 @@
 import Host
 
-/// One row of `nocturne bench`: a kernel of ours, beside a peer's or against a limit.
+/// One row of `nocturne bench`: a workload that is compared with a baseline or a limit.
 struct Benchmark: Sendable {
-  /// What a ratio says.
+  /// The measured quantity. For each, a larger ratio is better.
   enum Measure: Sendable {
-    /// Nanoseconds an item: less is better, the ratio is peer ÷ ours.
+    /// CPU time per item. The ratio is the baseline's time divided by ours.
     case nanoseconds
-    /// A rate a CPU second: more is better, the ratio is ours ÷ limit.
+    /// Items per CPU second. The ratio is our rate divided by the limit.
     case perSecond(limit: UInt64)
-    /// CPU microseconds of a whole round: less is better, the ratio is limit ÷ ours.
+    /// CPU time per round. The ratio is the limit divided by our time.
     case microseconds(limit: UInt64)
   }
 
-  /// What a row is held against.
+  /// The workload that a benchmark is compared with.
   enum Rival: Sendable {
-    /// A program that measures the same work.
+    /// An external program that does the same work.
     case program(Peer)
-    /// Another kernel of ours, with its name.
+    /// A named variant of our own workload.
     case kernel(String, @Sendable () -> UInt64)
     /// SPIN's verifier of the same state space.
     case spin(SpinPeer)
 
-    /// What reports call it.
     var name: String {
       switch self {
       case .program(let peer): peer.name
@@ -31,29 +30,26 @@ struct Benchmark: Sendable {
     }
   }
 
-  /// The row's name, by which the command line picks it.
   let name: String
-  /// What an item is.
+  /// The name of one item of work, such as "message".
   let unit: String
-  /// What the ratio says.
   let measure: Measure
-  /// The gate for the ratio, in thousandths; nil where the ratio is only stated.
+  /// The minimum acceptable ratio, in thousandths; nil if there is no requirement.
   let gateMilli: UInt64?
-  /// What runs beside it, in turn.
   let rival: Rival?
-  /// Runs the kernel once and gives CPU nanoseconds per thousand items, items per CPU second, or CPU microseconds.
+  /// Runs once. Returns picoseconds per item, items per second or microseconds, by `measure`.
   let run: @Sendable () -> UInt64
 }
 
-/// What a benchmark has measured.
+/// The medians over all rounds of a benchmark.
 struct BenchmarkResult: Sendable {
   let benchmark: Benchmark
-  /// The median of ours, in the measure's unit: thousandths of a nanosecond, a rate, or microseconds.
+  /// Our median, in the unit of `Benchmark.run`.
   let ours: UInt64
-  /// The median of the peer's; nil when it was not there.
+  /// The baseline's median; nil if it did not run.
   let peer: UInt64?
 
-  /// Thousandths by which we do as well as the peer, or as the limit asks; nil without a peer.
+  /// The speed ratio in thousandths; nil if the baseline did not run.
   var ratioMilli: UInt64? {
     switch benchmark.measure {
     case .nanoseconds: peer.map { $0 * 1_000 / max(ours, 1) }
@@ -62,25 +58,23 @@ struct BenchmarkResult: Sendable {
     }
   }
 
-  /// Whether the gate is met; nil when there is none, or nothing could be compared.
+  /// Whether the ratio reaches its minimum; nil if either is missing.
   var isMet: Bool? {
     guard let ratioMilli, let gate = benchmark.gateMilli else { return nil }
     return ratioMilli >= gate
   }
 }
 
-/// A program that measures the same work, found in a folder that the user names.
+/// An external baseline program in the folder of `--peers`.
 ///
-/// Its last line of output is comma-separated; the first column holds nanoseconds per item.
+/// Its last line of output is CSV, with nanoseconds per item in the first column.
 struct Peer: Sendable {
-  /// The executable's name.
   let program: String
-  /// Its arguments.
   let arguments: [String]
-  /// What reports call it.
+  /// The label in the report.
   let name: String
 
-  /// Runs it once and gives thousandths of a nanosecond; nil when it is not there or says nothing.
+  /// Returns picoseconds per item; nil if the program is missing or fails.
   func run(in folder: String) -> UInt64? {
     let executable = Path.join(folder, program)
     guard FileSystem.kind(of: executable) == .file,

@@ -1,8 +1,6 @@
 import Cryptography
 
 /// All benchmarks, in the order of the report.
-///
-/// - Source: The gates are the design's; the peers' programs draw the same loads.
 enum BenchmarkTable {
   static let all: [Benchmark] =
     queue + engine + exchange + signed + [idle, campaign] + LedgerKernel.rows
@@ -45,7 +43,7 @@ enum BenchmarkTable {
   private static let signed: [Benchmark] = [4, 16, 64].map { replicas in
     Benchmark(
       name: "three-phase-signed-\(replicas)", unit: "message", measure: .nanoseconds,
-      // With 64 replicas it is a goal, and no gate.
+      // No minimum ratio is required for 64 replicas.
       gateMilli: replicas > 16 ? nil : 870,
       rival: .program(
         Peer(
@@ -68,7 +66,7 @@ enum BenchmarkTable {
     name: "monitor-table", unit: "event", measure: .perSecond(limit: 200_000_000),
     gateMilli: 1_000, rival: nil, run: { MonitorLoops.table() })
 
-  /// What is on in every run, or can be, held against the same without it.
+  /// The overhead of monitors and of the Byzantine wrapper, compared with runs without them.
   private static let costs: [Benchmark] =
     [4, 16, 64].map { replicas in
       Benchmark(

@@ -2,12 +2,11 @@ import Commands
 
 /// Benchmark results as a table that reads well in a terminal and in Markdown alike.
 enum BenchmarkText {
-  /// The middle value; the lower of the two middle ones of an even number.
+  /// The lower median; nil for an empty array.
   static func median(_ values: [UInt64]) -> UInt64? {
     values.isEmpty ? nil : values.sorted()[(values.count - 1) / 2]
   }
 
-  /// What a result's figures are in.
   static func unit(of benchmark: Benchmark) -> String {
     switch benchmark.measure {
     case .nanoseconds: "ps a \(benchmark.unit)"
@@ -16,7 +15,6 @@ enum BenchmarkText {
     }
   }
 
-  /// The limit that a rate, or a time, is held against.
   static func limit(of benchmark: Benchmark) -> UInt64? {
     switch benchmark.measure {
     case .nanoseconds: nil
@@ -24,12 +22,10 @@ enum BenchmarkText {
     }
   }
 
-  /// Whom a result is held against.
   static func peerName(of benchmark: Benchmark) -> String {
     benchmark.rival?.name ?? "limit"
   }
 
-  /// The table, header first.
   static func table(_ results: [BenchmarkResult]) -> [String] {
     let header = ["benchmark", "ours", "beside", "figure", "ratio", "gate", "met"]
     let rows = results.map { result -> [String] in
@@ -57,7 +53,7 @@ enum BenchmarkText {
   private static func figure(_ value: UInt64, _ measure: Benchmark.Measure) -> String {
     switch measure {
     case .nanoseconds:
-      // Thousandths of a nanosecond, shown with one decimal.
+      // Converts picoseconds to nanoseconds with one decimal.
       "\((value + 50) / 1_000).\((value + 50) % 1_000 / 100) ns"
     case .perSecond: "\(ProgressBar.grouped(value))/s"
     case .microseconds: "\((value + 50) / 1_000).\((value + 50) % 1_000 / 100) ms"

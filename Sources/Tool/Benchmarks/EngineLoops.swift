@@ -6,11 +6,9 @@ import Faults
 import Machine
 import Simulation
 
-/// What the simulator costs: clusters that do little or nothing themselves.
-///
-/// The loops of benchmarks stand in a target of their own, since the program's commands are compiled without optimisation.
+/// Benchmarks of the simulator, with nodes that do almost no work.
 package enum EngineLoops {
-  /// Virtual seconds a CPU second of four nodes that only set timers.
+  /// Returns virtual seconds per CPU second, for four nodes that only set timers.
   package static func idle(seconds: UInt64) -> UInt64 {
     var plan = SimulationPlan<Idle>(seed: 1)
     plan.duration = .seconds(seconds)
@@ -22,7 +20,7 @@ package enum EngineLoops {
     return seconds * 1_000_000 / max(nocturne_cpu_time_us() - start, 1)
   }
 
-  /// Runs of one event a CPU second.
+  /// Returns runs per CPU second, for runs of a single timer event.
   package static func campaign(runs: UInt64) -> UInt64 {
     let start = nocturne_cpu_time_us()
     for seed in 0..<runs {
@@ -36,7 +34,7 @@ package enum EngineLoops {
     return runs * 1_000_000 / max(nocturne_cpu_time_us() - start, 1)
   }
 
-  /// Picoseconds an event of PHOLD, with so many messages under way.
+  /// Returns picoseconds per event of the PHOLD benchmark, with `population` messages in flight.
   package static func phold(population: Int, events: UInt64) -> UInt64 {
     var plan = SimulationPlan<Phold>(seed: 1)
     var link = LinkProfile(delay: .always(Ticks(100_000)))
@@ -53,15 +51,11 @@ package enum EngineLoops {
     return clock.stop()
   }
 
-  /// The exchange of `pbft.cpp`: lognormal links with medians of 10 to 30 ms, 1 % loss.
+  /// Returns picoseconds per message for the workload of `pbft.cpp`: lognormal delays with medians
+  /// of 10 to 30 ms, and 1 % loss.
   ///
-  /// - Parameters:
-  ///   - replicas: How many replicas there are.
-  ///   - messages: How many messages are delivered.
-  ///   - mode: How they are signed; nil for not at all.
-  ///   - isMonitored: Whether the properties are judged.
-  ///   - hasLiar: Whether one node is wrapped as a liar that never gets to lie.
-  /// - Returns: Picoseconds a message.
+  /// A nil `mode` disables signatures. `hasByzantineNode` gives one node a behaviour that never
+  /// starts.
   package static func threePhase(
     replicas: Int, messages: UInt64, mode: CryptoMode?,
     isMonitored: Bool = true, hasLiar: Bool = false

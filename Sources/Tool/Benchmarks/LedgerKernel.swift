@@ -6,7 +6,7 @@ import Registration
 import Runner
 import Scenarios
 
-/// The ledger with all its properties checked, as scenario files run it.
+/// Benchmarks that run scenarios of the ledger with all properties checked.
 enum LedgerKernel {
   static let rows: [Benchmark] = [
     Benchmark(
@@ -71,7 +71,7 @@ enum LedgerKernel {
   private static let busy = scenario(busyText)
   private static let busyUnmonitored = scenario(busyText + "\nproperties: []")
 
-  /// A case of a scenario that is known to be right.
+  /// Loads the first case of a scenario, which must be valid.
   private static func scenario(_ text: String) -> ScenarioCase {
     let file = ScenarioFile.load(
       SourceText(name: "benchmark", bytes: Array(text.utf8)), overrides: [],
@@ -82,7 +82,7 @@ enum LedgerKernel {
     return only
   }
 
-  /// Runs seeds and gives the events of all.
+  /// Runs the seeds and returns their total number of events.
   private static func events(
     of one: ScenarioCase, seeds: ClosedRange<UInt64>
   ) -> UInt64 {

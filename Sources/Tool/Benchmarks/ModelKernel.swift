@@ -6,7 +6,7 @@ import Outcomes
 import Registration
 import TemporalLogic
 
-/// What it costs to explore compiled models with one worker, beside SPIN on the same state spaces, and with two.
+/// Benchmarks of the model checker: against SPIN, and two workers against one.
 enum ModelKernel {
   static let rows = [
     Benchmark(
@@ -39,7 +39,7 @@ enum ModelKernel {
       run: { checkCommit(workers: 2) }),
   ]
 
-  /// What two-phase commit with nine managers takes.
+  /// Returns picoseconds per state for two-phase commit with nine managers.
   private static func checkCommit(workers: Int) -> UInt64 {
     check(
       "two-phase-commit", "fair", 9, property: "Consistent", states: 10_340_352,
@@ -54,10 +54,10 @@ enum ModelKernel {
     items: commitStates)
   /// The states of two-phase commit with seven managers.
   private static let commitStates: UInt64 = 296_448
-  /// The states of twelve philosophers, by which both times are divided, whatever either visits more.
+  /// The state count for twelve philosophers. Our time and SPIN's are both divided by it.
   private static let philosopherStates: UInt64 = 33_461
 
-  /// What `check` takes for a property of a model, all states of which are looked at.
+  /// Checks one property exhaustively, and returns picoseconds per state.
   private static func check(
     _ name: String, _ variant: String, _ size: Int..., property: String, states: UInt64,
     workers: Int = 1

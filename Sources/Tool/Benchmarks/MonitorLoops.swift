@@ -3,9 +3,9 @@ import Determinism
 import Diagnostics
 import TemporalLogic
 
-/// What following a run by a formula costs.
+/// A benchmark of LTL monitors.
 package enum MonitorLoops {
-  /// Events a CPU second that a table takes, stepped as in a simulation.
+  /// Returns the transitions per CPU second of a table-driven monitor.
   package static func table() -> UInt64 {
     var store = FormulaStore()
     let source = SourceText(name: "formula", text: "G (p -> (q U r)) & G F s")

@@ -6,18 +6,17 @@ import Determinism
   import Darwin
 #endif
 
-/// PHOLD on the bare event queue: the numbers of `phold.cpp`, drawn in the same order.
+/// The PHOLD benchmark on the event queue alone, with the same random numbers as `phold.cpp`.
 ///
-/// The checksum must equal the C++ program's; logarithms are libm's there and here, so this kernel
-/// belongs to the benchmarks and nowhere else.
+/// It uses libm's `log`, so its results may differ between machines.
 package struct QueuePhold {
-  /// What the C++ program calls NLP, REMOTE, MEAN and LOOK (times in nanoseconds).
+  /// NLP, REMOTE, MEAN and LOOK of `phold.cpp`. Times are in nanoseconds.
   static let processes: UInt32 = 1_024
   static let remote = 0.25
   static let mean = 1e9
   static let lookahead = 1e8
 
-  /// The generator of `phold.cpp`: SplitMix64, 53 bits to a unit interval without 0.
+  /// The generator of `phold.cpp`: SplitMix64, mapped to (0, 1].
   private struct Draws {
     var generator: SplitMix64
 

@@ -1,10 +1,8 @@
-/// The state spaces of two compiled models in PROMELA, so that SPIN explores the same ones beside them.
+/// PROMELA versions of two compiled models, with the same state spaces.
 ///
-/// - Source: Holzmann, *The SPIN model checker* (2003), for the language and what its verifier is built with.
+/// - Source: Holzmann, *The SPIN model checker* (2003).
 enum SpinModel {
-  /// Two-phase commit with a set of messages: one process, whose steps are those of ``TwoPhaseCommit``.
-  ///
-  /// Each step asserts what `Consistent` says.
+  /// Two-phase commit as one process. Each step asserts `Consistent`.
   static func twoPhaseCommit(managers: Int) -> String {
     func some(_ state: Int) -> String {
       (0..<managers).map { "manager[\($0)] == \(state)" }.joined(separator: " || ")
@@ -29,7 +27,7 @@ enum SpinModel {
     return (lines + ["  od", "}"]).joined(separator: "\n") + "\n"
   }
 
-  /// Philosophers, a process each, of whom somebody eats again and again.
+  /// Dining philosophers, with the property that some philosopher eats infinitely often.
   static func philosophers(seats: Int) -> String {
     let eating = (0..<seats).map { "at[\($0)] == 2" }.joined(separator: " || ")
     var lines = ["byte at[\(seats)]; bit fork[\(seats)];", "#define EATING (\(eating))"]

@@ -1,25 +1,21 @@
 import Host
 
-/// SPIN beside us: its verifier is made of a model of ours, and measured, in a folder of its own.
+/// A baseline that compiles and times a SPIN verifier in a temporary folder.
 struct SpinPeer: Sendable {
   /// The model, in PROMELA.
   let model: String
-  /// What the verifier is compiled with, besides optimisation.
+  /// The verifier's `-D` compiler flags.
   let defines: [String]
-  /// What the verifier is run with.
+  /// The verifier's command-line arguments.
   let arguments: [String]
-  /// What its report must say, so that both have done the same.
+  /// Text that SPIN must print, to confirm that it did the same work.
   let proof: String
-  /// How many items its work counts as.
+  /// The number of states that the time is divided by.
   let items: UInt64
 
-  /// What reports call it.
   static let name = "SPIN"
 
-  /// Makes the verifier, runs it once, and gives thousandths of a CPU nanosecond an item.
-  ///
-  /// - Parameter tell: Told in a line why there is no figure.
-  /// - Returns: The figure, or nil if `spin` or `gcc` is missing, or the report says something else.
+  /// Returns picoseconds per item. If SPIN is missing or disagrees, calls `warn` and returns nil.
   func run(_ tell: (String) -> Void) -> UInt64? {
     do throws(FileError) {
       let made = try shell("mktemp -d", [])
@@ -39,7 +35,7 @@ struct SpinPeer: Sendable {
         return nil
       }
       let start = ProcessClock.childrenMicroseconds
-      // It writes what it finds to where it runs.
+      // The verifier writes its trail files to the current folder.
       let outcome = try shell("cd \"$0\" && exec ./pan \"$@\"", [folder] + arguments)
       let spent = max(ProcessClock.childrenMicroseconds - start, 1)
       guard outcome.outputText.contains(proof), outcome.outputText.contains("errors: 0") else {

@@ -3,7 +3,7 @@ import Diagnostics
 import Host
 import TemporalLogic
 
-/// What it costs to make automata of formulas, from their text on.
+/// Benchmarks of the translation from LTL text to automata.
 enum TranslationKernel {
   static let rows = (FileSystem.kind(of: path) == nil ? [] : table) + families
 
@@ -12,7 +12,7 @@ enum TranslationKernel {
     "Tests/Fixtures/Vectors/ltl-formulas.csv"
   )
 
-  /// Spot's benchmark formulas, from the sources of this build; none if those are gone.
+  /// Spot's benchmark formulas; empty if the source checkout is gone.
   static let formulas: [String] = {
     let bytes = try? FileSystem.content(of: path)
     let rows = (bytes ?? []).split(separator: UInt8(ascii: "\n")).dropFirst()
@@ -28,7 +28,7 @@ enum TranslationKernel {
     },
   ]
 
-  /// Formulas of which a careless translation is exponentially slow, with the states that they have.
+  /// Formulas for which a naive translation takes exponential time.
   private static let families = [
     family("u-right-40", right(40, "U"), states: 40, limit: 50_000),
     family("r-left-40", left(40, "R"), states: 40, limit: 50_000),

@@ -1,7 +1,7 @@
 import CPlatform
 import Outcomes
 
-/// How a command ended, as the shell sees it. Numbers above 2 are those of BSD's `sysexits.h`.
+/// The exit status of a command. Values above 2 are from BSD's `sysexits.h`.
 public enum ExitCode: Int32, CaseIterable, Sendable {
   /// Every expectation was met.
   case met = 0
@@ -13,17 +13,17 @@ public enum ExitCode: Int32, CaseIterable, Sendable {
   case usage = 64
   /// A file that the user gave was wrong.
   case badInput = 65
-  /// We made a mistake.
+  /// An internal error, or a run that is not deterministic.
   case internalFault = 70
-  /// The system would not read or write.
+  /// A file could not be read or written.
   case inputOutput = 74
 
-  /// The code of two pieces of work in one command: the graver one.
+  /// Returns the more severe of two codes.
   public func combined(with other: ExitCode) -> ExitCode {
     gravity >= other.gravity ? self : other
   }
 
-  /// 70 > 74 > 65 > 1 > 2 > 0. A wrong command line does no work, so it never meets another.
+  /// The rank in the order 64 > 70 > 74 > 65 > 1 > 2 > 0.
   private var gravity: Int {
     switch self {
     case .met: 0
@@ -38,12 +38,11 @@ public enum ExitCode: Int32, CaseIterable, Sendable {
 }
 
 extension ExitCode {
-  /// Ends the process; for the last line of a program.
+  /// Ends the process with this code.
   public func exit() -> Never { nocturne_exit(rawValue) }
 }
 
 extension ExitCode {
-  /// How a scenario ended.
   init(_ outcome: Conclusion) {
     switch outcome {
     case .met: self = .met

@@ -9,7 +9,7 @@ package struct CommandLineText {
   /// The words after `nocturne`.
   package let words: [String]
   private let source: SourceText
-  /// Where each word lies in the text.
+  /// The byte range of each word in `source`.
   private let places: [Range<Int>]
 
   package init(_ words: [String]) {
@@ -26,7 +26,7 @@ package struct CommandLineText {
     self.places = places
   }
 
-  /// A diagnostic that points to a word, or behind the last one.
+  /// A diagnostic at word `index`, or at the end of the line if there is no such word.
   package func diagnostic(
     _ code: some DiagnosticCode, at index: Int, _ message: String, hint: String? = nil
   ) -> Diagnostic {
@@ -35,7 +35,7 @@ package struct CommandLineText {
     return Diagnostic(in: source, at: place, code: code, message: message, hint: hint)
   }
 
-  /// A word as a shell would need it.
+  /// Quotes a word for the shell, if necessary.
   package static func quoted(_ word: String) -> String {
     let plain = "-_./=:,+@%^[]"
     let isPlain =

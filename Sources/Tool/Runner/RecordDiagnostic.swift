@@ -1,15 +1,11 @@
 public import Diagnostics
 
-/// What can be wrong with a folder of results that is replayed.
+/// The diagnostic codes for stored results.
 public enum RecordDiagnostic: String, DiagnosticCode {
-  /// A folder of results is damaged or incomplete.
   case unreadableRecord = "unreadable-record"
-  /// A replay is another run than the one in the folder of results.
   case otherResult = "other-result"
-  /// The index cannot answer a question.
   case badQuery = "bad-query"
 
-  /// What `nocturne explain` says about it.
   public var explanation: Explanation {
     switch self {
     case .unreadableRecord:

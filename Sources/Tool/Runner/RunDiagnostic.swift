@@ -1,27 +1,17 @@
 public import Diagnostics
 
-/// What can be wrong with the scenario that a command line asks for.
+/// The diagnostic codes for selecting and running a scenario.
 public enum RunDiagnostic: String, DiagnosticCode {
-  /// No file and no scenario is called so.
   case unknownScenario = "unknown-scenario"
-  /// No system is called so.
   case unknownSystem = "no-such-system"
-  /// The scenario has no such case.
   case unknownCase = "unknown-case"
-  /// An option's word is none that it can have.
   case unknownForm = "unknown-form"
-  /// The scenario has several cases, and the command takes one.
   case manyCases = "many-cases"
-  /// The scenario checks no such property.
   case unknownProperty = "no-such-property"
-  /// The run that is to be shrunk violates nothing.
   case nothingFails = "nothing-fails"
-  /// A step of the schedule names an input that does not wait.
   case impossibleStep = "impossible-step"
-  /// Two runs of one seed differ.
   case notDeterministic = "not-deterministic"
 
-  /// What `nocturne explain` says about it.
   public var explanation: Explanation {
     switch self {
     case .unknownScenario:

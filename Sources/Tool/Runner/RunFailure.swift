@@ -5,7 +5,7 @@ public import Outcomes
 public import Scenarios
 import Simulation
 
-/// Why a scenario could not be run to its end.
+/// An error that prevents a scenario from running to its end.
 public enum RunFailure: Error {
   /// The file or an override is wrong.
   case diagnostics([Diagnostic])
@@ -22,7 +22,7 @@ public enum RunFailure: Error {
   /// The run that should be shrunk violates no property.
   case nothingToShrink(Diagnostic)
 
-  /// Why a seed of a case could not be run.
+  /// Converts the error of a single seed.
   package static func seed(_ one: ScenarioCase, path: String, _ failure: SeedFailure) -> RunFailure
   {
     switch failure {
@@ -32,7 +32,7 @@ public enum RunFailure: Error {
     }
   }
 
-  /// Something is wrong with results that were handed in.
+  /// An error in a stored result.
   package static func record(_ path: String, _ message: String, hint: String) -> RunFailure {
     let start = SourcePosition(line: 1, column: 1)
     return .diagnostics([
@@ -61,7 +61,7 @@ public enum RunFailure: Error {
     }
   }
 
-  /// More pending inputs than this are not listed.
+  /// The maximum number of pending inputs in a hint.
   private static let maxPending = 6
 
   package static func diagnostic(

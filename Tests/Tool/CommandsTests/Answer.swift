@@ -24,7 +24,7 @@ extension ArgumentParser {
   }
 }
 
-/// What a command line has said.
+/// The exit code and the output of a command.
 typealias Answer = (exit: ExitCode, output: String, errors: String)
 
 /// Runs a command line, given the words after `nocturne`.
@@ -48,7 +48,6 @@ extension TemporaryFolder {
   }
 }
 
-/// The text of a file.
 func fileText(_ path: String) throws -> String {
   String(decoding: try FileSystem.content(of: path), as: UTF8.self)
 }

@@ -7,13 +7,12 @@ import Testing
 
 @Suite("Argument parser")
 struct ArgumentParserTests {
-  /// Reads as if every command were built, so that the table is tested before its commands are.
   private func parse(_ line: String) throws(ArgumentParser.Failure) -> ParsedArguments {
     let words = line.split(separator: " ").map(String.init)
     return try ArgumentParser.parse(words)
   }
 
-  /// The codes and columns of what is wrong with a line.
+  /// The column and the code of each diagnostic for a line.
   private func problems(_ line: String) -> [String] {
     do throws(ArgumentParser.Failure) {
       _ = try parse(line)
@@ -61,7 +60,7 @@ struct ArgumentParserTests {
   }
 
   @Test(
-    "A bad value is a finding at its place",
+    "A bad value gives a diagnostic at its column",
     arguments: [
       "run a --seed -1", "run a --seed 1.5", "run a --seed 0x1", "run a --seed ٣",
       "run a --seed 99999999999999999999", "run a --jobs 0", "run a --jobs 1025",
@@ -74,7 +73,7 @@ struct ArgumentParserTests {
   }
 
   @Test(
-    "A bad range of seeds is a finding at its place",
+    "A bad seed range gives a diagnostic at its column",
     arguments: ["5", "5..", "..5", "5..3", "1...3", "1..2..3", "a..b", "1..9007199254740992"])
   func badRanges(range: String) {
     #expect(problems("run a --seeds \(range)") == ["24 bad-option-value"])
@@ -88,7 +87,7 @@ struct ArgumentParserTests {
     #expect(failure?.diagnostics.first?.hint == "did you mean '3..5'?")
   }
 
-  @Test("All findings of a line come at once, in the order of its words")
+  @Test("All diagnostics of a line are reported together, in order")
   func allAtOnce() {
     #expect(
       problems("run --sede 3 --seed 1 --seeds 1..2 --seed 4 --crypto none --verify=yes --jobs")
@@ -98,13 +97,13 @@ struct ArgumentParserTests {
         ])
   }
 
-  @Test("Bare output and a document do not come together")
+  @Test("'--emit' conflicts with '--json'")
   func oneDocument() {
     #expect(problems("run a --emit digests --json") == ["31 conflicting-options"])
     #expect(problems("run --json a --emit=marks") == ["23 conflicting-options"])
   }
 
-  @Test("What this version cannot do is said for options as for commands")
+  @Test("Unknown options are rejected, and so is 'bench' in a program without benchmarks")
   func notAvailable() {
     #expect(problems("run a --spec") == ["16 unknown-option"])
     let failure = #expect(throws: ArgumentParser.Failure.self) {
@@ -122,7 +121,7 @@ struct ArgumentParserTests {
     #expect(failure?.diagnostics.count == 21, "twenty, and that a scenario is missing")
   }
 
-  @Test("Every line made of pieces of the table is read or refused, never a crash")
+  @Test("Random command lines never crash the parser")
   func neverCrashes() {
     let pieces =
       Command.allCases.map(\.rawValue) + OptionTable.all.map { "--\($0.name)" }

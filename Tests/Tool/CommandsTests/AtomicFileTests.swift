@@ -39,7 +39,7 @@ struct AtomicFileTests {
     #expect(try FileSystem.names(in: Path.parent(of: path)) == ["c.txt"])
   }
 
-  @Test("Refusing leaves what stands there")
+  @Test("'.refuse' keeps an existing file")
   func refuses() throws {
     let folder = try TemporaryFolder()
     let path = Path.join(folder.path, "c.txt")
@@ -81,7 +81,7 @@ struct AtomicFileTests {
   }
 
   /// A limit on file sizes stands in for a full disk: the write stops in the middle of the content.
-  @Test("When the content does not fit, what stood there stays and nothing half-written is left")
+  @Test("A full disk leaves the old content and no partial file")
   func doesNotFit() async {
     await #expect(processExitsWith: .success) {
       let folder = try TemporaryFolder()
@@ -128,7 +128,7 @@ struct AtomicFileTests {
   }
 
   @Test(
-    "Paths come apart and together",
+    "Splitting and joining a path are inverse",
     arguments: [("a/b", "a", "b"), ("b", "", "b"), ("/b", "/", "b"), ("/a/b", "/a", "b")])
   func paths(path: String, parent: String, name: String) {
     #expect(Path.parent(of: path) == parent)

@@ -5,7 +5,7 @@ import Testing
 
 @Suite("Delta debugging")
 struct DeltaDebuggingTests {
-  /// Tries that are counted.
+  /// Counts the attempts.
   private final class Tries {
     var count = 0
   }
@@ -19,7 +19,7 @@ struct DeltaDebuggingTests {
     }
   }
 
-  @Test("What is needed stays, in its order, and nothing else", arguments: UInt64(1)...30)
+  @Test("Exactly the needed items remain, in order", arguments: UInt64(1)...30)
   func minimal(seed: UInt64) {
     var stream = RandomStream(seed: seed, name: "test", index: 0)
     let count = Int(stream.below(200))
@@ -30,9 +30,9 @@ struct DeltaDebuggingTests {
     #expect(tries.count <= 4 * count + 20)
   }
 
-  @Test("Items that are needed only while others are there go with them")
+  @Test("Dependent items are removed together")
   func dependent() {
-    // Of two items neither can be spared alone at first: the even one needs the odd one before it.
+    // Each even item needs the odd item before it.
     let left = DeltaDebugging.minimise(Array(0..<40), mayGoOn: { true }) { items in
       items.contains(17) && items.allSatisfy { $0 % 2 == 1 || $0 == 0 || items.contains($0 - 1) }
         ? items : nil
@@ -40,7 +40,7 @@ struct DeltaDebuggingTests {
     #expect(left == [17])
   }
 
-  @Test("An attempt may give back less than it was given")
+  @Test("An attempt may return a shorter list")
   func shorter() {
     let left = DeltaDebugging.minimise(Array(0..<100), mayGoOn: { true }) { items in
       items.contains(3) ? items.filter { $0 < 10 } : nil
@@ -48,7 +48,7 @@ struct DeltaDebuggingTests {
     #expect(left == [3])
   }
 
-  @Test("The budget is kept, and what was found by then is kept too")
+  @Test("An exhausted budget returns the best list so far")
   func budget() {
     for budget in [0, 1, 5, 20] {
       let tries = Tries()

@@ -3,16 +3,17 @@ import Testing
 @testable import Commands
 @testable import Host
 
-/// What may not change a run: the number of threads, the mode of the signatures, and being watched.
+/// A run does not depend on the number of threads, the signature mode, or tracing.
 @Suite("Shipped scenarios")
 struct DeterminismTests {
   @Test("Digests do not depend on the number of jobs", arguments: Watched.short)
   func jobs(scenario: String) { Watched.jobs(scenario) }
 
-  @Test("The crypto mode changes payloads, and no shape", arguments: Watched.short)
+  @Test(
+    "The crypto mode changes the trace digest, but not the shape digest", arguments: Watched.short)
   func modes(scenario: String) { Watched.modes(scenario) }
 
-  @Test("Capturing every event changes none", arguments: Watched.short)
+  @Test("Tracing does not change the digest", arguments: Watched.short)
   func watched(scenario: String) { Watched.capture(scenario) }
 
   @Test("Some scenarios are short, some long")
@@ -23,20 +24,21 @@ struct DeterminismTests {
   }
 }
 
-/// The same of those with very many events.
+/// The same tests for scenarios with many events.
 @Suite("Shipped scenarios that are long")
 struct DeterminismTestsSlow {
   @Test("Digests do not depend on the number of jobs", arguments: Watched.long)
   func jobs(scenario: String) { Watched.jobs(scenario) }
 
-  @Test("The crypto mode changes payloads, and no shape", arguments: Watched.long)
+  @Test(
+    "The crypto mode changes the trace digest, but not the shape digest", arguments: Watched.long)
   func modes(scenario: String) { Watched.modes(scenario) }
 
-  @Test("Capturing every event changes none", arguments: Watched.long)
+  @Test("Tracing does not change the digest", arguments: Watched.long)
   func watched(scenario: String) { Watched.capture(scenario) }
 }
 
-/// A shipped scenario, run again and again.
+/// Repeats a shipped scenario under different options.
 private enum Watched {
   /// The scenarios that take at most 6,000 events, by the digests on record, and the others.
   static let short = ReferenceTests.scenarios.filter { ReferenceTests.events($0) <= 6_000 }
@@ -80,7 +82,7 @@ private enum Watched {
         ], console: console)
       let output = console.output.split(separator: "\n", omittingEmptySubsequences: false)
       #expect(output.count { $0.hasPrefix("{\"step\":") } == Int(line[4]))
-      // The report is beside the trace.
+      // With a JSON trace, the report goes to standard error.
       #expect(console.errors.contains(line[2]), "\(line[0])")
     }
   }

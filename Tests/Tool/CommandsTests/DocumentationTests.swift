@@ -31,7 +31,7 @@ struct DocumentationTests {
     #expect(exit == .met, "\(console.errors)\(console.output)")
   }
 
-  @Test("The formulas that the guide shows are judged as it says")
+  @Test("The guide's formulas have the documented verdicts")
   func formulas() throws {
     let text = try Self.text(of: "Sources/Guides/Formulas.md")
     let part = try #require(text.split(separator: "```yaml\nformulas:", maxSplits: 1).last)

@@ -4,8 +4,8 @@ import Testing
 @testable import Commands
 @testable import Host
 
-/// Whoever does not look at who vouches for something, and what it takes to show that.
-@Suite("What liars say that nobody vouches for")
+/// Mutants that skip a signature or quorum check accept forged messages.
+@Suite("Forged messages")
 struct FabricationTests {
   static func nocturne(_ words: [String]) -> (exit: ExitCode, output: String) {
     let console = CapturedConsole()
@@ -14,7 +14,7 @@ struct FabricationTests {
   }
 
   @Test(
-    "It is believed by who does not look, in the fewest steps, and a simulation repeats it",
+    "A mutant accepts a forgery, and the shortest counterexample replays",
     arguments: [
       ("believeOneWord", "primary", "S2", 1),
       ("countWordsTwice", "primary", "S2", 2),
@@ -29,7 +29,7 @@ struct FabricationTests {
     try Self.expectBelief(mutant, liar, breaks, steps)
   }
 
-  /// Expects a mutant to break something in so many steps where a replica lies, and a simulation to repeat it.
+  /// Expects `check` to find a violation of `steps` steps, and `run` to reproduce it.
   static func expectBelief(
     _ mutant: String, _ liar: String, _ breaks: String, _ steps: Int?
   ) throws {
@@ -46,7 +46,7 @@ struct FabricationTests {
     #expect(run.exit == .met && run.output.contains("\(breaks) violated"), "\(run.output)")
   }
 
-  @Test("What a store has given back after a crash counts, and what it has lost")
+  @Test("Durability is checked against the records that survive a crash")
   func lost() {
     let words = ["check", "noc-pipeline", "--case", "alone", "--reduce", "por"]
     #expect(Self.nocturne(words).exit == .met)
@@ -54,7 +54,7 @@ struct FabricationTests {
     #expect(lost.output.contains("verdict: Durability violated"), "\(lost.output)")
   }
 
-  @Test("A client asks again whatever a liar says of its request; one that obeys gives up at once")
+  @Test("A client retries despite a Byzantine refusal; the mutant gives up")
   func refusals() {
     let words = ["check", "noc-pipeline", "--case", "refusals", "--reduce", "hints", "--no-expect"]
     #expect(Self.nocturne(words + ["--property", "L1"]).output.contains("verdict: L1 not-found"))
@@ -62,7 +62,7 @@ struct FabricationTests {
     #expect(obeyed.output.contains("a run of 2 steps"), "\(obeyed.output)")
   }
 
-  @Test("What has to come in the end has a search of its own, which changes nothing for the rest")
+  @Test("Liveness has a separate search, which does not change the safety counts")
   func apart() {
     func states(_ output: String) -> Substring? {
       output.split(separator: "\n").first { $0.hasPrefix("  states") }
@@ -79,9 +79,9 @@ struct FabricationTests {
   }
 }
 
-@Suite("What liars say that nobody vouches for, slow")
+@Suite("Forged messages, slow")
 struct FabricationTestsSlow {
-  @Test("Who looks is not deceived, and all is final once whoever was left behind has asked again")
+  @Test("Correct nodes reject forgeries, and lagging nodes catch up after GST")
   func isNot() {
     let words = [
       "check", "noc-pipeline", "--case", "lying-backup", "--reduce", "hints",
@@ -93,7 +93,7 @@ struct FabricationTestsSlow {
     #expect(stuck.output.contains("verdict: L1 violated"), "\(stuck.output)")
   }
 
-  @Test("Nobody can count on a liar: what it takes to be final it may keep to itself")
+  @Test("A Byzantine replica may withhold the message needed for finality")
   func withheld() throws {
     let folder = try TemporaryFolder()
     let file = folder.path + "/two.yaml"
@@ -122,10 +122,10 @@ struct FabricationTestsSlow {
   }
 }
 
-@Suite("What a liar makes of what others have signed")
+@Suite("Byzantine reuse of observed signatures")
 struct SchemeTestsSlow {
   @Test(
-    "A view that a liar begins harms nobody who looks at what it begins with",
+    "A Byzantine NEWVIEW does not harm replicas that verify it",
     arguments: ["lying-successor"])
   func holds(name: String) {
     let console = CapturedConsole()
@@ -134,13 +134,13 @@ struct SchemeTestsSlow {
   }
 
   @Test(
-    "Who does not is deceived, and a simulation repeats it",
+    "A mutant accepts a forged NEWVIEW, and the counterexample replays",
     arguments: ["newViewBelowQuorum", "viewChangeUnsigned"])
   func isBelieved(mutant: String) throws {
     try FabricationTests.expectBelief(mutant, "successor", "Agreement", nil)
   }
 
-  @Test("Two liars have two votes")
+  @Test("Two Byzantine nodes have two votes")
   func twoLiars() {
     let found = FabricationTests.nocturne([
       "check", "noc-pipeline", "--case", "lying-backup", "--reduce", "hints", "--set",
@@ -151,7 +151,7 @@ struct SchemeTestsSlow {
   }
 
   @Test(
-    "Who is left behind, or alone in its view, comes after once healed, unless it cannot ask",
+    "A lagging replica catches up after GST, unless it never fetches",
     arguments: [
       ["lying-backup-1"],
       ["lying-to-all", "--set", "check.byzantine={nodes: replica 3, closure: {types: [COMMIT]}}"],

@@ -7,7 +7,7 @@ import Testing
 
 @Suite("Blocks in a folder")
 struct FolderBlocksTests {
-  @Test("What is kept is there again, and nothing outside of the folder is read")
+  @Test("Blocks are read back, and names cannot escape the folder")
   func keep() throws {
     let folder = Path.join(
       FileManager.default.temporaryDirectory.path, "nocturne-blocks-\(UUID().uuidString)")

@@ -32,7 +32,7 @@ struct LogicTests {
     return ran.output.split(separator: "\n")
   }
 
-  @Test("Which parts hold where, on words that end and on others")
+  @Test("'explain' shows where each subformula holds")
   func explained() {
     let told = run(["explain", "G (a -> F b)", "--prefix", "a", "--cycle", "b.-"])
     #expect(told.exit == .met)
@@ -75,7 +75,7 @@ struct LogicTests {
         """)
   }
 
-  @Test("What is known after each letter of a run")
+  @Test("'monitor' gives a verdict after each letter")
   func monitored() {
     let told = run(["monitor", "G (a -> F b) & G !c", "--finite", "a.b.-.c+a"])
     #expect(told.exit == .unmet)
@@ -106,7 +106,7 @@ struct LogicTests {
     }
   }
 
-  @Test("A table of spellings is read as is known")
+  @Test("A table of formulas parses as expected")
   func spellings() throws {
     let (rows, lines) = (try rows("ltl-syntax.csv"), batch("ltl-syntax.csv", "parse"))
     #expect(rows.count == 58 && lines.count == rows.count)
@@ -130,7 +130,7 @@ struct LogicTests {
         #""ltlf":false,"ltlfWeakNext":false,"ltl3":"inconclusive","rvltl":"presumably_false""#))
   }
 
-  @Test("What is known of a formula, and what is hardly meant by it")
+  @Test("'check' classifies a formula and warns of likely mistakes")
   func check() {
     let plain = run(["check", "G (a -> F b)"])
     #expect(plain.exit == .met && plain.errors.isEmpty)
@@ -177,7 +177,7 @@ struct LogicTests {
     }
     let marked = try batch("\u{FEFF}formula,prefix,cycle\r\nF p,-,p\r\n", "eval")
     #expect(marked.exit == .met && marked.lines == [#"{"row":1,"verdict":true}"#])
-    // Without a column for it, formulas are spelled as the command line says, or in our own way.
+    // Without a dialect column, '--dialect' or its default applies.
     let plain = try batch("formula\nO p\n", "parse")
     #expect(plain.lines == [#"{"row":1,"formula":"O p","full":"O(p)"}"#])
     let pairs = try batch("formula,other\nF p,true U p\nG p,F p\nG p,F (\n", "equivalent")
@@ -189,7 +189,7 @@ struct LogicTests {
     #expect(pairs.lines[2].contains("findings"))
     let quoted = try batch(#"formula,other\#n"""a,b"" U c","a,b" U "c"\#n"#, "equivalent")
     #expect(quoted.lines == [#"{"row":1,"equivalent":true,"word":null}"#])
-    // Fields too many are told, and not left out.
+    // Extra fields are reported.
     let wide = try batch("formula,prefix,cycle\nG p,p,p,q\nG p,,p\n", "eval")
     #expect(wide.exit == .badInput && wide.lines.count == 2)
     #expect(wide.lines[0].contains(#""line":2,"column":1,"code":"bad-table""#), "\(wide.lines)")
@@ -199,7 +199,7 @@ struct LogicTests {
     #expect(limited.exit == .inconclusive && limited.lines.count == 2)
   }
 
-  @Test("A word that is shown can be given back")
+  @Test("A printed word is valid input")
   func shownWord() {
     let told = run(["equivalent", "p.q", "r"])
     #expect(told.output.contains(#"--prefix '"p.q"'"#), "\(told.output)")
@@ -221,7 +221,7 @@ struct LogicTests {
     #expect(other.output.contains(#""holdsFor":"B""#))
   }
 
-  @Test("A formula and an automaton have the same words, or one is shown that tells them apart")
+  @Test("A formula is compared with an automaton, with a witness if they differ")
   func automata() throws {
     let folder = try TemporaryFolder()
     let file = Path.join(folder.path, "response.hoa")
@@ -243,7 +243,7 @@ struct LogicTests {
     #expect(run(["parse", "p", "--automaton", file]).exit == .usage)
   }
 
-  @Test("A long run is followed letter by letter, without looking back at all of it")
+  @Test("'monitor' handles a long word incrementally")
   func longRun() {
     let letters = Array(repeating: "p.q.-", count: 10_000).joined(separator: ".")
     let told = run(["monitor", "G (p -> F q) & G F (p S q)", "--finite", letters])
@@ -252,7 +252,7 @@ struct LogicTests {
     #expect(told.output.hasSuffix("29999  -  presumably_false\n"), "\(told.output.suffix(60))")
   }
 
-  @Test("What takes too many values is not evaluated")
+  @Test("An oversized evaluation is inconclusive")
   func huge() {
     let formula = (1...4_000).map { "p\($0)" }.joined(separator: " & ")
     let word = Array(repeating: "-", count: 50_000).joined(separator: ".")
@@ -298,7 +298,7 @@ struct LogicTests {
   }
 
   @Test(
-    "What is wrong is said, with its place",
+    "Errors are reported with their position",
     arguments: [
       (
         ["parse", "G (a || b && c)"], 65, "formula:1:4: error: SPIN and Spot read this differently"

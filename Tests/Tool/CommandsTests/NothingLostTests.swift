@@ -4,7 +4,7 @@ import Testing
 @testable import Commands
 @testable import Host
 
-@Suite("What the user has written stays")
+@Suite("The user's files are never overwritten")
 struct NothingLostTests {
   private func run(_ words: String...) -> (exit: ExitCode, output: String, errors: String) {
     let console = CapturedConsole()
@@ -16,7 +16,7 @@ struct NothingLostTests {
     String(decoding: try FileSystem.content(of: path), as: UTF8.self)
   }
 
-  @Test("A folder of results is replaced as long as it is as 'run' wrote it")
+  @Test("Only an unmodified result folder is replaced")
   func results() throws {
     let folder = try TemporaryFolder()
     let result = folder.path + "/noc-quorum-fork/repaired/default/1"
@@ -39,7 +39,7 @@ struct NothingLostTests {
     #expect(replayed.exit == .badInput && replayed.errors.contains("is damaged"))
   }
 
-  @Test("Two scenarios of one name do not take each other's results")
+  @Test("Two scenarios with the same name are rejected")
   func namesakes() throws {
     let folder = try TemporaryFolder()
     for name in ["a", "b"] {
@@ -65,7 +65,7 @@ struct NothingLostTests {
     #expect(try text(file) == edited)
   }
 
-  @Test("What a killed process leaves is removed, and what another one is writing stays")
+  @Test("Abandoned temporary files are removed, and locked files are kept")
   func abandoned() throws {
     let folder = try TemporaryFolder()
     try AtomicFile.write("x", to: folder.path + "/.nocturne.writing-1")

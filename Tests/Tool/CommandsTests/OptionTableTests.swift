@@ -11,7 +11,7 @@ struct OptionTableTests {
     #expect(OptionTable.all.allSatisfy { !$0.commands.isEmpty })
   }
 
-  @Test("Flags have no value's name, all others have one", arguments: OptionTable.all)
+  @Test("Exactly the options with a value have a metavariable", arguments: OptionTable.all)
   func metavariables(option: Option) {
     #expect((option.kind == .flag) == option.metavariable.isEmpty)
     #expect(!option.doc.isEmpty && !option.doc.hasSuffix("."))
@@ -51,7 +51,7 @@ struct OptionTableTests {
     for word in words.split(separator: " ") { #expect(Command(rawValue: String(word)) != nil) }
   }
 
-  @Test("The graver exit code wins: 70 > 74 > 65 > 1 > 2 > 0")
+  @Test("The more severe exit code wins: 70 > 74 > 65 > 1 > 2 > 0")
   func exitCodes() {
     let order: [ExitCode] = [
       .met, .inconclusive, .unmet, .badInput, .inputOutput, .internalFault,

@@ -3,7 +3,7 @@ import Testing
 @testable import Commands
 @testable import Host
 
-@Suite("Where results are to be written")
+@Suite("Output paths")
 struct OutputCheckTests {
   private func run(_ words: [String]) -> (exit: ExitCode, output: String, errors: String) {
     let console = CapturedConsole()
@@ -12,7 +12,7 @@ struct OutputCheckTests {
   }
 
   @Test(
-    "What cannot be written is told before anything runs",
+    "An unwritable path is reported before anything runs",
     arguments: ["/dev/null", "/proc/nocturne", "/dev/null/below"])
   func unusable(path: String) {
     let ran = run(["run", "noc-quorum-fork", "--out", path])
@@ -33,7 +33,7 @@ struct OutputCheckTests {
     #expect(try FileSystem.names(in: folder.path).isEmpty)
   }
 
-  @Test("'shrink' takes the place of its own files, and of no others")
+  @Test("'shrink' overwrites only its own output")
   func occupied() throws {
     let folder = try TemporaryFolder()
     let file = Path.join(folder.path, "small.yaml")

@@ -35,7 +35,7 @@ struct OwnFormulaTests {
     return (exit, console.output, console.errors)
   }
 
-  @Test("Are judged beside the system's, and can be expected")
+  @Test("They are checked with the system's properties, and take expectations")
   func judged() throws {
     let (exit, output, errors) = try run(Self.scenario)
     #expect(exit == .met, "\(output) \(errors)")
@@ -46,7 +46,7 @@ struct OwnFormulaTests {
     #expect(output.contains("the bound is 5.000 ms"))
   }
 
-  @Test("Can be the only ones, and change no digest")
+  @Test("They can be checked alone, and do not change the digest")
   func chosen() throws {
     let all = try run(Self.scenario, "--emit", "digests")
     let only = try run(
@@ -59,7 +59,7 @@ struct OwnFormulaTests {
   }
 
   @Test(
-    "Mistakes are pointed to where they stand",
+    "Errors point into the formula",
     arguments: [
       ("F[<=500ms] outcome", "F[<=500ms] outcom", "own.yaml:7:60: error: there is no proposition"),
       (

@@ -2,7 +2,7 @@ import Testing
 
 @testable import Commands
 
-@Suite("What violations came of")
+@Suite("Causal history")
 struct PastTests {
   private func output(_ words: [String]) throws -> String {
     let folder = try TemporaryFolder()
@@ -13,7 +13,7 @@ struct PastTests {
     return console.output
   }
 
-  @Test("'replay' tells it, 'run' where it was not expected or on request")
+  @Test("'replay' prints it; 'run' does so for unexpected violations or on request")
   func shown() throws {
     let mark = "causal history"
     #expect(try output(["replay", "noc-quorum-fork"]).contains(mark))
@@ -23,7 +23,7 @@ struct PastTests {
     #expect(try output(surprise).contains(mark))
   }
 
-  @Test("Both decisions of a fork are in it, the liar's copies are told apart, and no stranger is")
+  @Test("A fork's history has both decisions, and distinguishes the Twins copies")
   func fork() throws {
     let text = try output(["replay", "noc-quorum-fork"])
     let all = text.split(separator: "\n").map(String.init)
@@ -43,7 +43,7 @@ struct PastTests {
       lines.allSatisfy { $0.count <= 100 || $0.hasPrefix("digest") || $0.hasPrefix("replay") })
   }
 
-  @Test("The document has it step by step, with causes")
+  @Test("The JSON document lists the steps with their causes")
   func document() throws {
     let text = try output(["replay", "noc-quorum-fork", "--json"])
     #expect(text.contains(#""past":[{"step":1,"#))

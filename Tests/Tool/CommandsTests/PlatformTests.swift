@@ -23,7 +23,7 @@ struct ParallelMapTests {
     #expect(parallelMap(count: 1, jobs: 4, shouldStop: { false }) { $0 } == [0])
   }
 
-  @Test("What is stopped leaves a prefix, with every started piece finished", arguments: [1, 3])
+  @Test("A stopped map returns a prefix with every started call", arguments: [1, 3])
   func prefix(jobs: Int) {
     let started = Atomic<Int>(0)
     let values = parallelMap(
@@ -119,7 +119,7 @@ struct ProcessTests {
     }
   }
 
-  @Test("So does SIGTERM")
+  @Test("The first SIGTERM sets a flag, the second ends the process")
   func termination() async {
     await #expect(processExitsWith: .signal(15)) {
       Interrupt.catchFirst()
@@ -131,7 +131,7 @@ struct ProcessTests {
     }
   }
 
-  @Test("One that is sent twice at once, as 'timeout' does, counts once")
+  @Test("Two signals in quick succession count as one")
   func twiceAtOnce() async {
     await #expect(processExitsWith: .exitCode(7)) {
       Interrupt.catchFirst()
@@ -188,7 +188,7 @@ struct ProgressBarTests {
     #expect(terminal.errors == "")
   }
 
-  @Test("Without a terminal a line now and then can tell how far the work is")
+  @Test("Without a terminal, progress can be printed as periodic lines")
   func lines() {
     let clock = Clock()
     let console = CapturedConsole()

@@ -8,12 +8,12 @@ import Testing
 @testable import Commands
 @testable import Host
 
-@Suite("The bound within which a healed core must be done")
+@Suite("The derived liveness deadline after GST")
 final class ProgressBoundTests {
   private let folder: TemporaryFolder
   private let file: String
 
-  /// Two of the seven primaries are dead, and nobody hears the clients for longer than any wait lasts.
+  /// Two of seven replicas crash, and the clients are partitioned for longer than any timeout.
   private static let scenario = """
     name: dead-primaries
     system: nocturne
@@ -70,14 +70,14 @@ final class ProgressBoundTests {
     let transfer = 2 * 1_000 + 4 * 50 + 40
     #expect(
       try bound() == .milliseconds(UInt64(1_000 + 50 + views + 300 + 3 * 2 + 40 + transfer)))
-    // Waits cannot have grown in a time in which none has run out; those for views go on doubling.
+    // No timeout has backed off before such an early GST. View timeouts still double after it.
     let waits = 3 * (301 + 602 + 1_200)
     let sooner = 201 + 50 + waits + 3 * (251 + 100) + 300 + 6 + 40 + 2 * 251 + 200 + 40
     #expect(try bound([("liveness.after", "1 ms")]) == .milliseconds(UInt64(sooner)))
   }
 
   @Test(
-    "It is told in the report, in the document and with the settings; a bound that is given wins")
+    "The deadline appears in all outputs, and an explicit deadline overrides it")
   func told() throws {
     let (exit, output) = run("--seed", "1", "--verbose")
     #expect(exit == .met)
@@ -94,7 +94,7 @@ final class ProgressBoundTests {
   }
 
   @Test(
-    "The repaired ledger keeps it over a hundred seeds, and a client with endless waits does not")
+    "The repaired ledger meets the deadline; a client with unbounded backoff does not")
   func keeps() {
     let (exit, output) = run("--seeds", "1..100", "--quiet")
     #expect(exit == .met)

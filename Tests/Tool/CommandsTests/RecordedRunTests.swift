@@ -15,7 +15,7 @@ import Testing
 
 @Suite("Replaying a folder of results")
 struct RecordedRunTests {
-  /// The folder of a campaign of which some seeds fail.
+  /// Runs a sweep and returns its result folder.
   private static func campaign(in folder: String, seeds: String) throws -> String {
     let file = Path.join(folder, "swarm.yaml")
     try AtomicFile.write(Self.scenario, to: file)
@@ -26,7 +26,7 @@ struct RecordedRunTests {
     return Path.join(out, "swarm/repaired/default/\(range)")
   }
 
-  /// Broken where the seed cuts three replicas off after the primary's crash without a log.
+  /// Without a log, the seeds that draw both the crash and the partition fail.
   private static let scenario =
     SeedSweepTests.scenario.replacing(
       "crashes.0: {chance: 50 %}", with: "crashes.0: {chance: 30 %}")
@@ -60,7 +60,7 @@ struct RecordedRunTests {
     #expect(stopped.exit == .met && stopped.errors.isEmpty)
   }
 
-  @Test("Of a campaign the first seed that failed is replayed, or else the first")
+  @Test("A sweep replays its first failing seed, or else its first seed")
   func failing() throws {
     let folder = try TemporaryFolder()
     let result = try Self.campaign(in: folder.path, seeds: "1..20")
@@ -83,7 +83,7 @@ struct RecordedRunTests {
     #expect(first.errors.contains("in which none failed"))
   }
 
-  @Test("A folder without a run.txt that can be read is told as that, and so is a folder to run")
+  @Test("A folder without results, or in place of a scenario, gives a diagnostic")
   func missing() throws {
     let folder = try TemporaryFolder()
     let file = Path.join(folder.path, ResultFolder.commandFile)
@@ -104,7 +104,7 @@ struct RecordedRunTests {
     #expect(overridden.exit == .usage && overridden.errors.contains("'--set' contradicts"))
   }
 
-  @Test("Lines of JSON have standard output for themselves")
+  @Test("A JSON trace is the only standard output")
   func jsonLines() {
     let words = ["replay", "three-phase", "--case", "n=4", "--set", "parameters.slots=1"]
     let traced = run(words + ["--trace", "jsonl"])
@@ -119,12 +119,12 @@ struct RecordedRunTests {
     #expect(both.output.contains(#""exit":64"#))
   }
 
-  @Test("A file above its limit is a finding, however large it is")
+  @Test("An oversized file gives a diagnostic")
   func tooLarge() throws {
     let folder = try TemporaryFolder()
     let scenario = Path.join(folder.path, "large.yaml")
     for size in [(1 << 20) + 1, (2 << 20) + 1, 3_000_000_000] {
-      // A file that is all holes: it takes no room on the disk.
+      // A sparse file takes no disk space.
       try AtomicFile.write("#", to: scenario)
       // The path is passed as a C string for the call only.
       try #require(unsafe truncate(scenario, size) == 0)

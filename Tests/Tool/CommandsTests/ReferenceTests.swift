@@ -10,21 +10,19 @@ import Testing
 @Suite("Reference digests")
 struct ReferenceTests {
   static let root = (0..<4).reduce(#filePath) { path, _ in Path.parent(of: path) }
-  /// What is on record.
   static let file = Path.join(root, "results/reference/digests.tsv")
 
-  /// Where the shipped scenarios are.
   static let folder = Path.join(root, "scenarios")
 
   static let scenarios = ScenarioLocator.files(in: folder)
 
-  /// What is on record, line by line.
+  /// The lines of the reference file.
   private static let record: [Substring] = {
     let content = (try? FileSystem.content(of: file)) ?? []
     return String(decoding: content, as: UTF8.self).split(separator: "\n")
   }()
 
-  /// How many events the cases of a scenario take together, by what is on record.
+  /// The recorded number of events over all cases of a scenario.
   static func events(_ scenario: String) -> Int {
     record.reduce(0) { sum, line in
       let fields = line.split(separator: "\t")
@@ -32,7 +30,7 @@ struct ReferenceTests {
     }
   }
 
-  /// What a scenario gives now: a line for each case, led by the file's name.
+  /// Runs a scenario and formats its digests like the reference file.
   private func actual(_ scenario: String) -> (text: String, exit: ExitCode) {
     let console = CapturedConsole()
     let exit = Command.main(

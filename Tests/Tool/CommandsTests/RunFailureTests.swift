@@ -10,7 +10,7 @@ import Testing
 @testable import Commands
 @testable import Runner
 
-@Suite("Why a run did not come to its end")
+@Suite("Errors in schedules")
 struct RunFailureTests {
   /// A case with a schedule whose second step stands in line 6, column 5.
   private func scheduled() throws -> ScenarioCase {
@@ -28,7 +28,7 @@ struct RunFailureTests {
   }
 
   @Test(
-    "An impossible step is shown at its place, with at most six of the inputs that wait",
+    "An impossible step is reported at its position, with at most six pending inputs",
     arguments: [
       (0, "nothing is pending then"), (2, "pending then: a0; a1"),
       (6, "pending then: a0; a1; a2; a3; a4; a5"),
@@ -47,7 +47,7 @@ struct RunFailureTests {
     #expect(diagnostic.hint == hint)
   }
 
-  @Test("A step that lies in the past is not taken for one whose input does not wait")
+  @Test("A step in the past has its own message")
   func pastStep() throws {
     let error = ScheduleError(step: 1, reason: .past(now: Ticks(12_000)), pending: ["a0"])
     let told = RunFailure.step(try scheduled(), path: "steps.yaml", error).tell(CapturedConsole())

@@ -56,7 +56,7 @@ struct ScreenTests {
   ]
 
   @Test(
-    "It says what limits a run, why messages are dropped, and why requests are refused",
+    "The screen names the bottleneck, and the reasons for drops and refusals",
     arguments: causes)
   func reasons(scenario: String, words: String) throws {
     let answer = try TemporaryFolder().run(scenario, "--crypto", "ideal")
@@ -77,7 +77,7 @@ struct ScreenTests {
     #expect(stuck.contains("verdict: L1 presumably-violated"))
   }
 
-  @Test("A sweep has ideal signatures unless somebody chose, and its replay line says so")
+  @Test("A sweep defaults to ideal signatures, and its replay command names them")
   func idealSweeps() throws {
     let folder = try TemporaryFolder()
     let usual = try folder.run(Self.few, "--seeds", "1..2").output

@@ -6,12 +6,12 @@ import Testing
 @testable import Commands
 @testable import Host
 
-@Suite("Campaigns")
+@Suite("Seed sweeps")
 final class SeedSweepTests {
   private let folder: TemporaryFolder
   private let file: String
 
-  /// Sound, and broken where the seed cuts three replicas off after the primary's crash without a log.
+  /// Correct as written. With `skipWAL`, seeds that draw the crash and the partition fail.
   static let scenario = """
     name: swarm
     system: nocturne
@@ -60,7 +60,7 @@ final class SeedSweepTests {
     #expect(documents[0].contains("\"drawn\":{\"partitions.1\":\"off\""))
   }
 
-  @Test("A campaign ends after so many failing seeds, the same ones whatever the jobs")
+  @Test("'--fail-fast' stops at the same seed for any number of jobs")
   func failFast() throws {
     let all = run("--seeds", "1..60", "--json", "--set", "mutant=skipWAL")
     #expect(all.exit == .unmet)
@@ -84,7 +84,7 @@ final class SeedSweepTests {
   }
 
   @Test(
-    "A case that ended early is told with its own number of runs, and an interrupted one as undecided"
+    "Each case reports its own number of runs; an interrupted case is inconclusive"
   )
   func alone() throws {
     var report = RunReport(
@@ -109,7 +109,7 @@ final class SeedSweepTests {
     #expect(ScenarioRun.alone(report, 1).outcome == .inconclusive)
   }
 
-  @Test("A seed alone draws the same as in a campaign, and so does replay")
+  @Test("A seed draws the same values alone, in a sweep and in a replay")
   func reproducible() throws {
     let campaign = run("--seeds", "1..8", "--each", "--json").output
     for seed in 1...8 {
@@ -132,7 +132,7 @@ final class SeedSweepTests {
     #expect(settings.contains("links.default.delay = \(value) ms"))
   }
 
-  @Test("Failing seeds of a campaign are kept with their drawn values, three of them")
+  @Test("Three failing seeds of a sweep get their own folders")
   func kept() throws {
     _ = run("--seeds", "1..60", "--set", "mutant=skipWAL")
     let names = try FileSystem.names(
@@ -140,7 +140,7 @@ final class SeedSweepTests {
     #expect(names.count == 4 && names.contains("1-60"))
   }
 
-  @Test("A canary that is not seen fails the campaign")
+  @Test("An uncaught canary fails the sweep")
   func canary() throws {
     let canary = "canary: {set: {mutant: skipWAL}, seeds: 1..30, breaks: Agreement}\n"
     try AtomicFile.write(Self.scenario + "\n" + canary, to: file)
@@ -161,7 +161,7 @@ final class SeedSweepTests {
     #expect(document.contains("\"met\":false,\"cases\""))
   }
 
-  @Test("Values that do not fit together end the campaign, and the finding names the seed")
+  @Test("Invalid drawn values stop the sweep with a diagnostic")
   func unfit() throws {
     let text = """
       name: unfit

@@ -8,13 +8,13 @@ import Testing
 @testable import Commands
 @testable import Host
 
-@Suite("Shrinking runs with liars and lying stores")
+@Suite("Shrinking runs with Byzantine nodes and faulty stores")
 struct ShrinkLiarTests {
-  /// A failing run, and what must and must not be left of it.
+  /// A failing run, and the text that its shrunk scenario must contain.
   struct Subject: Sendable, CustomStringConvertible {
     let words: [String]
     let property: String
-    /// The most steps that a small one takes.
+    /// The maximum length of the shrunk schedule.
     let steps: Int
     var kept: [String] = []
 
@@ -42,10 +42,10 @@ struct ShrinkLiarTests {
       kept: ["[forgeReceipt]", "# forged by forgeReceipt"]),
   ]
 
-  /// What stores do to their word, and a seed with which it shows.
+  /// Store faults, each with a failing seed.
   static let stores = [("ackBeforeDurable", UInt64(7)), ("rollback", 1)]
 
-  /// Two replicas of four whose stores break their word: those that decided before forget it.
+  /// Two of four replicas lose acknowledged writes in a crash.
   static func disks(_ kind: String) -> String {
     """
     name: two-lying-disks
@@ -90,7 +90,7 @@ struct ShrinkLiarTests {
     let steps = try #require(result.cases.first?.scenario.schedule).steps.count
     #expect(steps <= subject.steps, "\(steps) steps")
     for words in subject.kept { #expect(text.contains(words), "\(words) in\n\(text)") }
-    // All of these are in the steps, or have no part in it.
+    // The schedule replaces these fields.
     for field in [
       "links:", "partitions:", "crashes:", "pauses:", "clocks:", "liveness:", "duration:",
     ] {
@@ -99,7 +99,7 @@ struct ShrinkLiarTests {
     return text
   }
 
-  @Test("A run that needs a liar becomes a schedule with that liar", arguments: liars.prefix(1))
+  @Test("A necessary Byzantine node is kept", arguments: liars.prefix(1))
   func shrinksLiars(subject: Subject) throws {
     let folder = try TemporaryFolder()
     let text = try shrunk(subject, in: folder.path)
@@ -119,15 +119,15 @@ struct ShrinkLiarTests {
   }
 }
 
-@Suite("Shrinking more of these runs")
+@Suite("Shrinking runs with Byzantine nodes and faulty stores, slow")
 struct ShrinkLiarTestsSlow {
-  @Test("Each liar", arguments: ShrinkLiarTests.liars.dropFirst())
+  @Test("Each necessary behaviour is kept", arguments: ShrinkLiarTests.liars.dropFirst())
   func liars(subject: ShrinkLiarTests.Subject) throws {
     try ShrinkLiarTests().shrinksLiars(subject: subject)
   }
 
   @Test(
-    "A run that needs a store to break its word becomes a schedule with that store",
+    "A necessary store fault is kept",
     arguments: ShrinkLiarTests.stores)
   func stores(kind: String, seed: UInt64) throws {
     try ShrinkLiarTests().shrinksStores(kind: kind, seed: seed)

@@ -8,16 +8,16 @@ import Testing
 @testable import Commands
 @testable import Host
 
-@Suite("Shrinking runs in which something stays open")
+@Suite("Shrinking liveness failures")
 struct ShrinkLivenessTests {
   /// A failing run, and how small it becomes.
   struct Subject: Sendable, CustomStringConvertible {
     let words: [String]
     let property: String
     let verdict: String
-    /// The most steps of the schedule.
+    /// The maximum length of the shrunk schedule.
     let steps: Int
-    /// Whether the repaired ledger keeps the bound however soon the core heals.
+    /// Whether the repaired ledger meets the deadline for any GST.
     var isFair = true
 
     var description: String { "\(words.joined(separator: " ")) \(property)" }
@@ -42,7 +42,7 @@ struct ShrinkLivenessTests {
   ]
 
   @Test(
-    "The schedule ends when the core heals, and the repaired ledger goes on from there",
+    "The schedule ends at GST, and the repaired ledger recovers from there",
     arguments: subjects.prefix(1))
   func healed(subject: Subject) throws {
     let folder = try TemporaryFolder()
@@ -65,7 +65,7 @@ struct ShrinkLivenessTests {
     #expect(schedule.steps.count <= subject.steps, "\(schedule.steps.count) steps in\n\(text)")
 
     guard subject.isFair else { return }
-    // It is the mutant's doing, and not that of a schedule that lets nobody go on.
+    // The mutant must cause the failure, not the schedule.
     let repaired = CapturedConsole()
     let mended = ["run", file, "--quiet", "--set", "mutant=none", "--out", folder.path]
     #expect(Command.main(mended, console: repaired) == .unmet)
@@ -73,9 +73,9 @@ struct ShrinkLivenessTests {
   }
 }
 
-@Suite("Shrinking more runs in which something stays open")
+@Suite("Shrinking liveness failures, slow")
 struct ShrinkLivenessTestsSlow {
-  @Test("Each of them", arguments: ShrinkLivenessTests.subjects.dropFirst())
+  @Test("The other mutants shrink too", arguments: ShrinkLivenessTests.subjects.dropFirst())
   func healed(subject: ShrinkLivenessTests.Subject) throws {
     try ShrinkLivenessTests().healed(subject: subject)
   }

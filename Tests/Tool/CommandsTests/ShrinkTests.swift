@@ -36,7 +36,7 @@ struct ShrinkTests {
         + settings.flatMap { ["--set", $0] }
     }
 
-    /// The run as it is, and what runs candidates.
+    /// Returns the original run and a runner for candidates.
     func failing() throws -> (FailingRun, ShrinkTrial) {
       let arguments = try ArgumentParser.parse(words)
       let input = try RunInput(scenario, at: 0, arguments, Systems.all)
@@ -49,14 +49,14 @@ struct ShrinkTests {
     }
   }
 
-  /// A three-phase exchange that a doubled leader breaks, with priced signatures and copies.
+  /// A three-phase exchange with a Twins leader, signature costs and duplicated messages.
   static let fork = [
     "quorum=2", "unsafe=true", "parameters.payloads=2", "costs={sign.3p: 2 ms, verify.3p: 3 ms}",
     "byzantine=[{nodes: replica 0, behaviours: [{kind: twins, side: [replica 3]}]}]",
     "links.default.duplicate=5 %", "expect={}",
   ]
 
-  /// More nodes, clients and commands, and links that do what links can do.
+  /// More nodes, clients and commands, and faulty links.
   static let noise = [
     "n=4", "f=1", "clients.count=3", "clients.load={rate: 20/s, commands: 20}",
     "links.default={delay: {uniform: [1 ms, 20 ms]}, loss: 1 %, duplicate: 3 %, corrupt: 1 %}",
@@ -89,7 +89,7 @@ struct ShrinkTests {
         scenario: "three-phase", caseName: "n=4", property: "Agreement", settings: fork, seed: seed)
     } + [Subject(scenario: "noc-quorum-fork", caseName: nil, property: "Agreement", seed: 1)]
 
-  @Test("The schedule of a run violates the same in the same words", arguments: subjects)
+  @Test("Converting a run into a schedule preserves the violation", arguments: subjects)
   func script(subject: Subject) throws {
     let (run, trial) = try subject.failing()
     var shrinker = Shrinker(run, trial)
@@ -97,7 +97,7 @@ struct ShrinkTests {
     let isMade = shrinker.makeSchedule()
     #expect(isMade)
     #expect(shrinker.best.violation.explanation == run.violation.explanation)
-    // Priced work lets the violation be seen a little later than its step.
+    // With CPU costs, the violation is observed after its step.
     let steps = run.entries.filter { $0.event <= run.violation.step }
     #expect(shrinker.best.entries.count == steps.count)
     #expect(shrinker.best.scenario.scenario.links.allSatisfy { $0.loss ?? .never == .never })
@@ -118,7 +118,7 @@ struct ShrinkTests {
     let replay = CapturedConsole()
     #expect(Command.main(["replay", file], console: replay) == .met)
 
-    // Nothing of it can be spared, and its own shrinking finds nothing.
+    // The result is valid, and within the known size.
     let (run, _) = try subject.failing()
     let text = String(decoding: try FileSystem.content(of: file), as: UTF8.self)
     let result = ScenarioFile.load(
@@ -132,7 +132,7 @@ struct ShrinkTests {
     #expect(scenario.nodeCount <= run.scenario.scenario.nodeCount)
   }
 
-  /// The steps that a small one takes at most.
+  /// The maximum length of each shrunk schedule.
   private static let largest = [
     "frozenSequence": 11, "showBeforeDurable": 5, "finalAtOneAnchor": 12, "rawBatchTime": 10,
     "skipLaneCheck": 10, "quorumOffByOne": 19, "skipWAL": 6, "skipSignatureCheck": 5,
@@ -166,7 +166,7 @@ struct ShrinkTests {
     #expect(shrinker.best.scenario.scenario.nodeCount == 2)
   }
 
-  @Test("A small budget gives what was found by then, and says so")
+  @Test("A small budget gives a partial result, marked incomplete")
   func budget() throws {
     let subject = try #require(Self.subjects.first { $0.caseName == "frozenFloors" })
     let console = CapturedConsole()
@@ -189,7 +189,7 @@ struct ShrinkTests {
   }
 
   @Test(
-    "Work that was stopped is never larger than its beginning, and says where it stopped",
+    "A partial result is never larger than the original",
     arguments: [1, 2, 3, 5, 8, 40, 100, 150])
   func stopped(budget: Int) throws {
     let subject = try #require(Self.subjects.first { $0.caseName == "frozenFloors" })
@@ -259,7 +259,7 @@ struct ShrinkTests {
     #expect(trial.count == 200)
   }
 
-  @Test("Without a property it is the one that must be violated; without a violation exit code 1")
+  @Test("The default property is the required violation; without a violation the exit code is 1")
   func choice() {
     let console = CapturedConsole()
     let words = ["shrink", "noc-mutants", "--case", "quorumOffByOne", "--seed", "1", "--json"]

@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Models beside SPIN")
 struct SpinTests {
-  /// Whether SPIN and a compiler are there; where they are not, the tests say that they were skipped.
+  /// Whether SPIN and gcc are installed.
   static let isHere: Bool = {
     let words = ["-c", "command -v spin && command -v gcc"]
     return (try? Subprocess(executable: "/bin/sh", arguments: words).run().exitCode) == 0
@@ -21,28 +21,28 @@ struct SpinTests {
       model: SpinModel.twoPhaseCommit(managers: managers), defines: ["-DSAFETY", "-DNOREDUCE"],
       arguments: ["-m100000"], proof: " \(states) states, stored", items: states)
     #expect(peer.run { told.append($0) } != nil, "\(told)")
-    // One state more is no proof.
+    // A wrong state count is rejected.
     let wrong = SpinPeer(
       model: peer.model, defines: peer.defines, arguments: peer.arguments,
       proof: " \(states + 1) states, stored", items: states)
     #expect(wrong.run { told.append($0) } == nil && told.count == 1)
   }
 
-  @Test("SPIN finds that somebody eats again and again", .enabled(if: isHere))
+  @Test("SPIN confirms that some philosopher eats infinitely often", .enabled(if: isHere))
   func philosophers() {
     var told: [String] = []
     let peer = SpinPeer(
       model: SpinModel.philosophers(seats: 4), defines: [], arguments: ["-a", "-f", "-m100000"],
       proof: "errors: 0", items: 1)
     #expect(peer.run { told.append($0) } != nil, "\(told)")
-    // Nothing holds only because nothing is looked at: what is wrong is found.
+    // Guard against vacuity: a false property must fail.
     let wrong = SpinPeer(
       model: peer.model.replacing("[] <> EATING", with: "<> [] EATING"), defines: peer.defines,
       arguments: peer.arguments, proof: "errors: 0", items: 1)
     #expect(wrong.run { told.append($0) } == nil)
   }
 
-  @Test("A peer that is missing is told, and no figure is made up")
+  @Test("A failing baseline gives a warning and no figure")
   func missing() {
     var told: [String] = []
     let peer = SpinPeer(

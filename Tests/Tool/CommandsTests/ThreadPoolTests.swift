@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Thread pool")
 struct ThreadPoolTests {
-  @Test("Every part is done once, by the time that the pool returns", arguments: [1, 2, 5])
+  @Test("Each worker runs exactly once per call", arguments: [1, 2, 5])
   func parts(count: Int) {
     let done = Mutex([Int](repeating: 0, count: count))
     let pool = ThreadPool(count: count)

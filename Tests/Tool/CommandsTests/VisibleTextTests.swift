@@ -2,10 +2,10 @@ import Testing
 
 @testable import Commands
 
-@Suite("What a terminal may have")
+@Suite("Terminal escaping")
 struct VisibleTextTests {
   @Test(
-    "Characters that steer a terminal are shown, and all others stay",
+    "Only control characters are escaped",
     arguments: [
       ("plain\tand\nlines, é, 漢, 🙂", "plain\tand\nlines, é, 漢, 🙂"), ("\u{1B}[2J", "\\u001B[2J"),
       ("a\rb", "a\\u000Db"), ("\u{7F}\u{85}\u{9B}", "\\u007F\\u0085\\u009B"),

@@ -2,9 +2,8 @@ import Outcomes
 import Reporting
 import TemporalLogic
 
-/// What `run --quiet` prints: the lines that programs look for, and nothing else.
+/// The output of `run --quiet`: only verdicts, digests and replay commands.
 enum BriefReport {
-  /// The lines of a report, each ended.
   static func text(_ report: RunReport) -> String {
     var text = ""
     for one in report.cases {

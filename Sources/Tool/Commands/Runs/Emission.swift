@@ -9,7 +9,7 @@ import Runner
 import Scenarios
 import Simulation
 
-/// What `run --emit` prints in place of a report, for programs that compare runs.
+/// The output of `run --emit`, for programs that compare runs.
 struct Emission {
   private let input: RunInput
   private let arguments: ParsedArguments
@@ -23,7 +23,6 @@ struct Emission {
 
   /// Runs the scenario and prints `digests`, `marks`, or the events `A..B`.
   func write(_ what: String) throws(RunFailure) -> ExitCode {
-    // All that it does is to print: a process that was killed has no use for it.
     if console is TerminalConsole { nocturne_end_with_reader() }
     let window = EventWindow.parse(what)
     guard what == "digests" || what == "marks" || window != nil else {
@@ -74,7 +73,7 @@ struct Emission {
   }
 }
 
-/// Events by number, as the command line names them.
+/// A range of event numbers on the command line.
 enum EventWindow {
   /// The events `A..B`, both included, as a half-open range.
   static func parse(_ text: String) -> Range<UInt64>? {

@@ -7,12 +7,12 @@ import Reporting
 import Runner
 import Scenarios
 
-/// A folder of results, as `replay` repeats it.
+/// A stored result that `replay` repeats.
 struct RecordedRun {
   let folder: String
   let input: RunInput
   let one: ScenarioCase
-  /// The result of that case.
+  /// The stored report, which has exactly one case.
   let report: RunReport
 
   /// Reads the operand of a command line; nil if it is no folder of results.
@@ -49,7 +49,7 @@ struct RecordedRun {
       ?? item.mainViolation?.firstSeed
   }
 
-  /// Chooses the seed to replay, and says which it is if there are several.
+  /// Returns the first failing seed, or else the first seed. Prints a note if there was a choice.
   func chooseSeed(_ console: any Console) -> UInt64 {
     let (seeds, failing) = (report.seeds, Self.firstFailing(report))
     if seeds.count > 1 {
@@ -62,9 +62,10 @@ struct RecordedRun {
     return failing ?? seeds.first
   }
 
-  /// An exit code and a warning if the replay differs from the record, or passes although the record did not.
+  /// Returns a warning if the replay differs from the record, or passes although the record did
+  /// not.
   ///
-  /// - Parameter isWhole: Whether the replay stands for the whole folder, because the user chose no seed.
+  /// - Parameter isWhole: True if the user chose no seed, so the replay represents the whole sweep.
   func objection(to replay: RunReport, isWhole: Bool) -> (exit: ExitCode, diagnostic: Diagnostic)? {
     func warning(_ message: String, hint: String) -> Diagnostic {
       Diagnostic(

@@ -2,11 +2,11 @@ import CSQLite
 import Outcomes
 import Reporting
 
-/// An SQLite database in memory, built from a folder of results.
+/// An in-memory SQLite index of a results folder.
 ///
-/// Safe although it holds a pointer: nobody else sees the handle.
+/// Safe, because its pointer is private.
 @safe final class ResultIndex {
-  /// What SQLite says is wrong.
+  /// An error message from SQLite.
   struct Failure: Error {
     let message: String
   }

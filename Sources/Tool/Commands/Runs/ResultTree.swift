@@ -6,7 +6,7 @@ import Runner
 
 /// The results below one folder, checked against their plans.
 struct ResultTree {
-  /// Some or all cases of a plan, and the path of one of them.
+  /// The merged results of a plan. `path` is the folder of one case.
   struct Run {
     var report: RunReport
     var plan: RunPlan
@@ -17,12 +17,12 @@ struct ResultTree {
   private let root: String
   /// The entries, without the results that a later run has replaced.
   private(set) var entries: [StandingResult]
-  /// A run without cases for each plan or shard whose work is unfinished, or whose results are missing.
+  /// A placeholder for each plan or shard that is unfinished or lacks results.
   private(set) var gaps: [Run] = []
   /// One run for each stored result of a case.
   private var cases: [Run]
   private var replaced: Set<String> = []
-  /// The digests of the results that some plan here lists.
+  /// The digests of all results that are listed in a plan file.
   private var listed: Set<String> = []
 
   init(_ root: String, _ console: any Console) {
@@ -58,7 +58,7 @@ struct ResultTree {
     if gaps.isEmpty { findMissingCases() }
   }
 
-  /// Compares a scenario's results with a plan's file or a shard, and records the missing and replaced ones.
+  /// Compares results with a plan file or a shard, and records which are missing or replaced.
   private mutating func check(_ record: ResultRecord, at path: String, against results: [Run]) {
     let plan = record.plan
     var report = plan.outline
@@ -85,7 +85,7 @@ struct ResultTree {
     if !report.isComplete { gaps.append(Run(report: report, plan: plan, path: path)) }
   }
 
-  /// Finds missing cases even if the plan's file is lost. Reports none if the root is the folder of one case or seed.
+  /// Detects missing cases without the plan file. Skips this if the root is a single case or seed.
   private mutating func findMissingCases() {
     var counts = Dictionary(grouping: cases, by: \.place).mapValues(\.count)
     for run in cases where run.path.trimmingPrefix(root).split(separator: "/").count > 1 {
@@ -102,9 +102,9 @@ struct ResultTree {
     }
   }
 
-  /// The one run of each scenario.
+  /// Merges the cases into one run per scenario.
   ///
-  /// - Throws: If a result is damaged, or a scenario has several runs.
+  /// - Throws: If a result is damaged, or a scenario has several different runs.
   func runs(_ console: any Console) throws(RunFailure) -> [Run] {
     if let damaged = entries.first(where: \.isDamaged) { throw .damaged(damaged.path) }
     if entries.contains(where: { $0.record == nil }) {
@@ -138,11 +138,10 @@ struct ResultTree {
 }
 
 extension ResultTree.Run {
-  /// The number of planned cases that it lacks.
   var missingCaseCount: Int { plan.caseCount - report.cases.count }
 
   fileprivate var place: [String] { plan.place(report.seeds) }
-  /// Whether it is a failing seed that a sweep keeps in a folder of its own.
+  /// Whether this is the separate folder of a sweep's failing seed.
   fileprivate var isKeptSeed: Bool { report.seeds != plan.outline.seeds }
 
   /// Whether `other` is a wider sweep of the same case that makes this result redundant.
@@ -155,7 +154,7 @@ extension ResultTree.Run {
     return plan.outline.seeds == whole || status.combined(with: ExitCode(report)) == status
   }
 
-  /// Merges it into the matching run, or appends it as a new run.
+  /// Merges this run into the matching element of `runs`, or appends it.
   func add(to runs: inout [Self]) {
     let index = runs.firstIndex { known in
       known.plan.identity == plan.identity && known.report.seeds == report.seeds
@@ -175,7 +174,7 @@ extension ResultTree.Run {
 }
 
 extension RunReport {
-  /// Adds the cases of another report that this one lacks, and its canaries, mismatches and missing work.
+  /// Merges in the cases, canaries, mismatches and missing work of another report.
   mutating func append(_ other: RunReport) {
     cases += other.cases.filter { new in !cases.contains { $0.name == new.name } }
     canaries += other.canaries.filter { !canaries.contains($0) }

@@ -4,7 +4,7 @@ import Outcomes
 import Runner
 
 extension RunFailure {
-  /// The value of an option cannot be used with this input.
+  /// A usage error that points to the value of `option`.
   static func option(
     _ option: Option, _ arguments: ParsedArguments, _ code: some DiagnosticCode, _ message: String,
     hint: String
@@ -16,14 +16,14 @@ extension RunFailure {
     ])
   }
 
-  /// Tells the user, also in a document if one is asked for.
+  /// Prints the error, also as JSON under `--json`, and returns the exit code.
   func refuse(_ arguments: ParsedArguments, _ console: any Console) -> ExitCode {
     let (exit, diagnostics) = tell(console)
     Command.document(diagnostics, exit, arguments, console)
     return exit
   }
 
-  /// Tells the user; what the shell and a document should see.
+  /// Prints the error to standard error.
   func tell(_ console: any Console) -> (exit: ExitCode, diagnostics: [Diagnostic]) {
     switch self {
     case .diagnostics(let diagnostics):
@@ -57,7 +57,6 @@ extension RunFailure {
 }
 
 extension FileError {
-  /// The same for a document.
   var diagnostic: Diagnostic {
     Diagnostic(
       file: path, position: SourcePosition(line: 1, column: 1), code: UsageDiagnostic.fileSystem,

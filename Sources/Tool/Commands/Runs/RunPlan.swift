@@ -6,10 +6,10 @@ import Reporting
 import Runner
 import Scenarios
 
-/// The work that one `run` does on one scenario.
+/// The cases and seeds that one `run` command must execute for a scenario.
 @Canonical
 struct RunPlan: Canonical {
-  /// The end of the name of a plan's file.
+  /// The suffix of a plan file.
   static let suffix = ".plan.bin"
 
   var source: ScenarioSource
@@ -23,14 +23,14 @@ struct RunPlan: Canonical {
     )
   }
 
-  /// Equal for plans that give the same run for a case and a seed, wherever their files were.
+  /// A key that is equal if two plans give the same run for each case and seed.
   var identity: [String] {
     // The digest covers the rows of a table.
     [outline.scenario, outline.scenarioDigest]
       + source.settings.filter { $0.key != "regions.table" }.map(\.words)
   }
 
-  /// Equal for plans that write a case with these seeds to the same folder.
+  /// A key that is equal if two plans write these seeds of a case to the same folder.
   func place(_ seeds: SeedRange) -> [String] {
     [outline.scenario, seeds.description, source.crypto ?? ""] + source.settings.map(\.words)
   }
@@ -42,7 +42,7 @@ struct RunPlan: Canonical {
     return FileName.of((parts + source.settings.map(\.words)).joined(separator: ","))
   }
 
-  /// The command that does the work again.
+  /// The command line that executes this plan.
   var command: [String] {
     let seeds = outline.seeds
     var words = [
@@ -55,19 +55,19 @@ struct RunPlan: Canonical {
   }
 }
 
-/// The content of `record.bin` and of a plan's file. Each holds the whole plan, so it needs no other file.
+/// The content of `record.bin` or a plan file. It includes the plan, so it is self-contained.
 @Canonical
 struct ResultRecord: Canonical {
   @Canonical
   enum Content: Canonical {
     /// The planned cases. Once the run has ended, also the digests of the records that it wrote.
     case plan(cases: [String], results: [String]?)
-    /// One case.
+    /// The report of one case.
     case result(RunReport)
     case shard(Shard)
   }
 
-  /// The start of the file. The number changes with the types of `Outcomes`.
+  /// The file's magic string. Increase the version when an encoded type changes.
   private static let mark = Array("nocturne record 2\n".utf8)
 
   var content: Content

@@ -9,22 +9,22 @@ import Runner
 import Scenarios
 import TemporalLogic
 
-/// One scenario of `run`: its seed sweeps, its verification and its files.
+/// Runs one scenario for the `run` command, and writes its plan and result folders.
 struct ScenarioRun {
   let input: RunInput
   let arguments: ParsedArguments
   let console: any Console
   let plan: RunPlan
   private let jobs: Int
-  /// What shards have run, for each case; nil if the seeds are run here.
+  /// The merged results of shards, by case; nil if the seeds have yet to run.
   var sums: [CaseSum]?
 
-  /// Seeds that failed whose traces are kept, at most.
+  /// The maximum number of failing seeds per case that get a folder with a trace.
   private static let keptSeeds = 3
-  /// Events of a trace that is kept because a seed failed, at most.
+  /// The maximum length of a failing seed's trace.
   private static let keptEvents: UInt64 = 20_000
 
-  /// A case that takes longer is kept as soon as it is finished, in case the process is killed; in microseconds.
+  /// A case that takes longer is saved immediately, in case the process is killed.
   private static let worthKeeping: UInt64 = 2_000_000
 
   init(_ input: RunInput, _ arguments: ParsedArguments, _ console: any Console) {
@@ -38,7 +38,7 @@ struct ScenarioRun {
   private var folder: String { arguments.resultsFolder }
   var seeds: SeedRange { input.seeds }
 
-  /// Runs everything and gives the report.
+  /// Runs all cases, canaries and the verification.
   func perform() throws(RunFailure) -> RunReport {
     var digests: [String: [UInt64: String]] = [:]
     var reports: [CaseReport] = []
@@ -85,7 +85,8 @@ struct ScenarioRun {
     return checkedAgainstPlan(report)
   }
 
-  /// Marks the planned work that a report lacks, and the cases whose seeds prove nothing.
+  /// Records missing cases, and marks a case unconfirmed if it lacks seeds, canaries or
+  /// verification.
   func checkedAgainstPlan(_ report: RunReport) -> RunReport {
     var report = report
     report.missing = input.cases.dropFirst(report.cases.count).map(\.name)
@@ -115,7 +116,6 @@ struct ScenarioRun {
     return ShellWord.line([Command.program] + plan.command.dropFirst() + verify)
   }
 
-  /// Runs the seeds of a case, or takes their results from the shards.
   private func run(
     _ one: ScenarioCase, _ progress: ProgressBar, _ take: (RunRecord) -> Void
   ) throws(RunFailure) -> CaseReport {
@@ -138,7 +138,6 @@ struct ScenarioRun {
     return fold.report { input.replayLine(one, seed: $0) }
   }
 
-  /// Runs some of the seeds of a case.
   func sum(
     _ one: ScenarioCase, _ part: SeedRange, _ progress: ProgressBar, _ take: (RunRecord) -> Void
   ) throws(RunFailure) -> CaseSum {
@@ -246,9 +245,7 @@ struct ScenarioRun {
       diagrams: input.diagrams(of: report))
   }
 
-  /// Writes the page of several cases beside their folders; that of one case is in its folder already.
-  ///
-  /// - Returns: The page's path.
+  /// Writes the HTML report and returns its path. A single case already has it in its folder.
   func writePage(_ report: RunReport) throws(RunFailure) -> String {
     if input.cases.count == 1 {
       let place = path(of: input.cases[0]) + ResultFolder.suffix(of: Self.alone(report, 0))
@@ -301,7 +298,7 @@ struct ScenarioRun {
     return Hashing.blake2b(record).hex
   }
 
-  /// The report of one case, as it stands in its folder. It is complete if all its own work was done.
+  /// Extracts the report of one case. It counts as complete if that case is complete.
   static func alone(_ report: RunReport, _ index: Int) -> RunReport {
     var alone = report
     let item = report.cases[index]
@@ -313,7 +310,7 @@ struct ScenarioRun {
     return alone
   }
 
-  /// Keeps a failing seed of a seed sweep with its trace.
+  /// Runs a failing seed again and writes its folder. Returns the digest of its record.
   private func writeFailed(_ one: ScenarioCase, seed: UInt64) throws(RunFailure) -> String {
     var fold = CaseFold(one, input.system, keepsEverySeed: true)
     fold.add(try input.run(one, seed: seed).record)
@@ -322,7 +319,7 @@ struct ScenarioRun {
     return try writeFolder(one, RunReport(input, SeedRange(seed, seed), [item]))
   }
 
-  /// The command of a case, and every field; of one seed with what it has drawn.
+  /// The content of `run.txt`: the command and all fields, with the drawn values of a single seed.
   private func settings(
     _ one: ScenarioCase, _ seeds: SeedRange
   ) throws(RunFailure) -> RunSettings {

@@ -8,23 +8,23 @@ import Reporting
 import Runner
 import Scenarios
 
-/// What one machine has run of a sweep.
+/// One machine's share of a seed sweep.
 @Canonical
 struct Shard: Canonical {
-  /// Which shard, from 1, and of how many.
+  /// The shard's number, in `1...count`.
   var number: Int
   var count: Int
-  /// One for each case.
+  /// The results, by case.
   var sums: [CaseSum] = []
 
   var isInRange: Bool { 1 <= number && number <= count && count <= 1_000_000 }
 
-  /// Its seeds of a case. The parts rotate from case to case, so that many cases with few seeds spread evenly too.
+  /// This shard's seeds for a case. The assignment rotates by case, to balance the load.
   func part(of seeds: SeedRange, case index: Int) -> SeedRange? {
     seeds.part((number + index) % count, of: count)
   }
 
-  /// Whether it holds exactly the seeds that the plan gives it. Only traps end a case early.
+  /// Whether the shard has exactly its planned seeds. Only traps may end a case early.
   func follows(_ plan: RunPlan) -> Bool {
     isInRange && sums.count == plan.caseCount
       && sums.enumerated().allSatisfy { index, sum in
@@ -46,7 +46,7 @@ extension ScenarioRun {
         .shard, arguments, RunDiagnostic.unknownForm, "'\(text)' is not a shard",
         hint: "write 3/16 for the third of 16; the first is 1")
     }
-    // An earlier result of this sweep must not stand in for shards that are not merged yet.
+    // Mark the plan unfinished, so that an earlier result cannot pass for the unmerged shards.
     if FileSystem.kind(of: planPath) != nil { try writePlan(results: nil) }
     let parts = input.cases.indices.map { shard.part(of: seeds, case: $0) }
     let runs = parts.reduce(UInt64(0)) { $0 &+ UInt64($1?.count ?? 0) }

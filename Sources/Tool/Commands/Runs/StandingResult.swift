@@ -6,12 +6,12 @@ import Registration
 import Reporting
 import Runner
 
-/// A folder of results or a plan's file, as it is on disk. It is untrusted data.
+/// A result folder or a plan file, read from disk. Its content is untrusted.
 struct StandingResult {
   let path: String
-  /// Whether its files match their seal.
+  /// Whether the files match the checksum in `run.txt`.
   private var isSealed = false
-  /// Its record; nil for a result of `check`, and if it is damaged.
+  /// Nil for a result of `check`, or if the record is damaged.
   private(set) var record: ResultRecord?
   /// The digest of the record's file; nil without one.
   private(set) var digest: String?
@@ -35,7 +35,7 @@ struct StandingResult {
     if FileSystem.kind(of: path) == .folder {
       let others = ResultFolder.otherFiles.compactMap { name -> ResultFolder.File? in
         guard let bytes = Self.content(Path.join(path, name)) else { return nil }
-        // A page that `report` has put here has a seal of its own.
+        // A page written by `report` has its own checksum.
         return name == "report.html" && Seal.isIntact(bytes) ? nil : .init(name, bytes)
       }
       isSealed = Seal.isIntact(
@@ -48,7 +48,7 @@ struct StandingResult {
     (record, digest) = (ResultRecord.read(bytes), Hashing.blake2b(bytes).hex)
   }
 
-  /// The text of one of its files; empty if there is none.
+  /// Reads a file of this folder; returns "" if it is missing.
   func text(_ name: String) -> String {
     String(decoding: Self.content(Path.join(path, name)) ?? [], as: UTF8.self)
   }
@@ -57,7 +57,7 @@ struct StandingResult {
     FileSystem.kind(of: path, followsLink: false) == .file ? try? FileSystem.content(of: path) : nil
   }
 
-  /// The results and plans at or below a path, in order. A folder that cannot be read counts as a damaged result.
+  /// Finds all results and plans under `path`. An unreadable folder counts as a damaged result.
   static func all(below path: String, _ console: any Console) -> [StandingResult] {
     guard FileSystem.kind(of: path) == .folder else { return [] }
     let own = [ResultFolder.commandFile] + ResultFolder.otherFiles.filter { $0 != "report.html" }
@@ -78,7 +78,7 @@ struct StandingResult {
     }
   }
 
-  /// A path below the folder of all results. A link on the way could lead outside, and is refused.
+  /// Joins `root` and `path`. Throws at a symbolic link, which could lead outside `root`.
   static func place(_ path: String, below root: String) throws(FileError) -> String {
     var place = root
     for name in path.split(separator: "/") {
@@ -91,7 +91,7 @@ struct StandingResult {
     return place
   }
 
-  /// Refuses to replace what is not ours: a folder with somebody's files, or whose files were changed.
+  /// Throws if the user has added or changed files in a result folder.
   static func refuseForeign(_ folder: String) throws(FileError) {
     if FileSystem.kind(of: folder) != .folder { return }
     let names = try FileSystem.names(in: folder)
@@ -110,16 +110,14 @@ struct StandingResult {
   }
 }
 
-/// A text that the program writes where the user says, with a seal by which it is known again.
+/// An output file that ends in a checksum, so that the user's edits are never overwritten.
 enum OwnFile {
-  /// Writes a text.
-  ///
-  /// - Parameter comment: What begins a comment in it.
+  /// Writes `text` and its checksum. `comment` is the comment marker of the file's format.
   static func write(_ text: String, to path: String, comment: String = "#") throws(FileError) {
     try AtomicFile.write(Seal.sealed(text, comment: comment), to: path)
   }
 
-  /// Writes a page, unless somebody's own file stands there.
+  /// Writes an HTML report, unless that would overwrite a file of the user.
   static func replace(page: String, at path: String) throws(FileError) {
     if isForeign(path, comment: "<!--") {
       throw FileError(
@@ -129,9 +127,7 @@ enum OwnFile {
     try write(page, to: path, comment: "<!--")
   }
 
-  /// Whether something else stands at a path, or one that somebody has changed.
-  ///
-  /// - Parameter comment: The comment marker of the expected file type: a scenario, a page or a graph.
+  /// Whether `path` exists and is not an unmodified output file with this comment marker.
   static func isForeign(_ path: String, comment: String = "#") -> Bool {
     guard let kind = FileSystem.kind(of: path) else { return false }
     guard kind == .file, let bytes = try? FileSystem.content(of: path, limit: 1 << 26) else {
@@ -143,10 +139,10 @@ enum OwnFile {
 }
 
 extension ResultFolder {
-  /// Writes the folder, whole or not at all, below the folder of all results.
+  /// Writes the folder atomically under `root`.
   func write(below root: String) throws(FileError) {
     let folder = try StandingResult.place(path, below: root)
-    // Another process may replace the same folder while this one looks at it.
+    // Retry, because another process may replace the same folder concurrently.
     for attempt in 1...3 {
       do throws(FileError) {
         try StandingResult.refuseForeign(folder)

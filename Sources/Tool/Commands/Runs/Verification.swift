@@ -9,12 +9,10 @@ import Runner
 import Scenarios
 import Simulation
 
-/// Runs everything a second time in a process of its own, and compares.
+/// Tests determinism by repeating all runs in a second process.
 ///
-/// A second process has other addresses, other hash seeds and another start; what differs between
-/// two runs of one seed reads one of those, or a clock.
+/// That process has other addresses and hash seeds, so nodes that depend on them diverge.
 struct Verification {
-  /// What was compared.
   struct Result {
     var verified: UInt64 = 0
     /// The runs that differ, by case and seed.
@@ -29,7 +27,7 @@ struct Verification {
   func compare(_ digests: [String: [UInt64: String]]) throws(RunFailure) -> Result {
     let output = try child(of: nil, seeds, emit: "digests")
     var result = Result()
-    // The second process was stopped too, and what it has not done is no difference.
+    // Ctrl-C also stops the child. Its missing runs are not mismatches.
     if Interrupt.isRequested { return result }
     var theirs: [String: [UInt64: String]] = [:]
     for line in output.split(separator: "\n") {
@@ -46,17 +44,17 @@ struct Verification {
     return result
   }
 
-  /// What a run writes for `--emit digests`.
+  /// A line of `--emit digests`.
   static func line(_ name: String, _ record: RunRecord) -> String {
     "\(name)\t\(record.seed)\t\(digests(record))"
   }
 
-  /// What is compared of a run.
+  /// The values that must be equal in both processes.
   static func digests(_ record: RunRecord) -> String {
     "\(record.traceDigest)\t\(record.shapeDigest)\t\(record.events)"
   }
 
-  /// Lets a second process run the scenario and gives what it prints.
+  /// Runs the scenario with `--emit` in a second process, and returns its output.
   func child(
     of one: ScenarioCase?, _ seeds: SeedRange, emit: String
   ) throws(RunFailure) -> String {
@@ -125,7 +123,7 @@ extension Verification {
     text.split(separator: "\n").map(String.init)
   }
 
-  /// What `--emit marks` prints.
+  /// Parses the output of `--emit marks`.
   private static func marks(_ text: String) -> RunMarks {
     var marks = RunMarks(marks: [], events: 0)
     for line in text.split(separator: "\n") {

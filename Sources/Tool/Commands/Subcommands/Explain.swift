@@ -11,7 +11,7 @@ extension Subcommand {
       "CODE is in brackets at the end of a diagnostic's first line. Without a code all codes are listed.",
     operands: Operands("[CODE…]", count: 0...Operands.many), action: printExplanations)
 
-  /// Every kind of diagnostic that this program makes.
+  /// All diagnostic codes of the program.
   static let diagnostics = DiagnosticRegistry([
     OptionDiagnostic.self, UsageDiagnostic.self, RunDiagnostic.self, CheckDiagnostic.self,
     CheckpointDiagnostic.self, SpillDiagnostic.self,
@@ -32,7 +32,7 @@ private func printExplanations(
   for (index, code) in arguments.operands.enumerated() {
     if let page = Subcommand.diagnostics.page(for: code) {
       if index > 0 { console.writeLine("") }
-      // The example, which is indented, keeps its lines.
+      // Do not wrap the indented example.
       for line in page.split(separator: "\n", omittingEmptySubsequences: false).dropLast() {
         let shown =
           line.hasPrefix(" ")
@@ -51,7 +51,7 @@ private func printExplanations(
   return unknown.isEmpty ? .met : .usage
 }
 
-/// Every code with its one line.
+/// Prints every code with its summary.
 private func listCodes(_ console: any Console) {
   let entries = Subcommand.diagnostics.entries
   let widest = entries.map(\.code.count).max() ?? 0

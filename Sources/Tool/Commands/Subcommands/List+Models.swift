@@ -31,7 +31,7 @@ extension Listing {
 }
 
 extension JSONWriter {
-  /// A model, in the document of `list`.
+  /// Writes a model's fields for `list --json`.
   mutating func members(of model: ModelEntry) {
     member("name", model.name)
     member("about", model.about)

@@ -32,7 +32,7 @@ private func listAll(
   return .met
 }
 
-/// What there is: scenarios under `scenarios/`, systems of the catalog, and their mutants.
+/// Prints the scenarios, systems, models and mutants for `list`.
 struct Listing {
   let systems: [SystemEntry]
   let models: [ModelEntry]

@@ -16,7 +16,7 @@ extension Subcommand {
     action: readingRecords(mergeShards))
 }
 
-/// Adds up all shards below some folders. A shard that is there twice counts once.
+/// Merges all shards under the given folders. A duplicated shard counts once.
 private func mergeShards(
   _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) throws(RunFailure) -> ExitCode {

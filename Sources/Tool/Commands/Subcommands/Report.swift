@@ -45,7 +45,7 @@ private func makeReport(
   }
   let path = arguments.text(.out) ?? "report.html"
   do throws(FileError) {
-    // These forms have no room for a seal, so an existing file may be the user's own. Never replace it.
+    // These formats cannot hold a checksum, so an existing file may be the user's. Keep it.
     if let text {
       try AtomicFile.write(text, to: path, existing: .refuse)
     } else {
@@ -58,7 +58,7 @@ private func makeReport(
   return exit
 }
 
-/// The form to write. The options and the name of the file must agree on it.
+/// Returns the output format. The options and the file's extension must agree.
 private func form(of arguments: ParsedArguments) throws(RunFailure) -> String {
   let all = ["html", "json"] + Export.allCases.map(\.rawValue)
   let forms = arguments.has(.compare) ? ["txt", "json"] : all
@@ -81,7 +81,7 @@ private struct StoredResults {
 
   init(_ roots: [String], _ console: any Console) throws(RunFailure) {
     name = roots.joined(separator: " ")
-    // A plan's file stands for its folder, because `results/<scenario>/*` matches it.
+    // Treat a plan file as its folder, because `results/<scenario>/*` matches it.
     for root in roots.map({
       $0.hasSuffix(RunPlan.suffix) ? Path.join(Path.parent(of: $0), ".") : $0
     }) {
@@ -100,7 +100,7 @@ private struct StoredResults {
     }
   }
 
-  /// All cases in one report. Cases of different runs are told apart by a longer name.
+  /// All cases in one report. With several runs, each case name gets a prefix.
   var report: RunReport {
     if runs.count == 1 { return runs[0].report }
     var whole = runs[0].report
@@ -182,7 +182,7 @@ private struct StoredResults {
     return (comparison, exit)
   }
 
-  /// The reason why figures alone cannot decide a comparison; nil if they can.
+  /// Returns a failure or a missing result that overrides the comparison of latencies.
   private static func objection(to ours: RunReport, against theirs: RunReport) -> (
     ExitCode, String
   )? {

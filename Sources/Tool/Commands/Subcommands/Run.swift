@@ -31,7 +31,7 @@ private func runScenarios(
   return work.finish()
 }
 
-/// The scenarios of one command line, and what came of them.
+/// Executes the scenarios of one `run` or `merge` command, and collects their results.
 struct RunWork {
   private let arguments: ParsedArguments
   private let console: any Console
@@ -40,7 +40,7 @@ struct RunWork {
   private var reports: [RunReport] = []
   private var diagnostics: [Diagnostic] = []
   private var exit = ExitCode.met
-  /// The files of the scenarios, by their names.
+  /// The path of each scenario, by name.
   private var files: [String: String] = [:]
 
   init(_ arguments: ParsedArguments, _ console: any Console, _ systems: [SystemEntry]) {
@@ -49,7 +49,7 @@ struct RunWork {
     self.systems = systems
   }
 
-  /// Whether results can be written, which is no use to learn after an hour of runs.
+  /// Tests that the results folder is writable, before any run starts.
   mutating func checkOutput() -> Bool {
     if arguments.has(.emit) { return true }
     do throws(FileError) {
@@ -73,7 +73,7 @@ struct RunWork {
     }
   }
 
-  /// Writes the plan of a scenario and queues its run. For `merge`, `sums` holds the results of the shards.
+  /// Writes a scenario's plan and queues its run. `merge` passes the shards' results as `sums`.
   mutating func plan(_ input: RunInput, sums: [CaseSum]? = nil) throws(RunFailure) {
     console.writeError(input.warnings.rendered)
     diagnostics += input.warnings
@@ -92,7 +92,7 @@ struct RunWork {
     }
     let report = try run.perform()
     exit = exit.combined(with: ExitCode(report))
-    // Shown first: what cannot be written is not lost.
+    // Print first, so that the verdict survives a failed write.
     show(report)
     try run.writeFolders(report)
     if arguments.has(.report) { console.writeErrorLine("report: \(try run.writePage(report))") }
@@ -104,7 +104,7 @@ struct RunWork {
     diagnostics += failure.diagnostics
   }
 
-  /// Two files whose scenarios have one name would take each other's results.
+  /// Rejects two files with the same scenario name, because their results would collide.
   private mutating func refuseNamesake(
     of input: RunInput, called word: String, at position: Int
   ) throws(RunFailure) {
@@ -133,7 +133,7 @@ struct RunWork {
     }
   }
 
-  /// Does the planned work, and prints the document if one is asked for.
+  /// Executes the queued runs, and prints the JSON document under `--json`.
   mutating func finish() -> ExitCode {
     for run in runs {
       if Interrupt.isRequested {

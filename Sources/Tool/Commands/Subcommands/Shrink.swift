@@ -39,7 +39,7 @@ private func shrinkScenario(
   }
 }
 
-/// One failing run, from the scenario that shows it to the one that shows it best.
+/// Shrinks a run for the `shrink` command, and prints or saves the result.
 struct ShrinkWork {
   let input: RunInput
   let arguments: ParsedArguments
@@ -60,7 +60,7 @@ struct ShrinkWork {
     return write(result)
   }
 
-  /// Refuses to write where it cannot, or over what somebody else has written.
+  /// Throws if `--out` is not writable, or names a file of the user.
   private func checkOutput() throws(RunFailure) {
     guard let path = arguments.text(.out) else { return }
     switch FileSystem.kind(of: path) {
@@ -85,7 +85,7 @@ struct ShrinkWork {
     }
   }
 
-  /// One property stays violated; 'check' takes several, and 'shrink' does not.
+  /// Rejects a repeated `--property`, which the parser allows because of `check`.
   static func checkOneProperty(_ arguments: ParsedArguments) throws(RunFailure) {
     let names = arguments.texts(.property)
     if names.count < 2 { return }
@@ -103,7 +103,7 @@ struct ShrinkWork {
       do throws(FileError) {
         try OwnFile.write(result.scenario, to: file)
       } catch {
-        // It is shown instead, as if no file had been named.
+        // Fall back to printing the scenario.
         (path, unwritten) = (nil, error)
         _ = Command.report(error, console)
       }

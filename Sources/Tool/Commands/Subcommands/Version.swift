@@ -14,7 +14,7 @@ private func printVersion(
   return .met
 }
 
-/// What the compiler was told; results name it, because a trace is promised per build.
+/// The configuration and the platform of this build.
 enum Build {
   #if DEBUG
     static let configuration = "debug"

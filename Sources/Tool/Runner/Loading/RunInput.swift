@@ -7,19 +7,18 @@ package import Registration
 import Reporting
 package import Scenarios
 
-/// A scenario that is ready to run: its cases, and what the command line has chosen of them.
+/// A loaded and validated scenario, with its selected cases and seeds.
 package struct RunInput {
-  /// The texts and choices that it was read from.
+  /// The file contents and overrides that were loaded.
   package let source: ScenarioSource
-  /// Its name in replay lines.
+  /// The scenario's name in replay commands.
   package var reference: String { source.reference }
-  /// The seeds of the command line, or else of the scenario.
+  /// The selected seeds, by default those in the file.
   package let seeds: SeedRange
-  /// The file's path.
   package let path: String
   /// The chosen cases, at least one, in the order of the file.
   package let cases: [ScenarioCase]
-  /// Whether the file has one case only, so that its name need not be said.
+  /// Whether the file has only one case, so that commands need no `--case`.
   package var isSingle: Bool { caseNames.count == 1 }
   /// The names of all cases of the file, in order.
   package let caseNames: [String]
@@ -29,11 +28,10 @@ package struct RunInput {
   package let digest: Digest
   /// The overrides in the order of the command line.
   package var settings: [Setting] { source.settings }
-  /// The mode that takes the place of the scenario's, if one does.
+  /// Overrides the scenario's signature mode, if set.
   package let crypto: CryptoMode?
-  /// Whether signatures are ideal because many seeds are run and nobody chose a mode.
+  /// Whether ideal signatures were chosen automatically, to speed up a sweep.
   package let isIdealByDefault: Bool
-  /// What is worth knowing although the scenario runs.
   package let warnings: [Diagnostic]
 
   /// Finds and loads a scenario. Diagnostics point into the equivalent line of `command`.
@@ -47,7 +45,7 @@ package struct RunInput {
     }
     let bytes: [UInt8]
     do throws(FileError) {
-      // Of a file that is too large one byte too many is enough to say so.
+      // One byte over the limit is enough to detect an oversized file.
       bytes = try FileSystem.beginning(of: path, bytes: ScenarioFile.maxBytes + 1)
     } catch {
       throw .file(error)
@@ -113,7 +111,7 @@ package struct RunInput {
     system = entry
   }
 
-  /// The one case that a command looks at.
+  /// Returns the selected case. Throws if there are several.
   package func onlyCase(_ command: String) throws(RunFailure) -> ScenarioCase {
     if cases.count == 1 { return cases[0] }
     let line = CommandLineText([command, reference])
@@ -124,18 +122,15 @@ package struct RunInput {
     throw .usage([diagnostic])
   }
 
-  /// The mode in which a case runs.
   package func mode(of scenario: Scenario) -> CryptoMode { crypto ?? scenario.crypto }
 
-  /// What the command line has changed about the scenario, as result paths have it.
+  /// The overrides, as they appear in result paths.
   package var changes: [String] {
     (crypto.map { isIdealByDefault ? [] : ["crypto=\($0.rawValue)"] } ?? [])
       + settings.map(\.words)
   }
 
-  /// The command that runs one seed of a case again.
-  ///
-  /// - Parameter more: Values besides those of the command line.
+  /// The command that replays one seed of a case. `more` holds additional overrides.
   package func replayLine(
     _ case: ScenarioCase, seed: UInt64, with more: [Setting] = []
   ) -> String {

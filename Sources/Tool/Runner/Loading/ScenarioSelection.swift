@@ -21,24 +21,23 @@ public struct ScenarioSelection: Sendable {
   }
 }
 
-/// An override of one field of a scenario; what `--set KEY=VALUE` says.
+/// An override of one field of a scenario, as in `--set KEY=VALUE`.
 @Canonical
 public struct Setting: Hashable, Canonical {
-  /// The field, with dots between the levels.
+  /// The field's path, such as `links.default.loss`.
   public let key: String
-  /// As in the scenario file.
+  /// The value, in YAML.
   public let value: String
-  /// As `--set` takes it.
+  /// The text `KEY=VALUE`.
   package var words: String { "\(key)=\(value)" }
 
-  /// An override.
   public init(key: String, value: String) {
     self.key = key
     self.value = value
   }
 }
 
-/// A scenario with all that is needed to read it again on another machine.
+/// A self-contained copy of a scenario, for loading it again on another machine.
 @Canonical
 package struct ScenarioSource: Canonical {
   /// A file that the scenario names, such as a latency table.
@@ -54,7 +53,7 @@ package struct ScenarioSource: Canonical {
   var tables: [Table] = []
   /// The overrides, in order.
   package var settings: [Setting]
-  /// The case and the mode of signatures, if the command line chose them.
+  /// The values of `--case` and `--crypto`.
   package var caseName: String?
   package var crypto: String?
 }

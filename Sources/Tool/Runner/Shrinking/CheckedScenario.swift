@@ -8,7 +8,7 @@ package import Scenarios
 import Simulation
 import TemporalLogic
 
-/// A path that a search has found, as a scenario that a simulation replays.
+/// Converts a path of the model checker into a scenario that the simulator replays.
 package struct CheckedScenario {
   let input: RunInput
   let one: ScenarioCase
@@ -18,15 +18,12 @@ package struct CheckedScenario {
     (self.input, self.one, self.systems) = (input, one, systems)
   }
 
-  /// So many seeds are tried for the choices that nodes make on the path.
+  /// The number of seeds to try, until the nodes' random choices match the path.
   package static let maxSeeds: UInt64 = 1_000
 
-  /// The scenario file of a path that violates a property; nil if no seed repeats the path.
+  /// Returns the scenario file for a counterexample; nil if no seed reproduces it.
   ///
-  /// - Parameters:
-  ///   - script: The path.
-  ///   - command: The search that found it.
-  ///   - isShortest: Whether that looked for the fewest steps.
+  /// `command` is the search that found it. `isShortest` is true if no shorter path exists.
   package func text(_ script: CheckedScript, command: String, isShortest: Bool) -> String? {
     first(of: script.steps) { seed, crypto, document in
       var trial = ShrinkTrial(
@@ -49,13 +46,9 @@ package struct CheckedScenario {
     }
   }
 
-  /// The scenario file of a path that somebody has walked, whatever it shows; nil if no seed repeats the path.
+  /// Returns the scenario file for a path from `--explore`; nil if no seed reproduces it.
   ///
-  /// - Parameters:
-  ///   - steps: The path.
-  ///   - violated: Which properties it violates.
-  ///   - judged: The properties of which that is known.
-  ///   - command: How the walk began.
+  /// Of the `checked` properties, the run must violate exactly those in `violated`.
   package func text(
     walked steps: [Schedule.Step], violating violated: [String], of judged: [String],
     command: String
@@ -68,7 +61,7 @@ package struct CheckedScenario {
         request.schedule = Schedule(steps)
         guard let outcome = try? input.system.run(scenario, request) else { continue }
         let shown = outcome.record.properties.filter { $0.judgement.verdict == .violated }
-        // Where nodes choose otherwise, the same steps are another run.
+        // With other random choices, the same steps can give other verdicts.
         guard Set(shown.map(\.name)).intersection(judged) == Set(violated) else { continue }
         return walked(document, scenario, outcome, seed: seed, command: command)
       }
@@ -90,7 +83,7 @@ package struct CheckedScenario {
       ], origin: command)
     let schedule = ScheduleText(
       scenario: scenario, system: input.system, stores: outcome.stores, events: outcome.captured)
-    // Of the others nothing need be said for the run to be as expected.
+    // List only the verdicts that the default expectation rejects.
     let shown = outcome.record.properties.filter {
       !VerdictExpectation.unsaid.isMet(by: $0.judgement)
     }
@@ -99,15 +92,14 @@ package struct CheckedScenario {
       + (expected.isEmpty ? "" : "\nexpect: {\(expected.joined(separator: ", "))}\n")
   }
 
-  /// The path in the ways in which a simulation may repeat it, the plainest first: with every message arriving once, as mostly
-  /// is enough, though its copy stays in flight. What is broken, and what Byzantine nodes vote for, may depend on the time of the search,
-  /// in which none passes: then everything has to happen at once.
+  /// Variants of a path to try, simplest first: without and with duplicated messages, and then both
+  /// with every step at time 0, because the model checker's clock stays at 0.
   private static func forms(of steps: [Schedule.Step]) -> [[Schedule.Step]] {
     let timed = [steps.map { $0.with { $0.keeps = false } }, steps]
     return timed + timed.map { steps in steps.map { $0.with { $0.at = .zero } } }
   }
 
-  /// What is made of the first seed of which something can be made, for the choices that nodes make on a path.
+  /// Calls `make` for one seed after another, and returns its first result.
   private func first(
     of steps: [Schedule.Step],
     _ make: (_ seed: UInt64, _ crypto: CryptoMode?, ScenarioDocument) -> String?
@@ -115,12 +107,12 @@ package struct CheckedScenario {
     var trials = ([one.scenario.seeds.first] + (1...Self.maxSeeds)).map {
       (seed: $0, crypto: input.crypto)
     }
-    // What Byzantine nodes send may hold signatures of others, as the search has seen them.
+    // Injected messages may contain signatures made with the model checker's keys.
     if Schedule(steps).says || steps.contains(where: { $0.mark != nil }) {
       trials.insert((CheckOutcome.seed, .ideal), at: 1)
     }
     for (seed, crypto) in trials where !Interrupt.isRequested {
-      // What is drawn differs from seed to seed, and so does what the document says.
+      // The document contains drawn values, so it depends on the seed.
       guard let document = try? one.drawn(by: seed, listsSettings: true).document else { continue }
       var scripted = scripted(document)
       if let crypto { scripted.set("crypto", crypto.rawValue) }
@@ -129,8 +121,8 @@ package struct CheckedScenario {
     return nil
   }
 
-  /// What the scenario says, but for what decides nothing of a scripted run. Byzantine nodes that say what they construct are silent
-  /// there but for what the steps say.
+  /// Removes the fields that a schedule replaces. Byzantine nodes become silent, so that they send
+  /// only the messages that the schedule injects.
   private func scripted(_ document: ScenarioDocument) -> ScenarioDocument {
     var document = document
     for field in ["expect", "check", "canary", "draw", "schedule"] { document.remove(field) }
@@ -153,7 +145,6 @@ package struct CheckedScenario {
 }
 
 extension Schedule.Step {
-  /// The same step with something changed.
   fileprivate func with(_ change: (inout Schedule.Step) -> Void) -> Schedule.Step {
     var step = self
     change(&step)

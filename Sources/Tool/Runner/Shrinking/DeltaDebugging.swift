@@ -1,14 +1,12 @@
-/// Makes a list that shows something as short as it can be by leaving out parts.
+/// Minimises a failing input by removing parts of it.
 ///
-/// - Source: Zeller and Hildebrandt, *Simplifying and Isolating Failure-Inducing Input* (IEEE TSE 2002):
-///   `ddmin`, here by complements alone, with chunks of half the length in each round.
+/// - Source: Zeller and Hildebrandt, *Simplifying and Isolating Failure-Inducing Input* (IEEE TSE
+///   2002). This is `ddmin` with complements only.
 enum DeltaDebugging {
-  /// Leaves out chunks, and in the end single items, until none can be spared or the tries are used up.
+  /// Removes ever smaller chunks, until every item is needed or `canContinue` returns false.
   ///
-  /// - Parameters:
-  ///   - items: A list that shows it.
-  ///   - mayGoOn: Whether another try is allowed.
-  ///   - attempt: Tries a shorter list. It gives the list back, or an even shorter one, if that shows it still.
+  /// `attempt` tests a shorter list. If the failure remains, it returns that list or a shorter one.
+  /// Otherwise it returns nil.
   static func minimise<Item>(
     _ items: [Item], mayGoOn: () -> Bool, _ attempt: ([Item]) -> [Item]?
   ) -> [Item] {
@@ -25,7 +23,7 @@ enum DeltaDebugging {
     return items
   }
 
-  /// Tries to leave out each chunk of a size, the last first: what comes later depends on what came before.
+  /// Tries to remove each chunk, from the end, because later items depend on earlier items.
   private static func sweep<Item>(
     _ items: inout [Item], _ size: Int, _ mayGoOn: () -> Bool, _ attempt: ([Item]) -> [Item]?
   ) -> Bool {

@@ -5,47 +5,43 @@ import Scenarios
 import Simulation
 import TemporalLogic
 
-/// A run that violates a property, or leaves open at its end what the property demands, and what it was
-/// made of.
+/// A run that violates a property or ends with an open obligation, and its inputs.
 struct FailingRun {
-  /// What the scenario says.
+  /// The scenario's editable YAML.
   var document: ScenarioDocument
-  /// The case that was read of it.
+  /// The case that was loaded from `document`.
   var scenario: ScenarioCase
-  /// Its seed.
   var seed: UInt64
-  /// The inputs in order, as far as the violation; nil for a run by time.
+  /// The schedule up to the violation; nil if the run is not scripted.
   var steps: [Schedule.Step]?
-  /// What the run was.
   var outcome: RunOutcome
-  /// Whether the property is violated, or only presumably so.
+  /// Either `violated` or `presumablyViolated`.
   var verdict: Verdict
-  /// What it violates, or what is open at its end.
+  /// The violation, or the obligation that is open at the end.
   var violation: Violation
 
-  /// The steps that happened without which the violation could not have.
+  /// The steps in the causal history of the violation.
   var past: [Schedule.Step] {
     guard let history = outcome.journal?.history else { return [] }
     let events = history.past(of: violation.against + [violation.step])
     var next = 0
     return entries.compactMap { entry in
       while next < events.count, events[next] < entry.event { next += 1 }
-      // Nothing is demanded of a core that never heals.
+      // Keep the GST step: without it, liveness is not required.
       if entry.step.action == .heal { return entry.step }
       return next < events.count && events[next] == entry.event ? entry.step : nil
     }
   }
 
-  /// The inputs that happened, as steps of a schedule, with their events.
+  /// The executed steps, with their event numbers.
   var entries: [RunJournal.Entry] {
     steps == nil ? outcome.journal?.steps ?? [] : outcome.performed.filter { $0.event > 0 }
   }
 
-  /// Whether the run goes on by itself when the core has stabilised.
+  /// Whether the schedule reaches GST, after which the run continues unscripted.
   var goesOn: Bool { steps?.contains { $0.action == .heal } ?? false }
 
-  /// How many faults it is told to have: behaviours of Byzantine nodes, lies of stores, cuts, pauses and crashes, and
-  /// in a schedule crashes, restarts after them, what Byzantine nodes send by steps, and messages that come twice or spoilt.
+  /// The number of faults declared in the scenario, plus those in the schedule's steps.
   var faultActions: Int {
     let byStep = (steps ?? []).reduce(0) { count, step in
       let isFault =
@@ -58,7 +54,6 @@ struct FailingRun {
     return document.faults.count + byStep
   }
 
-  /// How large it is.
   var size: RunSize {
     RunSize(
       nodes: scenario.scenario.nodeCount,
@@ -68,23 +63,22 @@ struct FailingRun {
   }
 }
 
-/// How large a failing run is, as far as its violation.
+/// The size of a failing run, up to its violation.
 struct RunSize: Equatable {
-  /// Nodes of the cluster.
   var nodes: Int
-  /// Faults that were done.
+  /// The number of injected faults.
   var faults: UInt64
-  /// Inputs that nodes took, starts aside, and crashes.
+  /// The number of crashes and node inputs, without starts.
   var steps: UInt64
-  /// Messages that arrived.
+  /// The number of delivered messages.
   var messages: UInt64
 
-  /// Whether it is in no respect larger than another.
+  /// Whether no component exceeds that of `other`.
   func fits(_ other: RunSize) -> Bool {
     nodes <= other.nodes && faults <= other.faults && steps <= other.steps
       && messages <= other.messages
   }
 
-  /// What there is to read, by which two runs compare.
+  /// The sum of all components, for ranking runs.
   var measure: UInt64 { UInt64(nodes) + faults + steps + messages }
 }

@@ -1,25 +1,23 @@
 import Scenarios
 
-/// Looks for a run with fewer faults that violates the same property, by other seeds.
+/// Searches other seeds for a run that violates the same property with fewer faults.
 ///
-/// What a fault changed may hide that it was not needed: without it the same seed gives another run, in which
-/// the messages that matter arrive. So the scenario is run again without faults, and with only one, under
-/// seeds of their own, and over links that lose messages, since a schedule says in any case which arrive.
+/// Removing a fault changes a seed's whole run, so an unnecessary fault can seem necessary. This
+/// search tries the scenario with no fault or one fault. It also tries lossy links, because a
+/// schedule can express loss without a fault.
 struct FewerFaultsSearch {
   /// The documents to try, those with the fewest faults first.
   private let documents: [ScenarioDocument]
 
-  /// How many seeds each document gets.
+  /// The number of seeds per document.
   private static let seeds: UInt64 = 24
-  /// How often a message is lost.
+  /// The loss rates to try.
   private static let losses = ["10 %", "30 %"]
 
-  /// - Parameters:
-  ///   - document: The scenario of the run as it went by time.
-  ///   - limit: How many faults are too many.
+  /// Prepares variants of the unscripted `document` with fewer than `limit` faults.
   init(of document: ScenarioDocument, below limit: Int) {
     let faults = document.faults
-    // What stays besides: nothing, or a fault, the last first, which is a crash rather than a Byzantine node.
+    // Keep no fault, or one. The reverse order prefers a crash to a Byzantine node.
     let kept = [nil] + (limit > 1 ? faults.reversed().map(Optional.some) : [])
     documents = kept.flatMap { fault in
       let calm = Self.without(faults.filter { $0 != fault }, document)
@@ -32,7 +30,7 @@ struct FewerFaultsSearch {
     }
   }
 
-  /// The first run that fails as wanted.
+  /// Returns the first run that violates the property.
   func find(_ trial: inout ShrinkTrial) -> FailingRun? {
     for document in documents {
       guard let scenario = ShrinkTrial.read(document, trial.systems) else { continue }
@@ -48,7 +46,7 @@ struct FewerFaultsSearch {
     _ faults: [String], _ document: ScenarioDocument
   ) -> ScenarioDocument {
     var document = document
-    // From behind, so that the places before stay what they are.
+    // Remove from the end, so that earlier indices stay valid.
     for fault in faults.reversed() { document.remove(fault) }
     for liars in (0..<document.itemCount("byzantine")).reversed()
     where document.itemCount("byzantine.\(liars).behaviours") == 0 {

@@ -5,9 +5,8 @@ import Registration
 import Scenarios
 import Simulation
 
-/// The nodes of a run that may lie and do not: that nobody takes them at their word may be all that it needs.
+/// The nodes that are declared Byzantine but behave correctly in a run.
 struct IdleLiars {
-  /// Their names.
   let names: [String]
 
   init(_ run: FailingRun) {
@@ -28,7 +27,7 @@ struct IdleLiars {
     names = plan.byzantine.subtracting(active).map(scenario.name)
   }
 
-  /// What a reader has to know of them; nil if there are none.
+  /// A comment for the shrunk scenario; nil if there are no such nodes.
   var note: String? {
     guard let last = names.last else { return nil }
     if names.count == 1 {

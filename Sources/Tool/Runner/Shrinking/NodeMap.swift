@@ -3,7 +3,7 @@ import Faults
 import Scenarios
 import Simulation
 
-/// Carries the nodes of a schedule over into a cluster of another size.
+/// Maps the node IDs in a schedule to a cluster of another size.
 struct NodeMap {
   private let old: [GroupSize]
   private let new: [GroupSize]
@@ -13,7 +13,7 @@ struct NodeMap {
     self.new = new
   }
 
-  /// The steps with the nodes of the new cluster, without those of nodes that it does not have.
+  /// Renumbers the nodes of each step, and drops the steps of removed nodes.
   func carry(_ steps: [Schedule.Step]) -> [Schedule.Step] {
     old == new ? steps : steps.compactMap(carry)
   }
@@ -42,13 +42,13 @@ struct NodeMap {
     case .say(let label, let liar, let hearer, let message):
       guard let liar = node(liar), let hearer = node(hearer) else { return nil }
       step.action = .say(label: label, from: liar, to: hearer, message: message)
-    case .heal: break  // It names no node.
+    case .heal: break
     }
     if let mark = step.mark { step.mark?.seat = seat(mark.seat) }
     return step
   }
 
-  /// The node of the new cluster; nil if it has none.
+  /// The node's ID in the new cluster; nil if it was removed.
   private func node(_ node: NodeID) -> NodeID? {
     for (group, other) in zip(old, new) where group.nodes.contains(node) {
       let index = Int(node.index) - Int(group.first.index)
@@ -57,7 +57,7 @@ struct NodeMap {
     return nil
   }
 
-  /// Second copies of twinned nodes sit behind all members.
+  /// Maps a simulator instance index. The second copies of Twins nodes follow all other nodes.
   private func seat(_ seat: UInt16) -> UInt16 {
     let (before, after) = (Self.count(old), Self.count(new))
     guard Int(seat) < before else { return UInt16(clamping: Int(seat) - before + after) }

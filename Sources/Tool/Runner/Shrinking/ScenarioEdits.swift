@@ -1,14 +1,14 @@
 import Scenarios
 
-/// Documents that say a little less than another.
+/// Generates the candidates for shrinking: copies of a scenario with one simplification each.
 struct ScenarioEdits {
   private let document: ScenarioDocument
   private let scenario: Scenario
   private let isOpen: Bool
   private(set) var all: [ScenarioDocument] = []
 
-  /// - Parameter isOpen: Whether all that is known is what stays open at the end: that must not come of a
-  ///   network that owes nothing, or of an end that comes too early.
+  /// - Parameter isOpen: Whether the failure is an open obligation. Then GST and timeouts are kept,
+  ///   because removing them would cause that failure trivially.
   init(_ document: ScenarioDocument, _ scenario: Scenario, isOpen: Bool) {
     self.isOpen = isOpen
     self.document = document
@@ -27,7 +27,7 @@ struct ScenarioEdits {
     all.append(edited)
   }
 
-  /// Takes something out, if it is there.
+  /// Adds a candidate without the field at `path`, if the field exists.
   private mutating func drop(_ path: String) {
     guard document.holds(path) else { return }
     add { document in
@@ -40,7 +40,7 @@ struct ScenarioEdits {
     }
   }
 
-  /// Smaller numbers, the smallest first: 1, 2, 4, … below the present one, and the one before it.
+  /// Returns 1, 2, 4, … and `number - 1`, in ascending order.
   private static func smaller(than number: Int, from least: Int = 1) -> [Int] {
     guard number > least else { return [] }
     var numbers: [Int] = []
@@ -88,7 +88,7 @@ struct ScenarioEdits {
     for clock in document.keys("clocks") { drop("clocks.\(clock)") }
   }
 
-  /// Byzantine nodes that lie in fewer ways, in plainer ones, and without beginning or end.
+  /// Adds candidates in which a Byzantine node has fewer behaviours, options or time limits.
   private mutating func addLies(_ liars: String) {
     let behaviours = "\(liars).behaviours"
     let count = document.itemCount(behaviours)
@@ -110,7 +110,7 @@ struct ScenarioEdits {
   }
 
   private mutating func addRest() {
-    // A bound in time is fair with the times for which it was set.
+    // A liveness deadline is valid only for the timeouts that it was derived from.
     let keepsTimes = isOpen || document.holds("liveness")
     for field in ["costs", "cores", "limits", "clients.payload"] { drop(field) }
     if !isOpen { drop("gst") }
@@ -121,8 +121,7 @@ struct ScenarioEdits {
     }
   }
 
-  /// What makes no run shorter and every scenario easier to read: fewer nodes that a fault names, faults
-  /// that strike for certain and always, and defaults.
+  /// Adds candidates that only improve readability: shorter node lists, and default values.
   private mutating func addDetails() {
     for liars in (0..<document.itemCount("byzantine")).map({ "byzantine.\($0)" }) {
       dropSome(of: "\(liars).nodes")
@@ -150,14 +149,14 @@ struct ScenarioEdits {
     for field in ["checksums", "delay"] { drop("\(store).\(field)") }
   }
 
-  /// Takes single items out of a list of several.
+  /// Adds one candidate for each item that can be removed from a list.
   private mutating func dropSome(of list: String) {
     let count = document.itemCount(list)
     guard count > 1 else { return }
     for item in (0..<count).reversed() { drop("\(list).\(item)") }
   }
 
-  /// What may well stand in a small scenario as it does by default.
+  /// The fields to try resetting to their defaults.
   private static let plain = [
     "clients.count", "clients.lanes", "clients.load.pattern", "clients.load.burst",
     "clients.load.start", "clients.load.together", "warmup", "unsafe", "quorum", "f", "crypto",
@@ -165,7 +164,7 @@ struct ScenarioEdits {
 }
 
 extension ScenarioDocument {
-  /// Where the faults stand that it tells of one by one: behaviours, lies of stores, cuts, pauses, crashes.
+  /// The paths of all declared faults: behaviours, store faults, crashes, pauses and partitions.
   var faults: [String] {
     let behaviours = (0..<itemCount("byzantine")).flatMap { liars in
       items("byzantine.\(liars).behaviours")
@@ -178,7 +177,6 @@ extension ScenarioDocument {
     (0..<itemCount(list)).map { "\(list).\($0)" }
   }
 
-  /// Whether something stands at a path.
   fileprivate func holds(_ path: String) -> Bool {
     text(path) != nil || itemCount(path) > 0 || !keys(path).isEmpty
   }

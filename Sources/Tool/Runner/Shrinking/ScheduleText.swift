@@ -6,22 +6,19 @@ import Registration
 import Scenarios
 import Simulation
 
-/// The steps of a scripted run as a scenario file says them to a person.
+/// Formats a schedule as commented YAML.
 struct ScheduleText {
-  /// What was run.
   let scenario: Scenario
   let system: SystemEntry
-  /// The names of its stores.
+  /// The store names, by ID.
   let stores: [String]
   /// The events of the run, for comments.
   let events: [TraceEntry]
 
-  /// The field `schedule:` but for how it ends.
+  /// Returns the `schedule:` field without its final `then:`.
   ///
-  /// - Parameters:
-  ///   - entries: The steps that happened.
-  ///   - until: When messages are lost that no step delivers.
-  ///   - remarks: What is said before the step of an event.
+  /// `until` is inserted into the header comment. `remarks` gives the comments above an event's
+  /// step.
   func text(
     _ entries: [RunJournal.Entry], until: String = "", remarks: (UInt64) -> [String] = { _ in [] }
   ) -> String {
@@ -43,7 +40,7 @@ struct ScheduleText {
     return text
   }
 
-  /// What a group of steps is about.
+  /// The comment above a group of similar steps.
   private static func heading(_ event: TraceEntry) -> String {
     let place =
       event.view == 0 && event.slot == 0 ? "" : ": view \(event.view), slot \(event.slot)"
@@ -69,7 +66,7 @@ struct ScheduleText {
     return text
   }
 
-  /// A fact with its long hashes cut.
+  /// Abbreviates the hashes in a fact.
   private static func shortened(_ fact: String) -> String {
     var words: [String] = []
     for word in fact.split(separator: " ", omittingEmptySubsequences: false) {
@@ -111,7 +108,7 @@ struct ScheduleText {
 
   private func name(_ node: NodeID) -> String { scenario.name(of: node) }
 
-  /// A time as scenario files say it.
+  /// Formats a duration in the syntax of scenario files.
   static func duration(_ time: Ticks) -> String {
     let count = time.microseconds
     if count % 1_000_000 == 0 { return "\(count / 1_000_000) s" }

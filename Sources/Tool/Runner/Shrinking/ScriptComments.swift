@@ -1,16 +1,12 @@
-/// The comments with which a scenario file of a scripted run begins.
+/// Formats the header comment of a generated scenario file.
 enum ScriptComments {
-  /// The first words.
+  /// The first words of the header.
   static let mark = "A run of "
   private static let origin = "The original run: "
-  /// The columns that comments keep to.
+  /// The maximum line length.
   static let width = 100
 
-  /// The comments, and an empty line.
-  ///
-  /// - Parameters:
-  ///   - lines: What is said, beginning with ``mark``.
-  ///   - command: The command that shows where it came from; whole, because it is there to be copied.
+  /// Returns the header and a blank line. `command` is not wrapped, so that it can be copied.
   static func text(_ lines: [String], origin command: String) -> String {
     let all = (lines + [origin]).flatMap(wrapped) + [command]
     return all.map { "# \($0)\n" }.joined() + "\n"

@@ -8,28 +8,26 @@ import Scenarios
 import Simulation
 import TemporalLogic
 
-/// Runs candidates and counts them.
+/// Runs the shrinker's candidates within a budget.
 struct ShrinkTrial {
-  /// The systems there are.
   let systems: [SystemEntry]
-  /// The seed of the runs.
   var seed: UInt64
-  /// How signatures are made; nil for what the scenario says.
+  /// Overrides the scenario's signature mode, if set.
   let crypto: CryptoMode?
   /// The property that has to be violated.
   let property: String
-  /// Whether it has to be violated, or presumably so: at the end of a run that goes on by itself.
+  /// The verdict that a candidate must have: `violated` or `presumablyViolated`.
   let verdict: Verdict
-  /// How many candidates may be run.
+  /// The maximum number of candidates.
   let budget: Int
-  /// Is told of each candidate.
+  /// Called once per candidate, to report progress.
   let advance: () -> Void
-  /// Whether nothing more has to happen when the steps end.
+  /// Whether an obligation that is open after the last step counts as a failure, even without GST.
   var isOver = false
-  /// How many candidates were run.
+  /// The number of candidates so far.
   var count = 0
 
-  /// Violations later than this are not looked for.
+  /// Violations after this step are ignored.
   private static let latest: UInt64 = 500_000
 
   init(
@@ -52,16 +50,14 @@ struct ShrinkTrial {
   mutating func run(_ scenario: ScenarioCase) -> FailingRun? {
     let drawn = try? scenario.drawn(by: seed, listsSettings: true)
     guard var document = drawn?.document else { return nil }
-    // These decide nothing of a run, and may name what the document no longer has.
+    // These fields do not affect the run, and may refer to fields that shrinking removes.
     for field in ["expect", "check", "canary", "draw"] { document.remove(field) }
     return run(document, nil)
   }
 
-  /// Runs a candidate; nil unless it violates the property.
+  /// Runs a candidate; returns nil unless it violates the property.
   ///
-  /// - Parameters:
-  ///   - document: What the scenario says.
-  ///   - steps: The inputs in order, of which those that do not wait are passed over; nil for a run by time.
+  /// Steps whose input is not pending are skipped. With nil `steps`, the run is not scripted.
   mutating func run(_ document: ScenarioDocument, _ steps: [Schedule.Step]?) -> FailingRun? {
     guard let scenario = Self.read(document, systems) else {
       count += 1
@@ -77,14 +73,14 @@ struct ShrinkTrial {
     return file.cases.count == 1 ? file.cases[0] : nil
   }
 
-  /// Runs a candidate whose case was read before.
+  /// Runs a candidate that is already loaded as `scenario`.
   mutating func run(
     _ document: ScenarioDocument, _ scenario: ScenarioCase, _ steps: [Schedule.Step]?
   ) -> FailingRun? {
     let heals = steps?.contains { $0.action == .heal } ?? false
     let needsHealing =
       verdict == .presumablyViolated || scenario.scenario.liveness.map { $0.after == nil } ?? false
-    // Whatever is open when steps simply end is nobody's fault.
+    // A schedule that stops before GST cannot show a liveness failure.
     if needsHealing, steps != nil, !heals, !isOver { return nil }
     count += 1
     advance()
@@ -100,13 +96,13 @@ struct ShrinkTrial {
     return run
   }
 
-  /// What is open at the end of a run.
+  /// Converts the obligation that is open at the end of a run into a violation.
   private static func open(_ judgement: Judgement, _ record: RunRecord) -> Violation? {
     let end = Moment(step: record.events, microseconds: record.virtualUs, node: 0)
     return judgement.obligation.map { Violation(at: end, $0) }
   }
 
-  /// The events of a run.
+  /// Repeats a run to capture its trace.
   func events(of run: FailingRun) -> [TraceEntry] {
     outcome(run.scenario, run.steps, seed: run.seed, keepsEvents: true)?.captured ?? []
   }

@@ -6,35 +6,34 @@ import Scenarios
 import Simulation
 import TemporalLogic
 
-/// Makes a failing run smaller, step by step, as long as the same property stays violated.
+/// Minimises a failing run while the same property stays violated.
 ///
-/// First the scenario: fewer nodes, faults and requests. Then the run becomes a schedule that stops at the
-/// violation, and of its steps only those are kept that the violation needs: first its causal history, then what
-/// delta debugging leaves of that. Last its times. All of it again until nothing changes.
+/// It first removes nodes, faults and requests from the scenario. It then converts the run into a
+/// schedule, keeps the violation's causal history, applies delta debugging, and simplifies the
+/// times. These passes repeat until nothing changes.
 struct Shrinker {
   private var trial: ShrinkTrial
-  /// The smallest failing run so far.
+  /// The last accepted candidate, and finally the result.
   private(set) var best: FailingRun
-  /// The run that it began with.
+  /// The original run.
   private let first: FailingRun
-  /// The smallest failing run so far that is in no respect larger than the first: less of a scenario may
-  /// mean more of a run, until later steps make it smaller again.
+  /// The fallback if the budget ends. A simpler scenario can give a longer run, so `best` may
+  /// temporarily be larger than the original; this run never is.
   private var smallest: FailingRun
 
-  /// How many candidates were run.
   var candidates: Int { trial.count }
 
-  /// The scenario of the run by time that became a schedule.
+  /// The scenario before it was converted into a schedule.
   private var timed: ScenarioDocument?
 
   private var maxSteps = UInt64.max
 
-  /// Whether nothing more can be left out.
+  /// Whether shrinking reached a fixed point.
   private(set) var isFinished = false
-  /// Whether all was tried that could turn the run into a schedule.
+  /// Whether every attempt to convert the run into a schedule has failed.
   private(set) var hasTriedSchedule = false
 
-  /// The share of the budget that the scenario by itself may use, as a divisor.
+  /// The first pass may use the budget divided by this number.
   private static let scenarioShare = 4
 
   init(_ run: FailingRun, _ trial: ShrinkTrial) {
@@ -44,7 +43,7 @@ struct Shrinker {
     self.trial = trial
   }
 
-  /// Does all that the budget allows, and ends with the best that was found.
+  /// Shrinks until a fixed point or the end of the budget. The result is in `best`.
   mutating func shrink() {
     shrinkAll()
     if isFinished, best.size.steps > first.size.steps {
@@ -56,7 +55,7 @@ struct Shrinker {
     if isFinished, best.faultActions > 0 { seekCalmerRun() }
   }
 
-  /// Takes a run of another seed instead if that shows the same with fewer faults.
+  /// Switches to another seed if that violates the property with fewer faults.
   private mutating func seekCalmerRun() {
     var other = trial
     let run = FewerFaultsSearch(of: timed ?? best.document, below: best.faultActions).find(&other)
@@ -95,10 +94,10 @@ struct Shrinker {
     isFinished = trial.mayGoOn
   }
 
-  /// The events of the smallest run, as far as its violation.
+  /// The trace of `best`, up to its violation.
   var events: [TraceEntry] { trial.events(of: best) }
 
-  /// Runs a candidate, and keeps it if it fails as wanted.
+  /// Runs a candidate, and accepts it if it still fails.
   private mutating func attempt(_ document: ScenarioDocument, _ steps: [Schedule.Step]?) -> Bool {
     guard trial.mayGoOn, let run = trial.run(document, steps), run.size.steps <= maxSteps else {
       return false
@@ -107,7 +106,7 @@ struct Shrinker {
     return true
   }
 
-  /// Runs other steps of the same scenario, and keeps them if they fail as wanted.
+  /// Runs another schedule for the current scenario, and accepts it if it still fails.
   private mutating func attempt(_ steps: [Schedule.Step]) -> Bool {
     guard trial.mayGoOn, let run = trial.run(best.document, best.scenario, steps) else {
       return false
@@ -144,7 +143,7 @@ struct Shrinker {
     ).all
   }
 
-  /// Runs a document that says less; the schedule's steps are carried over to its nodes.
+  /// Tries a simpler scenario, with the schedule mapped to its nodes.
   private mutating func attemptSmaller(_ document: ScenarioDocument) -> Bool {
     guard let steps = best.steps else { return attempt(document, nil) }
     guard let read = ShrinkTrial.read(document, trial.systems) else { return false }
@@ -152,11 +151,11 @@ struct Shrinker {
     return attempt(document, map.carry(steps))
   }
 
-  /// Turns a run by time into a schedule of its inputs, over links that do nothing to messages.
+  /// Converts the run into a schedule over fault-free links. Returns false if the failure is lost.
   mutating func makeSchedule() -> Bool {
     if trial.verdict == .presumablyViolated { return makeHealedSchedule() }
     let all = best.entries.map(\.step).filter { $0.action != .heal }
-    // Following a schedule takes time by its steps times the messages that wait.
+    // A schedule costs O(steps × pending messages), so try the causal history of a long run first.
     let candidates =
       (all.count > Self.longRun ? [best.past.filter { $0.action != .heal }, all] : [all])
       .filter { $0.count <= Self.longestSchedule }
@@ -167,8 +166,7 @@ struct Shrinker {
     return isMade || makeHealedSchedule()
   }
 
-  /// Turns a run in which a core stabilises into a schedule as far as that: from there it goes on by itself, as
-  /// far as it can over links that do nothing to messages, or else over those of the scenario.
+  /// Converts the run up to GST into a schedule. Prefers instant links for the rest of the run.
   private mutating func makeHealedSchedule() -> Bool {
     let entries = best.entries
     guard let end = entries.lastIndex(where: { $0.step.action == .heal }) else { return false }
@@ -182,15 +180,15 @@ struct Shrinker {
     return documents.contains { attempt($0, steps) }
   }
 
-  /// Puts into a document what a system has to know of the steps beforehand: who is to crash besides the
-  /// replicas, and that a core stabilises. The steps themselves stand in no document.
+  /// Adds a placeholder schedule, because loading must know of client crashes and GST. The real
+  /// steps are passed with each request.
   private func setSteps(of document: inout ScenarioDocument, isHealed: Bool) {
     let steps = crashingClients.map { "{crash: \($0)}" } + (isHealed ? ["{heal: core}"] : [])
     if !steps.isEmpty { document.set("schedule", "[\(steps.joined(separator: ", "))]") }
     if isHealed { document.remove("liveness.after") }
   }
 
-  /// The nodes besides the replicas that crash in the run, by name.
+  /// The names of the crashing nodes that are not replicas.
   private var crashingClients: [String] {
     let scenario = best.scenario.scenario
     let replicas = scenario.serverNodes
@@ -201,9 +199,9 @@ struct Shrinker {
     return nodes.filter { Int($0.index) < scenario.nodeCount }.map(scenario.name)
   }
 
-  /// The scenario with what a network and stores do after a core has stabilised.
+  /// The scenario with its link delays, but without crashes and link faults.
   ///
-  /// - Parameter keepsCuts: Whether cuts and pauses stay that no healing ends.
+  /// - Parameter keepsPartitions: Whether to keep partitions and pauses.
   private func calmed(keepsCuts: Bool) -> ScenarioDocument {
     var document = best.document
     for field in ["crashes", "gst", "mode", "bandwidth"]
@@ -220,8 +218,8 @@ struct Shrinker {
     return document
   }
 
-  /// The scenario without what the steps of a schedule do in its place: all but the lies of stores, which
-  /// tell in what a crash leaves.
+  /// The scenario without the fields that a schedule replaces. Steps cannot express store faults,
+  /// so those may be kept.
   private func scripted(keepsStoreFaults: Bool, isHealed: Bool = false) -> ScenarioDocument {
     var document = best.document
     for field in Self.scripted where !isHealed || !Self.healed.contains(field) {
@@ -236,7 +234,7 @@ struct Shrinker {
     return document
   }
 
-  /// Of a longer run only the causal history is tried at first.
+  /// Above this number of steps, the causal history is tried before the whole run.
   private static let longRun = 2_000
   /// Longer schedules are not tried.
   private static let longestSchedule = 20_000
@@ -249,7 +247,7 @@ struct Shrinker {
     "liveness", "schedule",
   ]
 
-  /// What a run that goes on still needs.
+  /// The fields that a run needs to continue after GST.
   private static let healed = ["liveness", "duration", "delta"]
 
   // MARK: The steps
@@ -262,7 +260,7 @@ struct Shrinker {
     }
   }
 
-  /// Lets messages arrive once, and whole.
+  /// Tries to remove duplication and corruption from each delivery.
   private mutating func simplifySteps() {
     for position in (best.steps ?? []).indices {
       guard var steps = best.steps, steps.indices.contains(position) else { return }
@@ -274,7 +272,7 @@ struct Shrinker {
     }
   }
 
-  /// Lets as many steps as possible happen as early as they can.
+  /// Removes as many explicit `at:` times as possible.
   private mutating func dropTimes() {
     let untimed = (best.steps ?? []).map { step in
       var step = step
@@ -289,13 +287,13 @@ struct Shrinker {
       for position in steps.indices where !kept.contains(position) { steps[position].at = nil }
       let known = best
       guard attempt(steps) else { return nil }
-      // Positions would no longer mean the same steps.
+      // Reject a run with fewer steps, because the indices in `timed` would be wrong.
       if best.steps?.count != count { best = known }
       return best.steps?.count == count && best.steps == steps ? kept : nil
     }
   }
 
-  /// Gives the steps that need a time one in round figures.
+  /// Rounds the remaining `at:` times up to round numbers.
   private mutating func roundTimes() {
     for position in (best.steps ?? []).indices {
       guard let steps = best.steps, steps.indices.contains(position),

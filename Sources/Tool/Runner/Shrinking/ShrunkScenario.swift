@@ -4,20 +4,19 @@ import Registration
 import Scenarios
 import TemporalLogic
 
-/// A scripted run as a scenario file that a person can read and edit: one that was shrunk, or that was found by a search of
-/// all runs.
+/// Formats a shrunk run or a model checker's counterexample as an editable scenario file.
 struct ShrunkScenario {
-  /// What it was made of.
+  /// The origin of the run, for the header comment.
   struct Source {
-    /// What the user called the scenario.
+    /// The original scenario's name or path.
     var reference: String
     /// The case; nil if there is only one.
     var caseName: String?
-    /// The command that shows the run before, or that searches for it.
+    /// The command that produces the original run.
     var replay: String
-    /// Whether a search of all runs has found it.
+    /// Whether the model checker found the run.
     var isChecked = false
-    /// Whether that search looked for the fewest steps.
+    /// Whether the search guarantees a shortest counterexample.
     var isShortest = false
   }
 
@@ -27,12 +26,12 @@ struct ShrunkScenario {
   let before: RunSize
   let run: FailingRun
   let system: SystemEntry
-  /// Whether it stopped before nothing more could be left out.
+  /// Whether shrinking stopped before a fixed point.
   let isCut: Bool
   /// The events of the run, for comments.
   let events: [TraceEntry]
 
-  /// The file.
+  /// The content of the file.
   var text: String {
     var text = comments + document.yaml
     if run.steps != nil { text += "\n" + schedule }
@@ -109,11 +108,7 @@ struct ShrunkScenario {
 }
 
 extension ScenarioDocument {
-  /// Leaves out what says nothing of a scripted run.
-  ///
-  /// - Parameters:
-  ///   - name: What it is called, in parts.
-  ///   - seed: Its only seed.
+  /// Removes empty and obsolete fields, and sets the name and the seed.
   mutating func tidy(name parts: [String?], seed: UInt64) {
     for field in ["expect", "about", "schedule"] { remove(field) }
     for store in keys("stores") {

@@ -5,8 +5,7 @@ import Registration
 import Scenarios
 import TemporalLogic
 
-/// Runs what is known to fail, through the same judgement as everything else: a checker that nobody has
-/// seen catch anything proves nothing.
+/// Runs a scenario's canaries: variants with a known bug, which the properties must catch.
 package struct CanaryCheck {
   let input: RunInput
   let jobs: Int
@@ -53,7 +52,7 @@ package struct CanaryCheck {
         with: canary.values.map { Setting(key: $0.name, value: $0.value) }))
   }
 
-  /// The first property that speaks against the case and is one of those that must.
+  /// The first unexpectedly violated property among those that the canary should break.
   private func broken(
     _ record: RunRecord, _ canary: Canary, _ expectations: CaseExpectations
   ) -> String? {

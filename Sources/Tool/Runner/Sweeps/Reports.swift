@@ -4,10 +4,8 @@ package import Outcomes
 package import Registration
 package import Scenarios
 
-// From what a scenario says to what a report is made of.
-
 extension CaseFold {
-  /// An empty fold of a case, with what the scenario expects.
+  /// An empty accumulator with the expectations of a case.
   package init(_ one: ScenarioCase, _ system: SystemEntry, keepsEverySeed: Bool) {
     var expectations = CaseExpectations()
     for expectation in one.scenario.expectations {
@@ -33,7 +31,6 @@ extension CaseFold {
 }
 
 extension RunReport {
-  /// The report of a scenario's cases.
   package init(_ input: RunInput, _ seeds: SeedRange, _ cases: [CaseReport]) {
     let scenario = input.cases[0].scenario
     self.init(
@@ -46,7 +43,7 @@ extension RunReport {
 }
 
 extension VariantChoice {
-  /// The variant as reports and result paths have it: `repaired`, or `repaired,xavier=published`.
+  /// The name in reports and result paths, such as `repaired,xavier=published`.
   package var text: String {
     ([base.rawValue] + operators.map { "\($0.name)=\($0.value.rawValue)" }).joined(separator: ",")
   }

@@ -10,9 +10,7 @@ extension RunInput {
   /// Violations later than this are not explained: the journal would fill the memory.
   private static let latestExplained: UInt64 = 500_000
 
-  /// Adds to each violated property of a report why it is, as far as it is wanted.
-  ///
-  /// - Parameter includesExpected: Whether violations that the scenario expects are explained too.
+  /// Adds the causal history to each unexpected violation, and optionally to expected violations.
   package func explain(
     _ one: ScenarioCase, _ report: inout CaseReport, includesExpected: Bool
   ) throws(RunFailure) {
@@ -25,7 +23,7 @@ extension RunInput {
     }
   }
 
-  /// Diagrams for a page: of the first three cases with a violation, or else of the first fault of the first case.
+  /// Diagrams of the first three cases with a violation, or else of the first case's first fault.
   package func diagrams(of report: RunReport) -> [(name: String, diagram: SpaceTimeDiagram)] {
     let ordered = report.cases.filter { !$0.isMet } + report.cases.filter(\.isMet)
     let violated = ordered.filter { $0.mainViolation != nil }.prefix(3)
@@ -41,7 +39,7 @@ extension RunInput {
     }
   }
 
-  /// Some events from the first fault on, or from the first request.
+  /// Draws 32 events from the first fault, or else from the first request.
   private func window(_ one: ScenarioCase, seed: UInt64) -> SpaceTimeDiagram? {
     guard
       let all = try? run(
@@ -58,9 +56,9 @@ extension RunInput {
       shown, caption: "A window of seed \(seed): steps \(start + 1) to \(start + shown.count).")
   }
 
-  /// Why a run violates a property; nil if it does not, or does too late.
+  /// Returns the causal history of a violation; nil if there is none, or it comes too late.
   ///
-  /// The run is made twice: once for what caused what, and again for what the causes changed.
+  /// The seed runs twice: to find the causal events, and then to capture their state changes.
   private func past(
     _ one: ScenarioCase, seed: UInt64, of property: String
   ) throws(RunFailure) -> CausalPast? {

@@ -8,20 +8,17 @@ import Scenarios
 import Simulation
 import Synchronization
 
-/// The seeds of one case, run on several threads; what comes out does not depend on how many.
+/// Runs a range of seeds in parallel. The results do not depend on the number of threads.
 package struct SeedSweep: Sendable {
-  /// The case on its system.
   let run: SeededRun
-  /// How signatures are made.
   let crypto: CryptoMode
-  /// The seeds.
   let seeds: SeedRange
-  /// How many runs are worked on at a time.
+  /// The number of threads.
   let jobs: Int
-  /// After how many failing seeds it ends; nil for never.
+  /// The sweep stops after this many failing seeds, if set.
   var failFast: UInt64?
 
-  /// Counts thousandths of runs.
+  /// Receives increments of progress, in thousandths of a run.
   var progress: (@Sendable (UInt64) -> Void)?
 
   package init(
@@ -32,25 +29,22 @@ package struct SeedSweep: Sendable {
     (self.failFast, self.progress) = (failFast, progress)
   }
 
-  /// So many traps end a case, because each leaks the memory of its run.
+  /// The sweep stops after this many traps.
   static let maxTraps = 100
 
-  /// What came of it.
   package struct Outcome {
-    /// How many seeds ran, from the first on: fewer than all when it was stopped.
+    /// The number of seeds that ran. They are a prefix of the range.
     var ran: UInt64 = 0
     package var traps: [Trap] = []
   }
 
-  /// Runs the seeds in order, some at a time, and hands over each record in order.
-  ///
-  /// - Parameter body: Takes a record, and says whether its seed fails.
+  /// Passes each record to `body`, in seed order. `body` returns whether the seed fails.
   package func perform(_ body: (RunRecord) -> Bool) throws(SeedFailure) -> Outcome {
     var outcome = Outcome()
     var failures: UInt64 = 0
     let count = UInt64(seeds.count)
     while outcome.ran < count {
-      // Where a failure may end the work, little is done ahead.
+      // Small chunks waste less work when a failure stops the sweep.
       let most = failFast == nil ? max(64, jobs * 16) : jobs * 4
       let size = Int(min(count - outcome.ran, UInt64(most)))
       let results = chunk(from: seeds.first + outcome.ran, size)

@@ -7,16 +7,13 @@ package import Scenarios
 import Simulation
 import Synchronization
 
-/// One seed of a case: what it draws, and then its run.
+/// Runs single seeds of a case, after applying the scenario's `draw:` values.
 package struct SeededRun: Sendable {
-  /// The system under test.
   let system: SystemEntry
-  /// The case.
   let one: ScenarioCase
 
   package init(system: SystemEntry, one: ScenarioCase) { (self.system, self.one) = (system, one) }
 
-  /// Runs a seed.
   package func outcome(of request: RunRequest) throws(SeedFailure) -> RunOutcome {
     let drawn: DrawnCase
     do throws(DrawError) {
@@ -52,9 +49,9 @@ extension SystemEntry {
   }
 }
 
-/// Why a seed of a case cannot be run.
+/// An error that prevents one seed from running to its end.
 package enum SeedFailure: Error {
-  /// It draws values that do not fit together.
+  /// The drawn values give an invalid scenario.
   case draw([Diagnostic])
   /// A step of the schedule cannot be followed.
   case step(ScheduleError)
@@ -73,7 +70,6 @@ extension RunInput {
     return try run(one, request)
   }
 
-  /// Runs one seed of a case as a request says.
   package func run(_ one: ScenarioCase, _ request: RunRequest) throws(RunFailure) -> RunOutcome {
     do throws(SeedFailure) {
       return try seeded(one).outcome(of: request)
@@ -82,6 +78,5 @@ extension RunInput {
     }
   }
 
-  /// A case on its system.
   package func seeded(_ one: ScenarioCase) -> SeededRun { SeededRun(system: system, one: one) }
 }
