@@ -49,14 +49,6 @@ public struct MerkleTree: Hashable, Sendable {
     return MerklePath(index: UInt32(index), count: UInt32(count), siblings: siblings)
   }
 
-  /// The digest of an outcome that stands in a tree: SHA-256(kind ‖ hash32).
-  public static func outcome(kind: UInt8, hash: Digest, _ memo: HashMemo? = nil) -> Digest {
-    var writer = CanonicalWriter(capacity: 48)
-    writer.put(kind)
-    writer.encode(hash)
-    return Hashing.sha256(writer, memo)
-  }
-
   /// The hash of a leaf.
   public static func leaf(
     _ digest: Digest, _ scratch: inout CanonicalWriter, _ memo: HashMemo? = nil

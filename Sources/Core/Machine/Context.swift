@@ -150,6 +150,23 @@ public struct Context<S: System>: ~Copyable {
     return choices.answer(for: me, among: count)
   }
 
+  /// Returns an index into `weights`, with a probability proportional to its weight. The model
+  /// checker tries each index that has a positive weight.
+  ///
+  /// - Precondition: No weight is negative, and at least one is positive.
+  @inlinable
+  public mutating func choose(weights: [Int]) -> Int {
+    let possible = weights.indices.filter { weights[$0] > 0 }
+    if possible.count == 1 { return possible[0] }
+    if case .scripted = choices { return possible[choose(possible.count)] }
+    var (index, remainder) = (0, choose(weights.reduce(0, +)))
+    while remainder >= weights[index] {
+      remainder -= weights[index]
+      index += 1
+    }
+    return index
+  }
+
   /// Charges a time of work to the step.
   @inlinable
   public mutating func work(_ time: Ticks) { spent = spent + time }

@@ -19,6 +19,9 @@ public protocol System: Sendable {
   /// The phases into which the latency of a request divides. The first ends when its slot is proposed, and the
   /// last when the request completes; nodes report the ends with ``Metric/phase(_:slot:)``.
   static var phases: [String] { get }
+  /// The name under which reports show the time from proposing a slot to deciding it; nil to omit
+  /// it. Nodes report both ends, by ``Metric/phase(_:slot:)`` and ``Metric/decided(slot:)``.
+  static var decisionStage: String? { get }
   /// What an observed fact means for load and latency figures, if anything.
   static func milestone(of fact: Fact) -> Milestone?
   /// Facts about what a member's stores hold when it starts. They come from the stores, not the
@@ -35,6 +38,7 @@ extension System {
   public static var stages: [String] { [] }
   /// No phases.
   public static var phases: [String] { [] }
+  public static var decisionStage: String? { nil }
   /// No milestones.
   public static func milestone(of fact: Fact) -> Milestone? { nil }
   /// No facts.
@@ -51,6 +55,9 @@ public protocol Labelled: Canonical {
   var view: UInt32 { get }
   /// The slot, height or sequence number that the value belongs to; 0 where the system has none.
   var slot: UInt64 { get }
+  /// Identifies the subject of a message in a system without rounds, such as a job ID. Messages
+  /// are alternatives for equivocation if their type, view, slot and conflict key are equal.
+  var conflictKey: UInt64 { get }
 }
 
 extension Labelled {
@@ -60,6 +67,8 @@ extension Labelled {
   /// No slot.
   @inlinable
   public var slot: UInt64 { 0 }
+  @inlinable
+  public var conflictKey: UInt64 { 0 }
   /// The name of the value's case.
   public var labelText: String { Self.labels[Int(label)] }
 
@@ -135,4 +144,6 @@ public enum Metric: Equatable, Sendable {
   case phase(UInt8, slot: UInt64)
   /// The node has decided a slot.
   case decided(slot: UInt64)
+  /// A request has reached a milestone. Use this in place of a fact that no property needs.
+  case milestone(Milestone, slot: UInt64 = 0)
 }

@@ -131,7 +131,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
     _ messages: [[N.S.Message]], _ fabrications: [[N.S.Message]], by liar: NodeID
   ) {
     let first = constructed.count
-    var groups: [(label: UInt8, view: UInt32, slot: UInt64)] = []
+    var groups: [(label: UInt8, view: UInt32, slot: UInt64, key: UInt64)] = []
     func add(_ message: N.S.Message, _ cost: Budgets.Cost, group: Int) {
       if !setting.isSaid(message) { return }
       let input = number(.message(message, from: liar.index))
@@ -142,7 +142,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
     }
     for (messages, cost) in zip(messages, Budgets.Cost.overheard) {
       for message in messages {
-        let kind = (message.label, message.view, message.slot)
+        let kind = (message.label, message.view, message.slot, message.conflictKey)
         let group = groups.firstIndex { $0 == kind } ?? groups.count
         if group == groups.count { groups.append(kind) }
         add(message, cost, group: first + group)

@@ -9,7 +9,8 @@ public struct MeasurementPlan: Sendable {
   let hasWarmup: Bool
   let loadEnd: Ticks?
   /// The clients of a closed load, and the commands of each. The load lasts until all are sent.
-  public var closedLoad: (clients: NodeSet, commands: Int) = (NodeSet(), 0)
+  public var closedLoads: [(clients: NodeSet, commands: Int)] = []
+  public var clients = NodeSet()
 
   /// A plan from the start of the load, the end of the warm-up, and the end of an open load.
   public init(start: Ticks = .zero, warmup: Ticks = .zero, end: Ticks? = nil) {

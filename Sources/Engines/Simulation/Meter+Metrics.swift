@@ -41,6 +41,7 @@ extension Meter {
   @inline(never)
   mutating func take(_ metric: Metric, seat: Int, now: UInt64) {
     switch metric {
+    case .milestone: break  // The simulator passes it on with its due time.
     case .count(let name, let step): nodes[seat].counters[name, default: 0] += UInt64(step)
     case .refused(let reason): refusals[reason, default: 0] += 1
     case .full(let name, let isFull):
@@ -56,7 +57,7 @@ extension Meter {
     case .decided(let slot):
       highestDecided = max(highestDecided ?? 0, slot)
       guard var times = slots[slot], times.proposer == seat else { return }
-      if measures(times.ends[0], now) { consensus.record(now - times.ends[0]) }
+      if measures(times.ends[0], now) { decisionLatency.record(now - times.ends[0]) }
       decisions += 1
       times.proposer = nil
       slots.insert(slot, times)
@@ -81,7 +82,9 @@ extension Meter {
 
   /// Writes the latencies of a finished run. Unfinished requests count with their ages, even those of the warm-up.
   @inline(never)
-  func fillLatencies(of measured: inout Measurements, stages: [String], phases: [String]) {
+  func fillLatencies(
+    of measured: inout Measurements, stages: [String], phases: [String], decisionStage: String?
+  ) {
     measured.latencies = zip(stages, histograms).map(LatencyRecord.init)
     measured.details = regions.map(\.latency)
     measured.phases = zip(phases, phaseTimes).map { Count($0, $1) }
@@ -97,8 +100,9 @@ extension Meter {
         measured.details[index].unfinished.record(end - request.due)
       }
     }
-    if phases.isEmpty { return }
-    measured.details.insert(LatencyRecord(stage: "consensus", histogram: consensus), at: 0)
+    guard let decisionStage else { return }
+    measured.decisionStage = decisionStage
+    measured.details.insert(LatencyRecord(stage: decisionStage, histogram: decisionLatency), at: 0)
     for (slot, times) in slots.sorted()
     where times.ends[0] <= end && highestDecided.map({ slot > $0 }) != false {
       measured.details[0].unfinished.record(end - times.ends[0])
@@ -106,7 +110,9 @@ extension Meter {
   }
 
   var hasUnsentCommands: Bool {
-    plan.closedLoad.clients.contains { nodes[Int($0.index)].offered < plan.closedLoad.commands }
+    plan.closedLoads.contains { load in
+      load.clients.contains { nodes[Int($0.index)].offered < load.commands }
+    }
   }
 
   private var throughput: Throughput {
@@ -191,6 +197,9 @@ extension Meter {
     if let stall = endWaits() { note("faults", stall.time, at: stall.fault) }
     measured.windows = recoveries.map(\.result)
     measured.busy = busiest.values
+    measured.clientResources = busiest.keys.filter { resource in
+      plan.clients.contains { nodes[Int($0.index)].gauges[resource] != nil }
+    }
     return measured
   }
 }

@@ -47,7 +47,7 @@ struct Meter {
   /// Microseconds that completed requests spent in each phase.
   var phaseTimes: [UInt64]
   /// From a proposal to its proposer's decision, in microseconds.
-  var consensus = Histogram(digits: .four)
+  var decisionLatency = Histogram(digits: .four)
 
   @usableFromInline
   struct Request: Sendable {

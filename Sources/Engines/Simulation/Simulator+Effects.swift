@@ -38,6 +38,9 @@ extension Simulator {
     case .write(let record, let store, let ticket): write(record, seat, store, ticket)
     case .forget(let ticket, let store): forget(ticket, seat, store)
     case .observe(let fact, let latch): observe(fact, latch, seat, due: due, step: step)
+    case .measure(.milestone(let milestone, let slot)):
+      // `seat` exists.
+      if unsafe seats[seat].isCorrect { measure(milestone, slot: slot, seat, due: due) }
     case .measure(let metric): meter.take(metric, seat: seat, now: now)
     case .lies(let lies): perform(lies: lies, of: seat)
     }
@@ -192,6 +195,13 @@ extension Simulator {
     stepApart(Int(entry.to), isStored ? .stored(ticket) : .storeFailed(ticket), due: entry.time)
   }
 
+  @inlinable
+  mutating func measure(_ milestone: Milestone, slot: UInt64, _ seat: Int, due: UInt64) {
+    meter.take(milestone, slot: slot, seat: seat, due: due, now: now)
+    // The backlog of an overloaded system must not exhaust the memory.
+    if meter.open.count > plan.requestLimit { stopForMemory() }
+  }
+
   /// Tells the properties and the meter a fact of a correct node.
   @inlinable
   mutating func observe(
@@ -200,9 +210,7 @@ extension Simulator {
     // `seat` exists.
     guard unsafe seats[seat].isCorrect else { return }
     if let milestone = N.S.milestone(of: fact) {
-      meter.take(milestone, slot: fact.slot, seat: seat, due: due, now: now)
-      // A system that is offered more than it can ever take must not fill the memory.
-      if meter.open.count > plan.requestLimit { stopForMemory() }
+      measure(milestone, slot: fact.slot, seat, due: due)
     }
     if plan.captured.contains(step) { capture(fact: fact, latch, step: step) }
     if board.properties.isEmpty { return }

@@ -37,7 +37,9 @@ extension Simulator {
       at: meter.load.offered > 0 || meter.hasUnsentCommands ? end : now, seats: members)
     record.measured.virtualUs = now
     record.measured.series.extend(to: max(now, record.idleFrom.microseconds, 1) - 1)
-    meter.fillLatencies(of: &record.measured, stages: N.S.stages, phases: N.S.phases)
+    meter.fillLatencies(
+      of: &record.measured, stages: N.S.stages, phases: N.S.phases, decisionStage: N.S.decisionStage
+    )
     recorder.finish(into: &record)
     record.ending = ending
     record.properties = board.judge(
@@ -122,7 +124,9 @@ extension Simulator {
     for shift in [6, 3, 1, 0] where record.measured.clientLatency?.unfinished.isEmpty == false {
       plan.duration = end + Ticks(longest.microseconds >> shift)
       if run().isCut { return }
-      meter.fillLatencies(of: &record.measured, stages: N.S.stages, phases: N.S.phases)
+      meter.fillLatencies(
+        of: &record.measured, stages: N.S.stages, phases: N.S.phases,
+        decisionStage: N.S.decisionStage)
     }
   }
 

@@ -143,6 +143,7 @@ public struct Behaviour<N: Forging>: Canonical {
       let honest = departure.message
       let versions = node.constructions(hearing: [], &context).filter {
         ($0.label, $0.view, $0.slot) == (honest.label, honest.view, honest.slot)
+          && $0.conflictKey == honest.conflictKey
       }
       guard versions.count > 1 else {
         deeds.miss()

@@ -35,8 +35,10 @@ public struct Measurements: Canonical {
   public var activeUs: UInt64 = 0
   /// The position in ``latencies`` of the stage that completes a request.
   public var completingStage: UInt64 = 0
-  /// Further latencies: `consensus`, and those of the clients in each region.
+  /// Further latencies: the system's decision stage, then each region and client group.
   public var details: [LatencyRecord] = []
+  /// The name of the latency from proposal to decision, if the system reports it.
+  public var decisionStage: String?
   /// Microseconds that the completed requests of ``clientLatency`` spent in each phase.
   public var phases: [Count] = []
   /// The number of slots that their proposers decided, including those of the warm-up.
@@ -47,6 +49,8 @@ public struct Measurements: Canonical {
   public var counters: [Count] = []
   /// For how many microseconds a resource was full, at the node where it was full for longest in a run.
   public var busy: [Count] = []
+  /// The names of the resources in ``busy`` that belong to clients, sorted.
+  public var clientResources: [String] = []
 
   /// The planned faults that all runs share; nil without runs.
   public var windows: [FaultWindow]?
@@ -100,9 +104,12 @@ public struct Measurements: Canonical {
     throughput.merge(other.throughput)
     idleFrom = max(idleFrom, other.idleFrom)
     details.merge(other.details, by: \.stage) { $0.merge($1) }
-    details.sort {
-      ($0.stage == "consensus" ? "" : $0.stage) < ($1.stage == "consensus" ? "" : $1.stage)
+    decisionStage = decisionStage ?? other.decisionStage
+    details.sort { [decisionStage] in
+      ($0.stage == decisionStage ? "" : $0.stage) < ($1.stage == decisionStage ? "" : $1.stage)
     }
+    clientResources += other.clientResources.filter { !clientResources.contains($0) }
+    clientResources.sort()
     phases.merge(other.phases, by: \.name) { $0.value &+= $1.value }
     for path in [\Self.refusals, \.counters, \.busy] {
       self[keyPath: path] = Count.summed(self[keyPath: path] + other[keyPath: path])
@@ -116,11 +123,12 @@ public struct Measurements: Canonical {
 
   /// The resource that limits throughput, and the share of the time for which it was full; nil if the load is served.
   ///
-  /// Busy cores and links, and stalls during faults, fill the windows and lanes before them, so they are named first.
+  /// Busy cores and links, and stalls during faults, fill the queues upstream, so they are named first.
   public var bottleneck: (resource: String, node: String, percent: UInt64)? {
     if throughput.keepsUp == true { return nil }
     let physical = ["cores", "link"]
-    let order = physical + ["faults"] + busy.map(\.name).filter { $0 != "lanes" } + ["lanes"]
+    let serverResources = busy.map(\.name).filter { !clientResources.contains($0) }
+    let order = physical + ["faults"] + serverResources + clientResources
     var thresholds: [(String, UInt64)] = order.map { ($0, physical.contains($0) ? 90 : 25) }
     // If nothing was saturated, a short stall explains why answers fell behind.
     if throughput.keepsUp == false { thresholds.append(("faults", 3)) }

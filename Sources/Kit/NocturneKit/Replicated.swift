@@ -1,3 +1,4 @@
+@_exported public import Clients
 @_exported public import Cryptography
 @_exported public import Determinism
 @_exported public import Faults

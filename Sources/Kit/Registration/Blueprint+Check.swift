@@ -103,10 +103,11 @@ extension Scenario {
       return CheckObstacle(
         "byzantine.\(late).from", "exploration has no clock, so this behaviour would never begin")
     }
-    let offered =
-      clients.count == 0
-      ? 0 : clients.load.model == .closed ? clients.load.commands.map { $0 * clients.count } : nil
-    if let offered, check.commands > max(offered, 1) {
+    let counts = activeClientGroups.compactMap { group in
+      group.load.model == .closed ? group.load.commands.map { $0 * group.count } : nil
+    }
+    let offered = counts.reduce(0, +)
+    if counts.count == activeClientGroups.count, check.commands > max(offered, 1) {
       return CheckObstacle(
         "check.commands",
         "only an open load takes 'commands' from here; the clients send \(offered)")
@@ -190,8 +191,9 @@ extension Blueprint {
     setting.interchangeable = check.symmetry
     (setting.views, setting.hints) = (views, hints)
     setting.properties = properties
-    if let due, scenario.clients.load.model == .open {
-      setting.requests = scenario.clientNodes.map { .init($0, due) }
+    let openGroups = scenario.clientGroups.filter { $0.load.model == .open }
+    if let due, !openGroups.isEmpty {
+      setting.requests = openGroups.flatMap(\.nodes).map { .init($0, due) }
     } else {
       setting.bounds.requests = 0
     }

@@ -42,22 +42,26 @@ extension SimulationPlan {
     timeLimit = scenario.limits.virtualTime
     eventLimit = scenario.limits.events
     memoryLimit = scenario.limits.memory
-    if let due { loads = Self.loads(scenario, seed: seed, due: due) }
     schedule = scenario.schedule
     windows = scenario.faultWindows
-    regions = scenario.regions.map { ($0.name, $0.value.intersection(scenario.clientNodes)) }.filter
-    { !$0.1.isEmpty }
-    let load = scenario.clients.load
+    planLoad(scenario, due: due)
+  }
+
+  /// Plans the open-loop arrivals, and the measurement of all clients.
+  private mutating func planLoad(_ scenario: Scenario, due: S.Timer?) {
+    let (groups, clients) = (scenario.activeClientGroups, scenario.clientNodes)
+    if let due { loads = groups.flatMap { Self.loads(of: $0, scenario, seed: seed, due: due) } }
+    regions = scenario.regions.map { ($0.name, $0.value.intersection(clients)) }
+      .filter { !$0.1.isEmpty }
+    regions += groups.compactMap { group in group.name.map { ($0, group.nodes) } }
     measurement = MeasurementPlan(
-      start: load.start, warmup: scenario.warmup, end: loads.isEmpty ? nil : scenario.loadEnd)
-    if load.model == .closed {
-      measurement.closedLoad = (
-        scenario.clientNodes.subtracting(scenario.liars), load.commands ?? .max
-      )
+      start: groups.map(\.load.start).min() ?? .zero, warmup: scenario.warmup,
+      end: loads.isEmpty ? nil : scenario.loadEnd)
+    measurement.clients = clients
+    measurement.closedLoads = groups.filter { $0.load.model == .closed }.map {
+      ($0.nodes.subtracting(scenario.liars), $0.load.commands ?? .max)
     }
-    isLoadEndless =
-      scenario.clients.count > 0 && load.commands == nil
-      && (load.model == .closed || load.rest == nil)
+    isLoadEndless = groups.contains { $0.load.commands == nil && $0.load.rest == nil }
   }
 
   private static func costModel(_ scenario: Scenario) -> CostModel {
@@ -79,9 +83,10 @@ extension SimulationPlan {
     }
   }
 
-  private static func loads(_ scenario: Scenario, seed: UInt64, due: S.Timer) -> [LoadPlan<S.Timer>]
-  {
-    let load = scenario.clients.load
+  private static func loads(
+    of group: ClientGroup, _ scenario: Scenario, seed: UInt64, due: S.Timer
+  ) -> [LoadPlan<S.Timer>] {
+    let load = group.load
     guard load.model == .open else { return [] }
     let arrivals: LoadPlan<S.Timer>.Arrivals =
       switch load.pattern {
@@ -101,11 +106,11 @@ extension SimulationPlan {
       scenario.duration - (load.rest ?? .zero) - load.start - Ticks(interval) * UInt64($0)
     }
     let spread = slack.flatMap { $0 > .zero ? min(interval, $0.microseconds) : nil } ?? interval
-    let clients = scenario.clientNodes
-    return clients.enumerated().map { position, client in
-      var stream = RandomStream(seed: seed, name: "phase", index: UInt64(position))
+    let offset = scenario.clientGroups.prefix { $0.name != group.name }.reduce(0) { $0 + $1.count }
+    return group.nodes.enumerated().map { position, client in
+      var stream = RandomStream(seed: seed, name: "phase", index: UInt64(offset + position))
       let phase = Ticks(
-        gap?.draw(from: &stream) ?? spread / UInt64(clients.count) * UInt64(position))
+        gap?.draw(from: &stream) ?? spread / UInt64(group.count) * UInt64(position))
       return LoadPlan(
         node: client, timer: due, arrivals: arrivals, first: load.start + phase,
         count: load.commands.map(UInt64.init) ?? .max,

@@ -26,6 +26,8 @@ public enum Ledger: System {
     "queue", "pre-prepare", "prepare", "commit", "store", "anchor", "delivery",
   ]
 
+  public static let decisionStage: String? = "consensus"
+
   /// What an observed fact means for load and latency figures. A request whose final outcome is a
   /// receipt counts as rejected.
   public static func milestone(of fact: LedgerFact) -> Milestone? {

@@ -68,6 +68,8 @@ public struct LedgerConfiguration: Sendable {
   public var timing = LedgerTiming()
   /// What every client does.
   public var workload = LedgerWorkload()
+  /// Replaces ``workload`` for the first clients, by client index.
+  var clientWorkloads: [LedgerWorkload] = []
   /// Whether clients log what they ask for, and so outlive their crashes.
   public var hasDurableClients = false
   /// Which client subscribes to which session.
@@ -123,7 +125,8 @@ public struct LedgerConfiguration: Sendable {
         stores: stores)
     }
     let clients = clientKeys.enumerated().map { (index, key) -> Cluster<LedgerNode>.Member in
-      let client = Client(setup: setup, index: UInt16(index), workload: configuration.workload)
+      let workload = configuration.clientWorkloads.element(at: index) ?? configuration.workload
+      let client = Client(setup: setup, index: UInt16(index), workload: workload)
       guard configuration.hasDurableClients else {
         return .init(group: "client", index: index, node: .client(client), key: key)
       }

@@ -1,3 +1,4 @@
+import Clients
 import Determinism
 public import Machine
 

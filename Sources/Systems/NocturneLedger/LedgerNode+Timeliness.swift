@@ -1,3 +1,4 @@
+import Clients
 import Cryptography
 public import Determinism
 public import Machine
@@ -179,15 +180,10 @@ extension Replica {
 }
 
 extension Client {
-  /// Whether it will ask for anything else, and whom first.
-  var asksAgain: Bool {
-    guard case .closed(_, _, let commands) = workload.arrivals else { return true }
-    return sent < offered || offered < commands
-  }
-
   /// Whether it makes a difference who answers first: one that has asked again will turn to that replica.
   var turnsToAnswerers: Bool {
-    asksAgain && !workload.asksEveryone && lanes.contains { $0.open.contains { $0.attempt > 0 } }
+    load.hasMoreRequests && !workload.asksEveryone
+      && lanes.contains { $0.open.contains { $0.attempt > 0 } }
   }
 
   func timeliness(of message: LedgerMessage) -> Timeliness {
@@ -203,7 +199,7 @@ extension Client {
       if request.isShown { return .late }
       if request.has(report) { return .late }
       let execution = Domain(chain: setup.chain).hash(report.header, .execution)
-      let equal = request.words.count { $0.execution == execution }
+      let equal = request.tally.replies.count { $0.value.execution == execution }
       let matter = report.outcome.command.raw.word0 ^ execution.raw.word0
       return .vote(matter: matter, missing: setup.faults + 1 - equal)
     case .deliver: return setup.subscriptions.isEmpty ? .late : .due
@@ -221,6 +217,6 @@ extension OpenRequest {
   /// Whether who vouches for an outcome has done so before.
   fileprivate func has(_ report: OutcomeReport) -> Bool {
     guard case .anchor(let endorsement) = report.backing else { return false }
-    return words.contains { $0.replica == endorsement.replica }
+    return tally.replies[endorsement.replica] != nil
   }
 }

@@ -44,9 +44,7 @@ struct MerkleTests {
       (5, "375f9448278b1f477d85a29d373b63421916d526b2eeda7f9130bd79511f1b94"),
     ])
   func goldenRoots(count: Int, root: String) {
-    let outcomes = [0, 1, 2, 1, 1].map {
-      MerkleTree.outcome(kind: $0, hash: .filled($0))
-    }
+    let outcomes = [0, 1, 2, 1, 1].map { Hashing.sha256([UInt8](repeating: $0, count: 33)) }
     #expect(MerkleTree(of: Array(outcomes[..<count]), in: Self.domain).root.hex == root)
   }
 

@@ -65,13 +65,13 @@ struct DurableClientTests {
   }
 
   @Test("What it took and could not tell of before it went down, it tells when it boots")
-  func untold() throws {
+  func pendingFacts() throws {
     var table = try Self.table()
     let (record, _) = try Self.boot(&table)
     guard case .client(var snapshot) = record else { throw CanonicalError.notCanonical("", at: 0) }
     let taken = LedgerFact.delivered(
       client: 0, session: Name(known: "main"), sequence: 1, event: .zero)
-    snapshot.untold = [taken]
+    snapshot.pendingFacts = [taken]
     table.nodes[4] = table.members[4].node
     let effects = table.effects(4, .start(durable: [.client(snapshot)]))
     guard case .observe(.delivered(0, _, 1, .zero, again: true), .latch)? = effects.first else {

@@ -23,7 +23,7 @@ struct OrderTests {
   /// What a client is shown has to be stored by then, and of others it makes no difference.
   @Test("What can only be harder to keep the sooner a client is shown an outcome")
   func strictest() {
-    func strict(_ pulse: LedgerProjection.Said) -> [String] {
+    func strict(_ pulse: LedgerProjection.PropositionID) -> [String] {
       Ledger.properties.filter {
         guard case .formula(let formula) = $0.judge, !formula.ignoresOrder else { return false }
         return formula.isStrictest(withPulseFirst: pulse.rawValue)

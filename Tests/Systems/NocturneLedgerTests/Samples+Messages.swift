@@ -1,3 +1,4 @@
+import Clients
 import Cryptography
 import Determinism
 
@@ -118,7 +119,7 @@ extension Samples {
     workload.lanes = 2
     let setup = LedgerSetup(genesis: genesis())
     var client = Client(setup: setup, index: 0, workload: workload)
-    (client.offered, client.sent) = (number(), number())
+    (client.load.offered, client.load.sent) = (number(), number())
     for lane in client.lanes.indices {
       client.lanes[lane].sequence = number()
       client.lanes[lane].open = list(2) {

@@ -4,12 +4,17 @@ public import Outcomes
 extension ScenarioCase {
   /// Its place on the axes of a sweep.
   public var point: SweepPoint {
-    let load = scenario.clients.load
-    let each =
-      load.model == .open
-      ? UInt128(Self.millionths(load.rate)) * UInt128(load.atOnce) : UInt128(load.outstanding)
+    // Request rates and outstanding requests cannot be added, so a mixed load counts only rates.
+    var (rate, outstanding) = (UInt128(0), 0)
+    for group in scenario.clientGroups {
+      let load = group.load
+      switch load.model {
+      case .open: rate += UInt128(Self.millionths(load.rate)) * UInt128(load.atOnce * group.count)
+      case .closed: outstanding += load.outstanding * group.count
+      }
+    }
     var point = SweepPoint()
-    point.load = UInt64(clamping: each * UInt128(scenario.clients.count))
+    point.load = rate > 0 ? UInt64(clamping: rate) : UInt64(outstanding)
     point.coordinates = parameters.compactMap(Self.coordinate)
     return point
   }

@@ -2,7 +2,7 @@
 public struct ClusterSize: Hashable, Sendable {
   /// The number of replicas, n.
   public internal(set) var replicas: Int
-  /// The number of Byzantine nodes that the system is built for, f.
+  /// The number of faulty replicas that the system tolerates, f.
   public internal(set) var faults: Int
   /// How many votes decide.
   public internal(set) var quorum: Int
@@ -12,6 +12,4 @@ public struct ClusterSize: Hashable, Sendable {
   /// Replicas talk all to all, so their number is bounded more tightly than that of other nodes.
   static let maxReplicas = 1_024
 
-  /// ⌈(n + f + 1) / 2⌉: any two quorums meet in an honest replica.
-  static func quorum(replicas: Int, faults: Int) -> Int { (replicas + faults) / 2 + 1 }
 }

@@ -1,20 +1,8 @@
-public import Determinism
+import Determinism
 import Faults
 public import Outcomes
 
 extension Scenario {
-  /// The planned end of an open load: the end of the interval of its last command. Nil for other loads.
-  public var loadEnd: Ticks? {
-    let load = clients.load
-    guard clients.count > 0, load.model == .open else { return nil }
-    let length = load.commands.map { commands in
-      let rounds = UInt128((commands + load.atOnce - 1) / load.atOnce)
-      return Ticks(
-        UInt64(clamping: rounds * UInt128(load.rate.span.microseconds) / UInt128(load.rate.count)))
-    }
-    return min(load.start + (length ?? .never), duration - (load.rest ?? .zero))
-  }
-
   /// The first planned faults that are in force during the run, in the order of time.
   public var faultWindows: [FaultWindow] {
     var windows: [FaultWindow] = []

@@ -23,7 +23,7 @@ public struct Scenario: Sendable {
   /// The groups of nodes with their sizes.
   public internal(set) var groups: [GroupSize]
   /// The clients and their load; none in a system without clients.
-  public internal(set) var clients: Clients
+  public internal(set) var clientGroups: [ClientGroup]
   /// The rules of the network, weakest first.
   public internal(set) var links: [LinkRule]
   /// The nodes in each region, by name; their links are among ``links``.

@@ -3,22 +3,75 @@ import Diagnostics
 
 /// The fields of `clients:`.
 enum ClientFields {
-  static let count = Field(
+  private static let count = Field(
     "count", Kind<Int>.count(0...NodeSet.capacity), "1", "How many clients there are.")
   private static let lanes = Field(
     "lanes", Kind<Int>.count(1...65_535), "1",
-    "How many commands a client can have open, each on a lane of its own.")
+    "How many commands a client can have in flight. Further commands wait in the client.")
   private static let payload = Field(
     "payload", Kind<Int>.size(0...(64 << 10), "0 B to 64 KiB"), "200 B",
     "The size of a command's payload.")
   private static let load = Field(
     "load", LoadFields.kind, "{}", "When they send their commands.")
 
-  /// The clients.
-  static let kind = Kind<Clients>.object("clients", [count, lanes, payload, load]) {
-    $0.require(.lanes, for: [lanes])
-    $0.require(.payload, for: [payload])
-    return Clients(count: $0[count], lanes: $0[lanes], payloadBytes: $0[payload], load: $0[load])
+  private static let mix = Field.optional(
+    "mix", weights, saying: "equal weights",
+    "How often each kind of request is drawn, as in `{read: 9, write: 1}`. Unnamed kinds are not sent."
+  )
+  private static let groups = Field(
+    "groups",
+    Kind<[Named<ClientGroup>]>.map(
+      from: "names of groups", to: .object("a client group", groupFields, make: readGroup)),
+    absent: .value([], saying: "none"),
+    "Groups of clients, each with its own load and latency figures; in place of the other fields.")
+
+  private static let groupFields: [any AnyField] = [count, lanes, payload, load, mix]
+
+  private static let weights = Kind<[Named<Int>]>.map(
+    from: "kinds of request", to: Kind<Int>.count(0...1_000_000)
+  ) { entry, reading in
+    let kinds = reading.system.requestKinds
+    // If the system has no kinds, the whole field is refused.
+    if kinds.isEmpty || kinds.contains(entry.key) { return true }
+    reading.reportUnknown(
+      entry.key, entry.place, noun: "request kind", known: kinds, code: .unknownWord)
+    return false
+  }
+
+  static let kind = Kind<[ClientGroup]>.object("clients", groupFields + [groups]) { reader in
+    let named = reader[groups]
+    if named.isEmpty { return [readGroup(reader)] }
+    _ = reader.reading.quietly { readGroup(reader) }
+    reader.refuse(groupFields, "beside 'groups'", hint: "set it in each group")
+    return named.map { entry in
+      var group = entry.value
+      group.name = entry.name
+      return group
+    }
+  }
+
+  @Sendable
+  private static func readGroup(_ reader: ObjectReader) -> ClientGroup {
+    reader.require(.lanes, for: [lanes])
+    reader.require(.payload, for: [payload])
+    return ClientGroup(
+      count: reader[count], lanes: reader[lanes], payloadBytes: reader[payload], load: reader[load],
+      mix: readMix(reader))
+  }
+
+  private static func readMix(_ reader: ObjectReader) -> [Int] {
+    let system = reader.reading.system
+    guard let given = reader[mix], !system.isStandIn else {
+      return system.requestKinds.map { _ in 1 }
+    }
+    if system.requestKinds.count < 2 {
+      reader.refuse([mix], "in the system '\(system.name)', which has one kind of request")
+    } else if given.allSatisfy({ $0.value == 0 }), !reader.reading.diagnostics.hasErrors {
+      reader.reading.report(
+        .outOfRange, reader.place(of: mix), "no kind of request has a weight above 0",
+        hint: "write, for example, 'mix: {\(system.requestKinds[0]): 1}'")
+    }
+    return system.requestKinds.map { kind in given.first { $0.name == kind }?.value ?? 0 }
   }
 }
 

@@ -10,9 +10,11 @@ extension CrossChecks {
     if !reader.has(TopFields.gst), scenario.liveness == nil {
       reader.refuse([TopFields.delta], "without 'gst' or 'liveness'")
     }
-    if scenario.schedule == nil, let end = scenario.loadEnd, scenario.clients.load.start > end {
+    for group in scenario.activeClientGroups where scenario.schedule == nil {
+      guard let end = scenario.plannedEnd(of: group.load), group.load.start > end else { continue }
       report(
-        ["clients", "load", "start"], "the load never starts",
+        group.path.split(separator: ".").map(String.init) + ["load", "start"],
+        "the load never starts",
         hint: "start it before \(durationText(end)), or raise 'duration'", isError: true)
     }
     // Warn once for the file, not for each seed.

@@ -8,9 +8,11 @@ struct CrossChecks {
   let scenario: Scenario
 
   private var reading: Reading { reader.reading }
+  private var model: FaultModel { reading.system.faultModel }
 
   func run() {
     checkSizes()
+    checkClientGroupNames()
     checkWarmup()
     checkLiars()
     checkTwins()
@@ -21,6 +23,18 @@ struct CrossChecks {
     checkFeatures()
     checkEffects()
     if !reading.diagnostics.hasErrors, !reading.system.isStandIn { runSystemCheck() }
+  }
+
+  /// A group's name is a prefix of figures such as `writers.p99`, so it must be unambiguous.
+  private func checkClientGroupNames() {
+    for entry in reader.node.at(["clients", "groups"])?.entries ?? []
+    where reading.system.stages.count(where: { $0 == entry.key }) > 1
+      || SystemSchema.commonFigures.contains(where: { $0.name.hasPrefix(entry.key + ".") })
+    {
+      reading.report(
+        .badName, entry.place, "'\(entry.key)' already names a stage, region or figure",
+        hint: "rename the group")
+    }
   }
 
   private func checkWarmup() {
@@ -47,19 +61,21 @@ struct CrossChecks {
         hint: "at most \(size.replicas)")
     }
     guard !size.isUnsafe else { return }
-    if size.replicas < 3 * size.faults + 1 {
+    let maxByzantine = model.maxByzantine(faults: size.faults)
+    if size.replicas < model.minReplicas(faults: size.faults) {
       reading.report(
         .tooFewReplicas, reader.place(of: TopFields.replicas),
-        "\(size.replicas) replicas cannot tolerate f = \(size.faults): n must be at least 3f + 1",
+        "\(size.replicas) replicas cannot tolerate f = \(size.faults): "
+          + "n must be at least \(model.replicasPerFault)f + 1",
         hint: "take \(boundedSize(size)), or say 'unsafe: true' to study less")
-    } else if 2 * size.quorum - size.replicas <= size.faults {
+    } else if 2 * size.quorum - size.replicas <= maxByzantine {
       let common = max(0, 2 * size.quorum - size.replicas)
       reading.report(
         .quorumTooSmall, reader.place(of: TopFields.quorum),
         "two quorums of \(size.quorum) out of \(size.replicas) may share only "
-          + "\(common) of the replicas, and \(size.faults) may be Byzantine",
+          + "\(common) of the replicas, and \(maxByzantine) may be Byzantine",
         hint: "take quorum: "
-          + "\(ClusterSize.quorum(replicas: size.replicas, faults: size.faults)), "
+          + "\(model.quorum(replicas: size.replicas, faults: size.faults)), "
           + "or say 'unsafe: true' to study less")
     }
   }
@@ -67,35 +83,38 @@ struct CrossChecks {
   /// The nearest size that can bear its faults: more replicas where there may be so many, else fewer
   /// faults.
   private func boundedSize(_ size: ClusterSize) -> String {
-    let needed = 3 * size.faults + 1
+    let needed = model.minReplicas(faults: size.faults)
     return needed <= ClusterSize.maxReplicas
-      ? "n: \(needed)" : "f: \((size.replicas - 1) / 3) or less"
+      ? "n: \(needed)" : "f: \(model.maxFaults(replicas: size.replicas)) or less"
   }
 
   private func checkLiars() {
     guard let replicas = reading.groups.first(where: { $0.role == .replicas }),
       !scenario.cluster.isUnsafe
     else { return }
+    let limit = model.maxByzantine(faults: scenario.cluster.faults)
+    let reason =
+      model == .crash ? "but the system tolerates only crashes" : "more than f = \(limit)"
     if let check = scenario.check, check.with.isEmpty {
       // With other values in exploration it is checked there.
       let liars = check.byzantine.nodes.intersection(replicas.nodes).count
-      if liars > scenario.cluster.faults {
+      if liars > limit {
         reading.report(
           .tooManyLiars,
           reader.node.at(["check", "byzantine"])?.place ?? reader.place(of: TopFields.check),
-          "\(liars) \(replicas.plural) are Byzantine, more than f = \(scenario.cluster.faults)",
+          "\(liars) \(replicas.plural) are Byzantine, \(reason)",
           hint: "say 'unsafe: true' to study it")
       }
     }
     let stores = scenario.faultPlan.lyingStores
     let liars = scenario.liars.union(stores).intersection(replicas.nodes).count
-    guard liars > scenario.cluster.faults else { return }
+    guard liars > limit else { return }
     let isOfStores = scenario.liars.isEmpty
     reading.report(
       .tooManyLiars,
       isOfStores ? reader.place(of: TopFields.stores) : reader.place(of: TopFields.byzantine),
       "\(liars) \(replicas.plural) are Byzantine\(stores.isEmpty ? "" : " or have lying stores"), "
-        + "more than f = \(scenario.cluster.faults)",
+        + reason,
       hint: "say 'unsafe: true' to study it")
   }
 

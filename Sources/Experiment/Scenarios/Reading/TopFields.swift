@@ -21,11 +21,11 @@ enum TopFields {
     "The number of replicas, in a system that has them.")
   static let faults = Field(
     "f", Kind<Int>.count(0...ClusterSize.maxReplicas).optional,
-    absent: .derived(nil, saying: "(n - 1) / 3"),
-    "The number of Byzantine replicas that the system tolerates.")
+    absent: .derived(nil, saying: "(n - 1) / 3; for crash faults (n - 1) / 2"),
+    "The number of faulty replicas that the system tolerates.")
   static let quorum = Field(
     "quorum", Kind<Int>.count(1...ClusterSize.maxReplicas).optional,
-    absent: .derived(nil, saying: "(n + f) / 2 + 1"),
+    absent: .derived(nil, saying: "(n + f) / 2 + 1; for crash faults n / 2 + 1"),
     "How many votes decide; the default lets any two quorums meet in an honest replica.")
   static let unsafe = Field(
     "unsafe", Kind<Bool>.boolean, "false",
@@ -194,7 +194,7 @@ extension Scenario {
     groups = Self.groups(reader, replicas: cluster.replicas)
     reading.groups = groups
     parameters = reader[TopFields.parameters]
-    clients = Self.clients(reader)
+    clientGroups = Self.clientGroups(reader)
     links = reader[TopFields.links]
     regions = Self.place(&links, reader)
     stores = reader[TopFields.stores]
@@ -273,11 +273,17 @@ extension Scenario {
     return placement.regions
   }
 
-  private static func clients(_ reader: ObjectReader) -> Clients {
-    if reader.reading.system.has(.clients) { return reader[TopFields.clients] }
-    var none = reader.reading.quietly { reader[TopFields.clients] }
-    none.count = 0
-    return none
+  /// Assigns nodes to the client groups. Expectations may then name the latency of a group.
+  private static func clientGroups(_ reader: ObjectReader) -> [ClientGroup] {
+    guard reader.reading.system.has(.clients) else { return [] }
+    var groups = reader[TopFields.clients]
+    var unassigned = ArraySlice(reader.reading.groups.first { $0.role == .clients }?.nodes ?? [])
+    for index in groups.indices {
+      groups[index].nodes = NodeSet(unassigned.prefix(groups[index].count))
+      unassigned = unassigned.dropFirst(groups[index].count)
+    }
+    reader.reading.system.stages += groups.compactMap(\.name)
+    return groups
   }
 
   private static func cluster(_ reader: ObjectReader) -> ClusterSize {
@@ -286,11 +292,12 @@ extension Scenario {
       // Without a bound on Byzantine nodes there is none to exceed.
       return ClusterSize(replicas: 0, faults: 0, quorum: 0, isUnsafe: true)
     }
+    let model = reading.system.faultModel
     let replicas = reader[TopFields.replicas]
-    let faults = reader[TopFields.faults] ?? (replicas - 1) / 3
+    let faults = reader[TopFields.faults] ?? model.maxFaults(replicas: replicas)
     if !reader.has(TopFields.faults) { reader.note(TopFields.faults, "\(faults)") }
     let quorum =
-      reader[TopFields.quorum] ?? ClusterSize.quorum(replicas: replicas, faults: faults)
+      reader[TopFields.quorum] ?? model.quorum(replicas: replicas, faults: faults)
     if !reader.has(TopFields.quorum) { reader.note(TopFields.quorum, "\(quorum)") }
     reader.require(.quorum, for: [TopFields.quorum])
     reading.clusterNames = [Named("n", "\(replicas)"), Named("f", "\(faults)")]
@@ -338,9 +345,10 @@ extension Scenario {
 
   private static func clientCount(_ reader: ObjectReader) -> Int {
     reader.reading.quietly {
-      let field = ClientFields.count
-      let node = reader.node[TopFields.clients.name].flatMap(reader.reading.resolved)
-      return node?[field.name].flatMap { reader.reading.read(field.kind, $0) } ?? 1
+      let groups = reader.node[TopFields.clients.name].flatMap {
+        reader.reading.read(ClientFields.kind, $0)
+      }
+      return groups?.reduce(0) { $0 + $1.count } ?? 1
     }
   }
 

@@ -25,6 +25,8 @@ public enum ScenarioFieldReference {
     case .object(let name, let fields):
       // Distributions are the same wherever a delay stands; they are shown once.
       if name == "a distribution", path != "links.NAME.delay" { return [] }
+      // A client group has the same fields as `clients`.
+      if name == "a client group" { return [] }
       return [(path, fields)] + sections(of: fields, path: path)
     case .map(_, let value): return sections(of: value, path: "\(path).NAME")
     case .list(let item): return sections(of: item, path: "\(path).0")

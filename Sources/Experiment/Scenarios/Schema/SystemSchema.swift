@@ -17,6 +17,9 @@ public struct SystemSchema: Sendable {
   public var operators: [String] = []
   /// The groups of nodes, in the order of the cluster's node identifiers.
   public var groups: [Group] = []
+  public var faultModel = FaultModel.byzantine
+  /// The kinds of request that `clients.mix` can name.
+  public var requestKinds: [String] = []
   /// The names of the message types.
   public var messages: [String] = []
   /// The type of the message that has some canonical bytes; nil where they are of none.

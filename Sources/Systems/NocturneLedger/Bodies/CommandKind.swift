@@ -15,14 +15,3 @@ public enum CommandKind: UInt8, CaseIterable, Canonical {
   /// Starts or ends the quarantine of a domain.
   case quarantineDomain
 }
-
-extension CanonicalReader {
-  /// Reads a one-byte enumeration tag.
-  mutating func takeCase<Value: RawRepresentable<UInt8>>() throws(CanonicalError) -> Value {
-    let raw = try take(UInt8.self)
-    guard let value = Value(rawValue: raw) else {
-      throw .unknownTag(UInt64(raw), at: offset - 1)
-    }
-    return value
-  }
-}

@@ -98,3 +98,14 @@ public struct OutcomeDigest: Hashable, Canonical {
     }
   }
 }
+
+extension MerkleTree {
+  /// The leaf for a command's outcome or rejection: SHA-256(kind ‖ hash).
+  static func outcome(kind: UInt8, hash: Digest, _ memo: HashMemo? = nil) -> Digest {
+    var writer = CanonicalWriter(capacity: 48)
+    writer.put(kind)
+    writer.encode(hash)
+    if let memo { return memo.sha256(writer) }
+    return Hashing.sha256(writer)
+  }
+}

@@ -120,14 +120,7 @@ public struct QuarantineOrder: Hashable, Canonical {
 }
 
 /// A payload as a length-prefixed byte string, for hashing.
+@Canonical
 struct PayloadBytes: Canonical {
   let bytes: [UInt8]
-
-  func encode(into writer: inout CanonicalWriter) { writer.put(bytes: bytes) }
-}
-
-extension PayloadBytes {
-  init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    bytes = try reader.takeBytes()
-  }
 }

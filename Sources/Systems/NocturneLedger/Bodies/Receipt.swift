@@ -118,7 +118,7 @@ extension Receipt {
     violated = try reader.take()
     guard violated == 0 ? reason == .epochSuperseded : (2...9).contains(violated),
       (attemptedSequence != nil) == (violated >= 8)
-    else { throw .notCanonical("a receipt of line \(violated)", at: reader.offset - 1) }
+    else { throw .notCanonical("a receipt of rule \(violated)", at: reader.offset - 1) }
     time = try reader.take()
   }
 }

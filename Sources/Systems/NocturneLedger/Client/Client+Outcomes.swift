@@ -1,3 +1,4 @@
+import Clients
 import Cryptography
 import Determinism
 import Machine
@@ -8,11 +9,12 @@ extension Client {
   mutating func receive(
     outcome report: OutcomeReport, from sender: NodeID, _ context: inout Context<Ledger>
   ) {
-    guard let (lane, place) = find(report.outcome.command) else { return }
-    let isShown = lanes[lane].open[place].isShown
+    guard let (lane, position) = findRequest(report.outcome.command) else { return }
+    let isShown = lanes[lane].open[position].isShown
     if isShown, report.level == .committed { return }
-    guard let (outcome, execution) = verified(report, &context) else { return }
-    if !isShown, !workload.asksEveryone, lanes[lane].open[place].attempt > 0,
+    guard let (outcome, execution) = verifyInclusion(report, &context) else { return }
+    if !isShown, !workload.asksEveryone, load.hasMoreRequests,
+      lanes[lane].open[position].attempt > 0,
       Int(sender.index) < setup.replicas
     {
       contact = UInt16(sender.index)
@@ -22,52 +24,46 @@ extension Client {
       let body = Anchor.Body(
         epoch: report.header.epoch, slot: report.header.slot, execution: execution,
         replica: endorsement.replica)
-      guard let key = key(of: endorsement.replica),
-        !setup.rules.checksWords
-          || context.verify(endorsement.signature, of: body, .anchor, by: key)
-      else { return }
-      let word = OpenRequest.Word(
-        replica: endorsement.replica, slot: report.header.slot, execution: execution,
-        outcome: outcome)
-      if setup.rules.countsWordsOnce {
-        lanes[lane].open[place].words.removeAll { $0.replica == word.replica }
+      guard let key = key(of: endorsement.replica) else { return }
+      var isSigned = context.verify(endorsement.signature, of: body, .anchor, by: key)
+      if setup.mutant(.skipWordSignature) { isSigned = true }
+      guard isSigned else { return }
+      let reply = OpenRequest.Reply(slot: body.slot, execution: execution, outcome: outcome)
+      var replica = endorsement.replica
+      if setup.mutant(.countWordsTwice) {
+        replica = UInt16(clamping: setup.replicas + lanes[lane].open[position].tally.replies.count)
       }
-      lanes[lane].open[place].words.append(word)
-      let equal = lanes[lane].open[place].words.count {
-        $0.slot == word.slot && $0.execution == execution && $0.outcome == outcome
-      }
-      if equal > setup.rules.unbelieved(setup.faults) {
-        show(outcome, report, lane, place, &context)
-      }
+      var matching = lanes[lane].open[position].tally.add(reply, from: replica)
+      if setup.mutant(.believeOneWord) { matching = setup.replicas }
+      if matching > setup.faults { acceptAsCommitted(outcome, report, lane, position, &context) }
     case .proof(let proof):
       guard isFinal(report.header, execution, proof, &context) else { return }
-      if !isShown { show(outcome, report, lane, place, &context) }
+      if !isShown { acceptAsCommitted(outcome, report, lane, position, &context) }
       let durable = UInt16(
         LedgerSetup.quorum(replicas: setup.genesis.replicas, faults: setup.genesis.faults)
           - setup.faults)
       context.observe(
-        .shownFinal(showing(outcome, report, lane, place), durable: durable), .latch)
+        .shownFinal(acceptanceFact(outcome, report, lane, position), durable: durable), .latch)
       if case .receipt(let receipt) = report.outcome {
         context.measure(.refused(receipt.reason.name))
       }
-      close(lane, place, &context)
+      completeRequest(lane, position, &context)
     }
   }
 
   /// Ignores a NACK, because a Byzantine replica could send one. The retry timer handles the
   /// request.
   mutating func receive(_ refusal: Refusal, _ context: inout Context<Ledger>) {
-    guard !setup.rules.doubtsRefusals, let (lane, place) = find(refusal.body.command) else {
-      return
+    if setup.mutant(.obeyRefusals), let (lane, position) = findRequest(refusal.body.command) {
+      completeRequest(lane, position, &context)
     }
-    close(lane, place, &context)
   }
 
   /// Finds the pending request with this command hash.
-  func find(_ command: Digest) -> (lane: Int, place: Int)? {
+  func findRequest(_ command: Digest) -> (lane: Int, position: Int)? {
     for lane in lanes.indices {
-      if let place = lanes[lane].open.firstIndex(where: { $0.hash == command }) {
-        return (lane, place)
+      if let position = lanes[lane].open.firstIndex(where: { $0.hash == command }) {
+        return (lane, position)
       }
     }
     return nil
@@ -77,36 +73,36 @@ extension Client {
     setup.genesis.replicaKeys.element(at: Int(replica))
   }
 
-  private mutating func show(
-    _ outcome: OutcomeDigest, _ report: OutcomeReport, _ lane: Int, _ place: Int,
+  private mutating func acceptAsCommitted(
+    _ outcome: OutcomeDigest, _ report: OutcomeReport, _ lane: Int, _ position: Int,
     _ context: inout Context<Ledger>
   ) {
-    lanes[lane].open[place].isShown = true
-    lanes[lane].open[place].words = []
-    context.observe(.shown(showing(outcome, report, lane, place)), .latch)
+    lanes[lane].open[position].isShown = true
+    lanes[lane].open[position].tally = ReplyTally()
+    context.observe(.shown(acceptanceFact(outcome, report, lane, position)), .latch)
   }
 
-  private func showing(
-    _ outcome: OutcomeDigest, _ report: OutcomeReport, _ lane: Int, _ place: Int
+  private func acceptanceFact(
+    _ outcome: OutcomeDigest, _ report: OutcomeReport, _ lane: Int, _ position: Int
   ) -> LedgerFact.Showing {
-    let request = lanes[lane].open[place]
+    let request = lanes[lane].open[position]
     return .init(
       client: index, request: request.number, slot: report.header.slot, command: request.hash,
       outcome: outcome, lane: UInt16(lane))
   }
 
   /// Verifies the outcome's Merkle path. Returns the digests of the outcome and the header, or nil.
-  private func verified(
+  private func verifyInclusion(
     _ report: OutcomeReport, _ context: inout Context<Ledger>
   ) -> (OutcomeDigest, Digest)? {
     let digest = report.outcome.digest(&context)
-    guard report.outcome.slot == report.header.slot, report.outcome.index == report.path.index,
-      !setup.rules.checksPaths
-        || report.path.verify(
-          digest.leaf(context.hashMemo), root: report.header.outcomes,
-          count: Int(report.path.count), context.hashMemo)
+    guard report.outcome.slot == report.header.slot, report.outcome.index == report.path.index
     else { return nil }
-    return (digest, report.header.digest(&context))
+    var isIncluded = report.path.verify(
+      digest.leaf(context.hashMemo), root: report.header.outcomes, count: Int(report.path.count),
+      context.hashMemo)
+    if setup.mutant(.skipOutcomePath) { isIncluded = true }
+    return isIncluded ? (digest, report.header.digest(&context)) : nil
   }
 
   /// Whether a quorum has signed the header, or a later header in the same hash chain.
@@ -116,18 +112,20 @@ extension Client {
   ) -> Bool {
     var (last, digest) = (header, execution)
     for next in proof.chain {
+      if setup.mutant(.skipHeaderChain) { digest = next.previous }
       // A Byzantine replica could send the slot `.max` to cause an overflow.
-      guard last.slot < .max, next.slot == last.slot + 1,
-        next.previous == digest || !setup.rules.checksChains
+      guard last.slot < .max, next.slot == last.slot + 1, next.previous == digest
       else { return false }
       (last, digest) = (next, next.digest(&context))
     }
-    let needed = setup.rules.finalityNeedsQuorum ? setup.quorum : 1
+    var needed = setup.quorum
+    if setup.mutant(.finalAtOneAnchor) { needed = 1 }
     let endorsements = proof.endorsements
     guard endorsements.count >= needed,
       zip(endorsements, endorsements.dropFirst()).allSatisfy({ $0.replica < $1.replica })
     else { return false }
-    for endorsement in endorsements where setup.rules.checksProofs {
+    if setup.mutant(.skipProofSignatures) { return true }
+    for endorsement in endorsements {
       guard let key = key(of: endorsement.replica) else { return false }
       let isValid: Bool
       switch proof.kind {
@@ -153,24 +151,19 @@ extension Client {
     guard case .proof(let proof) = report.backing, case .event(let event) = report.outcome,
       setup.subscriptions.contains(LedgerSubscription(session: event.session, client: index))
     else { return }
-    let cursor = cursors[event.session] ?? DeliveryCursor()
-    guard event.sequence > cursor.sequence, cursor.early[event.sequence] == nil,
-      cursor.early.count < Self.earlyLimit,
-      let (digest, execution) = verified(report, &context),
+    var cursor = cursors[event.session] ?? DeliveryCursor()
+    guard event.sequence > cursor.sequence, cursor.buffered[event.sequence] == nil,
+      cursor.buffered.count < Self.maxBufferedEvents,
+      let (digest, execution) = verifyInclusion(report, &context),
       isFinal(report.header, execution, proof, &context)
     else { return }
-    if !setup.rules.ordersDeliveries {
-      cursors[event.session, default: DeliveryCursor()].sequence = event.sequence - 1
-    }
-    cursors[event.session, default: DeliveryCursor()].early[event.sequence] = digest.hash
-    while let hash = cursors[event.session, default: DeliveryCursor()]
-      .early.remove((cursors[event.session]?.sequence ?? 0) + 1)
-    {
-      cursors[event.session, default: DeliveryCursor()].sequence += 1
+    if setup.mutant(.skipDeliveryOrder) { cursor.sequence = event.sequence - 1 }
+    cursor.buffered[event.sequence] = digest.hash
+    while let hash = cursor.buffered.remove(cursor.sequence + 1) {
+      cursor.sequence += 1
       context.observe(
-        .delivered(
-          client: index, session: event.session,
-          sequence: cursors[event.session]?.sequence ?? 0, event: hash), .latch)
+        .delivered(client: index, session: event.session, sequence: cursor.sequence, event: hash))
     }
+    cursors[event.session] = cursor
   }
 }

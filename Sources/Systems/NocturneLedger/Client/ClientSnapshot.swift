@@ -1,3 +1,4 @@
+import Clients
 public import Machine
 
 /// The state that a client needs after a crash: its sequence numbers, pending requests and
@@ -35,11 +36,11 @@ public struct ClientSnapshot: Canonical {
   let cursors: OrderedMap<Name, UInt64>
   /// The facts to emit once this snapshot is durable. A restarted client emits them again, in case
   /// it crashed first.
-  var untold: [LedgerFact] = []
+  var pendingFacts: [LedgerFact] = []
 
   init(of client: Client) {
-    offered = client.offered
-    sent = client.sent
+    offered = client.load.offered
+    sent = client.load.sent
     lanes = client.lanes.map(Lane.init)
     var cursors = OrderedMap<Name, UInt64>()
     for cursor in client.cursors { cursors[cursor.key] = cursor.value.sequence }

@@ -11,16 +11,16 @@ public import Machine
 public struct DurableClient: Canonical {
   /// The output that waits for one write.
   @Canonical
-  struct Unsaid: Canonical {
+  struct HeldOutput: Canonical {
     var ticket: Ticket
-    var words: [Word] = []
+    var outputs: [Output] = []
 
     init(_ ticket: Ticket) { self.ticket = ticket }
   }
 
   /// An externally visible effect of the client.
   @Canonical
-  enum Word: Canonical {
+  enum Output: Canonical {
     case message(LedgerMessage, to: NodeSet)
     /// A submission or a delivery, which a crash must not undo.
     case fact(LedgerFact)
@@ -47,57 +47,56 @@ public struct DurableClient: Canonical {
 
   private(set) var client: Client
   /// The last snapshot written, without its pending facts.
-  private var kept: ClientSnapshot
+  private var lastSnapshot: ClientSnapshot
   /// The writes in progress, oldest first.
-  private var outbox: [Unsaid] = []
+  private var outbox: [HeldOutput] = []
   /// The ticket of the last durable snapshot.
   private var durable: Ticket?
 
   init(_ client: Client) {
     self.client = client
-    kept = ClientSnapshot(of: client)
+    lastSnapshot = ClientSnapshot(of: client)
   }
 
   mutating func step(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {
     switch input {
     case .start(let durable):
       var last: ClientSnapshot?
-      for case .client(let snapshot) in durable where client.setup.rules.remembersRequests {
-        last = snapshot
-      }
+      for case .client(let snapshot) in durable { last = snapshot }
+      if client.setup.mutant(.forgetsRequests) { last = nil }
       if let last {
-        for fact in last.untold { context.observe(fact.again, .latch) }
-        kept = last
-        kept.untold = []
+        for fact in last.pendingFacts { context.observe(fact.again, .latch) }
+        lastSnapshot = last
+        lastSnapshot.pendingFacts = []
       }
-      perform(&context) { client, context in
+      runLogged(&context) { client, context in
         if let last {
           client.resume(last, &context)
         } else {
           client.step(.start(durable: []), &context)
         }
       }
-    case .received, .timerFired: perform(&context) { $0.step(input, &$1) }
-    case .stored(let ticket): say(upTo: ticket, &context)
-    case .storeFailed(let ticket): writeAgain(ticket, &context)
+    case .received, .timerFired: runLogged(&context) { $0.step(input, &$1) }
+    case .stored(let ticket): releaseOutput(upTo: ticket, &context)
+    case .storeFailed(let ticket): retryWrite(ticket, &context)
     }
   }
 
   /// Runs one step of the client, logs its new state, and holds back its output.
-  private mutating func perform(
+  private mutating func runLogged(
     _ context: inout Context<Ledger>, _ act: (inout Client, inout Context<Ledger>) -> Void
   ) {
     let mark = context.count
     act(&client, &context)
     let effects = context.withdraw(since: mark)
     let snapshot = ClientSnapshot(of: client)
-    if snapshot != kept {
-      kept = snapshot
-      outbox.append(Unsaid(write(and: effects.compactMap(Word.init), &context)))
+    if snapshot != lastSnapshot {
+      lastSnapshot = snapshot
+      outbox.append(HeldOutput(write(and: effects.compactMap(Output.init), &context)))
     }
     for effect in effects {
-      if !outbox.isEmpty, let word = Word(effect) {
-        outbox[outbox.count - 1].words.append(word)
+      if !outbox.isEmpty, let output = Output(effect) {
+        outbox[outbox.count - 1].outputs.append(output)
       } else {
         context.perform(effect)
       }
@@ -105,18 +104,18 @@ public struct DurableClient: Canonical {
   }
 
   /// Writes the snapshot, with all facts that are held back or are among `outputs`.
-  private func write(and words: [Word], _ context: inout Context<Ledger>) -> Ticket {
-    var snapshot = kept
-    snapshot.untold = (outbox.flatMap(\.words) + words).compactMap(\.fact)
+  private func write(and outputs: [Output], _ context: inout Context<Ledger>) -> Ticket {
+    var snapshot = lastSnapshot
+    snapshot.pendingFacts = (outbox.flatMap(\.outputs) + outputs).compactMap(\.fact)
     return context.write(.client(snapshot), to: .log)
   }
 
   /// Releases the output that waited for the writes up to `ticket`, and deletes older snapshots.
-  private mutating func say(upTo ticket: Ticket, _ context: inout Context<Ledger>) {
+  private mutating func releaseOutput(upTo ticket: Ticket, _ context: inout Context<Ledger>) {
     while let first = outbox.first, first.ticket <= ticket {
       outbox.removeFirst()
-      for word in first.words {
-        switch word {
+      for output in first.outputs {
+        switch output {
         case .message(let message, let receivers): context.broadcast(message, to: receivers)
         case .fact(let fact): context.observe(fact, .latch)
         }
@@ -127,15 +126,15 @@ public struct DurableClient: Canonical {
   }
 
   /// Handles a failed write: its output waits for the next write.
-  private mutating func writeAgain(_ ticket: Ticket, _ context: inout Context<Ledger>) {
-    guard let place = outbox.firstIndex(where: { $0.ticket == ticket }) else { return }
-    var late = outbox.remove(at: place)
-    if place < outbox.count {
+  private mutating func retryWrite(_ ticket: Ticket, _ context: inout Context<Ledger>) {
+    guard let index = outbox.firstIndex(where: { $0.ticket == ticket }) else { return }
+    var failed = outbox.remove(at: index)
+    if index < outbox.count {
       // The next snapshot supersedes the failed one.
-      outbox[place].words = late.words + outbox[place].words
+      outbox[index].outputs = failed.outputs + outbox[index].outputs
       return
     }
-    late.ticket = write(and: late.words, &context)
-    outbox.append(late)
+    failed.ticket = write(and: failed.outputs, &context)
+    outbox.append(failed)
   }
 }

@@ -1,73 +1,40 @@
-public import Determinism
-import Machine
+public import Clients
+public import Machine
 
-/// What a client asks for, and when.
+/// The commands that a client sends, and their timing. The default is one addition to a counter.
+@Canonical
 public struct LedgerWorkload: Hashable, Canonical {
-  /// When requests become due.
-  @Canonical
-  public enum Arrivals: Hashable, Canonical {
-    /// When the engine says so, whatever becomes of those before.
-    case open
-    /// `outstanding` at once, each followed by the next one `think` after its final outcome, up to
-    /// `commands` in all.
-    case closed(outstanding: UInt16, think: Ticks, commands: UInt64)
-  }
-
-  /// What a request does.
+  /// The change that each command makes.
   public enum Operation: UInt8, CaseIterable, Canonical {
     /// Adds 1 to a counter.
     case add
-    /// Sets a value.
+    /// Sets a value of ``LedgerWorkload/valueBytes`` bytes.
     case put
   }
 
-  /// When requests become due.
   public var arrivals = Arrivals.closed(outstanding: 1, think: .zero, commands: 1)
-  /// The sessions that take turns.
+  /// The sessions that the commands use, round robin.
   public var sessions = [Name(known: "main")]
-  /// What a request does.
   public var operation = Operation.add
-  /// The number of keys that requests spread over, at least 1.
+  /// The number of keys that the commands use, round robin; at least 1.
   public var keys: UInt32 = 16
-  /// Whether keys are drawn, and not taken in turn.
-  public var drawsKeys = false
-  /// The length of a value that is set, in bytes.
   public var valueBytes: UInt32 = 16
-  /// The lanes that the client uses, at least 1.
+  /// The number of independent command streams; at least 1.
   public var lanes: UInt16 = 16
-  /// How many requests the client has under way in one lane. More than 1 breaks the rule for clients,
-  /// which the judge's lanes are there for.
+  /// The number of requests in flight per lane. The protocol allows 1; more tests the replicas'
+  /// sequence number checks.
   public var perLane: UInt16 = 1
-  /// Whether the client asks all replicas from the first, and not one that passes the request on.
+  /// Whether new requests go to all replicas, instead of one that forwards them to the primary.
   public var asksEveryone = false
 
-  /// One request, adding 1 to a counter.
   public init() {}
 
-  /// Appends the fields.
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.encode(arrivals)
-    writer.encode(sessions)
-    writer.encode(operation)
-    writer.put(keys)
-    writer.put((drawsKeys ? 1 : 0) | (asksEveryone ? 2 : 0) as UInt8)
-    writer.put(valueBytes)
-    writer.put(lanes)
-    writer.put(perLane)
-  }
-
-  /// Reads the fields.
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    arrivals = try reader.decode()
-    sessions = try reader.decode()
-    operation = try reader.decode()
-    keys = try reader.take()
-    let start = reader.offset
-    let choices = try reader.take(UInt8.self)
-    guard choices < 4 else { throw .unknownTag(UInt64(choices), at: start) }
-    (drawsKeys, asksEveryone) = (choices & 1 == 1, choices & 2 == 2)
-    valueBytes = try reader.take()
-    lanes = try reader.take()
-    perLane = try reader.take()
+  /// The payload of a client's `number`-th command, from 1. `seed` generates the value of a `put`.
+  func payload(number: UInt64, seed: UInt64) -> [UInt8] {
+    let key = Name(known: "k\((number - 1) % UInt64(keys))")
+    if operation == .add { return [StateOperation.add(key, 1)].canonicalBytes }
+    var generator = SplitMix64(state: seed)
+    let value = (0..<valueBytes).map { _ in UInt8(truncatingIfNeeded: generator.next()) }
+    return [StateOperation.put(key, value)].canonicalBytes
   }
 }

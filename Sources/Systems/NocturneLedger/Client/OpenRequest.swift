@@ -1,49 +1,43 @@
+import Clients
 import Cryptography
-import Determinism
 import Machine
 
-/// A request that a client has sent and that has no final outcome yet.
+/// A request that a client has sent, and that has no final outcome yet.
 @Canonical
 struct OpenRequest: Canonical {
-  /// One replica's word for an outcome.
+  /// The part of a replica's reply that f + 1 replicas must agree on.
   @Canonical
-  struct Word: Hashable, Canonical {
-    let replica: UInt16
+  struct Reply: Hashable, Canonical {
     let slot: UInt64
     let execution: Digest
     let outcome: OutcomeDigest
   }
 
-  /// The request's number in the run.
+  /// The request's ID, unique within the run.
   let number: UInt64
   let hash: Digest
   let signed: SignedCommand
-  /// How often it was sent again.
+  /// The number of retries so far.
   var attempt: UInt8 = 0
-  /// Whether the client took an outcome for committed.
+  /// Whether the client has accepted an outcome as committed.
   var isShown = false
-  /// The last word of every replica.
-  var words: [Word] = []
+  var tally = ReplyTally<Reply>()
 }
 
-/// A lane of a client.
+/// One of a client's independent command streams.
 @Canonical
 struct ClientLane: Canonical {
-  /// The number of the last command.
+  /// The sequence number of the last command sent.
   var sequence: UInt64 = 0
   /// The requests in flight.
   var open: [OpenRequest] = []
-
-  init() {}
 }
 
-/// How far a subscriber is in a session.
+/// A subscriber's position in the events of a session.
 @Canonical
 struct DeliveryCursor: Canonical {
-  /// The number of the last event taken.
+  /// The sequence number of the last delivered event.
   var sequence: UInt64 = 0
-  /// Events that came before their turn, by number.
-  var early = OrderedMap<UInt64, Digest>()
-
-  init() {}
+  /// The hashes of the events that arrived out of order, by sequence number.
+  var buffered = OrderedMap<UInt64, Digest>()
 }

@@ -6,14 +6,8 @@ struct DigestTable<Value: Sendable>: Sendable {
   private var table = LookupTable<Fingerprint128, Value>()
 
   subscript(digest: Digest) -> Value? {
-    get { table[Self.key(digest)] }
-    set {
-      if let newValue {
-        table.insert(Self.key(digest), newValue)
-      } else {
-        table.remove(Self.key(digest))
-      }
-    }
+    get { self[Self.key(digest)] }
+    set { self[Self.key(digest)] = newValue }
   }
 
   subscript(key: Fingerprint128) -> Value? {

@@ -5,24 +5,26 @@ public import TemporalLogic
 extension LedgerProjection {
   /// Whether the fact can affect any formula that is being checked.
   public func hears(_ fact: LedgerFact, _ base: FactBase) -> Bool {
-    func isAsked(_ said: Said...) -> Bool { said.contains { base.isAsked($0.rawValue) } }
+    func isAsked(_ proposition: PropositionID...) -> Bool {
+      proposition.contains { base.isAsked($0.rawValue) }
+    }
     return switch fact {
     case .offered, .admitted, .durable, .anchored: false
     // These move the garbage collection horizon, which affects every proposition.
     case .cluster, .snapshot: true
-    case .kept: isAsked(.summary) || keepsOutcomes(base)
+    case .kept: isAsked(.summary) || tracksOutcomes(base)
     case .joined: isAsked(.joined)
-    case .submitted: isAsked(.submitted, .submitting) || keepsOutcomes(base)
+    case .submitted: isAsked(.submitted, .submitting) || tracksOutcomes(base)
     case .rejected: isAsked(.rejected, .summary)
     case .ordered: isAsked(.ordered)
     case .executed: isAsked(.executed)
-    case .bound: isAsked(.bound, .accepted, .outcome, .claimed) || keepsOutcomes(base)
-    case .refused: isAsked(.outcome) || keepsOutcomes(base)
+    case .bound: isAsked(.bound, .accepted, .outcome, .claimed) || tracksOutcomes(base)
+    case .refused: isAsked(.outcome) || tracksOutcomes(base)
     case .finalised: isAsked(.final, .finalSlot)
     case .discarded: isAsked(.discarded, .finalSlot)
     case .shown: isAsked(.shown)
     // A final outcome may be garbage-collected.
-    case .shownFinal: keepsOutcomes(base)
+    case .shownFinal: tracksOutcomes(base)
     case .delivered: isAsked(.delivered)
     case .view: isAsked(.view, .missed)
     case .voted: isAsked(.missed)
@@ -36,8 +38,8 @@ extension LedgerProjection {
   /// The proposition that the fact makes true for one step, if any.
   public static func pulse(of fact: LedgerFact) -> Int? {
     switch fact {
-    case .shown: Said.shown.rawValue
-    case .shownFinal: Said.shownFinal.rawValue
+    case .shown: PropositionID.shown.rawValue
+    case .shownFinal: PropositionID.shownFinal.rawValue
     default: nil
     }
   }
@@ -45,13 +47,13 @@ extension LedgerProjection {
   public func encodeState(into writer: inout CanonicalWriter) -> Bool {
     horizon.encode(into: &writer)
     submissions.encode(into: &writer)
-    for last in taken {
+    for last in lastDelivered {
       writer.put(last.key.client)
       writer.put(last.key.session)
       writer.put(last.value.event)
       writer.put(last.value.sequence)
     }
-    writer.put(UInt32(taken.count))
+    writer.put(UInt32(lastDelivered.count))
     for view in views { writer.put(view) }
     writer.put(UInt32(views.count))
     outcomes.encode(into: &writer)

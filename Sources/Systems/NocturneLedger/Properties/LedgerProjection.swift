@@ -5,7 +5,7 @@ public import TemporalLogic
 /// Translates the ledger's facts into the propositions that formulas use.
 public struct LedgerProjection: FactProjection {
   /// Indices into the propositions of ``schema``.
-  enum Said: Int {
+  enum PropositionID: Int {
     case joined, submitted, rejected, ordered, executed, bound, accepted, outcome, final, discarded
     case shown, shownFinal, delivered, cluster, view, healed
     case stored, finalSlot, coreHeight, summary, submitting, height
@@ -13,7 +13,7 @@ public struct LedgerProjection: FactProjection {
   }
 
   /// Indices into the parameters of ``schema``.
-  private enum Number: Int { case within, replicas, quorum, lag }
+  private enum ParameterID: Int { case within, replicas, quorum, lag }
 
   /// The propositions and parameters that formulas can name.
   public static let schema = FactSchema(
@@ -25,7 +25,7 @@ public struct LedgerProjection: FactProjection {
         "A correct client signed the command of a request."),
       Proposition(
         "rejected", [.init("replica", .number), .init("command", .digest)],
-        "A replica did not take a request."),
+        "A replica rejected a request."),
       Proposition(
         "ordered",
         [.init("replica", .number), .init("slot", .number), .init("batch", .digest)],
@@ -33,7 +33,7 @@ public struct LedgerProjection: FactProjection {
       Proposition(
         "exec",
         [.init("replica", .number), .init("slot", .number), .init("execution", .digest)],
-        "A replica judged a slot.", slot: 1, verb: "computed"),
+        "A replica executed a slot.", slot: 1, verb: "computed"),
       Proposition(
         "bound",
         [
@@ -48,7 +48,7 @@ public struct LedgerProjection: FactProjection {
           .init("lane", .number), .init("number", .number), .init("place", .number),
           .init("command", .digest),
         ],
-        "A command is accepted and durable with a replica; its place is in the order of all commands.",
+        "A command is accepted and durable with a replica; `place` is its position in the log.",
         slot: 1),
       Proposition(
         "outcome",
@@ -74,14 +74,14 @@ public struct LedgerProjection: FactProjection {
           .init("client", .number), .init("slot", .number), .init("command", .digest),
           .init("outcome", .digest), .init("needed", .number),
         ],
-        "A client accepts an outcome as final; so many correct replicas must have it by then.",
+        "A client accepts an outcome as final; `needed` correct replicas must store it.",
         lasting: .pulsed),
       Proposition(
         "delivered",
         [
           .init("client", .number), .init("session", .name), .init("sequence", .number),
           .init("event", .digest), .init("before", .digest),
-        ], "A subscriber took an event of a session, after the one before it; 0 for none."),
+        ], "An event was delivered to a subscriber; `before` is the previous event, or 0."),
       Proposition(
         "cluster",
         [.init("replicas", .number), .init("faults", .number), .init("quorum", .number)],
@@ -89,19 +89,19 @@ public struct LedgerProjection: FactProjection {
       Proposition(
         "view",
         [.init("replica", .number), .init("view", .number), .init("before", .number)],
-        "A replica is in a view, after the one before it."),
+        "A replica has entered a view; `before` is its previous view."),
       Proposition(
-        "healed", [], "A core has healed, and progress is demanded within the bound."),
+        "healed", [], "GST has passed; progress is required within the bound."),
       Proposition(
         "stored", [.init("replica", .number), .init("outcome", .digest)],
-        "An outcome is in the ledger of a replica, or under its snapshot, by the word of its stores.",
+        "A replica stores an outcome, in a slot record or in a snapshot.",
         lasting: .revocable),
       Proposition(
         "finalSlot", [.init("replica", .number), .init("slot", .number)],
         "A replica holds the proof that an outcome of a slot is final.", slot: 1),
       Proposition(
         "coreHeight", [.init("replica", .number), .init("slot", .number)],
-        "A member of the core that has healed has executed all slots up to this one.",
+        "After GST, a replica of the core has executed all slots up to this one.",
         lasting: .revocable),
       Proposition(
         "summary",
@@ -110,9 +110,9 @@ public struct LedgerProjection: FactProjection {
           .init("counted", .number), .init("rejected", .number), .init("time", .time),
           .init("end", .time),
         ],
-        "A replica sums up an interval, of which `first` is the first that may have a summary: how many requests it "
-          + "counted, how many it rejected unjudged since the last one, when, and when the interval is over at the "
-          + "earliest by any clock.", lasting: .pulsed),
+        "A replica summarises an interval. `first` is the earliest interval allowed, `counted` is the "
+          + "count in the summary, `rejected` the true count, and `end` the earliest time allowed.",
+        lasting: .pulsed),
       Proposition(
         "submitting", [.init("command", .digest)], "A correct client signs a command.",
         lasting: .pulsed),
@@ -132,30 +132,30 @@ public struct LedgerProjection: FactProjection {
         [
           .init("replica", .number), .init("view", .number), .init("slot", .number),
           .init("batch", .digest),
-        ], "A replica takes this one.", lasting: .pulsed),
+        ], "A replica has chosen this batch for a slot of a new view.", lasting: .pulsed),
       Proposition(
         "claimed",
         [
           .init("client", .digest), .init("lane", .number), .init("number", .number),
           .init("command", .digest),
-        ], "A client gave a command this number in a lane, whatever became of it."),
+        ], "A client gave a command this sequence number, whether or not it was accepted."),
       Proposition(
         "missed", [.init("replica", .number), .init("proposals", .number)],
-        "The core has made so many proposals since one of its replicas last voted.",
+        "The number of proposals since a replica of the core last voted.",
         lasting: .revocable),
     ], parameters: ["within", "replicas", "quorum", "lag"])
 
-  private(set) var horizon = SlotHorizon()
-  private(set) var submissions = Submissions()
+  private(set) var horizon = GarbageCollectionHorizon()
+  private(set) var submissions = SubmissionFilter()
   /// The last event delivered to each subscriber, per session.
-  private(set) var taken = OrderedMap<Cursor, (event: UInt64, sequence: UInt64)>()
+  private(set) var lastDelivered = OrderedMap<Cursor, (event: UInt64, sequence: UInt64)>()
   private(set) var views: [UInt32] = []
   private(set) var outcomes = StoredOutcomes(
     .init(
-      stored: Said.stored.rawValue, shown: Said.shown.rawValue,
-      shownFinal: Said.shownFinal.rawValue, finalSlot: Said.finalSlot.rawValue))
-  private(set) var summaries = SummaryRecord()
-  private(set) var heights = CoreHeights()
+      stored: PropositionID.stored.rawValue, shown: PropositionID.shown.rawValue,
+      shownFinal: PropositionID.shownFinal.rawValue, finalSlot: PropositionID.finalSlot.rawValue))
+  private(set) var summaries = RejectionCounter()
+  private(set) var heights = ReplicaProgress()
   private(set) var missed = MissedProposals()
 
   /// Identifies one client's subscription to one session.
@@ -171,7 +171,7 @@ public struct LedgerProjection: FactProjection {
   public init() {}
 
   public mutating func began(correct: NodeSet, _ base: inout FactBase) {
-    horizon.began(correct: correct)
+    horizon.setCorrectNodes(correct)
   }
 
   public var memory: MonitorMemory { MonitorMemory(window: outcomes.bytes) }
@@ -180,75 +180,76 @@ public struct LedgerProjection: FactProjection {
   public mutating func healed(
     core: NodeSet, within bound: UInt64, at moment: Moment, _ base: inout FactBase
   ) {
-    base.set(parameter: Number.within.rawValue, to: bound)
-    base.tell(Said.healed.rawValue, FactValues())
+    base.set(parameter: ParameterID.within.rawValue, to: bound)
+    base.tell(PropositionID.healed.rawValue, FactValues())
     missed.begin(core: core, at: moment.microseconds.saturated(adding: bound))
-    heights.heal(core)
-    for (replica, height) in heights.ofCore {
-      base.tell(Said.coreHeight.rawValue, FactValues(replica, height))
+    heights.setCore(core)
+    for (replica, height) in heights.coreHeights {
+      base.tell(PropositionID.coreHeight.rawValue, FactValues(replica, height))
     }
   }
 
   public mutating func tell(
     _ fact: LedgerFact, _ change: FactChange, at moment: Moment, _ base: inout FactBase
   ) {
-    if keepsOutcomes(base) { keepOutcomes(fact, &base) }
+    if tracksOutcomes(base) { trackOutcomes(fact, &base) }
     if horizon.observe(fact) {
       base.forget(upTo: horizon.slot)
       outcomes.forget(upTo: horizon.slot, &base)
     }
     switch fact {
-    case .joined(let client): base.tell(Said.joined.rawValue, FactValues(client.value))
+    case .joined(let client): base.tell(PropositionID.joined.rawValue, FactValues(client.value))
     case .submitted(let request, let command, let again):
       guard submissions.isNew(request, again: again) else { return }
-      if keepsOutcomes(base) { outcomes.submit(command) }
-      base.tell(Said.submitting.rawValue, FactValues(command.value))
-      base.tell(Said.submitted.rawValue, FactValues(command.value, request))
+      if tracksOutcomes(base) { outcomes.submit(command) }
+      base.tell(PropositionID.submitting.rawValue, FactValues(command.value))
+      base.tell(PropositionID.submitted.rawValue, FactValues(command.value, request))
     case .rejected(let replica, let command, let reason):
       summaries.reject(replica, reason)
-      base.tell(Said.rejected.rawValue, FactValues(UInt64(replica), command.value))
+      base.tell(PropositionID.rejected.rawValue, FactValues(UInt64(replica), command.value))
     case .ordered(let replica, let slot, let batch):
-      base.tell(Said.ordered.rawValue, FactValues(UInt64(replica), slot, batch.value))
+      base.tell(PropositionID.ordered.rawValue, FactValues(UInt64(replica), slot, batch.value))
     case .executed(let replica, let slot, let execution):
-      base.tell(Said.executed.rawValue, FactValues(UInt64(replica), slot, execution.value))
-    case .bound(let binding): tell(binding, &base)
+      base.tell(PropositionID.executed.rawValue, FactValues(UInt64(replica), slot, execution.value))
+    case .bound(let binding): projectEvent(binding, &base)
     case .refused(let replica, let slot, _, let command, let receipt):
       base.tell(
-        Said.outcome.rawValue,
+        PropositionID.outcome.rawValue,
         FactValues(UInt64(replica), slot, command.value, receipt.value))
     case .finalised(let replica, let command, _):
-      base.tell(Said.final.rawValue, FactValues(UInt64(replica), command.value))
+      base.tell(PropositionID.final.rawValue, FactValues(UInt64(replica), command.value))
     case .discarded(let replica, let command, _):
-      base.tell(Said.discarded.rawValue, FactValues(UInt64(replica), command.value))
+      base.tell(PropositionID.discarded.rawValue, FactValues(UInt64(replica), command.value))
     case .delivered(let client, let session, let sequence, let event, let again):
-      tell(client, session, sequence, event, again: again, &base)
+      projectDelivery(client, session, sequence, event, again: again, &base)
     case .cluster(let replicas, let faults, let quorum):
-      base.set(parameter: Number.replicas.rawValue, to: UInt64(replicas))
-      base.set(parameter: Number.quorum.rawValue, to: UInt64(quorum))
+      base.set(parameter: ParameterID.replicas.rawValue, to: UInt64(replicas))
+      base.set(parameter: ParameterID.quorum.rawValue, to: UInt64(quorum))
       base.tell(
-        Said.cluster.rawValue,
+        PropositionID.cluster.rawValue,
         FactValues(UInt64(replicas), UInt64(faults), UInt64(quorum)))
-    case .view(let replica, let view): tell(replica, view, &base)
-    case .voted(let replica, let view, _): vote(of: replica, in: view, at: moment, &base)
-    case .resolved(let resolution): tell(resolution, &base)
+    case .view(let replica, let view): projectView(replica, view, &base)
+    case .voted(let replica, let view, _): projectVote(of: replica, in: view, at: moment, &base)
+    case .resolved(let resolution): projectResolution(resolution, &base)
     case .declined(let claim):
       base.tell(
-        Said.claimed.rawValue,
+        PropositionID.claimed.rawValue,
         FactValues(claim.client.value, UInt64(claim.lane), claim.number, claim.command.value))
-    case .kept(let kept): summaries.boot(kept)
+    case .kept(let kept): summaries.recordRestart(kept)
     case .summarised(let summary):
-      base.tell(Said.summary.rawValue, summaries.take(summary, at: moment.microseconds))
+      base.tell(
+        PropositionID.summary.rawValue, summaries.recordSummary(summary, at: moment.microseconds))
     case .height(let replica, let slot, let lag):
-      base.set(parameter: Number.lag.rawValue, to: UInt64(lag))
+      base.set(parameter: ParameterID.lag.rawValue, to: UInt64(lag))
       let before = heights.set(replica, to: slot)
-      tell(.height, replica, before, slot, &base)
-      if heights.isInCore(replica) { tell(.coreHeight, replica, before, slot, &base) }
+      projectHeight(.height, replica, before, slot, &base)
+      if heights.isInCore(replica) { projectHeight(.coreHeight, replica, before, slot, &base) }
     case .offered, .admitted, .durable, .anchored, .shown, .shownFinal, .snapshot:
       break  // Unused by formulas, or handled by `trackOutcomes`.
     }
   }
 
-  private mutating func vote(
+  private mutating func projectVote(
     of replica: UInt16, in view: UInt32, at moment: Moment, _ base: inout FactBase
   ) {
     missed.set(replica, to: 0, &base)
@@ -257,79 +258,81 @@ public struct LedgerProjection: FactProjection {
     missed.propose(by: replica, in: view, views: views, at: moment.microseconds, &base)
   }
 
-  private mutating func tell(_ replica: UInt16, _ view: UInt32, _ base: inout FactBase) {
+  private mutating func projectView(_ replica: UInt16, _ view: UInt32, _ base: inout FactBase) {
     while views.count <= Int(replica) { views.append(0) }
     let before = views[Int(replica)]
     views[Int(replica)] = view
     if view > before { missed.set(replica, to: 0, &base) }
     base.tell(
-      Said.view.rawValue, FactValues(UInt64(replica), UInt64(view), UInt64(before)))
+      PropositionID.view.rawValue, FactValues(UInt64(replica), UInt64(view), UInt64(before)))
   }
 
-  private func tell(_ binding: LedgerFact.Binding, _ base: inout FactBase) {
+  private func projectEvent(_ binding: LedgerFact.Binding, _ base: inout FactBase) {
     let event = binding.event
     let (replica, command, hash) = (
       UInt64(binding.replica), event.command.value, binding.hash.value
     )
-    if base.isAsked(Said.bound.rawValue) {
+    if base.isAsked(PropositionID.bound.rawValue) {
       base.tell(
-        Said.bound.rawValue,
+        PropositionID.bound.rawValue,
         FactValues(
           replica, event.slot, base.name(event.session.text), event.sequence, hash,
           event.previous.value, event.time))
     }
     base.tell(
-      Said.accepted.rawValue,
+      PropositionID.accepted.rawValue,
       FactValues(
         replica, event.slot, event.client.value, UInt64(binding.lane), binding.clientSequence,
         event.slot << 24 | UInt64(event.index), command))
-    base.tell(Said.outcome.rawValue, FactValues(replica, event.slot, command, hash))
+    base.tell(PropositionID.outcome.rawValue, FactValues(replica, event.slot, command, hash))
     base.tell(
-      Said.claimed.rawValue,
+      PropositionID.claimed.rawValue,
       FactValues(event.client.value, UInt64(binding.lane), binding.clientSequence, command))
   }
 
-  private func tell(_ resolution: LedgerFact.Resolution, _ base: inout FactBase) {
+  private func projectResolution(_ resolution: LedgerFact.Resolution, _ base: inout FactBase) {
     let place = (UInt64(resolution.replica), UInt64(resolution.view), resolution.slot)
     for candidate in resolution.candidates {
       base.tell(
-        Said.candidate.rawValue,
+        PropositionID.candidate.rawValue,
         FactValues(place.0, place.1, place.2, candidate.batch.value, UInt64(candidate.view)))
     }
     base.tell(
-      Said.resolved.rawValue, FactValues(place.0, place.1, place.2, resolution.batch.value))
+      PropositionID.resolved.rawValue, FactValues(place.0, place.1, place.2, resolution.batch.value)
+    )
   }
 
-  private mutating func tell(
+  private mutating func projectDelivery(
     _ client: UInt16, _ session: Name, _ sequence: UInt64, _ event: Digest, again: Bool,
     _ base: inout FactBase
   ) {
     let name = base.name(session.text)
     let cursor = Cursor(client: client, session: name)
-    let last = taken[cursor]
+    let last = lastDelivered[cursor]
     // A restarted client repeats deliveries that were already checked.
     if again, sequence <= last?.sequence ?? 0 { return }
-    taken[cursor] = (event.value, sequence)
+    lastDelivered[cursor] = (event.value, sequence)
     base.tell(
-      Said.delivered.rawValue,
+      PropositionID.delivered.rawValue,
       FactValues(UInt64(client), name, sequence, event.value, last?.event ?? 0))
   }
 
   /// Replaces the proposition for a replica's last executed slot.
-  private func tell(
-    _ said: Said, _ replica: UInt16, _ before: UInt64?, _ slot: UInt64, _ base: inout FactBase
+  private func projectHeight(
+    _ proposition: PropositionID, _ replica: UInt16, _ before: UInt64?, _ slot: UInt64,
+    _ base: inout FactBase
   ) {
-    if let before { base.revoke(said.rawValue, FactValues(UInt64(replica), before)) }
-    base.tell(said.rawValue, FactValues(UInt64(replica), slot))
+    if let before { base.revoke(proposition.rawValue, FactValues(UInt64(replica), before)) }
+    base.tell(proposition.rawValue, FactValues(UInt64(replica), slot))
   }
 
   /// Whether any checked formula depends on where outcomes are stored.
-  func keepsOutcomes(_ base: FactBase) -> Bool {
-    [Said.stored, .shown, .shownFinal, .finalSlot].contains { base.isAsked($0.rawValue) }
+  func tracksOutcomes(_ base: FactBase) -> Bool {
+    [PropositionID.stored, .shown, .shownFinal, .finalSlot].contains { base.isAsked($0.rawValue) }
   }
 
   /// Updates which outcomes are stored by replicas and accepted by clients.
-  private mutating func keepOutcomes(_ fact: LedgerFact, _ base: inout FactBase) {
+  private mutating func trackOutcomes(_ fact: LedgerFact, _ base: inout FactBase) {
     switch fact {
     case .bound(let binding):
       let event = binding.event
@@ -337,13 +340,13 @@ public struct LedgerProjection: FactProjection {
         binding.hash, event.slot, event.command, with: binding.replica, horizon, &base)
     case .refused(let replica, let slot, _, let command, let receipt):
       outcomes.add(receipt, slot, command, with: replica, horizon, &base)
-    case .kept(let kept): outcomes.boot(kept, horizon, &base)
-    case .snapshot(let replica, let slot, _): outcomes.snapshot(slot, with: replica, &base)
-    case .shown(let showing): outcomes.show(showing, horizon, &base)
+    case .kept(let kept): outcomes.recordRestart(kept, horizon, &base)
+    case .snapshot(let replica, let slot, _): outcomes.recordSnapshot(slot, with: replica, &base)
+    case .shown(let showing): outcomes.recordCommitted(showing, horizon, &base)
     case .shownFinal(let showing, let needed):
-      outcomes.showFinal(showing, needed: needed, horizon, &base)
+      outcomes.recordFinal(showing, needed: needed, horizon, &base)
     case .finalised(let replica, _, let outcome), .discarded(let replica, _, let outcome):
-      outcomes.settle(outcome, at: replica, &base)
+      outcomes.recordFinalityProof(outcome, at: replica, &base)
     case .joined, .offered, .admitted, .submitted, .rejected, .ordered, .executed, .durable,
       .anchored, .delivered, .cluster, .summarised, .view, .height, .resolved, .declined, .voted:
       break  // Unrelated to outcomes.

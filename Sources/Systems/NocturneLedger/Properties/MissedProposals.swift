@@ -28,13 +28,15 @@ struct MissedProposals: Sendable {
 
   mutating func set(_ replica: UInt16, to missed: UInt64, _ base: inout FactBase) {
     guard let place = counts.firstIndex(where: { $0.replica == replica }) else { return }
-    let (proposition, before) = (LedgerProjection.Said.missed.rawValue, counts[place].missed)
+    let (proposition, before) = (
+      LedgerProjection.PropositionID.missed.rawValue, counts[place].missed
+    )
     if before > 0 { base.revoke(proposition, FactValues(UInt64(replica), before)) }
     if missed > 0 { base.tell(proposition, FactValues(UInt64(replica), missed)) }
     counts[place].missed = missed
   }
 
-  /// Omits the replica IDs, which ``CoreHeights`` encodes.
+  /// Omits the replica IDs, which ``ReplicaProgress`` encodes.
   func encode(into writer: inout CanonicalWriter) {
     writer.put(start)
     for count in counts { writer.put(count.missed) }

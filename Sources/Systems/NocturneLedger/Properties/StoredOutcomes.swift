@@ -17,7 +17,7 @@ struct StoredOutcomes: Sendable {
     let finalSlot: Int
   }
 
-  private struct Row: Sendable {
+  private struct OutcomeInfo: Sendable {
     /// The correct replicas that store the outcome durably.
     var replicas = NodeSet()
     let slot: UInt64
@@ -28,7 +28,7 @@ struct StoredOutcomes: Sendable {
   }
 
   private let propositions: Propositions
-  private var rows = DigestTable<Row>()
+  private var rows = DigestTable<OutcomeInfo>()
   private var order = SlotQueue<Fingerprint128>()
   /// The latest outcome in a truncated slot, by client and lane.
   private var last = OrderedMap<UInt32, (slot: UInt64, key: Fingerprint128)>()
@@ -70,9 +70,9 @@ struct StoredOutcomes: Sendable {
   /// Records that a replica has stored an outcome.
   mutating func add(
     _ outcome: Digest, _ slot: UInt64, _ command: Digest, with replica: UInt16,
-    _ horizon: SlotHorizon, _ base: inout FactBase
+    _ horizon: GarbageCollectionHorizon, _ base: inout FactBase
   ) {
-    let key = DigestTable<Row>.key(outcome)
+    let key = DigestTable<OutcomeInfo>.key(outcome)
     if rows[key] == nil, slot <= horizon.slot { return base.miss(propositions.stored, slot: slot) }
     put(key, slot, command, replica, &base)
   }
@@ -83,7 +83,7 @@ struct StoredOutcomes: Sendable {
   ) {
     let known = rows[key]
     if known == nil { order.append(key, slot: slot) }
-    var row = known ?? Row(slot: slot)
+    var row = known ?? OutcomeInfo(slot: slot)
     let isNew = row.replicas.insert(NodeID(Int(replica)))
     if isNew { base.tell(propositions.stored, FactValues(UInt64(replica), key.high)) }
     if !isNew, row.command != nil || command == nil { return }
@@ -92,27 +92,27 @@ struct StoredOutcomes: Sendable {
   }
 
   /// Records that a replica's snapshot covers all outcomes up to `slot`.
-  mutating func snapshot(_ slot: UInt64, with replica: UInt16, _ base: inout FactBase) {
-    for key in kept {
+  mutating func recordSnapshot(_ slot: UInt64, with replica: UInt16, _ base: inout FactBase) {
+    for key in trackedKeys {
       if let row = rows[key], row.slot <= slot { put(key, row.slot, nil, replica, &base) }
     }
   }
 
   /// Resets a restarted replica's outcomes to those that its store returned.
-  mutating func boot(
-    _ kept: LedgerFact.Kept, _ horizon: SlotHorizon, _ base: inout FactBase
+  mutating func recordRestart(
+    _ kept: LedgerFact.Kept, _ horizon: GarbageCollectionHorizon, _ base: inout FactBase
   ) {
     let node = NodeID(Int(kept.replica))
     var isKept = DigestTable<Bool>()
     for outcome in kept.outcomes {
-      let key = DigestTable<Row>.key(outcome.hash)
+      let key = DigestTable<OutcomeInfo>.key(outcome.hash)
       isKept[key] = true
       // The store may hold a write that was never acknowledged.
       if rows[key] != nil || outcome.slot > horizon.slot {
         put(key, outcome.slot, nil, kept.replica, &base)
       }
     }
-    for key in self.kept {
+    for key in trackedKeys {
       guard var row = rows[key] else { continue }
       if isKept[key] != nil || row.slot <= kept.snapshot {
         put(key, row.slot, nil, kept.replica, &base)
@@ -125,25 +125,32 @@ struct StoredOutcomes: Sendable {
   }
 
   /// The keys of all tracked outcomes.
-  private var kept: [Fingerprint128] { last.values.map(\.key) + order.live.map(\.key) }
+  private var trackedKeys: [Fingerprint128] { last.values.map(\.key) + order.live.map(\.key) }
 
   // MARK: Clients
 
   /// Records that a client has accepted an outcome as committed.
-  func show(_ showing: LedgerFact.Showing, _ horizon: SlotHorizon, _ base: inout FactBase) {
-    if isOver(showing, horizon) { return base.miss(propositions.shown, slot: showing.slot) }
+  func recordCommitted(
+    _ showing: LedgerFact.Showing, _ horizon: GarbageCollectionHorizon, _ base: inout FactBase
+  ) {
+    if isGarbageCollected(showing, horizon) {
+      return base.miss(propositions.shown, slot: showing.slot)
+    }
     base.tell(propositions.shown, Self.values(showing))
   }
 
   /// Records that a client has accepted an outcome as final. `needed` correct replicas must store
   /// it.
-  mutating func showFinal(
-    _ showing: LedgerFact.Showing, needed: UInt16, _ horizon: SlotHorizon, _ base: inout FactBase
+  mutating func recordFinal(
+    _ showing: LedgerFact.Showing, needed: UInt16, _ horizon: GarbageCollectionHorizon,
+    _ base: inout FactBase
   ) {
     if isOpen[showing.command] != nil { openSum &-= showing.command.value }
     isOpen[showing.command] = nil
-    if isOver(showing, horizon) { return base.miss(propositions.shownFinal, slot: showing.slot) }
-    let key = DigestTable<Row>.key(showing.outcome.hash)
+    if isGarbageCollected(showing, horizon) {
+      return base.miss(propositions.shownFinal, slot: showing.slot)
+    }
+    let key = DigestTable<OutcomeInfo>.key(showing.outcome.hash)
     if var row = rows[key], row.lane == nil {
       row.lane = UInt32(showing.client) << 16 | UInt32(showing.lane)
       rows[key] = row
@@ -155,13 +162,15 @@ struct StoredOutcomes: Sendable {
   }
 
   /// Records that a replica holds the finality proof of an outcome.
-  func settle(_ outcome: Digest, at replica: UInt16, _ base: inout FactBase) {
+  func recordFinalityProof(_ outcome: Digest, at replica: UInt16, _ base: inout FactBase) {
     guard let row = rows[outcome] else { return }
     base.tell(propositions.finalSlot, FactValues(UInt64(replica), row.slot))
   }
 
   /// Whether the outcome's slot was garbage-collected, so that it cannot be checked.
-  private func isOver(_ showing: LedgerFact.Showing, _ horizon: SlotHorizon) -> Bool {
+  private func isGarbageCollected(
+    _ showing: LedgerFact.Showing, _ horizon: GarbageCollectionHorizon
+  ) -> Bool {
     showing.slot <= horizon.slot && rows[showing.outcome.hash] == nil
   }
 

@@ -10,7 +10,7 @@ extension BehaviourDefinition where N == LedgerNode {
       BehaviourDefinition(
         .init(
           "equivocatePrePrepare", about: "proposes two batches for a slot, as primary",
-          options: split)
+          options: equivocationOptions)
       ) { .forge(.equivocate(.init($0))) },
       BehaviourDefinition(
         .init("doublePrepare", about: "signs a PREPARE for whatever others have accepted")
@@ -27,7 +27,7 @@ extension BehaviourDefinition where N == LedgerNode {
         .init(
           "wrongDigest",
           about: "votes for made-up digests; as primary, gives batches wrong digests",
-          options: split)
+          options: equivocationOptions)
       ) { .forge(.wrongDigest(.init($0))) },
       BehaviourDefinition(.init("forgeReceipt", about: "sends clients made-up outcomes")) { _ in
         .forge(.forgeReceipt)
@@ -65,7 +65,7 @@ extension BehaviourDefinition where N == LedgerNode {
       BehaviourDefinition(
         .init(
           "equivocateNewView", about: "sends two different NEWVIEWs, as the new primary",
-          options: split)
+          options: equivocationOptions)
       ) { .forge(.equivocateNewView(.init($0))) },
       BehaviourDefinition(
         .init("forgeNewView", about: "sends NEWVIEWs without valid proof, as the new primary")
@@ -77,7 +77,7 @@ extension BehaviourDefinition where N == LedgerNode {
         _ in
         .forge(.usurp)
       },
-    ].map { $0.only("replica") }
+    ].map { $0.restrictedToGroup("replica") }
     + [
       BehaviourDefinition(
         .init(
@@ -88,16 +88,16 @@ extension BehaviourDefinition where N == LedgerNode {
           "spamRequests", about: "sends unauthenticated requests",
           options: [.init("every", .duration, "1 ms", about: "how often")])
       ) { .forge(.spamRequests(.init(every: max(Ticks(1), $0.duration("every") ?? .zero)))) },
-    ].map { $0.only("client") }
+    ].map { $0.restrictedToGroup("client") }
 
   /// Restricts the behaviour to the nodes of one group.
-  private func only(_ group: String) -> BehaviourDefinition {
-    var lying = self
-    lying.behaviour.groups = [group]
-    return lying
+  private func restrictedToGroup(_ group: String) -> BehaviourDefinition {
+    var definition = self
+    definition.behaviour.groups = [group]
+    return definition
   }
 
-  private static var split: [SystemSchema.Parameter] {
+  private static var equivocationOptions: [SystemSchema.Parameter] {
     [
       .init(
         "side", .nodes, "[]",
@@ -121,7 +121,7 @@ extension SystemEntry {
   /// Behaviours that the protocol description names, but that are not implemented.
   static let unavailableBehaviours: [SystemSchema.Behaviour] = [
     .init(
-      "falseHalt", about: "cries halt", isAvailable: false,
-      obstacle: "there is no HALT to lie about")
+      "falseHalt", about: "sends a HALT without cause", isAvailable: false,
+      obstacle: "the ledger has no HALT message")
   ]
 }

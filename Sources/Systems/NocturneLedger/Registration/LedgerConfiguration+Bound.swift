@@ -14,24 +14,25 @@ extension LedgerConfiguration {
   /// The bound can be too short if a Byzantine backup disrupts views. A scenario may set its own.
   func progressBound(_ scenario: Scenario) -> Ticks {
     let delta = scenario.delta
-    let broken = scenario.liveness?.after ?? scenario.duration
+    let gst = scenario.liveness?.after ?? scenario.duration
     /// The longest that a timeout can be after backing off until GST, and `count` more times.
-    func grown(_ base: Ticks, most limit: Ticks, again count: Int = 0) -> Ticks {
-      max(base, min((base + broken) * (1 << UInt64(min(count, 30))), limit))
+    func backedOff(_ base: Ticks, upTo limit: Ticks, moreDoublings count: Int = 0) -> Ticks {
+      max(base, min((base + gst) * (1 << UInt64(min(count, 30))), limit))
     }
-    func longest(_ store: String) -> Ticks {
+    func maxWriteDelay(_ store: String) -> Ticks {
       let settings = scenario.stores.first { $0.name == store }?.value
       return Ticks(settings?.delay.sampler.quantile(at: .max) ?? 0)
     }
-    let resend = grown(timing.resend, most: timing.resendLimit)
-    var bound = grown(timing.clientRetry, most: timing.resendLimit) + delta
+    let resend = backedOff(timing.resend, upTo: timing.resendLimit)
+    var bound = backedOff(timing.clientRetry, upTo: timing.resendLimit) + delta
     for view in 0...faults {
-      bound = bound + grown(timing.requestTimeout, most: timing.timeoutLimit, again: view) * 2
-      bound = bound + grown(timing.viewTimeout, most: timing.timeoutLimit, again: view)
+      bound =
+        bound + backedOff(timing.requestTimeout, upTo: timing.timeoutLimit, moreDoublings: view) * 2
+      bound = bound + backedOff(timing.viewTimeout, upTo: timing.timeoutLimit, moreDoublings: view)
       bound = bound + resend + delta * 2
     }
-    let ledger = longest("ledger")
-    bound = bound + delta * 6 + longest("wal") * 3 + ledger + timing.fanOut
+    let ledger = maxWriteDelay("ledger")
+    bound = bound + delta * 6 + maxWriteDelay("wal") * 3 + ledger + timing.fanOut
     return bound + resend * 2 + delta * 4 + ledger
   }
 }

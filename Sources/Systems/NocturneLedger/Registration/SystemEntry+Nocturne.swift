@@ -1,3 +1,4 @@
+import Clients
 import ClusterModel
 import Cryptography
 import Determinism
@@ -49,7 +50,7 @@ extension SystemEntry {
     schema.mutants = LedgerMutant.allCases.map { .init($0.name, breaks: $0.breaks) }
     schema.behaviours = unavailableBehaviours
     schema.timed = [("SummaryRate", "summary")]
-    schema.check = complaints
+    schema.check = validateScenario
     schema.progressBound = { LedgerConfiguration($0).progressBound($0) }
     return schema
   }
@@ -119,26 +120,23 @@ extension SystemEntry {
 
   /// Checks the ledger's own constraints on a scenario.
   @Sendable
-  private static func complaints(_ scenario: Scenario) -> [SystemSchema.Complaint] {
-    var complaints: [SystemSchema.Complaint] = []
-    let think = scenario.clients.load.think.sampler
-    if scenario.clients.load.model == .closed,
-      think.quantile(at: 0) != think.quantile(at: .max)
-    {
-      complaints.append(
-        .init("clients.load.think", "the clients of 'nocturne' think for a constant time"))
+  private static func validateScenario(_ scenario: Scenario) -> [SystemSchema.Complaint] {
+    var configuration = LedgerConfiguration(scenario)
+    for group in scenario.clientGroups {
+      configuration.workload.configure(for: group)
+      configuration.parameters.lanes = configuration.workload.lanes
+      do throws(LedgerConfigurationError) {
+        try configuration.validate()
+      } catch {
+        return Arrivals.validate(scenario) + [fieldError(of: error, in: group)]
+      }
     }
-    do throws(LedgerConfigurationError) {
-      try LedgerConfiguration(scenario).validate()
-    } catch {
-      complaints.append(complaint(of: error))
-    }
-    return complaints
+    return Arrivals.validate(scenario)
   }
 
   /// Attaches a configuration error to the scenario field that caused it.
-  private static func complaint(
-    of error: LedgerConfigurationError
+  private static func fieldError(
+    of error: LedgerConfigurationError, in group: ClientGroup
   ) -> SystemSchema.Complaint {
     switch error {
     case .tooFewReplicas: .init("n", "\(error)")
@@ -147,7 +145,7 @@ extension SystemEntry {
     case .unknownMutant: .init("mutant", "\(error)")
     case .unknownName: .init("system", "\(error)")
     case .outOfRange(let name, let value, let allowed):
-      outOfRange(path(of: name), value, allowed)
+      outOfRange(path(of: name, in: group), value, allowed)
     }
   }
 
@@ -163,13 +161,13 @@ extension SystemEntry {
   }
 
   /// The scenario field that sets a configuration value.
-  private static func path(of name: String) -> String {
+  private static func path(of name: String, in group: ClientGroup) -> String {
     switch name {
     case "replicas": "n"
     case "faults": "f"
     case "quorum": "quorum"
-    case "clients": "clients.count"
-    case "lanes", "workload.lanes": "clients.lanes"
+    case "clients": group.name == nil ? "clients.count" : "clients.groups"
+    case "lanes", "workload.lanes": group.path + ".lanes"
     case "window": "parameters.window"
     case "batchLimit": "parameters.batch"
     case "checkpointInterval": "parameters.checkpoint"
@@ -180,7 +178,7 @@ extension SystemEntry {
     case "viewTimeout": "parameters.viewTimeout"
     case "workload.keys": "parameters.keys"
     case "workload.perLane": "parameters.perLane"
-    case "workload.valueBytes": "clients.payload"
+    case "workload.valueBytes": group.path + ".payload"
     case "workload.sessions": "parameters.sessions"
     default: "clients"
     }
@@ -194,7 +192,7 @@ extension LedgerConfiguration {
     faults = scenario.cluster.faults
     quorum = scenario.cluster.quorum
     isUnsafe = scenario.cluster.isUnsafe
-    clients = scenario.clients.count
+    clients = scenario.clientNodes.count
     mutant = scenario.mutant
     let given = scenario.parameters
     parameters.window = UInt32(given.count("window") ?? 64)
@@ -219,12 +217,8 @@ extension LedgerConfiguration {
       (given.boolean("clientLog") ?? false)
       || scenario.clientNodes.contains(where: crashing.contains)
     workload.keys = UInt32(given.count("keys") ?? 16)
-    workload.lanes = UInt16(clamping: scenario.clients.lanes)
     workload.perLane = UInt16(given.count("perLane") ?? 1)
     workload.asksEveryone = given.boolean("askAll") ?? false
-    workload.operation = scenario.clients.payloadBytes > 0 ? .put : .add
-    workload.valueBytes = UInt32(scenario.clients.payloadBytes)
-    parameters.lanes = max(parameters.lanes, workload.lanes)
     let names = (0..<(given.count("sessions") ?? 1)).map { number in
       Name(known: number == 0 ? "main" : "session-\(number)")
     }
@@ -236,13 +230,19 @@ extension LedgerConfiguration {
     subscriptions = (0..<min(given.count("subscribers") ?? 0, clients)).flatMap { client in
       names.map { LedgerSubscription(session: $0, client: UInt16(client)) }
     }
-    let load = scenario.clients.load
-    workload.arrivals =
-      load.model == .open
-      ? .open
-      : .closed(
-        outstanding: UInt16(clamping: load.outstanding),
-        think: Ticks(load.think.sampler.quantile(at: 0)),
-        commands: load.commands.map(UInt64.init) ?? .max)
+    for group in scenario.clientGroups {
+      workload.configure(for: group)
+      parameters.lanes = max(parameters.lanes, workload.lanes)
+      clientWorkloads += Array(repeating: workload, count: group.count)
+    }
+  }
+}
+
+extension LedgerWorkload {
+  fileprivate mutating func configure(for group: ClientGroup) {
+    arrivals = Arrivals(group.load)
+    lanes = UInt16(clamping: group.lanes)
+    operation = group.payloadBytes > 0 ? .put : .add
+    valueBytes = UInt32(group.payloadBytes)
   }
 }

@@ -91,6 +91,7 @@ extension DomainKey {
 }
 
 /// The value of an entry of a domain.
+@Canonical
 enum DomainValue: Canonical {
   case header(DomainHeader)
   case session(SessionState)
@@ -108,26 +109,6 @@ enum DomainValue: Canonical {
     }
   }
 
-  func encode(into writer: inout CanonicalWriter) {
-    writer.encode(kind)
-    switch self {
-    case .header(let header): writer.encode(header)
-    case .session(let session): writer.encode(session)
-    case .value(let bytes): writer.put(bytes: bytes)
-    case .counter(let value): writer.put(UInt64(bitPattern: value))
-    case .placement(let place): writer.encode(place)
-    }
-  }
-
-  init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    switch try reader.decode(DomainKey.Kind.self) {
-    case .header: self = .header(try reader.decode())
-    case .session: self = .session(try reader.decode())
-    case .value: self = .value(try reader.takeBytes())
-    case .counter: self = .counter(Int64(bitPattern: try reader.take()))
-    case .placement: self = .placement(try reader.decode())
-    }
-  }
 }
 
 /// A domain's configuration and quarantine status.

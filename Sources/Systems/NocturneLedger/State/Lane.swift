@@ -42,7 +42,7 @@ struct KeyStatus: Canonical {
 
 /// An executed command and its position in the log, for duplicate detection.
 @Canonical
-struct JudgedCommand: Hashable, Canonical {
+struct ExecutedCommand: Hashable, Canonical {
   let hash: Digest
   let lane: LaneKey
   let sequence: UInt64

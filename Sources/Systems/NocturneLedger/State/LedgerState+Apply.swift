@@ -1,5 +1,5 @@
 public import Cryptography
-import Determinism
+import Machine
 
 /// The results of executing a batch, in the order of its commands.
 public struct SlotOutcomes: Sendable {
@@ -18,19 +18,19 @@ extension LedgerState {
   ) -> SlotOutcomes {
     precondition(batch.slot == slot + 1, "slot \(batch.slot) after slot \(slot)")
     slot = batch.slot
-    let time =
-      setup.rules.advancesTime ? max(batch.time, lastTime.saturated(adding: 1)) : batch.time
+    var time = max(batch.time, lastTime.saturated(adding: 1))
+    if setup.mutant(.rawBatchTime) { time = batch.time }
     lastTime = time.saturated(adding: UInt64(batch.commands.count))
     var outcomes = SlotOutcomes()
     outcomes.bodies.reserveCapacity(hashes.count)
     outcomes.digests.reserveCapacity(hashes.count)
-    var fresh: [JudgedCommand] = []
+    var fresh: [ExecutedCommand] = []
     for (index, signed) in batch.commands.enumerated() {
-      let place = Place(
+      let place = LogPosition(
         hash: hashes[index], slot: slot, index: UInt32(index),
         time: time.saturated(adding: UInt64(index)))
-      let ruling = judge(signed.command, at: place, setup: setup, crypto: &crypto)
-      guard let (outcome, digest) = ruling else {
+      let result = executeCommand(signed.command, at: place, setup: setup, crypto: &crypto)
+      guard let (outcome, digest) = result else {
         outcomes.bodies.append(nil)
         outcomes.digests.append(.none)
         continue
@@ -38,24 +38,25 @@ extension LedgerState {
       outcomes.bodies.append(outcome)
       outcomes.digests.append(digest)
       fresh.append(
-        JudgedCommand(
+        ExecutedCommand(
           hash: place.hash, lane: LaneKey(signed.command), sequence: signed.command.sequence,
           slot: slot, index: place.index))
     }
-    remember(fresh, crypto: &crypto)
+    recordExecuted(fresh, crypto: &crypto)
     if slot % UInt64(setup.genesis.parameters.checkpointInterval) == 0 {
-      prune(rules: setup.rules, crypto: &crypto)
+      prune(setup: setup, crypto: &crypto)
     }
     return outcomes
   }
 
   /// Merges a batch's commands, sorted by hash, into the list of executed commands.
-  private mutating func remember(
-    _ fresh: [JudgedCommand], crypto: inout some LedgerCryptography & ~Copyable
+  private mutating func recordExecuted(
+    _ fresh: [ExecutedCommand], crypto: inout some LedgerCryptography & ~Copyable
   ) {
     if fresh.isEmpty { return }
-    judgedDigest = crypto.hash(JudgedLink(previous: judgedDigest, commands: fresh), .judged)
-    var merged: [JudgedCommand] = []
+    executedDigest = crypto.hash(
+      ExecutedCommandsLink(previous: executedDigest, commands: fresh), .judged)
+    var merged: [ExecutedCommand] = []
     merged.reserveCapacity(judged.count + fresh.count)
     var next = 0
     for command in judged {
@@ -74,11 +75,12 @@ extension LedgerState {
   /// At a checkpoint, raises each lane's floor to its last sequence number, and forgets the
   /// executed commands below it.
   private mutating func prune(
-    rules: LedgerRules, crypto: inout some LedgerCryptography & ~Copyable
+    setup: LedgerSetup, crypto: inout some LedgerCryptography & ~Copyable
   ) {
     for position in 0..<lanes.count {
+      if setup.mutant(.frozenFloors) { break }
       let lane = lanes.values[position]
-      if rules.raisesFloors, lane.floor != lane.lastSequence {
+      if lane.floor != lane.lastSequence {
         lanes.update(at: position) { $0.floor = $0.lastSequence }
       }
     }
@@ -88,19 +90,19 @@ extension LedgerState {
     judged.removeAll { command in
       command.sequence <= lanes[command.lane]?.lastSequence ?? 0
     }
-    judgedDigest = crypto.hash(JudgedLink(previous: .zero, commands: judged), .judged)
+    executedDigest = crypto.hash(ExecutedCommandsLink(previous: .zero, commands: judged), .judged)
   }
 }
 
 extension LedgerState {
   /// Whether the list of executed commands matches its digest. Valid only at a checkpoint slot.
   func isBound(_ crypto: inout some LedgerCryptography & ~Copyable) -> Bool {
-    judgedDigest == crypto.hash(JudgedLink(previous: .zero, commands: judged), .judged)
+    executedDigest == crypto.hash(ExecutedCommandsLink(previous: .zero, commands: judged), .judged)
   }
 }
 
 /// A command's position in the log.
-struct Place {
+struct LogPosition {
   /// The hash of the command.
   let hash: Digest
   let slot: UInt64
@@ -111,24 +113,10 @@ struct Place {
 }
 
 /// One link of the hash chain over the executed commands.
-private struct JudgedLink: Canonical {
+@Canonical
+private struct ExecutedCommandsLink: Canonical {
   let previous: Digest
-  let commands: [JudgedCommand]
-
-  init(previous: Digest, commands: [JudgedCommand]) {
-    self.previous = previous
-    self.commands = commands
-  }
-
-  func encode(into writer: inout CanonicalWriter) {
-    writer.encode(previous)
-    writer.put(UInt32(commands.count))
-    for command in commands { writer.encode(command) }
-  }
-
-  init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    throw .notCanonical("a hash input is never read", at: reader.offset)
-  }
+  let commands: [ExecutedCommand]
 }
 
 extension UInt64 {

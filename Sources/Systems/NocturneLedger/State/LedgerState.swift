@@ -14,9 +14,9 @@ public struct LedgerState: Canonical {
   var keys = MerkleMap<PublicKey, KeyStatus>()
   var lanes = MerkleMap<LaneKey, Lane>()
   /// The executed commands that could still be submitted again, sorted by hash.
-  var judged: [JudgedCommand] = []
+  var judged: [ExecutedCommand] = []
   /// A hash chain over the executed commands. It restarts at each checkpoint.
-  var judgedDigest = Digest.zero
+  var executedDigest = Digest.zero
 
   /// The state before slot 1.
   public init(setup: LedgerSetup, crypto: inout some LedgerCryptography & ~Copyable) {
@@ -54,7 +54,7 @@ public struct LedgerState: Canonical {
   }
 
   /// Looks up an executed command; nil if it is unknown or was pruned.
-  func findJudged(_ hash: Digest) -> JudgedCommand? {
+  func findJudged(_ hash: Digest) -> ExecutedCommand? {
     let position = judged.prefixCount(where: { $0.hash < hash })
     return position < judged.count && judged[position].hash == hash ? judged[position] : nil
   }
@@ -92,7 +92,7 @@ public struct LedgerState: Canonical {
     }
     parts.append(keys.root(&crypto, empty: empty))
     parts.append(lanes.root(&crypto, empty: empty))
-    let rest = GlobalPart(epoch: epoch, lastTime: lastTime, judged: judgedDigest)
+    let rest = GlobalFields(epoch: epoch, lastTime: lastTime, judged: executedDigest)
     parts.append(crypto.hash(rest, .global))
     return MerkleTree(of: parts, in: Domain(chain: setup.chain), crypto.hashMemo).root
   }
@@ -105,7 +105,7 @@ public struct LedgerState: Canonical {
     writer.encode(keys)
     writer.encode(lanes)
     writer.encode(judged)
-    writer.encode(judgedDigest)
+    writer.encode(executedDigest)
   }
 
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
@@ -118,15 +118,15 @@ public struct LedgerState: Canonical {
     let start = reader.offset
     judged = try reader.decode()
     guard zip(judged, judged.dropFirst()).allSatisfy({ $0.hash < $1.hash }) else {
-      throw .notCanonical("judged commands out of order", at: start)
+      throw .notCanonical("executed commands out of order", at: start)
     }
-    judgedDigest = try reader.decode()
+    executedDigest = try reader.decode()
   }
 }
 
 /// The fields of the state that are outside the Merkle maps, for hashing.
 @Canonical
-private struct GlobalPart: Canonical {
+private struct GlobalFields: Canonical {
   let epoch: UInt32
   let lastTime: UInt64
   let judged: Digest

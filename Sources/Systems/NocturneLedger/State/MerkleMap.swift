@@ -24,12 +24,8 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
 
   /// The index of a key, or the index at which it would be inserted.
   func find(_ key: Key) -> (position: Int, found: Bool) {
-    var (low, high) = (0, keys.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if keys[middle] < key { low = middle + 1 } else { high = middle }
-    }
-    return (low, low < keys.count && keys[low] == key)
+    let position = keys.prefixCount { $0 < key }
+    return (position, position < keys.count && keys[position] == key)
   }
 
   /// The value of a key; setting nil removes it.
@@ -42,17 +38,17 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
       let (position, found) = find(key)
       if let newValue, found {
         values[position] = newValue
-        void(position)
+        invalidateAncestors(position)
       } else if let newValue {
         keys.insert(key, at: position)
         values.insert(newValue, at: position)
         levels[0].insert(.zero, at: position)
-        voidBehind(position)
+        invalidateSuffix(position)
       } else if found {
         keys.remove(at: position)
         values.remove(at: position)
         levels[0].remove(at: position)
-        voidBehind(position)
+        invalidateSuffix(position)
       }
     }
   }
@@ -60,18 +56,18 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
   /// Changes the value at a position in place.
   mutating func update(at position: Int, _ change: (inout Value) -> Void) {
     change(&values[position])
-    void(position)
+    invalidateAncestors(position)
   }
 
   /// Invalidates the hashes that depend on one entry.
-  private mutating func void(_ position: Int) {
+  private mutating func invalidateAncestors(_ position: Int) {
     for level in levels.indices where position >> level < levels[level].count {
       levels[level][position >> level] = .zero
     }
   }
 
   /// Drops the inner hashes that depend on entries from a position on.
-  private mutating func voidBehind(_ position: Int) {
+  private mutating func invalidateSuffix(_ position: Int) {
     for level in levels.indices.dropFirst() {
       levels[level].removeSubrange(min(position >> level, levels[level].count)...)
     }

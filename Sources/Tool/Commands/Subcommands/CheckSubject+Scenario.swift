@@ -122,10 +122,10 @@ extension CheckSubject {
     // The command line wins over `check.with`, so its overrides are applied again.
     let again = with.isEmpty ? [] : first.settings.filter { !$0.key.hasPrefix("check") }
     // Like every delay, thinking takes no time. As a timer it would need a budget.
-    let thinks =
-      one.scenario.clients.load.think.sampler != .instant && one.scenario.schedule == nil
-      && !with.contains { "clients.load.model".hasPrefix($0.name) }
-    let instant = thinks ? [Setting(key: "clients.load.think", value: "0 ms")] : []
+    let instant = one.scenario.clientGroups.filter { group in
+      group.load.think.sampler != .instant && one.scenario.schedule == nil
+        && !with.contains { "\(group.path).load.model".hasPrefix($0.name) }
+    }.map { Setting(key: "\($0.path).load.think", value: "0 ms") }
     let more =
       (own.map { [Setting(key: $0, value: "{}")] } ?? []) + others + again + instant + bounds
     if more.isEmpty { return (first, one) }

@@ -147,7 +147,8 @@ extension CaseReport {
     case "cores": "its cores: \(node) was busy \(share)"
     case "faults": "a fault (\(node)): a client got no answer for \(share)"
     case "link": "its links: \(node) was in use \(share)"
-    case "lanes": "its clients: all lanes of \(node) were full \(share) (see clients.lanes)"
+    case _ where measured.clientResources.contains(resource):
+      "its clients: all \(resource) of \(node) were full \(share)"
     default: "its \(resource): full at \(node) \(share)"
     }
   }

@@ -63,15 +63,11 @@ struct ScenarioEdits {
         document.remove("quorum")
       }
     }
-    for count in Self.smaller(than: scenario.clients.count) {
-      add { $0.set("clients.count", "\(count)") }
-    }
-    for count in Self.smaller(than: scenario.clients.lanes) {
-      add { $0.set("clients.lanes", "\(count)") }
-    }
-    let commands = scenario.clients.load.commands ?? 1 << 20
-    for count in Self.smaller(than: commands) where document.holds("clients") {
-      add { $0.set("clients.load.commands", "\(count)") }
+    for group in scenario.clientGroups where document.holds("clients") {
+      if group.name != nil { drop(group.path) }
+      for (field, size) in group.sizes {
+        for count in Self.smaller(than: size) { add { $0.set(field, "\(count)") } }
+      }
     }
   }
 

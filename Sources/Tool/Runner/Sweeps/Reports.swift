@@ -23,7 +23,7 @@ extension CaseFold {
     self.init(
       name: one.name, parameters: one.parameters.map { ($0.name, $0.value) },
       expectations: expectations)
-    loadModel = one.scenario.clients.load.model.rawValue
+    loadModel = one.scenario.loadModelName
     point = one.point
     self.keepsEverySeed = keepsEverySeed
     messageTypes = system.schema.messages

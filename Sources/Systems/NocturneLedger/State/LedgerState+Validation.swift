@@ -2,9 +2,9 @@ import Cryptography
 import Determinism
 
 /// The reason why a command was rejected, and the number of the validation rule that failed.
-struct Refused: Error {
+struct RuleViolation: Error {
   let reason: ReceiptReason
-  let line: UInt8
+  let rule: UInt8
   /// The session sequence number that the command would have had; known from rule 8 on.
   var attempted: UInt64?
 }
@@ -14,48 +14,50 @@ extension LedgerState {
   /// `Protocol.md` numbers the rules.
   ///
   /// - Returns: The outcome; nil if the command is skipped.
-  mutating func judge(
-    _ command: Command, at place: Place, setup: LedgerSetup,
+  mutating func executeCommand(
+    _ command: Command, at place: LogPosition, setup: LedgerSetup,
     crypto: inout some LedgerCryptography & ~Copyable
   ) -> (Outcome, OutcomeDigest)? {
-    guard isAnswered(command, at: place, setup: setup) else { return nil }
+    guard canHaveOutcome(command, at: place, setup: setup) else { return nil }
     let laneKey = LaneKey(command)
-    if let refused = checkLane(command, laneKey, rules: setup.rules) {
+    if let violation = checkLane(command, laneKey, setup: setup) {
       guard countReceipt(of: command.client, limit: setup.genesis.parameters.receiptLimit) else {
         return nil
       }
-      let outcome = receipt(for: command, at: place, refused)
+      let outcome = receipt(for: command, at: place, violation)
       return (outcome, outcome.digest(&crypto))
     }
     var outcome: Outcome
-    do throws(Refused) {
+    do throws(RuleViolation) {
       outcome = .event(try accept(command, at: place, setup: setup, crypto: &crypto))
     } catch {
       outcome = receipt(for: command, at: place, error)
     }
     let digest = outcome.digest(&crypto)
     if case .event(let event) = outcome {
-      setHead(of: event, hash: digest.hash, rules: setup.rules)
+      setHead(of: event, hash: digest.hash, setup: setup)
     }
-    advance(laneKey, command.sequence, place.hash, outcome)
+    advanceLane(laneKey, command.sequence, place.hash, outcome)
     return (outcome, digest)
   }
 
   /// Rule 1: the command has a known key and lane, and is not a duplicate.
-  private func isAnswered(_ command: Command, at place: Place, setup: LedgerSetup) -> Bool {
+  private func canHaveOutcome(_ command: Command, at place: LogPosition, setup: LedgerSetup) -> Bool
+  {
     guard command.lane < setup.genesis.parameters.lanes,
       let key = keys[command.client], key.addedSlot < place.slot,
       command.sequence > lanes[LaneKey(command)]?.floor ?? 0
     else { return false }
-    return !setup.rules.checksJudged || findJudged(place.hash) == nil
+    if setup.mutant(.skipJudgedCheck) { return true }
+    return findJudged(place.hash) == nil
   }
 
   /// Rules 2 and 3: the command has the next sequence number of its lane.
-  private func checkLane(_ command: Command, _ key: LaneKey, rules: LedgerRules) -> Refused? {
+  private func checkLane(_ command: Command, _ key: LaneKey, setup: LedgerSetup) -> RuleViolation? {
     let last = lanes[key]?.lastSequence ?? 0
-    guard rules.checksLanes else { return nil }
-    if command.sequence <= last { return Refused(reason: .duplicateSequence, line: 2) }
-    if command.sequence - last > 1 { return Refused(reason: .outOfOrder, line: 3) }
+    if setup.mutant(.skipLaneCheck) { return nil }
+    if command.sequence <= last { return RuleViolation(reason: .duplicateSequence, rule: 2) }
+    if command.sequence - last > 1 { return RuleViolation(reason: .outOfOrder, rule: 3) }
     return nil
   }
 
@@ -70,33 +72,34 @@ extension LedgerState {
 
   /// Rules 4 to 9: checks the key, expiry and session, and then performs the operation.
   private mutating func accept(
-    _ command: Command, at place: Place, setup: LedgerSetup,
+    _ command: Command, at place: LogPosition, setup: LedgerSetup,
     crypto: inout some LedgerCryptography & ~Copyable
-  ) throws(Refused) -> LedgerEvent {
+  ) throws(RuleViolation) -> LedgerEvent {
     if let revoked = keys[command.client]?.revokedSlot, revoked < place.slot {
-      throw Refused(reason: .keyRevoked, line: 4)
+      throw RuleViolation(reason: .keyRevoked, rule: 4)
     }
     if let expire = command.expireSlot, expire < place.slot {
-      throw Refused(reason: .expired, line: 5)
+      throw RuleViolation(reason: .expired, rule: 5)
     }
     let found = find(command.session)
     if let session = found?.session {
-      guard session.isOpen else { throw Refused(reason: .sessionClosed, line: 6) }
-      guard session.admits(command.client) else { throw Refused(reason: .forbidden, line: 6) }
+      guard session.isOpen else { throw RuleViolation(reason: .sessionClosed, rule: 6) }
+      guard session.admits(command.client) else { throw RuleViolation(reason: .forbidden, rule: 6) }
     } else if command.kind != .openSession {
-      throw Refused(reason: .unknownSession, line: 6)
+      throw RuleViolation(reason: .unknownSession, rule: 6)
     }
-    let domain = found?.domain ?? domainToOpenIn(command)
+    let domain = found?.domain ?? domainOfNewSession(command)
     if let domain, !command.kind.isExemptFromQuarantine, domains[domain].header.isQuarantined {
-      throw Refused(reason: .domainQuarantined, line: 7)
+      throw RuleViolation(reason: .domainQuarantined, rule: 7)
     }
     let head = found?.session.head ?? Self.start(of: command.session, &crypto)
     let attempted = head.sequence + 1
     if let expected = command.expectedHead, expected != head {
-      throw Refused(reason: .staleHead, line: 8, attempted: attempted)
+      throw RuleViolation(reason: .staleHead, rule: 8, attempted: attempted)
     }
-    if let reason = carryOut(command, in: domain, at: place, setup: setup, crypto: &crypto) {
-      throw Refused(reason: reason, line: 9, attempted: attempted)
+    if let reason = performOperation(command, in: domain, at: place, setup: setup, crypto: &crypto)
+    {
+      throw RuleViolation(reason: reason, rule: 9, attempted: attempted)
     }
     return LedgerEvent(
       epoch: epoch, slot: place.slot, index: place.index, session: command.session,
@@ -106,8 +109,9 @@ extension LedgerState {
   }
 
   /// Rule 10: the event becomes its session's head.
-  private mutating func setHead(of event: LedgerEvent, hash: Digest, rules: LedgerRules) {
-    let sequence = rules.advancesSequence ? event.sequence : 0
+  private mutating func setHead(of event: LedgerEvent, hash: Digest, setup: LedgerSetup) {
+    var sequence = event.sequence
+    if setup.mutant(.frozenSequence) { sequence = 0 }
     for index in domains.indices {
       let (position, found) = domains[index].entries.find(.session(event.session))
       guard found else { continue }
@@ -121,7 +125,7 @@ extension LedgerState {
   }
 
   /// Advances the lane, whether the command was accepted or rejected.
-  private mutating func advance(
+  private mutating func advanceLane(
     _ key: LaneKey, _ sequence: UInt64, _ hash: Digest, _ outcome: Outcome
   ) {
     let (position, found) = lanes.find(key)
@@ -137,13 +141,15 @@ extension LedgerState {
     }
   }
 
-  private func receipt(for command: Command, at place: Place, _ refused: Refused) -> Outcome {
+  private func receipt(for command: Command, at place: LogPosition, _ violation: RuleViolation)
+    -> Outcome
+  {
     .receipt(
       Receipt(
         epoch: epoch, slot: place.slot, index: place.index, command: place.hash,
         client: command.client, lane: command.lane, clientSequence: command.sequence,
-        session: command.session, attemptedSequence: refused.attempted, reason: refused.reason,
-        violated: refused.line, time: place.time))
+        session: command.session, attemptedSequence: violation.attempted, reason: violation.reason,
+        violated: violation.rule, time: place.time))
   }
 }
 

@@ -2,13 +2,13 @@ import Determinism
 
 /// Tracks each replica's last executed slot, and the core: the replicas that are synchronous after
 /// GST.
-struct CoreHeights: Sendable {
+struct ReplicaProgress: Sendable {
   /// The last executed slot, by replica; nil until the replica reports one.
   private var heights: [UInt64?] = []
   private var core = NodeSet()
 
   /// Records which replicas are synchronous after GST.
-  mutating func heal(_ core: NodeSet) {
+  mutating func setCore(_ core: NodeSet) {
     self.core = core
     for node in core where (heights.element(at: Int(node.index)) ?? nil) == nil {
       _ = set(UInt16(node.index), to: 0)
@@ -16,7 +16,7 @@ struct CoreHeights: Sendable {
   }
 
   /// The last executed slot of each replica that is synchronous after GST.
-  var ofCore: [(replica: UInt64, height: UInt64)] {
+  var coreHeights: [(replica: UInt64, height: UInt64)] {
     core.map { node in (UInt64(node.index), heights[Int(node.index)] ?? 0) }
   }
 

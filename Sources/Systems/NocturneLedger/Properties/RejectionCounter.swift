@@ -4,48 +4,48 @@ import TemporalLogic
 /// Counts the unauthenticated requests that each replica has dropped since its last REJECTSUMMARY.
 ///
 /// A restart resets the count, because the replica's own count is volatile.
-struct SummaryRecord: Sendable {
-  private struct Standing {
+struct RejectionCounter: Sendable {
+  private struct ReplicaCount {
     /// The first interval that may still have a summary.
     var interval: UInt64 = 0
     /// The number of dropped requests that no summary covers yet.
     var count: UInt64 = 0
   }
 
-  private var standings: [Standing] = []
+  private var counts: [ReplicaCount] = []
 
   func encode(into writer: inout CanonicalWriter) {
-    for standing in standings {
+    for standing in counts {
       writer.put(standing.interval)
       writer.put(standing.count)
     }
-    writer.put(UInt32(standings.count))
+    writer.put(UInt32(counts.count))
   }
 
   private mutating func place(of replica: UInt16) -> Int {
-    while standings.count <= Int(replica) { standings.append(Standing()) }
+    while counts.count <= Int(replica) { counts.append(ReplicaCount()) }
     return Int(replica)
   }
 
   /// Records that a replica has rejected a request.
   mutating func reject(_ replica: UInt16, _ reason: Refusal.Reason) {
     switch reason {
-    case .badSignature, .malformed, .unknownKey: standings[place(of: replica)].count += 1
+    case .badSignature, .malformed, .unknownKey: counts[place(of: replica)].count += 1
     case .busy, .modeBlocked, .rateLimited: break  // Authenticated requests are not summarised.
     }
   }
 
-  mutating func boot(_ kept: LedgerFact.Kept) {
-    standings[place(of: kept.replica)] = Standing(interval: kept.interval)
+  mutating func recordRestart(_ kept: LedgerFact.Kept) {
+    counts[place(of: kept.replica)] = ReplicaCount(interval: kept.interval)
   }
 
   /// Records a summary, and returns the fields of the proposition `summary`.
   ///
   /// The replica's clock may be fast, so a summary may come half an interval early.
-  mutating func take(_ summary: LedgerFact.Summary, at time: UInt64) -> FactValues {
+  mutating func recordSummary(_ summary: LedgerFact.Summary, at time: UInt64) -> FactValues {
     let place = place(of: summary.replica)
-    let before = standings[place]
-    standings[place] = Standing(interval: summary.interval + 1)
+    let before = counts[place]
+    counts[place] = ReplicaCount(interval: summary.interval + 1)
     let end = Ticks(summary.length) * (summary.interval + 1)
     let half = summary.length / 2
     return FactValues(

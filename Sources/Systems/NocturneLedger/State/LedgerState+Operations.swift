@@ -7,29 +7,29 @@ extension LedgerState {
   /// Performs a command's operation in the domain with the given index.
   ///
   /// - Returns: The reason for rejecting the command; nil on success.
-  mutating func carryOut(
-    _ command: Command, in domain: Int?, at place: Place, setup: LedgerSetup,
+  mutating func performOperation(
+    _ command: Command, in domain: Int?, at place: LogPosition, setup: LedgerSetup,
     crypto: inout some LedgerCryptography & ~Copyable
   ) -> ReceiptReason? {
     guard let domain else { return .invariantViolation }
     switch command.kind {
-    case .stateTransition: return change(command, domain)
+    case .stateTransition: return applyStateOperations(command, domain)
     case .teleport: return teleport(command, domain, place)
-    case .registerKey: return register(command, place, setup, &crypto)
-    case .revokeKey: return revoke(command, place, setup)
-    case .openSession: return open(command, &crypto)
-    case .closeSession: return close(command, domain)
+    case .registerKey: return registerKey(command, place, setup, &crypto)
+    case .revokeKey: return revokeKey(command, place, setup)
+    case .openSession: return openSession(command, &crypto)
+    case .closeSession: return closeSession(command, domain)
     case .quarantineDomain: return quarantine(command, setup, &crypto)
     }
   }
 
   /// The index of the domain that an `openSession` command names.
-  func domainToOpenIn(_ command: Command) -> Int? {
+  func domainOfNewSession(_ command: Command) -> Int? {
     guard let opening = try? SessionOpening(canonicalBytes: command.payload) else { return nil }
     return domains.firstIndex { $0.name == opening.domain }
   }
 
-  private mutating func change(_ command: Command, _ domain: Int) -> ReceiptReason? {
+  private mutating func applyStateOperations(_ command: Command, _ domain: Int) -> ReceiptReason? {
     guard let operations = try? [StateOperation](canonicalBytes: command.payload) else {
       return .invariantViolation
     }
@@ -57,7 +57,7 @@ extension LedgerState {
   }
 
   private mutating func teleport(
-    _ command: Command, _ domain: Int, _ place: Place
+    _ command: Command, _ domain: Int, _ place: LogPosition
   ) -> ReceiptReason? {
     guard let order = try? TeleportOrder(canonicalBytes: command.payload),
       order.domain == domains[domain].name, order.from != order.to,
@@ -72,8 +72,8 @@ extension LedgerState {
     return nil
   }
 
-  private mutating func register(
-    _ command: Command, _ place: Place, _ setup: LedgerSetup,
+  private mutating func registerKey(
+    _ command: Command, _ place: LogPosition, _ setup: LedgerSetup,
     _ crypto: inout some LedgerCryptography & ~Copyable
   ) -> ReceiptReason? {
     guard let registration = try? KeyRegistration(canonicalBytes: command.payload),
@@ -92,8 +92,8 @@ extension LedgerState {
     return nil
   }
 
-  private mutating func revoke(
-    _ command: Command, _ place: Place, _ setup: LedgerSetup
+  private mutating func revokeKey(
+    _ command: Command, _ place: LogPosition, _ setup: LedgerSetup
   ) -> ReceiptReason? {
     guard let key = try? PublicKey(canonicalBytes: command.payload) else {
       return .invariantViolation
@@ -107,7 +107,7 @@ extension LedgerState {
     return nil
   }
 
-  private mutating func open(
+  private mutating func openSession(
     _ command: Command, _ crypto: inout some LedgerCryptography & ~Copyable
   ) -> ReceiptReason? {
     guard find(command.session) == nil,
@@ -119,7 +119,7 @@ extension LedgerState {
     return nil
   }
 
-  private mutating func close(_ command: Command, _ domain: Int) -> ReceiptReason? {
+  private mutating func closeSession(_ command: Command, _ domain: Int) -> ReceiptReason? {
     guard command.payload.isEmpty else { return .invariantViolation }
     let (position, _) = domains[domain].entries.find(.session(command.session))
     domains[domain].entries.update(at: position) { entry in

@@ -1,19 +1,20 @@
+import Clients
 import Determinism
 
 /// Filters out the `submitted` facts that a restarted client repeats from its log.
-struct Submissions: Sendable {
+struct SubmissionFilter: Sendable {
   /// The highest submitted request ID, by client. A client's IDs increase.
-  private var greatest = OrderedMap<UInt64, UInt64>()
+  private var highestID = OrderedMap<UInt64, UInt64>()
 
   func encode(into writer: inout CanonicalWriter) {
-    writer.encode(greatest)
+    writer.encode(highestID)
   }
 
   /// Records a submission, and returns false if it is a repetition.
   mutating func isNew(_ request: UInt64, again: Bool) -> Bool {
-    let client = request >> 40
-    if again, let known = greatest[client], request <= known { return false }
-    greatest[client] = request
+    let client = ClientLoad.client(ofRequest: request)
+    if again, let known = highestID[client], request <= known { return false }
+    highestID[client] = request
     return true
   }
 }

@@ -4,7 +4,7 @@ import Determinism
 ///
 /// Monitors discard their data up to this slot. If a replica later emits a fact about such a slot,
 /// the property becomes inconclusive. The horizon stays at 0 if replicas never truncate their logs.
-struct SlotHorizon: Sendable {
+struct GarbageCollectionHorizon: Sendable {
   private(set) var slot: UInt64 = 0
   /// The slot of each replica's latest snapshot; 0 if it has none.
   private(set) var snapshots: [UInt64] = []
@@ -12,7 +12,7 @@ struct SlotHorizon: Sendable {
   private var forgotten: [UInt64] = []
   private var correct = NodeSet()
 
-  mutating func began(correct: NodeSet) { self.correct = correct }
+  mutating func setCorrectNodes(_ correct: NodeSet) { self.correct = correct }
 
   func encode(into writer: inout CanonicalWriter) {
     writer.put(slot)

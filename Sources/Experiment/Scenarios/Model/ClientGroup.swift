@@ -1,0 +1,52 @@
+public import Determinism
+
+/// Clients that share one load and one request mix.
+public struct ClientGroup: Hashable, Sendable {
+  /// The key under `clients.groups`; nil if the scenario does not divide its clients.
+  public internal(set) var name: String?
+  public internal(set) var nodes = NodeSet()
+  public internal(set) var count: Int
+  /// The maximum number of requests that one client has in flight.
+  public internal(set) var lanes: Int
+  public internal(set) var payloadBytes: Int
+  public internal(set) var load: Load
+  /// The weight of each request kind, in the order of ``SystemSchema/requestKinds``.
+  public internal(set) var mix: [Int]
+
+  /// The path of the group's fields, as `--set` writes it.
+  public var path: String { name.map { "clients.groups.\($0)" } ?? "clients" }
+
+  /// The numbers that shrinking may lower, by path. An unlimited load counts as 2^20 commands.
+  public var sizes: [(path: String, value: Int)] {
+    [("count", count), ("lanes", lanes), ("load.commands", load.commands ?? 1 << 20)]
+      .map { ("\(path).\($0)", $1) }
+  }
+}
+
+extension Scenario {
+  /// The groups that have at least one client.
+  public var activeClientGroups: [ClientGroup] { clientGroups.filter { $0.count > 0 } }
+
+  /// `open`, `closed`, or `mixed` if the client groups differ.
+  public var loadModelName: String {
+    let models = activeClientGroups.map(\.load.model)
+    return models.contains(.closed) ? (models.contains(.open) ? "mixed" : "closed") : "open"
+  }
+
+  /// The time at which the last open-loop load ends; nil if any client is closed-loop.
+  public var loadEnd: Ticks? {
+    let ends = activeClientGroups.map { plannedEnd(of: $0.load) }
+    return ends.contains(nil) ? nil : ends.compactMap(\.self).max()
+  }
+
+  /// The end of the interval of an open-loop load's last request; nil for a closed loop.
+  func plannedEnd(of load: Load) -> Ticks? {
+    guard load.model == .open else { return nil }
+    let length = load.commands.map { commands in
+      let rounds = UInt128((commands + load.atOnce - 1) / load.atOnce)
+      return Ticks(
+        UInt64(clamping: rounds * UInt128(load.rate.span.microseconds) / UInt128(load.rate.count)))
+    }
+    return min(load.start + (length ?? .never), duration - (load.rest ?? .zero))
+  }
+}

@@ -1,0 +1,67 @@
+public import Machine
+public import Scenarios
+
+/// Decides when a client's requests become due.
+@Canonical
+public enum Arrivals: Hashable, Canonical {
+  /// Open loop: the engine fires a timer for each request, whether or not earlier ones completed.
+  case open
+  /// Closed loop: `outstanding` requests at first, then one more `think` after each completion, up
+  /// to `commands` in total.
+  case closed(outstanding: UInt16, think: Ticks, commands: UInt64)
+
+  public init(_ load: Load) {
+    self =
+      load.model == .open
+      ? .open
+      : .closed(
+        outstanding: UInt16(clamping: load.outstanding),
+        think: Ticks(load.think.sampler.quantile(at: 0)),
+        commands: load.commands.map(UInt64.init) ?? .max)
+  }
+
+  /// Reports the think times that are distributions; only constants are supported.
+  public static func validate(_ scenario: Scenario) -> [SystemSchema.Complaint] {
+    scenario.clientGroups.compactMap { group in
+      let think = group.load.think.sampler
+      if think.quantile(at: 0) == think.quantile(at: .max) { return nil }
+      return .init(
+        group.path + ".load.think",
+        "the clients of '\(scenario.system)' think for a constant time",
+        hint: "write a duration, such as '10 ms'")
+    }
+  }
+}
+
+/// Counts one client's requests as they become due and are sent.
+@Canonical
+public struct ClientLoad: Canonical {
+  public let arrivals: Arrivals
+  /// The client's index among all clients.
+  public let client: UInt16
+  /// The number of requests that have become due.
+  public var offered: UInt64 = 0
+  /// The number of requests that have been sent. The other due requests wait for a free lane.
+  public var sent: UInt64 = 0
+  /// The number of think timers that are running.
+  @usableFromInline
+  var thinking: UInt64 = 0
+
+  public init(_ arrivals: Arrivals, client: UInt16) {
+    self.arrivals = arrivals
+    self.client = client
+  }
+
+  /// Whether the client may still send a new request.
+  public var hasMoreRequests: Bool {
+    guard case .closed(_, _, let commands) = arrivals else { return true }
+    return sent < max(offered, commands)
+  }
+
+  /// The ID of this client's `count`-th request, from 1. IDs are unique within a run.
+  @inlinable
+  public func requestID(_ count: UInt64) -> UInt64 { UInt64(client) << 40 | count }
+
+  /// The index of the client that made a request.
+  public static func client(ofRequest id: UInt64) -> UInt64 { id >> 40 }
+}
