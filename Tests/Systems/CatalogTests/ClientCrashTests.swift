@@ -7,7 +7,6 @@ import Outcomes
 
 @testable import Registration
 
-/// Clients that crash and boot again, by way of scenarios.
 @Suite("Clients that crash")
 struct ClientCrashTests {
   private static func scenario(_ fields: String) throws -> Scenario {
@@ -36,27 +35,27 @@ struct ClientCrashTests {
       - {node: client 0, at: 423 ms, restart: 440 ms}
     """
 
-  @Test("Whatever a client has asked for gets an outcome, and no number is used twice")
+  @Test("Every request of a restarted client gets an outcome, with no sequence number reused")
   func resumes() throws {
     let scenario = try Self.scenario(Self.crashes)
     for seed in UInt64(1)...20 {
-      let record = try LiarTests.run(scenario, seed: seed)
+      let record = try ByzantineBehaviourTests.run(scenario, seed: seed)
       let verdicts = record.properties.map { ($0.name, $0.judgement.verdict) }
       for (name, verdict) in verdicts where verdict != .vacuous {
         #expect(verdict == .holds, "\(name) of seed \(seed)")
       }
-      // Every command has the next number of its lane, so that none is refused.
+      // A reused or skipped sequence number would be rejected.
       #expect(record.load.rejected == 0, "seed \(seed)")
       #expect(record.load.completed >= 14, "seed \(seed)")
     }
   }
 
-  @Test("A client that forgets leaves something open, or is refused")
+  @Test("A client that loses its log leaves requests unfinished, or is rejected")
   func forgets() throws {
     let scenario = try Self.scenario(Self.crashes + "\nmutant: forgetsRequests")
     var isOpen = 0
     for seed in UInt64(1)...20 {
-      let record = try LiarTests.run(scenario, seed: seed)
+      let record = try ByzantineBehaviourTests.run(scenario, seed: seed)
       let progress = record.properties.first { $0.name == "L1" }?.judgement.verdict
       #expect(record.load.rejected > 0 || progress != .holds, "seed \(seed)")
       isOpen += progress == .presumablyViolated ? 1 : 0
@@ -79,7 +78,7 @@ struct ClientCrashTests {
     LedgerConfiguration(scenario).hasDurableClients
   }
 
-  @Test("A log costs nothing where no client is to crash: there is none")
+  @Test("Clients keep a log only if the scenario crashes a client")
   func absent() throws {
     let plain = try Self.scenario("")
     let other = try Self.scenario("crashes: [{node: replica 3, at: 150 ms, restart: 260 ms}]")

@@ -9,7 +9,7 @@ import Scenarios
 import TemporalLogic
 import Testing
 
-/// What scenario files say of stores, clocks and the network reaches runs of the ledger.
+/// The store, clock and network faults of a scenario take effect in the ledger's runs.
 @Suite("Environment faults of scenarios")
 struct EnvironmentTests {
   static let lossy = "default: {delay: 5 ms, jitter: {exponential: {mean: 2 ms}}, loss: 2 %}"
@@ -41,7 +41,7 @@ struct EnvironmentTests {
   }
 
   @Test(
-    "Every fault of a store is felt, and at one replica it breaks no property",
+    "Every store fault takes effect, and at one replica violates no property",
     arguments: [
       "delay", "unavailable", "ackBeforeDurable", "torn", "truncateTail", "rollback", "bitRot",
     ], ["wal", "ledger"])
@@ -62,10 +62,10 @@ struct EnvironmentTests {
     }
   }
 
-  @Test("What is shown is durable with one lying store among four, and not with two")
-  func lyingStores() throws {
+  @Test("Accepted outcomes are durable with one Byzantine store among four, but not with two")
+  func byzantineStores() throws {
     let verdicts = { (nodes: String) throws -> [Verdict?] in
-      // The fourth replica is too far away to vouch for anything in time.
+      // The fourth replica is too slow to join any quorum.
       let record = try Self.run(
         """
         unsafe: true
@@ -85,7 +85,7 @@ struct EnvironmentTests {
     #expect(try verdicts("replicas 1..2") == [.violated, .violated, .holds])
   }
 
-  @Test("Clocks, and an instant from which nothing is lost")
+  @Test("Clock faults take effect, and no message is lost after GST")
   func clocks() throws {
     let plain = try Self.run("")[0]
     let skewed = try Self.run(

@@ -21,7 +21,7 @@ struct FieldEffectTests {
   private static let heal = cut + "; liveness={after: 1 ms, within: 200 ms}"
   private static let regions = "regions={replicas: [eu-west-1, eu-west-2], clients: eu-west-1}"
 
-  /// Settings that a field needs, and then values for fields. `wal` is the key in every mapping of names.
+  /// Each probe has prerequisite settings, and values to try. `wal` is the key in every map.
   private static let probes: [(context: String, values: String)] = [
     (
       "",
@@ -91,7 +91,7 @@ struct FieldEffectTests {
 
   /// The probes that the ledger refuses. All others must change its run.
   private static let refused = ["system", "variant", "mode", "unsafe"]
-  /// Fields that name, choose or judge runs. The tests of cases, draws and commands cover them.
+  /// Fields that name, select or check runs. The tests of cases, draws and commands cover them.
   private static let outsideRuns = [
     "name", "about", "seeds", "draw", "canary", "check", "cases", "sweep", "expect",
   ]

@@ -22,7 +22,7 @@ struct ModelListTests {
   ]
 
   @Test(
-    "Each variant violates what it says, and nothing else",
+    "Each variant violates exactly the properties that it declares",
     arguments: Models.all.map(\.name).filter { !large.contains($0) })
   func expectations(name: String) throws { try Self.compare(name) }
 
@@ -43,8 +43,8 @@ struct ModelListTests {
     }
   }
 
-  @Test("Each property is broken by some variant, or shows that something can happen")
-  func doubted() {
+  @Test("Each property is violated by some variant, or is a reachability check")
+  func mutationCoverage() {
     for entry in Models.all {
       let broken = entry.variants.flatMap(\.violates)
       for property in entry.properties where property.kind != .sometimes {
@@ -54,7 +54,7 @@ struct ModelListTests {
     }
   }
 
-  @Test("Names, and what variants violate, are known and differ")
+  @Test("Names are unique, and variants refer to known properties")
   func names() {
     #expect(Set(Models.all.map(\.name)).count == Models.all.count)
     for entry in Models.all {
@@ -68,7 +68,7 @@ struct ModelListTests {
     }
   }
 
-  @Test("All searches but walks agree", arguments: ["peterson", "alternating-bit"])
+  @Test("All exhaustive searches agree, and random walks never contradict them", arguments: ["peterson", "alternating-bit"])
   func searches(name: String) throws {
     let entry = try #require(Models.all.first { $0.name == name })
     for variant in entry.variants {
@@ -78,7 +78,7 @@ struct ModelListTests {
         request.search = search
         let other = try entry.run(request)
         for (mine, theirs) in zip(broad.properties, other.properties) {
-          // What was found ends the limit from growing; the rest is then open.
+          // Iterative deepening stops at a violation, so other properties stay inconclusive.
           let isOpen = search == .iddfs && theirs.verdict == .inconclusive
           #expect(mine.verdict == theirs.verdict || isOpen, "\(variant.name) \(mine.name)")
         }
@@ -92,8 +92,7 @@ struct ModelListTests {
     }
   }
 
-  /// Read from the way that the records are made of: what changed, where the loop is, and why it is fair.
-  @Test("A run that starves a philosopher is told step by step")
+  @Test("A starvation counterexample lists its steps, its loop and why it is fair")
   func lasso() throws {
     let entry = try #require(Models.all.first { $0.name == "philosophers" })
     var request = Self.request(entry, entry.variants[0], [3])
@@ -116,6 +115,6 @@ struct ModelListTests {
 @Suite("Large models of the catalog, slow")
 struct ModelListTestsSlow {
   @Test(
-    "Each variant violates what it says, and nothing else", arguments: ModelListTests.large)
+    "Each variant violates exactly the properties that it declares", arguments: ModelListTests.large)
   func expectations(name: String) throws { try ModelListTests.compare(name) }
 }

@@ -8,8 +8,7 @@ import Testing
 
 @testable import Registration
 
-/// The shipped scenarios of mutants: a case for every mutant, which breaks what it says and nothing
-/// else, and which holds with the mutant switched off.
+/// The shipped scenarios have one case for each mutant.
 @Suite("Scenarios of mutants")
 struct MutantScenarioTests {
   struct Case: Sendable, CustomTestStringConvertible {
@@ -23,7 +22,7 @@ struct MutantScenarioTests {
   static let cases: [Case] = cases(mutant: nil)
   static let honest: [Case] = cases(mutant: "none")
 
-  /// The cases of all files, with another mutant than theirs if one is given.
+  /// The cases of all files. If `mutant` is given, it replaces each case's mutant.
   static func cases(mutant: String?) -> [Case] {
     let root = #filePath.split(separator: "/").dropLast(4).joined(separator: "/")
     return files.flatMap { name -> [Case] in
@@ -37,7 +36,7 @@ struct MutantScenarioTests {
     }
   }
 
-  /// The verdicts that a case allows a property.
+  /// The verdicts that a case expects for a property.
   static func allowed(_ property: String, in scenario: Scenario) -> [Verdict] {
     for expectation in scenario.expectations where expectation.subject == property {
       if case .verdict(let verdicts, _) = expectation.content { return verdicts }
@@ -45,11 +44,11 @@ struct MutantScenarioTests {
     return VerdictExpectation.unsaid.verdicts
   }
 
-  static func isBreach(_ verdict: Verdict) -> Bool {
+  static func isViolation(_ verdict: Verdict) -> Bool {
     verdict == .violated || verdict == .presumablyViolated
   }
 
-  @Test("Every mutant has one case, which insists on the breach of its property")
+  @Test("Every mutant has one case, which expects its property to be violated")
   func coverage() {
     let mutants = LedgerMutant.allCases.filter { !$0.isSubtle }
     #expect(Self.cases.map(\.scenario.name).sorted() == mutants.map(\.name).sorted())
@@ -58,8 +57,8 @@ struct MutantScenarioTests {
       #expect(scenario.mutant == one.scenario.name)
       guard let mutant = LedgerMutant(named: one.scenario.name) else { continue }
       let allowed = Self.allowed(mutant.breaks, in: scenario)
-      #expect(allowed.allSatisfy(Self.isBreach), "\(mutant.name): \(mutant.breaks)")
-      // All properties are judged, and all are spoken of.
+      #expect(allowed.allSatisfy(Self.isViolation), "\(mutant.name): \(mutant.breaks)")
+      // Every property is checked and has an expectation.
       let demanded = Ledger.properties.filter { $0.published == nil }
       #expect(scenario.properties == demanded.map(\.name))
       for property in scenario.properties {
@@ -68,10 +67,10 @@ struct MutantScenarioTests {
     }
   }
 
-  @Test("A mutant breaks what its case says, and nothing else", arguments: cases)
+  @Test("A mutant violates only the properties that its case expects", arguments: cases)
   func breaks(one: Case) throws {
     let scenario = one.scenario.scenario
-    for property in try LiarTests.run(scenario, seed: 1).properties {
+    for property in try ByzantineBehaviourTests.run(scenario, seed: 1).properties {
       let verdict = property.judgement.verdict
       #expect(Self.allowed(property.name, in: scenario).contains(verdict), "\(property.name)")
     }
@@ -81,8 +80,8 @@ struct MutantScenarioTests {
   func holds(one: Case) throws {
     #expect(one.scenario.scenario.mutant == nil)
     for seed in UInt64(1)...2 {
-      let broken = try LiarTests.run(one.scenario.scenario, seed: seed).properties
-        .filter { Self.isBreach($0.judgement.verdict) }.map(\.name)
+      let broken = try ByzantineBehaviourTests.run(one.scenario.scenario, seed: seed).properties
+        .filter { Self.isViolation($0.judgement.verdict) }.map(\.name)
       #expect(broken == [], "seed \(seed)")
     }
   }

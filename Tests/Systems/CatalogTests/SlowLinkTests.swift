@@ -13,7 +13,7 @@ struct SlowLinkTests {
     let file = ScenarioFile.load(
       SourceText(name: "slow", text: "name: slow\nsystem: nocturne\n" + fields),
       systems: [SystemEntry.nocturne.schema])
-    let record = try LiarTests.run(try #require(file.cases.first).scenario, seed: 1)
+    let record = try ByzantineBehaviourTests.run(try #require(file.cases.first).scenario, seed: 1)
     #expect(
       record.properties.filter { ![.holds, .vacuous].contains($0.judgement.verdict) }.map(\.name)
         == [])

@@ -6,7 +6,7 @@ import Testing
 
 @Suite("A client by itself")
 struct ClientTests {
-  /// Takes one command through four replicas and hands out what they told the client.
+  /// Runs one command through four replicas, and returns their replies.
   static func reports() throws -> (table: Table, reports: [OutcomeReport]) {
     let run = try ClusterRun(NormalCaseTests.configuration(replicas: 4, commands: 1))
     try run.complete(1)
@@ -18,7 +18,7 @@ struct ClientTests {
     return (table, reports)
   }
 
-  @Test("Starting, it signs, sends to the primary, and keeps a timer")
+  @Test("At start it signs a command, sends it to the primary and sets a retry timer")
   func start() throws {
     var table = try Table(NormalCaseTests.configuration(replicas: 4, commands: 2))
     let effects = table.effects(4, .start(durable: []))
@@ -45,7 +45,7 @@ struct ClientTests {
       ])
   }
 
-  @Test("It takes f + 1 equal words for committed, and a quorum's anchors for final")
+  @Test("f + 1 matching replies make an outcome committed, and a quorum of anchors final")
   func believes() throws {
     var (table, reports) = try Self.reports()
     let committed = reports.filter { $0.level == .committed }
@@ -69,7 +69,7 @@ struct ClientTests {
     #expect(take(final) == [], "the lane is free")
   }
 
-  @Test("A slot after the last one that there is proves nothing")
+  @Test("A header chain whose slot number overflows is rejected")
   func lastSlot() throws {
     var (table, reports) = try Self.reports()
     var lie = try #require(reports.first { $0.level == .final })
@@ -93,7 +93,7 @@ struct ClientTests {
     #expect(table.effects(4, .received(.outcome(lie), from: NodeID(0))) == [])
   }
 
-  @Test("It believes nothing that is not proved")
+  @Test("It rejects replies with invalid proofs")
   func doubts() throws {
     var (table, reports) = try Self.reports()
     let committed = try #require(reports.first { $0.level == .committed })

@@ -2,8 +2,10 @@ import Cryptography
 import Determinism
 import NocturneLedger
 
-/// A replicated state with keys at hand, for tests of the judge: two clients, three governors of whom
-/// two decide, sessions `s` (open to all) and `r` (client 0 only) in domain `d`, `t` in domain `e`.
+/// A ledger state with signing keys, for tests of command execution.
+///
+/// It has two clients, and three governors with a threshold of two. Domain `d` has the sessions `s`
+/// (open to all) and `r` (client 0 only). Domain `e` has the session `t`.
 struct Court {
   var crypto = Cryptographer(mode: .ideal, seed: 5)
   let clients: [SigningKey]
@@ -56,12 +58,12 @@ struct Court {
       expireSlot: expire)
   }
 
-  /// Judges commands in one slot; the outcomes stand in the order of the arguments.
-  mutating func judge(_ commands: Command..., time: UInt64 = 1) -> [Outcome?] {
-    judge(slot: commands, time: time)
+  /// Executes commands in one slot. Returns the outcomes in the order of the arguments.
+  mutating func execute(_ commands: Command..., time: UInt64 = 1) -> [Outcome?] {
+    execute(slot: commands, time: time)
   }
 
-  mutating func judge(slot commands: [Command], time: UInt64 = 1) -> [Outcome?] {
+  mutating func execute(slot commands: [Command], time: UInt64 = 1) -> [Outcome?] {
     let hashes = commands.map { crypto.hash($0, Tag("cmd")) }
     let order = commands.indices.sorted { hashes[$0] < hashes[$1] }
     let batch = Batch(
@@ -78,17 +80,17 @@ struct Court {
     return result
   }
 
-  /// Judges one command in a slot of its own and says what became of it.
+  /// Executes one command in its own slot, and describes the outcome.
   mutating func verdict(_ command: Command) -> String {
-    switch judge(command)[0] {
+    switch execute(command)[0] {
     case nil: "none"
     case .event: "event"
     case .receipt(let receipt): "\(receipt.reason.name) \(receipt.violated)"
     }
   }
 
-  /// Passes slots without commands.
-  mutating func pass(_ slots: Int) { for _ in 0..<slots { _ = judge(slot: [], time: 0) } }
+  /// Executes empty slots.
+  mutating func pass(_ slots: Int) { for _ in 0..<slots { _ = execute(slot: [], time: 0) } }
 
   func registration(_ key: SigningKey, by registrar: SigningKey) -> [UInt8] {
     let proof = KeyRegistration.Proof(key: publicKey(key), registrar: publicKey(registrar))

@@ -13,8 +13,8 @@ struct DurableClientTests {
     return try Table(configuration)
   }
 
-  /// What a boot writes, and the command that waits for it.
-  private static func boot(_ table: inout Table) throws -> (
+  /// Starts the client. Returns its first log write, and the command that waits for the write.
+  private static func startClient(_ table: inout Table) throws -> (
     record: LedgerRecord, said: SignedCommand
   ) {
     let effects = table.effects(4, .start(durable: []))
@@ -37,20 +37,20 @@ struct DurableClientTests {
     return (record, signed)
   }
 
-  @Test("A command leaves when its number is in the log")
+  @Test("A command is sent only after its sequence number is logged")
   func order() throws {
     var table = try Self.table()
-    _ = try Self.boot(&table)
+    _ = try Self.startClient(&table)
   }
 
-  @Test("After a crash it asks all replicas for the same again, under the same number")
+  @Test("After a crash it resends the same command to all replicas")
   func again() throws {
     var table = try Self.table()
-    let (record, signed) = try Self.boot(&table)
+    let (record, signed) = try Self.startClient(&table)
     table.nodes[4] = table.members[4].node
     let effects = table.effects(4, .start(durable: [record]))
     let everyone: NodeSet = [NodeID(0), NodeID(1), NodeID(2), NodeID(3)]
-    // It may have gone down before it could tell; whoever hears of it twice knows it by its number.
+    // It may have crashed before emitting the fact, so it emits it again.
     #expect(
       effects == [
         .observe(.submitted(request: 1, command: table.hash(signed), again: true), .latch),
@@ -58,16 +58,16 @@ struct DurableClientTests {
         .broadcast(.request(signed), to: everyone),
         .setTimer(.retry(lane: 0), after: .milliseconds(800)),
       ])
-    // What it was told is lost with a crash that comes before the write: then nobody has heard of it.
+    // A crash before the write loses the command, which no other node has seen.
     table.nodes[4] = table.members[4].node
     let anew = table.effects(4, .start(durable: []))
     #expect(anew.contains(.observe(.offered(request: 1), .latch)))
   }
 
-  @Test("What it took and could not tell of before it went down, it tells when it boots")
+  @Test("After a restart it emits the deliveries that it had logged but not emitted")
   func pendingFacts() throws {
     var table = try Self.table()
-    let (record, _) = try Self.boot(&table)
+    let (record, _) = try Self.startClient(&table)
     guard case .client(var snapshot) = record else { throw CanonicalError.notCanonical("", at: 0) }
     let taken = LedgerFact.delivered(
       client: 0, session: Name(known: "main"), sequence: 1, event: .zero)
@@ -81,7 +81,7 @@ struct DurableClientTests {
     #expect(!effects.contains { if case .write = $0 { true } else { false } })
   }
 
-  @Test("A failed write is tried again, and what waits goes on waiting")
+  @Test("A failed write is retried, and the output keeps waiting")
   func failure() throws {
     var table = try Self.table()
     _ = table.effects(4, .start(durable: []))
@@ -93,7 +93,7 @@ struct DurableClientTests {
     }
   }
 
-  @Test("It is the same from its bytes, whatever it waits for")
+  @Test("Its encoding round-trips with pending writes")
   func encoding() throws {
     var table = try Self.table()
     _ = table.effects(4, .start(durable: []))
@@ -104,7 +104,7 @@ struct DurableClientTests {
     #expect(other.canonicalBytes == bytes)
   }
 
-  @Test("Without a log it is the client that it was")
+  @Test("Without a log it behaves like the plain client")
   func plain() throws {
     let table = try Table(NormalCaseTests.configuration(replicas: 4, commands: 1))
     #expect(table.members[4].stores == [])

@@ -6,12 +6,12 @@ import NocturneLedger
 import TemporalLogic
 import Testing
 
-/// What monitors let go of when replicas forget: it must change no verdict, and find what is lost all the same.
-@Suite("Forgetting monitors")
+/// Monitors discard data when replicas truncate their logs. This must not change any verdict.
+@Suite("Garbage collection in monitors")
 struct ForgettingTests {
   typealias Facts = MonitorTests
 
-  /// A run in which four replicas forget, crash, miss messages and take each other's state.
+  /// A run with log truncation, crashes, message loss and state transfer.
   static func forgetting(seed: UInt64) throws -> ClusterRun {
     let run = try ClusterRun(
       StateTransferTests.configuration(commands: 400, retention: 1), seed: seed, delay: 1...5,
@@ -25,7 +25,7 @@ struct ForgettingTests {
     return run
   }
 
-  @Test("Monitors that let go reach the same verdicts with less memory", arguments: [0] as [UInt64])
+  @Test("Garbage collection gives the same verdicts with less memory", arguments: [0] as [UInt64])
   func sameVerdicts(seed: UInt64) throws {
     let run = try Self.forgetting(seed: seed)
     let end = try #require(run.facts.last).at
@@ -55,7 +55,7 @@ struct ForgettingTests {
     }
   }
 
-  @Test("A ledger that is lost behind its snapshot is missed", arguments: [false, true])
+  @Test("The loss of a ledger below its snapshot is detected", arguments: [false, true])
   func forgetsLedger(honest: Bool) throws {
     var configuration = LedgerConfiguration()
     (configuration.replicas, configuration.faults) = (1, 0)
@@ -70,10 +70,10 @@ struct ForgettingTests {
     #expect(run.count("snapshot") > 3)
   }
 
-  /// Stores that give back less than they have acknowledged: what two of four replicas keep is in any
-  /// three ledgers, and what one keeps is not.
-  @Test("Stores that lose snapshots are found out", arguments: [2, 3])
-  func lyingStores(count: Int) throws {
+  /// The stores lose acknowledged writes. An outcome that two of four replicas keep is in every
+  /// quorum; an outcome that one keeps is not.
+  @Test("Stores that lose snapshots are detected", arguments: [2, 3])
+  func byzantineStores(count: Int) throws {
     let run = try ClusterRun(StateTransferTests.configuration(commands: 60, retention: 1))
     try run.complete(60)
     var monitor = try #require(Ledger.properties.first { $0.name == "Durability" }).monitor()
@@ -88,7 +88,7 @@ struct ForgettingTests {
 
   // MARK: Histories
 
-  /// Two replicas of one cluster, with snapshots that stand for all up to a slot.
+  /// The facts of two replicas whose snapshots cover all slots up to `slot`.
   static func over(_ slot: UInt64) -> [LedgerFact] {
     [.snapshot(replica: 0, slot: slot), .snapshot(replica: 1, slot: slot)]
   }
@@ -213,7 +213,7 @@ struct ForgettingTests {
         ]),
   ]
 
-  @Test("What was let go of leaves the verdict right or open", arguments: endings)
+  @Test("After garbage collection a verdict is correct or inconclusive", arguments: endings)
   func ends(ending: Ending) throws {
     let property = try #require(Ledger.properties.first { $0.name == ending.property })
     var monitor = property.monitor()
@@ -228,8 +228,8 @@ struct ForgettingTests {
     if ending.verdict == .inconclusive { #expect(judgement.obligation != nil) }
   }
 
-  @Test("A replica whose facts are not told does not hold the horizon back")
-  func liars() throws {
+  @Test("A Byzantine replica does not hold back garbage collection")
+  func byzantineReplica() throws {
     let property = try #require(Ledger.properties.first { $0.name == "S4" })
     var monitor = property.monitor()
     monitor.began(correct: [NodeID(0), NodeID(2), NodeID(9)])

@@ -15,7 +15,7 @@ struct LedgerStateTests {
     for slot in 0..<5 {
       let commands = (0..<3).map { court.command(UInt64(slot) + 1, lane: UInt16($0)) }
       // The proposer's clock goes backwards; the slots' times must not.
-      let events = court.judge(slot: commands, time: UInt64(100 - 10 * slot)).compactMap {
+      let events = court.execute(slot: commands, time: UInt64(100 - 10 * slot)).compactMap {
         if case .event(let event) = $0 { event } else { nil }
       }.sorted { $0.sequence < $1.sequence }
       #expect(events.count == 3)
@@ -35,7 +35,7 @@ struct LedgerStateTests {
   func effectiveTime() {
     var court = Court()
     func time(_ sequence: UInt64, _ clock: UInt64) -> UInt64 {
-      guard case .event(let event) = court.judge(court.command(sequence), time: clock)[0] else {
+      guard case .event(let event) = court.execute(court.command(sequence), time: clock)[0] else {
         return 0
       }
       return event.time
@@ -49,12 +49,12 @@ struct LedgerStateTests {
     #expect(time(5, 0) == .max)
   }
 
-  @Test("A checkpoint raises floors and forgets judged commands, but not the last outcome")
+  @Test("A checkpoint raises floors and prunes executed commands, but keeps the last outcome")
   func pruning() throws {
     var court = Court()
     let command = court.command(1)
     let outOfOrder = court.command(9, lane: 1)
-    let outcome = try #require(court.judge(command, outOfOrder)[0])
+    let outcome = try #require(court.execute(command, outOfOrder)[0])
     #expect(court.state.judged.count == 2)
     court.pass(15)
     #expect(court.state.slot == 16)
@@ -70,7 +70,7 @@ struct LedgerStateTests {
   func determinism() {
     func run(_ lanes: [UInt16]) -> (Digest, LedgerState) {
       var court = Court()
-      for lane in lanes { _ = court.judge(court.command(1, lane: lane)) }
+      for lane in lanes { _ = court.execute(court.command(1, lane: lane)) }
       return (court.state.digest(setup: court.setup, crypto: &court.crypto), court.state)
     }
     let (first, second, other) = (run([0, 1, 2]), run([0, 1, 2]), run([1, 0, 2]))
@@ -79,8 +79,8 @@ struct LedgerStateTests {
     #expect(first.0 != other.0)
   }
 
-  /// The kept hashes must never go stale: a state that comes fresh from its bytes has none.
-  @Test("The kept digest is that of the state read from its bytes", arguments: 0..<UInt64(6))
+  /// A freshly decoded state has no cached hashes, so it would reveal stale ones.
+  @Test("The incremental digest equals that of the decoded state", arguments: 0..<UInt64(6))
   func incrementalDigest(seed: UInt64) throws {
     var court = Court()
     var stream = RandomStream(seed: seed, name: "test", index: 0)
@@ -99,7 +99,7 @@ struct LedgerStateTests {
         commands.append(
           court.command(sequences[lane], lane: UInt16(lane), payload: [operation].canonicalBytes))
       }
-      _ = court.judge(slot: commands)
+      _ = court.execute(slot: commands)
       let kept = court.state.digest(setup: court.setup, crypto: &court.crypto)
       var fresh = try LedgerState(canonicalBytes: court.state.canonicalBytes)
       #expect(fresh == court.state)

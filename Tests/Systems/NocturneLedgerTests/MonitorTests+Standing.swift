@@ -2,7 +2,7 @@ import Cryptography
 import Determinism
 import NocturneLedger
 
-/// Histories of what replicas tell of themselves: their views, and what they reject.
+/// Histories of replicas' views and rejection summaries.
 extension MonitorTests {
   static func view(_ replica: UInt16, _ view: UInt32) -> LedgerFact {
     .view(replica: replica, view: view)

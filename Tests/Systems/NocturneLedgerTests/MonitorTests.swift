@@ -4,7 +4,7 @@ import NocturneLedger
 import TemporalLogic
 import Testing
 
-/// Each monitor on histories made by hand: one that breaks it, one that keeps it, and none.
+/// Runs each monitor on hand-written histories: violating, satisfying and empty.
 @Suite("Monitors")
 struct MonitorTests {
   static func digest(_ byte: UInt8) -> Digest { Digest(bytes: Array(repeating: byte, count: 32)) }
@@ -132,8 +132,8 @@ struct MonitorTests {
     ]
     + laterHistories + standingHistories
 
-  @Test("Tell a breach at its fact, and no other", arguments: histories)
-  func judges(history: History) throws {
+  @Test("A violation is reported at the fact that causes it", arguments: histories)
+  func verdicts(history: History) throws {
     let property = try #require(Ledger.properties.first { $0.name == history.property })
     var monitor = property.monitor()
     for (index, fact) in history.facts.enumerated() {
@@ -161,7 +161,7 @@ struct MonitorTests {
     }
   }
 
-  @Test("A stranger's command needs no submission")
+  @Test("The command of a Byzantine client needs no submission")
   func strangers() throws {
     let property = try #require(Ledger.properties.first { $0.name == "Validity" })
     var monitor = property.monitor()
@@ -177,7 +177,7 @@ struct MonitorTests {
     #expect(broken == Set(Ledger.demanded.map(\.name)))
   }
 
-  @Test("Facts come back from their bytes")
+  @Test("The encoding of facts round-trips")
   func factBytes() throws {
     let facts: [LedgerFact] =
       Self.histories.flatMap(\.facts) + [

@@ -3,11 +3,10 @@ import Testing
 
 @testable import NocturneLedger
 
-@Suite("Properties to which the order does not matter")
+@Suite("Order-independent properties")
 struct OrderTests {
-  /// What is counted, or has to come in the end, is the same whatever was told first; what has to be there by the time that
-  /// something is told is not.
-  @Test("They are known by their formulas")
+  /// Counts and eventualities do not depend on the order of facts. Precedence does.
+  @Test("They are recognised from their formulas")
   func known() {
     let ignoring = Ledger.properties.filter {
       if case .formula(let formula) = $0.judge { formula.ignoresOrder } else { false }
@@ -20,8 +19,8 @@ struct OrderTests {
       ])
   }
 
-  /// What a client is shown has to be stored by then, and of others it makes no difference.
-  @Test("What can only be harder to keep the sooner a client is shown an outcome")
+  /// An outcome must be stored before a client accepts it.
+  @Test("Some properties are strictest when a client accepts an outcome early")
   func strictest() {
     func strict(_ pulse: LedgerProjection.PropositionID) -> [String] {
       Ledger.properties.filter {

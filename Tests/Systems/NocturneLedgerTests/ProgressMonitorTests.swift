@@ -4,7 +4,7 @@ import NocturneLedger
 import TemporalLogic
 import Testing
 
-/// The properties that are judged at the end of a run, on histories with times.
+/// The properties that are decided at the end of a run, on timed histories.
 @Suite("Monitors of progress")
 struct ProgressMonitorTests {
   struct Ending: Sendable, CustomStringConvertible {
@@ -164,8 +164,8 @@ struct ProgressMonitorTests {
       facts: [height(0, 9), height(1, 9), height(2, 9), height(3, 1)]),
   ]
 
-  @Test("Judge a run at its end", arguments: endings)
-  func judges(ending: Ending) throws {
+  @Test("The verdict at the end of a run", arguments: endings)
+  func verdicts(ending: Ending) throws {
     let property = try #require(Ledger.properties.first { $0.name == ending.property })
     var monitor = property.monitor()
     var healed = ending.healed
@@ -189,7 +189,7 @@ struct ProgressMonitorTests {
     #expect((judgement.obligation != nil) == (ending.verdict == .presumablyViolated))
   }
 
-  @Test("What is open is told with its age")
+  @Test("A pending obligation is reported with its age")
   func words() throws {
     var monitor = try #require(Ledger.properties.first { $0.name == "L1" }).monitor()
     let (time, fact) = Self.submitted(1, at: 2_000_000)

@@ -3,12 +3,12 @@ import NocturneLedger
 import TemporalLogic
 import Testing
 
-/// What an explorer of all runs relies on, on the histories of ``MonitorTests``.
-@Suite("What properties know of the ledger")
+/// The model checker's assumptions about the projection, on the histories of ``MonitorTests``.
+@Suite("The state of the ledger's projection")
 struct ProjectionStateTests {
   typealias Judge = any FormulaJudge<LedgerFact>
 
-  /// A property that has been told some facts, each in a step of its own.
+  /// A monitor that has processed the facts, one per step.
   static func judge(_ property: Property<LedgerFact>, _ facts: [LedgerFact]) throws -> Judge {
     guard case .formula(let formula) = property.judge else { preconditionFailure("no formula") }
     var judge = try #require(FormulaProperty.judge([formula]))
@@ -38,7 +38,7 @@ struct ProjectionStateTests {
 
   static let histories = MonitorTests.histories + MonitorTests.laterHistories
 
-  @Test("What is not heard can be left out", arguments: Ledger.properties.map(\.name))
+  @Test("Irrelevant facts can be omitted", arguments: Ledger.properties.map(\.name))
   func unheard(name: String) throws {
     let property = try #require(Ledger.properties.first { $0.name == name })
     let blank = try Self.judge(property, [])
@@ -53,7 +53,7 @@ struct ProjectionStateTests {
   }
 
   @Test(
-    "Those that say the same of themselves go on alike", arguments: Ledger.properties.map(\.name))
+    "Monitors with equal encodings behave equally afterwards", arguments: Ledger.properties.map(\.name))
   func alike(name: String) throws {
     let property = try #require(Ledger.properties.first { $0.name == name })
     let others = Self.histories.filter { $0.property == name }
@@ -63,7 +63,7 @@ struct ProjectionStateTests {
       var judge = try Self.judge(property, [])
       for count in 0...history.facts.count {
         if count > 0 { Self.tell([history.facts[count - 1]], &judge, from: UInt64(count) - 1) }
-        // What it says of whatever may come of what it speaks of.
+        // The monitor's verdict for each continuation.
         let isViolated = others.map { other in
           var judge = judge
           Self.tell(other.facts, &judge, from: 50)

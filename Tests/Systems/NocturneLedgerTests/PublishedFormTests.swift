@@ -3,16 +3,16 @@ import NocturneLedger
 import TemporalLogic
 import Testing
 
-/// What the paper prints: judged as it stands, and refuted where it is wrong.
+/// The properties exactly as the paper states them, with histories that refute the wrong ones.
 @Suite("Published forms")
 struct PublishedFormTests {
   typealias Facts = MonitorTests
 
-  /// What a published form says of a history.
+  /// A history, and the verdict that a published property gives it.
   struct Reading: Sendable, CustomStringConvertible {
     let property: String
     let facts: [LedgerFact]
-    /// The step that refutes it, or what is said at the end.
+    /// The step that violates the property, if any.
     var refutedAt: UInt64?
     var verdict: Verdict
 
@@ -30,7 +30,7 @@ struct PublishedFormTests {
   }
 
   static let readings: [Reading] = [
-    // Nothing is ever final, and only the demand that was meant notices.
+    // Nothing becomes final, and only the repaired property notices.
     Reading(property: "L1", facts: [submitted], verdict: .presumablyViolated),
     Reading(property: "L1_pub_latched", facts: [submitted], verdict: .presumablyViolated),
     Reading(property: "L1_pub_transient", facts: [submitted], verdict: .holds),
@@ -54,12 +54,12 @@ struct PublishedFormTests {
       facts: [
         Facts.bound(0, time: 10), Facts.bound(0, sequence: 2, hash: 2, command: 2, time: 20),
       ], verdict: .holds),
-    // Whoever signs twice refutes it, though the second command has a receipt.
+    // A reused sequence number violates it, although the second command is rejected.
     Reading(
       property: "S1_pub", facts: [Facts.bound(0), declined(2)], refutedAt: 2, verdict: .violated),
     Reading(property: "S1", facts: [Facts.bound(0), declined(2)], verdict: .holds),
     Reading(property: "S1_pub", facts: [Facts.bound(0), declined(1)], verdict: .holds),
-    // A tie below the greatest utility, of which no choice keeps it, and a tie of three.
+    // A tie below the greatest utility, which no choice satisfies; and a three-way tie.
     Reading(
       property: "S5_pub", facts: [Facts.resolved(3, of: (1, 1), (1, 2), (2, 3))], refutedAt: 1,
       verdict: .violated),
@@ -82,8 +82,8 @@ struct PublishedFormTests {
       verdict: .holds),
   ]
 
-  @Test("Say what they say", arguments: readings)
-  func judged(reading: Reading) throws {
+  @Test("Each gives the expected verdict", arguments: readings)
+  func verdicts(reading: Reading) throws {
     let property = try #require(Ledger.properties.first { $0.name == reading.property })
     var monitor = property.monitor()
     var refutedAt: UInt64?
@@ -98,7 +98,7 @@ struct PublishedFormTests {
     #expect(monitor.judge(end: end).verdict == reading.verdict)
   }
 
-  @Test("Are all read")
+  @Test("Each has a history")
   func coverage() {
     let published = Ledger.properties.filter { $0.published != nil }.map(\.name)
     #expect(published.count == 6)

@@ -4,7 +4,7 @@ import NocturneLedger
 import Testing
 
 @Suite("Kinds of commands")
-struct JudgeKindTests {
+struct CommandKindTests {
   @Test("A transition puts, deletes and adds")
   func transition() {
     var court = Court()
@@ -64,7 +64,7 @@ struct JudgeKindTests {
     let fresh = court.crypto.makeKey(role: "client", index: 7)
     let governor = court.governors[0]
     let payload = court.registration(fresh, by: governor)
-    let outcomes = court.judge(
+    let outcomes = court.execute(
       court.command(1, by: governor, kind: .registerKey, payload: payload),
       court.command(1, by: fresh))
     #expect(outcomes[0] != nil)
@@ -96,7 +96,7 @@ struct JudgeKindTests {
     var court = Court()
     let old = court.clients[0]
     let successors = (0..<2).map { court.crypto.makeKey(role: "heir", index: $0) }
-    let outcomes = court.judge(
+    let outcomes = court.execute(
       slot: successors.enumerated().map {
         court.command(
           1, by: old, lane: UInt16($0.offset), kind: .registerKey,
@@ -120,7 +120,7 @@ struct JudgeKindTests {
         == "INVARIANT_VIOLATION 9")
   }
 
-  @Test("A session opens once, in a domain that there is")
+  @Test("A session opens only once, and only in an existing domain")
   func opening() {
     var court = Court()
     let access = [court.publicKey(court.clients[0])]

@@ -10,13 +10,12 @@ import Testing
 
 @testable import Registration
 
-/// Liars in small clusters of the ledger, by way of scenarios.
-@Suite("Liars of the ledger")
-struct LiarTests {
-  /// Each behaviour in a setting in which it has something to lie about.
+@Suite("Byzantine behaviours of the ledger")
+struct ByzantineBehaviourTests {
+  /// A behaviour, and a scenario in which it can act.
   struct Setting: Sendable, CustomTestStringConvertible {
     let name: String
-    /// As in a scenario.
+    /// The behaviour, in YAML.
     var behaviour: String
     var nodes = "replica 0"
     /// More fields of the scenario.
@@ -26,7 +25,7 @@ struct LiarTests {
   }
 
   static let crash = "crashes: [{node: replica 2, at: 300 ms, restart: 3 s}]\n"
-  static let lyingCrash = "crashes: [{node: replica 0, at: 300 ms, restart: 600 ms}]\n"
+  static let byzantineCrash = "crashes: [{node: replica 0, at: 300 ms, restart: 600 ms}]\n"
 
   static let deadPrimary = "crashes: [{node: replica 0, at: 120 ms}]\n"
 
@@ -35,7 +34,7 @@ struct LiarTests {
     Setting(name: "delayTo", behaviour: "{kind: delayTo, to: replica 2, by: 90 ms}"),
     Setting(name: "replay", behaviour: "{kind: replay, last: 8}"),
     Setting(name: "badSignature", behaviour: "{kind: badSignature, as: replicas 1..2}"),
-    Setting(name: "amnesia", behaviour: "amnesia", fields: lyingCrash),
+    Setting(name: "amnesia", behaviour: "amnesia", fields: byzantineCrash),
     Setting(name: "censor", behaviour: "{kind: censor, of: client 0}"),
     Setting(name: "equivocatePrePrepare", behaviour: "equivocatePrePrepare"),
     Setting(name: "doublePrepare", behaviour: "doublePrepare", nodes: "replicas 0..1"),
@@ -63,7 +62,7 @@ struct LiarTests {
     replicas: Int = 4
   ) throws -> Scenario {
     let text = """
-      name: liars
+      name: byzantine
       system: nocturne
       n: \(replicas)
       f: \((replicas - 1) / 3)
@@ -76,7 +75,7 @@ struct LiarTests {
       \(fields)
       """
     let file = ScenarioFile.load(
-      SourceText(name: "liars.yaml", bytes: Array(text.utf8)),
+      SourceText(name: "byzantine.yaml", bytes: Array(text.utf8)),
       systems: [SystemEntry.nocturne.schema])
     // A window after the end gets a warning.
     #expect(
@@ -98,8 +97,8 @@ struct LiarTests {
       ?? FaultRecord(kind: name, requested: 0, injected: 0, effective: 0)
   }
 
-  /// What a behaviour needs beside it: a primary that fails, or a double proposal to vote for.
-  static func company(_ setting: Setting) -> (behaviours: [String], replicas: Int, fields: String) {
+  /// The further faults that a behaviour needs: a failed primary, or an equivocating one.
+  static func prerequisites(_ setting: Setting) -> (behaviours: [String], replicas: Int, fields: String) {
     switch setting.name {
     case "doublePrepare", "doubleCommit": (["equivocatePrePrepare"], 7, setting.fields)
     case "lieViewChange", "staleCheckpoint", "forgeNewView", "claimPrepared":
@@ -108,9 +107,9 @@ struct LiarTests {
     }
   }
 
-  @Test("Each behaviour is felt by correct nodes, and breaks nothing", arguments: settings)
+  @Test("Each behaviour reaches correct nodes, and violates no property", arguments: settings)
   func isEffective(setting: Setting) throws {
-    let (others, replicas, fields) = Self.company(setting)
+    let (others, replicas, fields) = Self.prerequisites(setting)
     let scenario = try Self.scenario(
       nodes: setting.nodes, behaviours: others + [setting.behaviour], fields: fields,
       replicas: replicas)
@@ -126,10 +125,10 @@ struct LiarTests {
     #expect(sum.effective > 0)
   }
 
-  /// Those of replicas; clients tell lies of their own.
+  /// The behaviours of replicas, without those of clients.
   static let ofReplicas = settings.filter { !$0.nodes.hasPrefix("client") }
 
-  @Test("Any two behaviours go together", arguments: ofReplicas.indices)
+  @Test("Pairs of behaviours violate no property", arguments: ofReplicas.indices)
   func compose(index: Int) throws {
     let first = Self.ofReplicas[index]
     for step in [1, 5] {
@@ -142,18 +141,18 @@ struct LiarTests {
     }
   }
 
-  @Test("Nothing is asked of a behaviour outside its window", arguments: settings)
+  @Test("A behaviour is inactive outside its time window", arguments: settings)
   func windows(setting: Setting) throws {
     let scenario = try Self.scenario(
       nodes: setting.nodes, behaviours: [setting.behaviour], fields: setting.fields,
       window: ", from: 30 s", replicas: 7)
     let record = try Self.run(scenario, seed: 1)
     #expect(Self.fault(setting.name, record).requested == 0)
-    // What a liar asks for does not count.
+    // The requests of a Byzantine client are not counted.
     #expect(record.load.completed == (setting.nodes == "client 1" ? 8 : 16))
   }
 
-  @Test("All behaviours together, in the names of f replicas, break nothing")
+  @Test("All behaviours together at f replicas violate no property")
   func everything() throws {
     for (replicas, nodes) in [(4, "replica 0"), (7, "replicas 0..1")] {
       let scenario = try Self.scenario(
@@ -164,7 +163,7 @@ struct LiarTests {
     }
   }
 
-  @Test("Messages of liars are marked in traces, and no others")
+  @Test("Traces mark the messages of Byzantine nodes, and no others")
   func marks() throws {
     let scenario = try Self.scenario(
       nodes: "replica 0",
@@ -177,7 +176,7 @@ struct LiarTests {
     #expect(marked.allSatisfy { $0.from == "replica 0" })
   }
 
-  @Test("A scenario without liars runs the bare nodes; twins alone are none of them")
+  @Test("Twins count as Byzantine, but form no coalition")
   func bare() throws {
     let twins = try Self.scenario(
       nodes: "replica 0", behaviours: ["{kind: twins, side: replica 3}"])

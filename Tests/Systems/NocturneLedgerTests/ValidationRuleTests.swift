@@ -3,10 +3,10 @@ import Determinism
 import NocturneLedger
 import Testing
 
-@Suite("Lines of the judge")
-struct JudgeLineTests {
-  @Test("Line 1: a judged command, an old number, a lane too many and a stranger have no outcome")
-  func line1() {
+@Suite("The validation rules for commands")
+struct ValidationRuleTests {
+  @Test("Rule 1: duplicates, old sequence numbers, invalid lanes and unknown keys are skipped")
+  func rule1() {
     var court = Court()
     let command = court.command()
     #expect(court.verdict(command) == "event")
@@ -18,27 +18,27 @@ struct JudgeLineTests {
     #expect(court.verdict(court.command(1, by: stranger)) == "none")
   }
 
-  @Test("Line 2: another command with a number that is taken")
-  func line2() {
+  @Test("Rule 2: a reused sequence number")
+  func rule2() {
     var court = Court()
     #expect(court.verdict(court.command(1)) == "event")
     #expect(court.verdict(court.command(1, expire: 99)) == "DUPLICATE_SEQ 2")
     #expect(court.verdict(court.command(2)) == "event", "the lane did not move")
   }
 
-  @Test("Line 3: a number beyond the next one")
-  func line3() {
+  @Test("Rule 3: a gap in sequence numbers")
+  func rule3() {
     var court = Court()
     #expect(court.verdict(court.command(2)) == "OUT_OF_ORDER 3")
     #expect(court.verdict(court.command(1)) == "event", "the lane did not move")
     #expect(court.verdict(court.command(.max)) == "OUT_OF_ORDER 3")
   }
 
-  @Test("Lines 2 and 3 give a client 64 receipts a checkpoint interval")
+  @Test("Rules 2 and 3 give a client at most 64 receipts per checkpoint interval")
   func receiptLimit() {
     var court = Court()
     let floods = (0..<65).map { court.command(100, expire: UInt64(1_000 + $0)) }
-    let outcomes = court.judge(slot: floods)
+    let outcomes = court.execute(slot: floods)
     #expect(outcomes.count { $0 != nil } == 64)
     #expect(court.verdict(court.command(100)) == "none")
     #expect(court.verdict(court.command(100, by: court.clients[1])) == "OUT_OF_ORDER 3")
@@ -46,26 +46,26 @@ struct JudgeLineTests {
     #expect(court.verdict(court.command(200)) == "OUT_OF_ORDER 3", "a checkpoint forgives")
   }
 
-  @Test("Line 4: a key revoked in an earlier slot; the lane moves on")
-  func line4() {
+  @Test("Rule 4: a key revoked in an earlier slot; the lane advances")
+  func rule4() {
     var court = Court()
     let own = court.publicKey(court.clients[0]).canonicalBytes
-    let outcomes = court.judge(
+    let outcomes = court.execute(
       court.command(1, kind: .revokeKey, payload: own), court.command(1, lane: 1))
     #expect(outcomes.allSatisfy { if case .event = $0 { true } else { false } }, "still valid")
     #expect(court.verdict(court.command(2)) == "KEY_REVOKED 4")
     #expect(court.verdict(court.command(2, expire: 99)) == "DUPLICATE_SEQ 2")
   }
 
-  @Test("Line 5: past the last slot")
-  func line5() {
+  @Test("Rule 5: an expired command")
+  func rule5() {
     var court = Court()
     #expect(court.verdict(court.command(1, expire: 1)) == "event", "its last slot is good")
     #expect(court.verdict(court.command(2, expire: 1)) == "EXPIRED 5")
   }
 
-  @Test("Line 6: no such session, a closed one, and one for others")
-  func line6() {
+  @Test("Rule 6: an unknown, closed or forbidden session")
+  func rule6() {
     var court = Court()
     #expect(court.verdict(court.command(1, session: "zz")) == "UNKNOWN_SESSION 6")
     #expect(court.verdict(court.command(1, by: court.clients[1], session: "r")) == "FORBIDDEN 6")
@@ -74,8 +74,8 @@ struct JudgeLineTests {
     #expect(court.verdict(court.command(4)) == "SESSION_CLOSED 6")
   }
 
-  @Test("Line 7: quarantine stops a domain's sessions, but not keys, not other domains")
-  func line7() {
+  @Test("Rule 7: quarantine blocks a domain's sessions, but not key changes or other domains")
+  func rule7() {
     var court = Court()
     let governor = court.governors[0]
     let on = court.quarantine("d", on: true, version: 1, signers: [0, 2])
@@ -98,13 +98,13 @@ struct JudgeLineTests {
     #expect(court.verdict(court.command(4)) == "event")
   }
 
-  @Test("Line 8: the head is not the expected one")
-  func line8() throws {
+  @Test("Rule 8: the session's head is not the expected one")
+  func rule8() throws {
     var court = Court()
     let first = try #require(court.state.head(of: court.name("s")))
     #expect(first.sequence == 0)
     #expect(court.verdict(court.command(1, head: first)) == "event")
-    guard case .receipt(let receipt) = court.judge(court.command(2, head: first))[0] else {
+    guard case .receipt(let receipt) = court.execute(court.command(2, head: first))[0] else {
       Issue.record("a stale head passed")
       return
     }
@@ -114,18 +114,18 @@ struct JudgeLineTests {
     #expect(court.verdict(court.command(3, head: head)) == "event")
   }
 
-  @Test("Refusals before line 8 attempted no number")
+  @Test("Receipts from before rule 8 have no attempted sequence number")
   func attempted() {
     var court = Court()
-    guard case .receipt(let receipt) = court.judge(court.command(1, session: "zz"))[0] else {
+    guard case .receipt(let receipt) = court.execute(court.command(1, session: "zz"))[0] else {
       Issue.record("an unknown session passed")
       return
     }
     #expect(receipt.attemptedSequence == nil)
   }
 
-  /// Each command breaks the rules of two lines; the earlier one must be named.
-  @Test("The first line that applies decides")
+  /// Each command breaks two rules; the receipt must name the earlier rule.
+  @Test("The first rule that fails decides")
   func firstMatch() {
     var court = Court()
     let malformed: [UInt8] = [1]

@@ -7,9 +7,9 @@ import Testing
 
 @testable import Registration
 
-/// Shipped scenarios in which Byzantine replicas fork the ledger, or just fail to.
-@Suite("Mutants that take a liar")
-struct LiarMutantTests {
+/// Shipped scenarios on both sides of the boundary at which the ledger forks.
+@Suite("Forks that need a Byzantine replica")
+struct ByzantineForkTests {
   /// A case of a shipped scenario.
   static func scenario(_ name: String, case wanted: String) throws -> Scenario {
     let root = #filePath.split(separator: "/").dropLast(4).joined(separator: "/")
@@ -21,21 +21,21 @@ struct LiarMutantTests {
     return try #require(file.cases.first { $0.name == wanted }).scenario
   }
 
-  @Test("A replica that forgets its votes in a crash helps a liar to a fork; its log prevents it")
+  @Test("A replica that loses its votes in a crash enables a fork; its log prevents the fork")
   func amnesia() throws {
     let forgetful = try Self.scenario("noc-crash-amnesia", case: "skipWAL")
     let repaired = try Self.scenario("noc-crash-amnesia", case: "repaired")
     var forks = 0
     for seed in UInt64(1)...6 {
-      let violated = LiarTests.violated(try LiarTests.run(forgetful, seed: seed))
+      let violated = ByzantineBehaviourTests.violated(try ByzantineBehaviourTests.run(forgetful, seed: seed))
       if violated.contains("Agreement") { forks += 1 }
-      #expect(LiarTests.violated(try LiarTests.run(repaired, seed: seed)) == [])
+      #expect(ByzantineBehaviourTests.violated(try ByzantineBehaviourTests.run(repaired, seed: seed)) == [])
     }
     #expect(forks >= 2)
   }
 
   @Test(
-    "Too many liars, or quorums that meet in one only, fork; as many as are borne do not",
+    "The ledger forks only with more than f Byzantine replicas, or too small a quorum",
     arguments: [
       ("n4-byzantine1", false), ("n7-byzantine2", false), ("n4-byzantine2", true),
       ("n3-byzantine1", true), ("n5-quorum3-byzantine1", true),
@@ -43,7 +43,7 @@ struct LiarMutantTests {
   func boundary(name: String, forks: Bool) throws {
     let scenario = try Self.scenario("noc-f-ge-third", case: name)
     for seed in UInt64(1)...2 {
-      let violated = LiarTests.violated(try LiarTests.run(scenario, seed: seed))
+      let violated = ByzantineBehaviourTests.violated(try ByzantineBehaviourTests.run(scenario, seed: seed))
       #expect(violated.contains("Agreement") == forks)
       #expect(forks || violated.isEmpty)
     }

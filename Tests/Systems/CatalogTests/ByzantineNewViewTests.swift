@@ -7,11 +7,10 @@ import Testing
 
 @testable import Registration
 
-/// A new primary that begins its view in two ways.
-@Suite("Liars that begin views")
-struct NewViewLiarTests {
-  /// Replica 0 alone decides slot 1 and crashes; replicas 2 and 3 are prepared for it. The primary of view 1
-  /// carries it over for itself, and has an empty batch for the two others.
+@Suite("A new primary that sends conflicting NEWVIEWs")
+struct ByzantineNewViewTests {
+  /// Only replica 0 commits slot 1, and then crashes. Replicas 2 and 3 are prepared. The primary of
+  /// view 1 sends them a NEWVIEW with an empty batch for that slot.
   private static func scenario(_ fields: String) throws -> Scenario {
     let text = """
       name: new-view-twice
@@ -41,14 +40,14 @@ struct NewViewLiarTests {
     return try #require(file.cases.first).scenario
   }
 
-  @Test("Backups that take its word fork; those that work out what it must propose do not")
+  @Test("Backups fork if they trust the NEWVIEW, but not if they recompute it")
   func fork() throws {
-    let mutant = try LiarTests.run(Self.scenario("mutant: newViewUnchecked"), seed: 1)
-    #expect(LiarTests.violated(mutant).contains("Agreement"))
+    let mutant = try ByzantineBehaviourTests.run(Self.scenario("mutant: newViewUnchecked"), seed: 1)
+    #expect(ByzantineBehaviourTests.violated(mutant).contains("Agreement"))
     for seed in UInt64(1)...4 {
-      let record = try LiarTests.run(Self.scenario(""), seed: seed)
-      #expect(LiarTests.violated(record) == [], "seed \(seed)")
-      #expect(LiarTests.fault("equivocateNewView", record).effective > 0)
+      let record = try ByzantineBehaviourTests.run(Self.scenario(""), seed: seed)
+      #expect(ByzantineBehaviourTests.violated(record) == [], "seed \(seed)")
+      #expect(ByzantineBehaviourTests.fault("equivocateNewView", record).effective > 0)
       #expect(record.load.completed == 1)
     }
   }
