@@ -10,27 +10,25 @@
 extension SystemEntry {
   /// Registers a system of `n` replicas, each with a signing key.
   ///
-  /// Scenarios of it may use every fault, the Byzantine behaviours `equivocate`, `silent`, `delayTo`, `replay`, `amnesia`
-  /// and `twins`, and formulas over its facts. For other roles, use a `SystemSchema` and a `Blueprint`.
+  /// Its scenarios may use every fault, formulas over its facts, and the Byzantine behaviours
+  /// `equivocate`, `silent`, `delayTo`, `replay`, `amnesia` and `twins`.
   ///
   /// - Parameters:
-  ///   - name: What `system:` calls it.
-  ///   - about: One sentence.
+  ///   - name: The name in a scenario's `system:` field.
+  ///   - about: A one-line description.
   ///   - parameters: The fields of `parameters:`.
   ///   - stores: The names of a replica's stores, in the order of their `StoreID`s.
-  ///   - implements: `[.quorum]` if the replicas use the scenario's quorum; otherwise a file cannot set it.
-  ///   - replica: Makes the state in which every replica starts, given the public keys of all.
+  ///   - implements: `[.quorum]` if the replicas use the scenario's quorum size.
+  ///   - faultModel: Decides the default and valid values of `f` and `quorum`.
+  ///   - replica: Makes the initial state of every replica, given all their public keys.
   @inlinable
   public init<N: Forging>(
     replicated name: String, about: String, parameters: [SystemSchema.Parameter] = [],
     stores: [String] = [], implements: [SystemSchema.NodeSetting] = [],
+    faultModel: FaultModel = .byzantine,
     replica: @escaping @Sendable (Scenario, _ keys: [PublicKey]) -> N
   ) where N.S.Fact: Facts {
-    var schema = SystemSchema(name: name, about: about)
-    schema.groups = [.init("replica", "replicas", count: .replicas)]
-    schema.parameters = parameters
-    schema.implements = implements
-    schema.stores = stores.map { .init($0) }
+    let schema = SystemSchema(replicated: name, about, parameters, stores, implements, faultModel)
     let blueprint = Blueprint<N>(
       properties: [], behaviours: [.equivocate] + BehaviourDefinition.common
     ) {
@@ -45,5 +43,47 @@ extension SystemEntry {
         })
     }
     self.init(schema, blueprint.telling(DirectProjection<N.S.Fact>.self))
+  }
+
+  /// Registers a system of `n` replicas and generic clients, each with a signing key.
+  ///
+  /// A client waits for f + 1 matching replies, or for one reply if replicas only crash.
+  @inlinable
+  public init<N: Forging, W: Workload>(
+    replicated name: String, about: String, parameters: [SystemSchema.Parameter] = [],
+    stores: [String] = [], implements: [SystemSchema.NodeSetting] = [],
+    faultModel: FaultModel = .byzantine,
+    replica: @escaping @Sendable (Scenario, ClusterKeys) -> N,
+    workload: @escaping @Sendable (Scenario, ClusterKeys) -> W
+  ) where N.S == W.S, N.S.Fact: Facts {
+    var schema = SystemSchema(replicated: name, about, parameters, stores, implements, faultModel)
+    schema.addClients(W.self)
+    let blueprint = Blueprint<ReplicaOrClient<N, W>>(
+      properties: [], due: W.S.wrap(.due), behaviours: [.equivocate] + BehaviourDefinition.common
+    ) { scenario, cryptographer in
+      Cluster(scenario, cryptographer, replicaStores: stores) { keys in
+        Array(repeating: .replica(replica(scenario, keys)), count: keys.replicas.count)
+      } client: { configuration, keys in
+        var configuration = configuration
+        if faultModel == .crash { configuration.matchingReplies = 1 }
+        return .client(Client(configuration, workload: workload(scenario, keys)))
+      }
+    }
+    self.init(schema, blueprint.telling(DirectProjection<N.S.Fact>.self))
+  }
+}
+
+extension SystemSchema {
+  @usableFromInline
+  init(
+    replicated name: String, _ about: String, _ parameters: [Parameter], _ stores: [String],
+    _ implements: [NodeSetting], _ faultModel: FaultModel
+  ) {
+    self.init(name: name, about: about)
+    groups = [.init("replica", "replicas", count: .replicas)]
+    self.parameters = parameters
+    self.stores = stores.map { .init($0) }
+    self.implements = implements
+    self.faultModel = faultModel
   }
 }

@@ -1,6 +1,6 @@
 public import NocturneKit
 
-/// Replicas agree on one value. The leader proposes, each replica votes once, a quorum of votes decides.
+/// Agreement on one value: the leader proposes, each replica votes once, and a quorum decides.
 enum Voting: System {
   @Canonical @Labelled("PROPOSE", "VOTE")
   enum Message: Labelled {
@@ -8,7 +8,7 @@ enum Voting: System {
     case vote(value: UInt8, Signature)
   }
 
-  /// What formulas can speak of.
+  /// The events that formulas can name.
   @Canonical @Labelled @Facts
   enum Fact: Facts {
     case decided(value: UInt8)
@@ -22,12 +22,12 @@ struct Replica: Node {
 
   let keys: [PublicKey]
   let quorum: UInt16
-  /// The rule that the case `broken` turns off.
+  /// False in the scenario's case `broken`, where a replica votes for every proposal.
   let votesOnce: Bool
 
   var hasVoted = false
   var hasDecided = false
-  /// Who has voted for the value 0, and who for 1.
+  /// The replicas that have voted, by value (0 or 1).
   var votes: [NodeSet] = [[], []]
 
   mutating func step(_ input: Input<Voting>, _ context: inout Context<Voting>) {
@@ -41,18 +41,18 @@ struct Replica: Node {
       if votesOnce ? hasVoted : votes[Int(value)].contains(context.me) { return }
       hasVoted = true
       context.broadcast(vote(value, &context), to: everyone.subtracting([context.me]))
-      count(value, by: context.me, &context)
+      countVote(value, by: context.me, &context)
 
     case .received(.vote(let value, let signature), from: let voter) where !hasDecided:
       let key = keys[Int(voter.index)]
       guard context.verify(signature, of: value, Tag("vote"), by: key) else { return }
-      count(value, by: voter, &context)
+      countVote(value, by: voter, &context)
 
     default: break
     }
   }
 
-  mutating func count(_ value: UInt8, by voter: NodeID, _ context: inout Context<Voting>) {
+  mutating func countVote(_ value: UInt8, by voter: NodeID, _ context: inout Context<Voting>) {
     votes[Int(value)].insert(voter)
     guard !hasDecided, votes[Int(value)].count >= quorum else { return }
     hasDecided = true
@@ -70,7 +70,7 @@ struct Replica: Node {
 }
 
 extension Replica: Forging {
-  /// What a Byzantine replica can sign. `run` draws from it; `check` tries all of it.
+  /// The messages that a Byzantine replica can sign. `run` samples them; `check` tries them all.
   func constructions(hearing _: [Voting.Message], _ context: inout Context<Voting>) -> [Voting
     .Message]
   {

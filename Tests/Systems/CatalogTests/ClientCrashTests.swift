@@ -1,5 +1,5 @@
 import Diagnostics
-import NocturneLedger
+@testable import NocturneLedger
 import Scenarios
 import TemporalLogic
 import Testing

@@ -48,6 +48,11 @@ struct FieldEffectTests {
     ("clients.load.rate=off", "clients.load.model=closed; clients.load.every=9 ms"),
     ("clients.load.pattern=burst", "clients.load.burst=1"),
     ("clients.count=2", "clients.load.together=true"),
+    ("", "clients.mix={add: 1}"),
+    (
+      "clients={groups: {a: {}, b: {}}}",
+      "clients.groups={a: {}}; clients.groups.a.payload=1 B; clients.groups.b.load.start=5 ms"
+    ),
     (closed, "clients.load.outstanding=2; clients.load.think=9 ms"),
     ("unsafe=true", "quorum=2"), ("unsafe=true; quorum=2", "unsafe=false"),
     ("let={x: 4}; n=$x", "let={x: 5}"), ("costs={verify.p: 5 ms}", "cores=4"),
@@ -90,7 +95,7 @@ struct FieldEffectTests {
   ]
 
   /// The probes that the ledger refuses. All others must change its run.
-  private static let refused = ["system", "variant", "mode", "unsafe"]
+  private static let refused = ["system", "variant", "mode", "unsafe", "clients.mix"]
   /// Fields that name, select or check runs. The tests of cases, draws and commands cover them.
   private static let outsideRuns = [
     "name", "about", "seeds", "draw", "canary", "check", "cases", "sweep", "expect",

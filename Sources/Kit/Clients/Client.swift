@@ -1,0 +1,120 @@
+public import Machine
+
+/// A client for any request-reply protocol. It generates load, retries with exponential backoff,
+/// waits for matching replies, and measures latency.
+///
+/// A new request goes to one replica. If it times out, it goes to all replicas, and later requests
+/// go to the next replica. The client keeps no log, so it cannot restart after a crash.
+///
+/// - Source: Castro and Liskov, *Practical Byzantine Fault Tolerance* (OSDI 1999), §4.1.
+@Canonical
+public struct Client<W: Workload>: Node, LoadGenerator {
+  public typealias S = W.S
+
+  public let configuration: ClientConfiguration
+  public var workload: W
+  public var load: ClientLoad
+  /// The lanes that have been used so far.
+  var lanes: [RequestLane<W>] = []
+  /// The index in `configuration.replicas` of the replica that gets new requests.
+  var contact = 0
+
+  public init(_ configuration: ClientConfiguration, workload: W) {
+    self.configuration = configuration
+    self.workload = workload
+    load = ClientLoad(configuration.arrivals, client: configuration.index)
+  }
+
+  public mutating func step(_ input: Input<S>, _ context: inout Context<S>) {
+    switch input {
+    case .start: startLoad(clientCount: configuration.clientCount, &context)
+    case .received(let message, let sender):
+      if let reply = workload.readReply(message, from: sender, &context) {
+        receive(reply, &context)
+      }
+    case .timerFired(let timer):
+      switch S.clientTimer(in: timer) {
+      case .due: offerRequest(&context)
+      case .think: finishThinking(&context)
+      case .retry(let lane): retry(lane: Int(lane), &context)
+      case nil: break
+      }
+    case .stored, .storeFailed: break
+    }
+  }
+
+  public var freeLane: Int? {
+    let lane = lanes.firstIndex { $0.pending == nil } ?? lanes.count
+    return lane < configuration.lanes ? lane : nil
+  }
+
+  public func thinkTimer(after request: UInt64) -> S.Timer { S.wrap(.think(request: request)) }
+
+  public func reportOffered(_ request: UInt64, _ context: inout Context<S>) {
+    context.measure(.milestone(.offered(request: request)))
+  }
+
+  public mutating func send(_ request: UInt64, lane: Int, _ context: inout Context<S>) {
+    if lane == lanes.count { lanes.append(RequestLane()) }
+    lanes[lane].sequence += 1
+    let kind = configuration.mix.isEmpty ? 0 : context.choose(weights: configuration.mix)
+    let message = workload.makeMessage(
+      for: ClientRequest(
+        id: request, lane: UInt16(lane), sequence: lanes[lane].sequence, kind: kind,
+        payloadBytes: configuration.payloadBytes), &context)
+    lanes[lane].pending = InFlightRequest(id: request, message: message, contact: contact)
+    if configuration.sendsToAllReplicas {
+      context.broadcast(message, to: NodeSet(configuration.replicas))
+    } else {
+      context.send(message, to: configuration.replicas[contact])
+    }
+    context.setTimer(S.wrap(.retry(lane: UInt16(lane))), after: configuration.retry.initial)
+    context.measure(.milestone(.admitted(request: request)))
+  }
+
+  private mutating func retry(lane: Int, _ context: inout Context<S>) {
+    guard lane < lanes.count, var request = lanes[lane].pending else { return }
+    if request.retries == 0, request.contact == contact, !configuration.sendsToAllReplicas {
+      contact = (contact + 1) % configuration.replicas.count
+    }
+    request.retries = min(request.retries + 1, RetryPolicy.maxDoublings)
+    lanes[lane].pending = request
+    context.broadcast(request.message, to: NodeSet(configuration.replicas))
+    context.setTimer(
+      S.wrap(.retry(lane: UInt16(lane))),
+      after: configuration.retry.delay(afterRetries: request.retries))
+  }
+
+  private mutating func receive(_ reply: ClientReply<W.Result>, _ context: inout Context<S>) {
+    guard configuration.replicas.contains(reply.replica),
+      let lane = lanes.firstIndex(where: { $0.pending?.id == reply.request }),
+      let matching = lanes[lane].pending?.tally.add(reply.result, from: reply.replica.index),
+      matching >= configuration.matchingReplies
+    else { return }
+    lanes[lane].pending = nil
+    context.cancelTimer(S.wrap(.retry(lane: UInt16(lane))))
+    context.measure(
+      .milestone(.reached(request: reply.request, stage: 0, completes: true), slot: reply.slot))
+    workload.didAccept(reply.result, for: reply.request, &context)
+    continueLoad(after: reply.request, &context)
+  }
+}
+
+/// A stream of requests, of which one is in flight at a time.
+@Canonical
+struct RequestLane<W: Workload>: Canonical {
+  /// The sequence number of the last request sent.
+  var sequence: UInt64 = 0
+  var pending: InFlightRequest<W>?
+}
+
+/// A request that waits for matching replies.
+@Canonical
+struct InFlightRequest<W: Workload>: Canonical {
+  let id: UInt64
+  let message: W.S.Message
+  /// The index of the replica that got the first attempt.
+  let contact: Int
+  var retries: UInt8 = 0
+  var tally = ReplyTally<W.Result>()
+}

@@ -1,0 +1,31 @@
+public import Machine
+
+/// A system that has generic clients. Its timers include theirs, and it has one latency stage.
+///
+/// If the other nodes need no timers, `typealias Timer = ClientTimer` is enough.
+public protocol ClientSystem: System {
+  /// Converts a client's timer to the system's timer type.
+  static func wrap(_ timer: ClientTimer) -> Timer
+  /// The client's timer inside a system's timer; nil for the timers of other nodes.
+  static func clientTimer(in timer: Timer) -> ClientTimer?
+}
+
+extension ClientSystem {
+  public static var stages: [String] { ["reply"] }
+}
+
+extension ClientSystem where Timer == ClientTimer {
+  public static func wrap(_ timer: ClientTimer) -> Timer { timer }
+  public static func clientTimer(in timer: Timer) -> ClientTimer? { timer }
+}
+
+/// The timers of a ``Client``.
+@Canonical @Labelled
+public enum ClientTimer: Labelled {
+  /// The next request of an open loop is due. The engine fires this timer.
+  case due
+  /// The request on a lane has timed out.
+  case retry(lane: UInt16)
+  /// A think time of a closed loop has ended.
+  case think(request: UInt64)
+}

@@ -1,0 +1,58 @@
+public import Machine
+
+/// The system-specific part of a ``Client``: it builds requests and reads replies.
+public protocol Workload: Canonical {
+  associatedtype S: ClientSystem
+  /// The result of a request. Correct replicas must send equal results.
+  associatedtype Result: Canonical
+
+  /// The kinds of request that a scenario's `clients.mix` can name. Empty by default.
+  static var requestKinds: [String] { get }
+  /// Whether requests use ``ClientRequest/payloadBytes``. If false, the default, a scenario cannot
+  /// set `clients.payload`.
+  static var usesPayload: Bool { get }
+
+  /// Builds the message for a new request. Retries resend the same message.
+  mutating func makeMessage(for request: ClientRequest, _ context: inout Context<S>) -> S.Message
+
+  /// Authenticates a reply. Returns nil if the message is not a valid reply.
+  func readReply(
+    _ message: S.Message, from sender: NodeID, _ context: inout Context<S>
+  ) -> ClientReply<Result>?
+
+  /// Called once per request, when enough replies match. Emit the client's facts here.
+  mutating func didAccept(_ result: Result, for request: UInt64, _ context: inout Context<S>)
+}
+
+extension Workload {
+  public static var requestKinds: [String] { [] }
+  public static var usesPayload: Bool { false }
+}
+
+/// A request that a client is about to send.
+public struct ClientRequest: Sendable {
+  /// Unique within the run. Replies must carry it.
+  public let id: UInt64
+  /// The lane that carries the request. A lane has one request in flight at a time.
+  public let lane: UInt16
+  /// The sequence number within the lane, from 1. Replicas use it to detect duplicates.
+  public let sequence: UInt64
+  /// An index into ``Workload/requestKinds``, drawn from the scenario's mix.
+  public let kind: Int
+  public let payloadBytes: Int
+}
+
+/// One replica's reply to a request.
+@Canonical
+public struct ClientReply<Result: Canonical>: Canonical {
+  public var request: UInt64
+  public var replica: NodeID
+  public var result: Result
+  /// The slot that executed the request. It only divides the latency into the system's phases.
+  public var slot: UInt64
+
+  @inlinable
+  public init(request: UInt64, replica: NodeID, result: Result, slot: UInt64 = 0) {
+    (self.request, self.replica, self.result, self.slot) = (request, replica, result, slot)
+  }
+}
