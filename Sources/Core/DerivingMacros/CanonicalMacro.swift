@@ -11,7 +11,9 @@ struct CanonicalMacro: ExtensionMacro {
   ) throws -> [ExtensionDeclSyntax] {
     let bodies =
       if declaration.is(StructDeclSyntax.self) {
-        bodies(of: Fields(of: declaration.memberBlock.members))
+        bodies(
+          of: Fields(of: declaration.memberBlock.members),
+          simplifies: node.arguments?.trimmedDescription == "simplifying: true")
       } else if declaration.is(EnumDeclSyntax.self) {
         bodies(of: Cases(of: declaration.memberBlock.members))
       } else {
@@ -33,10 +35,13 @@ struct CanonicalMacro: ExtensionMacro {
     ]
   }
 
-  private static func bodies(of fields: Fields) -> (encode: String, decode: String) {
+  private static func bodies(of fields: Fields, simplifies: Bool) -> (encode: String, decode: String) {
     let written = fields.all.filter { !$0.isFixed }
-    let encode = written.map { field in
-      "writer.encode(\(field.name)" + (field.omission.map { ", unless: \($0)" } ?? "") + ")"
+    let owner = simplifies ? "value" : "self"
+    var encode = simplifies ? ["let value = simplified(writer.omissions)"] : []
+    for field in written {
+      let condition = field.omission.map { ", unless: \($0)" } ?? ""
+      encode.append("writer.encode(\(owner).\(field.name)\(condition))")
     }
     let decode = written.map { "\($0.name) = try reader.decode()" }
     return (encode.joined(separator: "\n"), decode.joined(separator: "\n"))

@@ -11,6 +11,7 @@ struct Plugin: PluginProvider {
     switch typeName {
     case "CanonicalMacro": CanonicalMacro.self
     case "FactsMacro": FactsMacro.self
+    case "FlattenedMacro": FlattenedMacro.self
     case "LabelledMacro": LabelledMacro.self
     case "OmissibleMacro": OmissibleMacro.self
     default: throw MacroError("there is no macro \(typeName)")

@@ -2,7 +2,7 @@
 @frozen
 public struct CanonicalReader: ~Copyable {
   @usableFromInline
-  let bytes: [UInt8]
+  var bytes: [UInt8]
   /// The number of bytes consumed.
   @inlinable
   public var offset: Int { position }
@@ -81,5 +81,13 @@ public struct CanonicalReader: ~Copyable {
   @inlinable
   public func finish() throws(CanonicalError) {
     guard remaining == 0 else { throw .trailingBytes(remaining) }
+  }
+}
+
+extension CanonicalReader {
+  /// Steps back by one byte, and makes `byte` the next to be read.
+  public mutating func pushBack(_ byte: UInt8) {
+    position -= 1
+    bytes[position] = byte
   }
 }

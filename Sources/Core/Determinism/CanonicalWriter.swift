@@ -132,3 +132,16 @@ public struct CanonicalWriter: ~Copyable {
     capacity = larger
   }
 }
+
+extension CanonicalWriter {
+  /// Appends an enumeration's value, with `tag` in place of its first byte.
+  @inlinable
+  public mutating func encode(_ value: some Canonical, replacingTagWith tag: UInt8) {
+    let start = written
+    value.encode(into: &self)
+    let end = written
+    written = start
+    put(tag)
+    written = end
+  }
+}

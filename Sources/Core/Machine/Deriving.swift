@@ -5,8 +5,11 @@ public import Determinism
 ///
 /// Properties that a declaration fixes (`let x = 1`) are left out. A type whose decoder has to refuse something writes its
 /// pair by hand.
+///
+/// - Parameter simplifying: Encodes the struct's `simplified(writer.omissions)` in its place.
 @attached(extension, names: named(encode(into:)), named(init(decoding:)))
-public macro Canonical() = #externalMacro(module: "DerivingMacros", type: "CanonicalMacro")
+public macro Canonical(simplifying: Bool = false) =
+  #externalMacro(module: "DerivingMacros", type: "CanonicalMacro")
 
 /// Marks a property that ``Canonical()`` omits when the model checker does not need it to
 /// distinguish states.

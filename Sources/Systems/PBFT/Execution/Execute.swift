@@ -1,0 +1,110 @@
+import Cryptography
+import Determinism
+import Machine
+
+// Decided slots are executed in order, stored, and then announced by an ANCHOR.
+extension PBFTReplica {
+  mutating func executeDecidedSlots(_ context: inout Context<S>) {
+    while let index = window.allocate(log.lastExecuted + 1),
+      let decision = window.slots[index].decision
+    {
+      guard application.canExecute(decision.value.batch, &context) else {
+        return armResendTimer(&context)
+      }
+      execute(decision, isFetched: false, &context)
+    }
+  }
+
+  mutating func execute(_ decision: Decision<S>, isFetched: Bool, _ context: inout Context<S>) {
+    var batch = decision.value.batch
+    if mutant(.ownClock), !isFetched { batch.time = context.now.microseconds }
+    if mutant(.ownClockOnTransfer), isFetched { batch.time = context.now.microseconds }
+    let result = application.execute(batch, hashes: decision.commandHashes, status, &context)
+    let record = SlotRecord(
+      batch: decision.value.batch, certificate: decision.certificate, outcomes: result.outcomes)
+    appendToLog(
+      record, digest: decision.value.digest, state: result.state, isFetched: isFetched, &context)
+    updateBackoff(after: decision, at: context.now)
+    updateRequestTimer(&context)
+    emit(.executed(slot: batch.slot, execution: log.lastExecution), &context)
+    armResendTimer(&context)
+    write(.slot(record), &context)
+    if mutant(.showBeforeDurable) { announce(batch.slot, &context) }
+  }
+
+  /// Extends the hash chain by the slot that the application has just executed.
+  mutating func appendToLog(
+    _ record: SlotRecord<S>, digest: Digest, state: Digest, isFetched: Bool = false,
+    _ context: inout Context<S>
+  ) {
+    let header = ExecutionHeader(
+      epoch: epoch, slot: log.lastExecuted + 1, previous: log.lastExecution, batch: digest,
+      outcomes: record.outcomeTree(chain: configuration.chain, context.hashMemo).root, state: state)
+    log.append(
+      LogEntry(
+        record: record, header: header, execution: header.digest(&context), isFetched: isFetched))
+    let needsSnapshots = configuration.replicaCount > 1 || configuration.retention > 0
+    if needsSnapshots, configuration.isCheckpoint(header.slot) {
+      snapshots.add(application.state, header)
+    }
+  }
+
+  private mutating func updateBackoff(after decision: Decision<S>, at now: Ticks) {
+    guard backoff.doublings > 0 else { return }
+    // If the view decided another batch than its primary sent here, the primary has equivocated.
+    if decision.certificate.view == view, let proposal = window[log.lastExecuted]?.proposal,
+      proposal.body.batch != decision.value.digest
+    {
+      backoff.suspend()
+    }
+    if isActiveBackup {
+      backoff.recordExecution(timerStart: views.requestTimerStart, at: now, configuration.timeouts)
+    }
+  }
+
+  mutating func didStoreSlot(_ slot: UInt64, _ context: inout Context<S>) {
+    log.markDurable(slot)
+    // A state transfer may have passed the slot while it was being written.
+    guard slot > log.base else { return emitDurable(slot, &context) }
+    if slot <= log.lastDurable, let backfilled = log[slot] {
+      emit(.durable(slot: slot, execution: backfilled.execution), &context)
+    }
+    announceDurableSlots(&context)
+  }
+
+  mutating func announceDurableSlots(_ context: inout Context<S>) {
+    let before = log.lastDurable
+    while log.advanceDurable() {
+      let slot = log.lastDurable
+      emitDurable(slot, &context)
+      announce(slot, &context)
+      finaliseIfAnchored(slot, &context)
+      stabiliseIfCertified(slot, &context)
+    }
+    if log.lastDurable > before { emit(.height(slot: log.lastDurable), &context) }
+  }
+
+  mutating func emitDurable(_ slot: UInt64, _ context: inout Context<S>) {
+    guard let execution = log.retainedEntry(slot)?.execution else { return }
+    emit(.phaseEnded(.store, slot: slot), &context)
+    emit(.durable(slot: slot, execution: execution), &context)
+  }
+
+  /// Sends the slot's ANCHOR, lets the application reply, and sends a CHECKPOINT if one is due.
+  private mutating func announce(_ slot: UInt64, _ context: inout Context<S>) {
+    if mutant(.showBeforeDurable), slot <= log.lastDurable { return }
+    if !isCatchingUp(at: slot), let anchor = log.anchor(for: slot, &context) {
+      if let index = window.allocate(slot) { window.slots[index].anchors.add(Vote(anchor)) }
+      emit(.anchored(slot: slot, execution: anchor.body.execution), &context)
+      broadcast(.anchor(anchor), &context)
+      application.didCommit(slot, &log, &context)
+    }
+    if configuration.isCheckpoint(slot) { voteForCheckpoint(slot, &context) }
+  }
+
+  /// Whether the slot was fetched, and the cluster is already past it.
+  func isCatchingUp(at slot: UInt64) -> Bool {
+    guard let index = log.index(of: slot) else { return false }
+    return log.entries[index].isFetched && slot < clusterHeight
+  }
+}

@@ -1,0 +1,135 @@
+import Cryptography
+public import Determinism
+public import Machine
+
+/// A replica's executed slots. Each slot is first executed, then durable, then final.
+@Canonical
+public struct ExecutionLog<S: PBFTSystem>: Canonical {
+  /// The replica that owns the log.
+  public let replica: UInt16
+  /// The slots from `base + 1` to `lastExecuted`.
+  private(set) var entries: [LogEntry<S>] = []
+  /// The last slot that a snapshot replaces; 0 if the log is complete.
+  private(set) var base: UInt64 = 0
+  private(set) var baseExecution: Digest
+  /// The slots from 1 up to the gap that a state transfer left, until the backfill closes it.
+  private(set) var entriesBeforeGap: [LogEntry<S>] = []
+  /// All slots up to this one are durable at this replica.
+  public private(set) var lastDurable: UInt64 = 0
+  /// All slots up to this one are durable at a quorum.
+  public private(set) var lastFinal: UInt64 = 0
+
+  init(_ configuration: PBFTConfiguration, replica: UInt16) {
+    self.replica = replica
+    baseExecution = Domain(chain: configuration.chain).hash(configuration.chain, .executionStart)
+  }
+
+  public var lastExecuted: UInt64 { base + UInt64(entries.count) }
+  var lastExecution: Digest {
+    entries.isEmpty ? baseExecution : entries[entries.count - 1].execution
+  }
+
+  /// The entry of a slot; nil if it is not executed, or if a snapshot replaces it.
+  public subscript(slot: UInt64) -> LogEntry<S>? { index(of: slot).map { entries[$0] } }
+
+  /// The entry of a slot, even if it is before the gap that a state transfer left.
+  public func retainedEntry(_ slot: UInt64) -> LogEntry<S>? {
+    slot > 0 && slot <= entriesBeforeGap.count ? entriesBeforeGap[Int(slot) - 1] : self[slot]
+  }
+
+  func index(of slot: UInt64) -> Int? {
+    slot > base && slot <= lastExecuted ? Int(slot - base) - 1 : nil
+  }
+
+  // MARK: Proofs
+
+  /// This replica's ANCHOR for a slot, signed on first use. Send it only for a durable slot.
+  public mutating func anchor(for slot: UInt64, _ context: inout Context<S>) -> Anchor? {
+    guard let index = index(of: slot) else { return nil }
+    let body = AnchorBody(
+      epoch: entries[index].header.epoch, slot: slot, execution: entries[index].execution,
+      replica: replica)
+    if let signature = entries[index].ownAnchorSignature {
+      return Anchor(body: body, signature: signature)
+    }
+    let anchor = context.signed(body, .anchor)
+    entries[index].ownAnchorSignature = anchor.signature
+    return anchor
+  }
+
+  func checkpointVote(for slot: UInt64, _ context: inout Context<S>) -> CheckpointVote? {
+    guard let entry = self[slot] else { return nil }
+    return context.signed(
+      CheckpointProof(entry.header, execution: entry.execution).body(of: replica), .checkpoint)
+  }
+
+  /// The shortest proof that a slot is final; nil if the log has none.
+  public func finalityProof(for slot: UInt64) -> FinalityProof? {
+    guard slot <= lastFinal, let first = index(of: slot),
+      let signed = (first...(index(of: lastFinal) ?? first)).first(where: {
+        entries[$0].proof != nil
+      })
+    else { return nil }
+    var proof = entries[signed].proof
+    if signed > first { proof?.chain = entries[first + 1...signed].map { $0.header } }
+    return proof
+  }
+
+  // MARK: Progress
+
+  mutating func append(_ entry: LogEntry<S>) { entries.append(entry) }
+
+  mutating func setTicket(_ ticket: Ticket, for slot: UInt64) {
+    if let index = index(of: slot) { entries[index].ticket = ticket }
+  }
+
+  mutating func setProof(_ proof: FinalityProof, for slot: UInt64) {
+    if let index = index(of: slot) { entries[index].proof = proof }
+  }
+
+  mutating func markDurable(_ slot: UInt64) {
+    if let index = index(of: slot) {
+      entries[index].isDurable = true
+    } else if slot <= entriesBeforeGap.count {
+      entriesBeforeGap[Int(slot) - 1].isDurable = true
+    }
+  }
+
+  /// Advances `lastDurable` by one slot if possible. Writes can complete in any order.
+  mutating func advanceDurable() -> Bool {
+    guard let index = index(of: lastDurable + 1), entries[index].isDurable else { return false }
+    lastDurable += 1
+    return true
+  }
+
+  mutating func markFinal(through slot: UInt64) { lastFinal = max(lastFinal, slot) }
+
+  // MARK: Snapshots
+
+  /// Continues the log after a checkpoint. With `keepsHistory`, the present entries are set aside.
+  mutating func skip(to checkpoint: CheckpointProof, keepsHistory: Bool) {
+    if keepsHistory, base == 0 { entriesBeforeGap = entries }
+    (entries, base, baseExecution) = ([], checkpoint.slot, checkpoint.execution)
+  }
+
+  mutating func markSnapshotDurable(at slot: UInt64) {
+    lastDurable = slot
+    markFinal(through: slot)
+  }
+
+  /// Inserts consecutive verified entries that end at `base`, and closes the gap if they fill it.
+  mutating func prepend(_ backfilled: [LogEntry<S>]) {
+    entries = backfilled + entries
+    base -= UInt64(backfilled.count)
+    if base == entriesBeforeGap.count {
+      (entries, entriesBeforeGap, base) = (entriesBeforeGap + entries, [], 0)
+    }
+    baseExecution = entries[0].header.previous
+  }
+
+  mutating func compact(through slot: UInt64) {
+    guard let index = index(of: slot) else { return }
+    (base, baseExecution) = (slot, entries[index].execution)
+    entries.removeSubrange(...index)
+  }
+}

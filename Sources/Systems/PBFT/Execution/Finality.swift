@@ -1,0 +1,87 @@
+import Cryptography
+import Determinism
+import Machine
+
+// A durable slot is final once a quorum has anchored the same execution digest.
+extension PBFTReplica {
+  mutating func receive(anchor: Anchor, from sender: NodeID, _ context: inout Context<S>) {
+    let body = anchor.body
+    guard body.epoch == epoch, isPeer(body.replica) else { return }
+    let index = window.allocate(body.slot)
+    let isRepeated =
+      index.map { window.slots[$0].anchors.contains(body.replica) }
+      ?? (body.slot <= peerProgress.heights[Int(body.replica)])
+    if isRepeated {
+      recordProbeAnswer(from: sender, &context)
+      // A peer repeats its ANCHOR when it has missed those of the quorum.
+      if body.slot <= log.lastFinal { sendAnchors(from: body.slot, to: sender, &context) }
+      return
+    }
+    guard configuration.verify(anchor, .anchor, by: body.replica, &context) else { return }
+    recordHeight(body.slot, of: body.replica, &context)
+    recordProbeAnswer(from: sender, &context)
+    guard let index else { return }
+    window.slots[index].anchors.add(Vote(anchor))
+    finaliseIfAnchored(body.slot, &context)
+  }
+
+  /// Handles the anchors in a SLOTS message: they show heights, and may prove a slot final.
+  mutating func receive(forwardedAnchors anchors: [Anchor], _ context: inout Context<S>) {
+    for anchor in anchors {
+      let (replica, slot) = (anchor.body.replica, anchor.body.slot)
+      guard isPeer(replica), slot > peerProgress.heights[Int(replica)],
+        configuration.verify(anchor, .anchor, by: replica, &context)
+      else { continue }
+      recordHeight(slot, of: replica, &context)
+    }
+    guard let body = anchors.first?.body, body.slot > log.lastFinal, body.epoch == epoch,
+      log[body.slot]?.execution == body.execution,
+      anchors.allSatisfy({ $0.body.slot == body.slot && $0.body.execution == body.execution })
+    else { return }
+    let endorsements = anchors.map {
+      Endorsement(replica: $0.body.replica, signature: $0.signature)
+    }
+    let isProof = configuration.isQuorum(
+      endorsements, size: configuration.anchorQuorum, .anchor, &context
+    ) {
+      AnchorBody(epoch: body.epoch, slot: body.slot, execution: body.execution, replica: $0)
+    }
+    guard isProof else { return }
+    log.setProof(FinalityProof(kind: .anchors, endorsements: endorsements), for: body.slot)
+    finaliseIfAnchored(body.slot, &context)
+  }
+
+  mutating func finaliseIfAnchored(_ slot: UInt64, _ context: inout Context<S>) {
+    guard slot > log.lastFinal, slot <= log.lastDurable, let entry = log.index(of: slot) else {
+      return
+    }
+    if let proof = log.entries[entry].proof { return finalise(through: slot, proof, &context) }
+    let execution = log.entries[entry].execution
+    guard let index = window.allocate(slot),
+      window.slots[index].anchors.count(for: execution) >= configuration.anchorQuorum
+    else { return }
+    let endorsements = window.slots[index].anchors.endorsements(of: execution)
+    finalise(through: slot, FinalityProof(kind: .anchors, endorsements: endorsements), &context)
+  }
+
+  mutating func finaliseStableCheckpoint(_ context: inout Context<S>) {
+    guard let stable = checkpoints.stable, stable.slot > log.lastFinal,
+      stable.slot <= log.lastDurable,
+      log[stable.slot]?.execution == stable.execution
+    else { return }
+    let proof = FinalityProof(kind: .checkpoints, endorsements: stable.endorsements)
+    finalise(through: stable.slot, proof, &context)
+  }
+
+  private mutating func finalise(
+    through last: UInt64, _ proof: FinalityProof, _ context: inout Context<S>
+  ) {
+    let first = max(log.lastFinal, log.base) + 1
+    log.setProof(proof, for: last)
+    log.markFinal(through: last)
+    for slot in first...last {
+      emit(.phaseEnded(.anchor, slot: slot), &context)
+      application.didFinalise(slot, isCatchingUp: isCatchingUp(at: slot), &log, &context)
+    }
+  }
+}

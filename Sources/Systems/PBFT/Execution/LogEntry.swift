@@ -1,0 +1,76 @@
+public import Cryptography
+public import Determinism
+public import Machine
+
+/// An executed slot, kept for peers and clients that ask later.
+@Canonical
+public struct LogEntry<S: PBFTSystem>: Canonical {
+  public let record: SlotRecord<S>
+  public let header: ExecutionHeader
+  /// The digest of the header.
+  public let execution: Digest
+  /// Whether the slot came from a peer's SLOTS message.
+  let isFetched: Bool
+  var isDurable = false
+  /// The write of the record; nil if it was written before the last restart.
+  @Omissible(.recovery) var ticket: Ticket?
+  @Omissible(.evidence) var ownAnchorSignature: Signature?
+  /// A quorum's signatures for this very slot. They also make all earlier slots final.
+  var proof: FinalityProof?
+}
+
+/// A link in the hash chain of executed slots. Its hash is the slot's *execution digest*.
+@Canonical
+public struct ExecutionHeader: Hashable, Canonical {
+  public var epoch: UInt32
+  public var slot: UInt64
+  /// The execution digest of the previous slot.
+  public var previous: Digest
+  public var batch: Digest
+  /// The Merkle root of the slot's outcomes.
+  public var outcomes: Digest
+  /// The digest of the replicated state after the slot.
+  public var state: Digest
+
+  public init(
+    epoch: UInt32, slot: UInt64, previous: Digest, batch: Digest, outcomes: Digest, state: Digest
+  ) {
+    (self.epoch, self.slot, self.previous) = (epoch, slot, previous)
+    (self.batch, self.outcomes, self.state) = (batch, outcomes, state)
+  }
+
+  public func digest(_ crypto: inout some CryptoProvider & ~Copyable) -> Digest {
+    crypto.hash(self, .execution)
+  }
+}
+
+/// The durable form of an executed slot.
+public struct SlotRecord<S: PBFTSystem>: Canonical {
+  public var batch: Batch<S>
+  public var certificate: CommitCertificate
+  /// One hash for each command of the batch.
+  public var outcomes: [S.OutcomeHash]
+
+  public func outcomeTree(chain: Digest, _ memo: HashMemo?) -> MerkleTree {
+    MerkleTree(of: outcomes.map { $0.leaf(memo) }, in: Domain(chain: chain), memo)
+  }
+}
+
+extension SlotRecord {
+  public func encode(into writer: inout CanonicalWriter) {
+    writer.encode(batch)
+    writer.encode(certificate, unless: .evidence)
+    writer.encode(outcomes)
+  }
+
+  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    batch = try reader.decode()
+    certificate = try reader.decode()
+    let start = reader.offset
+    outcomes = try reader.decode()
+    guard outcomes.count == batch.commands.count else {
+      throw .notCanonical(
+        "\(outcomes.count) outcomes of \(batch.commands.count) commands", at: start)
+    }
+  }
+}

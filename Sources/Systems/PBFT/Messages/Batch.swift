@@ -1,0 +1,65 @@
+public import Cryptography
+public import Determinism
+public import Machine
+
+/// The value that one slot decides.
+public struct Batch<S: PBFTSystem>: Canonical {
+  public static var commandLimit: Int { 4_096 }
+
+  public var slot: UInt64
+  /// The primary's clock in microseconds; 0 in a null batch.
+  public var time: UInt64
+  public var epoch: UInt32
+  /// Strictly ascending by hash, so the primary cannot choose the order.
+  public var commands: [S.Command]
+
+  /// The no-op that fills a gap after a view change.
+  static func null(slot: UInt64, epoch: UInt32) -> Batch {
+    Batch(slot: slot, time: 0, epoch: epoch, commands: [])
+  }
+
+  /// Whether an ``Offer`` is worth its round trip.
+  var isLarge: Bool { commands.count > 16 || commands.contains { $0.isLarge } }
+
+  /// The hashes of the commands; nil if they are not strictly ascending.
+  public func orderedHashes(_ crypto: inout some CryptoProvider & ~Copyable) -> [Digest]? {
+    var hashes: [Digest] = []
+    hashes.reserveCapacity(commands.count)
+    for command in commands {
+      let hash = command.digest(&crypto)
+      if let last = hashes.last, last >= hash { return nil }
+      hashes.append(hash)
+    }
+    return hashes
+  }
+}
+
+extension Batch {
+  public func encode(into writer: inout CanonicalWriter) {
+    writer.put(slot)
+    writer.put(time)
+    writer.put(epoch)
+    writer.encode(commands)
+  }
+
+  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    let start = reader.offset
+    slot = try reader.take()
+    time = try reader.take()
+    epoch = try reader.take()
+    commands = try reader.decode()
+    guard commands.count <= Self.commandLimit else {
+      throw .notCanonical("a batch of \(commands.count) commands", at: start)
+    }
+    guard !commands.isEmpty || time == 0 else {
+      throw .notCanonical("a null batch with a time", at: start)
+    }
+  }
+}
+
+/// Identifies a batch by its slot and digest.
+@Canonical
+public struct BatchID: Hashable, Canonical {
+  public var slot: UInt64
+  public var batch: Digest
+}

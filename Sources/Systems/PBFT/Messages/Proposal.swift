@@ -1,0 +1,53 @@
+public import Cryptography
+public import Determinism
+public import Machine
+
+/// A PREPREPARE: the primary's signed assignment of a batch to a slot.
+public struct Proposal<S: PBFTSystem>: Canonical {
+  public var body: ProposalBody
+  public var signature: Signature
+  public var batch: Batch<S>
+}
+
+extension Proposal {
+  init(signing batch: Batch<S>, view: UInt32, _ context: inout Context<S>) {
+    let body = ProposalBody(for: batch, view: view, &context)
+    self.init(body: body, signature: context.sign(body, .prePrepare), batch: batch)
+  }
+
+  public func encode(into writer: inout CanonicalWriter) {
+    writer.encode(body)
+    writer.encode(signature)
+    writer.encode(batch)
+  }
+
+  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    let start = reader.offset
+    body = try reader.decode()
+    signature = try reader.decode()
+    batch = try reader.decode()
+    guard batch.slot == body.slot, batch.epoch == body.epoch else {
+      throw .notCanonical("a proposal for another slot than its batch", at: start)
+    }
+  }
+}
+
+/// The signed part of a PREPREPARE.
+@Canonical
+public struct ProposalBody: Hashable, Canonical {
+  public var epoch: UInt32
+  public var view: UInt32
+  public var slot: UInt64
+  public var batch: Digest
+}
+
+extension ProposalBody {
+  init<S>(for batch: Batch<S>, view: UInt32, _ context: inout Context<S>) {
+    self.init(epoch: batch.epoch, view: view, slot: batch.slot, batch: context.hash(batch, .batch))
+  }
+
+  /// The body of a replica's PREPARE or COMMIT for this proposal.
+  func ballot(of replica: UInt16) -> BallotBody {
+    BallotBody(epoch: epoch, view: view, slot: slot, batch: batch, replica: replica)
+  }
+}

@@ -1,0 +1,45 @@
+public import Cryptography
+public import Determinism
+public import Machine
+
+/// A message body with its author's signature.
+@Canonical
+public struct Signed<Content: Hashable & Canonical>: Hashable, Canonical {
+  public typealias Body = Content
+
+  public var body: Content
+  @Omissible(.evidence) public var signature: Signature
+}
+
+extension Context {
+  /// Signs a body with the node's key.
+  public mutating func signed<Body>(_ body: Body, _ tag: Tag) -> Signed<Body> {
+    Signed(body: body, signature: sign(body, tag))
+  }
+}
+
+/// Hashes and verifies. A `Context` charges virtual time for this; a `Cryptographer` does not.
+public protocol CryptoProvider: ~Copyable {
+  var hashMemo: HashMemo? { get }
+  mutating func hash(_ body: some Canonical, _ tag: Tag) -> Digest
+  mutating func verify(
+    _ signature: Signature, of body: some Canonical, _ tag: Tag, by key: PublicKey
+  ) -> Bool
+}
+
+extension Context: CryptoProvider {}
+extension Cryptographer: CryptoProvider {}
+
+extension Tag {
+  public static let command = Tag("cmd")
+  public static let batch = Tag("batch")
+  public static let execution = Tag("exec")
+  public static let executionStart = Tag("exec0")
+  public static let prePrepare = Tag("pp")
+  public static let prepare = Tag("p")
+  public static let commit = Tag("c")
+  public static let anchor = Tag("a")
+  public static let checkpoint = Tag("ck")
+  public static let viewChange = Tag("vc")
+  public static let newView = Tag("nv")
+}

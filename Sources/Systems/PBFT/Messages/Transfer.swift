@@ -1,0 +1,102 @@
+public import Determinism
+
+/// A FETCH: asks for a non-empty range of slots. The range 0...0 asks for the peer's height.
+public struct SlotRange: Hashable, Canonical {
+  public var first: UInt64
+  public var last: UInt64
+  /// The sender's view. A peer in a later view also sends its NEWVIEW.
+  public var view: UInt32 = 0
+  /// Set for a backfill, which verifies old slots by their headers instead of executing them.
+  public var wantsHeaders = false
+
+  /// The maximum number of slots in one answer.
+  static var maxCount: UInt64 { 16 }
+}
+
+extension SlotRange {
+  public func encode(into writer: inout CanonicalWriter) {
+    writer.put(first)
+    writer.put(last)
+    writer.put(view)
+    writer.encode(wantsHeaders)
+  }
+
+  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    let start = reader.offset
+    first = try reader.take()
+    last = try reader.take()
+    view = try reader.take()
+    wantsHeaders = try reader.decode()
+    guard first <= last else { throw .notCanonical("an empty range", at: start) }
+  }
+}
+
+/// A SLOTS message: decided slots and certificates for a replica that lags.
+public struct SlotTransfer<S: PBFTSystem>: Canonical {
+  /// The records of consecutive slots.
+  public var records: [SlotRecord<S>] = []
+  /// A quorum's ANCHORs for one slot, or else the sender's latest ANCHOR.
+  public var anchors: [Anchor] = []
+  public var stable: CheckpointProof?
+  /// The headers of the records, for a backfill.
+  public var headers: [ExecutionHeader] = []
+}
+
+extension SlotTransfer {
+  public func encode(into writer: inout CanonicalWriter) {
+    writer.encode(records)
+    if writer.omissions.isSuperset(of: [.evidence, .recovery]) {
+      // Only the certified slots matter, not the signers.
+      writer.put(anchors.first?.body.slot ?? 0)
+      writer.encode(anchors.count > 1)
+      writer.put(stable?.slot ?? 0)
+    } else {
+      writer.encode(anchors)
+      writer.encode(stable)
+    }
+    writer.encode(headers)
+  }
+
+  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    let start = reader.offset
+    records = try reader.decode()
+    guard records.count <= SlotRange.maxCount,
+      zip(records, records.dropFirst()).allSatisfy({ $0.batch.slot &+ 1 == $1.batch.slot })
+    else { throw .notCanonical("records out of order", at: start) }
+    anchors = try reader.decode()
+    stable = try reader.decode()
+    headers = try reader.decode()
+  }
+}
+
+/// The replicated state at a checkpoint, for a state transfer or for log compaction.
+public struct Snapshot<S: PBFTSystem>: Canonical {
+  public var state: S.State
+  public var header: ExecutionHeader
+  /// The checkpoint's certificate. A snapshot for compaction stays local and has no signatures.
+  public var proof: CheckpointProof
+  /// Replies for clients that retry after compaction. The proof does not cover them.
+  public var replies: [S.CachedReply] = []
+
+  var isConsistent: Bool {
+    header.slot == proof.slot && header.epoch == proof.epoch && S.isConsistent(state, with: header)
+  }
+}
+
+extension Snapshot {
+  public func encode(into writer: inout CanonicalWriter) {
+    writer.encode(state)
+    writer.encode(header)
+    writer.encode(proof)
+    writer.encode(replies)
+  }
+
+  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    let start = reader.offset
+    state = try reader.decode()
+    header = try reader.decode()
+    proof = try reader.decode()
+    replies = try reader.decode()
+    guard isConsistent else { throw .notCanonical("a snapshot of two slots", at: start) }
+  }
+}

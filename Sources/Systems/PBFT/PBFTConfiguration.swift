@@ -1,0 +1,76 @@
+public import Cryptography
+public import Determinism
+public import Machine
+
+/// The constants that all replicas share. The replicas are nodes 0 to n − 1 of the cluster.
+@Canonical
+public struct PBFTConfiguration: Canonical {
+  public let keys: [PublicKey]
+  /// The number of Byzantine replicas to tolerate, f.
+  public let faults: Int
+  public private(set) var quorum: Int
+  public let plantedBug: PBFTMutant?
+  /// Part of every vote. Votes of other epochs are ignored.
+  public var epoch: UInt32 = 0
+  /// The chain identifier that separates this cluster's hashes from those of others.
+  public var chain = Digest.zero
+  /// The number of slots between the low and the high water mark, W.
+  public var window: UInt64 = 64
+  /// The number of slots between checkpoints, K. It must divide ``window``.
+  public var checkpointInterval: UInt64 = 16
+  /// The number of checkpoint intervals that log compaction keeps; 0 turns compaction off.
+  public var retention: UInt64 = 0
+  /// The maximum difference between a fresh batch's time and a backup's clock, Δ_ts.
+  public var clockTolerance = Ticks.seconds(2)
+  public var timeouts = PBFTTimeouts()
+
+  /// The default quorum is ⌈(n + f + 1) / 2⌉: any two such quorums share a correct replica.
+  public init(keys: [PublicKey], faults: Int, quorum: Int? = nil, plantedBug: PBFTMutant? = nil) {
+    self.keys = keys
+    self.faults = faults
+    self.plantedBug = plantedBug
+    self.quorum = quorum ?? (keys.count + faults) / 2 + 1
+    if mutant(.majorityQuorum) { self.quorum = keys.count / 2 + 1 }
+  }
+
+  public var replicaCount: Int { keys.count }
+  public var replicas: NodeSet { NodeSet(0..<replicaCount) }
+
+  /// Whether this bug is planted in the run.
+  public func mutant(_ bug: PBFTMutant) -> Bool { plantedBug == bug }
+  public func primary(of view: UInt32) -> UInt16 { UInt16(Int(view) % replicaCount) }
+  public func isReplica(_ node: NodeID) -> Bool { Int(node.index) < replicaCount }
+  func isCheckpoint(_ slot: UInt64) -> Bool { slot % checkpointInterval == 0 }
+
+  /// The votes that prepare or commit a batch. The PREPREPARE counts as the primary's PREPARE.
+  var voteQuorum: Int {
+    if mutant(.quorumOffByOne) { return quorum - 1 }
+    return quorum
+  }
+
+  var viewChangeQuorum: Int {
+    if mutant(.newViewBelowQuorum) { return quorum - 1 }
+    return quorum
+  }
+
+  var anchorQuorum: Int {
+    if mutant(.finalAtOneAnchor) { return 1 }
+    return quorum
+  }
+}
+
+/// The initial values and limits of a replica's timeouts.
+@Canonical
+public struct PBFTTimeouts: Hashable, Canonical {
+  /// The time without progress before a replica resends, T_resend. Each attempt doubles it.
+  public var resend = Ticks.milliseconds(500)
+  public var resendLimit = Ticks.seconds(8)
+  /// The time that a backup waits for a command to be executed, T_req. View changes double it.
+  public var request = Ticks.milliseconds(500)
+  /// The time that a replica waits for a NEWVIEW, T_vc. View changes double it.
+  public var viewChange = Ticks.seconds(1)
+  /// The maximum of the doubled T_req and T_vc.
+  public var limit = Ticks.seconds(64)
+
+  public init() {}
+}

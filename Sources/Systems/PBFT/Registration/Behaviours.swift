@@ -1,0 +1,80 @@
+import Determinism
+public import Faults
+public import Registration
+import Scenarios
+
+extension BehaviourDefinition where N: PBFTNode {
+  /// PBFT's attacks, as behaviours of the group `replica` in scenario files.
+  ///
+  /// - Parameter embed: Wraps an attack in the host's forger; `{ $0 }` if it has no other attacks.
+  public static func pbft(_ embed: @escaping @Sendable (PBFTAttack<N>) -> N.Forgery) -> [Self] {
+    func define(
+      _ name: String, _ about: String, _ options: [SystemSchema.Parameter] = [],
+      attack: @escaping @Sendable (Parameters) -> PBFTAttack<N>
+    ) -> Self {
+      var behaviour = SystemSchema.Behaviour(name, about: about, options: options)
+      behaviour.groups = ["replica"]
+      return Self(behaviour) { .forge(embed(attack($0))) }
+    }
+    let split = ReceiverSplit.options
+    let every = SystemSchema.Parameter("every", .duration, "100 ms", about: "how often at most")
+    let favour = SystemSchema.Parameter(
+      "favour", .nodes, "[]",
+      about: "clients whose commands come first; with none, batches are reversed")
+    return [
+      define("equivocatePrePrepare", "proposes two batches for a slot, as primary", split) {
+        .equivocate(ReceiverSplit($0))
+      },
+      define("doublePrepare", "signs a PREPARE for whatever others have accepted") { _ in
+        .doublePrepare(VoteRateLimiter())
+      },
+      define("doubleCommit", "signs a COMMIT for whatever others have accepted") { _ in
+        .doubleCommit(VoteRateLimiter())
+      },
+      define(
+        "wrongDigest", "votes for made-up digests; as primary, gives batches wrong digests", split
+      ) { .wrongDigest(ReceiverSplit($0)) },
+      define("lieState", "sends peers records of slots that nobody decided") { _ in .forgeTransfers
+      },
+      define("reorderBatch", "reorders commands, as primary", [favour]) {
+        .reorderBatch(favouring: $0.nodes("favour") ?? NodeSet())
+      },
+      define("lieViewChange", "omits its prepared certificates in a view change") { _ in
+        .hidePrepared
+      },
+      define("staleCheckpoint", "presents an old checkpoint as its latest") { _ in
+        .staleCheckpoint(first: nil)
+      },
+      define("spamViewChange", "asks for ever higher views", [every]) {
+        .spamViewChange(ViewChangeSpam(minInterval: $0.duration("every") ?? .zero))
+      },
+      define("equivocateNewView", "sends two different NEWVIEWs, as the new primary", split) {
+        .equivocateNewView(ReceiverSplit($0))
+      },
+      define("forgeNewView", "sends NEWVIEWs without valid proof, as the new primary") { _ in
+        .forgeNewView
+      },
+      define("claimPrepared", "falsely claims to be prepared in a view change") { _ in
+        .claimPrepared(claimed: OrderedMap())
+      },
+      define("usurp", "proposes in the primary's place, as a backup") { _ in .proposeAsBackup },
+    ]
+  }
+}
+
+extension ReceiverSplit {
+  fileprivate static let options: [SystemSchema.Parameter] = [
+    .init(
+      "side", .nodes, "[]",
+      about: "replicas that get the second version; every second one, in turn, when empty"),
+    .init(
+      "swap", .duration, "0 ms",
+      about: "how long until each side gets the other version too; never when 0"),
+  ]
+
+  fileprivate init(_ options: Parameters) {
+    let side = options.nodes("side") ?? NodeSet()
+    let swap = options.duration("swap") ?? .zero
+    self.init(side: side.isEmpty ? nil : side, swap: swap == .zero ? nil : swap)
+  }
+}

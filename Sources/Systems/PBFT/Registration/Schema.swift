@@ -1,0 +1,92 @@
+public import Cryptography
+import Determinism
+public import Scenarios
+
+extension SystemSchema {
+  /// Adds PBFT's stores, parameters, cost names and validation. Call it after setting `check`.
+  ///
+  /// It adds no mutants: list each ``PBFTMutant`` with the system's property that it breaks.
+  public mutating func addPBFT() {
+    stores = [.init("wal", delay: "2 ms"), .init("ledger", delay: "100 ms")] + stores
+    implements.append(.quorum)
+    parameters = Self.pbftParameters + parameters
+    addSignatureCosts([
+      ("pp", "a PREPREPARE"), ("p", "a PREPARE"), ("c", "a COMMIT"), ("a", "an ANCHOR"),
+      ("ck", "a CHECKPOINT"), ("vc", "a VIEWCHANGE"), ("nv", "a NEWVIEW"),
+    ])
+    operations.append(Operation("hash", about: "any hash"))
+    check = { [check] scenario in
+      let errors = Self.validatePBFT(scenario)
+      return errors.isEmpty ? check(scenario) : errors
+    }
+  }
+
+  /// Lets scenarios set the costs `sign.TAG` and `verify.TAG`.
+  public mutating func addSignatureCosts(_ bodies: [(tag: String, name: String)]) {
+    for (tag, name) in bodies {
+      operations.append(Operation("sign.\(tag)", about: "signing \(name)"))
+      operations.append(Operation("verify.\(tag)", about: "verifying the signature of \(name)"))
+    }
+  }
+
+  private static let pbftParameters: [Parameter] = [
+    .init("window", .count(1...65_536), "64", about: "slots above the last stable checkpoint, W"),
+    .init("checkpoint", .count(1...65_536), "16", about: "slots between checkpoints, K; divides W"),
+    .init(
+      "resend", .duration, "500 ms",
+      about: "how long until a replica resends a message that had no effect"),
+    .init("resendLimit", .duration, "8 s", about: "the longest such wait"),
+    .init(
+      "requestTimeout", .duration, "500 ms",
+      about: "how long a backup waits for a command's outcome, T_req(0); doubles with view changes"),
+    .init(
+      "viewTimeout", .duration, "1 s",
+      about: "how long a replica waits for a view to begin, T_vc(0); doubles with view changes"),
+    .init(
+      "timeoutLimit", .duration, "64 s",
+      about: "the longest of those two waits; 64 s is raised to 8 times `delta` if that is longer"),
+    .init(
+      "retention", .count(0...65_536), "0",
+      about: "checkpoints' worth of slots that a replica keeps at least; 0 for all"),
+    .init("clockTolerance", .duration, "2 s", about: "how far a proposal's time may be off, Δ_ts"),
+  ]
+
+  private static func validatePBFT(_ scenario: Scenario) -> [Complaint] {
+    var errors: [Complaint] = []
+    let configuration = PBFTConfiguration(scenario, keys: [])
+    let (window, interval) = (configuration.window, configuration.checkpointInterval)
+    if window % interval != 0 {
+      errors.append(
+        .init(
+          "parameters.checkpoint",
+          "the checkpoint interval \(interval) does not divide the window \(window)"))
+    }
+    for name in ["resend", "requestTimeout", "viewTimeout"]
+    where scenario.parameters.duration(name) == .zero {
+      let path = "parameters.\(name)"
+      errors.append(.init(path, "'\(path)' is 0 us", hint: "it must be above 0, as in '400 ms'"))
+    }
+    return errors
+  }
+}
+
+extension PBFTConfiguration {
+  /// Reads a scenario whose schema was extended by `addPBFT()`.
+  public init(_ scenario: Scenario, keys: [PublicKey]) {
+    self.init(
+      keys: keys, faults: scenario.cluster.faults, quorum: scenario.cluster.quorum,
+      plantedBug: scenario.mutant.flatMap(PBFTMutant.init(named:)))
+    let given = scenario.parameters
+    window = given.count("window").map(UInt64.init) ?? window
+    checkpointInterval = given.count("checkpoint").map(UInt64.init) ?? checkpointInterval
+    retention = given.count("retention").map(UInt64.init) ?? retention
+    clockTolerance = given.duration("clockTolerance") ?? clockTolerance
+    timeouts.resend = given.duration("resend") ?? timeouts.resend
+    timeouts.resendLimit = given.duration("resendLimit") ?? timeouts.resendLimit
+    timeouts.request = given.duration("requestTimeout") ?? timeouts.request
+    timeouts.viewChange = given.duration("viewTimeout") ?? timeouts.viewChange
+    // A timeout must cover several hops, so the default limit grows with Δ.
+    let limit = given.duration("timeoutLimit") ?? timeouts.limit
+    timeouts.limit = limit == timeouts.limit ? max(limit, scenario.delta * 8) : limit
+  }
+}

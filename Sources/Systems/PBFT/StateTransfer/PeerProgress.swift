@@ -1,0 +1,30 @@
+import Determinism
+import Machine
+
+/// The heights of the peers, and the state of fetching from them.
+///
+/// A replica's *height* is its last durable slot.
+@Canonical
+struct PeerProgress: Canonical {
+  /// The highest slot for which each peer has signed an ANCHOR or CHECKPOINT.
+  @Omissible(.recovery) var heights: [UInt64]
+  /// The peers that have not reported their height since this replica started.
+  @Omissible(.repetition) var silent = NodeSet()
+  /// The cluster's height at the last FETCH.
+  @Omissible(.repetition) var fetchTarget: UInt64 = 0
+  /// The last slot for which the resend timer was shortened.
+  @Omissible(.repetition) var overdueSlot: UInt64 = 0
+  private var roundRobin = 0
+
+  init(replicaCount: Int) { heights = Array(repeating: 0, count: replicaCount) }
+
+  /// The (f + 1)-th greatest height, which at least one correct peer has reached.
+  func trustedHeight(faults: Int) -> UInt64 {
+    heights.sorted(by: >)[min(faults, heights.count - 1)]
+  }
+
+  mutating func nextPeer(of replica: UInt16) -> NodeID {
+    roundRobin = (roundRobin + 1) % (heights.count - 1)
+    return NodeID((Int(replica) + 1 + roundRobin) % heights.count)
+  }
+}

@@ -1,0 +1,106 @@
+import Determinism
+import Machine
+
+/// A write that is in flight, or that has failed and must be retried.
+@Canonical
+struct PendingWrite: Canonical {
+  enum Kind: UInt8, Canonical {
+    case accepted, prepared, slot, stable, viewChange, newView, snapshot
+    /// A second copy of a VIEWCHANGE or NEWVIEW, which lets the write-ahead log be truncated.
+    case viewCopy
+
+    var store: StoreID { self == .slot || self == .snapshot ? .ledger : .wal }
+  }
+
+  @Omissible(.recovery) let ticket: Ticket
+  let kind: Kind
+  let slot: UInt64
+  let view: UInt32
+  var hasFailed = false
+}
+
+/// A replica's unfinished writes, oldest first.
+@Canonical
+struct PendingWrites: Canonical {
+  private(set) var all: [PendingWrite] = []
+  /// The durable record from which recovery would restore the view. Truncation must keep it.
+  @Omissible(.recovery) var viewRecord: Ticket?
+
+  func contains(_ kind: PendingWrite.Kind) -> Bool { all.contains { $0.kind == kind } }
+
+  mutating func add(_ write: PendingWrite) { all.append(write) }
+
+  mutating func remove(_ ticket: Ticket) -> PendingWrite? {
+    all.firstIndex { $0.ticket == ticket }.map { all.remove(at: $0) }
+  }
+
+  /// Returns false if the ticket belongs to the host.
+  mutating func markFailed(_ ticket: Ticket) -> Bool {
+    guard let index = all.firstIndex(where: { $0.ticket == ticket }) else { return false }
+    all[index].hasFailed = true
+    return true
+  }
+
+  mutating func removeFailed() -> [PendingWrite] {
+    defer { all.removeAll { $0.hasFailed } }
+    return all.filter { $0.hasFailed }
+  }
+}
+
+extension PBFTReplica {
+  /// Starts a write. The protocol continues in `writeCompleted`.
+  mutating func write(
+    _ record: PBFTRecord<S>, as kind: PendingWrite.Kind? = nil, _ context: inout Context<S>
+  ) {
+    let (kind, slot) = (kind ?? record.writeKind, record.slot)
+    let ticket = context.write(S.wrap(record: record), to: kind.store)
+    writes.add(PendingWrite(ticket: ticket, kind: kind, slot: slot, view: record.view))
+    if kind == .slot { log.setTicket(ticket, for: slot) }
+    if kind == .accepted || kind == .prepared, let index = window.allocate(slot),
+      window.slots[index].firstWrite == nil
+    {
+      window.slots[index].firstWrite = ticket
+    }
+  }
+
+  mutating func writeCompleted(_ ticket: Ticket, _ context: inout Context<S>) {
+    guard let write = writes.remove(ticket) else { return }
+    switch write.kind {
+    case .accepted: didLogProposal(write.slot, in: write.view, &context)
+    case .prepared: didLogPrepared(write.slot, in: write.view, &context)
+    case .slot: didStoreSlot(write.slot, &context)
+    case .stable: truncateWAL(before: ticket, &context)
+    case .snapshot: didStoreSnapshot(at: write.slot, &context)
+    case .viewChange:
+      if views.lastNewView == nil { writes.viewRecord = ticket }
+      didLogViewChange(to: write.view, &context)
+    case .newView:
+      if write.view == view { writes.viewRecord = ticket }
+      didLogNewView(write.view, &context)
+    case .viewCopy:
+      if write.view == views.lastNewView?.body.newView ?? 0 { writes.viewRecord = ticket }
+    }
+  }
+
+  /// Repeats the failed writes that are still needed.
+  mutating func retryFailedWrites(_ context: inout Context<S>) {
+    for failed in writes.removeFailed() {
+      switch failed.kind {
+      case .accepted:
+        if let slot = window[failed.slot], slot.stage == .accepted, let proposal = slot.proposal {
+          write(.accepted(proposal), &context)
+        }
+      case .prepared:
+        if let slot = window[failed.slot], slot.stage == .prepared, let prepared = slot.prepared {
+          write(.prepared(prepared), &context)
+        }
+      case .slot: if let entry = log[failed.slot] { write(.slot(entry.record), &context) }
+      case .stable: logStableCheckpoint(&context)
+      case .snapshot: if let snapshot = snapshots.incoming { write(.snapshot(snapshot), &context) }
+      case .viewChange: if failed.view == view, !views.isActive { logViewChange(&context) }
+      case .newView: if let newView = views.pendingNewView { logNewView(newView, &context) }
+      case .viewCopy: break  // The next stable checkpoint makes a new copy.
+      }
+    }
+  }
+}

@@ -1,0 +1,179 @@
+import Cryptography
+import Determinism
+import Machine
+
+// Crash recovery. A restarted replica never contradicts a vote that it has logged.
+extension PBFTReplica {
+  mutating func start(from durable: [S.Record], _ context: inout Context<S>) {
+    context.measure(.voted(slots: 0))
+    peerProgress.silent = peers
+    if mutant(.neverFetches) { peerProgress.silent = NodeSet() }
+    // The timer probes the peers, unless their ANCHORs arrive first.
+    if durable.isEmpty, configuration.replicaCount > 1 { armResendTimer(&context) }
+    restore(from: durable.compactMap { S.unwrap(record: $0) }, &context)
+    emit(.view(view), &context)
+    emit(.height(slot: log.lastDurable), &context)
+    if !durable.isEmpty { rejoin(&context) }
+  }
+
+  // MARK: Restoring the state
+
+  private mutating func restore(from records: [PBFTRecord<S>], _ context: inout Context<S>) {
+    var stable: CheckpointProof?
+    for case .stable(let proof) in records where proof.slot > stable?.slot ?? 0 { stable = proof }
+    restoreLog(from: records, stableSlot: stable?.slot ?? 0, &context)
+    if let stable { restoreCheckpoint(stable) }
+    emit(.logReplayed, &context)
+    window.acceptedThrough = log.lastExecuted
+    restoreViewAndVotes(from: records, &context)
+  }
+
+  /// Replays the stored slots from the earliest start, snapshot or slot 0, that leads furthest.
+  private mutating func restoreLog(
+    from records: [PBFTRecord<S>], stableSlot: UInt64, _ context: inout Context<S>
+  ) {
+    var slots: [SlotRecord<S>] = []
+    var stored: [Snapshot<S>] = []
+    for case .slot(let slot) in records { slots.append(slot) }
+    for case .snapshot(let snapshot) in records { stored.append(snapshot) }
+    // A backfill writes slots out of order.
+    slots.sort { $0.batch.slot < $1.batch.slot }
+    stored.sort { $0.proof.slot < $1.proof.slot }
+    func lastReachable(from start: UInt64) -> UInt64 {
+      slots.reduce(start) { $1.batch.slot == $0 + 1 ? $0 + 1 : $0 }
+    }
+    let best = stored.max {
+      lastReachable(from: $0.proof.slot) < lastReachable(from: $1.proof.slot)
+    }
+    if let best, lastReachable(from: best.proof.slot) > lastReachable(from: 0) {
+      install(best, &context)
+      log.markSnapshotDurable(at: best.proof.slot)
+    }
+    for record in slots where record.batch.slot == log.lastExecuted + 1 {
+      replay(record, &context)
+      discardSnapshots(below: stableSlot)
+    }
+  }
+
+  private mutating func replay(_ record: SlotRecord<S>, _ context: inout Context<S>) {
+    let batch = record.batch
+    guard let hashes = batch.orderedHashes(&context) else { return }
+    let state = application.execute(batch, hashes: hashes, status, &context).state
+    appendToLog(record, digest: context.hash(batch, .batch), state: state, &context)
+    log.markDurable(batch.slot)
+    _ = log.advanceDurable()
+    // Report the slot again: the crash may have come before the store's acknowledgement.
+    emit(.executed(slot: batch.slot, execution: log.lastExecution), &context)
+    emitDurable(batch.slot, &context)
+  }
+
+  private mutating func restoreCheckpoint(_ proof: CheckpointProof) {
+    window.advance(to: proof.slot)
+    checkpoints.markStable(proof)
+    discardSnapshots(below: proof.slot)
+    // A checkpoint that was adopted from a peer can be ahead of the log.
+    guard log[proof.slot]?.execution == proof.execution else { return }
+    log.setProof(
+      FinalityProof(kind: .checkpoints, endorsements: proof.endorsements), for: proof.slot)
+    log.markFinal(through: proof.slot)
+  }
+
+  private mutating func restoreViewAndVotes(
+    from records: [PBFTRecord<S>], _ context: inout Context<S>
+  ) {
+    var newView: NewView?
+    var change: ViewChange?
+    for case .newView(let next) in records where next.body.newView > newView?.body.newView ?? 0 {
+      newView = next
+    }
+    for case .viewChange(let next) in records where next.body.newView > change?.body.newView ?? 0 {
+      change = next
+    }
+    if mutant(.forgetsViewOnRestart) { (newView, change) = (nil, nil) }
+    if let newView {
+      for record in records where record.view < newView.body.newView { restoreOldVote(record) }
+      enterView(newView, &context)
+    }
+    for record in records where record.view == view { restoreCurrentVote(record, &context) }
+    if let change, change.body.newView > view {
+      leaveView(for: change.body.newView, &context)
+      views.markSent(change)
+    }
+  }
+
+  /// Restores a batch or prepared certificate of an earlier view, which view changes still need.
+  private mutating func restoreOldVote(_ record: PBFTRecord<S>) {
+    if case .accepted(let proposal) = record, let index = window.allocate(record.slot) {
+      window.slots[index].leaveView()
+      window.slots[index].proposal = proposal
+      window.slots[index].isRestored = true
+    } else if case .prepared(let certificate) = record, let index = window.allocate(record.slot),
+      window.slots[index].prepared?.body.view ?? 0 <= record.view
+    {
+      window.slots[index].prepared = certificate
+    }
+  }
+
+  /// Restores a vote of the current view. A logged vote may have been sent, so it counts as sent.
+  private mutating func restoreCurrentVote(_ record: PBFTRecord<S>, _ context: inout Context<S>) {
+    if case .accepted(let proposal) = record, let index = window.allocate(record.slot),
+      window.slots[index].stage == .open, let hashes = proposal.batch.orderedHashes(&context)
+    {
+      window.slots[index].proposal = proposal
+      window.slots[index].hashes = hashes
+      window.slots[index].stage = .voted
+      window.slots[index].isRestored = true
+    } else if case .prepared(let certificate) = record, let index = window.allocate(record.slot),
+      window.slots[index].stage == .voted, window.slots[index].proposal?.body == certificate.body
+    {
+      window.slots[index].stage = .committed
+      window.slots[index].prepared = certificate
+      for vote in certificate.endorsements {
+        let ballot = Ballot(
+          body: certificate.body.ballot(of: vote.replica), signature: vote.signature)
+        window.slots[index].prepares.add(Vote(ballot))
+      }
+    }
+  }
+
+  // MARK: Rejoining the cluster
+
+  private mutating func rejoin(_ context: inout Context<S>) {
+    while let index = window.allocate(window.acceptedThrough + 1),
+      window.slots[index].stage != .open
+    {
+      window.acceptedThrough += 1
+    }
+    if isPrimary, views.isActive, let newView = views.lastNewView {
+      broadcast(.newView(newView), &context)
+      acceptOwnReproposals(&context)
+    }
+    resend(&context)
+    countOwnVotes(&context)
+    fetchFromAllPeers(&context)
+    armResendTimer(&context)
+    acceptProposals(&context)
+  }
+
+  /// Counts the restored votes. In a cluster of one replica, they are a quorum.
+  private mutating func countOwnVotes(_ context: inout Context<S>) {
+    for slot in acceptedUnexecutedSlots {
+      logIfPrepared(slot, &context)
+      decideIfCommitted(slot, &context)
+    }
+    let last = log.lastDurable
+    if last > log.lastFinal, let index = window.allocate(last),
+      let anchor = log.anchor(for: last, &context)
+    {
+      window.slots[index].anchors.add(Vote(anchor))
+      finaliseIfAnchored(last, &context)
+    }
+    voteForCheckpoint(last - last % configuration.checkpointInterval, &context)
+  }
+
+  private func fetchFromAllPeers(_ context: inout Context<S>) {
+    if mutant(.neverFetches) { return }
+    let last = log.lastExecuted
+    broadcast(.fetch(SlotRange(first: last + 1, last: last + SlotRange.maxCount)), &context)
+  }
+}

@@ -1,0 +1,152 @@
+public import Cryptography
+public import Determinism
+import Faults
+public import Machine
+
+/// Forges PBFT messages from an honest replica's state and the keys of its colluders.
+public struct ByzantineReplica<Application: AttackableApplication> {
+  public typealias S = Application.S
+
+  public internal(set) var replica: PBFTReplica<Application>
+  /// The nodes whose keys it holds, including its own.
+  let colluders: NodeSet
+
+  public init(_ replica: PBFTReplica<Application>, colluders: NodeSet) {
+    (self.replica, self.colluders) = (replica, colluders)
+  }
+
+  var configuration: PBFTConfiguration { replica.configuration }
+  var id: UInt16 { replica.id }
+
+  /// The signatures of all colluding replicas: too few for a quorum, unless more than f collude.
+  public func colludersEndorsements<Body: Canonical>(
+    _ tag: Tag, except excluded: UInt16? = nil, _ context: inout Context<S>,
+    body: (_ replica: UInt16) -> Body
+  ) -> [Endorsement] {
+    colluders.filter { configuration.isReplica($0) && $0.index != excluded }.map {
+      Endorsement(replica: $0.index, signature: context.sign(body($0.index), tag, as: $0))
+    }
+  }
+
+  /// Adds an invalid signature for each replica that is missing.
+  public func padded(_ endorsements: [Endorsement]) -> [Endorsement] {
+    configuration.replicas.map { node in
+      endorsements.first { $0.replica == node.index }
+        ?? Endorsement(replica: node.index, signature: .zero)
+    }
+  }
+
+  /// Copies of a message in another replica's name. A proposal becomes that replica's votes.
+  public func impersonate(_ other: NodeID, in message: PBFTMessage<S>) -> [PBFTMessage<S>] {
+    guard configuration.isReplica(other) else { return [] }
+    func renamed<Body>(_ vote: Signed<Body>, _ author: WritableKeyPath<Body, UInt16>) -> Signed<
+      Body
+    > {
+      var vote = vote
+      vote.body[keyPath: author] = other.index
+      return vote
+    }
+    switch message {
+    case .prePrepare(let proposal):
+      let ballot = Ballot(
+        body: proposal.body.ballot(of: other.index), signature: proposal.signature)
+      if configuration.primary(of: message.view) == other.index { return [.commit(ballot)] }
+      return [.prepare(ballot), .commit(ballot)]
+    case .prepare(let ballot): return [.prepare(renamed(ballot, \.replica))]
+    case .commit(let ballot): return [.commit(renamed(ballot, \.replica))]
+    case .anchor(let anchor): return [.anchor(renamed(anchor, \.replica))]
+    case .checkpoint(let vote): return [.checkpoint(renamed(vote, \.replica))]
+    case .viewChange(let change): return [.viewChange(renamed(change, \.replica))]
+    case .newView, .fetchBatch, .batch, .fetch, .slots, .state, .have, .want: return []
+    }
+  }
+
+  /// Signs a PREPARE or a COMMIT, depending on the tag.
+  func vote(_ tag: Tag, for proposal: ProposalBody, _ context: inout Context<S>) -> PBFTMessage<S> {
+    let ballot = context.signed(proposal.ballot(of: id), tag)
+    return tag == .prepare ? .prepare(ballot) : .commit(ballot)
+  }
+
+  func makeNewView(_ view: UInt32, from changes: [ViewChange], _ context: inout Context<S>)
+    -> NewView
+  {
+    var scratch = replica
+    return scratch.makeNewView(view, from: changes, &context)
+  }
+}
+
+extension PBFTMessage {
+  /// The message with an invalid signature; nil if it is unsigned.
+  public var withBrokenSignature: Self? {
+    switch self {
+    case .prePrepare(var proposal):
+      proposal.signature.corrupt()
+      return .prePrepare(proposal)
+    case .prepare(let ballot): return .prepare(ballot.withBrokenSignature)
+    case .commit(let ballot): return .commit(ballot.withBrokenSignature)
+    case .anchor(let anchor): return .anchor(anchor.withBrokenSignature)
+    case .checkpoint(let vote): return .checkpoint(vote.withBrokenSignature)
+    case .viewChange(let change): return .viewChange(change.withBrokenSignature)
+    case .newView(let newView): return .newView(newView.withBrokenSignature)
+    case .fetchBatch, .batch, .fetch, .slots, .state, .have, .want: return nil
+    }
+  }
+}
+
+extension Signed {
+  public var withBrokenSignature: Self {
+    var copy = self
+    copy.signature.corrupt()
+    return copy
+  }
+}
+
+extension Signature {
+  /// Flips one bit.
+  public mutating func corrupt() {
+    self = Signature(head: Bytes32(head.word0 ^ 1, head.word1, head.word2, head.word3), tail: tail)
+  }
+}
+
+extension Digest {
+  /// Flips one bit.
+  public mutating func corrupt() {
+    self = Digest(Bytes32(raw.word0 ^ 1, raw.word1, raw.word2, raw.word3))
+  }
+}
+
+extension SlotRecord {
+  /// A record without outcomes. A receiver ignores them, because it executes the batch itself.
+  init(unexecuted batch: Batch<S>, view: UInt32 = 0, commits: [Endorsement] = []) {
+    self.init(
+      batch: batch, certificate: CommitCertificate(view: view, endorsements: commits),
+      outcomes: batch.commands.map { _ in .noOutcome })
+  }
+}
+
+extension InterceptedEffects where S: PBFTSystem {
+  /// Rewrites each outgoing PBFT message. Returning nil keeps it.
+  mutating func rewritePBFT(_ edit: (PBFTMessage<S>, Departure<S>, inout Self) -> [Departure<S>]?) {
+    rewrite { outgoing, effects in
+      S.unwrap(message: outgoing.message).flatMap { edit($0, outgoing, &effects) } ?? [outgoing]
+    }
+  }
+
+  /// Replaces each outgoing PBFT message by forgeries to the same receivers. Nil keeps it.
+  mutating func replacePBFT(_ forgeries: (PBFTMessage<S>) -> [PBFTMessage<S>]?) {
+    rewritePBFT { message, outgoing, effects in
+      forgeries(message)?.map { effects.forge(outgoing, pbft: $0) }
+    }
+  }
+
+  func forge(_ outgoing: Departure<S>, pbft message: PBFTMessage<S>) -> Departure<S> {
+    forge(outgoing, S.wrap(message: message))
+  }
+}
+
+extension Input where S: PBFTSystem {
+  var receivedPBFT: (message: PBFTMessage<S>, sender: NodeID)? {
+    guard case .received(let message, let sender) = self else { return nil }
+    return S.unwrap(message: message).map { ($0, sender) }
+  }
+}

@@ -1,0 +1,68 @@
+import Determinism
+import Machine
+
+/// A replica's current view, and the progress of a view change.
+@Canonical
+struct ViewState: Canonical {
+  private(set) var current: UInt32 = 0
+  /// False during a view change.
+  var isActive = true
+  /// The NEWVIEW of the last view that started here; nil in view 0.
+  private(set) var lastNewView: NewView?
+  /// The last slot that `lastNewView` determines. Fresh proposals come after it.
+  private(set) var lastReproposed: UInt64 = 0
+  /// A valid NEWVIEW for the current view that is being logged.
+  var pendingNewView: NewView?
+  /// This replica's VIEWCHANGE for the current view.
+  var ownViewChange: ViewChange?
+  private(set) var isViewChangeSent = false
+  /// The latest valid VIEWCHANGE of each replica, ascending by replica.
+  private(set) var viewChanges: [ViewChange] = []
+  @Omissible(.patience) var isViewChangeTimerSet = false
+  /// The time at which the request timer started; nil if it is not running.
+  @Omissible(.patience) var requestTimerStart: Ticks?
+  /// The peers that may be sent `lastNewView` again. The resend timer refills this rate limit.
+  var resendAllowance = NodeSet()
+  /// The highest view in which each replica has voted.
+  @Omissible(.recovery) var peerViews: [UInt32]
+
+  init(replicaCount: Int) { peerViews = Array(repeating: 0, count: replicaCount) }
+
+  var currentViewChanges: [ViewChange] { viewChanges.filter { $0.body.newView == current } }
+
+  /// Whether the replica has entered this view, or has moved past it.
+  func hasStarted(_ view: UInt32) -> Bool { view < current || view == current && isActive }
+
+  func viewChange(of replica: UInt16) -> ViewChange? {
+    viewChanges.first { $0.body.replica == replica }
+  }
+
+  mutating func add(_ change: ViewChange) {
+    let replica = change.body.replica
+    viewChanges.removeAll { $0.body.replica == replica }
+    viewChanges.insert(change, at: viewChanges.prefixCount { $0.body.replica < replica })
+  }
+
+  mutating func markSent(_ change: ViewChange) {
+    (ownViewChange, isViewChangeSent) = (change, true)
+    add(change)
+  }
+
+  mutating func wait(for view: UInt32) {
+    (current, isActive) = (view, false)
+    (pendingNewView, ownViewChange, isViewChangeSent) = (nil, nil, false)
+  }
+
+  mutating func enter(_ newView: NewView) {
+    let body = newView.body
+    (current, isActive) = (body.newView, true)
+    (lastNewView, pendingNewView, resendAllowance) = (newView, nil, NodeSet())
+    lastReproposed = max(
+      body.viewChanges.highestCheckpoint?.slot ?? 0, body.proposals.last?.body.slot ?? 0)
+    discardViewChanges(through: current)
+  }
+
+  mutating func discardViewChanges(through view: UInt32) {
+    viewChanges.removeAll { $0.body.newView <= view }
+  }
+}
