@@ -1,0 +1,95 @@
+import ClusterModel
+import Diagnostics
+public import NocturneKit
+
+extension SystemEntry {
+  /// Registers a state machine that `n` PBFT replicas run for generic clients.
+  public init<M: StateMachine>(pbft name: String, about: String, initialState: M) {
+    var schema = SystemSchema(name: name, about: about)
+    schema.groups = [.init("replica", "replicas", count: .replicas)]
+    schema.parameters = [
+      .init("batch", .count(1...4_096), "64", about: "the maximum number of requests in a batch")
+    ]
+    schema.mutants = ServiceChecks.mutants.map { .init($0.name, breaks: $1) }
+    schema.check = ServiceChecks.validateAdversary
+    schema.addPBFT()
+    schema.addClients(ServiceWorkload<M>.self)
+    schema.addSignatureCosts([("cmd", "a REQUEST"), ("reply", "a REPLY")])
+
+    let forgeReply = BehaviourDefinition<ServiceNode<M>>(
+      .init("forgeReply", about: "sends clients wrong results", groups: ["replica"])
+    ) { _ in .forge(.forgeReply) }
+    let stores = schema.stores.map(\.name)
+    let blueprint = Blueprint<ServiceNode<M>>(
+      properties: ServiceChecks.properties, due: .client(.due),
+      behaviours: BehaviourDefinition.all + BehaviourDefinition.pbft { .consensus($0) } + [
+        forgeReply
+      ],
+      views: { .pbft($0) },
+      cluster: { scenario, cryptographer in
+        Cluster(scenario, cryptographer, replicaStores: stores) { keys in
+          let configuration = PBFTConfiguration(scenario, keys: keys.replicas)
+          let application = ServiceApplication(
+            keys: keys, batchLimit: scenario.parameters.count("batch") ?? 1,
+            state: ServiceState(machine: initialState))
+          return keys.replicas.indices.map {
+            .replica(PBFTReplica(configuration, id: UInt16($0), application: application))
+          }
+        } client: { configuration, keys in
+          let workload = ServiceWorkload<M>(
+            key: keys.clients[Int(configuration.index)], replicaKeys: keys.replicas)
+          return .client(Client(configuration, workload: workload))
+        }
+      })
+    self.init(schema, blueprint.telling(DirectProjection<ServiceFact>.self))
+  }
+}
+
+/// The properties and mutants that every replicated service has.
+enum ServiceChecks {
+  static let properties = ["Agreement", "SameState", "AtMostOnce", "CorrectResult", "Progress"].map(
+    PropertyBook<DirectProjection<ServiceFact>>(SourceText(name: "service", text: formulas))
+      .property)
+
+  /// Each mutant, with the property that it violates.
+  static let mutants: [(PBFTMutant, String)] = [
+    (.quorumOffByOne, "Agreement"), (.neverViewChange, "Progress"),
+  ]
+
+  private static let formulas = """
+    /// No two replicas decide different batches for one slot.
+    property Agreement = forall k: G (count b: decided(slot: k, batch: b) <= 1)
+
+    /// Replicas that have executed a slot have the same state.
+    property SameState = forall k: G (count d: state(slot: k, digest: d) <= 1)
+
+    /// No request is executed in two slots.
+    property AtMostOnce = forall q: G (count k: executed(request: q, slot: k) <= 1)
+
+    /// A client accepts only a result that a correct replica has computed.
+    property CorrectResult =
+      forall q, v: G (accepted(request: q, result: v) -> executed(request: q, result: v))
+
+    /// Every request eventually completes.
+    property Progress = forall q: G (submitted(request: q) -> F accepted(request: q))
+    """
+
+  /// The adversary of `check` knows only the requests that clients are certain to send at the
+  /// start. With any other load it would miss attacks, so such a load is refused.
+  @Sendable
+  static func validateAdversary(_ scenario: Scenario) -> [SystemSchema.Complaint] {
+    guard let check = scenario.check, check.with.isEmpty, !check.byzantine.nodes.isEmpty,
+      check.byzantine.closure.perTypeViewSlot > 0
+    else { return [] }
+    let isKnown = scenario.activeClientGroups.allSatisfy { group in
+      group.load.model == .closed && group.mix.count { $0 > 0 } == 1
+        && group.load.commands ?? .max <= min(group.load.outstanding, group.lanes)
+    }
+    if isKnown { return [] }
+    return [
+      .init(
+        "check.byzantine", "the adversary of 'check' must know all requests from the start",
+        hint: "give the clients 'load: {model: closed, commands: 1}' and a 'mix' of one kind")
+    ]
+  }
+}

@@ -1,0 +1,70 @@
+name: replicated-counter
+about: >-
+  A counter on the PBFT library, with writers and readers. Its primary proposes conflicting batches and sends wrong
+  results. The backups replace it, and every request completes. With a quorum that is one vote too small, or with a
+  second Byzantine replica, the counter fails.
+system: replicated-counter
+n: 4
+clients:
+  groups:
+    writers: {count: 2, lanes: 8, mix: {increment: 9, read: 1}, load: {rate: 10/s, commands: 20}}
+    readers: {mix: {read: 1}, load: {model: closed, think: 50 ms, commands: 10}}
+links:
+  default: {delay: {uniform: [1 ms, 10 ms]}}
+stores:
+  ledger: {delay: 5 ms}
+byzantine:
+  - {nodes: replica 0, behaviours: [equivocatePrePrepare, forgeReply]}
+duration: 10 s
+seeds: 1..20
+
+# The library supplies Agreement, SameState, AtMostOnce, CorrectResult and Progress.
+formulas:
+  # No two increments (operation 0) return the same value.
+  UniqueValues: "forall v: G (count q: executed(operation: 0, request: q, result: v) <= 1)"
+
+# `check --reduce por` explores one increment in one view, with conflicting proposals and forged replies.
+check:
+  with:
+    byzantine: []
+    clients: {mix: {increment: 1}, load: {model: closed, commands: 1}}
+  views: 1
+  timers: 0
+  byzantine: {nodes: replica 0, closure: {types: [PREPREPARE, REPLY]}}
+
+cases:
+  - name: byzantine-primary
+    set:
+      formulas.ViewChange: "F view(view: 1)"
+      check.expect: {Agreement: holds, CorrectResult: holds}
+    expect:
+      Agreement: holds
+      SameState: holds
+      AtMostOnce: holds
+      CorrectResult: holds
+      Progress: holds
+      UniqueValues: holds
+      ViewChange: holds
+      completed: 50
+      faults.equivocatePrePrepare.effective: above 0
+      faults.forgeReply.effective: above 0
+  - name: small-quorum
+    set:
+      mutant: quorumOffByOne
+      properties: [Agreement]
+      byzantine: [{nodes: replica 0, behaviours: [equivocatePrePrepare, doubleCommit]}]
+      # The fork needs only three of the replicas, which keeps the search small.
+      check.with.n: 3
+      check.with.f: 1
+      check.with.unsafe: true
+      check.byzantine.closure.types: [PREPREPARE, COMMIT]
+      check.expect: {Agreement: violated}
+    expect: {Agreement: violated}
+  - name: two-byzantine
+    set:
+      unsafe: true
+      properties: [CorrectResult]
+      byzantine: [{nodes: replicas 0..1, behaviours: [forgeReply]}]
+      check.byzantine.nodes: replicas 0..1
+      check.expect: {CorrectResult: violated}
+    expect: {CorrectResult: violated}
