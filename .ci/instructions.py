@@ -20,7 +20,8 @@ def count(command):
     with tempfile.TemporaryDirectory() as folder:
         # Older versions of valgrind cannot read Swift's debug information.
         subprocess.run(["strip", "-o", f"{folder}/nocturne", sys.argv[1]], check=True)
-        valgrind = ["valgrind", "--tool=callgrind", f"--callgrind-out-file={folder}/profile"]
+        # Valgrind would count only the supervisor of a worker process.
+        valgrind = ["env", "NOCTURNE_WORKER=off", "valgrind", "--tool=callgrind", f"--callgrind-out-file={folder}/profile"]
         run = subprocess.run([*valgrind, f"{folder}/nocturne", *command.split(), "--out", folder], capture_output=True, text=True)
     if run.returncode != 0:
         sys.exit(f"nocturne {command} exited with {run.returncode}\n{run.stdout}{run.stderr}")

@@ -16,7 +16,7 @@ public struct Trap: CustomStringConvertible, Canonical {
 
   /// Seed, step, node and input, in a sentence.
   public var description: String {
-    guard let event else { return "seed \(seed) trapped before its first step" }
+    guard let event else { return "seed \(seed) trapped at an unknown step" }
     return
       "\(event.node) trapped at step \(event.step) of seed \(seed), on the input: \(event.input)"
   }

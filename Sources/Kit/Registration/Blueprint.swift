@@ -163,7 +163,8 @@ public struct Blueprint<N: Node>: Sendable {
     return blueprint
   }
 
-  public func run(_ scenario: Scenario, _ request: RunRequest) throws(ScheduleError) -> RunOutcome {
+  @usableFromInline
+  func run(_ scenario: Scenario, _ request: RunRequest) throws(ScheduleError) -> RunOutcome {
     try runSeed(scenario, request, properties + compileFormulas(scenario.formulas))
   }
 }

@@ -10,7 +10,8 @@ extension SimulationPlan {
   ///
   /// - Parameter due: The timer that signals a client's next request under an open load.
   /// - Parameter stores: The names of the cluster's stores, indexed by `StoreID`.
-  public init(_ scenario: Scenario, seed: UInt64, due: S.Timer?, stores: [String]) {
+  @usableFromInline
+  package init(_ scenario: Scenario, seed: UInt64, due: S.Timer?, stores: [String]) {
     self.init(seed: seed)
     let table = LinkTable(scenario)
     profiles = table.profiles

@@ -1,5 +1,5 @@
 import Determinism
-public import Faults
+package import Faults
 public import Machine
 public import Scenarios
 import TemporalLogic
@@ -14,10 +14,7 @@ public struct SystemEntry: Sendable {
   public let summaries: [(property: String, text: String)]
   /// The names of the facts that the nodes emit.
   public let facts: [String]
-  /// Runs one seed.
-  ///
-  /// - Throws: `ScheduleError` for a scripted schedule that cannot be followed.
-  public let run: @Sendable (Scenario, RunRequest) throws(ScheduleError) -> RunOutcome
+  private let runSeed: @Sendable (Scenario, RunRequest) throws(ScheduleError) -> RunOutcome
 
   /// Model checks a scenario within the given bounds.
   public let explore: @Sendable (Scenario, Check, ModelRequest) throws(CheckFailure) -> CheckOutcome
@@ -56,7 +53,7 @@ public struct SystemEntry: Sendable {
     }
     facts = N.S.Fact.labels
     hasHints = blueprint.hints != nil
-    run = { scenario, request throws(ScheduleError) in try blueprint.run(scenario, request) }
+    runSeed = { scenario, request throws(ScheduleError) in try blueprint.run(scenario, request) }
     explore = { scenario, check, request throws(CheckFailure) in
       try blueprint.explore(scenario, check, request)
     }
@@ -64,5 +61,11 @@ public struct SystemEntry: Sendable {
       ModelWalker(try blueprint.clusterSystem(scenario, check.withoutSymmetry, properties))
     }
     explorable = { scenario, name in blueprint.classifyProperty(scenario, name) }
+  }
+
+  /// Runs one seed. The caller must apply the scenario's `draw:` first, as `ScenarioRunner` does.
+  package func run(_ scenario: Scenario, _ request: RunRequest) throws(ScheduleError) -> RunOutcome
+  {
+    try runSeed(scenario, request)
   }
 }

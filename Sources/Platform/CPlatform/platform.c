@@ -12,7 +12,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/time.h>
 #include <sys/file.h>
 #include <sys/ioctl.h>
 #include <sys/resource.h>
@@ -28,16 +27,6 @@
 #endif
 
 extern char **environ;
-
-#ifdef NOCTURNE_X86_64_V3
-// The rest of the program is built for such processors: an older one would stop it without a word.
-__attribute__((constructor)) static void check_processor(void) {
-  __builtin_cpu_init();
-  if (__builtin_cpu_supports("avx2") && __builtin_cpu_supports("bmi2") && __builtin_cpu_supports("fma")) return;
-  fputs("error: this build needs a processor with AVX2, BMI2 and FMA; build it on the machine that runs it\n", stderr);
-  _exit(69);
-}
-#endif
 
 int nocturne_exit_code(int status) {
   return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
@@ -95,7 +84,7 @@ int nocturne_open_new(const char *path) {
   return descriptor < 0 ? -errno : descriptor;
 }
 
-int nocturne_open_held(const char *path) {
+int nocturne_open_locked(const char *path) {
   int descriptor = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0666);
   if (descriptor < 0) return -errno;
   struct stat status;
@@ -110,7 +99,7 @@ int nocturne_open_held(const char *path) {
   return -code;
 }
 
-int nocturne_hold(int descriptor, int waits) {
+int nocturne_lock(int descriptor, int waits) {
   return flock(descriptor, LOCK_EX | (waits ? 0 : LOCK_NB)) == 0 ? 0 : -errno;
 }
 
@@ -134,10 +123,22 @@ int nocturne_spawn(const char *path, char *const arguments[], int output, int er
   posix_spawn_file_actions_t actions;
   int code = posix_spawn_file_actions_init(&actions);
   if (code != 0) return -code;
-  code = posix_spawn_file_actions_addopen(&actions, 0, "/dev/null", O_RDONLY, 0);
-  if (code == 0) code = posix_spawn_file_actions_adddup2(&actions, output, 1);
-  if (code == 0) code = posix_spawn_file_actions_adddup2(&actions, error, 2);
-  if (code == 0) code = posix_spawn(child, path, &actions, NULL, arguments, environ);
+  if (output >= 0) {
+    code = posix_spawn_file_actions_addopen(&actions, 0, "/dev/null", O_RDONLY, 0);
+    if (code == 0) code = posix_spawn_file_actions_adddup2(&actions, output, 1);
+    if (code == 0) code = posix_spawn_file_actions_adddup2(&actions, error, 2);
+  }
+  posix_spawnattr_t attributes;
+  if (code == 0) code = posix_spawnattr_init(&attributes);
+  if (code == 0) {
+    // Dispatch threads block most signals, and the child would inherit that.
+    sigset_t none;
+    sigemptyset(&none);
+    posix_spawnattr_setsigmask(&attributes, &none);
+    posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK);
+    code = posix_spawn(child, path, &actions, &attributes, arguments, environ);
+    posix_spawnattr_destroy(&attributes);
+  }
   posix_spawn_file_actions_destroy(&actions);
   return -code;
 }
@@ -166,7 +167,11 @@ struct thread {
 
 static void *run_thread(void *context) {
   struct thread *thread = context;
+  // A handler for stack overflow cannot run at the overflowed end of the stack.
+  char signal_stack[NOCTURNE_SIGNAL_STACK_BYTES];
+  nocturne_set_signal_stack(signal_stack);
   thread->body(thread->argument);
+  nocturne_set_signal_stack(NULL);
   return NULL;
 }
 
@@ -196,55 +201,55 @@ void nocturne_join(void *handle) {
   free(thread);
 }
 
-struct turn {
+struct counter {
   atomic_uint number;
   atomic_uint sleepers;
   pthread_mutex_t mutex;
   pthread_cond_t changed;
 };
 
-void *nocturne_make_turn(void) {
-  struct turn *turn = calloc(1, sizeof *turn);
-  if (turn == NULL) return NULL;
-  pthread_mutex_init(&turn->mutex, NULL);
-  pthread_cond_init(&turn->changed, NULL);
-  return turn;
+void *nocturne_make_counter(void) {
+  struct counter *counter = calloc(1, sizeof *counter);
+  if (counter == NULL) return NULL;
+  pthread_mutex_init(&counter->mutex, NULL);
+  pthread_cond_init(&counter->changed, NULL);
+  return counter;
 }
 
-void nocturne_free_turn(void *handle) {
-  struct turn *turn = handle;
-  pthread_mutex_destroy(&turn->mutex);
-  pthread_cond_destroy(&turn->changed);
-  free(turn);
+void nocturne_free_counter(void *handle) {
+  struct counter *counter = handle;
+  pthread_mutex_destroy(&counter->mutex);
+  pthread_cond_destroy(&counter->changed);
+  free(counter);
 }
 
-void nocturne_next_turn(void *handle) {
-  struct turn *turn = handle;
-  atomic_fetch_add(&turn->number, 1);
-  // Whoever goes to sleep says so first, and then looks at the number once more.
-  if (atomic_load(&turn->sleepers) == 0) return;
-  pthread_mutex_lock(&turn->mutex);
-  pthread_mutex_unlock(&turn->mutex);
-  pthread_cond_broadcast(&turn->changed);
+void nocturne_increment_counter(void *handle) {
+  struct counter *counter = handle;
+  atomic_fetch_add(&counter->number, 1);
+  // No wake-up is lost: a waiter increments `sleepers` before it reads the number again.
+  if (atomic_load(&counter->sleepers) == 0) return;
+  pthread_mutex_lock(&counter->mutex);
+  pthread_mutex_unlock(&counter->mutex);
+  pthread_cond_broadcast(&counter->changed);
 }
 
-unsigned nocturne_await_turn(void *handle, unsigned last) {
-  struct turn *turn = handle;
+unsigned nocturne_await_counter(void *handle, unsigned last) {
+  struct counter *counter = handle;
   unsigned number = last;
-  for (int look = 0; look < 1000; look++) {
-    number = atomic_load_explicit(&turn->number, memory_order_acquire);
+  for (int spin = 0; spin < 1000; spin++) {
+    number = atomic_load_explicit(&counter->number, memory_order_acquire);
     if (number != last) return number;
 #ifdef __x86_64__
     __builtin_ia32_pause();
 #endif
   }
-  atomic_fetch_add(&turn->sleepers, 1);
-  pthread_mutex_lock(&turn->mutex);
-  while ((number = atomic_load(&turn->number)) == last) {
-    pthread_cond_wait(&turn->changed, &turn->mutex);
+  atomic_fetch_add(&counter->sleepers, 1);
+  pthread_mutex_lock(&counter->mutex);
+  while ((number = atomic_load(&counter->number)) == last) {
+    pthread_cond_wait(&counter->changed, &counter->mutex);
   }
-  pthread_mutex_unlock(&turn->mutex);
-  atomic_fetch_sub(&turn->sleepers, 1);
+  pthread_mutex_unlock(&counter->mutex);
+  atomic_fetch_sub(&counter->sleepers, 1);
   return number;
 }
 
@@ -257,51 +262,6 @@ int nocturne_processors(void) {
   return online < 1 ? 1 : (int)online;
 }
 
-// When the first signal came, in microseconds; 0 before.
-static _Atomic uint64_t interrupted = 0;
-
-// `timeout` sends the same signal twice, to the process and to its group: what comes within a tenth of a second is one.
-static void note_interrupt(int signal) {
-  int error = errno;
-  uint64_t now = microseconds(CLOCK_MONOTONIC), first = 0;
-  if (!atomic_compare_exchange_strong(&interrupted, &first, now) && now - first > 100000) {
-    struct sigaction action;
-    memset(&action, 0, sizeof action);
-    action.sa_handler = SIG_DFL;
-    sigaction(signal, &action, NULL);
-    kill(getpid(), signal);
-  }
-  nocturne_allow_time();
-  errno = error;
-}
-
-// What waits for input, or has no place to look at the flag, does not end by itself.
-static void end_late(int signal) {
-  static const char text[] = "interrupted before the end\n";
-  (void)signal;
-  ssize_t written = write(2, text, sizeof text - 1);
-  (void)written;
-  _exit(2);
-}
-
-void nocturne_allow_time(void) {
-  if (atomic_load(&interrupted) == 0) return;
-  struct itimerval time = {{0, 0}, {1, 700000}};
-  setitimer(ITIMER_REAL, &time, NULL);
-}
-
-void nocturne_catch_interrupt(void) {
-  struct sigaction action;
-  memset(&action, 0, sizeof action);
-  action.sa_handler = note_interrupt;
-  action.sa_flags = SA_RESTART;
-  sigemptyset(&action.sa_mask);
-  sigaction(SIGINT, &action, NULL);
-  sigaction(SIGTERM, &action, NULL);
-  action.sa_handler = end_late;
-  sigaction(SIGALRM, &action, NULL);
-}
-
 static void *await_closing(void *argument) {
   struct pollfd request = {1, 0, 0};
   while (poll(&request, 1, -1) < 0 && errno == EINTR) {}
@@ -309,12 +269,10 @@ static void *await_closing(void *argument) {
   return argument;
 }
 
-void nocturne_end_with_reader(void) {
+void nocturne_exit_when_output_closes(void) {
   pthread_t thread;
   if (isatty(1) == 0 && pthread_create(&thread, NULL, await_closing, NULL) == 0) pthread_detach(thread);
 }
-
-int nocturne_interrupted(void) { return atomic_load(&interrupted) != 0; }
 
 int nocturne_is_terminal(int descriptor) { return isatty(descriptor); }
 

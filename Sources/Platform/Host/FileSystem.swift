@@ -1,5 +1,10 @@
 import CPlatform
 
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
 #if canImport(Darwin)
   import Darwin
 #elseif canImport(Glibc)
@@ -11,10 +16,9 @@ import CPlatform
 /// File operations whose errors name the path.
 public enum FileSystem {
   package static func currentFolder() throws(FileError) -> String {
-    // realpath allocates the path, which is copied and freed here.
-    guard let path = unsafe realpath(".", nil) else { throw FileError("read", ".", code: errno) }
-    defer { unsafe free(path) }
-    return unsafe String(cString: path)
+    let path = FileManager.default.currentDirectoryPath
+    if path.isEmpty { throw FileError("read", ".", code: ENOENT) }
+    return path
   }
 
   /// The type of a file system entry.
@@ -84,47 +88,37 @@ public enum FileSystem {
   /// - Returns: The created folders, outermost first.
   @discardableResult
   public static func makeFolders(_ path: String) throws(FileError) -> [String] {
-    if path.isEmpty || kind(of: path) == .folder { return [] }
-    var made = try makeFolders(Path.parent(of: path))
-    // The C call only borrows the path.
-    if unsafe mkdir(path, 0o777) == 0 {
-      made.append(path)
-    } else if errno != EEXIST || kind(of: path) != .folder {
-      throw FileError("create", path, code: errno == EEXIST ? ENOTDIR : errno)
+    let existing = path.isEmpty ? .folder : kind(of: path)
+    if existing == .folder { return [] }
+    if existing != nil { throw FileError("create", path, code: ENOTDIR) }
+    let parents = try makeFolders(Path.parent(of: path))
+    do {
+      try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: false)
+      return parents + [path]
+    } catch {
+      // Another process may have just created it.
+      if kind(of: path) == .folder { return parents }
+      throw FileError("create", path, error)
     }
-    return made
   }
 
   /// The names in a folder, in byte order, without `.` and `..`.
   public static func names(in folder: String) throws(FileError) -> [String] {
-    // The stream is closed before we return.
-    guard let stream = unsafe opendir(folder.isEmpty ? "." : folder) else {
-      throw FileError("read", folder, code: errno)
+    do {
+      return try FileManager.default.contentsOfDirectory(atPath: folder.isEmpty ? "." : folder)
+        .sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
+    } catch {
+      throw FileError("read", folder, error)
     }
-    defer { unsafe closedir(stream) }  // As above.
-    var names: [String] = []
-    // The entry belongs to the stream until the next call; its name is copied at once.
-    while let entry = unsafe readdir(stream) {
-      // d_name is a zero-terminated array inside the entry.
-      let name = unsafe withUnsafePointer(to: &entry.pointee.d_name) { tuple in
-        unsafe tuple.withMemoryRebound(to: CChar.self, capacity: 256) { unsafe String(cString: $0) }
-      }
-      if name != "." && name != ".." { names.append(name) }
-    }
-    return names.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
   }
 
   /// Removes a file or a folder recursively, if it exists. Links are not followed.
   public static func remove(_ path: String) throws(FileError) {
-    // The C call only borrows the path.
-    if unsafe unlink(path) == 0 || errno == ENOENT { return }
-    let reason = errno
-    guard reason == EISDIR || reason == EPERM else {
-      throw FileError("remove", path, code: reason)
+    do {
+      try FileManager.default.removeItem(atPath: path)
+    } catch {
+      if kind(of: path, followsLink: false) != nil { throw FileError("remove", path, error) }
     }
-    for name in try names(in: path) { try remove(Path.join(path, name)) }
-    // As above.
-    if unsafe rmdir(path) != 0 { throw FileError("remove", path, code: errno) }
   }
 
   /// Calls `fsync` on a folder, so that a rename in it survives a power failure.
@@ -170,5 +164,13 @@ public enum FileSystem {
       }
       written += max(0, count)
     }
+  }
+}
+
+extension FileError {
+  /// Converts an error of `FileManager`.
+  fileprivate init(_ action: String, _ path: String, _ error: any Error) {
+    let cause = (error as? CocoaError)?.underlying as? POSIXError
+    self.init(action, path, code: cause?.code.rawValue ?? EIO)
   }
 }

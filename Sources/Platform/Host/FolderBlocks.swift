@@ -57,7 +57,7 @@ public struct FolderBlocks: BlockStore {
   package func take() throws(FileError) -> Hold? {
     try FileSystem.makeFolders(folder)
     // The C call only borrows the path.
-    let descriptor = unsafe nocturne_open_held(Path.join(folder, Self.mark))
+    let descriptor = unsafe nocturne_open_locked(Path.join(folder, Self.mark))
     if descriptor == -EWOULDBLOCK { return nil }
     if descriptor < 0 { throw FileError("write", folder, code: descriptor) }
     try UnfinishedFile.removeAbandoned(in: folder)

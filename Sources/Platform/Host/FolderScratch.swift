@@ -46,7 +46,7 @@ public final class FolderScratch: ScratchStore {
       throw .occupied(name: name)
     }
     // The C call only borrows the path.
-    descriptor = unsafe nocturne_open_held(Path.join(folder, Self.mark))
+    descriptor = unsafe nocturne_open_locked(Path.join(folder, Self.mark))
     if descriptor == -EWOULDBLOCK { throw .taken }
     if descriptor < 0 { throw .file(FileError("write", folder, code: descriptor)) }
     do throws(FileError) {

@@ -9,4 +9,7 @@ public enum Interrupt {
   public static func catchFirst() { nocturne_catch_interrupt() }
 
   public static var isRequested: Bool { nocturne_interrupted() != 0 }
+
+  /// Makes the process exit as soon as the reader of its standard output is gone.
+  public static func exitWhenOutputCloses() { nocturne_exit_when_output_closes() }
 }

@@ -1,5 +1,10 @@
 import CPlatform
 
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
 #if canImport(Darwin)
   import Darwin
 #elseif canImport(Glibc)
@@ -51,17 +56,30 @@ public struct Subprocess: Sendable {
     output.closeWriting()
     errors.closeWriting()
     let read = readBoth(output.reading, errors.reading)
-    var status: CInt = 0
-    // waitpid fills the status that we own.
-    while unsafe waitpid(child, &status, 0) < 0 {
-      if errno != EINTR { throw FileError("run", executable, code: errno) }
+    guard let exitCode = Self.wait(for: child) else {
+      throw FileError("run", executable, code: errno)
     }
     if read.failure != 0 { throw FileError("run", executable, code: read.failure) }
-    return Outcome(
-      exitCode: Int(nocturne_exit_code(status)), output: read.output, errors: read.errors)
+    return Outcome(exitCode: Int(exitCode), output: read.output, errors: read.errors)
   }
 
-  private func spawn(output: CInt, errors: CInt) throws(FileError) -> pid_t {
+  /// The value of an environment variable; nil if it is unset or empty.
+  package static func environment(_ name: String) -> String? {
+    ProcessInfo.processInfo.environment[name].flatMap { $0.isEmpty ? nil : $0 }
+  }
+
+  /// Waits for a child, and returns its exit code or 128 plus its signal; nil after an error.
+  static func wait(for child: pid_t) -> CInt? {
+    var status: CInt = 0
+    // waitpid writes only to `status`.
+    while unsafe waitpid(child, &status, 0) < 0 {
+      if errno != EINTR { return nil }
+    }
+    return nocturne_exit_code(status)
+  }
+
+  /// Starts the process. By default it inherits the standard streams.
+  func spawn(output: CInt = -1, errors: CInt = -1) throws(FileError) -> pid_t {
     // Copies for the C side, ended by a nil; freed below.
     var words = unsafe ([executable] + arguments).map { unsafe strdup($0) } + [nil]
     defer { unsafe words.forEach { unsafe free($0) } }  // Each string came from strdup.
@@ -106,7 +124,7 @@ public struct Subprocess: Sendable {
 }
 
 /// Both ends of a pipe.
-private final class Pipe {
+final class Pipe {
   let reading: CInt
   private(set) var writing: CInt
 
@@ -125,17 +143,18 @@ private final class Pipe {
     writing = -1
   }
 
+  /// Reads zero-terminated strings until all writers have exited, and closes the pipe.
+  func drainMessages() -> [String] {
+    closeWriting()
+    defer { closeBoth() }
+    var bytes: [UInt8] = []
+    while let chunk = try? FileSystem.readChunk(reading) { bytes += chunk }
+    return bytes.split(separator: 0, omittingEmptySubsequences: false).dropLast()
+      .map { String(decoding: $0, as: UTF8.self) }
+  }
+
   func closeBoth() {
     closeWriting()
     close(reading)
-  }
-}
-
-extension Subprocess {
-  /// The value of an environment variable; nil if it is not set, or empty.
-  package static func environment(_ name: String) -> String? {
-    // The text is copied at once, and the program sets no variable.
-    guard let value = unsafe getenv(name), unsafe value.pointee != 0 else { return nil }
-    return unsafe String(cString: value)
   }
 }

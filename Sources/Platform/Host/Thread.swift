@@ -5,7 +5,10 @@ import Synchronization
 ///
 /// Safe, because its pointer is private.
 @safe
-package struct Thread {
+struct Thread {
+  /// The number of threads that are started and not yet joined.
+  static let liveCount = Atomic(0)
+
   // The C side owns what this points to until `join`.
   private let handle: UnsafeMutableRawPointer
 
@@ -27,30 +30,13 @@ package struct Thread {
       return nil
     }
     unsafe self.handle = started  // Valid until `join`.
+    Self.liveCount.add(1, ordering: .relaxed)
   }
 
   /// Waits for the thread to end. Call it once.
-  func join() { unsafe nocturne_join(handle) }  // The handle is valid until here.
-
-  /// Computes a value on a thread of its own; nil if that traps. The memory of a computation that traps is not given back.
-  package static func survivingTraps<Value: Sendable>(_ body: @escaping @Sendable () -> Value)
-    -> Value?
-  {
-    let result = Mutex<Value?>(nil)
-    let box = Box {
-      let value = body()
-      result.withLock { $0 = value }
-    }
-    guard let thread = Thread({ survive(box) }) else { return body() }
-    thread.join()
-    return result.withLock { $0 }
-  }
-
-  private static func survive(_ box: Box) {
-    // The caller keeps the box alive.
-    unsafe nocturne_survive_trap(
-      { unsafe Unmanaged<Box>.fromOpaque($0!).takeUnretainedValue().body() },
-      Unmanaged.passUnretained(box).toOpaque())
+  func join() {
+    unsafe nocturne_join(handle)  // The handle is valid until here.
+    Self.liveCount.subtract(1, ordering: .relaxed)
   }
 
   private final class Box: Sendable {

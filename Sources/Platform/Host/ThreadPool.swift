@@ -64,6 +64,8 @@ private struct Crew {
 @safe
 private final class Work: @unchecked Sendable {
   private var body: (@Sendable (Int) -> Void)?
+  /// The caller's trap label. It stays valid, because the caller waits for the threads.
+  private var trapLabel: UnsafePointer<CChar>?
   private let working = Atomic(0)
   private let begun = Turn()
   private let finished = Turn()
@@ -72,6 +74,7 @@ private final class Work: @unchecked Sendable {
   /// Wakes the threads to call `body`. Nil makes them exit.
   func begin(_ body: (@Sendable (Int) -> Void)?, by threads: Int) {
     self.body = body
+    unsafe trapLabel = nocturne_trap_label()  // Valid until `finish`.
     working.store(threads, ordering: .relaxed)
     begun.next()
   }
@@ -88,7 +91,10 @@ private final class Work: @unchecked Sendable {
     while true {
       piece = begun.wait(after: piece)
       guard let body else { return }
+      // The label is valid until this thread reports that it has finished.
+      unsafe nocturne_set_trap_label(trapLabel)
       body(number)
+      nocturne_set_trap_label(nil)
       if working.subtract(1, ordering: .acquiringAndReleasing).newValue == 0 { finished.next() }
     }
   }
@@ -102,16 +108,16 @@ private final class Turn: @unchecked Sendable {
 
   init() {
     // Freed in `deinit`.
-    guard let handle = unsafe nocturne_make_turn() else {
+    guard let handle = unsafe nocturne_make_counter() else {
       preconditionFailure("no memory for a thread")
     }
     unsafe self.handle = handle
   }
 
-  deinit { unsafe nocturne_free_turn(handle) }  // No thread waits any more.
+  deinit { unsafe nocturne_free_counter(handle) }  // No thread waits any more.
 
-  func next() { unsafe nocturne_next_turn(handle) }  // Valid until `deinit`.
+  func next() { unsafe nocturne_increment_counter(handle) }  // Valid until `deinit`.
 
   // Valid until `deinit`.
-  func wait(after last: UInt32) -> UInt32 { unsafe nocturne_await_turn(handle, last) }
+  func wait(after last: UInt32) -> UInt32 { unsafe nocturne_await_counter(handle, last) }
 }

@@ -24,12 +24,12 @@ struct UnfinishedFile {
 
   init(for target: String, isFolder: Bool) throws(FileError) {
     self.target = target
-    nocturne_allow_time()
+    nocturne_extend_grace_period()
     let parent = Path.parent(of: target)
     // Lock the parent, so that no process removes the new file before it is locked.
     // The C calls only borrow their paths.
     let gate = unsafe nocturne_open_read(parent.isEmpty ? "." : parent)
-    if gate >= 0 { _ = nocturne_hold(gate, 1) }
+    if gate >= 0 { _ = nocturne_lock(gate, 1) }
     defer { if gate >= 0 { close(gate) } }
     try? Self.removeAbandoned(in: parent)
     let number = String(UInt64.random(in: 0 ... .max), radix: 16)
@@ -42,7 +42,7 @@ struct UnfinishedFile {
     }
     guard descriptor >= 0 else { throw FileError("write", target, code: descriptor) }
     // Ignore a failure: some file systems have no locks.
-    _ = nocturne_hold(descriptor, 0)
+    _ = nocturne_lock(descriptor, 0)
   }
 
   func fill(with bytes: [UInt8]) throws(FileError) {
@@ -61,7 +61,7 @@ struct UnfinishedFile {
       let descriptor = unsafe nocturne_open_read(path)
       if descriptor < 0 { continue }
       defer { close(descriptor) }
-      if nocturne_hold(descriptor, 0) == 0 { try? FileSystem.remove(path) }
+      if nocturne_lock(descriptor, 0) == 0 { try? FileSystem.remove(path) }
     }
   }
 

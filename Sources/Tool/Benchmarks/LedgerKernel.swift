@@ -92,8 +92,8 @@ enum LedgerKernel {
     var events: UInt64 = 0
     for seed in seeds {
       do throws(SeedFailure) {
-        let run = SeededRun(system: system, one: one)
-        events += try run.outcome(of: RunRequest(seed: seed, crypto: .ideal)).record.events
+        let run = SeededRun(system: system, one: one, replay: "bench")
+        events += try run.outcome(of: RunRequest(seed: seed, crypto: .ideal))?.record.events ?? 0
       } catch {
         preconditionFailure("a benchmark's scenario cannot run: \(error)")
       }

@@ -11,6 +11,7 @@ public enum RunDiagnostic: String, DiagnosticCode {
   case nothingFails = "nothing-fails"
   case impossibleStep = "impossible-step"
   case notDeterministic = "not-deterministic"
+  case trapped
 
   public var explanation: Explanation {
     switch self {
@@ -57,6 +58,13 @@ public enum RunDiagnostic: String, DiagnosticCode {
         """,
         example:
           "schedule:\n  steps:\n    - deliver: {type: PREPARE, from: replica 1, to: replica 0}")
+    case .trapped:
+      Explanation(
+        "The search trapped",
+        """
+        A node or a model overflowed, indexed out of range, failed a precondition or overflowed its \
+        stack. The backtrace shows where. Set NOCTURNE_WORKER=off to use a debugger.
+        """, example: "NOCTURNE_WORKER=off lldb -- nocturne check signed-vote")
     case .notDeterministic:
       Explanation(
         "Two runs of one seed differ",

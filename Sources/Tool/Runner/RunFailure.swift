@@ -6,7 +6,7 @@ public import Scenarios
 import Simulation
 
 /// An error that prevents a scenario from running to its end.
-public enum RunFailure: Error {
+public enum RunFailure: Error, CustomStringConvertible {
   /// The file or an override is wrong.
   case diagnostics([Diagnostic])
   /// The command line is wrong.
@@ -22,12 +22,36 @@ public enum RunFailure: Error {
   /// The run that should be shrunk violates no property.
   case nothingToShrink(Diagnostic)
 
+  /// The error as the command line prints it.
+  public var description: String {
+    switch self {
+    case .diagnostics, .usage, .step, .nothingToShrink: return diagnostics.rendered
+    case .file(let error): return "error: \(error)\n"
+    case .child(let output): return "error: the second process failed: \(output) [internal]\n"
+    case .trap(let trap):
+      let hint = trap.event.map {
+        "hint: 'replay --until \($0.step - 1) --trace text' shows the events and states before it; "
+          + "a debug build prints the reason\n"
+      }
+      return "error: \(trap)\nreplay: \(trap.replay)\n" + (hint ?? "")
+    }
+  }
+
+  /// The errors that have a position in the scenario or the command line.
+  public var diagnostics: [Diagnostic] {
+    switch self {
+    case .diagnostics(let diagnostics), .usage(let diagnostics): diagnostics
+    case .step(let one, let path, let error): [Self.diagnostic(one, path, error)]
+    case .nothingToShrink(let diagnostic): [diagnostic]
+    case .file, .child, .trap: []
+    }
+  }
+
   /// Converts the error of a single seed.
   package static func seed(_ one: ScenarioCase, path: String, _ failure: SeedFailure) -> RunFailure
   {
     switch failure {
     case .draw(let diagnostics): .diagnostics(diagnostics)
-    case .trap(let trap): .trap(trap)
     case .step(let error): .step(one, path: path, error)
     }
   }
@@ -64,7 +88,7 @@ public enum RunFailure: Error {
   /// The maximum number of pending inputs in a hint.
   private static let maxPending = 6
 
-  package static func diagnostic(
+  private static func diagnostic(
     _ one: ScenarioCase, _ path: String, _ impossible: ScheduleError
   ) -> Diagnostic {
     var pending = impossible.pending

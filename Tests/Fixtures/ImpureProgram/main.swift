@@ -1,4 +1,4 @@
-// A program whose only system breaks the rules on purpose: proof that `--verify` notices.
+// A program with deliberately broken systems, for the tests of `--verify` and of traps.
 import Registration
 import Commands
 import Determinism
@@ -79,4 +79,4 @@ let impure: SystemEntry = {
     })
 }()
 
-exit(Command.main(systems: [impure]).rawValue)
+exit(Command.main(systems: [impure] + Fragile.systems).rawValue)

@@ -51,3 +51,12 @@ extension TemporaryFolder {
 func fileText(_ path: String) throws -> String {
   String(decoding: try FileSystem.content(of: path), as: UTF8.self)
 }
+
+/// The path of the program with deliberately broken systems. It is built beside the tests.
+func fixtureProgram() throws -> String {
+  Path.join(Path.parent(of: try Subprocess.ownExecutable()), "ImpureProgram")
+}
+
+func runFixtureProgram(_ words: [String]) throws -> Subprocess.Outcome {
+  try Subprocess(executable: try fixtureProgram(), arguments: words).run()
+}

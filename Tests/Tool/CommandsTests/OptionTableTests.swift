@@ -31,7 +31,7 @@ struct OptionTableTests {
     arguments: [
       (
         Command.run,
-        "seed seeds jobs variant case set crypto verify each spec ledger trace out json quiet"
+        "seed seeds jobs variant case set crypto verify each trace out json quiet"
       ),
       (.replay, "seed case until trace json"),
       (.check, "property bounds variant workers search reduce graph save explore no-expect json"),
@@ -46,7 +46,7 @@ struct OptionTableTests {
   @Test("The contract's commands are all known words")
   func commands() {
     let words =
-      "run replay check spec ltl audit report results claims shrink hunt zoo list new explain bench "
+      "run replay check ltl report results shrink list new explain bench "
       + "version completion"
     for word in words.split(separator: " ") { #expect(Command(rawValue: String(word)) != nil) }
   }

@@ -1,5 +1,11 @@
 import Testing
 
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
+
 @testable import Commands
 @testable import Host
 @testable import Reporting
@@ -13,9 +19,7 @@ struct ReportTests {
     """
 
   private func value(_ path: some StringProtocol, in json: String) -> UInt64? {
-    path.split(separator: "/").reduce(JSONReader.value(of: Array(json.utf8))) { value, key in
-      Int(key).map { value?.elements?[$0] } ?? value?[String(key)]
-    }?.number
+    try? JSONDecoder().decode(JSONNumbers.self, from: Data(json.utf8)).byPath["/" + path]
   }
 
   @Test("The page has its sections in order, and its figures are those of result.json")
@@ -185,5 +189,22 @@ struct ReportTests {
       == fileText(place + form.fileName)
     #expect(isSame)
     #expect(try value("cases/0/events", in: fileText(place + "result.json")) ?? 0 > 4_096)
+  }
+}
+
+/// The whole numbers of a JSON document, by paths such as `/cases/0/events`.
+private struct JSONNumbers: Decodable {
+  var byPath: [String: UInt64] = [:]
+
+  init(from decoder: any Decoder) throws {
+    let value = try decoder.singleValueContainer()
+    byPath[""] = try? value.decode(UInt64.self)
+    var children = (try? value.decode([String: Self].self)) ?? [:]
+    for (index, child) in ((try? value.decode([Self].self)) ?? []).enumerated() {
+      children["\(index)"] = child
+    }
+    for (key, child) in children {
+      for (path, number) in child.byPath { byPath["/\(key)\(path)"] = number }
+    }
   }
 }

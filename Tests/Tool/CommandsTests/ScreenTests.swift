@@ -93,31 +93,13 @@ struct ScreenTests {
     let folder = try TemporaryFolder()
     let file = try folder.file(
       "echo.yaml", "name: echo\nsystem: echo\nn: 1\nformulas: {Never: 'G !counted(total: 2)'}")
-    let entry = SystemEntry(replicated: "echo", about: "Talks to itself") { _, _ in Fragile.Echo() }
+    let entry = SystemEntry(replicated: "echo", about: "Talks to itself") { _, _ in Loopback.Echo()
+    }
     let saved = folder.path + "/saved.yaml"
     _ = Command.main(
       ["check", file, "--save", saved, "--out", folder.path], console: CapturedConsole(),
       systems: [entry])
     #expect(try fileText(saved).contains("nth: 2"))
-  }
-
-  @Test("A node that traps in one seed of fifty leaves 49 results, and is named")
-  func trap() throws {
-    let folder = try TemporaryFolder()
-    let file = try folder.file("fragile.yaml", "name: fragile\nsystem: fragile\nseeds: 1..50\n")
-    let console = CapturedConsole()
-    #expect(
-      Command.main(["run", file, "--out", folder.path], console: console, systems: [Fragile.entry])
-        == .unmet)
-    let sentence =
-      "replica 1 trapped at step 5 of seed 17, on the input: counted total 1 from replica 0"
-    for words in [sentence, "49 ran to the end, 1 trapped", "--seed 17"] {
-      #expect(console.output.contains(words))
-    }
-    #expect(
-      Command.main(["replay", file, "--seed", "17"], console: console, systems: [Fragile.entry])
-        == .unmet)
-    #expect(console.errors.contains(sentence))
   }
 
   @Test(
@@ -130,8 +112,8 @@ struct ScreenTests {
   }
 }
 
-/// A system whose counter overflows with the keys of seed 17.
-enum Fragile: System {
+/// A system whose node sends two messages to itself.
+enum Loopback: System {
   typealias Message = Fact
 
   @Canonical @Labelled @Facts
@@ -139,31 +121,11 @@ enum Fragile: System {
     case counted(total: UInt8)
   }
 
-  @Canonical
-  struct Counter: Forging {
-    var total: UInt8
-
-    mutating func step(_ input: Input<Fragile>, _ context: inout Context<Fragile>) {
-      if case .received = input {
-        total += 1
-      } else if context.me.index == 0 {
-        context.send(.counted(total: 1), to: NodeID(1))
-      }
-    }
-  }
-
-  @Canonical
-  struct Echo: Forging {
-    func step(_ input: Input<Fragile>, _ context: inout Context<Fragile>) {
+  @Canonical struct Echo: Forging {
+    func step(_ input: Input<Loopback>, _ context: inout Context<Loopback>) {
       if case .received(let fact, _) = input { return context.observe(fact) }
       for total: UInt8 in [1, 2] { context.send(.counted(total: total), to: context.me) }
     }
   }
 
-  static let entry = SystemEntry(replicated: "fragile", about: "Overflows") { _, keys in
-    let unlucky = Cryptographer(mode: .ideal, seed: 17)
-    return Counter(
-      total: keys[0] == unlucky.publicKey(of: unlucky.makeKey(role: "replica", index: 0)) ? .max : 0
-    )
-  }
 }

@@ -124,7 +124,7 @@ final class StatusTests {
     var report = try run.perform()
     #expect(report.isMet)
     (report.isCut, report.canaries) = (true, [])
-    try run.writeFolders(run.checkedAgainstPlan(report))
+    try run.writeFolders(run.sweep.checkedAgainstPlan(report))
     expectEverywhere(.inconclusive)
     #expect(call("replay \(good).interrupted").exit == .inconclusive)
   }
@@ -199,7 +199,8 @@ final class StatusTests {
     #expect(call("report \(good) --format csv").output.contains("\n'=1"))
     #expect(call("report \(good) --format markdown").output.contains(#"=1&lt;img>\[a\](b)"#))
     try forgeCase(good) { $0.measured.messages.drops = [.max, .max] }
-    #expect(call("report \(good) --format csv").exit == .badInput)
+    let outcome = try runFixtureProgram(["report", good, "--format", "csv"])
+    #expect(outcome.exitCode == 65 && outcome.errorText.contains("[unreadable-record]"))
   }
 
   @Test("Links among results are not followed")

@@ -1,76 +1,91 @@
 #pragma once
-/// What `Commands` asks of the operating system where the imported headers fall short: variadic
-/// calls, macros, and calls that Linux and macOS spell differently. Functions that can fail give
-/// 0 (or a count) when they succeed and a negated errno when they do not.
+// System calls that Swift cannot make directly: variadic functions, macros, signal handlers, and
+// calls that differ between Linux and macOS. A function that fails returns a negated errno.
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>
 
-/// The status of a finished child as waitpid reports it: its exit code, or 128 + its signal.
-int nocturne_exit_code(int status);
+// MARK: Clocks and memory
 
-/// CPU time of the whole process, in microseconds.
 uint64_t nocturne_cpu_time_us(void);
-/// CPU time of all children that have ended, in microseconds.
 uint64_t nocturne_children_cpu_time_us(void);
-/// The most memory that the process ever held, in bytes.
-uint64_t nocturne_peak_bytes(void);
-/// A clock that only goes forward, in microseconds.
 uint64_t nocturne_monotonic_us(void);
+uint64_t nocturne_peak_bytes(void);
 
-/// Writes the absolute path of the running executable; the length without the final zero.
-int nocturne_executable_path(char *buffer, size_t capacity);
+// MARK: Files
 
-/// Opens a file that must not exist yet, for writing; the descriptor.
+/// Creates a file for writing, and fails if it exists. Returns the descriptor.
 int nocturne_open_new(const char *path);
-/// Opens a file, made if it is not there, that no other process holds so; the descriptor, whose end lets it go. -EWOULDBLOCK
-/// if another process holds it, or has just removed it.
-int nocturne_open_held(const char *path);
-/// Holds what a descriptor has opened until it is closed, or the process ends: waits for who holds it, or gives -EWOULDBLOCK.
-int nocturne_hold(int descriptor, int waits);
-/// Opens a file or a folder for reading; the descriptor.
+/// Opens or creates a file and locks it. Returns the descriptor, or -EWOULDBLOCK if another process
+/// holds the lock or has just removed the file.
+int nocturne_open_locked(const char *path);
+/// Takes an exclusive lock, which lasts until the descriptor is closed.
+int nocturne_lock(int descriptor, int waits);
+/// Opens a file or a folder for reading. Returns the descriptor.
 int nocturne_open_read(const char *path);
-/// Swaps two names in one step; -EINVAL or -ENOSYS where the file system cannot.
+/// Swaps two paths atomically. Not every file system supports this.
 int nocturne_exchange(const char *first, const char *second);
 
-/// Starts a child with empty standard input and the two descriptors as its output.
-int nocturne_spawn(const char *path, char *const arguments[], int output, int error, pid_t *child);
-/// A pipe whose ends are closed in children: descriptors[0] to read, [1] to write.
-int nocturne_pipe(int descriptors[2]);
-/// Waits until one of two descriptors can be read or is closed: bit 0 and bit 1.
-int nocturne_wait_readable(int first, int second);
-
-/// Starts a thread that runs `body(argument)`; `nocturne_join` waits for it and frees the handle.
-int nocturne_start_thread(void (*body)(void *), void *argument, size_t stack_bytes, void **handle);
-void nocturne_join(void *handle);
-
-/// A number that grows by one at a time, for threads that wait for it: they look for some microseconds, as that is less
-/// than sleeping and waking costs, and then sleep. Null if there is no memory.
-void *nocturne_make_turn(void);
-void nocturne_free_turn(void *turn);
-/// Adds one, so that all who wait go on.
-void nocturne_next_turn(void *turn);
-/// Waits until the number is another one than that, and returns it.
-unsigned nocturne_await_turn(void *turn, unsigned last);
-/// The number of processors this process may use, at least 1.
-int nocturne_processors(void);
-
-/// From now on the first SIGINT or SIGTERM only sets a flag; one that comes a tenth of a second later ends the process, and so
-/// do two seconds.
-void nocturne_catch_interrupt(void);
-int nocturne_interrupted(void);
-/// Begins the two seconds anew, for who writes down what is done.
-void nocturne_allow_time(void);
-/// From now on this process ends once nobody reads its standard output any more.
-void nocturne_end_with_reader(void);
-
 int nocturne_is_terminal(int descriptor);
-/// The columns of the terminal behind a descriptor, or 0 where there is none.
+/// Returns the number of columns, or 0 if the descriptor is not a terminal.
 int nocturne_terminal_width(int descriptor);
 
-/// Runs `body(argument)`, and returns early if it traps. Nothing is unwound then: what it allocated stays allocated, and the
-/// Swift runtime's state of this thread is stale, so the thread has to end.
-void nocturne_survive_trap(void (*body)(void *), void *argument);
-/// Ends the process.
+// MARK: Processes
+
+/// Writes the absolute path of the running executable, and returns its length.
+int nocturne_executable_path(char *buffer, size_t capacity);
+/// Starts a child with empty input and the given outputs. If `output` is negative, the child
+/// inherits all three standard streams instead.
+int nocturne_spawn(const char *path, char *const arguments[], int output, int error, pid_t *child);
+/// Converts a status of waitpid to the exit code, or 128 plus the fatal signal.
+int nocturne_exit_code(int status);
+/// Creates a close-on-exec pipe: descriptors[0] reads, and descriptors[1] writes.
+int nocturne_pipe(int descriptors[2]);
+/// Waits until a descriptor is readable or closed. Returns bit 0 for `first`, bit 1 for `second`.
+int nocturne_wait_readable(int first, int second);
+/// Starts a thread that ends the process when the reader of standard output closes it.
+void nocturne_exit_when_output_closes(void);
 __attribute__((noreturn)) void nocturne_exit(int code);
+
+// MARK: Threads
+
+/// Starts a thread that runs `body(argument)`. `nocturne_join` waits for it and frees the handle.
+int nocturne_start_thread(void (*body)(void *), void *argument, size_t stack_bytes, void **handle);
+void nocturne_join(void *handle);
+/// The number of processors available to this process, at least 1.
+int nocturne_processors(void);
+
+/// Creates a counter that threads can wait on. Returns null if memory is exhausted.
+void *nocturne_make_counter(void);
+void nocturne_free_counter(void *counter);
+/// Adds one and wakes all waiters.
+void nocturne_increment_counter(void *counter);
+/// Waits until the value differs from `last`, and returns it. Spins briefly before it sleeps.
+unsigned nocturne_await_counter(void *counter, unsigned last);
+
+// MARK: Interrupts
+
+/// Makes the first SIGINT or SIGTERM set a flag. The process then has a grace period to exit.
+void nocturne_catch_interrupt(void);
+/// Catches interrupts and forwards them to a worker. 0 stops the forwarding.
+void nocturne_forward_interrupts(pid_t worker);
+/// Returns the signal that interrupted the process, or 0.
+int nocturne_interrupted(void);
+/// Restarts the grace period after an interrupt, so that results can still be written.
+void nocturne_extend_grace_period(void);
+
+// MARK: Traps and workers
+
+#define NOCTURNE_SIGNAL_STACK_BYTES (128 << 10)
+
+/// Sets this thread's stack for signal handlers. Null removes it.
+void nocturne_set_signal_stack(void *memory);
+/// Sets the text that is reported if this thread traps. The text is borrowed, and may be null.
+void nocturne_set_trap_label(const char *label);
+const char *nocturne_trap_label(void);
+/// Makes this process die with `parent`, and report trap labels to `pipe`, each ending in 0.
+void nocturne_become_worker(pid_t parent, int pipe, bool backtrace);
+/// Forks a worker whose output is discarded. Returns like fork. The caller must be the only thread.
+pid_t nocturne_fork_probe(int pipe);

@@ -25,7 +25,7 @@ public final class TerminalConsole: Console {
   public func write(_ text: String) {
     firstFailure.withLock { failure in
       // After a failure more text would leave a document with a hole.
-      guard failure == nil, !isClosed else { return }
+      guard failure == nil, !isClosed, WorkerProcess.claimOutputWrite() else { return }
       do throws(SystemError) {
         try FileSystem.writeAll(VisibleText.bytes(text), to: Self.outputDescriptor)
       } catch {

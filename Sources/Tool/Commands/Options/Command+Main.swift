@@ -12,12 +12,20 @@ extension Command {
   }
 
   /// The entry point of a package with its own systems: `Command.main(systems: [.mine]).exit()`.
+  ///
+  /// Most commands start the program again as a worker process, so code before this call runs twice.
   public static func main(systems: [SystemEntry], models: [ModelEntry] = []) -> ExitCode {
     main(Program(systems: systems, models: models))
   }
 
   package static func main(_ program: Program) -> ExitCode {
-    main(Array(CommandLine.arguments.dropFirst()), console: TerminalConsole(), program: program)
+    let (words, console) = (Array(CommandLine.arguments.dropFirst()), TerminalConsole())
+    if let arguments = try? ArgumentParser.parse(words, for: program),
+      let exit = performInWorker(arguments, console)
+    {
+      return exit
+    }
+    return main(words, console: console, program: program)
   }
 
   private static func perform(
@@ -25,7 +33,9 @@ extension Command {
   ) -> ExitCode {
     do throws(ArgumentParser.Failure) {
       let arguments = try ArgumentParser.parse(words, for: program)
-      return arguments.command.subcommand.action(arguments, console, program)
+      let action = { arguments.command.subcommand.action(arguments, console, program) }
+      guard arguments.command == .check else { return action() }
+      return Traps.unlessTrapped("check", action) ?? reportTrap(in: words, arguments, console)
     } catch {
       console.writeError(error.diagnostics.rendered)
       if words.contains("--\(Option.json.name)") {

@@ -1,4 +1,3 @@
-import CPlatform
 import Determinism
 import Diagnostics
 import Host
@@ -23,7 +22,6 @@ struct Emission {
 
   /// Runs the scenario and prints `digests`, `marks`, or the events `A..B`.
   func write(_ what: String) throws(RunFailure) -> ExitCode {
-    if console is TerminalConsole { nocturne_end_with_reader() }
     let window = EventWindow.parse(what)
     guard what == "digests" || what == "marks" || window != nil else {
       throw .option(

@@ -25,33 +25,16 @@ extension RunFailure {
 
   /// Prints the error to standard error.
   func tell(_ console: any Console) -> (exit: ExitCode, diagnostics: [Diagnostic]) {
+    let exit: ExitCode
     switch self {
-    case .diagnostics(let diagnostics):
-      console.writeError(diagnostics.rendered)
-      return (.badInput, diagnostics)
-    case .usage(let diagnostics):
-      console.writeError(diagnostics.rendered)
-      return (.usage, diagnostics)
-    case .nothingToShrink(let diagnostic):
-      console.writeError([diagnostic].rendered)
-      return (.unmet, [diagnostic])
     case .file(let error): return (Command.report(error, console), [error.diagnostic])
-    case .trap(let trap):
-      console.writeErrorLine("error: \(trap)")
-      if let step = trap.event?.step {
-        console.writeErrorLine(
-          "hint: 'replay --until \(step - 1) --trace text' shows the events and states before it; "
-            + "a debug build prints the reason")
-      }
-      return (.unmet, [])
-    case .child(let words):
-      console.writeErrorLine("error: the second process failed: \(words) [internal]")
-      return (.internalFault, [])
-    case .step(let one, let path, let impossible):
-      let diagnostic = Self.diagnostic(one, path, impossible)
-      console.writeError([diagnostic].rendered)
-      return (.badInput, [diagnostic])
+    case .diagnostics, .step: exit = .badInput
+    case .usage: exit = .usage
+    case .trap, .nothingToShrink: exit = .unmet
+    case .child: exit = .internalFault
     }
+    console.writeError(description)
+    return (exit, diagnostics)
   }
 
 }

@@ -43,16 +43,7 @@ struct RunPlan: Canonical {
   }
 
   /// The command line that executes this plan.
-  var command: [String] {
-    let seeds = outline.seeds
-    var words = [
-      "nocturne", "run", source.reference, seeds.count == 1 ? "--seed" : "--seeds",
-      seeds.description,
-    ]
-    if let name = source.caseName { words += ["--case", name] }
-    if let crypto = source.crypto { words += ["--crypto", crypto] }
-    return words + source.settings.flatMap { ["--set", $0.words] }
-  }
+  var command: [String] { ["nocturne"] + source.runArguments(outline.seeds) }
 }
 
 /// The content of `record.bin` or a plan file. It includes the plan, so it is self-contained.

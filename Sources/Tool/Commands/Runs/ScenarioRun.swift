@@ -15,7 +15,7 @@ struct ScenarioRun {
   let arguments: ParsedArguments
   let console: any Console
   let plan: RunPlan
-  private let jobs: Int
+  let sweep: ScenarioSweep
   /// The merged results of shards, by case; nil if the seeds have yet to run.
   var sums: [CaseSum]?
 
@@ -32,7 +32,10 @@ struct ScenarioRun {
     self.arguments = arguments
     self.console = console
     plan = RunPlan(input)
-    jobs = arguments.count(.jobs) ?? processorCount
+    var options = RunOptions(jobs: arguments.count(.jobs), failFast: arguments.number(.failFast))
+    options.keepsEverySeed = arguments.has(.each)
+    options.explainsExpectedViolations = arguments.has(.explain) || arguments.text(.trace) == "svg"
+    sweep = ScenarioSweep(input, options)
   }
 
   private var folder: String { arguments.resultsFolder }
@@ -40,136 +43,47 @@ struct ScenarioRun {
 
   /// Runs all cases, canaries and the verification.
   func perform() throws(RunFailure) -> RunReport {
-    var digests: [String: [UInt64: String]] = [:]
-    var reports: [CaseReport] = []
-    let (runs, isHuge) = UInt64(seeds.count).multipliedReportingOverflow(
-      by: UInt64(input.cases.count))
-    let progress = ProgressBar(on: console, total: isHuge ? .max : runs, unit: "runs", parts: 1_000)
+    var sweep = sweep
+    let progress = ProgressBar(on: console, total: sweep.runCount, unit: "runs", parts: 1_000)
+    sweep.onProgress = { progress.advance(by: $0) }
     let start = ProcessClock.elapsedMicroseconds
-    for one in input.cases {
-      let begun = ProcessClock.elapsedMicroseconds
-      let report = try run(one, progress) { record in
-        if arguments.has(.verify) {
-          digests[one.name, default: [:]][record.seed] = Verification.digests(record)
-        }
-      }
-      reports.append(report)
-      if Interrupt.isRequested || reports.count == input.cases.count { break }
+    var caseStart = start
+    sweep.onCase = { index, item throws(RunFailure) in
+      if index == input.cases.count - 1 { return progress.finish() }
       let now = ProcessClock.elapsedMicroseconds
-      if now - begun > Self.worthKeeping {
-        var early = RunReport(input, seeds, [report])
+      if now - caseStart > Self.worthKeeping {
+        var early = RunReport(input, seeds, [item])
         (early.isCut, early.cases[0].isUnconfirmed) = (true, true)
-        _ = try writeFolder(one, early)
+        _ = try writeFolder(input.cases[index], early)
       }
       if now - start > Self.worthKeeping, console is TerminalConsole, !arguments.has(.quiet) {
         progress.finish()
         console.writeErrorLine(
-          "case \(reports.count) of \(input.cases.count): \(Screen.line(of: report))")
+          "case \(index + 1) of \(input.cases.count): \(Screen.line(of: item))")
       }
+      caseStart = ProcessClock.elapsedMicroseconds
     }
+    if arguments.has(.verify) {
+      var digests: [String: [UInt64: String]] = [:]
+      sweep.onRecord = { digests[$0.name, default: [:]][$1.seed] = Verification.digests($1) }
+      sweep.verify = { report throws(RunFailure) in try verify(digests, &report) }
+    }
+    let report = try sweep.perform(sums: sums)
     progress.finish()
-    var report = RunReport(input, seeds, reports)
-    if seeds.count > 1 {
-      report.canaries = try CanaryCheck(input: input, jobs: jobs).perform()
-    }
-    if arguments.has(.verify), !Interrupt.isRequested {
-      let most = reports.map { $0.runs + UInt64($0.traps.count) }.max() ?? 1
-      try verify(digests, through: most, &report)
-    }
-    if Interrupt.isRequested {
-      report.isCut = true
+    if report.isCut {
       console.writeErrorLine(
-        "interrupted: \(report.runs) of \(seeds.count) seeds and \(reports.count) of "
-          + "\(input.cases.count) cases were run; the figures are of those")
-    }
-    return checkedAgainstPlan(report)
-  }
-
-  /// Records missing cases, and marks a case unconfirmed if it lacks seeds, canaries or
-  /// verification.
-  func checkedAgainstPlan(_ report: RunReport) -> RunReport {
-    var report = report
-    report.missing = input.cases.dropFirst(report.cases.count).map(\.name)
-    for (index, item) in report.cases.enumerated() {
-      let isShort = item.runs + UInt64(item.traps.count) < seeds.count
-      let caught = report.canaries.count { $0.caseName == item.name && $0.isCaught }
-      let lacksCanary = seeds.count > 1 && caught < input.cases[index].canaries.count
-      let isUnverified = arguments.has(.verify) && (report.isCut || report.mismatches > 0)
-      report.cases[index].isUnconfirmed = isShort || lacksCanary || isUnverified
-      if isShort, !report.isCut { report.hasFailedFast = true }
-      // No single seed shows these failures, so the replay line repeats the whole case.
-      let missesFigure = seeds.count > 1 && item.figures.contains { !$0.isMet }
-      if missesFigure || lacksCanary || isUnverified || item.agreesWithRealSignatures == false {
-        report.cases[index].replay = sweepLine(item.name)
-      }
-    }
-    for (index, canary) in report.canaries.enumerated() where !canary.isCaught {
-      report.canaries[index].replay = sweepLine(canary.caseName)
+        "interrupted: \(report.runs) of \(seeds.count) seeds and \(report.cases.count) of "
+          + "\(input.cases.count) cases were run; the figures cover only these")
     }
     return report
-  }
-
-  private func sweepLine(_ name: String) -> String {
-    var plan = plan
-    if !input.isSingle { plan.source.caseName = name }
-    let verify = arguments.has(.verify) ? ["--verify"] : []
-    return ShellWord.line([Command.program] + plan.command.dropFirst() + verify)
-  }
-
-  private func run(
-    _ one: ScenarioCase, _ progress: ProgressBar, _ take: (RunRecord) -> Void
-  ) throws(RunFailure) -> CaseReport {
-    let total =
-      if let sums, let index = input.cases.firstIndex(where: { $0.name == one.name }) {
-        sums[index]
-      } else {
-        try sum(one, seeds, progress, take)
-      }
-    var report = report(of: one, total)
-    report.position = input.caseNames.firstIndex(of: one.name) ?? 0
-    try input.explain(
-      one, &report, includesExpected: arguments.has(.explain) || arguments.text(.trace) == "svg")
-    return report
-  }
-
-  func report(of one: ScenarioCase, _ sum: CaseSum) -> CaseReport {
-    var fold = CaseFold(one, input.system, keepsEverySeed: arguments.has(.each))
-    fold.sum = sum
-    return fold.report { input.replayLine(one, seed: $0) }
-  }
-
-  func sum(
-    _ one: ScenarioCase, _ part: SeedRange, _ progress: ProgressBar, _ take: (RunRecord) -> Void
-  ) throws(RunFailure) -> CaseSum {
-    let campaign = SeedSweep(
-      run: input.seeded(one), crypto: input.mode(of: one.scenario), seeds: part, jobs: jobs,
-      failFast: arguments.number(.failFast), progress: { progress.advance(by: $0) })
-    var fold = CaseFold(one, input.system, keepsEverySeed: arguments.has(.each))
-    var first: RunRecord?
-    let outcome: SeedSweep.Outcome
-    do throws(SeedFailure) {
-      outcome = try campaign.perform { record in
-        if record.seed == seeds.first { first = record }
-        take(record)
-        return fold.add(record)
-      }
-    } catch {
-      throw .seed(one, path: input.path, error)
-    }
-    fold.sum.traps = outcome.traps
-    if input.isIdealByDefault, let first, !Interrupt.isRequested {
-      let real = try? input.run(one, RunRequest(seed: first.seed, crypto: .memo)).record
-      fold.sum.agreesWithRealSignatures =
-        real?.properties.map(\.judgement.verdict) == first.properties.map(\.judgement.verdict)
-    }
-    return fold.sum
   }
 
   private func verify(
-    _ digests: [String: [UInt64: String]], through count: UInt64, _ report: inout RunReport
+    _ digests: [String: [UInt64: String]], _ report: inout RunReport
   ) throws(RunFailure) {
+    let count = report.cases.map { $0.runs + UInt64($0.traps.count) }.max() ?? 1
     let range = SeedRange(seeds.first, seeds.first + count - 1)
-    let verification = Verification(input: input, seeds: range, jobs: jobs)
+    let verification = Verification(input: input, seeds: range, jobs: sweep.jobs)
     let result = try verification.compare(digests)
     report.verified = result.verified
     report.mismatches = UInt64(result.mismatches.count)
@@ -323,14 +237,10 @@ struct ScenarioRun {
   private func settings(
     _ one: ScenarioCase, _ seeds: SeedRange
   ) throws(RunFailure) -> RunSettings {
-    var words = ["nocturne", "run", input.reference]
-    words +=
-      seeds.count == 1
-      ? ["--seed", "\(seeds.first)"] : ["--seeds", "\(seeds.first)..\(seeds.last)"]
-    if !input.isSingle { words += ["--case", one.name] }
+    var source = input.source
     let crypto = input.mode(of: one.scenario).rawValue
-    words += ["--crypto", crypto]
-    for setting in input.settings { words += ["--set", "\(setting.key)=\(setting.value)"] }
+    (source.caseName, source.crypto) = (input.isSingle ? nil : one.name, crypto)
+    let words = ["nocturne"] + source.runArguments(seeds)
     var settings = one.settings
     if seeds.count == 1 {
       do throws(DrawError) {

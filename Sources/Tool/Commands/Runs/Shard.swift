@@ -51,9 +51,11 @@ extension ScenarioRun {
     let parts = input.cases.indices.map { shard.part(of: seeds, case: $0) }
     let runs = parts.reduce(UInt64(0)) { $0 &+ UInt64($1?.count ?? 0) }
     let progress = ProgressBar(on: console, total: runs, unit: "runs", parts: 1_000)
+    var sweep = sweep
+    sweep.onProgress = { progress.advance(by: $0) }
     for (one, part) in zip(input.cases, parts) {
       if let part {
-        shard.sums.append(try sum(one, part, progress) { _ in })
+        shard.sums.append(try sweep.runSeeds(part, of: one))
       } else {
         shard.sums.append(CaseSum())
       }
@@ -69,7 +71,7 @@ extension ScenarioRun {
       ResultFolder(
         record: ResultRecord(content: .shard(shard), plan: plan).bytes, at: path,
         settings: RunSettings(command: plan.command + ["--shard", text], settings: [])))
-    let failed = zip(input.cases, shard.sums).lazy.map { report(of: $0, $1) }.first(
+    let failed = zip(input.cases, shard.sums).lazy.map { sweep.report(of: $0, $1) }.first(
       where: \.hasFailedForGood)
     if let failed { console.writeLine("\(Screen.line(of: failed))\nreplay: \(failed.replay)") }
     if !arguments.has(.quiet) {

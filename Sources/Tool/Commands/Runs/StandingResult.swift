@@ -6,6 +6,12 @@ import Registration
 import Reporting
 import Runner
 
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
+
 /// A result folder or a plan file, read from disk. Its content is untrusted.
 struct StandingResult {
   let path: String
@@ -20,7 +26,8 @@ struct StandingResult {
 
   /// Whether it is a result of `check` with the exit code 0.
   var isPassedCheck: Bool {
-    text("result.json").prefix(200).filter { !$0.isWhitespace }.contains(#""exit":0,"#)
+    struct Status: Decodable { let exit: Int }
+    return (try? JSONDecoder().decode(Status.self, from: Data(text("result.json").utf8)))?.exit == 0
   }
 
   /// The result of one case of `run`; nil for a plan, a shard or a result of `check`.
@@ -155,15 +162,15 @@ extension ResultFolder {
 }
 
 extension Subcommand {
-  /// Wraps an action that reads stored records. Anyone can recompute a seal, so the numbers may overflow or
-  /// contradict each other. The wrapper turns the resulting trap into a diagnostic.
+  /// Wraps an action that reads stored records, and turns a trap into a diagnostic. Anyone can
+  /// recompute a checksum, so the numbers may overflow or contradict each other.
   static func readingRecords(
     _ body:
       @escaping @Sendable (ParsedArguments, any Console, Program) throws(RunFailure) ->
       ExitCode
   ) -> Action {
     { arguments, console, program in
-      let exit = Thread.survivingTraps { () -> ExitCode in
+      let exit = Traps.unlessTrapped("stored records") { () -> ExitCode in
         do throws(RunFailure) { return try body(arguments, console, program) } catch {
           return error.refuse(arguments, console)
         }

@@ -47,7 +47,7 @@ struct Listing {
 
   private var scenarios: [ScenarioLine] {
     ScenarioLocator.names.map { name in
-      let path = Path.join(ScenarioLocator.folder, name + ScenarioLocator.suffix)
+      let path = ScenarioLocator.find(name) ?? name
       let most = ScenarioFile.maxBytes + 1
       let bytes = (try? FileSystem.beginning(of: path, bytes: most)) ?? []
       let file = ScenarioFile.outline(

@@ -18,7 +18,7 @@ public struct Screen: Sendable {
   /// - Parameters:
   ///   - report: The report; it has at least one case.
   ///   - folder: Where the results of the scenario are written.
-  public init(_ report: RunReport, folder: String) {
+  public init(_ report: RunReport, folder: String?) {
     self.report = report
     addAnswer()
     lines.append("")
@@ -111,7 +111,7 @@ public struct Screen: Sendable {
     }
   }
 
-  private func closing(_ folder: String) -> [String] {
+  private func closing(_ folder: String?) -> [String] {
     var lines = report.cases.count == 1 ? [] : [""]
     lines += Self.row("signatures", report.signaturesText)
     if !report.canaries.isEmpty {
@@ -135,6 +135,7 @@ public struct Screen: Sendable {
       digests.count == 1 ? digests[0] : SHA256.hash(digests.map { $0 + "\n" }.joined().utf8).hex
     if !digest.isEmpty { lines.append("digest: \(digest)") }
     if report.news.isEmpty { lines.append("replay: " + Text.printable(report.cases[0].replay)) }
+    guard let folder else { return lines }
     return lines + [Text.printable("More: --verbose, or report.txt under \(folder)")]
   }
 

@@ -132,9 +132,10 @@ package struct RunInput {
 
   /// The command that replays one seed of a case. `more` holds additional overrides.
   package func replayLine(
-    _ case: ScenarioCase, seed: UInt64, with more: [Setting] = []
+    _ case: ScenarioCase, seed: UInt64?, with more: [Setting] = []
   ) -> String {
-    var words = [CommandLineText.program, "replay", reference, "--seed", "\(seed)"]
+    var words = [CommandLineText.program, "replay", reference]
+    if let seed { words += ["--seed", "\(seed)"] }
     if !isSingle { words += ["--case", `case`.name] }
     if let crypto { words += ["--crypto", crypto.rawValue] }
     for setting in settings + more { words += ["--set", setting.words] }

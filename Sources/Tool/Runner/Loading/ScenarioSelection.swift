@@ -19,6 +19,22 @@ public struct ScenarioSelection: Sendable {
     (self.scenario, self.caseName, self.settings) = (scenario, caseName, settings)
     (self.crypto, self.seeds) = (crypto, seeds)
   }
+
+  /// Validates the arguments of a library call.
+  init(
+    _ scenario: String, _ caseName: String?, _ seeds: ClosedRange<UInt64>?,
+    _ overrides: KeyValuePairs<String, String>, _ crypto: CryptoMode?
+  ) throws(RunFailure) {
+    if let last = seeds?.upperBound, last >= SeedRange.limit {
+      throw .usage([
+        CommandLineText(["run", scenario, "--seed", "\(last)"]).diagnostic(
+          RunDiagnostic.unknownForm, at: 3, "the seed is too large", hint: "seeds are below 2^53")
+      ])
+    }
+    self.init(
+      scenario, caseName: caseName, settings: overrides.map(Setting.init), crypto: crypto,
+      seeds: seeds.map { SeedRange($0.lowerBound, $0.upperBound) })
+  }
 }
 
 /// An override of one field of a scenario, as in `--set KEY=VALUE`.
@@ -56,4 +72,12 @@ package struct ScenarioSource: Canonical {
   /// The values of `--case` and `--crypto`.
   package var caseName: String?
   package var crypto: String?
+
+  /// The arguments of the `run` command for these seeds.
+  package func runArguments(_ seeds: SeedRange) -> [String] {
+    var words = ["run", reference, seeds.count == 1 ? "--seed" : "--seeds", seeds.description]
+    if let caseName { words += ["--case", caseName] }
+    if let crypto { words += ["--crypto", crypto] }
+    return words + settings.flatMap { ["--set", $0.words] }
+  }
 }

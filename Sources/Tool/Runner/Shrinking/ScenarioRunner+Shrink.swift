@@ -1,3 +1,4 @@
+public import Cryptography
 import Determinism
 import Diagnostics
 import Host
@@ -13,9 +14,11 @@ public struct ShrinkOptions: Sendable {
   public var property: String?
   /// The maximum number of candidate runs.
   public var budget: Int
+  /// Overrides the scenario's signature mode.
+  public var crypto: CryptoMode?
 
-  public init(property: String? = nil, budget: Int = 6_000) {
-    (self.property, self.budget) = (property, budget)
+  public init(property: String? = nil, budget: Int = 6_000, crypto: CryptoMode? = nil) {
+    (self.property, self.budget, self.crypto) = (property, budget, crypto)
   }
 }
 
@@ -28,6 +31,20 @@ public struct ShrinkResult {
 }
 
 extension ScenarioRunner {
+  /// Shrinks a failing run to a small scenario, as `nocturne shrink` does.
+  ///
+  /// Without a `seed`, it takes the scenario's first seed that violates a property.
+  ///
+  /// - Throws: ``RunFailure`` if the scenario is invalid, or the run violates no property.
+  public func shrink(
+    _ scenario: String, case caseName: String? = nil, seed: UInt64? = nil,
+    set overrides: KeyValuePairs<String, String> = [:], options: ShrinkOptions = ShrinkOptions()
+  ) throws(RunFailure) -> ShrinkResult {
+    let selection = try ScenarioSelection(
+      scenario, caseName, seed.map { $0...$0 }, overrides, options.crypto)
+    return try shrink(load(selection, command: "shrink"), options: options)
+  }
+
   /// Shrinks the first of the input's seeds that violates a property.
   package func shrink(_ input: RunInput, options: ShrinkOptions) throws(RunFailure) -> ShrinkResult
   {
@@ -73,21 +90,21 @@ extension ScenarioRunner {
 }
 
 extension RunInput {
-  /// Searches a range of several seeds for a violation of `property`, or of any property if nil.
+  /// Searches several seeds for a trap, or a violation of `property` (any property if nil).
   fileprivate func firstSeed(of one: ScenarioCase, violating property: String?) -> UInt64? {
     if seeds.count == 1 { return nil }
     var found: UInt64?
     let sweep = SeedSweep(
       run: seeded(one), crypto: mode(of: one.scenario), seeds: seeds, jobs: processorCount,
       failFast: 1)
-    _ = try? sweep.perform { record in
+    let outcome = try? sweep.perform { record in
       let fails = record.properties.contains {
         $0.judgement.verdict == .violated && $0.name == property ?? $0.name
       }
       if fails { found = record.seed }
       return fails
     }
-    return found
+    return found ?? outcome?.traps.first?.seed
   }
 
   /// Chooses the property that must stay violated, or presumably violated.

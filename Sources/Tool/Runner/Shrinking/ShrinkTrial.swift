@@ -124,6 +124,11 @@ struct ShrinkTrial {
       schedule.goesOn = schedule.heals
       return schedule
     }
-    return try? system.attempt(scenario.scenario, request)?.get()
+    let label = "candidate \(count) for \(property), with seed \(seed)"
+    func simulate() -> RunOutcome? {
+      Traps.unlessTrapped(label) { try? system.run(scenario.scenario, request) } ?? nil
+    }
+    Traps.probe { _ in _ = simulate() }
+    return simulate()
   }
 }

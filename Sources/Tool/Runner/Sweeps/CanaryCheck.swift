@@ -1,19 +1,17 @@
 import Determinism
 import Host
-package import Outcomes
+import Outcomes
 import Registration
 import Scenarios
 import TemporalLogic
 
 /// Runs a scenario's canaries: variants with a known bug, which the properties must catch.
-package struct CanaryCheck {
+struct CanaryCheck {
   let input: RunInput
   let jobs: Int
 
-  package init(input: RunInput, jobs: Int) { (self.input, self.jobs) = (input, jobs) }
-
   /// Runs the canaries of all cases.
-  package func perform() throws(RunFailure) -> [CanaryReport] {
+  func perform() throws(RunFailure) -> [CanaryReport] {
     var reports: [CanaryReport] = []
     for one in input.cases {
       for canary in one.canaries {
@@ -34,8 +32,11 @@ package struct CanaryCheck {
   ) throws(SeedFailure) -> CanaryReport {
     var fold = CaseFold(canary.one, input.system, keepsEverySeed: false)
     var caught: (seed: UInt64, property: String)?
+    let settings = canary.values.map { Setting(key: $0.name, value: $0.value) }
+    let replay = input.replayLine(one, seed: nil, with: settings)
     let campaign = SeedSweep(
-      run: input.seeded(canary.one), crypto: input.mode(of: canary.one.scenario),
+      run: SeededRun(system: input.system, one: canary.one, replay: replay),
+      crypto: input.mode(of: canary.one.scenario),
       seeds: canary.seeds, jobs: jobs, failFast: 1)
     _ = try campaign.perform { record in
       guard fold.add(record), let property = broken(record, canary, fold.expectations) else {
@@ -49,7 +50,7 @@ package struct CanaryCheck {
       property: caught?.property,
       replay: input.replayLine(
         one, seed: caught?.seed ?? canary.seeds.first,
-        with: canary.values.map { Setting(key: $0.name, value: $0.value) }))
+        with: settings))
   }
 
   /// The first unexpectedly violated property among those that the canary should break.

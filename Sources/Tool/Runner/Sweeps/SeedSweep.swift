@@ -49,13 +49,13 @@ package struct SeedSweep: Sendable {
       let size = Int(min(count - outcome.ran, UInt64(most)))
       let results = chunk(from: seeds.first + outcome.ran, size)
       for result in results {
-        outcome.ran += 1
-        if case .failure(.trap(let trap)) = result {
-          outcome.traps.append(trap)
-          failures += 1
-        } else if body(try result.get()) {
+        if let record = try result.get() {
+          if body(record) { failures += 1 }
+        } else {
+          outcome.traps.append(run.locateTrap(seed: seeds.first + outcome.ran, crypto: crypto))
           failures += 1
         }
+        outcome.ran += 1
         if failures >= failFast ?? .max || outcome.traps.count >= Self.maxTraps {
           return outcome
         }
@@ -65,8 +65,12 @@ package struct SeedSweep: Sendable {
     return outcome
   }
 
-  private func chunk(from first: UInt64, _ size: Int) -> [Result<RunRecord, SeedFailure>] {
-    parallelMap(count: size, jobs: jobs) { index in
+  /// Runs `size` seeds in parallel. A seed that traps has a nil record.
+  private func chunk(from first: UInt64, _ size: Int) -> [Result<RunRecord?, SeedFailure>] {
+    Traps.probe(count: size, jobs: jobs) { index in
+      _ = try? run.outcome(of: RunRequest(seed: first + UInt64(index), crypto: crypto))
+    }
+    return parallelMap(count: size, jobs: jobs) { index in
       var request = RunRequest(seed: first + UInt64(index), crypto: crypto)
       let done = Atomic<UInt64>(0)
       let thousandth = max(run.one.scenario.duration.microseconds / 1_000, 1)
@@ -76,7 +80,7 @@ package struct SeedSweep: Sendable {
       }
       request.progress = reach
       defer { reach(.never) }
-      return Result { () throws(SeedFailure) in try run.outcome(of: request).record }
+      return Result { () throws(SeedFailure) in try run.outcome(of: request)?.record }
     }
   }
 }

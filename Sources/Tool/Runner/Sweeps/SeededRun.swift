@@ -1,51 +1,55 @@
+import Cryptography
+import Determinism
 package import Diagnostics
 package import Faults
 import Host
-package import Outcomes
+import Outcomes
 package import Registration
 package import Scenarios
 import Simulation
-import Synchronization
 
 /// Runs single seeds of a case, after applying the scenario's `draw:` values.
 package struct SeededRun: Sendable {
   let system: SystemEntry
   let one: ScenarioCase
+  /// The replay command without `--seed`.
+  private let replay: String
 
-  package init(system: SystemEntry, one: ScenarioCase) { (self.system, self.one) = (system, one) }
+  package init(system: SystemEntry, one: ScenarioCase, replay: String) {
+    (self.system, self.one, self.replay) = (system, one, replay)
+  }
 
-  package func outcome(of request: RunRequest) throws(SeedFailure) -> RunOutcome {
+  /// Runs a seed; returns nil if it is known to trap.
+  ///
+  /// - Parameter labelSuffix: Distinguishes the trap labels of different requests for one seed.
+  package func outcome(of request: RunRequest, labelSuffix: String = "") throws(SeedFailure)
+    -> RunOutcome?
+  {
+    try Traps.unlessTrapped("\(replay) --seed \(request.seed)\(labelSuffix)") {
+      Result { () throws(SeedFailure) in try drawAndRun(request) }
+    }?.get()
+  }
+
+  /// Repeats a run that trapped, to find the event that the node was handling.
+  func locateTrap(seed: UInt64, crypto: CryptoMode) -> Trap {
+    let bytes = Traps.lastRecord { record in
+      var request = RunRequest(seed: seed, crypto: crypto, captured: 1..<UInt64.max)
+      request.witness = { record($0.canonicalBytes) }
+      _ = try? drawAndRun(request)
+    }
+    return Trap(seed: seed, event: try? TraceEntry(canonicalBytes: bytes ?? []))
+  }
+
+  private func drawAndRun(_ request: RunRequest) throws(SeedFailure) -> RunOutcome {
     let drawn: DrawnCase
-    do throws(DrawError) {
-      drawn = try one.drawn(by: request.seed)
-    } catch {
-      throw .draw(error.diagnostics)
-    }
-    guard let result = system.attempt(drawn.scenario, request) else {
-      throw .trap(locateTrap(drawn.scenario, request))
-    }
-    var outcome = try result.mapError(SeedFailure.step).get()
+    var outcome: RunOutcome
+    do { drawn = try one.drawn(by: request.seed) } catch { throw .draw(error.diagnostics) }
+    do { outcome = try system.run(drawn.scenario, request) } catch { throw .step(error) }
     outcome.record.drawn = drawn.drawn.map { DrawnValue(path: $0.name, value: $0.value) }
     if let phase = drawn.scenario.liveness, phase.isWorkedOut {
       outcome.record.computed = [DrawnValue(path: "liveness.within", value: phase.withinText)]
     }
     return outcome
-  }
-
-  /// Repeats a run that trapped, and watches its events. So runs that do not trap pay nothing.
-  private func locateTrap(_ scenario: Scenario, _ failed: RunRequest) -> Trap {
-    let last = Mutex<TraceEntry?>(nil)
-    var request = RunRequest(seed: failed.seed, crypto: failed.crypto, captured: 1..<UInt64.max)
-    request.witness = { entry in last.withLock { $0 = entry } }
-    _ = system.attempt(scenario, request)
-    return Trap(seed: failed.seed, event: last.withLock { $0 })
-  }
-}
-
-extension SystemEntry {
-  /// Runs one seed; nil if a node traps.
-  func attempt(_ scenario: Scenario, _ request: RunRequest) -> Result<RunOutcome, ScheduleError>? {
-    Thread.survivingTraps { Result { () throws(ScheduleError) in try run(scenario, request) } }
   }
 }
 
@@ -55,8 +59,6 @@ package enum SeedFailure: Error {
   case draw([Diagnostic])
   /// A step of the schedule cannot be followed.
   case step(ScheduleError)
-  /// A node trapped.
-  case trap(Trap)
 }
 
 extension RunInput {
@@ -71,12 +73,23 @@ extension RunInput {
   }
 
   package func run(_ one: ScenarioCase, _ request: RunRequest) throws(RunFailure) -> RunOutcome {
+    let run = seeded(one)
+    let parts: [Any?] = [
+      request.crypto, request.captured, request.until, request.property, request.kept?.count,
+    ]
+    let suffix = "  # " + parts.map { "\($0 ?? "-")" }.joined(separator: " ")
+    Traps.probe { _ in _ = try? run.outcome(of: request, labelSuffix: suffix) }
     do throws(SeedFailure) {
-      return try seeded(one).outcome(of: request)
+      if let outcome = try run.outcome(of: request, labelSuffix: suffix) { return outcome }
     } catch {
       throw .seed(one, path: path, error)
     }
+    var trap = run.locateTrap(seed: request.seed, crypto: request.crypto)
+    trap.replay = replayLine(one, seed: request.seed)
+    throw .trap(trap)
   }
 
-  package func seeded(_ one: ScenarioCase) -> SeededRun { SeededRun(system: system, one: one) }
+  package func seeded(_ one: ScenarioCase) -> SeededRun {
+    SeededRun(system: system, one: one, replay: replayLine(one, seed: nil))
+  }
 }

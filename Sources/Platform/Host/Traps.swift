@@ -1,0 +1,102 @@
+import CPlatform
+import Synchronization
+
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
+#if canImport(Darwin)
+  import Darwin
+#elseif canImport(Glibc)
+  import Glibc
+#elseif canImport(Musl)
+  import Musl
+#endif
+
+/// Labels the pieces of work that may trap, so that a ``WorkerProcess`` can skip them.
+///
+/// A label must be unique within a command, and the same after a restart. Outside a worker, a trap
+/// prints its label and ends the process.
+///
+/// Traps rarely come alone, and each restart repeats all work. So a restarted worker first tries
+/// each piece in a *probe*: a forked copy of itself, whose death costs nothing.
+public enum Traps {
+  private static let trappedLabels = Mutex<Set<String>>([])
+  private static let usesProbes = Atomic(false)
+
+  /// Forking is safe only while the process has a single thread.
+  private static var canProbe: Bool {
+    usesProbes.load(ordering: .relaxed) && Thread.liveCount.load(ordering: .relaxed) == 0
+  }
+
+  /// Records the traps of earlier workers, and enables probes unless unknown threads exist.
+  static func resume(after labels: some Sequence<String>) {
+    trappedLabels.withLock { $0.formUnion(labels) }
+    usesProbes.store((try? FileSystem.names(in: "/proc/self/task"))?.count == 1, ordering: .relaxed)
+  }
+
+  /// Returns the result of `body`, or nil without calling it if `label` is known to trap.
+  public static func unlessTrapped<Value>(_ label: String, _ body: () -> Value) -> Value? {
+    if trappedLabels.withLock({ $0.contains(label) }) { return nil }
+    // The outer label is restored before the C string ends.
+    return unsafe label.withCString { text in
+      let outer = unsafe nocturne_trap_label()
+      unsafe nocturne_set_trap_label(text)
+      defer { unsafe nocturne_set_trap_label(outer) }
+      return body()
+    }
+  }
+
+  /// In a restarted worker, calls `body` for each index in a probe, and records the labels that trap.
+  ///
+  /// Otherwise does nothing. `body` must have no effect outside the process, except for printing.
+  public static func probe(count: Int = 1, jobs: Int = 1, _ body: (Int) -> Void) {
+    for start in stride(from: 0, to: count, by: jobs) where canProbe && !Interrupt.isRequested {
+      let probes = (start..<min(start + jobs, count)).map { index in Probe { body(index) } }
+      let labels = probes.compactMap { $0?.waitForTrap() }
+      trappedLabels.withLock { $0.formUnion(labels) }
+    }
+  }
+
+  /// Runs `body` in a probe, and returns the last bytes that it recorded before it trapped.
+  ///
+  /// Returns nil if it does not trap, or if this process cannot probe.
+  public static func lastRecord(
+    of body: (_ record: @escaping @Sendable ([UInt8]) -> Void) -> Void
+  ) -> [UInt8]? {
+    guard canProbe else { return nil }
+    let probe = Probe {
+      // In this probe, every label comes from strdup, and is freed after it is replaced.
+      unsafe nocturne_set_trap_label(strdup(""))
+      body { bytes in
+        let old = unsafe nocturne_trap_label()
+        unsafe nocturne_set_trap_label(strdup(Data(bytes).base64EncodedString()))
+        unsafe free(UnsafeMutablePointer(mutating: old))
+      }
+    }
+    return probe?.waitForTrap().flatMap { Data(base64Encoded: $0) }.map(Array.init)
+  }
+}
+
+/// A forked process that runs a closure only to see whether it traps.
+private struct Probe {
+  private let process: pid_t
+  private let pipe: Pipe
+
+  init?(_ body: () -> Void) {
+    guard let pipe = try? Pipe("probe") else { return nil }
+    (self.pipe, process) = (pipe, nocturne_fork_probe(pipe.writing))
+    if process == 0 {
+      body()
+      _exit(0)
+    }
+    pipe.closeWriting()
+  }
+
+  /// Waits for the process to end, and returns the label of its trap, if any.
+  func waitForTrap() -> String? {
+    defer { if process > 0 { _ = Subprocess.wait(for: process) } }
+    return pipe.drainMessages().first
+  }
+}

@@ -1,0 +1,64 @@
+public import Cryptography
+import Host
+public import Outcomes
+import Reporting
+import Synchronization
+
+/// The options of a call to `run`.
+public struct RunOptions: Sendable {
+  /// Overrides the scenario's signature mode.
+  public var crypto: CryptoMode?
+  /// The number of threads; nil for one per processor. The results do not depend on it.
+  public var jobs: Int?
+  /// Stops each case after this many failing seeds.
+  public var failFast: UInt64?
+  /// Whether the report lists every seed, and not only the failing seeds.
+  public var keepsEverySeed = false
+  /// Whether expected violations also get a causal history.
+  public var explainsExpectedViolations = false
+
+  public init(crypto: CryptoMode? = nil, jobs: Int? = nil, failFast: UInt64? = nil) {
+    (self.crypto, self.jobs, self.failFast) = (crypto, jobs, failFast)
+  }
+}
+
+/// The error for a scenario whose expectations failed or remained undecided.
+public struct UnmetExpectations: Error, CustomStringConvertible {
+  public let report: RunReport
+
+  /// The summary that `nocturne run` prints, with the replay command.
+  public var description: String { Screen(report, folder: nil).text }
+}
+
+extension ScenarioRunner {
+  /// Runs a scenario's cases, seeds and canaries, as `nocturne run` does.
+  ///
+  /// - Parameters:
+  ///   - scenario: A path, or the name of a file under `scenarios/`.
+  ///   - caseName: The only case to run; nil for all cases.
+  ///   - seeds: Replaces the scenario's seeds.
+  ///   - overrides: Field paths and YAML values, as for `--set`.
+  ///   - options: Threads, signatures and the detail of the report.
+  /// - Returns: A report in which every expectation is met.
+  /// - Throws: ``UnmetExpectations``, or ``RunFailure`` if the scenario cannot run.
+  @discardableResult
+  public func run(
+    _ scenario: String, case caseName: String? = nil, seeds: ClosedRange<UInt64>? = nil,
+    set overrides: KeyValuePairs<String, String> = [:], options: RunOptions = RunOptions()
+  ) throws -> RunReport {
+    let selection = try ScenarioSelection(scenario, caseName, seeds, overrides, options.crypto)
+    var sweep = ScenarioSweep(try load(selection, command: "run"), options)
+    if let progress {
+      let thousandths = Mutex<UInt64>(0)
+      sweep.onProgress = { [total = sweep.runCount] step in
+        thousandths.withLock { sum in
+          sum += step
+          progress(sum / 1_000, total)
+        }
+      }
+    }
+    let report = try sweep.perform()
+    guard report.isMet else { throw UnmetExpectations(report: report) }
+    return report
+  }
+}

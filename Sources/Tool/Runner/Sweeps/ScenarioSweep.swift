@@ -1,0 +1,118 @@
+import Cryptography
+package import Determinism
+import Host
+package import Outcomes
+import Registration
+import Reporting
+package import Scenarios
+import TemporalLogic
+
+/// Runs all cases, seeds and canaries of a scenario, for both the library and the command line.
+package struct ScenarioSweep {
+  private let input: RunInput
+  private let options: RunOptions
+  package let jobs: Int
+  /// Receives increments of progress from any thread, in thousandths of a run.
+  package var onProgress: (@Sendable (UInt64) -> Void)?
+  /// Receives the record of each seed, in order.
+  package var onRecord: (ScenarioCase, RunRecord) -> Void = { _, _ in }
+  /// Receives the index and the report of each finished case.
+  package var onCase: (Int, CaseReport) throws(RunFailure) -> Void = { _, _ in }
+  /// Tests the finished runs for determinism, and records the result in the report.
+  package var verify: ((inout RunReport) throws(RunFailure) -> Void)?
+
+  package init(_ input: RunInput, _ options: RunOptions) {
+    (self.input, self.options) = (input, options)
+    jobs = min(max(options.jobs ?? processorCount, 1), 1_024)
+  }
+
+  private var seeds: SeedRange { input.seeds }
+
+  /// The number of seeds times the number of cases.
+  package var runCount: UInt64 {
+    UInt64(clamping: UInt128(seeds.count) * UInt128(input.cases.count))
+  }
+
+  /// Runs the scenario. If shards have already run its seeds, `sums` holds their results by case.
+  package func perform(sums: [CaseSum]? = nil) throws(RunFailure) -> RunReport {
+    var report = RunReport(input, seeds, [])
+    for (index, one) in input.cases.enumerated() {
+      let sum = if let sums { sums[index] } else { try runSeeds(seeds, of: one) }
+      var item = self.report(of: one, sum)
+      item.position = input.caseNames.firstIndex(of: one.name) ?? 0
+      try input.explain(one, &item, includesExpected: options.explainsExpectedViolations)
+      report.cases.append(item)
+      if Interrupt.isRequested { break }
+      try onCase(index, item)
+    }
+    if seeds.count > 1 { report.canaries = try CanaryCheck(input: input, jobs: jobs).perform() }
+    if !Interrupt.isRequested { try verify?(&report) }
+    report.isCut = Interrupt.isRequested
+    return checkedAgainstPlan(report)
+  }
+
+  /// Runs a range of seeds. If signatures are ideal by default, it also repeats the scenario's first
+  /// seed with real signatures, and compares the verdicts.
+  package func runSeeds(_ range: SeedRange, of one: ScenarioCase) throws(RunFailure) -> CaseSum {
+    let sweep = SeedSweep(
+      run: input.seeded(one), crypto: input.mode(of: one.scenario), seeds: range, jobs: jobs,
+      failFast: options.failFast, progress: onProgress)
+    var fold = CaseFold(one, input.system, keepsEverySeed: options.keepsEverySeed)
+    var first: RunRecord?
+    do throws(SeedFailure) {
+      let outcome = try sweep.perform { record in
+        if record.seed == seeds.first { first = record }
+        onRecord(one, record)
+        return fold.add(record)
+      }
+      fold.sum.traps = outcome.traps
+    } catch {
+      throw .seed(one, path: input.path, error)
+    }
+    if input.isIdealByDefault, let first, !Interrupt.isRequested {
+      let real = try? input.run(one, RunRequest(seed: first.seed, crypto: .memo)).record
+      fold.sum.agreesWithRealSignatures =
+        real?.properties.map(\.judgement.verdict) == first.properties.map(\.judgement.verdict)
+    }
+    return fold.sum
+  }
+
+  /// Compares the results of a case with its expectations.
+  package func report(of one: ScenarioCase, _ sum: CaseSum) -> CaseReport {
+    var fold = CaseFold(one, input.system, keepsEverySeed: options.keepsEverySeed)
+    fold.sum = sum
+    return fold.report { input.replayLine(one, seed: $0) }
+  }
+
+  /// Records missing cases, and marks a case unconfirmed if it lacks seeds, canaries or
+  /// verification.
+  package func checkedAgainstPlan(_ report: RunReport) -> RunReport {
+    var report = report
+    report.missing = input.cases.dropFirst(report.cases.count).map(\.name)
+    for (index, item) in report.cases.enumerated() {
+      let isShort = item.runs + UInt64(item.traps.count) < seeds.count
+      let caught = report.canaries.count { $0.caseName == item.name && $0.isCaught }
+      let lacksCanary = seeds.count > 1 && caught < input.cases[index].canaries.count
+      let isUnverified = verify != nil && (report.isCut || report.mismatches > 0)
+      report.cases[index].isUnconfirmed = isShort || lacksCanary || isUnverified
+      if isShort, !report.isCut { report.hasFailedFast = true }
+      // No single seed shows these failures, so the replay line repeats the whole case.
+      let missesFigure = seeds.count > 1 && item.figures.contains { !$0.isMet }
+      if missesFigure || lacksCanary || isUnverified || item.agreesWithRealSignatures == false {
+        report.cases[index].replay = sweepLine(item.name)
+      }
+    }
+    for (index, canary) in report.canaries.enumerated() where !canary.isCaught {
+      report.canaries[index].replay = sweepLine(canary.caseName)
+    }
+    return report
+  }
+
+  /// The command that runs all seeds of a case.
+  private func sweepLine(_ name: String) -> String {
+    var source = input.source
+    if !input.isSingle { source.caseName = name }
+    let flags = verify == nil ? [] : ["--verify"]
+    return ShellWord.line([CommandLineText.program] + source.runArguments(seeds) + flags)
+  }
+}

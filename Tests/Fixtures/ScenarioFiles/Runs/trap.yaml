@@ -1,0 +1,2 @@
+name: trap
+system: trap

@@ -1,0 +1,76 @@
+import Host
+import Testing
+
+@Suite("Traps and the worker process")
+final class TrapTests {
+  private let folder: TemporaryFolder
+  private let location =
+    "replica 1 trapped at step 5 of seed 17, on the input: counted total 1 from replica 0"
+  private let formula = "formulas: {Never: 'G !counted(total: 1)'}"
+
+  init() throws { folder = try TemporaryFolder() }
+
+  private func scenario(_ system: String, _ fields: String = "") throws -> String {
+    try folder.file(
+      "\(system).yaml", "name: \(system)\nsystem: \(system)\ncrypto: ideal\nseeds: 1..50\n" + fields
+    )
+  }
+
+  @Test(
+    "A sweep names the seeds that trap, and keeps the others",
+    arguments: ["overflow", "recursion"], ["1", "3"])
+  func sweep(system: String, jobs: String) throws {
+    let outcome = try runFixtureProgram([
+      "run", scenario("small"), scenario(system), "--jobs", jobs, "--out", folder.path,
+    ])
+    #expect(outcome.exitCode == 1)
+    for text in [location, "48 ran to the end, 2 trapped", "--seed 17"] {
+      #expect(outcome.outputText.contains(text))
+    }
+    #expect(outcome.outputText.ranges(of: "small, seeds").count == 1, "no output is repeated")
+    #expect(outcome.errorText.ranges(of: "starting again").count == 1)
+    #expect(
+      try runFixtureProgram(["report", folder.path, "--out", folder.path + "/r.html"]).exitCode == 1
+    )
+  }
+
+  @Test(
+    "A single run names its trap and its replay command",
+    arguments: [["replay", "--seed", "17"], ["shrink"]])
+  func singleRun(command: [String]) throws {
+    let file = try scenario("overflow")
+    let outcome = try runFixtureProgram(command + [file])
+    #expect(outcome.exitCode == 1 && outcome.errorText.contains(location))
+    #expect(outcome.errorText.contains("replay: nocturne replay \(file) --seed 17"))
+  }
+
+  @Test("Shrinking skips the candidates that trap")
+  func candidates() throws {
+    let outcome = try runFixtureProgram(["shrink", scenario("small", "n: 6\n" + formula)])
+    #expect(outcome.exitCode == 0 && outcome.outputText.contains("nodes: 6 before, 4 after"))
+  }
+
+  @Test("A search that traps fails with a diagnostic", arguments: ["1", "3"])
+  func search(workers: String) throws {
+    let file = try scenario("small", "n: 2\n" + formula)
+    let outcome = try runFixtureProgram([
+      "check", file, "--workers", workers, "--json", "--out", folder.path,
+    ])
+    #expect(outcome.exitCode == 1 && outcome.outputText.contains(#""code":"trapped""#))
+    #expect(outcome.errorText.contains("replay: nocturne check \(file)"))
+  }
+
+  /// An orphaned worker would keep the output pipe open, and would finish its sweep.
+  @Test("A signal to the supervisor stops the worker", arguments: [("TERM", 2), ("KILL", 137)])
+  func signal(name: String, exitCode: Int) throws {
+    let script = """
+      "$0" run "$1" --seeds 1..1000000 --jobs 1 --out "$2" &
+      until [ -e "$2"/small/*.plan.bin ] || ! kill -0 $!; do sleep 0.05; done
+      kill -\(name) $!; wait $!
+      """
+    let arguments = try ["-c", script, fixtureProgram(), scenario("small"), folder.path]
+    let outcome = try Subprocess(executable: "/bin/bash", arguments: arguments).run()
+    #expect(outcome.exitCode == exitCode && !outcome.outputText.contains("are met"))
+    #expect(outcome.errorText.contains("interrupted") == (name == "TERM"))
+  }
+}
