@@ -23,14 +23,18 @@ formulas:
   # No two increments (operation 0) return the same value.
   UniqueValues: "forall v: G (count q: executed(operation: 0, request: q, result: v) <= 1)"
 
-# `check --reduce por` explores one increment in one view, with conflicting proposals and forged replies.
+# `check` explores one increment in one view, with conflicting proposals and forged replies.
+# To keep the search small it leaves out the fourth replica; the quorum is still 3.
 check:
   with:
+    n: 3
+    f: 1
+    unsafe: true
     byzantine: []
     clients: {mix: {increment: 1}, load: {model: closed, commands: 1}}
   views: 1
   timers: 0
-  byzantine: {nodes: replica 0, closure: {types: [PREPREPARE, REPLY]}}
+  byzantine: {nodes: replica 0, closure: {types: [PREPREPARE, COMMIT, REPLY]}}
 
 cases:
   - name: byzantine-primary
@@ -53,10 +57,6 @@ cases:
       mutant: quorumOffByOne
       properties: [Agreement]
       byzantine: [{nodes: replica 0, behaviours: [equivocatePrePrepare, doubleCommit]}]
-      # The fork needs only three of the replicas, which keeps the search small.
-      check.with.n: 3
-      check.with.f: 1
-      check.with.unsafe: true
       check.byzantine.closure.types: [PREPREPARE, COMMIT]
       check.expect: {Agreement: violated}
     expect: {Agreement: violated}
