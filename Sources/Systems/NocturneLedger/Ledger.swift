@@ -3,43 +3,32 @@ public import Determinism
 public import Machine
 import TemporalLogic
 
-/// The Nocturne event ledger: clients submit signed commands, replicas order them by PBFT, judge them
-/// alike, and vouch for the outcomes.
-///
-/// - Source: Castro and Liskov, *Practical Byzantine Fault Tolerance* (OSDI 1999), §4.1 to §4.5, with
-///   signatures everywhere and a second quorum, of anchors, over what is durable.
+/// The Nocturne event ledger. Clients submit signed commands. Replicas order them by PBFT, execute
+/// them, and prove the outcomes. ``Replica`` shows the pipeline.
 public enum Ledger: System {
-  /// What replicas and clients send.
   public typealias Message = LedgerMessage
-  /// Their timers.
   public typealias Timer = LedgerTimer
-  /// What replicas store.
   public typealias Record = LedgerRecord
-  /// What properties speak of.
   public typealias Fact = LedgerFact
 
-  /// A request becomes visible with f + 1 replicas' word, and final with a quorum's.
+  /// A request is visible after f + 1 matching replies, and final with a quorum's proof.
   public static let stages = ["visible", "final"]
 
-  /// Where the time of a request goes.
-  public static let phases = [
-    "queue", "pre-prepare", "prepare", "commit", "store", "anchor", "delivery",
-  ]
+  public static let phases = PBFTPhase.names
 
   public static let decisionStage: String? = "consensus"
 
-  /// What an observed fact means for load and latency figures. A request whose final outcome is a
-  /// receipt counts as rejected.
+  /// A request whose final outcome is a receipt counts as rejected.
   public static func milestone(of fact: LedgerFact) -> Milestone? {
     switch fact {
     case .offered(let request): .offered(request: request)
     case .admitted(let request): .admitted(request: request)
-    case .shown(let showing):
-      .reached(request: showing.request, stage: 0, completes: false)
-    case .shownFinal(let showing, _):
-      showing.outcome.kind == .event
-        ? .reached(request: showing.request, stage: 1, completes: true)
-        : .rejected(request: showing.request)
+    case .shown(let accepted):
+      .reached(request: accepted.request, stage: 0, completes: false)
+    case .shownFinal(let accepted, _):
+      accepted.outcome.kind == .event
+        ? .reached(request: accepted.request, stage: 1, completes: true)
+        : .rejected(request: accepted.request)
     case .joined, .submitted, .rejected, .ordered, .executed, .bound, .refused, .durable, .anchored,
       .finalised, .discarded, .delivered, .cluster, .kept, .snapshot, .summarised, .view, .height,
       .resolved, .declined, .voted:
@@ -47,25 +36,23 @@ public enum Ledger: System {
     }
   }
 
-  /// The outcomes in the ledger of a replica, and how far its summaries go.
-  public static func facts(keptBy member: NodeID, _ durable: [LedgerRecord]) -> [LedgerFact] {
-    var outcomes: [LedgerFact.KeptOutcome] = []
+  public static func facts(keptBy node: NodeID, _ durable: [LedgerRecord]) -> [LedgerFact] {
+    var outcomes: [LedgerFact.RecoveredOutcome] = []
     var slots: [UInt64] = []
     var last: UInt64 = 0
     var interval: UInt64 = 0
     for record in durable {
       switch record {
-      case .slot(let record):
+      case .consensus(.slot(let record)):
         let slot = record.batch.slot
         slots.append(slot)
         for outcome in record.outcomes where outcome.kind != .none {
           outcomes.append(.init(slot: slot, hash: outcome.hash))
         }
-      case .snapshot(let snapshot): last = max(last, snapshot.proof.slot)
-      case .rejections(let summary):
+      case .consensus(.snapshot(let snapshot)): last = max(last, snapshot.proof.slot)
+      case .local(.rejections(let summary)):
         interval = max(interval, summary.body.interval.saturated(adding: 1))
-      case .accepted, .prepared, .stable, .viewChange, .newView, .client:
-        break  // No part of the ledger.
+      case .consensus, .local(.client): break
       }
     }
     var through = last
@@ -73,30 +60,8 @@ public enum Ledger: System {
     return [
       .kept(
         .init(
-          replica: member.index, snapshot: last, through: through, outcomes: outcomes,
+          replica: node.index, snapshot: last, through: through, outcomes: outcomes,
           interval: interval))
     ]
   }
-}
-
-extension Context: LedgerCryptography where S == Ledger {}
-
-extension StoreID {
-  /// Where a replica logs its votes.
-  static let log = StoreID(0)
-  /// Where a replica keeps its slots.
-  static let ledger = StoreID(1)
-}
-
-/// The phases of ``Ledger/phases`` whose ends replicas report.
-enum LedgerPhase: UInt8 {
-  case queue, prePrepare, prepare, commit, store, anchor
-}
-
-extension Metric {
-  static func ended(_ phase: LedgerPhase, slot: UInt64) -> Metric {
-    .phase(phase.rawValue, slot: slot)
-  }
-
-  static func voted(_ slots: UInt32) -> Metric { .count("slots voted for", by: slots) }
 }

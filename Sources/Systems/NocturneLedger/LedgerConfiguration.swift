@@ -2,24 +2,20 @@ public import Cryptography
 import Determinism
 public import Machine
 
-/// Why a configuration describes no cluster.
+/// An invalid setting in a ``LedgerConfiguration``.
 public enum LedgerConfigurationError: Error, Equatable, Sendable, CustomStringConvertible {
   /// Fewer than 3f + 1 replicas, without `isUnsafe`.
   case tooFewReplicas(replicas: Int, faults: Int)
   /// Two quorums need not share a correct replica, without `isUnsafe`.
   case quorumsDisjoint(quorum: Int, replicas: Int, faults: Int)
-  /// More votes are needed than there are replicas that are sure to vote, without `isUnsafe`.
+  /// The quorum is larger than n − f, without `isUnsafe`.
   case quorumUnreachable(quorum: Int, replicas: Int, faults: Int)
-  /// The window is no multiple of the checkpoint interval, and would block.
   case intervalDoesNotDivideWindow(interval: Int, window: Int)
-  /// A number outside its range.
   case outOfRange(name: String, value: Int, allowed: ClosedRange<Int>)
-  /// There is no such mutant.
   case unknownMutant(String)
-  /// A session or object that names a domain, or an object that names a node, that there is not.
+  /// A domain, session or virtual node is used but not declared, or is declared twice.
   case unknownName(String)
 
-  /// The reason in words, with what is allowed.
   public var description: String {
     switch self {
     case .tooFewReplicas(let replicas, let faults):
@@ -33,67 +29,56 @@ public enum LedgerConfigurationError: Error, Equatable, Sendable, CustomStringCo
     case .outOfRange(let name, let value, let allowed):
       "\(name) is \(value); allowed are \(allowed.lowerBound) to \(allowed.upperBound)"
     case .unknownMutant(let name):
-      "no mutant '\(name)'; there are \(LedgerMutant.allCases.map(\.name).joined(separator: ", "))"
+      "no mutant '\(name)'; there are \(PlantedBug.allCases.map(\.name).joined(separator: ", "))"
     case .unknownName(let name): "nothing is called '\(name)'"
     }
   }
 }
 
-/// All that a scenario may say of a ledger's cluster.
+/// The settings of a ledger cluster. The default is four replicas and one client with one command.
 public struct LedgerConfiguration: Sendable {
-  /// The number of replicas n.
   public var replicas = 4
-  /// The number of faulty replicas f that the cluster is to tolerate.
+  /// The number of Byzantine replicas to tolerate, f.
   public var faults = 1
-  /// The votes of a quorum; ⌈(n + f + 1) / 2⌉ when nil.
+  /// The quorum size; ⌈(n + f + 1) / 2⌉ if nil.
   public var quorum: Int?
-  /// Whether too few replicas, or too small a quorum, are meant.
+  /// Allows too few replicas or an unsafe quorum, to demonstrate a failure.
   public var isUnsafe = false
-  /// The number of clients.
   public var clients = 1
-  /// The number of governors.
+  /// The number of keys that may register keys, revoke keys and quarantine domains.
   public var governors = 0
-  /// The number of governors who decide together.
+  /// The number of governors that must sign a quarantine order.
   public var governorThreshold = 0
-  /// The domains; ascending by name is not needed here.
   public var domains = [GenesisDomain(name: Name(known: "main"))]
   /// The sessions that are open from the start.
   public var sessions = [GenesisSession(name: Name(known: "main"), domain: Name(known: "main"))]
-  /// The limits that all replicas share.
   public var parameters = GenesisParameters()
-  /// How many checkpoints' worth of slots a replica keeps, at least, before it writes a snapshot and
-  /// forgets what is before it; all when 0.
+  /// The number of checkpoint intervals that log compaction keeps; 0 turns compaction off.
   public var retention: UInt32 = 0
-  /// The times that replicas and clients keep.
   public var timing = LedgerTiming()
-  /// What every client does.
   public var workload = LedgerWorkload()
   /// Replaces ``workload`` for the first clients, by client index.
   var clientWorkloads: [LedgerWorkload] = []
-  /// Whether clients log what they ask for, and so outlive their crashes.
+  /// Whether clients log their requests, and so survive crashes.
   public var hasDurableClients = false
-  /// Which client subscribes to which session.
   public var subscriptions: [LedgerSubscription] = []
-  /// The mutant to study, by name.
+  /// The name of a ``PlantedBug``.
   public var mutant: String?
 
-  /// Four replicas and a client with one command.
   public init() {}
 
   /// The names of a replica's stores.
-  public static let stores = ["wal", "ledger"]
+  public static let stores = PBFTConfiguration.stores
 
-  /// The names of the stores of a client that has some.
+  /// The names of a durable client's stores.
   public static let clientStores = ["wal"]
 
-  /// The cluster: replicas first, then clients, with keys made and the cryptographer bound to the
+  /// Builds the nodes, replicas first. Creates their keys, and binds the cryptographer to the
   /// chain.
-  ///
-  /// - Throws: ``LedgerConfigurationError`` at the first thing that is wrong.
   public static func cluster(
     _ configuration: LedgerConfiguration, cryptographer: Cryptographer
   ) throws(LedgerConfigurationError) -> Cluster<LedgerNode> {
-    let rules = try configuration.validated()
+    let plantedBug = try configuration.validated()
     let replicaKeys = (0..<configuration.replicas).map {
       cryptographer.makeKey(role: "replica", index: UInt32($0))
     }
@@ -113,7 +98,8 @@ public struct LedgerConfiguration: Sendable {
       domains: configuration.domains.sorted { $0.name < $1.name },
       parameters: configuration.parameters)
     let setup = LedgerSetup(
-      genesis: genesis, rules: rules, quorum: configuration.quorum, timing: configuration.timing,
+      genesis: genesis, plantedBug: plantedBug, quorum: configuration.quorum,
+      timing: configuration.timing,
       retention: configuration.retention, subscriptions: configuration.subscriptions)
     cryptographer.bind(chain: setup.chain)
     var crypto = cryptographer

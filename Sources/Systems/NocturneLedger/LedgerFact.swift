@@ -1,196 +1,179 @@
 public import Cryptography
 public import Determinism
 public import Machine
+public import PBFT
 
-/// What the ledger's properties speak of. Facts are latched: once true they stay true.
+/// The events that the ledger's properties check. A fact stays true once it is emitted.
 @Canonical
 @Labelled(
   "joined", "offered", "admitted", "submitted", "rejected", "ordered", "exec", "bound", "refused",
   "durable", "anchored", "final", "discarded", "shown", "shownFinal", "delivered", "cluster",
   "kept", "summarised", "view", "height", "snapshot", "resolved", "declined", "voted")
 public enum LedgerFact: Labelled {
-  /// A correct client with this key exists.
+  /// A correct client with this key has started.
   case joined(client: PublicKey)
-  /// A request of a client became due.
+  /// A client's request became due.
   case offered(request: UInt64)
-  /// The client sent it for the first time.
+  /// A client sent a request for the first time.
   case admitted(request: UInt64)
-  /// The client signed the command of a request, or, `again`, found as it started that it had: it may have told
-  /// before it went down.
+  /// A client signed a command. `again` marks a possible repetition after a restart.
   case submitted(request: UInt64, command: Digest, again: Bool = false)
-  /// A replica did not take a request.
+  /// A replica did not queue a request.
   case rejected(replica: UInt16, command: Digest, reason: Refusal.Reason)
-  /// A replica saw a batch decided for a slot.
+  /// A replica decided a batch for a slot.
   case ordered(replica: UInt16, slot: UInt64, batch: Digest)
-  /// A replica judged a slot.
   case executed(replica: UInt16, slot: UInt64, execution: Digest)
-  /// An event is durable with a replica.
-  indirect case bound(Binding)
-  /// A receipt is durable with a replica.
+  /// An event is durable at a replica.
+  indirect case bound(DurableEvent)
+  /// A receipt is durable at a replica.
   case refused(replica: UInt16, slot: UInt64, index: UInt32, command: Digest, receipt: Digest)
-  /// A slot is durable with a replica.
   case durable(replica: UInt16, slot: UInt64, execution: Digest)
-  /// A replica anchored a slot.
   case anchored(replica: UInt16, slot: UInt64, execution: Digest)
-  /// A replica holds the proof that an event is final.
+  /// A replica holds a finality proof for an event.
   case finalised(replica: UInt16, command: Digest, event: Digest)
-  /// A replica holds the proof that a receipt is final.
+  /// A replica holds a finality proof for a receipt.
   case discarded(replica: UInt16, command: Digest, receipt: Digest)
   /// A client accepted an outcome as committed.
-  case shown(Showing)
-  /// A client accepted an outcome as final; `durable` correct replicas must have it by then.
-  case shownFinal(Showing, durable: UInt16)
-  /// A subscriber took the next event of a session, or, `again`, found as it started that it had: it may have
-  /// told before it went down.
+  case shown(AcceptedOutcome)
+  /// A client accepted an outcome as final. At least `durable` correct replicas must store it.
+  case shownFinal(AcceptedOutcome, durable: UInt16)
+  /// A subscriber delivered an event. `again` marks a possible repetition after a restart.
   case delivered(
     client: UInt16, session: Name, sequence: UInt64, event: Digest, again: Bool = false)
-  /// The sizes of the cluster, as a client has them.
+  /// The cluster's n, f and quorum, as a client is configured.
   case cluster(replicas: UInt16, faults: UInt16, quorum: UInt16)
-  /// What the stores of a replica have given back as it restarted.
-  case kept(Kept)
-  /// A replica signed the summary of what it had rejected unjudged.
-  case summarised(Summary)
-  /// A replica is in a view, or waits for it to begin, and its log says so.
+  /// A replica restarts with this content in its stores.
+  case kept(RecoveredLedger)
+  /// A replica signed a summary of rejected requests.
+  case summarised(RejectionCount)
+  /// A replica has durably left all earlier views.
   case view(replica: UInt16, view: UInt32)
-  /// All slots up to one are durable with a replica; `lag` is Λ of its genesis.
+  /// All slots up to `slot` are durable at a replica. `lag` is the permitted lag, Λ.
   case height(replica: UInt16, slot: UInt64, lag: UInt32)
-  /// A snapshot that is durable with a replica stands for all slots up to this one, which it forgets
-  /// unless it is to keep all.
+  /// A snapshot is durable at a replica. If `forgets`, the replica deletes the slots up to it.
   case snapshot(replica: UInt16, slot: UInt64, forgets: Bool = true)
-  /// A replica resolved which batch a slot of a new view has.
-  indirect case resolved(Resolution)
-  /// A command whose receipt is durable with a replica had this number.
-  indirect case declined(Claim)
-  /// A replica sent its PREPARE, or as primary its PREPREPARE. Once for a view and a slot: resending does not count.
+  /// A replica chose the batch that a new view carries over for a slot.
+  indirect case resolved(CarriedBatch)
+  /// The command with this sequence number has a durable receipt.
+  indirect case declined(NumberedCommand)
+  /// A replica sent its PREPREPARE or PREPARE for the first time.
   case voted(replica: UInt16, view: UInt32, slot: UInt64)
 
-  /// The outcomes in the ledger of a replica that restarts.
-  @Canonical
-  public struct Kept: Hashable, CustomStringConvertible, Canonical {
-    /// The replica.
-    public var replica: UInt16
-    /// The slot of the snapshot that stands for all slots up to it; 0 without one.
-    public var snapshot: UInt64
-    /// The last slot up to which none is missing, counted on from the snapshot.
-    public var through: UInt64
-    /// All outcomes of all slots.
-    public var outcomes: [KeptOutcome]
-    /// The interval after that of its last summary of rejected requests; 0 without one.
-    public var interval: UInt64
-
-    /// Describes a ledger; without `through`, of its snapshot alone none is missing.
-    public init(
-      replica: UInt16, snapshot: UInt64 = 0, through: UInt64 = 0, outcomes: [KeptOutcome],
-      interval: UInt64 = 0
-    ) {
-      self.replica = replica
-      self.snapshot = snapshot
-      self.through = max(snapshot, through)
-      self.outcomes = outcomes
-      self.interval = interval
-    }
-
-    /// The replica and how much it has kept.
-    public var description: String {
-      "replica: \(replica), snapshot: \(snapshot), outcomes: \(outcomes.count)"
-    }
-  }
-
-  /// An outcome in the ledger of a replica that restarts.
-  @Canonical
-  public struct KeptOutcome: Hashable, Canonical {
-    /// The slot.
-    public var slot: UInt64
-    /// The hash of the event or receipt.
-    public var hash: Digest
-
-    /// Describes an outcome.
-    public init(slot: UInt64, hash: Digest) {
-      self.slot = slot
-      self.hash = hash
-    }
-  }
-
-  /// An event and the replica with which it is durable.
-  @Canonical
-  public struct Binding: Hashable, Canonical {
-    /// The replica.
-    public var replica: UInt16
-    /// The event.
-    public var event: LedgerEvent
-    /// The hash of the event.
-    public var hash: Digest
-    /// The lane of its command.
-    public var lane: UInt16
-    /// The number of its command in the lane.
-    public var clientSequence: UInt64
-
-    /// Describes a binding.
-    public init(
-      replica: UInt16, event: LedgerEvent, hash: Digest, lane: UInt16, clientSequence: UInt64
-    ) {
-      self.replica = replica
-      self.event = event
-      self.hash = hash
-      self.lane = lane
-      self.clientSequence = clientSequence
-    }
-  }
-
-  /// An outcome that a client accepted.
-  @Canonical
-  public struct Showing: Hashable, Canonical {
-    /// The client.
-    public var client: UInt16
-    /// The client's request.
-    public var request: UInt64
-    /// The slot of the outcome.
-    public var slot: UInt64
-    /// The hash of the command.
-    public var command: Digest
-    /// What became of it.
-    public var outcome: OutcomeDigest
-    /// The lane of the command.
-    public var lane: UInt16
-
-    /// Describes what a client accepted.
-    public init(
-      client: UInt16, request: UInt64, slot: UInt64, command: Digest, outcome: OutcomeDigest,
-      lane: UInt16 = 0
-    ) {
-      self.client = client
-      self.request = request
-      self.slot = slot
-      self.command = command
-      self.outcome = outcome
-      self.lane = lane
-    }
-  }
-
-  /// The fact as a client tells it that starts, and that may have told it before.
+  /// The fact as a restarted client emits it: it may already have been emitted before the crash.
   var again: LedgerFact {
     switch self {
     case .submitted(let request, let command, _):
       .submitted(request: request, command: command, again: true)
     case .delivered(let client, let session, let sequence, let event, _):
       .delivered(client: client, session: session, sequence: sequence, event: event, again: true)
-    default: self  // Told once more, it is the same.
+    default: self  // The other facts are idempotent.
     }
   }
 
-  /// The slot that it speaks of; 0 for none.
   public var slot: UInt64 {
     switch self {
     case .ordered(_, let slot, _), .executed(_, let slot, _), .refused(_, let slot, _, _, _),
       .durable(_, let slot, _), .anchored(_, let slot, _), .height(_, let slot, _),
       .snapshot(_, let slot, _), .voted(_, _, let slot):
       slot
-    case .bound(let binding): binding.event.slot
-    case .shown(let showing), .shownFinal(let showing, _): showing.slot
-    case .resolved(let resolution): resolution.slot
+    case .bound(let durable): durable.event.slot
+    case .shown(let accepted), .shownFinal(let accepted, _): accepted.slot
+    case .resolved(let carried): carried.slot
     case .joined, .offered, .admitted, .submitted, .rejected, .finalised, .discarded, .delivered,
       .cluster, .kept, .summarised, .view, .declined:
       0
     }
+  }
+}
+
+extension LedgerFact {
+  /// The content of a replica's ledger store at a restart.
+  @Canonical
+  public struct RecoveredLedger: Hashable, CustomStringConvertible, Canonical {
+    public var replica: UInt16
+    /// The slot of the latest snapshot; 0 without one.
+    public var snapshot: UInt64
+    /// The last slot that follows the snapshot without a gap.
+    public var through: UInt64
+    public var outcomes: [RecoveredOutcome]
+    /// The interval after the last summary of rejected requests; 0 without one.
+    public var interval: UInt64
+
+    init(
+      replica: UInt16, snapshot: UInt64 = 0, through: UInt64 = 0, outcomes: [RecoveredOutcome],
+      interval: UInt64 = 0
+    ) {
+      (self.replica, self.snapshot, self.through) = (replica, snapshot, max(snapshot, through))
+      (self.outcomes, self.interval) = (outcomes, interval)
+    }
+
+    public var description: String {
+      "replica: \(replica), snapshot: \(snapshot), outcomes: \(outcomes.count)"
+    }
+  }
+
+  /// The hash of an event or receipt that survived a restart.
+  @Canonical
+  public struct RecoveredOutcome: Hashable, Canonical {
+    public var slot: UInt64
+    public var hash: Digest
+  }
+
+  /// An event that a replica has stored, with the lane and number of its command.
+  @Canonical
+  public struct DurableEvent: Hashable, Canonical {
+    public var replica: UInt16
+    public var event: LedgerEvent
+    public var hash: Digest
+    public var lane: UInt16
+    public var clientSequence: UInt64
+  }
+
+  /// An outcome that a client has verified.
+  @Canonical
+  public struct AcceptedOutcome: Hashable, Canonical {
+    public var client: UInt16
+    public var request: UInt64
+    public var slot: UInt64
+    public var command: Digest
+    public var outcome: OutcomeDigest
+    public var lane: UInt16 = 0
+  }
+
+  /// The number of unauthenticated requests that a replica rejected in one interval.
+  @Canonical
+  public struct RejectionCount: Hashable, Canonical {
+    public var replica: UInt16
+    /// The interval's number, counted from 0 by the replica's clock.
+    public var interval: UInt64
+    /// The interval's length in microseconds.
+    public var length: UInt64
+    public var count: UInt64
+  }
+
+  /// A replica's choice among the prepared batches of a slot, for a new view.
+  @Canonical
+  public struct CarriedBatch: Hashable, Canonical {
+    public var replica: UInt16
+    public var view: UInt32
+    public var slot: UInt64
+    public var candidates: [PreparedBatch]
+    public var batch: Digest
+  }
+
+  /// A batch that has a prepared certificate in a view.
+  @Canonical
+  public struct PreparedBatch: Hashable, Canonical {
+    public var view: UInt32
+    public var batch: Digest
+  }
+
+  /// A command's hash with its position in its client's lane.
+  @Canonical
+  public struct NumberedCommand: Hashable, Canonical {
+    public var client: PublicKey
+    public var lane: UInt16
+    public var number: UInt64
+    public var command: Digest
   }
 }

@@ -1,21 +1,17 @@
 public import Machine
 
-/// A participant of the ledger.
+/// A node of the ledger, in one of its roles.
 @Canonical
 public enum LedgerNode: Node {
-  /// Orders, judges and keeps.
   case replica(Replica)
-  /// Asks.
   case client(Client)
-  /// Asks, and knows after a crash what it has asked for.
+  /// A client that logs its requests, and resumes them after a crash.
   case durableClient(DurableClient)
 
-  /// The system.
   public typealias S = Ledger
 
-  /// Takes one input.
   public mutating func step(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {
-    // The role is taken out and put back, so that its arrays stay unshared.
+    // Consuming `self` keeps the role's arrays uniquely referenced, which avoids copying them.
     switch consume self {
     case .replica(var replica):
       replica.step(input, &context)

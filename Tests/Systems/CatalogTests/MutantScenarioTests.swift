@@ -50,12 +50,12 @@ struct MutantScenarioTests {
 
   @Test("Every mutant has one case, which expects its property to be violated")
   func coverage() {
-    let mutants = LedgerMutant.allCases.filter { !$0.isSubtle }
+    let mutants = PlantedBug.allCases.filter { !$0.needsModelChecking }
     #expect(Self.cases.map(\.scenario.name).sorted() == mutants.map(\.name).sorted())
     for one in Self.cases {
       let scenario = one.scenario.scenario
       #expect(scenario.mutant == one.scenario.name)
-      guard let mutant = LedgerMutant(named: one.scenario.name) else { continue }
+      guard let mutant = PlantedBug(named: one.scenario.name) else { continue }
       let allowed = Self.allowed(mutant.breaks, in: scenario)
       #expect(allowed.allSatisfy(Self.isViolation), "\(mutant.name): \(mutant.breaks)")
       // Every property is checked and has an expectation.

@@ -1,58 +1,60 @@
 import Cryptography
 import Determinism
 import Machine
-import NocturneLedger
+@testable import NocturneLedger
+@testable import PBFT
 import Testing
 
 @Suite("A client by itself")
 struct ClientTests {
   /// Runs one command through four replicas, and returns their replies.
-  static func reports() throws -> (table: Table, reports: [OutcomeReport]) {
+  static func reports() throws -> (harness: NodeHarness, reports: [OutcomeReport]) {
     let run = try ClusterRun(NormalCaseTests.configuration(replicas: 4, commands: 1))
     try run.complete(1)
     let reports = run.delivered.compactMap {
-      if case .outcome(let report) = $0 { report } else { nil }
+      if case .client(.outcome(let report)) = $0 { report } else { nil }
     }
-    var table = try Table(NormalCaseTests.configuration(replicas: 4, commands: 1))
-    _ = table.effects(4, .start(durable: []))
-    return (table, reports)
+    var harness = try NodeHarness(NormalCaseTests.configuration(replicas: 4, commands: 1))
+    _ = harness.effects(4, .start(durable: []))
+    return (harness, reports)
   }
 
   @Test("At start it signs a command, sends it to the primary and sets a retry timer")
   func start() throws {
-    var table = try Table(NormalCaseTests.configuration(replicas: 4, commands: 2))
-    let effects = table.effects(4, .start(durable: []))
-    guard effects.count == 7, case .send(.request(let signed), NodeID(0)) = effects[6] else {
+    var harness = try NodeHarness(NormalCaseTests.configuration(replicas: 4, commands: 2))
+    let effects = harness.effects(4, .start(durable: []))
+    guard effects.count == 7, case .send(.client(.request(let signed)), NodeID(0)) = effects[6]
+    else {
       Issue.record("\(effects)")
       return
     }
-    #expect(signed.signature == table.sign(signed.command, Tag("cmd"), by: 4))
+    #expect(signed.signature == harness.sign(signed.command, Tag("cmd"), by: 4))
     #expect(
       effects == [
-        .observe(.joined(client: table.publicKey(4)), .latch),
+        .observe(.joined(client: harness.publicKey(4)), .latch),
         .observe(.cluster(replicas: 4, faults: 1, quorum: 3), .latch),
         .observe(.offered(request: 1), .latch),
-        .observe(.submitted(request: 1, command: table.hash(signed)), .latch),
+        .observe(.submitted(request: 1, command: harness.hash(signed)), .latch),
         .observe(.admitted(request: 1), .latch),
         .setTimer(.retry(lane: 0), after: .milliseconds(400)),
-        .send(.request(signed), to: NodeID(0)),
+        .send(.client(.request(signed)), to: NodeID(0)),
       ])
     let everyone: NodeSet = [NodeID(0), NodeID(1), NodeID(2), NodeID(3)]
     #expect(
-      table.effects(4, .timerFired(.retry(lane: 0))) == [
-        .broadcast(.request(signed), to: everyone),
+      harness.effects(4, .timerFired(.retry(lane: 0))) == [
+        .broadcast(.client(.request(signed)), to: everyone),
         .setTimer(.retry(lane: 0), after: .milliseconds(800)),
       ])
   }
 
   @Test("f + 1 matching replies make an outcome committed, and a quorum of anchors final")
   func believes() throws {
-    var (table, reports) = try Self.reports()
+    var (harness, reports) = try Self.reports()
     let committed = reports.filter { $0.level == .committed }
     let final = try #require(reports.first { $0.level == .final })
     #expect(committed.count == 4)
     func take(_ report: OutcomeReport) -> [Effect<Ledger>] {
-      table.effects(4, .received(.outcome(report), from: NodeID(0)))
+      harness.effects(4, .received(.client(.outcome(report)), from: NodeID(0)))
     }
     #expect(take(committed[0]) == [])
     #expect(take(committed[0]) == [], "one replica's word twice is one word")
@@ -71,31 +73,31 @@ struct ClientTests {
 
   @Test("A header chain whose slot number overflows is rejected")
   func lastSlot() throws {
-    var (table, reports) = try Self.reports()
-    var lie = try #require(reports.first { $0.level == .final })
-    guard case .event(var event) = lie.outcome, case .proof(var proof) = lie.backing else {
+    var (harness, reports) = try Self.reports()
+    var forged = try #require(reports.first { $0.level == .final })
+    guard case .event(var event) = forged.outcome, case .proof(var proof) = forged.backing else {
       Issue.record("a command without an event")
       return
     }
     event.slot = .max
-    lie.outcome = .event(event)
-    lie.header.slot = .max
-    var crypto = table.cryptographer
-    lie.header.outcomes =
+    forged.outcome = .event(event)
+    forged.header.slot = .max
+    var crypto = harness.cryptographer
+    forged.header.outcomes =
       MerkleTree(
-        of: [lie.outcome.digest(&crypto).leaf], in: Domain(chain: lie.header.previous)
+        of: [forged.outcome.digest(&crypto).leaf], in: Domain(chain: forged.header.previous)
       ).root
-    var next = lie.header
+    var next = forged.header
     next.slot = 0
-    next.previous = lie.header.digest(&crypto)
+    next.previous = forged.header.digest(&crypto)
     proof.chain = [next]
-    lie.backing = .proof(proof)
-    #expect(table.effects(4, .received(.outcome(lie), from: NodeID(0))) == [])
+    forged.backing = .proof(proof)
+    #expect(harness.effects(4, .received(.client(.outcome(forged)), from: NodeID(0))) == [])
   }
 
   @Test("It rejects replies with invalid proofs")
   func doubts() throws {
-    var (table, reports) = try Self.reports()
+    var (harness, reports) = try Self.reports()
     let committed = try #require(reports.first { $0.level == .committed })
     let final = try #require(reports.first { $0.level == .final })
     guard case .event(var event) = final.outcome, case .proof(let proof) = final.backing,
@@ -104,25 +106,25 @@ struct ClientTests {
       Issue.record("a command without an event")
       return
     }
-    var lies = [OutcomeReport](repeating: final, count: 7)
+    var forgeries = [OutcomeReport](repeating: final, count: 7)
     event.time += 1
-    lies[0].outcome = .event(event)
-    lies[1].header.state = .zero
-    lies[2].path = MerklePath(index: 0, count: 2, siblings: [.zero])
-    lies[3].backing = .proof(
+    forgeries[0].outcome = .event(event)
+    forgeries[1].header.state = .zero
+    forgeries[2].path = MerklePath(index: 0, count: 2, siblings: [.zero])
+    forgeries[3].backing = .proof(
       FinalityProof(
         chain: [], kind: .anchors, endorsements: Array(proof.endorsements.dropLast())))
-    lies[4].backing = .proof(
+    forgeries[4].backing = .proof(
       FinalityProof(
         chain: [], kind: .anchors,
         endorsements: Array(repeating: proof.endorsements[0], count: 3)))
-    lies[5].backing = .proof(
+    forgeries[5].backing = .proof(
       FinalityProof(chain: [], kind: .checkpoints, endorsements: proof.endorsements))
-    lies[6].backing = .anchor(
+    forgeries[6].backing = .anchor(
       Endorsement(replica: (anchor.replica + 1) % 4, signature: anchor.signature))
-    for lie in lies {
-      #expect(table.effects(4, .received(.outcome(lie), from: NodeID(0))) == [])
+    for forged in forgeries {
+      #expect(harness.effects(4, .received(.client(.outcome(forged)), from: NodeID(0))) == [])
     }
-    #expect(!table.effects(4, .received(.outcome(final), from: NodeID(0))).isEmpty)
+    #expect(!harness.effects(4, .received(.client(.outcome(final)), from: NodeID(0))).isEmpty)
   }
 }

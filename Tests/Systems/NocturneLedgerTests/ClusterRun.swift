@@ -2,7 +2,8 @@ import Cryptography
 import Determinism
 import Faults
 import Machine
-import NocturneLedger
+@testable import NocturneLedger
+@testable import PBFT
 import Outcomes
 import Simulation
 import TemporalLogic
@@ -12,7 +13,7 @@ import Testing
 ///
 /// Times are in milliseconds. A run stays on one thread; it is `Sendable` because nodes have to be.
 final class ClusterRun: @unchecked Sendable {
-  let table: Table
+  let harness: NodeHarness
   let replicas: Int
   var plan: SimulationPlan<Ledger>
   /// Sees each input before its node does, and returns whether the node gets it.
@@ -28,9 +29,9 @@ final class ClusterRun: @unchecked Sendable {
     _ configuration: LedgerConfiguration, seed: UInt64 = 1, delay: ClosedRange<UInt64> = 4...6,
     wal: UInt64 = 2, ledger: UInt64 = 20
   ) throws {
-    table = try Table(configuration)
+    harness = try NodeHarness(configuration)
     replicas = configuration.replicas
-    written = table.members.map { _ in [] }
+    written = harness.members.map { _ in [] }
     plan = SimulationPlan(seed: seed)
     plan.profiles[0].delay = try .uniform(
       low: delay.lowerBound * 1_000, high: delay.upperBound * 1_000)
@@ -47,7 +48,7 @@ final class ClusterRun: @unchecked Sendable {
   }
 
   func isolate(_ nodes: Range<Int>, from start: UInt64, until end: UInt64) {
-    let sides = [NodeSet(nodes), NodeSet(table.members.indices).subtracting(NodeSet(nodes))]
+    let sides = [NodeSet(nodes), NodeSet(harness.members.indices).subtracting(NodeSet(nodes))]
     plan.faults.partitions.append(
       Partition(.symmetric, sides: sides, from: .milliseconds(start), until: .milliseconds(end)))
   }
@@ -64,8 +65,8 @@ final class ClusterRun: @unchecked Sendable {
   /// Runs to the end, and expects that no property is violated but the named ones.
   func finish(violating expected: [String] = []) throws {
     var simulator = Simulator(
-      Cluster(table.members).map { Tapped(node: $1, run: self) },
-      cryptographer: table.cryptographer, plan: plan,
+      Cluster(harness.members).map { Tapped(node: $1, run: self) },
+      cryptographer: harness.cryptographer, plan: plan,
       properties: Ledger.demanded + [Property("Facts", "Records facts.") { Recorder(run: self) }])
     record = try simulator.record()
     #expect(!record.ending.isCut)

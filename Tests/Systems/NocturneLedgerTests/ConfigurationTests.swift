@@ -19,7 +19,7 @@ struct ConfigurationTests {
     }
   }
 
-  @Test("What could fork, block or trap is refused")
+  @Test("Settings that could fork, block or trap are rejected")
   func refused() {
     #expect(Self.error { _ in } == nil)
     #expect(Self.error { $0.replicas = 3 } == .tooFewReplicas(replicas: 3, faults: 1))

@@ -1,6 +1,7 @@
 import Cryptography
 import Determinism
-import NocturneLedger
+@testable import NocturneLedger
+@testable import PBFT
 
 /// A ledger state with signing keys, for tests of command execution.
 ///
@@ -37,7 +38,7 @@ struct Court {
           name: Name(known: "e"), nodes: nodes,
           objects: [.init(object: Name(known: "p"), node: nodes[0])]),
       ], parameters: parameters)
-    setup = LedgerSetup(genesis: genesis, rules: LedgerRules(mutant: mutant))
+    setup = LedgerSetup(genesis: genesis, plantedBug: mutant.map(PlantedBug.ledger))
     crypto.bind(chain: setup.chain)
     state = LedgerState(setup: setup, crypto: &crypto)
   }
@@ -66,7 +67,7 @@ struct Court {
   mutating func execute(slot commands: [Command], time: UInt64 = 1) -> [Outcome?] {
     let hashes = commands.map { crypto.hash($0, Tag("cmd")) }
     let order = commands.indices.sorted { hashes[$0] < hashes[$1] }
-    let batch = Batch(
+    let batch = Batch<Ledger>(
       slot: state.slot + 1, time: time, epoch: 0,
       commands: order.map {
         SignedCommand(

@@ -7,31 +7,31 @@ import Testing
 
 @Suite("A client with a log")
 struct DurableClientTests {
-  private static func table(commands: UInt64 = 2) throws -> Table {
+  private static func harness(commands: UInt64 = 2) throws -> NodeHarness {
     var configuration = NormalCaseTests.configuration(replicas: 4, commands: commands)
     configuration.hasDurableClients = true
-    return try Table(configuration)
+    return try NodeHarness(configuration)
   }
 
   /// Starts the client. Returns its first log write, and the command that waits for the write.
-  private static func startClient(_ table: inout Table) throws -> (
+  private static func startClient(_ harness: inout NodeHarness) throws -> (
     record: LedgerRecord, said: SignedCommand
   ) {
-    let effects = table.effects(4, .start(durable: []))
+    let effects = harness.effects(4, .start(durable: []))
     let writes = effects.compactMap { effect -> LedgerRecord? in
       if case .write(let record, StoreID(0), _) = effect { record } else { nil }
     }
     #expect(
       !effects.contains { if case .send = $0 { true } else { false } }, "nothing leaves before that"
     )
-    let said = table.effects(4, .stored(Ticket(0)))
+    let said = harness.effects(4, .stored(Ticket(0)))
     let record = try #require(writes.first)
-    guard case .broadcast(.request(let signed), [NodeID(0)])? = said.last else {
+    guard case .broadcast(.client(.request(let signed)), [NodeID(0)])? = said.last else {
       throw CanonicalError.notCanonical("no request leaves: \(said)", at: 0)
     }
     #expect(
       said.dropLast() == [
-        .observe(.submitted(request: 1, command: table.hash(signed)), .latch),
+        .observe(.submitted(request: 1, command: harness.hash(signed)), .latch),
         .observe(.admitted(request: 1), .latch),
       ])
     return (record, signed)
@@ -39,41 +39,43 @@ struct DurableClientTests {
 
   @Test("A command is sent only after its sequence number is logged")
   func order() throws {
-    var table = try Self.table()
-    _ = try Self.startClient(&table)
+    var harness = try Self.harness()
+    _ = try Self.startClient(&harness)
   }
 
   @Test("After a crash it resends the same command to all replicas")
   func again() throws {
-    var table = try Self.table()
-    let (record, signed) = try Self.startClient(&table)
-    table.nodes[4] = table.members[4].node
-    let effects = table.effects(4, .start(durable: [record]))
+    var harness = try Self.harness()
+    let (record, signed) = try Self.startClient(&harness)
+    harness.nodes[4] = harness.members[4].node
+    let effects = harness.effects(4, .start(durable: [record]))
     let everyone: NodeSet = [NodeID(0), NodeID(1), NodeID(2), NodeID(3)]
     // It may have crashed before emitting the fact, so it emits it again.
     #expect(
       effects == [
-        .observe(.submitted(request: 1, command: table.hash(signed), again: true), .latch),
+        .observe(.submitted(request: 1, command: harness.hash(signed), again: true), .latch),
         .observe(.admitted(request: 1), .latch),
-        .broadcast(.request(signed), to: everyone),
+        .broadcast(.client(.request(signed)), to: everyone),
         .setTimer(.retry(lane: 0), after: .milliseconds(800)),
       ])
     // A crash before the write loses the command, which no other node has seen.
-    table.nodes[4] = table.members[4].node
-    let anew = table.effects(4, .start(durable: []))
+    harness.nodes[4] = harness.members[4].node
+    let anew = harness.effects(4, .start(durable: []))
     #expect(anew.contains(.observe(.offered(request: 1), .latch)))
   }
 
   @Test("After a restart it emits the deliveries that it had logged but not emitted")
   func pendingFacts() throws {
-    var table = try Self.table()
-    let (record, _) = try Self.startClient(&table)
-    guard case .client(var snapshot) = record else { throw CanonicalError.notCanonical("", at: 0) }
+    var harness = try Self.harness()
+    let (record, _) = try Self.startClient(&harness)
+    guard case .local(.client(var snapshot)) = record else {
+      throw CanonicalError.notCanonical("", at: 0)
+    }
     let taken = LedgerFact.delivered(
       client: 0, session: Name(known: "main"), sequence: 1, event: .zero)
     snapshot.pendingFacts = [taken]
-    table.nodes[4] = table.members[4].node
-    let effects = table.effects(4, .start(durable: [.client(snapshot)]))
+    harness.nodes[4] = harness.members[4].node
+    let effects = harness.effects(4, .start(durable: [.local(.client(snapshot))]))
     guard case .observe(.delivered(0, _, 1, .zero, again: true), .latch)? = effects.first else {
       Issue.record("\(effects)")
       return
@@ -83,11 +85,11 @@ struct DurableClientTests {
 
   @Test("A failed write is retried, and the output keeps waiting")
   func failure() throws {
-    var table = try Self.table()
-    _ = table.effects(4, .start(durable: []))
-    let effects = table.effects(4, .storeFailed(Ticket(0)))
+    var harness = try Self.harness()
+    _ = harness.effects(4, .start(durable: []))
+    let effects = harness.effects(4, .storeFailed(Ticket(0)))
     #expect(effects.count == 1)
-    guard case .write(.client, StoreID(0), _)? = effects.first else {
+    guard case .write(.local(.client), StoreID(0), _)? = effects.first else {
       Issue.record("\(effects)")
       return
     }
@@ -95,19 +97,19 @@ struct DurableClientTests {
 
   @Test("Its encoding round-trips with pending writes")
   func encoding() throws {
-    var table = try Self.table()
-    _ = table.effects(4, .start(durable: []))
-    let bytes = table.nodes[4].canonicalBytes
+    var harness = try Self.harness()
+    _ = harness.effects(4, .start(durable: []))
+    let bytes = harness.nodes[4].canonicalBytes
     #expect(bytes.first == 2)
     let other = try LedgerNode(canonicalBytes: bytes)
-    #expect(other == table.nodes[4])
+    #expect(other == harness.nodes[4])
     #expect(other.canonicalBytes == bytes)
   }
 
   @Test("Without a log it behaves like the plain client")
   func plain() throws {
-    let table = try Table(NormalCaseTests.configuration(replicas: 4, commands: 1))
-    #expect(table.members[4].stores == [])
-    #expect(table.nodes[4].canonicalBytes.first == 1)
+    let harness = try NodeHarness(NormalCaseTests.configuration(replicas: 4, commands: 1))
+    #expect(harness.members[4].stores == [])
+    #expect(harness.nodes[4].canonicalBytes.first == 1)
   }
 }

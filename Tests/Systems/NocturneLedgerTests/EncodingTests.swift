@@ -1,12 +1,13 @@
 import Cryptography
 import Determinism
 import Machine
-import NocturneLedger
+@testable import NocturneLedger
+@testable import PBFT
 import Testing
 
 @Suite("Canonical bytes of bodies and messages")
 struct EncodingTests {
-  @Test("Every message comes back from its bytes", arguments: 0..<UInt64(40))
+  @Test("Every message survives an encoding round trip", arguments: 0..<UInt64(40))
   func roundTrip(seed: UInt64) throws {
     var samples = Samples(seed: seed)
     for label in LedgerMessage.labels.indices {
@@ -23,7 +24,7 @@ struct EncodingTests {
     }
   }
 
-  @Test("Every record comes back from its bytes", arguments: 0..<UInt64(40))
+  @Test("Every record survives an encoding round trip", arguments: 0..<UInt64(40))
   func recordRoundTrip(seed: UInt64) throws {
     var samples = Samples(seed: seed)
     for label in LedgerRecord.labels.indices {
@@ -37,7 +38,7 @@ struct EncodingTests {
     }
   }
 
-  @Test("A change of view with a stable slot that its proof does not name is refused")
+  @Test("A VIEWCHANGE whose stable slot differs from its proof does not decode")
   func viewChangeBytes() throws {
     var samples = Samples(seed: 5)
     var change = samples.viewChange().body
@@ -53,8 +54,7 @@ struct EncodingTests {
     }
   }
 
-  /// Whatever decodes is the encoding of what it decodes to: no value has two forms.
-  @Test("Mutated bytes are refused or are another value's own bytes", arguments: 0..<UInt64(40))
+  @Test("No value has two encodings", arguments: 0..<UInt64(40))
   func mutations(seed: UInt64) {
     var samples = Samples(seed: seed)
     for label in LedgerMessage.labels.indices {
@@ -70,7 +70,7 @@ struct EncodingTests {
     }
   }
 
-  @Test("A command's fields stand in the order of the protocol, big-endian")
+  @Test("A command's fields are encoded in the protocol's order, big-endian")
   func commandBytes() {
     let command = Command(
       client: PublicKey(bytes: Array(repeating: 7, count: 32)), lane: 0x0102, sequence: 3,
@@ -107,13 +107,13 @@ struct EncodingTests {
     #expect(throws: CanonicalError.self) { try Command(canonicalBytes: command.canonicalBytes) }
   }
 
-  @Test("Batches out of order, and with one command twice, are found out")
+  @Test("Unsorted batches and duplicate commands are detected")
   func batchOrder() throws {
     var crypto = Cryptographer(mode: .ideal, seed: 1)
     var samples = Samples(seed: 2)
     let signed = (0..<3).map { _ in samples.signedCommand() }
       .sorted { crypto.hash($0.command, Tag("cmd")) < crypto.hash($1.command, Tag("cmd")) }
-    var batch = Batch(slot: 1, time: 1, epoch: 0, commands: signed)
+    var batch = Batch<Ledger>(slot: 1, time: 1, epoch: 0, commands: signed)
     #expect(batch.orderedHashes(&crypto)?.count == 3)
     batch.commands.swapAt(0, 1)
     #expect(batch.orderedHashes(&crypto) == nil)
@@ -121,7 +121,7 @@ struct EncodingTests {
     #expect(batch.orderedHashes(&crypto) == nil)
   }
 
-  @Test("Lists that must ascend are refused otherwise")
+  @Test("Unsorted lists do not decode")
   func unsortedLists() {
     var samples = Samples(seed: 3)
     let endorsements = [UInt16(2), 1].map {
@@ -135,14 +135,14 @@ struct EncodingTests {
     #expect(throws: CanonicalError.self) {
       try CommitCertificate(canonicalBytes: twice.canonicalBytes)
     }
-    let records = SlotTransfer(
+    let records = SlotTransfer<Ledger>(
       records: [samples.record(slot: 2), samples.record(slot: 1)], anchors: [])
     #expect(throws: CanonicalError.self) {
-      try SlotTransfer(canonicalBytes: records.canonicalBytes)
+      try SlotTransfer<Ledger>(canonicalBytes: records.canonicalBytes)
     }
   }
 
-  @Test("Payloads come back from their bytes", arguments: 0..<UInt64(20))
+  @Test("Payloads survive an encoding round trip", arguments: 0..<UInt64(20))
   func payloads(seed: UInt64) throws {
     var samples = Samples(seed: seed)
     let operations: [StateOperation] = [
@@ -164,7 +164,7 @@ struct EncodingTests {
     #expect(try KeyRegistration(canonicalBytes: registration.canonicalBytes) == registration)
   }
 
-  @Test("A genesis comes back from its bytes, and its chain is the hash of them")
+  @Test("A genesis survives a round trip, and its hash is the chain identifier")
   func genesis() throws {
     var samples = Samples(seed: 4)
     let genesis = Genesis(

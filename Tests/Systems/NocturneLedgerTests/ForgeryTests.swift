@@ -4,44 +4,44 @@ import Faults
 import Testing
 
 @testable import NocturneLedger
+@testable import PBFT
 
-@Suite("Lies of the ledger as values")
+@Suite("The state of attacks")
 struct ForgeryTests {
-  static let forgeries: [LedgerForgery] = {
-    var spam = LedgerForgery.RequestSpam(every: .milliseconds(1))
-    _ = spam.take(at: .milliseconds(7))
-    var claims = LedgerForgery.Claims()
-    claims.batches = [Batch(slot: 1, time: 0, epoch: 0, commands: [])]
-    return [
-      .equivocate(.init(side: [NodeID(1)], swap: .seconds(1))), .doublePrepare(Answers()),
-      .doubleCommit(Answers()), .wrongDigest(.init()), .forgeReceipt, .lieState,
-      .reorderBatch([NodeID(4)]), .lieViewChange, .staleCheckpoint(nil),
-      .spamViewChange(.init(every: .seconds(1))), .spamRequests(spam), .forgeNewView,
-      .claimPrepared(claims), .usurp, .doubleSubmit,
+  @Test("Attacks survive an encoding round trip")
+  func roundTrip() throws {
+    var spam = RequestSpam(every: .milliseconds(1))
+    _ = spam.takeDue(at: .milliseconds(7))
+    var claimed = OrderedMap<UInt64, Batch<Ledger>>()
+    claimed[1] = .null(slot: 1, epoch: 0)
+    let consensus: [PBFTAttack<LedgerNode>] = [
+      .equivocate(.init(side: [NodeID(1)], swap: .seconds(1))), .doublePrepare(.init()),
+      .doubleCommit(.init()), .wrongDigest(.init()), .forgeTransfers,
+      .reorderBatch(favouring: [NodeID(4)]), .hidePrepared, .staleCheckpoint(first: nil),
+      .spamViewChange(.init(minInterval: .seconds(1))), .forgeNewView,
+      .claimPrepared(claimed: claimed), .proposeAsBackup, .equivocateNewView(.init()),
     ]
-  }()
-
-  @Test("Lies come back from their bytes, and no two have the same")
-  func bytes() throws {
-    for forgery in Self.forgeries {
-      #expect(try LedgerForgery(canonicalBytes: forgery.canonicalBytes) == forgery)
+    let own: [LedgerAttack] = [.forgeReceipt, .spamRequests(spam), .doubleSubmit]
+    for attack in own + consensus.map(LedgerAttack.consensus) {
+      #expect(try LedgerAttack(canonicalBytes: attack.canonicalBytes) == attack)
     }
-    #expect(Set(Self.forgeries.map { $0.canonicalBytes[0] }).count == Self.forgeries.count)
-    #expect(throws: CanonicalError.self) { try LedgerForgery(canonicalBytes: [15]) }
-    // A flood without a pause would have no end.
-    #expect(throws: CanonicalError.self) {
-      try LedgerForgery(canonicalBytes: [10] + Array(repeating: 0, count: 24))
-    }
+    #expect(throws: CanonicalError.self) { try LedgerAttack(canonicalBytes: [15]) }
   }
 
-  @Test("A flood keeps its rate, whenever its liar wakes, and does not make up for a long sleep")
+  @Test("A flood with an interval of zero is finite")
+  func zeroInterval() {
+    var spam = RequestSpam(every: .zero)
+    #expect(spam.takeDue(at: Ticks(5)) == 5)
+  }
+
+  @Test("A flood keeps its rate, and limits the burst after a long pause")
   func rate() {
-    var spam = LedgerForgery.RequestSpam(every: .milliseconds(3))
-    #expect(spam.take(at: .milliseconds(2)) == 0)
-    #expect(spam.take(at: .milliseconds(7)) == 2)
-    #expect(spam.take(at: .milliseconds(8)) == 0)
-    #expect(spam.take(at: .milliseconds(9)) == 1)
-    #expect(spam.take(at: .seconds(60)) == LedgerForgery.RequestSpam.most)
-    #expect(spam.take(at: .seconds(60)) == 0)
+    var spam = RequestSpam(every: .milliseconds(3))
+    #expect(spam.takeDue(at: .milliseconds(2)) == 0)
+    #expect(spam.takeDue(at: .milliseconds(7)) == 2)
+    #expect(spam.takeDue(at: .milliseconds(8)) == 0)
+    #expect(spam.takeDue(at: .milliseconds(9)) == 1)
+    #expect(spam.takeDue(at: .seconds(60)) == RequestSpam.maxBurst)
+    #expect(spam.takeDue(at: .seconds(60)) == 0)
   }
 }

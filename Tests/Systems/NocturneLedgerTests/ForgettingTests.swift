@@ -2,7 +2,7 @@ import Clients
 import Cryptography
 import Determinism
 import Machine
-import NocturneLedger
+@testable import NocturneLedger
 import TemporalLogic
 import Testing
 
@@ -59,7 +59,7 @@ struct ForgettingTests {
   func forgetsLedger(honest: Bool) throws {
     var configuration = LedgerConfiguration()
     (configuration.replicas, configuration.faults) = (1, 0)
-    configuration.mutant = honest ? nil : LedgerMutant.forgetsLedger.name
+    configuration.mutant = honest ? nil : PBFTMutant.forgetsLedger.name
     configuration.parameters.window = 2
     configuration.parameters.checkpointInterval = 2
     configuration.retention = 3

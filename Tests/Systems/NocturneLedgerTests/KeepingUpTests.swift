@@ -4,6 +4,7 @@ import Machine
 import Testing
 
 @testable import NocturneLedger
+@testable import PBFT
 
 /// The details behind the scenario `noc-keeping-up`.
 @Suite("Keeping up")
@@ -20,14 +21,14 @@ struct KeepingUpTests {
 
   @Test("A peer that floods the slots above the window displaces only its own messages")
   func flood() throws {
-    var table = try Table(ViewChangeTests.configuration(replicas: 4, commands: 1))
+    var harness = try NodeHarness(ViewChangeTests.configuration(replicas: 4, commands: 1))
     for (peer, slot) in [(2, 17), (2, 17)] + (17..<300).map({ (3, $0) }) {
       let anchor = Anchor(
         body: .init(epoch: 0, slot: UInt64(slot), execution: .zero, replica: 0), signature: .zero)
-      _ = table.effects(1, .received(.anchor(anchor), from: NodeID(peer)))
+      _ = harness.effects(1, .received(.consensus(.anchor(anchor)), from: NodeID(peer)))
     }
-    guard case .replica(let replica) = table.nodes[1] else { preconditionFailure("no replica") }
-    #expect(replica.ahead.map(\.count) == [0, 0, 1, 128])
+    guard case .replica(let replica) = harness.nodes[1] else { preconditionFailure("no replica") }
+    #expect(replica.xavier.futureMessages.byPeer.map(\.count) == [0, 0, 1, 128])
   }
 
   @Test("A new cluster without requests asks once, and is then quiet")
@@ -39,10 +40,10 @@ struct KeepingUpTests {
 
   @Test("A client's request starts the timer, also if a peer's copy came first")
   func relayedFirst() throws {
-    var table = try ReplicaTests.table(4)
-    let request = LedgerMessage.request(table.request(4))
-    #expect(table.effects(1, .received(request, from: NodeID(2))) == [])
-    let effects = table.effects(1, .received(request, from: NodeID(4)))
+    var harness = try ReplicaTests.harness(4)
+    let request = LedgerMessage.client(.request(harness.request(4)))
+    #expect(harness.effects(1, .received(request, from: NodeID(2))) == [])
+    let effects = harness.effects(1, .received(request, from: NodeID(4)))
     #expect(effects.contains(.setTimer(.request, after: .milliseconds(500))))
   }
 
@@ -62,7 +63,7 @@ struct KeepingUpTests {
     let run = try ClusterRun(ViewChangeTests.configuration(replicas: 7, commands: 80))
     run.crash(0, at: 0)
     run.admits = { input, _, context in
-      guard case .received(.newView, _) = input else { return true }
+      guard case .received(.consensus(.newView), _) = input else { return true }
       return context.me != NodeID(6) || context.now > .seconds(1)
     }
     try run.complete(80, from: 1)
@@ -74,11 +75,12 @@ struct KeepingUpTests {
     arguments: [(0, 0), (125, 0), (126, 1), (900, 3)] as [(UInt64, UInt32)])
   func shrinks(wait: UInt64, doublings: UInt32) {
     var backoff = Backoff()
-    backoff.fail(views: 3, at: .zero)
+    backoff.recordFailure(views: 3, at: .zero)
     for slot in 1...UInt64(16) {
       #expect(backoff.doublings == 3)
       let now = Ticks.seconds(slot)
-      backoff.succeed(armed: slot == 2 ? now - .milliseconds(wait) : nil, at: now, LedgerTiming())
+      backoff.recordExecution(
+        timerStart: slot == 2 ? now - .milliseconds(wait) : nil, at: now, PBFTTimeouts())
     }
     #expect(backoff.doublings == doublings)
   }

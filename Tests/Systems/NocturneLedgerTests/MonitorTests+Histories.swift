@@ -1,6 +1,6 @@
 import Cryptography
 import Determinism
-import NocturneLedger
+@testable import NocturneLedger
 
 extension MonitorTests {
   static func executed(_ replica: UInt16, _ byte: UInt8, slot: UInt64 = 1) -> LedgerFact {

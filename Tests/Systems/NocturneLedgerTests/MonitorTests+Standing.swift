@@ -1,6 +1,6 @@
 import Cryptography
 import Determinism
-import NocturneLedger
+@testable import NocturneLedger
 
 /// Histories of replicas' views and rejection summaries.
 extension MonitorTests {

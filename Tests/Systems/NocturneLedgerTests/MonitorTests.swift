@@ -1,6 +1,6 @@
 import Cryptography
 import Determinism
-import NocturneLedger
+@testable import NocturneLedger
 import TemporalLogic
 import Testing
 
@@ -24,7 +24,7 @@ struct MonitorTests {
           payload: .zero, time: time), hash: digest(hash), lane: lane, clientSequence: number))
   }
 
-  static func showing(_ hash: UInt8) -> LedgerFact.Showing {
+  static func showing(_ hash: UInt8) -> LedgerFact.AcceptedOutcome {
     .init(
       client: 0, request: 1, slot: 1, command: digest(1),
       outcome: OutcomeDigest(kind: .event, hash: digest(hash)))

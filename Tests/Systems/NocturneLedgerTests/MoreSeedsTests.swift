@@ -1,6 +1,6 @@
 import Testing
 
-/// What the quick tests try with a few seeds, with more of them.
+/// Repeats the quick tests with more seeds.
 @Suite("The ledger with more seeds")
 struct MoreSeedsSlow {
   @Test("Losses, duplicates and disorder", arguments: 4..<UInt64(24))
@@ -19,12 +19,12 @@ struct MoreSeedsSlow {
   func transfer(seed: UInt64) throws { try StateTransferTests().crashing(seed: seed) }
 
   @Test(
-    "Snapshots that take long to write do not end the forgetting", arguments: [1, 2] as [UInt32])
+    "Slow snapshot writes do not stop compaction", arguments: [1, 2] as [UInt32])
   func slowSnapshots(retention: UInt32) throws {
     try StateTransferTests().slowSnapshots(retention: retention)
   }
 
-  @Test("Monitors that let go, and those that keep all", arguments: 1..<UInt64(24))
+  @Test("Monitors with and without garbage collection agree", arguments: 1..<UInt64(24))
   func forgetting(seed: UInt64) throws {
     try ForgettingTests().sameVerdicts(seed: seed)
   }

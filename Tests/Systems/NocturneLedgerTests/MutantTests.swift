@@ -1,4 +1,4 @@
-import NocturneLedger
+@testable import NocturneLedger
 import TemporalLogic
 import Testing
 
@@ -8,9 +8,9 @@ struct MutantTests {
   @Test("Every property has a mutant, and every mutant a property")
   func coverage() {
     let names = Set(Ledger.demanded.map(\.name))
-    #expect(Set(LedgerMutant.allCases.map(\.breaks)) == names)
+    #expect(Set(PlantedBug.allCases.map(\.breaks)) == names)
     #expect(names.count == Ledger.demanded.count)
-    for mutant in LedgerMutant.allCases { #expect(LedgerMutant(named: mutant.name) == mutant) }
-    #expect(LedgerMutant(named: "none") == nil)
+    for mutant in PlantedBug.allCases { #expect(PlantedBug(named: mutant.name) == mutant) }
+    #expect(PlantedBug(named: "none") == nil)
   }
 }

@@ -3,7 +3,8 @@ import Cryptography
 import Determinism
 import Faults
 import Machine
-import NocturneLedger
+@testable import NocturneLedger
+@testable import PBFT
 import Outcomes
 import Simulation
 import TemporalLogic
@@ -117,11 +118,11 @@ struct NormalCaseTests {
     #expect(facts.prefix(60) == facts.suffix(60))
   }
 
-  @Test("The anchor that a replica missed last is asked for, and then all is still")
+  @Test("A replica recovers the last anchor that it missed, and the cluster goes quiet")
   func lastAnchor() throws {
     let run = try ClusterRun(Self.configuration(replicas: 4, commands: 20), delay: 1...1, ledger: 0)
     run.admits = { input, _, context in
-      guard case .received(.anchor, NodeID(1)) = input else { return true }
+      guard case .received(.consensus(.anchor), NodeID(1)) = input else { return true }
       return context.me != NodeID(3) || context.now >= .milliseconds(400)
     }
     try run.complete(20)
@@ -129,7 +130,7 @@ struct NormalCaseTests {
     #expect(run.deliveries("SLOTS") > 0, "somebody had to help")
   }
 
-  @Test("Commands that were judged long ago take no slots when they come again")
+  @Test("Old commands take no slots when they are repeated")
   func replayed() throws {
     let run = try ClusterRun(Self.configuration(replicas: 4, commands: 3))
     run.plan.loads = [
@@ -139,7 +140,9 @@ struct NormalCaseTests {
     ]
     run.admits = { [unowned run] input, _, context in
       guard case .timerFired(.due) = input else { return true }
-      for case .request(let old) in run.delivered { context.send(.request(old), to: NodeID(0)) }
+      for case .client(.request(let old)) in run.delivered {
+        context.send(.client(.request(old)), to: NodeID(0))
+      }
       return false
     }
     try run.complete(3)

@@ -1,10 +1,10 @@
 import Cryptography
 import Determinism
-import NocturneLedger
+@testable import NocturneLedger
 import TemporalLogic
 import Testing
 
-/// Three properties written out by hand, to pin what their formulas are meant to say.
+/// Hand-written checks of three properties, as an oracle for their formulas.
 @Suite("Formulas against their definitions")
 struct OracleTests {
   /// Whether a fact contradicts an earlier one.

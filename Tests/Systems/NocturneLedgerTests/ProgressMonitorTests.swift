@@ -1,6 +1,6 @@
 import Cryptography
 import Determinism
-import NocturneLedger
+@testable import NocturneLedger
 import TemporalLogic
 import Testing
 

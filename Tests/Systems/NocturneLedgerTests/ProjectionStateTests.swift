@@ -1,5 +1,5 @@
 import Determinism
-import NocturneLedger
+@testable import NocturneLedger
 import TemporalLogic
 import Testing
 
@@ -53,7 +53,8 @@ struct ProjectionStateTests {
   }
 
   @Test(
-    "Monitors with equal encodings behave equally afterwards", arguments: Ledger.properties.map(\.name))
+    "Monitors with equal encodings behave equally afterwards",
+    arguments: Ledger.properties.map(\.name))
   func alike(name: String) throws {
     let property = try #require(Ledger.properties.first { $0.name == name })
     let others = Self.histories.filter { $0.property == name }

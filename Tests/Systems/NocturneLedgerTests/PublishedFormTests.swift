@@ -1,5 +1,5 @@
 import Determinism
-import NocturneLedger
+@testable import NocturneLedger
 import TemporalLogic
 import Testing
 

@@ -1,35 +1,35 @@
 import Cryptography
 import Determinism
 import Machine
-import NocturneLedger
+@testable import NocturneLedger
 import TemporalLogic
 import Testing
 
-@Suite("What a replica tells when it boots again")
+@Suite("Crash recovery")
 struct RecoveryTests {
   @Test("A slot that was never acknowledged is durable and bound, and its chain is known")
   func unacknowledged() throws {
-    var table = try ReplicaTests.table(1)
+    var harness = try ReplicaTests.harness(1)
     let client = NodeID(1)
-    let signed = table.request(1)
-    _ = table.effects(0, .received(.request(signed), from: client))
+    let signed = harness.request(1)
+    _ = harness.effects(0, .received(.client(.request(signed)), from: client))
     var slot: LedgerRecord?
     for _ in 0..<2 {
-      for case .write(let record, let store, _) in table.effects(0, .stored(Ticket(0)))
+      for case .write(let record, let store, _) in harness.effects(0, .stored(Ticket(0)))
       where store == ReplicaTests.ledger {
         slot = record
       }
     }
     let record = try #require(slot)
-    let fresh = try ReplicaTests.table(1)
-    table.nodes = fresh.nodes
-    let facts = table.effects(0, .start(durable: [record])).compactMap { effect -> LedgerFact? in
+    let fresh = try ReplicaTests.harness(1)
+    harness.nodes = fresh.nodes
+    let facts = harness.effects(0, .start(durable: [record])).compactMap { effect -> LedgerFact? in
       if case .observe(let fact, .latch) = effect { fact } else { nil }
     }
-    let bound = facts.compactMap { fact -> LedgerFact.Binding? in
+    let bound = facts.compactMap { fact -> LedgerFact.DurableEvent? in
       if case .bound(let binding) = fact { binding } else { nil }
     }
-    #expect(bound.map(\.event.command) == [table.hash(signed)])
+    #expect(bound.map(\.event.command) == [harness.hash(signed)])
     #expect(facts.contains { if case .durable(0, 1, _) = $0 { true } else { false } })
     #expect(facts.contains(.view(replica: 0, view: 0)))
     #expect(facts.contains(.height(replica: 0, slot: 1, lag: 16)))
@@ -43,8 +43,8 @@ struct RecoveryTests {
     }
   }
 
-  /// Explorations tell what a replica has written apart by this order.
-  @Test("It boots alike from records in the order of their slots and views", arguments: 1...4)
+  /// The model checker sorts stored records in this order.
+  @Test("Recovery gives the same result if records are sorted by slot and view", arguments: 1...4)
   func order(seed: UInt64) throws {
     let configuration = ViewChangeTests.configuration(replicas: 4, commands: 40)
     let run = try ClusterRun(configuration, seed: seed)
@@ -63,10 +63,10 @@ struct RecoveryTests {
     var reordered = 0
     for (replica, records) in samples {
       let sorted = records.sorted { ($0.slot, $0.view, $0.label) < ($1.slot, $1.view, $1.label) }
-      var (table, other) = (try Table(configuration), try Table(configuration))
-      let effects = table.effects(replica, .start(durable: records))
+      var (harness, other) = (try NodeHarness(configuration), try NodeHarness(configuration))
+      let effects = harness.effects(replica, .start(durable: records))
       #expect(other.effects(replica, .start(durable: sorted)) == effects)
-      #expect(other.nodes[replica].canonicalBytes == table.nodes[replica].canonicalBytes)
+      #expect(other.nodes[replica].canonicalBytes == harness.nodes[replica].canonicalBytes)
       if sorted != records { reordered += 1 }
     }
     #expect(reordered > 20)

@@ -3,51 +3,56 @@ import Cryptography
 import Determinism
 
 @testable import NocturneLedger
+@testable import PBFT
 
 /// Random messages and records.
 extension Samples {
   mutating func message(_ label: Int) -> LedgerMessage {
     switch label {
-    case 0: return .request(signedCommand())
+    case 0: return .client(.request(signedCommand()))
     case 1:
       let (slot, epoch): (UInt64, UInt32) = (number(), number())
-      return .prePrepare(
-        Proposal(
-          body: .init(epoch: epoch, view: number(), slot: slot, batch: digest()),
-          signature: signature(), batch: batch(slot: slot, epoch: epoch)))
-    case 2: return .prepare(ballot())
-    case 3: return .commit(ballot())
-    case 4: return .anchor(anchor())
+      return .consensus(
+        .prePrepare(
+          Proposal<Ledger>(
+            body: .init(epoch: epoch, view: number(), slot: slot, batch: digest()),
+            signature: signature(), batch: batch(slot: slot, epoch: epoch))))
+    case 2: return .consensus(.prepare(ballot()))
+    case 3: return .consensus(.commit(ballot()))
+    case 4: return .consensus(.anchor(anchor()))
     case 5:
-      return .checkpoint(
-        CheckpointVote(
-          body: .init(
-            epoch: number(), slot: number(), execution: digest(), state: digest(),
-            replica: number()), signature: signature()))
+      return .consensus(
+        .checkpoint(
+          CheckpointVote(
+            body: .init(
+              epoch: number(), slot: number(), execution: digest(), state: digest(),
+              replica: number()), signature: signature())))
     case 6:
       let first: UInt64 = number()
-      return .fetch(SlotRange(first: first, last: first | 3))
+      return .consensus(.fetch(SlotRange(first: first, last: first | 3)))
     case 7:
       let first = UInt64(1 + below(50))
-      return .slots(
-        SlotTransfer(
-          records: (0..<below(3)).map { record(slot: first + UInt64($0)) },
-          anchors: list(2) { $0.anchor() }))
+      return .consensus(
+        .slots(
+          SlotTransfer<Ledger>(
+            records: (0..<below(3)).map { record(slot: first + UInt64($0)) },
+            anchors: list(2) { $0.anchor() })))
     case 8:
-      return .refusal(
-        Refusal(
-          body: .init(
-            epoch: number(), command: digest(), reason: Refusal.Reason.allCases[below(6)],
-            mode: number(), replica: number()), signature: signature()))
-    case 9: return .outcome(report())
-    case 10: return .deliver(report())
-    case 11: return .viewChange(viewChange())
-    case 12: return .newView(newView())
-    case 13: return .state(snapshot())
-    case 14: return .fetchBatch(BatchName(slot: number(), batch: digest()))
-    case 15: return .batch(batch())
-    case 16: return .have(offer())
-    default: return .want(offer())
+      return .client(
+        .refusal(
+          Refusal(
+            body: .init(
+              epoch: number(), command: digest(), reason: Refusal.Reason.allCases[below(6)],
+              mode: number(), replica: number()), signature: signature())))
+    case 9: return .client(.outcome(report()))
+    case 10: return .client(.deliver(report()))
+    case 11: return .consensus(.viewChange(viewChange()))
+    case 12: return .consensus(.newView(newView()))
+    case 13: return .consensus(.state(snapshot()))
+    case 14: return .consensus(.fetchBatch(BatchID(slot: number(), batch: digest())))
+    case 15: return .consensus(.batch(batch()))
+    case 16: return .consensus(.have(offer()))
+    default: return .consensus(.want(offer()))
     }
   }
 
@@ -56,7 +61,7 @@ extension Samples {
     let subjects: [Offer.Subject] = [
       .request(LaneKey(command()), digest()),
       .proposal(.init(epoch: 0, view: number(), slot: first, batch: digest())),
-      .batch(BatchName(slot: first, batch: digest())),
+      .batch(BatchID(slot: first, batch: digest())),
       .slots(SlotRange(first: first, last: max(first, number()), wantsHeaders: flag())),
     ]
     return Offer(subject: subjects[below(4)], serial: number())
@@ -105,15 +110,15 @@ extension Samples {
   }
 
   /// The state before slot 1, as if it were one of a checkpoint.
-  mutating func snapshot() -> Snapshot {
+  mutating func snapshot() -> Snapshot<Ledger> {
     var crypto = Cryptographer(mode: .ideal, seed: 1)
     let state = LedgerState(setup: LedgerSetup(genesis: genesis()), crypto: &crypto)
     var (proof, header) = (proof(slot: 0), header(slot: 0))
     (proof.epoch, header.epoch) = (0, 0)
-    return Snapshot(state: state, header: header, proof: proof)
+    return Snapshot<Ledger>(state: state, header: header, proof: proof)
   }
 
-  /// What a client knows that has asked for something.
+  /// The snapshot of a client with pending requests.
   mutating func clientSnapshot() -> ClientSnapshot {
     var workload = LedgerWorkload()
     workload.lanes = 2
@@ -137,23 +142,25 @@ extension Samples {
     switch label {
     case 0:
       let (slot, epoch): (UInt64, UInt32) = (number(), number())
-      return .accepted(
-        Proposal(
-          body: .init(epoch: epoch, view: number(), slot: slot, batch: digest()),
-          signature: signature(), batch: batch(slot: slot, epoch: epoch)))
-    case 1: return .prepared(prepared())
-    case 2: return .stable(proof())
-    case 3: return .slot(record())
-    case 4: return .viewChange(viewChange())
-    case 5: return .newView(newView())
-    case 6: return .snapshot(snapshot())
-    case 8: return .client(clientSnapshot())
+      return .consensus(
+        .accepted(
+          Proposal<Ledger>(
+            body: .init(epoch: epoch, view: number(), slot: slot, batch: digest()),
+            signature: signature(), batch: batch(slot: slot, epoch: epoch))))
+    case 1: return .consensus(.prepared(prepared()))
+    case 2: return .consensus(.stable(proof()))
+    case 3: return .consensus(.slot(record()))
+    case 4: return .consensus(.viewChange(viewChange()))
+    case 5: return .consensus(.newView(newView()))
+    case 6: return .consensus(.snapshot(snapshot()))
+    case 8: return .local(.client(clientSnapshot()))
     default:
-      return .rejections(
-        RejectSummary(
-          body: .init(
-            epoch: number(), replica: number(), interval: number(), count: number(),
-            root: digest()), signature: signature()))
+      return .local(
+        .rejections(
+          RejectSummary(
+            body: .init(
+              epoch: number(), replica: number(), interval: number(), count: number(),
+              root: digest()), signature: signature())))
     }
   }
 }

@@ -1,6 +1,7 @@
 import Cryptography
 import Determinism
-import NocturneLedger
+@testable import NocturneLedger
+@testable import PBFT
 
 /// Random values of every body and message, for round trips.
 struct Samples {
@@ -56,9 +57,9 @@ struct Samples {
     SignedCommand(command: command(), signature: signature())
   }
 
-  mutating func batch(slot: UInt64? = nil, epoch: UInt32? = nil) -> Batch {
+  mutating func batch(slot: UInt64? = nil, epoch: UInt32? = nil) -> Batch<Ledger> {
     let commands = list(3) { $0.signedCommand() }
-    return Batch(
+    return Batch<Ledger>(
       slot: slot ?? number(), time: commands.isEmpty ? 0 : number(), epoch: epoch ?? number(),
       commands: commands)
   }
@@ -91,9 +92,9 @@ struct Samples {
     ][below(3)]
   }
 
-  mutating func record(slot: UInt64? = nil) -> SlotRecord {
+  mutating func record(slot: UInt64? = nil) -> SlotRecord<Ledger> {
     let batch = batch(slot: slot)
-    return SlotRecord(
+    return SlotRecord<Ledger>(
       batch: batch, certificate: CommitCertificate(view: number(), endorsements: endorsements()),
       outcomes: batch.commands.map { _ in outcomeDigest() })
   }

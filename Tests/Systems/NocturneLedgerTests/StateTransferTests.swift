@@ -7,8 +7,7 @@ import Outcomes
 import TemporalLogic
 import Testing
 
-/// Replicas that lag, and what they forget.
-@Suite("State transfer and forgetting")
+@Suite("State transfer and log compaction")
 struct StateTransferTests {
   static func configuration(commands: UInt64, retention: UInt32 = 0) -> LedgerConfiguration {
     var configuration = ViewChangeTests.configuration(
@@ -17,7 +16,7 @@ struct StateTransferTests {
     return configuration
   }
 
-  @Test("A replica that missed more than a window takes the state, and fills in what is behind")
+  @Test("A replica that missed more than a window installs a snapshot and backfills")
   func lagging() throws {
     let run = try ClusterRun(Self.configuration(commands: 300))
     run.isolate(3..<4, from: 1_000, until: 9_000)
@@ -53,7 +52,7 @@ struct StateTransferTests {
     }
     try run.finish()
     #expect(run.count("shownFinal") == 600)
-    // What was forgotten is durable all the same: a snapshot stands for it.
+    // Compacted slots count as durable, because a snapshot covers them.
     #expect(run.verdict("Durability") == .holds)
     // Two retentions of four slots each, a window of 16 with two votes a slot and some in between.
     #expect(largest < 150, "\(largest) records")

@@ -7,7 +7,7 @@ import Outcomes
 import Testing
 
 /// Clusters whose primaries fail.
-@Suite("Changes of view")
+@Suite("View changes")
 struct ViewChangeTests {
   static func configuration(
     replicas: Int, commands: UInt64, outstanding: UInt16 = 2, think: Ticks = .milliseconds(20)

@@ -29,7 +29,7 @@ public enum Outcome: Hashable, Canonical {
     }
   }
 
-  public func digest(_ crypto: inout some LedgerCryptography & ~Copyable) -> OutcomeDigest {
+  public func digest(_ crypto: inout some CryptoProvider & ~Copyable) -> OutcomeDigest {
     switch self {
     case .event(let event): OutcomeDigest(kind: .event, hash: crypto.hash(event, .event))
     case .receipt(let receipt): OutcomeDigest(kind: .receipt, hash: crypto.hash(receipt, .receipt))
@@ -80,7 +80,7 @@ public struct OutcomeDigest: Hashable, Canonical {
   /// The leaf in the slot's Merkle tree: SHA-256(kind ‖ hash).
   public var leaf: Digest { leaf(nil) }
 
-  func leaf(_ memo: HashMemo?) -> Digest {
+  public func leaf(_ memo: HashMemo?) -> Digest {
     MerkleTree.outcome(kind: kind.rawValue, hash: hash, memo)
   }
 

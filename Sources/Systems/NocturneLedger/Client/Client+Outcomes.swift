@@ -84,7 +84,7 @@ extension Client {
 
   private func acceptanceFact(
     _ outcome: OutcomeDigest, _ report: OutcomeReport, _ lane: Int, _ position: Int
-  ) -> LedgerFact.Showing {
+  ) -> LedgerFact.AcceptedOutcome {
     let request = lanes[lane].open[position]
     return .init(
       client: index, request: request.number, slot: report.header.slot, command: request.hash,

@@ -30,11 +30,12 @@ public struct Client: Canonical {
   mutating func step(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {
     switch input {
     case .start: start(&context)
-    case .received(.outcome(let report), let sender):
+    case .received(.client(.outcome(let report)), let sender):
       receive(outcome: report, from: sender, &context)
-    case .received(.deliver(let report), _): receive(delivery: report, &context)
-    case .received(.refusal(let refusal), _): receive(refusal, &context)
-    case .received(.want(let offer), let sender): receive(want: offer, from: sender, &context)
+    case .received(.client(.deliver(let report)), _): receive(delivery: report, &context)
+    case .received(.client(.refusal(let refusal)), _): receive(refusal, &context)
+    case .received(.consensus(.want(let offer)), let sender):
+      receive(want: offer, from: sender, &context)
     case .timerFired(.due): offerRequest(&context)
     case .timerFired(.think): finishThinking(&context)
     case .timerFired(.retry(let lane)): retry(lane: Int(lane), &context)
@@ -74,14 +75,15 @@ public struct Client: Canonical {
     while client.load.sent < min(commands, 3) {
       for lane in client.lanes.indices { client.lanes[lane].open = [] }
       client.offerRequest(&context)
-      requests += client.lanes.flatMap(\.open).map { .request($0.signed) }
+      requests += client.lanes.flatMap(\.open).map { .client(.request($0.signed)) }
     }
     return requests
   }
 
   private func setRetryTimer(lane: Int, attempt: UInt8, _ context: inout Context<Ledger>) {
     if setup.mutant(.neverRetry) { return }
-    var backoff = RetryPolicy(initial: setup.timing.clientRetry, limit: setup.timing.resendLimit)
+    var backoff = RetryPolicy(
+      initial: setup.timing.clientRetry, limit: setup.timing.consensus.resendLimit)
     if setup.mutant(.unboundedBackoff) { backoff.limit = .never }
     context.setTimer(.retry(lane: UInt16(lane)), after: backoff.delay(afterRetries: attempt))
   }
@@ -91,7 +93,7 @@ public struct Client: Canonical {
     guard lane < lanes.count, !lanes[lane].open.isEmpty else { return }
     for (position, request) in lanes[lane].open.enumerated() {
       lanes[lane].open[position].attempt = min(request.attempt + 1, RetryPolicy.maxDoublings)
-      context.broadcast(served.repeating(request.signed, request.hash), to: setup.everyone)
+      context.broadcast(served.requestOrOffer(request.signed, request.hash), to: setup.allReplicas)
     }
     // All lanes use the same links, so they back off together.
     let attempt = lanes.reduce(0) { max($0, $1.open.first?.attempt ?? 0) }
@@ -105,7 +107,7 @@ public struct Client: Canonical {
     guard case .request(_, let hash) = offer.subject, let (lane, position) = findRequest(hash),
       served.admit(offer, from: sender)
     else { return }
-    context.send(.request(lanes[lane].open[position].signed), to: sender)
+    context.send(.client(.request(lanes[lane].open[position].signed)), to: sender)
   }
 
   mutating func completeRequest(_ lane: Int, _ position: Int, _ context: inout Context<Ledger>) {
@@ -138,9 +140,9 @@ extension Client: LoadGenerator {
     if lanes[lane].open.isEmpty { setRetryTimer(lane: lane, attempt: 0, &context) }
     lanes[lane].open.append(OpenRequest(number: request, hash: hash, signed: signed))
     if workload.asksEveryone {
-      context.broadcast(.request(signed), to: setup.everyone)
+      context.broadcast(.client(.request(signed)), to: setup.allReplicas)
     } else {
-      context.send(.request(signed), to: NodeID(Int(contact)))
+      context.send(.client(.request(signed)), to: NodeID(Int(contact)))
     }
     // A contact that will never be used must not distinguish states in the model checker.
     if !load.hasMoreRequests { contact = 0 }

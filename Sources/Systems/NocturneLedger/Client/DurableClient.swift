@@ -62,7 +62,7 @@ public struct DurableClient: Canonical {
     switch input {
     case .start(let durable):
       var last: ClientSnapshot?
-      for case .client(let snapshot) in durable { last = snapshot }
+      for case .local(.client(let snapshot)) in durable { last = snapshot }
       if client.setup.mutant(.forgetsRequests) { last = nil }
       if let last {
         for fact in last.pendingFacts { context.observe(fact.again, .latch) }
@@ -107,7 +107,7 @@ public struct DurableClient: Canonical {
   private func write(and outputs: [Output], _ context: inout Context<Ledger>) -> Ticket {
     var snapshot = lastSnapshot
     snapshot.pendingFacts = (outbox.flatMap(\.outputs) + outputs).compactMap(\.fact)
-    return context.write(.client(snapshot), to: .log)
+    return context.write(.local(.client(snapshot)), to: .wal)
   }
 
   /// Releases the output that waited for the writes up to `ticket`, and deletes older snapshots.
@@ -121,7 +121,7 @@ public struct DurableClient: Canonical {
         }
       }
     }
-    if let durable { context.forget(upTo: durable, in: .log) }
+    if let durable { context.forget(upTo: durable, in: .wal) }
     durable = ticket
   }
 

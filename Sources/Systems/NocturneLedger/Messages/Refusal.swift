@@ -1,52 +1,40 @@
 public import Cryptography
 public import Determinism
-import Machine
+public import Machine
+public import PBFT
 
-/// The message NACK: why a replica did not take a request, signed with the tag `nack`. Advisory; the
-/// client tries again.
+/// A NACK: a replica did not queue a request. It is only advice; the client retries anyway.
 public typealias Refusal = Signed<RefusalBody>
 
-/// What a replica signs to refuse a request.
+/// The signed part of a NACK.
 @Canonical
 public struct RefusalBody: Hashable, Canonical {
-  /// Why a request was not taken.
+  /// The reason for a NACK.
   public enum Reason: UInt8, CaseIterable, Canonical {
-    /// The queue is full, or holds a request of this lane.
+    /// The request pool, or the lane's share of it, is full.
     case busy
-    /// The replica's mode does not allow it.
+    /// The replica's mode accepts no requests.
     case modeBlocked
-    /// The client asks too often.
     case rateLimited
-    /// The signature is not the client's.
     case badSignature
-    /// A field is over its limit.
+    /// A field exceeds its limit.
     case malformed
-    /// The key is not registered.
     case unknownKey
+
+    /// Whether the request was refused before its author was established.
+    var isUnauthenticated: Bool {
+      self == .badSignature || self == .malformed || self == .unknownKey
+    }
   }
 
-  /// The epoch.
   public var epoch: UInt32
-  /// The hash of the command.
   public var command: Digest
-  /// Why it was not taken.
   public var reason: Reason
-  /// The replica's mode; 0 is the normal one.
+  /// The replica's mode; 0 is normal operation.
   public var mode: UInt8
-  /// The position of the replica.
   public var replica: UInt16
-
-  /// Describes a refusal.
-  public init(epoch: UInt32, command: Digest, reason: Reason, mode: UInt8, replica: UInt16) {
-    self.epoch = epoch
-    self.command = command
-    self.reason = reason
-    self.mode = mode
-    self.replica = replica
-  }
 }
 
 extension Signed where Content == RefusalBody {
-  /// Why a request was not taken.
   public typealias Reason = RefusalBody.Reason
 }

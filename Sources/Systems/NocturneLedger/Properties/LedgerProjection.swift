@@ -267,7 +267,7 @@ public struct LedgerProjection: FactProjection {
       PropositionID.view.rawValue, FactValues(UInt64(replica), UInt64(view), UInt64(before)))
   }
 
-  private func projectEvent(_ binding: LedgerFact.Binding, _ base: inout FactBase) {
+  private func projectEvent(_ binding: LedgerFact.DurableEvent, _ base: inout FactBase) {
     let event = binding.event
     let (replica, command, hash) = (
       UInt64(binding.replica), event.command.value, binding.hash.value
@@ -290,7 +290,7 @@ public struct LedgerProjection: FactProjection {
       FactValues(event.client.value, UInt64(binding.lane), binding.clientSequence, command))
   }
 
-  private func projectResolution(_ resolution: LedgerFact.Resolution, _ base: inout FactBase) {
+  private func projectResolution(_ resolution: LedgerFact.CarriedBatch, _ base: inout FactBase) {
     let place = (UInt64(resolution.replica), UInt64(resolution.view), resolution.slot)
     for candidate in resolution.candidates {
       base.tell(

@@ -35,14 +35,14 @@ struct RejectionCounter: Sendable {
     }
   }
 
-  mutating func recordRestart(_ kept: LedgerFact.Kept) {
+  mutating func recordRestart(_ kept: LedgerFact.RecoveredLedger) {
     counts[place(of: kept.replica)] = ReplicaCount(interval: kept.interval)
   }
 
   /// Records a summary, and returns the fields of the proposition `summary`.
   ///
   /// The replica's clock may be fast, so a summary may come half an interval early.
-  mutating func recordSummary(_ summary: LedgerFact.Summary, at time: UInt64) -> FactValues {
+  mutating func recordSummary(_ summary: LedgerFact.RejectionCount, at time: UInt64) -> FactValues {
     let place = place(of: summary.replica)
     let before = counts[place]
     counts[place] = ReplicaCount(interval: summary.interval + 1)

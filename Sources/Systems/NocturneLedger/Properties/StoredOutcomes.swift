@@ -100,7 +100,7 @@ struct StoredOutcomes: Sendable {
 
   /// Resets a restarted replica's outcomes to those that its store returned.
   mutating func recordRestart(
-    _ kept: LedgerFact.Kept, _ horizon: GarbageCollectionHorizon, _ base: inout FactBase
+    _ kept: LedgerFact.RecoveredLedger, _ horizon: GarbageCollectionHorizon, _ base: inout FactBase
   ) {
     let node = NodeID(Int(kept.replica))
     var isKept = DigestTable<Bool>()
@@ -131,7 +131,8 @@ struct StoredOutcomes: Sendable {
 
   /// Records that a client has accepted an outcome as committed.
   func recordCommitted(
-    _ showing: LedgerFact.Showing, _ horizon: GarbageCollectionHorizon, _ base: inout FactBase
+    _ showing: LedgerFact.AcceptedOutcome, _ horizon: GarbageCollectionHorizon,
+    _ base: inout FactBase
   ) {
     if isGarbageCollected(showing, horizon) {
       return base.miss(propositions.shown, slot: showing.slot)
@@ -142,7 +143,7 @@ struct StoredOutcomes: Sendable {
   /// Records that a client has accepted an outcome as final. `needed` correct replicas must store
   /// it.
   mutating func recordFinal(
-    _ showing: LedgerFact.Showing, needed: UInt16, _ horizon: GarbageCollectionHorizon,
+    _ showing: LedgerFact.AcceptedOutcome, needed: UInt16, _ horizon: GarbageCollectionHorizon,
     _ base: inout FactBase
   ) {
     if isOpen[showing.command] != nil { openSum &-= showing.command.value }
@@ -169,12 +170,12 @@ struct StoredOutcomes: Sendable {
 
   /// Whether the outcome's slot was garbage-collected, so that it cannot be checked.
   private func isGarbageCollected(
-    _ showing: LedgerFact.Showing, _ horizon: GarbageCollectionHorizon
+    _ showing: LedgerFact.AcceptedOutcome, _ horizon: GarbageCollectionHorizon
   ) -> Bool {
     showing.slot <= horizon.slot && rows[showing.outcome.hash] == nil
   }
 
-  private static func values(_ showing: LedgerFact.Showing) -> FactValues {
+  private static func values(_ showing: LedgerFact.AcceptedOutcome) -> FactValues {
     FactValues(
       UInt64(showing.client), showing.slot, showing.command.value, showing.outcome.hash.value)
   }

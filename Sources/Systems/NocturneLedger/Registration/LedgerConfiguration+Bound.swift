@@ -23,12 +23,15 @@ extension LedgerConfiguration {
       let settings = scenario.stores.first { $0.name == store }?.value
       return Ticks(settings?.delay.sampler.quantile(at: .max) ?? 0)
     }
-    let resend = backedOff(timing.resend, upTo: timing.resendLimit)
-    var bound = backedOff(timing.clientRetry, upTo: timing.resendLimit) + delta
+    let resend = backedOff(timing.consensus.resend, upTo: timing.consensus.resendLimit)
+    var bound = backedOff(timing.clientRetry, upTo: timing.consensus.resendLimit) + delta
     for view in 0...faults {
       bound =
-        bound + backedOff(timing.requestTimeout, upTo: timing.timeoutLimit, moreDoublings: view) * 2
-      bound = bound + backedOff(timing.viewTimeout, upTo: timing.timeoutLimit, moreDoublings: view)
+        bound + backedOff(
+          timing.consensus.request, upTo: timing.consensus.limit, moreDoublings: view) * 2
+      bound =
+        bound
+        + backedOff(timing.consensus.viewChange, upTo: timing.consensus.limit, moreDoublings: view)
       bound = bound + resend + delta * 2
     }
     let ledger = maxWriteDelay("ledger")

@@ -13,20 +13,7 @@ extension SystemEntry {
     Blueprint<LedgerNode>(
       properties: Ledger.properties, due: .due,
       behaviours: BehaviourDefinition.all + BehaviourDefinition.ledger,
-      views: { cluster in
-        let replicas = cluster.members.count { $0.node.view != nil }
-        return ViewStructure(
-          view: \.view, primary: { NodeID(Int($0) % replicas) },
-          resendTimers: [LedgerTimer.resend.label, LedgerTimer.summary.label])
-      },
-      hints: { cluster in
-        let isAlone = cluster.hasOneRequest
-        return ReductionHints(
-          timeliness: { $0.timeliness(of: $1, from: $2, isInLastView: $3) },
-          routine: { $0.routine($1, $2, hasOneRequest: isAlone) },
-          isSenderIndependent: \.isSenderIndependent,
-          simplified: { $0.simplified($1) })
-      }
+      views: { .pbft($0, resendTimers: [.summary]) }, hints: { .ledger($0) }
     ) { scenario, cryptographer in
       do throws(LedgerConfigurationError) {
         return try LedgerConfiguration.cluster(
@@ -43,36 +30,22 @@ extension SystemEntry {
     schema.groups = [
       .init("replica", "replicas", count: .replicas), .init("client", "clients", count: .clients),
     ]
-    schema.stores = [.init("wal", delay: "2 ms"), .init("ledger", delay: "100 ms")]
-    schema.implements = [.quorum, .lanes, .payload, .closedLoad, .think]
-    schema.operations = nocturneOperations
+    schema.implements = [.lanes, .payload, .closedLoad, .think]
+    schema.addSignatureCosts([
+      ("cmd", "a client's command"), ("nack", "a NACK"), ("rs", "a REJECTSUMMARY"),
+    ])
     schema.parameters = nocturneParameters
-    schema.mutants = LedgerMutant.allCases.map { .init($0.name, breaks: $0.breaks) }
+    schema.mutants = PlantedBug.allCases.map { .init($0.name, breaks: $0.breaks) }
     schema.behaviours = unavailableBehaviours
     schema.timed = [("SummaryRate", "summary")]
     schema.check = validateScenario
     schema.progressBound = { LedgerConfiguration($0).progressBound($0) }
+    schema.addPBFT()
     return schema
   }
 
-  private static let nocturneOperations: [SystemSchema.Operation] =
-    [
-      ("cmd", "a client's command"), ("pp", "a PREPREPARE"), ("p", "a PREPARE"),
-      ("c", "a COMMIT"), ("a", "an ANCHOR, which vouches for an outcome"),
-      ("ck", "a CHECKPOINT"), ("vc", "a VIEWCHANGE"), ("nv", "a NEWVIEW"), ("nack", "a NACK"),
-      ("rs", "a REJECTSUMMARY"),
-    ].flatMap { tag, what in
-      [
-        SystemSchema.Operation("sign.\(tag)", about: "signing \(what)"),
-        SystemSchema.Operation("verify.\(tag)", about: "verifying the signature of \(what)"),
-      ]
-    } + [SystemSchema.Operation("hash", about: "any hash")]
-
   private static let nocturneParameters: [SystemSchema.Parameter] = [
-    .init("window", .count(1...65_536), "64", about: "slots above the last stable checkpoint, W"),
     .init("batch", .count(1...4_096), "64", about: "commands in a batch at most"),
-    .init(
-      "checkpoint", .count(1...65_536), "16", about: "slots between checkpoints, K; divides W"),
     .init("fanOut", .duration, "0 ms", about: "how long a replica takes to fan an outcome out"),
     .init(
       "clientLog", .boolean, "false",
@@ -85,26 +58,8 @@ extension SystemEntry {
       "retry", .duration, "400 ms",
       about: "how long until a client retries with all replicas; doubles each time"),
     .init(
-      "resend", .duration, "500 ms",
-      about: "how long until a replica resends a message that had no effect"),
-    .init("resendLimit", .duration, "8 s", about: "the longest such wait"),
-    .init(
-      "requestTimeout", .duration, "500 ms",
-      about: "how long a backup waits for a command's outcome, T_req(0); doubles with view changes"),
-    .init(
-      "viewTimeout", .duration, "1 s",
-      about: "how long a replica waits for a view to begin, T_vc(0); doubles with view changes"),
-    .init(
-      "timeoutLimit", .duration, "64 s",
-      about: "the longest of those two waits; 64 s is raised to 8 times `delta` if that is longer"),
-    .init(
-      "retention", .count(0...65_536), "0",
-      about: "checkpoints' worth of slots that a replica keeps at least; 0 for all"),
-    .init(
       "summary", .duration, "10 s",
       about: "the interval that one summary of refused requests covers, T_rs"),
-    .init(
-      "clockTolerance", .duration, "2 s", about: "how far a proposal's time may be off, Δ_ts"),
     .init(
       "lag", .count(1...65_536), "16",
       about: "the lag between replicas, in slots, that may only be temporary, Λ"),
@@ -172,10 +127,7 @@ extension SystemEntry {
     case "batchLimit": "parameters.batch"
     case "checkpointInterval": "parameters.checkpoint"
     case "clientRetry": "parameters.retry"
-    case "resend": "parameters.resend"
     case "summary": "parameters.summary"
-    case "requestTimeout": "parameters.requestTimeout"
-    case "viewTimeout": "parameters.viewTimeout"
     case "workload.keys": "parameters.keys"
     case "workload.perLane": "parameters.perLane"
     case "workload.valueBytes": group.path + ".payload"
@@ -195,22 +147,16 @@ extension LedgerConfiguration {
     clients = scenario.clientNodes.count
     mutant = scenario.mutant
     let given = scenario.parameters
-    parameters.window = UInt32(given.count("window") ?? 64)
+    let consensus = PBFTConfiguration(scenario, keys: [])
+    parameters.window = UInt32(consensus.window)
     parameters.batchLimit = UInt32(given.count("batch") ?? 64)
-    parameters.checkpointInterval = UInt32(given.count("checkpoint") ?? 16)
-    parameters.clockTolerance =
-      given.duration("clockTolerance")?.microseconds ?? parameters.clockTolerance
+    parameters.checkpointInterval = UInt32(consensus.checkpointInterval)
+    parameters.clockTolerance = consensus.clockTolerance.microseconds
     timing.fanOut = given.duration("fanOut") ?? timing.fanOut
     timing.clientRetry = given.duration("retry") ?? timing.clientRetry
-    timing.resend = given.duration("resend") ?? timing.resend
-    timing.resendLimit = given.duration("resendLimit") ?? timing.resendLimit
     timing.summary = given.duration("summary") ?? timing.summary
-    timing.requestTimeout = given.duration("requestTimeout") ?? timing.requestTimeout
-    timing.viewTimeout = given.duration("viewTimeout") ?? timing.viewTimeout
-    // A timeout must cover several hops, so the default grows with Δ. Any other limit is kept.
-    let limit = given.duration("timeoutLimit") ?? timing.timeoutLimit
-    timing.timeoutLimit = limit == timing.timeoutLimit ? max(limit, scenario.delta * 8) : limit
-    retention = UInt32(given.count("retention") ?? 0)
+    timing.consensus = consensus.timeouts
+    retention = UInt32(consensus.retention)
     // Clients keep a log only if the scenario requests it or crashes a client.
     let crashing = scenario.crashingNodes
     hasDurableClients =

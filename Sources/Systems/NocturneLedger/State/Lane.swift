@@ -2,21 +2,9 @@ import Cryptography
 import Determinism
 import Machine
 
-/// Identifies a lane: one of a client's independent command streams.
-@Canonical
-struct LaneKey: Hashable, Comparable, Canonical {
-  let client: PublicKey
-  let lane: UInt16
-
-  static func < (left: Self, right: Self) -> Bool {
-    left.client == right.client ? left.lane < right.lane : left.client < right.client
-  }
-}
-
 extension LaneKey {
   init(_ command: Command) {
-    client = command.client
-    lane = command.lane
+    self.init(client: command.client, lane: command.lane)
   }
 }
 

@@ -13,8 +13,8 @@ extension LedgerState {
   ///
   /// - Precondition: The batch is for the next slot, and `hashes` are its commands' hashes.
   public mutating func apply(
-    _ batch: Batch, hashes: [Digest], setup: LedgerSetup,
-    crypto: inout some LedgerCryptography & ~Copyable
+    _ batch: Batch<Ledger>, hashes: [Digest], setup: LedgerSetup,
+    crypto: inout some CryptoProvider & ~Copyable
   ) -> SlotOutcomes {
     precondition(batch.slot == slot + 1, "slot \(batch.slot) after slot \(slot)")
     slot = batch.slot
@@ -51,7 +51,7 @@ extension LedgerState {
 
   /// Merges a batch's commands, sorted by hash, into the list of executed commands.
   private mutating func recordExecuted(
-    _ fresh: [ExecutedCommand], crypto: inout some LedgerCryptography & ~Copyable
+    _ fresh: [ExecutedCommand], crypto: inout some CryptoProvider & ~Copyable
   ) {
     if fresh.isEmpty { return }
     executedDigest = crypto.hash(
@@ -75,7 +75,7 @@ extension LedgerState {
   /// At a checkpoint, raises each lane's floor to its last sequence number, and forgets the
   /// executed commands below it.
   private mutating func prune(
-    setup: LedgerSetup, crypto: inout some LedgerCryptography & ~Copyable
+    setup: LedgerSetup, crypto: inout some CryptoProvider & ~Copyable
   ) {
     for position in 0..<lanes.count {
       if setup.mutant(.frozenFloors) { break }
@@ -96,7 +96,7 @@ extension LedgerState {
 
 extension LedgerState {
   /// Whether the list of executed commands matches its digest. Valid only at a checkpoint slot.
-  func isBound(_ crypto: inout some LedgerCryptography & ~Copyable) -> Bool {
+  func isBound(_ crypto: inout some CryptoProvider & ~Copyable) -> Bool {
     executedDigest == crypto.hash(ExecutedCommandsLink(previous: .zero, commands: judged), .judged)
   }
 }
@@ -117,12 +117,4 @@ struct LogPosition {
 private struct ExecutedCommandsLink: Canonical {
   let previous: Digest
   let commands: [ExecutedCommand]
-}
-
-extension UInt64 {
-  /// Adds, and returns `.max` on overflow.
-  func saturated(adding amount: UInt64) -> UInt64 {
-    let (sum, overflow) = addingReportingOverflow(amount)
-    return overflow ? .max : sum
-  }
 }

@@ -9,7 +9,7 @@ extension LedgerState {
   /// - Returns: The reason for rejecting the command; nil on success.
   mutating func performOperation(
     _ command: Command, in domain: Int?, at place: LogPosition, setup: LedgerSetup,
-    crypto: inout some LedgerCryptography & ~Copyable
+    crypto: inout some CryptoProvider & ~Copyable
   ) -> ReceiptReason? {
     guard let domain else { return .invariantViolation }
     switch command.kind {
@@ -74,7 +74,7 @@ extension LedgerState {
 
   private mutating func registerKey(
     _ command: Command, _ place: LogPosition, _ setup: LedgerSetup,
-    _ crypto: inout some LedgerCryptography & ~Copyable
+    _ crypto: inout some CryptoProvider & ~Copyable
   ) -> ReceiptReason? {
     guard let registration = try? KeyRegistration(canonicalBytes: command.payload),
       keys[registration.key] == nil
@@ -108,7 +108,7 @@ extension LedgerState {
   }
 
   private mutating func openSession(
-    _ command: Command, _ crypto: inout some LedgerCryptography & ~Copyable
+    _ command: Command, _ crypto: inout some CryptoProvider & ~Copyable
   ) -> ReceiptReason? {
     guard find(command.session) == nil,
       let opening = try? SessionOpening(canonicalBytes: command.payload),
@@ -132,7 +132,7 @@ extension LedgerState {
 
   private mutating func quarantine(
     _ command: Command, _ setup: LedgerSetup,
-    _ crypto: inout some LedgerCryptography & ~Copyable
+    _ crypto: inout some CryptoProvider & ~Copyable
   ) -> ReceiptReason? {
     guard let order = try? QuarantineOrder(canonicalBytes: command.payload) else {
       return .invariantViolation

@@ -16,7 +16,7 @@ extension LedgerState {
   /// - Returns: The outcome; nil if the command is skipped.
   mutating func executeCommand(
     _ command: Command, at place: LogPosition, setup: LedgerSetup,
-    crypto: inout some LedgerCryptography & ~Copyable
+    crypto: inout some CryptoProvider & ~Copyable
   ) -> (Outcome, OutcomeDigest)? {
     guard canHaveOutcome(command, at: place, setup: setup) else { return nil }
     let laneKey = LaneKey(command)
@@ -73,7 +73,7 @@ extension LedgerState {
   /// Rules 4 to 9: checks the key, expiry and session, and then performs the operation.
   private mutating func accept(
     _ command: Command, at place: LogPosition, setup: LedgerSetup,
-    crypto: inout some LedgerCryptography & ~Copyable
+    crypto: inout some CryptoProvider & ~Copyable
   ) throws(RuleViolation) -> LedgerEvent {
     if let revoked = keys[command.client]?.revokedSlot, revoked < place.slot {
       throw RuleViolation(reason: .keyRevoked, rule: 4)

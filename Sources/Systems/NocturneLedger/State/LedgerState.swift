@@ -19,7 +19,7 @@ public struct LedgerState: Canonical {
   var executedDigest = Digest.zero
 
   /// The state before slot 1.
-  public init(setup: LedgerSetup, crypto: inout some LedgerCryptography & ~Copyable) {
+  public init(setup: LedgerSetup, crypto: inout some CryptoProvider & ~Copyable) {
     let genesis = setup.genesis
     for domain in genesis.domains {
       var state = DomainState(name: domain.name)
@@ -40,7 +40,7 @@ public struct LedgerState: Canonical {
 
   /// The head of a session before its first event.
   static func start(
-    of session: Name, _ crypto: inout some LedgerCryptography & ~Copyable
+    of session: Name, _ crypto: inout some CryptoProvider & ~Copyable
   ) -> SessionHead {
     SessionHead(sequence: 0, hash: crypto.hash(session, .session))
   }
@@ -82,7 +82,7 @@ public struct LedgerState: Canonical {
   /// The state digest: the Merkle root over the roots of the domains, keys and lanes, and a hash of
   /// the remaining fields.
   mutating func digest(
-    setup: LedgerSetup, crypto: inout some LedgerCryptography & ~Copyable
+    setup: LedgerSetup, crypto: inout some CryptoProvider & ~Copyable
   ) -> Digest {
     let empty = setup.emptyTree
     var parts: [Digest] = []
@@ -130,17 +130,4 @@ private struct GlobalFields: Canonical {
   let epoch: UInt32
   let lastTime: UInt64
   let judged: Digest
-}
-
-extension Array {
-  /// Binary search: the number of leading elements that satisfy `isBefore`. The array must be
-  /// partitioned by it.
-  func prefixCount(where isBefore: (Element) -> Bool) -> Int {
-    var (low, high) = (0, count)
-    while low < high {
-      let middle = (low + high) / 2
-      if isBefore(self[middle]) { low = middle + 1 } else { high = middle }
-    }
-    return low
-  }
 }

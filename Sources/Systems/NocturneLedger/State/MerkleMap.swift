@@ -75,7 +75,7 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
 
   /// The Merkle root over the entries; `empty` if there are none.
   mutating func root(
-    _ crypto: inout some LedgerCryptography & ~Copyable, empty: Digest
+    _ crypto: inout some CryptoProvider & ~Copyable, empty: Digest
   ) -> Digest {
     var scratch = CanonicalWriter()
     let memo = crypto.hashMemo

@@ -1,0 +1,104 @@
+import Cryptography
+import Determinism
+import Machine
+import PBFT
+
+/// The operator that validates requests, proposals (step P3) and transferred states.
+///
+/// It also accounts for unauthenticated requests. They get no outcome; one signed summary for each
+/// interval covers them all, so that spam cannot fill the ledger.
+@Canonical
+struct Magneto: Canonical {
+  private let setup: LedgerSetup
+  private let replica: UInt16
+  /// The requests that were rejected since the last summary.
+  @Omissible(.repetition) private var rejected = MerkleAccumulator()
+  /// The number of the interval that the next summary covers.
+  @Omissible(.repetition) private var interval: UInt64 = 0
+
+  init(setup: LedgerSetup, replica: UInt16) { (self.setup, self.replica) = (setup, replica) }
+
+  // MARK: Validation
+
+  func isWellFormed(_ command: Command) -> Bool {
+    command.lane < setup.genesis.parameters.lanes && command.payload.count <= Command.payloadLimit
+  }
+
+  func isAuthentic(_ request: SignedCommand, _ context: inout Context<Ledger>) -> Bool {
+    if setup.mutant(.skipSignatureCheck) { return true }
+    return request.hasValidSignature(&context)
+  }
+
+  /// Checks a proposed batch. It never reads the replicated state: replicas are at different slots.
+  func validate(_ batch: Batch<Ledger>, _ context: inout Context<Ledger>) -> Validation {
+    let isValid =
+      batch.commands.count <= setup.genesis.parameters.batchLimit
+      && batch.commands.allSatisfy { $0.payloadSize <= Command.payloadLimit }
+      && batch.commands.allSatisfy { isAuthentic($0, &context) }
+    return isValid ? .accept : .reject
+  }
+
+  /// The digest of a peer's state at a checkpoint; nil if the state is malformed.
+  func digest(ofTransferred state: LedgerState, _ context: inout Context<Ledger>) -> Digest? {
+    guard state.domains.count == setup.genesis.domains.count, state.isBound(&context) else {
+      return nil
+    }
+    var state = state
+    return state.digest(setup: setup, crypto: &context)
+  }
+
+  // MARK: Refusals
+
+  /// Records a refusal, and sends a NACK unless a peer relayed the request.
+  mutating func refuse(
+    _ command: Digest, _ reason: Refusal.Reason, from sender: NodeID, epoch: UInt32,
+    _ context: inout Context<Ledger>
+  ) {
+    context.observe(.rejected(replica: replica, command: command, reason: reason))
+    if reason.isUnauthenticated { addToSummary(command, reason, epoch: epoch, &context) }
+    if setup.consensus.isReplica(sender) { return }
+    context.send(
+      .client(.refusal(signRefusal(command, reason, epoch: epoch, &context))), to: sender)
+  }
+
+  func signRefusal(
+    _ command: Digest, _ reason: Refusal.Reason, epoch: UInt32, _ context: inout Context<Ledger>
+  ) -> Refusal {
+    let body = RefusalBody(
+      epoch: epoch, command: command, reason: reason, mode: 0, replica: replica)
+    return context.signed(body, .refusal)
+  }
+
+  private mutating func addToSummary(
+    _ command: Digest, _ reason: Refusal.Reason, epoch: UInt32, _ context: inout Context<Ledger>
+  ) {
+    if setup.mutant(.summaryOfFirst), rejected.count > 0 { return }
+    rejected.append(MerkleTree.outcome(kind: reason.rawValue, hash: command))
+    if setup.mutant(.summaryPerRequest) { return writeRejectSummary(epoch: epoch, &context) }
+    guard rejected.count == 1 else { return }
+    let length = setup.timing.summary
+    interval = max(interval, context.now.microseconds / length.microseconds)
+    context.setTimer(.summary, after: length * interval.saturated(adding: 1) - context.now)
+  }
+
+  /// Ends the interval. The write is best effort: a failure or a crash loses the summary.
+  mutating func writeRejectSummary(epoch: UInt32, _ context: inout Context<Ledger>) {
+    let body = RejectSummaryBody(
+      epoch: epoch, replica: replica, interval: interval, count: rejected.count,
+      root: rejected.root(in: Domain(chain: setup.chain)))
+    let length = setup.timing.summary.microseconds
+    context.observe(
+      .summarised(.init(replica: replica, interval: interval, length: length, count: body.count)))
+    let summary = context.signed(body, .rejectSummary)
+    _ = context.write(.local(.rejections(summary)), to: .ledger)
+    rejected = MerkleAccumulator()
+    interval = interval.saturated(adding: 1)
+  }
+
+  /// Continues after the last interval that has a stored summary.
+  mutating func recover(from durable: [LedgerRecord]) {
+    for case .local(.rejections(let summary)) in durable {
+      interval = max(interval, summary.body.interval.saturated(adding: 1))
+    }
+  }
+}

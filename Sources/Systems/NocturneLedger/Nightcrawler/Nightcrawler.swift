@@ -1,0 +1,97 @@
+import Cryptography
+import Determinism
+import Machine
+import PBFT
+
+/// The operator that batches requests (step P2) and binds ordered commands to events (step P7).
+///
+/// It is the only writer of the replicated state. ``LedgerState`` has the rules, teleports included.
+@Canonical
+struct Nightcrawler: Canonical {
+  let setup: LedgerSetup
+  /// The state after the last executed slot.
+  private(set) var state: LedgerState
+  private(set) var pool = RequestPool<SignedCommand>()
+  private var offers = ServedOffers()
+
+  init(setup: LedgerSetup, state: LedgerState) { (self.setup, self.state) = (setup, state) }
+
+  // MARK: Requests
+
+  /// Whether a checkpoint has pruned the request's number, so that it can get no outcome.
+  func isBelowLaneFloor(_ request: SignedCommand) -> Bool {
+    request.sequence <= state.lanes[request.laneKey]?.floor ?? 0
+  }
+
+  /// Returns false if the pool is full. Backups queue requests too, in case they become primary.
+  mutating func enqueue(_ request: QueuedRequest<SignedCommand>) -> Bool {
+    guard pool.hasRoom(for: request.command.laneKey) else { return false }
+    pool.append(request)
+    return true
+  }
+
+  /// At a backup, forwards a request to the primary and expects it to be ordered.
+  mutating func relayAndAwait(
+    _ request: QueuedRequest<SignedCommand>, _ status: ReplicaStatus,
+    _ context: inout Context<Ledger>
+  ) {
+    relay(request, status, &context)
+    pool.awaitExecution(of: request, status, state.lanes.lastSequence)
+  }
+
+  mutating func sendWantedRequest(_ offer: Offer, to peer: NodeID, _ context: inout Context<Ledger>)
+  {
+    guard case .request(let lane, let hash) = offer.subject, setup.consensus.isReplica(peer),
+      offers.admit(offer, from: peer), let request = pool.request(hash, of: lane)
+    else { return }
+    context.send(.client(.request(request.command)), to: peer)
+  }
+
+  private func relay(
+    _ request: QueuedRequest<SignedCommand>, _ status: ReplicaStatus,
+    _ context: inout Context<Ledger>
+  ) {
+    guard let primary = status.relayTarget else { return }
+    context.send(offers.requestOrOffer(request.command, request.hash), to: primary)
+  }
+
+  // MARK: Batching
+
+  mutating func takeBatch(byteLimit: Int) -> [(hash: Digest, command: SignedCommand)] {
+    pool.takeCommands(Int(setup.genesis.parameters.batchLimit), byteLimit: byteLimit)
+  }
+
+  mutating func didRepropose(_ batch: Batch<Ledger>, hashes: [Digest]) {
+    pool.didRepropose(batch.commands, hashes: hashes)
+  }
+
+  mutating func didStartRequestTimer() { pool.didStartRequestTimer() }
+
+  mutating func didEnterView(_ status: ReplicaStatus, _ context: inout Context<Ledger>) {
+    for request in pool.didEnterView(status, state.lanes.lastSequence) {
+      relay(request, status, &context)
+    }
+  }
+
+  // MARK: Binding
+
+  /// Applies the next slot. Returns its events and receipts, and the digest of the new state.
+  mutating func execute(
+    _ batch: Batch<Ledger>, hashes: [Digest], _ status: ReplicaStatus,
+    _ context: inout Context<Ledger>
+  ) -> (SlotOutcomes, Digest) {
+    let outcomes = state.apply(batch, hashes: hashes, setup: setup, crypto: &context)
+    let digest = state.digest(setup: setup, crypto: &context)
+    pool.didExecute(batch.commands, hashes: hashes, status, state.lanes.lastSequence)
+    return (outcomes, digest)
+  }
+
+  mutating func install(_ newState: LedgerState, _ status: ReplicaStatus) {
+    state = newState
+    pool.didInstallSnapshot(status, state.lanes.lastSequence)
+  }
+}
+
+extension MerkleMap<LaneKey, Lane> {
+  func lastSequence(of lane: LaneKey) -> UInt64 { self[lane]?.lastSequence ?? 0 }
+}

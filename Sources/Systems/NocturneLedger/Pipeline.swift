@@ -1,0 +1,147 @@
+public import Cryptography
+public import Determinism
+public import Machine
+public import PBFT
+
+/// Connects Nightcrawler, Magneto and Phoenix into the application that Xavier replicates.
+@Canonical
+public struct Pipeline: Canonical {
+  var nightcrawler: Nightcrawler
+  var magneto: Magneto
+  var phoenix: Phoenix
+
+  var setup: LedgerSetup { nightcrawler.setup }
+
+  /// The result of receiving a request.
+  enum RequestIntake {
+    /// The request was answered, refused or ignored.
+    case finished
+    /// The client repeated a request that is still queued.
+    case retried
+    case queued
+  }
+
+  /// Step P1: checks a request from a client or a peer, and queues it.
+  mutating func receive(
+    _ request: SignedCommand, from sender: NodeID, _ status: ReplicaStatus,
+    _ log: inout ExecutionLog<Ledger>, _ context: inout Context<Ledger>
+  ) -> RequestIntake {
+    let (hash, lane) = (request.digest(&context), request.laneKey)
+    func refuse(_ reason: Refusal.Reason) -> RequestIntake {
+      magneto.refuse(hash, reason, from: sender, epoch: nightcrawler.state.epoch, &context)
+      return .finished
+    }
+    guard magneto.isWellFormed(request.command) else { return refuse(.malformed) }
+    guard nightcrawler.state.keys[lane.client] != nil else { return refuse(.unknownKey) }
+    if let intake = handleDuplicate(hash, of: lane, from: sender, status, &log, &context) {
+      return intake
+    }
+    if nightcrawler.isBelowLaneFloor(request) { return .finished }
+    guard magneto.isAuthentic(request, &context) else { return refuse(.badSignature) }
+    let isFromClient = !setup.consensus.isReplica(sender)
+    if isFromClient { phoenix.recordAddress(sender, of: lane.client) }
+    let queued = QueuedRequest(hash: hash, command: request)
+    guard nightcrawler.enqueue(queued) else { return refuse(.busy) }
+    if isFromClient { nightcrawler.relayAndAwait(queued, status, &context) }
+    return .queued
+  }
+
+  /// Handles a request that is already executed or queued. Returns nil for an unknown request.
+  mutating func handleDuplicate(
+    _ hash: Digest, of lane: LaneKey, from sender: NodeID, _ status: ReplicaStatus,
+    _ log: inout ExecutionLog<Ledger>, _ context: inout Context<Ledger>
+  ) -> RequestIntake? {
+    let client = setup.consensus.isReplica(sender) ? nil : sender
+    if let last = nightcrawler.state.lanes[lane], last.lastCommand == hash {
+      phoenix.resend(last.lastOutcome, of: lane, to: client, &log, &context)
+      return .finished
+    }
+    if let executed = nightcrawler.state.findJudged(hash) {
+      // If the outcome is gone, send nothing. Ordering the request again would waste a slot.
+      if let outcome = phoenix.outcome(slot: executed.slot, index: executed.index) {
+        phoenix.resend(outcome, of: lane, to: client, &log, &context)
+      }
+      return .finished
+    }
+    guard let queued = nightcrawler.pool.request(hash, of: lane) else { return nil }
+    guard client != nil, !nightcrawler.isBelowLaneFloor(queued.command) else { return .finished }
+    // The primary may lack the request. And if a peer's copy came first, no timer covers it yet.
+    nightcrawler.relayAndAwait(queued, status, &context)
+    return .retried
+  }
+}
+
+extension Pipeline: ReplicatedApplication {
+  public typealias S = Ledger
+
+  // MARK: Nightcrawler batches
+
+  public var hasPendingCommands: Bool { nightcrawler.pool.hasPendingCommands }
+  public var backlog: Backlog { nightcrawler.pool.backlog }
+
+  public mutating func takeCommands(byteLimit: Int) -> [(hash: Digest, command: SignedCommand)] {
+    nightcrawler.takeBatch(byteLimit: byteLimit)
+  }
+
+  public mutating func didRepropose(_ batch: Batch<Ledger>, hashes: [Digest]) {
+    nightcrawler.didRepropose(batch, hashes: hashes)
+  }
+
+  public mutating func didStartRequestTimer() { nightcrawler.didStartRequestTimer() }
+
+  public mutating func didEnterView(_ status: ReplicaStatus, _ context: inout Context<Ledger>) {
+    nightcrawler.didEnterView(status, &context)
+  }
+
+  // MARK: Magneto validates
+
+  public func validate(_ batch: Batch<Ledger>, isFresh: Bool, _ context: inout Context<Ledger>)
+    -> Validation
+  { magneto.validate(batch, &context) }
+
+  public func digest(of state: LedgerState, _ context: inout Context<Ledger>) -> Digest? {
+    magneto.digest(ofTransferred: state, &context)
+  }
+
+  // MARK: Nightcrawler binds
+
+  public var state: LedgerState { nightcrawler.state }
+
+  public mutating func execute(
+    _ batch: Batch<Ledger>, hashes: [Digest], _ status: ReplicaStatus,
+    _ context: inout Context<Ledger>
+  ) -> (outcomes: [OutcomeDigest], state: Digest) {
+    let (outcomes, state) = nightcrawler.execute(batch, hashes: hashes, status, &context)
+    phoenix.hold(outcomes.bodies, of: batch.slot)
+    return (outcomes.digests, state)
+  }
+
+  public mutating func install(_ snapshot: Snapshot<Ledger>, _ status: ReplicaStatus) {
+    nightcrawler.install(snapshot.state, status)
+    phoenix.restoreReplies(from: snapshot)
+  }
+
+  // MARK: Phoenix publishes
+
+  public mutating func didCommit(
+    _ slot: UInt64, _ log: inout ExecutionLog<Ledger>, _ context: inout Context<Ledger>
+  ) { phoenix.schedulePublication(slot, .committed, &log, &context) }
+
+  public mutating func didFinalise(
+    _ slot: UInt64, isCatchingUp: Bool, _ log: inout ExecutionLog<Ledger>,
+    _ context: inout Context<Ledger>
+  ) {
+    phoenix.didFinalise(slot, isCatchingUp: isCatchingUp, &log, &context)
+  }
+
+  public mutating func cacheReplies(
+    for state: LedgerState, _ log: inout ExecutionLog<Ledger>, _ context: inout Context<Ledger>
+  ) -> [OutcomeReport] { phoenix.cacheReplies(for: state, &log, &context) }
+
+  public mutating func observe(
+    _ event: PBFTEvent, _ log: ExecutionLog<Ledger>, _ context: inout Context<Ledger>
+  ) {
+    event.emitFact(replica: log.replica, setup, &context)
+    phoenix.observe(event, log, &context)
+  }
+}

@@ -1,0 +1,241 @@
+import Cryptography
+import Determinism
+import Faults
+import Machine
+import PBFT
+
+// A Byzantine replica's messages to clients.
+extension ByzantineReplica<Pipeline> {
+  // MARK: In a run
+
+  /// Replaces each outcome by false reports: one for each check that a client makes.
+  func forgeOutcomes(_ effects: inout InterceptedEffects<Ledger>, _ context: inout Context<Ledger>)
+  {
+    effects.rewrite { outgoing, effects in
+      switch outgoing.message {
+      case .client(.outcome(let report)):
+        forgeries(of: report, &context).map { effects.forge(outgoing, .client(.outcome($0))) }
+      case .client(.deliver(let report)):
+        forgeries(of: report, &context).map { effects.forge(outgoing, .client(.deliver($0))) }
+      default: [outgoing]
+      }
+    }
+  }
+
+  private func forgeries(of genuine: OutcomeReport, _ context: inout Context<Ledger>)
+    -> [OutcomeReport]
+  {
+    let forged = inventSlot(genuine.header.slot, contradicting: genuine, &context)
+    let body = anchorBody(for: forged.header, &context)
+    let anchors = colludersEndorsements(.anchor, &context, body: body)
+    // The duplicate tests that a client counts each replica once.
+    return [forged, forged, forged.with(anchors: anchors), forged.with(anchors: padded(anchors))]
+      + misuseEvidence(of: genuine, &context)
+  }
+
+  /// False outcomes under genuine signatures: with a wrong Merkle path, and with a broken chain.
+  func misuseEvidence(of genuine: OutcomeReport, _ context: inout Context<Ledger>)
+    -> [OutcomeReport]
+  {
+    guard case .proof(var proof) = genuine.backing, genuine.header.slot > 1 else {
+      return [genuine.withFalseOutcome]
+    }
+    var unchained = inventSlot(genuine.header.slot - 1, contradicting: genuine, &context)
+    proof.chain.insert(genuine.header, at: 0)
+    unchained.backing = .proof(proof)
+    return [genuine.withFalseOutcome, unchained]
+  }
+
+  /// A false outcome under a forged header. All colluders derive the same header.
+  private func inventSlot(
+    _ slot: UInt64, contradicting genuine: OutcomeReport, _ context: inout Context<Ledger>
+  ) -> OutcomeReport {
+    var header = genuine.header
+    header.slot = slot
+    return anchorAlone(genuine.outcome.contradicted(slot: slot, index: 0), in: header, &context)
+  }
+
+  /// A consistent report of a slot with a single outcome, which only this replica has anchored.
+  private func anchorAlone(
+    _ outcome: Outcome, in header: ExecutionHeader, _ context: inout Context<Ledger>
+  ) -> OutcomeReport {
+    let tree = MerkleTree(
+      of: [outcome.digest(&context).leaf], in: Domain(chain: replica.configuration.chain))
+    var header = header
+    header.outcomes = tree.root
+    return OutcomeReport(
+      outcome: outcome, path: tree.path(to: 0), header: header,
+      backing: ownAnchor(for: header, &context))
+  }
+
+  private func ownAnchor(for header: ExecutionHeader, _ context: inout Context<Ledger>)
+    -> OutcomeReport.Backing
+  {
+    let body = anchorBody(for: header, &context)(replica.id)
+    return .anchor(Endorsement(replica: replica.id, signature: context.sign(body, .anchor)))
+  }
+
+  private func anchorBody(for header: ExecutionHeader, _ context: inout Context<Ledger>) -> (
+    _ replica: UInt16
+  ) -> AnchorBody {
+    let execution = header.digest(&context)
+    return { AnchorBody(epoch: header.epoch, slot: header.slot, execution: execution, replica: $0) }
+  }
+
+  // MARK: Under `check`
+
+  /// The outcomes of every possible execution, and a false receipt and a NACK for each request.
+  func signableReplies(_ commands: Commands, _ context: inout Context<Ledger>)
+    -> [LedgerClientMessage]
+  {
+    var replies = possibleReports(commands, &context).map(LedgerClientMessage.outcome)
+    for request in commands.joined() {
+      replies.append(.outcome(inventReceipt(for: request.command, &context)))
+      replies.append(signRefusal(request.digest(&context), .busy, &context))
+    }
+    return replies
+  }
+
+  /// False outcomes with missing signatures or a wrong Merkle path.
+  func badlySignedReplies(_ commands: Commands, _ context: inout Context<Ledger>)
+    -> [LedgerClientMessage]
+  {
+    var reports: [OutcomeReport] = []
+    for request in commands.joined() {
+      var report = inventReceipt(for: request.command, &context)
+      for unsigned in padded([]) where unsigned.replica != replica.id {
+        report.backing = .anchor(unsigned)
+        reports.append(report)
+      }
+      reports.append(report.with(anchors: padded([])))
+    }
+    reports += possibleReports(commands, &context).map(\.withFalseOutcome)
+    return reports.map { .outcome($0) }
+  }
+
+  /// Sends the true outcomes of a final slot, and false outcomes under the same proof.
+  func publish(_ final: FinalExecution, _ context: inout Context<Ledger>) {
+    for var genuine in final.replica.reportsOfLastSlot(&context) {
+      genuine.backing = .proof(final.proof)
+      for report in [genuine] + misuseEvidence(of: genuine, &context) {
+        replica.application.phoenix.send(report, toReceiversOf: genuine.outcome, &context)
+      }
+    }
+  }
+
+  private func possibleReports(_ commands: Commands, _ context: inout Context<Ledger>)
+    -> [OutcomeReport]
+  {
+    possibleExecutions(commands, &context).flatMap { $0.reportsOfLastSlot(&context) }
+  }
+
+  private func inventReceipt(for command: Command, _ context: inout Context<Ledger>)
+    -> OutcomeReport
+  {
+    let (hash, slot, epoch) = (
+      context.hash(command, .command), command.sequence, replica.configuration.epoch
+    )
+    let receipt = Receipt(
+      epoch: epoch, slot: slot, index: 0, command: hash, client: command.client, lane: command.lane,
+      clientSequence: command.sequence, session: command.session, attemptedSequence: nil,
+      reason: .forbidden, violated: 6, time: 0)
+    let header = ExecutionHeader(
+      epoch: epoch, slot: slot, previous: hash, batch: hash, outcomes: hash, state: hash)
+    return anchorAlone(.receipt(receipt), in: header, &context)
+  }
+
+  private func signRefusal(
+    _ command: Digest, _ reason: Refusal.Reason, _ context: inout Context<Ledger>
+  ) -> LedgerClientMessage {
+    let epoch = replica.configuration.epoch
+    return .refusal(
+      replica.application.magneto.signRefusal(command, reason, epoch: epoch, &context))
+  }
+
+  // MARK: In a schedule
+
+  /// Renews this replica's signatures. Returns nil if another node's signature is made up.
+  func signAgain(_ message: LedgerClientMessage, _ context: inout Context<Ledger>)
+    -> LedgerClientMessage?
+  {
+    switch message {
+    case .request(let request): replica.application.isInjectable(request, &context) ? message : nil
+    case .refusal(let refusal): signRefusal(refusal.body.command, refusal.body.reason, &context)
+    case .outcome(let report): signAgain(report, &context).map { .outcome($0) }
+    case .deliver(let report): signAgain(report, &context).map { .deliver($0) }
+    }
+  }
+
+  private func signAgain(_ original: OutcomeReport, _ context: inout Context<Ledger>)
+    -> OutcomeReport?
+  {
+    var report = original
+    switch report.backing {
+    case .anchor(let anchor):
+      if anchor.signature != .zero { report.backing = ownAnchor(for: report.header, &context) }
+    case .proof(var proof):
+      let body = anchorBody(for: proof.chain.last ?? report.header, &context)
+      guard let anchors = signAgain(proof.endorsements, .anchor, &context, body: body) else {
+        return nil
+      }
+      proof.endorsements = anchors
+      report.backing = .proof(proof)
+    }
+    return report
+  }
+}
+
+extension Xavier {
+  fileprivate func reportsOfLastSlot(_ context: inout Context<Ledger>) -> [OutcomeReport] {
+    var log = log
+    let (slot, phoenix) = (log.lastExecuted, application.phoenix)
+    return (0..<UInt32(log[slot]?.record.outcomes.count ?? 0))
+      .compactMap { phoenix.outcome(slot: slot, index: $0) }
+      .compactMap { phoenix.makeReport($0, &log, &context) }
+  }
+}
+
+extension OutcomeReport {
+  fileprivate var withFalseOutcome: Self {
+    var report = self
+    report.outcome = outcome.contradicted(slot: header.slot, index: path.index)
+    return report
+  }
+
+  fileprivate func with(anchors: [Endorsement]) -> Self {
+    var report = self
+    report.backing = .proof(FinalityProof(kind: .anchors, endorsements: anchors))
+    return report
+  }
+
+  var withBrokenSignatures: Self {
+    var report = self
+    switch backing {
+    case .anchor(var anchor):
+      anchor.signature.corrupt()
+      report.backing = .anchor(anchor)
+    case .proof(var proof):
+      for index in proof.endorsements.indices { proof.endorsements[index].signature.corrupt() }
+      report.backing = .proof(proof)
+    }
+    return report
+  }
+}
+
+extension Outcome {
+  /// A receipt in place of an event, or a receipt with another reason.
+  fileprivate func contradicted(slot: UInt64, index: UInt32) -> Outcome {
+    switch self {
+    case .event(let event):
+      return .receipt(
+        Receipt(
+          epoch: event.epoch, slot: slot, index: index, command: event.command,
+          client: event.client, lane: 0, clientSequence: 0, session: event.session,
+          attemptedSequence: nil, reason: .forbidden, violated: 6, time: event.time))
+    case .receipt(var receipt):
+      (receipt.slot, receipt.index) = (slot, index)
+      receipt.reason = receipt.reason == .forbidden ? .expired : .forbidden
+      return .receipt(receipt)
+    }
+  }
+}

@@ -1,0 +1,91 @@
+import Cryptography
+public import Determinism
+public import Faults
+public import Machine
+public import PBFT
+
+/// The attacks of the ledger's Byzantine nodes in a run.
+@Canonical
+public enum LedgerAttack: Forger {
+  case consensus(PBFTAttack<LedgerNode>)
+  /// A replica sends false outcomes to clients.
+  case forgeReceipt
+  /// A client sends unauthenticated requests.
+  case spamRequests(RequestSpam)
+  /// A client sends each command between its successor and a conflicting command.
+  case doubleSubmit
+
+  public mutating func rewrite(
+    _ effects: inout InterceptedEffects<Ledger>, after input: Input<Ledger>, at node: LedgerNode,
+    among colluders: NodeSet, _ context: inout Context<Ledger>
+  ) {
+    switch (self, node) {
+    case (.consensus(var attack), _):
+      attack.rewrite(&effects, after: input, at: node, among: colluders, &context)
+      self = .consensus(attack)
+    case (.forgeReceipt, .replica(let replica)):
+      ByzantineReplica(replica.xavier, colluders: colluders).forgeOutcomes(&effects, &context)
+    case (.spamRequests(var spam), .client(let client)):
+      for _ in 0..<spam.takeDue(at: context.now) {
+        effects.send(.client(.request(spam.nextRequest(of: client))), to: client.setup.allReplicas)
+      }
+      self = .spamRequests(spam)
+    case (.doubleSubmit, .client(let client)):
+      Self.submitConflicting(&effects, as: client.key, &context)
+    default: break  // The attack is for another role.
+    }
+  }
+
+  private static func submitConflicting(
+    _ effects: inout InterceptedEffects<Ledger>, as key: PublicKey, _ context: inout Context<Ledger>
+  ) {
+    effects.rewrite { outgoing, effects in
+      guard let command = LedgerNode.command(in: outgoing.message)?.command, command.client == key
+      else { return [outgoing] }
+      var (successor, conflicting) = (command, command)
+      successor.sequence &+= 1
+      conflicting.clientTime &+= 1
+      let forged = [successor, conflicting].map {
+        let request = SignedCommand(command: $0, signature: context.sign($0, .command))
+        return effects.forge(outgoing, .client(.request(request)))
+      }
+      return [forged[0], outgoing, forged[1]]
+    }
+  }
+}
+
+/// The state of a client that floods the replicas at a fixed rate.
+@Canonical
+public struct RequestSpam: Canonical {
+  /// The maximum number of requests in one step, however long the client was idle.
+  static let maxBurst: UInt64 = 1_000
+
+  private let interval: Ticks
+  private var sentUntil = Ticks.zero
+  private var count: UInt64 = 0
+
+  /// An interval of zero counts as one microsecond.
+  init(every interval: Ticks) { self.interval = interval }
+
+  /// The number of requests that have become due since the last call.
+  mutating func takeDue(at now: Ticks) -> UInt64 {
+    let interval = max(interval, Ticks(1))
+    let due = (now - sentUntil).microseconds / interval.microseconds
+    sentUntil = sentUntil + interval * due
+    return min(due, Self.maxBurst)
+  }
+
+  /// An unsigned request. Every third also has an unknown key, and every third an invalid lane.
+  mutating func nextRequest(of client: Client) -> SignedCommand {
+    count &+= 1
+    // No lane reaches these sequence numbers, so the request never looks like a retry.
+    var command = Command(
+      client: client.key, lane: 0, sequence: .max - count, session: client.workload.sessions[0],
+      kind: .stateTransition, payload: [])
+    if count % 3 == 0 {
+      command.client = PublicKey(bytes: Array(repeating: UInt8(count & 0xff), count: 32))
+    }
+    if count % 3 == 2 { command.lane = .max }
+    return SignedCommand(command: command, signature: .zero)
+  }
+}

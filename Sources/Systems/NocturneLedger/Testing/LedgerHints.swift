@@ -1,0 +1,137 @@
+import ClusterModel
+import Cryptography
+import Determinism
+import Machine
+import PBFT
+
+import Clients
+
+// Claims for `check --reduce hints`, about requests and clients. The PBFT library has the rest.
+extension ReductionHints where N == LedgerNode {
+  static func ledger(_ cluster: Cluster<LedgerNode>) -> ReductionHints {
+    let hasOneRequest = cluster.hasOneRequestAtATime
+    return ReductionHints(
+      timeliness: { node, message, sender, isInLastView in
+        switch node {
+        case .replica(let replica): replica.timeliness(of: message, from: sender, isInLastView)
+        case .client(let client): client.timeliness(of: message)
+        case .durableClient: .due
+        }
+      },
+      routine: { node, input, assumptions in
+        switch node {
+        case .replica(let replica): replica.commutativity(of: input, assumptions, hasOneRequest)
+        case .client(let client): client.commutativity(of: input, assumptions)
+        case .durableClient: .no
+        }
+      },
+      isSenderIndependent: { Ledger.unwrap(message: $0)?.isSenderIndependent ?? false },
+      simplified: { node, omissions in
+        var node = node
+        node.consensus = node.consensus?.simplified(omissions)
+        return node
+      })
+  }
+}
+
+extension Cluster<LedgerNode> {
+  /// Whether a single client sends one request at a time to all replicas. Then nothing else can be
+  /// proposed, so the moment at which a replica receives the request is irrelevant.
+  fileprivate var hasOneRequestAtATime: Bool {
+    let clients = members.filter { $0.node.consensus == nil }
+    guard clients.count == 1, case .client(let client) = clients[0].node,
+      case .closed(outstanding: 1, _, _) = client.workload.arrivals
+    else { return false }
+    return client.workload.asksEveryone
+  }
+}
+
+extension Replica {
+  private var nightcrawler: Nightcrawler { xavier.application.nightcrawler }
+
+  fileprivate func timeliness(of message: LedgerMessage, from sender: NodeID, _ isInLastView: Bool)
+    -> Timeliness
+  {
+    switch message {
+    case .consensus(let message): return xavier.timeliness(of: message, isInLastView: isInLastView)
+    case .client(.request(let request)):
+      // An unsigned request only enters a summary. A known relayed request at most repeats a reply.
+      if request.signature == .zero { return .late }
+      let isKnown =
+        request.sequence <= nightcrawler.state.lanes.lastSequence(of: request.laneKey)
+        || nightcrawler.pool.contains(request)
+      return isKnown && xavier.configuration.isReplica(sender) ? .late : .due
+    case .client: return .late
+    }
+  }
+
+  fileprivate func commutativity(
+    of input: Input<Ledger>, _ assumptions: SearchAssumptions, _ hasOneRequest: Bool
+  ) -> Commutativity {
+    // A primary proposes a command again if the request arrives after a view change carried the
+    // command over. That is harmless unless a mutant executes duplicates.
+    let setup = nightcrawler.setup
+    let executesDuplicates = setup.mutant(.skipJudgedCheck) || setup.mutant(.frozenFloors)
+    let mayExecuteTwice =
+      executesDuplicates && xavier.mayBeProposing { !nightcrawler.pool.contains($0) }
+    let commutes: Bool
+    switch input {
+    case .stored(let ticket):
+      return xavier.commutativity(ofWrite: ticket, assumptions, votesCommute: !mayExecuteTwice)
+    case .received(.consensus(let message), _): commutes = xavier.commutes(message, assumptions)
+    case .received(.client(.request(let request)), _):
+      let onlyRelays = assumptions.isInLastView && xavier.status.relayTarget != nil
+      commutes =
+        onlyRelays || hasDurableOutcome(request)
+        || hasOneRequest && !(executesDuplicates && xavier.mayBecomePrimary(assumptions))
+    default: commutes = false
+    }
+    return commutes && !mayExecuteTwice ? .unlessObserved : .no
+  }
+
+  private func hasDurableOutcome(_ request: SignedCommand) -> Bool {
+    guard let lane = nightcrawler.state.lanes[request.laneKey] else { return false }
+    return lane.lastSequence == request.sequence && lane.lastOutcome.slot <= xavier.log.lastDurable
+  }
+}
+
+extension Client {
+  /// Whether the next reply decides which replica gets the following requests.
+  private var mayChangeContact: Bool {
+    load.hasMoreRequests && !workload.asksEveryone
+      && lanes.contains { $0.open.contains { $0.attempt > 0 } }
+  }
+
+  fileprivate func commutativity(of input: Input<Ledger>, _ assumptions: SearchAssumptions)
+    -> Commutativity
+  {
+    guard case .received(.client(.outcome), _) = input, !mayChangeContact else { return .no }
+    // Unless the ledger can fork, there is no other outcome that the client could accept.
+    let isUnique = assumptions.liars <= setup.faults && setup.plantedBug == nil
+    return isUnique ? .unlessHarderLater : .unlessObserved
+  }
+
+  fileprivate func timeliness(of message: LedgerMessage) -> Timeliness {
+    switch message {
+    case .client(.outcome(let report)): timeliness(of: report)
+    case .client(.deliver): setup.subscriptions.isEmpty ? .late : .due
+    case .consensus(.want): .due
+    case .client(.request), .client(.refusal), .consensus: .late
+    }
+  }
+
+  private func timeliness(of report: OutcomeReport) -> Timeliness {
+    guard let (lane, position) = findRequest(report.outcome.command) else { return .late }
+    let (request, domain) = (lanes[lane].open[position], Domain(chain: setup.chain))
+    guard case .anchor(let anchor) = report.backing else {
+      // Finality proofs of the same outcome are interchangeable.
+      let content = domain.hash(report.outcome, .event).raw.word0
+      return mayChangeContact ? .due : .vote(matter: 0, kind: content, missing: 1)
+    }
+    if request.isShown || request.tally.replies[anchor.replica] != nil { return .late }
+    let execution = domain.hash(report.header, .execution)
+    let matching = request.tally.replies.count { $0.value.execution == execution }
+    let subject = report.outcome.command.raw.word0 ^ execution.raw.word0
+    return .vote(matter: subject, missing: setup.faults + 1 - matching)
+  }
+}

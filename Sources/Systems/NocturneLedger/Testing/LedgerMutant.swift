@@ -1,0 +1,138 @@
+public import Determinism
+public import Machine
+public import PBFT
+
+/// A bug that can be planted in the ledger's own code. `PBFTMutant` has the bugs of Xavier.
+///
+/// Each use reads `if setup.mutant(.name) { … }`. Deleting those statements leaves the protocol.
+public enum LedgerMutant: UInt8, CaseIterable, Canonical {
+  // MARK: Nightcrawler
+
+  /// Gives every event of a session the number 1.
+  case frozenSequence
+  /// Uses the primary's time for a slot, even if it is before the previous slot's time.
+  case rawBatchTime
+  /// Executes the commands of a lane in any order.
+  case skipLaneCheck
+  /// Executes a command again that already has an outcome.
+  case skipJudgedCheck
+  /// Prunes executed commands at checkpoints without raising the floors of their lanes.
+  case frozenFloors
+
+  // MARK: Magneto
+
+  /// Does not verify the signatures of commands.
+  case skipSignatureCheck
+  /// Writes a separate summary for each rejected request.
+  case summaryPerRequest
+  /// Counts only the first rejected request of each interval.
+  case summaryOfFirst
+
+  // MARK: Clients
+
+  /// Delivers the events of a session in their order of arrival.
+  case skipDeliveryOrder
+  case neverRetry
+  case unboundedBackoff
+  /// Gives a command up after a NACK.
+  case obeyRefusals
+  /// Accepts an outcome after one reply instead of f + 1.
+  case believeOneWord
+  /// Counts a replica's repeated reply as another replica's.
+  case countWordsTwice
+  /// Does not verify the signature of a reply.
+  case skipWordSignature
+  /// Does not verify the signatures of a finality proof.
+  case skipProofSignatures
+  /// Does not verify an outcome's Merkle path.
+  case skipOutcomePath
+  /// Does not verify the hash chain of a finality proof.
+  case skipHeaderChain
+  /// Ignores its log after a crash, and reuses sequence numbers.
+  case forgetsRequests
+
+  fileprivate var brokenProperty: String {
+    switch self {
+    case .frozenSequence: "S1"
+    case .rawBatchTime: "L2"
+    case .skipLaneCheck: "L2c"
+    case .skipJudgedCheck: "Integrity"
+    case .frozenFloors: "OutcomeUnique"
+    case .skipSignatureCheck: "Validity"
+    case .summaryPerRequest, .summaryOfFirst: "SummaryRate"
+    case .skipDeliveryOrder: "S3"
+    case .neverRetry, .forgetsRequests: "L1"
+    case .unboundedBackoff: "L1t"
+    case .obeyRefusals: "ReceiptComplete"
+    case .believeOneWord, .countWordsTwice, .skipWordSignature: "S2"
+    case .skipProofSignatures, .skipOutcomePath, .skipHeaderChain: "S2f"
+    }
+  }
+}
+
+extension PBFTMutant {
+  fileprivate var brokenProperty: String {
+    switch self {
+    case .quorumOffByOne, .skipWAL, .acceptsTwoDigests, .skipVoteSignature, .commitWithoutPrepared,
+      .countEveryCommit, .countRepeatedCommits, .votesInOldView, .hidesPrepared,
+      .viewChangeUnsigned, .preparedUnproved, .newViewBelowQuorum, .noPreparedCarry,
+      .newViewUnchecked, .slotsUncertified:
+      "Agreement"
+    case .acceptsAnyPrimary, .forgetEarlyPrepares, .forgetEarlyCommits, .neverViewChange, .noJoin,
+      .noViewTimer, .noTimeoutDoubling, .lateChangeStopsView, .neverTellsView:
+      "L1"
+    case .skipBatchDigest, .staleCheckpointAccepted, .transferUnchecked: "S1"
+    case .showBeforeDurable: "S2"
+    case .finalAtOneAnchor: "S2f"
+    case .ownClock: "S4"
+    case .carriesLowestView: "S5"
+    case .changeBeforeLog, .forgetsViewOnRestart: "ViewMonotone"
+    case .majorityQuorum: "QuorumIntersection"
+    case .ownClockOnTransfer: "MonotoneFinality"
+    case .forgetsLedger: "Durability"
+    case .neverFetches: "LagBound"
+    case .passiveAfterFetch: "Participation"
+    }
+  }
+}
+
+/// Any mutant that a scenario of the ledger can select.
+@Canonical
+public enum PlantedBug: CaseIterable, Canonical {
+  case ledger(LedgerMutant)
+  case consensus(PBFTMutant)
+
+  public static let allCases =
+    LedgerMutant.allCases.map(ledger) + PBFTMutant.allCases.map(consensus)
+
+  public init?(named name: String) {
+    guard let bug = Self.allCases.first(where: { $0.name == name }) else { return nil }
+    self = bug
+  }
+
+  /// The name in scenario files.
+  public var name: String {
+    switch self {
+    case .ledger(let mutant): "\(mutant)"
+    case .consensus(let mutant): mutant.name
+    }
+  }
+
+  /// The name of the property that the bug violates.
+  public var breaks: String {
+    switch self {
+    case .ledger(let mutant): mutant.brokenProperty
+    case .consensus(let mutant): mutant.brokenProperty
+    }
+  }
+
+  /// Whether only `check` finds the bug. In a timed run, it is too rare or resending hides it.
+  public var needsModelChecking: Bool {
+    [
+      .countRepeatedCommits, .changeBeforeLog, .forgetEarlyPrepares, .forgetEarlyCommits,
+      .lateChangeStopsView,
+    ].contains(inConsensus)
+  }
+
+  var inConsensus: PBFTMutant? { if case .consensus(let mutant) = self { mutant } else { nil } }
+}

@@ -1,0 +1,100 @@
+public import Cryptography
+import Determinism
+import Machine
+
+@_exported public import PBFT
+
+/// The operator that orders and stores batches (steps P4 to P6, P8, P15 and P16): the PBFT library.
+///
+/// This file adapts the ledger's types to the library. Xavier's state is internal to the library.
+public typealias Xavier = PBFTReplica<Pipeline>
+
+extension Ledger: PBFTSystem {
+  public typealias Command = SignedCommand
+  public typealias State = LedgerState
+  public typealias OutcomeHash = OutcomeDigest
+  public typealias CachedReply = OutcomeReport
+
+  public static func wrap(message: PBFTMessage<Ledger>) -> LedgerMessage { .consensus(message) }
+
+  public static func unwrap(message: LedgerMessage) -> PBFTMessage<Ledger>? {
+    if case .consensus(let message) = message { message } else { nil }
+  }
+
+  public static func wrap(timer: PBFTTimer) -> LedgerTimer {
+    switch timer {
+    case .resend: .resend
+    case .request: .request
+    case .viewChange: .viewChange
+    }
+  }
+
+  public static func unwrap(timer: LedgerTimer) -> PBFTTimer? {
+    switch timer {
+    case .resend: .resend
+    case .request: .request
+    case .viewChange: .viewChange
+    case .due, .retry, .think, .fanOut, .summary: nil
+    }
+  }
+
+  public static func wrap(record: PBFTRecord<Ledger>) -> LedgerRecord { .consensus(record) }
+
+  public static func unwrap(record: LedgerRecord) -> PBFTRecord<Ledger>? {
+    if case .consensus(let record) = record { record } else { nil }
+  }
+
+  public static func isConsistent(_ state: LedgerState, with header: ExecutionHeader) -> Bool {
+    state.slot == header.slot && state.epoch == header.epoch
+  }
+}
+
+extension SignedCommand: LaneCommand {
+  public var laneKey: LaneKey { LaneKey(command) }
+  public var sequence: UInt64 { command.sequence }
+  public var payloadSize: Int { command.payload.count }
+
+  /// The hash of the command without its signature.
+  public func digest(_ crypto: inout some CryptoProvider & ~Copyable) -> Digest {
+    crypto.hash(command, .command)
+  }
+
+  func hasValidSignature(_ context: inout Context<Ledger>) -> Bool {
+    context.verify(signature, of: command, .command, by: command.client)
+  }
+}
+
+extension OutcomeDigest: OutcomeCommitment {
+  public static var noOutcome: OutcomeDigest { .none }
+}
+
+extension PBFTEvent {
+  /// Emits the ledger's fact or metric for this event.
+  func emitFact(replica: UInt16, _ setup: LedgerSetup, _ context: inout Context<Ledger>) {
+    let fact: LedgerFact
+    switch self {
+    case .voted(let view, let slot): fact = .voted(replica: replica, view: view, slot: slot)
+    case .decided(let slot, let batch): fact = .ordered(replica: replica, slot: slot, batch: batch)
+    case .executed(let slot, let digest):
+      fact = .executed(replica: replica, slot: slot, execution: digest)
+    case .durable(let slot, let digest):
+      fact = .durable(replica: replica, slot: slot, execution: digest)
+    case .anchored(let slot, let digest):
+      fact = .anchored(replica: replica, slot: slot, execution: digest)
+    case .height(let slot): fact = .height(replica: replica, slot: slot, lag: setup.maxLag)
+    case .view(let view): fact = .view(replica: replica, view: view)
+    case .snapshotStored(let slot):
+      fact = .snapshot(replica: replica, slot: slot, forgets: setup.retention > 0)
+    case .resolved(let view, let chosen, let candidates):
+      fact = .resolved(
+        .init(
+          replica: replica, view: view, slot: chosen.slot,
+          candidates: candidates.map { .init(view: $0.view, batch: $0.batch) }, batch: chosen.batch)
+      )
+    case .phaseEnded(let phase, let slot):
+      return context.measure(.phase(phase.rawValue, slot: slot))
+    case .logTruncated, .logReplayed: return
+    }
+    context.observe(fact)
+  }
+}
