@@ -18,7 +18,7 @@ struct FlattenedMacro: ExtensionMacro {
       return "{\nswitch self {\n\(lines.joined())}\n}"
     }
     let access = declaration.access
-    let groups = cases.map { "\($0.types[0]).labels" }.joined(separator: ", ")
+    let groups = cases.map { "FlatLabels.names(inCase: Self.\($0.name))" }.joined(separator: ", ")
     let order = node.arguments?.trimmedDescription ?? ""
     let decode = cases.enumerated().map { "case \($0): self = .\($1.name)(try reader.decode())\n" }
     let members = """

@@ -28,6 +28,11 @@ public struct FlatLabels: Sendable {
     labelsByGroup = groups.map { $0.compactMap(names.firstIndex).map { UInt8($0) } }
   }
 
+  /// The labels of a case's payload. A macro's extension cannot always name the payload's type.
+  public static func names<Inner: Labelled, Outer>(inCase _: (Inner) -> Outer) -> [String] {
+    Inner.labels
+  }
+
   @inlinable
   public subscript(group: Int, innerLabel: UInt8) -> UInt8 { labelsByGroup[group][Int(innerLabel)] }
 

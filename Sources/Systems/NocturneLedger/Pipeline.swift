@@ -79,7 +79,9 @@ extension Pipeline: ReplicatedApplication {
   public var hasPendingCommands: Bool { nightcrawler.pool.hasPendingCommands }
   public var backlog: Backlog { nightcrawler.pool.backlog }
 
-  public mutating func takeCommands(byteLimit: Int) -> [(hash: Digest, command: SignedCommand)] {
+  public mutating func takeCommands(byteLimit: Int, _ context: inout Context<Ledger>) -> [(
+    hash: Digest, command: SignedCommand
+  )] {
     nightcrawler.takeBatch(byteLimit: byteLimit)
   }
 

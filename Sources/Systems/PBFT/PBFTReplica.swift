@@ -4,8 +4,8 @@ public import Machine
 
 /// One replica of PBFT, with the application that it replicates.
 ///
-/// A node hosts it by forwarding inputs to ``step(_:_:)``. Each stored property is a component
-/// with its own invariants. The extensions, one folder for each sub-protocol, hold the handlers.
+/// A node hosts it by forwarding inputs to ``step(_:_:)``. Each group of properties below has a
+/// folder, with its types and its message handlers.
 ///
 /// - Source: Castro and Liskov, *Practical Byzantine Fault Tolerance* (OSDI 1999), §4.
 @Canonical(simplifying: true)

@@ -15,8 +15,11 @@ public protocol ReplicatedApplication: Canonical {
   var hasPendingCommands: Bool { get }
   /// Takes the commands of the next batch: at least one, without duplicates, in any order.
   ///
-  /// - Parameter byteLimit: Stop once the large commands reach this total size.
-  mutating func takeCommands(byteLimit: Int) -> [(hash: Digest, command: S.Command)]
+  /// Stop once the large commands reach a total size of `byteLimit`. Each hash is the command's
+  /// ``PBFTCommand/digest(_:)``.
+  mutating func takeCommands(byteLimit: Int, _ context: inout Context<S>) -> [(
+    hash: Digest, command: S.Command
+  )]
   /// Called at a new primary for each batch that it carries over from an earlier view. Optional.
   mutating func didRepropose(_ batch: Batch<S>, hashes: [Digest])
   /// Whether the replica, as a backup, expects the primary to order something.

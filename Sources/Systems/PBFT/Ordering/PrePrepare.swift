@@ -13,7 +13,9 @@ extension PBFTReplica {
       window.acceptedThrough += 1
       // Skip a slot that was proposed before a crash.
       if window.slots[index].stage != .open { continue }
-      let chosen = application.takeCommands(byteLimit: byteLimit).sorted { $0.hash < $1.hash }
+      let chosen = application.takeCommands(byteLimit: byteLimit, &context).sorted {
+        $0.hash < $1.hash
+      }
       let batch = Batch<S>(
         slot: window.acceptedThrough, time: context.now.microseconds, epoch: epoch,
         commands: chosen.map { $0.command })

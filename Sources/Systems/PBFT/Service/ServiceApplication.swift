@@ -75,7 +75,9 @@ struct ServiceApplication<M: StateMachine>: ReplicatedApplication {
   var hasPendingCommands: Bool { pool.hasPendingCommands }
   var backlog: Backlog { pool.backlog }
 
-  mutating func takeCommands(byteLimit: Int) -> [(hash: Digest, command: S.Command)] {
+  mutating func takeCommands(byteLimit: Int, _ context: inout Context<S>) -> [(
+    hash: Digest, command: S.Command
+  )] {
     pool.takeCommands(batchLimit, byteLimit: byteLimit)
   }
 

@@ -62,6 +62,7 @@ extension PBFTReplica {
       broadcast(.viewChange(change), &context)
     }
     fetchMissingBatches(&context)
+    if isExecutionBlocked { executeDecidedSlots(&context) }
     acceptProposals(&context)
     for slot in acceptedUnexecutedSlots {
       guard let index = window.allocate(slot) else { continue }
@@ -86,6 +87,9 @@ extension PBFTReplica {
     log.lastExecuted + 1..<max(window.acceptedThrough, log.lastExecuted) + 1
   }
 
+  /// Whether the next slot is decided, but the application waits for data.
+  private var isExecutionBlocked: Bool { window[log.lastExecuted + 1]?.decision != nil }
+
   private var progress: ProgressMarks {
     ProgressMarks(
       view: view, logBase: log.base, executed: log.lastExecuted, durable: log.lastDurable,
@@ -108,6 +112,7 @@ extension PBFTReplica {
     let awaitsPeers =
       !views.isActive || !laggingPeers.isEmpty || !peerProgress.silent.isEmpty
       || checkpoints.lastUnstableVote(of: id) != nil
-    return isOrdering || isBehind || awaitsPeers || writes.all.contains { $0.hasFailed }
+    return isOrdering || isExecutionBlocked || isBehind || awaitsPeers
+      || writes.all.contains { $0.hasFailed }
   }
 }
