@@ -25,7 +25,7 @@ struct FuzzTarget: Sendable {
       case 3: roundTrip(Bool??.self, rest)
       case 4: roundTrip(NodeSet.self, rest)
       case 5: roundTrip(Genesis.self, rest)
-      case 6: roundTrip(Batch.self, rest)
+      case 6: roundTrip(Batch<Ledger>.self, rest)
       case 7: roundTrip(SlotRecord.self, rest)
       case 8: roundTrip(LedgerRecord.self, rest)
       case 9, 10: roundTrip(LedgerMessage.self, rest)

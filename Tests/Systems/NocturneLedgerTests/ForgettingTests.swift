@@ -151,10 +151,10 @@ struct ForgettingTests {
         .discarded(replica: 1, command: Facts.digest(1), receipt: Facts.digest(2)),
       ]),
     Ending(
-      "S4", "a slot judged again", .inconclusive,
+      "S4", "a slot executed again", .inconclusive,
       [cluster, Facts.executed(0, 1)] + over(4) + [Facts.executed(1, 2)]),
     Ending(
-      "S4", "a later slot judged in two ways", .violated,
+      "S4", "a later slot executed in two ways", .violated,
       [cluster, Facts.executed(0, 1)] + over(4)
         + [Facts.executed(1, 2, slot: 5), Facts.executed(0, 3, slot: 5)]),
     Ending(
@@ -180,7 +180,7 @@ struct ForgettingTests {
         Facts.final(),
       ]),
     Ending(
-      "S4", "a slot judged again by replicas that keep all", .violated,
+      "S4", "a slot executed again by replicas that keep all", .violated,
       [
         cluster, Facts.executed(0, 1), .snapshot(replica: 0, slot: 4, forgets: false),
         .snapshot(replica: 1, slot: 4, forgets: false), Facts.executed(1, 2),

@@ -46,22 +46,22 @@ extension MonitorTests {
     History("S3", "the second before the first", breaksAt: 3, chain + [delivered(2)]),
     History("S3", "one twice", breaksAt: 4, chain + [delivered(1), delivered(1)]),
     History(
-      "S3", "told again at a boot", breaksAt: nil,
+      "S3", "emitted again at a restart", breaksAt: nil,
       chain + [delivered(1), delivered(1, again: true), delivered(2)]),
     History(
-      "S3", "told at a boot for the first time", breaksAt: nil,
+      "S3", "emitted at a restart for the first time", breaksAt: nil,
       chain + [delivered(1, again: true), delivered(2)]),
-    History("S3", "a gap told at a boot", breaksAt: 3, chain + [delivered(2, again: true)]),
+    History("S3", "a gap emitted at a restart", breaksAt: 3, chain + [delivered(2, again: true)]),
     History(
-      "S3", "taken once more after a boot", breaksAt: 5,
+      "S3", "taken once more after a restart", breaksAt: 5,
       chain + [delivered(1), delivered(1, again: true), delivered(1)]),
     History("S3", "bound by nobody", breaksAt: 1, [delivered(1)]),
     History(
       "S3", "in order, at two clients", breaksAt: nil,
       chain + [delivered(1), delivered(1, client: 1), delivered(2), delivered(2, client: 1)]),
-    History("S2", "found at a boot", breaksAt: nil, [kept(0, 1), .shown(showing(1))]),
-    History("S2f", "found at a boot", breaksAt: nil, [bound(0), kept(3, 1), final()]),
-    History("S2f", "another found at a boot", breaksAt: 3, [bound(0), kept(3, 2), final()]),
+    History("S2", "found at a restart", breaksAt: nil, [kept(0, 1), .shown(showing(1))]),
+    History("S2f", "found at a restart", breaksAt: nil, [bound(0), kept(3, 1), final()]),
+    History("S2f", "another found at a restart", breaksAt: 3, [bound(0), kept(3, 2), final()]),
     History("S4", "two states", breaksAt: 2, [executed(0, 1), executed(1, 2)]),
     History(
       "S4", "one state a slot", breaksAt: nil,
@@ -71,7 +71,7 @@ extension MonitorTests {
     History(
       "Durability", "a quorum without it", breaksAt: 3, [cluster(4, 1, 3), bound(0), final()]),
     History(
-      "Durability", "two of three boot without it", breaksAt: 7,
+      "Durability", "two of three restart without it", breaksAt: 7,
       [
         cluster(4, 1, 3), bound(0), bound(1), bound(2), final(), kept(1), kept(2, 7),
       ]),
@@ -97,13 +97,13 @@ extension MonitorTests {
         .kept(.init(replica: 0, snapshot: 4, outcomes: [])),
       ]),
     History(
-      "MonotoneFinality", "judged otherwise after it was final", breaksAt: 4,
+      "MonotoneFinality", "executed otherwise after it was final", breaksAt: 4,
       [
         executed(0, 1), bound(0), .finalised(replica: 0, command: digest(1), event: digest(1)),
         executed(1, 2),
       ]),
     History(
-      "MonotoneFinality", "judged otherwise before", breaksAt: 4,
+      "MonotoneFinality", "executed otherwise before", breaksAt: 4,
       [
         executed(0, 1), executed(1, 2), refused(0, receipt: 3),
         .discarded(replica: 0, command: digest(1), receipt: digest(3)),

@@ -24,12 +24,12 @@ struct NodeHarness {
   }
 
   func sign(_ body: some Canonical, _ tag: Tag, by node: Int) -> Signature {
-    guard let key = members[node].key else { preconditionFailure("member \(node) has no key") }
+    guard let key = members[node].key else { preconditionFailure("node \(node) has no key") }
     return cryptographer.sign(body, tag, with: key)
   }
 
   func publicKey(_ node: Int) -> PublicKey {
-    guard let key = members[node].key else { preconditionFailure("member \(node) has no key") }
+    guard let key = members[node].key else { preconditionFailure("node \(node) has no key") }
     return cryptographer.publicKey(of: key)
   }
 

@@ -53,10 +53,10 @@ struct ProgressMonitorTests {
           (40, .discarded(replica: 1, command: MonitorTests.digest(1), receipt: .zero)),
         ]),
       Ending(
-        property: "L1", description: "told again at a boot when it is final", verdict: .holds,
+        property: "L1", description: "emitted again at a restart when it is final", verdict: .holds,
         facts: [submitted(1), final(1, at: 20), submitted(1, at: 30, again: true)]),
       Ending(
-        property: "L1", description: "told at a boot for the first time",
+        property: "L1", description: "emitted at a restart for the first time",
         verdict: .presumablyViolated,
         facts: [submitted(1, again: true)]),
       Ending(

@@ -5,7 +5,7 @@ import PBFT
 
 /// The operator that batches requests (step P2) and binds ordered commands to events (step P7).
 ///
-/// It is the only writer of the replicated state. ``LedgerState`` has the rules, teleports included.
+/// It is the only writer of the replicated state. ``LedgerState`` has the rules.
 @Canonical
 struct Nightcrawler: Canonical {
   let setup: LedgerSetup

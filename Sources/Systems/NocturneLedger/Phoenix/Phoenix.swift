@@ -5,7 +5,7 @@ import PBFT
 
 /// The operator that keeps outcomes from being shown and then lost (steps P9 to P11).
 ///
-/// It holds each outcome until Xavier has stored the slot, and then publishes it with this replica's
+/// It holds each outcome until Xavier has stored the slot, and then publishes it with the local
 /// ANCHOR. Once the slot is final, it publishes the outcome again with a quorum's proof.
 @Canonical
 struct Phoenix: Canonical {

@@ -3,6 +3,7 @@ public import Determinism
 import Machine
 
 /// The replicated state machine. It changes only by ``apply(_:hashes:setup:crypto:)``.
+@Canonical
 public struct LedgerState: Canonical {
   public internal(set) var epoch: UInt32 = 0
   /// The last slot that was applied; 0 before the first.
@@ -97,31 +98,6 @@ public struct LedgerState: Canonical {
     return MerkleTree(of: parts, in: Domain(chain: setup.chain), crypto.hashMemo).root
   }
 
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.put(epoch)
-    writer.put(slot)
-    writer.put(lastTime)
-    writer.encode(domains)
-    writer.encode(keys)
-    writer.encode(lanes)
-    writer.encode(judged)
-    writer.encode(executedDigest)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    epoch = try reader.take()
-    slot = try reader.take()
-    lastTime = try reader.take()
-    domains = try reader.decode()
-    keys = try reader.decode()
-    lanes = try reader.decode()
-    let start = reader.offset
-    judged = try reader.decode()
-    guard zip(judged, judged.dropFirst()).allSatisfy({ $0.hash < $1.hash }) else {
-      throw .notCanonical("executed commands out of order", at: start)
-    }
-    executedDigest = try reader.decode()
-  }
 }
 
 /// The fields of the state that are outside the Merkle maps, for hashing.

@@ -35,7 +35,7 @@ extension PBFTReplica {
   /// Handles the buffered messages that the window has reached.
   mutating func replayFutureMessages(_ context: inout Context<S>) {
     let (highMark, primary) = (window.highMark, Int(configuration.primary(of: view)))
-    // Start with the primary. Otherwise the peers' votes could finish a slot before this replica votes.
+    // Start with the primary. Otherwise peers could finish a slot before this replica votes.
     for offset in 0..<configuration.replicaCount {
       let peer = (primary + offset) % configuration.replicaCount
       for message in futureMessages.take(from: peer, through: highMark)

@@ -38,7 +38,8 @@ extension SystemSchema {
     .init("resendLimit", .duration, "8 s", about: "the longest such wait"),
     .init(
       "requestTimeout", .duration, "500 ms",
-      about: "how long a backup waits for a command's outcome, T_req(0); doubles with view changes"),
+      about: "how long a backup waits for a command's outcome, T_req(0); doubles with view changes"
+    ),
     .init(
       "viewTimeout", .duration, "1 s",
       about: "how long a replica waits for a view to begin, T_vc(0); doubles with view changes"),

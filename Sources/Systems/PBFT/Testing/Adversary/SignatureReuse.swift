@@ -161,7 +161,7 @@ extension ByzantineReplica {
     )
   }
 
-  /// Once a checkpoint is stable, sends its proof: alone, with the right state, and with a wrong state.
+  /// Once a checkpoint is stable, sends its proof: alone, with the state, and with a wrong state.
   private mutating func collect(
     checkpoint vote: CheckpointVote, _ commands: Commands, _ context: inout Context<S>
   ) {
