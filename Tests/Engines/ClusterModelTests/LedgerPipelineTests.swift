@@ -54,9 +54,9 @@ enum LedgerPipeline {
       }
     }
     return [
-      proposition("is in view 1") { $0.view == 1 },
-      proposition("has judged in view 0") { $0.view == 0 && $0.state.slot > 0 },
-      proposition("has a final slot") { $0.lastFinal > 0 },
+      proposition("is in view 1") { $0.xavier.view == 1 },
+      proposition("has judged in view 0") { $0.xavier.view == 0 && $0.xavier.log.lastExecuted > 0 },
+      proposition("has a final slot") { $0.xavier.log.lastFinal > 0 },
     ]
   }
 
@@ -71,7 +71,6 @@ enum LedgerPipeline {
     configuration.workload.asksEveryone = explored.asksEveryone
     let cryptographer = Cryptographer(mode: .ideal, seed: 0)
     let cluster = try LedgerConfiguration.cluster(configuration, cryptographer: cryptographer)
-    let isAlone = cluster.hasOneRequest
     var bounds = ClusterBounds(network: explored.network)
     bounds.timerKinds = explored.timers.map { TimerBound($0.0.label, $0.count) }
     bounds.views = 2
@@ -83,13 +82,9 @@ enum LedgerPipeline {
     setting.propositions = propositions
     setting.isFair = properties.contains("L1")
     if let silent = explored.silent { setting.adversary = [silent] }
-    setting.hints = ReductionHints(
-      timeliness: { $0.timeliness(of: $1, from: $2, isInLastView: $3) },
-      routine: { $0.routine($1, $2, hasOneRequest: isAlone) },
-      isSenderIndependent: \.isSenderIndependent,
-      simplified: { $0.simplified($1) })
+    setting.hints = .ledger(cluster)
     setting.views = ViewStructure(
-      view: \.view, primary: { NodeID(Int($0) % explored.replicas) },
+      view: { $0.consensus?.view }, primary: { NodeID(Int($0) % explored.replicas) },
       resendTimers: [LedgerTimer.resend, .summary].map(\.label))
     return ClusterSystem(setting)
   }
