@@ -6,19 +6,17 @@ public import Scenarios
 public import Simulation
 
 extension SimulationPlan {
-  /// The plan that a scenario describes.
+  /// Converts a validated scenario to the simulator's plan.
   ///
-  /// - Parameters:
-  ///   - scenario: A validated case.
-  ///   - seed: The seed of the run.
-  ///   - due: The input by which an open load tells a client that a request is due.
-  ///   - stores: The names of the cluster's stores, by position.
-  public init(_ scenario: Scenario, seed: UInt64, due: S.Timer?, stores: [String]) {
+  /// - Parameter due: The timer that signals a client's next request under an open load.
+  /// - Parameter stores: The names of the cluster's stores, indexed by `StoreID`.
+  @usableFromInline
+  package init(_ scenario: Scenario, seed: UInt64, due: S.Timer?, stores: [String]) {
     self.init(seed: seed)
     let table = LinkTable(scenario)
     profiles = table.profiles
     bandwidth = scenario.bandwidth
-    profile = { table.kind(from: $0, to: $1) }
+    profile = { table.profileIndex(from: $0, to: $1) }
     let storeProfiles = stores.map { name in
       scenario.stores.first { $0.name == name }.map {
         StoreProfile(delay: $0.value.delay.sampler, hasChecksums: $0.value.hasChecksums)
@@ -27,7 +25,7 @@ extension SimulationPlan {
     self.stores = { _, store in storeProfiles[Int(store.index)] }
     let coreCount = scenario.cores
     cores = { _ in coreCount }
-    prices = Self.prices(scenario)
+    prices = Self.costModel(scenario)
     faults = scenario.faultPlan
     faults.stores = Self.storeFaults(scenario, stores: stores)
     if scenario.gst != .never {
@@ -45,25 +43,29 @@ extension SimulationPlan {
     timeLimit = scenario.limits.virtualTime
     eventLimit = scenario.limits.events
     memoryLimit = scenario.limits.memory
-    if let due { loads = Self.loads(scenario, seed: seed, due: due) }
     schedule = scenario.schedule
     windows = scenario.faultWindows
-    regions = scenario.regions.map { ($0.name, $0.value.intersection(scenario.clientNodes)) }.filter
-    { !$0.1.isEmpty }
-    let load = scenario.clients.load
-    measurement = MeasurementPlan(
-      start: load.start, warmup: scenario.warmup, end: loads.isEmpty ? nil : scenario.loadEnd)
-    if load.model == .closed {
-      measurement.closedLoad = (
-        scenario.clientNodes.subtracting(scenario.liars), load.commands ?? .max
-      )
-    }
-    isLoadEndless =
-      scenario.clients.count > 0 && load.commands == nil
-      && (load.model == .closed || load.rest == nil)
+    planLoad(scenario, due: due)
   }
 
-  private static func prices(_ scenario: Scenario) -> CostModel {
+  /// Plans the open-loop arrivals, and the measurement of all clients.
+  private mutating func planLoad(_ scenario: Scenario, due: S.Timer?) {
+    let (groups, clients) = (scenario.activeClientGroups, scenario.clientNodes)
+    if let due { loads = groups.flatMap { Self.loads(of: $0, scenario, seed: seed, due: due) } }
+    regions = scenario.regions.map { ($0.name, $0.value.intersection(clients)) }
+      .filter { !$0.1.isEmpty }
+    regions += groups.compactMap { group in group.name.map { ($0, group.nodes) } }
+    measurement = MeasurementPlan(
+      start: groups.map(\.load.start).min() ?? .zero, warmup: scenario.warmup,
+      end: loads.isEmpty ? nil : scenario.loadEnd)
+    measurement.clients = clients
+    measurement.closedLoads = groups.filter { $0.load.model == .closed }.map {
+      ($0.nodes.subtracting(scenario.liars), $0.load.commands ?? .max)
+    }
+    isLoadEndless = groups.contains { $0.load.commands == nil && $0.load.rest == nil }
+  }
+
+  private static func costModel(_ scenario: Scenario) -> CostModel {
     do throws(CostError) {
       return try CostModel(scenario.costs.map { ($0.name, $0.value) })
     } catch {
@@ -71,7 +73,7 @@ extension SimulationPlan {
     }
   }
 
-  /// The faults of stores, by the cluster's order of stores and not by the schema's.
+  /// Renumbers the store faults from the schema's order of stores to the cluster's.
   private static func storeFaults(_ scenario: Scenario, stores: [String]) -> [StoreFault] {
     stores.enumerated().flatMap { position, name in
       (scenario.stores.first { $0.name == name }?.value.faults ?? []).map {
@@ -82,9 +84,10 @@ extension SimulationPlan {
     }
   }
 
-  private static func loads(_ scenario: Scenario, seed: UInt64, due: S.Timer) -> [LoadPlan<S.Timer>]
-  {
-    let load = scenario.clients.load
+  private static func loads(
+    of group: ClientGroup, _ scenario: Scenario, seed: UInt64, due: S.Timer
+  ) -> [LoadPlan<S.Timer>] {
+    let load = group.load
     guard load.model == .open else { return [] }
     let arrivals: LoadPlan<S.Timer>.Arrivals =
       switch load.pattern {
@@ -92,7 +95,7 @@ extension SimulationPlan {
       case .poisson: .poisson(load.rate.count, per: load.rate.span)
       case .burst: .bursts(of: UInt64(load.burst), load.rate.count, per: load.rate.span)
       }
-    // The clients start out of phase, unless a schedule says when each one sends.
+    // The clients start out of phase, unless a schedule decides when each client sends.
     let isSpread = scenario.schedule == nil && (!load.isInPhase || load.pattern == .poisson)
     let interval = isSpread ? load.rate.span.microseconds / load.rate.count : 0
     let gap =
@@ -104,11 +107,11 @@ extension SimulationPlan {
       scenario.duration - (load.rest ?? .zero) - load.start - Ticks(interval) * UInt64($0)
     }
     let spread = slack.flatMap { $0 > .zero ? min(interval, $0.microseconds) : nil } ?? interval
-    let clients = scenario.clientNodes
-    return clients.enumerated().map { position, client in
-      var stream = RandomStream(seed: seed, name: "phase", index: UInt64(position))
+    let offset = scenario.clientGroups.prefix { $0.name != group.name }.reduce(0) { $0 + $1.count }
+    return group.nodes.enumerated().map { position, client in
+      var stream = RandomStream(seed: seed, name: "phase", index: UInt64(offset + position))
       let phase = Ticks(
-        gap?.draw(from: &stream) ?? spread / UInt64(clients.count) * UInt64(position))
+        gap?.draw(from: &stream) ?? spread / UInt64(group.count) * UInt64(position))
       return LoadPlan(
         node: client, timer: due, arrivals: arrivals, first: load.start + phase,
         count: load.commands.map(UInt64.init) ?? .max,
@@ -117,13 +120,14 @@ extension SimulationPlan {
   }
 }
 
-/// The kinds of links of a scenario: nodes that the same rules name are told apart no further.
+/// Maps each pair of nodes to its link profile. Nodes that match the same link rules share a class,
+/// which keeps the table small.
 struct LinkTable: Sendable {
   private(set) var profiles: [LinkProfile] = []
-  /// The class of each node: which rules name it as sender, and which as receiver.
+  /// The class of each node.
   private var classes: [Int] = []
-  /// The kind of link between two classes, and of a node to itself at the end.
-  private var kinds: [Int] = []
+  /// The profile index for each pair of classes. The last element is for a node's link to itself.
+  private var profileIndices: [Int] = []
   private var classCount = 0
 
   init(_ scenario: Scenario) {
@@ -141,9 +145,9 @@ struct LinkTable: Sendable {
     }
     classCount = representatives.count
     for from in representatives {
-      for to in representatives { kinds.append(add(scenario.link(from: from, to: to))) }
+      for to in representatives { profileIndices.append(add(scenario.link(from: from, to: to))) }
     }
-    kinds.append(add(LinkProfile()))
+    profileIndices.append(add(LinkProfile()))
   }
 
   private mutating func add(_ profile: LinkProfile) -> Int {
@@ -152,9 +156,9 @@ struct LinkTable: Sendable {
     return profiles.count - 1
   }
 
-  /// The position in ``profiles`` of a link; a node reaches itself at once.
-  func kind(from: NodeID, to: NodeID) -> Int {
-    guard from != to else { return kinds[kinds.count - 1] }
-    return kinds[classes[Int(from.index)] * classCount + classes[Int(to.index)]]
+  /// The index of a link's profile in ``profiles``. A node reaches itself without delay.
+  func profileIndex(from: NodeID, to: NodeID) -> Int {
+    guard from != to else { return profileIndices[profileIndices.count - 1] }
+    return profileIndices[classes[Int(from.index)] * classCount + classes[Int(to.index)]]
   }
 }

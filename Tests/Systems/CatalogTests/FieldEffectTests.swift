@@ -21,7 +21,7 @@ struct FieldEffectTests {
   private static let heal = cut + "; liveness={after: 1 ms, within: 200 ms}"
   private static let regions = "regions={replicas: [eu-west-1, eu-west-2], clients: eu-west-1}"
 
-  /// Settings that a field needs, and then values for fields. `wal` is the key in every mapping of names.
+  /// Each probe has prerequisite settings, and values to try. `wal` is the key in every map.
   private static let probes: [(context: String, values: String)] = [
     (
       "",
@@ -48,6 +48,11 @@ struct FieldEffectTests {
     ("clients.load.rate=off", "clients.load.model=closed; clients.load.every=9 ms"),
     ("clients.load.pattern=burst", "clients.load.burst=1"),
     ("clients.count=2", "clients.load.together=true"),
+    ("", "clients.mix={add: 1}"),
+    (
+      "clients={groups: {a: {}, b: {}}}",
+      "clients.groups={a: {}}; clients.groups.a.payload=1 B; clients.groups.b.load.start=5 ms"
+    ),
     (closed, "clients.load.outstanding=2; clients.load.think=9 ms"),
     ("unsafe=true", "quorum=2"), ("unsafe=true; quorum=2", "unsafe=false"),
     ("let={x: 4}; n=$x", "let={x: 5}"), ("costs={verify.p: 5 ms}", "cores=4"),
@@ -90,8 +95,8 @@ struct FieldEffectTests {
   ]
 
   /// The probes that the ledger refuses. All others must change its run.
-  private static let refused = ["system", "variant", "mode", "unsafe"]
-  /// Fields that name, choose or judge runs. The tests of cases, draws and commands cover them.
+  private static let refused = ["system", "variant", "mode", "unsafe", "clients.mix"]
+  /// Fields that name, select or check runs. The tests of cases, draws and commands cover them.
   private static let outsideRuns = [
     "name", "about", "seeds", "draw", "canary", "check", "cases", "sweep", "expect",
   ]

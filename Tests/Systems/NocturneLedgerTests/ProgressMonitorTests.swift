@@ -1,10 +1,10 @@
 import Cryptography
 import Determinism
-import NocturneLedger
+@testable import NocturneLedger
 import TemporalLogic
 import Testing
 
-/// The properties that are judged at the end of a run, on histories with times.
+/// The properties that are decided at the end of a run, on timed histories.
 @Suite("Monitors of progress")
 struct ProgressMonitorTests {
   struct Ending: Sendable, CustomStringConvertible {
@@ -53,10 +53,10 @@ struct ProgressMonitorTests {
           (40, .discarded(replica: 1, command: MonitorTests.digest(1), receipt: .zero)),
         ]),
       Ending(
-        property: "L1", description: "told again at a boot when it is final", verdict: .holds,
+        property: "L1", description: "emitted again at a restart when it is final", verdict: .holds,
         facts: [submitted(1), final(1, at: 20), submitted(1, at: 30, again: true)]),
       Ending(
-        property: "L1", description: "told at a boot for the first time",
+        property: "L1", description: "emitted at a restart for the first time",
         verdict: .presumablyViolated,
         facts: [submitted(1, again: true)]),
       Ending(
@@ -164,8 +164,8 @@ struct ProgressMonitorTests {
       facts: [height(0, 9), height(1, 9), height(2, 9), height(3, 1)]),
   ]
 
-  @Test("Judge a run at its end", arguments: endings)
-  func judges(ending: Ending) throws {
+  @Test("The verdict at the end of a run", arguments: endings)
+  func verdicts(ending: Ending) throws {
     let property = try #require(Ledger.properties.first { $0.name == ending.property })
     var monitor = property.monitor()
     var healed = ending.healed
@@ -189,7 +189,7 @@ struct ProgressMonitorTests {
     #expect((judgement.obligation != nil) == (ending.verdict == .presumablyViolated))
   }
 
-  @Test("What is open is told with its age")
+  @Test("A pending obligation is reported with its age")
   func words() throws {
     var monitor = try #require(Ledger.properties.first { $0.name == "L1" }).monitor()
     let (time, fact) = Self.submitted(1, at: 2_000_000)

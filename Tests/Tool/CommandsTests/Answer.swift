@@ -1,6 +1,30 @@
-@testable import Commands
+import Benchmarks
+import Catalog
+import Registration
 
-/// What a command line has said.
+@testable import Commands
+@testable import Host
+
+extension Program {
+  static let shipped = Program(systems: Systems.all, models: Models.all, bench: runBenchmarks)
+}
+
+extension Command {
+  /// Performs a command line of the shipped program, or of a program with other systems.
+  static func main(_ words: [String], console: any Console, systems: [SystemEntry]? = nil)
+    -> ExitCode
+  {
+    main(words, console: console, program: systems.map { Program(systems: $0) } ?? .shipped)
+  }
+}
+
+extension ArgumentParser {
+  static func parse(_ words: [String]) throws(Failure) -> ParsedArguments {
+    try parse(words, for: .shipped)
+  }
+}
+
+/// The exit code and the output of a command.
 typealias Answer = (exit: ExitCode, output: String, errors: String)
 
 /// Runs a command line, given the words after `nocturne`.
@@ -24,7 +48,15 @@ extension TemporaryFolder {
   }
 }
 
-/// The text of a file.
 func fileText(_ path: String) throws -> String {
   String(decoding: try FileSystem.content(of: path), as: UTF8.self)
+}
+
+/// The path of the program with deliberately broken systems. It is built beside the tests.
+func fixtureProgram() throws -> String {
+  Path.join(Path.parent(of: try Subprocess.ownExecutable()), "ImpureProgram")
+}
+
+func runFixtureProgram(_ words: [String]) throws -> Subprocess.Outcome {
+  try Subprocess(executable: try fixtureProgram(), arguments: words).run()
 }

@@ -11,7 +11,7 @@ struct OptionTableTests {
     #expect(OptionTable.all.allSatisfy { !$0.commands.isEmpty })
   }
 
-  @Test("Flags have no value's name, all others have one", arguments: OptionTable.all)
+  @Test("Exactly the options with a value have a metavariable", arguments: OptionTable.all)
   func metavariables(option: Option) {
     #expect((option.kind == .flag) == option.metavariable.isEmpty)
     #expect(!option.doc.isEmpty && !option.doc.hasSuffix("."))
@@ -31,7 +31,7 @@ struct OptionTableTests {
     arguments: [
       (
         Command.run,
-        "seed seeds jobs variant case set crypto verify each spec ledger trace out json quiet"
+        "seed seeds jobs variant case set crypto verify each trace out json quiet"
       ),
       (.replay, "seed case until trace json"),
       (.check, "property bounds variant workers search reduce graph save explore no-expect json"),
@@ -46,12 +46,12 @@ struct OptionTableTests {
   @Test("The contract's commands are all known words")
   func commands() {
     let words =
-      "run replay check spec ltl audit report results claims shrink hunt zoo list new explain bench "
+      "run replay check ltl report results shrink list new explain bench "
       + "version completion"
     for word in words.split(separator: " ") { #expect(Command(rawValue: String(word)) != nil) }
   }
 
-  @Test("The graver exit code wins: 70 > 74 > 65 > 1 > 2 > 0")
+  @Test("The more severe exit code wins: 70 > 74 > 65 > 1 > 2 > 0")
   func exitCodes() {
     let order: [ExitCode] = [
       .met, .inconclusive, .unmet, .badInput, .inputOutput, .internalFault,

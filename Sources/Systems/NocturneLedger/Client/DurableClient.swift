@@ -1,33 +1,31 @@
 public import Machine
 
-/// A client that outlives its crashes: what it does is in its log before anybody hears of it.
+/// A client with a write-ahead log, so that it can recover from a crash.
 ///
-/// Around the client as it is: whenever a step has changed what the client must not forget, a snapshot of
-/// that is written, and what the step says leaves when the snapshot is durable, and not before what earlier
-/// steps have said. A client that is never to crash runs without it, at no cost.
+/// When a step changes the client's durable state, this wrapper writes a snapshot. It holds back
+/// the step's output until the write completes.
 ///
-/// - Source: Strom and Yemini, *Optimistic Recovery in Distributed Systems* (TOCS 1985), §3: nothing that
-///   depends on volatile state is committed to the outside.
+/// - Source: The output commit rule of Strom and Yemini, *Optimistic Recovery in Distributed
+///   Systems* (TOCS 1985), §3.
 @Canonical
 public struct DurableClient: Canonical {
-  /// What waits for a write.
+  /// The output that waits for one write.
   @Canonical
-  struct Unsaid: Canonical {
+  struct HeldOutput: Canonical {
     var ticket: Ticket
-    var words: [Word] = []
+    var outputs: [Output] = []
 
     init(_ ticket: Ticket) { self.ticket = ticket }
   }
 
-  /// What others hear of the client.
+  /// An externally visible effect of the client.
   @Canonical
-  enum Word: Canonical {
+  enum Output: Canonical {
     case message(LedgerMessage, to: NodeSet)
-    /// That a command is submitted or admitted, which it is once it leaves; that an event was delivered,
-    /// which must not happen twice.
+    /// A submission or a delivery, which a crash must not undo.
     case fact(LedgerFact)
 
-    /// Nil for what nobody hears of, or what others have said.
+    /// Returns nil for an effect that need not wait for the log.
     init?(_ effect: Effect<Ledger>) {
       switch effect {
       case .send(let message, let receiver): self = .message(message, to: [receiver])
@@ -44,105 +42,99 @@ public struct DurableClient: Canonical {
       }
     }
 
-    /// The fact, if it is one.
     var fact: LedgerFact? { if case .fact(let fact) = self { fact } else { nil } }
   }
 
-  /// The client itself.
   private(set) var client: Client
-  /// The last snapshot, durable or on its way, without what it leaves to be told.
-  private var kept: ClientSnapshot
-  /// The writes in flight, oldest first, each with what waits for it.
-  private var outbox: [Unsaid] = []
-  /// The last durable snapshot.
+  /// The last snapshot written, without its pending facts.
+  private var lastSnapshot: ClientSnapshot
+  /// The writes in progress, oldest first.
+  private var outbox: [HeldOutput] = []
+  /// The ticket of the last durable snapshot.
   private var durable: Ticket?
 
-  /// A client before it starts.
   init(_ client: Client) {
     self.client = client
-    kept = ClientSnapshot(of: client)
+    lastSnapshot = ClientSnapshot(of: client)
   }
 
-  /// Takes one input.
   mutating func step(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {
     switch input {
     case .start(let durable):
       var last: ClientSnapshot?
-      for case .client(let snapshot) in durable where client.setup.rules.remembersRequests {
-        last = snapshot
-      }
+      for case .local(.client(let snapshot)) in durable { last = snapshot }
+      if client.setup.mutant(.forgetsRequests) { last = nil }
       if let last {
-        for fact in last.untold { context.observe(fact.again, .latch) }
-        kept = last
-        kept.untold = []
+        for fact in last.pendingFacts { context.observe(fact.again, .latch) }
+        lastSnapshot = last
+        lastSnapshot.pendingFacts = []
       }
-      perform(&context) { client, context in
+      runLogged(&context) { client, context in
         if let last {
           client.resume(last, &context)
         } else {
           client.step(.start(durable: []), &context)
         }
       }
-    case .received, .timerFired: perform(&context) { $0.step(input, &$1) }
-    case .stored(let ticket): say(upTo: ticket, &context)
-    case .storeFailed(let ticket): writeAgain(ticket, &context)
+    case .received, .timerFired: runLogged(&context) { $0.step(input, &$1) }
+    case .stored(let ticket): releaseOutput(upTo: ticket, &context)
+    case .storeFailed(let ticket): retryWrite(ticket, &context)
     }
   }
 
-  /// Lets the client act; what it says waits for what it must not forget.
-  private mutating func perform(
+  /// Runs one step of the client, logs its new state, and holds back its output.
+  private mutating func runLogged(
     _ context: inout Context<Ledger>, _ act: (inout Client, inout Context<Ledger>) -> Void
   ) {
     let mark = context.count
     act(&client, &context)
     let effects = context.withdraw(since: mark)
     let snapshot = ClientSnapshot(of: client)
-    if snapshot != kept {
-      kept = snapshot
-      outbox.append(Unsaid(write(and: effects.compactMap(Word.init), &context)))
+    if snapshot != lastSnapshot {
+      lastSnapshot = snapshot
+      outbox.append(HeldOutput(write(and: effects.compactMap(Output.init), &context)))
     }
     for effect in effects {
-      if !outbox.isEmpty, let word = Word(effect) {
-        outbox[outbox.count - 1].words.append(word)
+      if !outbox.isEmpty, let output = Output(effect) {
+        outbox[outbox.count - 1].outputs.append(output)
       } else {
         context.perform(effect)
       }
     }
   }
 
-  /// Writes the snapshot, with the facts that wait for it and for those before it, and with those of some more
-  /// words.
-  private func write(and words: [Word], _ context: inout Context<Ledger>) -> Ticket {
-    var snapshot = kept
-    snapshot.untold = (outbox.flatMap(\.words) + words).compactMap(\.fact)
-    return context.write(.client(snapshot), to: .log)
+  /// Writes the snapshot, with all facts that are held back or are among `outputs`.
+  private func write(and outputs: [Output], _ context: inout Context<Ledger>) -> Ticket {
+    var snapshot = lastSnapshot
+    snapshot.pendingFacts = (outbox.flatMap(\.outputs) + outputs).compactMap(\.fact)
+    return context.write(.local(.client(snapshot)), to: .wal)
   }
 
-  /// A snapshot is durable: what waits for it and for those before it leaves, and those are of no more use.
-  private mutating func say(upTo ticket: Ticket, _ context: inout Context<Ledger>) {
+  /// Releases the output that waited for the writes up to `ticket`, and deletes older snapshots.
+  private mutating func releaseOutput(upTo ticket: Ticket, _ context: inout Context<Ledger>) {
     while let first = outbox.first, first.ticket <= ticket {
       outbox.removeFirst()
-      for word in first.words {
-        switch word {
+      for output in first.outputs {
+        switch output {
         case .message(let message, let receivers): context.broadcast(message, to: receivers)
         case .fact(let fact): context.observe(fact, .latch)
         }
       }
     }
-    if let durable { context.forget(upTo: durable, in: .log) }
+    if let durable { context.forget(upTo: durable, in: .wal) }
     durable = ticket
   }
 
-  /// What a failed write was for waits for another one, after those that are under way.
-  private mutating func writeAgain(_ ticket: Ticket, _ context: inout Context<Ledger>) {
-    guard let place = outbox.firstIndex(where: { $0.ticket == ticket }) else { return }
-    var late = outbox.remove(at: place)
-    if place < outbox.count {
-      // The next snapshot holds all that this one did.
-      outbox[place].words = late.words + outbox[place].words
+  /// Handles a failed write: its output waits for the next write.
+  private mutating func retryWrite(_ ticket: Ticket, _ context: inout Context<Ledger>) {
+    guard let index = outbox.firstIndex(where: { $0.ticket == ticket }) else { return }
+    var failed = outbox.remove(at: index)
+    if index < outbox.count {
+      // The next snapshot supersedes the failed one.
+      outbox[index].outputs = failed.outputs + outbox[index].outputs
       return
     }
-    late.ticket = write(and: late.words, &context)
-    outbox.append(late)
+    failed.ticket = write(and: failed.outputs, &context)
+    outbox.append(failed)
   }
 }

@@ -1,45 +1,36 @@
 public import Cryptography
-import Determinism
+import Machine
 
-/// What judging a slot gave: the outcomes of its commands, nil for those without one, and what stands
-/// for them in the record.
+/// The results of executing a batch, in the order of its commands.
 public struct SlotOutcomes: Sendable {
-  /// One a command.
+  /// The outcome of each command; nil if it was skipped.
   public var bodies: [Outcome?] = []
-  /// One a command.
   public var digests: [OutcomeDigest] = []
 }
 
 extension LedgerState {
-  /// Judges the commands of the next slot in their order, and changes the state by those accepted.
+  /// Executes the next slot's commands in order. The result is deterministic.
   ///
-  /// It is a pure function of the state, the batch and the setup.
-  ///
-  /// - Parameters:
-  ///   - batch: What the slot ordered.
-  ///   - hashes: The hashes of its commands, ascending.
-  ///   - setup: The genesis and the rules.
-  ///   - crypto: What hashes, and verifies the signatures within payloads.
-  /// - Precondition: The batch is for the slot after the last.
+  /// - Precondition: The batch is for the next slot, and `hashes` are its commands' hashes.
   public mutating func apply(
-    _ batch: Batch, hashes: [Digest], setup: LedgerSetup,
-    crypto: inout some LedgerCryptography & ~Copyable
+    _ batch: Batch<Ledger>, hashes: [Digest], setup: LedgerSetup,
+    crypto: inout some CryptoProvider & ~Copyable
   ) -> SlotOutcomes {
     precondition(batch.slot == slot + 1, "slot \(batch.slot) after slot \(slot)")
     slot = batch.slot
-    let time =
-      setup.rules.advancesTime ? max(batch.time, lastTime.saturated(adding: 1)) : batch.time
+    var time = max(batch.time, lastTime.saturated(adding: 1))
+    if setup.mutant(.rawBatchTime) { time = batch.time }
     lastTime = time.saturated(adding: UInt64(batch.commands.count))
     var outcomes = SlotOutcomes()
     outcomes.bodies.reserveCapacity(hashes.count)
     outcomes.digests.reserveCapacity(hashes.count)
-    var fresh: [JudgedCommand] = []
+    var fresh: [ExecutedCommand] = []
     for (index, signed) in batch.commands.enumerated() {
-      let place = Place(
+      let place = LogPosition(
         hash: hashes[index], slot: slot, index: UInt32(index),
         time: time.saturated(adding: UInt64(index)))
-      let ruling = judge(signed.command, at: place, setup: setup, crypto: &crypto)
-      guard let (outcome, digest) = ruling else {
+      let result = executeCommand(signed.command, at: place, setup: setup, crypto: &crypto)
+      guard let (outcome, digest) = result else {
         outcomes.bodies.append(nil)
         outcomes.digests.append(.none)
         continue
@@ -47,24 +38,25 @@ extension LedgerState {
       outcomes.bodies.append(outcome)
       outcomes.digests.append(digest)
       fresh.append(
-        JudgedCommand(
+        ExecutedCommand(
           hash: place.hash, lane: LaneKey(signed.command), sequence: signed.command.sequence,
           slot: slot, index: place.index))
     }
-    remember(fresh, crypto: &crypto)
+    recordExecuted(fresh, crypto: &crypto)
     if slot % UInt64(setup.genesis.parameters.checkpointInterval) == 0 {
-      prune(rules: setup.rules, crypto: &crypto)
+      prune(setup: setup, crypto: &crypto)
     }
     return outcomes
   }
 
-  /// Adds the slot's commands, which are ascending by hash, to the judged ones.
-  private mutating func remember(
-    _ fresh: [JudgedCommand], crypto: inout some LedgerCryptography & ~Copyable
+  /// Merges a batch's commands, sorted by hash, into the list of executed commands.
+  private mutating func recordExecuted(
+    _ fresh: [ExecutedCommand], crypto: inout some CryptoProvider & ~Copyable
   ) {
     if fresh.isEmpty { return }
-    judgedDigest = crypto.hash(JudgedLink(previous: judgedDigest, commands: fresh), .judged)
-    var merged: [JudgedCommand] = []
+    executedDigest = crypto.hash(
+      ExecutedCommandsLink(previous: executedDigest, commands: fresh), .judged)
+    var merged: [ExecutedCommand] = []
     merged.reserveCapacity(judged.count + fresh.count)
     var next = 0
     for command in judged {
@@ -72,7 +64,7 @@ extension LedgerState {
         merged.append(fresh[next])
         next += 1
       }
-      // Only a judge that looks for no earlier outcome meets a command twice.
+      // Only a mutant without duplicate detection executes a command twice.
       if next < fresh.count, fresh[next].hash == command.hash { continue }
       merged.append(command)
     }
@@ -80,14 +72,15 @@ extension LedgerState {
     judged = merged
   }
 
-  /// At a checkpoint: no number up to a lane's last is answered any more, and the judged commands
-  /// with such numbers are forgotten.
+  /// At a checkpoint, raises each lane's floor to its last sequence number, and forgets the
+  /// executed commands below it.
   private mutating func prune(
-    rules: LedgerRules, crypto: inout some LedgerCryptography & ~Copyable
+    setup: LedgerSetup, crypto: inout some CryptoProvider & ~Copyable
   ) {
     for position in 0..<lanes.count {
+      if setup.mutant(.frozenFloors) { break }
       let lane = lanes.values[position]
-      if rules.raisesFloors, lane.floor != lane.lastSequence {
+      if lane.floor != lane.lastSequence {
         lanes.update(at: position) { $0.floor = $0.lastSequence }
       }
     }
@@ -97,54 +90,31 @@ extension LedgerState {
     judged.removeAll { command in
       command.sequence <= lanes[command.lane]?.lastSequence ?? 0
     }
-    judgedDigest = crypto.hash(JudgedLink(previous: .zero, commands: judged), .judged)
+    executedDigest = crypto.hash(ExecutedCommandsLink(previous: .zero, commands: judged), .judged)
   }
 }
 
 extension LedgerState {
-  /// Whether the judged commands are those that the digest binds, as they are after a checkpoint slot.
-  func isBound(_ crypto: inout some LedgerCryptography & ~Copyable) -> Bool {
-    judgedDigest == crypto.hash(JudgedLink(previous: .zero, commands: judged), .judged)
+  /// Whether the list of executed commands matches its digest. Valid only at a checkpoint slot.
+  func isBound(_ crypto: inout some CryptoProvider & ~Copyable) -> Bool {
+    executedDigest == crypto.hash(ExecutedCommandsLink(previous: .zero, commands: judged), .judged)
   }
 }
 
-/// Where a command stands in the order.
-struct Place {
+/// A command's position in the log.
+struct LogPosition {
   /// The hash of the command.
   let hash: Digest
-  /// Its slot.
   let slot: UInt64
-  /// Its position in the batch.
+  /// The index in the batch.
   let index: UInt32
-  /// The time of its outcome.
+  /// The timestamp of the command's outcome, in microseconds.
   let time: UInt64
 }
 
-/// A link of the chain over the judged commands.
-private struct JudgedLink: Canonical {
+/// One link of the hash chain over the executed commands.
+@Canonical
+private struct ExecutedCommandsLink: Canonical {
   let previous: Digest
-  let commands: [JudgedCommand]
-
-  init(previous: Digest, commands: [JudgedCommand]) {
-    self.previous = previous
-    self.commands = commands
-  }
-
-  func encode(into writer: inout CanonicalWriter) {
-    writer.encode(previous)
-    writer.put(UInt32(commands.count))
-    for command in commands { writer.encode(command) }
-  }
-
-  init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    throw .notCanonical("a hash input is never read", at: reader.offset)
-  }
-}
-
-extension UInt64 {
-  /// The sum, or the largest number when there is no such sum.
-  func saturated(adding amount: UInt64) -> UInt64 {
-    let (sum, overflow) = addingReportingOverflow(amount)
-    return overflow ? .max : sum
-  }
+  let commands: [ExecutedCommand]
 }

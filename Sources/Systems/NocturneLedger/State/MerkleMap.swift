@@ -2,17 +2,16 @@ import Cryptography
 import Determinism
 import Machine
 
-/// A sorted map that knows the Merkle root over its entries and keeps it up to date cheaply.
+/// A sorted map with an incrementally updated Merkle root.
 ///
-/// The root is that of `MerkleTree` over `H("entry", key ‖ value)` in the order of
-/// the keys. Hashes are kept level by level; a changed entry voids its ancestors only, so that a new
-/// root costs a few hashes a change. A new or a removed key voids what stands behind it.
+/// The leaves are `H("entry", key ‖ value)` in key order. Changing a value invalidates only its
+/// ancestors. Inserting or removing a key invalidates the inner hashes to its right.
 struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
   /// The keys, strictly ascending.
   private(set) var keys: [Key] = []
   /// The values, in the order of the keys.
   private(set) var values: [Value] = []
-  /// The hashes, leaves first; a zero one is void. A cache: equal maps may differ in it.
+  /// The cached hashes by level, leaves first. Zero marks an invalid hash.
   private var levels: [[Digest]] = [[]]
 
   init() {}
@@ -23,14 +22,10 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
     left.keys == right.keys && left.values == right.values
   }
 
-  /// The position of a key, or where it would stand.
+  /// The index of a key, or the index at which it would be inserted.
   func find(_ key: Key) -> (position: Int, found: Bool) {
-    var (low, high) = (0, keys.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if keys[middle] < key { low = middle + 1 } else { high = middle }
-    }
-    return (low, low < keys.count && keys[low] == key)
+    let position = keys.prefixCount { $0 < key }
+    return (position, position < keys.count && keys[position] == key)
   }
 
   /// The value of a key; setting nil removes it.
@@ -43,17 +38,17 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
       let (position, found) = find(key)
       if let newValue, found {
         values[position] = newValue
-        void(position)
+        invalidateAncestors(position)
       } else if let newValue {
         keys.insert(key, at: position)
         values.insert(newValue, at: position)
         levels[0].insert(.zero, at: position)
-        voidBehind(position)
+        invalidateSuffix(position)
       } else if found {
         keys.remove(at: position)
         values.remove(at: position)
         levels[0].remove(at: position)
-        voidBehind(position)
+        invalidateSuffix(position)
       }
     }
   }
@@ -61,26 +56,26 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
   /// Changes the value at a position in place.
   mutating func update(at position: Int, _ change: (inout Value) -> Void) {
     change(&values[position])
-    void(position)
+    invalidateAncestors(position)
   }
 
-  /// Voids the hashes that depend on one entry.
-  private mutating func void(_ position: Int) {
+  /// Invalidates the hashes that depend on one entry.
+  private mutating func invalidateAncestors(_ position: Int) {
     for level in levels.indices where position >> level < levels[level].count {
       levels[level][position >> level] = .zero
     }
   }
 
   /// Drops the inner hashes that depend on entries from a position on.
-  private mutating func voidBehind(_ position: Int) {
+  private mutating func invalidateSuffix(_ position: Int) {
     for level in levels.indices.dropFirst() {
       levels[level].removeSubrange(min(position >> level, levels[level].count)...)
     }
   }
 
-  /// The Merkle root over the entries; for none, that of an empty tree.
+  /// The Merkle root over the entries; `empty` if there are none.
   mutating func root(
-    _ crypto: inout some LedgerCryptography & ~Copyable, empty: Digest
+    _ crypto: inout some CryptoProvider & ~Copyable, empty: Digest
   ) -> Digest {
     var scratch = CanonicalWriter()
     let memo = crypto.hashMemo

@@ -1,3 +1,4 @@
+public import Host
 import Synchronization
 
 /// A console that records its output, for tests.

@@ -1,3 +1,5 @@
+public import Host
+
 /// The standard streams of a command. Tests replace them with a ``CapturedConsole``.
 ///
 /// Any thread may write. The text of one call is never interleaved with another's.

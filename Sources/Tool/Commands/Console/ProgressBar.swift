@@ -1,3 +1,4 @@
+public import Host
 import Synchronization
 
 /// A terminal line that shows progress, rate and time left. Any thread may update it.
@@ -91,7 +92,7 @@ public final class ProgressBar: Sendable {
   }
 
   /// Digits in groups of three.
-  static func grouped(_ number: UInt64) -> String {
+  package static func grouped(_ number: UInt64) -> String {
     let digits = Array(String(number))
     var text = ""
     for (index, digit) in digits.enumerated() {

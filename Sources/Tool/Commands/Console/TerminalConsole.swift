@@ -1,4 +1,5 @@
 import CPlatform
+public import Host
 import Synchronization
 
 #if canImport(Darwin)
@@ -22,7 +23,7 @@ public final class TerminalConsole: Console {
   public func write(_ text: String) {
     firstFailure.withLock { failure in
       // After a failed write, further text would leave a gap in the output.
-      guard failure == nil, !isClosed else { return }
+      guard failure == nil, !isClosed, WorkerProcess.claimOutputWrite() else { return }
       do throws(SystemError) {
         try FileSystem.writeAll(VisibleText.bytes(text), to: Self.outputDescriptor)
       } catch {

@@ -1,9 +1,10 @@
 import Diagnostics
+import Host
 import Reporting
 import TemporalLogic
 
 /// `nocturne ltl batch`: answers each row of a CSV file with one JSON document.
-struct LogicBatch {
+package struct LogicBatch {
   enum Task: String, CaseIterable {
     case parse, check, eval, finite, translate, equivalent
 
@@ -152,7 +153,7 @@ struct LogicBatch {
   }
 
   /// Splits a CSV line. A quoted field may contain commas and escaped quotes (RFC 4180).
-  static func fields(_ line: ArraySlice<UInt8>) -> [String] {
+  package static func fields(_ line: ArraySlice<UInt8>) -> [String] {
     var fields: [[UInt8]] = [[]]
     let quote = UInt8(ascii: "\"")
     var (rest, isQuoted) = (line.filter { $0 != UInt8(ascii: "\r") }[...], false)

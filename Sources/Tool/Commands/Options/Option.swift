@@ -45,25 +45,23 @@ public struct Option: Sendable {
   public let commands: [Command]
   /// The names of the options that conflict with this one.
   public let excludes: [String]
-  /// Whether this version can do what it says.
-  public let isAvailable: Bool
 
   static func flag(
-    _ name: String, _ commands: [Command], excludes: [String] = [], isAvailable: Bool = true,
+    _ name: String, _ commands: [Command], excludes: [String] = [],
     _ doc: String
   ) -> Option {
     Option(
       name: name, kind: .flag, form: .text, metavariable: "", doc: doc, commands: commands,
-      excludes: excludes, isAvailable: isAvailable)
+      excludes: excludes)
   }
 
   static func value(
     _ name: String, _ metavariable: String, _ form: Form, _ commands: [Command],
-    excludes: [String] = [], isAvailable: Bool = true, _ doc: String
+    excludes: [String] = [], _ doc: String
   ) -> Option {
     Option(
       name: name, kind: .value, form: form, metavariable: metavariable, doc: doc,
-      commands: commands, excludes: excludes, isAvailable: isAvailable)
+      commands: commands, excludes: excludes)
   }
 
   static func repeated(
@@ -72,7 +70,7 @@ public struct Option: Sendable {
   ) -> Option {
     Option(
       name: name, kind: .repeated, form: form, metavariable: metavariable, doc: doc,
-      commands: commands, excludes: [], isAvailable: true)
+      commands: commands, excludes: [])
   }
 
   /// The form in the help, such as `--seed S`.

@@ -1,6 +1,6 @@
 public import Determinism
 import Diagnostics
-import Machine
+public import Runner
 
 /// The value of an option, checked against its ``Option/Form-swift.enum``.
 public enum OptionValue: Hashable, Sendable {
@@ -8,21 +8,6 @@ public enum OptionValue: Hashable, Sendable {
   case number(UInt64)
   case seeds(SeedRange)
   case setting(Setting)
-}
-
-/// An override of one scenario field, from `--set KEY=VALUE`.
-@Canonical
-public struct Setting: Hashable, Canonical {
-  /// The field, with dots between the levels.
-  public let key: String
-  /// The value in YAML syntax.
-  public let value: String
-  var words: String { "\(key)=\(value)" }
-
-  public init(key: String, value: String) {
-    self.key = key
-    self.value = value
-  }
 }
 
 extension Option.Form {

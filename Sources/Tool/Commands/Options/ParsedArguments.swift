@@ -1,4 +1,5 @@
 public import Determinism
+public import Runner
 
 /// A valid command line: its command, operands and typed option values.
 public struct ParsedArguments: Sendable {

@@ -1,22 +1,17 @@
-public import Registration
-
 /// A subcommand: its help texts, its operands and its implementation.
 public struct Subcommand: Sendable {
-  /// From what the user said, and the systems there are, to what the shell sees; all output goes to
-  /// the console.
-  public typealias Action = @Sendable (ParsedArguments, any Console, [SystemEntry]) -> ExitCode
+  /// Performs a command. All output goes to the console.
+  package typealias Action = @Sendable (ParsedArguments, any Console, Program) -> ExitCode
 
   /// One sentence without a full stop, in the imperative.
   public let summary: String
   /// Further help, printed after the summary; may be empty.
   public let details: String
   public let operands: Operands
-  /// The work; nil for a word that this version knows but cannot do.
-  public let action: Action?
+  let action: Action
 
-  /// A command; without an action this version knows the word but answers that it cannot do it.
-  public init(
-    summary: String, details: String = "", operands: Operands = .none, action: Action?
+  init(
+    summary: String, details: String = "", operands: Operands = .none, action: @escaping Action
   ) {
     self.summary = summary
     self.details = details
@@ -24,8 +19,6 @@ public struct Subcommand: Sendable {
     self.action = action
   }
 
-  /// A word of the command line's contract that this version cannot do yet, and says so.
-  static let unavailable = Subcommand(summary: "", action: nil)
 }
 
 /// The words of a command that are not options.
@@ -40,8 +33,8 @@ public struct Operands: Sendable {
     case command
     /// The first operand is one of these words; the others are any text.
     case verb([String])
-    /// One of these model names, or a scenario.
-    case scenarioOr([String])
+    /// The name of a model, or a scenario.
+    case modelOrScenario
   }
 
   /// The form in the usage line, such as `SCENARIO…`.

@@ -4,7 +4,6 @@ public import Diagnostics
 public enum UsageDiagnostic: String, DiagnosticCode {
   case missingCommand = "missing-command"
   case unknownCommand = "unknown-command"
-  case notAvailable = "not-available"
   case missingOperand = "missing-operand"
   case extraOperand = "extra-operand"
   case unknownWord = "unknown-operand"
@@ -24,11 +23,6 @@ public enum UsageDiagnostic: String, DiagnosticCode {
         "There is no such command",
         "The first word after 'nocturne' is a command. 'nocturne help' lists them.",
         example: "nocturne rum noc-happy-160\nnocturne run noc-happy-160")
-    case .notAvailable:
-      Explanation(
-        "This version cannot do that yet",
-        "The word is reserved, but not implemented yet. 'nocturne help' lists what this version can do.",
-        example: "nocturne hunt")
     case .missingOperand:
       Explanation(
         "The command needs another word", "'nocturne help COMMAND' shows which.",

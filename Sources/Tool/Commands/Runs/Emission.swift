@@ -1,13 +1,14 @@
-import CPlatform
 import Determinism
 import Diagnostics
+import Host
 import Outcomes
 import Registration
 import Reporting
+import Runner
 import Scenarios
 import Simulation
 
-/// What `run --emit` prints in place of a report, for programs that compare runs.
+/// The output of `run --emit`, for programs that compare runs.
 struct Emission {
   private let input: RunInput
   private let arguments: ParsedArguments
@@ -21,8 +22,6 @@ struct Emission {
 
   /// Runs the scenario and prints `digests`, `marks`, or the events `A..B`.
   func write(_ what: String) throws(RunFailure) -> ExitCode {
-    // All that it does is to print: a process that was killed has no use for it.
-    if console is TerminalConsole { nocturne_end_with_reader() }
     let window = EventWindow.parse(what)
     guard what == "digests" || what == "marks" || window != nil else {
       throw .option(
@@ -72,7 +71,7 @@ struct Emission {
   }
 }
 
-/// Events by number, as the command line names them.
+/// A range of event numbers on the command line.
 enum EventWindow {
   /// The events `A..B`, both included, as a half-open range.
   static func parse(_ text: String) -> Range<UInt64>? {
@@ -82,28 +81,4 @@ enum EventWindow {
     else { return nil }
     return first..<last + 1
   }
-}
-
-extension RunInput {
-  /// Runs one seed of a case.
-  func run(
-    _ one: ScenarioCase, seed: UInt64, captured: Range<UInt64> = 0..<0, until: UInt64? = nil
-  ) throws(RunFailure) -> RunOutcome {
-    var request = RunRequest(seed: seed, crypto: mode(of: one.scenario), captured: captured)
-    request.until = until
-    request.isJournalled = captured.lowerBound == 1
-    return try run(one, request)
-  }
-
-  /// Runs one seed of a case as a request says.
-  func run(_ one: ScenarioCase, _ request: RunRequest) throws(RunFailure) -> RunOutcome {
-    do throws(SeedFailure) {
-      return try seeded(one).outcome(of: request)
-    } catch {
-      throw .seed(one, path: path, error)
-    }
-  }
-
-  /// A case on its system.
-  func seeded(_ one: ScenarioCase) -> SeededRun { SeededRun(system: system, one: one) }
 }

@@ -3,33 +3,13 @@ import Determinism
 import Machine
 import Outcomes
 import Reporting
+import Runner
 import Scenarios
 
-/// A scenario with all that is needed to read it again on another machine.
-@Canonical
-struct ScenarioSource: Canonical {
-  /// A file that the scenario names, such as a latency table.
-  @Canonical
-  struct Table: Canonical {
-    var name: String
-    var bytes: [UInt8]
-  }
-
-  /// The scenario's name in replay lines. It is never opened as a path.
-  var reference: String
-  var text: [UInt8]
-  var tables: [Table] = []
-  /// The overrides, in order.
-  var settings: [Setting]
-  /// The case and the mode of signatures, if the command line chose them.
-  var caseName: String?
-  var crypto: String?
-}
-
-/// The work that one `run` does on one scenario.
+/// The cases and seeds that one `run` command must execute for a scenario.
 @Canonical
 struct RunPlan: Canonical {
-  /// The end of the name of a plan's file.
+  /// The suffix of a plan file.
   static let suffix = ".plan.bin"
 
   var source: ScenarioSource
@@ -43,14 +23,14 @@ struct RunPlan: Canonical {
     )
   }
 
-  /// Equal for plans that give the same run for a case and a seed, wherever their files were.
+  /// A key that is equal if two plans give the same run for each case and seed.
   var identity: [String] {
     // The digest covers the rows of a table.
     [outline.scenario, outline.scenarioDigest]
       + source.settings.filter { $0.key != "regions.table" }.map(\.words)
   }
 
-  /// Equal for plans that write a case with these seeds to the same folder.
+  /// A key that is equal if two plans write these seeds of a case to the same folder.
   func place(_ seeds: SeedRange) -> [String] {
     [outline.scenario, seeds.description, source.crypto ?? ""] + source.settings.map(\.words)
   }
@@ -62,32 +42,23 @@ struct RunPlan: Canonical {
     return FileName.of((parts + source.settings.map(\.words)).joined(separator: ","))
   }
 
-  /// The command that does the work again.
-  var command: [String] {
-    let seeds = outline.seeds
-    var words = [
-      "nocturne", "run", source.reference, seeds.count == 1 ? "--seed" : "--seeds",
-      seeds.description,
-    ]
-    if let name = source.caseName { words += ["--case", name] }
-    if let crypto = source.crypto { words += ["--crypto", crypto] }
-    return words + source.settings.flatMap { ["--set", $0.words] }
-  }
+  /// The command line that executes this plan.
+  var command: [String] { ["nocturne"] + source.runArguments(outline.seeds) }
 }
 
-/// The content of `record.bin` and of a plan's file. Each holds the whole plan, so it needs no other file.
+/// The content of `record.bin` or a plan file. It includes the plan, so it is self-contained.
 @Canonical
 struct ResultRecord: Canonical {
   @Canonical
   enum Content: Canonical {
     /// The planned cases. Once the run has ended, also the digests of the records that it wrote.
     case plan(cases: [String], results: [String]?)
-    /// One case.
+    /// The report of one case.
     case result(RunReport)
     case shard(Shard)
   }
 
-  /// The start of the file. The number changes with the types of `Outcomes`.
+  /// The file's magic string. Increase the version when an encoded type changes.
   private static let mark = Array("nocturne record 2\n".utf8)
 
   var content: Content

@@ -1,5 +1,6 @@
 import Diagnostics
 import Registration
+import Runner
 import Scenarios
 import TemporalLogic
 
@@ -10,7 +11,7 @@ extension Subcommand {
       "CODE is in brackets at the end of a diagnostic's first line. Without a code all codes are listed.",
     operands: Operands("[CODE…]", count: 0...Operands.many), action: printExplanations)
 
-  /// Every kind of diagnostic that this program makes.
+  /// All diagnostic codes of the program.
   static let diagnostics = DiagnosticRegistry([
     OptionDiagnostic.self, UsageDiagnostic.self, RunDiagnostic.self, CheckDiagnostic.self,
     CheckpointDiagnostic.self, SpillDiagnostic.self,
@@ -20,7 +21,7 @@ extension Subcommand {
 }
 
 private func printExplanations(
-  _ arguments: ParsedArguments, _ console: any Console, _ systems: [SystemEntry]
+  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
   if arguments.operands.isEmpty {
     listCodes(console)
@@ -31,7 +32,7 @@ private func printExplanations(
   for (index, code) in arguments.operands.enumerated() {
     if let page = Subcommand.diagnostics.page(for: code) {
       if index > 0 { console.writeLine("") }
-      // The example, which is indented, keeps its lines.
+      // Do not wrap the indented example.
       for line in page.split(separator: "\n", omittingEmptySubsequences: false).dropLast() {
         let shown =
           line.hasPrefix(" ")
@@ -50,7 +51,7 @@ private func printExplanations(
   return unknown.isEmpty ? .met : .usage
 }
 
-/// Every code with its one line.
+/// Prints every code with its summary.
 private func listCodes(_ console: any Console) {
   let entries = Subcommand.diagnostics.entries
   let widest = entries.map(\.code.count).max() ?? 0

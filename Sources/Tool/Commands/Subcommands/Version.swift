@@ -7,14 +7,14 @@ extension Subcommand {
 }
 
 private func printVersion(
-  _ arguments: ParsedArguments, _ console: any Console, _ systems: [SystemEntry]
+  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
   console.writeLine("nocturne \(ProductVersion.text)")
   console.writeLine("\(Build.configuration) build for \(Build.processor) \(Build.system)")
   return .met
 }
 
-/// What the compiler was told; results name it, because a trace is promised per build.
+/// The configuration and the platform of this build.
 enum Build {
   #if DEBUG
     static let configuration = "debug"

@@ -1,0 +1,36 @@
+#if canImport(Darwin)
+  import Darwin
+#elseif canImport(Glibc)
+  import Glibc
+#elseif canImport(Musl)
+  import Musl
+#endif
+
+/// A failed file operation, with its path and reason.
+public struct FileError: Error, Hashable, Sendable, CustomStringConvertible {
+  /// The operation as a verb, such as "read" or "remove".
+  public let action: String
+  public let path: String
+  /// The system's message, such as "No space left on device".
+  public let reason: String
+
+  public init(_ action: String, _ path: String, reason: String) {
+    self.action = action
+    self.path = path
+    self.reason = reason
+  }
+
+  /// Creates an error from an `errno` value, which may be negated.
+  public init(_ action: String, _ path: String, code: CInt) {
+    // strerror gives a static or thread-owned string that is copied at once.
+    let words = unsafe String(cString: strerror(abs(code)))
+    self.init(action, path, reason: words)
+  }
+
+  public var description: String { "cannot \(action) '\(path)': \(reason)" }
+}
+
+/// An `errno` value without a path.
+package struct SystemError: Error {
+  package let code: CInt
+}

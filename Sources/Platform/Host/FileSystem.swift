@@ -1,0 +1,176 @@
+import CPlatform
+
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
+#if canImport(Darwin)
+  import Darwin
+#elseif canImport(Glibc)
+  import Glibc
+#elseif canImport(Musl)
+  import Musl
+#endif
+
+/// File operations whose errors name the path.
+public enum FileSystem {
+  package static func currentFolder() throws(FileError) -> String {
+    let path = FileManager.default.currentDirectoryPath
+    if path.isEmpty { throw FileError("read", ".", code: ENOENT) }
+    return path
+  }
+
+  /// The type of a file system entry.
+  public enum Kind: Sendable {
+    case file
+    case folder
+    /// A device, a socket, a pipe, or a link that is not followed.
+    case other
+  }
+
+  /// The kind of the entry at a path; nil if there is none.
+  public static func kind(of path: String, followsLink: Bool = true) -> Kind? {
+    var status = stat()
+    // stat only fills the structure that we own.
+    guard unsafe (followsLink ? stat(path, &status) : lstat(path, &status)) == 0 else { return nil }
+    switch status.st_mode & S_IFMT {
+    case S_IFREG: return .file
+    case S_IFDIR: return .folder
+    default: return .other
+    }
+  }
+
+  /// Reads a whole file. Throws if it is larger than `limit` bytes.
+  public static func content(
+    of path: String, limit: Int = 1 << 30
+  ) throws(FileError) -> [UInt8] {
+    let content = try beginning(of: path, bytes: limit + 1)
+    guard content.count <= limit else {
+      throw FileError("read", path, reason: "it holds more than \(limit) bytes")
+    }
+    return content
+  }
+
+  /// Reads at most `bytes` bytes from the start of a file.
+  package static func beginning(of path: String, bytes: Int) throws(FileError) -> [UInt8] {
+    // The C call only borrows the path.
+    let descriptor = unsafe nocturne_open_read(path)
+    guard descriptor >= 0 else { throw FileError("read", path, code: descriptor) }
+    defer { close(descriptor) }
+    var content: [UInt8] = []
+    do {
+      while content.count < bytes, let chunk = try readChunk(descriptor) { content += chunk }
+    } catch {
+      throw FileError("read", path, code: error.code)
+    }
+    return Array(content.prefix(bytes))
+  }
+
+  /// Reads up to 64 KiB; returns nil at the end of the file.
+  static func readChunk(_ descriptor: CInt) throws(SystemError) -> [UInt8]? {
+    while true {
+      var failure: CInt = 0
+      // read fills at most the capacity of the array's own buffer.
+      let chunk = unsafe [UInt8](unsafeUninitializedCapacity: 1 << 16) { buffer, count in
+        let got = unsafe read(descriptor, buffer.baseAddress, buffer.count)
+        if got < 0 { failure = errno }
+        count = max(0, got)
+      }
+      if failure == EINTR { continue }
+      if failure != 0 { throw SystemError(code: failure) }
+      return chunk.isEmpty ? nil : chunk
+    }
+  }
+
+  /// Creates a folder and its missing parents.
+  ///
+  /// - Returns: The created folders, outermost first.
+  @discardableResult
+  public static func makeFolders(_ path: String) throws(FileError) -> [String] {
+    let existing = path.isEmpty ? .folder : kind(of: path)
+    if existing == .folder { return [] }
+    if existing != nil { throw FileError("create", path, code: ENOTDIR) }
+    let parents = try makeFolders(Path.parent(of: path))
+    do {
+      try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: false)
+      return parents + [path]
+    } catch {
+      // Another process may have just created it.
+      if kind(of: path) == .folder { return parents }
+      throw FileError("create", path, error)
+    }
+  }
+
+  /// The names in a folder, in byte order, without `.` and `..`.
+  public static func names(in folder: String) throws(FileError) -> [String] {
+    do {
+      return try FileManager.default.contentsOfDirectory(atPath: folder.isEmpty ? "." : folder)
+        .sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
+    } catch {
+      throw FileError("read", folder, error)
+    }
+  }
+
+  /// Removes a file or a folder recursively, if it exists. Links are not followed.
+  public static func remove(_ path: String) throws(FileError) {
+    do {
+      try FileManager.default.removeItem(atPath: path)
+    } catch {
+      if kind(of: path, followsLink: false) != nil { throw FileError("remove", path, error) }
+    }
+  }
+
+  /// Calls `fsync` on a folder, so that a rename in it survives a power failure.
+  static func synchronise(folder: String) throws(FileError) {
+    // The C call only borrows the path.
+    let descriptor = unsafe nocturne_open_read(folder.isEmpty ? "." : folder)
+    guard descriptor >= 0 else { throw FileError("write", folder, code: descriptor) }
+    defer { close(descriptor) }
+    // Some file systems do not support fsync on folders.
+    if fsync(descriptor) != 0 && errno != EINVAL && errno != ENOTSUP {
+      throw FileError("write", folder, code: errno)
+    }
+  }
+
+  /// Writes all bytes and calls `fsync`. `path` is used in errors.
+  static func fill(
+    _ descriptor: CInt, with bytes: [UInt8], named path: String
+  ) throws(FileError) {
+    do {
+      try writeAll(bytes, to: descriptor)
+    } catch {
+      throw FileError("write", path, code: error.code)
+    }
+    if fsync(descriptor) != 0 { throw FileError("write", path, code: errno) }
+  }
+
+  /// Writes all bytes, and retries after partial writes.
+  package static func writeAll(_ bytes: [UInt8], to descriptor: CInt) throws(SystemError) {
+    var written = 0
+    while written < bytes.count {
+      // The pointer stays within the array: written < count.
+      let count = unsafe bytes.withUnsafeBytes { buffer in
+        unsafe write(descriptor, buffer.baseAddress! + written, buffer.count - written)
+      }
+      if count < 0 {
+        let code = errno
+        guard code == EINTR || code == EAGAIN else { throw SystemError(code: code) }
+        // A non-blocking pipe is full. Wait for its reader.
+        if code == EAGAIN {
+          var request = pollfd(fd: descriptor, events: Int16(POLLOUT), revents: 0)
+          _ = unsafe poll(&request, 1, -1)  // poll writes only to `request`.
+        }
+      }
+      written += max(0, count)
+    }
+  }
+}
+
+extension FileError {
+  /// Converts an error of `FileManager`.
+  fileprivate init(_ action: String, _ path: String, _ error: any Error) {
+    let cause = (error as? CocoaError)?.underlying as? POSIXError
+    self.init(action, path, code: cause?.code.rawValue ?? EIO)
+  }
+}

@@ -1,0 +1,73 @@
+import CPlatform
+public import Determinism
+
+#if canImport(Darwin)
+  import Darwin
+#elseif canImport(Glibc)
+  import Glibc
+#elseif canImport(Musl)
+  import Musl
+#endif
+
+/// Stores the blocks of a checkpoint as files. A marker file identifies the folder.
+public struct FolderBlocks: BlockStore {
+  public let folder: String
+
+  public init(folder: String) { self.folder = folder }
+
+  private static let mark = ".nocturne-checkpoint"
+
+  /// An exclusive lock on the folder. The system releases it when the process ends.
+  package struct Hold {
+    fileprivate let descriptor: CInt
+
+    package func letGo() { close(descriptor) }
+  }
+
+  /// The name of some file in a folder that lacks the marker; nil if the folder is safe to use.
+  package var foreign: String? {
+    let names = (try? FileSystem.names(in: folder)) ?? []
+    return names.contains(Self.mark) ? nil : names.first { !UnfinishedFile.isUnfinished($0) }
+  }
+
+  public func write(_ bytes: [UInt8], to name: String) throws(BlockStoreError) {
+    precondition(Self.isName(name), "a block named \(name)")
+    do throws(FileError) {
+      try AtomicFile.write(bytes, to: Path.join(folder, name))
+    } catch {
+      throw .refused(name: name, reason: error.description)
+    }
+  }
+
+  public func read(_ name: String) throws(BlockStoreError) -> [UInt8] {
+    // The name may come from an untrusted file.
+    guard Self.isName(name), FileSystem.kind(of: Path.join(folder, name)) == .file else {
+      throw .missing(name)
+    }
+    do throws(FileError) {
+      return try FileSystem.content(of: Path.join(folder, name))
+    } catch {
+      throw .refused(name: name, reason: error.description)
+    }
+  }
+
+  /// Locks the folder, and removes the temporary files of killed processes.
+  ///
+  /// - Returns: Nil if another process holds the lock.
+  package func take() throws(FileError) -> Hold? {
+    try FileSystem.makeFolders(folder)
+    // The C call only borrows the path.
+    let descriptor = unsafe nocturne_open_locked(Path.join(folder, Self.mark))
+    if descriptor == -EWOULDBLOCK { return nil }
+    if descriptor < 0 { throw FileError("write", folder, code: descriptor) }
+    try UnfinishedFile.removeAbandoned(in: folder)
+    return Hold(descriptor: descriptor)
+  }
+
+  private static func isName(_ name: String) -> Bool {
+    !name.isEmpty
+      && name.utf8.allSatisfy {
+        (0x61...0x7A).contains($0) || (0x30...0x39).contains($0) || $0 == 0x2D
+      }
+  }
+}

@@ -1,0 +1,124 @@
+import CPlatform
+public import Determinism
+
+#if canImport(Darwin)
+  import Darwin
+#elseif canImport(Glibc)
+  import Glibc
+#elseif canImport(Musl)
+  import Musl
+#endif
+
+/// Stores the blocks that a search spills to disk, in a locked folder.
+///
+/// The next user of the folder removes the blocks of a killed process. Files are not synced,
+/// because they need not survive a power failure.
+public final class FolderScratch: ScratchStore {
+  /// An error from opening the folder.
+  public enum Refusal: Error, Hashable, Sendable {
+    /// Another process holds the lock.
+    case taken
+    /// The folder contains an unrelated file.
+    case occupied(name: String)
+    case file(FileError)
+  }
+
+  public let folder: String
+  /// The folders that `init` created, outermost first.
+  private let made: [String]
+  private let descriptor: CInt
+
+  private static let mark = ".nocturne-spill"
+
+  /// Creates and locks the folder, and removes stale blocks.
+  public init(folder: String) throws(Refusal) {
+    self.folder = folder
+    let names: [String]
+    do throws(FileError) {
+      made = try FileSystem.makeFolders(folder)
+      names = try FileSystem.names(in: folder)
+    } catch {
+      throw .file(error)
+    }
+    // Without the marker, every file belongs to the user.
+    let isMarked = names.contains(Self.mark)
+    if let name = names.first(where: { $0 != Self.mark && !(isMarked && Self.isBlock($0)) }) {
+      throw .occupied(name: name)
+    }
+    // The C call only borrows the path.
+    descriptor = unsafe nocturne_open_locked(Path.join(folder, Self.mark))
+    if descriptor == -EWOULDBLOCK { throw .taken }
+    if descriptor < 0 { throw .file(FileError("write", folder, code: descriptor)) }
+    do throws(FileError) {
+      for name in names where Self.isBlock(name) { try FileSystem.remove(Path.join(folder, name)) }
+    } catch {
+      letGo(descriptor)
+      throw .file(error)
+    }
+  }
+
+  public func write(_ bytes: [UInt8], to name: String) throws(BlockStoreError) {
+    precondition(Self.isBlock(name), "a block named \(name)")
+    let path = Path.join(folder, name)
+    do throws(FileError) {
+      // The C call only borrows the path.
+      let file = unsafe nocturne_open_new(path)
+      guard file >= 0 else { throw FileError("write", path, code: file) }
+      do throws(SystemError) {
+        defer { letGo(file) }
+        try FileSystem.writeAll(bytes, to: file)
+      } catch {
+        throw FileError("write", path, code: error.code)
+      }
+    } catch {
+      throw .refused(name: name, reason: error.description)
+    }
+  }
+
+  public func read(_ name: String) throws(BlockStoreError) -> [UInt8] {
+    let path = Path.join(folder, name)
+    guard Self.isBlock(name), FileSystem.kind(of: path) == .file else { throw .missing(name) }
+    do throws(FileError) {
+      return try FileSystem.content(of: path)
+    } catch {
+      throw .refused(name: name, reason: error.description)
+    }
+  }
+
+  public func remove(_ name: String) throws(BlockStoreError) {
+    do throws(FileError) {
+      try FileSystem.remove(Path.join(folder, name))
+    } catch {
+      throw .refused(name: name, reason: error.description)
+    }
+  }
+
+  /// Removes the blocks and the created folders, and ignores errors. Call it once.
+  public func close() {
+    for name in (try? FileSystem.names(in: folder)) ?? [] where Self.isBlock(name) {
+      try? FileSystem.remove(Path.join(folder, name))
+    }
+    try? FileSystem.remove(Path.join(folder, Self.mark))
+    letGo(descriptor)
+    // rmdir only borrows the path. It keeps a folder that another process has filled.
+    for folder in made.reversed() { unsafe rmdir(folder) }
+  }
+
+  /// Whether `name` has the form `block-123`.
+  private static func isBlock(_ name: String) -> Bool {
+    let prefix = "block-"
+    return name.hasPrefix(prefix) && !name.dropFirst(prefix.count).isEmpty
+      && name.utf8.dropFirst(prefix.utf8.count).allSatisfy { (0x30...0x39).contains($0) }
+  }
+}
+
+/// Calls the C library's `close`, which the method of the same name hides.
+private func letGo(_ descriptor: CInt) {
+  #if canImport(Darwin)
+    Darwin.close(descriptor)
+  #elseif canImport(Glibc)
+    Glibc.close(descriptor)
+  #elseif canImport(Musl)
+    Musl.close(descriptor)
+  #endif
+}

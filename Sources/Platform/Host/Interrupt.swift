@@ -1,0 +1,15 @@
+import CPlatform
+
+/// Turns SIGINT and SIGTERM into a flag, so that long loops can stop and keep their results.
+///
+/// A second signal kills the process, unless it follows within 0.1 s. The process exits with 2 if
+/// it is still running about two seconds after the signal or its last file write.
+public enum Interrupt {
+  /// Installs the signal handlers.
+  public static func catchFirst() { nocturne_catch_interrupt() }
+
+  public static var isRequested: Bool { nocturne_interrupted() != 0 }
+
+  /// Makes the process exit as soon as the reader of its standard output is gone.
+  public static func exitWhenOutputCloses() { nocturne_exit_when_output_closes() }
+}

@@ -1,0 +1,160 @@
+import CPlatform
+
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
+#if canImport(Darwin)
+  import Darwin
+#elseif canImport(Glibc)
+  import Glibc
+#elseif canImport(Musl)
+  import Musl
+#endif
+
+/// A child process with captured output, empty input and the environment of this process.
+public struct Subprocess: Sendable {
+  /// The absolute path of the program.
+  public let executable: String
+  public let arguments: [String]
+
+  public init(executable: String, arguments: [String]) {
+    self.executable = executable
+    self.arguments = arguments
+  }
+
+  /// The status and the output of a finished process.
+  public struct Outcome: Sendable {
+    /// The exit code, or 128 plus the number of the fatal signal.
+    public let exitCode: Int
+    public let output: [UInt8]
+    public let errors: [UInt8]
+
+    public var outputText: String { String(decoding: output, as: UTF8.self) }
+    public var errorText: String { String(decoding: errors, as: UTF8.self) }
+  }
+
+  /// The absolute path of the running program.
+  public static func ownExecutable() throws(FileError) -> String {
+    var buffer = [CChar](repeating: 0, count: 4096)
+    // The call writes at most that many bytes, with a final zero.
+    let length = unsafe nocturne_executable_path(&buffer, buffer.count)
+    guard length >= 0 else { throw FileError("read", "own path", code: length) }
+    return String(decoding: buffer.prefix(Int(length)).map(UInt8.init(bitPattern:)), as: UTF8.self)
+  }
+
+  /// Runs the process to its end.
+  ///
+  /// - Throws: ``FileError`` when it cannot be started or its output cannot be read.
+  public func run() throws(FileError) -> Outcome {
+    let output = try Pipe(executable)
+    defer { output.closeBoth() }
+    let errors = try Pipe(executable)
+    defer { errors.closeBoth() }
+    let child = try spawn(output: output.writing, errors: errors.writing)
+    output.closeWriting()
+    errors.closeWriting()
+    let read = readBoth(output.reading, errors.reading)
+    guard let exitCode = Self.wait(for: child) else {
+      throw FileError("run", executable, code: errno)
+    }
+    if read.failure != 0 { throw FileError("run", executable, code: read.failure) }
+    return Outcome(exitCode: Int(exitCode), output: read.output, errors: read.errors)
+  }
+
+  /// The value of an environment variable; nil if it is unset or empty.
+  package static func environment(_ name: String) -> String? {
+    ProcessInfo.processInfo.environment[name].flatMap { $0.isEmpty ? nil : $0 }
+  }
+
+  /// Waits for a child, and returns its exit code or 128 plus its signal; nil after an error.
+  static func wait(for child: pid_t) -> CInt? {
+    var status: CInt = 0
+    // waitpid writes only to `status`.
+    while unsafe waitpid(child, &status, 0) < 0 {
+      if errno != EINTR { return nil }
+    }
+    return nocturne_exit_code(status)
+  }
+
+  /// Starts the process. By default it inherits the standard streams.
+  func spawn(output: CInt = -1, errors: CInt = -1) throws(FileError) -> pid_t {
+    // Copies for the C side, ended by a nil; freed below.
+    var words = unsafe ([executable] + arguments).map { unsafe strdup($0) } + [nil]
+    defer { unsafe words.forEach { unsafe free($0) } }  // Each string came from strdup.
+    var child: pid_t = 0
+    // The words live until after the call, and the child has its own copy.
+    let code = unsafe nocturne_spawn(executable, &words, output, errors, &child)
+    guard code == 0 else { throw FileError("run", executable, code: code) }
+    return child
+  }
+
+  /// Reads both pipes as they fill, so that neither blocks the child.
+  private func readBoth(
+    _ output: CInt, _ errors: CInt
+  ) -> (output: [UInt8], errors: [UInt8], failure: CInt) {
+    var outputBytes: [UInt8] = []
+    var errorBytes: [UInt8] = []
+    var open = (output: output, errors: errors)  // poll skips a descriptor of -1.
+    while open.output >= 0 || open.errors >= 0 {
+      let ready = nocturne_wait_readable(open.output, open.errors)
+      if ready < 0 { return (outputBytes, errorBytes, -ready) }
+      do throws(SystemError) {
+        if ready & 1 != 0 {
+          if let chunk = try FileSystem.readChunk(output) {
+            outputBytes += chunk
+          } else {
+            open.output = -1
+          }
+        }
+        if ready & 2 != 0 {
+          if let chunk = try FileSystem.readChunk(errors) {
+            errorBytes += chunk
+          } else {
+            open.errors = -1
+          }
+        }
+      } catch {
+        return (outputBytes, errorBytes, error.code)
+      }
+    }
+    return (outputBytes, errorBytes, 0)
+  }
+}
+
+/// Both ends of a pipe.
+final class Pipe {
+  let reading: CInt
+  private(set) var writing: CInt
+
+  init(_ purpose: String) throws(FileError) {
+    var ends: [CInt] = [0, 0]
+    // The call fills exactly two descriptors.
+    let code = unsafe nocturne_pipe(&ends)
+    guard code == 0 else { throw FileError("run", purpose, code: code) }
+    reading = ends[0]
+    writing = ends[1]
+  }
+
+  /// The reader sees the end of the file only after every write end is closed.
+  func closeWriting() {
+    if writing >= 0 { close(writing) }
+    writing = -1
+  }
+
+  /// Reads zero-terminated strings until all writers have exited, and closes the pipe.
+  func drainMessages() -> [String] {
+    closeWriting()
+    defer { closeBoth() }
+    var bytes: [UInt8] = []
+    while let chunk = try? FileSystem.readChunk(reading) { bytes += chunk }
+    return bytes.split(separator: 0, omittingEmptySubsequences: false).dropLast()
+      .map { String(decoding: $0, as: UTF8.self) }
+  }
+
+  func closeBoth() {
+    closeWriting()
+    close(reading)
+  }
+}

@@ -1,0 +1,47 @@
+import CPlatform
+import Synchronization
+
+/// An operating system thread with a stack of 8 MiB, for recursive parsers.
+///
+/// Safe, because its pointer is private.
+@safe
+struct Thread {
+  /// The number of threads that are started and not yet joined.
+  static let liveCount = Atomic(0)
+
+  // The C side owns what this points to until `join`.
+  private let handle: UnsafeMutableRawPointer
+
+  /// Starts a thread; returns nil if the system cannot create it.
+  init?(_ body: @escaping @Sendable () -> Void) {
+    // Retained here, released by the thread once it has run.
+    let box = unsafe Unmanaged.passRetained(Box(body))
+    var handle: UnsafeMutableRawPointer?
+    // The closure captures nothing; the argument is the box from above.
+    let code = unsafe nocturne_start_thread(
+      { argument in
+        // Balances `passRetained`.
+        let box = unsafe Unmanaged<Box>.fromOpaque(argument!).takeRetainedValue()
+        box.body()
+      }, box.toOpaque(), 8 << 20, &handle)
+    // The call sets the handle on success.
+    guard code == 0, let started = unsafe handle else {
+      unsafe box.release()  // No thread will release the box.
+      return nil
+    }
+    unsafe self.handle = started  // Valid until `join`.
+    Self.liveCount.add(1, ordering: .relaxed)
+  }
+
+  /// Waits for the thread to end. Call it once.
+  func join() {
+    unsafe nocturne_join(handle)  // The handle is valid until here.
+    Self.liveCount.subtract(1, ordering: .relaxed)
+  }
+
+  private final class Box: Sendable {
+    let body: @Sendable () -> Void
+
+    init(_ body: @escaping @Sendable () -> Void) { self.body = body }
+  }
+}

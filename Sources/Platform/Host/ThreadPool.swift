@@ -1,0 +1,123 @@
+import CPlatform
+public import Determinism
+import Synchronization
+
+/// Reusable threads for a parallel search. Waking a spinning thread takes about 1 µs; starting a
+/// new thread takes 100 µs.
+///
+/// The threads start on first use. Concurrent calls to `run` are serialised.
+public final class ThreadPool: WorkerPool {
+  /// The number of threads, including the caller's.
+  public let count: Int
+  private let crew: Mutex<Crew?>
+
+  public init(count: Int = processorCount) {
+    precondition(count >= 1, "\(count) threads")
+    self.count = count
+    crew = Mutex(nil)
+  }
+
+  deinit { crew.withLock { $0?.end() } }
+
+  /// Calls `body` for each number in `0..<count` in parallel, and waits for all calls.
+  public func run(_ body: @escaping @Sendable (Int) -> Void) {
+    crew.withLock { crew in
+      let working = crew ?? Crew(count: count - 1)
+      crew = working
+      working.run(body)
+      for number in working.count..<count { body(number) }
+    }
+  }
+}
+
+/// The started threads of a pool.
+private struct Crew {
+  private let work = Work()
+  private var threads: [Thread] = []
+
+  /// The number of threads, including the caller's.
+  var count: Int { threads.count + 1 }
+
+  init(count: Int) {
+    for number in 0..<count {
+      guard let thread = Thread({ [work] in work.follow(number + 1) }) else { break }
+      threads.append(thread)
+    }
+  }
+
+  /// Calls `body(0)` on this thread, and `body(i)` on thread `i`.
+  func run(_ body: @escaping @Sendable (Int) -> Void) {
+    work.begin(body, by: threads.count)
+    body(0)
+    work.finish(by: threads.count)
+  }
+
+  func end() {
+    work.begin(nil, by: threads.count)
+    for thread in threads { thread.join() }
+  }
+}
+
+/// The task that the threads of a pool share.
+///
+/// Unchecked, because `body` is written only while all threads wait for `begun`.
+@safe
+private final class Work: @unchecked Sendable {
+  private var body: (@Sendable (Int) -> Void)?
+  /// The caller's trap label. It stays valid, because the caller waits for the threads.
+  private var trapLabel: UnsafePointer<CChar>?
+  private let working = Atomic(0)
+  private let begun = Turn()
+  private let finished = Turn()
+  private var pieces: UInt32 = 0
+
+  /// Wakes the threads to call `body`. Nil makes them exit.
+  func begin(_ body: (@Sendable (Int) -> Void)?, by threads: Int) {
+    self.body = body
+    unsafe trapLabel = nocturne_trap_label()  // Valid until `finish`.
+    working.store(threads, ordering: .relaxed)
+    begun.next()
+  }
+
+  /// Waits until all threads have returned from `body`.
+  func finish(by threads: Int) {
+    if threads > 0 { pieces = finished.wait(after: pieces) }
+    body = nil
+  }
+
+  /// The main loop of thread `number`.
+  func follow(_ number: Int) {
+    var piece: UInt32 = 0
+    while true {
+      piece = begun.wait(after: piece)
+      guard let body else { return }
+      // The label is valid until this thread reports that it has finished.
+      unsafe nocturne_set_trap_label(trapLabel)
+      body(number)
+      nocturne_set_trap_label(nil)
+      if working.subtract(1, ordering: .acquiringAndReleasing).newValue == 0 { finished.next() }
+    }
+  }
+}
+
+/// A counter whose next increment threads can wait for. Safe, because the C code is thread-safe.
+@safe
+private final class Turn: @unchecked Sendable {
+  // Valid until `deinit`.
+  private let handle: UnsafeMutableRawPointer
+
+  init() {
+    // Freed in `deinit`.
+    guard let handle = unsafe nocturne_make_counter() else {
+      preconditionFailure("no memory for a thread")
+    }
+    unsafe self.handle = handle
+  }
+
+  deinit { unsafe nocturne_free_counter(handle) }  // No thread waits any more.
+
+  func next() { unsafe nocturne_increment_counter(handle) }  // Valid until `deinit`.
+
+  // Valid until `deinit`.
+  func wait(after last: UInt32) -> UInt32 { unsafe nocturne_await_counter(handle, last) }
+}

@@ -1,0 +1,72 @@
+import CPlatform
+
+#if canImport(Darwin)
+  import Darwin
+#elseif canImport(Glibc)
+  import Glibc
+#elseif canImport(Musl)
+  import Musl
+#endif
+
+/// A temporary file or folder that is renamed when it is complete.
+///
+/// Its writer holds a lock on it. So an unlocked file was left by a killed process, and can be
+/// removed. Process IDs could not show this, because containers share them.
+struct UnfinishedFile {
+  /// The temporary path, in the folder of the target.
+  let path: String
+  private let descriptor: CInt
+  private let target: String
+
+  /// The suffix of an old folder while it is being replaced.
+  static let former = "-former"
+  private static let mark = ".nocturne.writing-"
+
+  init(for target: String, isFolder: Bool) throws(FileError) {
+    self.target = target
+    nocturne_extend_grace_period()
+    let parent = Path.parent(of: target)
+    // Lock the parent, so that no process removes the new file before it is locked.
+    // The C calls only borrow their paths.
+    let gate = unsafe nocturne_open_read(parent.isEmpty ? "." : parent)
+    if gate >= 0 { _ = nocturne_lock(gate, 1) }
+    defer { if gate >= 0 { close(gate) } }
+    try? Self.removeAbandoned(in: parent)
+    let number = String(UInt64.random(in: 0 ... .max), radix: 16)
+    path = Path.join(parent, Self.mark + number)
+    if isFolder {
+      try FileSystem.makeFolders(path)
+      descriptor = unsafe nocturne_open_read(path)
+    } else {
+      descriptor = unsafe nocturne_open_new(path)
+    }
+    guard descriptor >= 0 else { throw FileError("write", target, code: descriptor) }
+    // Ignore a failure: some file systems have no locks.
+    _ = nocturne_lock(descriptor, 0)
+  }
+
+  func fill(with bytes: [UInt8]) throws(FileError) {
+    try FileSystem.fill(descriptor, with: bytes, named: target)
+  }
+
+  /// Releases the lock. Call it after renaming or removing the file.
+  func letGo() { close(descriptor) }
+
+  /// Removes the temporary files that killed processes left in `folder`.
+  static func removeAbandoned(in folder: String) throws(FileError) {
+    for name in try FileSystem.names(in: folder) where isUnfinished(name) {
+      let path = Path.join(folder, name)
+      if FileSystem.kind(of: path) == .other { continue }
+      // The C call only borrows the path.
+      let descriptor = unsafe nocturne_open_read(path)
+      if descriptor < 0 { continue }
+      defer { close(descriptor) }
+      if nocturne_lock(descriptor, 0) == 0 { try? FileSystem.remove(path) }
+    }
+  }
+
+  /// Whether `name` is the name of a temporary file.
+  static func isUnfinished(_ name: String) -> Bool {
+    name.hasPrefix(mark) && UInt64(name.dropFirst(mark.count), radix: 16) != nil
+  }
+}

@@ -1,0 +1,162 @@
+import Cryptography
+import Determinism
+
+/// The operation of each command kind (rule 9). All checks come before any change, so a rejected
+/// command has no partial effect.
+extension LedgerState {
+  /// Performs a command's operation in the domain with the given index.
+  ///
+  /// - Returns: The reason for rejecting the command; nil on success.
+  mutating func performOperation(
+    _ command: Command, in domain: Int?, at place: LogPosition, setup: LedgerSetup,
+    crypto: inout some CryptoProvider & ~Copyable
+  ) -> ReceiptReason? {
+    guard let domain else { return .invariantViolation }
+    switch command.kind {
+    case .stateTransition: return applyStateOperations(command, domain)
+    case .teleport: return teleport(command, domain, place)
+    case .registerKey: return registerKey(command, place, setup, &crypto)
+    case .revokeKey: return revokeKey(command, place, setup)
+    case .openSession: return openSession(command, &crypto)
+    case .closeSession: return closeSession(command, domain)
+    case .quarantineDomain: return quarantine(command, setup, &crypto)
+    }
+  }
+
+  /// The index of the domain that an `openSession` command names.
+  func domainOfNewSession(_ command: Command) -> Int? {
+    guard let opening = try? SessionOpening(canonicalBytes: command.payload) else { return nil }
+    return domains.firstIndex { $0.name == opening.domain }
+  }
+
+  private mutating func applyStateOperations(_ command: Command, _ domain: Int) -> ReceiptReason? {
+    guard let operations = try? [StateOperation](canonicalBytes: command.payload) else {
+      return .invariantViolation
+    }
+    // Check for overflow first. One command may add to the same counter several times.
+    var sums: [(key: Name, value: Int64)] = []
+    for case .add(let key, let amount) in operations {
+      let known = sums.firstIndex { $0.key == key }
+      let before = known.map { sums[$0].value } ?? domains[domain].counter(command.session, key)
+      let (sum, overflow) = before.addingReportingOverflow(amount)
+      if overflow { return .invariantViolation }
+      if let known { sums[known].value = sum } else { sums.append((key, sum)) }
+    }
+    for operation in operations {
+      switch operation {
+      case .put(let key, let value):
+        domains[domain].entries[.value(command.session, key)] = .value(value)
+      case .delete(let key): domains[domain].entries[.value(command.session, key)] = nil
+      case .add: break  // Applied below.
+      }
+    }
+    for (key, sum) in sums {
+      domains[domain].entries[.counter(command.session, key)] = .counter(sum)
+    }
+    return nil
+  }
+
+  private mutating func teleport(
+    _ command: Command, _ domain: Int, _ place: LogPosition
+  ) -> ReceiptReason? {
+    guard let order = try? TeleportOrder(canonicalBytes: command.payload),
+      order.domain == domains[domain].name, order.from != order.to,
+      let owner = domains[domain].placement(order.object)
+    else { return .invariantViolation }
+    let nodes = domains[domain].header.nodes
+    guard nodes.contains(order.from), nodes.contains(order.to) else { return .invariantViolation }
+    guard owner.node == order.from else { return .teleportNotOwner }
+    guard owner.version == order.expectedVersion else { return .teleportVersion }
+    domains[domain].entries[.placement(order.object)] = .placement(
+      ObjectPlacement(node: order.to, version: owner.version + 1, lastCommand: place.hash))
+    return nil
+  }
+
+  private mutating func registerKey(
+    _ command: Command, _ place: LogPosition, _ setup: LedgerSetup,
+    _ crypto: inout some CryptoProvider & ~Copyable
+  ) -> ReceiptReason? {
+    guard let registration = try? KeyRegistration(canonicalBytes: command.payload),
+      keys[registration.key] == nil
+    else { return .invariantViolation }
+    let isGovernor = setup.genesis.governorKeys.contains(command.client)
+    let (signer, _) = keys.find(command.client)
+    // A key may be rotated only once, even within one slot.
+    guard isGovernor || keys.values[signer].revokedSlot == nil else { return .invariantViolation }
+    let proof = KeyRegistration.Proof(key: registration.key, registrar: command.client)
+    guard crypto.verify(registration.signature, of: proof, .keyProof, by: registration.key) else {
+      return .forbidden
+    }
+    if !isGovernor { keys.update(at: signer) { $0.revokedSlot = place.slot } }
+    keys[registration.key] = KeyStatus(addedSlot: place.slot)
+    return nil
+  }
+
+  private mutating func revokeKey(
+    _ command: Command, _ place: LogPosition, _ setup: LedgerSetup
+  ) -> ReceiptReason? {
+    guard let key = try? PublicKey(canonicalBytes: command.payload) else {
+      return .invariantViolation
+    }
+    let (position, found) = keys.find(key)
+    guard found, keys.values[position].revokedSlot == nil else { return .invariantViolation }
+    guard key == command.client || setup.genesis.governorKeys.contains(command.client) else {
+      return .forbidden
+    }
+    keys.update(at: position) { $0.revokedSlot = place.slot }
+    return nil
+  }
+
+  private mutating func openSession(
+    _ command: Command, _ crypto: inout some CryptoProvider & ~Copyable
+  ) -> ReceiptReason? {
+    guard find(command.session) == nil,
+      let opening = try? SessionOpening(canonicalBytes: command.payload),
+      let domain = domains.firstIndex(where: { $0.name == opening.domain })
+    else { return .invariantViolation }
+    domains[domain].entries[.session(command.session)] = .session(
+      SessionState(access: opening.access, head: Self.start(of: command.session, &crypto)))
+    return nil
+  }
+
+  private mutating func closeSession(_ command: Command, _ domain: Int) -> ReceiptReason? {
+    guard command.payload.isEmpty else { return .invariantViolation }
+    let (position, _) = domains[domain].entries.find(.session(command.session))
+    domains[domain].entries.update(at: position) { entry in
+      guard case .session(var session) = entry else { return }
+      session.isOpen = false
+      entry = .session(session)
+    }
+    return nil
+  }
+
+  private mutating func quarantine(
+    _ command: Command, _ setup: LedgerSetup,
+    _ crypto: inout some CryptoProvider & ~Copyable
+  ) -> ReceiptReason? {
+    guard let order = try? QuarantineOrder(canonicalBytes: command.payload) else {
+      return .invariantViolation
+    }
+    guard let domain = domains.firstIndex(where: { $0.name == order.body.domain }) else {
+      return .forbidden
+    }
+    var header = domains[domain].header
+    let governors = setup.genesis.governorKeys
+    var valid = 0
+    for endorsement in order.endorsements where Int(endorsement.replica) < governors.count {
+      let key = governors[Int(endorsement.replica)]
+      if keys[key]?.revokedSlot == nil,
+        crypto.verify(endorsement.signature, of: order.body, .quarantine, by: key)
+      {
+        valid += 1
+      }
+    }
+    guard header.version.saturated(adding: 1) == order.body.version, valid > 0,
+      valid >= Int(setup.genesis.governorThreshold)
+    else { return .forbidden }
+    header.isQuarantined = order.body.isOn
+    header.version = order.body.version
+    domains[domain].entries[.header(order.body.domain)] = .header(header)
+    return nil
+  }
+}

@@ -1,0 +1,164 @@
+import Cryptography
+import Determinism
+
+/// The reason why a command was rejected, and the number of the validation rule that failed.
+struct RuleViolation: Error {
+  let reason: ReceiptReason
+  let rule: UInt8
+  /// The session sequence number that the command would have had; known from rule 8 on.
+  var attempted: UInt64?
+}
+
+extension LedgerState {
+  /// Validates and executes one command. The first rule that fails decides the outcome.
+  /// `Protocol.md` numbers the rules.
+  ///
+  /// - Returns: The outcome; nil if the command is skipped.
+  mutating func executeCommand(
+    _ command: Command, at place: LogPosition, setup: LedgerSetup,
+    crypto: inout some CryptoProvider & ~Copyable
+  ) -> (Outcome, OutcomeDigest)? {
+    guard canHaveOutcome(command, at: place, setup: setup) else { return nil }
+    let laneKey = LaneKey(command)
+    if let violation = checkLane(command, laneKey, setup: setup) {
+      guard countReceipt(of: command.client, limit: setup.genesis.parameters.receiptLimit) else {
+        return nil
+      }
+      let outcome = receipt(for: command, at: place, violation)
+      return (outcome, outcome.digest(&crypto))
+    }
+    var outcome: Outcome
+    do throws(RuleViolation) {
+      outcome = .event(try accept(command, at: place, setup: setup, crypto: &crypto))
+    } catch {
+      outcome = receipt(for: command, at: place, error)
+    }
+    let digest = outcome.digest(&crypto)
+    if case .event(let event) = outcome {
+      setHead(of: event, hash: digest.hash, setup: setup)
+    }
+    advanceLane(laneKey, command.sequence, place.hash, outcome)
+    return (outcome, digest)
+  }
+
+  /// Rule 1: the command has a known key and lane, and is not a duplicate.
+  private func canHaveOutcome(_ command: Command, at place: LogPosition, setup: LedgerSetup) -> Bool
+  {
+    guard command.lane < setup.genesis.parameters.lanes,
+      let key = keys[command.client], key.addedSlot < place.slot,
+      command.sequence > lanes[LaneKey(command)]?.floor ?? 0
+    else { return false }
+    if setup.mutant(.skipJudgedCheck) { return true }
+    return findJudged(place.hash) == nil
+  }
+
+  /// Rules 2 and 3: the command has the next sequence number of its lane.
+  private func checkLane(_ command: Command, _ key: LaneKey, setup: LedgerSetup) -> RuleViolation? {
+    let last = lanes[key]?.lastSequence ?? 0
+    if setup.mutant(.skipLaneCheck) { return nil }
+    if command.sequence <= last { return RuleViolation(reason: .duplicateSequence, rule: 2) }
+    if command.sequence - last > 1 { return RuleViolation(reason: .outOfOrder, rule: 3) }
+    return nil
+  }
+
+  /// Counts a receipt for a wrong sequence number. Returns false if the client has reached the
+  /// limit.
+  private mutating func countReceipt(of client: PublicKey, limit: UInt16) -> Bool {
+    let (position, found) = keys.find(client)
+    guard found, keys.values[position].receipts < limit else { return false }
+    keys.update(at: position) { $0.receipts += 1 }
+    return true
+  }
+
+  /// Rules 4 to 9: checks the key, expiry and session, and then performs the operation.
+  private mutating func accept(
+    _ command: Command, at place: LogPosition, setup: LedgerSetup,
+    crypto: inout some CryptoProvider & ~Copyable
+  ) throws(RuleViolation) -> LedgerEvent {
+    if let revoked = keys[command.client]?.revokedSlot, revoked < place.slot {
+      throw RuleViolation(reason: .keyRevoked, rule: 4)
+    }
+    if let expire = command.expireSlot, expire < place.slot {
+      throw RuleViolation(reason: .expired, rule: 5)
+    }
+    let found = find(command.session)
+    if let session = found?.session {
+      guard session.isOpen else { throw RuleViolation(reason: .sessionClosed, rule: 6) }
+      guard session.admits(command.client) else { throw RuleViolation(reason: .forbidden, rule: 6) }
+    } else if command.kind != .openSession {
+      throw RuleViolation(reason: .unknownSession, rule: 6)
+    }
+    let domain = found?.domain ?? domainOfNewSession(command)
+    if let domain, !command.kind.isExemptFromQuarantine, domains[domain].header.isQuarantined {
+      throw RuleViolation(reason: .domainQuarantined, rule: 7)
+    }
+    let head = found?.session.head ?? Self.start(of: command.session, &crypto)
+    let attempted = head.sequence + 1
+    if let expected = command.expectedHead, expected != head {
+      throw RuleViolation(reason: .staleHead, rule: 8, attempted: attempted)
+    }
+    if let reason = performOperation(command, in: domain, at: place, setup: setup, crypto: &crypto)
+    {
+      throw RuleViolation(reason: reason, rule: 9, attempted: attempted)
+    }
+    return LedgerEvent(
+      epoch: epoch, slot: place.slot, index: place.index, session: command.session,
+      sequence: attempted, previous: head.hash, command: place.hash, client: command.client,
+      kind: command.kind, payload: crypto.hash(PayloadBytes(bytes: command.payload), .payload),
+      time: place.time)
+  }
+
+  /// Rule 10: the event becomes its session's head.
+  private mutating func setHead(of event: LedgerEvent, hash: Digest, setup: LedgerSetup) {
+    var sequence = event.sequence
+    if setup.mutant(.frozenSequence) { sequence = 0 }
+    for index in domains.indices {
+      let (position, found) = domains[index].entries.find(.session(event.session))
+      guard found else { continue }
+      domains[index].entries.update(at: position) { entry in
+        guard case .session(var session) = entry else { return }
+        session.head = SessionHead(sequence: sequence, hash: hash)
+        entry = .session(session)
+      }
+      return
+    }
+  }
+
+  /// Advances the lane, whether the command was accepted or rejected.
+  private mutating func advanceLane(
+    _ key: LaneKey, _ sequence: UInt64, _ hash: Digest, _ outcome: Outcome
+  ) {
+    let (position, found) = lanes.find(key)
+    if found {
+      lanes.update(at: position) {
+        $0.lastSequence = max($0.lastSequence, sequence)
+        $0.lastCommand = hash
+        $0.lastOutcome = outcome
+      }
+    } else {
+      lanes[key] = Lane(
+        lastSequence: sequence, floor: 0, lastCommand: hash, lastOutcome: outcome)
+    }
+  }
+
+  private func receipt(for command: Command, at place: LogPosition, _ violation: RuleViolation)
+    -> Outcome
+  {
+    .receipt(
+      Receipt(
+        epoch: epoch, slot: place.slot, index: place.index, command: place.hash,
+        client: command.client, lane: command.lane, clientSequence: command.sequence,
+        session: command.session, attemptedSequence: violation.attempted, reason: violation.reason,
+        violated: violation.rule, time: place.time))
+  }
+}
+
+extension CommandKind {
+  /// Whether commands of this kind are allowed in a quarantined domain.
+  var isExemptFromQuarantine: Bool {
+    switch self {
+    case .registerKey, .revokeKey, .quarantineDomain: true
+    case .stateTransition, .teleport, .openSession, .closeSession: false
+    }
+  }
+}

@@ -1,0 +1,49 @@
+import Diagnostics
+import Host
+import Outcomes
+import Runner
+
+extension RunFailure {
+  /// A usage error that points to the value of `option`.
+  static func option(
+    _ option: Option, _ arguments: ParsedArguments, _ code: some DiagnosticCode, _ message: String,
+    hint: String
+  ) -> RunFailure {
+    let value = arguments.text(option).map { [$0] } ?? []
+    let words = [arguments.command.rawValue] + arguments.operands + ["--\(option.name)"] + value
+    return .usage([
+      CommandLineText(words).diagnostic(code, at: words.count - 1, message, hint: hint)
+    ])
+  }
+
+  /// Prints the error, also as JSON under `--json`, and returns the exit code.
+  func refuse(_ arguments: ParsedArguments, _ console: any Console) -> ExitCode {
+    let (exit, diagnostics) = tell(console)
+    Command.document(diagnostics, exit, arguments, console)
+    return exit
+  }
+
+  /// Prints the error to standard error.
+  func tell(_ console: any Console) -> (exit: ExitCode, diagnostics: [Diagnostic]) {
+    let exit: ExitCode
+    switch self {
+    case .file(let error): return (Command.report(error, console), [error.diagnostic])
+    case .diagnostics, .step: exit = .badInput
+    case .usage: exit = .usage
+    case .trap, .nothingToShrink: exit = .unmet
+    case .child: exit = .internalFault
+    }
+    console.writeError(description)
+    return (exit, diagnostics)
+  }
+
+}
+
+extension FileError {
+  var diagnostic: Diagnostic {
+    Diagnostic(
+      file: path, position: SourcePosition(line: 1, column: 1), code: UsageDiagnostic.fileSystem,
+      message: "cannot \(action) it: \(reason)")
+  }
+
+}

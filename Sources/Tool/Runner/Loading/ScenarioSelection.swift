@@ -1,0 +1,83 @@
+public import Cryptography
+public import Determinism
+import Machine
+
+/// A scenario's name, and the choices that replace the defaults in its file.
+public struct ScenarioSelection: Sendable {
+  /// A path, or the name of a file under `scenarios/`.
+  public var scenario: String
+  /// Nil selects all cases.
+  public var caseName: String?
+  public var settings: [Setting]
+  public var crypto: CryptoMode?
+  public var seeds: SeedRange?
+
+  public init(
+    _ scenario: String, caseName: String? = nil, settings: [Setting] = [],
+    crypto: CryptoMode? = nil, seeds: SeedRange? = nil
+  ) {
+    (self.scenario, self.caseName, self.settings) = (scenario, caseName, settings)
+    (self.crypto, self.seeds) = (crypto, seeds)
+  }
+
+  /// Validates the arguments of a library call.
+  init(
+    _ scenario: String, _ caseName: String?, _ seeds: ClosedRange<UInt64>?,
+    _ overrides: KeyValuePairs<String, String>, _ crypto: CryptoMode?
+  ) throws(RunFailure) {
+    if let last = seeds?.upperBound, last >= SeedRange.limit {
+      throw .usage([
+        CommandLineText(["run", scenario, "--seed", "\(last)"]).diagnostic(
+          RunDiagnostic.unknownForm, at: 3, "the seed is too large", hint: "seeds are below 2^53")
+      ])
+    }
+    self.init(
+      scenario, caseName: caseName, settings: overrides.map(Setting.init), crypto: crypto,
+      seeds: seeds.map { SeedRange($0.lowerBound, $0.upperBound) })
+  }
+}
+
+/// An override of one field of a scenario, as in `--set KEY=VALUE`.
+@Canonical
+public struct Setting: Hashable, Canonical {
+  /// The field's path, such as `links.default.loss`.
+  public let key: String
+  /// The value, in YAML.
+  public let value: String
+  /// The text `KEY=VALUE`.
+  package var words: String { "\(key)=\(value)" }
+
+  public init(key: String, value: String) {
+    self.key = key
+    self.value = value
+  }
+}
+
+/// A self-contained copy of a scenario, for loading it again on another machine.
+@Canonical
+package struct ScenarioSource: Canonical {
+  /// A file that the scenario names, such as a latency table.
+  @Canonical
+  struct Table: Canonical {
+    var name: String
+    var bytes: [UInt8]
+  }
+
+  /// The scenario's name in replay lines. It is never opened as a path.
+  package var reference: String
+  var text: [UInt8]
+  var tables: [Table] = []
+  /// The overrides, in order.
+  package var settings: [Setting]
+  /// The values of `--case` and `--crypto`.
+  package var caseName: String?
+  package var crypto: String?
+
+  /// The arguments of the `run` command for these seeds.
+  package func runArguments(_ seeds: SeedRange) -> [String] {
+    var words = ["run", reference, seeds.count == 1 ? "--seed" : "--seeds", seeds.description]
+    if let caseName { words += ["--case", caseName] }
+    if let crypto { words += ["--crypto", crypto] }
+    return words + settings.flatMap { ["--set", $0.words] }
+  }
+}

@@ -1,0 +1,43 @@
+/// Minimises a failing input by removing parts of it.
+///
+/// - Source: Zeller and Hildebrandt, *Simplifying and Isolating Failure-Inducing Input* (IEEE TSE
+///   2002). This is `ddmin` with complements only.
+enum DeltaDebugging {
+  /// Removes ever smaller chunks, until every item is needed or `canContinue` returns false.
+  ///
+  /// `attempt` tests a shorter list. If the failure remains, it returns that list or a shorter one.
+  /// Otherwise it returns nil.
+  static func minimise<Item>(
+    _ items: [Item], mayGoOn: () -> Bool, _ attempt: ([Item]) -> [Item]?
+  ) -> [Item] {
+    var items = items
+    var size = max(1, items.count / 2)
+    while !items.isEmpty, mayGoOn() {
+      let hasChanged = sweep(&items, size, mayGoOn, attempt)
+      if size > 1 {
+        size = min(size / 2, max(1, items.count / 2))
+      } else if !hasChanged {
+        break
+      }
+    }
+    return items
+  }
+
+  /// Tries to remove each chunk, from the end, because later items depend on earlier items.
+  private static func sweep<Item>(
+    _ items: inout [Item], _ size: Int, _ mayGoOn: () -> Bool, _ attempt: ([Item]) -> [Item]?
+  ) -> Bool {
+    var end = items.count
+    var hasChanged = false
+    while end > 0, mayGoOn() {
+      let start = max(0, end - size)
+      let rest = Array(items[..<start] + items[end...])
+      if let shorter = attempt(rest) {
+        items = shorter
+        hasChanged = true
+      }
+      end = min(start, items.count)
+    }
+    return hasChanged
+  }
+}

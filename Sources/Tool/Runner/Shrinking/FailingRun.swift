@@ -1,0 +1,84 @@
+import Faults
+import Outcomes
+import Registration
+import Scenarios
+import Simulation
+import TemporalLogic
+
+/// A run that violates a property or ends with an open obligation, and its inputs.
+struct FailingRun {
+  /// The scenario's editable YAML.
+  var document: ScenarioDocument
+  /// The case that was loaded from `document`.
+  var scenario: ScenarioCase
+  var seed: UInt64
+  /// The schedule up to the violation; nil if the run is not scripted.
+  var steps: [Schedule.Step]?
+  var outcome: RunOutcome
+  /// Either `violated` or `presumablyViolated`.
+  var verdict: Verdict
+  /// The violation, or the obligation that is open at the end.
+  var violation: Violation
+
+  /// The steps in the causal history of the violation.
+  var past: [Schedule.Step] {
+    guard let history = outcome.journal?.history else { return [] }
+    let events = history.past(of: violation.against + [violation.step])
+    var next = 0
+    return entries.compactMap { entry in
+      while next < events.count, events[next] < entry.event { next += 1 }
+      // Keep the GST step: without it, liveness is not required.
+      if entry.step.action == .heal { return entry.step }
+      return next < events.count && events[next] == entry.event ? entry.step : nil
+    }
+  }
+
+  /// The executed steps, with their event numbers.
+  var entries: [RunJournal.Entry] {
+    steps == nil ? outcome.journal?.steps ?? [] : outcome.performed.filter { $0.event > 0 }
+  }
+
+  /// Whether the schedule reaches GST, after which the run continues unscripted.
+  var goesOn: Bool { steps?.contains { $0.action == .heal } ?? false }
+
+  /// The number of faults declared in the scenario, plus those in the schedule's steps.
+  var faultActions: Int {
+    let byStep = (steps ?? []).reduce(0) { count, step in
+      let isFault =
+        switch step.action {
+        case .crash, .restart, .say: true
+        default: false
+        }
+      return count + (isFault ? 1 : 0) + (step.keeps ? 1 : 0) + (step.flip == nil ? 0 : 1)
+    }
+    return document.faults.count + byStep
+  }
+
+  var size: RunSize {
+    RunSize(
+      nodes: scenario.scenario.nodeCount,
+      faults: outcome.record.faults.reduce(0) { $0 + $1.injected },
+      steps: UInt64(goesOn ? outcome.journal?.steps.count ?? 0 : entries.count),
+      messages: outcome.record.messages.delivered)
+  }
+}
+
+/// The size of a failing run, up to its violation.
+struct RunSize: Equatable {
+  var nodes: Int
+  /// The number of injected faults.
+  var faults: UInt64
+  /// The number of crashes and node inputs, without starts.
+  var steps: UInt64
+  /// The number of delivered messages.
+  var messages: UInt64
+
+  /// Whether no component exceeds that of `other`.
+  func fits(_ other: RunSize) -> Bool {
+    nodes <= other.nodes && faults <= other.faults && steps <= other.steps
+      && messages <= other.messages
+  }
+
+  /// The sum of all components, for ranking runs.
+  var measure: UInt64 { UInt64(nodes) + faults + steps + messages }
+}

@@ -1,0 +1,57 @@
+import Scenarios
+
+/// Searches other seeds for a run that violates the same property with fewer faults.
+///
+/// Removing a fault changes a seed's whole run, so an unnecessary fault can seem necessary. This
+/// search tries the scenario with no fault or one fault. It also tries lossy links, because a
+/// schedule can express loss without a fault.
+struct FewerFaultsSearch {
+  /// The documents to try, those with the fewest faults first.
+  private let documents: [ScenarioDocument]
+
+  /// The number of seeds per document.
+  private static let seeds: UInt64 = 24
+  /// The loss rates to try.
+  private static let losses = ["10 %", "30 %"]
+
+  /// Prepares variants of the unscripted `document` with fewer than `limit` faults.
+  init(of document: ScenarioDocument, below limit: Int) {
+    let faults = document.faults
+    // Keep no fault, or one. The reverse order prefers a crash to a Byzantine node.
+    let kept = [nil] + (limit > 1 ? faults.reversed().map(Optional.some) : [])
+    documents = kept.flatMap { fault in
+      let calm = Self.without(faults.filter { $0 != fault }, document)
+      return [calm]
+        + Self.losses.map { loss in
+          var lossy = calm
+          lossy.set("links", "{default: {delay: {uniform: [1 ms, 10 ms]}, loss: \(loss)}}")
+          return lossy
+        }
+    }
+  }
+
+  /// Returns the first run that violates the property.
+  func find(_ trial: inout ShrinkTrial) -> FailingRun? {
+    for document in documents {
+      guard let scenario = ShrinkTrial.read(document, trial.systems) else { continue }
+      for seed in 1...Self.seeds where trial.mayGoOn {
+        trial.seed = seed
+        if let run = trial.run(document, scenario, nil) { return run }
+      }
+    }
+    return nil
+  }
+
+  private static func without(
+    _ faults: [String], _ document: ScenarioDocument
+  ) -> ScenarioDocument {
+    var document = document
+    // Remove from the end, so that earlier indices stay valid.
+    for fault in faults.reversed() { document.remove(fault) }
+    for liars in (0..<document.itemCount("byzantine")).reversed()
+    where document.itemCount("byzantine.\(liars).behaviours") == 0 {
+      document.remove("byzantine.\(liars)")
+    }
+    return document
+  }
+}

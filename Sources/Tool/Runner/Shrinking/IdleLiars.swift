@@ -1,0 +1,39 @@
+import Determinism
+import Faults
+import Outcomes
+import Registration
+import Scenarios
+import Simulation
+
+/// The nodes that are declared Byzantine but behave correctly in a run.
+struct IdleLiars {
+  let names: [String]
+
+  init(_ run: FailingRun) {
+    let scenario = run.scenario.scenario
+    let plan = scenario.faultPlan
+    let told = run.outcome.record.faults.filter { $0.injected > 0 }.map(\.kind)
+    var active = NodeSet(plan.twins.map(\.node))
+    for liars in scenario.byzantine
+    where liars.behaviours.contains(where: { told.contains($0.kind) }) {
+      active = active.union(liars.nodes)
+    }
+    for entry in run.entries {
+      if case .say(_, let liar, _, _) = entry.step.action { active.insert(liar) }
+    }
+    for fault in plan.stores where fault.isLie && told.contains(fault.kind.counted.name) {
+      active = active.union(fault.nodes)
+    }
+    names = plan.byzantine.subtracting(active).map(scenario.name)
+  }
+
+  /// A comment for the shrunk scenario; nil if there are no such nodes.
+  var note: String? {
+    guard let last = names.last else { return nil }
+    if names.count == 1 {
+      return "\(last) counts as Byzantine, though it does not misbehave in this run."
+    }
+    let others = names.dropLast().joined(separator: ", ")
+    return "\(others) and \(last) count as Byzantine, though they do not misbehave in this run."
+  }
+}

@@ -1,0 +1,68 @@
+import Determinism
+import Faults
+import Scenarios
+import Simulation
+
+/// Maps the node IDs in a schedule to a cluster of another size.
+struct NodeMap {
+  private let old: [GroupSize]
+  private let new: [GroupSize]
+
+  init(from old: [GroupSize], to new: [GroupSize]) {
+    self.old = old
+    self.new = new
+  }
+
+  /// Renumbers the nodes of each step, and drops the steps of removed nodes.
+  func carry(_ steps: [Schedule.Step]) -> [Schedule.Step] {
+    old == new ? steps : steps.compactMap(carry)
+  }
+
+  private func carry(_ step: Schedule.Step) -> Schedule.Step? {
+    var step = step
+    switch step.action {
+    case .deliver(let label, let from, let to, let nth):
+      guard let from = node(from), let to = node(to) else { return nil }
+      step.action = .deliver(label: label, from: from, to: to, nth: nth)
+    case .timer(let label, let node, let nth):
+      guard let node = self.node(node) else { return nil }
+      step.action = .timer(label: label, node: node, nth: nth)
+    case .stored(let node, let store, let nth):
+      guard let node = self.node(node) else { return nil }
+      step.action = .stored(node: node, store: store, nth: nth)
+    case .client(let node):
+      guard let node = self.node(node) else { return nil }
+      step.action = .client(node: node)
+    case .crash(let node):
+      guard let node = self.node(node) else { return nil }
+      step.action = .crash(node)
+    case .restart(let node):
+      guard let node = self.node(node) else { return nil }
+      step.action = .restart(node)
+    case .say(let label, let liar, let hearer, let message):
+      guard let liar = node(liar), let hearer = node(hearer) else { return nil }
+      step.action = .say(label: label, from: liar, to: hearer, message: message)
+    case .heal: break
+    }
+    if let mark = step.mark { step.mark?.seat = seat(mark.seat) }
+    return step
+  }
+
+  /// The node's ID in the new cluster; nil if it was removed.
+  private func node(_ node: NodeID) -> NodeID? {
+    for (group, other) in zip(old, new) where group.nodes.contains(node) {
+      let index = Int(node.index) - Int(group.first.index)
+      return index < other.count ? other.node(index) : nil
+    }
+    return nil
+  }
+
+  /// Maps a simulator instance index. The second copies of Twins nodes follow all other nodes.
+  private func seat(_ seat: UInt16) -> UInt16 {
+    let (before, after) = (Self.count(old), Self.count(new))
+    guard Int(seat) < before else { return UInt16(clamping: Int(seat) - before + after) }
+    return node(NodeID(Int(seat)))?.index ?? seat
+  }
+
+  private static func count(_ groups: [GroupSize]) -> Int { groups.reduce(0) { $0 + $1.count } }
+}

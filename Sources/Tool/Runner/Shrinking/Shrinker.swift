@@ -1,0 +1,316 @@
+import Determinism
+import Faults
+import Outcomes
+import Registration
+import Scenarios
+import Simulation
+import TemporalLogic
+
+/// Minimises a failing run while the same property stays violated.
+///
+/// It first removes nodes, faults and requests from the scenario. It then converts the run into a
+/// schedule, keeps the violation's causal history, applies delta debugging, and simplifies the
+/// times. These passes repeat until nothing changes.
+struct Shrinker {
+  private var trial: ShrinkTrial
+  /// The last accepted candidate, and finally the result.
+  private(set) var best: FailingRun
+  /// The original run.
+  private let first: FailingRun
+  /// The fallback if the budget ends. A simpler scenario can give a longer run, so `best` may
+  /// temporarily be larger than the original; this run never is.
+  private var smallest: FailingRun
+
+  var candidates: Int { trial.count }
+
+  /// The scenario before it was converted into a schedule.
+  private var timed: ScenarioDocument?
+
+  private var maxSteps = UInt64.max
+
+  /// Whether shrinking reached a fixed point.
+  private(set) var isFinished = false
+  /// Whether every attempt to convert the run into a schedule has failed.
+  private(set) var hasTriedSchedule = false
+
+  /// The first pass may use the budget divided by this number.
+  private static let scenarioShare = 4
+
+  init(_ run: FailingRun, _ trial: ShrinkTrial) {
+    best = run
+    first = run
+    smallest = run
+    self.trial = trial
+  }
+
+  /// Shrinks until a fixed point or the end of the budget. The result is in `best`.
+  mutating func shrink() {
+    shrinkAll()
+    if isFinished, best.size.steps > first.size.steps {
+      // A smaller scenario has failed later. Start again, and accept no longer run.
+      (best, isFinished, maxSteps) = (first, false, first.size.steps)
+      shrinkAll()
+    }
+    if !isFinished { best = smallest }
+    if isFinished, best.faultActions > 0 { seekCalmerRun() }
+  }
+
+  /// Switches to another seed if that violates the property with fewer faults.
+  private mutating func seekCalmerRun() {
+    var other = trial
+    let run = FewerFaultsSearch(of: timed ?? best.document, below: best.faultActions).find(&other)
+    trial.count = other.count
+    guard let run else { return }
+    var shrinker = Shrinker(run, other)
+    shrinker.shrinkAll()
+    trial.count = shrinker.candidates
+    let calmer = shrinker.smallest
+    guard calmer.faultActions < best.faultActions, calmer.size.fits(first.size) else { return }
+    best = calmer
+    isFinished = shrinker.isFinished
+  }
+
+  private mutating func shrinkAll() {
+    shrinkScenario(until: trial.count + trial.budget / Self.scenarioShare)
+    timed = best.document
+    guard best.steps != nil || makeSchedule() else {
+      hasTriedSchedule = trial.mayGoOn
+      shrinkScenario(until: trial.budget)
+      isFinished = trial.mayGoOn
+      return
+    }
+    var before: [Schedule.Step]?
+    var text: String?
+    while trial.mayGoOn, before != best.steps || text != best.document.yaml {
+      before = best.steps
+      text = best.document.yaml
+      keepPast()
+      dropSteps()
+      simplifySteps()
+      dropTimes()
+      roundTimes()
+      shrinkScenario(until: trial.budget)
+    }
+    isFinished = trial.mayGoOn
+  }
+
+  /// The trace of `best`, up to its violation.
+  var events: [TraceEntry] { trial.events(of: best) }
+
+  /// Runs a candidate, and accepts it if it still fails.
+  private mutating func attempt(_ document: ScenarioDocument, _ steps: [Schedule.Step]?) -> Bool {
+    guard trial.mayGoOn, let run = trial.run(document, steps), run.size.steps <= maxSteps else {
+      return false
+    }
+    keep(run)
+    return true
+  }
+
+  /// Runs another schedule for the current scenario, and accepts it if it still fails.
+  private mutating func attempt(_ steps: [Schedule.Step]) -> Bool {
+    guard trial.mayGoOn, let run = trial.run(best.document, best.scenario, steps) else {
+      return false
+    }
+    keep(run)
+    return true
+  }
+
+  private mutating func keep(_ run: FailingRun) {
+    best = run
+    let size = run.size
+    if size.fits(first.size), size.measure <= smallest.size.measure { smallest = run }
+  }
+
+  // MARK: The scenario
+
+  private mutating func shrinkScenario(until limit: Int) {
+    var hasChanged = true
+    while hasChanged, trial.count < limit {
+      hasChanged = false
+      for document in candidates(of: best) {
+        guard trial.count < limit, trial.mayGoOn else { return }
+        if attemptSmaller(document) {
+          hasChanged = true
+          break
+        }
+      }
+    }
+  }
+
+  private func candidates(of run: FailingRun) -> [ScenarioDocument] {
+    ScenarioEdits(
+      run.document, run.scenario.scenario, isOpen: trial.verdict == .presumablyViolated
+    ).all
+  }
+
+  /// Tries a simpler scenario, with the schedule mapped to its nodes.
+  private mutating func attemptSmaller(_ document: ScenarioDocument) -> Bool {
+    guard let steps = best.steps else { return attempt(document, nil) }
+    guard let read = ShrinkTrial.read(document, trial.systems) else { return false }
+    let map = NodeMap(from: best.scenario.scenario.groups, to: read.scenario.groups)
+    return attempt(document, map.carry(steps))
+  }
+
+  /// Converts the run into a schedule over fault-free links. Returns false if the failure is lost.
+  mutating func makeSchedule() -> Bool {
+    if trial.verdict == .presumablyViolated { return makeHealedSchedule() }
+    let all = best.entries.map(\.step).filter { $0.action != .heal }
+    // A schedule costs O(steps × pending messages), so try the causal history of a long run first.
+    let candidates =
+      (all.count > Self.longRun ? [best.past.filter { $0.action != .heal }, all] : [all])
+      .filter { $0.count <= Self.longestSchedule }
+    let isMade = [false, true].contains { keepsStoreFaults in
+      let document = scripted(keepsStoreFaults: keepsStoreFaults)
+      return candidates.contains { attempt(document, $0) }
+    }
+    return isMade || makeHealedSchedule()
+  }
+
+  /// Converts the run up to GST into a schedule. Prefers instant links for the rest of the run.
+  private mutating func makeHealedSchedule() -> Bool {
+    let entries = best.entries
+    guard let end = entries.lastIndex(where: { $0.step.action == .heal }) else { return false }
+    let steps = entries[...end].map(\.step)
+    guard steps.count <= Self.longestSchedule else { return false }
+    let bare = scripted(keepsStoreFaults: false, isHealed: true)
+    let documents = [
+      bare, scripted(keepsStoreFaults: true, isHealed: true), calmed(keepsCuts: false),
+      calmed(keepsCuts: true),
+    ]
+    return documents.contains { attempt($0, steps) }
+  }
+
+  /// Adds a placeholder schedule, because loading must know of client crashes and GST. The real
+  /// steps are passed with each request.
+  private func setSteps(of document: inout ScenarioDocument, isHealed: Bool) {
+    let steps = crashingClients.map { "{crash: \($0)}" } + (isHealed ? ["{heal: core}"] : [])
+    if !steps.isEmpty { document.set("schedule", "[\(steps.joined(separator: ", "))]") }
+    if isHealed { document.remove("liveness.after") }
+  }
+
+  /// The names of the crashing nodes that are not replicas.
+  private var crashingClients: [String] {
+    let scenario = best.scenario.scenario
+    let replicas = scenario.serverNodes
+    var nodes = NodeSet()
+    for entry in best.entries {
+      if case .crash(let node) = entry.step.action, !replicas.contains(node) { nodes.insert(node) }
+    }
+    return nodes.filter { Int($0.index) < scenario.nodeCount }.map(scenario.name)
+  }
+
+  /// The scenario with its link delays, but without crashes and link faults.
+  ///
+  /// - Parameter keepsPartitions: Whether to keep partitions and pauses.
+  private func calmed(keepsCuts: Bool) -> ScenarioDocument {
+    var document = best.document
+    for field in ["crashes", "gst", "mode", "bandwidth"]
+      + (keepsCuts ? [] : ["partitions", "pauses"])
+    {
+      document.remove(field)
+    }
+    setSteps(of: &document, isHealed: true)
+    for rule in document.keys("links") {
+      for field in document.keys("links.\(rule)") where !["from", "to", "delay"].contains(field) {
+        document.remove("links.\(rule).\(field)")
+      }
+    }
+    return document
+  }
+
+  /// The scenario without the fields that a schedule replaces. Steps cannot express store faults,
+  /// so those may be kept.
+  private func scripted(keepsStoreFaults: Bool, isHealed: Bool = false) -> ScenarioDocument {
+    var document = best.document
+    for field in Self.scripted where !isHealed || !Self.healed.contains(field) {
+      document.remove(field)
+    }
+    setSteps(of: &document, isHealed: isHealed)
+    document.set("links", "{}")
+    for store in best.outcome.stores {
+      if !keepsStoreFaults { document.remove("stores.\(store)") }
+      document.set("stores.\(store).delay", "0 ms")
+    }
+    return document
+  }
+
+  /// Above this number of steps, the causal history is tried before the whole run.
+  private static let longRun = 2_000
+  /// Longer schedules are not tried.
+  private static let longestSchedule = 20_000
+
+  private static let scripted = [
+    "links", "bandwidth", "costs", "cores", "partitions", "crashes", "pauses", "gst", "delta",
+    "warmup",
+    "duration",
+    "mode",
+    "liveness", "schedule",
+  ]
+
+  /// The fields that a run needs to continue after GST.
+  private static let healed = ["liveness", "duration", "delta"]
+
+  // MARK: The steps
+
+  private mutating func keepPast() { _ = attempt(best.past) }
+
+  private mutating func dropSteps() {
+    _ = DeltaDebugging.minimise(best.steps ?? [], mayGoOn: { trial.mayGoOn }) { steps in
+      attempt(steps) ? best.steps : nil
+    }
+  }
+
+  /// Tries to remove duplication and corruption from each delivery.
+  private mutating func simplifySteps() {
+    for position in (best.steps ?? []).indices {
+      guard var steps = best.steps, steps.indices.contains(position) else { return }
+      guard steps[position].keeps || steps[position].flip != nil else { continue }
+      steps[position].keeps = false
+      if attempt(steps) { continue }
+      steps[position].flip = nil
+      _ = attempt(steps)
+    }
+  }
+
+  /// Removes as many explicit `at:` times as possible.
+  private mutating func dropTimes() {
+    let untimed = (best.steps ?? []).map { step in
+      var step = step
+      step.at = nil
+      return step
+    }
+    if untimed == best.steps || attempt(untimed) { return }
+    let timed = (best.steps ?? []).indices.filter { best.steps?[$0].at != nil }
+    _ = DeltaDebugging.minimise(timed, mayGoOn: { trial.mayGoOn }) { kept in
+      guard var steps = best.steps else { return nil }
+      let count = steps.count
+      for position in steps.indices where !kept.contains(position) { steps[position].at = nil }
+      let known = best
+      guard attempt(steps) else { return nil }
+      // Reject a run with fewer steps, because the indices in `timed` would be wrong.
+      if best.steps?.count != count { best = known }
+      return best.steps?.count == count && best.steps == steps ? kept : nil
+    }
+  }
+
+  /// Rounds the remaining `at:` times up to round numbers.
+  private mutating func roundTimes() {
+    for position in (best.steps ?? []).indices {
+      guard let steps = best.steps, steps.indices.contains(position),
+        let time = steps[position].at?.microseconds
+      else { continue }
+      for unit in [1_000_000, 100_000, 10_000, 1_000] as [UInt64] {
+        let (units, rest) = time.quotientAndRemainder(dividingBy: unit)
+        if rest == 0 { break }
+        var rounded = steps
+        rounded[position].at = Ticks((units + 1) * unit)
+        let known = best
+        guard attempt(rounded) else { continue }
+        if best.steps?.count == rounded.count, best.steps?[position].at == rounded[position].at {
+          break
+        }
+        best = known
+      }
+    }
+  }
+}

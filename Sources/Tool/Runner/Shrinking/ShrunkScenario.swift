@@ -1,0 +1,125 @@
+import Determinism
+import Outcomes
+import Registration
+import Scenarios
+import TemporalLogic
+
+/// Formats a shrunk run or a model checker's counterexample as an editable scenario file.
+struct ShrunkScenario {
+  /// The origin of the run, for the header comment.
+  struct Source {
+    /// The original scenario's name or path.
+    var reference: String
+    /// The case; nil if there is only one.
+    var caseName: String?
+    /// The command that produces the original run.
+    var replay: String
+    /// Whether the model checker found the run.
+    var isChecked = false
+    /// Whether the search guarantees a shortest counterexample.
+    var isShortest = false
+  }
+
+  let source: Source
+  let property: String
+  let seed: UInt64
+  let before: RunSize
+  let run: FailingRun
+  let system: SystemEntry
+  /// Whether shrinking stopped before a fixed point.
+  let isCut: Bool
+  /// The events of the run, for comments.
+  let events: [TraceEntry]
+
+  /// The content of the file.
+  var text: String {
+    var text = comments + document.yaml
+    if run.steps != nil { text += "\n" + schedule }
+    return text + "\nexpect: {\(property): \(run.verdict.rawValue)}\n"
+  }
+
+  /// The scenario without its schedule and expectations.
+  private var document: ScenarioDocument {
+    var document = run.document
+    document.tidy(
+      name: [run.scenario.scenario.name, source.caseName, property, "\(seed)"], seed: run.seed)
+    document.set("properties", "[\(property)]")
+    return document
+  }
+
+  private var comments: String {
+    if source.isChecked { return checkedComments }
+    let after = run.size
+    let place = source.caseName.map { ", case \($0)" } ?? ""
+    let work =
+      isCut
+      ? "shrunk only in part (stopped early) while "
+      : "shrunk as far as possible while "
+    var lines = [
+      "\(ScriptComments.mark)\(source.reference)\(place), seed \(seed), \(work)"
+        + (run.verdict == .violated ? "it violates \(property):" : "\(property) stays open:")
+    ]
+    lines.append(run.violation.explanation + ".")
+    for (what, old, new) in [
+      ("nodes", UInt64(before.nodes), UInt64(after.nodes)), ("faults", before.faults, after.faults),
+      ("steps", before.steps, after.steps), ("messages", before.messages, after.messages),
+    ] {
+      lines.append("\(what): \(old) before, \(new) after")
+    }
+    if run.seed != seed {
+      lines.append(
+        "Seed \(run.seed) shows it with fewer faults than seed \(seed): this is that run.")
+    }
+    if let note = IdleLiars(run).note { lines.append(note) }
+    return ScriptComments.text(lines, origin: source.replay)
+  }
+
+  private var checkedComments: String {
+    let place = source.caseName.map { ", case \($0)" } ?? ""
+    let lines = [
+      "\(ScriptComments.mark)\(source.reference)\(place) that "
+        + (run.verdict == .violated ? "violates \(property):" : "leaves \(property) open:"),
+      run.violation.explanation + ".",
+      "It was found by a search of runs"
+        + (source.isShortest ? ", in which none has fewer steps" : "; others may have fewer steps")
+        + "; the choices of nodes are those of seed \(run.seed).",
+    ]
+    return ScriptComments.text(lines, origin: source.replay)
+  }
+
+  private var schedule: String {
+    let steps = ScheduleText(
+      scenario: run.scenario.scenario, system: system, stores: run.outcome.stores, events: events)
+    let text = steps.text(run.entries, until: run.goesOn ? " by the time the core stabilises" : "")
+    {
+      event in
+      (run.violation.against.contains(event) ? ["Here is one half of it:"] : [])
+        + (run.violation.step == event && !run.goesOn && run.verdict == .violated
+          ? ["Here \(property) is violated:"] : [])
+    }
+    if !run.goesOn {
+      let end = run.verdict == .violated ? "" : "  # Nothing more has to happen:\n"
+      return text + end + "  - then: stop\n"
+    }
+    let time = ScheduleText.duration(Ticks(run.violation.microseconds))
+    let end = run.verdict == .violated ? "is violated at \(time)" : "stays open to its end"
+    return text + "  # From here on the run goes on by itself; \(property) \(end):\n  - then: run\n"
+  }
+}
+
+extension ScenarioDocument {
+  /// Removes empty and obsolete fields, and sets the name and the seed.
+  mutating func tidy(name parts: [String?], seed: UInt64) {
+    for field in ["expect", "about", "schedule"] { remove(field) }
+    for store in keys("stores") {
+      if itemCount("stores.\(store).faults") == 0 { remove("stores.\(store).faults") }
+      if keys("stores.\(store)").isEmpty { remove("stores.\(store)") }
+    }
+    removeEmpty()
+    let name = parts.compactMap { $0 }.joined(separator: "-").map { character in
+      character.isASCII && (character.isLetter || character.isNumber) ? character : "-"
+    }
+    set("name", String(name.prefix(64)))
+    set("seeds", "\(seed)")
+  }
+}

@@ -1,0 +1,86 @@
+package import Cryptography
+package import Determinism
+import Diagnostics
+import Host
+package import Outcomes
+import Registration
+import Scenarios
+import Simulation
+import Synchronization
+
+/// Runs a range of seeds in parallel. The results do not depend on the number of threads.
+package struct SeedSweep: Sendable {
+  let run: SeededRun
+  let crypto: CryptoMode
+  let seeds: SeedRange
+  /// The number of threads.
+  let jobs: Int
+  /// The sweep stops after this many failing seeds, if set.
+  var failFast: UInt64?
+
+  /// Receives increments of progress, in thousandths of a run.
+  var progress: (@Sendable (UInt64) -> Void)?
+
+  package init(
+    run: SeededRun, crypto: CryptoMode, seeds: SeedRange, jobs: Int, failFast: UInt64? = nil,
+    progress: (@Sendable (UInt64) -> Void)? = nil
+  ) {
+    (self.run, self.crypto, self.seeds, self.jobs) = (run, crypto, seeds, jobs)
+    (self.failFast, self.progress) = (failFast, progress)
+  }
+
+  /// The sweep stops after this many traps.
+  static let maxTraps = 100
+
+  package struct Outcome {
+    /// The number of seeds that ran. They are a prefix of the range.
+    var ran: UInt64 = 0
+    package var traps: [Trap] = []
+  }
+
+  /// Passes each record to `body`, in seed order. `body` returns whether the seed fails.
+  package func perform(_ body: (RunRecord) -> Bool) throws(SeedFailure) -> Outcome {
+    var outcome = Outcome()
+    var failures: UInt64 = 0
+    let count = UInt64(seeds.count)
+    while outcome.ran < count {
+      // Small chunks waste less work when a failure stops the sweep.
+      let most = failFast == nil ? max(64, jobs * 16) : jobs * 4
+      let size = Int(min(count - outcome.ran, UInt64(most)))
+      let results = chunk(from: seeds.first + outcome.ran, size)
+      for result in results {
+        if let record = try result.get() {
+          if body(record) { failures += 1 }
+        } else {
+          outcome.traps.append(run.locateTrap(seed: seeds.first + outcome.ran, crypto: crypto))
+          failures += 1
+        }
+        outcome.ran += 1
+        if failures >= failFast ?? .max || outcome.traps.count >= Self.maxTraps {
+          return outcome
+        }
+      }
+      if results.count < size { break }
+    }
+    return outcome
+  }
+
+  /// Runs `size` seeds in parallel. A seed that traps has a nil record.
+  private func chunk(from first: UInt64, _ size: Int) -> [Result<RunRecord?, SeedFailure>] {
+    Traps.probe(count: size, jobs: jobs) { index in
+      _ = try? run.outcome(of: RunRequest(seed: first + UInt64(index), crypto: crypto))
+    }
+    return parallelMap(count: size, jobs: jobs) { index in
+      var request = RunRequest(seed: first + UInt64(index), crypto: crypto)
+      let done = Atomic<UInt64>(0)
+      let thousandth = max(run.one.scenario.duration.microseconds / 1_000, 1)
+      let reach: @Sendable (Ticks) -> Void = { time in
+        let share = min(time.microseconds / thousandth, 1_000)
+        progress?(share - done.exchange(share, ordering: .relaxed))
+      }
+      request.progress = reach
+      defer { reach(.never) }
+      return Result { () throws(SeedFailure) in try run.outcome(of: request)?.record }
+    }
+  }
+}

@@ -1,0 +1,95 @@
+import Cryptography
+import Determinism
+package import Diagnostics
+package import Faults
+import Host
+import Outcomes
+package import Registration
+package import Scenarios
+import Simulation
+
+/// Runs single seeds of a case, after applying the scenario's `draw:` values.
+package struct SeededRun: Sendable {
+  let system: SystemEntry
+  let one: ScenarioCase
+  /// The replay command without `--seed`.
+  private let replay: String
+
+  package init(system: SystemEntry, one: ScenarioCase, replay: String) {
+    (self.system, self.one, self.replay) = (system, one, replay)
+  }
+
+  /// Runs a seed; returns nil if it is known to trap.
+  ///
+  /// - Parameter labelSuffix: Distinguishes the trap labels of different requests for one seed.
+  package func outcome(of request: RunRequest, labelSuffix: String = "") throws(SeedFailure)
+    -> RunOutcome?
+  {
+    try Traps.unlessTrapped("\(replay) --seed \(request.seed)\(labelSuffix)") {
+      Result { () throws(SeedFailure) in try drawAndRun(request) }
+    }?.get()
+  }
+
+  /// Repeats a run that trapped, to find the event that the node was handling.
+  func locateTrap(seed: UInt64, crypto: CryptoMode) -> Trap {
+    let bytes = Traps.lastRecord { record in
+      var request = RunRequest(seed: seed, crypto: crypto, captured: 1..<UInt64.max)
+      request.witness = { record($0.canonicalBytes) }
+      _ = try? drawAndRun(request)
+    }
+    return Trap(seed: seed, event: try? TraceEntry(canonicalBytes: bytes ?? []))
+  }
+
+  private func drawAndRun(_ request: RunRequest) throws(SeedFailure) -> RunOutcome {
+    let drawn: DrawnCase
+    var outcome: RunOutcome
+    do { drawn = try one.drawn(by: request.seed) } catch { throw .draw(error.diagnostics) }
+    do { outcome = try system.run(drawn.scenario, request) } catch { throw .step(error) }
+    outcome.record.drawn = drawn.drawn.map { DrawnValue(path: $0.name, value: $0.value) }
+    if let phase = drawn.scenario.liveness, phase.isWorkedOut {
+      outcome.record.computed = [DrawnValue(path: "liveness.within", value: phase.withinText)]
+    }
+    return outcome
+  }
+}
+
+/// An error that prevents one seed from running to its end.
+package enum SeedFailure: Error {
+  /// The drawn values give an invalid scenario.
+  case draw([Diagnostic])
+  /// A step of the schedule cannot be followed.
+  case step(ScheduleError)
+}
+
+extension RunInput {
+  /// Runs one seed of a case.
+  package func run(
+    _ one: ScenarioCase, seed: UInt64, captured: Range<UInt64> = 0..<0, until: UInt64? = nil
+  ) throws(RunFailure) -> RunOutcome {
+    var request = RunRequest(seed: seed, crypto: mode(of: one.scenario), captured: captured)
+    request.until = until
+    request.isJournalled = captured.lowerBound == 1
+    return try run(one, request)
+  }
+
+  package func run(_ one: ScenarioCase, _ request: RunRequest) throws(RunFailure) -> RunOutcome {
+    let run = seeded(one)
+    let parts: [Any?] = [
+      request.crypto, request.captured, request.until, request.property, request.kept?.count,
+    ]
+    let suffix = "  # " + parts.map { "\($0 ?? "-")" }.joined(separator: " ")
+    Traps.probe { _ in _ = try? run.outcome(of: request, labelSuffix: suffix) }
+    do throws(SeedFailure) {
+      if let outcome = try run.outcome(of: request, labelSuffix: suffix) { return outcome }
+    } catch {
+      throw .seed(one, path: path, error)
+    }
+    var trap = run.locateTrap(seed: request.seed, crypto: request.crypto)
+    trap.replay = replayLine(one, seed: request.seed)
+    throw .trap(trap)
+  }
+
+  package func seeded(_ one: ScenarioCase) -> SeededRun {
+    SeededRun(system: system, one: one, replay: replayLine(one, seed: nil))
+  }
+}

@@ -1,0 +1,51 @@
+import Diagnostics
+import FoundationEssentials
+import NocturneLedger
+import Scenarios
+import TemporalLogic
+import Testing
+
+@testable import Registration
+
+/// Shipped scenarios on both sides of the boundary at which the ledger forks.
+@Suite("Forks that need a Byzantine replica")
+struct ByzantineForkTests {
+  /// A case of a shipped scenario.
+  static func scenario(_ name: String, case wanted: String) throws -> Scenario {
+    let root = #filePath.split(separator: "/").dropLast(4).joined(separator: "/")
+    let path = "/\(root)/scenarios/ledger/\(name).yaml"
+    let text = String(decoding: try Data(contentsOf: URL(filePath: path)), as: UTF8.self)
+    let file = ScenarioFile.load(
+      SourceText(name: path, bytes: Array(text.utf8)), systems: [SystemEntry.nocturne.schema])
+    #expect(file.diagnostics.map(\.description) == [])
+    return try #require(file.cases.first { $0.name == wanted }).scenario
+  }
+
+  @Test("A replica that loses its votes in a crash enables a fork; its log prevents the fork")
+  func amnesia() throws {
+    let forgetful = try Self.scenario("noc-crash-amnesia", case: "skipWAL")
+    let repaired = try Self.scenario("noc-crash-amnesia", case: "repaired")
+    var forks = 0
+    for seed in UInt64(1)...6 {
+      let violated = ByzantineBehaviourTests.violated(try ByzantineBehaviourTests.run(forgetful, seed: seed))
+      if violated.contains("Agreement") { forks += 1 }
+      #expect(ByzantineBehaviourTests.violated(try ByzantineBehaviourTests.run(repaired, seed: seed)) == [])
+    }
+    #expect(forks >= 2)
+  }
+
+  @Test(
+    "The ledger forks only with more than f Byzantine replicas, or too small a quorum",
+    arguments: [
+      ("n4-byzantine1", false), ("n7-byzantine2", false), ("n4-byzantine2", true),
+      ("n3-byzantine1", true), ("n5-quorum3-byzantine1", true),
+    ])
+  func boundary(name: String, forks: Bool) throws {
+    let scenario = try Self.scenario("noc-f-ge-third", case: name)
+    for seed in UInt64(1)...2 {
+      let violated = ByzantineBehaviourTests.violated(try ByzantineBehaviourTests.run(scenario, seed: seed))
+      #expect(violated.contains("Agreement") == forks)
+      #expect(forks || violated.isEmpty)
+    }
+  }
+}
