@@ -5,7 +5,7 @@ public import Determinism
 public enum ByzantineEffect<S: System> {
   /// Sends a message that the honest node would not have sent, or not at this time.
   ///
-  /// It leaves at once, and `after` is added to the link's delay.
+  /// The message leaves at once, and `after` is added to the link's delay.
   case message(S.Message, to: NodeSet, after: Ticks, by: BehaviourSet)
   /// A message to or from these nodes was dropped.
   case withheld(from: NodeSet, by: BehaviourSet)
@@ -18,29 +18,27 @@ public enum ByzantineEffect<S: System> {
 extension ByzantineEffect: Equatable {}
 extension ByzantineEffect: Sendable {}
 
-/// A set of a run's behaviours, by number, such as those that changed a message.
+/// A bit set of a run's Byzantine behaviours, such as the behaviours that changed a message.
 @frozen
 @Canonical
 public struct BehaviourSet: OptionSet, Hashable, Canonical {
-  /// How many behaviours there may be in a run.
+  /// The maximum number of behaviours in a run.
   public static let capacity = 32
 
-  /// A bit for each behaviour.
   public let rawValue: UInt32
 
-  /// Some behaviours.
   @inlinable
   public init(rawValue: UInt32) { self.rawValue = rawValue }
 
-  /// One behaviour.
+  /// Creates a set of one behaviour.
   ///
-  /// - Precondition: The number is from 0 up to, not including, ``capacity``.
+  /// - Precondition: `number` is in `0..<capacity`.
   @inlinable
   public init(_ number: Int) {
     precondition((0..<Self.capacity).contains(number), "behaviour number \(number)")
     rawValue = 1 << UInt32(number)
   }
 
-  /// The numbers, ascending.
+  /// The indices of the behaviours in the set, ascending.
   public var numbers: [Int] { (0..<Self.capacity).filter { rawValue >> UInt32($0) & 1 == 1 } }
 }

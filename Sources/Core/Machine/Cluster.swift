@@ -1,22 +1,20 @@
 public import Cryptography
 public import Determinism
 
-/// A cluster before it runs: its members in order, each with the state in which it starts.
+/// The nodes of a cluster, in their initial states.
 public struct Cluster<N: Node>: Sendable {
-  /// One participant.
+  /// A node with its name, signing key and stores.
   public struct Member: Sendable {
-    /// The group that it belongs to, in the singular, such as `replica`.
+    /// The node's role, in the singular, such as `replica`.
     public var group: String
-    /// Its position in the group, from 0.
+    /// The node's index within its group, from 0.
     public var index: Int
-    /// Its initial state, also after a crash.
+    /// The initial state. A crash resets the node to this state.
     public var node: N
-    /// What it signs with, if it signs.
     public var key: SigningKey?
-    /// The names of its stores, by ``StoreID``.
+    /// The names of the node's stores, indexed by ``StoreID``.
     public var stores: [String]
 
-    /// Describes a participant.
     public init(group: String, index: Int, node: N, key: SigningKey? = nil, stores: [String] = []) {
       self.group = group
       self.index = index
@@ -25,17 +23,16 @@ public struct Cluster<N: Node>: Sendable {
       self.stores = stores
     }
 
-    /// What reports and scenario files call it, such as `replica 0`.
+    /// The name in reports and scenario files, such as `replica 0`.
     public var name: String { "\(group) \(index)" }
   }
 
-  /// The participants; a `NodeID` is a position in this list.
+  /// The nodes, indexed by `NodeID`.
   public var members: [Member]
 
-  /// Makes a cluster of members in order.
   public init(_ members: [Member]) { self.members = members }
 
-  /// The same cluster with every node wrapped, for instance as honest or as a Byzantine node.
+  /// Returns the cluster with every node wrapped, for example to add Byzantine behaviours.
   public func map<Wrapped: Node>(_ wrap: (NodeID, N) -> Wrapped) -> Cluster<Wrapped>
   where Wrapped.S == N.S {
     Cluster<Wrapped>(
@@ -48,14 +45,7 @@ public struct Cluster<N: Node>: Sendable {
 }
 
 extension Node {
-  /// All the effects of one input, for tests of a node by itself.
-  ///
-  /// - Parameters:
-  ///   - input: What happens to the node.
-  ///   - node: The position that the node believes to have.
-  ///   - now: Its clock.
-  ///   - cryptographer: Keys and verification; a fresh ideal one by default.
-  ///   - key: What it signs with.
+  /// Runs one step without an engine and returns its effects. Use it in unit tests of a node.
   public mutating func effects(
     of input: Input<S>, as node: NodeID = NodeID(0), at now: Ticks = .zero,
     with cryptographer: Cryptographer = Cryptographer(mode: .ideal, seed: 0),

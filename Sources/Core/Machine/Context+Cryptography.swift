@@ -2,11 +2,8 @@ public import Cryptography
 public import Determinism
 
 extension Context {
-  /// Signs a body in the name of the node.
+  /// Signs `body` with the node's key. `tag` provides domain separation.
   ///
-  /// - Parameters:
-  ///   - body: What is signed; a digest is a body too.
-  ///   - tag: The domain that separates this kind of body from every other.
   /// - Precondition: The node has a key.
   @inlinable
   public mutating func sign(_ body: some Canonical, _ tag: Tag) -> Signature {
@@ -15,9 +12,9 @@ extension Context {
     return cryptographer.sign(body, tag, with: key)
   }
 
-  /// Signs a body in the name of the node, or of another Byzantine node that has granted it its key.
+  /// Signs `body` with the key of `owner`: this node, or a colluding Byzantine node.
   ///
-  /// - Precondition: The node has the key of the owner.
+  /// - Precondition: The node holds that key.
   @inlinable
   public mutating func sign(_ body: some Canonical, _ tag: Tag, as owner: NodeID) -> Signature {
     if owner == me { return sign(body, tag) }
@@ -28,7 +25,7 @@ extension Context {
     return cryptographer.sign(body, tag, with: grant.key)
   }
 
-  /// Whether a signature over a body is by the owner of a key.
+  /// Verifies a signature, and charges the cost to the step.
   @inlinable
   public mutating func verify(
     _ signature: Signature, of body: some Canonical, _ tag: Tag, by key: PublicKey
@@ -37,14 +34,14 @@ extension Context {
     return cryptographer.verify(signature, of: body, tag, by: key)
   }
 
-  /// The tagged hash H(T, body) under the chain of the run.
+  /// Returns the hash of `body`, domain-separated by `tag` and the run's chain ID.
   @inlinable
   public mutating func hash(_ body: some Canonical, _ tag: Tag) -> Digest {
     charge(.hash, tag)
     return cryptographer.hash(body, tag)
   }
 
-  /// The run's cache of hashes, for hashing that is not charged; nil if there is none.
+  /// The run's hash cache, if any. Hashing through the cache costs no virtual time.
   @inlinable
   public var hashMemo: HashMemo? { cryptographer.hashMemo }
 

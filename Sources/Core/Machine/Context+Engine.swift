@@ -1,11 +1,11 @@
 public import Cryptography
 public import Determinism
 
-// What engines do with a context between steps; nodes have no use for it.
+// The interface for the simulator and the model checker. Nodes do not use it.
 extension Context {
-  /// Readies the context for the next step of a node.
+  /// Prepares the context for the next step of a node.
   ///
-  /// - Precondition: The effects of the step before were taken.
+  /// - Precondition: All effects of the previous step have been taken.
   @inlinable
   @inline(__always)
   public mutating func begin(as node: NodeID, at time: Ticks, key: SigningKey?, nextTicket: UInt32)
@@ -17,23 +17,23 @@ extension Context {
     self.nextTicket = nextTicket
   }
 
-  /// Lets a Byzantine node sign in the name of another one, for good.
+  /// Gives the Byzantine node `holder` the signing key of `owner` for the rest of the run.
   public mutating func grant(_ key: SigningKey, of owner: NodeID, to holder: NodeID) {
     grants.append(Grant(holder: holder, owner: owner, key: key))
   }
 
-  /// The number of alternatives of each choice that the step has made, where the answers are scripted.
+  /// The number of alternatives in each call of ``choose(_:)``. Empty unless choices are scripted.
   public var alternatives: [Int] {
     if case .scripted(_, let alternatives) = choices { alternatives } else { [] }
   }
 
-  /// The number that the node's next write gets.
+  /// The ticket number of the node's next write.
   @inlinable
   public var ticketAfter: UInt32 { nextTicket }
 
-  /// Moves one effect out.
+  /// Moves one effect out of the buffer.
   ///
-  /// An engine takes each position from 0 up to ``count`` once and then calls ``forgetEffects()``.
+  /// Take each position in `0..<count` exactly once, then call ``forgetEffects()``.
   @inlinable
   @inline(__always)
   public mutating func takeEffect(at position: Int) -> Effect<S> {
@@ -41,7 +41,7 @@ extension Context {
     unsafe (buffer + position).move()
   }
 
-  /// Ends the taking of effects: all of them were moved out.
+  /// Marks the buffer as empty, after all effects have been moved out.
   @inlinable
   @inline(__always)
   public mutating func forgetEffects() { used = 0 }
@@ -58,15 +58,15 @@ struct Grant: Sendable {
   let key: SigningKey
 }
 
-/// Where the answers to a node's choices come from.
+/// The source of a node's nondeterministic choices.
 public enum Choices: Sendable {
-  /// From each node's own stream, by position in the cluster.
+  /// Choices are random. Each node has its own stream, indexed by node ID.
   case drawn([RandomStream])
-  /// From a script, and 0 past its end; the number of alternatives of each choice is kept, so that
-  /// an explorer can run the step again for every other answer.
+  /// Choices follow `answers`, and are 0 after its end. `alternatives` records the range of each
+  /// choice, so that the model checker can repeat the step with every other answer.
   case scripted(answers: [Int], alternatives: [Int])
 
-  /// The streams of the nodes of a run, one each.
+  /// Creates one random stream per node.
   public static func streams(seed: UInt64, nodes: Int) -> Self {
     .drawn((0..<nodes).map { RandomStream(seed: seed, name: "node", index: UInt64($0)) })
   }
@@ -75,7 +75,7 @@ public enum Choices: Sendable {
   mutating func answer(for node: NodeID, among count: Int) -> Int {
     switch self {
     case .drawn(var streams):
-      self = .scripted(answers: [], alternatives: [])  // Keeps the array unshared.
+      self = .scripted(answers: [], alternatives: [])  // Avoids a copy-on-write.
       let answer = streams[Int(node.index)].below(UInt64(count))
       self = .drawn(streams)
       return Int(answer)

@@ -1,10 +1,10 @@
 public import Cryptography
 public import Determinism
 
-/// What a node may use during one step.
+/// A node's interface to the world during one step: network, timers, stores and cryptography.
 ///
-/// The engine owns it and reuses its storage, so that a step allocates nothing; a node only calls
-/// its methods. Effects keep their order.
+/// The context collects the step's effects in order. The engine reuses its storage, so a step
+/// allocates nothing.
 @frozen
 @safe
 public struct Context<S: System>: ~Copyable {
@@ -19,7 +19,7 @@ public struct Context<S: System>: ~Copyable {
   @inlinable
   public var now: Ticks { clock }
 
-  /// The virtual time of work that the step has charged so far.
+  /// The virtual CPU time that the step has used so far.
   @inlinable
   public var cost: Ticks { spent }
 
@@ -49,23 +49,18 @@ public struct Context<S: System>: ~Copyable {
   var capacity: Int
   /// Whether ``measure(_:)`` has an effect; the simulator turns it on.
   public var takesMetrics = false
-  /// The number of effects so far: a mark that ``rewrite(since:_:)`` takes.
+  /// The number of effects that the step has produced so far.
   @inlinable
   public var count: Int { used }
 
-  /// Makes the context of a run or an exploration.
-  ///
-  /// - Parameters:
-  ///   - cryptographer: The keys, the verification memo and the counters of the run.
-  ///   - prices: What each cryptographic operation and each named piece of work costs.
-  ///   - choices: Where the answers of ``choose(_:)`` come from.
+  /// Creates the context of a simulation or a model check.
   @inlinable
   public init(cryptographer: Cryptographer, prices: CostModel, choices: Choices) {
     self.cryptographer = cryptographer
     self.prices = prices
     self.choices = choices
     capacity = 64
-    // The only owner of this memory, which `deinit` gives back.
+    // The context owns this memory, and `deinit` frees it.
     unsafe buffer = UnsafeMutablePointer<Effect<S>>.allocate(capacity: 64)
   }
 
@@ -78,14 +73,14 @@ public struct Context<S: System>: ~Copyable {
 
   // MARK: For nodes
 
-  /// Sends a message to one node; to itself it arrives like any other.
+  /// Sends a message. A message to the node itself is delivered like any other.
   @inlinable
   @inline(__always)
   public mutating func send(_ message: consuming S.Message, to receiver: NodeID) {
     append(.send(message, to: receiver))
   }
 
-  /// Sends one shared message to each of some nodes, in ascending order.
+  /// Sends a message to each receiver, in ascending order of node ID.
   @inlinable
   @inline(__always)
   public mutating func broadcast(_ message: consuming S.Message, to receivers: NodeSet) {
@@ -133,15 +128,15 @@ public struct Context<S: System>: ~Copyable {
     append(.observe(fact, latch))
   }
 
-  /// Reports something for the figures of a run. Outside the simulator it does nothing.
+  /// Reports a performance metric. Does nothing outside the simulator.
   @inlinable
   public mutating func measure(_ metric: @autoclosure () -> Metric) {
     if takesMetrics { append(.measure(metric())) }
   }
 
-  /// A number from 0 up to, not including, `count`.
+  /// Chooses a number in `0..<count` nondeterministically.
   ///
-  /// In a run it is drawn from the node's own stream; in exploration the step is run again for every answer.
+  /// The simulator picks at random. The model checker explores every value.
   ///
   /// - Precondition: `count` is positive.
   @inlinable
@@ -150,11 +145,11 @@ public struct Context<S: System>: ~Copyable {
     return choices.answer(for: me, among: count)
   }
 
-  /// Charges a time of work to the step.
+  /// Adds virtual CPU time to the cost of the step.
   @inlinable
   public mutating func work(_ time: Ticks) { spent = spent + time }
 
-  /// Charges the cost of a named piece of work.
+  /// Adds the cost of a named operation, from the cost model, to the cost of the step.
   @inlinable
   public mutating func work(_ operation: Tag) { charge(.work, operation) }
 
@@ -164,11 +159,11 @@ public struct Context<S: System>: ~Copyable {
     (0..<used).map { unsafe buffer[$0] }
   }
 
-  /// Edits what a wrapped node did since a mark; for wrappers around nodes.
+  /// Edits the effects of a wrapped node in place.
   ///
   /// - Parameters:
-  ///   - mark: The ``count`` of effects when the wrapped node began.
-  ///   - edit: Changes the effect in place; the effect stays when it returns true.
+  ///   - mark: The value of ``count`` before the wrapped node's step.
+  ///   - edit: Changes an effect. Returns false to remove it.
   @inlinable
   public mutating func rewrite(since mark: Int, _ edit: (inout Effect<S>) -> Bool) {
     var kept = mark
@@ -184,8 +179,7 @@ public struct Context<S: System>: ~Copyable {
     used = kept
   }
 
-  /// Removes and returns a wrapped node's effects since a mark. Pass those to keep to
-  /// ``perform(_:)``.
+  /// Removes and returns the effects from index `mark` on. ``perform(_:)`` puts an effect back.
   public mutating func withdraw(since mark: Int) -> [Effect<S>] {
     // Positions from the mark up to `count` are initialised; all of them move out.
     let withdrawn = (mark..<used).map { unsafe (buffer + $0).move() }
@@ -193,7 +187,7 @@ public struct Context<S: System>: ~Copyable {
     return withdrawn
   }
 
-  /// Does what an effect says; for wrappers around nodes.
+  /// Appends an effect to the step; for wrappers around nodes.
   @inlinable
   public mutating func perform(_ effect: consuming Effect<S>) { append(effect) }
 
@@ -201,7 +195,7 @@ public struct Context<S: System>: ~Copyable {
   @inline(__always)
   mutating func append(_ effect: consuming Effect<S>) {
     if used == capacity { grow() }
-    // There is room for one more, not yet initialised.
+    // `used` is below the capacity, and that element is uninitialised.
     unsafe (buffer + used).initialize(to: effect)
     used += 1
   }
@@ -210,7 +204,7 @@ public struct Context<S: System>: ~Copyable {
   @inline(never)
   mutating func grow() {
     let larger = UnsafeMutablePointer<Effect<S>>.allocate(capacity: capacity * 2)
-    // The effects move; the old memory is left uninitialised and given back.
+    // The move leaves the old buffer uninitialised, so it can be freed.
     unsafe larger.moveInitialize(from: buffer, count: used)
     unsafe buffer.deallocate()
     unsafe buffer = larger

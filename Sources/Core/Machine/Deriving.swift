@@ -1,10 +1,10 @@
 public import Determinism
 
-/// Writes the canonical bytes of a type, and reads them: the stored properties of a struct in their order; the number of an
-/// enumeration's case, from 0, as `u8`, and its values.
+/// Derives a type's canonical encoding and decoding.
 ///
-/// Properties that a declaration fixes (`let x = 1`) are left out. A type whose decoder has to refuse something writes its
-/// pair by hand.
+/// A struct is encoded as its stored properties in order, except constants such as `let x = 1`. An
+/// enum is encoded as its case index (`u8`), then the associated values. If decoding must validate
+/// values, write both methods by hand.
 @attached(extension, names: named(encode(into:)), named(init(decoding:)))
 public macro Canonical() = #externalMacro(module: "DerivingMacros", type: "CanonicalMacro")
 
@@ -14,11 +14,11 @@ public macro Canonical() = #externalMacro(module: "DerivingMacros", type: "Canon
 public macro Omissible(_ condition: Omissions) =
   #externalMacro(module: "DerivingMacros", type: "OmissibleMacro")
 
-/// Gives the cases of an enumeration the names that traces, reports and schedules call them by.
+/// Derives the names of an enum's cases, for traces, reports and schedules.
 ///
-/// An enumeration called `Message` also gets its `view` and `slot` from the values with these labels.
+/// An enum named `Message` also gets `view` and `slot` from associated values with these labels.
 ///
-/// - Parameter names: One for each case, in their order; the names of the cases themselves if there are none.
+/// - Parameter names: One name per case, in order. The default is the names of the cases.
 @attached(extension, names: named(labels), named(label), named(view), named(slot))
 public macro Labelled(_ names: String...) =
   #externalMacro(module: "DerivingMacros", type: "LabelledMacro")

@@ -1,69 +1,59 @@
 public import Determinism
 
-/// The types of one system under test, shared by all the roles of its clusters.
+/// The message, timer, record and fact types of a system under test.
 ///
-/// A system is a namespace, usually an empty `enum`; its nodes conform to ``Node``.
+/// A system is a namespace, typically an empty `enum`. Its nodes conform to ``Node``.
 public protocol System: Sendable {
-  /// What nodes send to each other: a value; a long body is one array, so that a broadcast copies
-  /// one reference.
+  /// The messages between nodes. Keep a large payload in one array, which receivers can share.
   associatedtype Message: Labelled
-  /// The names of the timers that its nodes set.
+  /// The names of the timers that nodes set.
   associatedtype Timer: Labelled = Unused
-  /// What its nodes write to their stores.
+  /// The records that nodes write to their durable stores.
   associatedtype Record: Labelled = Unused
   /// The events that nodes emit and properties check, such as `bound(r, s, q, h)`.
   associatedtype Fact: Labelled
 
-  /// The stages that a client's request passes, in the order of reports, such as `visible`, `final`.
+  /// The stages of a client's request, in order, such as `visible` and `final`.
   static var stages: [String] { get }
-  /// The phases into which the latency of a request divides. The first ends when its slot is proposed, and the
-  /// last when the request completes; nodes report the ends with ``Metric/phase(_:slot:)``.
+  /// The phases of a request's latency breakdown. The first ends when the request's slot is
+  /// proposed, and the last when the request completes. See ``Metric/phase(_:slot:)``.
   static var phases: [String] { get }
-  /// What an observed fact means for load and latency figures, if anything.
+  /// Maps a fact to the progress of a request, for throughput and latency statistics.
   static func milestone(of fact: Fact) -> Milestone?
-  /// Facts about what a member's stores hold when it starts. They come from the stores, not the
-  /// node.
+  /// Returns facts about a node's durable records. The engine emits them when the node restarts.
   ///
-  /// - Parameters:
-  ///   - member: The node.
-  ///   - durable: The records of all its stores, in the order of writing.
+  /// `durable` holds the records of all the node's stores, in the order of writing.
   static func facts(keptBy member: NodeID, _ durable: [Record]) -> [Fact]
 }
 
 extension System {
-  /// No stages: the system serves no requests.
   public static var stages: [String] { [] }
-  /// No phases.
   public static var phases: [String] { [] }
-  /// No milestones.
   public static func milestone(of fact: Fact) -> Milestone? { nil }
-  /// No facts.
   public static func facts(keptBy member: NodeID, _ durable: [Record]) -> [Fact] { [] }
 }
 
-/// A canonical value whose cases have names, by which traces, reports and schedules call it.
+/// A value whose cases have names for traces, reports and schedules.
 public protocol Labelled: Canonical {
-  /// The names of all cases, such as `PREPARE`; ``label`` is a position in this list.
+  /// The names of all cases, such as `PREPARE`.
   static var labels: [String] { get }
-  /// The position of the value's own case in ``labels``.
+  /// The index of the value's case in ``labels``.
   var label: UInt8 { get }
   /// The view or round that the value belongs to; 0 where the system has none.
   var view: UInt32 { get }
-  /// The slot, height or sequence number that the value belongs to; 0 where the system has none.
+  /// The slot, height or sequence number of the value; 0 if the system has none.
   var slot: UInt64 { get }
 }
 
 extension Labelled {
-  /// No view.
   @inlinable
   public var view: UInt32 { 0 }
-  /// No slot.
   @inlinable
   public var slot: UInt64 { 0 }
   /// The name of the value's case.
   public var labelText: String { Self.labels[Int(label)] }
 
-  /// The numbers and flags with a label in the value's case, such as ` value 1`; empty for other types than enumerations.
+  /// The labelled integer and Boolean associated values of an enum case, such as ` value 1`.
   @_semantics("optimize.sil.specialize.generic.never")
   public var valuesText: String {
     let mirror = Mirror(reflecting: self)
@@ -75,63 +65,58 @@ extension Labelled {
       guard let label, !label.hasPrefix("."), value is any BinaryInteger || value is Bool else {
         return nil
       }
-      // These two are printed anyway.
+      // Traces print the view and the slot separately.
       return label == "view" && view > 0 || label == "slot" && slot > 0 ? nil : " \(label) \(value)"
     }
     return shown.joined()
   }
 }
 
-/// A placeholder for a type that a system does not need, such as the records of one without stores.
+/// A placeholder for the `Timer` or `Record` type of a system that has no timers or stores.
 @frozen
 public struct Unused: Labelled {
-  /// One name, which no report shows.
   public static let labels = ["unused"]
 
-  /// The value.
   @inlinable
   public init() {}
 
-  /// Always 0.
   @inlinable
   public var label: UInt8 { 0 }
 
-  /// Appends nothing.
   @inlinable
   public func encode(into writer: inout CanonicalWriter) {}
 
-  /// Reads nothing.
   @inlinable
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {}
 }
 
-/// What a fact means for the figures of a run: load offered and served, and latency by stage.
+/// A point in the life of a client's request, for throughput and latency statistics.
 ///
-/// A request is known by a number that the system chooses, unique in a run. Under an open load, a client reports
-/// `offered` or `started` for each due request. One that it never reports counts as unfinished.
+/// The system gives each request a number that is unique in the run. Under open-loop load, a client
+/// reports `offered` or `started` for each due request. An unreported request counts as unfinished.
 public enum Milestone: Hashable, Sendable {
-  /// A client was due to make the request: its latencies count from the instant when it was due,
-  /// however late the client got to it.
+  /// The request became due. Latency counts from the due time, even if the client sends it later.
   case offered(request: UInt64)
-  /// A client was due to make the request and sent it at once.
+  /// The request became due and was sent at once: `offered` and `admitted` together.
   case started(request: UInt64)
-  /// The client sent it for the first time.
+  /// The client sent the request for the first time.
   case admitted(request: UInt64)
-  /// It reached a stage, by position in ``System/stages``; the one that `completes` it ends it.
+  /// The request reached a stage, an index into ``System/stages``. `completes` marks the stage at
+  /// which the request counts as answered.
   case reached(request: UInt64, stage: Int, completes: Bool)
-  /// It was refused for good.
+  /// The request was rejected and will not be retried.
   case rejected(request: UInt64)
 }
 
-/// What a node reports for the figures of a run. Properties, digests and explorations never see it.
+/// A performance measurement from a node. It does not affect properties, digests or model checks.
 public enum Metric: Equatable, Sendable {
-  /// Adds to a counter of the node, such as `slots voted for`. Adding 0 makes reports list the node.
+  /// Increments a per-node counter, such as `slots voted for`. Adding 0 creates the counter.
   case count(String, by: UInt32 = 1)
-  /// A request was refused for a reason.
+  /// A request was refused, with the reason.
   case refused(String)
-  /// From now on work waits for a resource of the node, such as `window`; or no longer.
+  /// A named resource, such as `window`, became saturated (true) or available again (false).
   case full(String, Bool)
-  /// A slot has ended a phase, given by its position in ``System/phases``.
+  /// A slot completed a phase, given as an index into ``System/phases``.
   case phase(UInt8, slot: UInt64)
   /// The node has decided a slot.
   case decided(slot: UInt64)

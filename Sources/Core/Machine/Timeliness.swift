@@ -1,47 +1,45 @@
-/// Whether a node can use a message in its current state.
+/// Classifies a message by whether a node can use it now. A hint for state-space reduction.
 public enum Timeliness: Hashable, Sendable {
-  /// Premature: the node only buffers it, and may set a resend timer. Its next action does not
-  /// depend on the message.
+  /// Premature: the node only buffers the message, and may set a resend timer. The node's next
+  /// action does not depend on the message.
   case early
   /// Premature, and discarded: a later delivery might have an effect.
   case wasted
-  /// It may have an effect now.
+  /// The message may have an effect now.
   case due
-  /// A vote, whoever sent it. It has no effect until there is a quorum.
+  /// A vote whose sender does not matter. It has no effect until there is a quorum.
   ///
   /// - Parameters:
-  ///   - matter: Identifies what is voted for.
-  ///   - kind: Identifies the rest of its content. Votes of one kind differ only in their sender.
-  ///   - missing: How many more votes are needed.
+  ///   - matter: Identifies the proposal that is voted for.
+  ///   - kind: Identifies the remaining content. Votes of one kind differ only in their sender.
+  ///   - missing: The number of votes still needed.
   case vote(matter: UInt64, kind: UInt64 = 0, missing: Int)
-  /// Obsolete: the node only ever stores it.
+  /// Obsolete: the node may store the message, but will never act on it.
   case late
 }
 
-/// Whether the timing of an input is irrelevant, so that the model checker may perform it at once.
+/// Whether an input commutes with other steps. If so, partial-order reduction performs it at once.
 public enum Commutativity: Hashable, Sendable {
-  /// The timing matters.
+  /// The order of the input and other steps matters.
   case no
-  /// It matters only to a property that observes the facts that the node then emits.
+  /// The input commutes, unless a property observes the facts that its step emits.
   case unlessObserved
-  /// It matters only to a property that could be harder to satisfy if those facts came later.
+  /// The input commutes, unless emitting its facts later could violate a property.
   case unlessHarderLater
-  /// It never matters, whatever the node emits.
+  /// The input always commutes.
   case yes
 }
 
-/// What a node may assume about the rest of a run when it classifies an input.
+/// The bounds of a model check that a node may rely on when it gives reduction hints.
 public struct SearchAssumptions: Hashable, Sendable {
-  /// How many views there may be after the one that the node is in.
+  /// The maximum number of views after the node's current view.
   public var viewsLeft = UInt32.max
   /// The number of Byzantine nodes.
   public var liars = 0
-  /// Whether the node may crash, after which it can take its messages again.
+  /// Whether the node may crash. After a restart it can receive the same messages again.
   public var mayCrash = false
 
-  /// Nothing is known.
   public init() {}
 
-  /// Whether the node stays in the view that it is in.
   public var isInLastView: Bool { viewsLeft == 0 }
 }

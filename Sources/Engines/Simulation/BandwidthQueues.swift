@@ -8,57 +8,57 @@ struct Transfer: Sendable {
 
   /// The message's slot in the slab, and its length in bytes.
   var message: UInt32, length: UInt32
-  /// The seats at both ends.
+  /// The indices of the sending and the receiving host.
   var sender: Int, receiver: Int
   /// The link's bandwidth in bytes per second; 0 for no limit.
   var linkRate: UInt64
   var isOrdered: Bool
-  /// Whether the link loses it. It then only takes its turns at the sender.
+  /// Whether the link loses the message. It still uses the sender's bandwidth.
   var isLost = false
   /// The propagation delay.
   var delay: Time = 0
   /// The latest arrival that partial synchrony allows.
   var latestArrival = Time(Ticks.never)
-  /// Its turn in each queue: the span of time reserved for its bytes.
+  /// The interval reserved for transmitting the message in each queue.
   var uplink: Range<Time>?, link: Range<Time>?, downlink: Range<Time>?
-  /// The times at which its first and last byte reach the receiver's queue.
+  /// The times at which the first and the last byte reach the receiver's queue.
   var firstByte: Time = 0, lastByte: Time = 0
-  /// The time of the first partition or crash on its path. It is lost unless it was sent by then.
+  /// The first partition or crash on the path. The message is lost unless fully sent by then.
   var interruption: (time: Time, isCrash: Bool)?
 }
 
 extension Transfer.Time {
   init(_ time: Ticks) { self = Self(time.microseconds) * 1_000_000 }
 
-  /// Rounded up.
+  /// The time in microseconds, rounded up.
   var microseconds: UInt64 { UInt64(clamping: (self + 999_999) / 1_000_000) }
 }
 
-/// The FIFO queues on a message's path: the sender's uplink, the link, and the receiver's downlink.
+/// The FIFO queues on a message's path: sender's uplink, link, and receiver's downlink.
 ///
-/// A message streams through them, as packets do. So on an idle path only the slowest one counts.
+/// A message streams through them as packets do, so on an idle path only the slowest queue counts.
 @usableFromInline
 struct BandwidthQueues {
   typealias Time = Transfer.Time
 
-  /// A queue, named by the seats at its ends. An uplink or downlink has only one.
+  /// Identifies a queue by its hosts. An uplink has only a sender, and a downlink only a receiver.
   struct Queue {
     var sender: Int?, receiver: Int?
     var key: UInt64 { UInt64(sender ?? 0xFFFF) << 16 | UInt64(receiver ?? 0xFFFF) }
   }
 
-  /// Bytes per second by seat, 0 for no limit; empty without rules.
+  /// Each host's bandwidth in bytes per second, 0 if unlimited. Empty if there are no limits.
   private var rates: [(incoming: UInt64, outgoing: UInt64)] = []
-  /// The end of each queue's last turn, and the sum of its turns.
+  /// The end of each queue's last reservation, and its total reserved time.
   private var usage: [(queue: Queue, freeAt: Time, busy: Time)] = []
   /// The position of each queue in `usage`.
   private var positions = LookupTable<UInt64, Int>()
-  /// The latest transfer on each link that keeps the order.
+  /// The arrival times of the latest transfer on each FIFO link.
   private var latest = LookupTable<UInt64, (firstByte: Time, lastByte: Time)>()
-  /// The transfers in flight, by the insertion number of their events. Some may have arrived.
+  /// The transfers in flight, by event sequence number. Delivered transfers are removed lazily.
   var transfers = LookupTable<UInt64, Transfer>()
 
-  /// - Parameter seats: The member at each seat.
+  /// - Parameter seats: The ID of the node on each host.
   init(_ rules: [NodeBandwidth], seats: @autoclosure () -> [NodeID]) {
     if rules.isEmpty { return }
     rates = seats().map { node in
@@ -67,13 +67,13 @@ struct BandwidthQueues {
     }
   }
 
-  /// The rates of the sender's uplink and the receiver's downlink. A node reaches itself without them.
+  /// The bandwidth of the sender's uplink and the receiver's downlink. Loopback is unlimited (0).
   func rates(from sender: Int, to receiver: Int) -> (uplink: UInt64, downlink: UInt64) {
     rates.isEmpty || sender == receiver
       ? (0, 0) : (rates[sender].outgoing, rates[receiver].incoming)
   }
 
-  /// Reserves a transfer's turns on the uplink and the link.
+  /// Reserves transmission time on the sender's uplink and on the link.
   mutating func send(_ transfer: inout Transfer, now: Time) {
     let (sender, receiver) = (transfer.sender, transfer.receiver)
     let path = Queue(sender: sender, receiver: receiver)
@@ -98,14 +98,14 @@ struct BandwidthQueues {
     (transfer.firstByte, transfer.lastByte) = (first, last)
   }
 
-  /// Reserves a transfer's turn on the downlink.
+  /// Reserves transmission time on the receiver's downlink.
   ///
-  /// - Returns: The time of its arrival; nil if its interruption comes first.
+  /// - Returns: The arrival time; nil if a crash or partition interrupts the transfer.
   mutating func receive(_ transfer: inout Transfer, from ready: Time) -> Time? {
     let queue = Queue(receiver: transfer.receiver)
     let rate = rates(from: transfer.sender, to: transfer.receiver).downlink
     let turn = transfer.downlink ?? nextTurn(queue, transfer, rate, from: ready)
-    // A slow receiver holds the sender back, so the last byte leaves one delay before it arrives.
+    // Backpressure: the last byte leaves the sender one propagation delay before it is received.
     if let cut = transfer.interruption, rate > 0, turn.upperBound > cut.time + transfer.delay {
       return nil
     }
@@ -123,7 +123,7 @@ struct BandwidthQueues {
     }
   }
 
-  /// The queue that has been busy for longest, in words, and that time in microseconds.
+  /// Returns the name of the busiest queue, and its busy time in microseconds.
   func busiest(at now: Time, names: [String]) -> (name: String, time: UInt64) {
     var past = self
     past.reset(at: now)

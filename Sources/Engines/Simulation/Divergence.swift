@@ -1,28 +1,28 @@
-/// Where two runs that should be one part for the first time; events are shown in any form that can be
-/// compared, such as trace entries or lines of text.
+/// The first difference between two runs that should be identical.
+///
+/// `Entry` represents an event, for example as a trace entry or a line of text.
 public struct Divergence<Entry: Equatable & Sendable>: Equatable, Sendable {
-  /// The number of the first event that differs, counted from 1; a run that has ended has no such event.
+  /// The number of the first differing event, from 1. One run may have ended before this event.
   public var event: UInt64
-  /// The first run around it: some events before, the event itself, and some after.
+  /// The first run's events around the difference.
   public var first: [Entry]
-  /// The second run around it.
+  /// The second run's events around the difference.
   public var second: [Entry]
 
-  /// A divergence.
   public init(event: UInt64, first: [Entry], second: [Entry]) {
     self.event = event
     self.first = first
     self.second = second
   }
 
-  /// What a comparison of two runs finds.
+  /// The result of comparing two runs.
   public enum Diagnostic: Equatable, Sendable {
-    /// All marks, and all events after the last one, are the same.
+    /// The runs are identical.
     case none
     /// The first event that differs.
     case event(Divergence)
-    /// The marks, or the numbers of events, differ within these events, but the events shown by runs of
-    /// their own do not: what differs comes and goes, or no event shows it.
+    /// The digests or event counts differ in this range, but reruns gave equal trace entries. The
+    /// difference is intermittent, or is not visible in the entries.
     case window(Range<UInt64>)
   }
 }
@@ -30,20 +30,16 @@ public struct Divergence<Entry: Equatable & Sendable>: Equatable, Sendable {
 extension Divergence {
   /// Finds the first event in which two runs differ.
   ///
-  /// Marks are running digests: once they differ they differ for ever, so that the first difference is
-  /// found by bisection, and only the events between two marks are compared one by one.
+  /// Running digests never agree again once they differ. So a binary search finds the first
+  /// differing digest, and only the events of that interval are compared.
   ///
-  /// - Parameters:
-  ///   - first: A run.
-  ///   - second: What should be the same run.
-  ///   - context: How many events to show on each side of the one that differs.
-  /// - Throws: What a run throws.
+  /// `context` is the number of events to include before and after the difference.
   public static func find<Failure: Error>(
     _ first: RunProbe<Entry, Failure>, _ second: RunProbe<Entry, Failure>, context: UInt64 = 8
   ) throws(Failure) -> Diagnostic {
     let (left, right) = (try first.marks(), try second.marks())
     let window = suspects(left, right)
-    // Without a difference in the marks, the events after the last one may still hide one.
+    // If all digests agree, the window holds the events after the last digest.
     if window.isEmpty { return .none }
     let shown =
       window.lowerBound - min(context, window.lowerBound - 1)..<window.upperBound + context
@@ -60,10 +56,10 @@ extension Divergence {
         second: Array(other[around.clamped(to: other.indices)])))
   }
 
-  /// The events among which the first difference must be, if there is one.
+  /// Returns the range of events that must contain the first difference, if there is any.
   private static func suspects(_ left: RunMarks, _ right: RunMarks) -> Range<UInt64> {
     let common = min(left.marks.count, right.marks.count)
-    // The least mark that differs, or the number of marks in common.
+    // Binary search for the first digest that differs.
     var (low, high) = (0, common)
     while low < high {
       let middle = (low + high) / 2

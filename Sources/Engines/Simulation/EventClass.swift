@@ -1,18 +1,18 @@
-/// The classes of events, in the order in which they happen at one instant.
+/// The classes of events. Simultaneous events happen in the order of these cases.
 ///
 /// - Source: The repaired protocol, simulator semantics: crash and restart, store acknowledgement,
-///   delivery, timer, client, observer; here the end of a node's work comes right after the faults.
+///   delivery, timer, client, observer. `completion`, the end of a step's CPU time, is added here.
 @frozen
 @usableFromInline
 enum EventClass: UInt64 {
   case fault, completion, stored, delivery, timer, client
 
-  /// The position of an event at its instant: its class above, its insertion number below.
+  /// Returns the tie-breaker for simultaneous events: class in the top byte, then sequence number.
   @inlinable
   @inline(__always)
   func order(_ insertion: UInt64) -> UInt64 { rawValue << 56 | insertion }
 
-  /// The class of an event in the queue.
+  /// Extracts the class from a queue entry's `order`.
   @inlinable
   @inline(__always)
   init(order: UInt64) {
@@ -22,7 +22,7 @@ enum EventClass: UInt64 {
     self = known
   }
 
-  /// The word for it in traces.
+  /// The name of the class in traces.
   var action: String {
     switch self {
     case .fault: "fault"

@@ -1,27 +1,22 @@
-/// What happens to a node or to the network by plan; the raw value is the event's label.
+/// The kind of an event of class `fault`. The raw value is part of the trace digest.
 ///
-/// An entry in the queue tells it as its sender; its slot is a seat, or a position in the plan.
+/// A queue entry stores the kind in `from`. Its `slot` is a host index or an index into the fault
+/// plan.
 enum FaultAction: UInt8 {
-  /// A seat starts.
   case start
-  /// A crash of the plan.
   case crash
-  /// A pause of the plan.
   case pause
-  /// A seat goes on after a pause.
   case resume
-  /// A partition of the plan closes its links.
   case cut
-  /// A partition of the plan opens its links.
   case heal
-  /// A seat restarts; the event is a start.
+  /// A crashed node restarts. The trace records this as `start`.
   case restart
-  /// The core of the second phase heals.
+  /// The liveness phase begins.
   case healCore
   /// The first byte of a message reaches a node with limited bandwidth. Traces do not show it.
   case reachDownlink
 
-  /// The word for it in traces.
+  /// The name of the action in traces.
   var word: String {
     switch self {
     case .start: "start"

@@ -1,16 +1,16 @@
 public import Determinism
 
-/// A client's requests that are still to come.
+/// Generates the arrival times of one client's open-loop requests.
 @usableFromInline
 struct LoadState<Timer: Sendable> {
   @usableFromInline
   var plan: LoadPlan<Timer>
   @usableFromInline
   var stream: RandomStream
-  /// The number of requests that were put into the queue.
+  /// The number of requests scheduled so far.
   @usableFromInline
   var made: UInt64 = 0
-  /// What the division of the last Poisson gap has left over.
+  /// The rounding remainder of the last Poisson interval, carried into the next.
   @usableFromInline
   var remainder: UInt64 = 0
 
@@ -20,7 +20,7 @@ struct LoadState<Timer: Sendable> {
     self.stream = stream
   }
 
-  /// The time from the request made last to the next one, in microseconds.
+  /// Returns the time between the last request and the next, in microseconds.
   ///
   /// - Precondition: The rate is not zero.
   @usableFromInline
@@ -29,7 +29,7 @@ struct LoadState<Timer: Sendable> {
     case .steady(let count, let span):
       return Self.instant(made, count, span) - Self.instant(made - 1, count, span)
     case .poisson(let count, let span):
-      // Times with the span as their mean, divided by the count, so that the rate is exact.
+      // Draw with mean `span` and then divide by `count`, so that rounding does not bias the rate.
       let mean = min(span.microseconds, Sampler.longest)
       guard let sampler = try? Sampler.exponential(mean: mean) else {
         preconditionFailure("a bounded mean makes a sampler")
@@ -43,8 +43,7 @@ struct LoadState<Timer: Sendable> {
     }
   }
 
-  /// The instant of the request with a number, from 0, when `count` come in a span: in whole
-  /// microseconds, without drift.
+  /// Returns `number * span / count` in microseconds: the due time of a request at a steady rate.
   private static func instant(_ number: UInt64, _ count: UInt64, _ span: Ticks) -> UInt64 {
     let (high, low) = (number % count).multipliedFullWidth(by: span.microseconds)
     let part = count.dividingFullWidth((high, low)).quotient

@@ -1,17 +1,18 @@
 public import Determinism
 
-/// The times that decide the measurement window.
+/// Defines the time window in which throughput and latency are measured.
 ///
-/// After a warm-up the window ends with the load, so it holds the steady state only. Without one it lasts from the
-/// start of the load until the load is over and the last answer has come.
+/// With a warm-up, the window covers only the steady state: it ends when the load ends. Without a
+/// warm-up, it lasts from the start of the load until the load has ended and the last reply has
+/// come.
 public struct MeasurementPlan: Sendable {
   let from: Ticks
   let hasWarmup: Bool
   let loadEnd: Ticks?
-  /// The clients of a closed load, and the commands of each. The load lasts until all are sent.
+  /// The closed-loop clients, and the number of commands that each sends.
   public var closedLoad: (clients: NodeSet, commands: Int) = (NodeSet(), 0)
 
-  /// A plan from the start of the load, the end of the warm-up, and the end of an open load.
+  /// Takes the start of the load, the end of the warm-up, and the end of an open-loop load.
   public init(start: Ticks = .zero, warmup: Ticks = .zero, end: Ticks? = nil) {
     (from, hasWarmup, loadEnd) = (max(start, warmup), warmup > start, end)
   }

@@ -1,7 +1,7 @@
 import Determinism
 import Machine
 
-/// A message on its way, once for all its receivers.
+/// A message in flight, stored once and shared by all its receivers.
 @frozen
 @usableFromInline
 struct MessageSlot<Message: Sendable> {
@@ -15,12 +15,12 @@ struct MessageSlot<Message: Sendable> {
   var view: UInt32
   @usableFromInline
   var length: UInt32
-  /// Copies in flight.
+  /// The number of copies in flight.
   @usableFromInline
   var references: UInt32
   @usableFromInline
   var label: UInt8
-  /// Who forged it: 0 for a true message, or the mark of the Byzantine node's behaviours.
+  /// Identifies the Byzantine behaviours that forged the message; 0 if it is genuine.
   @usableFromInline
   var lie: UInt16 = 0
 
@@ -39,7 +39,7 @@ struct MessageSlot<Message: Sendable> {
   }
 }
 
-/// The messages in flight, found by number, so that the queue's entries stay small and flat.
+/// A slab allocator for messages in flight. Event queue entries hold only an index into it.
 @frozen
 @safe
 @usableFromInline
@@ -50,18 +50,18 @@ struct MessageSlab<Message: Sendable>: ~Copyable {
   var free: UnsafeMutablePointer<UInt32>
   @usableFromInline
   var freeCount = 0
-  /// Slots below this were used at least once.
+  /// The number of slots that have ever been used.
   @usableFromInline
   var reached = 0
   @usableFromInline
   var capacity = 256
-  /// The canonical bytes of the messages in flight.
+  /// The total encoded size of the messages in flight.
   @usableFromInline
   var bytes: UInt64 = 0
 
   @inlinable
   init() {
-    // Both allocations are ours alone; `deinit` gives them back.
+    // The slab owns both allocations, and `deinit` frees them.
     unsafe base = UnsafeMutablePointer<MessageSlot<Message>>.allocate(capacity: 256)
     unsafe free = UnsafeMutablePointer<UInt32>.allocate(capacity: 256)
   }
@@ -69,7 +69,7 @@ struct MessageSlab<Message: Sendable>: ~Copyable {
   @inlinable
   deinit {
     var isFree = [Bool](repeating: false, count: reached)
-    // The first `freeCount` numbers are initialised, and name slots below `reached`.
+    // The first `freeCount` entries of the free list are initialised and below `reached`.
     for index in 0..<freeCount { isFree[Int(unsafe free[index])] = true }
     // A slot below `reached` that is not free holds a message.
     for index in 0..<reached where !isFree[index] { unsafe (base + index).deinitialize(count: 1) }
@@ -93,17 +93,17 @@ struct MessageSlab<Message: Sendable>: ~Copyable {
       return number
     }
     if reached == capacity { grow() }
-    // Below the capacity, and not initialised yet.
+    // The slot is within the capacity and uninitialised.
     unsafe (base + reached).initialize(to: slot)
     reached += 1
     return UInt32(reached - 1)
   }
 
-  /// Takes one copy of the message: the last takes the message itself, and gives the slot back.
+  /// Returns the message and releases one reference. The last reference frees the slot.
   @inlinable
   @inline(__always)
   mutating func receive(_ number: UInt32) -> Message {
-    // The caller held a copy, so the slot is initialised; there is room for all `reached` numbers.
+    // The caller holds a reference, so the slot is initialised. The free list can hold every slot.
     let slot = unsafe base + Int(number)
     unsafe slot.pointee.references -= 1
     guard unsafe slot.pointee.references == 0 else { return unsafe slot.pointee.message }
@@ -113,11 +113,11 @@ struct MessageSlab<Message: Sendable>: ~Copyable {
     return unsafe slot.move().message
   }
 
-  /// Counts one copy less, and gives the slot back after the last.
+  /// Releases one reference. The last reference frees the slot.
   @inlinable
   @inline(__always)
   mutating func release(_ number: UInt32) {
-    // The caller held a copy, so the slot is initialised.
+    // The caller holds a reference, so the slot is initialised.
     let slot = unsafe base + Int(number)
     unsafe slot.pointee.references -= 1
     if unsafe slot.pointee.references == 0 { remove(number) }
@@ -126,7 +126,7 @@ struct MessageSlab<Message: Sendable>: ~Copyable {
   @inlinable
   @inline(__always)
   mutating func remove(_ number: UInt32) {
-    // Nobody refers to the slot, which is initialised; there is room for all `reached` numbers.
+    // The slot is initialised and unreferenced. The free list can hold every slot.
     bytes -= unsafe UInt64(base[Int(number)].length)
     unsafe (base + Int(number)).deinitialize(count: 1)
     unsafe free[freeCount] = number
@@ -137,11 +137,11 @@ struct MessageSlab<Message: Sendable>: ~Copyable {
   @inline(never)
   mutating func grow() {
     let larger = UnsafeMutablePointer<MessageSlot<Message>>.allocate(capacity: capacity * 2)
-    // All slots below `reached` are in use when the slab is full; they move.
+    // The slab is full, so all its slots are initialised.
     unsafe larger.moveInitialize(from: base, count: reached)
     unsafe base.deallocate()
     unsafe base = larger
-    // Nothing is free, so no number has to move.
+    // The free list is empty, so it needs no copying.
     unsafe free.deallocate()
     unsafe free = UnsafeMutablePointer<UInt32>.allocate(capacity: capacity * 2)
     capacity *= 2

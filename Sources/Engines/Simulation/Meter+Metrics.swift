@@ -2,18 +2,19 @@ import Determinism
 public import Machine
 import Outcomes
 
-/// What is measured of one node.
+/// The performance measurements of one node.
 struct NodeMeter {
-  /// The cost of all its steps.
+  /// The total CPU time of the node's steps.
   var work = Ticks.zero
   var counters = OrderedMap<String, UInt64>()
   var gauges = OrderedMap<String, Gauge>()
-  /// The due times of the requests that the node has not reported: it is busy, paused or down, or has lost them.
+  /// The due times of requests that this client has not yet handled, because it is busy, paused or
+  /// down, or has lost them.
   var unreported: ArraySlice<UInt64> = []
   var wait = Wait()
   var offered = 0
 
-  /// For how long a resource was full, in microseconds.
+  /// Accumulates the time for which a resource is saturated, in microseconds.
   struct Gauge {
     var total: UInt64 = 0
     var since: UInt64?
@@ -25,16 +26,17 @@ struct NodeMeter {
   }
 }
 
-/// When the first node ended each phase of a slot, in microseconds.
+/// The earliest time at which any node completed each phase of a slot, in microseconds.
 struct SlotTimes: Sendable {
   var ends: [UInt64]
-  /// Nil once it has decided.
+  /// The host that proposed the slot; nil once that host has decided the slot.
   var proposer: Int?
 }
 
-// What nodes report of themselves, and what limits a run.
+// Per-node metrics, the latency breakdown, and resource utilisation.
 extension Meter {
-  /// Older slots are forgotten; their requests count as one phase, the last.
+  /// The number of recent slots with phase times. For older slots, all latency counts as the last
+  /// phase.
   private static let keptSlots: UInt64 = 1 << 16
 
   @usableFromInline
@@ -46,7 +48,7 @@ extension Meter {
     case .full(let name, let isFull):
       nodes[seat].gauges[name, default: .init()].set(isFull, now: now)
     case .phase(0, let slot):
-      // A slot that is proposed anew starts again.
+      // A new proposal for a slot resets its phase times.
       slots.insert(slot, SlotTimes(ends: [now], proposer: seat))
       slots.remove(slot &- Self.keptSlots)
     case .phase(let phase, let slot):
@@ -74,12 +76,13 @@ extension Meter {
     phaseTimes[phaseTimes.count - 1] &+= now - time
   }
 
-  /// Nothing waits at a node any more: it has crashed, or the run is over.
+  /// Marks all resources of a node as available, after a crash or at the end of the run.
   mutating func release(seat: Int, now: UInt64) {
     for name in nodes[seat].gauges.keys { nodes[seat].gauges[name]?.set(false, now: now) }
   }
 
-  /// Writes the latencies of a finished run. Unfinished requests count with their ages, even those of the warm-up.
+  /// Writes the latency histograms of a finished run. An unfinished request is recorded with its
+  /// age, even if it began during the warm-up.
   @inline(never)
   func fillLatencies(of measured: inout Measurements, stages: [String], phases: [String]) {
     measured.latencies = zip(stages, histograms).map(LatencyRecord.init)
@@ -118,7 +121,8 @@ extension Meter {
       let loadEnd = min(
         plan.hasWarmup ? planned : max(planned, Ticks(dueTimes?.last ?? 0)), Ticks(end))
       result.until = plan.hasWarmup ? loadEnd : max(loadEnd, Ticks(wait.lastAnswer))
-      // Requests in flight are no backlog, so leave twice the shortest latency out of the demand, up to half of it.
+      // Requests still in flight are not a backlog. So exclude the demand of twice the minimum
+      // latency, but keep at least half of all requests.
       let time = result.until - plan.from - (quickest ?? .zero) * 2
       let requests = UInt128(inWindow.offered - min(inWindow.rejected, inWindow.offered))
       let length = UInt128(max((loadEnd - plan.from).microseconds, 1))
@@ -129,11 +133,12 @@ extension Meter {
     return result
   }
 
-  /// Ends the waits that are open at the end.
+  /// Accounts for the clients that still wait for a reply at the end of the run.
   ///
-  /// - Returns: The time for which faults stalled the cluster or one client, and the kind of the worst fault.
+  /// - Returns: The time for which faults stalled the cluster or a client, and the worst fault's
+  ///   kind.
   private mutating func endWaits() -> (time: UInt64, fault: String)? {
-    // A wait that is not much longer than the quickest request is no stall.
+    // Only a wait that is much longer than the minimum latency counts as a stall.
     let stall = (quickest ?? .zero) * 4
     if wait.open > 0 { noteGap(until: end) }
     for node in nodes where node.wait.open > 0 {
@@ -150,9 +155,9 @@ extension Meter {
     return (max(total, longest).microseconds, worst.window.kind)
   }
 
-  /// The load, the faults and the resources at the end of a run.
+  /// Returns the load, recovery and utilisation statistics of a finished run.
   ///
-  /// - Parameter seats: The name and the number of cores of each node; only correct ones have counters.
+  /// Counters of Byzantine nodes are left out.
   @inline(never)
   mutating func finish(
     at now: UInt64, seats: [(name: String, cores: Int, isCorrect: Bool)]
@@ -170,7 +175,7 @@ extension Meter {
     measured.activeUs = span
     measured.messages.drops = drops
     measured.series = series
-    // The last instant would open a window of its own.
+    // Avoid an extra time-series bucket when the run ends exactly on a bucket boundary.
     measured.series.shorten(to: Int((max(now, 1) - 1) / series.widthUs) + 1)
     measured.longestQueue = series.windows.map(\.longestQueue).max() ?? 0
     measured.refusals = refusals.map { Count($0.key, $0.value) }

@@ -2,8 +2,9 @@ public import Determinism
 public import Machine
 public import Outcomes
 
-/// Turns milestones into load and latency figures. A milestone that a request has passed already, as a client
-/// may tell that starts from its log, counts once.
+/// Computes throughput and latency from the milestones of requests.
+///
+/// A repeated milestone counts once. A client may repeat milestones when it restarts from its log.
 @usableFromInline
 struct Meter {
   @usableFromInline
@@ -15,27 +16,29 @@ struct Meter {
   /// Dropped messages, by reason.
   @usableFromInline
   var drops = MessageRecord().drops
-  /// The open requests, by number.
+  /// The outstanding requests, by request number.
   @usableFromInline
   var open = LookupTable<UInt64, Request>()
 
   /// The requests that clients never made, because they were down.
   var missed: [Request] = []
   var plan = MeasurementPlan()
-  /// The requests that became due, completed and were refused in the measurement window.
+  /// The numbers of offered, completed and rejected requests within the measurement window.
   var inWindow = LoadRecord()
   /// When the first and the last request were due, in microseconds.
   var dueTimes: (first: UInt64, last: UInt64)?
   /// The end of the run, once it is known. Later requests are not measured.
   var end = UInt64.max
   var completingStage: Int
-  /// The shortest time from sending to answer during which no fault began or ended.
+  /// The minimum latency from sending to reply, among requests during which no fault began or
+  /// ended.
   var quickest: Ticks?
   var wait = Wait()
-  /// The lengths of the gaps in service that overlap a fault. In a gap, no open request is answered.
+  /// The lengths of service gaps that overlap a fault. In a gap, requests wait and none is
+  /// answered.
   var gaps = Histogram(digits: .two)
   var recoveries: [Recovery] = []
-  /// The completing stage in each region that has clients.
+  /// The completion latency of each region's clients.
   var regions: [(clients: NodeSet, latency: LatencyRecord)] = []
   var nodes: [NodeMeter]
   var refusals = OrderedMap<String, UInt64>()
@@ -46,17 +49,17 @@ struct Meter {
   var highestDecided: UInt64?
   /// Microseconds that completed requests spent in each phase.
   var phaseTimes: [UInt64]
-  /// From a proposal to its proposer's decision, in microseconds.
+  /// The latency from a proposal to the proposer's decision, in microseconds.
   var consensus = Histogram(digits: .four)
 
   @usableFromInline
   struct Request: Sendable {
-    /// When it was due, in microseconds.
+    /// The time at which the request was due, in microseconds.
     let due: UInt64
-    /// When it was sent, if it is admitted.
+    /// The time at which the request was first sent. Valid only if `isAdmitted`.
     var sent: UInt64
     let seat: UInt16
-    /// How many stages it has reached; they come in order.
+    /// The number of stages that the request has reached.
     var stages: UInt8 = 0
     var isAdmitted = false
     var isAnswered = false
@@ -78,19 +81,18 @@ struct Meter {
     series[at: now].dropped += 1
   }
 
-  /// Notes how many inputs wait at a node.
+  /// Records the length of a node's input queue.
   mutating func noteQueue(_ length: Int, at now: UInt64) {
     let longest = max(series[at: now].longestQueue, UInt64(length))
     series[at: now].longestQueue = longest
   }
 
-  /// Takes notice of a milestone.
+  /// Records the progress of a request.
   ///
   /// - Parameters:
-  ///   - slot: The slot that its fact speaks of.
-  ///   - seat: The client.
-  ///   - due: When the input that led to it was due, in microseconds.
-  ///   - now: When it was reached.
+  ///   - slot: The consensus slot of the request.
+  ///   - seat: The client's host.
+  ///   - due: The due time of the input that the client was handling, in microseconds.
   @usableFromInline
   mutating func take(
     _ milestone: Milestone, slot: UInt64, seat: Int, due instant: UInt64, now: UInt64
@@ -115,7 +117,7 @@ struct Meter {
         (completingStage, start.isAnswered) = (stage, true)
         complete(start, slot: slot, at: now)
       }
-      // Nothing is measured of a request after its last stage.
+      // Stop tracking a request after its last stage.
       if stage == histograms.count - 1 {
         open.remove(request)
       } else {
@@ -130,19 +132,19 @@ struct Meter {
     }
   }
 
-  /// Whether a latency is measured. It is left out only if it ends within the warm-up.
+  /// Whether to record a latency. Requests within the warm-up or after the end are excluded.
   func measures(_ start: UInt64, _ now: UInt64) -> Bool {
     start <= end && (!plan.hasWarmup || Ticks(start) >= plan.from || Ticks(now) > plan.from)
   }
 
-  /// Counts a request of an open load, whether or not its client can take it.
+  /// Counts an open-loop request as offered, even if its client is busy or down.
   mutating func becomeDue(at instant: UInt64, seat: Int) {
     if histograms.isEmpty { return }
     offer(at: instant, seat: seat)
     nodes[seat].unreported.append(instant)
   }
 
-  /// Counts as missed the due requests that a restarting client never reported.
+  /// Counts the due requests that a restarting client never handled as missed.
   mutating func countUnreportedAsMissed(seat: Int, now: UInt64) {
     while let due = nodes[seat].unreported.popFirst() {
       if measures(due, now) { missed.append(Request(due: due, sent: due, seat: UInt16(seat))) }
@@ -157,7 +159,8 @@ struct Meter {
     }
   }
 
-  /// The due time of a request that a client reports: that of the step's input, or else the oldest unreported one.
+  /// Returns the due time of a newly reported request: `instant` if that request is pending or none
+  /// is, otherwise the oldest pending due time.
   private mutating func takeDueTime(_ instant: UInt64, seat: Int) -> UInt64 {
     guard let latest = nodes[seat].unreported.last else {
       offer(at: instant, seat: seat)

@@ -3,24 +3,24 @@ public import Machine
 import Outcomes
 public import TemporalLogic
 
-/// What checks the properties of a run, and what it has found.
+/// The runtime monitors that check a run's properties, and the violations found so far.
 @usableFromInline
 struct MonitorBoard<Fact: Sendable> {
   @usableFromInline
   let properties: [Property<Fact>]
-  /// The monitors of those that have one of their own, and the properties that these check. Two arrays: within a tuple
-  /// each monitor would be copied to be changed.
+  /// The hand-written monitors. `owners` holds the property index of each. An array of tuples would
+  /// copy a monitor on every mutation.
   @usableFromInline
   var monitors: [any Monitor<Fact>] = []
   @usableFromInline
   var owners: [Int] = []
-  /// The properties that a formula says, in the order of their judge.
+  /// The property index of each temporal formula in `formulas`.
   private var said: [Int] = []
   @usableFromInline
   var formulas: (any FormulaJudge<Fact>)?
   @usableFromInline
   var violations: [Violation?]
-  /// Whether formulas were told something that they have not checked.
+  /// Whether facts were emitted since the formulas were last evaluated.
   @usableFromInline
   var isUnsettled = false
 
@@ -42,14 +42,14 @@ struct MonitorBoard<Fact: Sendable> {
     self.formulas = FormulaProperty.judge(formulas)
   }
 
-  /// Tells every property whose facts it will be told.
+  /// Passes the set of correct nodes to every monitor, at the start of the run.
   mutating func began(correct: NodeSet) {
     for index in monitors.indices { monitors[index].began(correct: correct) }
     formulas?.began(correct: correct)
     takeViolations()
   }
 
-  /// What is kept of the run.
+  /// The memory that all monitors use.
   var memory: MonitorMemory {
     monitors.reduce(into: formulas?.memory ?? MonitorMemory()) { sum, monitor in
       let part = monitor.memory
@@ -58,11 +58,10 @@ struct MonitorBoard<Fact: Sendable> {
     }
   }
 
-  /// Whether some property is violated.
   @usableFromInline
   var hasViolation: Bool { violations.contains { $0 != nil } }
 
-  /// Tells every property that is not violated yet.
+  /// Passes a fact to every monitor whose property is not yet violated.
   @usableFromInline
   mutating func observe(_ fact: Fact, _ change: FactChange, at moment: Moment) {
     for index in monitors.indices where violations[owners[index]] == nil {
@@ -74,7 +73,7 @@ struct MonitorBoard<Fact: Sendable> {
     }
   }
 
-  /// Has formulas check what the step has emitted.
+  /// Evaluates the formulas on the facts of the current step.
   @usableFromInline
   @inline(never)
   mutating func settle() {
@@ -89,7 +88,7 @@ struct MonitorBoard<Fact: Sendable> {
     }
   }
 
-  /// Tells every property that is not violated yet of the second phase.
+  /// Notifies the monitors that the liveness phase has begun.
   mutating func healed(core: NodeSet, within bound: UInt64, at moment: Moment) {
     for index in monitors.indices where violations[owners[index]] == nil {
       monitors[index].healed(core: core, within: bound, at: moment)
@@ -98,7 +97,7 @@ struct MonitorBoard<Fact: Sendable> {
     takeViolations()
   }
 
-  /// The judgements at the end of a run; what a limit cut short is inconclusive unless it is violated.
+  /// Returns the final verdicts. If a limit ended the run, unviolated properties are inconclusive.
   mutating func judge(end: Moment, isCut: Bool) -> [PropertyRecord] {
     formulas?.advance(to: end)
     settle()

@@ -1,26 +1,26 @@
 public import Determinism
 public import Faults
 
-/// The directed links of a cluster: their kinds, their random streams, and what they carry now.
+/// The directed links of a cluster, with their profiles and random streams.
 ///
-/// A link exists from its first message on, in a hash table, so memory grows with the links in use. Where the
-/// table has room for all pairs, no two links collide.
+/// A link is added to a hash table on its first message, so memory grows with the links in use. If
+/// the table has room for all pairs of nodes, there are no collisions.
 @safe
 @usableFromInline
 struct Network: ~Copyable {
-  /// What changes about one link.
+  /// The mutable state of a directed link.
   @frozen
   @usableFromInline
   struct Link {
     @usableFromInline
     var stream: RandomStream
-    /// The latest arrival so far, in microseconds; for links that keep the order.
+    /// The latest arrival time so far, in microseconds. Only FIFO links use it.
     @usableFromInline
     var lastArrival: UInt64 = 0
-    /// Sender and receiver, 16 bits each; all ones in a vacant place.
+    /// The sender and receiver, 16 bits each; `UInt32.max` marks an empty bucket.
     @usableFromInline
     var ends = UInt32.max
-    /// How many partitions close the link now.
+    /// The number of active partitions that block the link.
     @usableFromInline
     var cuts: UInt16 = 0
     @usableFromInline
@@ -30,7 +30,7 @@ struct Network: ~Copyable {
     var to: NodeID { NodeID(Int(ends & 0xFFFF)) }
   }
 
-  /// A kind of link that only delays and loses, by formulas: no reference to count at each message.
+  /// A link profile with only delay, jitter and loss. Using it needs no reference counting.
   @frozen
   @usableFromInline
   struct ShortPath {
@@ -41,7 +41,7 @@ struct Network: ~Copyable {
     @usableFromInline
     let jitter: Sampler.Curve?
 
-    /// Nil for a link that does more.
+    /// Returns nil if the profile needs the slow path.
     @usableFromInline
     init?(_ profile: LinkProfile) {
       guard profile.isPlain, let delay = profile.delay.curve else { return nil }
@@ -56,10 +56,10 @@ struct Network: ~Copyable {
   let size: Int
   @usableFromInline
   var links: UnsafeMutablePointer<Link>
-  /// The number of places in `links`, a power of two, less one.
+  /// The number of buckets in `links` (a power of two) minus one.
   @usableFromInline
   var mask: Int
-  /// The distance between the places of one sender and the next.
+  /// The hash multiplier: a link's first bucket is `(sender * stride + receiver) & mask`.
   @usableFromInline
   var stride: Int
   @usableFromInline
@@ -70,10 +70,10 @@ struct Network: ~Copyable {
   private let seed: UInt64
   private let profile: @Sendable (NodeID, NodeID) -> Int
   private var used = 0
-  /// The partitions that are in force.
+  /// The active partitions.
   private(set) var partitions: [Partition] = []
 
-  /// Makes a network of `size` members, without links yet.
+  /// Creates a network of `size` nodes. Links are created on first use.
   @usableFromInline
   init(
     size: Int, seed: UInt64, profiles list: [LinkProfile],
@@ -88,7 +88,7 @@ struct Network: ~Copyable {
     while places < min(size * size, 4_096) { places *= 2 }
     mask = places - 1
     stride = Self.stride(places: places, size: size)
-    // The three allocations are ours alone; `deinit` gives them back.
+    // The network owns the three allocations, and `deinit` frees them.
     unsafe links = Self.vacant(places)
     unsafe profiles = .allocate(capacity: list.count)
     unsafe short = .allocate(capacity: list.count)
@@ -99,7 +99,7 @@ struct Network: ~Copyable {
   }
 
   deinit {
-    // All three were initialised in full; links hold no references.
+    // All three buffers are fully initialised. Links are trivial and need no deinitialisation.
     unsafe profiles.deinitialize(count: profileCount)
     unsafe short.deinitialize(count: profileCount)
     unsafe links.deallocate()
@@ -107,16 +107,16 @@ struct Network: ~Copyable {
     unsafe short.deallocate()
   }
 
-  /// The bytes of the table of links.
+  /// The size of the link table in bytes.
   var bytes: Int { (mask + 1) * MemoryLayout<Link>.stride }
 
-  /// The link from one member to another. The pointer is valid until the next call.
+  /// Returns the link between two nodes. The pointer is valid until the next call.
   @inlinable
   @inline(__always)
   mutating func link(from: Int, to receiver: NodeID) -> UnsafeMutablePointer<Link> {
     let to = Int(receiver.index)
     let ends = UInt32(truncatingIfNeeded: from &<< 16 | to)
-    // The mask keeps the place inside the table.
+    // The mask keeps the index in bounds.
     let link = unsafe links + ((from &* stride &+ to) & mask)
     return unsafe link.pointee.ends == ends ? link : findOrOpen(ends)
   }
@@ -124,7 +124,7 @@ struct Network: ~Copyable {
   @usableFromInline
   @inline(never)
   mutating func findOrOpen(_ ends: UInt32) -> UnsafeMutablePointer<Link> {
-    // Places are inside the table.
+    // Probing returns only pointers into the table.
     let found = unsafe place(of: ends)
     if unsafe found.pointee.ends == ends { return unsafe found }
     var link = Link(stream: RandomStream(seed: seed, name: "link", index: UInt64(ends)), ends: ends)
@@ -141,11 +141,12 @@ struct Network: ~Copyable {
     return unsafe vacant
   }
 
-  /// Where a link stands, or would stand. Double hashing: the links of a hub fill long runs of places.
+  /// Returns the link's bucket, or the empty bucket for it. Uses double hashing, because the links
+  /// of one sender fill consecutive buckets.
   private func place(of ends: UInt32) -> UnsafeMutablePointer<Link> {
     var place = (Int(ends >> 16) &* stride &+ Int(ends & 0xFFFF)) & mask
     let step = Int((UInt64(ends) &* 0x9E37_79B9_7F4A_7C15) >> 32) | 1
-    // The mask keeps the place inside the table.
+    // The mask keeps the index in bounds.
     for _ in 0..<mask {
       if unsafe links[place].ends == ends || links[place].ends == .max { break }
       place = (place &+ step) & mask
@@ -154,7 +155,7 @@ struct Network: ~Copyable {
   }
 
   private mutating func grow() {
-    // The links move to the new table, and the old one is given back.
+    // The links are copied to the new table before the old table is freed.
     let old = unsafe links
     let places = mask + 1
     unsafe links = Self.vacant(2 * places)
@@ -166,7 +167,7 @@ struct Network: ~Copyable {
     unsafe old.deallocate()
   }
 
-  /// Rows of all pairs where they fit; otherwise senders are spread by the golden ratio.
+  /// Uses a dense matrix if all pairs of nodes fit, and Fibonacci hashing otherwise.
   private static func stride(places: Int, size: Int) -> Int {
     places >= size * size ? size : (places * 40_503) >> 16 | 1
   }
@@ -179,14 +180,14 @@ struct Network: ~Copyable {
     return unsafe table
   }
 
-  /// Closes or opens the links of a partition.
+  /// Blocks or unblocks the links that cross a partition.
   mutating func setCut(_ partition: Partition, closed: Bool) {
     if closed {
       partitions.append(partition)
     } else if let index = partitions.firstIndex(of: partition) {
       partitions.remove(at: index)
     }
-    // All places are initialised.
+    // All buckets are initialised.
     for index in 0...mask where unsafe links[index].ends != .max {
       let link = unsafe links[index]
       guard partition.closes(from: link.from, to: link.to) else { continue }

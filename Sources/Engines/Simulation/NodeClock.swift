@@ -1,31 +1,31 @@
 import Determinism
 import Faults
 
-/// A node's own clock, by which it reads the time and sets its timers.
+/// A node's local clock, with skew and drift.
 ///
-/// All arithmetic is in whole numbers: a clock that runs at a rate r, in parts per billion, has gone
-/// ⌊t·r / 10⁹⌋ µs after t µs.
+/// All arithmetic is in integers: at a rate of r parts per billion, the clock advances by ⌊t·r /
+/// 10⁹⌋ µs in t µs.
 @usableFromInline
 struct NodeClock {
-  /// A time in which the rate and the skew stay as they are.
+  /// An interval of time with a constant rate and skew.
   private struct Era {
-    /// When it begins, in microseconds of virtual time.
+    /// The start of the interval in true time, in microseconds.
     var start: UInt64
-    /// How far the clock has gone until then, without the skew.
+    /// The local time at `start`, without skew.
     var gone: UInt64
-    /// Parts per billion, always above 0.
+    /// The clock's speed in parts per billion of true time; always positive.
     var rate: UInt64
-    /// Microseconds ahead.
+    /// The clock's offset in microseconds; positive means ahead.
     var skew: Int64
   }
 
   private static let billion: UInt64 = 1_000_000_000
   private var eras: [Era]
-  /// Whether the node has seen another time than the true one.
+  /// Whether a reading or a timer of the node has differed from true time.
   @usableFromInline
   var isFelt = false
 
-  /// The clock of a node; nil for an exact one.
+  /// Returns nil if the node has no clock fault.
   init?(_ node: NodeID, _ faults: [ClockFault]) {
     let own = faults.filter { $0.nodes.contains(node) && $0.from != .never }
     guard !own.isEmpty else { return nil }
@@ -42,7 +42,7 @@ struct NodeClock {
     }
   }
 
-  /// What the clock shows: never less than zero.
+  /// Returns the local time at true time `now`, clamped at zero.
   @usableFromInline
   mutating func read(at now: UInt64) -> UInt64 {
     let skew = era(at: now).skew
@@ -58,7 +58,7 @@ struct NodeClock {
     return shown
   }
 
-  /// When the clock will have gone on by a time, whatever steps it makes meanwhile.
+  /// Returns the true time at which `delay` has elapsed on this clock. Clock jumps are ignored.
   @usableFromInline
   mutating func due(after delay: UInt64, at now: UInt64) -> UInt64 {
     let (target, isOver) = gone(at: now).addingReportingOverflow(delay)
@@ -90,7 +90,7 @@ struct NodeClock {
     return isOver ? .max : sum
   }
 
-  /// The first instant at which the clock, would the era never end, has gone so far.
+  /// Returns the first true time at which the clock reaches `target`, if its rate never changes.
   private func instant(of target: UInt64, in era: Era) -> UInt64 {
     guard target > era.gone else { return era.start }
     let product = (target - era.gone).multipliedFullWidth(by: Self.billion)

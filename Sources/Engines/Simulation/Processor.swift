@@ -1,7 +1,7 @@
 public import Determinism
 public import Machine
 
-/// What holds a node back from taking inputs; it takes them when nothing does.
+/// The reasons why a node cannot handle an input now. Empty if the node is ready.
 @frozen
 @usableFromInline
 struct Gate: OptionSet {
@@ -11,18 +11,20 @@ struct Gate: OptionSet {
   @inlinable
   init(rawValue: UInt8) { self.rawValue = rawValue }
 
-  /// It has crashed, or has not started.
+  /// The node has crashed or has not started.
   @inlinable
   static var down: Gate { Gate(rawValue: 1) }
-  /// It is paused.
   @inlinable
   static var paused: Gate { Gate(rawValue: 2) }
-  /// All its cores work.
+  /// All the node's CPU cores are in use.
   @inlinable
   static var busy: Gate { Gate(rawValue: 4) }
 }
 
-/// The cores and the waiting inputs of one node.
+/// The state of the simulated machine that runs one node: CPU cores, input queue, crashes and
+/// pauses.
+///
+/// Host i runs node i. The second copies of Twins nodes run on additional hosts.
 @frozen
 @usableFromInline
 struct Seat {
@@ -32,31 +34,31 @@ struct Seat {
   var cores: UInt16
   @usableFromInline
   var working: UInt16 = 0
-  /// How often it has started; work and writes of an earlier life count for nothing.
+  /// Incremented on every start and crash. Work and writes of earlier incarnations are discarded.
   @usableFromInline
   var boots: UInt32 = 0
   @usableFromInline
   var nextTicket: UInt32 = 0
-  /// The number of planned crashes that keep it down now.
+  /// The number of overlapping planned crashes that keep the node down.
   var crashes: UInt32 = 0
-  /// The pauses that hold it now.
+  /// The number of overlapping pauses that are active.
   @usableFromInline
   var pauses: UInt32 = 0
-  /// Since when it is paused, and for how long it was in all before, in microseconds.
+  /// The start of the current pause, in microseconds.
   @usableFromInline
   var pausedSince: UInt64 = 0
   @usableFromInline
   var stalled: UInt64 = 0
-  /// Whether the pause has held something back already.
+  /// Whether the current pause has delayed an input or a step.
   @usableFromInline
   var isPauseFelt = false
-  /// Ends of work that came during the pause.
+  /// The completion events of steps whose CPU time ended during the current pause.
   @usableFromInline
   var parked: ContiguousArray<EventQueue.Entry> = []
-  /// Whether its facts are checked.
+  /// False for a Byzantine node, whose facts are not checked.
   @usableFromInline
   var isCorrect = true
-  /// The member in whose name it acts.
+  /// The ID of the node on this host. Both copies of a Twins node have the same ID.
   @usableFromInline
   var identity: NodeID
   @usableFromInline
@@ -69,7 +71,7 @@ struct Seat {
   }
 }
 
-/// Inputs that wait for a node, first in, first out.
+/// The FIFO queue of inputs that wait for a busy or paused node.
 @frozen
 @usableFromInline
 struct WaitingLine {
@@ -78,7 +80,7 @@ struct WaitingLine {
   @usableFromInline
   var head = 0
 
-  /// The inputs that may wait at one node; more end the run, undecided.
+  /// The maximum queue length. Reaching it ends the run as inconclusive.
   @usableFromInline
   static var limit: Int { 1 << 22 }
 
@@ -107,7 +109,7 @@ struct WaitingLine {
   }
 }
 
-/// The effects of a step whose work is not done yet.
+/// The effects of a step, deferred until the step's CPU time has elapsed.
 @frozen
 @usableFromInline
 struct HeldEffects<S: System> {
@@ -118,10 +120,10 @@ struct HeldEffects<S: System> {
   /// When the input of the step was due, in microseconds.
   @usableFromInline
   var due: UInt64
-  /// The event that the step belongs to.
+  /// The step's event number.
   @usableFromInline
   var step: UInt64
-  /// How long the node had stood still in all when the work began, in microseconds.
+  /// The node's total paused time when the step began, in microseconds.
   @usableFromInline
   var stalled: UInt64
 

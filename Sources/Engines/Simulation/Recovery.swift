@@ -1,10 +1,11 @@
 import Determinism
 import Outcomes
 
-/// Measures `FaultWindow.recovery` and `FaultWindow.longestGap`.
+/// Measures the recovery time after one fault, and the longest service gap during it.
 struct Recovery {
   private(set) var window: FaultWindow
-  /// The open requests that count.
+  /// The outstanding requests that were due before the fault ended, or after a permanent fault
+  /// began.
   private var open = 0
 
   init(_ window: FaultWindow) { self.window = window }
@@ -39,14 +40,15 @@ struct Recovery {
     overlaps(since, now) && (Ticks(since) <= window.from || window.until <= Ticks(now))
   }
 
-  /// Notes a time in which a client waited and got no answer.
+  /// Records an interval in which a client waited without a reply.
   mutating func waited(_ since: UInt64, _ now: UInt64) {
     if overlaps(since, now) {
       window.longestGap = max(window.longestGap ?? .zero, Ticks(now - since))
     }
   }
 
-  /// Notes a client that still waits at the end. There is no recovery if its wait exceeds `stall` and all earlier gaps.
+  /// Records a client that still waits at the end of the run. If its wait exceeds `stall` and all
+  /// earlier gaps, the system has not recovered.
   mutating func noteOpenWait(_ client: Wait, end: UInt64, stall: Ticks) {
     if overlaps(client.lastAnswer, end),
       Ticks(end - client.since) > max(stall, window.longestGap ?? .zero)
@@ -58,7 +60,7 @@ struct Recovery {
     if window.longestGap != longest { window.isGapOpen = true }
   }
 
-  /// The window at the end of the run.
+  /// The fault's recovery measurements at the end of the run.
   var result: FaultWindow {
     var window = window
     if open > 0, !isPermanent || window.recovery == nil { window.recovery = .never }
@@ -69,7 +71,7 @@ struct Recovery {
   }
 }
 
-/// The wait of one client, or of all, for the next answer. Times are in microseconds.
+/// Tracks how long one or all clients have waited for the next reply. Times are in microseconds.
 struct Wait {
   var open = 0
   private(set) var since: UInt64 = 0

@@ -2,75 +2,74 @@ import Determinism
 public import Faults
 public import Outcomes
 
-/// What a run did and why, event by event; engines keep it on request only.
+/// The causal history of a run, and the schedule that replays it. Recorded only on request.
 public struct RunJournal: Sendable {
-  /// What caused each event.
+  /// The causes of each event.
   public internal(set) var history = CausalHistory()
-  /// The events that a schedule can name, as its steps, in order.
+  /// The replayable events, in order.
   public internal(set) var steps: [Entry] = []
 
-  /// An event as a step of a schedule.
+  /// An event with the schedule step that replays it.
   public struct Entry: Equatable, Sendable {
     /// The number of the event, counted from 1.
     public var event: UInt64
-    /// What would let it happen again.
     public var step: Schedule.Step
   }
 
-  /// The insertions after a number are of an event, up to the next span.
+  /// Attributes queue entries to `event`: from sequence number `after + 1` up to the next span.
   private struct Span {
     var after: UInt64
     var event: UInt64
   }
 
-  /// A copy that a link has corrupted or duplicated.
+  /// A copy of a message that a link has corrupted or duplicated.
   struct Copy: Sendable {
-    /// The number of its insertion into the queue.
+    /// The sequence number of the delivery in the event queue.
     var insertion: UInt64
-    /// The number by which the copies of one message on one link are known.
+    /// An ID shared by the duplicates of one message on one link.
     var group: UInt64
-    /// What it was before a bit of it flipped.
+    /// The message's identity before corruption.
     var original: Schedule.Mark?
-    /// The type that it was of before.
+    /// The message's type before corruption.
     var label: UInt8
-    /// The bit.
+    /// The index of the flipped bit; nil if the copy is intact.
     var bit: Int?
   }
 
   private var spans: [Span] = []
-  /// The latest event of each seat.
+  /// The number of the latest event on each host.
   private var latest: [UInt64]
-  /// In the order of insertion.
+  /// The corrupted and duplicated messages, sorted by sequence number.
   private var copies: [Copy] = []
-  /// What Byzantine nodes send by steps of a schedule, in the order of insertion.
+  /// The Byzantine messages that a schedule injected, sorted by sequence number.
   private var said: [(insertion: UInt64, action: Schedule.Action)] = []
-  /// Where among the steps a copy of a group has arrived.
+  /// Maps each group of duplicates to the index in `steps` of its latest delivery.
   private var arrivals = LookupTable<UInt64, Int>()
 
   init(seats: Int) { latest = [UInt64](repeating: 0, count: seats) }
 
-  /// Says that what is inserted from now on is the doing of an event.
+  /// Records `event` as the cause of the queue entries that follow.
   mutating func begin(_ event: UInt64, insertions: UInt64) {
     spans.append(Span(after: insertions, event: event))
   }
 
-  /// Adds the next event.
+  /// Appends an event to the causal history.
   ///
   /// - Parameters:
-  ///   - seat: Where it happens; nil for the network.
-  ///   - insertion: The insertion that made it wait to happen; nil for what no event has caused.
+  ///   - seat: The host of the event; nil for a network event.
+  ///   - insertion: The sequence number of its queue entry; nil if no other event caused it.
   mutating func add(seat: Int?, insertion: UInt64?) {
     let origin = insertion.map(event) ?? 0
     history.append(.init(previous: seat.map { latest[$0] } ?? 0, origin: origin))
     if let seat { latest[seat] = history.count }
   }
 
-  /// Adds a step for the latest event.
+  /// Appends the schedule step that replays the latest event.
   mutating func add(_ step: Schedule.Step) {
     steps.append(Entry(event: history.count, step: step))
   }
 
-  /// The event whose doing an insertion was.
+  /// Returns the event that created a queue entry; 0 if there is none.
   func event(of insertion: UInt64) -> UInt64 {
     var (low, high) = (0, spans.count)
     while low < high {
@@ -86,13 +85,13 @@ public struct RunJournal: Sendable {
     said.append((insertion, action))
   }
 
-  /// The step by which a Byzantine node has said a message, if it was one.
+  /// Returns the schedule action that injected a message; nil if a node sent it normally.
   func said(by insertion: UInt64) -> Schedule.Action? {
-    // Mostly it happens as soon as it is said.
+    // Search from the end: an injected message is normally delivered at once.
     said.last { $0.insertion <= insertion }.flatMap { $0.insertion == insertion ? $0.action : nil }
   }
 
-  /// What a link has done to a copy, if anything.
+  /// Returns the record of a corrupted or duplicated message; nil for other messages.
   func copy(of insertion: UInt64) -> Copy? {
     var (low, high) = (0, copies.count)
     while low < high {
@@ -102,7 +101,8 @@ public struct RunJournal: Sendable {
     return low < copies.count && copies[low].insertion == insertion ? copies[low] : nil
   }
 
-  /// Adds the arrival of a copy; an earlier arrival of the same message then has to leave one behind.
+  /// Appends a delivery. If a duplicate was delivered earlier, that step must keep a copy in
+  /// flight.
   mutating func add(arrival step: Schedule.Step, of copy: Copy) {
     if let earlier = arrivals.insert(copy.group, steps.count) { steps[earlier].step.keeps = true }
     add(step)

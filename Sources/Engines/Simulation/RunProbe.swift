@@ -1,28 +1,26 @@
-/// What a run says of itself in short, for comparison with another.
+/// The periodic digests of a run, used to locate where two runs diverge.
 public struct RunMarks: Equatable, Sendable {
-  /// Events between two marks of a run.
+  /// The number of events between two digests.
   public static var interval: UInt64 { TraceRecorder.markInterval }
 
-  /// Its running digest after every ``interval`` events.
+  /// The running trace digest after every ``interval`` events.
   public var marks: [UInt64]
-  /// Its number of events.
+  /// The total number of events in the run.
   public var events: UInt64
 
-  /// The marks of a run.
   public init(marks: [UInt64], events: UInt64) {
     self.marks = marks
     self.events = events
   }
 }
 
-/// A run that can be made again and again, for instance in a process of its own each time.
+/// A run that can be repeated on demand, for example in a new process each time.
 public struct RunProbe<Entry: Equatable & Sendable, Failure: Error> {
-  /// Makes the run and gives its marks.
+  /// Repeats the run and returns its periodic digests.
   public var marks: () throws(Failure) -> RunMarks
-  /// Makes the run and gives the entries of a range of events, counted from 1.
+  /// Repeats the run and returns the entries for a range of event numbers, counted from 1.
   public var entries: (Range<UInt64>) throws(Failure) -> [Entry]
 
-  /// A run that can be made again.
   public init(
     marks: @escaping () throws(Failure) -> RunMarks,
     entries: @escaping (Range<UInt64>) throws(Failure) -> [Entry]

@@ -4,89 +4,83 @@ public import Faults
 public import Machine
 public import Outcomes
 
-/// Everything but the nodes that decides a run.
+/// The configuration of a run: network, stores, faults, load, limits and tracing.
 public struct SimulationPlan<S: System>: Sendable {
   /// The seed, from which every stream of random numbers is derived.
   public var seed: UInt64
-  /// The kinds of links that the cluster has.
+  /// The distinct link profiles of the network.
   public var profiles: [LinkProfile]
-  /// The kind of the link from one member to another, or to itself, by position in ``profiles``.
+  /// Returns the index in ``profiles`` for a directed link, including a node's link to itself.
   public var profile: @Sendable (_ from: NodeID, _ to: NodeID) -> Int
-  /// The bandwidth of members; later rules override earlier ones.
+  /// Per-node bandwidth limits. Later rules override earlier rules.
   public var bandwidth: [NodeBandwidth] = []
-  /// How a member's stores behave, by position in the cluster and by store; the last one serves further stores.
+  /// Returns the profile of a node's store.
   public var stores: @Sendable (NodeID, StoreID) -> StoreProfile
-  /// How many inputs a member works on at a time.
+  /// Returns a node's number of CPU cores: the number of inputs that it can process at once.
   public var cores: @Sendable (NodeID) -> Int
-  /// What operations cost.
+  /// The virtual CPU time of cryptographic and other operations.
   public var prices: CostModel
-  /// What goes wrong by plan.
   public var faults = FaultPlan()
   /// The names of the Byzantine nodes' behaviours, by number.
   public var behaviours: [String] = []
-  /// A message as a Byzantine node sends it by a step of a schedule, signed by nobody else; nil for what it cannot construct.
+  /// Re-signs a message with only a Byzantine node's key. Returns nil if the node cannot forge it.
   public typealias MessageInjector =
     @Sendable (
       _ liar: NodeID, _ message: S.Message, _ context: inout Context<S>
     ) -> S.Message?
-  /// How Byzantine nodes send what steps of the schedule have them say; nil where they cannot.
+  /// Signs the Byzantine messages that a schedule injects; nil if injection is unsupported.
   public var speech: MessageInjector?
-  /// From when the network keeps a bound, if it ever does.
+  /// GST and the delay bound after it; nil for an asynchronous network.
   public var synchrony: Synchrony?
-  /// The second phase, in which progress is demanded.
+  /// The liveness phase, in which a stable quorum must make progress.
   public var healing: Healing?
-  /// The requests that engines make due at clients.
+  /// The open-loop request arrivals at clients.
   public var loads: [LoadPlan<S.Timer>] = []
-  /// When the run ends at the latest.
+  /// The virtual time at which the run ends normally.
   public var duration = Ticks.never
-  /// Virtual time that ends the run, undecided, unless ``duration`` comes no later.
+  /// A limit on virtual time. Reaching it before ``duration`` ends the run as inconclusive.
   public var timeLimit = Ticks.never
-  /// How many events end the run, undecided.
+  /// The maximum number of events. Reaching it ends the run as inconclusive.
   public var eventLimit: UInt64 = 1_000_000_000
-  /// The bytes that the run may hold; more end it, undecided, within 4,096 events.
+  /// The memory limit in bytes, checked every 4,096 events. Exceeding it ends the run as
+  /// inconclusive.
   ///
-  /// Counted are the queue, the tables of messages, timers, requests and monitors, inputs and effects
-  /// that wait, and the canonical bytes of messages in flight, of records in stores and of the nodes'
-  /// states, the last as they were when the number of events had last doubled, or a million ago. The count depends on the run alone
-  /// and not on the machine, the build, or what else the process does; the process takes more.
-  /// 4,194,304 inputs that wait at one node are too many in any case.
+  /// Memory is computed from the simulator's tables and the encoded sizes of messages, records and
+  /// node states. So the result is the same on every machine. The process itself uses more.
   public var memoryLimit: UInt64 = .max
-  /// How many requests may be open at a time; one more ends the run, undecided.
+  /// The maximum number of outstanding requests. Exceeding it ends the run as inconclusive.
   public var requestLimit = 1 << 22
-  /// Whether events are digested; a benchmark may do without, and without the bytes of messages.
+  /// Whether to compute the trace digest. Benchmarks turn it off to avoid encoding messages.
   public var isDigested = true
-  /// How many messages, timers and the like may be pending; more end the run, undecided, within
-  /// 4,096 events.
+  /// The maximum number of pending events, checked like ``memoryLimit``.
   public var queueLimit = 1 << 23
-  /// Which events are kept as trace entries, by number.
+  /// The range of event numbers to capture as trace entries.
   public var captured: Range<UInt64> = 0..<0
-  /// Which of those are kept, in ascending order; nil for all.
+  /// Restricts the trace entries to these event numbers, ascending; nil means no restriction.
   public var kept: [UInt64]?
-  /// Whether a ``RunJournal`` is kept of the events that are captured, which then have to begin with the
-  /// first.
+  /// Whether to record a ``RunJournal``. ``captured`` must then start at the first event.
   public var isJournalled = false
-  /// Whether the first violation of a property ends the run, as its limit on events does.
+  /// Whether the first violation ends the run. The ending is then reported as the event limit.
   public var stopsAtViolation = false
   /// Whether requests keep arriving until the end, so that the last ones are always unfinished.
   public var isLoadEndless = false
-  /// When latency and throughput are measured.
   public var measurement = MeasurementPlan()
   /// The faults after which the time to recover is measured.
   public var windows: [FaultWindow] = []
-  /// The regions for which latency is measured apart.
+  /// The regions whose client latency is reported separately.
   public var regions: [(name: String, clients: NodeSet)] = []
-  /// Takes the captured events some thousands at a time, so that they need not all be kept. The last ones stay in
+  /// Receives trace entries in batches, to bound memory. The last batch stays in
   /// ``Simulator/captured``.
   public var stream: (@Sendable ([TraceEntry]) -> Void)?
-  /// Called now and then with the virtual time.
+  /// Called every 4,096 events with the virtual time.
   public var progress: (@Sendable (Ticks) -> Void)?
-  /// Takes each captured event before the node's step, in place of ``Simulator/captured``. So it has seen the
-  /// event on which a node traps.
+  /// Receives each trace entry before the node's step runs, so it sees an event on which the node
+  /// traps. The entries are then not stored in ``Simulator/captured``.
   public var witness: (@Sendable (TraceEntry) -> Void)?
-  /// The order of events by hand, instead of by time.
+  /// A scripted order of events, which replaces ordering by time.
   public var schedule: Schedule?
 
-  /// A plan in which nothing takes time and nothing goes wrong.
+  /// Creates a plan without delays, costs or faults.
   public init(seed: UInt64) {
     self.seed = seed
     profiles = [LinkProfile()]
@@ -97,20 +91,20 @@ public struct SimulationPlan<S: System>: Sendable {
   }
 }
 
-/// Requests that become due at one client, whether or not it can keep up.
+/// The open-loop load of one client: requests become due whether or not it can keep up.
 ///
-/// A client's latencies count from these instants.
+/// Latency counts from the due time, which avoids coordinated omission.
 public struct LoadPlan<Timer: Sendable>: Sendable {
-  /// How requests follow each other.
+  /// The arrival process of requests.
   public enum Arrivals: Equatable, Sendable {
-    /// So many in a span of time, at equal distances as far as whole microseconds allow.
+    /// Evenly spaced requests at the given rate, rounded to microseconds.
     case steady(UInt64, per: Ticks)
-    /// A Poisson process with so many in a span of time on average, drawn from the client's own stream.
+    /// A Poisson process with the given mean rate.
     case poisson(UInt64, per: Ticks)
-    /// So many at once, and so many such bursts in a span of time.
+    /// Bursts of `of` simultaneous requests, with the given rate of bursts.
     case bursts(of: UInt64, UInt64, per: Ticks)
 
-    /// Whether a rate of zero lets no request ever come.
+    /// Whether the rate is zero.
     var isNever: Bool {
       switch self {
       case .steady(let count, _), .poisson(let count, _): count == 0
@@ -119,20 +113,17 @@ public struct LoadPlan<Timer: Sendable>: Sendable {
     }
   }
 
-  /// The client.
   public var node: NodeID
-  /// The input that tells it that a request is due.
+  /// The timer that fires at the client when a request is due.
   public var timer: Timer
-  /// How requests follow each other.
   public var arrivals: Arrivals
-  /// When the first is due.
+  /// The due time of the first request.
   public var first: Ticks
-  /// How many are due in all.
+  /// The maximum number of requests.
   public var count: UInt64
-  /// From when on none is due.
+  /// The end of the load. No request is due at or after this time.
   public var until: Ticks
 
-  /// Requests at a client.
   public init(
     node: NodeID, timer: Timer, arrivals: Arrivals, first: Ticks = .zero, count: UInt64 = .max,
     until: Ticks = .never

@@ -3,8 +3,8 @@ import Faults
 import Machine
 import Outcomes
 
-// A transfer has one entry in the event queue: its delivery, or before that its arrival at a
-// limited downlink. Both have the same insertion number, by which the journal knows the sender's step.
+// A transfer has one entry in the event queue: first its arrival at a limited downlink, then its
+// delivery. Both use the same sequence number, so that the journal finds the sender's step.
 extension Simulator {
   /// Describes a copy of a message for the bandwidth queues; nil if nothing limits its path.
   func transfer(of message: UInt32, from seat: Int, to target: Int, _ profile: LinkProfile)
@@ -36,13 +36,13 @@ extension Simulator {
     var transfer = transfer
     bandwidth.send(&transfer, now: .init(Ticks(now)))
     bandwidth.transfers.insert(insertion, transfer)
-    // A schedule picks its steps among deliveries, so these must exist at once.
+    // A schedule selects among pending deliveries, so the delivery must be queued immediately.
     if !transfer.isLost,
       isScripted || bandwidth.rates(from: transfer.sender, to: transfer.receiver).downlink == 0
     {
       return receiveTransfer(insertion)
     }
-    // After an interruption, a turn that has begun must be reserved again before all others.
+    // After the queues are reset, a reception in progress must get its reservation back first.
     let time =
       transfer.downlink != nil ? 0 : transfer.isLost ? transfer.lastByte : transfer.firstByte
     queue.push(
@@ -55,9 +55,9 @@ extension Simulator {
   /// Puts a transfer into the receiver's queue, and schedules its delivery.
   mutating func receiveTransfer(_ insertion: UInt64) {
     guard var transfer = bandwidth.transfers[insertion], !transfer.isLost else { return }
-    // Events are up to a microsecond later than the exact time.
+    // Event times are rounded up to microseconds. Use the exact time unless it has passed.
     let ready = transfer.firstByte.microseconds < now ? .init(Ticks(now)) : transfer.firstByte
-    // The receiver's seat exists. A node that is down does not begin to receive.
+    // The receiver's host index is in bounds. A node that is down does not start to receive.
     if !isScripted, transfer.downlink == nil, unsafe seats[transfer.receiver].gate.contains(.down),
       bandwidth.rates(from: transfer.sender, to: transfer.receiver).downlink > 0
     {
@@ -76,8 +76,8 @@ extension Simulator {
         from: unsafe seats[transfer.sender].identity.index))
   }
 
-  /// Drops the unsent messages from and to a crashed node or, with nil, across a partition.
-  /// The messages behind them move up.
+  /// Drops the unfinished transfers of a crashed node or, if nil, across the active partitions.
+  /// Then reschedules the remaining transfers.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func interruptTransfers(crashed seat: Int?) {
     if bandwidth.transfers.isEmpty { return }
@@ -97,7 +97,7 @@ extension Simulator {
         dropInterrupted(transfer, insertion)
         continue
       }
-      // Only a turn that has begun stays where it is.
+      // Keep only the reservations whose transmission has begun.
       if transfer.uplink?.lowerBound ?? 0 > time { transfer.uplink = nil }
       if transfer.link?.lowerBound ?? 0 > time { transfer.link = nil }
       if transfer.downlink?.lowerBound ?? 0 > time { transfer.downlink = nil }
@@ -137,7 +137,7 @@ extension Simulator {
   private static func transfer(
     of entry: EventQueue.Entry, in transfers: LookupTable<UInt64, Transfer>
   ) -> Transfer? {
-    // A node's start borrows the latest insertion number.
+    // A start event reuses the latest sequence number, which may belong to a transfer.
     let isStart =
       EventClass(order: entry.order) == .fault && entry.from == FaultAction.start.rawValue
     return isStart ? nil : transfers[insertion(of: entry.order)]

@@ -6,14 +6,13 @@ public import Outcomes
 /// The state of a node before a step.
 @usableFromInline
 struct StateWatch<N: Sendable>: Sendable {
-  /// The position of the step's trace entry.
+  /// The index of the step's trace entry.
   var entry: Int
   var seat: Int
   var state: N
 }
 
-// Trace entries and the journal, for the events that the plan asks for; the rest of a run pays one
-// comparison.
+// Builds trace entries for the requested events. All other events cost only one range check.
 extension Simulator {
   /// Whether the event that was just recorded is to be captured.
   @inlinable
@@ -33,7 +32,7 @@ extension Simulator {
       length: slot.length, payload: slot.fingerprint)
     line.forged = behaviours(ofMark: slot.lie)
     line.causes = causes
-    // Reflection is slow, so a type of message is not asked again once it had no values.
+    // Reflection is slow, so skip message types that had no printable values before.
     if plan.isJournalled || plan.witness != nil, !plainLabels.contains(slot.label) {
       line.values = slot.message.valuesText
       if line.values.isEmpty { plainLabels.append(slot.label) }
@@ -77,7 +76,7 @@ extension Simulator {
     beginWatch(Int(entry.to))
   }
 
-  /// Keeps a fault that happened to a node, or to the network.
+  /// Adds a trace entry for a fault. `seat` is nil for a network fault.
   @inline(never)
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func capture(fault action: FaultAction, seat: Int?, length: UInt32, payload: UInt64) {
@@ -89,11 +88,11 @@ extension Simulator {
       node: node, from: nil, label: "", view: 0, slot: 0, length: length, payload: payload)
     line.causes = causes
     keep(line)
-    // A crash takes all of the state; there is nothing to compare.
+    // Only a start gets a state diff. A crash discards the whole state.
     if let seat, action == .start { beginWatch(seat) }
   }
 
-  /// Keeps a fact with the event whose step observed it; priced work lets it out later.
+  /// Adds a fact to the trace entry of the step that emitted it, which may not be the latest entry.
   @usableFromInline
   @inline(never)
   @_semantics("optimize.sil.specialize.generic.never")
@@ -108,7 +107,7 @@ extension Simulator {
     captured[position].facts.append("\(sign)\(fact)")
   }
 
-  /// Keeps a dropped message with the event whose step sent it.
+  /// Adds a dropped message to the trace entry of the step that sent it.
   @usableFromInline
   @inline(never)
   @_semantics("optimize.sil.specialize.generic.never")
@@ -138,7 +137,7 @@ extension Simulator {
     return low < captured.count && captured[low].step == step ? low : nil
   }
 
-  /// Hands over the entries to which no more facts will be added.
+  /// Streams out the trace entries that precede every step still in progress.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func streamCaptured() {
     guard let stream = plan.stream else { return }
@@ -148,9 +147,9 @@ extension Simulator {
     stream(done)
   }
 
-  /// Ends the watch over the step before.
+  /// Completes the previous trace entry, and decides whether the current event gets an entry.
   ///
-  /// - Returns: The causes of the event that was just recorded; nil when no entry is to be kept of it.
+  /// - Returns: Nil to skip the event. Otherwise its causes, which are nil without a journal.
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func begin(seat: Int?) -> CausalHistory.Causes?? {
     endWatch()
@@ -173,7 +172,7 @@ extension Simulator {
     watch = StateWatch(entry: captured.count - 1, seat: seat, state: unsafe nodes[seat])
   }
 
-  /// Notes what the step has changed that was watched, now that it is over.
+  /// Adds the node's state changes to the trace entry of the finished step.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func endWatch() {
     guard let before = watch, let compare else { return }

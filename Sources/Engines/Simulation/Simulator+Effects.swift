@@ -6,12 +6,12 @@ public import Outcomes
 public import TemporalLogic
 
 extension Simulator {
-  /// Carries out one effect of a node.
+  /// Performs one effect of a node's step.
   ///
   /// - Parameters:
-  ///   - position: Where the context has it: an effect is large, and is not handed on.
-  ///   - due: When the input that led to it was due, in microseconds.
-  ///   - step: The event by which the node took the input.
+  ///   - position: The effect's index in the context. Passing the effect itself would be slower.
+  ///   - due: The due time of the step's input, in microseconds.
+  ///   - step: The step's event number.
   @inlinable
   @inline(__always)
   mutating func performEffect(at position: Int, of seat: Int, due: UInt64, step: UInt64) {
@@ -43,7 +43,7 @@ extension Simulator {
     }
   }
 
-  /// Takes a message into the slab, digesting it once for all its receivers.
+  /// Stores a message in the slab and returns its index. Fingerprints it once for all receivers.
   @inlinable
   @inline(__always)
   mutating func accept(_ message: consuming N.S.Message) -> UInt32 {
@@ -62,11 +62,11 @@ extension Simulator {
         length: length, label: label))
   }
 
-  /// Forgets a message that no copy of is under way.
+  /// Frees a message if no copy of it is in flight.
   @inlinable
   @inline(__always)
   mutating func settle(_ number: UInt32) {
-    // The caller has just inserted it.
+    // The caller has just inserted the message into the slab.
     if unsafe slab.base[Int(number)].references == 0 { slab.remove(number) }
   }
 
@@ -74,10 +74,10 @@ extension Simulator {
   @inlinable
   @inline(__always)
   mutating func transmit(_ number: UInt32, from seat: Int, to receiver: NodeID) {
-    // `seat` exists, and the message was just inserted.
+    // The host index is in bounds, and the message is in the slab.
     let sender = unsafe Int(seats[seat].identity.index)
     let slot = unsafe slab.base + Int(number)
-    // A link's profile exists.
+    // The profile index was checked when the link was created.
     let link = unsafe network.link(from: sender, to: receiver)
     let kind = unsafe Int(link.pointee.profile)
     guard unsafe link.pointee.cuts == 0, !isRouted, let path = unsafe network.short[kind] else {
@@ -98,27 +98,27 @@ extension Simulator {
       from: UInt16(sender))
   }
 
-  /// Counts the copies of a message that depart.
+  /// Adds to the counts of sent messages and bytes.
   @inlinable
   @inline(__always)
   mutating func countDeparture(of number: UInt32, copies: Int) {
-    // Callers name a message in the slab.
+    // The message is in the slab.
     let slot = unsafe slab.base + Int(number)
     let (label, length) = unsafe (Int(slot.pointee.label), UInt64(slot.pointee.length))
     tally.byType[label].sent += UInt64(copies)
     tally.byType[label].bytes += length * UInt64(copies)
   }
 
-  /// Counts a copy that a link lost by chance.
+  /// Counts a message that a link lost at random.
   @inlinable
   mutating func lose(_ number: UInt32, to receiver: NodeID) {
     drop(.loss, number, to: Int(receiver.index))
     tally.count(.drop)
   }
 
-  /// Counts a copy that never arrives.
+  /// Counts a dropped message and adds it to the trace.
   ///
-  /// - Parameter order: The place in the queue of a copy that was under way; nil for one that departs now.
+  /// - Parameter order: The `order` of its queue entry; nil if it is dropped while being sent.
   @inlinable
   mutating func drop(
     _ reason: MessageRecord.Drop, _ number: UInt32, to seat: Int, order: UInt64? = nil
@@ -127,7 +127,7 @@ extension Simulator {
     if plan.isJournalled { capture(drop: reason, number, to: seat, order: order) }
   }
 
-  /// Writes a record to a store.
+  /// Starts a write and schedules its completion.
   @inlinable
   mutating func write(_ record: N.S.Record, _ seat: Int, _ store: StoreID, _ ticket: Ticket) {
     precondition(
@@ -146,13 +146,13 @@ extension Simulator {
       stores[seat][position].risks.isEmpty
       ? stores[seat][position].write(write, at: now)
       : stores[seat][position].writeAtRisk(write, at: now, &tally)
-    // The slot tells the life in which the node wrote; a later one has forgotten the ticket.
+    // The host index is in bounds. The incarnation identifies writes that a crash cancels.
     enqueue(
       .stored, at: time, slot: unsafe seats[seat].boots, to: UInt16(seat),
       from: UInt16(store.index))
   }
 
-  /// Releases the records of a store up to a ticket.
+  /// Deletes a store's records up to and including a ticket.
   @usableFromInline
   mutating func forget(_ ticket: Ticket, _ seat: Int, _ store: StoreID) {
     precondition(
@@ -160,11 +160,11 @@ extension Simulator {
     stores[seat][Int(store.index)].forget(upTo: ticket, at: now)
   }
 
-  /// Ends a write, and tells the node.
+  /// Completes a store's oldest pending write and notifies the node.
   @usableFromInline
   mutating func completeWrite(_ entry: EventQueue.Entry) {
     let seat = Int(entry.to)
-    // Entries name existing seats. A crash has lost the writes of an earlier life.
+    // The host index is in bounds. Ignore a write from before the last crash.
     guard unsafe seats[seat].boots == entry.slot else { return }
     let (ticket, isStored) = stores[seat][Int(entry.from)].complete(at: now)
     dispatchApart(
@@ -173,11 +173,11 @@ extension Simulator {
         from: isStored ? entry.from : entry.from | Self.failedWrite))
   }
 
-  /// What marks the store of a write that failed, in the entry that tells the node.
+  /// The bit in a queue entry's `from` that marks a failed write. The low byte is the store index.
   @usableFromInline
   static var failedWrite: UInt16 { 1 << 8 }
 
-  /// Tells a node that a write is durable, or that it has failed.
+  /// Delivers `stored` or `storeFailed` to a node.
   @inlinable
   mutating func acknowledge(_ entry: EventQueue.Entry) {
     let ticket = Ticket(entry.slot)
@@ -192,7 +192,7 @@ extension Simulator {
     stepApart(Int(entry.to), isStored ? .stored(ticket) : .storeFailed(ticket), due: entry.time)
   }
 
-  /// Tells the properties and the meter a fact of a correct node.
+  /// Passes a fact to the monitors and the latency statistics. Ignores Byzantine nodes.
   @inlinable
   mutating func observe(
     _ fact: N.S.Fact, _ latch: FactChange, _ seat: Int, due: UInt64, step: UInt64
@@ -201,7 +201,7 @@ extension Simulator {
     guard unsafe seats[seat].isCorrect else { return }
     if let milestone = N.S.milestone(of: fact) {
       meter.take(milestone, slot: fact.slot, seat: seat, due: due, now: now)
-      // A system that is offered more than it can ever take must not fill the memory.
+      // Bound the backlog of an overloaded system.
       if meter.open.count > plan.requestLimit { stopForMemory() }
     }
     if plan.captured.contains(step) { capture(fact: fact, latch, step: step) }
@@ -212,7 +212,7 @@ extension Simulator {
     if plan.stopsAtViolation, board.hasViolation { eventBudget = 0 }
   }
 
-  /// Has formulas check what a step has emitted, as one letter.
+  /// Evaluates the temporal formulas, treating all facts of the step as simultaneous.
   @usableFromInline
   @inline(never)
   mutating func settleBoard() {
@@ -220,7 +220,7 @@ extension Simulator {
     if plan.stopsAtViolation, board.hasViolation { eventBudget = 0 }
   }
 
-  /// Takes the entries of timers that were set again or cancelled out of the queue.
+  /// Removes the queue entries of cancelled and replaced timers.
   @usableFromInline
   @inline(never)
   mutating func dropStaleTimers() {

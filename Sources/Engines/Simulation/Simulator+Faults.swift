@@ -4,9 +4,9 @@ import Faults
 import Machine
 import Outcomes
 
-// What happens to nodes and to the network by plan.
+// Planned faults: crashes, restarts, pauses, partitions and clock errors.
 extension Simulator {
-  /// Puts the starts, the first requests and the planned faults into the queue.
+  /// Schedules the start of every node, the first requests and the planned faults.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func scheduleBeginning() {
     for seat in 0..<seatCount { schedule(.start, seat, at: .zero) }
@@ -30,7 +30,7 @@ extension Simulator {
     }
     if let time = healingTime { schedule(.healCore, 0, at: time) }
     for load in plan.loads {
-      // Further streams of one client are told apart above its number.
+      // Each load of a client gets its own random stream, numbered in the bits above the node ID.
       let earlier = loads.count { $0.plan.node == load.node }
       loads.append(
         LoadState(
@@ -43,7 +43,7 @@ extension Simulator {
     }
   }
 
-  /// Puts a planned fault into the queue; what a plan asks of the past happens now.
+  /// Schedules a planned fault. A time in the past means now.
   private mutating func schedule(_ action: FaultAction, _ slot: Int, at time: Ticks) {
     enqueue(
       .fault, at: max(time.microseconds, now), slot: UInt32(slot), to: 0,
@@ -70,7 +70,7 @@ extension Simulator {
     if time < loads[index].plan.until { enqueueRequest(index, at: time.microseconds) }
   }
 
-  /// What a planned fault does.
+  /// Decodes the action of a fault entry in the event queue.
   func action(of entry: EventQueue.Entry) -> FaultAction {
     guard let action = FaultAction(rawValue: UInt8(entry.from)) else {
       preconditionFailure("a fault of no kind")
@@ -78,7 +78,7 @@ extension Simulator {
     return action
   }
 
-  /// Lets one planned fault happen.
+  /// Performs a planned fault.
   @usableFromInline
   @inline(never)
   mutating func inject(_ entry: EventQueue.Entry) {
@@ -100,7 +100,7 @@ extension Simulator {
     }
   }
 
-  /// What the clock of a node shows.
+  /// Returns the time on a node's local clock.
   @usableFromInline
   @inline(never)
   mutating func clock(of seat: Int) -> Ticks {
@@ -108,7 +108,7 @@ extension Simulator {
     Ticks(clocks[unsafe Int(seats[seat].identity.index)]?.read(at: now) ?? now)
   }
 
-  /// When a timer of a node runs out, by the node's clock.
+  /// Returns the true time at which a timer fires, allowing for the node's clock drift.
   @usableFromInline
   @inline(never)
   mutating func expiry(after delay: Ticks, _ seat: Int) -> UInt64 {
@@ -118,7 +118,7 @@ extension Simulator {
     return clocks[node]?.due(after: delay.microseconds, at: now) ?? exact
   }
 
-  /// Records a fault as an event; the label tells its kind.
+  /// Records a fault in the trace.
   mutating func record(
     _ action: FaultAction, seat: Int?, length: UInt32 = 0, payload: UInt64 = 0
   ) {
@@ -129,7 +129,7 @@ extension Simulator {
     if isCaptured { capture(fault: action, seat: seat, length: length, payload: payload) }
   }
 
-  /// Starts a node; its first input waits while the node is paused.
+  /// Starts a node. If the node is paused, its `start` input is queued.
   private mutating func boot(_ seat: Int) {
     // `seat` exists.
     unsafe seats[seat].gate = seats[seat].pauses > 0 ? .paused : []
@@ -140,7 +140,7 @@ extension Simulator {
         time: now, order: EventClass.fault.order(insertions), slot: 0, to: UInt16(seat), from: 0))
   }
 
-  /// Gives a node its first input: what its stores have kept.
+  /// Delivers the `start` input, with the records recovered from the node's stores.
   @usableFromInline
   mutating func start(_ entry: EventQueue.Entry) {
     let seat = Int(entry.to)
@@ -154,22 +154,22 @@ extension Simulator {
       .start, seat: seat, length: UInt32(clamping: writes.count),
       payload: writes.isEmpty ? 0 : fingerprints.value.high)
     let records = writes.map(\.record)
-    // `seat` exists. At its first start a node has nothing to have kept.
+    // The host index is in bounds. Only a restart can recover records.
     if unsafe seats[seat].boots > 1 { observeKept(records, seat) }
     stepApart(seat, .start(durable: records), due: entry.time)
   }
 
-  /// Tells the properties what a correct node's stores have kept.
+  /// Emits the facts about the records that a correct node has recovered.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func observeKept(_ records: [N.S.Record], _ seat: Int) {
-    // `seat` exists; a second copy keeps for itself.
+    // The host index is in bounds. Skip Byzantine nodes, including Twins copies.
     guard unsafe seats[seat].isCorrect, seat < cluster.members.count else { return }
     for fact in N.S.facts(keptBy: NodeID(seat), records) {
       observe(fact, .latch, seat, due: now, step: recorder.events)
     }
   }
 
-  /// Stops a node by plan, and lets it restart and the next such crash come in their time.
+  /// Performs a planned crash. Schedules the restart and, if the crash is periodic, the next crash.
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func crash(_ position: Int) {
     let crash = plan.faults.crashes[position]
@@ -192,7 +192,7 @@ extension Simulator {
     schedule(.crash, position, at: next)
   }
 
-  /// Stops a node: everything but its durable records is gone.
+  /// Crashes a node. Only its durable records survive.
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func stop(_ seat: Int) {
     // `seat` exists.
@@ -209,7 +209,7 @@ extension Simulator {
     for store in stores[seat].indices { stores[seat][store].crash(at: now, &tally) }
     while let entry = unsafe seats[seat].waiting.popFirst() { discard(entry) }
     unsafe nodes[seat] = cluster.members[Int(seats[seat].identity.index)].node
-    // Writes and work under way belong to a life that is over.
+    // The host index is in bounds. A new incarnation cancels pending writes and steps.
     unsafe seats[seat].boots += 1
   }
 
@@ -221,13 +221,13 @@ extension Simulator {
     boot(seat)
   }
 
-  /// Stops a node at once; a schedule may start it again.
+  /// Performs a schedule's `crash` step.
   mutating func crashNow(_ seat: Int) {
     tally[.crash].requested += 1
     stop(seat)
   }
 
-  /// Starts a stopped node at once.
+  /// Performs a schedule's `restart` step.
   mutating func restartNow(_ seat: Int) {
     tally[.restart].requested += 1
     restart(seat)
@@ -250,7 +250,7 @@ extension Simulator {
 
   mutating func resume(_ seat: Int) {
     record(.resume, seat: seat)
-    // `seat` exists, and every resumption has its pause.
+    // The host index is in bounds. Every resume follows a pause, so the count is positive.
     unsafe seats[seat].pauses -= 1
     guard unsafe seats[seat].pauses == 0 else { return }
     unsafe seats[seat].gate.remove(.paused)
@@ -262,7 +262,7 @@ extension Simulator {
     takeWaiting(seat)
   }
 
-  /// Counts the pause of a node as effective: it has held something back.
+  /// Counts a pause as effective the first time that it delays an input or a step.
   @usableFromInline
   mutating func feelPause(_ seat: Int) {
     // Callers name existing seats.

@@ -4,9 +4,9 @@ import Machine
 import Outcomes
 import TemporalLogic
 
-// The second phase of a run: a core stabilises, and all else stays broken.
+// The liveness phase: a quorum stabilises, and the faults of all other nodes become permanent.
 extension Simulator {
-  /// Lets the core heal, and tells the properties.
+  /// Ends all faults of the stable nodes, and notifies the monitors.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func healCore() {
     guard let healing = plan.healing else { return }
@@ -15,7 +15,7 @@ extension Simulator {
     healingTime = Ticks(now)
     for node in healing.nodes {
       let seat = Int(node.index)
-      // The core's nodes are members, each of which has a seat.
+      // The node IDs were validated in `init`, so the index is in bounds.
       if unsafe seats[seat].pauses > 0 {
         unsafe seats[seat].pauses = 1
         resume(seat)
@@ -30,10 +30,10 @@ extension Simulator {
       at: Moment(step: recorder.events, microseconds: now, node: 0))
   }
 
-  /// Loses what no step of a schedule has delivered; what a node sends itself is under way nowhere.
+  /// Drops all messages in flight, except those from a node to itself.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func loseMessages() {
-    // A copy of the pointer: the queue calls back while it is held.
+    // Copy the pointer, so that the closure does not access `self` while the queue is mutated.
     let seats = unsafe seats
     func isLost(_ entry: EventQueue.Entry) -> Bool {
       // Entries name existing seats.
@@ -49,8 +49,8 @@ extension Simulator {
     }
   }
 
-  /// Whether a planned fault no longer happens: nothing touches the core any more, and nothing else
-  /// gets better.
+  /// Whether the liveness phase cancels a planned action: a fault of a stable node, or any
+  /// recovery.
   @_semantics("optimize.sil.specialize.generic.never")
   func isOver(_ action: FaultAction, _ slot: Int) -> Bool {
     guard isHealed, let healing = plan.healing else { return false }

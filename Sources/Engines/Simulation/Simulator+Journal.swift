@@ -3,17 +3,16 @@ import Faults
 import Machine
 import Outcomes
 
-// The journal: what caused the event that was just recorded, and the step that would let it happen
-// again. Without a journal each of these does nothing.
+// Records the cause of each event and the schedule step that replays it, if the run has a journal.
 extension Simulator {
-  /// The number of an entry's insertion into the queue.
+  /// Extracts the sequence number from a queue entry's `order`.
   static func insertion(of order: UInt64) -> UInt64 {
     order & ((1 << 56) - 1)
   }
 
-  /// Adds the latest event.
+  /// Appends the latest event to the causal history.
   ///
-  /// - Returns: Whether there is a journal that has all events so far.
+  /// - Returns: False if there is no journal, or if it has missed an event.
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func note(seat: Int?, insertion: UInt64?) -> Bool {
     guard var journal = journal.take() else { return false }
@@ -30,7 +29,7 @@ extension Simulator {
   mutating func journalise(_ slot: MessageSlot<N.S.Message>, _ entry: EventQueue.Entry) {
     let insertion = Self.insertion(of: entry.order)
     let said = journal?.said(by: insertion)
-    // No event has caused what a step lets a Byzantine node send.
+    // An injected Byzantine message has no causing event.
     guard note(seat: Int(entry.to), insertion: said == nil ? insertion : nil) else { return }
     if let said {
       journal?.add(Schedule.Step(said, at: Ticks(now)))
@@ -55,7 +54,7 @@ extension Simulator {
 
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func journalise(_ timer: N.S.Timer, _ kind: EventClass, _ entry: EventQueue.Entry) {
-    // Nobody has caused a request.
+    // An open-loop request has no causing event.
     let isTimer = kind == .timer
     guard note(seat: Int(entry.to), insertion: isTimer ? Self.insertion(of: entry.order) : nil)
     else {
@@ -89,14 +88,14 @@ extension Simulator {
     switch action {
     case .crash: journal?.add(Schedule.Step(.crash(NodeID(seat)), at: Ticks(now)))
     case .start:
-      // Starts come by themselves, once.
+      // The first start of a node is automatic. Only a restart needs a schedule step.
       let isFirst = journal.map { $0.history[recorder.events].previous == 0 } ?? true
       if !isFirst { journal?.add(Schedule.Step(.restart(NodeID(seat)), at: Ticks(now))) }
     case .restart, .pause, .resume, .cut, .heal, .healCore, .reachDownlink: break
     }
   }
 
-  /// The member at whose seat an input arrives.
+  /// Returns the ID of the node that receives an input.
   private func identity(of entry: EventQueue.Entry) -> NodeID {
     // Entries name existing seats.
     unsafe seats[Int(entry.to)].identity

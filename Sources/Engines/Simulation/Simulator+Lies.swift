@@ -2,9 +2,9 @@ import Determinism
 import Faults
 public import Machine
 
-// What Byzantine nodes do besides what any node does: marked on its way, and counted by behaviour.
+// Performs the effects of Byzantine nodes, and counts them per behaviour.
 extension Simulator {
-  /// Lets the Byzantine nodes of a coalition sign in each other's names.
+  /// Shares the signing keys among colluding Byzantine nodes.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func grantKeys() {
     for liar in plan.faults.byzantine {
@@ -15,7 +15,7 @@ extension Simulator {
     }
   }
 
-  /// Carries out the lies of a node.
+  /// Sends a Byzantine node's forged messages and counts its other misbehaviour.
   @usableFromInline
   @inline(never)
   mutating func perform(lies: [ByzantineEffect<N.S>], of seat: Int) {
@@ -48,15 +48,15 @@ extension Simulator {
     }
   }
 
-  /// Counts the copy of a message that the network makes: what is false in it may be taken twice.
+  /// Counts the network's duplicate of a forged message as another injected fault.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func copyLie(of number: UInt32) {
-    // The message is on its way.
+    // The message is in the slab.
     let mark = unsafe slab.base[Int(number)].lie
     if mark > 0 { tally.count(tally.marks[Int(mark) - 1]) }
   }
 
-  /// Counts a lie that a node takes: it is effective when the node is correct.
+  /// Counts a delivered forgery as an effective fault if its receiver is correct.
   @usableFromInline
   @inline(never)
   mutating func feelLie(_ mark: UInt16, at seat: Int) {
@@ -64,20 +64,20 @@ extension Simulator {
     if unsafe seats[seat].isCorrect { tally.feel(tally.marks[Int(mark) - 1]) }
   }
 
-  /// The names of the behaviours that have had a hand in a message; nil for none.
+  /// Returns the names of the behaviours that forged a message; nil for a genuine message.
   func behaviours(ofMark mark: UInt16) -> String? {
     guard mark > 0 else { return nil }
     return tally.marks[Int(mark) - 1].numbers.map { plan.behaviours[$0] }.joined(separator: ", ")
   }
 
   private func isCorrect(_ node: NodeID) -> Bool {
-    // A member is a seat. Behaviours may speak of nodes that do not exist, such as all.
+    // The bounds check comes first, because a behaviour may name nodes that do not exist.
     unsafe Int(node.index) < cluster.members.count && seats[Int(node.index)].isCorrect
   }
 }
 
 extension Tally {
-  /// The mark of some behaviours, from 1.
+  /// Interns a set of behaviours, and returns its ID, from 1.
   mutating func mark(_ behaviours: BehaviourSet) -> UInt16 {
     if let known = marks.firstIndex(of: behaviours) { return UInt16(known + 1) }
     precondition(marks.count < Int(UInt16.max), "too many kinds of lies")
@@ -85,7 +85,7 @@ extension Tally {
     return UInt16(marks.count)
   }
 
-  /// Counts one lie of each of some behaviours.
+  /// Counts one requested fault for each behaviour in the set.
   mutating func count(_ behaviours: BehaviourSet, isInjected: Bool = true) {
     for number in behaviours.numbers {
       lies[number].requested += 1
@@ -93,7 +93,7 @@ extension Tally {
     }
   }
 
-  /// Counts one lie of each of some behaviours as effective.
+  /// Counts one effective fault for each behaviour in the set.
   mutating func feel(_ behaviours: BehaviourSet) {
     for number in behaviours.numbers { lies[number].effective += 1 }
   }

@@ -3,20 +3,20 @@ import Faults
 import Machine
 import Outcomes
 
-// What links do to messages besides delaying and losing them.
+// The slow path of sending: partitions, GST, Twins, reordering, corruption and duplication.
 extension Simulator {
-  /// Sends one copy of a message over a link that is cut, or that does more than delay and lose.
+  /// Sends one copy of a message, applying every kind of link fault.
   ///
-  /// The draws come in a fixed order (loss, delay, jitter, reorder, corruption, duplicate), each only
-  /// where the link has a chance for it.
+  /// Random draws have a fixed order: loss, delay, jitter, reordering, corruption, duplication. A
+  /// fault with probability 0 draws nothing.
   ///
-  /// - Parameter delay: How much later than the link would have it the message arrives.
+  /// - Parameter delay: The extra delay that a Byzantine sender adds.
   @usableFromInline
   @inline(never)
   mutating func transmitSlowly(
     _ number: UInt32, from seat: Int, to receiver: NodeID, late delay: Ticks = .zero
   ) {
-    // Callers name an existing seat, a member, and a message in the slab.
+    // The host index is in bounds, and the link pointer is valid until the next lookup.
     let identity = unsafe seats[seat].identity
     let sender = Int(identity.index)
     let link = unsafe network.link(from: sender, to: receiver)
@@ -50,13 +50,13 @@ extension Simulator {
     journalise([first, second].compactMap { $0 }, group, of: number, to: target)
   }
 
-  /// A copy on its way: its insertion into the queue, and the bit that flipped.
+  /// A queued delivery: its sequence number and, if corrupted, the index of the flipped bit.
   private struct SentCopy {
     var insertion: UInt64
     var bit: Int?
   }
 
-  /// Notes what became of a message on one link that did more than delay it.
+  /// Records corrupted or duplicated copies of a message in the journal.
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func journalise(
     _ copies: [SentCopy], _ group: UInt64, of number: UInt32, to target: Int
@@ -75,12 +75,12 @@ extension Simulator {
     }
   }
 
-  /// The latest arrival of a message that departs now, never for a link that keeps no bound; and whether
-  /// the link is calm already.
+  /// Returns the latest arrival that partial synchrony allows for a message sent now (`never` if
+  /// unbounded), and whether GST has passed for the link.
   func arrivalLimit(
     from sender: NodeID, to receiver: NodeID
   ) -> (arrival: Ticks, isCalm: Bool) {
-    // Members' seats are at their own positions.
+    // A node ID is also a valid host index.
     let isCorrect =
       unsafe seats[Int(sender.index)].isCorrect && seats[Int(receiver.index)].isCorrect
     guard isCorrect else { return (.never, false) }
@@ -96,9 +96,10 @@ extension Simulator {
     return (arrival, isCalm)
   }
 
-  /// The seat that a message reaches: the copy of a twinned node that talks with the sender.
+  /// Returns the host that receives a message. For a Twins node, this is the copy on the sender's
+  /// side.
   ///
-  /// - Returns: Nil when a copy addresses a peer of the other side.
+  /// - Returns: Nil if a Twins copy sends to a peer of the other copy.
   func route(from seat: Int, to receiver: NodeID) -> Int? {
     let members = cluster.members.count
     // Callers name existing seats.
@@ -112,7 +113,7 @@ extension Simulator {
     return if let copy { members + copy } else { Int(receiver.index) }
   }
 
-  /// Counts a twinned node as effective once its second copy talks with another node.
+  /// Counts a Twins fault as effective once the second copy exchanges a message with another node.
   private mutating func feelTwins(from seat: Int, to target: Int) {
     let members = cluster.members.count
     guard seat != target else { return }
@@ -122,9 +123,9 @@ extension Simulator {
     }
   }
 
-  /// Puts one copy on its way.
+  /// Schedules the delivery of one copy of a message.
   ///
-  /// - Returns: Nil when nothing arrives.
+  /// - Returns: Nil if corruption made the message undecodable.
   private mutating func send(
     _ number: UInt32, from seat: Int, to target: Int,
     over link: UnsafeMutablePointer<Network.Link>, _ profile: LinkProfile, late delay: Ticks,
@@ -132,7 +133,7 @@ extension Simulator {
   ) -> SentCopy? {
     var flipped: Int?
     var number = number
-    // The link is one of the network's, which outlives the call; the message is in the slab.
+    // The link table outlives this call, and the message is in the slab.
     let transfer = transfer(of: number, from: seat, to: target, profile)
     var arrival = Ticks(now)
     arrival = arrival + Ticks(unsafe profile.delay.draw(from: &link.pointee.stream))
@@ -172,15 +173,15 @@ extension Simulator {
     return SentCopy(insertion: insertions, bit: flipped)
   }
 
-  /// Flips one bit of a message's canonical bytes.
+  /// Flips a random bit of an encoded message. An empty message is returned unchanged.
   ///
-  /// - Returns: The altered message and the bit, or nil when the bytes no longer are one: it is lost
-  ///   then. A message without bytes has nothing to flip, and is returned as it is.
+  /// - Returns: The new message's slab index and the bit; nil if it no longer decodes and is
+  ///   dropped.
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func corrupt(
     _ number: UInt32, over link: UnsafeMutablePointer<Network.Link>
   ) -> (UInt32, Int?)? {
-    // The message is in the slab, and the link is one of the network's.
+    // The message is in the slab, and the link table outlives this call.
     let length = unsafe slab.base[Int(number)].message.canonicalBytes.count
     guard length > 0 else {
       tally[.corrupt].requested += 1
@@ -195,7 +196,7 @@ extension Simulator {
     return (altered, bit)
   }
 
-  /// Makes another message of one with a bit flipped; nil when there is no such message.
+  /// Stores a copy of a message with one bit flipped; nil if the result does not decode.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func flip(_ bit: Int, of number: UInt32) -> UInt32? {
     // The message is in the slab.

@@ -3,18 +3,12 @@ import Machine
 import Outcomes
 import TemporalLogic
 
-// The memory of a run, counted alike in every build and process.
+// Deterministic memory accounting: the result is the same in every build and process.
 extension Simulator {
-  /// Counts the bytes that the run holds: what it keeps in memory for its nodes and monitors, and what
-  /// they keep.
+  /// Returns the bytes used by the simulator's tables, messages, records, node states and monitors.
   ///
-  /// Encoding all states costs as much as they are large, so that it is done when the number of events
-  /// has doubled, and from a million on for every million. It is what the run's own tables and the canonical bytes
-  /// of messages in flight, of records in stores and of the nodes' states add up to. The memory of the process is
-  /// more by what the allocator and the encodings' spare, and depends on the machine; this depends on
-  /// the run alone.
-  ///
-  /// - Returns: The bytes, with what is kept of all that happened.
+  /// Encoding all node states is expensive. So their size is updated only when the event count has
+  /// grown by a factor of two, or by 2²⁰.
   mutating func countMemory() -> UInt64 {
     if recorder.events >= nextStateLook {
       nextStateLook = recorder.events + min(recorder.events, 1 << 20)
@@ -41,7 +35,7 @@ extension Simulator {
     }
   }
 
-  /// The rows of the run's tables, and the records in stores.
+  /// Returns the size of the simulator's table entries and of the stored records.
   private func rowBytes() -> UInt64 {
     let entry = MemoryLayout<EventQueue.Entry>.stride
     var rows = queue.count * entry
@@ -61,7 +55,7 @@ extension Simulator {
     return bytes + UInt64(rows)
   }
 
-  /// Ends the run soon, because it holds more than it may.
+  /// Ends the run before the next event, with the memory limit as the reason.
   @usableFromInline
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func stopForMemory() {

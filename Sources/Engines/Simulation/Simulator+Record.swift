@@ -15,11 +15,9 @@ extension Simulator {
     }
   }
 
-  /// What the run was.
+  /// Returns the verdicts, digests and measurements of a run that has ended.
   ///
-  /// The states in which the nodes end are digested too, so that a difference which no message told is seen.
-  ///
-  /// - Parameter ending: Why it ended.
+  /// The digest includes the final node states, to detect differences that no message revealed.
   public mutating func finish(_ ending: RunRecord.Ending) -> RunRecord {
     digestStates()
     tally[.clock].effective = UInt64(clocks.count { $0?.isFelt ?? false })
@@ -30,7 +28,7 @@ extension Simulator {
       (name(ofSeat: $0), unsafe Int(seats[$0].cores), unsafe seats[$0].isCorrect)
     }
     meter.busiestLink = bandwidth.busiest(at: .init(Ticks(now)), names: members.map(\.0))
-    // Where nothing is left to happen, nothing happens until the duration is over.
+    // A quiescent system stays idle for the rest of the planned duration.
     let isOver = ending == .quiet && plan.duration != .never
     let end = isOver ? max(now, plan.duration.microseconds) : now
     record.measured = meter.finish(
@@ -76,9 +74,9 @@ extension Simulator {
     return record
   }
 
-  /// Runs to the end, by the plan's schedule if it has one, and says what the run was.
+  /// Runs to the end, following the plan's schedule if there is one, and returns the results.
   ///
-  /// - Throws: `ScheduleError` for a schedule that cannot be followed.
+  /// - Throws: `ScheduleError` if a step of the schedule cannot be performed.
   public mutating func record() throws(ScheduleError) -> RunRecord {
     if let schedule = plan.schedule {
       return finish(try run(schedule))
@@ -88,8 +86,9 @@ extension Simulator {
     return record
   }
 
-  /// Under a load that never stops, the last requests are always unfinished. So the run goes on, unmeasured and at most
-  /// as long again. A property whose obligations of before the end are all met then is pending, not violated.
+  /// Extends the run, unmeasured, to at most twice its duration, because endless load always leaves
+  /// requests unfinished. If all obligations from before the original end are then met, a liveness
+  /// property is reported as pending instead of violated.
   private mutating func awaitOpenObligations(of record: inout RunRecord) {
     let end = Ticks(now)
     recorder.isOn = false
@@ -115,7 +114,7 @@ extension Simulator {
     }
   }
 
-  /// Learns the latencies of the requests in flight at the end. The run continues for at most twice the longest latency so far.
+  /// Extends the run to measure the requests still in flight, by at most twice the maximum latency.
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func awaitLastAnswers(of record: inout RunRecord, end: Ticks) {
     let longest = min(Ticks(record.measured.clientLatency?.histogram.max ?? 0) * 2, end)

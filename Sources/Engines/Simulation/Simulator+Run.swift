@@ -5,11 +5,11 @@ public import Outcomes
 import TemporalLogic
 
 extension Simulator {
-  /// Runs until nothing is left to happen, the duration is over, or a limit is reached.
+  /// Runs until no event is pending, the duration is over, or a limit is reached.
   ///
-  /// What is put off to `Ticks.never` does not happen. What a schedule has left behind happens at once.
+  /// Events at `Ticks.never` do not happen. Overdue events that a schedule skipped happen at once.
   ///
-  /// - Returns: Why it ended.
+  /// - Returns: The reason why the run ended.
   @inlinable
   public mutating func run() -> RunRecord.Ending {
     let end = min(plan.duration, plan.timeLimit, Ticks(Ticks.never.microseconds - 1)).microseconds
@@ -24,7 +24,7 @@ extension Simulator {
     return .quiet
   }
 
-  /// Whether no limit is reached; what is costly to look at is looked at every so many events.
+  /// Returns false if a limit is reached. Expensive checks run only every `checkInterval` events.
   @usableFromInline
   @inline(never)
   mutating func mayGoOn() -> Bool {
@@ -40,7 +40,7 @@ extension Simulator {
     return true
   }
 
-  /// Why a run ends while entries are left.
+  /// Returns the reason why the run ends although the event queue is not empty.
   @usableFromInline
   @inline(never)
   mutating func ending() -> RunRecord.Ending {
@@ -52,11 +52,11 @@ extension Simulator {
     return end == plan.duration ? .duration : .timeLimit
   }
 
-  /// Lets one entry of the queue happen, at its own time or, by a schedule, at another.
+  /// Processes one entry of the event queue at `time`.
   ///
-  /// All of it stands in the loop of `run()`. What happens more seldom calls `takeApart`, `dispatchApart` and `stepApart`,
-  /// or each of a dozen functions would hold, for each system, a copy that takes long to compile. For the same reason functions
-  /// that are seldom called have the attribute `optimize.sil.specialize.generic.never`: one copy serves all systems.
+  /// This is inlined into `run()`. Cold paths call the `…OutOfLine` variants, to limit code size
+  /// and compile time. For the same reason, rarely called functions opt out of generic
+  /// specialisation.
   @inlinable
   @inline(__always)
   mutating func take(_ entry: EventQueue.Entry, at time: UInt64) {
@@ -78,7 +78,7 @@ extension Simulator {
     }
   }
 
-  /// `take`, out of line.
+  /// A non-inlined variant of `process`, for cold paths.
   @usableFromInline
   @inline(never)
   mutating func takeApart(_ entry: EventQueue.Entry, at time: UInt64) {
@@ -99,7 +99,7 @@ extension Simulator {
     }
   }
 
-  /// Gives an input to its node, or keeps it until the node can take it; out of line.
+  /// Passes an input to its node, or queues it until the node is ready.
   @usableFromInline
   @inline(never)
   mutating func dispatchApart(_ entry: EventQueue.Entry) {
@@ -110,7 +110,7 @@ extension Simulator {
       Int(entry.to), .received(consume message, from: NodeID(Int(entry.from))), due: entry.time)
   }
 
-  /// Lets a node take an input that is no message.
+  /// Handles a timer, a client request, a store acknowledgement or a start.
   @inlinable
   @inline(never)
   mutating func executeOther(_ entry: EventQueue.Entry) {
@@ -123,7 +123,7 @@ extension Simulator {
     }
   }
 
-  /// Whether a node can take an input: it is up, and neither busy nor paused.
+  /// Whether a node can handle an input: it is up, and neither busy nor paused.
   @inlinable
   @inline(__always)
   func isFree(_ seat: UInt16) -> Bool {
@@ -131,7 +131,7 @@ extension Simulator {
     unsafe seats[Int(seat)].gate.rawValue == 0
   }
 
-  /// Lets an input wait for a node that is busy or paused; one that is down never sees it.
+  /// Queues an input for a busy or paused node. Drops it if the node is down.
   @usableFromInline
   @inline(never)
   mutating func hold(_ entry: EventQueue.Entry) {
@@ -141,14 +141,15 @@ extension Simulator {
     if unsafe seats[seat].gate.contains(.paused) { feelPause(seat) }
     unsafe seats[seat].waiting.append(entry)
     meter.noteQueue(unsafe seats[seat].waiting.count, at: now)
-    // A node that is offered more than it can ever take must not fill the memory.
+    // The host index is in bounds. The limit bounds the backlog of an overloaded node.
     if unsafe seats[seat].waiting.count >= WaitingLine.limit { stopForMemory() }
   }
 
   /// Drops an input of a node that is down.
   mutating func discard(_ entry: EventQueue.Entry) {
     tally.missed += 1
-    // Requests without end at a node that is down are no events, and must end too.
+    // Dropped inputs are not events. Without this limit, endless load on a crashed client never
+    // ends.
     if tally.missed >= Self.missedLimit { eventBudget = 0 }
     switch EventClass(order: entry.order) {
     case .delivery:
@@ -158,7 +159,7 @@ extension Simulator {
     }
   }
 
-  /// Lets a node take an input.
+  /// Passes an input to a node that is ready.
   @inlinable
   @inline(__always)
   mutating func execute(_ entry: EventQueue.Entry) {
@@ -196,7 +197,7 @@ extension Simulator {
 
   @inlinable
   mutating func fire(_ entry: EventQueue.Entry) {
-    // It may have been cancelled while the input waited.
+    // The timer may have been cancelled while this input was queued.
     guard timers.isCurrent(entry.slot, order: entry.order) else { return }
     let timer = timers.take(entry.slot, seat: Int(entry.to))
     record(timer, .timer, entry)
@@ -221,9 +222,9 @@ extension Simulator {
     if isCaptured { capture(timer: timer, kind, entry) }
   }
 
-  /// Lets a node take a step and carries out, or holds, its effects.
+  /// Runs a node's step. Performs its effects now, or defers them if the step costs CPU time.
   ///
-  /// - Parameter due: When the input was due; a node that was busy takes it later.
+  /// - Parameter due: The input's due time, which is before now if the input was queued.
   @inlinable
   @inline(__always)
   mutating func step(_ seat: Int, _ input: Input<N.S>, due: UInt64) {
@@ -235,7 +236,7 @@ extension Simulator {
     }
   }
 
-  /// Runs the node itself; its effects stay in the context.
+  /// Calls the node's `step`, and leaves the effects in the context.
   @inlinable
   @inline(__always)
   mutating func advance(_ seat: Int, _ input: Input<N.S>) {
@@ -245,13 +246,13 @@ extension Simulator {
       as: identity, at: hasClocks ? clock(of: seat) : Ticks(now),
       key: cluster.members[Int(identity.index)].key,
       nextTicket: unsafe seats[seat].nextTicket)
-    // A pointer of its own: the thread sanitizer takes `nodes[seat]` for an access to all of `self`.
+    // Use a local pointer: ThreadSanitizer treats `nodes[seat]` as an access to all of `self`.
     let node = unsafe nodes + seat
     unsafe node.pointee.step(input, &context)
     unsafe seats[seat].nextTicket = context.ticketAfter
   }
 
-  /// `step`, out of line.
+  /// A non-inlined variant of `step`, for cold paths.
   @inlinable
   @inline(never)
   mutating func stepApart(_ seat: Int, _ input: Input<N.S>, due: UInt64) {
@@ -263,14 +264,14 @@ extension Simulator {
     }
   }
 
-  /// `performEffects`, out of line.
+  /// A non-inlined variant of `performEffects`, for cold paths.
   @inlinable
   @inline(never)
   mutating func performEffectsApart(of seat: Int, due: UInt64, step: UInt64) {
     performEffects(of: seat, due: due, step: step)
   }
 
-  /// Carries out what the context holds of a node's step.
+  /// Performs all effects in the context, then evaluates the temporal formulas.
   @inlinable
   @inline(__always)
   mutating func performEffects(of seat: Int, due: UInt64, step: UInt64) {
@@ -281,7 +282,7 @@ extension Simulator {
     if board.isUnsettled { settleBoard() }
   }
 
-  /// Starts the work of a step: its effects leave when the cost is spent.
+  /// Occupies a CPU core for the cost of the step, and defers its effects until then.
   @usableFromInline
   @inline(never)
   mutating func holdEffects(of seat: Int, due: UInt64) {
@@ -309,12 +310,12 @@ extension Simulator {
       from: 0)
   }
 
-  /// Ends the work of a step, and lets the next waiting input begin.
+  /// Performs a step's deferred effects, frees its CPU core, and handles queued inputs.
   @usableFromInline
   mutating func completeWork(_ entry: EventQueue.Entry) {
     let seat = Int(entry.to)
     let work = held[Int(entry.slot)]
-    // `seat` exists. Work of an earlier life is lost.
+    // The host index is in bounds. A crash since the step began discards its effects.
     let isLost = unsafe seats[seat].boots != work.boots
     if !isLost, unsafe seats[seat].gate.contains(.paused) {
       feelPause(seat)
@@ -332,7 +333,7 @@ extension Simulator {
     takeWaiting(seat)
   }
 
-  /// Puts the end of work off by the time for which the node stood still meanwhile.
+  /// Delays a step's completion by the time for which its node was paused.
   @usableFromInline
   mutating func postpone(_ entry: EventQueue.Entry) {
     let seat = Int(entry.to)
@@ -343,9 +344,10 @@ extension Simulator {
     enqueue(.completion, at: time.microseconds, slot: entry.slot, to: entry.to, from: 0)
   }
 
-  /// Lets a node take the inputs that wait for it, as far as nothing holds it back.
+  /// Handles a node's queued inputs for as long as the node is ready.
   ///
-  /// What a limit leaves of them goes back to the queue, so that the run does not end as if it were quiet.
+  /// At a limit, the inputs return to the event queue, so that the run is not reported as
+  /// quiescent.
   @usableFromInline
   mutating func takeWaiting(_ seat: Int) {
     // `seat` exists.

@@ -2,19 +2,12 @@ import Determinism
 import Faults
 import Machine
 
-// What Byzantine nodes send by steps of a schedule.
 extension Simulator {
-  /// Lets a Byzantine node send a message, which arrives at once.
+  /// Delivers a Byzantine node's message from a schedule immediately.
   ///
-  /// It is signed anew with the Byzantine node's own key, whatever signature the bytes have: nobody speaks for others.
+  /// The message is re-signed with the sender's key, so a schedule cannot forge other signatures.
   ///
-  /// - Parameters:
-  ///   - action: The step.
-  ///   - label: The type of the message.
-  ///   - liar: Who says it.
-  ///   - receiver: To whom; of a twinned node the copy that talks with the Byzantine node hears it.
-  ///   - bytes: The canonical bytes.
-  /// - Returns: Why it cannot.
+  /// - Returns: The reason for failure; nil on success.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func say(
     _ action: Schedule.Action, _ label: UInt8, by liar: NodeID, to receiver: NodeID,
@@ -42,14 +35,14 @@ extension Simulator {
     return nil
   }
 
-  /// A message as a Byzantine node sends it; nil if the bytes are none, or it could not construct it.
+  /// Decodes and re-signs an injected message; nil if it is malformed or the node cannot forge it.
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func spoken(_ bytes: [UInt8], by liar: NodeID) -> N.S.Message? {
     guard let speech = plan.speech, let message = try? N.S.Message(canonicalBytes: bytes) else {
       return nil
     }
     let seat = Int(liar.index)
-    // A member is a seat.
+    // The caller checked that the node ID is in bounds.
     context.begin(
       as: liar, at: hasClocks ? clock(of: seat) : Ticks(now), key: cluster.members[seat].key,
       nextTicket: unsafe seats[seat].nextTicket)

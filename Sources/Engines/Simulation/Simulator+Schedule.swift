@@ -5,20 +5,19 @@ import Machine
 public import Outcomes
 
 extension Simulator {
-  /// Runs the steps of a schedule, and then on in the order of time if the schedule says so.
+  /// Performs the steps of a schedule, then continues in time order if the schedule asks for it.
   ///
-  /// Starts come first, and work that a step started is finished with it. Planned faults happen when a
-  /// step reaches their time.
+  /// All nodes start first. Each step's CPU work completes before the next step. Planned faults
+  /// happen when a step reaches their time.
   ///
-  /// - Throws: `ScheduleError` at the first step that names an input which does not wait, unless the
-  ///   schedule is lenient.
+  /// - Throws: `ScheduleError` at the first impossible step, unless the schedule skips such steps.
   public mutating func run(_ schedule: Schedule) throws(ScheduleError) -> RunRecord.Ending {
     isScripted = true
     settle(until: 0)
     for (position, step) in schedule.steps.enumerated() {
       guard mayGoOn() else { return breach ?? .eventLimit }
       if let reason = take(step, isLenient: schedule.isLenient) {
-        // The limit may have come before the input did.
+        // The input may be missing only because a limit was reached.
         guard mayGoOn() else { return breach ?? .eventLimit }
         if schedule.isLenient { continue }
         throw ScheduleError(step: position, reason: reason, pending: pendingInWords())
@@ -29,9 +28,9 @@ extension Simulator {
     return schedule.goesOn ? run() : .schedule
   }
 
-  /// Lets one step happen.
+  /// Performs one step of a schedule.
   ///
-  /// - Returns: Why it cannot.
+  /// - Returns: The reason for failure; nil on success.
   private mutating func take(
     _ step: Schedule.Step, isLenient: Bool
   ) -> ScheduleError.Reason? {
@@ -71,14 +70,14 @@ extension Simulator {
       let isNever = candidate.entry.time == Ticks.never.microseconds
       let time = step.at?.microseconds ?? (isNever ? now : max(now, candidate.entry.time))
       settle(until: time)
-      // A fault until then may have taken the input.
+      // Look up the input again: a fault may have removed it meanwhile.
       guard let found = find(step, isLenient) else { return .nothingWaits }
       return take(step, found, at: time)
     }
     return nil
   }
 
-  /// Lets the input of a step happen.
+  /// Delivers the input that a step selected, with the step's duplication or corruption.
   private mutating func take(
     _ step: Schedule.Step, _ found: FoundInput, at time: UInt64
   ) -> ScheduleError.Reason? {
@@ -90,7 +89,7 @@ extension Simulator {
         tally.count(.corrupt)
         number = altered
       }
-      // The copy that happens is a new one, or another of the same message; both are in the slab.
+      // Both the original and a corrupted copy are in the slab.
       unsafe slab.base[Int(number)].references += 1
       if step.keeps {
         tally.count(.duplicate)
@@ -120,14 +119,14 @@ extension Simulator {
       RunJournal.Entry(event: recorder.events > before ? before + 1 : 0, step: step))
   }
 
-  /// An input that waits, the action that names it exactly, and what it is.
+  /// A pending input, with the schedule action and the key that identify it.
   private struct FoundInput {
     var entry: EventQueue.Entry
     var action: Schedule.Action
     var mark: Schedule.Mark
   }
 
-  /// Lets planned faults and the ends of work happen: those up to an instant, and until no work is left.
+  /// Processes planned faults up to `time`, and continues until no step is in progress.
   private mutating func settle(until time: UInt64) {
     while mayGoOn() {
       let entries = pending { entry in
@@ -141,7 +140,7 @@ extension Simulator {
     }
   }
 
-  /// The input that a step names.
+  /// Finds the pending input that a schedule step selects.
   private func find(_ step: Schedule.Step, _ isLenient: Bool) -> FoundInput? {
     var matching = pending { self.isMatch($0, step.action) }
     let nth: Int
@@ -160,10 +159,9 @@ extension Simulator {
       mark: mark(of: matching[position]))
   }
 
-  /// The input that bears a mark, or else the one that comes nearest to it; of several the one that comes
-  /// nearest to being the `nth` of its kind, because what came earlier is seldom what was meant.
+  /// Returns the index of the best match with the same view and slot; nil if there is none.
   ///
-  /// - Returns: Nil when all are of another view or slot.
+  /// Prefers the same host, then the same payload, then the position closest to `nth`.
   @_semantics("optimize.sil.specialize.generic.never")
   private func place(
     of mark: Schedule.Mark, _ nth: Int, among entries: [EventQueue.Entry]
@@ -207,7 +205,7 @@ extension Simulator {
     }
   }
 
-  /// Whether an input is for a seat, or for one of the copies of a twinned node.
+  /// Whether an input is addressed to `node`, or to either copy of a Twins node.
   private func isAt(_ node: NodeID, _ entry: EventQueue.Entry) -> Bool {
     // Entries name existing seats.
     unsafe entry.to == node.index || seats[Int(entry.to)].identity == node
@@ -237,7 +235,7 @@ extension Simulator {
     unsafe seats[Int(write.to)].boots == write.slot
   }
 
-  /// What waits to happen, in the order of time, without timers that were set again or cancelled.
+  /// Returns the pending events in time order, without cancelled and replaced timers.
   @_semantics("optimize.sil.specialize.generic.never")
   private func pending(
     where isWanted: (EventQueue.Entry) -> Bool = { _ in true }
@@ -258,7 +256,7 @@ extension Simulator {
   private func pendingInWords() -> [String] {
     pending().prefix(ScheduleError.maxPending).map { entry in
       let kind = EventClass(order: entry.order)
-      // A fault has no node; all other entries name existing seats.
+      // A fault entry has no receiving node.
       let node = kind == .fault ? "" : name(ofSeat: Int(entry.to))
       switch kind {
       case .delivery:

@@ -5,14 +5,13 @@ public import Machine
 public import Outcomes
 public import TemporalLogic
 
-/// One seeded run of a cluster against a network, stores and a fault plan, with monitors on.
+/// A deterministic discrete-event simulation of a cluster, with faults and property monitors.
 ///
-/// (cluster, plan, seed) decides every event. The nodes take their inputs one at a time in the order
-/// (time, class, insertion); nothing runs in parallel.
+/// The cluster, the plan and the seed determine every event. Events happen one at a time, ordered
+/// by time, class and sequence number.
 @frozen
 @safe
 public struct Simulator<N: Node>: ~Copyable {
-  /// What waits to happen at some time.
   @usableFromInline
   var queue = EventQueue()
   @usableFromInline
@@ -31,7 +30,7 @@ public struct Simulator<N: Node>: ~Copyable {
   @usableFromInline
   var network: Network
   var bandwidth: BandwidthQueues
-  /// Whether the steps of a schedule are being taken.
+  /// Whether a schedule currently controls the order of events.
   var isScripted = false
   @usableFromInline
   var slab = MessageSlab<N.S.Message>()
@@ -61,10 +60,10 @@ public struct Simulator<N: Node>: ~Copyable {
   let cryptographer: Cryptographer
   @usableFromInline
   var plan: SimulationPlan<N.S>
-  /// Whether every message takes the slow path: some node has a twin or limited bandwidth, or delays are bounded.
+  /// Whether every message takes the slow path, because of Twins, bandwidth limits or GST.
   @usableFromInline
   let isRouted: Bool
-  /// The clocks that are not exact, by node.
+  /// Each node's faulty clock; nil for an exact clock.
   @usableFromInline
   var clocks: [NodeClock?]
   @usableFromInline
@@ -72,51 +71,43 @@ public struct Simulator<N: Node>: ~Copyable {
   /// Whether messages are encoded as they are sent, for the digest or for their lengths.
   @usableFromInline
   let isMeasured: Bool
-  /// How many events end the run, or make it look at its limits; 0 once it must end.
+  /// The event count at which limits are checked next; 0 once the run must end.
   @usableFromInline
   var eventBudget: UInt64
-  /// The partitions, by position in the plan, that are closed and have not lost a message yet.
+  /// The plan indices of the active partitions that have not yet dropped a message.
   var partitionsWithoutDrops: [Int] = []
-  /// The twinned nodes, by position in the plan, whose second copies have talked with another node.
+  /// For each Twins node, whether its second copy has exchanged a message with another node.
   var feltTwins: [Bool]
   /// The types of messages that show no values in traces.
   var plainLabels: [UInt8] = []
   var isFinished = false
-  /// The limit that was reached, unless it is that on events.
+  /// The limit that ended the run; nil for the event limit.
   @usableFromInline
   var breach: RunRecord.Ending?
-  /// The canonical bytes of the nodes' states when they were last counted, and the number of events
-  /// at which they are counted again.
+  /// The total encoded size of the node states, when last measured.
   var stateBytes: UInt64 = 0
   var nextStateLook: UInt64 = 0
-  /// What was held so far.
+  /// The memory usage statistics so far.
   var memory = MemoryRecord()
-  /// Whether the second phase has begun.
   var isHealed = false
-  /// When it begins, or began; nil as long as a step of a schedule has yet to say so.
+  /// The start of the liveness phase; nil if there is none, or a schedule has yet to start it.
   var healingTime: Ticks?
   /// The trace entries of the events that the plan has asked for.
   public internal(set) var captured: [TraceEntry] = []
-  /// What happened and why, if the plan has asked for it.
+  /// The causal history and replay steps, if the plan requests them.
   public internal(set) var journal: RunJournal?
-  /// The steps of the plan's schedule that happened, each with the mark and the `nth` by which it is
-  /// found again; the event is 0 where a node that was down took no notice.
+  /// The schedule steps performed so far, each identifying its input exactly. The event number is 0
+  /// if the step caused no event, for example at a crashed node.
   public internal(set) var performed: [RunJournal.Entry] = []
-  /// How a node's states before and after a step are compared; trace entries then have what it changed.
+  /// Computes the state changes of a step. If set, trace entries include these changes.
   public var compare: (@Sendable (_ before: N, _ after: N) -> [StateChange])?
-  /// What of a node's last state is digested; all of it unless said.
+  /// Encodes a node's final state for the trace digest. The default encodes the whole state.
   public var digestState: @Sendable (N, inout CanonicalWriter) -> Void = { $0.encode(into: &$1) }
   /// The state before the latest step that was captured.
   @usableFromInline
   var watch: StateWatch<N>?
 
-  /// Readies a run; nothing has happened yet.
-  ///
-  /// - Parameters:
-  ///   - cluster: The members, in the states in which they start.
-  ///   - cryptographer: The keys of the run, by which the cluster was built.
-  ///   - plan: Everything else.
-  ///   - properties: What is checked.
+  /// Prepares a run. `cryptographer` must be the one that created the cluster's keys.
   public init(
     _ cluster: Cluster<N>, cryptographer: Cryptographer, plan: SimulationPlan<N.S>,
     properties: [Property<N.S.Fact>]
@@ -143,7 +134,7 @@ public struct Simulator<N: Node>: ~Copyable {
     context = Context(
       cryptographer: cryptographer, prices: plan.prices,
       choices: .streams(seed: plan.seed, nodes: members.count))
-    // Ours alone; `deinit` gives both back. Each of the `count` seats is initialised below.
+    // The simulator owns both buffers. They are initialised below and freed in `deinit`.
     unsafe nodes = .allocate(capacity: count)
     unsafe seats = .allocate(capacity: count)
     network = Network(
@@ -184,8 +175,8 @@ public struct Simulator<N: Node>: ~Copyable {
     unsafe seats.deallocate()
   }
 
-  /// The plan, in which the faults of stores name only nodes that have the store, and what a schedule lets Byzantine nodes send
-  /// counts as a behaviour of theirs.
+  /// Restricts store faults to the nodes that have the store. Adds a behaviour name under which
+  /// injected messages are counted.
   private static func restricted(
     _ plan: SimulationPlan<N.S>, to members: [Cluster<N>.Member]
   ) -> SimulationPlan<N.S> {
@@ -217,23 +208,21 @@ public struct Simulator<N: Node>: ~Copyable {
       })
   }
 
-  /// The state of a member now.
+  /// The current state of a node.
   public subscript(node: NodeID) -> N {
     precondition(Int(node.index) < seatCount, "node \(node) of \(seatCount)")
     // Every seat is initialised.
     return unsafe nodes[Int(node.index)]
   }
 
-  /// Virtual time now.
   public var time: Ticks { Ticks(now) }
 
-  /// The bytes that the links take now.
+  /// The size of the link table in bytes.
   public var linkBytes: Int { network.bytes }
 
-  /// The number of events so far.
   public var events: UInt64 { recorder.events }
 
-  /// What reports call the node at a seat; a second copy is marked with a prime.
+  /// Returns the name of a host's node. The second copy of a Twins node gets a prime (′).
   @usableFromInline
   func name(ofSeat seat: Int) -> String {
     let twins = plan.faults.twins
@@ -241,11 +230,11 @@ public struct Simulator<N: Node>: ~Copyable {
     return cluster.members[Int(twins[seat - cluster.members.count].node.index)].name + "′"
   }
 
-  /// Inputs of nodes that are down, in all, that end the run.
+  /// The maximum number of inputs dropped at crashed nodes. Reaching it ends the run.
   @usableFromInline
   static var missedLimit: UInt64 { 1_000_000_000 }
 
-  /// Events between two looks at the length of the queue.
+  /// The number of events between two checks of the queue and memory limits.
   @usableFromInline
   static var checkInterval: UInt64 { 4_096 }
 

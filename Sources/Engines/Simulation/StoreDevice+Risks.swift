@@ -2,13 +2,13 @@ import Determinism
 import Faults
 import Machine
 
-/// A fault of one store of one node, with the stream that decides it.
+/// A store fault with the random stream that decides when it occurs.
 @usableFromInline
 struct StoreRisk {
   let fault: StoreFault
   var stream: RandomStream
 
-  /// Draws whether the fault strikes a write or a crash; it is asked for then.
+  /// Draws whether the fault affects this write or crash. If so, counts it as requested.
   mutating func strikes(at now: UInt64, _ tally: inout Tally) -> Bool {
     guard fault.isInForce(at: Ticks(now)), stream.chance(fault.chance) else { return false }
     tally[fault.kind.counted].requested += 1
@@ -16,12 +16,11 @@ struct StoreRisk {
   }
 }
 
-// What goes wrong with stores; those without risks come here never.
+// Disk fault injection. Stores without planned faults never run this code.
 extension StoreDevice {
-  /// The risks of a store of a plan's node, each with a stream of its own.
+  /// Adds the planned faults of this store, each with its own random stream.
   ///
-  /// Streams are named by the kind and the position among the faults of that kind, so that a fault
-  /// more shifts no other's draws.
+  /// Streams are numbered per kind of fault, so appending a fault does not change the other draws.
   mutating func take(_ plan: FaultPlan, seed: UInt64, node: NodeID, seat: Int, store: Int) {
     for kind in StoreFault.Kind.allCases {
       for (position, fault) in plan.stores.filter({ $0.kind == kind }).enumerated()
@@ -36,9 +35,9 @@ extension StoreDevice {
     }
   }
 
-  /// Takes a write that something may go wrong with.
+  /// Starts a write, applying the store's faults.
   ///
-  /// - Returns: The instant at which it is acknowledged, in microseconds.
+  /// - Returns: The time of the acknowledgement, in microseconds.
   @usableFromInline
   @inline(never)
   mutating func writeAtRisk(_ write: consuming Write, at now: UInt64, _ tally: inout Tally)
@@ -84,13 +83,13 @@ extension StoreDevice {
     return lastAcknowledged
   }
 
-  /// From now on nothing goes wrong with it. Writes in flight end as they would have.
+  /// Removes all faults. Pending writes keep their outcome.
   mutating func heal() {
     risks.removeAll()
     lastDurable = max(lastDurable, lastAcknowledged)
   }
 
-  /// Keeps what is to be forgotten as long as the store may be rolled back to before.
+  /// Saves records that are about to be deleted, for as long as a rollback could restore them.
   mutating func remember(upTo ticket: Ticket, at now: UInt64) {
     rotten.removeAll { $0.ticket <= ticket }
     var longest: Ticks?
@@ -102,7 +101,7 @@ extension StoreDevice {
     for write in durable where write.ticket <= ticket { history.append((write, now)) }
   }
 
-  /// Loses what a crash leaves nothing of.
+  /// Discards the writes that are not durable, then applies torn writes, truncation and rollback.
   mutating func crashAtRisk(at now: UInt64, _ tally: inout Tally) {
     let cached = durable.filter { $0.settles > now }
     removeDurable { $0.settles > now }
@@ -124,9 +123,9 @@ extension StoreDevice {
     tally[.ackBeforeDurable].effective += UInt64(max(0, cached.count - left))
   }
 
-  /// Leaves all but the last of the unfinished writes whole.
+  /// Tears the last unfinished write, and makes the earlier writes durable.
   ///
-  /// - Returns: How many are left.
+  /// - Returns: The number of writes that survive intact.
   private mutating func tear(
     _ unfinished: ContiguousArray<Write>, at now: UInt64, _ tally: inout Tally
   ) -> Int {
@@ -168,8 +167,7 @@ extension StoreDevice {
     if isChanged || !back.isEmpty { tally[.rollback].effective += 1 }
   }
 
-  /// Reads all records, as a restart does: those with a flipped bit come back otherwise,
-  /// or not at all.
+  /// Applies bit rot on a restart: each affected record is corrupted or, if detected, dropped.
   mutating func recover(_ tally: inout Tally) {
     for (ticket, draw) in rotten {
       guard let index = durable.firstIndex(where: { $0.ticket == ticket }) else { continue }

@@ -2,11 +2,11 @@ public import Determinism
 public import Faults
 public import Machine
 
-/// One store of one node: what it keeps, and what is on the way into it.
+/// A simulated disk: the durable records and pending writes of one store.
 @frozen
 @usableFromInline
 struct StoreDevice<Record: Labelled> {
-  /// A record with what is known of it.
+  /// A written record with its metadata.
   @frozen
   @usableFromInline
   struct Write {
@@ -14,13 +14,13 @@ struct StoreDevice<Record: Labelled> {
     var record: Record
     @usableFromInline
     var ticket: Ticket
-    /// Its canonical bytes, counted, and their fingerprint; 0 where a run is not measured.
+    /// The encoded size in bytes. Like `fingerprint`, it is 0 if the run does not encode records.
     @usableFromInline
     var length: UInt32
     @usableFromInline
     var fingerprint: UInt64
-    /// Since when a crash leaves it, in microseconds: of a write in flight, 0 for the instant of its
-    /// acknowledgement, and ``failing`` for never.
+    /// The time at which the write becomes durable, in microseconds. For a pending write, 0 means
+    /// on acknowledgement, and ``failing`` means never.
     @usableFromInline
     var settles: UInt64 = 0
 
@@ -32,7 +32,7 @@ struct StoreDevice<Record: Labelled> {
       self.fingerprint = fingerprint
     }
 
-    /// What a write that fails has in place of an instant.
+    /// The value of `settles` for a write that fails.
     @usableFromInline
     static var failing: UInt64 { .max }
   }
@@ -41,13 +41,13 @@ struct StoreDevice<Record: Labelled> {
   let profile: StoreProfile
   @usableFromInline
   var stream: RandomStream
-  /// When the latest write becomes durable, in microseconds: a later write never does before.
+  /// The time at which the latest write becomes durable, in microseconds. Writes complete in order.
   @usableFromInline
   var lastDurable: UInt64 = 0
-  /// The records that were acknowledged, in this order.
+  /// The acknowledged records, oldest first.
   @usableFromInline
   var durable: ContiguousArray<Write> = []
-  /// Records up to this ticket are of no more use to the node.
+  /// The highest ticket up to which the node has deleted records.
   @usableFromInline
   var forgotten: Ticket?
   /// The writes in flight, oldest first.
@@ -55,19 +55,18 @@ struct StoreDevice<Record: Labelled> {
   var pending: ContiguousArray<Write> = []
   @usableFromInline
   var head = 0
-  /// The canonical bytes of all records that it holds.
+  /// The total encoded size of the durable and pending records.
   @usableFromInline
   var bytes: UInt64 = 0
-  /// What a record takes besides its canonical bytes.
+  /// The memory overhead per record, in bytes.
   var stride: Int { MemoryLayout<Write>.stride }
-  /// What may go wrong with it.
   @usableFromInline
   var risks: ContiguousArray<StoreRisk> = []
-  /// When the latest write is acknowledged, in microseconds; only for stores at risk.
+  /// The time of the latest acknowledgement, in microseconds. Tracked only for faulty stores.
   var lastAcknowledged: UInt64 = 0
-  /// Records of which a bit has flipped, with the draw that says which.
+  /// The records with bit rot, each with the random number that selects the flipped bit.
   var rotten: [(ticket: Ticket, draw: UInt64)] = []
-  /// What was forgotten, and when, as long as the store may be rolled back so far.
+  /// The deleted records that a rollback could restore, with their deletion times.
   var history: [(write: Write, at: UInt64)] = []
 
   @inlinable
@@ -76,9 +75,9 @@ struct StoreDevice<Record: Labelled> {
     self.stream = stream
   }
 
-  /// Takes a write that nothing can go wrong with.
+  /// Starts a write on a store without faults.
   ///
-  /// - Returns: The instant at which it is durable, in microseconds.
+  /// - Returns: The time at which the write is durable, in microseconds.
   @inlinable
   mutating func write(_ write: consuming Write, at now: UInt64) -> UInt64 {
     bytes += UInt64(write.length)
@@ -88,9 +87,7 @@ struct StoreDevice<Record: Labelled> {
     return lastDurable
   }
 
-  /// Ends the oldest write in flight.
-  ///
-  /// - Returns: Its ticket, and whether it succeeded.
+  /// Completes the oldest pending write, and returns its ticket and whether it succeeded.
   @inlinable
   mutating func complete(at now: UInt64) -> (ticket: Ticket, isStored: Bool) {
     var write = pending[head]
@@ -109,14 +106,14 @@ struct StoreDevice<Record: Labelled> {
     return (write.ticket, isStored)
   }
 
-  /// The fingerprint of an acknowledged record; 0 when it was forgotten since, or never kept.
+  /// Returns the fingerprint of an acknowledged record; 0 if it was deleted or its write failed.
   @inlinable
   func fingerprint(of ticket: Ticket) -> UInt64 {
-    // It is among the latest.
+    // The record is recent, so search from the end.
     durable.last { $0.ticket == ticket }?.fingerprint ?? 0
   }
 
-  /// Releases the records up to a ticket, those under way too.
+  /// Deletes the records up to and including a ticket, even if their writes are still pending.
   @usableFromInline
   mutating func forget(upTo ticket: Ticket, at now: UInt64) {
     if !risks.isEmpty { remember(upTo: ticket, at: now) }
@@ -124,7 +121,7 @@ struct StoreDevice<Record: Labelled> {
     forgotten = max(ticket, forgotten ?? ticket)
   }
 
-  /// Loses what a crash leaves nothing of: the writes in flight and, at risk, more.
+  /// Discards the pending writes, and applies the faults that a crash triggers.
   mutating func crash(at now: UInt64, _ tally: inout Tally) {
     if risks.isEmpty {
       losePending()
@@ -133,7 +130,6 @@ struct StoreDevice<Record: Labelled> {
     }
   }
 
-  /// Drops some of the acknowledged records.
   mutating func removeDurable(where isGone: (Write) -> Bool) {
     durable.removeAll { write in
       guard isGone(write) else { return false }
@@ -142,7 +138,6 @@ struct StoreDevice<Record: Labelled> {
     }
   }
 
-  /// Loses the writes in flight.
   mutating func losePending() {
     for write in pending[head...] { bytes -= UInt64(write.length) }
     pending.removeAll()

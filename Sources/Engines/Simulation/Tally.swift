@@ -2,38 +2,37 @@ public import Faults
 import Machine
 public import Outcomes
 
-/// What a run counts besides its trace.
+/// The message and fault counters of a run.
 @usableFromInline
 struct Tally {
   @usableFromInline
   var duplicated: UInt64 = 0
-  /// What departed of each type of message.
+  /// The sent messages and bytes, by message type.
   @usableFromInline
   var byType: [MessageRecord.ByType] = []
-  /// How many copies of each type a node took: with every delivery, hence in place.
+  /// The number of deliveries by message type. Stored inline, because every delivery updates it.
   @usableFromInline
   var delivered = InlineArray<256, UInt64>(repeating: 0)
   @usableFromInline
   var faults = [FaultCount](repeating: FaultCount(), count: FaultKind.allCases.count)
-  /// By behaviour, in the order of the plan.
+  /// The fault counts of each Byzantine behaviour, in the order of the plan.
   var lies: [FaultCount] = []
-  /// The behaviours that have had a hand in a message together; a mark is a position, from 1.
+  /// The interned sets of behaviours that forged messages. A forgery ID is an index plus one.
   var marks: [BehaviourSet] = []
-  /// Inputs that reached a node which was down.
+  /// The number of inputs dropped because their node was down.
   @usableFromInline
   var missed: UInt64 = 0
 
   @usableFromInline
   init() {}
 
-  /// The counts of a kind of fault.
   @inlinable
   subscript(kind: FaultKind) -> FaultCount {
     get { faults[Int(kind.rawValue)] }
     set { faults[Int(kind.rawValue)] = newValue }
   }
 
-  /// Counts a fault that a draw asked for.
+  /// Counts a random fault as requested and injected.
   @inlinable
   mutating func count(_ kind: FaultKind, isEffective: Bool = true) {
     self[kind].requested += 1

@@ -1,10 +1,10 @@
 import Determinism
 public import Machine
 
-/// The timers that are set, by node and name.
+/// The pending timers of all nodes.
 ///
-/// Setting or cancelling one leaves its old entry in the event queue; the entry's order no longer
-/// matches then, and it is passed over.
+/// Deletion is lazy: a cancelled or replaced timer leaves its entry in the event queue. That
+/// entry's `order` no longer matches, so it is skipped.
 @frozen
 @usableFromInline
 struct TimerTable<Timer: Labelled> {
@@ -26,22 +26,22 @@ struct TimerTable<Timer: Labelled> {
     }
   }
 
-  /// All slots; a free one has order 0, which no timer has.
+  /// The timer storage. An `order` of 0 marks a free slot.
   @usableFromInline
   var slots: ContiguousArray<Slot> = []
   @usableFromInline
   var free: ContiguousArray<UInt32> = []
-  /// The slots in use, by seat.
+  /// The indices of each host's pending timers.
   @usableFromInline
   var active: ContiguousArray<ContiguousArray<UInt32>>
-  /// Entries in the event queue that no timer stands behind.
+  /// The number of event queue entries whose timers were cancelled or replaced.
   @usableFromInline
   var stale = 0
 
   @inlinable
   init(seats: Int) { active = ContiguousArray(repeating: [], count: seats) }
 
-  /// Sets a timer whose entry in the queue has an order.
+  /// Sets or replaces a timer, and returns its index. `order` identifies its event queue entry.
   @inlinable
   mutating func set(_ timer: Timer, seat: Int, order: UInt64, due: UInt64) -> UInt32 {
     for number in active[seat] where slots[Int(number)].timer == timer {
@@ -62,11 +62,10 @@ struct TimerTable<Timer: Labelled> {
     return number
   }
 
-  /// Whether the entry still stands for a timer.
+  /// Whether a queue entry's timer has been neither cancelled nor replaced.
   @inlinable
   func isCurrent(_ number: UInt32, order: UInt64) -> Bool { slots[Int(number)].order == order }
 
-  /// Forgets a timer, if it is set.
   @inlinable
   mutating func cancel(_ timer: Timer, seat: Int) {
     for (index, number) in active[seat].enumerated() where slots[Int(number)].timer == timer {
@@ -76,7 +75,7 @@ struct TimerTable<Timer: Labelled> {
     }
   }
 
-  /// Takes a timer that has fired.
+  /// Removes and returns a timer that has fired.
   @inlinable
   mutating func take(_ number: UInt32, seat: Int) -> Timer {
     let timer = slots[Int(number)].timer
@@ -87,7 +86,7 @@ struct TimerTable<Timer: Labelled> {
     return timer
   }
 
-  /// Forgets all timers of a node.
+  /// Cancels all timers of a node.
   @inlinable
   mutating func removeAll(seat: Int) {
     stale += active[seat].count

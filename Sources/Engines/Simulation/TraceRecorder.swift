@@ -2,16 +2,16 @@ public import Cryptography
 public import Determinism
 import Outcomes
 
-/// Digests the events of a run as they happen.
+/// Hashes the events of a run as they happen.
 ///
-/// Each event is a record of four little-endian words: time; class, label, receiver and sender; view
-/// and length; the payload's fingerprint. The trace digest is BLAKE2b-256 over the records. The shape
-/// fingerprint takes the same words but the payload's, and the slot instead.
+/// Each event is four little-endian words: time; class, label, receiver and sender; view and
+/// length; the payload's fingerprint. The trace digest is BLAKE2b-256 over these words. The shape
+/// digest uses the slot number in place of the payload.
 @frozen
 @safe
 @usableFromInline
 struct TraceRecorder: ~Copyable {
-  /// Events between two marks.
+  /// The number of events between two snapshots of the running digest.
   @usableFromInline
   static var markInterval: UInt64 { 4_096 }
   @usableFromInline
@@ -36,7 +36,7 @@ struct TraceRecorder: ~Copyable {
   @inlinable
   init(isOn: Bool) {
     self.isOn = isOn
-    // Ours alone; `deinit` gives it back.
+    // The recorder owns this buffer, and `deinit` frees it.
     unsafe buffer = .allocate(capacity: Self.bufferedRecords * 4)
   }
 
@@ -46,7 +46,7 @@ struct TraceRecorder: ~Copyable {
     unsafe buffer.deallocate()
   }
 
-  /// Takes the next event.
+  /// Counts an event and adds it to the digests.
   @inlinable
   @inline(__always)
   mutating func record(
@@ -80,7 +80,7 @@ struct TraceRecorder: ~Copyable {
     if events % Self.markInterval == 0 { marks.append(digest.snapshot().raw.word0) }
   }
 
-  /// Adds the final state of a node to the trace digest; its shape is not part of the run's.
+  /// Adds a node's final state to the trace digest, but not to the shape digest.
   mutating func appendState(_ fingerprint: UInt64, seat: Int) {
     // `flush` leaves room for a whole record.
     unsafe buffer[buffered] = UInt64.max

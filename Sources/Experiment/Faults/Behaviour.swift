@@ -6,38 +6,36 @@ public import Machine
 /// Most cases of ``Act`` work for every system. A ``Forger`` adds attacks on one protocol.
 @Canonical
 public struct Behaviour<N: Forging>: Canonical {
-  /// What the Byzantine node does.
+  /// A kind of Byzantine misbehaviour.
   @Canonical
   public enum Act: Canonical {
     /// Sends nothing to these nodes.
     case silent(to: NodeSet)
-    /// Delays its messages to these nodes.
+    /// Delays messages to these nodes.
     case delay(to: NodeSet, by: Ticks)
-    /// Resends a message that it recently sent or received.
+    /// Resends a message that the node recently sent or received.
     case replay(Replay<N.S>)
     /// Breaks the signature of each message, and also sends copies that impersonate these nodes.
     case badSignature(as: NodeSet)
-    /// Loses the contents of its stores when it restarts.
+    /// Discards the node's durable records when it restarts.
     case amnesia
     /// Ignores the requests of these nodes.
     case censor(NodeSet)
-    /// Runs one of the system's own attacks.
+    /// Runs a protocol-specific attack.
     case forge(N.Forgery)
-    /// Sends each receiver another version of a message, or all versions: those of
-    /// `Forging.constructions` with the same type, view and slot.
+    /// Sends each receiver a random version of a message, or all versions. The versions are the
+    /// node's signable messages with the same type, view and slot.
     case equivocate
   }
 
-  /// The behaviour's number in the run. Its faults are counted under it.
+  /// Identifies the behaviour in fault counts and traces.
   public let number: BehaviourSet
-  /// What the Byzantine node does.
   public var act: Act
-  /// The start of the window, by the node's own clock.
+  /// The time at which the behaviour starts, on the node's clock.
   public let from: Ticks
-  /// The end of the window, by the node's own clock.
+  /// The time at which the behaviour ends, on the node's clock.
   public let until: Ticks
 
-  /// Describes a behaviour.
   public init(_ act: Act, number: BehaviourSet, from: Ticks = .zero, until: Ticks = .never) {
     self.act = act
     self.number = number
@@ -45,10 +43,9 @@ public struct Behaviour<N: Forging>: Canonical {
     self.until = until
   }
 
-  /// Whether the behaviour is active at a time.
   func isOn(at now: Ticks) -> Bool { from <= now && now < until }
 
-  /// Whether the honest node gets an input. May change the input, and records what it did.
+  /// Filters or changes an input before the honest node gets it. Returns false to drop the input.
   mutating func admits(
     _ input: inout Input<N.S>, at node: N, _ deeds: inout InterceptedEffects<N.S>,
     _ context: inout Context<N.S>
@@ -75,12 +72,12 @@ public struct Behaviour<N: Forging>: Canonical {
       act = .forge(forgery)
       if !isAdmitted, case .received(_, let sender) = input { deeds.withhold(from: [sender]) }
       return isAdmitted
-    case .silent, .delay, .badSignature, .equivocate: break  // They wait for what the node says.
+    case .silent, .delay, .badSignature, .equivocate: break  // These change only the output.
     }
     return true
   }
 
-  /// Rewrites what the node did.
+  /// Rewrites the effects of the honest node's step.
   mutating func rewrite(
     _ deeds: inout InterceptedEffects<N.S>, after input: Input<N.S>, at node: N,
     among colluders: NodeSet,
@@ -131,7 +128,7 @@ public struct Behaviour<N: Forging>: Canonical {
       forgery.rewrite(&deeds, after: input, at: node, among: colluders, &context)
       act = .forge(forgery)
     case .equivocate: equivocate(&deeds, at: node, &context)
-    case .amnesia: break  // It has done its work at the boot.
+    case .amnesia: break  // Amnesia changes only the `start` input.
     }
   }
 

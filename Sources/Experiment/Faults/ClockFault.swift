@@ -1,20 +1,17 @@
 public import Determinism
 
-/// A clock that is inexact from some instant on.
+/// Clock skew and drift of some nodes, from a given time on.
 ///
-/// A node's clock follows the fault that started last; on a tie, the later one in the plan. Skew
+/// A node's clock follows the fault that started last; on a tie, the later fault in the plan. Skew
 /// makes the clock jump. Drift only changes its rate.
 public struct ClockFault: Hashable, Sendable {
-  /// Whose clocks.
   public var nodes: NodeSet
-  /// By how much they are ahead, in microseconds; below 0 they are behind.
+  /// The offset from true time, in microseconds. A positive skew puts the clock ahead.
   public var skew: Int64
-  /// How much too fast they run, in parts per billion; below 0, too slowly.
+  /// The rate error, in parts per billion. A positive drift makes the clock run fast.
   public var drift: Int64
-  /// From when.
   public var from: Ticks
 
-  /// A clock that is not exact.
   public init(_ nodes: NodeSet, skew: Int64 = 0, drift: Int64 = 0, from: Ticks = .zero) {
     self.nodes = nodes
     self.skew = skew

@@ -1,10 +1,10 @@
-/// How the model checker's network delivers messages.
+/// The delivery semantics of the model checker's network.
 public enum ClusterNetwork: String, CaseIterable, Sendable {
-  /// A sent message stays, and can be delivered to its receiver any number of times. Sending it
-  /// again adds nothing. A delivery that changes nothing is not a step.
+  /// The network is a set of sent messages. Each can be delivered any number of times, in any
+  /// order. A delivery that changes no state is not a step.
   case set
   /// A message is delivered once, in any order.
   case bag
-  /// A message is delivered once; those of a link in the order in which they were sent.
+  /// A message is delivered once. Each link preserves the order of sending.
   case fifo
 }

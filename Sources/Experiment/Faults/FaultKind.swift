@@ -30,18 +30,16 @@ public enum FaultKind: UInt8, CaseIterable, Sendable {
 
 /// How often one kind of fault was requested, injected and effective.
 public struct FaultCount: Equatable, Sendable {
-  /// Times that the plan or a draw asked for it.
+  /// The number of faults that were planned or drawn at random.
   public var requested: UInt64 = 0
-  /// Times that it was done: the rest had nothing to act on, such as a crash of a node already down.
+  /// The number of faults that could be applied. A crash of a node that is already down cannot.
   public var injected: UInt64 = 0
-  /// Times that it changed a delivery or a state.
+  /// The number of faults that changed a delivery or a state.
   public var effective: UInt64 = 0
 
-  /// Nothing counted.
   @inlinable
   public init() {}
 
-  /// Adds another run's counts.
   public static func += (left: inout Self, right: Self) {
     left.requested += right.requested
     left.injected += right.injected

@@ -4,69 +4,60 @@ public import Determinism
 ///
 /// Random faults of single messages are in ``LinkProfile``.
 public struct FaultPlan: Equatable, Sendable {
-  /// Network partitions.
   public var partitions: [Partition] = []
-  /// Nodes that crash, and perhaps restart.
   public var crashes: [Crash] = []
-  /// Nodes that stand still for a while with their memory intact.
   public var pauses: [Pause] = []
   /// Nodes that run as two copies with one key.
   public var twins: [Twin] = []
-  /// Nodes with Byzantine behaviours, in groups that share their keys.
+  /// Groups of colluding Byzantine nodes. The nodes of a group share their signing keys.
   public var coalitions: [NodeSet] = []
-  /// What goes wrong with stores.
   public var stores: [StoreFault] = []
-  /// Clocks that are not exact.
   public var clocks: [ClockFault] = []
 
-  /// Nothing goes wrong.
   public init() {}
 
   /// The Byzantine nodes. Their facts are not checked, and they count towards f.
   ///
-  /// These are twins, nodes with behaviours, and nodes whose store may lose or alter acknowledged
-  /// writes (``StoreFault/Kind/isLie``). A node is Byzantine for the whole run. Crashes, pauses,
-  /// partitions, other store faults and inexact clocks do not make it so.
+  /// These are Twins nodes, nodes with behaviours, and nodes whose store may lose or alter
+  /// acknowledged writes. A node is Byzantine for the whole run. Crashes, pauses, partitions, other
+  /// store faults and clock faults do not make a node Byzantine.
   public var byzantine: NodeSet {
     coalitions.reduce(NodeSet(twins.map(\.node)).union(lyingStores)) { $0.union($1) }
   }
 
-  /// A node and the Byzantine nodes that share their keys with it.
+  /// Returns `node` and the Byzantine nodes that share their keys with it.
   public func colluders(of node: NodeID) -> NodeSet {
     coalitions.reduce([node]) { $1.contains(node) ? $0.union($1) : $0 }
   }
 
-  /// The nodes that have a store which may lose or alter what it acknowledged.
+  /// The nodes with a store that may lose or alter acknowledged writes.
   public var lyingStores: NodeSet {
     stores.reduce(NodeSet()) { $1.isLie ? $0.union($1.nodes) : $0 }
   }
 }
 
-/// A network partition, for a time.
+/// A network partition during an interval of time.
 ///
-/// A message sent across the partition is lost. So is one that still waits for bandwidth. One that is
-/// already in flight arrives.
+/// It drops messages that are sent across it or still wait for bandwidth. Messages that are already
+/// in flight arrive.
 public struct Partition: Equatable, Sendable {
-  /// What the partition does to the links between its sides.
+  /// The direction and timing with which a partition blocks links.
   public enum Shape: Equatable, Sendable {
     /// No message passes between any two sides.
     case symmetric
-    /// No message passes from an earlier side to a later one; the other way is open.
+    /// Blocks messages from each side to the sides listed after it, but not the reverse.
     case oneWay
-    /// Symmetric for `closed`, then open for `open`, and so on.
+    /// Alternates: blocks both directions for the time `closed`, then heals for the time `open`.
     case flapping(closed: Ticks, open: Ticks)
   }
 
-  /// Which links are cut, and how steadily.
   public var shape: Shape
   /// The groups that cannot reach each other. A node in none of them is not affected.
   public var sides: [NodeSet]
-  /// When the partition begins.
   public var from: Ticks
-  /// When it is healed; `Ticks.never` for a permanent one.
+  /// The time at which the partition heals; `Ticks.never` if it is permanent.
   public var until: Ticks
 
-  /// A partition between sides.
   public init(_ shape: Shape, sides: [NodeSet], from: Ticks, until: Ticks) {
     self.shape = shape
     self.sides = sides
@@ -83,19 +74,17 @@ public struct Partition: Equatable, Sendable {
   }
 }
 
-/// A node that stops at an instant: its volatile state and its unfinished writes are gone.
+/// A node crash. The node loses its volatile state and its pending writes.
 public struct Crash: Equatable, Sendable {
-  /// Who crashes.
   public var node: NodeID
-  /// When.
   public var at: Ticks
-  /// When it restarts from its stores; `Ticks.never` if it does not.
+  /// The time of the restart; `Ticks.never` if the node stays down.
   public var restart: Ticks
   /// The period with which the crash repeats; `Ticks.never` for a single crash. If crashes overlap,
   /// the node restarts when the last one ends.
   public var every: Ticks
 
-  /// A crash, for ever unless `restart` says otherwise, and once unless `every` does.
+  /// Creates a crash. By default the node crashes once and never restarts.
   public init(
     _ node: NodeID, at time: Ticks, restart: Ticks = .never, every: Ticks = .never
   ) {
@@ -106,16 +95,12 @@ public struct Crash: Equatable, Sendable {
   }
 }
 
-/// A node that stops for a while. Its inputs wait, and it keeps its memory.
+/// A process pause. The node keeps its state, and its inputs queue up.
 public struct Pause: Equatable, Sendable {
-  /// Who pauses.
   public var node: NodeID
-  /// From when.
   public var at: Ticks
-  /// Until when.
   public var until: Ticks
 
-  /// A pause.
   public init(_ node: NodeID, at time: Ticks, until end: Ticks) {
     self.node = node
     self.at = time
@@ -133,12 +118,10 @@ public struct Pause: Equatable, Sendable {
 ///
 /// - Source: Bano et al., *Twins: BFT Systems Made Robust* (OPODIS 2021), §3.
 public struct Twin: Equatable, Sendable {
-  /// The node that is duplicated.
   public var node: NodeID
-  /// The peers that talk with the second copy.
+  /// The peers that are connected to the second copy.
   public var side: NodeSet
 
-  /// Gives a node a second copy.
   public init(_ node: NodeID, side: NodeSet) {
     self.node = node
     self.side = side

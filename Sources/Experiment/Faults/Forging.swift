@@ -8,7 +8,7 @@ public import Machine
 /// checker's adversary both use it. For an attack that needs knowledge of the protocol, write a
 /// ``Forger``.
 public protocol Forging: Node {
-  /// The system's own attacks.
+  /// The protocol-specific attacks.
   associatedtype Forgery: Forger = NoForgery<Self> where Forgery.N == Self
 
   /// The message with an invalid signature; nil if it is unsigned.
@@ -18,13 +18,11 @@ public protocol Forging: Node {
   /// are none.
   func counterfeits(of message: S.Message, as other: NodeID) -> [S.Message]
 
-  /// Every message that the node could construct and sign in a small run.
+  /// Returns every message that the node could construct and sign within a model check's bounds.
   ///
-  /// The adversary may send any of them. Empty if they are unknown or too many.
+  /// The adversary may send any of them. Return none if they are unknown or too many.
   ///
-  /// - Parameters:
-  ///   - heard: The messages that others send when they start. The node may reuse them.
-  ///   - context: Signs the messages.
+  /// `observed` holds the messages that other nodes send when they start. The node may reuse them.
   func constructions(hearing heard: [S.Message], _ context: inout Context<S>) -> [S.Message]
 
   /// Messages that need other nodes' signatures, and carry invalid ones instead.
@@ -32,25 +30,21 @@ public protocol Forging: Node {
   /// A node that verifies signatures ignores them, so the adversary may send them without limit.
   func fabrications(hearing heard: [S.Message], _ context: inout Context<S>) -> [S.Message]
 
-  /// The messages that this started node will send later, in order, whatever answers it gets.
+  /// Predicts the messages that this started node will send later, in order, regardless of replies.
   ///
-  /// List only those that a Byzantine node can reuse. Empty if they are unknown.
+  /// List only messages that a Byzantine node can reuse. Return none if they are unknown.
   func foreseen(_ context: inout Context<S>) -> [S.Message]
 
-  /// Whether the node, if Byzantine, can build messages from those that others sign in a small run.
+  /// Whether the node, if Byzantine, builds forgeries from messages that other nodes have signed.
   var reusesObservedSignatures: Bool { get }
 
   /// Whether the node can build a forgery from this message.
   func makesUse(of message: S.Message) -> Bool
 
-  /// Keeps a useful message, and sends every forgery that it can build from those kept so far.
+  /// Stores an intercepted message, and sends every forgery that the stored messages allow.
   ///
-  /// Each may be delivered at any time, repeatedly, or never.
-  ///
-  /// - Parameters:
-  ///   - message: The overheard message.
-  ///   - heard: The messages that others send when they start, and those foreseen for later.
-  ///   - context: Signs and sends the forgeries.
+  /// Each forgery may be delivered at any time, repeatedly, or never. `observed` holds the initial
+  /// and the predicted messages of the other nodes.
   mutating func overhear(
     _ message: S.Message, hearing heard: [S.Message], _ context: inout Context<S>)
 
@@ -59,7 +53,7 @@ public protocol Forging: Node {
   /// Two certificates of one kind that differ only in their signatures are interchangeable.
   static func proof(of message: S.Message) -> UInt8?
 
-  /// The message, signed again with only this node's key. A schedule's `say` step sends it.
+  /// Re-signs a message that a schedule injects, with only this node's key.
   ///
   /// - Returns: Nil if the message needs other nodes' signatures, or if that is unknown.
   func spoken(_ message: S.Message, _ context: inout Context<S>) -> S.Message?
@@ -69,34 +63,24 @@ public protocol Forging: Node {
 }
 
 extension Forging {
-  /// By default, messages are unsigned.
   public static func withBrokenSignature(_ message: S.Message) -> S.Message? { nil }
-  /// By default, the node impersonates nobody.
   public func counterfeits(of message: S.Message, as other: NodeID) -> [S.Message] { [] }
-  /// None by default.
   public func constructions(hearing heard: [S.Message], _ context: inout Context<S>) -> [S.Message]
   { [] }
-  /// None by default.
   public func fabrications(hearing heard: [S.Message], _ context: inout Context<S>) -> [S.Message] {
     []
   }
-  /// None by default.
   public func foreseen(_ context: inout Context<S>) -> [S.Message] { [] }
-  /// False by default.
   public var reusesObservedSignatures: Bool { false }
-  /// False by default.
   public func makesUse(of message: S.Message) -> Bool { false }
-  /// Does nothing.
   public mutating func overhear(
     _ message: S.Message, hearing heard: [S.Message], _ context: inout Context<S>
   ) {}
-  /// By default, no message is a certificate.
   public static func proof(of message: S.Message) -> UInt8? { nil }
-  /// The message itself, if it is among the node's constructions.
+  /// By default, a schedule can inject only the node's signable messages.
   public func spoken(_ message: S.Message, _ context: inout Context<S>) -> S.Message? {
     constructions(hearing: [], &context).contains(message) ? message : nil
   }
-  /// By default, no message carries another node's request.
   public func speaks(_ message: S.Message, for nodes: NodeSet) -> Bool { false }
 }
 
@@ -106,10 +90,10 @@ extension Forging {
 /// rewrites the node's ``InterceptedEffects``. It signs through the context, which allows only the keys of the
 /// node and its colluders.
 public protocol Forger: Canonical {
-  /// The honest node that it wraps.
+  /// The type of the wrapped honest node.
   associatedtype N: Node
 
-  /// Whether the honest node gets an input. It never learns of a dropped one.
+  /// Returns false to drop an input before the honest node gets it.
   mutating func admits(_ input: Input<N.S>, at node: N, _ context: inout Context<N.S>) -> Bool
 
   /// Rewrites the effects of the honest node's step.
@@ -127,25 +111,21 @@ public protocol Forger: Canonical {
 }
 
 extension Forger {
-  /// By default, the node gets every input.
   public mutating func admits(
     _ input: Input<N.S>, at node: N, _ context: inout Context<N.S>
   ) -> Bool { true }
 }
 
-/// The forger of a system that has no attacks of its own.
+/// The uninhabited ``Forger`` of a system without protocol-specific attacks.
 public enum NoForgery<N: Node>: Forger {
-  /// Never called: there is no value.
   public mutating func rewrite(
     _ deeds: inout InterceptedEffects<N.S>, after input: Input<N.S>, at node: N,
     among colluders: NodeSet,
     _ context: inout Context<N.S>
   ) {}
 
-  /// Never called: there is no value.
   public func encode(into writer: inout CanonicalWriter) {}
 
-  /// Reads nothing, and refuses.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     throw .notCanonical("a lie of a system that has none", at: reader.offset)
   }

@@ -1,23 +1,22 @@
 public import Determinism
 
-/// The second phase of a run, which requires progress as well as safety.
+/// The liveness phase of a run: a quorum of correct nodes stabilises and must then make progress.
 ///
-/// At ``at`` the core stabilises. Its crashed nodes restart, its pauses end, and its stores and
-/// clocks work. Links among the core and its ``company`` deliver within ``bound``. No planned fault
-/// touches these nodes again. All other crashes, pauses and partitions last for ever.
+/// At ``at``, the nodes of ``core`` and ``company`` restart or resume, and their store and clock
+/// faults end. Links between them deliver within ``bound``. No planned fault affects them again.
+/// All other crashes, pauses and partitions become permanent.
 public struct Healing: Equatable, Sendable {
-  /// The nodes that must make progress: a quorum of correct ones.
+  /// The quorum of correct replicas that must make progress.
   public var core: NodeSet
   /// The other nodes that stabilise: the correct clients.
   public var company: NodeSet
-  /// When they stabilise, unless a schedule has a step for it.
+  /// The stabilisation time (GST). A schedule's `heal` step overrides it.
   public var at: Ticks
-  /// How soon after that every request must complete.
+  /// The deadline for completing every request, measured from stabilisation.
   public var within: Ticks
-  /// The longest delay of a stable link.
+  /// The maximum message delay after stabilisation, Δ.
   public var bound: Ticks
 
-  /// A second phase.
   public init(core: NodeSet, company: NodeSet, at time: Ticks, within: Ticks, bound: Ticks) {
     self.core = core
     self.company = company
@@ -28,7 +27,7 @@ public struct Healing: Equatable, Sendable {
 
   /// All nodes that stabilise.
   public var nodes: NodeSet { core.union(company) }
-  /// The guarantee of their links once they are stable.
+  /// Returns the delay bound between the stable nodes, with `time` as GST.
   public func synchrony(from time: Ticks) -> Synchrony {
     Synchrony(from: time, bound: bound, among: nodes)
   }

@@ -7,15 +7,13 @@ public import Machine
 /// removes messages. Changes are marked with the behaviour, so reports can count and attribute
 /// them.
 public struct InterceptedEffects<S: System> {
-  /// The effects so far.
   public private(set) var effects: [Effect<S>]
   /// The current behaviour. Changes are attributed to it.
   var behaviour = BehaviourSet()
 
-  /// Starts from the honest node's effects.
   init(_ effects: [Effect<S>]) { self.effects = effects }
 
-  /// Sends a message. Pass false for `isLie` if the honest node could have sent it too.
+  /// Sends a message. It counts as forged, unless the caller states that it is genuine.
   public mutating func send(_ message: S.Message, to receivers: NodeSet, isLie: Bool = true) {
     if receivers.isEmpty { return }
     guard isLie else { return effects.append(.broadcast(message, to: receivers)) }
@@ -34,7 +32,6 @@ public struct InterceptedEffects<S: System> {
   /// Records that the behaviour tried to act, without effect.
   public mutating func miss() { effects.append(.lies([.missed(by: behaviour)])) }
 
-  /// The outgoing messages.
   public var departures: [Departure<S>] { effects.compactMap(Departure.init) }
 
   /// Replaces each outgoing message with what a closure returns.
@@ -61,17 +58,15 @@ public struct InterceptedEffects<S: System> {
 
 /// An outgoing message of a Byzantine node, genuine or forged.
 public struct Departure<S: System> {
-  /// The message.
   public var message: S.Message
-  /// Its receivers.
   public var receivers: NodeSet
   /// The delay added to the link's own.
   public var delay: Ticks
-  /// The behaviours that changed it; empty if it is as the honest node sent it.
+  /// The behaviours that changed the message; empty if it is genuine.
   public var behaviours: BehaviourSet
   private var isSingle = false
 
-  /// The message that an effect sends; nil for other effects.
+  /// Extracts the message that an effect sends; nil for other effects.
   init?(_ effect: Effect<S>) {
     switch effect {
     case .send(let message, let receiver):
@@ -79,7 +74,7 @@ public struct Departure<S: System> {
       isSingle = true
     case .broadcast(let message, let receivers): self.init(message, to: receivers)
     case .lies(let lies):
-      // Behaviours tell one at a time.
+      // Behaviours put exactly one element into this array.
       guard case .message(let message, let receivers, let delay, let behaviours) = lies.first
       else { return nil }
       self.init(message, to: receivers)
@@ -96,7 +91,7 @@ public struct Departure<S: System> {
     behaviours = BehaviourSet()
   }
 
-  /// The same message for other receivers.
+  /// Returns a copy that is addressed to `receivers`.
   public func to(_ receivers: NodeSet) -> Self {
     var other = self
     other.receivers = receivers
@@ -104,7 +99,7 @@ public struct Departure<S: System> {
     return other
   }
 
-  /// A forged message in place of this one.
+  /// Returns a copy that carries `message` instead, attributed to `behaviour`.
   func forged(_ message: S.Message, by behaviour: BehaviourSet) -> Self {
     var other = self
     other.message = message
@@ -112,7 +107,7 @@ public struct Departure<S: System> {
     return other
   }
 
-  /// The same message, delayed.
+  /// Returns a copy with an extra delay, attributed to `behaviour`.
   func delayed(by delay: Ticks, _ behaviour: BehaviourSet) -> Self {
     var other = self
     other.delay = self.delay + delay

@@ -1,27 +1,27 @@
 public import Determinism
 
-/// How one directed link treats the messages that pass it.
+/// The delay, bandwidth and random faults of a directed link.
 @frozen
 public struct LinkProfile: Equatable, Sendable {
-  /// The time from departure to arrival.
+  /// The one-way propagation delay.
   public var delay: Sampler
   /// An extra delay, drawn independently; nil adds none.
   public var jitter: Sampler?
-  /// The chance that a message never arrives.
+  /// The probability that a message is lost.
   public var loss: Probability
-  /// The chance that a second copy arrives, with a delay of its own.
+  /// The probability that a message is duplicated. The copy has an independent delay.
   public var duplicate: Probability
-  /// The chance that a message is held back by ``reorderBy``, so that later ones overtake it.
+  /// The probability that a message is delayed by ``reorderBy``, so that later ones overtake it.
   public var reorder: Probability
-  /// How long a reordered message is held back.
+  /// The extra delay of a reordered message.
   public var reorderBy: Ticks
-  /// The chance that one bit of a message's canonical bytes arrives flipped.
+  /// The probability that one bit of the encoded message is flipped.
   public var corrupt: Probability
-  /// Bytes a second that the link carries, one message after the other; 0 is without limit.
+  /// The link's bandwidth; 0 means unlimited.
   public var bytesPerSecond: UInt64
-  /// Whether messages keep their order: one never arrives before an earlier one.
+  /// Whether the link is FIFO.
   public var isOrdered: Bool
-  /// Whether only delay, jitter and loss apply: the simulator's short path.
+  /// Whether only delay, jitter and loss apply, so that the simulator can use its fast path.
   public var isPlain: Bool {
     @inlinable get {
       duplicate == .never && reorder == .never && corrupt == .never
@@ -37,7 +37,6 @@ public struct LinkProfile: Equatable, Sendable {
     corrupt = .never
   }
 
-  /// A link with a delay and nothing else.
   public init(delay: Sampler = .instant, loss: Probability = .never) {
     self.delay = delay
     self.loss = loss
@@ -52,10 +51,10 @@ public struct LinkProfile: Equatable, Sendable {
 }
 
 extension Sampler {
-  /// No time at all.
+  /// A constant delay of zero.
   public static var instant: Sampler { .always(.zero) }
 
-  /// Always the same time, at most ``Sampler/longest``.
+  /// A constant delay, capped at `Sampler.longest`.
   public static func always(_ time: Ticks) -> Sampler {
     guard let sampler = try? Sampler.constant(min(time.microseconds, longest)) else {
       preconditionFailure("a bounded constant is a sampler")

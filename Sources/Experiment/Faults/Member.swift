@@ -1,30 +1,27 @@
 public import Determinism
 public import Machine
 
-/// A node with the behaviours that rewrite its inputs and effects. An honest member has none.
+/// A node with the Byzantine behaviours that rewrite its inputs and effects, if any.
 ///
-/// The node inside runs the system's own code and is unaware of the behaviours. The facts that a
-/// Byzantine member emits are not checked.
+/// The wrapped node runs the honest code and is unaware of the behaviours. The facts that a
+/// Byzantine node emits are not checked.
 @frozen
 public struct Member<N: Forging>: Node {
-  /// The real node.
+  /// The wrapped honest node.
   public var node: N
   /// Each behaviour rewrites the output of the one before. Empty for an honest node.
   public var behaviours: [Behaviour<N>]
-  /// The nodes whose keys it holds, including itself.
+  /// The nodes whose signing keys this node holds, including itself.
   public let colluders: NodeSet
 
-  /// The system.
   public typealias S = N.S
 
-  /// Wraps a node.
   public init(_ node: N, behaviours: [Behaviour<N>] = [], colluders: NodeSet = NodeSet()) {
     self.node = node
     self.behaviours = behaviours
     self.colluders = colluders
   }
 
-  /// Takes one input.
   @inlinable
   @inline(__always)
   public mutating func step(_ input: Input<N.S>, _ context: inout Context<N.S>) {
@@ -32,11 +29,10 @@ public struct Member<N: Forging>: Node {
     lie(input, &context)
   }
 
-  /// Whether some behaviour is active.
   @usableFromInline
   func lies(at now: Ticks) -> Bool { behaviours.contains { $0.isOn(at: now) } }
 
-  /// Takes one input as a Byzantine node.
+  /// Runs the honest node's step, with the active behaviours applied to its input and effects.
   @usableFromInline
   mutating func lie(_ input: Input<N.S>, _ context: inout Context<N.S>) {
     let now = context.now
@@ -57,14 +53,12 @@ public struct Member<N: Forging>: Node {
     for effect in deeds.effects { context.perform(effect) }
   }
 
-  /// Appends the node, the behaviours and the colluders.
   public func encode(into writer: inout CanonicalWriter) {
     writer.encode(node)
     writer.encode(behaviours)
     writer.encode(colluders)
   }
 
-  /// Reads the node, the behaviours and the colluders.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     node = try reader.decode()
     behaviours = try reader.decode()

@@ -1,11 +1,11 @@
 public import Determinism
 public import Machine
 
-/// The messages that a Byzantine node may replay: the last ones that it sent or received.
+/// The state of a replay attack: the latest messages that a Byzantine node sent or received.
 public struct Replay<S: System>: Canonical {
-  /// How many it remembers.
+  /// The maximum number of remembered messages.
   let limit: UInt32
-  /// The last ones, oldest first.
+  /// The latest messages, oldest first.
   private(set) var remembered: [S.Message] = []
 
   /// Remembers up to `limit` messages.
@@ -16,7 +16,7 @@ public struct Replay<S: System>: Canonical {
     if limit > 0 { remembered.append(message) }
   }
 
-  /// Adds one replayed message to the first outgoing one, for the same receivers.
+  /// Resends a random remembered message to the receivers of the step's first outgoing message.
   mutating func rewrite(_ deeds: inout InterceptedEffects<S>, _ context: inout Context<S>) {
     let departures = deeds.departures
     guard let first = departures.first else { return }
@@ -28,13 +28,11 @@ public struct Replay<S: System>: Canonical {
     for departure in departures { remember(departure.message) }
   }
 
-  /// Appends the limit and the messages.
   public func encode(into writer: inout CanonicalWriter) {
     writer.put(limit)
     writer.encode(remembered)
   }
 
-  /// Reads the limit and the messages.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     limit = try reader.take()
     let start = reader.offset

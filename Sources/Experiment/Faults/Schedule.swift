@@ -3,47 +3,43 @@ public import Machine
 
 /// A scripted order of events: each step performs one pending input.
 ///
-/// Counterexamples are saved in this form, so that a person can read and edit them. Nodes are
-/// positions in the cluster. A twin's position means whichever copy has the input. Second copies
-/// also have positions of their own, after the members, in the plan's order.
+/// Counterexamples are saved in this form, so that a person can read and edit them. The ID of a
+/// Twins node means whichever copy has the input. Second copies also have IDs of their own, after
+/// the cluster's nodes, in the order of the fault plan.
 public struct Schedule: Equatable, Sendable {
-  /// What a step lets happen.
+  /// The event that a step triggers.
   public enum Action: Equatable, Sendable {
     /// Delivers the `nth` message of a type in flight, counted from 1 in the order of sending.
     case deliver(label: UInt8, from: NodeID, to: NodeID, nth: Int)
     /// Fires the node's `nth` timer of a kind, in the order of their deadlines.
     case timer(label: UInt8, node: NodeID, nth: Int)
-    /// Makes a store's oldest write durable. For twins, `nth` picks the copy that holds the `nth`
-    /// pending write.
+    /// Completes a store's oldest pending write. For a Twins node, `nth` selects the copy that
+    /// holds the `nth` pending write.
     case stored(node: NodeID, store: StoreID, nth: Int = 1)
     /// The next request at a client becomes due.
     case client(node: NodeID)
-    /// A node stops.
     case crash(NodeID)
-    /// A node restarts.
     case restart(NodeID)
     /// A Byzantine node sends a message, given by its canonical bytes. It arrives at once.
     case say(label: UInt8, from: NodeID, to: NodeID, message: [UInt8])
-    /// The core of the plan's second phase heals; messages that are in flight then are lost.
+    /// Starts the liveness phase. Messages in flight between nodes are lost.
     case heal
   }
 
-  /// One step.
+  /// An action with its time and its message faults.
   public struct Step: Equatable, Sendable {
-    /// What happens.
     public var action: Action
-    /// When; nil for the earliest instant that neither the step before nor the input's own time forbids.
+    /// The time of the step. Nil means the input's due time, or now if that has passed.
     ///
-    /// An instant before the input's own time is allowed: networks and clocks are not that exact.
+    /// A time before the input is due is allowed, since networks and clocks are inexact.
     public var at: Ticks?
-    /// Whether a copy of the message stays in flight.
+    /// Whether the message is duplicated, so that a copy stays in flight.
     public var keeps = false
-    /// The bit of the message's canonical bytes that flips on the way, from 0.
+    /// The index of the bit to flip in the encoded message.
     public var flip: Int?
-    /// Identifies the input in a lenient schedule, in place of `nth`.
+    /// Identifies the input by content. Used in place of `nth` when impossible steps are skipped.
     public var mark: Mark?
 
-    /// A step.
     public init(_ action: Action, at time: Ticks? = nil, keeps: Bool = false, flip: Int? = nil) {
       (self.keeps, self.flip) = (keeps, flip)
       self.action = action
@@ -51,18 +47,15 @@ public struct Schedule: Equatable, Sendable {
     }
   }
 
-  /// What distinguishes inputs with the same kind, sender and receiver.
+  /// Distinguishes pending inputs that have the same type, sender and receiver.
   public struct Mark: Equatable, Sendable {
-    /// The view that a message or timer belongs to.
     public var view: UInt32
-    /// The slot that it belongs to.
     public var slot: UInt64
-    /// The fingerprint of its canonical bytes.
+    /// The fingerprint of the encoded message or timer.
     public var payload: UInt64
-    /// The seat that takes it, which tells the copies of a twinned node apart.
+    /// The simulated host that receives the input. The two copies of a Twins node differ in it.
     public var seat: UInt16
 
-    /// A mark.
     public init(view: UInt32, slot: UInt64, payload: UInt64, seat: UInt16) {
       self.view = view
       self.slot = slot
@@ -71,27 +64,25 @@ public struct Schedule: Equatable, Sendable {
     }
   }
 
-  /// The steps in order.
   public var steps: [Step]
-  /// Whether the run goes on in the order of time after the last step.
+  /// Whether normal timed simulation continues after the last step.
   public var goesOn: Bool
   /// Whether impossible steps are skipped.
   public var isLenient = false
 
-  /// Whether a step says when the core stabilises, in place of the plan.
+  /// Whether a step starts the liveness phase, overriding the planned time.
   public var heals: Bool { steps.contains { $0.action == .heal } }
 
-  /// Whether a step is a Byzantine node's message.
+  /// Whether any step injects a message from a Byzantine node.
   public var says: Bool {
     steps.contains { step in
       if case .say = step.action { true } else { false }
     }
   }
 
-  /// The kind of fault under which such steps are counted.
+  /// The name under which reports count injected messages.
   package static let saying = "say"
 
-  /// A schedule.
   public init(_ steps: [Step], goesOn: Bool = false) {
     self.steps = steps
     self.goesOn = goesOn
@@ -100,31 +91,29 @@ public struct Schedule: Equatable, Sendable {
 
 /// A step of a schedule that cannot be performed.
 public struct ScheduleError: Error, Equatable, Sendable {
-  /// What is wrong with a step.
+  /// The reason why a step cannot be performed.
   public enum Reason: Equatable, Sendable {
-    /// It names an input that is not pending.
+    /// The step names an input that is not pending.
     case nothingWaits
-    /// It names a node that does not exist.
+    /// The step names a node that does not exist.
     case unknownNode
-    /// It lets a core heal, and the plan has none or it has healed before.
+    /// The step starts the liveness phase, but the plan has none or it has already started.
     case nothingHeals
     /// The sender is not Byzantine, or cannot construct the message.
     case unsayable
-    /// Its time is before `now`, the time of the previous step.
+    /// The step's time is before `now`, the time of the previous step.
     case past(now: Ticks)
   }
 
-  /// The position of the step, from 0.
+  /// The index of the step, from 0.
   public var step: Int
-  /// What is wrong with it.
   public var reason: Reason
-  /// The most pending inputs that an error lists.
+  /// The maximum number of pending inputs that an error lists.
   public static let maxPending = 40
 
-  /// The pending inputs in words, earliest first; at most ``maxPending``.
+  /// Descriptions of the pending inputs, earliest first; at most ``maxPending``.
   public var pending: [String]
 
-  /// A step that cannot happen.
   public init(step: Int, reason: Reason, pending: [String]) {
     self.step = step
     self.reason = reason
@@ -133,7 +122,6 @@ public struct ScheduleError: Error, Equatable, Sendable {
 }
 
 extension ScheduleError: CustomStringConvertible {
-  /// The reason in words, with the pending inputs.
   public var description: String {
     let waiting = pending.isEmpty ? "nothing waits" : pending.joined(separator: "; ")
     return "step \(step + 1) \(reason); now: \(waiting)"
@@ -141,7 +129,7 @@ extension ScheduleError: CustomStringConvertible {
 }
 
 extension ScheduleError.Reason: CustomStringConvertible {
-  /// What the step does wrong, as the rest of a sentence.
+  /// The text that follows "step N" in an error message.
   public var description: String {
     switch self {
     case .nothingWaits: "names an input that is not pending"
@@ -164,7 +152,7 @@ extension Schedule.Action {
     }
   }
 
-  /// The same action on the `nth` input of its kind.
+  /// Returns a copy of the action that selects the `nth` matching input.
   package func named(nth: Int) -> Schedule.Action {
     switch self {
     case .deliver(let label, let from, let to, _):

@@ -1,28 +1,28 @@
 public import Determinism
 public import Machine
 
-/// Something that goes wrong with one store of some nodes, for a time and by chance.
+/// A random disk fault of one store of some nodes, during an interval of time.
 ///
-/// A node reads its stores only when it starts, so that all but ``Kind/delay``, ``Kind/unavailable``
-/// and ``Kind/ackBeforeDurable`` come to light after a crash.
+/// A node reads its stores only when it starts, so lost or corrupted records show only after a
+/// crash.
 ///
 /// - Source: The repaired protocol, roles and constants: the faults of a store.
 public struct StoreFault: Hashable, Sendable {
-  /// What can go wrong.
+  /// A disk's failure mode.
   public enum Kind: String, CaseIterable, Sendable {
     /// A write takes longer, by ``StoreFault/by``.
     case delay
-    /// A write fails and is not kept. The node learns of it when the write would have been durable.
+    /// A write fails. The node is notified when the write would have become durable.
     case unavailable
-    /// A write is acknowledged at once, but is durable only after its usual delay plus
+    /// A write is acknowledged at once, but is durable only after its normal delay plus
     /// ``StoreFault/by``. A crash before then loses it. Acknowledgements keep their order.
     case ackBeforeDurable
     /// A crash tears the last pending write in half. Earlier pending writes survive,
     /// unacknowledged. Without this fault a crash loses them all.
     case torn
-    /// A crash loses the records of the last ``StoreFault/by``, and the last one at least.
+    /// A crash loses the records written within ``StoreFault/by`` before it, and at least one.
     case truncateTail
-    /// A crash leaves the store as it was ``StoreFault/by`` before: what was forgotten since is back.
+    /// A crash rolls the store back by the time ``StoreFault/by``. Deleted records reappear.
     case rollback
     /// A bit of a written record flips at rest.
     case bitRot
@@ -38,7 +38,7 @@ public struct StoreFault: Hashable, Sendable {
       }
     }
 
-    /// Whether it happens to crashes, and not to writes.
+    /// Whether a crash triggers the fault. Otherwise a write triggers it.
     public var isOfCrashes: Bool {
       switch self {
       case .torn, .truncateTail, .rollback: true
@@ -46,7 +46,7 @@ public struct StoreFault: Hashable, Sendable {
       }
     }
 
-    /// The kind under which runs count it.
+    /// The category of the fault in a run's fault counts.
     public var counted: FaultKind {
       switch self {
       case .delay: .storeDelay
@@ -60,22 +60,18 @@ public struct StoreFault: Hashable, Sendable {
     }
   }
 
-  /// What goes wrong.
   public var kind: Kind
-  /// Which of a node's stores.
   public var store: StoreID
-  /// The affected nodes. Those without that store are ignored.
+  /// The affected nodes. A node that lacks the store is ignored.
   public var nodes: NodeSet
-  /// From when writes, or crashes, are at risk.
   public var from: Ticks
-  /// Until when.
   public var until: Ticks
-  /// The chance for each write, or for each crash.
+  /// The probability of the fault per write, or per crash.
   public var chance: Probability
-  /// By how much, as the kind says.
+  /// The extra delay of a write, or the length of history that a crash loses; see ``Kind``.
   public var by: Ticks
 
-  /// A fault of a store; for ever and for certain unless said otherwise.
+  /// Creates a store fault. By default it is permanent and has probability 1.
   public init(
     _ kind: Kind, of store: StoreID, at nodes: NodeSet, from: Ticks = .zero, until: Ticks = .never,
     chance: Probability = .always, by: Ticks = .zero
@@ -89,9 +85,8 @@ public struct StoreFault: Hashable, Sendable {
     self.by = by
   }
 
-  /// Whether writes and crashes at an instant are at risk.
   public func isInForce(at time: Ticks) -> Bool { from <= time && time < until }
 
-  /// Whether it makes its nodes Byzantine.
+  /// Whether the affected nodes count as Byzantine.
   public var isLie: Bool { kind.isLie && chance != .never && from < until }
 }
