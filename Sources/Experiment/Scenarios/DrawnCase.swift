@@ -1,35 +1,29 @@
 public import Diagnostics
 
-/// A case as one seed has it.
+/// A scenario case with one seed's random draws applied.
 public struct DrawnCase: Sendable {
-  /// What it says, with the drawn values in it.
   public let scenario: Scenario
-  /// The values that the seed has drawn, by path, as `--set` would have them.
+  /// The drawn values by field path, in the syntax of `--set`.
   public let drawn: [Named<String>]
-  /// Every field with its value, by path; empty unless asked for.
+  /// The effective value of every field, by path. May be empty unless requested.
   public let settings: [Named<String>]
-  /// What the file says of it with those values, to be changed and written again; nil unless the settings
-  /// were asked for.
+  /// The editable source with the drawn values. May be nil unless the settings were requested.
   public let document: ScenarioDocument?
 }
 
-/// Values that a seed has drawn and that do not fit together.
+/// An error for a seed whose drawn values make the scenario invalid.
 public struct DrawError: Error {
-  /// The seed.
   public let seed: UInt64
-  /// What is wrong.
   public let diagnostics: [Diagnostic]
 }
 
 extension ScenarioCase {
-  /// Whether something of it is drawn from the seed.
+  /// Whether any field is drawn at random from the seed.
   public var isDrawn: Bool { swarm?.rules.isEmpty == false }
 
-  /// The case as a seed has it: its drawn values are put into the file and read with it.
+  /// Applies a seed's random draws and validates the result.
   ///
-  /// - Parameters:
-  ///   - seed: The seed.
-  ///   - listsSettings: Whether every field is listed with its value, which takes longer.
+  /// `listsSettings` also collects the effective value of every field, which is slower.
   public func drawn(
     by seed: UInt64, listsSettings: Bool = false
   ) throws(DrawError) -> DrawnCase {

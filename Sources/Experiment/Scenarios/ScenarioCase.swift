@@ -1,33 +1,31 @@
 public import Diagnostics
 
-/// One case of a scenario file.
+/// One configuration from a scenario file, after expanding `cases:` and `sweep:`.
 public struct ScenarioCase: Sendable {
-  /// Its name, unique in the file: `default`, a name of `cases:`, `n=4,byzantine=2`, or both.
+  /// The unique name: `default`, a name from `cases:`, swept values such as `n=4,f=1`, or both.
   public let name: String
-  /// What distinguishes it, as written: names and values.
+  /// The overrides that distinguish this case from the others.
   public let parameters: [Named<String>]
-  /// What it says; where values are drawn, as it would be without a seed.
+  /// The validated scenario, before any random draws.
   public let scenario: Scenario
-  /// Every field with its value, defaults included, by path.
+  /// The effective value of every field, including defaults, by path.
   public let settings: [Named<String>]
-  /// What the file says of it, to be changed and written again.
+  /// The editable source of the case.
   public let document: ScenarioDocument?
-  /// The runs of it that are known to fail.
+  /// The variations of this case that are known to fail.
   public let canaries: [Canary]
-  /// What the seed decides.
+  /// The rules of `draw:`, if any.
   let swarm: Swarm?
-  /// What a reading of the case needs.
+  /// The source texts, kept to parse the case again for each seed.
   let texts: [SourceText]
   let systems: [SystemSchema]
 
-  /// Where a step of the schedule stands: the file or an override, and the bytes in it.
-  ///
-  /// - Parameter step: Its number, from 0.
+  /// Returns the source location of the schedule step with an index, from 0.
   public func place(ofStep step: Int) -> (text: SourceText, range: Range<Int>)? {
     text(at: document?.place(ofStep: step))
   }
 
-  /// Where the value of a field stands, or the nearest one around it; nil where nobody has written it.
+  /// Returns the source location of a field or its nearest ancestor; nil if neither is written.
   public func place(of path: [String]) -> (text: SourceText, range: Range<Int>)? {
     text(at: document?.place(of: path))
   }

@@ -1,29 +1,28 @@
 public import Diagnostics
 
-/// A scenario file, read and validated: its cases, or what is wrong with it.
+/// A parsed and validated scenario file: its cases and diagnostics.
 public struct ScenarioFile: Sendable {
-  /// A larger file is refused.
+  /// The maximum file size.
   public static let maxBytes = YAMLLimits.standard.bytes
 
   /// The cases in order; none if there is an error.
   public let cases: [ScenarioCase]
-  /// The names of all its cases in order, whether they were asked for or not.
+  /// The names of all cases, including those that were not loaded.
   public let caseNames: [String]
-  /// All that is wrong or worth knowing, in the order of the file.
+  /// The errors, warnings and notes, in source order.
   public let diagnostics: [Diagnostic]
-  /// The file as data on one line, with the overrides applied: equal for two files that differ in
-  /// comments, spaces or quotes alone. What scenario digests are taken of.
+  /// The normalised YAML with overrides applied, from which the scenario's digest is computed.
+  /// Comments, spacing and quoting do not affect it.
   public let canonicalText: String
 
-  /// Reads a scenario file. Any bytes are accepted; whatever is wrong becomes a diagnostic.
+  /// Parses a scenario file. Malformed input produces diagnostics, never a crash.
   ///
   /// - Parameters:
-  ///   - text: The file.
-  ///   - overrides: Values from the command line; later ones win.
-  ///   - name: The only case to read, if there is such a one; all are read if not. What an override
-  ///     would make of the others is not looked at, as a value may fit one case alone.
-  ///   - systems: What the systems offer.
-  ///   - readFile: Reads a file that the scenario names; nil if it cannot be read.
+  ///   - text: The file's contents.
+  ///   - overrides: The `--set` overrides. Later overrides win.
+  ///   - name: The only case to load and validate. If nil or unknown, all cases are loaded.
+  ///   - systems: The schemas of the registered systems.
+  ///   - readFile: Reads a file that the scenario refers to; nil if it cannot be read.
   public static func load(
     _ text: SourceText, overrides: [Override] = [], only name: String? = nil,
     systems: [SystemSchema], readFile: @escaping (String) -> SourceText? = { _ in nil }
@@ -33,7 +32,7 @@ public struct ScenarioFile: Sendable {
     return loader.load(overrides, only: name)
   }
 
-  /// Reads what a scenario file is about: the names of all cases, and the first case alone. Mistakes elsewhere are not found.
+  /// Loads only the case names and the first case. Does not validate the other cases.
   public static func outline(
     _ text: SourceText, systems: [SystemSchema], readFile: @escaping (String) -> SourceText?
   ) -> ScenarioFile {

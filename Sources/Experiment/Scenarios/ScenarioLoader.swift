@@ -1,6 +1,6 @@
 import Diagnostics
 
-/// The steps from a text to its cases.
+/// Loads a scenario file: parses the YAML, applies overrides, then expands and validates the cases.
 struct ScenarioLoader {
   private let systems: [SystemSchema]
   private var texts: [SourceText]
@@ -10,13 +10,13 @@ struct ScenarioLoader {
   private var isFull: Bool { errorCount >= Reading.maxDiagnostics }
   private var canonicalText = ""
   private var caseNames: [String] = []
-  /// Whether the first case is read alone, as it stands: without canaries, and without trying what may be drawn.
+  /// Whether to load only the first case, without its canaries and without validating its draws.
   var isOutline = false
   var readFile: (String) -> SourceText? = { _ in nil }
   private var budget = CaseBudget()
-  /// The same for sets of drawn values, of which fewer are tried when it is spent.
+  /// Limits the work of validating draws. When it is exhausted, the remaining samples are skipped.
   private var sampleBudget = CaseBudget()
-  /// Sets of drawn values tried so far.
+  /// The number of draw combinations validated so far.
   private var samples = 0
 
   init(text: SourceText, systems: [SystemSchema]) {
@@ -24,7 +24,7 @@ struct ScenarioLoader {
     self.systems = systems
   }
 
-  /// Reads everything, or of the cases only one, if there is one of that name.
+  /// Loads the case called `name` if it exists, and all cases otherwise.
   mutating func load(_ overrides: [Override], only name: String?) -> ScenarioFile {
     texts += overrides.map(\.source)
     let (parsed, problems) = YAMLParser.parse(texts[0], textIndex: 0)
@@ -72,7 +72,7 @@ struct ScenarioLoader {
     return result(cases)
   }
 
-  /// Puts the rows of a table of round trips in place of its path, so that the scenario's digest covers them.
+  /// Replaces the path in `regions.table` with the file's rows, so that the digest covers them.
   private mutating func includeTable(in tree: inout YAMLNode) -> Bool {
     guard let node = tree["regions"]?["table"], let path = node.text, !node.isAbsent else {
       return true
@@ -108,7 +108,7 @@ struct ScenarioLoader {
       reading)
   }
 
-  /// Reads the command line's values and puts them into the tree.
+  /// Parses the `--set` overrides and applies them to the tree.
   private mutating func read(_ overrides: [Override], for tree: inout YAMLNode) -> [PathValue] {
     let reading = Reading(tree, texts: texts, systems: systems)
     var values: [PathValue] = []
@@ -127,9 +127,7 @@ struct ScenarioLoader {
     return values
   }
 
-  /// Reads a case.
-  ///
-  /// - Parameter place: What asks for it.
+  /// Parses a case and its canaries. If the size budget is exceeded, reports that at `place`.
   private mutating func read(
     _ expanded: CaseExpansion.Expanded, at place: Place
   ) -> ScenarioCase? {
@@ -148,7 +146,7 @@ struct ScenarioLoader {
       systems: systems)
   }
 
-  /// A case with the values of a canary.
+  /// Applies a canary's overrides to a case and parses the result.
   private mutating func canary(
     _ spec: CanarySpec, of expanded: CaseExpansion.Expanded, _ reader: CaseReader
   ) -> Canary? {
@@ -174,10 +172,10 @@ struct ScenarioLoader {
       breaks: spec.breaks)
   }
 
-  /// More sets of drawn values than this are not tried beforehand.
+  /// The maximum number of draw combinations to validate at load time.
   private static let maxSamples = 2_000
 
-  /// Reads the case with values that may be drawn, so that mistakes show before any seed runs.
+  /// Validates the case with the boundary values of its draws, to find errors before any seed runs.
   private mutating func check(_ swarm: Swarm, _ reader: CaseReader) {
     var seen: [Diagnostic] = []
     for sample in swarm.samples {
@@ -193,7 +191,7 @@ struct ScenarioLoader {
     }
   }
 
-  /// A diagnostic that does not stand in a draw, said of the draw that leads to it.
+  /// Moves a diagnostic to the `draw:` entry that caused it, unless it already points there.
   private static func moved(
     _ diagnostic: Diagnostic, to values: [PathValue], _ texts: [SourceText]
   ) -> Diagnostic {
@@ -215,7 +213,7 @@ struct ScenarioLoader {
     return moved
   }
 
-  /// Adds diagnostics, each once: cases share most of their text.
+  /// Adds diagnostics without duplicates, since many cases report the same error.
   private mutating func add(_ more: [Diagnostic]) {
     for diagnostic in more {
       let isError = diagnostic.severity == .error

@@ -1,26 +1,23 @@
-/// How much all cases of a file may come to, with their canaries: each is read by itself, so a few
-/// lines can ask for more than any memory holds.
+/// Limits the total size of a file's cases and canaries. A short file could otherwise expand until
+/// memory is exhausted.
 struct CaseBudget {
-  /// More values in all cases together than this are refused.
+  /// The maximum number of YAML nodes in all cases together.
   static let maxValues = 5_000_000
-  /// More values that names of `let:` bring in, in all cases together, than this are refused.
+  /// The maximum number of YAML nodes that `$name` references add, in all cases together.
   static let maxExpanded = 2_000_000
 
   private var values = 0
   private var expanded = 0
 
-  /// Whether nothing more can be read.
   var isSpent: Bool { values > Self.maxValues || expanded > Self.maxExpanded }
 
-  /// Takes what reading a tree once more costs.
-  ///
-  /// - Parameter more: How many values the names in it bring in.
+  /// Charges one case to the budget. `more` is the number of nodes that its references add.
   mutating func take(_ tree: YAMLNode, expanded more: Int) {
     values += tree.size
     expanded += more
   }
 
-  /// Says that nothing more can be read.
+  /// Reports that the budget is exceeded.
   func report(at place: Place, _ reading: Reading) {
     reading.report(
       .tooManyCases, place,

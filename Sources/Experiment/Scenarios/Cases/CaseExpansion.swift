@@ -1,18 +1,16 @@
 import Diagnostics
 
-/// Makes the trees of all cases: the file with a case's values, then the values of the sweep, then
-/// what the command line says.
+/// Builds the YAML tree of each case. Applies overrides from `cases:`, then `sweep:`, then `--set`.
 struct CaseExpansion {
-  /// One case before it is read.
+  /// The YAML tree of one case, with overrides applied but not yet validated.
   struct Expanded {
     var name: String
     var parameters: [Named<String>]
     var tree: YAMLNode
-    /// The paths of what the case, the sweep and the command line set.
+    /// The paths of the overridden fields. They are excluded from random draws.
     var pinned: [[String]]
   }
 
-  /// More cases than this are refused.
   static let maxCases = 10_000
   /// The file without `cases` and `sweep`.
   private var base: YAMLNode
@@ -21,7 +19,7 @@ struct CaseExpansion {
   private let overrides: [PathValue]
   private let reading: Reading
 
-  /// Reads `cases` and `sweep`; what is wrong with them goes to the reading.
+  /// Parses `cases:` and `sweep:`, and reports their errors.
   init(_ tree: YAMLNode, overrides: [PathValue], reading: Reading) {
     self.reading = reading
     self.overrides = overrides.filter { !["cases", "sweep"].contains($0.path[0]) }
@@ -30,7 +28,7 @@ struct CaseExpansion {
     specs = tree["cases"].flatMap { reading.read(CaseFields.cases, $0) } ?? []
     axes = tree["sweep"].flatMap { reading.read(CaseFields.sweep, $0) } ?? []
     if specs.isEmpty { specs = [nil] }
-    // What the command line sets does not run through other values.
+    // A `--set` override fixes a swept field to a single value.
     for index in axes.indices {
       if let pin = self.overrides.last(where: { $0.path == axes[index].path }) {
         axes[index].values = [pin.value]
@@ -39,9 +37,9 @@ struct CaseExpansion {
     }
   }
 
-  /// Reports values that reach no field: a later value replaces them, or nothing uses their name.
+  /// Reports overrides that a later override replaces, or that set an unused `let:` variable.
   ///
-  /// A name counts as used even if the command line has removed its field from the `original`.
+  /// A variable counts as used even if `--set` has removed its only use from the `original` tree.
   func reportLostValues(in tree: YAMLNode, original: YAMLNode) {
     let used = Set(tree.usedNames() + original.usedNames())
     func check(_ path: [String], _ place: Place, before later: [[String]]) {
@@ -81,7 +79,7 @@ struct CaseExpansion {
     }
   }
 
-  /// Whether there are few enough cases; reports it if not.
+  /// Returns whether the number of cases is within the limit. Reports an error if not.
   func isBounded(at place: Place) -> Bool {
     var count = specs.count
     for axis in axes {
@@ -98,15 +96,14 @@ struct CaseExpansion {
     return true
   }
 
-  /// How much the largest values of a case and of each axis come to: every case has its own copy,
-  /// and says it in its parameters.
+  /// The maximum size that overrides add to one case.
   private var largestValues: Int {
     let sets = specs.map { ($0?.values ?? []).reduce(0) { $0 + $1.value.weight } }
     return axes.reduce(sets.max() ?? 0) { $0 + ($1.values.map(\.weight).max() ?? 0) }
   }
 
-  /// Calls the closure for every case in order, the last axis running fastest: with its name, and with what makes it, or
-  /// reports why it cannot be made.
+  /// Calls `body` for each case, varying the last sweep axis fastest. `expand` builds the case's
+  /// tree on demand, and returns nil after reporting an error.
   func forEach(_ body: (_ name: String, _ expand: () -> Expanded?) -> Void) {
     let labels = labels
     for spec in specs {
@@ -172,7 +169,7 @@ struct CaseExpansion {
     tree.put(merged, under: "expect")
   }
 
-  /// The last name of each path where that tells them apart, else the whole path.
+  /// The label of each sweep axis: the last path component if unique, otherwise the whole path.
   private var labels: [String] {
     axes.map { axis in
       let last = axis.path.last ?? axis.key
@@ -181,7 +178,7 @@ struct CaseExpansion {
     }
   }
 
-  /// A value as a part of a case's name: it can stand in a file name and on a command line.
+  /// Formats a swept value for a case name, using only characters safe in file names and shells.
   private static func nameText(of value: YAMLNode, at position: Int) -> String {
     guard let text = value.text, !text.isEmpty, text.utf8.count <= 40 else {
       return "value-\(position + 1)"
@@ -198,7 +195,8 @@ struct CaseExpansion {
 }
 
 extension YAMLNode {
-  /// The words that may be names of `let:`. Expectations need no `$`, and their `-` may be a minus.
+  /// Returns the words that may refer to `let:` variables. In expectations `$` is optional, and `-`
+  /// may be a minus sign.
   fileprivate func usedNames(isExpectation: Bool = false) -> [String] {
     switch content {
     case .scalar(let text, _):
@@ -213,7 +211,7 @@ extension YAMLNode {
     }
   }
 
-  /// Puts a value at its path; reports it if there is no such place.
+  /// Applies an override. Reports an error and returns false if its path does not exist.
   mutating func put(_ target: PathValue, _ reading: Reading) -> Bool {
     do throws(PathProblem) {
       try put(target.value, at: target.path[...], keyPlace: target.place)

@@ -1,27 +1,25 @@
 import Diagnostics
 
-/// Reads one case from its tree.
+/// Parses and validates the YAML tree of one case.
 struct CaseReader {
   let texts: [SourceText]
   let systems: [SystemSchema]
 
-  /// What was read.
+  /// A parsed case with its diagnostics.
   struct Outcome {
-    /// Of use only without errors.
+    /// Valid only if `diagnostics` has no errors.
     var scenario: Scenario?
     var settings: [Named<String>]
     var diagnostics: [Diagnostic]
-    /// What was read, without defaults; nil where nobody asks for it.
+    /// The editable source of the case, without defaults; nil unless requested.
     var document: ScenarioDocument?
-    /// How many values the names of `let:` have brought in.
+    /// The number of YAML nodes that `$name` references added.
     var expanded = 0
-    /// What the seed decides, unless the tree is one that a seed has decided on.
+    /// The rules of `draw:`; nil if there are none or they have already been applied.
     var swarm: Swarm?
   }
 
-  /// Reads a case as the file has it, if the budget of its file allows that.
-  ///
-  /// - Parameter place: What asks for the case.
+  /// Parses a case without applying `draw:`. If the budget is exceeded, reports that at `place`.
   func read(
     _ expanded: CaseExpansion.Expanded, _ budget: inout CaseBudget, at place: Place
   ) -> Outcome {
@@ -45,7 +43,7 @@ struct CaseReader {
       document: ScenarioDocument(expanded.tree, reading: reading), expanded: more, swarm: swarm)
   }
 
-  /// Reads a case with some values drawn.
+  /// Parses a case with the drawn values applied.
   func read(_ swarm: Swarm, _ values: [PathValue], listsSettings: Bool) -> Outcome {
     let problems = Reading(swarm.tree, texts: texts, systems: systems)
     guard let tree = swarm.tree(with: values, problems) else {
@@ -72,7 +70,7 @@ struct CaseReader {
         let value = YAMLNode(standard: standard.value)
       else { preconditionFailure("the default of \(standard.name) is malformed") }
       if tree.at(path[...]) == nil {
-        // A path that leads into a scalar of the author's is reported where that is read.
+        // If the file has a scalar where a mapping belongs, parsing that field reports the error.
         try? tree.put(value, at: path[...], keyPlace: Reading.nowhere)
       }
     }

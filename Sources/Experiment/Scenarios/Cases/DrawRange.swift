@@ -1,16 +1,16 @@
 import Determinism
 
-/// The values between two ends, both included, in the steps in which such values count.
+/// The inclusive range of a `between:` draw, such as `[1 ms, 20 ms]`.
 struct DrawRange: Sendable {
-  /// The steps of the ends.
+  /// The range in base units, such as microseconds.
   let steps: ClosedRange<Int64>
   private let form: Form
 
-  /// How a number of steps is written.
+  /// The notation of the range's values.
   private enum Form: Sendable {
     case duration
     case scaled(Int, unit: String)
-    /// A number after a word, as in `replica 3`.
+    /// A node name, such as `replica 3`. The associated value is the group.
     case member(String)
   }
 
@@ -24,7 +24,7 @@ struct DrawRange: Sendable {
     ),
   ]
 
-  /// The range between two texts; nil when they are not two values of one kind, the lesser first.
+  /// Parses the bounds. Returns nil if their dimensions differ or `first` exceeds `last`.
   init?(from first: String, to last: String) {
     for (dimension, form) in Self.dimensions {
       guard let low = try? dimension.parse(first), let high = try? dimension.parse(last) else {
@@ -42,7 +42,7 @@ struct DrawRange: Sendable {
     form = .member(String(left[0]))
   }
 
-  /// A value as it could be written in a file.
+  /// Formats a value in the syntax of scenario files.
   func text(of step: Int64) -> String {
     let sign = step < 0 ? "-" : ""
     return switch form {
@@ -52,7 +52,7 @@ struct DrawRange: Sendable {
     }
   }
 
-  /// One of the values, each equally likely.
+  /// Returns a uniformly random value of the range.
   func draw(from stream: inout RandomStream) -> String {
     let span = UInt64(steps.upperBound - steps.lowerBound)
     return text(of: steps.lowerBound + Int64(stream.below(span + 1)))

@@ -1,17 +1,16 @@
 /// A dotted path to a field, such as `links.replicas-to-replicas.delay` or `crashes.0.at`.
 enum FieldPath {
-  /// The longest name.
   static let longestName = 64
-  /// What a name looks like, for editors.
+  /// The regular expression for names in the JSON Schema.
   static let namePattern = "^[A-Za-z][A-Za-z0-9_-]{0,63}$"
 
-  /// Whether a text can be a component that an author names.
+  /// Whether `text` is valid as a user-defined name.
   static func isName(_ text: String) -> Bool {
     guard let first = text.utf8.first else { return false }
     return isLetter(first) && isComponent(text)
   }
 
-  /// Whether a text can be a component of a path; names that systems give may begin with a digit.
+  /// Whether `text` is a valid path component. Unlike a name, it may begin with a digit.
   private static func isComponent(_ text: String) -> Bool {
     !text.isEmpty && text.utf8.count <= longestName
       && text.utf8.allSatisfy {
@@ -20,17 +19,17 @@ enum FieldPath {
       }
   }
 
-  /// The components of a path, nil if it is not one.
+  /// Splits a path into components; nil if it is malformed.
   static func components(_ path: String) -> [String]? {
     let parts = path.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
     let isPath = parts.count <= 16 && parts.allSatisfy(isComponent)
     return isPath ? joined(parts) : nil
   }
 
-  /// The fields of a draw, which may follow the path that is drawn.
+  /// The options of a `draw:` entry, such as the last component of `draw.gst.chance`.
   private static let drawFields = ["chance", "oneOf", "between", "some", "count", "split"]
 
-  /// Figures, operations and field paths are keys that hold dots themselves.
+  /// Rejoins keys that contain dots, such as `visible.p50` in `expect.visible.p50`.
   private static func joined(_ parts: [String]) -> [String] {
     var outer = 1
     var inner = parts.count
@@ -46,7 +45,7 @@ enum FieldPath {
     return parts[..<outer] + [parts[outer..<inner].joined(separator: ".")] + parts[inner...]
   }
 
-  /// The position in a list that a component means.
+  /// Parses a path component as a list index.
   static func index(_ component: String) -> Int? {
     guard !component.isEmpty, component.utf8.count <= 5,
       component.utf8.allSatisfy({ (0x30...0x39).contains($0) })
@@ -60,15 +59,13 @@ enum FieldPath {
 }
 
 extension YAMLNode {
-  /// Why a value could not be put at a path.
+  /// The reason why a value cannot be set at a path.
   enum PathProblem: Error {
-    /// The component at this position names nothing in what stands there.
+    /// The path component at `position` does not exist. `found` describes its parent.
     case noSuchPlace(position: Int, found: String)
   }
 
-  /// Puts a value at a path; mappings on the way are made where they are missing.
-  ///
-  /// - Parameter keyPlace: Where the path is written; new keys get this place.
+  /// Sets the value at a path, creating missing mappings. New keys get the location `keyPlace`.
   mutating func put(
     _ value: YAMLNode, at path: ArraySlice<String>, keyPlace: Place
   ) throws(PathProblem) {
@@ -105,7 +102,7 @@ extension YAMLNode {
     }
   }
 
-  /// The node at a path.
+  /// Returns the descendant at a path, if it exists.
   func at(_ path: ArraySlice<String>) -> YAMLNode? {
     guard let component = path.first else { return self }
     switch content {

@@ -1,22 +1,21 @@
 import Diagnostics
 
-/// A value for a field from the command line: what `--set KEY=VALUE` says.
+/// A `--set KEY=VALUE` override from the command line.
 public struct Override: Hashable, Sendable {
-  /// The path of the field, such as `links.default.delay`, or a name of `let:`.
+  /// A field path, such as `links.default.delay`, or the name of a `let:` variable.
   public var key: String
-  /// The value as it would stand in a file.
+  /// The value in YAML syntax.
   public var value: String
 
-  /// An override.
   public init(key: String, value: String) {
     self.key = key
     self.value = value
   }
 
-  /// What diagnostics call it.
+  /// The override as a source text, for diagnostics to quote.
   var source: SourceText { SourceText(name: "--set \(key)=\(value)", text: "\(key)=\(value)") }
 
-  /// The value as a tree, with places in ``source``.
+  /// Parses the value as YAML. Source locations refer to ``source``.
   func parse(textIndex: Int) -> (tree: YAMLNode?, diagnostics: [Diagnostic]) {
     let source = source
     let start = key.utf8.count + 1
@@ -24,7 +23,7 @@ public struct Override: Hashable, Sendable {
       let place = Place(text: textIndex, range: start..<start)
       return (YAMLNode(content: .scalar("", isPlain: true), place: place), [])
     }
-    // The key becomes spaces, so that the offsets stay right.
+    // Replace the key with spaces, so that byte offsets match `source`.
     let padded = SourceText(
       name: source.name, text: String(repeating: " ", count: start) + value)
     var (tree, diagnostics) = YAMLParser.parse(padded, textIndex: textIndex)

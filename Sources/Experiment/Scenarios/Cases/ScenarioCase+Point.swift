@@ -2,7 +2,7 @@ import Determinism
 public import Outcomes
 
 extension ScenarioCase {
-  /// Its place on the axes of a sweep.
+  /// The case's offered load and its coordinates in the parameter sweep.
   public var point: SweepPoint {
     let load = scenario.clients.load
     let each =
@@ -14,12 +14,12 @@ extension ScenarioCase {
     return point
   }
 
-  /// A rate in millionths a second.
+  /// Converts a rate to millionths of an event per second.
   private static func millionths(_ rate: Rate) -> UInt64 {
     UInt64(clamping: UInt128(rate.count) * 1_000_000_000_000 / UInt128(rate.span.microseconds))
   }
 
-  /// A parameter as the fields read it; nil if it is no quantity.
+  /// Parses a swept value as a number with a unit; nil if it is not numeric.
   private static func coordinate(_ parameter: Named<String>) -> SweepPoint.Coordinate? {
     var (name, text) = (parameter.name, parameter.value)
     if text.contains("/"), let fraction = try? Probability(parsing: text) {

@@ -2,10 +2,9 @@ import Determinism
 import Diagnostics
 
 extension Swarm {
-  /// Takes the draws of a case that was read; what they cannot be drawn from goes to the reading.
+  /// Builds the rules from a case's `draw:` section, and reports invalid rules.
   ///
-  /// - Parameters:
-  ///   - pinned: The paths of what the case, the sweep or the command line sets: it is not drawn.
+  /// - Parameter pinned: The paths of overridden fields, which are not drawn.
   init(_ tree: YAMLNode, _ draws: [Named<Draw>], pinned: [[String]], _ reading: Reading) {
     self.tree = tree.without(["draw", "canary"])
     let entries = tree["draw"].flatMap(reading.resolved)?.entries ?? []
@@ -63,16 +62,16 @@ extension Swarm {
     }
   }
 
-  /// Drawn values under which a mistake shows.
+  /// A combination of drawn values, used to validate `draw:` before any seed runs.
   struct Sample {
-    /// The values that are tried.
+    /// The values under test.
     var tried: [PathValue]
-    /// The least values of fields that every seed draws, unless they are tried.
+    /// The first possible value of every other field that is always drawn.
     var others: [PathValue]
   }
 
-  /// Each value and each end of a range by itself, and the ends of neighbouring ranges, such as the
-  /// beginning and the end of a partition, together.
+  /// The boundary cases to validate: each listed value and range bound alone, and pairs of bounds
+  /// of sibling fields, such as a partition's start and end.
   var samples: [Sample] {
     let extremes = rules.map { rule in rule.extremes.map(rule.value) }
     func sample(_ tried: (rule: Int, value: PathValue)...) -> Sample {
@@ -107,7 +106,7 @@ extension Swarm.Rule {
 
   fileprivate var isRange: Bool { if case .range = source { true } else { false } }
 
-  /// Every value, or of very many the outermost.
+  /// All listed values, or the boundary values of a range or a node selection.
   fileprivate var extremes: [YAMLNode] {
     switch source {
     case .presence: [scalar(Swarm.off)]

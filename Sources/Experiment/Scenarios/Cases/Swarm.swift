@@ -1,24 +1,25 @@
 import Determinism
 
-/// What the seed decides of a case: which faults are on, and how strong. Its tree with the values that
-/// a seed draws is read like any other, so a drawn value goes the way of one from `--set`.
+/// The rules of `draw:`, by which each seed selects faults and their intensity.
 ///
-/// - Source: swarm testing, Groce et al. (ISSTA 2012): runs that lack some features find what runs with
-///   all of them hide.
+/// A drawn value is applied and validated like a `--set` override.
+///
+/// - Source: Groce et al., *Swarm Testing* (ISSTA 2012): omitting features at random finds more
+///   bugs.
 struct Swarm: Sendable {
-  /// One field that is drawn.
+  /// The rule for drawing one field.
   struct Rule: Sendable {
-    /// The path as written, and its components.
+    /// The field path as written in the file.
     let key: String
     let path: [String]
-    /// Where the path is written, and where the draw is.
+    /// The source location of the field path.
     let keyPlace: Place
     let place: Place
     let chance: Probability
     let source: Source
   }
 
-  /// What a value is drawn from.
+  /// The set of values from which a field is drawn.
   enum Source: Sendable {
     case presence
     case values([YAMLNode])
@@ -27,17 +28,16 @@ struct Swarm: Sendable {
     case split([String])
   }
 
-  /// What a mapping or a list has in place of something that is left out.
+  /// The keyword that removes a field or a list item.
   static let off = "off"
 
-  /// The case without draws and canaries, before it is read.
+  /// The case's YAML tree without `draw:` and `canary:`.
   let tree: YAMLNode
   let rules: [Rule]
 
-  /// The values that a seed draws, in the order of the file; what is below something that is left out
-  /// is not among them.
+  /// Returns the overrides that a seed draws, in file order. Skips children of removed fields.
   ///
-  /// Each path has a stream of its own, so that a further one shifts none.
+  /// Each path has its own random stream, so adding a rule does not change the other draws.
   func values(of seed: UInt64) -> [PathValue] {
     var drawn: [PathValue] = []
     var absent: [[String]] = []
@@ -59,7 +59,7 @@ struct Swarm: Sendable {
     }
   }
 
-  /// The tree with some values in it.
+  /// Returns the tree with the drawn values applied; nil after reporting an invalid path.
   func tree(with values: [PathValue], _ reading: Reading) -> YAMLNode? {
     var tree = tree
     for value in values where !tree.put(value, reading) { return nil }
@@ -68,12 +68,12 @@ struct Swarm: Sendable {
 }
 
 extension Swarm.Rule {
-  /// A value for the field.
+  /// Returns an override that sets this rule's field to `node`.
   func value(_ node: YAMLNode) -> PathValue {
     PathValue(key: key, path: path, place: keyPlace, value: node)
   }
 
-  /// A text that stands where the draw does.
+  /// Creates a YAML scalar at this rule's source location.
   func scalar(_ text: String) -> YAMLNode {
     YAMLNode(content: .scalar(text, isPlain: true), place: place)
   }
@@ -82,7 +82,7 @@ extension Swarm.Rule {
     YAMLNode(content: .sequence(items), place: place)
   }
 
-  /// A value out of the source.
+  /// Draws a random value for the field.
   func draw(from stream: inout RandomStream) -> YAMLNode {
     switch source {
     case .presence: scalar(Swarm.off)
@@ -106,7 +106,7 @@ extension Swarm.Rule {
   private func split(_ names: [String], from stream: inout RandomStream) -> YAMLNode {
     var sides: [[YAMLNode]] = [[], []]
     for name in names { sides[Int(stream.below(2))].append(scalar(name)) }
-    // A side without nodes would be no side.
+    // Both sides of a partition need at least one node.
     if let empty = sides.firstIndex(where: \.isEmpty) {
       let other = 1 - empty
       sides[empty].append(sides[other].remove(at: Int(stream.below(UInt64(sides[other].count)))))
@@ -116,7 +116,7 @@ extension Swarm.Rule {
 }
 
 extension YAMLNode {
-  /// The tree without what a plain `off` stands for: fields and list entries that are left out.
+  /// Returns the tree without the fields and list items whose value is an unquoted `off`.
   func withoutAbsent() -> YAMLNode {
     guard holdsAbsent else { return self }
     var node = self
@@ -133,7 +133,7 @@ extension YAMLNode {
     return node
   }
 
-  /// A mapping without some of its keys.
+  /// Returns the mapping without the given keys.
   func without(_ keys: [String]) -> YAMLNode {
     var node = self
     if case .mapping(let entries) = content {

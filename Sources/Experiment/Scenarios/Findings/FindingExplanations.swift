@@ -1,7 +1,7 @@
 public import Diagnostics
 
 extension ScenarioDiagnostic {
-  /// What `nocturne explain` says; every code has an entry, which a test holds.
+  /// The text that `nocturne explain` prints. A test checks that every code has one.
   public var explanation: Explanation {
     guard let entry = Self.entries.first(where: { $0.code == self }) else {
       preconditionFailure("\(rawValue) has no explanation")
@@ -9,7 +9,6 @@ extension ScenarioDiagnostic {
     return entry.explanation
   }
 
-  /// All explanations.
   static let entries: [(code: ScenarioDiagnostic, explanation: Explanation)] =
     textEntries + fieldEntries + nameEntries + caseEntries + checkEntries
 

@@ -1,6 +1,6 @@
 public import Diagnostics
 
-/// The kinds of mistake that a scenario file can have.
+/// The diagnostic codes for scenario files.
 public enum ScenarioDiagnostic: String, DiagnosticCode {
   case fileTooLarge = "file-too-large"
   case notUTF8 = "not-utf-8"
@@ -58,7 +58,8 @@ public enum ScenarioDiagnostic: String, DiagnosticCode {
   case systemCheck = "system-check"
   case notYetExecutable = "not-yet-executable"
 
-  /// Whether the diagnostic says that the system at hand lacks something.
+  /// Whether the diagnostic depends on the system's schema, and is meaningless for an unknown
+  /// system.
   var isAboutSystem: Bool {
     switch self {
     case .unknownParameter, .unknownOperator, .unknownNode, .unknownStore, .unknownTimer,

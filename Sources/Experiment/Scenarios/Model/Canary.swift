@@ -1,18 +1,19 @@
 public import Determinism
 
-/// A run that is known to fail. Every seed sweep runs it too, to show that it would see a failure.
+/// A configuration that is known to fail. Every seed sweep runs it, to show that failures are
+/// detected.
 public struct Canary: Sendable {
-  /// What it sets, as `--set` would have it.
+  /// The canary's overrides, in the syntax of `--set`.
   public let values: [Named<String>]
-  /// The case with these values.
+  /// The case with the overrides applied.
   public let one: ScenarioCase
-  /// The seeds of which one must fail.
+  /// At least one of these seeds must fail.
   public let seeds: SeedRange
-  /// The properties of which one must be violated; any will do if there are none.
+  /// At least one of these properties must be violated. Empty means any property.
   public let breaks: [String]
 }
 
-/// A canary as the file has it.
+/// An entry of `canary:`, before its overrides are applied.
 struct CanarySpec: Sendable {
   var values: [PathValue]
   var seeds: SeedRange

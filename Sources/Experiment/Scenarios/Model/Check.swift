@@ -1,24 +1,24 @@
 public import Determinism
 public import Faults
 
-/// What an exploration explores, and what it is expected to find.
+/// The `check:` section of a scenario: the bounds and expected results of model checking.
 public struct Check: Hashable, Sendable {
-  /// Which clock the nodes have.
+  /// The model of time.
   public enum Time: Hashable, Sendable {
-    /// None: a timer may fire at any time.
+    /// There is no clock: a pending timer may fire at any point.
     case untimed
-    /// So many ticks.
+    /// Discrete time, bounded by a number of ticks.
     case ticks(Int)
   }
 
-  /// How often timers may fire at each node.
+  /// A bound on the number of timeouts at each node.
   public enum Timers: Hashable, Sendable {
-    /// All timers together.
+    /// One bound for all timers together.
     case all(Int)
-    /// Each kind by itself, by the positions of their names; others never fire.
+    /// A bound per timer name. Timers that are not listed never fire.
     case kinds([TimerCount])
 
-    /// Whether a timer may fire at all, by its name.
+    /// Whether the named timer may fire at least once.
     public func allow(_ name: String) -> Bool {
       switch self {
       case .all(let count): count > 0
@@ -27,92 +27,78 @@ public struct Check: Hashable, Sendable {
     }
   }
 
-  /// How often timers of a kind may fire at each node in a row, until it stops one.
+  /// The number of times that a timer may fire in a row. Cancelling it or restarting resets the
+  /// count.
   public struct TimerCount: Hashable, Sendable {
-    /// The timer's name.
     public let name: String
-    /// Its position among those of the system.
+    /// The timer's index in the system's list of timers.
     public let label: UInt8
-    /// How often.
     public let count: Int
   }
 
-  /// How often the adversary may act.
+  /// The maximum number of faults of each kind in one execution.
   public struct Budgets: Hashable, Sendable {
-    /// Lost messages.
     public internal(set) var drop: Int
-    /// Messages delivered twice.
     public internal(set) var duplicate: Int
-    /// Crashes.
     public internal(set) var crash: Int
-    /// Restarts.
     public internal(set) var restart: Int
-    /// Store faults.
     public internal(set) var store: Int
   }
 
-  /// Nodes that may send whatever they can construct.
+  /// Byzantine nodes that may send any message they can construct.
   public struct Adversary: Hashable, Sendable {
-    /// Who.
     public internal(set) var nodes: NodeSet
-    /// How much they may say.
     public internal(set) var closure: Closure
   }
 
-  /// What Byzantine nodes may send of all that they can construct.
+  /// Bounds on the messages that Byzantine nodes may send.
   public struct Closure: Hashable, Sendable {
-    /// Distinct messages of one type, view and slot.
+    /// The maximum number of distinct messages with the same type, view and slot, per receiver.
     public internal(set) var perTypeViewSlot: Int
-    /// The types of messages; all if there are none.
+    /// The allowed message types. Empty means all types.
     public internal(set) var types: [String]
   }
 
-  /// What cuts an exploration short.
+  /// The resource limits of a model check.
   public struct Limits: Hashable, Sendable {
-    /// Distinct states.
+    /// The maximum number of distinct states.
     public internal(set) var states: UInt64
-    /// Bytes of memory.
+    /// The memory limit in bytes.
     public internal(set) var memory: UInt64
   }
 
-  /// The most that anything may happen within bounds; what counts it has five bits.
+  /// The maximum value of a bound. Its counter in the model's state has five bits.
   public static let most = 31
 
-  /// Fields with other values in exploration, as written.
+  /// The overrides that apply only to model checking, by field path.
   public internal(set) var with: [Named<String>]
-  /// What becomes of sent messages.
   public internal(set) var network: ClusterNetwork
-  /// Which clock the nodes have.
   public internal(set) var time: Time
-  /// Commands of all clients together.
+  /// The total number of commands from all clients.
   public internal(set) var commands: Int
   /// How often each node's timers may fire.
   public internal(set) var timers: Timers
-  /// How many views there are; nil for no end of them.
+  /// The maximum number of views; nil means unbounded.
   public internal(set) var views: Int?
-  /// How often the adversary may act.
   public internal(set) var budgets: Budgets
-  /// Who may crash; anyone if nobody is named.
+  /// The nodes that may crash. Empty means all nodes.
   public internal(set) var crashing: NodeSet
-  /// Who is Byzantine.
   public internal(set) var byzantine: Adversary
-  /// Whether what is open when nothing more has to happen may still come once the cluster has healed.
+  /// Whether liveness is checked after GST: messages arrive, Byzantine nodes are silent, and timers
+  /// fire.
   public internal(set) var heals: Bool
-  /// Nodes that are said to be interchangeable, group by group.
+  /// The sets of interchangeable nodes, for symmetry reduction.
   public internal(set) var symmetry: [NodeSet]
-  /// What cuts it short.
   public internal(set) var limits: Limits
-  /// What it should find.
   public internal(set) var expectations: [ScenarioExpectation]
 
-  /// The same with nobody interchangeable.
   public var withoutSymmetry: Self {
     var check = self
     check.symmetry = []
     return check
   }
 
-  /// The same with bounds within which a script can happen.
+  /// Returns a copy whose bounds are large enough for every step of `script`.
   public func covering(_ script: Schedule) -> Self {
     var (check, timersOf) = (self, OrderedMap<NodeID, Int>())
     var counts = Budgets(drop: 0, duplicate: 0, crash: 0, restart: 0, store: 0)
@@ -131,7 +117,7 @@ public struct Check: Hashable, Sendable {
     if let most = timersOf.values.max() {
       switch timers {
       case .all(let count): check.timers = .all(max(count, most))
-      // A script says nothing of kinds that it leaves alone.
+      // Replace the per-timer bounds, because the script may fire any timer.
       case .kinds: check.timers = .all(most)
       }
     }

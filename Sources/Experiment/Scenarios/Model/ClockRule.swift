@@ -1,15 +1,13 @@
 public import Determinism
 
-/// A clock that is not exact.
+/// A named entry of `clocks:`: the skew and drift of some nodes' clocks.
 public struct ClockRule: Hashable, Sendable {
-  /// What the rule is called.
   public internal(set) var name: String
-  /// Whose clocks.
   public internal(set) var nodes: NodeSet
-  /// By how much they are ahead, in microseconds; below 0 they are behind.
+  /// The offset from true time. A positive skew puts the clock ahead.
   public internal(set) var skewMicroseconds: Int64
-  /// How much too fast they run, in parts per billion.
+  /// The rate error. A positive drift makes the clock run fast.
   public internal(set) var driftPartsPerBillion: Int64
-  /// From when.
+  /// The time at which the rule takes effect.
   public internal(set) var from: Ticks
 }

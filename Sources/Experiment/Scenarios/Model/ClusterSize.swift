@@ -1,17 +1,17 @@
-/// The numbers that a replicated system starts from.
+/// The size parameters of a replicated system: n, f and the quorum.
 public struct ClusterSize: Hashable, Sendable {
   /// The number of replicas, n.
   public internal(set) var replicas: Int
-  /// The number of Byzantine nodes that the system is built for, f.
+  /// The number of Byzantine replicas that the system tolerates, f.
   public internal(set) var faults: Int
-  /// How many votes decide.
+  /// The number of votes in a quorum.
   public internal(set) var quorum: Int
-  /// Whether sizes are allowed under which the system promises nothing.
+  /// Whether the scenario may break the system's assumptions, such as n ≥ 3f + 1.
   public internal(set) var isUnsafe: Bool
 
-  /// Replicas talk all to all, so their number is bounded more tightly than that of other nodes.
+  /// Lower than the limit on all nodes, because replicas communicate all-to-all.
   static let maxReplicas = 1_024
 
-  /// ⌈(n + f + 1) / 2⌉: any two quorums meet in an honest replica.
+  /// Returns ⌈(n + f + 1) / 2⌉, so that any two quorums intersect in an honest replica.
   static func quorum(replicas: Int, faults: Int) -> Int { (replicas + faults) / 2 + 1 }
 }

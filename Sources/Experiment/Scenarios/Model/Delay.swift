@@ -1,14 +1,13 @@
 public import Determinism
 import Faults
 
-/// A delay: a constant or a distribution, as written and as it is drawn.
+/// A constant or randomly distributed delay.
 public struct Delay: Hashable, Sendable, CustomStringConvertible {
-  /// As it is written in a file.
+  /// The delay in the syntax of scenario files.
   public let description: String
-  /// What draws it.
   public let sampler: Sampler
 
-  /// A delay of nothing.
+  /// A delay of zero.
   public static let none = Delay(constant: .zero)
 
   init(_ description: String, _ sampler: Sampler) {
@@ -16,6 +15,5 @@ public struct Delay: Hashable, Sendable, CustomStringConvertible {
     self.sampler = sampler
   }
 
-  /// A delay that is always the same.
   init(constant duration: Ticks) { self.init(durationText(duration), .always(duration)) }
 }

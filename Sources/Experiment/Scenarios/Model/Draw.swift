@@ -1,24 +1,23 @@
 public import Determinism
 
-/// A field whose value is drawn from the seed; its name is the field's path.
+/// An entry of `draw:`: the rule by which each seed picks a random value for a field.
 public struct Draw: Hashable, Sendable {
-  /// What a value is drawn from.
+  /// The set of values from which a field is drawn.
   public enum Source: Hashable, Sendable {
-    /// The file's own value: there, or left out.
+    /// The field either keeps its value from the file or is removed.
     case asWritten
-    /// Values, each equally likely, as written.
+    /// A uniform choice among the listed values.
     case oneOf([String])
-    /// All values between two, both included, each equally likely; as written.
+    /// A uniform choice from an inclusive range.
     case between(String, String)
-    /// So many of these nodes, each choice equally likely.
+    /// A random subset of the nodes, with a size in the given range.
     case some(NodeSet, ClosedRange<Int>)
-    /// These nodes in two sides, each node on either.
+    /// A random split of the nodes into two non-empty sides.
     case split(NodeSet)
   }
 
-  /// The chance that it is drawn at all; otherwise the field stays as the file has it. Of a field that
-  /// is there or left out, the chance that it is there.
+  /// The probability that a value is drawn; otherwise the field keeps its value from the file. For
+  /// ``Source/asWritten``, the probability that the field is kept.
   public internal(set) var chance: Probability
-  /// What the value is drawn from.
   public internal(set) var source: Source
 }

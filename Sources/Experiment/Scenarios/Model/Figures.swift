@@ -2,7 +2,7 @@ import Faults
 import Outcomes
 
 extension SystemSchema {
-  /// The figures that every run has.
+  /// The metrics that every system reports.
   public static let commonFigures: [Figure] = {
     var figures = ["offered", "admitted", "completed", "rejected", "censored", "missed", "events"]
       .map { Figure($0, .count) }
@@ -22,13 +22,12 @@ extension SystemSchema {
     return figures
   }()
 
-  /// The figures of one latency stage; `count` counts, the rest are times.
+  /// The latency statistics reported for each stage of a request.
   public static let latencyFigures = [
     "min", "mean", "p50", "p90", "p95", "p99", "p999", "p9999", "max",
   ]
 
-  /// All figures that expectations may name: latency first, then those of every run, then the
-  /// system's own.
+  /// All metrics that `expect:` may name.
   public var allFigures: [Figure] {
     stages.flatMap { stage in
       Self.latencyFigures.map { Figure("\(stage).\($0)", .microseconds) }
@@ -36,23 +35,22 @@ extension SystemSchema {
     } + Self.commonFigures + behaviourFigures + figures
   }
 
-  /// The figures of the Byzantine nodes' behaviours; twins are among the faults of every run.
+  /// The fault counts of Byzantine behaviours. Twins is already in `commonFigures`.
   private var behaviourFigures: [Figure] {
     behaviours.filter { $0.isAvailable && $0.name != "twins" }.flatMap { behaviour in
       Self.faultFigures.map { Figure("faults.\(behaviour.name).\($0)", .count) }
     }
   }
 
-  /// How a fault is counted.
   private static let faultFigures = ["requested", "injected", "effective"]
 
-  /// What an exploration counts.
+  /// The metrics that a model check reports.
   static let checkFigures = ["distinct", "generated", "depth", "deadlocks"]
     .map { Figure($0, .count) }
 }
 
 extension FigureUnit {
-  /// How its values are written.
+  /// The units in which a scenario file writes such values.
   var dimension: Dimension {
     switch self {
     case .microseconds: .duration

@@ -1,22 +1,19 @@
 public import Determinism
 
-/// A group of nodes with its size in this case.
+/// The nodes of one role, such as the replicas. They have consecutive IDs.
 public struct GroupSize: Hashable, Sendable {
-  /// Its name for one node.
+  /// The name of one node, such as `replica`.
   public let singular: String
-  /// Its name for all.
+  /// The name of the group, such as `replicas`.
   public let plural: String
-  /// What decides its size, and so whether its nodes are the replicas or the clients.
+  /// The field that sets the group's size. It also identifies the replicas and the clients.
   public let role: SystemSchema.Group.Count
-  /// The identifier of its first node.
   public let first: NodeID
-  /// How many nodes it has.
   public let count: Int
 
-  /// The identifiers of all its nodes.
   public var nodes: NodeSet { NodeSet((0..<count).map(node)) }
 
-  /// The identifier of one of its nodes, numbered from 0.
+  /// Returns the ID of the group's node at `index`, from 0.
   public func node(_ index: Int) -> NodeID { NodeID(Int(first.index) + index) }
 }
 
@@ -30,13 +27,13 @@ extension [GroupSize] {
     return "node \(node)"
   }
 
-  /// A set of nodes as it could be written.
+  /// Formats a set of nodes in the syntax of scenario files.
   func text(of nodes: NodeSet) -> String {
     let names = names(of: nodes)
     return names.count == 1 ? names[0] : "[\(names.joined(separator: ", "))]"
   }
 
-  /// The names of a set of nodes: whole groups by their plural, neighbours as a range.
+  /// Returns compact names for a set of nodes, such as `clients` and `replicas 0..2`.
   func names(of nodes: NodeSet) -> [String] {
     if !isEmpty, allSatisfy({ group in group.nodes.allSatisfy(nodes.contains) }) { return ["all"] }
     var names: [String] = []

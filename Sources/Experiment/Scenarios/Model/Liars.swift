@@ -1,21 +1,18 @@
 public import Determinism
 
-/// Nodes that are Byzantine, for a time.
+/// An entry of `byzantine:`: colluding nodes and their behaviours during an interval of time.
 public struct Liars: Hashable, Sendable {
-  /// Who.
   public internal(set) var nodes: NodeSet
-  /// How; they compose.
+  /// The behaviours, applied in order.
   public internal(set) var behaviours: [Behaviour]
-  /// From when.
   public internal(set) var from: Ticks
-  /// Until when.
   public internal(set) var until: Ticks
 
-  /// A way to misbehave with its options.
+  /// A Byzantine behaviour with its options.
   public struct Behaviour: Hashable, Sendable {
-    /// Its name.
+    /// The behaviour's name, such as `silent`.
     public internal(set) var kind: String
-    /// Its options, in the order of the system's schema.
+    /// The option values, in the order of the system's schema.
     public internal(set) var options: Parameters
   }
 }

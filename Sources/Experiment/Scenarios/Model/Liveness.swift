@@ -1,18 +1,17 @@
 public import Determinism
 
-/// The second phase of a run: a core of correct replicas heals, everything else stays broken, and
-/// progress is demanded.
+/// The `liveness:` section: a quorum of correct replicas stabilises and must then make progress.
 public struct Liveness: Hashable, Sendable {
-  /// The replicas that heal: those that the file names, Byzantine nodes aside, and as many further correct ones
-  /// as a quorum needs, the first ones first.
+  /// The replicas that stabilise: the correct replicas named in the file, filled up to a quorum in
+  /// order of ID.
   public internal(set) var core: NodeSet
-  /// When; nil if a step of the schedule says so.
+  /// The stabilisation time; nil if a schedule's `heal` step sets it.
   public internal(set) var after: Ticks?
-  /// How soon everything asked for must be done.
+  /// The deadline for completing every request, measured from stabilisation.
   public internal(set) var within: Ticks
-  /// Whether the file leaves that to the system.
+  /// Whether the system computed ``within``, because the file omits it.
   public internal(set) var isWorkedOut: Bool
 
-  /// How soon, as a file would say it.
+  /// The deadline in the syntax of scenario files.
   public var withinText: String { durationText(within) }
 }

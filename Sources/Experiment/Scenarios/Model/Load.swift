@@ -1,46 +1,43 @@
 public import Determinism
 
-/// When clients send their commands.
+/// The timing of a client's commands.
 public struct Load: Hashable, Sendable {
-  /// What makes a client send.
+  /// Open-loop or closed-loop load.
   public enum Model: String, CaseIterable, Sendable {
-    /// The clock, whatever became of earlier commands.
+    /// The client sends at a given rate, regardless of replies.
     case open
-    /// The answer to an earlier command.
+    /// The client sends the next command when it gets a reply.
     case closed
   }
 
-  /// How sending times are spread in an open load.
+  /// The arrival process of an open-loop load.
   public enum Pattern: String, CaseIterable, Sendable {
-    /// At equal distances.
+    /// Commands are evenly spaced.
     case constant
-    /// At random with a constant mean.
     case poisson
-    /// Several at once, at equal distances.
+    /// Bursts of simultaneous commands are evenly spaced.
     case burst
   }
 
-  /// What makes a client send.
   public internal(set) var model: Model
-  /// How sending times are spread.
   public internal(set) var pattern: Pattern
-  /// How often one client sends; of bursts, how often one comes.
+  /// The rate of one client's commands, or of its bursts.
   public internal(set) var rate: Rate
-  /// How many commands one burst has.
+  /// The number of commands in a burst.
   public internal(set) var burst: Int
-  /// How many answers a client of a closed load waits for at a time.
+  /// The number of commands that a closed-loop client keeps in flight.
   public internal(set) var outstanding: Int
-  /// The pause between an answer and the next command of a closed load.
+  /// A closed-loop client's think time between a reply and its next command.
   public internal(set) var think: Delay
-  /// How many commands one client sends; nil if it goes on to the end.
+  /// The number of commands per client; nil means unlimited.
   public internal(set) var commands: Int?
   /// When the load begins.
   public internal(set) var start: Ticks
   /// Whether all clients send at the same instants.
   public internal(set) var isInPhase: Bool
-  /// How long before the end of the run an open load stops; nil if it does not.
+  /// The drain time: an open-loop load stops this long before the end of the run.
   public internal(set) var rest: Ticks?
 
-  /// The number of commands that an open load makes due together.
+  /// The number of open-loop commands that become due simultaneously.
   var atOnce: Int { pattern == .burst ? burst : 1 }
 }

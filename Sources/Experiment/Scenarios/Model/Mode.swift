@@ -1,7 +1,7 @@
-/// What a scenario is for.
+/// The engine that a scenario is written for.
 public enum Mode: String, CaseIterable, Sendable {
-  /// Seeded runs.
+  /// Seeded random simulation.
   case simulate
-  /// All runs within bounds.
+  /// Exhaustive model checking within bounds.
   case explore
 }

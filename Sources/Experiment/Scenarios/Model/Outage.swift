@@ -1,13 +1,10 @@
 public import Determinism
 
-/// Nodes that crash or stand still, for a time.
+/// An interval during which some nodes are crashed or paused.
 public struct Outage: Hashable, Sendable {
-  /// Who.
   public internal(set) var nodes: NodeSet
-  /// From when.
   public internal(set) var from: Ticks
-  /// Until when.
   public internal(set) var until: Ticks
-  /// How long after each the next one like it begins; never for a single one.
+  /// The period with which the outage repeats; `Ticks.never` for a single outage.
   public internal(set) var every = Ticks.never
 }

@@ -1,41 +1,29 @@
 public import Determinism
 
-/// What a system's parameter may be.
+/// The type of a system's parameter.
 public enum ParameterKind: Hashable, Sendable {
-  /// A whole number within a range.
+  /// An integer within a range.
   case count(ClosedRange<Int>)
-  /// A duration.
   case duration
-  /// A probability.
   case probability
-  /// So many in some time.
   case rate
-  /// Bytes.
+  /// A size in bytes.
   case size
-  /// `true` or `false`.
   case boolean
-  /// One of some words.
+  /// One of the listed keywords.
   case word([String])
-  /// Some nodes.
   case nodes
 }
 
 /// The value of a system's parameter.
 public enum ParameterValue: Hashable, Sendable {
-  /// A whole number.
   case count(Int)
-  /// A duration.
   case duration(Ticks)
-  /// A probability.
   case probability(Probability)
-  /// So many in some time.
   case rate(Rate)
-  /// Bytes.
+  /// A size in bytes.
   case size(Int)
-  /// `true` or `false`.
   case boolean(Bool)
-  /// One of some words.
   case word(String)
-  /// Some nodes.
   case nodes(NodeSet)
 }

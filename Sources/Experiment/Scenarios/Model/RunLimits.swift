@@ -1,11 +1,10 @@
 public import Determinism
 
-/// What cuts a run short; reaching one makes it inconclusive.
+/// The resource limits of a run. Reaching a limit makes the run inconclusive.
 public struct RunLimits: Hashable, Sendable {
-  /// Deliveries, timers and the like.
+  /// The maximum number of events, such as deliveries and timeouts.
   public internal(set) var events: UInt64
-  /// Bytes of memory.
+  /// The memory limit in bytes.
   public internal(set) var memory: UInt64
-  /// Virtual time.
   public internal(set) var virtualTime: Ticks
 }

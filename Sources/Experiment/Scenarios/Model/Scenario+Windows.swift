@@ -3,7 +3,7 @@ import Faults
 public import Outcomes
 
 extension Scenario {
-  /// The planned end of an open load: the end of the interval of its last command. Nil for other loads.
+  /// The time at which an open-loop load ends, one interval after its last command; otherwise nil.
   public var loadEnd: Ticks? {
     let load = clients.load
     guard clients.count > 0, load.model == .open else { return nil }
@@ -15,12 +15,12 @@ extension Scenario {
     return min(load.start + (length ?? .never), duration - (load.rest ?? .zero))
   }
 
-  /// The first planned faults that are in force during the run, in the order of time.
+  /// The intervals of the planned faults, sorted by start time and limited in number.
   public var faultWindows: [FaultWindow] {
     var windows: [FaultWindow] = []
     func add(_ kind: String, _ sides: [NodeSet], _ from: Ticks, _ until: Ticks) {
       var until = until
-      // Nothing recovers after the second phase has begun, and the core recovers when it begins.
+      // In the liveness phase, faults of the stable nodes end and all others become permanent.
       if let phase = liveness, let start = phase.after, kind != "Byzantine", until > start {
         let touched = sides.count { !$0.intersection(phase.core.union(clientNodes)).isEmpty }
         until = touched >= min(sides.count, 2) ? start : .never

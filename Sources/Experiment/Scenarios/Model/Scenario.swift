@@ -3,91 +3,81 @@ public import Determinism
 public import Faults
 public import TemporalLogic
 
-/// One case of a scenario file, validated, with every default filled in.
+/// One case of a scenario file, validated and with all defaults filled in.
 ///
-/// Nodes are named by their identifiers, in the order of the system's groups; ``groups`` gives them
-/// their names back.
+/// Node IDs are assigned group by group. ``name(of:)`` converts an ID to a name.
 public struct Scenario: Sendable {
-  /// The name of the file's experiment.
   public internal(set) var name: String
-  /// What it shows, in a sentence or two.
+  /// A short description of the scenario.
   public internal(set) var about: String
-  /// The system under test.
+  /// The name of the system under test.
   public internal(set) var system: String
-  /// Which text of the paper is run.
+  /// The protocol variant: as published, or repaired.
   public internal(set) var variant: VariantChoice
   /// The numbers n, f and quorum; all 0 in a system without replicas.
   public internal(set) var cluster: ClusterSize
   /// The system's own parameters, in the order of its schema.
   public internal(set) var parameters: Parameters
-  /// The groups of nodes with their sizes.
   public internal(set) var groups: [GroupSize]
   /// The clients and their load; none in a system without clients.
   public internal(set) var clients: Clients
-  /// The rules of the network, weakest first.
+  /// The link rules. Later rules override earlier rules.
   public internal(set) var links: [LinkRule]
-  /// The nodes in each region, by name; their links are among ``links``.
+  /// The nodes in each geographic region. ``links`` includes the delays between regions.
   public internal(set) var regions: [Named<NodeSet>]
   /// The stores, in the order of the system's schema.
   public internal(set) var stores: [Named<StoreSettings>]
   /// The bandwidth of nodes; later rules override earlier ones.
   public internal(set) var bandwidth: [NodeBandwidth]
-  /// Clocks that are not exact.
   public internal(set) var clocks: [ClockRule]
   /// The cost of each operation, in the order of the system's schema.
   public internal(set) var costs: [Named<Ticks>]
-  /// How many inputs a node works on at a time.
+  /// The number of CPU cores per node.
   public internal(set) var cores: Int
-  /// Network partitions.
   public internal(set) var partitions: [Partition]
-  /// Nodes that stop, and perhaps restart.
   public internal(set) var crashes: [Outage]
-  /// Nodes that stand still for a while.
   public internal(set) var pauses: [Outage]
-  /// Nodes that are Byzantine.
   public internal(set) var byzantine: [Liars]
-  /// The time from which links between correct nodes keep a bound; never if they need not.
+  /// The global stabilisation time; `Ticks.never` for an asynchronous network.
   public internal(set) var gst: Ticks
-  /// The bound.
+  /// The maximum message delay after GST, Δ.
   public internal(set) var delta: Ticks
-  /// When a run ends.
+  /// The length of a run in virtual time.
   public internal(set) var duration: Ticks
   /// The time from which latency and throughput are measured.
   public internal(set) var warmup: Ticks
-  /// What cuts a run short and makes it inconclusive.
   public internal(set) var limits: RunLimits
   /// The seeds that are run if the command line names none.
   public internal(set) var seeds: SeedRange
-  /// How signatures are made.
   public internal(set) var crypto: CryptoMode
-  /// Whether the file says how signatures are made.
+  /// Whether the file sets `crypto:` explicitly.
   public internal(set) var hasChosenCrypto: Bool
-  /// Whether the scenario is for runs or for exploration.
   public internal(set) var mode: Mode
-  /// The scenario's own formulas, each a property.
+  /// Additional properties that the file defines as temporal formulas.
   public internal(set) var formulas: [PropertyFormula]
   /// The properties that are checked.
   public internal(set) var properties: [String]
-  /// The mutant that runs in place of the system.
+  /// The name of the deliberate bug to enable, if any.
   public internal(set) var mutant: String?
-  /// The second phase, in which progress is demanded.
+  /// The liveness phase, in which a stable quorum must make progress.
   public internal(set) var liveness: Liveness?
-  /// What is drawn from the seed.
+  /// The fields that each seed draws at random, by path.
   public internal(set) var draw: [Named<Draw>]
-  /// The runs that are known to fail.
+  /// The configurations that are known to fail.
   var canaries: [CanarySpec]
-  /// The scripted run.
+  /// A scripted order of events, if any.
   public internal(set) var schedule: Schedule?
-  /// What an exploration explores.
+  /// The bounds for model checking.
   public internal(set) var check: Check?
-  /// What the scenario says will come out.
+  /// The expected verdicts and metrics.
   public internal(set) var expectations: [ScenarioExpectation]
 }
 
 extension Scenario {
-  /// Everything that goes wrong by plan, as the engines take it. A behaviour called `twins` with an
-  /// option `side` becomes a twin; the nodes with other behaviours collude with those that are named
-  /// together with them.
+  /// The planned faults, in the form that the engines use.
+  ///
+  /// The behaviour `twins` becomes a `Twin`. With any other behaviour, the nodes of one
+  /// `byzantine:` entry collude.
   public var faultPlan: FaultPlan {
     var plan = FaultPlan()
     plan.partitions = partitions
@@ -125,13 +115,12 @@ extension Scenario {
     return nodes
   }
 
-  /// The nodes that may be Byzantine.
+  /// All nodes listed under `byzantine:`.
   public var liars: NodeSet {
     byzantine.reduce(into: NodeSet()) { set, liars in for node in liars.nodes { set.insert(node) } }
   }
 
-  /// How the link from one node to another behaves: each rule that names both adds what it says, and
-  /// later rules win.
+  /// Returns the profile of a directed link, by applying all matching rules in order.
   public func link(from sender: NodeID, to receiver: NodeID) -> LinkProfile {
     var profile = LinkProfile(delay: Delay.none.sampler)
     for rule in links where rule.from.contains(sender) && rule.to.contains(receiver) {
@@ -140,7 +129,6 @@ extension Scenario {
     return profile
   }
 
-  /// The nodes that the load makes requests at.
   public var clientNodes: NodeSet { groups.first { $0.role == .clients }?.nodes ?? NodeSet() }
 
   /// The replicas; in a system without replicas, all nodes but the clients.
@@ -148,7 +136,6 @@ extension Scenario {
     groups.first { $0.role == .replicas }?.nodes ?? NodeSet(0..<nodeCount).subtracting(clientNodes)
   }
 
-  /// How many nodes there are.
   public var nodeCount: Int { groups.reduce(0) { $0 + $1.count } }
 
   /// The name of a node, such as `replica 0`.

@@ -1,22 +1,20 @@
 public import Outcomes
 public import TemporalLogic
 
-/// What a scenario says will come out.
+/// An entry of `expect:`: the expected verdict of a property, or the expected value of a metric.
 public struct ScenarioExpectation: Hashable, Sendable {
-  /// What is expected of the subject.
+  /// An expected verdict or value.
   public enum Content: Hashable, Sendable {
-    /// One of these verdicts; of a violation, after so many steps.
+    /// The property has one of these verdicts. `steps` bounds the length of a counterexample.
     case verdict([Verdict], steps: FigureLimit?)
-    /// A value of a figure.
+    /// The metric satisfies the bound.
     case figure(FigureUnit, FigureLimit)
   }
 
-  /// The property or figure.
+  /// The name of the property or metric.
   public internal(set) var subject: String
-  /// What is expected.
   public internal(set) var content: Content
 
-  /// An expectation.
   public init(subject: String, content: Content) {
     self.subject = subject
     self.content = content

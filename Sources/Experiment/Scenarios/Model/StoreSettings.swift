@@ -1,11 +1,10 @@
 public import Faults
 
-/// How a store treats what is written to it.
+/// An entry of `stores:`: a store's write latency and faults.
 public struct StoreSettings: Hashable, Sendable {
   /// The time from the write to its acknowledgement.
   public internal(set) var delay: Delay
-  /// What goes wrong with it; stores are numbered as in the system's schema.
+  /// The store's faults. Store IDs follow the order of the system's schema.
   public internal(set) var faults: [StoreFault]
-  /// Whether its records have checksums.
   public internal(set) var hasChecksums: Bool
 }

@@ -1,19 +1,18 @@
-/// The text of the paper that is run, as a whole and operator by operator.
+/// Selects the published or the repaired protocol, optionally per operator (protocol component).
 public struct VariantChoice: Hashable, Sendable {
-  /// A reading of the paper.
+  /// A version of a paper's protocol.
   public enum Variant: String, CaseIterable, Sendable {
-    /// The literal text.
+    /// The protocol exactly as published.
     case published
-    /// The text with its flaws mended.
+    /// The protocol with its known flaws fixed.
     case repaired
   }
 
-  /// What holds for operators that are not named.
+  /// The variant of all operators that are not in ``operators``.
   public internal(set) var base: Variant
-  /// Operators with a variant of their own.
+  /// The per-operator overrides.
   public internal(set) var operators: [Named<Variant>] = []
 
-  /// The variant of an operator.
   public func variant(of name: String) -> Variant {
     operators.first { $0.name == name }?.value ?? base
   }

@@ -1,36 +1,32 @@
 import Diagnostics
 
-/// A named set of other values.
+/// An entry of `cases:`: a named set of overrides.
 struct CaseSpec: Sendable {
-  /// The name.
   var name: String
-  /// Values by field path, with the places of the paths.
   var values: [PathValue]
-  /// Expectations besides the scenario's own.
+  /// Expectations that extend or replace the scenario's expectations.
   var expectations: YAMLNode?
 }
 
-/// A value that goes to a field path.
+/// An override of one field, from a case, a sweep, a draw or `--set`.
 struct PathValue: Sendable {
-  /// As the author wrote the path.
+  /// The field path as written.
   var key: String
-  /// The path in components, names of `let:` resolved.
+  /// The path components. A variable `x` becomes `["let", "x"]`.
   var path: [String]
-  /// Where the path is written.
+  /// The source location of the path.
   var place: Place
-  /// The value.
   var value: YAMLNode
 }
 
-/// A field that runs through several values.
+/// An entry of `sweep:`: a field and the values to try for it.
 struct SweepAxis: Sendable {
-  /// As the author wrote the path.
+  /// The field path as written.
   var key: String
-  /// The path in components, names of `let:` resolved.
+  /// The path components. A variable `x` becomes `["let", "x"]`.
   var path: [String]
-  /// Where the path is written.
+  /// The source location of the path.
   var place: Place
-  /// The values.
   var values: [YAMLNode]
 }
 
@@ -67,7 +63,7 @@ enum CaseFields {
     },
     write: { _ in nil })
 
-  /// More fields than this cannot run through values.
+  /// The maximum number of swept fields.
   private static let maxAxes = 100
   private static let axisValues = Kind<[YAMLNode]>.list(of: .any("a value of the field"))
 
@@ -115,14 +111,14 @@ extension Kind where Value == [PathValue] {
 }
 
 extension Kind where Value == YAMLNode {
-  /// Anything, as it stands.
+  /// Accepts any YAML value, unparsed.
   static func any(_ noun: String) -> Kind {
     Kind(shape: .anything(noun), read: { node, _ in node }, write: { _ in nil })
   }
 }
 
 extension Reading {
-  /// Whether a key is a path whose value may differ between cases; reports it if not.
+  /// Returns whether a case may override this path. Reports an error if not.
   fileprivate func checkCasePath(_ entry: YAMLEntry) -> Bool {
     guard checkPath(entry) else { return false }
     guard let field = field(among: TopFields.ofFile, changedBy: entry.key) else { return true }
@@ -132,7 +128,7 @@ extension Reading {
     return false
   }
 
-  /// The entries of a mapping; nil after a diagnostic if it is something else.
+  /// Returns the entries of a mapping. Reports an error and returns nil for other nodes.
   func mapping(_ node: YAMLNode) -> [YAMLEntry]? {
     if case .mapping(let entries) = node.content { return entries }
     report(
@@ -141,7 +137,7 @@ extension Reading {
     return nil
   }
 
-  /// The components of a valid path; a name of `let:` means that value.
+  /// Splits a valid path into components. A variable `x` becomes `["let", "x"]`.
   func components(_ path: String) -> [String] {
     let parts = FieldPath.components(path) ?? [path]
     let isField = TopFields.all.contains { $0.name == parts[0] }

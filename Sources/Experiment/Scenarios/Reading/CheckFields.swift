@@ -159,7 +159,7 @@ enum CheckLimitFields {
 }
 
 extension Kind where Value == String {
-  /// Anything, kept as it could be written on one line.
+  /// Accepts any YAML value, and keeps it as one line of text.
   static var raw: Kind {
     Kind(
       shape: .anything("a value of the field"), read: { node, _ in node.flowText },
@@ -168,7 +168,7 @@ extension Kind where Value == String {
 }
 
 extension Reading {
-  /// Says whether a key is the name of a timer; reports it if not.
+  /// Returns whether the key names one of the system's timers. Reports an error if not.
   func checkTimer(_ entry: YAMLEntry) -> Bool {
     if system.isStandIn || system.timers.contains(entry.key) { return true }
     reportUnknown(
@@ -176,7 +176,7 @@ extension Reading {
     return false
   }
 
-  /// Says whether a key is the path of a field or a name of `let:`; reports it if not.
+  /// Returns whether the key is a field path or a `let:` variable. Reports an error if not.
   func checkPath(_ entry: YAMLEntry) -> Bool {
     guard let parts = FieldPath.components(entry.key) else {
       report(

@@ -14,7 +14,6 @@ enum ClientFields {
   private static let load = Field(
     "load", LoadFields.kind, "{}", "When they send their commands.")
 
-  /// The clients.
   static let kind = Kind<Clients>.object("clients", [count, lanes, payload, load]) {
     $0.require(.lanes, for: [lanes])
     $0.require(.payload, for: [payload])
@@ -57,7 +56,6 @@ enum LoadFields {
     "rest", Kind<Ticks>.duration, saying: "an open load goes on to the end",
     "An open load stops this long before the end of the run, so that pending commands can finish.")
 
-  /// The load.
   static let kind = Kind<Load>.object(
     "a load",
     [model, pattern, rate, every, burst, outstanding, think, commands, start, together, rest]
@@ -75,7 +73,7 @@ enum LoadFields {
       model: model, pattern: pattern, rate: effective, burst: reader[burst],
       outstanding: reader[outstanding], think: reader[think], commands: reader[commands],
       start: reader[start], isInPhase: reader[together], rest: reader[rest])
-    // A misspelt model or pattern is reported alone.
+    // Avoid follow-up errors after a misspelt model or pattern.
     if !reader.reading.diagnostics.hasErrors { checkEffects(of: load, reader) }
     return load
   }

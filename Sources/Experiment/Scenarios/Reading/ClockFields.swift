@@ -18,7 +18,8 @@ enum ClockFields {
 
   private static let map = Kind<[Named<ClockRule>]>.map(from: "names of rules", to: rule)
 
-  /// The rules; of those that name a node the latest to begin counts, and of these the last.
+  /// The clock rules. A node follows the rule that started last; on a tie, the later rule in the
+  /// file.
   static let clocks = Kind<[ClockRule]>(
     shape: map.shape,
     read: { node, reading in

@@ -1,7 +1,7 @@
 import Determinism
 
 extension Kind where Value == VariantChoice {
-  /// A variant for all operators, or one for each.
+  /// Accepts one protocol variant, or a mapping from operators to variants.
   static var variant: Kind {
     Kind(
       shape: .either([
@@ -55,7 +55,7 @@ extension Kind where Value == VariantChoice {
 }
 
 extension Kind where Value == Parameters {
-  /// The parameters of the system at hand.
+  /// Accepts the parameters that the selected system declares.
   static var systemParameters: Kind {
     Kind(
       shape: .map(key: "the system's parameters", value: .anything("the system's default")),
@@ -69,7 +69,7 @@ extension Kind where Value == Parameters {
 }
 
 extension Parameters {
-  /// Reads a mapping by a table of parameters.
+  /// Parses a mapping whose keys are the parameters declared in `table`.
   static func read(
     _ node: YAMLNode, of owner: String, table: [SystemSchema.Parameter], noun: String,
     _ reading: Reading
@@ -97,7 +97,7 @@ extension Parameters {
     case .probability: Kind<Probability>.probability.map(ParameterValue.probability)
     case .rate: Kind<Rate>.rate.map(ParameterValue.rate)
     case .size:
-      // Of what a protocol carries each node holds copies.
+      // The limit is low because every node may hold copies of the data.
       Kind<Int>.size(0...(64 << 20), "0 B to 64 MiB").map(ParameterValue.size)
     case .boolean: Kind<Bool>.boolean.map(ParameterValue.boolean)
     case .word(let words):
@@ -108,7 +108,7 @@ extension Parameters {
 }
 
 extension Kind {
-  /// The same text for another type; what is written is noted as it was read.
+  /// Transforms the parsed value. The list of settings shows the value before the transformation.
   fileprivate func map<Other: Sendable>(
     _ transform: @escaping @Sendable (Value) -> Other
   ) -> Kind<Other> {
@@ -146,11 +146,11 @@ extension Kind where Value == [Named<Ticks>] {
 }
 
 extension Kind where Value == String {
-  /// A property of the system at hand.
+  /// Accepts the name of one of the selected system's properties.
   static var property: Kind {
     Kind.known("property", .unknownProperty) { $0.system.properties }
   }
-  /// A mutant of the system at hand.
+  /// Accepts the name of one of the selected system's mutants, or `none`.
   static var mutant: Kind {
     Kind.known("mutant", .unknownMutant) { $0.system.mutants.map(\.name) + ["none"] }
   }

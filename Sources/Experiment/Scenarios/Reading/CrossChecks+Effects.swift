@@ -2,7 +2,7 @@ import Determinism
 import Diagnostics
 import Faults
 
-/// Fields that are written but would not change the run.
+/// Detects fields that are set but cannot affect the run.
 extension CrossChecks {
   func checkEffects() {
     // After an error some values are placeholders, which would cause false diagnostics.
@@ -79,7 +79,8 @@ extension CrossChecks {
 
   /// Reports a field of a link rule that later rules or regions replace on every link.
   ///
-  /// In the file it may be a fallback, and gets a warning. To vary it is an error, as all values give the same run.
+  /// This is a warning, as the field may be a fallback. It is an error if a case, a sweep or
+  /// `--set` sets the field, because all its values would give the same run.
   private func checkOverriddenLinks() {
     let (reading, rules) = (reader.reading, scenario.links)
     guard let written = reader.node[TopFields.links.name].flatMap(reading.resolved),

@@ -1,7 +1,7 @@
 import Diagnostics
 
 extension CrossChecks {
-  /// Either the section or one step of the schedule says when the core stabilises.
+  /// Checks that the liveness phase starts exactly once: by `after`, or by a `heal` step.
   func checkHealing() {
     let steps = healingSteps
     let reading = reader.reading
@@ -31,7 +31,7 @@ extension CrossChecks {
     }
   }
 
-  /// The steps that let the core heal.
+  /// The schedule's `heal` steps.
   private var healingSteps: [YAMLNode] {
     guard let node = reader.node[TopFields.schedule.name].flatMap(reader.reading.resolved),
       case .sequence(let items) = node.content

@@ -3,7 +3,7 @@ import Diagnostics
 import Faults
 
 extension CrossChecks {
-  /// Only Byzantine nodes send what they like, and only of systems that can tell what a Byzantine node can construct.
+  /// Checks that the system supports injected messages, and that their senders are Byzantine.
   func checkSaying() {
     let reading = reader.reading
     guard let node = reader.node[TopFields.schedule.name].flatMap(reading.resolved),
@@ -14,7 +14,7 @@ extension CrossChecks {
     let speakers = (scenario.schedule?.steps ?? []).compactMap { step -> NodeID? in
       if case .say(_, let speaker, _, _) = step.action { speaker } else { nil }
     }
-    // Of a step that could not be read something worse was said.
+    // Avoid follow-up errors if a step failed to parse.
     guard speakers.count == lies.count, !reading.diagnostics.hasErrors else { return }
     for (lie, speaker) in zip(lies, speakers) where !scenario.liars.contains(speaker) {
       let name = reading.groups.name(of: speaker)

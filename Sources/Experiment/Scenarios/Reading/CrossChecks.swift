@@ -2,7 +2,7 @@ import Determinism
 import Diagnostics
 import Faults
 
-/// What single fields cannot tell: whether they fit together.
+/// Validates the constraints between the fields of a scenario.
 struct CrossChecks {
   let reader: ObjectReader
   let scenario: Scenario
@@ -64,8 +64,7 @@ struct CrossChecks {
     }
   }
 
-  /// The nearest size that can bear its faults: more replicas where there may be so many, else fewer
-  /// faults.
+  /// Suggests how to satisfy n ≥ 3f + 1: a larger n if within the limit, otherwise a smaller f.
   private func boundedSize(_ size: ClusterSize) -> String {
     let needed = 3 * size.faults + 1
     return needed <= ClusterSize.maxReplicas
@@ -77,7 +76,7 @@ struct CrossChecks {
       !scenario.cluster.isUnsafe
     else { return }
     if let check = scenario.check, check.with.isEmpty {
-      // With other values in exploration it is checked there.
+      // With `check.with`, this is validated later, after its overrides are applied.
       let liars = check.byzantine.nodes.intersection(replicas.nodes).count
       if liars > scenario.cluster.faults {
         reading.report(
@@ -99,7 +98,7 @@ struct CrossChecks {
       hint: "say 'unsafe: true' to study it")
   }
 
-  /// A node has one second copy at most.
+  /// Checks that no node has the Twins behaviour twice.
   private func checkTwins() {
     var doubled = NodeSet()
     for twin in scenario.faultPlan.twins where !doubled.insert(twin.node) {
@@ -111,7 +110,7 @@ struct CrossChecks {
     }
   }
 
-  /// The core must be able to decide, and have the time to.
+  /// Checks that the stable replicas form a quorum, and that the run lasts until the deadline.
   private func checkLiveness() {
     guard let phase = scenario.liveness, !reading.system.isStandIn else { return }
     let quorum = scenario.cluster.quorum
@@ -130,7 +129,7 @@ struct CrossChecks {
     }
   }
 
-  /// Of a property that is not checked nothing can be expected.
+  /// Rejects expectations about properties that are not checked.
   private func checkExpectations() {
     for entry in reader.node["expect"].flatMap(reading.resolved)?.entries ?? []
     where reading.system.properties.contains(entry.key)

@@ -66,14 +66,14 @@ enum DrawFields {
     return .split(dealt)
   }
 
-  /// Fields that decide what a run is, or what is said of it; no seed may change them.
+  /// The fields that must be the same for all seeds, and so cannot be drawn.
   private static let fixed =
     TopFields.ofFile + [
       "variant", "crypto", "formulas", "properties", "draw", "canary", "schedule", "check",
       "expect",
     ]
 
-  /// What is drawn, by field path.
+  /// Accepts a mapping from field paths to draw rules.
   static let draws = Kind<[Named<Draw>]>.map(from: "field paths", to: one) { entry, reading in
     guard reading.checkPath(entry) else { return false }
     guard let field = reading.field(among: fixed, changedBy: entry.key) else { return true }

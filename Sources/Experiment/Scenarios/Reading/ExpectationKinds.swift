@@ -1,11 +1,11 @@
 import Outcomes
 import TemporalLogic
 
-/// How expectations are read.
+/// The parsers for `expect:` sections.
 enum ExpectationKinds {
-  /// `expect:` of a scenario.
+  /// Parses the top-level `expect:`.
   static let ofRuns = map { $0.allFigures }
-  /// `expect:` of `check:`.
+  /// Parses `check.expect`.
   static let ofChecks = map { _ in SystemSchema.checkFigures }
 
   private static func map(
@@ -25,7 +25,7 @@ enum ExpectationKinds {
             hint: "write 'Agreement: holds' or 'completed: at least 10'")
           return nil
         }
-        // Most entries are properties, and a system has hundreds of figures.
+        // Lazy, because most entries are properties and a system has hundreds of metrics.
         lazy var known = figures(reading.system)
         return entries.compactMap { entry in
           reading.within(entry.key) { read(entry, known, reading) }
@@ -201,7 +201,7 @@ enum ExpectationKinds {
 }
 
 extension Reading {
-  /// What expressions may name: the scalars of `let:`, then `n` and `f`.
+  /// The variables available in expressions: the scalars of `let:`, then `n` and `f`.
   var names: [Named<String>] {
     let own = lets.compactMap { entry -> Named<String>? in
       let node = quietly { resolved(entry.value) }

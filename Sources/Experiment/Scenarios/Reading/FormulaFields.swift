@@ -1,7 +1,7 @@
 import Diagnostics
 import TemporalLogic
 
-/// The formulas that a scenario has of its own.
+/// The parser for `formulas:`, the temporal properties that a scenario defines.
 enum FormulaFields {
   static let formulas = Kind<[PropertyFormula]>(
     shape: .map(
@@ -31,7 +31,7 @@ enum FormulaFields {
             hint: "call the formula something else")
           return nil
         }
-        // Known by its name from here on, whatever is wrong with it.
+        // Register the name even if the formula is invalid, to avoid follow-up errors.
         reading.system.properties.append(entry.key)
         guard let text = entry.value.text else {
           reading.report(
@@ -48,8 +48,8 @@ enum FormulaFields {
 }
 
 extension Reading {
-  /// Adds a diagnostic about a text that is the value of a node: at its place in the file, where the text stands there
-  /// as it is, and else at the node.
+  /// Reports a formula's diagnostic at its position in the scenario file. If escapes or line breaks
+  /// prevent mapping the position, points at the whole formula.
   func report(_ diagnostic: Diagnostic, inside node: YAMLNode, _ text: String) {
     guard texts.indices.contains(node.place.text) else { return }
     let source = texts[node.place.text]

@@ -1,10 +1,10 @@
-/// Counts what a tree becomes when the values of `let:` stand where they are named, without making it:
-/// a few short lines can stand for more than any memory holds.
+/// Computes the size of a tree after `$name` substitution, without building it. This guards against
+/// exponential expansion ("billion laughs").
 struct LetExpansion {
-  /// Why a tree is not expanded.
+  /// An error for an expansion that is too large, too deep or circular.
   struct Refusal: Error {
     var code: ScenarioDiagnostic
-    /// The name with which it becomes too much.
+    /// The location of the reference that caused the error.
     var place: Place
     var message: String
     var hint: String
@@ -12,25 +12,25 @@ struct LetExpansion {
 
   /// The size of a tree.
   private struct Extent {
-    /// Its own values, and each 64 bytes of its texts, since texts are repeated too.
+    /// The number of nodes before substitution, plus one per 64 bytes of text.
     var values = 1
-    /// Those that names bring in.
+    /// The number of nodes that substitution adds.
     var expanded = 0
-    /// Its levels, names replaced.
+    /// The nesting depth after substitution.
     var levels = 0
   }
 
-  /// More values than these are not brought in by the names of one case.
+  /// The maximum number of nodes that substitution may add to one case.
   static let maxValues = YAMLLimits.standard.nodes
 
   private let reading: Reading
   private var known: [String: Extent] = [:]
-  /// The names whose values are being counted.
+  /// The variables being expanded, for cycle detection.
   private var open: Set<String> = []
 
   private init(_ reading: Reading) { self.reading = reading }
 
-  /// How many values the names in a tree bring in; nil, after a diagnostic, if there are too many.
+  /// Returns the number of nodes that substitution adds; nil after reporting an error.
   static func count(in tree: YAMLNode, _ reading: Reading) -> Int? {
     var expansion = LetExpansion(reading)
     do throws(Refusal) {
@@ -74,11 +74,11 @@ struct LetExpansion {
       hint: "let fewer lists name other lists: every use of a name counts all that it stands for")
   }
 
-  /// The extent of what stands for a name.
+  /// Returns the size of a variable's value.
   private mutating func extent(
     named name: Substring, at place: Place, level: Int
   ) throws(Refusal) -> Extent {
-    // What is wrong with a chain of names is reported where it is read.
+    // An unresolvable reference is reported later, when its field is parsed.
     guard let (name, node) = reading.end(of: String(name)) else { return Extent() }
     let most = YAMLLimits.standard.depth
     let tooDeep = Refusal(

@@ -30,7 +30,7 @@ enum LiarFields {
     return Liars(nodes: who, behaviours: how, from: start, until: end)
   }
 
-  /// A behaviour must fit the role of its node.
+  /// Checks that each behaviour applies to the role of its nodes, such as replica or client.
   private static func checkPlaces(
     of chosen: [Liars.Behaviour], at nodes: NodeSet, _ reader: ObjectReader
   ) {

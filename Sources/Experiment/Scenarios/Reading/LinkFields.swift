@@ -45,7 +45,7 @@ enum LinkFields {
 
   private static let map = Kind<[Named<LinkRule>]>.map(from: "names of rules", to: rule)
 
-  /// The rules, weakest first; a rule called `default` is there in any case, before all others.
+  /// Parses the link rules. The rule `default` always exists and comes first.
   static let links = Kind<[LinkRule]>(
     shape: map.shape,
     read: { node, reading in
@@ -61,7 +61,7 @@ enum LinkFields {
     },
     write: { _ in nil })
 
-  /// What holds for a link of which no rule says more.
+  /// The values of the `default` rule where the file omits them.
   private static let standard: [(String, String)] = [
     ("from", "all"), ("to", "all"), ("delay", "0 ms"), ("jitter", "0 ms"), ("loss", "0 %"),
     ("duplicate", "0 %"), ("corrupt", "0 %"), ("bandwidth", "unlimited"), ("fifo", "false"),
@@ -75,7 +75,7 @@ enum LinkFields {
       fields.append(YAMLEntry(key: name, place: Reading.nowhere, value: value))
     }
     if let given = first {
-      // Something else than a mapping is left for the reader to refuse.
+      // If `default` is not a mapping, the rule's parser reports the error.
       guard case .mapping(let own) = given.value.content else { return entries }
       first?.value.content = .mapping(own + fields)
     }
@@ -104,13 +104,13 @@ enum BandwidthFields {
       NodeBandwidth($0[nodes], incoming: $0[incoming], outgoing: $0[outgoing])
     })
 
-  /// The rules in the order in which they apply.
+  /// Moves the rule named `default` to the front.
   static func defaultFirst<Rule>(_ rules: [Rule], _ name: (Rule) -> String) -> [Rule] {
     rules.filter { name($0) == "default" } + rules.filter { name($0) != "default" }
   }
 }
 
-/// How a link holds messages back.
+/// The probability that a link reorders a message, and the extra delay if it does.
 struct Reorder: Sendable {
   var chance: Probability
   var by: Ticks

@@ -22,7 +22,7 @@ enum LivenessFields {
       isWorkedOut: bound == nil)
   }
 
-  /// The core that heals indeed.
+  /// Removes Byzantine nodes from `core`, then adds correct replicas until it is a quorum.
   static func completed(_ core: NodeSet, replicas: NodeSet, liars: NodeSet, quorum: Int) -> NodeSet
   {
     let correct = replicas.subtracting(liars)

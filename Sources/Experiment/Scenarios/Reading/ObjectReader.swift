@@ -1,21 +1,20 @@
 import Diagnostics
 
-/// Reads the fields of one mapping; what the table does not know is a diagnostic.
+/// Reads the declared fields of a YAML mapping, and reports unknown keys.
 final class ObjectReader {
-  /// The mapping.
   let node: YAMLNode
-  /// The state that all readers share.
   let reading: Reading
   private let fields: [any AnyField]
   private var unread: [String]
-  /// The settings of each field, in the order of reading.
+  /// The effective values recorded for each field, in the order of reading.
   private var settings: [(field: Int, list: [Named<String>])] = []
 
-  /// Nil, after a diagnostic, if the node is not a mapping.
+  /// Reports an error and returns nil if `node` is not a mapping.
   ///
   /// - Parameters:
-  ///   - name: What the mapping is, for messages.
-  ///   - noun: What its keys are; names of the system at hand have a code of their own.
+  ///   - name: Describes the mapping in messages, such as "a crash".
+  ///   - noun: Describes its keys in messages, such as "parameter".
+  ///   - code: The diagnostic code for unknown keys.
   init?(
     _ node: YAMLNode, name: String, fields: [any AnyField], reading: Reading,
     noun: String = "field", code: ScenarioDiagnostic = .unknownField
@@ -37,20 +36,20 @@ final class ObjectReader {
     }
   }
 
-  /// Whether the field is given.
+  /// Whether the mapping sets the field.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   func has<Value>(_ field: Field<Value>) -> Bool { node[field.name] != nil }
 
-  /// Where the field's value stands, or the mapping if it is left out.
+  /// Returns the location of the field's value, or of the mapping if the field is omitted.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   func place<Value>(of field: Field<Value>) -> Place { node[field.name]?.place ?? node.place }
 
-  /// The value of a field, its default if it is left out or wrong.
+  /// The value of a field, or its default if the field is omitted or invalid.
   subscript<Value>(field: Field<Value>) -> Value { read(field).value }
 
-  /// The value of a field, and whether it is the author's own and right.
+  /// Reads a field. `isGiven` is true if the mapping has a valid value for it.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   func read<Value>(_ field: Field<Value>) -> (value: Value, isGiven: Bool) {
@@ -92,7 +91,7 @@ final class ObjectReader {
     settings.append((index, reading.takeSettings(from: mark)))
   }
 
-  /// Adds the value of a field that was left out and is computed from others.
+  /// Records the computed default of an omitted field in the list of settings.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   func note<Value>(_ field: Field<Value>, _ text: String) {
@@ -101,7 +100,7 @@ final class ObjectReader {
     keepSettings(of: field.name, from: mark)
   }
 
-  /// Adds the value of a field of a field, which was left out and is computed from others.
+  /// Records the computed default of an omitted nested field in the list of settings.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   func note<Outer, Value>(_ outer: Field<Outer>, _ field: Field<Value>, _ text: String) {
@@ -124,13 +123,13 @@ final class ObjectReader {
     }
   }
 
-  /// Refuses these fields, and removes their defaults from the list of settings.
+  /// Rejects these fields, and removes their defaults from the list of settings.
   func exclude(_ idle: [any AnyField], _ reason: String) {
     refuse(idle, reason)
     settings.removeAll { part in idle.contains { $0.name == fields[part.field].name } }
   }
 
-  /// Refuses these fields unless the system implements them.
+  /// Rejects these fields unless the system implements `setting`.
   func require(_ setting: SystemSchema.NodeSetting, for written: [any AnyField]) {
     let system = reading.system
     if system.isStandIn || system.implements.contains(setting) { return }
@@ -139,9 +138,9 @@ final class ObjectReader {
       hint: "remove it; if the nodes do use it, add '.\(setting)' to the system's 'implements'")
   }
 
-  /// Says that the mapping is read; its settings are put into the order of the table.
+  /// Ends the mapping, and lists its settings in the order in which the fields are declared.
   ///
-  /// - Precondition: Every field of its table was; otherwise one would be silently ignored.
+  /// - Precondition: Every declared field was read, so that none is silently ignored.
   func finish() {
     precondition(unread.isEmpty, "fields are in the table but not read: \(unread)")
     for index in fields.indices {

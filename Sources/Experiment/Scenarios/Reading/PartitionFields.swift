@@ -3,7 +3,7 @@ import Faults
 
 /// The fields of `partitions:`.
 enum PartitionFields {
-  /// What an author calls the shapes of a partition.
+  /// The values of a partition's `kind:` field.
   enum Shape: String, CaseIterable, Sendable {
     case symmetric
     case oneWay = "one-way"
@@ -81,7 +81,7 @@ enum PartitionFields {
   }
 }
 
-/// How long a flapping partition is closed and open.
+/// The times for which a flapping partition blocks (`closed`) and passes (`open`) messages.
 struct Period: Sendable {
   var closed: Ticks
   var open: Ticks

@@ -1,48 +1,47 @@
 import Determinism
 import Diagnostics
 
-/// The state of reading one case of a scenario: diagnostics, settings, and what names mean.
+/// The shared state for parsing one case: diagnostics, effective settings and `let:` variables.
 final class Reading {
-  /// More errors than this help nobody: reading stops there.
+  /// The number of errors after which parsing stops.
   static let maxDiagnostics = 200
-  /// More warnings and notes than this are dropped; they stop nothing.
+  /// The maximum number of warnings and notes. Further ones are dropped, and parsing continues.
   static let maxWarnings = 100
-  /// A value of `let:` may be a name, for so many turns.
+  /// The maximum length of a chain of variables that refer to each other.
   static let longestChain = 16
-  /// More values of `let:` than this are refused.
+  /// The maximum number of `let:` variables.
   static let maxLets = 1_000
-  /// The place of what stands nowhere: defaults of the table.
+  /// The location of values that are not in any source text, such as defaults.
   static let nowhere = Place(text: -1, range: 0..<0)
 
-  /// The texts that places point into.
+  /// The source texts: the file, then each `--set` override.
   let texts: [SourceText]
-  /// The values of `let:`, by name.
+  /// The `let:` variables, in file order.
   let lets: [YAMLEntry]
-  /// The same, to be looked up.
+  /// The `let:` variables, indexed by name.
   private let values: [String: YAMLNode]
-  /// What the system offers, and the scenario's own formulas among its properties once they are read.
+  /// The selected system's schema. Parsing adds the scenario's formulas to its properties.
   var system: SystemSchema
-  /// The systems there are.
+  /// The names of all registered systems.
   let systemNames: [String]
-  /// What is wrong.
   private(set) var diagnostics: [Diagnostic] = []
-  /// Every field with its value, in order.
+  /// The effective value of every field, by path.
   private(set) var settings: [Named<String>] = []
-  /// Whether ``settings`` are wanted.
+  /// Whether to collect ``settings``.
   var listsSettings = true
-  /// The group sizes, known once `n` and the clients are read.
+  /// The node groups, available once `n` and the number of clients are parsed.
   var groups: [GroupSize] = []
-  /// What expressions may name besides the values of `let:`.
+  /// The built-in variables `n` and `f`, for expressions.
   var clusterNames: [Named<String>] = []
   /// The paths that the case, the sweep and the command line set.
   var pinned: [[String]] = []
   private let tree: YAMLNode
   private var path: [String] = []
   private var quiet = 0
-  /// The reference that the value being read stands for, if it does.
+  /// The `$name` reference through which the current value was reached, if any.
   private var origin: YAMLNode?
 
-  /// Reads a tree for the system that it names.
+  /// Creates the context for a tree, and selects the schema named by its `system:` field.
   init(_ tree: YAMLNode, texts: [SourceText], systems: [SystemSchema]) {
     self.texts = texts
     self.tree = tree
@@ -53,11 +52,11 @@ final class Reading {
     systemNames = systems.map(\.name)
   }
 
-  /// Whether so much is wrong that further diagnostics are dropped.
+  /// Whether the error limit is reached, so that further diagnostics are dropped.
   var isFull: Bool { errorCount >= Self.maxDiagnostics }
   private var errorCount = 0
 
-  /// Adds a diagnostic about a text within a value, unless a default is being read or there are too many.
+  /// Adds a prebuilt diagnostic, unless diagnostics are suppressed or at their limit.
   func add(_ diagnostic: Diagnostic) {
     guard quiet == 0, !isFull else { return }
     if diagnostic.severity == .error {
@@ -68,7 +67,7 @@ final class Reading {
     diagnostics.append(diagnostic)
   }
 
-  /// Adds a diagnostic, unless a default is being read or there are too many.
+  /// Reports a diagnostic, unless diagnostics are suppressed or at their limit.
   func report(
     _ code: ScenarioDiagnostic, _ place: Place, severity: Severity = .error,
     _ message: @autoclosure () -> String, hint: @autoclosure () -> String? = nil
@@ -79,7 +78,7 @@ final class Reading {
     } else if diagnostics.count - errorCount >= Self.maxWarnings {
       return
     }
-    // What follows from a default stands nowhere; it is shown at the start of the file.
+    // A default has no source location, so point at the start of the file.
     let place = texts.indices.contains(place.text) ? place : Place(text: 0, range: 0..<1)
     var diagnostic = Diagnostic(
       in: texts[place.text], at: place.range, code: code, severity: severity,
@@ -90,8 +89,8 @@ final class Reading {
     diagnostics.append(diagnostic)
   }
 
-  /// Adds a diagnostic about a name that is not known, with a suggestion; an unknown system knows
-  /// everything.
+  /// Reports an unknown name, with a suggestion. Skips system-specific names if the system is
+  /// unknown.
   func reportUnknown(
     _ name: String, _ place: Place, noun: String, plural: String? = nil, of owner: String? = nil,
     known: [String], code: ScenarioDiagnostic
@@ -104,7 +103,7 @@ final class Reading {
       hint: DidYouMean.hint(for: name, among: known, kind: plural))
   }
 
-  /// Adds a diagnostic if the engine cannot do what is asked yet.
+  /// Reports a diagnostic if the selected system does not support `feature`.
   func require(_ feature: ScenarioFeature, _ place: Place, _ what: String) {
     guard !system.executable.contains(feature) else { return }
     let isInert = feature.isInert
@@ -114,7 +113,7 @@ final class Reading {
       hint: isInert ? "a run ignores it" : "leave it out until it can be")
   }
 
-  /// Reads a node as a kind of value; `$name` stands for a value of `let:`.
+  /// Parses a node, resolving `$name` references, and records the value in the settings.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   func read<Value>(_ kind: Kind<Value>, _ node: YAMLNode) -> Value? {
@@ -130,20 +129,20 @@ final class Reading {
     let noted = settings.count
     guard let value = kind.read(node, self) else { return nil }
     if quiet == 0, listsSettings, let text = kind.write(value) {
-      settings.removeSubrange(noted...)  // The whole says what its parts said.
+      settings.removeSubrange(noted...)  // One entry replaces those of the nested values.
       note(text)
     }
     return value
   }
 
-  /// Reads a default of a field table.
+  /// Parses a field's default value from YAML text.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   func readDefault<Value>(_ kind: Kind<Value>, _ text: String) -> Value? {
     YAMLNode(standard: text).flatMap { read(kind, $0) }
   }
 
-  /// Adds to the list of settings, under the path of the field being read.
+  /// Records the effective value of the current field.
   func note(_ value: @autoclosure () -> String) {
     guard quiet == 0, listsSettings else { return }
     let value = value()
@@ -151,16 +150,15 @@ final class Reading {
     settings.append(Named(path.joined(separator: "."), value))
   }
 
-  /// Takes the last settings out of the list.
+  /// Removes and returns the settings from index `mark` on.
   func takeSettings(from mark: Int) -> [Named<String>] {
     defer { settings.removeSubrange(mark...) }
     return Array(settings[mark...])
   }
 
-  /// Puts settings to the end of the list.
   func giveBack(_ list: [Named<String>]) { settings += list }
 
-  /// Reads something whose settings are said in one text.
+  /// Runs `body`, and replaces the settings that it records with the single value `text`.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   func summarised<Value>(as text: String, _ body: () -> Value) -> Value {
@@ -171,7 +169,7 @@ final class Reading {
     return value
   }
 
-  /// Reads something below the field being read.
+  /// Runs `body` with `name` appended to the current field path.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   func within<Value>(_ name: String, _ body: () -> Value) -> Value {
@@ -180,7 +178,7 @@ final class Reading {
     return body()
   }
 
-  /// Reads something that is to leave neither diagnostics nor settings.
+  /// Runs `body` without recording diagnostics or settings.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   func quietly<Value>(_ body: () -> Value) -> Value {
@@ -189,7 +187,7 @@ final class Reading {
     return body()
   }
 
-  /// The node that a reference `$name` stands for, at the place where it is used.
+  /// Resolves a `$name` reference, keeping the reference's location. Returns other nodes unchanged.
   func resolved(_ node: YAMLNode) -> YAMLNode? {
     var node = node
     let place = node.place
@@ -210,7 +208,7 @@ final class Reading {
     return nil
   }
 
-  /// The last name of a chain of references, and its value; nil if the chain leads nowhere.
+  /// Follows a chain of references to its last variable; nil if it is undefined or too long.
   func end(of name: String) -> (name: String, value: YAMLNode)? {
     var name = name
     for _ in 0...Self.longestChain {
@@ -223,7 +221,7 @@ final class Reading {
     return nil
   }
 
-  /// The first of these top-level fields that a path would change, directly or through names of `let:`.
+  /// Returns the first of `fields` that overriding `key` would change, even through a variable.
   func field(among fields: [String], changedBy key: String) -> String? {
     let path = components(key)
     guard path[0] == "let" else { return fields.first { $0 == path[0] } }
@@ -238,7 +236,7 @@ final class Reading {
     }
   }
 
-  /// In words, where the value of a reference `$name` stands.
+  /// Describes where the variable of a `$name` reference is defined, for a hint.
   private func originText(of node: YAMLNode) -> String? {
     guard case .scalar(let text, true) = node.content, text.hasPrefix("$"),
       let found = values[String(text.dropFirst())], texts.indices.contains(found.place.text)
@@ -248,7 +246,7 @@ final class Reading {
     return "\(text) is \(found.noun) at \(source.name):\(position)"
   }
 
-  /// Says whether a name of the author's choice can be part of a field path; reports it if not.
+  /// Returns whether the key is a valid user-defined name. Reports an error if not.
   func checkName(_ entry: YAMLEntry) -> Bool {
     if FieldPath.isName(entry.key) { return true }
     report(

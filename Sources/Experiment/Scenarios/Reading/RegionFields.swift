@@ -1,7 +1,7 @@
 import Determinism
 import Diagnostics
 
-/// Where nodes stand, and the links that follow from it.
+/// The assignment of nodes to geographic regions, and the resulting link rules.
 struct Placement: Sendable {
   var regions: [Named<NodeSet>] = []
   var rules: [LinkRule] = []
@@ -19,7 +19,7 @@ enum RegionFields {
     shape: .map(key: "groups and options", value: .anything("regions, or the value of an option")),
     read: read, write: { _ in nil })
 
-  /// The one-way delay: lognormal with half the median. Its spread gives round trips about the measured 90th percentile.
+  /// Returns a lognormal one-way delay, fitted to the median and 90th percentile of the round trip.
   private static func delay(_ name: String, _ trip: LatencyTable.RoundTrip, hasJitter: Bool)
     -> Delay
   {
@@ -31,7 +31,7 @@ enum RegionFields {
     return Delay(name, sampler)
   }
 
-  /// Reads a table from a list of its lines. The loader has put a file's lines in place of its path.
+  /// Parses a latency table from a list of CSV lines. The loader has already inlined the file.
   private static func readTable(_ written: YAMLNode?, _ reading: Reading) -> LatencyTable? {
     guard let written else { return LatencyTable.aws }
     guard let node = reading.resolved(written) else { return nil }
@@ -65,7 +65,7 @@ enum RegionFields {
       parse: { (text, _) throws(Malformed) -> String in
         let name = LatencyTable.name(text)
         if table.regions.contains(name) { return name }
-        // A file without a header may be no table at all, so its words are not shown.
+        // A file without a header may be unrelated and private, so do not quote its contents.
         throw Malformed(
           .unknownWord, "unknown region '\(text.prefix(60))'",
           hint: table.hasHeader

@@ -2,7 +2,7 @@ import Determinism
 import Diagnostics
 import Faults
 
-/// The fields of `say:`.
+/// The fields of a schedule's `say:` step, which injects a Byzantine message.
 enum SayFields {
   private static let type = Field(
     "type", Kind<String>.known("message", .unknownMessage) { $0.system.messages },
@@ -29,7 +29,7 @@ enum SayFields {
       message: bytes.value)
   }
 
-  /// The bytes have to be a message of the type.
+  /// Checks that the bytes decode to a message of the declared type.
   private static func check(
     _ bytes: [UInt8], _ type: (value: String, isGiven: Bool), _ reader: ObjectReader
   ) {
@@ -79,7 +79,7 @@ extension UInt8 {
   }
 }
 
-/// Bytes as pairs of hexadecimal digits, as scenario files have them.
+/// Formats bytes as lowercase hexadecimal digits.
 public func hexadecimalText(_ bytes: [UInt8]) -> String {
   let digits = Array("0123456789abcdef".utf8)
   let text = bytes.flatMap { [digits[Int($0 >> 4)], digits[Int($0 & 15)]] }

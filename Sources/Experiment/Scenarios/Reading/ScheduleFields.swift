@@ -28,17 +28,17 @@ enum ScheduleFields {
     "then", Kind<Ending>.word("ending"), saying: "stop",
     "As the last item: whether the run ends or goes on by itself.")
 
-  /// What happens when all steps are done.
+  /// Whether the run stops or continues after the schedule's last step.
   enum Ending: String, CaseIterable, Sendable {
     case stop, run
   }
 
-  /// What a step can heal.
+  /// The values of a schedule's `heal:` field.
   private enum Healed: String, CaseIterable, Sendable {
     case core
   }
 
-  /// A step, or the ending.
+  /// An item of `schedule:`: either a step or the final `then:`.
   struct Item: Sendable {
     var step: Schedule.Step?
     var ending: Ending?
@@ -71,7 +71,7 @@ enum ScheduleFields {
 
   private static let items = Kind<[Item]>.list(of: item, most: 100_000)
 
-  /// The steps in order, with the ending last.
+  /// Parses the steps. Only the last item may be `then:`.
   static let schedule = Kind<Schedule>(
     shape: items.shape,
     read: { node, reading in
@@ -88,7 +88,7 @@ enum ScheduleFields {
     },
     write: { _ in nil })
 
-  /// `client 0`, or `{node: client 0}`.
+  /// Accepts `client 0` or `{node: client 0}`.
   private static let clientNode = Kind<NodeID>(
     shape: .either([
       Kind<NodeID>.node.shape, .object(name: "a client", fields: [clientField.summary]),
@@ -167,6 +167,6 @@ enum StoredFields {
 }
 
 extension [String] {
-  /// The position of a name. An unknown name was reported when it was read, so any number will do for it.
+  /// Returns the index of a name, or 0 for an unknown name, which has already been reported.
   func label(of name: String) -> UInt8 { UInt8(firstIndex(of: name) ?? 0) }
 }

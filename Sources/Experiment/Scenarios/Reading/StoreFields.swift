@@ -22,7 +22,7 @@ enum StoreFields {
     }
   }
 
-  /// The stores of the system, those that the file leaves out with their defaults.
+  /// Parses the settings of all the system's stores. Omitted stores get their defaults.
   static let stores = Kind<[Named<StoreSettings>]>(
     shape: .map(key: "the system's stores", value: kind("the store's").shape),
     read: { node, reading in
@@ -80,7 +80,7 @@ enum StoreFaultFields {
 }
 
 extension ObjectReader {
-  /// A span of time; one that ends before it begins is a diagnostic.
+  /// Reads a time interval. Reports an error unless it ends after it begins.
   func window(_ from: Field<Ticks>, _ until: Field<Ticks>) -> (from: Ticks, until: Ticks) {
     let start = self[from]
     let end = self[until]

@@ -3,7 +3,7 @@ import Determinism
 import Diagnostics
 import Faults
 
-/// The fields of a scenario file, in the order of the reference.
+/// The top-level fields of a scenario file.
 enum TopFields {
   static let name = Field(
     "name", Kind<String>.name, absent: .required(standIn: ""),
@@ -130,7 +130,7 @@ enum TopFields {
     "expect", ExpectationKinds.ofRuns, "{}",
     "The expected verdict of a property, or value of a figure.")
 
-  /// A name that is also a field would be ambiguous in `sweep:` and `--set`.
+  /// Parses `let:`. A variable must not have a field's name, which would make `--set` ambiguous.
   private static let letMap = Kind<[Named<String>]>.map(from: "names", to: Kind<String>.raw) {
     entry, reading in
     guard reading.checkName(entry) else { return false }
@@ -150,7 +150,7 @@ enum TopFields {
   /// The fields that all cases of a file share.
   static let ofFile = ["name", "about", "system", "seeds", "mode", "cases", "sweep"]
 
-  /// The fields that scenarios of a system have.
+  /// Returns the fields that apply to a system. For example, `n` requires replicas.
   static func of(_ system: SystemSchema) -> [any AnyField] {
     let ofReplicas = [replicas.name, faults.name, quorum.name, Self.unsafe.name]
     let absent =
@@ -172,10 +172,10 @@ enum TopFields {
 }
 
 extension Scenario {
-  /// Reads one case from its tree, whose overrides are applied and whose cases are taken out.
+  /// Parses one case from a tree with its overrides applied.
   ///
-  /// Every field is read, whatever is wrong with others, so that all diagnostics come at once. The
-  /// result is of use only if there were no errors.
+  /// Parsing continues after an error, to report all diagnostics at once. The result is valid only
+  /// if there were no errors.
   init?(_ tree: YAMLNode, reading: Reading) {
     guard
       let reader = ObjectReader(
@@ -243,7 +243,7 @@ extension Scenario {
     }
   }
 
-  /// How soon everything asked for must be done, by the system's own account of the scenario.
+  /// Asks the system to compute the liveness deadline, when the file omits `within`.
   private func bound(_ reader: ObjectReader) -> Ticks {
     let reading = reader.reading
     guard !reading.diagnostics.hasErrors, !reading.system.isStandIn else { return Ticks(1) }
@@ -265,7 +265,7 @@ extension Scenario {
     return choice
   }
 
-  /// Adds the links between regions. Expectations may then name the latency in a region like a stage.
+  /// Adds the link rules between regions, and makes each region's latency available to `expect:`.
   private static func place(_ links: inout [LinkRule], _ reader: ObjectReader) -> [Named<NodeSet>] {
     let placement = reader[TopFields.regions]
     links.insert(contentsOf: placement.rules, at: min(1, links.count))
@@ -283,7 +283,7 @@ extension Scenario {
   private static func cluster(_ reader: ObjectReader) -> ClusterSize {
     let reading = reader.reading
     guard reading.system.has(.replicas) else {
-      // Without a bound on Byzantine nodes there is none to exceed.
+      // A system without replicas has no f, so skip the checks that involve it.
       return ClusterSize(replicas: 0, faults: 0, quorum: 0, isUnsafe: true)
     }
     let replicas = reader[TopFields.replicas]
@@ -298,7 +298,7 @@ extension Scenario {
       replicas: replicas, faults: faults, quorum: quorum, isUnsafe: reader[TopFields.unsafe])
   }
 
-  /// The groups with their sizes; more nodes than node sets can hold are a diagnostic.
+  /// Assigns node IDs to the groups. Reports an error if the nodes exceed `NodeSet.capacity`.
   private static func groups(_ reader: ObjectReader, replicas: Int) -> [GroupSize] {
     var first = 0
     var sizes: [GroupSize] = []
@@ -333,8 +333,8 @@ extension Scenario {
     return sizes
   }
 
-  // Nodes are named in sections that are read before their number is; it is looked up ahead, and
-  // what is wrong with it is reported in its turn.
+  // Looks ahead, because earlier sections can name clients. Errors are reported when `clients:`
+  // itself is parsed.
 
   private static func clientCount(_ reader: ObjectReader) -> Int {
     reader.reading.quietly {

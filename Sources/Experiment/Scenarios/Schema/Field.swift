@@ -1,15 +1,16 @@
-/// One field of a mapping: its name, kind, default and meaning. The tables of fields drive reading,
-/// suggestions, the JSON Schema and the reference alike.
+/// The declaration of a YAML field: its name, type, default and description.
+///
+/// The parser, the JSON Schema and the reference guide are all derived from these declarations.
 struct Field<Value: Sendable>: AnyField {
-  /// What holds where the field is left out.
+  /// The value of a field when it is omitted.
   enum Absent: Sendable {
-    /// This text, read as if it stood there.
+    /// A default in YAML syntax.
     case text(String)
-    /// Nothing to read; said so in the reference.
+    /// A default value, with its description for the reference guide.
     case value(Value, saying: String)
-    /// Computed by the reader of the mapping, in the words given.
+    /// A placeholder for a default that is computed from other fields, with its description.
     case derived(Value, saying: String)
-    /// It must not be left out; the value stands in after the diagnostic.
+    /// The field is required. The placeholder lets parsing continue after the error.
     case required(standIn: Value)
   }
 
@@ -18,14 +19,13 @@ struct Field<Value: Sendable>: AnyField {
   let absent: Absent
   let about: String
 
-  /// A field whose default is a text of its kind.
+  /// Declares a field whose default is the YAML `text`.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   init(_ name: String, _ kind: Kind<Value>, _ text: String, _ about: String) {
     self.init(name, kind, absent: .text(text), about)
   }
 
-  /// A field.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   init(_ name: String, _ kind: Kind<Value>, absent: Absent, _ about: String) {
@@ -47,16 +47,14 @@ struct Field<Value: Sendable>: AnyField {
   }
 }
 
-/// A field of whichever kind.
+/// A type-erased `Field`.
 protocol AnyField: Sendable {
-  /// Its name.
   var name: String { get }
-  /// Its description.
   var summary: FieldSummary { get }
 }
 
 extension Field where Value: ExpressibleByNilLiteral {
-  /// A field that may stay unset.
+  /// Declares a field that is nil when omitted.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   static func optional<Wrapped: Sendable>(

@@ -1,6 +1,6 @@
-/// The reference of the schema as Markdown tables, made from the tables that the reader uses.
+/// Generates the reference guide for scenario files from the field declarations.
 public enum ScenarioFieldReference {
-  /// The tables: all fields of the top, then of each mapping in them.
+  /// One Markdown table for the top-level fields, and one for each nested mapping.
   public static var markdown: String {
     var text = table("Top level", TopFields.all.map(\.summary))
     for (path, fields) in sections(of: TopFields.all.map(\.summary), path: "") {
@@ -23,7 +23,7 @@ public enum ScenarioFieldReference {
   ) -> [(path: String, fields: [FieldSummary])] {
     switch shape {
     case .object(let name, let fields):
-      // Distributions are the same wherever a delay stands; they are shown once.
+      // All delay fields accept the same distributions, so document them only once.
       if name == "a distribution", path != "links.NAME.delay" { return [] }
       return [(path, fields)] + sections(of: fields, path: path)
     case .map(_, let value): return sections(of: value, path: "\(path).NAME")

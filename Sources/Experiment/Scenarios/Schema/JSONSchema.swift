@@ -1,6 +1,6 @@
-/// The JSON Schema of scenario files, for editors, made from the tables that the reader uses.
+/// Generates the JSON Schema of scenario files, for editors.
 ///
-/// It knows no system, so names of a system's own are left open; the reader is the judge.
+/// The schema accepts any system-specific name. Only the loader validates those.
 public enum ScenarioJSONSchema {
   /// The schema as a document (draft 2020-12), ending in a newline.
   public static var document: String {
@@ -14,10 +14,10 @@ public enum ScenarioJSONSchema {
   }
 }
 
-/// Writes shapes as JSON Schema, one keyword a line.
+/// Writes JSON Schema text, one keyword per line.
 private struct SchemaWriter {
   private(set) var text = ""
-  /// A reference to a value of `let:` can stand for any value.
+  /// The pattern of a `$name` reference, which may replace any value.
   private static let reference = "^\\$[A-Za-z][A-Za-z0-9_-]*$"
 
   mutating func line(_ content: String) { text += content + "\n" }
@@ -36,7 +36,7 @@ private struct SchemaWriter {
       line("\(indent)\"type\": [\"string\", \"number\"],")
       line("\(indent)\"pattern\": \(Self.quoted("(\(pattern))|\(Self.reference)"))")
     case .words(let words):
-      // A bare true is a boolean to JSON.
+      // JSON Booleans must not be quoted.
       let values = words == ["true", "false"] ? words : words.map(Self.quoted)
       line("\(indent)\"anyOf\": [")
       line("\(indent)  {\"enum\": [\(values.joined(separator: ", "))]},")

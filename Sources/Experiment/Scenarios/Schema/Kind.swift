@@ -1,20 +1,20 @@
-/// A kind of value that a field may hold: what it looks like, how it is read and written.
+/// The type of a field's value: its syntax, parser and formatter.
 ///
-/// Reading reports what is wrong and then answers nil; the caller goes on with the field's default,
-/// so that all mistakes of a file are found in one go.
+/// On an error, `read` reports it and returns nil. The caller continues with the field's default,
+/// so that one pass finds all errors.
 ///
-/// Generic functions of reading are never specialised: a copy for each kind of value makes the build much longer.
+/// The generic parsing functions opt out of specialisation, to keep the build fast.
 struct Kind<Value: Sendable>: Sendable {
-  /// For hints, the JSON Schema and the reference.
+  /// The accepted syntax, for hints, the JSON Schema and the reference guide.
   let shape: Shape
-  /// Reads a node that is there and is not null.
+  /// Parses a non-null YAML node.
   let read: @Sendable (YAMLNode, Reading) -> Value?
-  /// The value as it would be written, for the list of settings; nil where its parts are listed.
+  /// Formats a value for the list of settings; nil if `read` records the settings itself.
   let write: @Sendable (Value) -> String?
 }
 
 extension Kind {
-  /// A value written as one text.
+  /// Accepts a YAML scalar that `parse` can convert.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   static func scalar(
@@ -44,7 +44,7 @@ extension Kind {
     }
   }
 
-  /// A number with a unit.
+  /// Accepts a number with a unit.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   static func quantity(
@@ -57,14 +57,14 @@ extension Kind {
       write: write)
   }
 
-  /// The same kind where a value may be missing.
+  /// This type with its values wrapped in `Optional`.
   var optional: Kind<Value?> {
     Kind<Value?>(
       shape: shape, read: { node, reading in read(node, reading).map { .some($0) } },
       write: { $0.flatMap(write) })
   }
 
-  /// One of the words of an enumeration.
+  /// Accepts the raw value of one of an enum's cases.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   static func word(_ noun: String) -> Kind
@@ -80,7 +80,7 @@ extension Kind {
 }
 
 extension Kind where Value == String {
-  /// One of some words; others get a suggestion.
+  /// Parses one of the given keywords. Reports any other text with a suggestion.
   static func readWord(
     _ node: YAMLNode, _ reading: Reading, words: [String], noun: String,
     code: ScenarioDiagnostic = .unknownWord
@@ -100,7 +100,7 @@ extension Kind where Value == String {
 }
 
 extension Kind {
-  /// A list of values, or one value standing for a list of itself where that reads better.
+  /// Accepts a list. With `allowsSingle`, also accepts one item without brackets.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   static func list<Item: Sendable>(
@@ -134,11 +134,11 @@ extension Kind {
       })
   }
 
-  /// A mapping from names of the author's choice, in their order.
+  /// Accepts a mapping with user-defined keys, and preserves their order.
   ///
   /// - Parameters:
-  ///   - key: What the names are, in the plural.
-  ///   - check: Says what is wrong with a name.
+  ///   - key: Describes the keys in messages, in the plural.
+  ///   - check: Validates a key, and reports an error if it is invalid.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   static func map<Item: Sendable>(
@@ -163,7 +163,7 @@ extension Kind {
       write: { $0.isEmpty ? "{}" : nil })
   }
 
-  /// A mapping with known fields.
+  /// Accepts a mapping with the declared fields.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   static func object(
@@ -183,14 +183,11 @@ extension Kind {
   }
 }
 
-/// A value with the name it was given.
+/// A name-value pair.
 public struct Named<Value: Sendable>: Sendable {
-  /// The name.
   public let name: String
-  /// The value.
   public let value: Value
 
-  /// A value with a name.
   public init(_ name: String, _ value: Value) {
     self.name = name
     self.value = value

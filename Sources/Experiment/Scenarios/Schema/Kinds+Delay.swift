@@ -1,7 +1,7 @@
 import Determinism
 
 extension Kind where Value == Delay {
-  /// A constant, or a mapping with one key that names a distribution.
+  /// Accepts a constant duration, or a distribution such as `{uniform: [20 ms, 30 ms]}`.
   static var delay: Kind {
     Kind(
       shape: .either([
@@ -38,7 +38,7 @@ extension Kind where Value == Delay {
   }
 }
 
-/// One of the distributions that a delay can have.
+/// The syntax and parser of one delay distribution.
 private struct DelayForm: Sendable {
   var name: String
   var summary: FieldSummary
@@ -144,7 +144,7 @@ private struct DelayForm: Sendable {
     absent: .required(standIn: 1), "The exponent of the tail; the mean is finite above 1.")
 }
 
-/// A duration with a second one, or with a number in millionths.
+/// The two parameters of a distribution. `other` is a duration, or a number in millionths.
 private struct TwoNumbers: Sendable {
   var time: Ticks
   var other: Ticks
@@ -156,12 +156,12 @@ private struct TwoNumbers: Sendable {
 
   init(_ time: Ticks, millionths: Int) { self.init(time, Ticks(UInt64(millionths))) }
 
-  /// The second number as a decimal.
+  /// The second parameter, formatted as a decimal number.
   var decimal: String { decimalText(other.microseconds, scale: 6) }
 }
 
 extension Delay {
-  /// A delay whose sampler may refuse the parameters.
+  /// Creates a delay, converting invalid sampler parameters to a parse error.
   fileprivate init(
     _ description: String, _ make: () throws(SamplerError) -> Sampler
   ) throws(Malformed) {
@@ -174,7 +174,7 @@ extension Delay {
 }
 
 extension SamplerError {
-  /// What is allowed instead.
+  /// Describes the valid parameters.
   fileprivate var hint: String {
     switch self {
     case .tooLong: "at most \(durationText(Ticks(Sampler.longest)))"

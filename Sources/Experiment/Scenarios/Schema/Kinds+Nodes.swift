@@ -1,7 +1,7 @@
 import Determinism
 
 extension Kind where Value == NodeID {
-  /// One node, such as `replica 0`.
+  /// Accepts exactly one node, such as `replica 0`.
   static var node: Kind {
     Kind(
       shape: .scalar(noun: "a node", example: "replica 0", pattern: nil),
@@ -26,7 +26,7 @@ extension Kind where Value == NodeID {
 }
 
 extension Kind where Value == NodeSet {
-  /// Some nodes: `all`, a group, a node, a range of a group, or a list of these.
+  /// Accepts `all`, a group, a node, a range such as `replicas 0..2`, or a list of these.
   static var nodes: Kind {
     Kind(
       shape: .either([
@@ -70,20 +70,19 @@ extension Kind where Value == NodeSet {
   }
 }
 
-/// What nodes are called in a case.
+/// Resolves node names to node IDs.
 struct NodeNames {
   private let reading: Reading
 
   init(_ reading: Reading) { self.reading = reading }
 
-  /// A node that exists, for hints.
+  /// The name of an existing node, for hints.
   var example: String {
     reading.groups.first { $0.count > 0 }.map { "\($0.singular) 0" } ?? "replica 0"
   }
 
-  /// The nodes that a text names; nil after a diagnostic.
-  ///
-  /// Forms: `all`, `replicas`, `replica 0`, `replicas 0..2`, and `0` for the first group.
+  /// Parses `all`, `replicas`, `replica 0`, `replicas 0..2`, or a bare index into the first group.
+  /// Returns nil after reporting an error.
   func nodes(named text: String, at place: Place) -> NodeSet? {
     guard !reading.system.isStandIn else { return NodeSet() }
     if text == "all" {
@@ -131,7 +130,7 @@ struct NodeNames {
     return nil
   }
 
-  /// A short decimal number.
+  /// Parses a node index of at most six digits.
   private static func index(_ text: String) -> Int? {
     guard text.utf8.count <= 6, text.utf8.allSatisfy({ (0x30...0x39).contains($0) }) else {
       return nil

@@ -1,7 +1,7 @@
 import Determinism
 
 extension Kind where Value == String {
-  /// Any text up to a length.
+  /// Accepts any text up to a maximum length.
   static func text(_ most: Int) -> Kind {
     .scalar(
       "a text", example: "some words",
@@ -14,7 +14,7 @@ extension Kind where Value == String {
       }, write: { $0 })
   }
 
-  /// A name that can stand in a field path, a file name and a command.
+  /// Accepts a name that is safe in field paths, file names and shell commands.
   static var name: Kind {
     Kind.scalar(
       "a name", example: "noc-happy-160", pattern: FieldPath.namePattern,
@@ -28,7 +28,7 @@ extension Kind where Value == String {
       }, write: { $0 })
   }
 
-  /// One of the names that a system has for something.
+  /// Accepts one of the names that the selected system declares, such as its message types.
   static func known(
     _ noun: String, _ code: ScenarioDiagnostic,
     among names: @escaping @Sendable (Reading) -> [String]
@@ -44,7 +44,7 @@ extension Kind where Value == String {
 }
 
 extension Kind where Value == Bool {
-  /// `true` or `false`, and no other spelling.
+  /// Accepts only `true` and `false`.
   static var boolean: Kind {
     Kind(
       shape: .words(["true", "false"]),
@@ -64,13 +64,11 @@ extension Kind where Value == Bool {
 }
 
 extension Kind where Value == Ticks {
-  /// A duration.
   static var duration: Kind {
     Kind.quantity(
       .duration, make: { Ticks(UInt64($0)) }, write: durationText)
   }
 
-  /// A duration above 0.
   static var positiveDuration: Kind {
     Kind.scalar(
       "a duration", example: "25 ms", pattern: Dimension.duration.pattern,
@@ -83,7 +81,6 @@ extension Kind where Value == Ticks {
       }, write: durationText)
   }
 
-  /// A duration, or `never`.
   static var durationOrNever: Kind {
     Kind.scalar(
       "a duration or never", example: "25 ms", pattern: Dimension.duration.pattern(or: "never"),
@@ -94,19 +91,19 @@ extension Kind where Value == Ticks {
 }
 
 extension Dimension {
-  /// The pattern with a word besides.
+  /// Returns a regular expression that matches a quantity or the keyword `word`.
   func pattern(or word: String) -> String { "(\(pattern))|^\(word)$" }
 }
 
 extension Kind where Value == Int64 {
-  /// A duration that may be negative.
+  /// Accepts a possibly negative duration, and returns microseconds.
   static var signedDuration: Kind {
     Kind.quantity(
       .signedDuration, make: { $0 },
       write: { ($0 < 0 ? "-" : "") + durationText(Ticks($0.magnitude)) })
   }
 
-  /// A drift in parts per billion.
+  /// Accepts a clock drift, and returns parts per billion.
   static var drift: Kind {
     Kind.quantity(
       .drift, make: { $0 },
@@ -115,7 +112,6 @@ extension Kind where Value == Int64 {
 }
 
 extension Kind where Value == Probability {
-  /// A probability.
   static var probability: Kind {
     Kind.scalar(
       "a probability", example: "0.5 %",
@@ -126,7 +122,6 @@ extension Kind where Value == Probability {
 }
 
 extension Kind where Value == Rate {
-  /// A rate.
   static var rate: Kind {
     Kind.scalar(
       "a rate", example: "200/s", pattern: "^[0-9][0-9_]*(\\.[0-9]+)? ?(/|per ).+$",
@@ -136,14 +131,13 @@ extension Kind where Value == Rate {
 }
 
 extension Kind where Value == Int {
-  /// A count within a range.
   static func count(_ range: ClosedRange<Int>) -> Kind {
     .quantity(
       .count(Int64(range.lowerBound)...Int64(range.upperBound)), make: { Int($0) },
       write: { "\($0)" })
   }
 
-  /// A size in bytes within a range.
+  /// Accepts a size within a range, and returns bytes.
   static func size(_ range: ClosedRange<Int64>, _ words: String) -> Kind {
     var dimension = Dimension.size
     dimension.range = range
@@ -151,7 +145,7 @@ extension Kind where Value == Int {
     return .quantity(dimension, make: { Int($0) }, write: { sizeText(UInt64($0)) })
   }
 
-  /// A number in millionths.
+  /// Accepts a decimal number, and returns millionths.
   static func decimal(_ range: ClosedRange<Int64>, _ words: String) -> Kind {
     .quantity(
       .decimal(range, words), make: { Int($0) }, write: { decimalText(UInt64($0), scale: 6) })
@@ -159,7 +153,6 @@ extension Kind where Value == Int {
 }
 
 extension Kind where Value == Int? {
-  /// A count, or `unlimited`.
   static var countOrUnlimited: Kind {
     Kind.scalar(
       "a count or unlimited", example: "100",
@@ -171,12 +164,11 @@ extension Kind where Value == Int? {
 }
 
 extension Kind where Value == UInt64 {
-  /// A count within a range.
   static func largeCount(_ range: ClosedRange<Int64>) -> Kind {
     .quantity(.count(range), make: { UInt64($0) }, write: { "\($0)" })
   }
 
-  /// A size in bytes, at least one.
+  /// Accepts a positive size, and returns bytes.
   static var memory: Kind {
     var dimension = Dimension.size
     dimension.range = 1...Dimension.size.range.upperBound
@@ -184,7 +176,7 @@ extension Kind where Value == UInt64 {
     return .quantity(dimension, make: { UInt64($0) }, write: sizeText)
   }
 
-  /// A bandwidth in bytes a second; 0 for `unlimited`.
+  /// Accepts a bandwidth, and returns bytes per second, or 0 for `unlimited`.
   static var bandwidth: Kind {
     Kind.scalar(
       "a bandwidth or unlimited", example: "20 Mbit/s",
@@ -195,7 +187,7 @@ extension Kind where Value == UInt64 {
   }
 }
 
-/// A size written exactly: `4 GiB`, `500 B`.
+/// Formats a size without rounding, such as `4 GiB` or `500 B`.
 func sizeText(_ bytes: UInt64) -> String {
   for (unit, shift) in [("TiB", 40), ("GiB", 30), ("MiB", 20), ("KiB", 10)]
   where bytes > 0 && bytes % (1 << shift) == 0 {
@@ -204,7 +196,7 @@ func sizeText(_ bytes: UInt64) -> String {
   return "\(bytes) B"
 }
 
-/// A bandwidth of so many bytes a second, written exactly: `20 Mbit/s`.
+/// Formats bytes per second without rounding, such as `20 Mbit/s`.
 func bandwidthText(_ bytes: UInt64) -> String {
   let units: [(String, UInt64)] = [
     ("Gbit/s", 125_000_000), ("Mbit/s", 125_000), ("kbit/s", 125),
@@ -216,7 +208,7 @@ func bandwidthText(_ bytes: UInt64) -> String {
 }
 
 extension Kind where Value == SeedRange {
-  /// `1..200`, or one seed.
+  /// Accepts one seed, or an inclusive range such as `1..200`.
   static var seeds: Kind {
     Kind.scalar(
       "a seed or a range of seeds", example: "1..200", pattern: "^[0-9]+(\\.\\.[0-9]+)?$",

@@ -1,4 +1,4 @@
-/// A part of the schema that an engine may not execute yet.
+/// A feature of scenario files that a system may not support.
 public enum ScenarioFeature: String, CaseIterable, Sendable {
   case partitions, crashes, pauses, byzantine, clocks, gst, schedule, liveness, draw, check
   case storeFaults = "store faults"
@@ -6,6 +6,6 @@ public enum ScenarioFeature: String, CaseIterable, Sendable {
   case exploration = "mode: explore"
   case memoryLimit = "limits.memory"
 
-  /// Whether a run means the same without it.
+  /// Whether a simulation can ignore the feature without changing its meaning.
   var isInert: Bool { self == .check || self == .memoryLimit }
 }

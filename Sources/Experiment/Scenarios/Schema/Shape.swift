@@ -1,21 +1,19 @@
-/// What a field may hold, as data: for hints, the JSON Schema and the reference.
+/// Describes the syntax of a field's value, for hints, the JSON Schema and the reference guide.
 indirect enum Shape: Sendable {
-  /// A text of a certain form.
+  /// A scalar, optionally constrained by a regular expression.
   case scalar(noun: String, example: String, pattern: String?)
-  /// One of some words.
+  /// One of the listed keywords.
   case words([String])
-  /// A mapping with known fields.
+  /// A mapping with declared fields.
   case object(name: String, fields: [FieldSummary])
-  /// A mapping from names of the author's choice.
+  /// A mapping with user-defined keys.
   case map(key: String, value: Shape)
-  /// A list.
   case list(Shape)
-  /// One of several shapes.
   case either([Shape])
-  /// Whatever another field decides; what it is, with its article.
+  /// Any value, with a description such as "a table".
   case anything(String)
 
-  /// What is expected, with its article, for messages.
+  /// A description for error messages, such as "a duration".
   var noun: String {
     switch self {
     case .scalar(let noun, _, _): noun
@@ -28,7 +26,7 @@ indirect enum Shape: Sendable {
     }
   }
 
-  /// The fields of an object, of whichever alternative has them.
+  /// The declared fields of this mapping, or of its alternatives.
   var fields: [FieldSummary] {
     switch self {
     case .object(_, let fields): fields
@@ -38,16 +36,13 @@ indirect enum Shape: Sendable {
   }
 }
 
-/// What the schema says about one field.
+/// The documentation of one field.
 struct FieldSummary: Sendable {
-  /// Its name.
   var name: String
-  /// What it may hold.
   var shape: Shape
-  /// What holds if it is left out, in words or as a value.
+  /// The default value, or a description of it.
   var absent: String
-  /// Whether it must be given.
   var isRequired: Bool
-  /// What it means, in one sentence.
+  /// A short description of the field.
   var about: String
 }

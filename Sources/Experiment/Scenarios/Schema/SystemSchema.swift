@@ -2,24 +2,24 @@ public import Determinism
 public import Outcomes
 public import TemporalLogic
 
-/// What a system offers to scenario files: the names that may stand in them, and their defaults.
+/// The names and defaults that a system offers to scenario files.
 ///
-/// The catalog fills it in. Validation knows a system only through this value, so that a new system
-/// costs no change here.
+/// Validation knows a system only through its schema, so a new system needs no change to this
+/// module.
 public struct SystemSchema: Sendable {
-  /// The name for `system:`.
+  /// The name by which `system:` selects the system.
   public var name: String
-  /// One sentence.
+  /// A one-sentence description.
   public var about: String
-  /// The variants that can be executed, the default first; `published`, `repaired` or both.
+  /// The supported variants (`published`, `repaired`), with the default first.
   public var variants: [String] = ["repaired"]
-  /// The operators whose variant can be chosen one by one.
+  /// The protocol components whose variant can be chosen separately.
   public var operators: [String] = []
   /// The groups of nodes, in the order of the cluster's node identifiers.
   public var groups: [Group] = []
   /// The names of the message types.
   public var messages: [String] = []
-  /// The type of the message that has some canonical bytes; nil where they are of none.
+  /// Decodes a message and returns the name of its type; nil if the bytes are not a message.
   public var messageType: @Sendable ([UInt8]) -> String? = { _ in nil }
   /// The names of the timers.
   public var timers: [String] = []
@@ -31,44 +31,41 @@ public struct SystemSchema: Sendable {
   public var parameters: [Parameter] = []
   /// The properties that can be checked.
   public var properties: [String] = []
-  /// Those of them that say what a paper says, and are checked only where a scenario asks for them.
+  /// The properties that state a paper's original claims. They are checked only on request.
   public var published: [String] = []
-  /// Properties of what happens only once a timer has fired. Explorations in which it cannot fire check them only if they are
-  /// asked to.
+  /// The properties that depend on a timer. If the timer cannot fire, model checking skips them by
+  /// default.
   public var timed: [(property: String, timer: String)] = []
-  /// What formulas in a scenario may speak of; nil where the system tells none.
+  /// The facts that a scenario's formulas can refer to; nil if the system declares none.
   public var facts: FactSchema?
-  /// The Byzantine behaviours, those that are not available yet included.
+  /// The Byzantine behaviours, including unavailable ones.
   public var behaviours: [Behaviour] = []
-  /// The mutants.
   public var mutants: [Mutant] = []
   /// The stages of a request whose latency is measured, such as `visible` and `final`.
   public var stages: [String] = []
-  /// Figures beyond those that every run has.
+  /// The system-specific metrics.
   public var figures: [Figure] = []
-  /// What the engine can do with this system; the rest is validated and then refused.
+  /// The supported scenario features. Using any other feature produces a diagnostic.
   public var executable: [ScenarioFeature] = ScenarioFeature.allCases
-  /// The settings that the nodes take from a scenario. Files that write any other are refused.
+  /// The optional settings that the nodes use. A file that sets any other is rejected.
   public var implements: [NodeSetting] = []
-  /// Values of scenario fields where a file leaves them out, such as `n`; paths as in `--set`.
+  /// System-specific defaults for scenario fields such as `n`, by field path.
   public var defaults: [Named<String>] = []
-  /// The system's own cross-checks, run on a scenario that is valid otherwise.
+  /// System-specific validation. It runs only on a scenario without other errors.
   public var check: @Sendable (Scenario) -> [Complaint] = { _ in [] }
 
-  /// How soon a healed core has done everything asked for, by the scenario's own times; nil where the
-  /// system cannot tell.
+  /// Computes the default deadline of the liveness phase; nil if the system has no such bound.
   public var progressBound: @Sendable (Scenario) -> Ticks? = { _ in nil }
 
-  /// A system with a name and nothing else.
   public init(name: String, about: String) {
     self.name = name
     self.about = about
   }
 
-  /// Whether the system has replicas, or clients. A system that is not known may have both.
+  /// Whether the system has a group with this role. Always true for an unknown system.
   func has(_ role: Group.Count) -> Bool { isStandIn || groups.contains { $0.count == role } }
 
-  /// Stands in for a system that is not known.
+  /// Whether this schema is the placeholder for an unknown system.
   var isStandIn: Bool { name.isEmpty }
 }
 
@@ -83,28 +80,25 @@ extension SystemSchema {
     case closedLoad
   }
 
-  /// A group of nodes.
+  /// A role of nodes, such as replica or client.
   public struct Group: Hashable, Sendable {
-    /// Its name for one node, as in `replica 0`.
+    /// The name of one node, such as `replica`.
     public var singular: String
-    /// Its name for all, as in `replicas`.
+    /// The name of the group, such as `replicas`.
     public var plural: String
-    /// How many there are.
     public var count: Count
 
-    /// How many nodes a group has.
+    /// The source of a group's size.
     public enum Count: Hashable, Sendable {
-      /// Always so many.
       case fixed(Int)
-      /// The field `n`. Only a system with such a group has the fields `n`, `f`, `quorum` and `unsafe`.
+      /// The field `n`. Such a group also enables the fields `f`, `quorum` and `unsafe`.
       case replicas
-      /// The field `clients.count`. Only a system with such a group has the field `clients`.
+      /// The field `clients.count`. Such a group enables the section `clients`.
       case clients
-      /// A parameter of the system, of kind count.
+      /// The named integer parameter of the system.
       case parameter(String)
     }
 
-    /// A group.
     public init(_ singular: String, _ plural: String, count: Count) {
       self.singular = singular
       self.plural = plural
@@ -112,30 +106,25 @@ extension SystemSchema {
     }
   }
 
-  /// A store of a node.
+  /// A durable store of a node, such as a write-ahead log.
   public struct Store: Hashable, Sendable {
-    /// Its name.
     public var name: String
-    /// The delay of a write where the scenario says none.
+    /// The default write latency, such as `1 ms`.
     public var delay: String
 
-    /// A store; the delay is written as in a file.
     public init(_ name: String, delay: String = "0 ms") {
       self.name = name
       self.delay = delay
     }
   }
 
-  /// An operation with a cost in time.
+  /// An operation that costs virtual CPU time.
   public struct Operation: Hashable, Sendable {
-    /// Its name.
     public var name: String
-    /// The cost where the scenario says none.
+    /// The default cost, such as `64 us`.
     public var price: String
-    /// What it is.
     public var about: String
 
-    /// An operation; the cost is written as in a file.
     public init(_ name: String, price: String = "0 us", about: String) {
       self.name = name
       self.price = price
@@ -145,16 +134,12 @@ extension SystemSchema {
 
   /// A parameter of the system, or an option of a behaviour.
   public struct Parameter: Hashable, Sendable {
-    /// Its name.
     public var name: String
-    /// What it may be.
     public var kind: ParameterKind
-    /// Its value where the scenario says none, as in a file; nil if it must be given.
+    /// The default in YAML syntax; nil if the parameter is required.
     public var standard: String?
-    /// What it means.
     public var about: String
 
-    /// A parameter.
     public init(_ name: String, _ kind: ParameterKind, _ standard: String?, about: String) {
       self.name = name
       self.kind = kind
@@ -163,22 +148,19 @@ extension SystemSchema {
     }
   }
 
-  /// A way to misbehave.
+  /// A Byzantine behaviour that scenarios can select.
   public struct Behaviour: Hashable, Sendable {
-    /// Its name.
     public var name: String
-    /// What it does, after "a liar".
+    /// A description that completes the sentence "A Byzantine node …".
     public var about: String
-    /// Its options.
     public var options: [Parameter]
-    /// The groups, by their names for one node, whose nodes can do it; empty for all.
+    /// The roles that can use the behaviour, such as `replica`. Empty means all roles.
     public var groups: [String]
-    /// Whether the engine can do it.
+    /// Whether the behaviour is implemented for this system.
     public var isAvailable: Bool
-    /// Why the engine cannot do it, where there is a reason to tell.
+    /// The reason why the behaviour is unavailable, if known.
     public var obstacle: String?
 
-    /// A behaviour.
     public init(
       _ name: String, about: String = "", options: [Parameter] = [], groups: [String] = [],
       isAvailable: Bool = true, obstacle: String? = nil
@@ -192,44 +174,39 @@ extension SystemSchema {
     }
   }
 
-  /// A system with one thing broken on purpose.
+  /// A deliberate bug, used to test that the properties detect it.
   public struct Mutant: Hashable, Sendable {
-    /// Its name.
     public var name: String
-    /// The property that it breaks.
+    /// The property that the bug violates.
     public var breaks: String
 
-    /// A mutant.
     public init(_ name: String, breaks: String) {
       self.name = name
       self.breaks = breaks
     }
   }
 
-  /// A number that a run reports.
+  /// A metric that a run reports.
   public struct Figure: Hashable, Sendable {
-    /// Its name, with dots.
+    /// The dotted name, such as `messages.sent`.
     public var name: String
-    /// What it counts.
     public var unit: FigureUnit
 
-    /// A figure.
     public init(_ name: String, _ unit: FigureUnit) {
       self.name = name
       self.unit = unit
     }
   }
 
-  /// What a system's own check has against a scenario.
+  /// An error from a system's own validation of a scenario.
   public struct Complaint: Hashable, Sendable {
-    /// The field, as in `--set`, such as `parameters.checkpoint`.
+    /// The path of the invalid field, such as `parameters.checkpoint`.
     public var path: String
-    /// What is wrong, without a full stop.
+    /// The error message, without a final full stop.
     public var message: String
-    /// The way out.
+    /// A suggestion for fixing the error.
     public var hint: String?
 
-    /// A complaint.
     public init(_ path: String, _ message: String, hint: String? = nil) {
       self.path = path
       self.message = message

@@ -1,16 +1,14 @@
 /// An exact decimal number: `coefficient / 10^scale`.
 ///
-/// Arithmetic is on integers and says when it overflows; nothing is ever rounded.
+/// Arithmetic reports overflow and never rounds.
 struct Decimal: Hashable, Sendable {
-  /// More digits than this are refused; with them no product below can overflow unseen.
+  /// The maximum number of digits in a literal. The product of two literals fits in `Int128`.
   static let longest = 18
 
-  /// The digits as a whole number.
   var coefficient: Int128
-  /// How many of the digits stand behind the point.
+  /// The number of digits after the decimal point.
   var scale: Int
 
-  /// A whole number.
   init(_ number: Int128) {
     coefficient = number
     scale = 0
@@ -21,9 +19,9 @@ struct Decimal: Hashable, Sendable {
     self.scale = scale
   }
 
-  /// Reads the digits at the start of a text: `13.3`, `4`, `1_000`; no sign, no exponent.
+  /// Parses a leading number such as `13.3` or `1_000`, without sign or exponent.
   ///
-  /// - Returns: The number and what follows it; nil if the text does not start with a number.
+  /// - Returns: The number and the remaining text; nil if there is no number or it is too long.
   static func prefix(of text: Substring) -> (number: Decimal, rest: Substring)? {
     var number = Decimal(0)
     var digits = 0
@@ -36,7 +34,7 @@ struct Decimal: Hashable, Sendable {
         number.coefficient = number.coefficient * 10 + digit
         if inFraction { number.scale += 1 }
       } else if character == "_", digits > 0, !inFraction, isDigit(second(of: rest)) {
-        // A separator of thousands.
+        // Skip the digit separator.
       } else if character == ".", digits > 0, !inFraction, isDigit(second(of: rest)) {
         inFraction = true
       } else {
@@ -69,10 +67,9 @@ struct Decimal: Hashable, Sendable {
     return overflow ? nil : Decimal(coefficient: sum, scale: wanted)
   }
 
-  /// The same number with the other sign.
   var negated: Decimal { Decimal(coefficient: -coefficient, scale: scale) }
 
-  /// The number times a fraction, if that is whole and fits.
+  /// Multiplies by a fraction and converts the result to an integer, without rounding.
   func whole(times numerator: Int128, over denominator: Int128) -> WholeNumber {
     let (top, overflow) = coefficient.multipliedReportingOverflow(by: numerator)
     guard !overflow, let power = Self.power(scale) else { return .tooLarge }
@@ -88,14 +85,14 @@ struct Decimal: Hashable, Sendable {
     return overflow ? nil : product
   }
 
-  /// 10^exponent, nil where it does not fit.
+  /// Returns 10^exponent; nil if it is out of range.
   static func power(_ exponent: Int) -> Int128? {
     guard (0...37).contains(exponent) else { return nil }
     return (0..<exponent).reduce(1) { power, _ in power * 10 }
   }
 }
 
-/// What becomes of a decimal number that has to be whole.
+/// The result of converting a decimal number to an integer exactly.
 enum WholeNumber: Hashable, Sendable {
   case number(Int64)
   case fraction

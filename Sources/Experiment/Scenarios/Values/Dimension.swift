@@ -1,9 +1,9 @@
-/// What a number with a unit measures, and in which units it may be written.
+/// A physical dimension, such as time or size, with the units that scenario files accept.
 ///
-/// Every value becomes a whole number of the smallest step that matters: microseconds, bytes, bytes
-/// a second. A value between two steps is refused, so what is written is what runs.
+/// Values are integer multiples of a base unit, such as 1 µs. Finer values are rejected, not
+/// rounded.
 struct Dimension: Sendable {
-  /// One way to write the unit: so many base steps, as a fraction.
+  /// A unit, equal to `numerator / denominator` base units.
   struct Unit: Sendable {
     var spellings: [String]
     var numerator: Int128
@@ -16,17 +16,16 @@ struct Dimension: Sendable {
     }
   }
 
-  /// With its article: `a duration`.
+  /// The name in messages, such as `a duration`.
   var noun: String
-  /// The base step, for messages: `1 us`.
+  /// The base unit in messages, such as `1 us`.
   var step: String
-  /// An example.
   var example: String
-  /// The units; a spelling "" is a bare number.
+  /// The accepted units. An empty spelling allows a number without a unit.
   var units: [Unit]
-  /// The values allowed, in base steps.
+  /// The allowed values, in base units.
   var range: ClosedRange<Int64>
-  /// The range in words.
+  /// The allowed range as text, for hints.
   var rangeText: String
 
   /// The units as a list for hints.
@@ -34,7 +33,7 @@ struct Dimension: Sendable {
     units.map { $0.spellings[0].isEmpty ? "none" : $0.spellings[0] }
   }
 
-  /// A regular expression for editors; the parser is the judge.
+  /// An approximate regular expression for the JSON Schema. The parser is stricter.
   var pattern: String {
     let sign = range.lowerBound < 0 ? "-?" : ""
     let spellings = units.flatMap(\.spellings).filter { !$0.isEmpty }
@@ -60,7 +59,7 @@ extension Dimension {
     Unit("h", numerator: 3_600_000_000), Unit("d", numerator: 86_400_000_000),
   ]
 
-  /// Bytes.
+  /// A size in bytes.
   static let size = Dimension(
     noun: "a size", step: "1 B", example: "500 B",
     units: [
@@ -71,7 +70,7 @@ extension Dimension {
     ],
     range: 0...(1 << 53 - 1), rangeText: "0 B to 8 PiB")
 
-  /// Bytes a second.
+  /// A bandwidth in bytes per second.
   static let bandwidth = Dimension(
     noun: "a bandwidth", step: "8 bit/s", example: "20 Mbit/s",
     units: [
@@ -82,7 +81,7 @@ extension Dimension {
     ],
     range: 1...(1 << 53 - 1), rangeText: "8 bit/s to 72 Pbit/s")
 
-  /// How many.
+  /// An integer, with an optional suffix `k`, `M` or `G`.
   static func count(_ range: ClosedRange<Int64>) -> Dimension {
     Dimension(
       noun: "a count", step: "1", example: "50M",
@@ -108,7 +107,7 @@ extension Dimension {
     ],
     range: -500_000_000...500_000_000, rangeText: "-50 % to 50 %")
 
-  /// A share in parts per billion.
+  /// A probability in parts per billion.
   static let share = Dimension(
     noun: "a probability", step: "one part per billion", example: "0.5 %",
     units: [
@@ -117,7 +116,7 @@ extension Dimension {
     ],
     range: 0...1_000_000_000, rangeText: "0 % to 100 %")
 
-  /// A throughput in thousandths a second, as reports print it.
+  /// A throughput in thousandths of a request per second.
   static let throughput = Dimension(
     noun: "a rate", step: "0.001/s", example: "200/s",
     units: [
@@ -127,12 +126,12 @@ extension Dimension {
     ],
     range: 0...(1 << 53 - 1), rangeText: "0/s to 9P/s")
 
-  /// What separates a number from its unit is at most spaces.
+  /// Returns the unit with exactly this spelling.
   func unit(spelled text: String) -> Unit? {
     units.first { unit in unit.spellings.contains { $0.utf8.elementsEqual(text.utf8) } }
   }
 
-  /// Reads a whole text as a value of this dimension, in base steps.
+  /// Parses a number with a unit, and returns it in base units.
   func parse(_ text: String) throws(Malformed) -> Int64 {
     let isNegative = text.utf8.first == UInt8(ascii: "-")
     let unsigned = isNegative ? text.dropFirst() : text[...]
@@ -148,7 +147,7 @@ extension Dimension {
     return try base(of: signed, in: unit, text: text)
   }
 
-  /// The unit that follows a number.
+  /// Parses `rest` as a unit. `text` is the whole value, for error messages.
   func unit(after text: String, rest: String) throws(Malformed) -> Unit {
     if let unit = unit(spelled: rest) { return unit }
     let names = unitNames.joined(separator: ", ")
@@ -161,7 +160,7 @@ extension Dimension {
       hint: "\(writeIt); units: \(names)")
   }
 
-  /// The value of a number with a unit, in base steps.
+  /// Converts a number to base units, and checks that it is an integer within the range.
   func base(of number: Decimal, in unit: Unit, text: String) throws(Malformed) -> Int64 {
     switch number.whole(times: unit.numerator, over: unit.denominator) {
     case .number(let value) where range.contains(value): return value

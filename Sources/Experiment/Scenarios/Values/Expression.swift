@@ -1,27 +1,27 @@
 import Diagnostics
 
-/// A linear expression such as `160.064 ms + 3 * $replicaDelay`, worth a whole number of steps.
+/// Evaluates a linear expression such as `160.064 ms + 3 * $replicaDelay`.
 ///
-/// Terms are added or subtracted; a term is a product of numbers with at most one quantity. Names
-/// stand for values of `let:`, and `n` and `f` for the cluster's; the `$` may be left out.
+/// Each term is a product in which at most one factor has a unit. The variables are those of
+/// `let:`, plus `n` and `f`. The `$` is optional.
 struct Expression {
-  /// A number, or a number with a unit in base steps.
+  /// A plain number, or a quantity in base units.
   private enum Factor {
     case number(Decimal)
     case quantity(Decimal)
   }
 
-  /// More terms and factors than this are refused.
+  /// The maximum number of factors in the whole expression.
   private static let maxFactors = 100
 
   private let text: String
   private let dimension: Dimension
-  /// What names stand for, as text.
+  /// The variables with their unparsed values.
   private let names: [Named<String>]
   private var rest: Substring
   private var factors = 0
 
-  /// The value of an expression in the steps of a dimension.
+  /// Evaluates an expression, in the base units of `dimension`.
   static func value(
     of text: String, in dimension: Dimension, names: [Named<String>]
   ) throws(Malformed) -> Int64 {
@@ -56,7 +56,7 @@ struct Expression {
 
   private mutating func product() throws(Malformed) -> Decimal {
     var value = Decimal(1)
-    var hasQuantity = dimension.unit(spelled: "") != nil  // There a bare number is a quantity.
+    var hasQuantity = dimension.unit(spelled: "") != nil  // Counts need no unit.
     repeat {
       switch try factor() {
       case .number(let number):
@@ -124,7 +124,7 @@ struct Expression {
     return true
   }
 
-  /// A name, or the unit after a number.
+  /// Consumes a variable name or a unit.
   private mutating func takeWord() -> String {
     let word = rest.unicodeScalars.prefix {
       ("a"..."z").contains($0) || ("A"..."Z").contains($0) || ("0"..."9").contains($0)

@@ -1,11 +1,11 @@
 import CData
 import Determinism
 
-/// A table of measured round trips: one row for each pair of regions, or a matrix.
+/// Measured round-trip times between regions, parsed from CSV: one row per pair, or a matrix.
 ///
-/// A scenario can name any file as its table. So no error quotes the text.
+/// A scenario can name any file as its table, so errors never quote the file's contents.
 struct LatencyTable: Sendable {
-  /// A mistake, with the index of its line.
+  /// A parse error, with its line index from 0.
   struct Mistake: Error {
     let line: Int
     let message: String
@@ -21,19 +21,19 @@ struct LatencyTable: Sendable {
   private var trips: [[String]: RoundTrip] = [:]
   /// The regions, sorted.
   private(set) var regions: [String] = []
-  /// Whether a header shows that the text is meant as a table.
+  /// Whether the file has a header row.
   private(set) var hasHeader = true
   /// The names of the columns that are not read.
   private(set) var unused: [String] = []
 
-  /// The table that ships with the program.
+  /// The built-in measurements between AWS regions.
   static let aws: LatencyTable? = {
-    // The text is static, and ends in a zero.
+    // The C string is static and null-terminated.
     let text = unsafe String(cString: nocturne_aws_round_trips())
     return try? LatencyTable(text.split(separator: "\n").map(String.init))
   }()
 
-  /// The round trip from one region to another, or else the one in the other direction.
+  /// The round-trip time between two regions. Falls back to the opposite direction.
   subscript(from: String, to: String) -> RoundTrip? { trips[[from, to]] ?? trips[[to, from]] }
 
   init(_ lines: [String]) throws(Mistake) {
@@ -90,7 +90,7 @@ struct LatencyTable: Sendable {
     regions = Set(trips.keys.joined()).sorted()
   }
 
-  /// Adds a pair from its cells: the median, and perhaps the 90th percentile.
+  /// Adds the round trip between two regions. `cells` holds the median and, optionally, the p90.
   private mutating func add(_ from: String, _ to: String, _ cells: [(String, Column)], _ line: Int)
     throws(Mistake)
   {
@@ -111,7 +111,7 @@ struct LatencyTable: Sendable {
     }
   }
 
-  /// A region's name as reports and expectations have it: "New York" is `New-York`.
+  /// Normalises a region's name: "New York" becomes `New-York`.
   static func name(_ text: String) -> String {
     let words = text.utf8.split { !isWordByte($0) && $0 != UInt8(ascii: "_") }
     return String(decoding: Array(words.joined(separator: "-".utf8)), as: UTF8.self)
@@ -121,7 +121,7 @@ struct LatencyTable: Sendable {
     (0x30...0x39).contains(byte) || (0x61...0x7A).contains(byte | 0x20)
   }
 
-  /// The cells of a line, without quotes and outer spaces. If semicolons separate them, a comma is a decimal point.
+  /// Splits a CSV line into trimmed, unquoted cells. With `;` as separator, `,` is a decimal point.
   private static func cells(of line: String, _ separator: UInt8) -> [String] {
     var (cells, isQuoted) = ([[UInt8]()], false)
     for byte in line.utf8 {
@@ -139,7 +139,7 @@ struct LatencyTable: Sendable {
   }
 }
 
-/// The meaning and unit of a column, read from the words of its name.
+/// The meaning and unit of a CSV column, inferred from its header.
 private struct Column {
   enum Role { case from, to, p50, p90, typical }
 
@@ -168,7 +168,7 @@ private struct Column {
 
   init(_ name: String) {
     let words = name.lowercased().split { !$0.isLetter && !$0.isNumber }.flatMap(Self.splitUnit)
-    // The smallest, because "micro seconds" has two.
+    // Take the smallest unit: "micro seconds" matches both "micro" and "seconds".
     let unit = words.compactMap { Self.units[$0] }.min()
     let rest = words.filter {
       Self.units[$0] == nil && !(Self.measures + Self.fillers).contains($0)
@@ -179,7 +179,7 @@ private struct Column {
     isOneWay = words.contains("owd") || words.joined().contains("oneway")
   }
 
-  /// Splits a word such as `rttus` before its unit. A final `s` alone is a plural.
+  /// Splits off a unit suffix, as in `rttus`. A lone final `s` is a plural, not seconds.
   private static func splitUnit(_ word: Substring) -> [String] {
     let stems = measures + fillers + roles.flatMap(\.names) + ["delay"]
     for length in 2...12 where units[String(word.suffix(length))] != nil {
@@ -191,13 +191,13 @@ private struct Column {
     return [String(word)]
   }
 
-  /// Whether the scale of both columns is clear. Beside `p50_us`, a plain `p90` could be in either unit.
+  /// Whether both columns have unambiguous units. Next to `p50_us`, a plain `p90` is ambiguous.
   func agrees(with other: Column) -> Bool {
     let named = [exponent, other.exponent].compactMap(\.self)
     return isOneWay == other.isOneWay && (named.count != 1 || named == [3])
   }
 
-  /// The round trip in a cell such as `100.1234`, `1e2` or `0.1 s`, rounded; nil if it is not a time, or exceeds an hour.
+  /// Parses a cell such as `1e2` or `0.1 s` as a round-trip time; nil if invalid or above one hour.
   func microseconds(_ cell: String) -> UInt64? {
     let text = cell.lowercased()
     let unit = String(text.reversed().prefix(while: \.isLetter).reversed())

@@ -1,4 +1,4 @@
-/// Why a text is not the value it should be.
+/// An error in a scalar value. The caller adds the source location.
 struct Malformed: Error {
   var code: ScenarioDiagnostic
   var message: String

@@ -1,15 +1,11 @@
 public import Determinism
 
-/// How often something happens: so many times in a span of time, in lowest terms.
+/// An exact rate: `count` events per `span`, in lowest terms.
 public struct Rate: Hashable, Sendable {
-  /// How many, at least 1.
   public let count: UInt64
-  /// In how long, at least 1 µs.
   public let span: Ticks
 
-  /// A rate in lowest terms.
-  ///
-  /// - Precondition: Both are above 0.
+  /// - Precondition: `count` and `span` are positive.
   public init(_ count: UInt64, per span: Ticks) {
     precondition(count > 0 && span > .zero, "a rate needs something in some time")
     var (left, right) = (count, span.microseconds)
@@ -20,7 +16,7 @@ public struct Rate: Hashable, Sendable {
 }
 
 extension Rate: CustomStringConvertible {
-  /// Written so that it reads back the same: `200/s`, or `1 per 3 s`.
+  /// The exact rate in the syntax of scenario files, such as `200/s` or `1 per 3 s`.
   public var description: String {
     for (unit, length) in Self.units {
       let (product, overflow) = count.multipliedReportingOverflow(by: length)
@@ -35,7 +31,7 @@ extension Rate: CustomStringConvertible {
     ("s", 1_000_000), ("min", 60_000_000), ("h", 3_600_000_000), ("ms", 1_000),
   ]
 
-  /// Reads `200/s`, `12.5/min`, `1 per 3 s`.
+  /// Parses a rate such as `200/s`, `12.5/min` or `1 per 3 s`.
   init(parsing text: String) throws(Malformed) {
     let hint = "write a rate as in '200/s', '1/min' or '1 per 3 s'"
     guard let (number, rest) = Decimal.prefix(of: text[...]) else {
@@ -64,7 +60,7 @@ extension Rate: CustomStringConvertible {
   }
 }
 
-/// A duration written exactly: `13.3 ms`, `64 us`, `90 s`.
+/// Formats a duration without rounding, such as `13.3 ms` or `64 us`.
 func durationText(_ duration: Ticks) -> String {
   guard duration != .never else { return "never" }
   let count = duration.microseconds

@@ -1,11 +1,9 @@
-/// What a scenario file says of one case, as data: to be changed, and written as a file again.
+/// The editable YAML of one case, which can be saved as a scenario file.
 ///
-/// It has the author's own words, without what defaults fill in; values of `let:` stand where they are
-/// used, and the values of the case in their places.
+/// Overrides are applied and `let:` variables are substituted. Defaults are not filled in.
 public struct ScenarioDocument: Sendable {
   private var tree: YAMLNode
 
-  /// The document of a case's tree; references to values of `let:` are looked up in the reading.
   init(_ tree: YAMLNode, reading: Reading) {
     self.tree = Self.resolved(tree.withoutAbsent(), reading)
     remove("let")
@@ -25,9 +23,7 @@ public struct ScenarioDocument: Sendable {
     return node
   }
 
-  /// Puts a value, as it would be written in a file, at the path of a field.
-  ///
-  /// - Returns: Whether there is such a place.
+  /// Sets the field at `path` to a value in YAML syntax. Returns false if either is invalid.
   @discardableResult
   public mutating func set(_ path: String, _ value: String) -> Bool {
     guard let components = FieldPath.components(path), let node = YAMLNode(standard: value) else {
@@ -41,13 +37,13 @@ public struct ScenarioDocument: Sendable {
     }
   }
 
-  /// Takes out what stands at the path of a field, if anything.
+  /// Removes the field at `path`, if it exists.
   public mutating func remove(_ path: String) {
     guard let components = FieldPath.components(path) else { return }
     tree.remove(at: components[...])
   }
 
-  /// Takes out the fields of the top that hold an empty list or mapping.
+  /// Removes the top-level fields that hold an empty list or mapping.
   public mutating func removeEmpty() {
     for entry in tree.entries {
       switch entry.value.content {
@@ -58,24 +54,24 @@ public struct ScenarioDocument: Sendable {
     }
   }
 
-  /// The text of a scalar.
+  /// Returns the scalar at `path`, if there is one.
   public func text(_ path: String) -> String? {
     FieldPath.components(path).flatMap { tree.at($0[...]) }?.text
   }
 
-  /// Where a step of the schedule stands, counted from 0.
+  /// Returns the source location of the schedule step with an index, from 0.
   func place(ofStep step: Int) -> Place? {
     guard case .sequence(let items)? = tree["schedule"]?.content else { return nil }
     let steps = items.filter { $0["then"] == nil }
     return steps.indices.contains(step) ? steps[step].place : nil
   }
 
-  /// Where the value of a field stands, or the nearest one around it.
+  /// Returns the source location of a field, or of its nearest ancestor.
   func place(of path: [String]) -> Place? {
     path.indices.reversed().lazy.compactMap { tree.at(path[...$0])?.place }.first
   }
 
-  /// How many items a list has, 0 for what is no list.
+  /// Returns the length of the list at `path`; 0 if there is no list.
   public func itemCount(_ path: String) -> Int {
     guard let node = FieldPath.components(path).flatMap({ tree.at($0[...]) }),
       case .sequence(let items) = node.content
@@ -83,20 +79,20 @@ public struct ScenarioDocument: Sendable {
     return items.count
   }
 
-  /// The keys of a mapping in order, none for what is no mapping.
+  /// Returns the keys of the mapping at `path`; empty if there is no mapping.
   public func keys(_ path: String) -> [String] {
     guard !path.isEmpty else { return tree.entries.map(\.key) }
     return FieldPath.components(path).flatMap { tree.at($0[...]) }?.entries.map(\.key) ?? []
   }
 
-  /// The document as a file: a field of the top a line where it fits, else a block.
+  /// The document as YAML. A field uses flow style if it fits on a line, and block style otherwise.
   public var yaml: String {
     var lines: [String] = []
     for entry in tree.entries { Self.write(entry, margin: "", to: &lines) }
     return lines.map { $0 + "\n" }.joined()
   }
 
-  /// Lines longer than this are broken where the tree lets them.
+  /// The preferred maximum line length.
   private static let width = 100
 
   private static func write(_ entry: YAMLEntry, margin: String, to lines: inout [String]) {
@@ -117,7 +113,7 @@ public struct ScenarioDocument: Sendable {
 }
 
 extension YAMLNode {
-  /// Takes out what stands at a path, if anything.
+  /// Removes the descendant at `path`, if it exists.
   mutating func remove(at path: ArraySlice<String>) {
     guard let component = path.first else { return }
     let rest = path.dropFirst()

@@ -1,6 +1,6 @@
-/// Puts the nodes of a parser's events together, within limits and without recursion.
+/// Builds a YAML tree from parser events, without recursion, and enforces the size limits.
 struct TreeBuilder {
-  /// Why the document is refused.
+  /// An error in the document's structure or size.
   struct Refusal {
     var code: ScenarioDiagnostic
     var range: Range<Int>
@@ -13,11 +13,11 @@ struct TreeBuilder {
     var node: YAMLNode
     var items: [YAMLNode] = []
     var entries: [YAMLEntry] = []
-    /// The keys so far, as bytes: two spellings of one letter are two keys.
+    /// The keys so far. They are compared as bytes, without Unicode normalisation.
     var keys: Set<[UInt8]> = []
-    /// The key that waits for its value.
+    /// The key whose value comes next.
     var key: YAMLNode?
-    /// Whether that key is left out, since it is not one or is there already.
+    /// Whether to drop the current entry, because its key is a duplicate or not a scalar.
     var isRefused = false
     var isMapping: Bool
   }
@@ -27,9 +27,8 @@ struct TreeBuilder {
   private var count = 0
   /// The finished tree.
   private(set) var root: YAMLNode?
-  /// What is wrong so far.
   private(set) var refusals: [Refusal] = []
-  /// Whether reading on makes no sense.
+  /// Whether a fatal error has ended parsing.
   private(set) var isOver = false
 
   init(limits: YAMLLimits) { self.limits = limits }
@@ -64,7 +63,7 @@ struct TreeBuilder {
       top.items.append(node)
     } else if let key = top.key {
       var node = node
-      // The library does not say where an empty value stands.
+      // libfyaml gives no location for an empty value, so use the key's location.
       if node.isNull, node.place.range.isEmpty { node.place = key.place }
       if !top.isRefused {
         top.entries.append(YAMLEntry(key: key.text ?? "", place: key.place, value: node))

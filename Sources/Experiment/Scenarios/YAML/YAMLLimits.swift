@@ -1,12 +1,11 @@
-/// How much of a YAML document is read before it is refused.
+/// The size limits of a YAML document.
 struct YAMLLimits: Sendable {
-  /// Bytes of the text.
   var bytes = 1 << 20
-  /// Levels of mappings and sequences in each other.
+  /// The maximum nesting depth.
   var depth = 64
-  /// Keys of one mapping.
+  /// The maximum number of keys in one mapping.
   var keys = 5_000
-  /// Scalars, sequences and mappings.
+  /// The maximum total number of scalars, sequences and mappings.
   var nodes = 200_000
 
   /// The limits of scenario files.

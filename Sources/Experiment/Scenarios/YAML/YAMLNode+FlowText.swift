@@ -1,5 +1,5 @@
 extension YAMLNode {
-  /// The node on one line, as it could be written in a file: the same for all spellings of a tree.
+  /// The node as one line of normalised YAML in flow style.
   var flowText: String {
     switch content {
     case .scalar(let text, let isPlain): Self.scalarText(text, isPlain: isPlain)
@@ -11,7 +11,7 @@ extension YAMLNode {
     }
   }
 
-  /// A scalar, in quotes only where it could be read as something else.
+  /// Formats a scalar, with quotes only where they are needed.
   private static func scalarText(_ text: String, isPlain: Bool) -> String {
     if isPlain, ["", "~", "null"].contains(text) { return "null" }
     let isSafe =
@@ -36,7 +36,7 @@ extension YAMLNode {
     return quoted + "\""
   }
 
-  /// Whether a byte has no meaning in YAML.
+  /// Whether a byte is safe in an unquoted scalar.
   private static func isPlainByte(_ byte: UInt8) -> Bool {
     switch byte {
     case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),

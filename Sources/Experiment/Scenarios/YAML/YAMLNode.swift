@@ -1,21 +1,17 @@
 import Diagnostics
 
-/// A node of a YAML document, with the bytes it came from.
+/// A node of a YAML document, with its source location.
 ///
-/// Scalars keep their text; what a text means is decided by the field that it stands in, so none of
-/// the old surprises (`no` as false, `1:30` as a number) can occur.
+/// Scalars stay text until a field parses them. So `no` never becomes false, nor `1:30` a number.
 struct YAMLNode: Sendable {
-  /// What a node is.
   enum Content: Sendable {
-    /// Text; plain if it stands without quotes.
+    /// A scalar. `isPlain` means unquoted.
     case scalar(String, isPlain: Bool)
     case sequence([YAMLNode])
     case mapping([YAMLEntry])
   }
 
-  /// What the node is.
   var content: Content
-  /// Where it stands.
   var place: Place
 
   /// The text of a scalar.
@@ -23,7 +19,7 @@ struct YAMLNode: Sendable {
     if case .scalar(let text, _) = content { text } else { nil }
   }
 
-  /// Whether the node says that there is nothing: an empty value, `~` or `null`, without quotes.
+  /// Whether the node is an unquoted empty value, `~` or `null`.
   var isNull: Bool {
     if case .scalar(let text, true) = content { ["", "~", "null"].contains(text) } else { false }
   }
@@ -33,10 +29,9 @@ struct YAMLNode: Sendable {
     if case .mapping(let entries) = content { entries } else { [] }
   }
 
-  /// The value of a key.
   subscript(key: String) -> YAMLNode? { entries.first { $0.key == key }?.value }
 
-  /// What the node is, for messages.
+  /// A short description of the node, for error messages.
   var noun: String {
     switch content {
     case .scalar(let text, _): isNull ? "nothing" : "'\(text.prefix(60))'"
@@ -45,7 +40,7 @@ struct YAMLNode: Sendable {
     }
   }
 
-  /// How many nodes the tree has, itself included.
+  /// The number of nodes in the tree, including this node and mapping keys.
   var size: Int {
     switch content {
     case .scalar: 1
@@ -54,7 +49,7 @@ struct YAMLNode: Sendable {
     }
   }
 
-  /// What a copy costs in values: a scalar counts once more for each 64 bytes of its text.
+  /// An estimate of memory use: `size`, plus one per 64 bytes of scalar text.
   var weight: Int {
     switch content {
     case .scalar(let text, _): 1 + text.utf8.count / 64
@@ -65,7 +60,7 @@ struct YAMLNode: Sendable {
 }
 
 extension YAMLNode {
-  /// The tree of a default text, which stands nowhere; nil if it is not YAML.
+  /// Parses YAML that has no source location, such as a default; nil if it is malformed.
   init?(standard text: String) {
     switch text {
     case "{}": self.init(content: .mapping([]), place: Reading.nowhere)
@@ -80,25 +75,21 @@ extension YAMLNode {
     }
   }
 
-  /// Bytes that may make a text more than a plain scalar.
+  /// The YAML punctuation that requires the full parser.
   private static let structure = Array("{}[]:,#'\"".utf8)
 }
 
-/// A key of a mapping with its value; keys are texts.
+/// A key-value pair of a YAML mapping.
 struct YAMLEntry: Sendable {
-  /// The key.
   var key: String
-  /// Where the key stands.
+  /// The source location of the key.
   var place: Place
-  /// What it maps to.
   var value: YAMLNode
 }
 
-/// Bytes of one of the texts that make up a scenario: the file, the command line's overrides, the
-/// system's defaults.
+/// A byte range in the scenario file or in a `--set` override.
 struct Place: Hashable, Sendable {
-  /// The index of the text.
+  /// The index of the source text: 0 for the file, then the overrides; -1 for a default.
   var text: Int
-  /// The bytes in it.
   var range: Range<Int>
 }

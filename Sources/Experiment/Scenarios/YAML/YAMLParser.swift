@@ -1,28 +1,24 @@
 import CFYAML
 import Diagnostics
 
-/// Parses YAML 1.2 into a positioned tree; the only file that calls libfyaml.
+/// Parses YAML 1.2 into a tree with source locations. This is the only file that calls libfyaml.
 ///
-/// The parser's events are used, not its documents: nothing is resolved or copied behind our back,
-/// and the limits hold while the text is read. Anchors, aliases, tags and second documents are
-/// refused, since a scenario needs none and each hides something from its reader.
+/// It uses the event API, so that size limits apply during parsing. Anchors, aliases, tags and
+/// multiple documents are rejected: scenarios do not need them, and they make files harder to read.
 struct YAMLParser {
   private let source: SourceText
   private let textIndex: Int
   private let limits: YAMLLimits
   private var diagnostics: [Diagnostic] = []
-  /// Whether the tree is of no use.
+  /// Whether a fatal error has ended parsing.
   private var isOver = false
-  /// Where the last event ended.
+  /// The byte offset at which the previous event ended.
   private var lastEnd = 0
 
-  /// Parses one document.
+  /// Parses one document. `textIndex` identifies `source` in the tree's locations.
   ///
-  /// - Parameters:
-  ///   - source: Any bytes.
-  ///   - textIndex: The index that places will carry.
-  /// - Returns: The tree, nil if there is none, and what is wrong. An empty document is an empty
-  ///   mapping.
+  /// - Returns: The diagnostics and the tree, which is nil after a fatal error. An empty document
+  ///   gives an empty mapping.
   static func parse(
     _ source: SourceText, textIndex: Int, limits: YAMLLimits = .standard
   ) -> (tree: YAMLNode?, diagnostics: [Diagnostic]) {
@@ -47,7 +43,7 @@ struct YAMLParser {
     diagnostics.append(Diagnostic(in: source, at: range, code: code, message: message, hint: hint))
   }
 
-  /// Refuses what should not reach the C library at all.
+  /// Rejects oversized input, invalid UTF-8 and control characters before libfyaml sees them.
   private mutating func checkBytes() -> Bool {
     guard source.bytes.count <= limits.bytes else {
       report(
@@ -73,46 +69,47 @@ struct YAMLParser {
   }
 
   private mutating func parseEvents() -> YAMLNode? {
-    // The C structs below are plain values with pointers that are nil or outlive their use; the
-    // library owns the objects that it makes until they are destroyed, after their last use.
+    // The pointers in these C structs are nil or outlive their use. Each libfyaml object is
+    // destroyed by a `defer`, after its last use.
     var quiet = unsafe fy_diag_cfg()
     unsafe fy_diag_cfg_default(&quiet)
-    unsafe quiet.fp = nil  // Nothing is printed; findings are ours to show.
+    unsafe quiet.fp = nil  // Stops libfyaml from printing errors.
     let errorLog = unsafe fy_diag_create(&quiet)
-    defer { unsafe fy_diag_destroy(errorLog) }  // Made above, used no more.
-    unsafe fy_diag_set_collect_errors(errorLog, true)  // A live object.
-    var configuration = unsafe fy_parse_cfg()  // Pointers that are nil.
-    unsafe configuration.diag = errorLog  // Lives longer than the parser.
-    unsafe configuration.flags = fy_parse_cfg_flags(  // A field of a plain struct.
+    defer { unsafe fy_diag_destroy(errorLog) }
+    unsafe fy_diag_set_collect_errors(errorLog, true)
+    var configuration = unsafe fy_parse_cfg()
+    unsafe configuration.diag = errorLog
+    unsafe configuration.flags = fy_parse_cfg_flags(
       FYPCF_QUIET.rawValue | FYPCF_COLLECT_DIAG.rawValue | FYPCF_JSON_NONE.rawValue
         | FYPCF_DEFAULT_VERSION_1_2.rawValue)
-    guard let parser = unsafe fy_parser_create(&configuration) else {  // It copies its argument.
+    guard let parser = unsafe fy_parser_create(&configuration) else {
       report(.yamlSyntax, 0..<1, "the YAML parser did not start")
       return nil
     }
-    defer { unsafe fy_parser_destroy(parser) }  // Made above, used no more.
+    defer { unsafe fy_parser_destroy(parser) }
     // Without a last newline libfyaml 0.7.12 reads past the end of some block scalars.
     let ended = source.bytes + [UInt8(ascii: "\n")]
-    // The library reads the bytes while events are taken, all within the closure.
+    // libfyaml reads the buffer only within this closure.
     let root = unsafe ended.withUnsafeBytes { buffer -> YAMLNode? in
       guard let start = buffer.baseAddress else { return nil }
-      let characters = unsafe start.assumingMemoryBound(to: CChar.self)  // Any byte is one.
-      // The text stays where it is until the closure ends.
+      // `CChar` and `UInt8` have the same layout.
+      let characters = unsafe start.assumingMemoryBound(to: CChar.self)
+      // The buffer and the parser stay valid until the closure ends.
       guard unsafe fy_parser_set_string(parser, characters, buffer.count) == 0 else { return nil }
-      return unsafe takeEvents(from: parser)  // A live parser.
+      return unsafe takeEvents(from: parser)
     }
-    if !isOver { unsafe takeErrors(from: errorLog) }  // A live object.
+    if !isOver { unsafe takeErrors(from: errorLog) }  // The log is valid until the return.
     guard !isOver else { return nil }
     return root ?? node(.mapping([]), 0..<0)
   }
 
-  /// Reads events until the stream ends or something is wrong.
+  /// Builds the tree from parser events, until the stream ends or a fatal error occurs.
   private mutating func takeEvents(from parser: OpaquePointer) -> YAMLNode? {
     var builder = TreeBuilder(limits: limits)
     var documents = 0
     var hasAlias = false
-    defer { isOver = isOver || hasAlias }  // What it stands for is not known.
-    // Each event is live until it is freed at the end of its turn.
+    defer { isOver = isOver || hasAlias }  // Aliases leave the tree incomplete.
+    // Each event is valid until it is freed at the end of its iteration.
     while !isOver, let event = unsafe fy_parser_parse(parser) {
       defer { unsafe fy_parser_event_free(parser, event) }
       let range = unsafe range(of: event)
@@ -135,7 +132,7 @@ struct YAMLParser {
         if documents > 1 {
           report(.severalDocuments, range, "a second document begins here", hint: "use two files")
         }
-      default: break  // Stream marks and the like: a C enumeration, open for more.
+      default: break  // Other events, such as the stream's start, carry no content.
       }
       if builder.isOver { break }
     }
@@ -151,13 +148,13 @@ struct YAMLParser {
     YAMLNode(content: content, place: Place(text: textIndex, range: range))
   }
 
-  /// The library's marks leave the quotes out.
+  /// Extends a scalar's range to include its quotes, which libfyaml leaves out.
   private func quoted(_ range: Range<Int>) -> Range<Int> {
     max(0, range.lowerBound - 1)..<min(source.bytes.count, range.upperBound + 1)
   }
 
   private mutating func range(of event: UnsafeMutablePointer<fy_event>) -> Range<Int> {
-    // The event is live; marks that it lacks are nil, and offsets are clamped to the text.
+    // The caller keeps the event valid. Missing positions are nil, and offsets are clamped.
     guard let start = unsafe fy_event_start_mark(event)?.pointee.input_pos else {
       return lastEnd..<lastEnd
     }
@@ -171,42 +168,43 @@ struct YAMLParser {
   private func scalar(
     of event: UnsafeMutablePointer<fy_event>
   ) -> (text: String, isPlain: Bool) {
-    // It is a scalar's event.
+    // The caller passes a scalar event, so this field of the union is valid.
     guard let token = unsafe event.pointee.scalar.value else { return ("", true) }
     var length = 0
-    // The text belongs to the token and is copied at once.
+    // The token owns `length` bytes of text, which are copied before it is freed.
     guard let start = unsafe fy_token_get_text(token, &length) else { return ("", true) }
-    let bytes = unsafe UnsafeRawBufferPointer(start: start, count: length)  // As the library says.
-    let isPlain = unsafe fy_scalar_token_get_style(token) == FYSS_PLAIN  // A live token.
-    return (unsafe String(decoding: bytes, as: UTF8.self), isPlain)  // Copies.
+    let bytes = unsafe UnsafeRawBufferPointer(start: start, count: length)
+    let isPlain = unsafe fy_scalar_token_get_style(token) == FYSS_PLAIN
+    return (unsafe String(decoding: bytes, as: UTF8.self), isPlain)
   }
 
-  /// Anchors and tags stand before a node; both are refused.
+  /// Reports an error if a node has an anchor or a tag.
   private mutating func refuseDecoration(
     of event: UnsafeMutablePointer<fy_event>, at range: Range<Int>
   ) {
-    let kind = unsafe event.pointee.type  // The event is live.
+    // The caller keeps the event, and therefore its anchor and tag tokens, valid during this call.
+    let kind = unsafe event.pointee.type
     guard [FYET_SCALAR, FYET_SEQUENCE_START, FYET_MAPPING_START].contains(kind) else { return }
-    if let token = unsafe fy_event_get_anchor_token(event) {  // The event is live.
+    if let token = unsafe fy_event_get_anchor_token(event) {
       report(
         .yamlAlias, unsafe place(of: token, before: range), "an anchor is not allowed",
         hint: "give the value a name under 'let:' and write $name", isLast: false)
     }
-    if let token = unsafe fy_event_get_tag_token(event) {  // The event is live.
+    if let token = unsafe fy_event_get_tag_token(event) {
       report(
         .yamlTag, unsafe place(of: token, before: range), "a tag is not allowed",
         hint: "leave it out: the field decides what the text means", isLast: false)
     }
   }
 
-  /// Where an anchor or a tag stands, its sign included.
+  /// Returns the byte range of an anchor or a tag, including its `&` or `!`.
   private func place(of token: OpaquePointer, before node: Range<Int>) -> Range<Int> {
-    // The token belongs to a live event; a mark that it lacks is nil.
+    // The token belongs to a valid event. A missing position is nil.
     guard let mark = unsafe fy_token_start_mark(token) else { return node }
     return word(at: Int(clamping: unsafe mark.pointee.input_pos))
   }
 
-  /// The word around a byte: the library's marks leave out its sign, or a part of it.
+  /// Returns the range of the word around `offset`. libfyaml's positions omit `&`, `*` and `!`.
   private func word(at offset: Int) -> Range<Int> {
     let bytes = source.bytes
     var start = min(offset, bytes.count)
@@ -215,12 +213,12 @@ struct YAMLParser {
     return start..<end
   }
 
-  /// What separates words, in a flow too.
+  /// The bytes that separate words, in block and flow style.
   private static let blanks = Array(" \t\r\n,[]{}".utf8)
 
-  /// The library's own complaints; the first is the cause, the rest usually follow from it.
+  /// Reports libfyaml's first error. Later errors are mostly its consequences.
   private mutating func takeErrors(from errorLog: OpaquePointer?) {
-    // The list and its strings belong to the errorLog object, which is live.
+    // `errorLog` owns the errors and their strings, and outlives this call.
     var previous: UnsafeMutableRawPointer?
     guard let error = unsafe fy_diag_errors_iterate(errorLog, &previous) else { return }
     let message = unsafe error.pointee.msg.map { unsafe String(cString: $0) } ?? "malformed"
