@@ -32,7 +32,7 @@ struct ContextTests {
     #expect(left == 0)
   }
 
-  @Test("Tickets go on from where the engine says")
+  @Test("Ticket numbers continue from the engine's value")
   func tickets() {
     let bench = Bench()
     bench.context.begin(as: NodeID(0), at: .zero, key: nil, nextTicket: 41)
@@ -43,7 +43,7 @@ struct ContextTests {
   }
 
   @Test(
-    "More effects than there is room for at first are kept, and let go once",
+    "The effect buffer grows, and releases each effect exactly once",
     arguments: [0, 1, 63, 64, 65, 128, 129, 1_000])
   func growth(count: Int) {
     weak var last: BellMessage.Token?
@@ -59,7 +59,7 @@ struct ContextTests {
         let held = bench.context.count
         #expect(held == count)
         #expect(count == 0 || last != nil)
-        // The second round is left in the context, which lets go of it.
+        // The second round stays in the context, whose `deinit` releases it.
         guard round == 0 else { continue }
         let expected = (0..<count).map {
           Effect<Bell>.send(BellMessage(UInt64($0)), to: NodeID($0 % 7))
@@ -71,7 +71,7 @@ struct ContextTests {
     #expect(last == nil)
   }
 
-  @Test("A wrapper changes, drops and keeps what the inner node did since its mark")
+  @Test("A wrapper can change, drop and keep the inner node's effects")
   func rewrite() {
     let tokens = (0..<10).map { _ in BellMessage.Token() }
     let bench = Bench()
@@ -96,7 +96,7 @@ struct ContextTests {
     #expect(numbers == [0, 1, 2, 3, 104, 105, 107, 108, 7])
   }
 
-  @Test("What a wrapper drops is let go", arguments: 0...4)
+  @Test("Effects that a wrapper drops are released", arguments: 0...4)
   func drop(kept: Int) {
     weak var dropped: BellMessage.Token?
     let bench = Bench()
@@ -117,7 +117,7 @@ struct ContextTests {
     #expect(left == 0)
   }
 
-  @Test("Scripted choices are answered from the script, then by 0, and leave their alternatives")
+  @Test("Scripted choices follow the script, default to 0, and record their ranges")
   func scripted() {
     let bench = Bench(choices: .scripted(answers: [2, 0, 4], alternatives: []))
     bench.context.begin(as: NodeID(0), at: .zero, key: nil, nextTicket: 0)
@@ -137,7 +137,7 @@ struct ContextTests {
     }
   }
 
-  @Test("A step costs what its work and its cryptography cost; the next one starts from nothing")
+  @Test("A step's cost is its work plus its cryptography, and resets for the next step")
   func cost() throws {
     let prices = try CostModel([
       (name: "sign", cost: Ticks(64)), (name: "verify.a", cost: Ticks(100)),
@@ -172,7 +172,7 @@ struct ContextTests {
     #expect(after == .zero)
   }
 
-  @Test("A wrapper takes effects back and does others, and the ones before its mark stay")
+  @Test("A wrapper can replace the inner node's effects without touching earlier effects")
   func withdraw() {
     weak var last: BellMessage.Token?
     let bench = Bench()
@@ -196,7 +196,7 @@ struct ContextTests {
     #expect(numbers == [0, 2, 1])
   }
 
-  @Test("Nobody signs in the name of a node whose key was not granted to it")
+  @Test("Signing with a key that was not granted traps")
   func refused() async {
     for owner in [UInt16(1), 3] {
       await #expect(processExitsWith: .failure) { [owner = owner as UInt16] in
@@ -204,14 +204,14 @@ struct ContextTests {
         let keys = (0..<4).map { bench.cryptographer.makeKey(role: "bell", index: $0) }
         bench.context.begin(as: NodeID(0), at: .zero, key: keys[0], nextTicket: 0)
         bench.context.grant(keys[2], of: NodeID(2), to: NodeID(0))
-        // Node 1's key was granted to another one.
+        // Node 1's key was granted to a different node.
         bench.context.grant(keys[1], of: NodeID(1), to: NodeID(2))
         _ = bench.context.sign(BellMessage(1), Tag("a"), as: NodeID(Int(owner)))
       }
     }
   }
 
-  @Test("A liar signs with the keys that were granted to it, too")
+  @Test("A Byzantine node can sign with the keys granted to it")
   func granted() {
     let bench = Bench()
     let keys = (0..<3).map { bench.cryptographer.makeKey(role: "bell", index: $0) }

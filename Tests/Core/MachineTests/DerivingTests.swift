@@ -2,7 +2,6 @@ import Determinism
 import Machine
 import Testing
 
-/// Bytes and names that attributes write.
 @Suite("Derived encoding")
 struct DerivingTests {
   @Canonical
@@ -28,7 +27,7 @@ struct DerivingTests {
     case one, two
   }
 
-  @Test("Properties stand in their order, without those that are fixed or computed")
+  @Test("Stored properties are encoded in order; constants and computed properties are not")
   func structs() throws {
     let ballot = Ballot(slot: 258, signature: [7, 8], next: 3)
     let bytes: [UInt8] = [1, 2, 0, 0, 0, 2, 7, 8, 1, 0, 0, 0, 0, 0, 0, 0, 3, 0]
@@ -37,7 +36,7 @@ struct DerivingTests {
     #expect(throws: CanonicalError.self) { try Ballot(canonicalBytes: bytes.dropLast()) }
   }
 
-  @Test("What can be left out is, where that is asked for")
+  @Test("An omissible property is omitted on request")
   func omissions() {
     var writer = CanonicalWriter()
     writer.omissions = .evidence
@@ -45,7 +44,7 @@ struct DerivingTests {
     #expect(writer.bytes == [0, 1, 0, 0])
   }
 
-  @Test("A case is its number and its values; a number without a case is refused")
+  @Test("An enum is encoded as case index and values; an unknown index is rejected")
   func enumerations() throws {
     let vote = Message.vote(Ballot(slot: 1), again: true)
     #expect(vote.canonicalBytes == [1, 0, 1, 0, 0, 0, 0, 0, 0, 1])
@@ -54,7 +53,7 @@ struct DerivingTests {
     #expect(throws: CanonicalError.unknownTag(2, at: 0)) { try Message(canonicalBytes: [2]) }
   }
 
-  @Test("Cases are called as the attribute says, or as they are")
+  @Test("Labels come from the attribute's arguments, or from the case names")
   func labels() {
     #expect(Message.vote(Ballot(slot: 1)).labelText == "vote-for" && Message.ask.labelText == "ASK")
     #expect(Plain.labels == ["one", "two"] && Plain.two.label == 1)
@@ -68,7 +67,7 @@ struct DerivingTests {
     }
   }
 
-  @Test("A message has the view and the slot that its labels name")
+  @Test("A message's view and slot come from its labelled values")
   func places() {
     let messages: [any Labelled] = [
       Rounds.Message.vote(true, view: 2, slot: 7), Rounds.Message.hello,

@@ -3,7 +3,7 @@ import Determinism
 import Machine
 import Testing
 
-@Suite("Nodes by themselves")
+@Suite("Nodes without an engine")
 struct NodeTests {
   @Test("All effects of an input, in order")
   func effects() {
@@ -26,7 +26,7 @@ struct NodeTests {
       ])
   }
 
-  @Test("Members are named by group and position, and a wrapped cluster keeps all but the nodes")
+  @Test("Nodes are named by group and index, and wrapping keeps names, keys and stores")
   func cluster() {
     let key = Cryptographer(mode: .ideal, seed: 1).makeKey(role: "bell", index: 0)
     let cluster = Cluster([

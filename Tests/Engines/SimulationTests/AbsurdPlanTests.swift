@@ -5,8 +5,9 @@ import Outcomes
 import Simulation
 import Testing
 
-/// Random plans with parameters that nobody means: no run may trap or run away, and all keep count.
-@Suite("Absurd plans")
+/// Random plans with extreme parameters. Every run must end without a trap and with consistent
+/// counts.
+@Suite("Extreme plans")
 struct AbsurdPlanTests {
   @Test(
     "No parameter traps, and every copy of a message is accounted for", arguments: UInt64(0)..<40)
@@ -60,7 +61,7 @@ struct AbsurdPlanTests {
     }
   }
 
-  /// A time that is nothing, short, long, or near the end of all time.
+  /// Returns a random time: zero, short, long or near overflow.
   static func time(_ stream: inout RandomStream) -> UInt64 {
     switch stream.below(6) {
     case 0: 0

@@ -6,8 +6,7 @@ import Simulation
 import TemporalLogic
 import Testing
 
-/// Everything that can go wrong at once, in a small system of five toys that talk, choose, work,
-/// write and forget.
+/// Five toy nodes that use every effect, under every kind of fault.
 @Suite("All kinds of faults at once")
 struct AllFaultsTests {
   #if DEBUG
@@ -82,7 +81,7 @@ struct AllFaultsTests {
     return plan
   }
 
-  @Test("Every run is the same twice, watched or not, and keeps its counts; every kind is felt")
+  @Test("Runs are deterministic, counts are consistent, and every kind of fault takes effect")
   func storm() {
     var felt: [String: UInt64] = [:]
     for seed in Self.seeds {
@@ -118,7 +117,7 @@ struct AllFaultsTests {
     #expect(outcome.fault(.duplicate).effective == messages.duplicated)
   }
 
-  @Test("A kind of fault less changes the run only where that kind was felt")
+  @Test("Removing a kind of fault changes the run only if that kind was effective")
   func less() {
     let runs = Self.seeds.prefix(6).map { (seed: $0, outcome: Self.run($0)) }
     for kind in StoreFault.Kind.allCases {

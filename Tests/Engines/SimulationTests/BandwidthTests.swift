@@ -62,7 +62,7 @@ struct BandwidthTests {
   }
 
   @Test(
-    "Links share the uplink, and move up when one is cut",
+    "Links share the uplink, and a partition of one link frees it for the others",
     arguments: [(1_000, 510), (150, 260)] as [(UInt64, UInt64)])
   func sharedUplink(cut: UInt64, arrival: UInt64) {
     let sender = ToyNode([.start: [.flood(4, to: 1), .flood(1, to: 2)]])
@@ -85,7 +85,7 @@ struct BandwidthTests {
   }
 
   @Test(
-    "A receiver loses a message if it is down for a part of it",
+    "A message is lost if its receiver is down during part of the transfer",
     arguments: [900, 1_050] as [UInt64])
   func partlyReceived(crash: UInt64) {
     let outcome = simulate([ToyNode([.start: [.flood(1, to: 1)]]), ToyNode()]) { plan in
@@ -96,7 +96,7 @@ struct BandwidthTests {
     #expect(outcome.record.messages.delivered == 0)
   }
 
-  @Test("A lost message has used the link")
+  @Test("A lost message still uses bandwidth")
   func lost() {
     let outcome = simulate([
       ToyNode([.start: [.flood(4, to: 1), .flood(1, to: 2)]]), ToyNode(), ToyNode(),

@@ -15,7 +15,7 @@ struct ClockTests {
     simulate([node, .beacon(at: [90], to: 0)]) { $0.faults.clocks = faults }
   }
 
-  @Test("A skewed clock shows another time and runs as fast; behind, it shows zero at first")
+  @Test("Skew shifts a clock without changing its rate, and never below zero")
   func skew() {
     let node = ToyNode([.start: [.set(1, after: 20)]])
     let ahead = Self.clock([ClockFault(Self.me, skew: 1_000)], node)
@@ -39,7 +39,7 @@ struct ClockTests {
   }
 
   @Test(
-    "A timer runs out at the first instant at which its time is over",
+    "A timer fires at the first microsecond at which its local delay has elapsed",
     arguments: [
       -999_999_999, -500_000_001, -123_457, -1, 1, 777, 50_000, 333_333_333, 999_999_999,
       3_000_000_000,
@@ -51,14 +51,14 @@ struct ClockTests {
         $0.faults.clocks = [ClockFault(Self.me, drift: drift)]
       }
       let due = try #require(outcome.entries.last).microseconds
-      // The oracle in wider numbers: the clock has gone far enough then, and not a moment before.
+      // A 128-bit oracle: the delay has elapsed at that time, and not one microsecond earlier.
       let gone = { (time: UInt64) in UInt128(time) * UInt128(rate) / 1_000_000_000 }
       #expect(gone(due) >= UInt128(delay))
       #expect(due == 0 || gone(due - 1) < UInt128(delay))
     }
   }
 
-  @Test("A step changes what the clock shows and no timer; the latest to begin counts")
+  @Test("A clock jump does not affect timers, and the latest fault wins")
   func step() {
     let node = ToyNode([.start: [.set(1, after: 40), .set(2, after: 60), .set(3, after: 200)]])
     let outcome = Self.clock(
@@ -87,7 +87,7 @@ struct ClockTests {
     #expect(outcome.log(0) == ["0: start", "100: 90 from 1", "100: timer 1"])
   }
 
-  @Test("Clocks without an error, and those of others, change nothing")
+  @Test("Zero skew and drift, and other nodes' clock faults, change nothing")
   func exactClocks() {
     let node = ToyNode([.start: [.set(1, after: 40), .set(2, after: .max)]])
     let plain = Self.clock([], node).record.traceDigest
@@ -98,7 +98,7 @@ struct ClockTests {
     #expect(late.record.traceDigest == plain && late.fault(.clock) == FaultCount())
   }
 
-  @Test("Requests, links and stores go by true time")
+  @Test("Requests, links and stores use true time")
   func others() {
     let outcome = simulate([ToyNode([.anyTimer: [.send(1, to: 1), .write(1, to: 0)]]), ToyNode()]) {
       plan in

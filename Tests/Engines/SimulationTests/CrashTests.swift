@@ -9,7 +9,7 @@ import Testing
 struct CrashTests {
   static let peer = ToyNode()
 
-  @Test("A crash loses timers, memory and what arrives meanwhile; what was sent arrives")
+  @Test("A crash loses timers, state and incoming messages, but not sent messages")
   func memory() {
     let outcome = simulate([
       ToyNode([
@@ -30,13 +30,13 @@ struct CrashTests {
     #expect(outcome.lines.contains("100 0: crash") && outcome.lines.contains("120 0: start"))
   }
 
-  @Test("A crash that comes again and again does so until the end, each time for as long")
+  @Test("A periodic crash repeats until the end, with the same downtime")
   func again() {
     let outcome = simulate([ToyNode()]) { plan in
       plan.duration = Ticks(100)
       plan.faults.crashes = [
         Crash(NodeID(0), at: Ticks(10), restart: Ticks(15), every: Ticks(30)),
-        // It lies inside the other crash, so its restart does nothing.
+        // This crash is nested in the other, so its restart does nothing.
         Crash(NodeID(0), at: Ticks(42), restart: Ticks(43), every: Ticks(60)),
       ]
     }
@@ -62,7 +62,7 @@ struct CrashTests {
     #expect(outcome.underWay == 0)
   }
 
-  @Test("Work of an earlier life does not disturb the next one")
+  @Test("Work from before a crash does not affect the restarted node")
   func earlierWork() {
     let outcome = simulate([
       ToyNode([.anyMessage: [.work(100), .reply]]), .beacon(at: [0, 30, 31], to: 0),
@@ -72,7 +72,7 @@ struct CrashTests {
     #expect(outcome.nodes[1].arrivals == [150, 250])
   }
 
-  @Test("A restart gives back what was durable, over all stores, in the order of writing")
+  @Test("A restart returns the durable records of all stores in the order of writing")
   func durable() {
     let outcome = simulate([
       ToyNode([
@@ -90,7 +90,7 @@ struct CrashTests {
     #expect(outcome.log(0) == ["54: start [11, 12, 13, 14, 15, 16]"])
   }
 
-  @Test("What a store was told to forget does not come back; other stores keep theirs")
+  @Test("Deleted records do not return after a restart; other stores are unaffected")
   func forgotten() {
     let outcome = simulate([
       ToyNode([
@@ -104,12 +104,12 @@ struct CrashTests {
       plan.faults.crashes = [Crash(NodeID(0), at: Ticks(60), restart: Ticks(70))]
       plan.duration = Ticks(70)
     }
-    // 14 was under way: it is acknowledged, and gone; a lower ticket takes nothing back.
+    // 14 was pending: it is acknowledged but deleted. A lower ticket does not undo the deletion.
     #expect(outcome.log(0) == ["70: start [12, 15, 16]"])
     #expect(outcome.lines.count { $0.contains("stored") } == 6)
   }
 
-  @Test("Forgetting reaches what was written in earlier lives")
+  @Test("Deletion also covers records from before a restart")
   func forgottenLives() {
     let outcome = simulate([
       ToyNode([
@@ -124,12 +124,12 @@ struct CrashTests {
       ]
       plan.duration = Ticks(60)
     }
-    // The first life has no time to forget anything; the second forgets both its write and the first.
+    // The first incarnation crashes before it deletes anything. The second deletes both records.
     #expect(outcome.log(0) == ["60: start"])
     #expect(outcome.lines.contains("20 0: start"))
   }
 
-  @Test("A write that a crash has lost does not hold later ones up", arguments: UInt64(1)...8)
+  @Test("A write lost in a crash does not delay later writes", arguments: UInt64(1)...8)
   func lostWrites(seed: UInt64) throws {
     let delay = try Sampler.uniform(low: 10, high: 100_000)
     let outcome = simulate([ToyNode([.start: [.write(1, to: 0)]])], seed: seed) { plan in
@@ -176,7 +176,7 @@ struct CrashTests {
     #expect(outcome.fault(.restart).injected == 1 && outcome.log(0).isEmpty)
   }
 
-  @Test("A restart before its crash comes right after it")
+  @Test("A restart planned before its crash happens right after the crash")
   func inverted() {
     let outcome = simulate([ToyNode()]) { plan in
       plan.faults.crashes = [Crash(NodeID(0), at: Ticks(10), restart: Ticks(5))]
@@ -194,7 +194,7 @@ struct CrashTests {
     #expect(outcome.record.messages.dropped == 1, "60 found nobody")
   }
 
-  @Test("A write is durable though the node was too busy to hear of it")
+  @Test("A write is durable even if the busy node never got the acknowledgement")
   func unheard() {
     let outcome = simulate([
       ToyNode([.start: [.write(1, to: 0), .set(1, after: 5)], .timer(1): [.work(100)]])

@@ -8,7 +8,7 @@ import Testing
 
 @Suite("Digests")
 struct DigestTests {
-  /// Three toys that talk, choose, work and write on links and with faults of every kind.
+  /// Runs three toy nodes that use every effect, under faults of every kind.
   static func busy(
     seed: UInt64 = 7, properties: [Property<ToyFact>] = [],
     _ change: (inout SimulationPlan<Toy>) -> Void = { _ in }
@@ -74,7 +74,7 @@ struct DigestTests {
     return profile
   }()
 
-  @Test("The same seed gives the same digests, and another seed others")
+  @Test("Equal seeds give equal digests, and different seeds give different digests")
   func seeds() {
     let (first, again, other) = (Self.busy(), Self.busy(), Self.busy(seed: 8))
     #expect(first.record.traceDigest == again.record.traceDigest)
@@ -89,8 +89,8 @@ struct DigestTests {
     }
   }
 
-  /// The bytes of events are part of what a release promises; a change of theirs must be meant.
-  @Test("The digests of a busy run are those of every build")
+  /// Digests are a stable format. Change these values only on purpose.
+  @Test("The digests of a reference run are the same in every build")
   func golden() {
     let record = Self.busy().record
     #expect(record.events == 21_620)
@@ -104,7 +104,7 @@ struct DigestTests {
       ])
   }
 
-  @Test("Properties, captured events and a second look change no digest")
+  @Test("Monitors and tracing do not change the digests")
   func observers() {
     let plain = Self.busy { $0.captured = 0..<0 }
     let log = FactLog()
@@ -115,7 +115,7 @@ struct DigestTests {
     #expect(watched.record.shapeDigest == plain.record.shapeDigest)
   }
 
-  @Test("A run without digests is the same run")
+  @Test("Turning digests off does not change the run")
   func undigested() {
     let (with, without) = (Self.busy(), Self.busy { $0.isDigested = false })
     #expect(with.lines.count == without.lines.count)
@@ -123,19 +123,19 @@ struct DigestTests {
     #expect(without.record.marks.isEmpty)
   }
 
-  @Test("Running digests are those of the run so far")
+  @Test("A running digest covers the events so far")
   func marks() {
     let (long, short) = (Self.busy(), Self.busy { $0.eventLimit = 4_096 })
     #expect(long.record.marks.count == Int(long.record.events / 4_096))
     #expect(short.record.marks == Array(long.record.marks.prefix(1)))
   }
 
-  @Test("What differs in the end state alone is digested")
+  @Test("A difference in the final state alone changes the digest")
   func states() {
     let run = { (count: Int) in
       simulate([ToyNode([.start: [.choose(count)]])]).record
     }
-    // A choice of one has one answer, yet the node remembers nothing else; of many, others.
+    // The runs differ only in the random choice that the node stores.
     let records = (1...6).map { run($0 * 1_000_000) }
     #expect(Set(records.map(\.traceDigest)).count == 6)
     #expect(Set(records.map(\.shapeDigest)).count == 1)

@@ -22,7 +22,7 @@ struct DivergenceTests {
     }
   }
 
-  /// A probe that makes a run whenever it is asked.
+  /// Returns a probe that repeats the run on every call.
   static func probe(_ node: ImpureNode) -> RunProbe<TraceEntry, Never> {
     RunProbe(
       marks: {
@@ -32,7 +32,7 @@ struct DivergenceTests {
   }
 
   @Test(
-    "A node that sees the world makes two runs differ, and the first difference is found",
+    "An impure node makes two runs differ, and the first difference is found",
     arguments: [UInt64(1), 2, 4_095, 4_096, 4_097, 9_000, 12_288, 13_998])
   func impure(from: UInt64) {
     let probe = Self.probe(ImpureNode(from: from))
@@ -54,7 +54,7 @@ struct DivergenceTests {
     #expect(divergence.first[Int(before)].slot != divergence.second[Int(before)].slot)
   }
 
-  @Test("A pure node gives the same run, mark by mark")
+  @Test("A pure node gives equal running digests")
   func pure() {
     let probe = Self.probe(ImpureNode(from: .max))
     #expect(Divergence.find(probe, probe) == .none)
@@ -63,15 +63,15 @@ struct DivergenceTests {
     #expect(marks.marks.count == Int(Self.events / RunMarks.interval))
   }
 
-  @Test("Marks before the difference are equal, and all marks after it differ")
+  @Test("Running digests are equal before the difference, and all differ after it")
   func marks() {
     let (first, second) = (Self.run(ImpureNode(from: 9_000)), Self.run(ImpureNode(from: 9_000)))
-    // Event 9,001 lies between the second mark, at 8,192, and the third, at 12,288.
+    // Event 9,001 is between the second digest (8,192) and the third (12,288).
     let equal = zip(first.record.marks, second.record.marks).map { $0 == $1 }
     #expect(equal == [true, true, false])
   }
 
-  /// A probe over numbers, each the payload of its event; `shown` are those of later runs.
+  /// Returns a fake run with the given event payloads. Reruns use `shown` instead.
   static func probe(of payloads: [UInt64], shown: [UInt64]? = nil) -> RunProbe<TraceEntry, Never> {
     let entries = { (payloads: [UInt64]) in
       payloads.enumerated().map { number, payload in
@@ -92,7 +92,7 @@ struct DivergenceTests {
       })
   }
 
-  @Test("A run that ends early parts where it ends")
+  @Test("A run that ends early diverges at its end")
   func shorter() {
     let payloads = (UInt64(1)...10_000).map { $0 }
     for count in [9_999, 8_192, 8_191, 4_096, 1] {
@@ -108,7 +108,7 @@ struct DivergenceTests {
     }
   }
 
-  @Test("What the events do not show, or do not show again, is told as a window")
+  @Test("A difference that reruns do not show is reported as a range of events")
   func window() {
     let payloads = (UInt64(1)...10_000).map { $0 }
     var other = payloads
@@ -120,7 +120,7 @@ struct DivergenceTests {
     #expect(Divergence.find(Self.probe(of: [1]), Self.probe(of: [1])) == .none)
   }
 
-  @Test("What a run throws comes through")
+  @Test("An error from a run is propagated")
   func failure() {
     struct Broken: Error {}
     let probe = RunProbe<TraceEntry, Broken>(

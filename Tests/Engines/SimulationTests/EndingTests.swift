@@ -12,14 +12,14 @@ struct EndingTests {
   /// A node that ticks every 10 µs for ever.
   static let clock = ToyNode([.start: [.set(1, after: 10)], .timer(1): [.set(1, after: 10)]])
 
-  @Test("A run without anything left to happen is quiet, at its last event")
+  @Test("A run without pending events ends as quiescent at its last event")
   func quiet() {
     let outcome = simulate([.beacon(at: [0, 70], to: 0)]) { $0.duration = Ticks(500) }
     #expect(outcome.record.ending == .quiet)
     #expect(outcome.record.virtualUs == 80)
   }
 
-  @Test("The duration's last instant still happens")
+  @Test("An event exactly at the end of the duration still happens")
   func duration() {
     let outcome = simulate([Self.clock]) { $0.duration = Ticks(30) }
     #expect(outcome.record.ending == .duration)
@@ -30,7 +30,7 @@ struct EndingTests {
     #expect(later.record.virtualUs == 39)
   }
 
-  @Test("Timers that were cancelled, and what is put off for ever, do not keep a run going")
+  @Test("Cancelled timers and events at `never` do not keep a run going")
   func nothingReal() {
     let outcome = simulate([
       ToyNode([.start: [.set(1, after: 900), .set(2, after: .max), .cancel(1)]])
@@ -39,7 +39,7 @@ struct EndingTests {
     #expect(outcome.record.virtualUs == 0)
   }
 
-  @Test("The limit on events ends a run undecided, unless nothing was left")
+  @Test("The event limit ends a run, unless no event is pending")
   func limit() {
     let outcome = simulate([Self.clock]) { $0.eventLimit = 4 }
     #expect(outcome.record.ending == .eventLimit)
@@ -50,7 +50,7 @@ struct EndingTests {
     #expect(exact.record.events == 3)
   }
 
-  @Test("A limit, or a violation, ends a run between the inputs that waited for a node")
+  @Test("A limit or a violation ends a run even within a node's input backlog")
   func backlog() {
     let node = ToyNode([.message(3): [.observe(.note(3), .pulse)]])
     let run = { (limit: UInt64, stops: Bool) in
@@ -63,7 +63,7 @@ struct EndingTests {
         plan.stopsAtViolation = stops
       }
     }
-    // Two boots, a pause, four timers, the resumption, and the four messages at once.
+    // Two starts, a pause, four timers, the resume, and four simultaneous messages.
     #expect(run(12, false).record.ending == .quiet)
     #expect(run(12, false).record.events == 12)
     #expect(run(10, false).record.ending == .eventLimit)
@@ -73,7 +73,7 @@ struct EndingTests {
     #expect(run(12, true).log(0).last == "100: 3 from 1")
   }
 
-  @Test("The limit on virtual time ends a run undecided, unless the duration is over too")
+  @Test("The time limit ends a run, unless the duration ends first")
   func timeLimit() {
     let ending = { (duration: UInt64, limit: UInt64) in
       simulate([Self.clock]) { plan in
@@ -90,7 +90,7 @@ struct EndingTests {
     #expect(quiet.record.ending == .quiet)
   }
 
-  @Test("A cut run leaves open what is not violated yet")
+  @Test("After a limit, properties that are not violated are inconclusive")
   func inconclusive() {
     let properties = [
       Property<ToyFact>("Never 1", "No note is 1.") { NoteMonitor(forbidden: 1) },
@@ -107,7 +107,7 @@ struct EndingTests {
     #expect(late.record.properties.map(\.judgement.verdict) == [.violated, .inconclusive])
   }
 
-  @Test("Requests without end at a node that cannot take them end the run")
+  @Test("Endless requests at a node that cannot handle them end the run")
   func overload() {
     let outcome = simulate([ToyNode()]) { plan in
       plan.captured = 0..<0
@@ -121,7 +121,7 @@ struct EndingTests {
     #expect(outcome.record.longestQueue == 4_194_304)
   }
 
-  @Test("More messages under way than may be end the run")
+  @Test("Exceeding the queue limit ends the run")
   func queue() {
     let flood = ToyNode([
       .start: [.set(1, after: 1)], .timer(1): [.send(1, to: 0), .set(1, after: 1)],
@@ -142,7 +142,7 @@ struct EndingTests {
   }
 
   @Test(
-    "A run that holds more than it may ends undecided, whatever it holds",
+    "Every kind of memory use counts towards the memory limit",
     arguments: ["messages", "timers", "records", "state", "effects", "inputs"])
   func memory(what: String) {
     let (ticks, answers): ([ToyNode.Act], [ToyNode.Act]) =
@@ -177,7 +177,7 @@ struct EndingTests {
     #expect(run(50_000).traceDigest == bound.traceDigest)
   }
 
-  @Test("More open requests than may be end the run; those settled are none of them")
+  @Test("Too many outstanding requests end the run; finished requests do not count")
   func openRequests() {
     let run = { (settled: ToyFact) in
       simulate([
@@ -200,7 +200,7 @@ struct EndingTests {
     #expect(run(.rejected(2)).record.ending == .quiet)
   }
 
-  @Test("The window of captured events is what was asked for, and changes nothing else")
+  @Test("Exactly the requested events are captured, without changing the run")
   func capture() {
     let run = { (window: Range<UInt64>) in
       simulate([Self.clock]) { plan in
@@ -217,7 +217,7 @@ struct EndingTests {
     #expect(part.record.traceDigest == whole.record.traceDigest)
   }
 
-  @Test("A record can be asked for again")
+  @Test("Finishing a run twice gives the same record")
   func twice() {
     var simulator = Simulator(
       Cluster(toys: [Self.clock]), cryptographer: .init(mode: .ideal, seed: 1),
@@ -233,7 +233,7 @@ struct EndingTests {
   }
 }
 
-/// Complains of one note.
+/// Reports a violation when it observes a given note.
 struct NoteMonitor: Monitor {
   var forbidden: UInt64
 

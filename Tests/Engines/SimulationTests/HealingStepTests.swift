@@ -7,7 +7,7 @@ import Simulation
 import TemporalLogic
 import Testing
 
-@Suite("Healing by a step of a schedule")
+@Suite("Starting the liveness phase from a schedule")
 struct HealingStepTests {
   private static func healing(at time: UInt64) -> Healing {
     Healing(
@@ -32,17 +32,17 @@ struct HealingStepTests {
     }
   }
 
-  @Test("What no step has delivered by then is lost; what leaves later arrives within the bound")
+  @Test("Undelivered messages are lost, and later messages arrive within the bound")
   func loss() throws {
     let outcome = try Self.run([
       .init(ScheduleTests.deliver(1, 0, 1)), .init(.heal, at: Ticks(38)),
     ]) { $0.profiles = [LinkProfile(delay: .always(Ticks(35)))] }
-    // The answer to 1 and the message 3 were under way at 35; 5 leaves when the timer runs out.
+    // The reply to 1 and message 3 are in flight at 35. The timer sends 5.
     #expect(outcome.log(1) == ["0: start", "35: 1 from 0", "60: 5 from 0"])
     #expect(outcome.log(0).last == "80: 6 from 1")
   }
 
-  @Test("The core's nodes boot, once, and the plan's own instant says nothing more")
+  @Test("The stable nodes restart once, and the planned time is ignored")
   func boots() throws {
     let outcome = try Self.run([
       .init(.crash(NodeID(1))), .init(.heal), .init(.crash(NodeID(1)), at: Ticks(50)),
@@ -53,7 +53,7 @@ struct HealingStepTests {
     #expect(byTime.entries.filter { $0.action == "heal core" }.map(\.microseconds) == [1_000])
   }
 
-  @Test("A core heals once, and only if there is one")
+  @Test("The liveness phase starts only once, and only if the plan has one")
   func once() throws {
     let twice = #expect(throws: ScheduleError.self) {
       try Self.run([.init(.heal), .init(.heal)])
@@ -66,9 +66,9 @@ struct HealingStepTests {
     }
   }
 
-  @Test("Properties hear of the core when the step says so")
+  @Test("Monitors are notified at the `heal` step")
   func monitors() throws {
-    // A journal of a run in which a core heals by time has the step for it.
+    // A timed start of the liveness phase is journalled as a `heal` step.
     let (outcome, journal) = try JournalTests.run(Self.nodes) { $0.healing = Self.healing(at: 25) }
     #expect(outcome.entries.contains { $0.action == "heal core" })
     let healed = journal?.steps.filter { $0.step.action == .heal } ?? []

@@ -7,12 +7,12 @@ import Synchronization
 import TemporalLogic
 import Testing
 
-@Suite("The second phase")
+@Suite("The liveness phase")
 struct HealingTests {
   private static let healing = Healing(
     core: NodeSet(0, 1), company: NodeSet(2), at: Ticks(100), within: Ticks(50), bound: Ticks(20))
 
-  @Test("Links of the core open and keep the bound; all others stay as they were")
+  @Test("Links between stable nodes become synchronous; other links are unchanged")
   func links() {
     let outcome = simulate([
       ToyNode(), .beacon(at: [10, 60, 110, 190], to: 0), .beacon(at: [20, 120, 195], to: 3),
@@ -25,13 +25,13 @@ struct HealingTests {
         Partition(.symmetric, sides: [NodeSet(2), NodeSet(3)], from: Ticks(50), until: Ticks(180)),
       ]
     }
-    // 55: as ever. The second is lost to the cut, the others arrive within the bound.
+    // The first message is unaffected, the partition drops the second, and the rest meet the bound.
     #expect(outcome.log(0) == ["0: start", "55: 10 from 1", "130: 110 from 1", "210: 190 from 1"])
-    // Node 3 heals not, and neither does what cuts it off, though it was to.
+    // Node 3 is not in the core, so its partition becomes permanent.
     #expect(outcome.log(3) == ["0: start", "65: 20 from 2"])
   }
 
-  @Test("A message that is under way among the core arrives within the bound after it heals")
+  @Test("A message in flight between stable nodes arrives within the bound after GST")
   func underWay() {
     let outcome = simulate([
       ToyNode(), .beacon(at: [90], to: 0), .beacon(at: [91], to: 3), ToyNode(),
@@ -44,7 +44,7 @@ struct HealingTests {
     #expect(outcome.log(3) == ["0: start", "591: 91 from 2"])
   }
 
-  @Test("Links of the core neither lose, double, hold back nor alter anything")
+  @Test("Stable links do not lose, duplicate, reorder or corrupt messages")
   func calm() {
     let outcome = simulate([ToyNode(), .beacon(at: [110, 120, 130], to: 0)]) { plan in
       plan.profiles[0].loss = .percent(100)
@@ -60,7 +60,7 @@ struct HealingTests {
       outcome.log(0) == ["0: start", "120: 110 from 1", "130: 120 from 1", "140: 130 from 1"])
   }
 
-  @Test("The core boots and goes on; whoever else is down or paused stays so, and faults go on")
+  @Test("Stable nodes restart and resume; the faults of other nodes continue")
   func nodes() {
     let outcome = simulate([
       .beacon(at: [5], to: 1), ToyNode(), ToyNode(), ToyNode(), ToyNode(), ToyNode(),
@@ -85,7 +85,7 @@ struct HealingTests {
       ])
   }
 
-  @Test("Properties learn of it once, with the core and the bound")
+  @Test("Monitors are notified once, with the core and the deadline")
   func told() {
     let heard = HealingLog()
     _ = simulate([ToyNode(), ToyNode(), ToyNode()], properties: [heard.property]) { plan in
@@ -94,7 +94,7 @@ struct HealingTests {
     #expect(heard.words == ["\(NodeSet(0, 1)) within 50 at 100"])
   }
 
-  @Test("A run with nothing left to happen is judged at the end of its duration")
+  @Test("A quiescent run gets its verdicts at the end of its duration")
   func quiet() {
     let heard = HealingLog()
     let outcome = simulate([ToyNode()], properties: [heard.property]) { plan in
@@ -105,7 +105,7 @@ struct HealingTests {
   }
 }
 
-/// A property that keeps what it hears of the second phase, and of its end.
+/// A property that logs the start of the liveness phase and the end of the run.
 private final class HealingLog: Sendable {
   private let kept = Mutex<[String]>([])
 

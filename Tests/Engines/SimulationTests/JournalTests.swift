@@ -28,7 +28,8 @@ struct JournalTests {
     )
   }
 
-  /// Each event with its causes: `3 deliver < 1 2` came of event 2 at another node, and of 1 at its own.
+  /// Formats events with their causes. In `3 deliver < 1 2`, 1 is the node's previous event and 2
+  /// sent the message.
   private static func causes(_ outcome: Outcome<ToyNode>) -> [String] {
     outcome.entries.map { entry in
       "\(entry.step) \(entry.action) < \(entry.causes?.previous ?? 99) "
@@ -36,7 +37,7 @@ struct JournalTests {
     }
   }
 
-  @Test("A message, a timer and a write come of the step that made them, and of the node's last")
+  @Test("An input's causes are the step that created it and the node's previous step")
   func causes() throws {
     let nodes = [
       ToyNode([
@@ -54,7 +55,7 @@ struct JournalTests {
       ])
   }
 
-  @Test("What leaves when priced work ends comes of the step that began it")
+  @Test("A deferred effect is caused by the step that produced it")
   func work() throws {
     let nodes = [
       ToyNode([.start: [.send(2, to: 1), .send(4, to: 1)]]),
@@ -64,12 +65,12 @@ struct JournalTests {
     #expect(
       Self.causes(outcome) == [
         "1 start < 0 0", "2 start < 0 0", "3 deliver < 2 1", "4 deliver < 3 1",
-        // The second answer leaves first, and both are told apart.
+        // The second reply leaves first. Each has its own cause.
         "5 deliver < 1 4", "6 deliver < 5 3",
       ])
   }
 
-  @Test("A boot comes of the crash before it, and a request of nothing but the client's last step")
+  @Test("A restart is caused by the crash, and a request only by the client's previous step")
   func faults() throws {
     let outcome = try Self.run([ToyNode([.start: [.set(1, after: 1_000)]])]) { plan in
       plan.faults.crashes = [Crash(NodeID(0), at: Ticks(20), restart: Ticks(30))]
@@ -114,7 +115,7 @@ struct JournalTests {
     #expect(some.entries == [with.entries[2], with.entries[4]])
   }
 
-  @Test("Entries tell what their steps changed, where a state can be told")
+  @Test("Trace entries list state changes if a comparison is set")
   func changes() throws {
     var plan = SimulationPlan<Toy>(seed: 1)
     plan.captured = 1..<100
@@ -132,7 +133,7 @@ struct JournalTests {
     #expect(changes == [one, one, [StateChange("inputs", before: "1", after: "2")], []])
   }
 
-  @Test("A violation may end the run, and the node's step is still done")
+  @Test("A violation can end the run, after the current step completes")
   func stops() throws {
     let node = ToyNode([
       .start: [.observe(.note(2), .pulse), .send(4, to: 0)], .message(4): [.send(6, to: 0)],
@@ -148,7 +149,7 @@ struct JournalTests {
 
   // MARK: From a run to a schedule
 
-  /// Three nodes that do what a seed tells them to, for ever new reasons.
+  /// Returns three nodes with random rules.
   private static func nodes(_ seed: UInt64) -> [ToyNode] {
     var stream = RandomStream(seed: seed, name: "test", index: 0)
     return (0..<3).map { _ in
@@ -171,7 +172,7 @@ struct JournalTests {
     }
   }
 
-  /// Everything that can go wrong, a little of each.
+  /// Adds a few faults of every kind.
   private static func spoil(_ plan: inout SimulationPlan<Toy>, _ seed: UInt64) throws {
     plan.seed = seed
     plan.eventLimit = 300
@@ -192,7 +193,7 @@ struct JournalTests {
     if seed % 3 == 0 { plan.faults.twins = [Twin(NodeID(0), side: NodeSet(2))] }
   }
 
-  /// What a scripted run keeps of a plan.
+  /// Removes the faults that the schedule replays.
   private static func plain(_ plan: inout SimulationPlan<Toy>) {
     plan.profiles = [LinkProfile()]
     plan.stores = { _, _ in .init() }
@@ -202,7 +203,7 @@ struct JournalTests {
   }
 
   @Test(
-    "The steps of a journal let the same happen over links that lose nothing",
+    "Replaying a journal over reliable links reproduces the run",
     arguments: UInt64(1)...20)
   func script(seed: UInt64) throws {
     let nodes = Self.nodes(seed)
@@ -222,7 +223,7 @@ struct JournalTests {
     }
     #expect(try again(entries.map(\.step), isLenient: true) == inputs)
 
-    // What the lenient schedule did is exact.
+    // The steps performed by the lenient schedule replay as a strict schedule.
     var plan = SimulationPlan<Toy>(seed: seed)
     plan.captured = 1..<100_000
     try Self.spoil(&plan, seed)
@@ -243,7 +244,7 @@ struct JournalTests {
   }
 
   @Test(
-    "A lenient schedule passes over what does not wait, and takes the input that bears the mark")
+    "A lenient schedule skips impossible steps, and matches inputs by content")
   func lenient() throws {
     var third = Schedule.Step(ScheduleTests.deliver(1, 0, 1))
     third.mark = .init(view: 0, slot: 3, payload: 0, seat: 1)
@@ -259,7 +260,7 @@ struct JournalTests {
     #expect(outcome.log(1) == ["0: start", "10: 3 from 0", "10: 2 from 0"])
   }
 
-  @Test("A step may flip a bit of a message, and leave a copy of it under way")
+  @Test("A step can corrupt or duplicate a message")
   func copies() throws {
     var first = Schedule.Step(ScheduleTests.deliver(0, 0, 1))
     first.keeps = true

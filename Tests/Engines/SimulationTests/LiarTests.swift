@@ -6,9 +6,9 @@ import Outcomes
 import Simulation
 import Testing
 
-@Suite("Liars")
+@Suite("Byzantine nodes")
 struct LiarTests {
-  /// Tells 1, 2 and 3 a number at an instant each.
+  /// Returns a node that sends a number to nodes 1, 2 and 3 at each instant.
   static func teller(_ instants: ClosedRange<UInt64> = 1...3) -> ToyNode {
     var node = ToyNode()
     node.rules = [
@@ -22,7 +22,7 @@ struct LiarTests {
 
   static var listeners: [ToyNode] { [ToyNode(), ToyNode(), ToyNode()] }
 
-  @Test("A silent liar says nothing to those whom it names, and talks with all others")
+  @Test("A silent node withholds messages only from the listed nodes")
   func silent() {
     let outcome = simulate(
       [Self.teller()] + Self.listeners, lies: [ToyLie(node: 0, acts: [.silent(to: NodeSet(1, 3))])])
@@ -32,7 +32,7 @@ struct LiarTests {
     #expect(outcome.record.messages.sent == 3)
   }
 
-  @Test("Silence towards a fellow liar, or a node that does not exist, changes nothing for anybody")
+  @Test("Silence towards a Byzantine or nonexistent node is not effective")
   func idle() {
     let outcome = simulate(
       [Self.teller()] + Self.listeners,
@@ -43,7 +43,7 @@ struct LiarTests {
     #expect(outcome.lies(1) == FaultCount())
   }
 
-  @Test("Delayed messages depart at once and arrive so much later; others may overtake them")
+  @Test("Delayed messages arrive later, and others may overtake them")
   func delay() {
     let outcome = simulate(
       [Self.teller()] + Self.listeners,
@@ -55,7 +55,7 @@ struct LiarTests {
     #expect(forged.map(\.node) == ["node 2", "node 2"] && forged.allSatisfy { $0.forged == "b0" })
   }
 
-  @Test("A window opens at its first instant and is closed at its last")
+  @Test("A behaviour's time window includes its start and excludes its end")
   func windows() {
     let outcome = simulate(
       [Self.teller(1...5)] + Self.listeners,
@@ -64,14 +64,14 @@ struct LiarTests {
     #expect(outcome.lies(0) == FaultCount(2, 2, 2))
   }
 
-  @Test("Each behaviour takes what the one before it has left")
+  @Test("Each behaviour rewrites the output of the previous behaviour")
   func order() {
     let broken = Behaviour<ToyNode>.Act.badSignature(as: NodeSet())
     let delay = Behaviour<ToyNode>.Act.delay(to: NodeSet(1, 2), by: Ticks(5))
     let silent = Behaviour<ToyNode>.Act.silent(to: NodeSet(1))
     let late = simulate(
       [Self.teller(1...1)] + Self.listeners, lies: [ToyLie(node: 0, acts: [broken, delay, silent])])
-    // Delayed and kept back: only what the first two have left for node 1 is held back by the third.
+    // The third behaviour withholds only the messages that the first two left for node 1.
     #expect(late.log(2).last == "115: 1001 from 0" && late.log(3).last == "110: 1001 from 0")
     #expect(late.received(1) == [])
     #expect([0, 1, 2].map { late.lies($0) } == [.init(2, 2, 2), .init(1, 1, 1), .init(1, 1, 1)])
@@ -82,12 +82,12 @@ struct LiarTests {
     #expect(early.lies(1) == FaultCount(1, 1, 1))
   }
 
-  @Test("Bad signatures replace the liar's own, or come in the names of others beside them")
+  @Test("A bad signature replaces the node's own, or impersonates another node in an extra copy")
   func signatures() {
     let own = simulate(
       [Self.teller(0...1)] + Self.listeners,
       lies: [ToyLie(node: 0, acts: [.badSignature(as: NodeSet())])])
-    // The system knows no signature in message 0.
+    // Message 0 is unsigned.
     #expect(own.received(2) == [0, 1_001])
     #expect(own.lies(0) == FaultCount(6, 3, 3))
     let others = simulate(
@@ -97,12 +97,12 @@ struct LiarTests {
     #expect(others.lies(0) == FaultCount(6, 6, 6))
   }
 
-  @Test("A replaying liar says again one of the last messages that it has sent or taken")
+  @Test("A replay attack resends a recently sent or received message")
   func replay() {
     var nodes = [Self.teller(1...40), .beacon(at: [4_500], to: 0)]
     nodes += Self.listeners.dropFirst()
     let outcome = simulate(nodes, lies: [ToyLie(node: 0, acts: [.replay(Replay(last: 3))])])
-    // Besides what the teller says, one more at each instant, when there is something to repeat.
+    // One extra message at each instant, once there is a message to replay.
     #expect(outcome.received(2) == Array(1...40) && outcome.received(3) == Array(1...40))
     let repeated = outcome.entries.filter { $0.forged == "b0" }
     #expect(repeated.count == 39 && repeated.allSatisfy { $0.node == "node 1" })
@@ -114,7 +114,7 @@ struct LiarTests {
     #expect(Set(repeated.map(\.slot)).count > 3)
   }
 
-  @Test("An amnesic liar boots as if its stores were empty; without a crash nothing is to forget")
+  @Test("Amnesia restarts a node with empty stores, and has no effect without a crash")
   func amnesia() {
     let writer = ToyNode([.start: [.write(5, to: 0)]])
     let outcome = simulate(
@@ -132,7 +132,7 @@ struct LiarTests {
     #expect(outcome.lies(0) == FaultCount(1, 1, 1))
   }
 
-  @Test("A censor takes no notice of what a node asks for, by itself or through others")
+  @Test("A censor ignores a node's requests, whether direct or forwarded")
   func censor() {
     let relay = ToyNode([.message(7): [.forward(to: 0)]])
     let outcome = simulate(
@@ -146,7 +146,7 @@ struct LiarTests {
     #expect(outcome.lies(0) == FaultCount(2, 2, 2))
   }
 
-  @Test("Liars do not change what honest nodes do, and their facts are not judged")
+  @Test("Behaviours do not change honest nodes, and Byzantine facts are not checked")
   func honest() {
     let log = FactLog()
     let noisy = ToyNode([.start: [.observe(.note(1), .latch), .send(4, to: 1)]])
@@ -166,7 +166,7 @@ struct LiarTests {
     #expect(bare.lines == wrapped.lines)
   }
 
-  @Test("The same lies come again with the same seed")
+  @Test("Byzantine behaviours are deterministic")
   func determinism() {
     func digest(_ seed: UInt64) -> String {
       simulate(
@@ -182,7 +182,7 @@ struct LiarTests {
     #expect(digest(3) != digest(4))
   }
 
-  @Test("A node that lies and is no liar of the plan stops the run")
+  @Test("Misbehaviour of a node that the plan does not list as Byzantine traps")
   func unplanned() async {
     await #expect(processExitsWith: .failure) {
       _ = simulate(

@@ -5,7 +5,7 @@ import Outcomes
 import Simulation
 import Testing
 
-/// Each test draws what the link must have drawn, from the same stream in the documented order.
+/// Each test predicts the link's random draws by using the same stream in the documented order.
 @Suite("Links")
 struct LinkTests {
   static let count: UInt64 = 2_000
@@ -19,7 +19,7 @@ struct LinkTests {
     }
   }
 
-  /// What arrives when message k departs at 0 and arrives at each of `arrivals(k)`, by time and departure.
+  /// Returns the receiver's expected log if message k is sent at 0 and arrives at `arrivals(k)`.
   static func expected(_ arrivals: (UInt64) -> [UInt64]) -> [String] {
     var copies: [(time: UInt64, number: UInt64)] = []
     for number in 0..<count {
@@ -67,7 +67,7 @@ struct LinkTests {
     #expect(outcome.underWay == 0)
   }
 
-  @Test("Jitter is a second time, drawn apart")
+  @Test("Jitter is an independent extra delay")
   func jitter() throws {
     let delay = try Sampler.exponential(mean: 100)
     let jitter = try Sampler.uniform(low: 0, high: 9)
@@ -101,7 +101,7 @@ struct LinkTests {
     #expect(outcome.fault(.reorder) == FaultCount(held, held, time > 0 ? held : 0))
   }
 
-  @Test("Corruption flips one bit; bytes that are no message any more are lost")
+  @Test("Corruption flips one bit, and an undecodable message is dropped")
   func corruption() {
     let outcome = Self.flood { $0.corrupt = .percent(50) }
     var stream = Self.stream()
@@ -113,7 +113,7 @@ struct LinkTests {
         continue
       }
       corrupted += 1
-      // 8 bytes of number, then 4 bytes of length, which admit no other value.
+      // 8 bytes of number, then 4 bytes of length. A corrupted length never decodes.
       let bit = stream.below(96)
       if bit >= 64 {
         lost += 1
@@ -190,7 +190,7 @@ struct LinkTests {
     #expect(outcome.nodes[1].received == Array(0..<Self.count))
   }
 
-  @Test("The short path draws what the long one draws")
+  @Test("The fast path and the slow path make the same random draws")
   func paths() throws {
     let delay = try Sampler.lognormal(median: 300, sigmaMillionths: 400_000)
     let short = Self.flood { profile in
@@ -199,7 +199,7 @@ struct LinkTests {
       profile.loss = .percent(5)
     }
     #expect((60...140).contains(short.record.messages.dropped))
-    // A doubled node elsewhere takes the long path with the very same draws.
+    // An unrelated Twins node forces the slow path.
     let twin = simulate([ToyNode([.start: [.flood(Self.count, to: 1)]]), ToyNode(), ToyNode()]) {
       $0.profiles[0].delay = delay
       $0.profiles[0].jitter = delay

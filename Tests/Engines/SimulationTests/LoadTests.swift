@@ -7,7 +7,7 @@ import Testing
 
 @Suite("Requests")
 struct LoadTests {
-  /// The instants of the requests at node 0 with a number.
+  /// Returns the times at which node 0's timer `number` fires.
   static func due(_ loads: LoadPlan<ToyTimer>..., number: UInt64 = 0) -> [UInt64] {
     simulate([ToyNode()]) { $0.loads = loads }.entries.compactMap {
       $0.action == "client" && $0.slot == number ? $0.microseconds : nil
@@ -44,7 +44,7 @@ struct LoadTests {
     #expect(Self.due(load) == [])
   }
 
-  @Test("Bursts come all at once, again and again")
+  @Test("Bursts are periodic, and their requests are simultaneous")
   func bursts() {
     let load = Self.load(.bursts(of: 3, 2, per: Ticks(25)), first: 4, count: 8)
     #expect(Self.due(load) == [4, 4, 4, 16, 16, 16, 29, 29])
@@ -57,7 +57,7 @@ struct LoadTests {
     let gaps = zip(due.dropFirst(), due).map { $0 - $1 }
     var stream = RandomStream(seed: 1, name: "client", index: 0)
     let sampler = try Sampler.exponential(mean: 1_000_000)
-    // What the divisions leave over is carried on, so that no time is lost.
+    // Rounding remainders are carried over, so no time is lost.
     let total = (0..<4_000).reduce(UInt64(0)) { sum, _ in sum + sampler.draw(from: &stream) }
     #expect(due.last == total / 400)
     let mean = total / 400 / 4_000
@@ -67,7 +67,7 @@ struct LoadTests {
     #expect((1_350...1_600).contains(beyond), "1 / e of 4,000 is 1,472")
   }
 
-  @Test("No requests come at a rate of zero, none of zero, and none at never")
+  @Test("A zero rate, a zero count or a start at `never` gives no requests")
   func none() {
     #expect(Self.due(Self.load(.steady(0, per: Ticks(10)), count: 5)).isEmpty)
     #expect(Self.due(Self.load(.poisson(0, per: Ticks(10)), count: 5)).isEmpty)
@@ -80,7 +80,7 @@ struct LoadTests {
     #expect(Self.due(Self.load(.steady(.max, per: .never), count: 5)) == [0, 1, 2, 3, 4])
   }
 
-  @Test("Another load shifts no other's draws, at another client or at the same")
+  @Test("Adding a load does not change the random draws of other loads")
   func streams() {
     let poisson = LoadPlan<ToyTimer>.Arrivals.poisson(10, per: Ticks(10_000))
     let alone = Self.due(Self.load(poisson, count: 50))
@@ -102,7 +102,7 @@ struct LoadTests {
         .work(100), .observe(.offered(0), .pulse), .observe(.admitted(0), .pulse),
         .observe(.seen(0), .pulse),
       ],
-      // What is told again, as by a client that boots, counts once.
+      // A repeated milestone, as from a restarted client, counts once.
       .timer(1): [
         .work(100), .observe(.offered(1), .pulse), .observe(.offered(1), .pulse),
         .observe(.admitted(1), .pulse), .observe(.admitted(1), .pulse), .observe(.seen(1), .pulse),

@@ -5,10 +5,9 @@ import Simulation
 import TemporalLogic
 import Testing
 
-/// What a run says that it held.
 @Suite("Memory")
 struct MemoryTests {
-  /// Keeps a megabyte in the second quarter of a run of 40,000 µs, and 7 bytes of all that happened.
+  /// Reports 1 MB in the second quarter of a 40,000 µs run, and 7 bytes of permanent history.
   private struct Hoarder: Monitor {
     private var bytes = 0
 
@@ -22,7 +21,7 @@ struct MemoryTests {
     func judge(end moment: Moment) -> Judgement { Judgement(.holds) }
   }
 
-  /// A node that tells a fact, and may write a record, every microsecond.
+  /// Runs a node that emits a fact, and optionally writes a record, every microsecond.
   static func run(writes: Bool) -> RunRecord {
     let acts: [ToyNode.Act] = [.set(1, after: 1), .observe(.seen(1), .pulse)]
     let node = ToyNode([
@@ -34,17 +33,17 @@ struct MemoryTests {
     }.record
   }
 
-  @Test("Is told by the quarters of the duration, with what monitors keep")
+  @Test("Memory is reported per quarter of the run, and includes monitors")
   func quarters() {
     let memory = Self.run(writes: false).memory
     #expect(memory.quarters[1] >= 1_000_000 && memory.peak == memory.quarters.max())
     #expect([0, 2, 3].allSatisfy { memory.quarters[$0] > 0 })
     #expect(memory.quarters[0] < 1_000_000)
-    // Marks of the digest are kept for good too, one for every 4,096 events.
+    // The history also holds one running digest per 4,096 events.
     #expect(memory.history >= 7 + 8 * 9)
   }
 
-  @Test("Grows with the records of a store")
+  @Test("Memory grows with the records of a store")
   func records() {
     let (without, with) = (Self.run(writes: false).memory, Self.run(writes: true).memory)
     #expect(with.quarters[3] > with.quarters[2] && with.quarters[2] > with.quarters[0])

@@ -8,7 +8,7 @@ import Testing
 
 @Suite("Properties of runs")
 struct MonitorTests {
-  @Test("The first violation is kept, with its step, time and words")
+  @Test("The first violation is kept, with its step, time and message")
   func first() throws {
     let node = ToyNode([
       .start: [.set(1, after: 10)],
@@ -30,7 +30,7 @@ struct MonitorTests {
     #expect(outcome.record.properties.map(\.name) == ["Two", "Three"])
   }
 
-  @Test("A monitor hears every fact in order, and nothing after its violation")
+  @Test("A monitor observes every fact in order, until its violation")
   func order() {
     let log = FactLog()
     let outcome = simulate(
@@ -52,7 +52,7 @@ struct MonitorTests {
     #expect(outcome.lines[0] == "0 0: start {note(1)} {+note(2)} {-note(2)}")
   }
 
-  @Test("Each run has monitors of its own, which judge at the end with the last moment")
+  @Test("Each run has its own monitors, which give their verdicts at its end")
   func judging() {
     let property = Property<ToyFact>("Count", "There is an even number of notes.") {
       CountMonitor()
@@ -70,7 +70,7 @@ struct MonitorTests {
   }
 }
 
-/// Judges only at the end.
+/// Gives a verdict only at the end of the run.
 private struct CountMonitor: Monitor {
   var count = 0
 

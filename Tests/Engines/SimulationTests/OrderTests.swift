@@ -9,7 +9,7 @@ import Testing
 struct OrderTests {
   @Test("At one instant: faults, ends of work, stores, deliveries, timers, clients")
   func classes() {
-    // Everything of node 0 falls on 100 µs. Each input is put into the queue after those that it precedes.
+    // All inputs of node 0 are due at 100 µs. They are queued in the reverse of the expected order.
     let outcome = simulate(
       [
         ToyNode([
@@ -42,7 +42,7 @@ struct OrderTests {
         "100 0: timer tick 1",
         "100 0: client tick 4",
       ])
-    // Work that ends at 100 lets its message out then.
+    // A step that completes at 100 sends its message then.
     #expect(outcome.lines.contains("110 2: deliver ODD 3 from 2"))
   }
 
@@ -63,7 +63,7 @@ struct OrderTests {
       ])
   }
 
-  @Test("Members boot at the start, in order, before anything else")
+  @Test("Nodes start in order of ID, before any other event")
   func boots() {
     let outcome = simulate([ToyNode([.start: [.send(1, to: 1)]]), ToyNode(), ToyNode()]) {
       $0.profiles = [LinkProfile()]
@@ -75,7 +75,7 @@ struct OrderTests {
       ])
   }
 
-  @Test("A node hears itself over the link to itself")
+  @Test("A node's messages to itself use its loopback link")
   func itself() {
     let outcome = simulate([ToyNode([.start: [.send(1, to: 0)]])])
     #expect(outcome.log(0) == ["0: start", "10: 1 from 0"])

@@ -9,7 +9,7 @@ import Testing
 struct PartitionTests {
   static let instants = Array(stride(from: UInt64(0), to: 400, by: 5))
 
-  /// The instants at which messages from node 0 to node 1, and back, pass a cut.
+  /// Returns the send times of the messages that get through, from node 0 to node 1 and back.
   static func passing(_ cuts: [Partition]) -> (
     forth: [UInt64], back: [UInt64], outcome: Outcome<ToyNode>
   ) {
@@ -25,11 +25,11 @@ struct PartitionTests {
 
   static let sides = [NodeSet(0), NodeSet(1)]
 
-  @Test("A symmetric cut takes what departs from its first instant to before its last, both ways")
+  @Test("A symmetric partition drops the messages sent during it, in both directions")
   func symmetric() {
     let cut = Partition(.symmetric, sides: Self.sides, from: Ticks(100), until: Ticks(200))
     let (forth, back, outcome) = Self.passing([cut])
-    // What departed at 95 was on its way when the cut began, and arrived at 105.
+    // The message sent at 95 is already in flight when the partition begins, and arrives at 105.
     #expect(forth == Self.outside(100..<200))
     #expect(back == forth)
     #expect(outcome.record.messages.dropped == 40)
@@ -39,7 +39,7 @@ struct PartitionTests {
       outcome.lines.contains("100 network: cut") && outcome.lines.contains("200 network: heal"))
   }
 
-  @Test("A one-way cut leaves the other way open")
+  @Test("A one-way partition leaves the other direction open")
   func oneWay() {
     let cut = Partition(.oneWay, sides: Self.sides, from: Ticks(100), until: Ticks(200))
     let (forth, back, _) = Self.passing([cut])
@@ -47,7 +47,7 @@ struct PartitionTests {
     #expect(back == Self.instants)
   }
 
-  @Test("A flapping cut opens and closes in turn until its end")
+  @Test("A flapping partition alternates until its end")
   func flapping() {
     let cut = Partition(
       .flapping(closed: Ticks(20), open: Ticks(30)), sides: Self.sides, from: Ticks(100),
@@ -58,7 +58,7 @@ struct PartitionTests {
     #expect(outcome.fault(.partition) == FaultCount(3, 3, 3))
   }
 
-  @Test("A permanent cut never heals")
+  @Test("A permanent partition never heals")
   func permanent() {
     let cut = Partition(.symmetric, sides: Self.sides, from: Ticks(100), until: .never)
     let (forth, back, _) = Self.passing([cut])
@@ -69,7 +69,7 @@ struct PartitionTests {
     #expect(Self.passing([long]).forth == forth)
   }
 
-  @Test("Cuts that overlap hold a link closed until the last one heals")
+  @Test("Overlapping partitions block a link until the last heals")
   func overlapping() {
     let cuts = [
       Partition(.symmetric, sides: Self.sides, from: Ticks(100), until: Ticks(200)),
@@ -81,7 +81,7 @@ struct PartitionTests {
     #expect(outcome.fault(.partition) == FaultCount(2, 2, 2))
   }
 
-  @Test("A cut that takes no message is injected, but not effective")
+  @Test("A partition that drops no message is injected, but not effective")
   func ineffective() {
     let cuts = [
       Partition(.symmetric, sides: [NodeSet(0), NodeSet(2)], from: Ticks(100), until: Ticks(200)),
@@ -94,7 +94,7 @@ struct PartitionTests {
     #expect(outcome.fault(.partition) == FaultCount(4, 3, 0))
   }
 
-  @Test("Each of three sides loses both others, and a node on none of them loses nobody")
+  @Test("Three sides are mutually unreachable, and a node on no side is unaffected")
   func threeSides() {
     let everyone = Array(0..<5)
     let node = ToyNode([.start: [.set(0, after: 1)], .timer(0): [.broadcast(7, to: everyone)]])

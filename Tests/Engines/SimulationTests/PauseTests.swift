@@ -7,7 +7,7 @@ import Testing
 
 @Suite("Pauses")
 struct PauseTests {
-  @Test("A paused node takes what came afterwards, in order, and keeps its memory")
+  @Test("A paused node keeps its state, and handles its inputs in order when it resumes")
   func inputs() {
     let outcome = simulate([
       ToyNode([.start: [.set(1, after: 55), .write(1, to: 0)]]),
@@ -26,7 +26,7 @@ struct PauseTests {
     #expect(outcome.record.messages.dropped == 0)
   }
 
-  @Test("Pauses that overlap end with the last; one that holds nothing back is not effective")
+  @Test("Overlapping pauses end with the last; a pause that delays nothing is not effective")
   func overlapping() {
     let outcome = simulate([ToyNode(), .beacon(at: [55, 85], to: 0)]) { plan in
       plan.faults.pauses = [
@@ -40,7 +40,7 @@ struct PauseTests {
     #expect(outcome.fault(.pause) == FaultCount(4, 4, 1))
   }
 
-  @Test("A pause for ever keeps everything waiting")
+  @Test("A permanent pause delays all inputs for ever")
   func forever() {
     let outcome = simulate([ToyNode(), .beacon(at: [0, 60], to: 0)]) { plan in
       plan.faults.pauses = [Pause(NodeID(0), at: Ticks(50), until: .never)]
@@ -75,7 +75,7 @@ struct PauseTests {
     #expect(outcome.fault(.pause) == FaultCount(3, 3, 3))
   }
 
-  @Test("A pause in the midst of work puts its end off by just as long", arguments: [1, 2])
+  @Test("A pause during a step delays its completion by the length of the pause", arguments: [1, 2])
   func shortPauses(count: UInt64) {
     let outcome = simulate([
       ToyNode([.anyMessage: [.work(100), .reply]]), .beacon(at: [0], to: 0),
@@ -88,7 +88,7 @@ struct PauseTests {
     #expect(outcome.fault(.pause) == FaultCount(count, count, count))
   }
 
-  @Test("A crash ends what a pause held, also after the pause")
+  @Test("A crash discards the inputs and work that a pause delayed")
   func crash() {
     let outcome = simulate([
       ToyNode([.anyMessage: [.work(100), .reply]]), .beacon(at: [0, 100], to: 0),

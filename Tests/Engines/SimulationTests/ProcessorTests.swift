@@ -25,12 +25,12 @@ struct ProcessorTests {
     #expect(Self.five(cores: -1).nodes[1].arrivals == [120, 220, 320, 420, 520])
   }
 
-  @Test("Queues are counted at their longest")
+  @Test("The maximum queue length is reported")
   func queues() {
     #expect((1...5).map { Self.five(cores: $0).record.longestQueue } == [4, 3, 2, 1, 0])
   }
 
-  @Test("An input of no cost waits for a core too, and takes none")
+  @Test("An input without cost waits for a core, but does not occupy it")
   func free() {
     let node = ToyNode([.message(1): [.work(100)], .anyMessage: [.reply]])
     for (cores, arrivals) in [(1, [120, 120]), (2, [22, 23])] {
@@ -63,7 +63,7 @@ struct ProcessorTests {
     #expect(outcome.log(1) == ["0: start", "40: 8 from 0", "120: 7 from 0"])
   }
 
-  @Test("A fact is told when its work is done, and belongs to the event that began it")
+  @Test("A fact is emitted when its step completes, and carries that step's event number")
   func facts() {
     let seen = FactLog()
     let outcome = simulate(
@@ -84,7 +84,7 @@ struct ProcessorTests {
     #expect(outcome.lines.contains("30 0: deliver EVEN 20 from 1 {note(20)}"))
   }
 
-  @Test("Work without end keeps a core for ever, and the run ends quietly")
+  @Test("Infinite work occupies a core for ever, and the run ends as quiescent")
   func endless() {
     let outcome = simulate([
       ToyNode([.anyMessage: [.work(.max), .work(.max), .reply]]), .beacon(at: [0, 1], to: 0),

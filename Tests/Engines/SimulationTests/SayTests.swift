@@ -6,16 +6,16 @@ import Outcomes
 import Simulation
 import Testing
 
-@Suite("What liars say by steps of a schedule")
+@Suite("Byzantine messages injected by a schedule")
 struct SayTests {
-  /// Node 0 lies, and nobody says anything by itself.
+  /// Node 0 is Byzantine. No node sends unprompted.
   private static func run(
     _ steps: [Schedule.Step], _ change: (inout SimulationPlan<Toy>) -> Void = { _ in }
   ) throws(ScheduleError) -> (outcome: Outcome<ToyNode>, journal: RunJournal?) {
     try JournalTests.run([ToyNode(), ToyNode([.anyMessage: [.reply]]), ToyNode()]) { plan in
       plan.faults.coalitions = [NodeSet(0)]
       plan.schedule = Schedule(steps)
-      // Seven can be said by nobody, and nine only by itself.
+      // Message 7 cannot be forged, and message 9 depends on the sender.
       plan.speech = { liar, message, _ in
         message.number == 7 ? nil : message.number == 9 ? ToyMessage(11) : message
       }
@@ -32,7 +32,7 @@ struct SayTests {
         message: ToyMessage(number).canonicalBytes))
   }
 
-  @Test("It arrives at once, is told as a lie, and counts as one")
+  @Test("An injected message arrives at once, and is traced and counted as forged")
   func said() throws {
     var later = Self.say(9)
     later.at = Ticks(30)
@@ -47,7 +47,7 @@ struct SayTests {
     #expect(count.requested == 2 && count.injected == 2 && count.effective == 2)
   }
 
-  @Test("The journal has the step, and no event has caused it")
+  @Test("The journal records the injection without a causing event")
   func journal() throws {
     let steps = [Self.say(4), Self.say(6, to: 2)]
     let (outcome, journal) = try Self.run(steps)
@@ -56,7 +56,7 @@ struct SayTests {
     #expect(lies.map { $0.causes?.origin } == [0, 0])
   }
 
-  @Test("Of a doubled node the copy that talks with the liar hears it")
+  @Test("The Twins copy on the sender's side receives the message")
   func twin() throws {
     let (outcome, _) = try Self.run([Self.say(4), Self.say(6, from: 2)]) { plan in
       plan.faults.twins = [Twin(NodeID(1), side: NodeSet(0))]
@@ -65,13 +65,13 @@ struct SayTests {
     #expect(outcome.log(1) == ["0: start", "0: 6 from 2"])
   }
 
-  @Test("A node that is down does not hear it")
+  @Test("A crashed node does not receive the message")
   func down() throws {
     let (outcome, _) = try Self.run([.init(.crash(NodeID(1))), Self.say(4)])
     #expect(outcome.record.messages.delivered == 0 && outcome.record.messages.dropped == 1)
   }
 
-  @Test("What a node cannot say is refused")
+  @Test("A message that the node cannot forge is rejected")
   func refused() {
     let unsayable = [
       Self.say(4, from: 2), Self.say(7), Self.say(4, label: 1),

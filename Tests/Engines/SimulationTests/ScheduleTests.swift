@@ -32,7 +32,7 @@ struct ScheduleTests {
     .deliver(label: label, from: NodeID(from), to: NodeID(to), nth: nth)
   }
 
-  @Test("Only the steps happen, in their order, each the nth of its kind in order of departure")
+  @Test("Only the scheduled steps happen, in order")
   func steps() throws {
     let outcome = try Self.run(
       Self.nodes,
@@ -46,7 +46,7 @@ struct ScheduleTests {
     #expect(outcome.underWay == 3)
   }
 
-  @Test("The limit on events ends a schedule undecided, wherever it stands", arguments: 0...5)
+  @Test("The event limit ends a schedule at any step", arguments: 0...5)
   func limit(events: UInt64) throws {
     let steps = (0..<4).map { _ in Schedule.Step(Self.deliver(1, 0, 1)) }.prefix(3)
     let outcome = try Self.run(Self.nodes, Array(steps)) { $0.eventLimit = events }
@@ -54,7 +54,7 @@ struct ScheduleTests {
     #expect(outcome.record.events == events)
   }
 
-  @Test("The nth message is told by departure, not by the delay that it drew")
+  @Test("`nth` counts messages in the order of sending, not of arrival")
   func departure() throws {
     let delay = try Sampler.uniform(low: 10, high: 1_000_000)
     for seed in UInt64(0)..<10 {
@@ -68,7 +68,7 @@ struct ScheduleTests {
     }
   }
 
-  @Test("A step may say when, earlier or later than the input would come by itself")
+  @Test("A step can set a time before or after its input is due")
   func instants() throws {
     let outcome = try Self.run(
       Self.nodes,
@@ -109,7 +109,7 @@ struct ScheduleTests {
     #expect(outcome.fault(.crash) == FaultCount(1, 1, 1))
   }
 
-  @Test("A step that cannot happen says which, why, and what waits instead")
+  @Test("An impossible step reports its index, the reason and the pending inputs")
   func missing() throws {
     let error = #expect(throws: ScheduleError.self) {
       _ = try Self.run(
@@ -139,7 +139,7 @@ struct ScheduleTests {
     #expect(past?.reason == .past(now: Ticks(10)))
   }
 
-  @Test("Everything that can wait has words")
+  @Test("Every kind of pending input has a description")
   func words() {
     let error = #expect(throws: ScheduleError.self) {
       _ = try Self.run(
@@ -158,7 +158,7 @@ struct ScheduleTests {
       ])
   }
 
-  @Test("Work that a step begins is finished with it")
+  @Test("A step's CPU work completes before the next step")
   func work() throws {
     let outcome = try Self.run(
       [Self.nodes[0], ToyNode([.anyMessage: [.work(100), .reply]])],
@@ -190,7 +190,7 @@ struct ScheduleTests {
     #expect(taken?.pending == [])
   }
 
-  @Test("After the last step a run may go on by itself; what was left behind happens at once")
+  @Test("A run can continue after the last step, and overdue inputs then happen at once")
   func goesOn() throws {
     let outcome = try Self.run(
       Self.nodes, [.init(Self.deliver(1, 0, 1, nth: 3), at: Ticks(100))], goesOn: true)
@@ -202,7 +202,7 @@ struct ScheduleTests {
     #expect(outcome.record.ending == .quiet)
   }
 
-  @Test("A schedule gives the same digest every time, and no steps nothing but boots")
+  @Test("Schedules are deterministic, and an empty schedule only starts the nodes")
   func digests() throws {
     let steps: [Schedule.Step] = [.init(Self.deliver(1, 0, 1)), .init(Self.deliver(0, 1, 0))]
     let (first, second) = (try Self.run(Self.nodes, steps), try Self.run(Self.nodes, steps))
@@ -211,9 +211,9 @@ struct ScheduleTests {
   }
 
   @Test(
-    "Of inputs that are equally like the mark a lenient schedule takes the one nearest to the nth")
+    "Among equally good matches, a lenient schedule picks the input closest to `nth`")
   func nearest() throws {
-    // Three copies of one message are under way, and none has the payload of the mark.
+    // Three copies of one message are in flight, and none has the requested payload.
     let nodes = [
       ToyNode([.start: [.send(1, to: 1), .send(1, to: 1), .send(1, to: 1)]]), ToyNode([:]),
     ]

@@ -10,8 +10,8 @@ struct StoreFaultTests {
   static let first = StoreID(0)
   static let me: NodeSet = [NodeID(0)]
 
-  /// A node that writes at 1, 2, …, 9 to a store that takes 3 µs, crashes at 8 and boots at 10 for
-  /// good.
+  /// Runs a node that writes at 1, 2, …, 9 to a store with 3 µs latency, crashes at 8 and restarts
+  /// at 10.
   static func crashed(
     _ faults: [StoreFault], delay: UInt64 = 3, hasChecksums: Bool = true, crash: UInt64 = 8
   ) -> Outcome<ToyNode> {
@@ -25,7 +25,7 @@ struct StoreFaultTests {
     }
   }
 
-  @Test("Without faults a crash leaves what was acknowledged before it")
+  @Test("Without faults, acknowledged writes survive a crash")
   func none() {
     // 5 would be durable at 8.
     #expect(Self.crashed([]).log(0) == ["10: start [1, 2, 3, 4]"])
@@ -63,7 +63,7 @@ struct StoreFaultTests {
     #expect(outcome.fault(.storeUnavailable) == FaultCount(2, 2, 2))
   }
 
-  @Test("What is acknowledged early is lost by a crash until it is durable")
+  @Test("A crash loses writes that are acknowledged but not yet durable")
   func early() {
     let fault = StoreFault(.ackBeforeDurable, of: Self.first, at: Self.me, by: Ticks(2))
     let outcome = Self.crashed([fault])
@@ -88,14 +88,14 @@ struct StoreFaultTests {
       ])
   }
 
-  @Test("A crash in the middle of the last write leaves those before it, and half of that one")
+  @Test("A torn write is truncated to half, and earlier pending writes survive")
   func torn() {
     let fault = StoreFault(.torn, of: Self.first, at: Self.me)
     let outcome = Self.crashed([fault])
     #expect(outcome.log(0) == ["10: start [1, 2, 3, 4, 5, 6]"])
     #expect(outcome.lines.filter { $0.contains("stored") }.count == 4, "nobody was told of more")
     #expect(outcome.fault(.torn) == FaultCount(1, 1, 1))
-    // Half of a toy's record decodes to nothing, and one write alone leaves nothing else.
+    // Half a toy record does not decode, so checksums make no difference.
     #expect(Self.crashed([fault], hasChecksums: false).log(0) == outcome.log(0))
     let alone = Self.crashed([fault], delay: 1)
     #expect(alone.log(0) == ["10: start [1, 2, 3, 4, 5, 6]"])
@@ -103,7 +103,7 @@ struct StoreFaultTests {
     #expect(Self.crashed([fault], delay: 0).fault(.torn) == FaultCount(1, 0, 0))
   }
 
-  @Test("A torn end saves what was acknowledged too early")
+  @Test("A torn write preserves earlier writes that were acknowledged before they were durable")
   func tornCache() {
     let faults = [
       StoreFault(.torn, of: Self.first, at: Self.me),
@@ -115,7 +115,7 @@ struct StoreFaultTests {
   }
 
   @Test(
-    "A crash cuts the end of the store off", arguments: [(0, 3), (1, 3), (2, 3), (3, 2), (99, 0)])
+    "A crash truncates the tail of the store", arguments: [(0, 3), (1, 3), (2, 3), (3, 2), (99, 0)])
   func truncated(by: UInt64, left: UInt64) {
     let fault = StoreFault(.truncateTail, of: Self.first, at: Self.me, by: Ticks(by))
     let outcome = Self.crashed([fault])
@@ -125,7 +125,7 @@ struct StoreFaultTests {
     #expect(outcome.fault(.truncateTail) == FaultCount(1, 1, 1))
   }
 
-  @Test("A crash leaves the store as it was, with what was forgotten since")
+  @Test("A rollback restores an earlier state, including deleted records")
   func rolledBack() {
     let node = ToyNode([
       .start: (1...9).map { .set($0, after: $0) },
@@ -141,7 +141,7 @@ struct StoreFaultTests {
         plan.duration = Ticks(10)
       }
     }
-    // 1 and 2 were forgotten at 6; 7 was durable at 8.
+    // 1 and 2 were deleted at 6; 7 was durable at 8.
     #expect(run(0).log(0) == ["10: start [3, 4, 5, 6, 7]"])
     #expect(run(0).fault(.rollback) == FaultCount(1, 1, 0))
     #expect(run(3).log(0) == ["10: start [3, 4, 5]"])
@@ -151,7 +151,7 @@ struct StoreFaultTests {
     #expect(run(100).log(0) == ["10: start"])
   }
 
-  @Test("A flipped bit costs the record, or without checksums its truth")
+  @Test("Bit rot drops a record with checksums, and corrupts it without them")
   func rotten() throws {
     let fault = StoreFault(
       .bitRot, of: Self.first, at: Self.me, from: Ticks(2), until: Ticks(4))
@@ -167,7 +167,7 @@ struct StoreFaultTests {
     #expect(flipped == [0, 1, 1, 0])
   }
 
-  @Test("Nobody notices rot before a boot", arguments: [true, false])
+  @Test("Bit rot has no effect before a restart", arguments: [true, false])
   func unread(hasChecksums: Bool) {
     let fault = StoreFault(.bitRot, of: Self.first, at: Self.me)
     let run = { (faults: [StoreFault]) in
@@ -182,7 +182,7 @@ struct StoreFaultTests {
   }
 
   @Test(
-    "Other stores, other nodes, other times and no chance at all change nothing",
+    "A fault of another store, node or time, or with probability 0, changes nothing",
     arguments: StoreFault.Kind.allCases)
   func elsewhere(kind: StoreFault.Kind) {
     let crashed = { (faults: [StoreFault]) in Self.crashed(faults).record.traceDigest }
@@ -199,7 +199,7 @@ struct StoreFaultTests {
     #expect(crashed([never]) != plain)
   }
 
-  @Test("One more fault shifts no other's draws", arguments: StoreFault.Kind.allCases)
+  @Test("Adding a fault does not change the random draws of other faults", arguments: StoreFault.Kind.allCases)
   func streams(kind: StoreFault.Kind) {
     let rare = StoreFault(.bitRot, of: Self.first, at: Self.me, chance: .percent(40))
     let rotten = { (faults: [StoreFault]) in
@@ -211,7 +211,7 @@ struct StoreFaultTests {
     if kind != .bitRot { #expect(rotten([other, rare]) == rotten([rare])) }
   }
 
-  @Test("The facts of a node with a lying store are not judged; a slow or full one lies not")
+  @Test("A store that breaks durability makes its node Byzantine; a slow or failing one does not")
   func liars() {
     let node = ToyNode([.start: [.observe(.note(1), .latch)]])
     for kind in StoreFault.Kind.allCases {

@@ -17,7 +17,7 @@ struct StoreTests {
       ])
   }
 
-  @Test("A store acknowledges in the order of writing, whatever it draws")
+  @Test("A store acknowledges in the order of writing, despite random delays")
   func ordered() throws {
     let delay = try Sampler.uniform(low: 0, high: 1_000)
     let outcome = simulate([
@@ -45,7 +45,7 @@ struct StoreTests {
     #expect(run([node, ToyNode()]).log(0) == both.log(0))
   }
 
-  @Test("A member without stores has none, and a delay for ever is never over")
+  @Test("An infinite write delay is capped at the sampler's maximum")
   func never() {
     let outcome = simulate([
       ToyNode([.start: [.write(1, to: 0), .set(1, after: .max)]])

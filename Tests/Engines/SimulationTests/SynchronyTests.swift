@@ -19,7 +19,7 @@ struct SynchronyTests {
     }
   }
 
-  @Test("What is under way at the instant arrives within the bound after it, the rest as ever")
+  @Test("A message in flight at GST arrives within the bound after GST")
   func underWay() {
     let outcome = Self.run([0, 40, 99, 100, 101]) {
       $0.profiles = [LinkProfile(delay: .always(Ticks(70)))]
@@ -29,7 +29,7 @@ struct SynchronyTests {
     #expect(short.nodes[0].arrivals == [5, 104, 105])
   }
 
-  @Test("What was lost before stays lost; from then on nothing is lost, doubled, altered or held")
+  @Test("Earlier losses remain; after GST nothing is lost, duplicated, corrupted or reordered")
   func calm() {
     var bad = LinkProfile(delay: .always(Ticks(1)))
     bad.reorder = .always
@@ -41,16 +41,16 @@ struct SynchronyTests {
       if kind == .corrupt { link.corrupt = .percent(100) }
       let outcome = Self.run([90, 100, 110]) { $0.profiles = [link] }
       #expect(outcome.fault(kind).requested == 1, "\(kind)")
-      // What was held back before arrives by the bound.
+      // A message delayed before GST arrives by GST plus the bound.
       let held: [UInt64] = kind == .drop ? [] : kind == .duplicate ? [120, 120] : [120]
       #expect(outcome.nodes[0].received.prefix(2) == [100, 110], "\(kind)")
       let arrivals = outcome.nodes[0].arrivals
-      // A flipped bit may leave no message.
+      // A corrupted message may fail to decode.
       #expect(arrivals == [101, 111] + held || kind == .corrupt && arrivals.count == 2, "\(kind)")
     }
   }
 
-  @Test("Cuts between correct nodes are over, those from liars are not")
+  @Test("GST ends partitions between correct nodes, but not those of Byzantine nodes")
   func cuts() {
     let cut = Partition(
       .symmetric, sides: [NodeSet(0), NodeSet(1, 2)], from: .zero, until: .never)
@@ -68,7 +68,7 @@ struct SynchronyTests {
     #expect(twin.nodes[0].received.isEmpty)
   }
 
-  @Test("It holds among the nodes it names only")
+  @Test("The bound applies only between the listed nodes")
   func among() {
     let run = { (nodes: NodeSet) in
       Self.run([50, 100]) { plan in
@@ -80,7 +80,7 @@ struct SynchronyTests {
     #expect(run(NodeSet(0)).nodes[0].arrivals == [120, 170])
   }
 
-  @Test("A node that is down misses what comes, and one that is paused takes it later")
+  @Test("After GST, a crashed node still misses messages and a paused node gets them late")
   func down() {
     let outcome = Self.run([95, 105, 130]) { plan in
       plan.faults.crashes = [Crash(NodeID(0), at: Ticks(90), restart: Ticks(110))]
@@ -90,7 +90,7 @@ struct SynchronyTests {
   }
 
   @Test(
-    "An instant that never comes changes nothing, and links that keep the bound stay as they are")
+    "GST at `never` changes nothing, nor does a bound that the links already meet")
   func nothing() throws {
     let link = LinkProfile(delay: try .uniform(low: 0, high: 20), loss: .percent(10))
     let run = { (synchrony: Synchrony?) in
@@ -107,7 +107,7 @@ struct SynchronyTests {
     #expect(bound.messages.dropped == 0 && bound.messages.delivered == 200)
   }
 
-  @Test("The bound holds for links with a bandwidth and an order, too")
+  @Test("The bound also holds for FIFO links with limited bandwidth")
   func queued() {
     let outcome = Self.run([97, 98, 99, 100, 101, 102]) { plan in
       var link = LinkProfile(delay: .always(Ticks(3)))

@@ -7,7 +7,7 @@ import Testing
 
 @Suite("Timers")
 struct TimerTests {
-  @Test("A timer runs out once; each name counts for itself, at each node")
+  @Test("A timer fires once, independently of other names and other nodes")
   func names() {
     let node = ToyNode([.start: [.set(1, after: 30), .set(2, after: 20), .set(3, after: 0)]])
     let outcome = simulate([node, node])
@@ -28,7 +28,7 @@ struct TimerTests {
     #expect(outcome.log(0) == ["0: start", "10: timer 2", "50: timer 1"])
   }
 
-  @Test("A cancelled timer does not run out, and may be set again")
+  @Test("A cancelled timer does not fire, and may be set again")
   func cancel() {
     let outcome = simulate([
       ToyNode([
@@ -51,7 +51,7 @@ struct TimerTests {
     #expect(outcome.log(0) == ["0: start", "10: timer 1", "60: timer 4", "67: timer 3"])
   }
 
-  @Test("The name of a cancelled timer that still waits may be taken by another")
+  @Test("A new timer can reuse the name of a cancelled timer that is still queued")
   func reused() {
     let outcome = simulate([
       ToyNode([
@@ -62,7 +62,7 @@ struct TimerTests {
     #expect(outcome.log(0) == ["0: start", "10: timer 1", "61: timer 5"])
   }
 
-  @Test("Twenty thousand replacements leave one timer, and time ends with it")
+  @Test("Twenty thousand replacements leave one timer, and the run ends when it fires")
   func stale() {
     let resets: [ToyNode.Act] = (0..<20_000).map { .set(1, after: 1_000_000 - $0) }
     let outcome = simulate([ToyNode([.start: resets + [.set(1, after: 7), .set(2, after: 3)]])])
@@ -72,9 +72,9 @@ struct TimerTests {
     #expect(outcome.record.events == 3)
   }
 
-  @Test("Replacing timers round and round loses none")
+  @Test("Removing stale queue entries loses no timer")
   func compaction() {
-    // Each tick sets 40 long timers again: 20,000 stale entries in all, of which the queue bears 4,096.
+    // Each tick replaces 40 long timers: 20,000 stale entries, above the threshold of 4,096.
     let acts: [ToyNode.Act] = (100..<140).map { .set($0, after: 1_000_000) } + [.set(1, after: 1)]
     let node = ToyNode([.start: acts, .timer(1): acts])
     let outcome = simulate([node]) { $0.duration = Ticks(500) }
@@ -84,7 +84,7 @@ struct TimerTests {
     #expect(longer.log(0).count == 42)
   }
 
-  @Test("A timer for never does not run out")
+  @Test("A timer set to `never` does not fire")
   func never() {
     let outcome = simulate([
       ToyNode([

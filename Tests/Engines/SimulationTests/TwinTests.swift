@@ -5,10 +5,10 @@ import Outcomes
 import Simulation
 import Testing
 
-@Suite("Doubled nodes")
+@Suite("Twins")
 struct TwinTests {
   @Test(
-    "Peers on the side reach the second copy only, all others the first, and each hears its own")
+    "Peers in `side` reach only the second copy, others only the first, and each copy itself")
   func routes() {
     let peer = ToyNode([.start: [.send(1, to: 0)]])
     let doubled = ToyNode([
@@ -24,14 +24,14 @@ struct TwinTests {
         "100 0′: timer tick 1", "110 0′: deliver EVEN 2 from 0",
       ])
     for position in 1...3 { #expect(outcome.nodes[position].received == [2]) }
-    // Each copy told four nodes, and reached itself and its own peers.
+    // Each copy sent to four nodes, and reached itself and its own peers.
     #expect(outcome.record.messages.sent == 3 + 8)
     #expect(outcome.record.messages.dropped == 3)
     #expect(outcome.fault(.twin) == FaultCount(1, 1, 1))
   }
 
   @Test(
-    "Two doubled nodes meet copy by copy, in whatever order the plan lists them",
+    "Routing between two Twins nodes does not depend on their order in the plan",
     arguments: [false, true])
   func pairs(isReversed: Bool) {
     let node = ToyNode([.start: [.set(1, after: 5)], .timer(1): [.broadcast(4, to: [0, 1, 2])]])
@@ -52,7 +52,7 @@ struct TwinTests {
     #expect(outcome.fault(.twin) == FaultCount(2, 2, 2))
   }
 
-  @Test("The copies have stores and timers of their own, and their facts are not judged")
+  @Test("Each copy has its own stores and timers, and its facts are not checked")
   func state() {
     let log = FactLog()
     let outcome = simulate(
@@ -72,7 +72,7 @@ struct TwinTests {
     #expect(log.entries.map(\.fact) == [.note(2)])
   }
 
-  @Test("A crash by plan stops the first copy; the second is named after the members")
+  @Test("A node's ID crashes the first copy; the second copy has an ID after the cluster's")
   func crash() {
     let outcome = simulate([ToyNode(), .beacon(at: [100], to: 0), .beacon(at: [100], to: 0)]) {
       plan in
@@ -88,7 +88,7 @@ struct TwinTests {
       ])
   }
 
-  @Test("A copy that talks with nobody is not effective")
+  @Test("A copy that exchanges no message is not effective")
   func idle() {
     let outcome = simulate([ToyNode([.start: [.send(1, to: 0)]]), ToyNode()]) { plan in
       plan.faults.twins = [Twin(NodeID(0), side: NodeSet(1))]

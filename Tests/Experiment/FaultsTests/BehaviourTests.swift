@@ -4,7 +4,7 @@ import Testing
 
 @testable import Faults
 
-/// A node with nothing to say, whose system builds no lies.
+/// A node that sends nothing and has no protocol-specific attacks.
 private struct Mute: Node, Forging {
   typealias S = Nothing
 
@@ -25,7 +25,7 @@ private enum Nothing: System {
 
 @Suite("Behaviours")
 struct BehaviourTests {
-  @Test("Members, liars with every behaviour among them, survive the way to bytes and back")
+  @Test("A node with every behaviour round-trips through its encoding")
   func encoding() throws {
     let nodes = NodeSet([NodeID(2), NodeID(5)])
     var replay = Replay<Nothing>(last: 2)
@@ -50,7 +50,7 @@ struct BehaviourTests {
     }
   }
 
-  @Test("A window holds its first instant and not its last")
+  @Test("A time window includes its start and excludes its end")
   func windows() {
     let behaviour = Behaviour<Mute>(
       .amnesia, number: BehaviourSet(0), from: Ticks(5), until: Ticks(8))
@@ -58,7 +58,7 @@ struct BehaviourTests {
     #expect(Behaviour<Mute>(.amnesia, number: BehaviourSet(0)).isOn(at: .zero))
   }
 
-  @Test("Liars of a plan are its twins and its coalitions, whose members share keys")
+  @Test("Twins and coalitions are Byzantine, and a coalition shares its keys")
   func coalitions() {
     var plan = FaultPlan()
     plan.twins = [Twin(NodeID(0), side: [])]

@@ -10,7 +10,7 @@ struct FaultPlanTests {
     Partition(shape, sides: sides, from: .zero, until: .never)
   }
 
-  @Test("A symmetric cut closes both directions between every two sides, and nothing within one")
+  @Test("A symmetric partition blocks both directions between sides, and nothing within a side")
   func symmetric() {
     let cut = Self.cut(.symmetric, [Self.nodes(0, 1), Self.nodes(2), Self.nodes(4)])
     let links = Set(cut.links.map { [$0.from.index, $0.to.index] })
@@ -21,14 +21,14 @@ struct FaultPlanTests {
     #expect(cut.links.count == links.count)
   }
 
-  @Test("A one-way cut closes from earlier sides to later ones")
+  @Test("A one-way partition blocks links from earlier to later sides")
   func oneWay() {
     let cut = Self.cut(.oneWay, [Self.nodes(3), Self.nodes(0), Self.nodes(1)])
     #expect(Set(cut.links.map { [$0.from.index, $0.to.index] }) == [[3, 0], [3, 1], [0, 1]])
   }
 
   @Test(
-    "A cut says of each link what its list of links says",
+    "A partition blocks exactly the links of a reference enumeration",
     arguments: [
       Partition.Shape.symmetric, .oneWay, .flapping(closed: Ticks(1), open: Ticks(2)),
     ])
@@ -51,7 +51,7 @@ struct FaultPlanTests {
     }
   }
 
-  @Test("Doubled nodes are liars, those that crash or pause are not")
+  @Test("Twins nodes are Byzantine; crashed and paused nodes are not")
   func byzantine() {
     var plan = FaultPlan()
     plan.crashes = [Crash(NodeID(1), at: Ticks(5))]
@@ -62,7 +62,7 @@ struct FaultPlanTests {
     #expect(plan.crashes[0].restart == .never)
   }
 
-  @Test("Only links that merely delay and lose take the short path")
+  @Test("Only links with just delay and loss take the fast path")
   func plain() {
     var jittery = LinkProfile(delay: .always(Ticks(3)), loss: .always)
     jittery.jitter = .instant
@@ -78,7 +78,7 @@ struct FaultPlanTests {
     }
   }
 
-  @Test("A constant delay is at most the longest")
+  @Test("A constant delay is capped at the sampler's maximum")
   func constant() {
     var stream = RandomStream(seed: 1, name: "test", index: 0)
     let draws = [Sampler.instant, .always(Ticks(7)), .always(.never)].map {
@@ -102,7 +102,7 @@ struct FaultPlanTests {
 }
 
 extension Partition {
-  /// The directed links that the cut closes while it is closed.
+  /// The directed links that the partition blocks while it is active.
   fileprivate var links: [(from: NodeID, to: NodeID)] {
     var links: [(from: NodeID, to: NodeID)] = []
     for (first, side) in sides.enumerated() {

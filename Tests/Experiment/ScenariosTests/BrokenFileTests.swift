@@ -2,7 +2,7 @@ import Diagnostics
 import Scenarios
 import Testing
 
-@Suite("Every mistake of a file is shown at its place")
+@Suite("Diagnostics for invalid scenario files")
 struct BrokenFileTests {
   static let names = Golden.names(in: "Broken")
 
@@ -17,7 +17,7 @@ struct BrokenFileTests {
     #expect(file.cases.isEmpty)
   }
 
-  @Test("There are enough of them, and every code occurs")
+  @Test("The invalid files cover every diagnostic code")
   func coverage() throws {
     #expect(Self.names.count >= 25)
     var seen: Set<String> = []
@@ -28,7 +28,7 @@ struct BrokenFileTests {
         seen.insert(code.rawValue)
       }
     }
-    // These need a file that is too large to keep; other tests make it.
+    // These codes need files too large to commit. Other tests generate them.
     let elsewhere: Set = ["file-too-large", "too-large"]
     let missing = ScenarioDiagnostic.allCases.map(\.rawValue)
       .filter { !seen.contains($0) && !elsewhere.contains($0) }

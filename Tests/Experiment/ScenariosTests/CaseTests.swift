@@ -17,7 +17,7 @@ struct CaseTests {
       replicaDelay: [0 ms, 13.3 ms]
     """
 
-  @Test("A sweep is a grid, the last field running fastest")
+  @Test("A sweep is a Cartesian product in which the last field varies fastest")
   func grid() {
     let file = ScenarioTests.load(Self.sweep)
     #expect(
@@ -31,7 +31,7 @@ struct CaseTests {
     #expect(link.delay == .always(Ticks(13_300)))
   }
 
-  @Test("What the command line sets does not run through the sweep's values")
+  @Test("`--set` fixes a swept field to one value")
   func pinned() {
     let file = ScenarioTests.load(
       Self.sweep, [Override(key: "n", value: "10"), Override(key: "replicaDelay", value: "5 ms")])
@@ -41,7 +41,7 @@ struct CaseTests {
     #expect(whole.cases.map(\.name) == ["n=4"], "the sweep itself is a field too")
   }
 
-  @Test("Cases and sweep multiply; the command line has the last word, the last one of all")
+  @Test("Cases combine with the sweep, and the last `--set` wins")
   func order() {
     let text = """
       name: order
@@ -77,7 +77,7 @@ struct CaseTests {
     #expect(try one.drawn(by: 1).scenario.clients.lanes == 3)
   }
 
-  @Test("A value that does not fit every case can be set where only one is read")
+  @Test("An override needs to be valid only for the selected case")
   func onlyOneCase() {
     let text = """
       name: only
@@ -136,7 +136,7 @@ struct CaseTests {
     let file = try ScenarioTests.everything()
     let one = try #require(file.cases.dropFirst(index).first)
     let lists = ["partitions", "crashes", "pauses", "byzantine", "schedule", "stores", "check"]
-    // Lists cannot be made longer by paths; they are taken over whole from the file.
+    // An override cannot extend a list, so the lists are copied from the file.
     let body = file.canonicalText
     let plain = one.settings.filter { setting in
       !lists.contains { setting.name == $0 || setting.name.hasPrefix($0 + ".") }
@@ -166,7 +166,7 @@ struct CaseTests {
     #expect(one.canonicalText != three.canonicalText)
   }
 
-  @Test("Any number of warnings leaves all cases there")
+  @Test("Many warnings do not drop any case")
   func manyWarnings() {
     let cases = (0..<300).map { "  - {name: c\($0), set: {check: {views: \($0 + 1)}}}\n" }
     let file = ScenarioTests.load("name: w\nsystem: counter\ncases:\n" + cases.joined())

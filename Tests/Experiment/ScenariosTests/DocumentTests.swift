@@ -17,7 +17,7 @@ struct DocumentTests {
       - {name: b}
     """
 
-  @Test("A document has the case's values and the author's words, references looked up")
+  @Test("A document keeps the file's notation, with overrides and variables substituted")
   func words() throws {
     let file = ScenarioTests.load(Self.text)
     #expect(file.diagnostics.rendered == "")
@@ -32,7 +32,7 @@ struct DocumentTests {
     #expect(file.cases[1].document?.text("n") == "7")
   }
 
-  @Test("What is written is read as the same case", arguments: Golden.names(in: "Valid"))
+  @Test("A saved document loads as the same case", arguments: Golden.names(in: "Valid"))
   func roundTrip(name: String) throws {
     let text = String(decoding: try Golden.bytes(of: "Valid/\(name).yaml"), as: UTF8.self)
     func isPart(_ setting: Named<String>) -> Bool {
@@ -51,7 +51,7 @@ struct DocumentTests {
     }
   }
 
-  @Test("Fields can be set and taken out")
+  @Test("Fields can be set and removed")
   func changes() throws {
     let read = ScenarioTests.load(Self.text).cases[0].document
     var document = try #require(read)

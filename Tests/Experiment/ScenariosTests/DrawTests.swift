@@ -4,7 +4,7 @@ import Faults
 import Scenarios
 import Testing
 
-@Suite("What is drawn from the seed")
+@Suite("Random draws")
 struct DrawTests {
   static let swarm = """
     name: swarm
@@ -63,7 +63,7 @@ struct DrawTests {
     #expect(delays.allSatisfy { (1_000...20_000).contains($0) } && Set(delays).count > 900)
   }
 
-  @Test("What is printed of a draw makes the same case when the command line sets it")
+  @Test("Passing the drawn values to `--set` reproduces the case")
   func reproducible() throws {
     let one = try #require(ScenarioTests.load(Self.swarm).cases.first)
     for seed in 1...50 as ClosedRange<UInt64> {
@@ -71,14 +71,14 @@ struct DrawTests {
       let again = ScenarioTests.load(
         Self.swarm, drawn.drawn.map { Override(key: $0.name, value: $0.value) })
       let fixed = try #require(again.cases.first, "\(again.diagnostics.rendered)")
-      // Draws of values that another draw has left out stay, and stay without effect.
+      // Draw rules for removed fields remain, without effect.
       let values = drawn.settings.filter { !$0.name.hasPrefix("draw") }
       let settings = try fixed.drawn(by: seed, listsSettings: true).settings
       #expect(settings.filter { !$0.name.hasPrefix("draw") } == values, "seed \(seed)")
     }
   }
 
-  @Test("A further field shifts none of the others")
+  @Test("Adding a draw does not change the other draws")
   func ownStreams() throws {
     let more = Self.swarm + "\n  links.default.duplicate: {between: [0 %, 5 %]}"
     let fewer = Self.swarm.split(separator: "\n").filter { !$0.contains("bad: {some") }
@@ -92,7 +92,7 @@ struct DrawTests {
     }
   }
 
-  @Test("What the command line, a case or a sweep sets is not drawn")
+  @Test("A field set by a case, a sweep or `--set` is not drawn")
   func pinned() throws {
     let set = [
       Override(key: "partitions", value: "[]"), Override(key: "links.default.loss", value: "9 %"),
@@ -113,7 +113,7 @@ struct DrawTests {
         == [.always(Ticks(5_000)), .always(Ticks(6_000))])
   }
 
-  @Test("Ranges are of durations, shares, sizes, rates, counts and nodes")
+  @Test("Ranges support durations, probabilities, sizes, rates, counts and nodes")
   func ranges() throws {
     let text = """
       name: ranges
@@ -147,7 +147,7 @@ struct DrawTests {
     #expect(seen["clocks.all.nodes"] == ["replica 1", "replica 2", "replica 3"])
   }
 
-  @Test("Values that fit by themselves and not together are told of their seed")
+  @Test("An invalid combination of drawn values is reported with its seed")
   func unfit() throws {
     let text = """
       name: unfit
@@ -172,7 +172,7 @@ struct DrawTests {
     #expect(abs(failures - 25) < 22)
   }
 
-  @Test("The mutant `none` is none, in place of another")
+  @Test("The value `none` turns a mutant off")
   func noMutant() throws {
     let text = "name: a\nsystem: ledger\nmutant: rawBatchTime\n"
     let broken = try #require(ScenarioTests.load(text).cases.first).scenario
@@ -181,7 +181,7 @@ struct DrawTests {
     #expect(try #require(sound.cases.first).scenario.mutant == nil)
   }
 
-  @Test("A plain `off` leaves out what stands there")
+  @Test("An unquoted `off` removes a field")
   func off() throws {
     let set = [
       Override(key: "crashes.0", value: "off"), Override(key: "links.default.loss", value: "off"),

@@ -3,9 +3,9 @@ import Diagnostics
 import Scenarios
 import Testing
 
-@Suite("Whatever a file holds, reading it ends")
+@Suite("Loading terminates on any input")
 struct FuzzTests {
-  /// Pieces that mean something to YAML or to us.
+  /// Fragments of YAML and scenario syntax.
   static let pieces = [
     "\t", "- ", "? ", ": ", "&a ", "*a", "!!str ", "|\n", ">\n", "'", "\"", "{", "}", "[", "]", ",",
     "\n", "\n  ", "---\n", "...\n", "%YAML 1.2\n", "#", "\\x", "\r\n", "\u{2028}", "\u{85}",
@@ -16,9 +16,9 @@ struct FuzzTests {
     "visible.p50: ", "at least ", "+-", " * ", "never", "unlimited",
   ]
 
-  @Test("Mutations of valid files end as cases or findings", arguments: 1...2)
+  @Test("Mutated files give cases or diagnostics", arguments: 1...2)
   func mutations(seed: UInt64) throws {
-    // The largest file is the slowest; it comes up now and then.
+    // The largest file is the slowest, so it is picked rarely.
     let names = ["least", "sweep", "partition", "partition", "sweep", "everything"]
     let corpus = try names.map { try Golden.bytes(of: "Valid/\($0).yaml") }
     var generator = SplitMix64(state: seed)
@@ -36,7 +36,7 @@ struct FuzzTests {
     }
   }
 
-  @Test("Mutated overrides end too", arguments: 1...2)
+  @Test("Loading terminates with mutated overrides", arguments: 1...2)
   func overrides(seed: UInt64) throws {
     let text = SourceText(
       name: "fuzz.yaml", bytes: try Golden.bytes(of: "Valid/partition.yaml"))
@@ -73,7 +73,7 @@ struct FuzzTests {
     }
   }
 
-  @Test("Giants are refused in bounded time", arguments: Giants.files.map(\.name))
+  @Test("Oversized files are rejected in bounded time", arguments: Giants.files.map(\.name))
   func giants(name: String) throws {
     let text = try #require(Giants.files.first { $0.name == name }?.text)
     let file = ScenarioTests.load(text)
@@ -93,7 +93,7 @@ struct FuzzTests {
     #expect(file.diagnostics.allSatisfy { $0.hint != nil })
   }
 
-  @Test("Names on the command line that stand for ever more are refused at their place")
+  @Test("Exponential variable expansion in `--set` is rejected with its location")
   func bombOfOverrides() throws {
     let names = (1..<40).map { "a\($0): [$a\($0 - 1), $a\($0 - 1)]" }.joined(separator: ", ")
     let file = ScenarioTests.load(
@@ -104,7 +104,7 @@ struct FuzzTests {
     #expect(diagnostic.column > 100)
   }
 
-  @Test("Names may bring in many values, and each counts where it is used")
+  @Test("Every use of a variable counts towards the expansion limit")
   func expansionWithinBounds() throws {
     func text(_ lists: Int) -> String {
       let values = (0..<100).map { "\($0)" }.joined(separator: ", ")

@@ -1,6 +1,5 @@
-/// Files that would cost much, if anything were unbounded.
+/// Files that would exhaust time or memory without the loader's limits.
 enum Giants {
-  /// Each by its name.
   static let files: [(name: String, text: String)] = texts + bombs
 
   private static let head = "name: giant\nsystem: ledger\n"
@@ -33,7 +32,7 @@ enum Giants {
     ("a long key", head + String(repeating: "k", count: 125_000) + ": 1\n"),
   ]
 
-  /// Few lines that stand for very much.
+  /// Short files with a huge expansion.
   private static let bombs = [
     ("tens of tens", head + lets(10, levels: 10)),
     ("unused tens of tens", head + lets(10, levels: 16)),
@@ -63,7 +62,7 @@ enum Giants {
     (1...count).map(String.init).joined(separator: ", ")
   }
 
-  /// Names of which each stands for a list of the one before, again and again.
+  /// Returns variables that each hold a list of references to the previous variable.
   private static func lets(_ count: Int, levels: Int, of text: String = "1") -> String {
     var lines = "let:\n"
     for level in 0..<levels {
@@ -74,7 +73,7 @@ enum Giants {
     return lines
   }
 
-  /// Names of which each stands for the next, sixty levels down.
+  /// Variables that each refer to the next, nested sixty levels deep.
   private static let tower = (0..<1_000).map { index in
     let inner = index == 999 ? "1" : "$a\(index + 1)"
     return "  a\(index): " + String(repeating: "[", count: 60) + inner

@@ -1,12 +1,11 @@
 import FoundationEssentials
 import Testing
 
-/// Files that tests read, in a folder of their own beside the tests'.
+/// The fixtures and golden files of these tests.
 enum Golden {
   /// The root of the repository.
   static let root = URL(filePath: #filePath).deletingLastPathComponent()
     .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
-  /// The folder of the files.
   static let folder = root.appending(path: "Tests/Fixtures/ScenarioFiles")
 
   /// The names, without extension, of the YAML files in a folder, sorted.
@@ -16,7 +15,6 @@ enum Golden {
     return files.filter { $0.hasSuffix(".yaml") }.map { String($0.dropLast(5)) }.sorted()
   }
 
-  /// The bytes of a file.
   static func bytes(of name: String) throws -> [UInt8] {
     [UInt8](try Data(contentsOf: folder.appending(path: name)))
   }

@@ -16,7 +16,7 @@ struct LatencyTableTests {
   }
 
   @Test(
-    "Every usual form gives the same delay",
+    "Every supported table layout gives the same delay",
     arguments: [
       "@,b,100", "b,@,100,110\n", "from,to,rtt_min_ms,rtt_p50_ms\n@,b,60,100",
       "p90,Destination,mean,Median (ms),Source\n120,b,105,100,@",

@@ -1,11 +1,11 @@
 import Outcomes
 import Scenarios
 
-/// Systems to test with; the names are those of the ledger, the numbers are ours.
+/// Schemas for tests, modelled on the ledger's.
 enum SampleSystems {
   static let all = [ledger, counter]
 
-  /// A system with something of everything.
+  /// A system that uses every part of the schema.
   static let ledger: SystemSchema = {
     var system = SystemSchema(name: "ledger", about: "A replicated event ledger.")
     system.variants = ["repaired"]
@@ -74,7 +74,7 @@ enum SampleSystems {
     return system
   }()
 
-  /// A system with almost nothing, and few things that can be executed.
+  /// A minimal system that supports few features.
   static let counter: SystemSchema = {
     var system = SystemSchema(name: "counter", about: "Counts.")
     system.groups = [.init("node", "nodes", count: .replicas)]

@@ -21,7 +21,7 @@ struct ScenarioTests {
       SourceText(name: "everything.yaml", bytes: bytes), systems: SampleSystems.all)
   }
 
-  @Test("Settings of every case are golden", arguments: Golden.names(in: "Valid"))
+  @Test("The settings of every case match the golden file", arguments: Golden.names(in: "Valid"))
   func settings(name: String) throws {
     let text = SourceText(
       name: "\(name).yaml", bytes: try Golden.bytes(of: "Valid/\(name).yaml"))
@@ -37,7 +37,7 @@ struct ScenarioTests {
     try Golden.expect(golden, "Valid/\(name).txt")
   }
 
-  @Test("The least file needs a name and a system")
+  @Test("A minimal file needs only a name and a system")
   func least() throws {
     let one = try #require(Self.load("name: least\nsystem: counter").cases.first)
     #expect(one.name == "default")
@@ -49,7 +49,7 @@ struct ScenarioTests {
     #expect(link == LinkProfile(delay: try .constant(1_000)), "1 ms is the system's default")
   }
 
-  @Test("Every step of a schedule has its place")
+  @Test("Every step of a schedule has a source location")
   func placesOfSteps() throws {
     let text = """
       name: steps
@@ -77,7 +77,7 @@ struct ScenarioTests {
     #expect(place.range.lowerBound == 10)
   }
 
-  @Test("A text that ends with the file, without a line break, is read the same each time")
+  @Test("A block scalar without a final newline parses deterministically")
   func cutBlockScalar() {
     // libfyaml reads past the end of such a file when it is handed over as it is.
     for text in ["about: |\n  ", "about: >-\n  ", "about: |\n  a\n  ", "about: \"a\\n\""] {
@@ -88,7 +88,7 @@ struct ScenarioTests {
     }
   }
 
-  @Test("Later link rules win field by field, and `default` is always the weakest")
+  @Test("Later link rules win field by field, and `default` always applies first")
   func links() throws {
     let file = Self.load(
       """
@@ -116,7 +116,7 @@ struct ScenarioTests {
     #expect(last.jitter == (try Sampler.uniform(low: 0, high: 1_000)))
   }
 
-  @Test("Faults come out as the engines take them, nodes by their identifiers")
+  @Test("Faults are converted to a fault plan with node IDs")
   func faultPlan() throws {
     let file = try Self.everything()
     let scenario = try #require(file.cases.first { $0.name.hasPrefix("large") }?.scenario)
@@ -135,7 +135,7 @@ struct ScenarioTests {
     #expect(scenario.liars == [NodeID(1), NodeID(6)])
   }
 
-  @Test("Parameters have their kinds")
+  @Test("Parameters are parsed by their declared types")
   func parameters() throws {
     let scenario = try #require(try Self.everything().cases.first).scenario
     let values = scenario.parameters
@@ -150,7 +150,7 @@ struct ScenarioTests {
     #expect(values.count("retry") == nil, "a duration is not a count")
   }
 
-  @Test("Expectations speak of properties and figures, with each case's values")
+  @Test("Expectations on properties and metrics use each case's variables")
   func expectations() throws {
     let file = try Self.everything()
     let slow = try #require(
@@ -193,7 +193,7 @@ struct ScenarioTests {
     #expect(Self.load(low + "unsafe: true\n").cases.first?.scenario.cluster.quorum == 3)
   }
 
-  @Test("What a liar says is read as bytes, in digits of either case")
+  @Test("An injected message is parsed from upper- or lowercase hexadecimal")
   func lies() throws {
     let scenario = try #require(
       Self.load(
@@ -215,7 +215,7 @@ struct ScenarioTests {
   }
 
   @Test(
-    "Any two quorums of the default meet in an honest replica",
+    "Any two default quorums intersect in an honest replica",
     arguments: [1, 2, 3, 4, 5, 7, 10, 31, 64])
   func quorums(replicas: Int) throws {
     for faults in Set([0, (replicas - 1) / 6, (replicas - 1) / 3]) {

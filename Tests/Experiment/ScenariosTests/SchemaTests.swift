@@ -4,9 +4,9 @@ import Testing
 
 @testable import Scenarios
 
-@Suite("The tables of fields drive everything")
+@Suite("Field declarations")
 struct SchemaTests {
-  @Test("Every default of the tables is a value of its field")
+  @Test("Every default is valid for its field")
   func defaults() {
     // Reading an empty scenario reads every default; a bad one traps.
     let file = ScenarioTests.load("name: d\nsystem: ledger\n")
@@ -25,7 +25,7 @@ struct SchemaTests {
     #expect(empty.diagnostics.rendered == "")
   }
 
-  @Test("Every field has words, and its name can be part of a path")
+  @Test("Every field has a description, and its name is valid in a path")
   func words() {
     func visit(_ shape: Shape, _ path: String) {
       for field in shape.fields {
@@ -50,13 +50,13 @@ struct SchemaTests {
     #expect(ScenarioDiagnostic.entries.count == ScenarioDiagnostic.allCases.count)
   }
 
-  @Test("The JSON Schema for editors is the one of the tables")
+  @Test("The committed JSON Schema is up to date")
   func jsonSchema() throws {
     try Golden.expect(
       ScenarioJSONSchema.document, Golden.root.appending(path: "scenarios/scenario.schema.json"))
   }
 
-  @Test("The reference has the tables' fields")
+  @Test("The reference guide is up to date")
   func reference() throws {
     let url = Golden.root.appending(path: "Sources/Guides/ScenarioFiles.md")
     let article = String(decoding: try Data(contentsOf: url), as: UTF8.self)

@@ -18,7 +18,7 @@ struct ValueTests {
   }
 
   @Test(
-    "What is not a duration",
+    "Invalid durations",
     arguments: [
       "", " ", "ms", "25", "25 m", "25 MS", "1e3 ms", "+5 ms", "- 5 ms", "5 ms ", "5. ms",
       "1__0 ms",
@@ -66,7 +66,7 @@ struct ValueTests {
   }
 
   @Test(
-    "What is not a probability", arguments: ["1/2/3", "/2", "1/", "-1/2", "0.5/1", "50", "1 /"])
+    "Invalid probabilities", arguments: ["1/2/3", "/2", "1/", "-1/2", "0.5/1", "50", "1 /"])
   func notProbabilities(text: String) {
     #expect(throws: Malformed.self) { try Probability(parsing: text) }
   }
@@ -84,7 +84,7 @@ struct ValueTests {
     #expect(try Rate(parsing: rate.description) == rate)
   }
 
-  @Test("What is not a rate", arguments: ["0/s", "1/0 s", "1 per 0 s", "200", "/s", "1/x", "1/"])
+  @Test("Invalid rates", arguments: ["0/s", "1/0 s", "1 per 0 s", "200", "/s", "1/x", "1/"])
   func notRates(text: String) {
     #expect(throws: Malformed.self) { try Rate(parsing: text) }
   }
@@ -102,7 +102,7 @@ struct ValueTests {
     #expect(bandwidthText(2_500_000) == "20 Mbit/s")
   }
 
-  @Test("Counts know thousands, millions and milliards")
+  @Test("Counts accept the suffixes k, M and G")
   func counts() throws {
     let count = Dimension.count(0...(1 << 53 - 1))
     #expect(try count.parse("50M") == 50_000_000)
@@ -137,7 +137,7 @@ struct ValueTests {
   }
 
   @Test(
-    "What is not an expression",
+    "Invalid expressions",
     arguments: [
       "", "+", "1 ms +", "1 ms 2 ms", "ms", "3", "1 ms * 1 ms", "$", "$x", "(1 ms)", "1 ms / 2",
       "999999999999999999 * 999999999999999999 * 999999999999999999 * 1 ms", "0.1 us",
@@ -149,7 +149,7 @@ struct ValueTests {
     }
   }
 
-  @Test("A bound is met on its side of the edge only")
+  @Test("Bounds are exact at their boundary")
   func bounds() {
     #expect(FigureLimit.equal(100, tolerance: 2).isMet(by: 98))
     #expect(!FigureLimit.equal(100, tolerance: 2).isMet(by: 97))

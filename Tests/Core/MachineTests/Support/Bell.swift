@@ -2,7 +2,7 @@ import Cryptography
 import Determinism
 import Machine
 
-/// A system of bells, each of which does as a test says.
+/// A minimal system for testing contexts and nodes.
 enum Bell: System {
   typealias Message = BellMessage
   typealias Timer = BellMessage
@@ -10,9 +10,9 @@ enum Bell: System {
   typealias Fact = BellMessage
 }
 
-/// A number, with an object whose life tells whether the message was kept, copied or let go.
+/// A number, with an object that reveals whether the message was retained or released.
 struct BellMessage: Labelled {
-  /// What a message holds on to.
+  /// An object whose lifetime a test observes.
   final class Token: Sendable {}
 
   static let labels = ["ding", "dong"]
@@ -36,7 +36,7 @@ struct BellMessage: Labelled {
   static func == (left: Self, right: Self) -> Bool { left.number == right.number }
 }
 
-/// A context that the expectation macros can hold, since they copy what they look at.
+/// Boxes a noncopyable context, because `#expect` copies its operands.
 final class Bench {
   var context: Context<Bell>
   let cryptographer: Cryptographer

@@ -2,7 +2,7 @@ import Machine
 import Synchronization
 import TemporalLogic
 
-/// A property that never complains and keeps all that it is told.
+/// A property that logs all facts and is never violated.
 final class FactLog: Sendable {
   struct Entry: Equatable {
     var fact: ToyFact

@@ -2,15 +2,15 @@ import Determinism
 import Machine
 import Synchronization
 
-/// A node that sends itself numbers for ever, and breaks the rule: from one of them on, what it sends
-/// depends on how many steps this process has made in all.
+/// A nondeterministic node. It sends itself numbers that, from some point on, depend on a global
+/// counter.
 struct ImpureNode: Node {
   typealias S = Toy
 
-  /// The state of the world that no node may see.
+  /// Global state, which a valid node must not read.
   static let steps = Atomic<UInt64>(0)
 
-  /// The number from which the world shows; never, for a pure one.
+  /// The first number that depends on the global counter.
   var from: UInt64
   var count: UInt64 = 0
 

@@ -6,10 +6,10 @@ import Outcomes
 import Simulation
 import TemporalLogic
 
-/// A run that is over.
+/// The results of a finished test run.
 struct Outcome<N: Node> {
   var record: RunRecord
-  /// The members in the end.
+  /// The final node states.
   var nodes: [N]
   var entries: [TraceEntry]
 
@@ -18,7 +18,7 @@ struct Outcome<N: Node> {
 }
 
 extension Outcome where N == ToyNode {
-  /// What a node took in its last life.
+  /// Returns a node's inputs since its last start.
   func log(_ node: Int) -> [String] { nodes[node].log }
 }
 
@@ -34,7 +34,7 @@ extension Outcome {
     return count
   }
 
-  /// Copies that departed and neither arrived nor were lost.
+  /// The number of messages still in flight.
   var underWay: UInt64 {
     record.messages.sent + record.messages.duplicated - record.messages.delivered
       - record.messages.dropped
@@ -99,7 +99,6 @@ extension Cluster where N == ToyNode {
 }
 
 extension Probability {
-  /// So many per cent.
   static func percent(_ count: UInt64) -> Probability {
     guard let probability = Probability(partsPerBillion: count * 10_000_000) else {
       preconditionFailure("\(count) per cent")

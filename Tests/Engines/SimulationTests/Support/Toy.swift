@@ -1,7 +1,7 @@
 import Determinism
 import Machine
 
-/// A system whose nodes do what a test tells them to.
+/// A system whose nodes follow rules that each test defines.
 enum Toy: System {
   typealias Message = ToyMessage
   typealias Timer = ToyTimer

@@ -12,18 +12,18 @@ extension ToyNode: Forging {
     message.number == 0 ? nil : ToyMessage(message.number + 1_000)
   }
 
-  /// Twelve in the name of node 3 is 312.
+  /// Message 12 impersonating node 3 is 312.
   func counterfeits(of message: ToyMessage, as other: NodeID) -> [ToyMessage] {
     [ToyMessage(UInt64(other.index) * 100 + message.number)]
   }
 
-  /// Seven is asked for by node 3.
+  /// Message 7 carries a request of node 3.
   func speaks(_ message: ToyMessage, for nodes: NodeSet) -> Bool {
     message.number == 7 && nodes.contains(NodeID(3))
   }
 }
 
-/// How one toy lies: acts in order, and from when until when.
+/// The Byzantine behaviours of a toy node, and their time window.
 struct ToyLie {
   var node: Int
   var acts: [Behaviour<ToyNode>.Act]
@@ -31,7 +31,7 @@ struct ToyLie {
   var until: UInt64 = .max
 }
 
-/// Runs toys of which some lie; behaviours are named and numbered by the order in which they are given.
+/// Runs toy nodes, some of them Byzantine. Behaviours are numbered in the order given.
 func simulate(
   _ nodes: [ToyNode], lies: [ToyLie], coalitions: [NodeSet]? = nil,
   properties: [Property<ToyFact>] = [],
@@ -67,10 +67,10 @@ func simulate(
 }
 
 extension Outcome where N == Faults.Member<ToyNode> {
-  /// What a node took in its last life.
+  /// Returns a node's inputs since its last start.
   func log(_ node: Int) -> [String] { nodes[node].node.log }
 
-  /// The numbers of the messages that a node took, in order.
+  /// Returns the numbers of the messages that a node received, in order.
   func received(_ node: Int) -> [UInt64] { nodes[node].node.received }
 
   /// The counts of a behaviour, by number.

@@ -1,11 +1,11 @@
 import Determinism
 import Machine
 
-/// A node that answers each kind of input with a list of acts, and remembers what it took, and when.
+/// A node that responds to each input with scripted actions, and logs its inputs.
 struct ToyNode: Node {
   typealias S = Toy
 
-  /// What an input is, as rules tell it.
+  /// The input that a rule matches.
   enum Trigger: Equatable {
     case start
     case message(UInt64)
@@ -17,26 +17,26 @@ struct ToyNode: Node {
     case failed
   }
 
-  /// What a rule does.
+  /// An action of a rule.
   enum Act: Equatable {
     case send(UInt64, to: Int)
     case sendBytes(UInt64, Int, to: Int)
-    /// The messages 0, 1, 2, … up to a number of them.
+    /// Sends the given number of messages, numbered from 0.
     case flood(UInt64, to: Int)
     case broadcast(UInt64, to: [Int])
-    /// The number of the message or timer that came, to a node.
+    /// Sends the number of the current message or timer to a node.
     case forward(to: Int)
-    /// Back to the sender, with one more.
+    /// Replies with the received number plus one.
     case reply
     case set(UInt64, after: UInt64)
     case cancel(UInt64)
     case write(UInt64, to: UInt8)
-    /// The number of the timer, the message or the ticket.
+    /// Writes the number of the current timer, message or ticket.
     case writeNumber(to: UInt8)
-    /// Everything in a store up to the ticket with a number.
+    /// Deletes a store's records up to a ticket number.
     case forget(UInt32, in: UInt8)
     case work(UInt64)
-    /// As many microseconds as the number of the message or timer says.
+    /// Uses the number of the current message or timer as CPU time, in microseconds.
     case workAsNumbered
     case observe(ToyFact, FactChange)
     /// A fact with the number of the message or timer.
@@ -123,20 +123,20 @@ struct ToyNode: Node {
     }
   }
 
-  /// Appends what the node has seen; its rules never change.
+  /// Leaves out the rules, which never change.
   func encode(into writer: inout CanonicalWriter) {
     for line in log { writer.put(bytes: Array(line.utf8)) }
     writer.encode(chosen)
   }
 
-  /// Refuses: no test reads a node back.
+  /// Always throws: no test decodes a node.
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     throw .notCanonical("a toy", at: reader.offset)
   }
 }
 
 extension ToyNode {
-  /// A node that sends, at each of some instants, the instant to another node.
+  /// Returns a node that sends the current time to `receiver` at each instant.
   static func beacon(at instants: some Sequence<UInt64>, to receiver: Int) -> ToyNode {
     var node = ToyNode()
     node.rules = [
@@ -146,7 +146,7 @@ extension ToyNode {
     return node
   }
 
-  /// A node that writes at each of some instants the instant to its first store.
+  /// Returns a node that writes the current time to its first store at each instant.
   static func writer(at instants: some Sequence<UInt64>) -> ToyNode {
     var node = ToyNode()
     node.rules = [
@@ -156,7 +156,7 @@ extension ToyNode {
     return node
   }
 
-  /// The numbers of the messages that the node took in its last life, in order.
+  /// The numbers of the messages received since the last start, in order.
   var received: [UInt64] {
     log.compactMap { line in
       let words = line.split(separator: " ")
@@ -164,7 +164,7 @@ extension ToyNode {
     }
   }
 
-  /// The instants of the messages that the node took in its last life, in order.
+  /// The arrival times of the messages received since the last start, in order.
   var arrivals: [UInt64] {
     log.compactMap { line in
       let words = line.split(separator: " ")
