@@ -66,9 +66,8 @@ struct HealingStepTests {
     }
   }
 
-  @Test("Monitors are notified at the `heal` step")
-  func monitors() throws {
-    // A timed start of the liveness phase is journalled as a `heal` step.
+  @Test("A timed start of the liveness phase is journalled as a `heal` step")
+  func journal() throws {
     let (outcome, journal) = try JournalTests.run(Self.nodes) { $0.healing = Self.healing(at: 25) }
     #expect(outcome.entries.contains { $0.action == "heal core" })
     let healed = journal?.steps.filter { $0.step.action == .heal } ?? []

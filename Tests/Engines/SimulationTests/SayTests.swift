@@ -15,7 +15,7 @@ struct SayTests {
     try JournalTests.run([ToyNode(), ToyNode([.anyMessage: [.reply]]), ToyNode()]) { plan in
       plan.faults.coalitions = [NodeSet(0)]
       plan.schedule = Schedule(steps)
-      // Message 7 cannot be forged, and message 9 depends on the sender.
+      // Message 7 cannot be forged, and re-signing turns 9 into 11.
       plan.speech = { liar, message, _ in
         message.number == 7 ? nil : message.number == 9 ? ToyMessage(11) : message
       }
