@@ -49,6 +49,6 @@ extension Context {
   @inline(__always)
   mutating func charge(_ operation: CostModel.Operation, _ tag: Tag) {
     if prices.isFree { return }
-    spent = spent + prices.cost(of: operation, tag)
+    accumulatedCost = accumulatedCost + prices.cost(of: operation, tag)
   }
 }

@@ -12,14 +12,14 @@ extension Context {
   {
     self.node = node
     clock = time
-    spent = .zero
+    accumulatedCost = .zero
     self.key = key
     self.nextTicket = nextTicket
   }
 
   /// Gives the Byzantine node `holder` the signing key of `owner` for the rest of the run.
   public mutating func grant(_ key: SigningKey, of owner: NodeID, to holder: NodeID) {
-    grants.append(Grant(holder: holder, owner: owner, key: key))
+    grants.append(KeyGrant(holder: holder, owner: owner, key: key))
   }
 
   /// The number of alternatives in each call of ``choose(_:)``. Empty unless choices are scripted.
@@ -44,12 +44,12 @@ extension Context {
   /// Marks the buffer as empty, after all effects have been moved out.
   @inlinable
   @inline(__always)
-  public mutating func forgetEffects() { used = 0 }
+  public mutating func forgetEffects() { effectCount = 0 }
 }
 
 /// A key that a Byzantine node holds besides its own.
 @usableFromInline
-struct Grant: Sendable {
+struct KeyGrant: Sendable {
   @usableFromInline
   let holder: NodeID
   @usableFromInline
@@ -72,7 +72,7 @@ public enum Choices: Sendable {
   }
 
   @inlinable
-  mutating func answer(for node: NodeID, among count: Int) -> Int {
+  mutating func nextChoice(for node: NodeID, among count: Int) -> Int {
     switch self {
     case .drawn(var streams):
       self = .scripted(answers: [], alternatives: [])  // Avoids a copy-on-write.

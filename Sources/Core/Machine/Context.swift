@@ -21,20 +21,20 @@ public struct Context<S: System>: ~Copyable {
 
   /// The virtual CPU time that the step has used so far.
   @inlinable
-  public var cost: Ticks { spent }
+  public var cost: Ticks { accumulatedCost }
 
   @usableFromInline
   var node = NodeID(0)
   @usableFromInline
   var clock = Ticks.zero
   @usableFromInline
-  var spent = Ticks.zero
+  var accumulatedCost = Ticks.zero
   @usableFromInline
-  var used = 0
+  var effectCount = 0
   @usableFromInline
   var key: SigningKey?
   @usableFromInline
-  var grants: [Grant] = []
+  var grants: [KeyGrant] = []
   @usableFromInline
   var nextTicket: UInt32 = 0
   @usableFromInline
@@ -51,7 +51,7 @@ public struct Context<S: System>: ~Copyable {
   public var takesMetrics = false
   /// The number of effects that the step has produced so far.
   @inlinable
-  public var count: Int { used }
+  public var count: Int { effectCount }
 
   /// Creates the context of a simulation or a model check.
   @inlinable
@@ -66,8 +66,8 @@ public struct Context<S: System>: ~Copyable {
 
   @inlinable
   deinit {
-    // `count` effects from the start are initialised.
-    unsafe buffer.deinitialize(count: used)
+    // The first `count` effects are initialised.
+    unsafe buffer.deinitialize(count: effectCount)
     unsafe buffer.deallocate()
   }
 
@@ -142,12 +142,12 @@ public struct Context<S: System>: ~Copyable {
   @inlinable
   public mutating func choose(_ count: Int) -> Int {
     precondition(count > 0, "a choice among \(count)")
-    return choices.answer(for: me, among: count)
+    return choices.nextChoice(for: me, among: count)
   }
 
   /// Adds virtual CPU time to the cost of the step.
   @inlinable
-  public mutating func work(_ time: Ticks) { spent = spent + time }
+  public mutating func work(_ time: Ticks) { accumulatedCost = accumulatedCost + time }
 
   /// Adds the cost of a named operation, from the cost model, to the cost of the step.
   @inlinable
@@ -155,8 +155,8 @@ public struct Context<S: System>: ~Copyable {
 
   /// The effects of the step so far, in order; for wrappers and tests.
   public var effects: [Effect<S>] {
-    // `count` effects from the start are initialised.
-    (0..<used).map { unsafe buffer[$0] }
+    // The first `count` effects are initialised.
+    (0..<effectCount).map { unsafe buffer[$0] }
   }
 
   /// Edits the effects of a wrapped node in place.
@@ -167,7 +167,7 @@ public struct Context<S: System>: ~Copyable {
   @inlinable
   public mutating func rewrite(since mark: Int, _ edit: (inout Effect<S>) -> Bool) {
     var kept = mark
-    for index in mark..<used {
+    for index in mark..<effectCount {
       // Both positions are below `count`, hence initialised.
       if unsafe edit(&buffer[index]) {
         if kept != index { unsafe swap(&buffer[kept], &buffer[index]) }
@@ -175,15 +175,15 @@ public struct Context<S: System>: ~Copyable {
       }
     }
     // The effects from `kept` on were dropped, and are initialised.
-    unsafe (buffer + kept).deinitialize(count: used - kept)
-    used = kept
+    unsafe (buffer + kept).deinitialize(count: effectCount - kept)
+    effectCount = kept
   }
 
   /// Removes and returns the effects from index `mark` on. ``perform(_:)`` puts an effect back.
   public mutating func withdraw(since mark: Int) -> [Effect<S>] {
     // Positions from the mark up to `count` are initialised; all of them move out.
-    let withdrawn = (mark..<used).map { unsafe (buffer + $0).move() }
-    used = mark
+    let withdrawn = (mark..<effectCount).map { unsafe (buffer + $0).move() }
+    effectCount = mark
     return withdrawn
   }
 
@@ -194,10 +194,10 @@ public struct Context<S: System>: ~Copyable {
   @inlinable
   @inline(__always)
   mutating func append(_ effect: consuming Effect<S>) {
-    if used == capacity { grow() }
-    // `used` is below the capacity, and that element is uninitialised.
-    unsafe (buffer + used).initialize(to: effect)
-    used += 1
+    if effectCount == capacity { grow() }
+    // `effectCount` is below the capacity, and that element is uninitialised.
+    unsafe (buffer + effectCount).initialize(to: effect)
+    effectCount += 1
   }
 
   @usableFromInline
@@ -205,7 +205,7 @@ public struct Context<S: System>: ~Copyable {
   mutating func grow() {
     let larger = UnsafeMutablePointer<Effect<S>>.allocate(capacity: capacity * 2)
     // The move leaves the old buffer uninitialised, so it can be freed.
-    unsafe larger.moveInitialize(from: buffer, count: used)
+    unsafe larger.moveInitialize(from: buffer, count: effectCount)
     unsafe buffer.deallocate()
     unsafe buffer = larger
     capacity *= 2

@@ -10,20 +10,20 @@ enum EventClass: UInt64 {
   /// Returns the tie-breaker for simultaneous events: class in the top byte, then sequence number.
   @inlinable
   @inline(__always)
-  func order(_ insertion: UInt64) -> UInt64 { rawValue << 56 | insertion }
+  func order(_ sequence: UInt64) -> UInt64 { rawValue << 56 | sequence }
 
   /// Extracts the class from a queue entry's `order`.
   @inlinable
   @inline(__always)
   init(order: UInt64) {
     guard let known = Self(rawValue: order >> 56) else {
-      preconditionFailure("an event of no class")
+      preconditionFailure("invalid event class")
     }
     self = known
   }
 
   /// The name of the class in traces.
-  var action: String {
+  var traceName: String {
     switch self {
     case .fault: "fault"
     case .completion: "done"

@@ -26,7 +26,7 @@ public struct SimulationPlan<S: System>: Sendable {
   /// Re-signs a message with only a Byzantine node's key. Returns nil if the node cannot forge it.
   public typealias MessageInjector =
     @Sendable (
-      _ liar: NodeID, _ message: S.Message, _ context: inout Context<S>
+      _ sender: NodeID, _ message: S.Message, _ context: inout Context<S>
     ) -> S.Message?
   /// Signs the Byzantine messages that a schedule injects; nil if injection is unsupported.
   public var speech: MessageInjector?

@@ -17,39 +17,39 @@ extension Simulator {
   mutating func performEffect(at position: Int, of seat: Int, due: UInt64, step: UInt64) {
     switch context.takeEffect(at: position) {
     case .send(let message, let receiver):
-      let number = accept(message)
-      countDeparture(of: number, copies: 1)
+      let number = storeMessage(message)
+      countSentCopies(of: number, copies: 1)
       transmit(number, from: seat, to: receiver)
-      settle(number)
+      freeIfUnreferenced(number)
     case .broadcast(let message, let receivers):
-      let number = accept(message)
-      countDeparture(of: number, copies: receivers.count)
+      let number = storeMessage(message)
+      countSentCopies(of: number, copies: receivers.count)
       for receiver in receivers { transmit(number, from: seat, to: receiver) }
-      settle(number)
+      freeIfUnreferenced(number)
     case .setTimer(let timer, let delay):
-      insertions += 1
-      let order = EventClass.timer.order(insertions)
-      let time = hasClocks ? expiry(after: delay, seat) : (Ticks(now) + delay).microseconds
+      lastSequenceNumber += 1
+      let order = EventClass.timer.order(lastSequenceNumber)
+      let time = hasClocks ? timerDeadline(after: delay, seat) : (Ticks(now) + delay).microseconds
       let number = timers.set(timer, seat: seat, order: order, due: time)
       queue.push(
         EventQueue.Entry(time: time, order: order, slot: number, to: UInt16(seat), from: 0))
-      if timers.stale > 4_096, timers.stale * 2 > queue.count { dropStaleTimers() }
+      if timers.staleCount > 4_096, timers.staleCount * 2 > queue.count { dropStaleTimers() }
     case .cancelTimer(let timer): timers.cancel(timer, seat: seat)
     case .write(let record, let store, let ticket): write(record, seat, store, ticket)
-    case .forget(let ticket, let store): forget(ticket, seat, store)
+    case .forget(let ticket, let store): deleteRecords(ticket, seat, store)
     case .observe(let fact, let latch): observe(fact, latch, seat, due: due, step: step)
     case .measure(let metric): meter.take(metric, seat: seat, now: now)
-    case .lies(let lies): perform(lies: lies, of: seat)
+    case .lies(let effects): perform(byzantineEffects: effects, of: seat)
     }
   }
 
   /// Stores a message in the slab and returns its index. Fingerprints it once for all receivers.
   @inlinable
   @inline(__always)
-  mutating func accept(_ message: consuming N.S.Message) -> UInt32 {
+  mutating func storeMessage(_ message: consuming N.S.Message) -> UInt32 {
     var fingerprint: UInt64 = 0
     var length: UInt32 = 0
-    if isMeasured {
+    if encodesMessages {
       scratch.reset()
       message.encode(into: &scratch)
       fingerprint = scratch.fingerprint
@@ -57,7 +57,7 @@ extension Simulator {
     }
     let (slot, view, label) = (message.slot, message.view, message.label)
     return slab.insert(
-      MessageSlot(
+      InFlightMessage(
         message: consume message, fingerprint: fingerprint, slot: slot, view: view,
         length: length, label: label))
   }
@@ -65,7 +65,7 @@ extension Simulator {
   /// Frees a message if no copy of it is in flight.
   @inlinable
   @inline(__always)
-  mutating func settle(_ number: UInt32) {
+  mutating func freeIfUnreferenced(_ number: UInt32) {
     // The caller has just inserted the message into the slab.
     if unsafe slab.base[Int(number)].references == 0 { slab.remove(number) }
   }
@@ -80,12 +80,14 @@ extension Simulator {
     // The profile index was checked when the link was created.
     let link = unsafe network.link(from: sender, to: receiver)
     let kind = unsafe Int(link.pointee.profile)
-    guard unsafe link.pointee.cuts == 0, !isRouted, let path = unsafe network.short[kind] else {
-      transmitSlowly(number, from: seat, to: receiver)
+    guard unsafe link.pointee.partitionCount == 0, !alwaysUsesSlowPath,
+      let path = unsafe network.fastPaths[kind]
+    else {
+      transmitOnSlowPath(number, from: seat, to: receiver)
       return
     }
     if path.loss != .never, unsafe link.pointee.stream.chance(path.loss) {
-      lose(number, to: receiver)
+      recordRandomLoss(number, to: receiver)
       return
     }
     var delay = unsafe path.delay.draw(from: &link.pointee.stream)
@@ -101,7 +103,7 @@ extension Simulator {
   /// Adds to the counts of sent messages and bytes.
   @inlinable
   @inline(__always)
-  mutating func countDeparture(of number: UInt32, copies: Int) {
+  mutating func countSentCopies(of number: UInt32, copies: Int) {
     // The message is in the slab.
     let slot = unsafe slab.base + Int(number)
     let (label, length) = unsafe (Int(slot.pointee.label), UInt64(slot.pointee.length))
@@ -111,8 +113,8 @@ extension Simulator {
 
   /// Counts a message that a link lost at random.
   @inlinable
-  mutating func lose(_ number: UInt32, to receiver: NodeID) {
-    drop(.loss, number, to: Int(receiver.index))
+  mutating func recordRandomLoss(_ number: UInt32, to receiver: NodeID) {
+    recordDrop(.loss, number, to: Int(receiver.index))
     tally.count(.drop)
   }
 
@@ -120,10 +122,10 @@ extension Simulator {
   ///
   /// - Parameter order: The `order` of its queue entry; nil if it is dropped while being sent.
   @inlinable
-  mutating func drop(
+  mutating func recordDrop(
     _ reason: MessageRecord.Drop, _ number: UInt32, to seat: Int, order: UInt64? = nil
   ) {
-    meter.drop(reason, at: now)
+    meter.recordDrop(reason, at: now)
     if plan.isJournalled { capture(drop: reason, number, to: seat, order: order) }
   }
 
@@ -131,9 +133,9 @@ extension Simulator {
   @inlinable
   mutating func write(_ record: N.S.Record, _ seat: Int, _ store: StoreID, _ ticket: Ticket) {
     precondition(
-      Int(store.index) < stores[seat].count, "\(name(ofSeat: seat)) has no store \(store.index)")
+      Int(store.index) < stores[seat].count, "\(name(ofHost: seat)) has no store \(store.index)")
     var (length, fingerprint): (UInt32, UInt64) = (0, 0)
-    if isMeasured {
+    if encodesMessages {
       scratch.reset()
       record.encode(into: &scratch)
       fingerprint = scratch.fingerprint
@@ -143,21 +145,21 @@ extension Simulator {
       record: record, ticket: ticket, length: length, fingerprint: fingerprint)
     let position = Int(store.index)
     let time =
-      stores[seat][position].risks.isEmpty
+      stores[seat][position].faultSources.isEmpty
       ? stores[seat][position].write(write, at: now)
-      : stores[seat][position].writeAtRisk(write, at: now, &tally)
+      : stores[seat][position].writeWithFaults(write, at: now, &tally)
     // The host index is in bounds. The incarnation identifies writes that a crash cancels.
     enqueue(
-      .stored, at: time, slot: unsafe seats[seat].boots, to: UInt16(seat),
+      .stored, at: time, slot: unsafe seats[seat].incarnation, to: UInt16(seat),
       from: UInt16(store.index))
   }
 
   /// Deletes a store's records up to and including a ticket.
   @usableFromInline
-  mutating func forget(_ ticket: Ticket, _ seat: Int, _ store: StoreID) {
+  mutating func deleteRecords(_ ticket: Ticket, _ seat: Int, _ store: StoreID) {
     precondition(
-      Int(store.index) < stores[seat].count, "\(name(ofSeat: seat)) has no store \(store.index)")
-    stores[seat][Int(store.index)].forget(upTo: ticket, at: now)
+      Int(store.index) < stores[seat].count, "\(name(ofHost: seat)) has no store \(store.index)")
+    stores[seat][Int(store.index)].deleteRecords(upTo: ticket, at: now)
   }
 
   /// Completes a store's oldest pending write and notifies the node.
@@ -165,31 +167,31 @@ extension Simulator {
   mutating func completeWrite(_ entry: EventQueue.Entry) {
     let seat = Int(entry.to)
     // The host index is in bounds. Ignore a write from before the last crash.
-    guard unsafe seats[seat].boots == entry.slot else { return }
-    let (ticket, isStored) = stores[seat][Int(entry.from)].complete(at: now)
-    dispatchApart(
+    guard unsafe seats[seat].incarnation == entry.slot else { return }
+    let (ticket, isStored) = stores[seat][Int(entry.from)].completeOldestWrite(at: now)
+    dispatchOutOfLine(
       EventQueue.Entry(
         time: entry.time, order: entry.order, slot: ticket.number, to: entry.to,
-        from: isStored ? entry.from : entry.from | Self.failedWrite))
+        from: isStored ? entry.from : entry.from | Self.failedWriteFlag))
   }
 
   /// The bit in a queue entry's `from` that marks a failed write. The low byte is the store index.
   @usableFromInline
-  static var failedWrite: UInt16 { 1 << 8 }
+  static var failedWriteFlag: UInt16 { 1 << 8 }
 
   /// Delivers `stored` or `storeFailed` to a node.
   @inlinable
-  mutating func acknowledge(_ entry: EventQueue.Entry) {
+  mutating func acknowledgeWrite(_ entry: EventQueue.Entry) {
     let ticket = Ticket(entry.slot)
-    let isStored = entry.from < Self.failedWrite
-    let store = Int(entry.from & (Self.failedWrite - 1))
+    let isStored = entry.from < Self.failedWriteFlag
+    let store = Int(entry.from & (Self.failedWriteFlag - 1))
     recorder.record(
       time: now, class: .stored, label: UInt8(store), to: entry.to, from: isStored ? 0 : 1,
       view: 0, length: 0, slot: UInt64(entry.slot),
       payload: stores[Int(entry.to)][store].fingerprint(of: ticket))
     if isCaptured { capture(acknowledgement: entry) }
     if !isStored { tally[.storeUnavailable].effective += 1 }
-    stepApart(Int(entry.to), isStored ? .stored(ticket) : .storeFailed(ticket), due: entry.time)
+    stepOutOfLine(Int(entry.to), isStored ? .stored(ticket) : .storeFailed(ticket), due: entry.time)
   }
 
   /// Passes a fact to the monitors and the latency statistics. Ignores Byzantine nodes.
@@ -197,7 +199,7 @@ extension Simulator {
   mutating func observe(
     _ fact: N.S.Fact, _ latch: FactChange, _ seat: Int, due: UInt64, step: UInt64
   ) {
-    // `seat` exists.
+    // The host index is in bounds.
     guard unsafe seats[seat].isCorrect else { return }
     if let milestone = N.S.milestone(of: fact) {
       meter.take(milestone, slot: fact.slot, seat: seat, due: due, now: now)
@@ -205,19 +207,19 @@ extension Simulator {
       if meter.open.count > plan.requestLimit { stopForMemory() }
     }
     if plan.captured.contains(step) { capture(fact: fact, latch, step: step) }
-    if board.properties.isEmpty { return }
-    board.observe(
+    if monitors.properties.isEmpty { return }
+    monitors.observe(
       fact, latch,
       at: Moment(step: step, microseconds: now, node: unsafe seats[seat].identity.index))
-    if plan.stopsAtViolation, board.hasViolation { eventBudget = 0 }
+    if plan.stopsAtViolation, monitors.hasViolation { eventBudget = 0 }
   }
 
   /// Evaluates the temporal formulas, treating all facts of the step as simultaneous.
   @usableFromInline
   @inline(never)
-  mutating func settleBoard() {
-    board.settle()
-    if plan.stopsAtViolation, board.hasViolation { eventBudget = 0 }
+  mutating func evaluateFormulas() {
+    monitors.evaluateFormulas()
+    if plan.stopsAtViolation, monitors.hasViolation { eventBudget = 0 }
   }
 
   /// Removes the queue entries of cancelled and replaced timers.
@@ -228,6 +230,6 @@ extension Simulator {
     queue.removeAll { entry in
       EventClass(order: entry.order) == .timer && !table.isCurrent(entry.slot, order: entry.order)
     }
-    timers.stale = 0
+    timers.staleCount = 0
   }
 }

@@ -9,7 +9,7 @@ extension Simulator {
   mutating func beginMeasuring() {
     context.takesMetrics = true
     meter.plan = plan.measurement
-    meter.recoveries = plan.windows.map(Recovery.init)
+    meter.recoveries = plan.windows.map(RecoveryTracker.init)
     meter.regions = plan.regions.map {
       ($0.clients, LatencyRecord(stage: $0.name, histogram: Histogram(digits: .four)))
     }
@@ -20,17 +20,17 @@ extension Simulator {
   /// The digest includes the final node states, to detect differences that no message revealed.
   public mutating func finish(_ ending: RunRecord.Ending) -> RunRecord {
     digestStates()
-    tally[.clock].effective = UInt64(clocks.count { $0?.isFelt ?? false })
-    endWatch()
+    tally[.clock].effective = UInt64(clocks.count { $0?.hadEffect ?? false })
+    recordStateChanges()
     var record = RunRecord(seed: plan.seed)
-    // Every seat is initialised.
-    let members = (0..<seatCount).map {
-      (name(ofSeat: $0), unsafe Int(seats[$0].cores), unsafe seats[$0].isCorrect)
+    // `init` has initialised every host and node.
+    let members = (0..<hostCount).map {
+      (name(ofHost: $0), unsafe Int(seats[$0].cores), unsafe seats[$0].isCorrect)
     }
-    meter.busiestLink = bandwidth.busiest(at: .init(Ticks(now)), names: members.map(\.0))
+    meter.busiestLink = bandwidth.busiestQueue(at: .init(Ticks(now)), names: members.map(\.0))
     // A quiescent system stays idle for the rest of the planned duration.
-    let isOver = ending == .quiet && plan.duration != .never
-    let end = isOver ? max(now, plan.duration.microseconds) : now
+    let isIdleUntilEnd = ending == .quiet && plan.duration != .never
+    let end = isIdleUntilEnd ? max(now, plan.duration.microseconds) : now
     record.measured = meter.finish(
       at: meter.load.offered > 0 || meter.hasUnsentCommands ? end : now, seats: members)
     record.measured.virtualUs = now
@@ -38,8 +38,8 @@ extension Simulator {
     meter.fillLatencies(of: &record.measured, stages: N.S.stages, phases: N.S.phases)
     recorder.finish(into: &record)
     record.ending = ending
-    record.properties = board.judge(
-      end: Moment(step: recorder.events, microseconds: end, node: 0), isCut: ending.isCut)
+    record.properties = monitors.verdicts(
+      end: Moment(step: recorder.events, microseconds: end, node: 0), reachedLimit: ending.isCut)
     for index in record.properties.indices {
       record.properties[index].judgement.violation?.nameNodes(members.map(\.0))
     }
@@ -49,7 +49,7 @@ extension Simulator {
         kind: kind.name, requested: count.requested, injected: count.injected,
         effective: count.effective)
     }
-    record.measured.faults += zip(plan.behaviours, tally.lies).compactMap { name, count in
+    record.measured.faults += zip(plan.behaviours, tally.byBehaviour).compactMap { name, count in
       guard count != FaultCount() else { return nil }
       return FaultRecord(
         kind: name, requested: count.requested, injected: count.injected,
@@ -68,7 +68,7 @@ extension Simulator {
     record.measured.crypto.signs = counters.signs
     record.measured.crypto.verifies = counters.verifies
     record.measured.crypto.distinct = counters.distinct
-    nextStateLook = 0
+    nextStateMeasurement = 0
     _ = countMemory()
     record.measured.memory = memory
     return record
@@ -82,19 +82,19 @@ extension Simulator {
       return finish(try run(schedule))
     }
     var record = finish(run())
-    if record.ending == .duration, plan.isLoadEndless { awaitOpenObligations(of: &record) }
+    if record.ending == .duration, plan.isLoadEndless { extendRunForLiveness(of: &record) }
     return record
   }
 
   /// Extends the run, unmeasured, to at most twice its duration, because endless load always leaves
   /// requests unfinished. If all obligations from before the original end are then met, a liveness
   /// property is reported as pending instead of violated.
-  private mutating func awaitOpenObligations(of record: inout RunRecord) {
+  private mutating func extendRunForLiveness(of record: inout RunRecord) {
     let end = Ticks(now)
     recorder.isOn = false
     plan.progress = nil
     if plan.witness == nil { plan.captured = 0..<0 }
-    awaitLastAnswers(of: &record, end: end)
+    extendRunForLatencies(of: &record, end: end)
     for shift in (0...6).reversed() {
       let open = record.properties.indices.filter {
         record.properties[$0].judgement.openSince != nil
@@ -102,8 +102,8 @@ extension Simulator {
       if open.isEmpty { return }
       plan.duration = end + Ticks(end.microseconds >> shift)
       if run().isCut { return }
-      let later = board.judge(
-        end: Moment(step: recorder.events, microseconds: now, node: 0), isCut: false)
+      let later = monitors.verdicts(
+        end: Moment(step: recorder.events, microseconds: now, node: 0), reachedLimit: false)
       for index in open {
         let judgement = later[index].judgement
         guard judgement.verdict == .holds || judgement.openSince ?? 0 > end.microseconds else {
@@ -116,7 +116,7 @@ extension Simulator {
 
   /// Extends the run to measure the requests still in flight, by at most twice the maximum latency.
   @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func awaitLastAnswers(of record: inout RunRecord, end: Ticks) {
+  private mutating func extendRunForLatencies(of record: inout RunRecord, end: Ticks) {
     let longest = min(Ticks(record.measured.clientLatency?.histogram.max ?? 0) * 2, end)
     for shift in [6, 3, 1, 0] where record.measured.clientLatency?.unfinished.isEmpty == false {
       plan.duration = end + Ticks(longest.microseconds >> shift)
@@ -128,9 +128,9 @@ extension Simulator {
   private mutating func digestStates() {
     guard recorder.isOn, !isFinished else { return }
     isFinished = true
-    for seat in 0..<seatCount {
+    for seat in 0..<hostCount {
       scratch.reset()
-      // Every seat is initialised.
+      // `init` has initialised every host and node.
       unsafe digestState(nodes[seat], &scratch)
       recorder.appendState(scratch.fingerprint, seat: seat)
     }

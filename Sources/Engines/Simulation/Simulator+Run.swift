@@ -16,10 +16,10 @@ extension Simulator {
     while let entry = queue.pop() {
       if entry.time > end || recorder.events >= eventBudget {
         queue.push(entry)
-        if entry.time <= end, mayGoOn() { continue }
-        return ending()
+        if entry.time <= end, isWithinLimits() { continue }
+        return endReason()
       }
-      take(entry, at: max(now, entry.time))
+      process(entry, at: max(now, entry.time))
     }
     return .quiet
   }
@@ -27,7 +27,7 @@ extension Simulator {
   /// Returns false if a limit is reached. Expensive checks run only every `checkInterval` events.
   @usableFromInline
   @inline(never)
-  mutating func mayGoOn() -> Bool {
+  mutating func isWithinLimits() -> Bool {
     if recorder.events < eventBudget { return true }
     guard eventBudget > 0, recorder.events < plan.eventLimit else { return false }
     guard queue.count <= plan.queueLimit, countMemory() <= plan.memoryLimit else {
@@ -35,7 +35,7 @@ extension Simulator {
       return false
     }
     plan.progress?(Ticks(now))
-    streamCaptured()
+    streamTraceEntries()
     eventBudget = min(plan.eventLimit, recorder.events + Self.checkInterval)
     return true
   }
@@ -43,11 +43,11 @@ extension Simulator {
   /// Returns the reason why the run ends although the event queue is not empty.
   @usableFromInline
   @inline(never)
-  mutating func ending() -> RunRecord.Ending {
+  mutating func endReason() -> RunRecord.Ending {
     dropStaleTimers()
     guard let entry = queue.peek, entry.time < Ticks.never.microseconds else { return .quiet }
     let end = min(plan.duration, plan.timeLimit)
-    guard entry.time > end.microseconds else { return breach ?? .eventLimit }
+    guard entry.time > end.microseconds else { return exceededLimit ?? .eventLimit }
     now = max(now, end.microseconds)
     return end == plan.duration ? .duration : .timeLimit
   }
@@ -59,66 +59,66 @@ extension Simulator {
   /// specialisation.
   @inlinable
   @inline(__always)
-  mutating func take(_ entry: EventQueue.Entry, at time: UInt64) {
+  mutating func process(_ entry: EventQueue.Entry, at time: UInt64) {
     let kind = EventClass(order: entry.order)
     if kind == .timer, !timers.isCurrent(entry.slot, order: entry.order) {
-      timers.stale -= 1
+      timers.staleCount -= 1
       return
     }
     now = time
     switch kind {
     case .delivery, .timer:
-      if isFree(entry.to) { execute(entry) } else { hold(entry) }
+      if isReady(entry.to) { handleInput(entry) } else { queueInput(entry) }
     case .client:
       advanceLoad(entry)
-      dispatchApart(entry)
+      dispatchOutOfLine(entry)
     case .stored: completeWrite(entry)
     case .completion: completeWork(entry)
-    case .fault: inject(entry)
+    case .fault: injectFault(entry)
     }
   }
 
   /// A non-inlined variant of `process`, for cold paths.
   @usableFromInline
   @inline(never)
-  mutating func takeApart(_ entry: EventQueue.Entry, at time: UInt64) {
+  mutating func processOutOfLine(_ entry: EventQueue.Entry, at time: UInt64) {
     let kind = EventClass(order: entry.order)
     if kind == .timer, !timers.isCurrent(entry.slot, order: entry.order) {
-      timers.stale -= 1
+      timers.staleCount -= 1
       return
     }
     now = time
     switch kind {
-    case .delivery, .timer: dispatchApart(entry)
+    case .delivery, .timer: dispatchOutOfLine(entry)
     case .client:
       advanceLoad(entry)
-      dispatchApart(entry)
+      dispatchOutOfLine(entry)
     case .stored: completeWrite(entry)
     case .completion: completeWork(entry)
-    case .fault: inject(entry)
+    case .fault: injectFault(entry)
     }
   }
 
   /// Passes an input to its node, or queues it until the node is ready.
   @usableFromInline
   @inline(never)
-  mutating func dispatchApart(_ entry: EventQueue.Entry) {
-    if !isFree(entry.to) { return hold(entry) }
-    if EventClass(order: entry.order) != .delivery { return executeOther(entry) }
-    let message = arrive(entry)
-    stepApart(
+  mutating func dispatchOutOfLine(_ entry: EventQueue.Entry) {
+    if !isReady(entry.to) { return queueInput(entry) }
+    if EventClass(order: entry.order) != .delivery { return handleNonMessageInput(entry) }
+    let message = receiveMessage(entry)
+    stepOutOfLine(
       Int(entry.to), .received(consume message, from: NodeID(Int(entry.from))), due: entry.time)
   }
 
   /// Handles a timer, a client request, a store acknowledgement or a start.
   @inlinable
   @inline(never)
-  mutating func executeOther(_ entry: EventQueue.Entry) {
+  mutating func handleNonMessageInput(_ entry: EventQueue.Entry) {
     switch EventClass(order: entry.order) {
-    case .timer: fire(entry)
-    case .client: makeDue(entry)
-    case .stored: acknowledge(entry)
-    case .fault: start(entry)
+    case .timer: fireTimer(entry)
+    case .client: triggerClientRequest(entry)
+    case .stored: acknowledgeWrite(entry)
+    case .fault: deliverStart(entry)
     case .completion, .delivery: preconditionFailure("not an input of a node")
     }
   }
@@ -126,34 +126,34 @@ extension Simulator {
   /// Whether a node can handle an input: it is up, and neither busy nor paused.
   @inlinable
   @inline(__always)
-  func isFree(_ seat: UInt16) -> Bool {
-    // Callers name existing seats.
-    unsafe seats[Int(seat)].gate.rawValue == 0
+  func isReady(_ seat: UInt16) -> Bool {
+    // The host index is in bounds.
+    unsafe seats[Int(seat)].blockedBy.rawValue == 0
   }
 
   /// Queues an input for a busy or paused node. Drops it if the node is down.
   @usableFromInline
   @inline(never)
-  mutating func hold(_ entry: EventQueue.Entry) {
+  mutating func queueInput(_ entry: EventQueue.Entry) {
     let seat = Int(entry.to)
-    // Entries name existing seats.
-    if unsafe seats[seat].gate.contains(.down) { return discard(entry) }
-    if unsafe seats[seat].gate.contains(.paused) { feelPause(seat) }
-    unsafe seats[seat].waiting.append(entry)
-    meter.noteQueue(unsafe seats[seat].waiting.count, at: now)
+    // The host index is in bounds.
+    if unsafe seats[seat].blockedBy.contains(.down) { return discardInput(entry) }
+    if unsafe seats[seat].blockedBy.contains(.paused) { markPauseEffective(seat) }
+    unsafe seats[seat].inputQueue.append(entry)
+    meter.recordQueueLength(unsafe seats[seat].inputQueue.count, at: now)
     // The host index is in bounds. The limit bounds the backlog of an overloaded node.
-    if unsafe seats[seat].waiting.count >= WaitingLine.limit { stopForMemory() }
+    if unsafe seats[seat].inputQueue.count >= InputQueue.limit { stopForMemory() }
   }
 
   /// Drops an input of a node that is down.
-  mutating func discard(_ entry: EventQueue.Entry) {
-    tally.missed += 1
+  mutating func discardInput(_ entry: EventQueue.Entry) {
+    tally.droppedInputs += 1
     // Dropped inputs are not events. Without this limit, endless load on a crashed client never
     // ends.
-    if tally.missed >= Self.missedLimit { eventBudget = 0 }
+    if tally.droppedInputs >= Self.maxDroppedInputs { eventBudget = 0 }
     switch EventClass(order: entry.order) {
     case .delivery:
-      drop(.crash, entry.slot, to: Int(entry.to), order: entry.order)
+      recordDrop(.crash, entry.slot, to: Int(entry.to), order: entry.order)
       slab.release(entry.slot)
     case .timer, .stored, .client, .completion, .fault: break
     }
@@ -162,25 +162,25 @@ extension Simulator {
   /// Passes an input to a node that is ready.
   @inlinable
   @inline(__always)
-  mutating func execute(_ entry: EventQueue.Entry) {
+  mutating func handleInput(_ entry: EventQueue.Entry) {
     switch EventClass(order: entry.order) {
     case .delivery: deliver(entry)
-    case .timer: fire(entry)
-    case .client, .stored, .fault, .completion: executeOther(entry)
+    case .timer: fireTimer(entry)
+    case .client, .stored, .fault, .completion: handleNonMessageInput(entry)
     }
   }
 
   @inlinable
   @inline(__always)
   mutating func deliver(_ entry: EventQueue.Entry) {
-    let message = arrive(entry)
+    let message = receiveMessage(entry)
     step(Int(entry.to), .received(consume message, from: NodeID(Int(entry.from))), due: entry.time)
   }
 
   /// Records a delivery, and takes the message out of the slab.
   @inlinable
   @inline(__always)
-  mutating func arrive(_ entry: EventQueue.Entry) -> N.S.Message {
+  mutating func receiveMessage(_ entry: EventQueue.Entry) -> N.S.Message {
     let seat = Int(entry.to)
     let number = Int(entry.slot)
     // The entry holds a reference to the slot, which is therefore initialised.
@@ -191,24 +191,26 @@ extension Simulator {
       payload: slot.pointee.fingerprint)
     unsafe tally.delivered[Int(slot.pointee.label)] += 1
     if isCaptured { unsafe capture(delivery: slot.pointee, entry) }
-    if unsafe slot.pointee.lie != 0 { unsafe feelLie(slot.pointee.lie, at: seat) }
-    return slab.receive(entry.slot)
+    if unsafe slot.pointee.forgeryID != 0 {
+      unsafe countDeliveredForgery(slot.pointee.forgeryID, at: seat)
+    }
+    return slab.takeCopy(entry.slot)
   }
 
   @inlinable
-  mutating func fire(_ entry: EventQueue.Entry) {
+  mutating func fireTimer(_ entry: EventQueue.Entry) {
     // The timer may have been cancelled while this input was queued.
     guard timers.isCurrent(entry.slot, order: entry.order) else { return }
-    let timer = timers.take(entry.slot, seat: Int(entry.to))
+    let timer = timers.removeFired(entry.slot, seat: Int(entry.to))
     record(timer, .timer, entry)
-    stepApart(Int(entry.to), .timerFired(timer), due: entry.time)
+    stepOutOfLine(Int(entry.to), .timerFired(timer), due: entry.time)
   }
 
   @inlinable
-  mutating func makeDue(_ entry: EventQueue.Entry) {
+  mutating func triggerClientRequest(_ entry: EventQueue.Entry) {
     let timer = loads[Int(entry.slot)].plan.timer
     record(timer, .client, entry)
-    stepApart(Int(entry.to), .timerFired(timer), due: entry.time)
+    stepOutOfLine(Int(entry.to), .timerFired(timer), due: entry.time)
   }
 
   @inlinable
@@ -228,22 +230,22 @@ extension Simulator {
   @inlinable
   @inline(__always)
   mutating func step(_ seat: Int, _ input: Input<N.S>, due: UInt64) {
-    advance(seat, input)
+    callNodeStep(seat, input)
     if context.cost == .zero {
       performEffects(of: seat, due: due, step: recorder.events)
     } else {
-      holdEffects(of: seat, due: due)
+      deferEffects(of: seat, due: due)
     }
   }
 
   /// Calls the node's `step`, and leaves the effects in the context.
   @inlinable
   @inline(__always)
-  mutating func advance(_ seat: Int, _ input: Input<N.S>) {
-    // Callers name existing seats; each is initialised.
+  mutating func callNodeStep(_ seat: Int, _ input: Input<N.S>) {
+    // The host index is in bounds.
     let identity = unsafe seats[seat].identity
     context.begin(
-      as: identity, at: hasClocks ? clock(of: seat) : Ticks(now),
+      as: identity, at: hasClocks ? localTime(of: seat) : Ticks(now),
       key: cluster.members[Int(identity.index)].key,
       nextTicket: unsafe seats[seat].nextTicket)
     // Use a local pointer: ThreadSanitizer treats `nodes[seat]` as an access to all of `self`.
@@ -255,19 +257,19 @@ extension Simulator {
   /// A non-inlined variant of `step`, for cold paths.
   @inlinable
   @inline(never)
-  mutating func stepApart(_ seat: Int, _ input: Input<N.S>, due: UInt64) {
-    advance(seat, input)
+  mutating func stepOutOfLine(_ seat: Int, _ input: Input<N.S>, due: UInt64) {
+    callNodeStep(seat, input)
     if context.cost == .zero {
-      performEffectsApart(of: seat, due: due, step: recorder.events)
+      performEffectsOutOfLine(of: seat, due: due, step: recorder.events)
     } else {
-      holdEffects(of: seat, due: due)
+      deferEffects(of: seat, due: due)
     }
   }
 
   /// A non-inlined variant of `performEffects`, for cold paths.
   @inlinable
   @inline(never)
-  mutating func performEffectsApart(of seat: Int, due: UInt64, step: UInt64) {
+  mutating func performEffectsOutOfLine(of seat: Int, due: UInt64, step: UInt64) {
     performEffects(of: seat, due: due, step: step)
   }
 
@@ -279,32 +281,35 @@ extension Simulator {
     if count == 0 { return }
     for position in 0..<count { performEffect(at: position, of: seat, due: due, step: step) }
     context.forgetEffects()
-    if board.isUnsettled { settleBoard() }
+    if monitors.needsEvaluation { evaluateFormulas() }
   }
 
   /// Occupies a CPU core for the cost of the step, and defers its effects until then.
   @usableFromInline
   @inline(never)
-  mutating func holdEffects(of seat: Int, due: UInt64) {
+  mutating func deferEffects(of seat: Int, due: UInt64) {
     var effects = ContiguousArray<Effect<N.S>>()
     effects.reserveCapacity(context.count)
     for position in 0..<context.count { effects.append(context.takeEffect(at: position)) }
     context.forgetEffects()
-    // `seat` exists.
-    let work = HeldEffects(
-      effects: effects, boots: unsafe seats[seat].boots, due: due, step: recorder.events,
-      stalled: unsafe seats[seat].stalled)
+    // The host index is in bounds.
+    let work = DeferredEffects(
+      effects: effects, incarnation: unsafe seats[seat].incarnation, due: due,
+      step: recorder.events,
+      totalPausedTime: unsafe seats[seat].totalPausedTime)
     let number: UInt32
-    if let free = heldFree.popLast() {
+    if let free = freeDeferredIndices.popLast() {
       number = free
-      held[Int(number)] = work
+      deferredSteps[Int(number)] = work
     } else {
-      number = UInt32(held.count)
-      held.append(work)
+      number = UInt32(deferredSteps.count)
+      deferredSteps.append(work)
     }
-    unsafe seats[seat].working += 1
+    unsafe seats[seat].busyCores += 1
     meter.nodes[seat].work = meter.nodes[seat].work + context.cost
-    if unsafe seats[seat].working >= seats[seat].cores { unsafe seats[seat].gate.insert(.busy) }
+    if unsafe seats[seat].busyCores >= seats[seat].cores {
+      unsafe seats[seat].blockedBy.insert(.busy)
+    }
     enqueue(
       .completion, at: (Ticks(now) + context.cost).microseconds, slot: number, to: UInt16(seat),
       from: 0)
@@ -314,33 +319,36 @@ extension Simulator {
   @usableFromInline
   mutating func completeWork(_ entry: EventQueue.Entry) {
     let seat = Int(entry.to)
-    let work = held[Int(entry.slot)]
+    let work = deferredSteps[Int(entry.slot)]
     // The host index is in bounds. A crash since the step began discards its effects.
-    let isLost = unsafe seats[seat].boots != work.boots
-    if !isLost, unsafe seats[seat].gate.contains(.paused) {
-      feelPause(seat)
-      return unsafe seats[seat].parked.append(entry)
+    let isLost = unsafe seats[seat].incarnation != work.incarnation
+    if !isLost, unsafe seats[seat].blockedBy.contains(.paused) {
+      markPauseEffective(seat)
+      return unsafe seats[seat].pausedCompletions.append(entry)
     }
-    if !isLost, unsafe seats[seat].stalled > work.stalled { return postpone(entry) }
-    held[Int(entry.slot)] = HeldEffects(effects: [], boots: 0, due: 0, step: 0, stalled: 0)
-    heldFree.append(entry.slot)
+    if !isLost, unsafe seats[seat].totalPausedTime > work.totalPausedTime {
+      return postponeCompletion(entry)
+    }
+    deferredSteps[Int(entry.slot)] = DeferredEffects(
+      effects: [], incarnation: 0, due: 0, step: 0, totalPausedTime: 0)
+    freeDeferredIndices.append(entry.slot)
     if isLost { return }
-    unsafe seats[seat].working -= 1
-    unsafe seats[seat].gate.remove(.busy)
-    journal?.begin(work.step, insertions: insertions)
+    unsafe seats[seat].busyCores -= 1
+    unsafe seats[seat].blockedBy.remove(.busy)
+    journal?.setCause(work.step, lastSequenceNumber: lastSequenceNumber)
     for effect in work.effects { context.perform(effect) }
-    performEffectsApart(of: seat, due: work.due, step: work.step)
-    takeWaiting(seat)
+    performEffectsOutOfLine(of: seat, due: work.due, step: work.step)
+    drainInputQueue(seat)
   }
 
   /// Delays a step's completion by the time for which its node was paused.
   @usableFromInline
-  mutating func postpone(_ entry: EventQueue.Entry) {
+  mutating func postponeCompletion(_ entry: EventQueue.Entry) {
     let seat = Int(entry.to)
-    // `seat` exists.
-    let stalled = unsafe seats[seat].stalled
-    let time = Ticks(entry.time) + Ticks(stalled - held[Int(entry.slot)].stalled)
-    held[Int(entry.slot)].stalled = stalled
+    // The host index is in bounds.
+    let stalled = unsafe seats[seat].totalPausedTime
+    let time = Ticks(entry.time) + Ticks(stalled - deferredSteps[Int(entry.slot)].totalPausedTime)
+    deferredSteps[Int(entry.slot)].totalPausedTime = stalled
     enqueue(.completion, at: time.microseconds, slot: entry.slot, to: entry.to, from: 0)
   }
 
@@ -349,10 +357,10 @@ extension Simulator {
   /// At a limit, the inputs return to the event queue, so that the run is not reported as
   /// quiescent.
   @usableFromInline
-  mutating func takeWaiting(_ seat: Int) {
-    // `seat` exists.
-    while isFree(UInt16(seat)), let entry = unsafe seats[seat].waiting.popFirst() {
-      if mayGoOn() { dispatchApart(entry) } else { queue.push(entry) }
+  mutating func drainInputQueue(_ seat: Int) {
+    // The host index is in bounds.
+    while isReady(UInt16(seat)), let entry = unsafe seats[seat].inputQueue.popFirst() {
+      if isWithinLimits() { dispatchOutOfLine(entry) } else { queue.push(entry) }
     }
   }
 
@@ -361,9 +369,9 @@ extension Simulator {
   mutating func enqueue(
     _ kind: EventClass, at time: UInt64, slot: UInt32, to: UInt16, from: UInt16
   ) {
-    insertions += 1
+    lastSequenceNumber += 1
     queue.push(
       EventQueue.Entry(
-        time: time, order: kind.order(insertions), slot: slot, to: to, from: from))
+        time: time, order: kind.order(lastSequenceNumber), slot: slot, to: to, from: from))
   }
 }

@@ -15,7 +15,7 @@ public struct Simulator<N: Node>: ~Copyable {
   @usableFromInline
   var queue = EventQueue()
   @usableFromInline
-  var insertions: UInt64 = 0
+  var lastSequenceNumber: UInt64 = 0
   /// Virtual time in microseconds.
   @usableFromInline
   var now: UInt64 = 0
@@ -24,9 +24,9 @@ public struct Simulator<N: Node>: ~Copyable {
   @usableFromInline
   let nodes: UnsafeMutablePointer<N>
   @usableFromInline
-  let seats: UnsafeMutablePointer<Seat>
+  let seats: UnsafeMutablePointer<HostState>
   @usableFromInline
-  let seatCount: Int
+  let hostCount: Int
   @usableFromInline
   var network: Network
   var bandwidth: BandwidthQueues
@@ -39,21 +39,21 @@ public struct Simulator<N: Node>: ~Copyable {
   @usableFromInline
   var stores: ContiguousArray<ContiguousArray<StoreDevice<N.S.Record>>>
   @usableFromInline
-  var held: ContiguousArray<HeldEffects<N.S>> = []
+  var deferredSteps: ContiguousArray<DeferredEffects<N.S>> = []
   @usableFromInline
-  var heldFree: ContiguousArray<UInt32> = []
+  var freeDeferredIndices: ContiguousArray<UInt32> = []
   @usableFromInline
   var recorder: TraceRecorder
   @usableFromInline
   var scratch = CanonicalWriter(capacity: 1_024)
   @usableFromInline
-  var tally = Tally()
+  var tally = RunCounters()
   @usableFromInline
-  var meter: Meter
+  var meter: PerformanceMeter
   @usableFromInline
-  var board: MonitorBoard<N.S.Fact>
+  var monitors: PropertyMonitors<N.S.Fact>
   @usableFromInline
-  var loads: ContiguousArray<LoadState<N.S.Timer>>
+  var loads: ContiguousArray<ArrivalGenerator<N.S.Timer>>
   @usableFromInline
   let cluster: Cluster<N>
   @usableFromInline
@@ -62,7 +62,7 @@ public struct Simulator<N: Node>: ~Copyable {
   var plan: SimulationPlan<N.S>
   /// Whether every message takes the slow path, because of Twins, bandwidth limits or GST.
   @usableFromInline
-  let isRouted: Bool
+  let alwaysUsesSlowPath: Bool
   /// Each node's faulty clock; nil for an exact clock.
   @usableFromInline
   var clocks: [NodeClock?]
@@ -70,28 +70,28 @@ public struct Simulator<N: Node>: ~Copyable {
   let hasClocks: Bool
   /// Whether messages are encoded as they are sent, for the digest or for their lengths.
   @usableFromInline
-  let isMeasured: Bool
+  let encodesMessages: Bool
   /// The event count at which limits are checked next; 0 once the run must end.
   @usableFromInline
   var eventBudget: UInt64
   /// The plan indices of the active partitions that have not yet dropped a message.
   var partitionsWithoutDrops: [Int] = []
   /// For each Twins node, whether its second copy has exchanged a message with another node.
-  var feltTwins: [Bool]
+  var effectiveTwins: [Bool]
   /// The types of messages that show no values in traces.
-  var plainLabels: [UInt8] = []
+  var labelsWithoutValues: [UInt8] = []
   var isFinished = false
   /// The limit that ended the run; nil for the event limit.
   @usableFromInline
-  var breach: RunRecord.Ending?
+  var exceededLimit: RunRecord.Ending?
   /// The total encoded size of the node states, when last measured.
   var stateBytes: UInt64 = 0
-  var nextStateLook: UInt64 = 0
+  var nextStateMeasurement: UInt64 = 0
   /// The memory usage statistics so far.
   var memory = MemoryRecord()
-  var isHealed = false
+  var isInLivenessPhase = false
   /// The start of the liveness phase; nil if there is none, or a schedule has yet to start it.
-  var healingTime: Ticks?
+  var livenessPhaseStart: Ticks?
   /// The trace entries of the events that the plan has asked for.
   public internal(set) var captured: [TraceEntry] = []
   /// The causal history and replay steps, if the plan requests them.
@@ -105,7 +105,7 @@ public struct Simulator<N: Node>: ~Copyable {
   public var digestState: @Sendable (N, inout CanonicalWriter) -> Void = { $0.encode(into: &$1) }
   /// The state before the latest step that was captured.
   @usableFromInline
-  var watch: StateWatch<N>?
+  var stateBeforeStep: StateSnapshot<N>?
 
   /// Prepares a run. `cryptographer` must be the one that created the cluster's keys.
   public init(
@@ -114,21 +114,21 @@ public struct Simulator<N: Node>: ~Copyable {
   ) {
     let members = cluster.members
     let count = members.count + plan.faults.twins.count
-    precondition(!members.isEmpty && count < Int(UInt16.max), "a cluster of \(count) members")
+    precondition(!members.isEmpty && count < Int(UInt16.max), "a cluster of \(count) nodes")
     self.cluster = cluster
     self.cryptographer = cryptographer
-    let plan = Self.restricted(plan, to: members)
+    let plan = Self.normalisePlan(plan, to: members)
     self.plan = plan
-    healingTime = plan.schedule?.heals == true ? nil : plan.healing?.at
-    Self.check(plan, members: members.count)
-    seatCount = count
-    isRouted =
+    livenessPhaseStart = plan.schedule?.heals == true ? nil : plan.healing?.at
+    Self.validatePlan(plan, nodeCount: members.count)
+    hostCount = count
+    alwaysUsesSlowPath =
       !plan.faults.twins.isEmpty || plan.synchrony != nil || plan.healing != nil
       || !plan.bandwidth.isEmpty
     clocks = members.indices.map { NodeClock(NodeID($0), plan.faults.clocks) }
     hasClocks = clocks.contains { $0 != nil }
-    feltTwins = plan.faults.twins.map { _ in false }
-    isMeasured =
+    effectiveTwins = plan.faults.twins.map { _ in false }
+    encodesMessages =
       plan.isDigested || !plan.bandwidth.isEmpty || plan.profiles.contains { $0.bytesPerSecond > 0 }
     eventBudget = min(plan.eventLimit, Self.checkInterval)
     context = Context(
@@ -144,8 +144,8 @@ public struct Simulator<N: Node>: ~Copyable {
     timers = TimerTable(seats: count)
     stores = []
     recorder = TraceRecorder(isOn: plan.isDigested)
-    meter = Meter(stages: N.S.stages.count, phases: N.S.phases.count, seats: count)
-    board = MonitorBoard(properties)
+    meter = PerformanceMeter(stages: N.S.stages.count, phases: N.S.phases.count, seats: count)
+    monitors = PropertyMonitors(properties)
     loads = []
     let byzantine = plan.faults.byzantine
     for seat in 0..<count {
@@ -154,30 +154,30 @@ public struct Simulator<N: Node>: ~Copyable {
       let member = members[Int(identity.index)]
       unsafe (nodes + seat).initialize(to: member.node)
       unsafe (seats + seat).initialize(
-        to: Seat(identity: identity, cores: UInt16(max(1, min(plan.cores(identity), 65_535)))))
+        to: HostState(identity: identity, cores: UInt16(max(1, min(plan.cores(identity), 65_535)))))
       unsafe seats[seat].isCorrect = !byzantine.contains(identity)
-      stores.append(Self.stores(of: member, seat: seat, identity, plan))
+      stores.append(Self.makeStores(of: member, seat: seat, identity, plan))
     }
-    board.began(correct: NodeSet(members.indices.map(NodeID.init)).subtracting(byzantine))
-    tally.lies = plan.behaviours.map { _ in FaultCount() }
+    monitors.beginRun(correct: NodeSet(members.indices.map(NodeID.init)).subtracting(byzantine))
+    tally.byBehaviour = plan.behaviours.map { _ in FaultCount() }
     beginMeasuring()
-    grantKeys()
+    shareColludersKeys()
     tally.byType = N.S.Message.labels.map(MessageRecord.ByType.init)
     if plan.isJournalled { journal = RunJournal(seats: count) }
-    scheduleBeginning()
+    scheduleInitialEvents()
   }
 
   deinit {
-    // All seats were initialised.
-    unsafe nodes.deinitialize(count: seatCount)
+    // `init` has initialised every host and node.
+    unsafe nodes.deinitialize(count: hostCount)
     unsafe nodes.deallocate()
-    unsafe seats.deinitialize(count: seatCount)
+    unsafe seats.deinitialize(count: hostCount)
     unsafe seats.deallocate()
   }
 
   /// Restricts store faults to the nodes that have the store. Adds a behaviour name under which
   /// injected messages are counted.
-  private static func restricted(
+  private static func normalisePlan(
     _ plan: SimulationPlan<N.S>, to members: [Cluster<N>.Member]
   ) -> SimulationPlan<N.S> {
     var plan = plan
@@ -194,7 +194,7 @@ public struct Simulator<N: Node>: ~Copyable {
     return plan
   }
 
-  private static func stores(
+  private static func makeStores(
     of member: Cluster<N>.Member, seat: Int, _ identity: NodeID, _ plan: SimulationPlan<N.S>
   ) -> ContiguousArray<StoreDevice<N.S.Record>> {
     ContiguousArray(
@@ -203,15 +203,15 @@ public struct Simulator<N: Node>: ~Copyable {
           profile: plan.stores(identity, StoreID(UInt8(store))),
           stream: RandomStream(
             seed: plan.seed, name: "store", index: UInt64(seat) << 8 | UInt64(store)))
-        device.take(plan.faults, seed: plan.seed, node: identity, seat: seat, store: store)
+        device.installFaults(plan.faults, seed: plan.seed, node: identity, seat: seat, store: store)
         return device
       })
   }
 
   /// The current state of a node.
   public subscript(node: NodeID) -> N {
-    precondition(Int(node.index) < seatCount, "node \(node) of \(seatCount)")
-    // Every seat is initialised.
+    precondition(Int(node.index) < hostCount, "node \(node) of \(hostCount)")
+    // `init` has initialised every host and node.
     return unsafe nodes[Int(node.index)]
   }
 
@@ -224,7 +224,7 @@ public struct Simulator<N: Node>: ~Copyable {
 
   /// Returns the name of a host's node. The second copy of a Twins node gets a prime (′).
   @usableFromInline
-  func name(ofSeat seat: Int) -> String {
+  func name(ofHost seat: Int) -> String {
     let twins = plan.faults.twins
     guard seat >= cluster.members.count else { return cluster.members[seat].name }
     return cluster.members[Int(twins[seat - cluster.members.count].node.index)].name + "′"
@@ -232,37 +232,37 @@ public struct Simulator<N: Node>: ~Copyable {
 
   /// The maximum number of inputs dropped at crashed nodes. Reaching it ends the run.
   @usableFromInline
-  static var missedLimit: UInt64 { 1_000_000_000 }
+  static var maxDroppedInputs: UInt64 { 1_000_000_000 }
 
   /// The number of events between two checks of the queue and memory limits.
   @usableFromInline
   static var checkInterval: UInt64 { 4_096 }
 
   /// Traps on a plan that names nodes which do not exist.
-  private static func check(_ plan: SimulationPlan<N.S>, members: Int) {
+  private static func validatePlan(_ plan: SimulationPlan<N.S>, nodeCount: Int) {
     let faults = plan.faults
-    let seats = members + faults.twins.count
+    let seats = nodeCount + faults.twins.count
     for (position, twin) in faults.twins.enumerated() {
-      precondition(Int(twin.node.index) < members, "twin \(twin.node) of \(members) members")
+      precondition(Int(twin.node.index) < nodeCount, "twin \(twin.node) of \(nodeCount) nodes")
       precondition(
         !faults.twins[..<position].contains { $0.node == twin.node },
         "node \(twin.node) has two twins")
     }
     precondition(plan.behaviours.count <= BehaviourSet.capacity, "too many behaviours")
     for node in faults.byzantine {
-      precondition(Int(node.index) < members, "liar \(node) of \(members) members")
+      precondition(Int(node.index) < nodeCount, "Byzantine node \(node) of \(nodeCount) nodes")
     }
     for node in faults.clocks.flatMap(\.nodes) {
-      precondition(Int(node.index) < members, "the clock of node \(node) of \(members) members")
+      precondition(Int(node.index) < nodeCount, "the clock of node \(node) of \(nodeCount) nodes")
     }
     for node in faults.crashes.map(\.node) + faults.pauses.map(\.node) {
       precondition(Int(node.index) < seats, "a fault of node \(node) of \(seats)")
     }
     for node in faults.partitions.flatMap(\.sides).flatMap({ $0 }) + plan.loads.map(\.node) {
-      precondition(Int(node.index) < members, "node \(node) of \(members) members")
+      precondition(Int(node.index) < nodeCount, "node \(node) of \(nodeCount) nodes")
     }
     for node in plan.healing?.nodes ?? NodeSet() {
-      precondition(Int(node.index) < members, "node \(node) of \(members) members heals")
+      precondition(Int(node.index) < nodeCount, "node \(node) of \(nodeCount) nodes stabilises")
     }
   }
 }

@@ -43,25 +43,25 @@ public struct Behaviour<N: Forging>: Canonical {
     self.until = until
   }
 
-  func isOn(at now: Ticks) -> Bool { from <= now && now < until }
+  func isActive(at now: Ticks) -> Bool { from <= now && now < until }
 
   /// Filters or changes an input before the honest node gets it. Returns false to drop the input.
   mutating func admits(
-    _ input: inout Input<N.S>, at node: N, _ deeds: inout InterceptedEffects<N.S>,
+    _ input: inout Input<N.S>, at node: N, _ output: inout InterceptedEffects<N.S>,
     _ context: inout Context<N.S>
   ) -> Bool {
-    deeds.behaviour = number
+    output.behaviour = number
     switch act {
     case .amnesia:
       if case .start(let durable) = input, !durable.isEmpty {
         input = .start(durable: [])
-        deeds.alter()
+        output.recordTampering()
       }
     case .censor(let nodes):
       if case .received(let message, let sender) = input,
         nodes.contains(sender) || node.speaks(message, for: nodes)
       {
-        deeds.withhold(from: nodes.contains(sender) ? [sender] : nodes)
+        output.withhold(from: nodes.contains(sender) ? [sender] : nodes)
         return false
       }
     case .replay(var replay):
@@ -70,7 +70,7 @@ public struct Behaviour<N: Forging>: Canonical {
     case .forge(var forgery):
       let isAdmitted = forgery.admits(input, at: node, &context)
       act = .forge(forgery)
-      if !isAdmitted, case .received(_, let sender) = input { deeds.withhold(from: [sender]) }
+      if !isAdmitted, case .received(_, let sender) = input { output.withhold(from: [sender]) }
       return isAdmitted
     case .silent, .delay, .badSignature, .equivocate: break  // These change only the output.
     }
@@ -79,23 +79,23 @@ public struct Behaviour<N: Forging>: Canonical {
 
   /// Rewrites the effects of the honest node's step.
   mutating func rewrite(
-    _ deeds: inout InterceptedEffects<N.S>, after input: Input<N.S>, at node: N,
+    _ output: inout InterceptedEffects<N.S>, after input: Input<N.S>, at node: N,
     among colluders: NodeSet,
     _ context: inout Context<N.S>
   ) {
-    deeds.behaviour = number
+    output.behaviour = number
     switch act {
     case .silent(let nodes):
       let me = context.me
-      deeds.rewrite { departure, deeds in
+      output.rewrite { departure, output in
         var lost = departure.receivers.intersection(nodes)
         lost.remove(me)
-        deeds.withhold(from: lost)
+        output.withhold(from: lost)
         return [departure.to(departure.receivers.subtracting(lost))]
       }
     case .delay(let nodes, let delay):
       let number = number
-      deeds.rewrite { departure, _ in
+      output.rewrite { departure, _ in
         let late = departure.receivers.intersection(nodes)
         return [
           departure.to(departure.receivers.subtracting(late)),
@@ -103,52 +103,52 @@ public struct Behaviour<N: Forging>: Canonical {
         ]
       }
     case .replay(var replay):
-      replay.rewrite(&deeds, &context)
+      replay.rewrite(&output, &context)
       act = .replay(replay)
     case .badSignature(let others):
-      deeds.rewrite { departure, deeds in
+      output.rewrite { departure, output in
         var forged = others.flatMap { other in
-          node.counterfeits(of: departure.message, as: other).map { deeds.forge(departure, $0) }
+          node.counterfeits(of: departure.message, as: other).map { output.forge(departure, $0) }
         }
         if let broken = N.withBrokenSignature(departure.message) {
-          if others.isEmpty { return [deeds.forge(departure, broken)] }
+          if others.isEmpty { return [output.forge(departure, broken)] }
         } else if forged.isEmpty {
-          deeds.miss()
+          output.miss()
         }
         forged.insert(departure, at: 0)
         return forged
       }
     case .censor(let nodes):
-      deeds.rewrite { departure, deeds in
+      output.rewrite { departure, output in
         guard node.speaks(departure.message, for: nodes) else { return [departure] }
-        deeds.withhold(from: departure.receivers)
+        output.withhold(from: departure.receivers)
         return []
       }
     case .forge(var forgery):
-      forgery.rewrite(&deeds, after: input, at: node, among: colluders, &context)
+      forgery.rewrite(&output, after: input, at: node, among: colluders, &context)
       act = .forge(forgery)
-    case .equivocate: equivocate(&deeds, at: node, &context)
+    case .equivocate: equivocate(&output, at: node, &context)
     case .amnesia: break  // Amnesia changes only the `start` input.
     }
   }
 
   @_semantics("optimize.sil.specialize.generic.never")
   private func equivocate(
-    _ deeds: inout InterceptedEffects<N.S>, at node: N, _ context: inout Context<N.S>
+    _ output: inout InterceptedEffects<N.S>, at node: N, _ context: inout Context<N.S>
   ) {
-    deeds.rewrite { departure, deeds in
+    output.rewrite { departure, output in
       let honest = departure.message
       let versions = node.constructions(hearing: [], &context).filter {
         ($0.label, $0.view, $0.slot) == (honest.label, honest.view, honest.slot)
       }
       guard versions.count > 1 else {
-        deeds.miss()
+        output.miss()
         return [departure]
       }
       return departure.receivers.flatMap { receiver in
         let pick = context.choose(versions.count + 1)
         return (pick < versions.count ? [versions[pick]] : versions).map {
-          $0 == honest ? departure.to([receiver]) : deeds.forge(departure.to([receiver]), $0)
+          $0 == honest ? departure.to([receiver]) : output.forge(departure.to([receiver]), $0)
         }
       }
     }

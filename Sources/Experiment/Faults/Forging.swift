@@ -23,12 +23,12 @@ public protocol Forging: Node {
   /// The adversary may send any of them. Return none if they are unknown or too many.
   ///
   /// `observed` holds the messages that other nodes send when they start. The node may reuse them.
-  func constructions(hearing heard: [S.Message], _ context: inout Context<S>) -> [S.Message]
+  func constructions(hearing observed: [S.Message], _ context: inout Context<S>) -> [S.Message]
 
   /// Messages that need other nodes' signatures, and carry invalid ones instead.
   ///
   /// A node that verifies signatures ignores them, so the adversary may send them without limit.
-  func fabrications(hearing heard: [S.Message], _ context: inout Context<S>) -> [S.Message]
+  func fabrications(hearing observed: [S.Message], _ context: inout Context<S>) -> [S.Message]
 
   /// Predicts the messages that this started node will send later, in order, regardless of replies.
   ///
@@ -46,7 +46,7 @@ public protocol Forging: Node {
   /// Each forgery may be delivered at any time, repeatedly, or never. `observed` holds the initial
   /// and the predicted messages of the other nodes.
   mutating func overhear(
-    _ message: S.Message, hearing heard: [S.Message], _ context: inout Context<S>)
+    _ message: S.Message, hearing observed: [S.Message], _ context: inout Context<S>)
 
   /// The kind of quorum certificate that a message is; nil if it is not one.
   ///
@@ -65,16 +65,19 @@ public protocol Forging: Node {
 extension Forging {
   public static func withBrokenSignature(_ message: S.Message) -> S.Message? { nil }
   public func counterfeits(of message: S.Message, as other: NodeID) -> [S.Message] { [] }
-  public func constructions(hearing heard: [S.Message], _ context: inout Context<S>) -> [S.Message]
+  public func constructions(hearing observed: [S.Message], _ context: inout Context<S>) -> [S
+    .Message]
   { [] }
-  public func fabrications(hearing heard: [S.Message], _ context: inout Context<S>) -> [S.Message] {
+  public func fabrications(hearing observed: [S.Message], _ context: inout Context<S>) -> [S
+    .Message]
+  {
     []
   }
   public func foreseen(_ context: inout Context<S>) -> [S.Message] { [] }
   public var reusesObservedSignatures: Bool { false }
   public func makesUse(of message: S.Message) -> Bool { false }
   public mutating func overhear(
-    _ message: S.Message, hearing heard: [S.Message], _ context: inout Context<S>
+    _ message: S.Message, hearing observed: [S.Message], _ context: inout Context<S>
   ) {}
   public static func proof(of message: S.Message) -> UInt8? { nil }
   /// By default, a schedule can inject only the node's signable messages.
@@ -87,8 +90,8 @@ extension Forging {
 /// An attack on one protocol, with its own state.
 ///
 /// A forger wraps an honest node. Before each step it may drop the input. After the step it
-/// rewrites the node's ``InterceptedEffects``. It signs through the context, which allows only the keys of the
-/// node and its colluders.
+/// rewrites the node's ``InterceptedEffects``. It signs through the context, which allows only
+/// the keys of the node and its colluders.
 public protocol Forger: Canonical {
   /// The type of the wrapped honest node.
   associatedtype N: Node
@@ -99,13 +102,13 @@ public protocol Forger: Canonical {
   /// Rewrites the effects of the honest node's step.
   ///
   /// - Parameters:
-  ///   - deeds: The step's effects, as earlier behaviours left them.
+  ///   - output: The step's effects, as earlier behaviours left them.
   ///   - input: The step's input.
   ///   - node: The honest node, after the step.
   ///   - colluders: The nodes whose keys it holds, including itself.
   ///   - context: Signs messages and makes choices.
   mutating func rewrite(
-    _ deeds: inout InterceptedEffects<N.S>, after input: Input<N.S>, at node: N,
+    _ output: inout InterceptedEffects<N.S>, after input: Input<N.S>, at node: N,
     among colluders: NodeSet,
     _ context: inout Context<N.S>)
 }
@@ -119,7 +122,7 @@ extension Forger {
 /// The uninhabited ``Forger`` of a system without protocol-specific attacks.
 public enum NoForgery<N: Node>: Forger {
   public mutating func rewrite(
-    _ deeds: inout InterceptedEffects<N.S>, after input: Input<N.S>, at node: N,
+    _ output: inout InterceptedEffects<N.S>, after input: Input<N.S>, at node: N,
     among colluders: NodeSet,
     _ context: inout Context<N.S>
   ) {}
@@ -127,6 +130,6 @@ public enum NoForgery<N: Node>: Forger {
   public func encode(into writer: inout CanonicalWriter) {}
 
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    throw .notCanonical("a lie of a system that has none", at: reader.offset)
+    throw .notCanonical("an attack in a system without attacks", at: reader.offset)
   }
 }

@@ -27,7 +27,7 @@ public struct InterceptedEffects<S: System> {
   }
 
   /// Records that the node tampered with its own state.
-  mutating func alter() { effects.append(.lies([.altered(by: behaviour)])) }
+  mutating func recordTampering() { effects.append(.lies([.altered(by: behaviour)])) }
 
   /// Records that the behaviour tried to act, without effect.
   public mutating func miss() { effects.append(.lies([.missed(by: behaviour)])) }
@@ -39,7 +39,7 @@ public struct InterceptedEffects<S: System> {
   /// The closure must mark its changes: use ``forge(_:_:)`` for a changed message, and
   /// ``withhold(from:)`` for removed receivers.
   public mutating func rewrite(
-    _ edit: (_ departure: Departure<S>, _ deeds: inout InterceptedEffects<S>) -> [Departure<S>]
+    _ edit: (_ departure: Departure<S>, _ output: inout InterceptedEffects<S>) -> [Departure<S>]
   ) {
     var rewritten = InterceptedEffects([])
     rewritten.behaviour = behaviour
@@ -64,18 +64,18 @@ public struct Departure<S: System> {
   public var delay: Ticks
   /// The behaviours that changed the message; empty if it is genuine.
   public var behaviours: BehaviourSet
-  private var isSingle = false
+  private var isUnicast = false
 
   /// Extracts the message that an effect sends; nil for other effects.
   init?(_ effect: Effect<S>) {
     switch effect {
     case .send(let message, let receiver):
       self.init(message, to: [receiver])
-      isSingle = true
+      isUnicast = true
     case .broadcast(let message, let receivers): self.init(message, to: receivers)
-    case .lies(let lies):
+    case .lies(let effects):
       // Behaviours put exactly one element into this array.
-      guard case .message(let message, let receivers, let delay, let behaviours) = lies.first
+      guard case .message(let message, let receivers, let delay, let behaviours) = effects.first
       else { return nil }
       self.init(message, to: receivers)
       self.delay = delay
@@ -95,7 +95,7 @@ public struct Departure<S: System> {
   public func to(_ receivers: NodeSet) -> Self {
     var other = self
     other.receivers = receivers
-    other.isSingle = false
+    other.isUnicast = false
     return other
   }
 
@@ -117,7 +117,7 @@ public struct Departure<S: System> {
 
   var effect: Effect<S> {
     if behaviours.isEmpty {
-      if isSingle, let receiver = receivers.first(where: { _ in true }) {
+      if isUnicast, let receiver = receivers.first(where: { _ in true }) {
         return .send(message, to: receiver)
       }
       return .broadcast(message, to: receivers)

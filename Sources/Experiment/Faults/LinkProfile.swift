@@ -57,7 +57,7 @@ extension Sampler {
   /// A constant delay, capped at `Sampler.longest`.
   public static func always(_ time: Ticks) -> Sampler {
     guard let sampler = try? Sampler.constant(min(time.microseconds, longest)) else {
-      preconditionFailure("a bounded constant is a sampler")
+      preconditionFailure("a capped constant is always valid")
     }
     return sampler
   }

@@ -25,18 +25,20 @@ public struct Member<N: Forging>: Node {
   @inlinable
   @inline(__always)
   public mutating func step(_ input: Input<N.S>, _ context: inout Context<N.S>) {
-    if behaviours.isEmpty || !lies(at: context.now) { return node.step(input, &context) }
-    lie(input, &context)
+    if behaviours.isEmpty || !hasActiveBehaviour(at: context.now) {
+      return node.step(input, &context)
+    }
+    stepWithBehaviours(input, &context)
   }
 
   @usableFromInline
-  func lies(at now: Ticks) -> Bool { behaviours.contains { $0.isOn(at: now) } }
+  func hasActiveBehaviour(at now: Ticks) -> Bool { behaviours.contains { $0.isActive(at: now) } }
 
   /// Runs the honest node's step, with the active behaviours applied to its input and effects.
   @usableFromInline
-  mutating func lie(_ input: Input<N.S>, _ context: inout Context<N.S>) {
+  mutating func stepWithBehaviours(_ input: Input<N.S>, _ context: inout Context<N.S>) {
     let now = context.now
-    let active = behaviours.indices.filter { behaviours[$0].isOn(at: now) }
+    let active = behaviours.indices.filter { behaviours[$0].isActive(at: now) }
     var taken = input
     var before = InterceptedEffects<N.S>([])
     var isTaken = true
@@ -45,12 +47,12 @@ public struct Member<N: Forging>: Node {
     }
     let mark = context.count
     if isTaken { node.step(taken, &context) }
-    var deeds = InterceptedEffects(context.withdraw(since: mark))
+    var output = InterceptedEffects(context.withdraw(since: mark))
     for position in active {
-      behaviours[position].rewrite(&deeds, after: taken, at: node, among: colluders, &context)
+      behaviours[position].rewrite(&output, after: taken, at: node, among: colluders, &context)
     }
     for effect in before.effects { context.perform(effect) }
-    for effect in deeds.effects { context.perform(effect) }
+    for effect in output.effects { context.perform(effect) }
   }
 
   public func encode(into writer: inout CanonicalWriter) {

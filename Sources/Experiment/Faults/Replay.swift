@@ -17,13 +17,13 @@ public struct Replay<S: System>: Canonical {
   }
 
   /// Resends a random remembered message to the receivers of the step's first outgoing message.
-  mutating func rewrite(_ deeds: inout InterceptedEffects<S>, _ context: inout Context<S>) {
-    let departures = deeds.departures
+  mutating func rewrite(_ output: inout InterceptedEffects<S>, _ context: inout Context<S>) {
+    let departures = output.departures
     guard let first = departures.first else { return }
     if remembered.isEmpty {
-      deeds.miss()
+      output.miss()
     } else {
-      deeds.send(remembered[context.choose(remembered.count)], to: first.receivers)
+      output.send(remembered[context.choose(remembered.count)], to: first.receivers)
     }
     for departure in departures { remember(departure.message) }
   }

@@ -134,9 +134,9 @@ extension ScheduleError.Reason: CustomStringConvertible {
     switch self {
     case .nothingWaits: "names an input that is not pending"
     case .unknownNode: "names a node that does not exist"
-    case .nothingHeals: "heals a core, but none is left to heal"
+    case .nothingHeals: "starts a liveness phase that is missing or has already started"
     case .unsayable: "makes a node send a message that it cannot forge"
-    case .past(let now): "lies before \(now), when the step before it happened"
+    case .past(let now): "is earlier than \(now), when the step before it happened"
     }
   }
 }

@@ -30,7 +30,7 @@ extension ScenarioCase {
     guard let swarm, isDrawn else {
       return DrawnCase(scenario: scenario, drawn: [], settings: settings, document: document)
     }
-    let values = swarm.values(of: seed)
+    let values = swarm.drawValues(of: seed)
     let reader = CaseReader(texts: texts, systems: systems)
     let outcome = reader.read(swarm, values, listsSettings: listsSettings)
     guard let scenario = outcome.scenario, !outcome.diagnostics.hasErrors else {

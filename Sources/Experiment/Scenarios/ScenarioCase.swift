@@ -15,7 +15,7 @@ public struct ScenarioCase: Sendable {
   /// The variations of this case that are known to fail.
   public let canaries: [Canary]
   /// The rules of `draw:`, if any.
-  let swarm: Swarm?
+  let swarm: DrawPlan?
   /// The source texts, kept to parse the case again for each seed.
   let texts: [SourceText]
   let systems: [SystemSchema]
@@ -30,7 +30,7 @@ public struct ScenarioCase: Sendable {
     text(at: document?.place(of: path))
   }
 
-  private func text(at place: Place?) -> (text: SourceText, range: Range<Int>)? {
+  private func text(at place: SourceRange?) -> (text: SourceText, range: Range<Int>)? {
     guard let place, texts.indices.contains(place.text) else { return nil }
     return (texts[place.text], place.range)
   }

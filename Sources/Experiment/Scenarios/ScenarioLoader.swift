@@ -7,15 +7,15 @@ struct ScenarioLoader {
   private var diagnostics: [Diagnostic] = []
   private var known: Set<Diagnostic> = []
   private var errorCount = 0
-  private var isFull: Bool { errorCount >= Reading.maxDiagnostics }
+  private var hasTooManyErrors: Bool { errorCount >= Reading.maxDiagnostics }
   private var canonicalText = ""
   private var caseNames: [String] = []
   /// Whether to load only the first case, without its canaries and without validating its draws.
   var isOutline = false
   var readFile: (String) -> SourceText? = { _ in nil }
-  private var budget = CaseBudget()
+  private var budget = CaseSizeBudget()
   /// Limits the work of validating draws. When it is exhausted, the remaining samples are skipped.
-  private var sampleBudget = CaseBudget()
+  private var sampleBudget = CaseSizeBudget()
   /// The number of draw combinations validated so far.
   private var samples = 0
 
@@ -29,7 +29,7 @@ struct ScenarioLoader {
     texts += overrides.map(\.source)
     let (parsed, problems) = YAMLParser.parse(texts[0], textIndex: 0)
     add(problems)
-    guard var tree = parsed else { return result([]) }
+    guard var tree = parsed else { return makeFile([]) }
     guard case .mapping = tree.content else {
       add([
         Diagnostic(
@@ -37,44 +37,45 @@ struct ScenarioLoader {
           message: "a scenario is a mapping, found \(tree.noun)",
           hint: "begin with 'name: my-experiment'")
       ])
-      return result([])
+      return makeFile([])
     }
     let original = tree
     var values = read(overrides, for: &tree)
-    guard includeTable(in: &tree) else { return result([]) }
+    guard inlineLatencyTable(in: &tree) else { return makeFile([]) }
     for index in values.indices where ["regions", "table"].starts(with: values[index].path) {
       values[index].value = tree.at(values[index].path[...]) ?? values[index].value
     }
     canonicalText = tree.flowText
     let reading = Reading(tree, texts: texts, systems: systems)
-    guard LetExpansion.count(in: tree, reading) != nil else {
+    guard VariableExpansionCheck.countAddedNodes(in: tree, reading) != nil else {
       add(reading.diagnostics)
-      return result([])
+      return makeFile([])
     }
     let expansion = CaseExpansion(tree, overrides: values, reading: reading)
     let place = ["sweep", "cases"].lazy.compactMap { tree[$0]?.place }.first ?? tree.place
-    guard expansion.isBounded(at: place) else {
+    guard expansion.checkCaseCount(at: place) else {
       add(reading.diagnostics)
-      return result([])
+      return makeFile([])
     }
-    expansion.reportLostValues(in: tree, original: original)
+    expansion.reportUnusedOverrides(in: tree, original: original)
     expansion.forEach { each, _ in caseNames.append(each) }
     let only = name.flatMap { caseNames.contains($0) ? $0 : nil }
     var cases: [ScenarioCase] = []
     expansion.forEach { each, expand in
       if isOutline, !cases.isEmpty { return }
-      guard !isFull, !budget.isSpent, only == nil || only == each, let expanded = expand(),
+      guard !hasTooManyErrors, !budget.isExceeded, only == nil || only == each,
+        let expanded = expand(),
         let read = self.read(expanded, at: place)
       else { return }
       cases.append(read)
     }
     add(reading.diagnostics)
-    return result(cases)
+    return makeFile(cases)
   }
 
   /// Replaces the path in `regions.table` with the file's rows, so that the digest covers them.
-  private mutating func includeTable(in tree: inout YAMLNode) -> Bool {
-    guard let node = tree["regions"]?["table"], let path = node.text, !node.isAbsent else {
+  private mutating func inlineLatencyTable(in tree: inout YAMLNode) -> Bool {
+    guard let node = tree["regions"]?["table"], let path = node.text, !node.isDisabled else {
       return true
     }
     let reading = Reading(tree, texts: texts, systems: systems)
@@ -88,14 +89,14 @@ struct ScenarioLoader {
     let lines = file.text.trimmingPrefix("\u{FEFF}").split(
       omittingEmptySubsequences: false, whereSeparator: \.isNewline
     ).map(String.init)
-    do throws(LatencyTable.Mistake) {
+    do throws(LatencyTable.ParseError) {
       _ = try LatencyTable(lines)
     } catch {
       reading.add(
         Diagnostic(
           file: file.name, position: SourcePosition(line: error.line + 1, column: 1),
           code: ScenarioDiagnostic.badValue,
-          message: error.message, hint: LatencyTable.Mistake.hint))
+          message: error.message, hint: LatencyTable.ParseError.hint))
       return false
     }
     var rows = node
@@ -103,25 +104,27 @@ struct ScenarioLoader {
       lines.filter { !$0.isEmpty }.map {
         YAMLNode(content: .scalar($0, isPlain: false), place: node.place)
       })
-    return tree.put(
-      PathValue(key: "regions.table", path: ["regions", "table"], place: node.place, value: rows),
+    return tree.applyOverride(
+      FieldOverride(
+        key: "regions.table", path: ["regions", "table"], place: node.place, value: rows),
       reading)
   }
 
   /// Parses the `--set` overrides and applies them to the tree.
-  private mutating func read(_ overrides: [Override], for tree: inout YAMLNode) -> [PathValue] {
+  private mutating func read(_ overrides: [Override], for tree: inout YAMLNode) -> [FieldOverride] {
     let reading = Reading(tree, texts: texts, systems: systems)
-    var values: [PathValue] = []
+    var values: [FieldOverride] = []
     for (index, override) in overrides.enumerated() {
-      let keyPlace = Place(text: index + 1, range: 0..<override.key.utf8.count)
+      let keyPlace = SourceRange(text: index + 1, range: 0..<override.key.utf8.count)
       let (value, problems) = override.parse(textIndex: index + 1)
       add(problems)
       guard let value else { continue }
       let entry = YAMLEntry(key: override.key, place: keyPlace, value: value)
       guard reading.checkPath(entry) else { continue }
-      let target = PathValue(
-        key: override.key, path: reading.components(override.key), place: keyPlace, value: value)
-      if tree.put(target, reading) { values.append(target) }
+      let target = FieldOverride(
+        key: override.key, path: reading.pathComponents(override.key), place: keyPlace, value: value
+      )
+      if tree.applyOverride(target, reading) { values.append(target) }
     }
     add(reading.diagnostics)
     return values
@@ -129,15 +132,15 @@ struct ScenarioLoader {
 
   /// Parses a case and its canaries. If the size budget is exceeded, reports that at `place`.
   private mutating func read(
-    _ expanded: CaseExpansion.Expanded, at place: Place
+    _ expanded: CaseExpansion.ExpandedCase, at place: SourceRange
   ) -> ScenarioCase? {
     let reader = CaseReader(texts: texts, systems: systems)
     let outcome = reader.read(expanded, &budget, at: place)
     add(outcome.diagnostics)
     guard let scenario = outcome.scenario else { return nil }
-    if let swarm = outcome.swarm, errorCount == 0, !isOutline { check(swarm, reader) }
+    if let swarm = outcome.swarm, errorCount == 0, !isOutline { validateDraws(swarm, reader) }
     let canaries = (isOutline ? [] : scenario.canaries).compactMap {
-      canary($0, of: expanded, reader)
+      readCanary($0, of: expanded, reader)
     }
     return ScenarioCase(
       name: expanded.name, parameters: expanded.parameters, scenario: scenario,
@@ -147,16 +150,16 @@ struct ScenarioLoader {
   }
 
   /// Applies a canary's overrides to a case and parses the result.
-  private mutating func canary(
-    _ spec: CanarySpec, of expanded: CaseExpansion.Expanded, _ reader: CaseReader
+  private mutating func readCanary(
+    _ spec: CanarySpec, of expanded: CaseExpansion.ExpandedCase, _ reader: CaseReader
   ) -> Canary? {
-    guard !budget.isSpent else { return nil }
+    guard !budget.isExceeded else { return nil }
     var expanded = expanded
     let reading = Reading(expanded.tree, texts: texts, systems: systems)
-    var isWhole = true
-    for value in spec.values { isWhole = expanded.tree.put(value, reading) && isWhole }
+    var isValid = true
+    for value in spec.values { isValid = expanded.tree.applyOverride(value, reading) && isValid }
     add(reading.diagnostics)
-    guard isWhole else { return nil }
+    guard isValid else { return nil }
     expanded.pinned += spec.values.map(\.path)
     let place = expanded.tree["canary"]?.place ?? expanded.tree.place
     let outcome = reader.read(expanded, &budget, at: place)
@@ -176,24 +179,24 @@ struct ScenarioLoader {
   private static let maxSamples = 2_000
 
   /// Validates the case with the boundary values of its draws, to find errors before any seed runs.
-  private mutating func check(_ swarm: Swarm, _ reader: CaseReader) {
+  private mutating func validateDraws(_ swarm: DrawPlan, _ reader: CaseReader) {
     var seen: [Diagnostic] = []
-    for sample in swarm.samples {
-      guard samples < Self.maxSamples, !isFull, !sampleBudget.isSpent else { return }
+    for sample in swarm.boundarySamples {
+      guard samples < Self.maxSamples, !hasTooManyErrors, !sampleBudget.isExceeded else { return }
       samples += 1
       let outcome = reader.read(swarm, sample.others + sample.tried, listsSettings: false)
-      sampleBudget.take(swarm.tree, expanded: outcome.expanded)
+      sampleBudget.charge(swarm.tree, expanded: outcome.expanded)
       guard let diagnostic = outcome.diagnostics.first(where: { $0.severity == .error }),
         !seen.contains(diagnostic)
       else { continue }
       seen.append(diagnostic)
-      add([Self.moved(diagnostic, to: sample.tried, texts)])
+      add([Self.relocate(diagnostic, to: sample.tried, texts)])
     }
   }
 
   /// Moves a diagnostic to the `draw:` entry that caused it, unless it already points there.
-  private static func moved(
-    _ diagnostic: Diagnostic, to values: [PathValue], _ texts: [SourceText]
+  private static func relocate(
+    _ diagnostic: Diagnostic, to values: [FieldOverride], _ texts: [SourceText]
   ) -> Diagnostic {
     guard let last = values.last, texts.indices.contains(last.place.text) else { return diagnostic }
     let source = texts[last.place.text]
@@ -217,7 +220,8 @@ struct ScenarioLoader {
   private mutating func add(_ more: [Diagnostic]) {
     for diagnostic in more {
       let isError = diagnostic.severity == .error
-      guard isError ? !isFull : diagnostics.count - errorCount < Reading.maxWarnings else {
+      guard isError ? !hasTooManyErrors : diagnostics.count - errorCount < Reading.maxWarnings
+      else {
         continue
       }
       guard known.insert(diagnostic).inserted else { continue }
@@ -226,7 +230,7 @@ struct ScenarioLoader {
     }
   }
 
-  private func result(_ cases: [ScenarioCase]) -> ScenarioFile {
+  private func makeFile(_ cases: [ScenarioCase]) -> ScenarioFile {
     let order = texts.map(\.name)
     let ranked = diagnostics.map { (rank: order.firstIndex(of: $0.file) ?? 0, diagnostic: $0) }
     let sorted = ranked.sorted {

@@ -7,38 +7,38 @@ import Testing
 struct ContextTests {
   @Test("Effects keep the order in which the node asked for them")
   func order() {
-    let bench = Bench()
-    bench.context.begin(as: NodeID(1), at: Ticks(7), key: nil, nextTicket: 4)
-    let me = bench.context.me
-    let now = bench.context.now
+    let box = ContextBox()
+    box.context.begin(as: NodeID(1), at: Ticks(7), key: nil, nextTicket: 4)
+    let me = box.context.me
+    let now = box.context.now
     #expect(me == NodeID(1) && now == Ticks(7))
-    bench.context.send(BellMessage(1), to: NodeID(2))
-    bench.context.broadcast(BellMessage(2), to: [NodeID(3), NodeID(0)])
-    bench.context.setTimer(BellMessage(3), after: Ticks(9))
-    bench.context.cancelTimer(BellMessage(4))
-    let ticket = bench.context.write(BellMessage(5), to: StoreID(1))
-    bench.context.forget(upTo: ticket, in: StoreID(1))
-    bench.context.observe(BellMessage(6), .pulse)
+    box.context.send(BellMessage(1), to: NodeID(2))
+    box.context.broadcast(BellMessage(2), to: [NodeID(3), NodeID(0)])
+    box.context.setTimer(BellMessage(3), after: Ticks(9))
+    box.context.cancelTimer(BellMessage(4))
+    let ticket = box.context.write(BellMessage(5), to: StoreID(1))
+    box.context.forget(upTo: ticket, in: StoreID(1))
+    box.context.observe(BellMessage(6), .pulse)
     let expected: [Effect<Bell>] = [
       .send(BellMessage(1), to: NodeID(2)), .broadcast(BellMessage(2), to: [NodeID(0), NodeID(3)]),
       .setTimer(BellMessage(3), after: Ticks(9)), .cancelTimer(BellMessage(4)),
       .write(BellMessage(5), to: StoreID(1), ticket: ticket),
       .forget(upTo: ticket, in: StoreID(1)), .observe(BellMessage(6), .pulse),
     ]
-    let seen = bench.context.effects
+    let seen = box.context.effects
     #expect(seen == expected)
-    #expect(bench.takeAll() == expected)
-    let left = bench.context.count
+    #expect(box.takeAll() == expected)
+    let left = box.context.count
     #expect(left == 0)
   }
 
   @Test("Ticket numbers continue from the engine's value")
   func tickets() {
-    let bench = Bench()
-    bench.context.begin(as: NodeID(0), at: .zero, key: nil, nextTicket: 41)
-    let tickets = (0..<3).map { bench.context.write(BellMessage($0), to: StoreID(0)) }
+    let box = ContextBox()
+    box.context.begin(as: NodeID(0), at: .zero, key: nil, nextTicket: 41)
+    let tickets = (0..<3).map { box.context.write(BellMessage($0), to: StoreID(0)) }
     #expect(tickets == [Ticket(41), Ticket(42), Ticket(43)])
-    let next = bench.context.ticketAfter
+    let next = box.context.ticketAfter
     #expect(next == 44)
   }
 
@@ -48,15 +48,15 @@ struct ContextTests {
   func growth(count: Int) {
     weak var last: BellMessage.Token?
     do {
-      let bench = Bench()
+      let box = ContextBox()
       for round in 0..<2 {
-        bench.context.begin(as: NodeID(0), at: .zero, key: nil, nextTicket: 0)
+        box.context.begin(as: NodeID(0), at: .zero, key: nil, nextTicket: 0)
         for number in 0..<count {
           let token = BellMessage.Token()
           last = token
-          bench.context.send(BellMessage(UInt64(number), token), to: NodeID(number % 7))
+          box.context.send(BellMessage(UInt64(number), token), to: NodeID(number % 7))
         }
-        let held = bench.context.count
+        let held = box.context.count
         #expect(held == count)
         #expect(count == 0 || last != nil)
         // The second round stays in the context, whose `deinit` releases it.
@@ -64,7 +64,7 @@ struct ContextTests {
         let expected = (0..<count).map {
           Effect<Bell>.send(BellMessage(UInt64($0)), to: NodeID($0 % 7))
         }
-        #expect(bench.takeAll() == expected)
+        #expect(box.takeAll() == expected)
         #expect(last == nil)
       }
     }
@@ -74,22 +74,22 @@ struct ContextTests {
   @Test("A wrapper can change, drop and keep the inner node's effects")
   func rewrite() {
     let tokens = (0..<10).map { _ in BellMessage.Token() }
-    let bench = Bench()
-    bench.context.begin(as: NodeID(0), at: .zero, key: nil, nextTicket: 0)
+    let box = ContextBox()
+    box.context.begin(as: NodeID(0), at: .zero, key: nil, nextTicket: 0)
     for number in 0..<4 {
-      bench.context.send(BellMessage(UInt64(number), tokens[number]), to: NodeID(0))
+      box.context.send(BellMessage(UInt64(number), tokens[number]), to: NodeID(0))
     }
-    let mark = bench.context.count
+    let mark = box.context.count
     for number in 4..<10 {
-      bench.context.send(BellMessage(UInt64(number), tokens[number]), to: NodeID(0))
+      box.context.send(BellMessage(UInt64(number), tokens[number]), to: NodeID(0))
     }
-    bench.context.rewrite(since: mark) { effect in
+    box.context.rewrite(since: mark) { effect in
       guard case .send(let message, _) = effect else { return false }
       effect = .send(BellMessage(message.number + 100, message.token), to: NodeID(1))
       return message.number % 3 != 0
     }
-    bench.context.send(BellMessage(7), to: NodeID(9))
-    let numbers = bench.takeAll().map { effect -> UInt64 in
+    box.context.send(BellMessage(7), to: NodeID(9))
+    let numbers = box.takeAll().map { effect -> UInt64 in
       guard case .send(let message, _) = effect else { return 0 }
       return message.number
     }
@@ -99,40 +99,40 @@ struct ContextTests {
   @Test("Effects that a wrapper drops are released", arguments: 0...4)
   func drop(kept: Int) {
     weak var dropped: BellMessage.Token?
-    let bench = Bench()
-    bench.context.begin(as: NodeID(0), at: .zero, key: nil, nextTicket: 0)
+    let box = ContextBox()
+    box.context.begin(as: NodeID(0), at: .zero, key: nil, nextTicket: 0)
     for number in 0..<4 {
       let token = BellMessage.Token()
       if number == kept { dropped = token }
-      bench.context.send(BellMessage(UInt64(number), token), to: NodeID(0))
+      box.context.send(BellMessage(UInt64(number), token), to: NodeID(0))
     }
-    bench.context.rewrite(since: 0) { effect in
+    box.context.rewrite(since: 0) { effect in
       guard case .send(let message, _) = effect else { return false }
       return message.number != kept
     }
     #expect(dropped == nil)
-    #expect(bench.takeAll().count == min(4, 3 + kept / 4))
-    bench.context.rewrite(since: 0) { _ in true }
-    let left = bench.context.count
+    #expect(box.takeAll().count == min(4, 3 + kept / 4))
+    box.context.rewrite(since: 0) { _ in true }
+    let left = box.context.count
     #expect(left == 0)
   }
 
   @Test("Scripted choices follow the script, default to 0, and record their ranges")
   func scripted() {
-    let bench = Bench(choices: .scripted(answers: [2, 0, 4], alternatives: []))
-    bench.context.begin(as: NodeID(0), at: .zero, key: nil, nextTicket: 0)
-    let answers = [3, 1, 5, 7, 2].map { bench.context.choose($0) }
+    let box = ContextBox(choices: .scripted(answers: [2, 0, 4], alternatives: []))
+    box.context.begin(as: NodeID(0), at: .zero, key: nil, nextTicket: 0)
+    let answers = [3, 1, 5, 7, 2].map { box.context.choose($0) }
     #expect(answers == [2, 0, 4, 0, 0])
   }
 
   @Test("Drawn choices come from each node's own stream")
   func drawn() {
-    let bench = Bench(choices: .streams(seed: 5, nodes: 3))
+    let box = ContextBox(choices: .streams(seed: 5, nodes: 3))
     var streams = (0..<3).map { RandomStream(seed: 5, name: "node", index: UInt64($0)) }
     for round in 0..<60 {
       let node = round * 7 % 3
-      bench.context.begin(as: NodeID(node), at: .zero, key: nil, nextTicket: 0)
-      let answer = bench.context.choose(1 + round * round)
+      box.context.begin(as: NodeID(node), at: .zero, key: nil, nextTicket: 0)
+      let answer = box.context.choose(1 + round * round)
       #expect(answer == Int(streams[node].below(UInt64(1 + round * round))))
     }
   }
@@ -143,53 +143,53 @@ struct ContextTests {
       (name: "sign", cost: Ticks(64)), (name: "verify.a", cost: Ticks(100)),
       (name: "hash", cost: Ticks(3)), (name: "work.fan", cost: Ticks(10)),
     ])
-    let bench = Bench(prices: prices)
-    let key = bench.cryptographer.makeKey(role: "bell", index: 0)
-    let owner = bench.cryptographer.publicKey(of: key)
-    bench.context.begin(as: NodeID(0), at: .zero, key: key, nextTicket: 0)
+    let box = ContextBox(prices: prices)
+    let key = box.cryptographer.makeKey(role: "bell", index: 0)
+    let owner = box.cryptographer.publicKey(of: key)
+    box.context.begin(as: NodeID(0), at: .zero, key: key, nextTicket: 0)
     var costs: [UInt64] = []
     let body = BellMessage(4)
-    let signature = bench.context.sign(body, Tag("a"))
-    costs.append(bench.context.cost.microseconds)
-    let isOwners = bench.context.verify(signature, of: body, Tag("a"), by: owner)
-    costs.append(bench.context.cost.microseconds)
-    let isOther = bench.context.verify(signature, of: body, Tag("b"), by: owner)
-    costs.append(bench.context.cost.microseconds)
-    _ = bench.context.hash(body, Tag("a"))
-    costs.append(bench.context.cost.microseconds)
-    bench.context.work(Tag("fan"))
-    bench.context.work(Tag("other"))
-    costs.append(bench.context.cost.microseconds)
-    bench.context.work(Ticks(1_000))
-    costs.append(bench.context.cost.microseconds)
-    bench.context.work(.never)
-    bench.context.work(Ticks(5))
-    costs.append(bench.context.cost.microseconds)
+    let signature = box.context.sign(body, Tag("a"))
+    costs.append(box.context.cost.microseconds)
+    let isOwners = box.context.verify(signature, of: body, Tag("a"), by: owner)
+    costs.append(box.context.cost.microseconds)
+    let isOther = box.context.verify(signature, of: body, Tag("b"), by: owner)
+    costs.append(box.context.cost.microseconds)
+    _ = box.context.hash(body, Tag("a"))
+    costs.append(box.context.cost.microseconds)
+    box.context.work(Tag("fan"))
+    box.context.work(Tag("other"))
+    costs.append(box.context.cost.microseconds)
+    box.context.work(Ticks(1_000))
+    costs.append(box.context.cost.microseconds)
+    box.context.work(.never)
+    box.context.work(Ticks(5))
+    costs.append(box.context.cost.microseconds)
     #expect(costs == [64, 164, 164, 167, 177, 1_177, .max])
     #expect(isOwners && !isOther)
-    bench.context.begin(as: NodeID(0), at: .zero, key: key, nextTicket: 0)
-    let after = bench.context.cost
+    box.context.begin(as: NodeID(0), at: .zero, key: key, nextTicket: 0)
+    let after = box.context.cost
     #expect(after == .zero)
   }
 
   @Test("A wrapper can replace the inner node's effects without touching earlier effects")
   func withdraw() {
     weak var last: BellMessage.Token?
-    let bench = Bench()
-    bench.context.begin(as: NodeID(0), at: .zero, key: nil, nextTicket: 0)
+    let box = ContextBox()
+    box.context.begin(as: NodeID(0), at: .zero, key: nil, nextTicket: 0)
     do {
       for number in UInt64(0)..<4 {
         let token = BellMessage.Token()
         last = token
-        bench.context.send(BellMessage(number, token), to: NodeID(0))
+        box.context.send(BellMessage(number, token), to: NodeID(0))
       }
-      let withdrawn = bench.context.withdraw(since: 1)
-      let left = bench.context.count
+      let withdrawn = box.context.withdraw(since: 1)
+      let left = box.context.count
       #expect(left == 1 && withdrawn.count == 3 && last != nil)
-      for effect in withdrawn.dropLast().reversed() { bench.context.perform(effect) }
+      for effect in withdrawn.dropLast().reversed() { box.context.perform(effect) }
     }
     #expect(last == nil)
-    let numbers = bench.takeAll().map { effect -> UInt64 in
+    let numbers = box.takeAll().map { effect -> UInt64 in
       guard case .send(let message, _) = effect else { return 9 }
       return message.number
     }
@@ -200,30 +200,30 @@ struct ContextTests {
   func refused() async {
     for owner in [UInt16(1), 3] {
       await #expect(processExitsWith: .failure) { [owner = owner as UInt16] in
-        let bench = Bench()
-        let keys = (0..<4).map { bench.cryptographer.makeKey(role: "bell", index: $0) }
-        bench.context.begin(as: NodeID(0), at: .zero, key: keys[0], nextTicket: 0)
-        bench.context.grant(keys[2], of: NodeID(2), to: NodeID(0))
+        let box = ContextBox()
+        let keys = (0..<4).map { box.cryptographer.makeKey(role: "bell", index: $0) }
+        box.context.begin(as: NodeID(0), at: .zero, key: keys[0], nextTicket: 0)
+        box.context.grant(keys[2], of: NodeID(2), to: NodeID(0))
         // Node 1's key was granted to a different node.
-        bench.context.grant(keys[1], of: NodeID(1), to: NodeID(2))
-        _ = bench.context.sign(BellMessage(1), Tag("a"), as: NodeID(Int(owner)))
+        box.context.grant(keys[1], of: NodeID(1), to: NodeID(2))
+        _ = box.context.sign(BellMessage(1), Tag("a"), as: NodeID(Int(owner)))
       }
     }
   }
 
   @Test("A Byzantine node can sign with the keys granted to it")
   func granted() {
-    let bench = Bench()
-    let keys = (0..<3).map { bench.cryptographer.makeKey(role: "bell", index: $0) }
-    bench.context.begin(as: NodeID(0), at: .zero, key: keys[0], nextTicket: 0)
-    bench.context.grant(keys[2], of: NodeID(2), to: NodeID(0))
+    let box = ContextBox()
+    let keys = (0..<3).map { box.cryptographer.makeKey(role: "bell", index: $0) }
+    box.context.begin(as: NodeID(0), at: .zero, key: keys[0], nextTicket: 0)
+    box.context.grant(keys[2], of: NodeID(2), to: NodeID(0))
     let signatures = [
-      bench.context.sign(BellMessage(1), Tag("a")),
-      bench.context.sign(BellMessage(1), Tag("a"), as: NodeID(2)),
+      box.context.sign(BellMessage(1), Tag("a")),
+      box.context.sign(BellMessage(1), Tag("a"), as: NodeID(2)),
     ]
-    let owners = [0, 2].map { bench.cryptographer.publicKey(of: keys[$0]) }
+    let owners = [0, 2].map { box.cryptographer.publicKey(of: keys[$0]) }
     let verdicts = signatures.map { signature in
-      owners.map { bench.context.verify(signature, of: BellMessage(1), Tag("a"), by: $0) }
+      owners.map { box.context.verify(signature, of: BellMessage(1), Tag("a"), by: $0) }
     }
     #expect(verdicts == [[true, false], [false, true]])
   }

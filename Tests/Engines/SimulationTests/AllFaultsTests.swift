@@ -58,14 +58,14 @@ struct AllFaultsTests {
       plan.pauses.append(
         Pause(node(&stream), at: Ticks(other), until: Ticks(other + stream.below(300))))
     }
-    let cut = instant(&stream)
+    let partition = instant(&stream)
     let shapes: [Partition.Shape] = [
       .symmetric, .oneWay, .flapping(closed: Ticks(90), open: Ticks(60)),
     ]
     plan.partitions = [
       Partition(
-        shapes[Int(stream.below(3))], sides: [NodeSet(0, 1), NodeSet(2, 3)], from: Ticks(cut),
-        until: Ticks(cut + 700))
+        shapes[Int(stream.below(3))], sides: [NodeSet(0, 1), NodeSet(2, 3)], from: Ticks(partition),
+        until: Ticks(partition + 700))
     ]
     plan.twins = [Twin(NodeID(4), side: NodeSet(0, 2))]
     let victim = plan.crashes[0].node
@@ -83,11 +83,11 @@ struct AllFaultsTests {
 
   @Test("Runs are deterministic, counts are consistent, and every kind of fault takes effect")
   func storm() {
-    var felt: [String: UInt64] = [:]
+    var effective: [String: UInt64] = [:]
     for seed in Self.seeds {
       let first = Self.run(seed)
       check(first, seed)
-      for fault in first.record.faults { felt[fault.kind, default: 0] += fault.effective }
+      for fault in first.record.faults { effective[fault.kind, default: 0] += fault.effective }
       guard seed % 5 == 0 else { continue }
       let log = FactLog()
       let again = Self.run(seed, properties: [log.property]) { $0.captured = 100..<300 }
@@ -97,7 +97,7 @@ struct AllFaultsTests {
       #expect(zip(again.nodes, first.nodes).allSatisfy { $0 == $1 }, "seed \(seed)")
       #expect(again.entries.count == 200)
     }
-    for kind in FaultKind.allCases { #expect(felt[kind.name, default: 0] > 0, "\(kind.name)") }
+    for kind in FaultKind.allCases { #expect(effective[kind.name, default: 0] > 0, "\(kind.name)") }
   }
 
   private func check(_ outcome: Outcome<ToyNode>, _ seed: UInt64) {

@@ -64,11 +64,11 @@ struct BandwidthTests {
   @Test(
     "Links share the uplink, and a partition of one link frees it for the others",
     arguments: [(1_000, 510), (150, 260)] as [(UInt64, UInt64)])
-  func sharedUplink(cut: UInt64, arrival: UInt64) {
+  func sharedUplink(partition: UInt64, arrival: UInt64) {
     let sender = ToyNode([.start: [.flood(4, to: 1), .flood(1, to: 2)]])
     let outcome = simulate([sender, ToyNode(), ToyNode()]) { plan in
       Bottleneck.uplink.apply(to: &plan)
-      plan.faults.partitions = [Self.partition(from: cut)]
+      plan.faults.partitions = [Self.partition(from: partition)]
     }
     #expect(outcome.nodes[2].arrivals == [arrival])
   }

@@ -59,7 +59,7 @@ struct CrashTests {
     #expect(outcome.log(0) == ["60: start [1]"])
     #expect(outcome.record.messages.dropped == 1)
     #expect(outcome.record.messages.delivered == 3)
-    #expect(outcome.underWay == 0)
+    #expect(outcome.inFlight == 0)
   }
 
   @Test("Work from before a crash does not affect the restarted node")
@@ -195,7 +195,7 @@ struct CrashTests {
   }
 
   @Test("A write is durable even if the busy node never got the acknowledgement")
-  func unheard() {
+  func unacknowledged() {
     let outcome = simulate([
       ToyNode([.start: [.write(1, to: 0), .set(1, after: 5)], .timer(1): [.work(100)]])
     ]) { plan in

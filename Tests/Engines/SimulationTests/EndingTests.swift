@@ -99,8 +99,8 @@ struct EndingTests {
     let node = ToyNode([
       .start: [.observe(.note(1), .pulse), .set(1, after: 10)], .timer(1): [.set(1, after: 10)],
     ])
-    let cut = simulate([node], properties: properties) { $0.eventLimit = 10 }
-    #expect(cut.record.properties.map(\.judgement.verdict) == [.violated, .inconclusive])
+    let partition = simulate([node], properties: properties) { $0.eventLimit = 10 }
+    #expect(partition.record.properties.map(\.judgement.verdict) == [.violated, .inconclusive])
     let timed = simulate([node], properties: properties) { $0.duration = Ticks(100) }
     #expect(timed.record.properties.map(\.judgement.verdict) == [.violated, .holds])
     let late = simulate([node], properties: properties) { $0.timeLimit = Ticks(100) }

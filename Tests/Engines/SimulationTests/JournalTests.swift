@@ -173,7 +173,7 @@ struct JournalTests {
   }
 
   /// Adds a few faults of every kind.
-  private static func spoil(_ plan: inout SimulationPlan<Toy>, _ seed: UInt64) throws {
+  private static func addFaults(_ plan: inout SimulationPlan<Toy>, _ seed: UInt64) throws {
     plan.seed = seed
     plan.eventLimit = 300
     plan.duration = Ticks(2_000)
@@ -207,14 +207,14 @@ struct JournalTests {
     arguments: UInt64(1)...20)
   func script(seed: UInt64) throws {
     let nodes = Self.nodes(seed)
-    let first = try Self.run(nodes) { try? Self.spoil(&$0, seed) }
+    let first = try Self.run(nodes) { try? Self.addFaults(&$0, seed) }
     let entries = try #require(first.journal?.steps)
     let inputs = first.outcome.lines.filter { !$0.contains("pause") && !$0.contains("resume") }
       .filter { !$0.contains("network") }
     #expect(inputs.count > 20)
     func again(_ steps: [Schedule.Step], isLenient: Bool) throws -> [String] {
       let outcome = try Self.run(nodes) { plan in
-        try? Self.spoil(&plan, seed)
+        try? Self.addFaults(&plan, seed)
         Self.plain(&plan)
         plan.schedule = Schedule(steps)
         plan.schedule?.isLenient = isLenient
@@ -226,7 +226,7 @@ struct JournalTests {
     // The steps performed by the lenient schedule replay as a strict schedule.
     var plan = SimulationPlan<Toy>(seed: seed)
     plan.captured = 1..<100_000
-    try Self.spoil(&plan, seed)
+    try Self.addFaults(&plan, seed)
     Self.plain(&plan)
     plan.schedule = Schedule(entries.map(\.step))
     plan.schedule?.isLenient = true

@@ -41,7 +41,7 @@ struct LinkTests {
     #expect(outcome.record.messages.dropped == dropped)
     #expect(outcome.fault(.drop) == FaultCount(dropped, dropped, dropped))
     #expect(outcome.record.messages.sent == Self.count)
-    #expect(outcome.underWay == 0)
+    #expect(outcome.inFlight == 0)
   }
 
   @Test("A duplicate is a second copy with a delay of its own")
@@ -64,7 +64,7 @@ struct LinkTests {
     #expect(outcome.record.messages.duplicated == copies)
     #expect(outcome.record.messages.sent == Self.count, "a link's copies are not sent by anyone")
     #expect(outcome.fault(.duplicate) == FaultCount(copies, copies, copies))
-    #expect(outcome.underWay == 0)
+    #expect(outcome.inFlight == 0)
   }
 
   @Test("Jitter is an independent extra delay")
@@ -127,7 +127,7 @@ struct LinkTests {
     #expect(lost * 3 > altered && lost < altered, "a third of the bits are of the length")
     #expect(outcome.fault(.corrupt) == FaultCount(corrupted, corrupted, corrupted))
     #expect(outcome.record.messages.dropped == lost)
-    #expect(outcome.underWay == 0)
+    #expect(outcome.inFlight == 0)
   }
 
   @Test("A corrupted copy leaves the other receivers' copies alone")

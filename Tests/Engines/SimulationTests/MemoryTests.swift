@@ -8,7 +8,7 @@ import Testing
 @Suite("Memory")
 struct MemoryTests {
   /// Reports 1 MB in the second quarter of a 40,000 µs run, and 7 bytes of permanent history.
-  private struct Hoarder: Monitor {
+  private struct MemoryHungryMonitor: Monitor {
     private var bytes = 0
 
     var memory: MonitorMemory { MonitorMemory(window: bytes, history: 7) }
@@ -27,7 +27,9 @@ struct MemoryTests {
     let node = ToyNode([
       .start: [.set(1, after: 1)], .timer(1): acts + (writes ? [.write(1, to: 0)] : []),
     ])
-    return simulate([node], properties: [Property("Hoarder", "Keeps much.") { Hoarder() }]) {
+    return simulate(
+      [node], properties: [Property("Hoarder", "Keeps much.") { MemoryHungryMonitor() }]
+    ) {
       $0.captured = 0..<0
       $0.duration = Ticks(40_000)
     }.record

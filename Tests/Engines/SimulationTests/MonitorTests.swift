@@ -53,7 +53,7 @@ struct MonitorTests {
   }
 
   @Test("Each run has its own monitors, which give their verdicts at its end")
-  func judging() {
+  func finalVerdicts() {
     let property = Property<ToyFact>("Count", "There is an even number of notes.") {
       CountMonitor()
     }

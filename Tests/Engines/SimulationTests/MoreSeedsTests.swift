@@ -4,7 +4,7 @@ import Testing
 @Suite("Simulations with more seeds")
 struct MoreSimulationsSlow {
   @Test("Extreme plans", arguments: UInt64(40)..<1_000)
-  func absurd(seed: UInt64) { AbsurdPlanTests().absurd(seed: seed) }
+  func extremePlan(seed: UInt64) { ExtremePlanTests().extremePlan(seed: seed) }
 
   @Test("Journal replay", arguments: UInt64(21)...500)
   func script(seed: UInt64) throws { try JournalTests().script(seed: seed) }

@@ -64,7 +64,7 @@ struct OrderTests {
   }
 
   @Test("Nodes start in order of ID, before any other event")
-  func boots() {
+  func starts() {
     let outcome = simulate([ToyNode([.start: [.send(1, to: 1)]]), ToyNode(), ToyNode()]) {
       $0.profiles = [LinkProfile()]
       $0.faults.crashes = [Crash(NodeID(2), at: .zero)]

@@ -10,12 +10,12 @@ struct PartitionTests {
   static let instants = Array(stride(from: UInt64(0), to: 400, by: 5))
 
   /// Returns the send times of the messages that get through, from node 0 to node 1 and back.
-  static func passing(_ cuts: [Partition]) -> (
+  static func passing(_ partitions: [Partition]) -> (
     forth: [UInt64], back: [UInt64], outcome: Outcome<ToyNode>
   ) {
     let outcome = simulate([
       .beacon(at: instants, to: 1), .beacon(at: instants, to: 0), ToyNode(),
-    ]) { $0.faults.partitions = cuts }
+    ]) { $0.faults.partitions = partitions }
     return (outcome.nodes[1].received, outcome.nodes[0].received, outcome)
   }
 
@@ -27,32 +27,32 @@ struct PartitionTests {
 
   @Test("A symmetric partition drops the messages sent during it, in both directions")
   func symmetric() {
-    let cut = Partition(.symmetric, sides: Self.sides, from: Ticks(100), until: Ticks(200))
-    let (forth, back, outcome) = Self.passing([cut])
+    let partition = Partition(.symmetric, sides: Self.sides, from: Ticks(100), until: Ticks(200))
+    let (forth, back, outcome) = Self.passing([partition])
     // The message sent at 95 is already in flight when the partition begins, and arrives at 105.
     #expect(forth == Self.outside(100..<200))
     #expect(back == forth)
     #expect(outcome.record.messages.dropped == 40)
     #expect(outcome.fault(.partition) == FaultCount(1, 1, 1))
-    #expect(outcome.underWay == 0)
+    #expect(outcome.inFlight == 0)
     #expect(
       outcome.lines.contains("100 network: cut") && outcome.lines.contains("200 network: heal"))
   }
 
   @Test("A one-way partition leaves the other direction open")
   func oneWay() {
-    let cut = Partition(.oneWay, sides: Self.sides, from: Ticks(100), until: Ticks(200))
-    let (forth, back, _) = Self.passing([cut])
+    let partition = Partition(.oneWay, sides: Self.sides, from: Ticks(100), until: Ticks(200))
+    let (forth, back, _) = Self.passing([partition])
     #expect(forth == Self.outside(100..<200))
     #expect(back == Self.instants)
   }
 
   @Test("A flapping partition alternates until its end")
   func flapping() {
-    let cut = Partition(
+    let partition = Partition(
       .flapping(closed: Ticks(20), open: Ticks(30)), sides: Self.sides, from: Ticks(100),
       until: Ticks(210))
-    let (forth, back, outcome) = Self.passing([cut])
+    let (forth, back, outcome) = Self.passing([partition])
     #expect(forth == Self.outside(100..<120, 150..<170, 200..<210))
     #expect(back == forth)
     #expect(outcome.fault(.partition) == FaultCount(3, 3, 3))
@@ -60,8 +60,8 @@ struct PartitionTests {
 
   @Test("A permanent partition never heals")
   func permanent() {
-    let cut = Partition(.symmetric, sides: Self.sides, from: Ticks(100), until: .never)
-    let (forth, back, _) = Self.passing([cut])
+    let partition = Partition(.symmetric, sides: Self.sides, from: Ticks(100), until: .never)
+    let (forth, back, _) = Self.passing([partition])
     #expect(forth == Self.outside(100..<1_000))
     #expect(back == forth)
     let long = Partition(
@@ -71,11 +71,11 @@ struct PartitionTests {
 
   @Test("Overlapping partitions block a link until the last heals")
   func overlapping() {
-    let cuts = [
+    let partitions = [
       Partition(.symmetric, sides: Self.sides, from: Ticks(100), until: Ticks(200)),
       Partition(.oneWay, sides: Self.sides, from: Ticks(150), until: Ticks(250)),
     ]
-    let (forth, back, outcome) = Self.passing(cuts)
+    let (forth, back, outcome) = Self.passing(partitions)
     #expect(forth == Self.outside(100..<250))
     #expect(back == Self.outside(100..<200))
     #expect(outcome.fault(.partition) == FaultCount(2, 2, 2))
@@ -83,13 +83,13 @@ struct PartitionTests {
 
   @Test("A partition that drops no message is injected, but not effective")
   func ineffective() {
-    let cuts = [
+    let partitions = [
       Partition(.symmetric, sides: [NodeSet(0), NodeSet(2)], from: Ticks(100), until: Ticks(200)),
       Partition(.symmetric, sides: Self.sides, from: Ticks(100), until: Ticks(100)),
       Partition(.symmetric, sides: Self.sides, from: Ticks(300), until: Ticks(200)),
       Partition(.symmetric, sides: Self.sides, from: .never, until: .never),
     ]
-    let (forth, _, outcome) = Self.passing(cuts)
+    let (forth, _, outcome) = Self.passing(partitions)
     #expect(forth == Self.instants)
     #expect(outcome.fault(.partition) == FaultCount(4, 3, 0))
   }
@@ -104,11 +104,11 @@ struct PartitionTests {
           .symmetric, sides: [NodeSet(0, 1), NodeSet(2), NodeSet(3)], from: .zero, until: .never)
       ]
     }
-    let heard = outcome.nodes.map { node in
+    let received = outcome.nodes.map { node in
       node.log.filter { $0.contains("from") }.map { $0.last }
     }
     #expect(
-      heard == [
+      received == [
         ["0", "1", "4"], ["0", "1", "4"], ["2", "4"], ["3", "4"], ["0", "1", "2", "3", "4"],
       ])
   }

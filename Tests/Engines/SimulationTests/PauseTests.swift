@@ -46,7 +46,7 @@ struct PauseTests {
       plan.faults.pauses = [Pause(NodeID(0), at: Ticks(50), until: .never)]
     }
     #expect(outcome.log(0) == ["0: start", "10: 0 from 1"])
-    #expect(outcome.underWay == 1)
+    #expect(outcome.inFlight == 1)
     #expect(outcome.record.ending == .quiet)
     let working = simulate([
       ToyNode([.anyMessage: [.work(100), .reply]]), .beacon(at: [0], to: 0),
@@ -75,7 +75,8 @@ struct PauseTests {
     #expect(outcome.fault(.pause) == FaultCount(3, 3, 3))
   }
 
-  @Test("A pause during a step delays its completion by the length of the pause", arguments: [1, 2])
+  @Test(
+    "A pause during a step delays its completion by the length of the pause", arguments: [1, 2])
   func shortPauses(count: UInt64) {
     let outcome = simulate([
       ToyNode([.anyMessage: [.work(100), .reply]]), .beacon(at: [0], to: 0),
@@ -98,6 +99,6 @@ struct PauseTests {
     }
     #expect(outcome.log(0) == ["200: start"])
     #expect(outcome.nodes[1].received.isEmpty)
-    #expect(outcome.underWay == 0)
+    #expect(outcome.inFlight == 0)
   }
 }

@@ -43,7 +43,7 @@ struct ScheduleTests {
     #expect(outcome.log(1) == ["0: start", "10: 5 from 0", "10: 2 from 0", "20: 3 from 0"])
     #expect(outcome.log(0) == ["0: start", "20: 6 from 1"])
     #expect(outcome.record.ending == .schedule)
-    #expect(outcome.underWay == 3)
+    #expect(outcome.inFlight == 3)
   }
 
   @Test("The event limit ends a schedule at any step", arguments: 0...5)
@@ -171,7 +171,7 @@ struct ScheduleTests {
 
   @Test("Planned faults happen when a step reaches their time, and may take its input away")
   func faults() throws {
-    let cut = Partition(
+    let partition = Partition(
       .symmetric, sides: [NodeSet(0), NodeSet(1)], from: Ticks(20), until: Ticks(40))
     let outcome = try Self.run(
       Self.nodes,
@@ -179,7 +179,7 @@ struct ScheduleTests {
         .init(Self.deliver(1, 0, 1), at: Ticks(30)), .init(Self.deliver(0, 0, 1), at: Ticks(50)),
         .init(Self.deliver(1, 1, 0)),
       ]
-    ) { $0.faults.partitions = [cut] }
+    ) { $0.faults.partitions = [partition] }
     #expect(outcome.log(0) == ["0: start", "60: 3 from 1"], "the answer at 30 was lost")
     let taken = #expect(throws: ScheduleError.self) {
       _ = try Self.run(

@@ -93,7 +93,8 @@ struct StoreFaultTests {
     let fault = StoreFault(.torn, of: Self.first, at: Self.me)
     let outcome = Self.crashed([fault])
     #expect(outcome.log(0) == ["10: start [1, 2, 3, 4, 5, 6]"])
-    #expect(outcome.lines.filter { $0.contains("stored") }.count == 4, "nobody was told of more")
+    #expect(
+      outcome.lines.filter { $0.contains("stored") }.count == 4, "no further write is acknowledged")
     #expect(outcome.fault(.torn) == FaultCount(1, 1, 1))
     // Half a toy record does not decode, so checksums make no difference.
     #expect(Self.crashed([fault], hasChecksums: false).log(0) == outcome.log(0))
@@ -199,7 +200,9 @@ struct StoreFaultTests {
     #expect(crashed([never]) != plain)
   }
 
-  @Test("Adding a fault does not change the random draws of other faults", arguments: StoreFault.Kind.allCases)
+  @Test(
+    "Adding a fault does not change the random draws of other faults",
+    arguments: StoreFault.Kind.allCases)
   func streams(kind: StoreFault.Kind) {
     let rare = StoreFault(.bitRot, of: Self.first, at: Self.me, chance: .percent(40))
     let rotten = { (faults: [StoreFault]) in
@@ -212,7 +215,7 @@ struct StoreFaultTests {
   }
 
   @Test("A store that breaks durability makes its node Byzantine; a slow or failing one does not")
-  func liars() {
+  func attackers() {
     let node = ToyNode([.start: [.observe(.note(1), .latch)]])
     for kind in StoreFault.Kind.allCases {
       let log = FactLog()

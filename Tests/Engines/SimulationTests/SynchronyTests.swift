@@ -20,7 +20,7 @@ struct SynchronyTests {
   }
 
   @Test("A message in flight at GST arrives within the bound after GST")
-  func underWay() {
+  func inFlight() {
     let outcome = Self.run([0, 40, 99, 100, 101]) {
       $0.profiles = [LinkProfile(delay: .always(Ticks(70)))]
     }
@@ -51,18 +51,18 @@ struct SynchronyTests {
   }
 
   @Test("GST ends partitions between correct nodes, but not those of Byzantine nodes")
-  func cuts() {
-    let cut = Partition(
+  func partitions() {
+    let partition = Partition(
       .symmetric, sides: [NodeSet(0), NodeSet(1, 2)], from: .zero, until: .never)
-    let outcome = Self.run([50, 100], nodes: 3) { $0.faults.partitions = [cut] }
+    let outcome = Self.run([50, 100], nodes: 3) { $0.faults.partitions = [partition] }
     #expect(outcome.nodes[0].received == [100])
-    let lying = Self.run([50, 100], nodes: 3) { plan in
-      plan.faults.partitions = [cut]
+    let byzantine = Self.run([50, 100], nodes: 3) { plan in
+      plan.faults.partitions = [partition]
       plan.faults.stores = [StoreFault(.rollback, of: StoreID(0), at: [NodeID(1)])]
     }
-    #expect(lying.nodes[0].received.isEmpty)
+    #expect(byzantine.nodes[0].received.isEmpty)
     let twin = Self.run([50, 100], nodes: 3) { plan in
-      plan.faults.partitions = [cut]
+      plan.faults.partitions = [partition]
       plan.faults.twins = [Twin(NodeID(1), side: NodeSet(2))]
     }
     #expect(twin.nodes[0].received.isEmpty)

@@ -11,10 +11,10 @@ struct TwinTests {
     "Peers in `side` reach only the second copy, others only the first, and each copy itself")
   func routes() {
     let peer = ToyNode([.start: [.send(1, to: 0)]])
-    let doubled = ToyNode([
+    let duplicated = ToyNode([
       .start: [.set(1, after: 100)], .timer(1): [.broadcast(2, to: [0, 1, 2, 3])],
     ])
-    let outcome = simulate([doubled, peer, peer, peer]) { plan in
+    let outcome = simulate([duplicated, peer, peer, peer]) { plan in
       plan.faults.twins = [Twin(NodeID(0), side: NodeSet(2, 3))]
     }
     #expect(outcome.log(0) == ["0: start", "10: 1 from 1", "100: timer 1", "110: 2 from 0"])
@@ -40,15 +40,15 @@ struct TwinTests {
       plan.faults.twins = isReversed ? twins.reversed() : twins
     }
     // 0 talks with 2, 0′ with 1′; 1 with nobody, 1′ with 0′ and 2.
-    let heard = { (name: String) in
+    let received = { (name: String) in
       outcome.entries.filter { $0.node == "node \(name)" && $0.action == "deliver" }
         .compactMap { $0.from?.last }
     }
-    #expect(heard("0") == ["0", "2"])
-    #expect(heard("0′").sorted() == ["0", "1"])
-    #expect(heard("1") == ["1"])
-    #expect(heard("1′").sorted() == ["0", "1", "2"])
-    #expect(heard("2").sorted() == ["0", "1", "2"])
+    #expect(received("0") == ["0", "2"])
+    #expect(received("0′").sorted() == ["0", "1"])
+    #expect(received("1") == ["1"])
+    #expect(received("1′").sorted() == ["0", "1", "2"])
+    #expect(received("2").sorted() == ["0", "1", "2"])
     #expect(outcome.fault(.twin) == FaultCount(2, 2, 2))
   }
 

@@ -54,8 +54,8 @@ struct BehaviourTests {
   func windows() {
     let behaviour = Behaviour<Mute>(
       .amnesia, number: BehaviourSet(0), from: Ticks(5), until: Ticks(8))
-    #expect([4, 5, 7, 8].map { behaviour.isOn(at: Ticks($0)) } == [false, true, true, false])
-    #expect(Behaviour<Mute>(.amnesia, number: BehaviourSet(0)).isOn(at: .zero))
+    #expect([4, 5, 7, 8].map { behaviour.isActive(at: Ticks($0)) } == [false, true, true, false])
+    #expect(Behaviour<Mute>(.amnesia, number: BehaviourSet(0)).isActive(at: .zero))
   }
 
   @Test("Twins and coalitions are Byzantine, and a coalition shares its keys")

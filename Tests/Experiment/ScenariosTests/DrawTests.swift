@@ -35,10 +35,10 @@ struct DrawTests {
   @Test("Over many seeds every value occurs about as often as it should, and no other")
   func distribution() throws {
     let one = try #require(ScenarioTests.load(Self.swarm).cases.first)
-    var (cuts, losses, victims, delays, pauses) = (0, [0, 0, 0], [Int](), [UInt64](), 0)
+    var (partitionCount, losses, victims, delays, pauses) = (0, [0, 0, 0], [Int](), [UInt64](), 0)
     for seed in 1...1_000 as ClosedRange<UInt64> {
       let scenario = try one.drawn(by: seed).scenario
-      cuts += scenario.partitions.count - 1
+      partitionCount += scenario.partitions.count - 1
       let link = scenario.link(from: NodeID(0), to: NodeID(1))
       losses[Int(link.loss.partsPerBillion / 10_000_000) - 1] += 1
       delays.append(link.delay.quantile(at: 0))
@@ -56,7 +56,7 @@ struct DrawTests {
       pauses += scenario.pauses.count
     }
     // Five standard deviations of a thousand draws.
-    #expect(abs(cuts - 500) < 80)
+    #expect(abs(partitionCount - 500) < 80)
     #expect(abs(losses[0] - 500) < 80 && abs(losses[1] - 250) < 70 && abs(losses[2] - 250) < 70)
     #expect(abs(victims.count { $0 == 2 } - 500) < 80 && Set(victims) == [1, 2])
     #expect(abs(pauses - 300) < 75)

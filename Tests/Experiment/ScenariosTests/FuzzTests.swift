@@ -73,9 +73,9 @@ struct FuzzTests {
     }
   }
 
-  @Test("Oversized files are rejected in bounded time", arguments: Giants.files.map(\.name))
-  func giants(name: String) throws {
-    let text = try #require(Giants.files.first { $0.name == name }?.text)
+  @Test("Oversized files are rejected in bounded time", arguments: OversizedFiles.files.map(\.name))
+  func oversizedFiles(name: String) throws {
+    let text = try #require(OversizedFiles.files.first { $0.name == name }?.text)
     let file = ScenarioTests.load(text)
     #expect(file.diagnostics.hasErrors)
     #expect(file.diagnostics.count <= 200)

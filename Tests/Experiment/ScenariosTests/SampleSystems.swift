@@ -43,7 +43,7 @@ enum SampleSystems {
     system.properties = ["S1", "S2", "Agreement", "L1"]
     system.behaviours = [
       .init("silent"),
-      .init("twins", options: [.init("side", .nodes, nil, about: "Who hears the second copy.")]),
+      .init("twins", options: [.init("side", .nodes, nil, about: "The peers of the second copy.")]),
       .init("equivocatePrePrepare", isAvailable: false),
       .init(
         "delayTo",
@@ -53,7 +53,7 @@ enum SampleSystems {
           .init("last", .count(1...9), "1", about: "How many."),
         ]),
       .init("reorderBatch", groups: ["replica"]),
-      .init("falseHalt", isAvailable: false, obstacle: "there is no HALT to lie about"),
+      .init("falseHalt", isAvailable: false, obstacle: "there is no HALT to forge"),
     ]
     system.mutants = [.init("rawBatchTime", breaks: "L2")]
     system.stages = ["visible", "final"]

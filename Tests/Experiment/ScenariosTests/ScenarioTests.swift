@@ -54,13 +54,13 @@ struct ScenarioTests {
     let text = """
       name: steps
       system: ledger
-      let: {boot: {restart: replica 0}}
+      let: {back: {restart: replica 0}}
       schedule:
         - {client: client 0}
         - crash: replica 0
           at: 1 s
         - off
-        - $boot
+        - $back
         - then: run
       """
     let override = Override(key: "schedule.1.at", value: "2 s")
@@ -194,11 +194,11 @@ struct ScenarioTests {
   }
 
   @Test("An injected message is parsed from upper- or lowercase hexadecimal")
-  func lies() throws {
+  func injectedMessages() throws {
     let scenario = try #require(
       Self.load(
         """
-        name: lies
+        name: forged
         system: ledger
         byzantine: [{nodes: replica 0, behaviours: [silent]}]
         schedule:

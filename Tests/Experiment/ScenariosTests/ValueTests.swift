@@ -25,7 +25,7 @@ struct ValueTests {
       "0x10 ms", "½ ms", "２５ ms", "1.0000001 s", "25 ms 3", "1,5 ms", "NaN ms", "_1 ms", "1_ ms",
     ])
   func notDurations(text: String) {
-    #expect(throws: Malformed.self) { try Dimension.duration.parse(text) }
+    #expect(throws: ValueError.self) { try Dimension.duration.parse(text) }
   }
 
   @Test("The longest duration fits, one more does not, and nothing overflows on the way")
@@ -68,7 +68,7 @@ struct ValueTests {
   @Test(
     "Invalid probabilities", arguments: ["1/2/3", "/2", "1/", "-1/2", "0.5/1", "50", "1 /"])
   func notProbabilities(text: String) {
-    #expect(throws: Malformed.self) { try Probability(parsing: text) }
+    #expect(throws: ValueError.self) { try Probability(parsing: text) }
   }
 
   @Test(
@@ -86,7 +86,7 @@ struct ValueTests {
 
   @Test("Invalid rates", arguments: ["0/s", "1/0 s", "1 per 0 s", "200", "/s", "1/x", "1/"])
   func notRates(text: String) {
-    #expect(throws: Malformed.self) { try Rate(parsing: text) }
+    #expect(throws: ValueError.self) { try Rate(parsing: text) }
   }
 
   @Test(
@@ -108,7 +108,7 @@ struct ValueTests {
     #expect(try count.parse("50M") == 50_000_000)
     #expect(try count.parse("1.5k") == 1_500)
     #expect(try count.parse("2 G") == 2_000_000_000)
-    #expect(throws: Malformed.self) { try count.parse("1.5") }
+    #expect(throws: ValueError.self) { try count.parse("1.5") }
   }
 
   @Test(
@@ -122,18 +122,23 @@ struct ValueTests {
       "160.064 ms + 6 * half * $replicaDelay",
     ] {
       #expect(
-        try Expression.value(of: text, in: .duration, names: names) == expected, "\(text)")
+        try ExpressionEvaluator.evaluate(of: text, in: .duration, names: names) == expected,
+        "\(text)")
     }
   }
 
   @Test("Expressions of counts, rates and sizes")
   func otherExpressions() throws {
     let names = [Named("n", "7"), Named("rate", "200/s"), Named("body", "500 B")]
-    #expect(try Expression.value(of: "2 * n - 1", in: .count(0...100), names: names) == 13)
-    #expect(try Expression.value(of: "n * $rate", in: .throughput, names: names) == 1_400_000)
-    #expect(try Expression.value(of: "$body * n + 1 KiB", in: .size, names: names) == 4_524)
-    #expect(try Expression.value(of: "1k", in: .count(0...9_999), names: names) == 1_000)
-    #expect(try Expression.value(of: "-5 ms", in: .duration, names: names) == -5_000)
+    #expect(
+      try ExpressionEvaluator.evaluate(of: "2 * n - 1", in: .count(0...100), names: names) == 13)
+    #expect(
+      try ExpressionEvaluator.evaluate(of: "n * $rate", in: .throughput, names: names) == 1_400_000)
+    #expect(
+      try ExpressionEvaluator.evaluate(of: "$body * n + 1 KiB", in: .size, names: names) == 4_524)
+    #expect(
+      try ExpressionEvaluator.evaluate(of: "1k", in: .count(0...9_999), names: names) == 1_000)
+    #expect(try ExpressionEvaluator.evaluate(of: "-5 ms", in: .duration, names: names) == -5_000)
   }
 
   @Test(
@@ -144,8 +149,8 @@ struct ValueTests {
       String(repeating: "1 * ", count: 200) + "1 ms",
     ])
   func notExpressions(text: String) {
-    #expect(throws: Malformed.self) {
-      try Expression.value(of: text, in: .duration, names: [Named("n", "4")])
+    #expect(throws: ValueError.self) {
+      try ExpressionEvaluator.evaluate(of: text, in: .duration, names: [Named("n", "4")])
     }
   }
 

@@ -53,7 +53,7 @@ struct RunFailureTests {
     let diagnostic = try #require(told.diagnostics.first)
     #expect(
       diagnostic.message
-        == "step 2 of the schedule of case 'default' lies before 12.000 ms, when the step before it "
+        == "step 2 of the schedule of case 'default' is earlier than 12.000 ms, when the step before it "
         + "happened")
     #expect(
       diagnostic.hint == "steps come in the order of time; leave out 'at' for the earliest instant")

@@ -3,7 +3,7 @@ import Diagnostics
 /// Builds the YAML tree of each case. Applies overrides from `cases:`, then `sweep:`, then `--set`.
 struct CaseExpansion {
   /// The YAML tree of one case, with overrides applied but not yet validated.
-  struct Expanded {
+  struct ExpandedCase {
     var name: String
     var parameters: [Named<String>]
     var tree: YAMLNode
@@ -16,11 +16,11 @@ struct CaseExpansion {
   private var base: YAMLNode
   private var specs: [CaseSpec?]
   private var axes: [SweepAxis]
-  private let overrides: [PathValue]
+  private let overrides: [FieldOverride]
   private let reading: Reading
 
   /// Parses `cases:` and `sweep:`, and reports their errors.
-  init(_ tree: YAMLNode, overrides: [PathValue], reading: Reading) {
+  init(_ tree: YAMLNode, overrides: [FieldOverride], reading: Reading) {
     self.reading = reading
     self.overrides = overrides.filter { !["cases", "sweep"].contains($0.path[0]) }
     base = tree
@@ -33,16 +33,16 @@ struct CaseExpansion {
       if let pin = self.overrides.last(where: { $0.path == axes[index].path }) {
         axes[index].values = [pin.value]
       }
-      reportEqualValues(of: axes[index])
+      reportDuplicateValues(of: axes[index])
     }
   }
 
   /// Reports overrides that a later override replaces, or that set an unused `let:` variable.
   ///
   /// A variable counts as used even if `--set` has removed its only use from the `original` tree.
-  func reportLostValues(in tree: YAMLNode, original: YAMLNode) {
-    let used = Set(tree.usedNames() + original.usedNames())
-    func check(_ path: [String], _ place: Place, before later: [[String]]) {
+  func reportUnusedOverrides(in tree: YAMLNode, original: YAMLNode) {
+    let used = Set(tree.referencedVariables() + original.referencedVariables())
+    func check(_ path: [String], _ place: SourceRange, before later: [[String]]) {
       if path.count == 2, path[0] == "let", !used.contains(path[1]) {
         reading.report(
           .noEffect, place, "no field uses '\(path[1])'",
@@ -63,16 +63,16 @@ struct CaseExpansion {
         axis.path, axis.place,
         before: swept[(index + 1)...] + overrides.map(\.path).filter { $0 != axis.path })
     }
-    for entry in tree["draw"]?.entries ?? [] where reading.end(of: entry.key) != nil {
+    for entry in tree["draw"]?.entries ?? [] where reading.resolveVariable(entry.key) != nil {
       check(["let", entry.key], entry.place, before: [])
     }
     for value in overrides { check(value.path, value.place, before: []) }
   }
 
-  private func reportEqualValues(of axis: SweepAxis) {
+  private func reportDuplicateValues(of axis: SweepAxis) {
     var seen: Set<String> = []
     for (position, value) in axis.values.enumerated() {
-      guard !seen.insert(Self.nameText(of: value, at: position)).inserted else { continue }
+      guard !seen.insert(Self.caseNameComponent(of: value, at: position)).inserted else { continue }
       reading.report(
         .duplicateCase, value.place, "two cases have the value '\(value.flowText.prefix(60))'",
         hint: "the values of a sweep must differ")
@@ -80,43 +80,44 @@ struct CaseExpansion {
   }
 
   /// Returns whether the number of cases is within the limit. Reports an error if not.
-  func isBounded(at place: Place) -> Bool {
+  func checkCaseCount(at place: SourceRange) -> Bool {
     var count = specs.count
     for axis in axes {
       let (product, overflow) = count.multipliedReportingOverflow(by: axis.values.count)
       count = overflow ? Int.max : product
     }
-    let most = min(Self.maxCases, CaseBudget.maxValues / (base.size + 100 + largestValues))
-    guard count <= most else {
+    let maxCount = min(
+      Self.maxCases, CaseSizeBudget.maxValues / (base.size + 100 + maxOverrideSize))
+    guard count <= maxCount else {
       reading.report(
         .tooManyCases, place, "the file makes \(count == Int.max ? "very many" : "\(count)") cases",
-        hint: "at most \(most) for a file of this size")
+        hint: "at most \(maxCount) for a file of this size")
       return false
     }
     return true
   }
 
   /// The maximum size that overrides add to one case.
-  private var largestValues: Int {
+  private var maxOverrideSize: Int {
     let sets = specs.map { ($0?.values ?? []).reduce(0) { $0 + $1.value.weight } }
     return axes.reduce(sets.max() ?? 0) { $0 + ($1.values.map(\.weight).max() ?? 0) }
   }
 
   /// Calls `body` for each case, varying the last sweep axis fastest. `expand` builds the case's
   /// tree on demand, and returns nil after reporting an error.
-  func forEach(_ body: (_ name: String, _ expand: () -> Expanded?) -> Void) {
+  func forEach(_ body: (_ name: String, _ expand: () -> ExpandedCase?) -> Void) {
     let labels = labels
     for spec in specs {
       var position = Array(repeating: 0, count: axes.count)
       repeat {
-        if reading.isFull { return }
-        let name = name(spec, position, labels)
+        if reading.hasTooManyErrors { return }
+        let name = caseName(spec, position, labels)
         body(name) { expand(spec, position, labels, name) }
-      } while advance(&position)
+      } while advanceToNextCombination(&position)
     }
   }
 
-  private func advance(_ position: inout [Int]) -> Bool {
+  private func advanceToNextCombination(_ position: inout [Int]) -> Bool {
     for axis in axes.indices.reversed() {
       position[axis] += 1
       if position[axis] < axes[axis].values.count { return true }
@@ -125,10 +126,10 @@ struct CaseExpansion {
     return false
   }
 
-  private func name(_ spec: CaseSpec?, _ position: [Int], _ labels: [String]) -> String {
+  private func caseName(_ spec: CaseSpec?, _ position: [Int], _ labels: [String]) -> String {
     let ofSweep = zip(axes.indices, labels).map { axis, label in
       let value = axes[axis].values[position[axis]]
-      return "\(label)=\(Self.nameText(of: value, at: position[axis]))"
+      return "\(label)=\(Self.caseNameComponent(of: value, at: position[axis]))"
     }
     let parts = (spec.map { [$0.name] } ?? []) + ofSweep
     return parts.isEmpty ? "default" : parts.joined(separator: ",")
@@ -136,37 +137,37 @@ struct CaseExpansion {
 
   private func expand(
     _ spec: CaseSpec?, _ position: [Int], _ labels: [String], _ name: String
-  ) -> Expanded? {
+  ) -> ExpandedCase? {
     var tree = base
     var parameters: [Named<String>] = []
-    var isWhole = true
+    var isValid = true
     for value in spec?.values ?? [] {
       parameters.append(Named(value.key, value.value.flowText))
-      isWhole = tree.put(value, reading) && isWhole
+      isValid = tree.applyOverride(value, reading) && isValid
     }
     for (axis, label) in zip(axes.indices, labels) {
       let value = axes[axis].values[position[axis]]
       parameters.append(Named(label, value.flowText))
-      let target = PathValue(
+      let target = FieldOverride(
         key: axes[axis].key, path: axes[axis].path, place: axes[axis].place, value: value)
-      isWhole = tree.put(target, reading) && isWhole
+      isValid = tree.applyOverride(target, reading) && isValid
     }
     if let own = spec?.expectations { mergeExpectations(own, into: &tree) }
-    for override in overrides { isWhole = tree.put(override, reading) && isWhole }
+    for override in overrides { isValid = tree.applyOverride(override, reading) && isValid }
     let pinned = (spec?.values ?? []).map(\.path) + axes.map(\.path) + overrides.map(\.path)
-    return isWhole
-      ? Expanded(name: name, parameters: parameters, tree: tree, pinned: pinned) : nil
+    return isValid
+      ? ExpandedCase(name: name, parameters: parameters, tree: tree, pinned: pinned) : nil
   }
 
   private func mergeExpectations(_ own: YAMLNode, into tree: inout YAMLNode) {
     guard case .mapping(let entries) = own.content, let shared = tree["expect"] else {
-      tree.put(own, under: "expect")
+      tree.setValue(own, under: "expect")
       return
     }
     let names = entries.map(\.key)
     var merged = shared
     merged.content = .mapping(shared.entries.filter { !names.contains($0.key) } + entries)
-    tree.put(merged, under: "expect")
+    tree.setValue(merged, under: "expect")
   }
 
   /// The label of each sweep axis: the last path component if unique, otherwise the whole path.
@@ -174,12 +175,12 @@ struct CaseExpansion {
     axes.map { axis in
       let last = axis.path.last ?? axis.key
       let isUnique = axes.filter { $0.path.last == axis.path.last }.count == 1
-      return isUnique && FieldPath.index(last) == nil ? last : axis.key
+      return isUnique && FieldPath.listIndex(last) == nil ? last : axis.key
     }
   }
 
   /// Formats a swept value for a case name, using only characters safe in file names and shells.
-  private static func nameText(of value: YAMLNode, at position: Int) -> String {
+  private static func caseNameComponent(of value: YAMLNode, at position: Int) -> String {
     guard let text = value.text, !text.isEmpty, text.utf8.count <= 40 else {
       return "value-\(position + 1)"
     }
@@ -197,28 +198,29 @@ struct CaseExpansion {
 extension YAMLNode {
   /// Returns the words that may refer to `let:` variables. In expectations `$` is optional, and `-`
   /// may be a minus sign.
-  fileprivate func usedNames(isExpectation: Bool = false) -> [String] {
+  fileprivate func referencedVariables(isExpectation: Bool = false) -> [String] {
     switch content {
     case .scalar(let text, _):
       guard isExpectation || text.utf8.contains(UInt8(ascii: "$")) else { return [] }
       let words = text.split { !$0.isLetter && !$0.isNumber && $0 != "_" && $0 != "-" }
       return (words + words.flatMap { $0.split(separator: "-") }).map(String.init)
-    case .sequence(let items): return items.flatMap { $0.usedNames(isExpectation: isExpectation) }
+    case .sequence(let items):
+      return items.flatMap { $0.referencedVariables(isExpectation: isExpectation) }
     case .mapping(let entries):
       return entries.flatMap {
-        $0.value.usedNames(isExpectation: isExpectation || $0.key.contains("expect"))
+        $0.value.referencedVariables(isExpectation: isExpectation || $0.key.contains("expect"))
       }
     }
   }
 
   /// Applies an override. Reports an error and returns false if its path does not exist.
-  mutating func put(_ target: PathValue, _ reading: Reading) -> Bool {
-    do throws(PathProblem) {
-      try put(target.value, at: target.path[...], keyPlace: target.place)
+  mutating func applyOverride(_ target: FieldOverride, _ reading: Reading) -> Bool {
+    do throws(PathError) {
+      try setValue(target.value, at: target.path[...], keyPlace: target.place)
       return true
     } catch {
       switch error {
-      case .noSuchPlace(let position, let found):
+      case .missingComponent(let position, let found):
         let parts = target.path[..<position].joined(separator: ".")
         reading.report(
           .badPath, target.place, "there is no '\(target.path[position])' in \(found)",
@@ -229,7 +231,7 @@ extension YAMLNode {
   }
 
   /// Sets a key of a mapping.
-  mutating func put(_ value: YAMLNode, under key: String) {
+  mutating func setValue(_ value: YAMLNode, under key: String) {
     guard case .mapping(var entries) = content else { return }
     if let index = entries.firstIndex(where: { $0.key == key }) {
       entries[index].value = value

@@ -4,18 +4,19 @@ import Determinism
 struct DrawRange: Sendable {
   /// The range in base units, such as microseconds.
   let steps: ClosedRange<Int64>
-  private let form: Form
+  private let form: Notation
 
   /// The notation of the range's values.
-  private enum Form: Sendable {
+  private enum Notation: Sendable {
     case duration
     case scaled(Int, unit: String)
     /// A node name, such as `replica 3`. The associated value is the group.
-    case member(String)
+    case nodeName(String)
   }
 
-  private static let dimensions: [(Dimension, Form)] = [
-    (.signedDuration, .duration), (.share, .scaled(7, unit: " %")), (.size, .scaled(0, unit: " B")),
+  private static let dimensions: [(Dimension, Notation)] = [
+    (.signedDuration, .duration), (.probability, .scaled(7, unit: " %")),
+    (.size, .scaled(0, unit: " B")),
     (.bandwidth, .scaled(0, unit: " B/s")), (.drift, .scaled(3, unit: " ppm")),
     (.throughput, .scaled(3, unit: "/s")),
     (.count(-(1 << 53 - 1)...(1 << 53 - 1)), .scaled(0, unit: "")),
@@ -39,7 +40,7 @@ struct DrawRange: Sendable {
       let high = UInt16(right[1]), low <= high
     else { return nil }
     steps = Int64(low)...Int64(high)
-    form = .member(String(left[0]))
+    form = .nodeName(String(left[0]))
   }
 
   /// Formats a value in the syntax of scenario files.
@@ -48,7 +49,7 @@ struct DrawRange: Sendable {
     return switch form {
     case .duration: sign + durationText(Ticks(step.magnitude))
     case .scaled(let scale, let unit): sign + decimalText(step.magnitude, scale: scale) + unit
-    case .member(let word): "\(word) \(step)"
+    case .nodeName(let word): "\(word) \(step)"
     }
   }
 

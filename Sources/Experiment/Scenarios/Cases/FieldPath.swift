@@ -1,6 +1,6 @@
 /// A dotted path to a field, such as `links.replicas-to-replicas.delay` or `crashes.0.at`.
 enum FieldPath {
-  static let longestName = 64
+  static let maxNameLength = 64
   /// The regular expression for names in the JSON Schema.
   static let namePattern = "^[A-Za-z][A-Za-z0-9_-]{0,63}$"
 
@@ -12,7 +12,7 @@ enum FieldPath {
 
   /// Whether `text` is a valid path component. Unlike a name, it may begin with a digit.
   private static func isComponent(_ text: String) -> Bool {
-    !text.isEmpty && text.utf8.count <= longestName
+    !text.isEmpty && text.utf8.count <= maxNameLength
       && text.utf8.allSatisfy {
         isLetter($0) || (0x30...0x39).contains($0) || $0 == UInt8(ascii: "-")
           || $0 == UInt8(ascii: "_")
@@ -23,14 +23,14 @@ enum FieldPath {
   static func components(_ path: String) -> [String]? {
     let parts = path.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
     let isPath = parts.count <= 16 && parts.allSatisfy(isComponent)
-    return isPath ? joined(parts) : nil
+    return isPath ? rejoinDottedKeys(parts) : nil
   }
 
   /// The options of a `draw:` entry, such as the last component of `draw.gst.chance`.
   private static let drawFields = ["chance", "oneOf", "between", "some", "count", "split"]
 
   /// Rejoins keys that contain dots, such as `visible.p50` in `expect.visible.p50`.
-  private static func joined(_ parts: [String]) -> [String] {
+  private static func rejoinDottedKeys(_ parts: [String]) -> [String] {
     var outer = 1
     var inner = parts.count
     switch parts[0] {
@@ -46,7 +46,7 @@ enum FieldPath {
   }
 
   /// Parses a path component as a list index.
-  static func index(_ component: String) -> Int? {
+  static func listIndex(_ component: String) -> Int? {
     guard !component.isEmpty, component.utf8.count <= 5,
       component.utf8.allSatisfy({ (0x30...0x39).contains($0) })
     else { return nil }
@@ -60,15 +60,15 @@ enum FieldPath {
 
 extension YAMLNode {
   /// The reason why a value cannot be set at a path.
-  enum PathProblem: Error {
+  enum PathError: Error {
     /// The path component at `position` does not exist. `found` describes its parent.
-    case noSuchPlace(position: Int, found: String)
+    case missingComponent(position: Int, found: String)
   }
 
   /// Sets the value at a path, creating missing mappings. New keys get the location `keyPlace`.
-  mutating func put(
-    _ value: YAMLNode, at path: ArraySlice<String>, keyPlace: Place
-  ) throws(PathProblem) {
+  mutating func setValue(
+    _ value: YAMLNode, at path: ArraySlice<String>, keyPlace: SourceRange
+  ) throws(PathError) {
     guard let component = path.first else {
       self = value
       return
@@ -77,28 +77,28 @@ extension YAMLNode {
     switch content {
     case .mapping(var entries):
       if let position = entries.firstIndex(where: { $0.key == component }) {
-        try entries[position].value.put(value, at: rest, keyPlace: keyPlace)
+        try entries[position].value.setValue(value, at: rest, keyPlace: keyPlace)
         entries[position].place = rest.isEmpty ? keyPlace : entries[position].place
       } else {
-        if let next = rest.first, FieldPath.index(next) != nil {
-          throw .noSuchPlace(position: rest.startIndex, found: "a list with 0 items")
+        if let next = rest.first, FieldPath.listIndex(next) != nil {
+          throw .missingComponent(position: rest.startIndex, found: "a list with 0 items")
         }
         var child = YAMLNode(content: .mapping([]), place: keyPlace)
-        try child.put(value, at: rest, keyPlace: keyPlace)
+        try child.setValue(value, at: rest, keyPlace: keyPlace)
         entries.append(YAMLEntry(key: component, place: keyPlace, value: child))
       }
       content = .mapping(entries)
     case .sequence(var items):
-      guard let index = FieldPath.index(component), items.indices.contains(index) else {
-        throw .noSuchPlace(
+      guard let index = FieldPath.listIndex(component), items.indices.contains(index) else {
+        throw .missingComponent(
           position: path.startIndex, found: "a list with \(items.count) items")
       }
-      try items[index].put(value, at: rest, keyPlace: keyPlace)
+      try items[index].setValue(value, at: rest, keyPlace: keyPlace)
       content = .sequence(items)
     case .scalar:
-      guard isNull else { throw .noSuchPlace(position: path.startIndex, found: noun) }
+      guard isNull else { throw .missingComponent(position: path.startIndex, found: noun) }
       content = .mapping([])
-      try put(value, at: path, keyPlace: keyPlace)
+      try setValue(value, at: path, keyPlace: keyPlace)
     }
   }
 
@@ -108,7 +108,7 @@ extension YAMLNode {
     switch content {
     case .mapping: return self[component]?.at(path.dropFirst())
     case .sequence(let items):
-      guard let index = FieldPath.index(component), items.indices.contains(index) else {
+      guard let index = FieldPath.listIndex(component), items.indices.contains(index) else {
         return nil
       }
       return items[index].at(path.dropFirst())

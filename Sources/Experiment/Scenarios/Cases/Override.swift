@@ -20,7 +20,7 @@ public struct Override: Hashable, Sendable {
     let source = source
     let start = key.utf8.count + 1
     guard value.utf8.contains(where: { $0 != UInt8(ascii: " ") }) else {
-      let place = Place(text: textIndex, range: start..<start)
+      let place = SourceRange(text: textIndex, range: start..<start)
       return (YAMLNode(content: .scalar("", isPlain: true), place: place), [])
     }
     // Replace the key with spaces, so that byte offsets match `source`.

@@ -15,7 +15,7 @@ public struct Canary: Sendable {
 
 /// An entry of `canary:`, before its overrides are applied.
 struct CanarySpec: Sendable {
-  var values: [PathValue]
+  var values: [FieldOverride]
   var seeds: SeedRange
   var breaks: [String]
 }

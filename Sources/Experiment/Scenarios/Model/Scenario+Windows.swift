@@ -42,7 +42,7 @@ extension Scenario {
       }
     }
     for pause in pauses { add("pause", [pause.nodes], pause.from, pause.until) }
-    for liars in byzantine { add("Byzantine", [liars.nodes], liars.from, liars.until) }
+    for group in byzantine { add("Byzantine", [group.nodes], group.from, group.until) }
     for store in stores {
       for fault in store.value.faults {
         add("\(store.name) \(fault.kind.rawValue)", [fault.nodes], fault.from, fault.until)

@@ -94,13 +94,13 @@ extension Scenario {
       ClockFault(
         $0.nodes, skew: $0.skewMicroseconds, drift: $0.driftPartsPerBillion, from: $0.from)
     }
-    for liars in byzantine {
-      for behaviour in liars.behaviours where behaviour.kind == "twins" {
+    for group in byzantine {
+      for behaviour in group.behaviours where behaviour.kind == "twins" {
         let side = behaviour.options.nodes("side") ?? NodeSet()
-        plan.twins += liars.nodes.map { Twin($0, side: side) }
+        plan.twins += group.nodes.map { Twin($0, side: side) }
       }
-      if liars.behaviours.contains(where: { $0.kind != "twins" }) {
-        plan.coalitions.append(liars.nodes)
+      if group.behaviours.contains(where: { $0.kind != "twins" }) {
+        plan.coalitions.append(group.nodes)
       }
     }
     return plan
@@ -117,7 +117,7 @@ extension Scenario {
 
   /// All nodes listed under `byzantine:`.
   public var liars: NodeSet {
-    byzantine.reduce(into: NodeSet()) { set, liars in for node in liars.nodes { set.insert(node) } }
+    byzantine.reduce(into: NodeSet()) { set, group in for node in group.nodes { set.insert(node) } }
   }
 
   /// Returns the profile of a directed link, by applying all matching rules in order.

@@ -3,19 +3,19 @@ import Diagnostics
 /// An entry of `cases:`: a named set of overrides.
 struct CaseSpec: Sendable {
   var name: String
-  var values: [PathValue]
+  var values: [FieldOverride]
   /// Expectations that extend or replace the scenario's expectations.
   var expectations: YAMLNode?
 }
 
 /// An override of one field, from a case, a sweep, a draw or `--set`.
-struct PathValue: Sendable {
+struct FieldOverride: Sendable {
   /// The field path as written.
   var key: String
   /// The path components. A variable `x` becomes `["let", "x"]`.
   var path: [String]
   /// The source location of the path.
-  var place: Place
+  var place: SourceRange
   var value: YAMLNode
 }
 
@@ -26,25 +26,25 @@ struct SweepAxis: Sendable {
   /// The path components. A variable `x` becomes `["let", "x"]`.
   var path: [String]
   /// The source location of the path.
-  var place: Place
+  var place: SourceRange
   var values: [YAMLNode]
 }
 
-/// The fields of `cases:` and `sweep:`.
+/// Declares and parses the fields of `cases:` and `sweep:`.
 enum CaseFields {
   private static let name = Field(
-    "name", Kind<String>.name, absent: .required(standIn: ""), "What the case is called.")
+    "name", Kind<String>.name, absent: .required(placeholder: ""), "The name of the case.")
   private static let values = Field(
-    "set", Kind<[PathValue]>.pathMap, "{}", "Values for some fields, by path.")
+    "set", Kind<[FieldOverride]>.pathMap, "{}", "Overrides by field path.")
   private static let expect = Field.optional(
-    "expect", Kind<YAMLNode>.any("expectations, as in 'expect:'"), saying: "the scenario's",
+    "expect", Kind<YAMLNode>.anyValue("expectations, as in 'expect:'"), saying: "the scenario's",
     "Expectations that replace the scenario's own of the same name.")
 
-  private static let one = Kind<CaseSpec>.object("a case", [name, values, expect]) {
+  private static let caseEntry = Kind<CaseSpec>.object("a case", [name, values, expect]) {
     CaseSpec(name: $0[name], values: $0[values], expectations: $0[expect])
   }
 
-  private static let list = Kind<[CaseSpec]>.list(of: one)
+  private static let list = Kind<[CaseSpec]>.list(of: caseEntry)
 
   static let cases = Kind<[CaseSpec]>(
     shape: list.shape,
@@ -65,12 +65,12 @@ enum CaseFields {
 
   /// The maximum number of swept fields.
   private static let maxAxes = 100
-  private static let axisValues = Kind<[YAMLNode]>.list(of: .any("a value of the field"))
+  private static let axisValues = Kind<[YAMLNode]>.list(of: .anyValue("a value of the field"))
 
   static let sweep = Kind<[SweepAxis]>(
     shape: .map(key: "field paths", value: axisValues.shape),
     read: { node, reading in
-      guard let entries = reading.mapping(node) else { return nil }
+      guard let entries = reading.requireMapping(node) else { return nil }
       guard entries.count <= maxAxes else {
         reading.report(
           .tooLarge, node.place, "\(entries.count) fields, more than \(maxAxes)",
@@ -87,23 +87,23 @@ enum CaseFields {
           return nil
         }
         return SweepAxis(
-          key: entry.key, path: reading.components(entry.key), place: entry.place,
+          key: entry.key, path: reading.pathComponents(entry.key), place: entry.place,
           values: values)
       }
     },
     write: { _ in nil })
 }
 
-extension Kind where Value == [PathValue] {
+extension Kind where Value == [FieldOverride] {
   /// A mapping from field paths to values.
   static var pathMap: Kind {
     Kind(
       shape: .map(key: "field paths", value: .anything("a value of the field")),
       read: { node, reading in
-        reading.mapping(node)?.compactMap { entry in
+        reading.requireMapping(node)?.compactMap { entry in
           guard reading.checkCasePath(entry) else { return nil }
-          let path = reading.components(entry.key)
-          return PathValue(key: entry.key, path: path, place: entry.place, value: entry.value)
+          let path = reading.pathComponents(entry.key)
+          return FieldOverride(key: entry.key, path: path, place: entry.place, value: entry.value)
         }
       },
       write: { _ in nil })
@@ -112,7 +112,7 @@ extension Kind where Value == [PathValue] {
 
 extension Kind where Value == YAMLNode {
   /// Accepts any YAML value, unparsed.
-  static func any(_ noun: String) -> Kind {
+  static func anyValue(_ noun: String) -> Kind {
     Kind(shape: .anything(noun), read: { node, _ in node }, write: { _ in nil })
   }
 }
@@ -121,7 +121,9 @@ extension Reading {
   /// Returns whether a case may override this path. Reports an error if not.
   fileprivate func checkCasePath(_ entry: YAMLEntry) -> Bool {
     guard checkPath(entry) else { return false }
-    guard let field = field(among: TopFields.ofFile, changedBy: entry.key) else { return true }
+    guard let field = field(among: TopFields.sharedByAllCases, changedBy: entry.key) else {
+      return true
+    }
     report(
       .badPath, entry.place, "a case cannot change '\(field)'",
       hint: "write it at the top of the file")
@@ -129,7 +131,7 @@ extension Reading {
   }
 
   /// Returns the entries of a mapping. Reports an error and returns nil for other nodes.
-  func mapping(_ node: YAMLNode) -> [YAMLEntry]? {
+  func requireMapping(_ node: YAMLNode) -> [YAMLEntry]? {
     if case .mapping(let entries) = node.content { return entries }
     report(
       .wrongShape, node.place, "expected a mapping from field paths, found \(node.noun)",
@@ -138,7 +140,7 @@ extension Reading {
   }
 
   /// Splits a valid path into components. A variable `x` becomes `["let", "x"]`.
-  func components(_ path: String) -> [String] {
+  func pathComponents(_ path: String) -> [String] {
     let parts = FieldPath.components(path) ?? [path]
     let isField = TopFields.all.contains { $0.name == parts[0] }
     return isField ? parts : ["let"] + parts

@@ -1,17 +1,19 @@
 import Determinism
 import Faults
 
-/// The fields of `check:`.
+/// Declares and parses the fields of `check:`.
 enum CheckFields {
   private static let with = Field(
     "with", withMap, "{}", "Overrides that apply only to `check`.")
   private static let network = Field(
-    "network", Kind<ClusterNetwork>.word("network"), "bag",
-    "`set`: sent messages stay; `bag`: they are consumed; `fifo`: in order.")
+    "network", Kind<ClusterNetwork>.keyword("network"), "bag",
+    "`set`: a message can be delivered repeatedly; `bag`: once, in any order; `fifo`: "
+      + "once, in order.")
   private static let time = Field(
     "time", timeKind, "untimed", "`untimed`: a timer may fire at any time; or `{ticks: 12}`.")
   private static let commands = Field(
-    "commands", Kind<Int>.count(0...Check.most), "1", "Commands of all clients together.")
+    "commands", Kind<Int>.count(0...Check.most), "1",
+    "The total number of commands from all clients.")
   private static let timers = Field(
     "timers", timersKind, "0",
     "How often each node's timers may fire. `{retry: 1}` allows only the named timers, that many times in a row."
@@ -20,12 +22,12 @@ enum CheckFields {
     "views", Kind<Int>.count(1...1_000), saying: "unlimited",
     "The number of views, counted from 0. Timers do not fire in the last view.")
   private static let budgets = Field(
-    "budgets", BudgetFields.kind, "{}", "How often the adversary may act.")
+    "budgets", BudgetFields.kind, "{}", "The maximum number of faults of each kind.")
   private static let crashing = Field(
-    "crashing", Kind<NodeSet>.nodes, "[]", "Who may crash; anyone if empty.")
+    "crashing", Kind<NodeSet>.nodes, "[]", "The nodes that may crash; all nodes if empty.")
   private static let byzantine = Field(
     "byzantine", AdversaryFields.kind, "{}",
-    "Nodes that may send whatever they can construct.")
+    "Byzantine nodes that may send any message they can construct.")
   private static let heals = Field(
     "heals", Kind<Bool>.boolean, "false",
     """
@@ -35,11 +37,11 @@ enum CheckFields {
   )
   private static let symmetry = Field(
     "symmetry", Kind.list(of: Kind<NodeSet>.nodes), "[]",
-    "Nodes that are interchangeable, group by group, for searches with `--reduce symmetry`.")
+    "Sets of interchangeable nodes, for `--reduce symmetry`.")
   private static let limits = Field(
-    "limits", CheckLimitFields.kind, "{}", "What cuts the exploration short.")
+    "limits", CheckLimitFields.kind, "{}", "The resource limits of the search.")
   private static let expect = Field(
-    "expect", ExpectationKinds.ofChecks, "{}",
+    "expect", ExpectationParser.forModelChecking, "{}",
     "The expected verdict of a property, or value of a count.")
 
   static let kind = Kind<Check>.object(
@@ -58,7 +60,7 @@ enum CheckFields {
   }
 
   private static let withMap = Kind<[Named<String>]>.map(
-    from: "field paths", to: Kind<String>.raw
+    from: "field paths", to: Kind<String>.rawText
   ) { $1.checkPath($0) }
 
   private static let timerCount = Kind<Int>.count(0...Check.most)
@@ -89,30 +91,31 @@ enum CheckFields {
     })
 
   private static let ticks = Field(
-    "ticks", Kind<Int>.count(1...1_000_000), absent: .required(standIn: 1), "How many.")
+    "ticks", Kind<Int>.count(1...1_000_000), absent: .required(placeholder: 1),
+    "The maximum number of ticks.")
   private static let ticked = Kind<Check.Time>.object("a clock", [ticks]) { .ticks($0[ticks]) }
 
   private static let timeKind = Kind<Check.Time>(
     shape: .either([.words(["untimed"]), ticked.shape]),
     read: { node, reading in
       if case .mapping = node.content { return ticked.read(node, reading) }
-      let word = Kind<String>.readWord(node, reading, words: ["untimed"], noun: "clock")
+      let word = Kind<String>.readKeyword(node, reading, words: ["untimed"], noun: "clock")
       return word.map { _ in .untimed }
     },
     write: { if case .untimed = $0 { "untimed" } else { nil } })
 }
 
-/// The fields of `check: budgets:`.
+/// Declares and parses the fields of `check: budgets:`.
 enum BudgetFields {
-  private static func budget(_ name: String, _ about: String) -> Field<Int> {
+  private static func budgetField(_ name: String, _ about: String) -> Field<Int> {
     Field(name, Kind<Int>.count(0...Check.most), "0", about)
   }
 
-  private static let drop = budget("drop", "Lost messages.")
-  private static let duplicate = budget("duplicate", "Messages delivered twice.")
-  private static let crash = budget("crash", "Crashes.")
-  private static let restart = budget("restart", "Restarts after a crash.")
-  private static let store = budget("store", "Store faults.")
+  private static let drop = budgetField("drop", "Lost messages.")
+  private static let duplicate = budgetField("duplicate", "Messages delivered twice.")
+  private static let crash = budgetField("crash", "Crashes.")
+  private static let restart = budgetField("restart", "Restarts after a crash.")
+  private static let store = budgetField("store", "Store faults.")
 
   static let kind = Kind<Check.Budgets>.object(
     "budgets", [drop, duplicate, crash, restart, store]
@@ -123,18 +126,20 @@ enum BudgetFields {
   }
 }
 
-/// The fields of `check: byzantine:`.
+/// Declares and parses the fields of `check: byzantine:`.
 enum AdversaryFields {
   private static let nodes = Field("nodes", Kind<NodeSet>.nodes, "[]", "The Byzantine nodes.")
-  private static let closure = Field("closure", closureKind, "{}", "Bounds on what they may send.")
+  private static let closure = Field(
+    "closure", closureKind, "{}", "Bounds on the messages that Byzantine nodes may send.")
   private static let perTypeViewSlot = Field(
     "perTypeViewSlot", Kind<Int>.count(0...1_000), "1",
-    "Distinct messages of one type, view and slot.")
+    "The maximum number of distinct messages with the same type, view and slot.")
 
   private static let types = Field(
     "types",
-    Kind.list(of: Kind<String>.known("message", .unknownMessage) { $0.system.messages }), "[]",
-    "Types of messages that they may send; all if empty.")
+    Kind.list(of: Kind<String>.declaredName("message", .unknownMessage) { $0.system.messages }),
+    "[]",
+    "The allowed message types; all types if empty.")
 
   private static let closureKind = Kind<Check.Closure>.object(
     "a closure", [perTypeViewSlot, types]
@@ -147,11 +152,12 @@ enum AdversaryFields {
   }
 }
 
-/// The fields of `check: limits:`.
+/// Declares and parses the fields of `check: limits:`.
 enum CheckLimitFields {
   private static let states = Field(
-    "states", Kind<UInt64>.largeCount(1...(1 << 53 - 1)), "50M", "Distinct states.")
-  private static let memory = Field("memory", Kind<UInt64>.memory, "4 GiB", "Memory.")
+    "states", Kind<UInt64>.largeCount(1...(1 << 53 - 1)), "50M",
+    "The maximum number of distinct states.")
+  private static let memory = Field("memory", Kind<UInt64>.memory, "4 GiB", "The memory limit.")
 
   static let kind = Kind<Check.Limits>.object("limits of an exploration", [states, memory]) {
     Check.Limits(states: $0[states], memory: $0[memory])
@@ -160,7 +166,7 @@ enum CheckLimitFields {
 
 extension Kind where Value == String {
   /// Accepts any YAML value, and keeps it as one line of text.
-  static var raw: Kind {
+  static var rawText: Kind {
     Kind(
       shape: .anything("a value of the field"), read: { node, _ in node.flowText },
       write: { $0 })
@@ -185,7 +191,7 @@ extension Reading {
       return false
     }
     let fields = TopFields.all.map(\.name)
-    let names = lets.map(\.key)
+    let names = variables.map(\.key)
     guard fields.contains(parts[0]) || (parts.count == 1 && names.contains(parts[0])) else {
       reportUnknown(
         parts[0], entry.place, noun: "field", of: "a scenario", known: fields + names,

@@ -1,7 +1,7 @@
 import Determinism
 import Diagnostics
 
-/// The fields of `clients:`.
+/// Declares and parses the fields of `clients:`.
 enum ClientFields {
   static let count = Field(
     "count", Kind<Int>.count(0...NodeSet.capacity), "1", "How many clients there are.")
@@ -21,14 +21,14 @@ enum ClientFields {
   }
 }
 
-/// The fields of `clients: load:`.
+/// Declares and parses the fields of `clients: load:`.
 enum LoadFields {
   private static let model = Field(
-    "model", Kind<Load.Model>.word("load model"), "open",
-    "`open`: a client sends by the clock. `closed`: it sends when it gets an answer.")
+    "model", Kind<Load.Model>.keyword("load model"), "open",
+    "`open`: a client sends at a given rate. `closed`: it sends when it gets a reply.")
   private static let pattern = Field(
-    "pattern", Kind<Load.Pattern>.word("load pattern"), "constant",
-    "How an open load is spread: at equal intervals, at random, or in bursts.")
+    "pattern", Kind<Load.Pattern>.keyword("load pattern"), "constant",
+    "The arrival process of an open-loop load.")
   private static let rate = Field.optional(
     "rate", Kind<Rate>.rate, saying: "1/s",
     "How often one client sends, or how often a burst comes.")
@@ -39,10 +39,10 @@ enum LoadFields {
     "burst", Kind<Int>.count(1...1_000_000), "10", "How many commands one burst has.")
   private static let outstanding = Field(
     "outstanding", Kind<Int>.count(1...65_535), "1",
-    "How many answers a client of a closed load waits for at a time.")
+    "The number of commands that a closed-loop client keeps in flight.")
   private static let think = Field(
     "think", Kind<Delay>.delay, "0 ms",
-    "The pause of a closed load between an answer and the next command.")
+    "A closed-loop client's think time between a reply and its next command.")
   private static let commands = Field(
     "commands", Kind<Int?>.countOrUnlimited, "unlimited", "How many commands one client sends.")
   private static let start = Field(
@@ -64,30 +64,30 @@ enum LoadFields {
     let (rate, every) = (reader[Self.rate], reader[Self.every])
     if rate != nil, every != nil {
       reader.reading.report(
-        .conflictingFields, reader.place(of: Self.every), "'rate' and 'every' say the same",
+        .conflictingFields, reader.place(of: Self.every), "'rate' and 'every' both set the rate",
         hint: "keep one of the two")
     }
     let effective = rate ?? every.map { Rate(1, per: $0) } ?? Rate(1, per: .seconds(1))
-    if rate == nil, every == nil { reader.note(Self.rate, effective.description) }
+    if rate == nil, every == nil { reader.recordComputedDefault(Self.rate, effective.description) }
     let load = Load(
       model: model, pattern: pattern, rate: effective, burst: reader[burst],
       outstanding: reader[outstanding], think: reader[think], commands: reader[commands],
       start: reader[start], isInPhase: reader[together], rest: reader[rest])
     // Avoid follow-up errors after a misspelt model or pattern.
-    if !reader.reading.diagnostics.hasErrors { checkEffects(of: load, reader) }
+    if !reader.reading.diagnostics.hasErrors { rejectIneffectiveFields(of: load, reader) }
     return load
   }
 
-  private static func checkEffects(of load: Load, _ reader: ObjectReader) {
+  private static func rejectIneffectiveFields(of load: Load, _ reader: ObjectReader) {
     let ofOpen: [any AnyField] = [pattern, rate, every, burst, start, together, rest]
     if load.model == .closed {
-      reader.exclude(ofOpen, "with 'model: closed'")
+      reader.rejectAndOmit(ofOpen, "with 'model: closed'")
       reader.require(.closedLoad, for: [model])
       reader.require(.think, for: [think])
     } else {
-      reader.exclude([outstanding, think], "without 'model: closed'")
-      if load.pattern != .burst { reader.exclude([burst], "without 'pattern: burst'") }
-      if load.pattern == .poisson { reader.exclude([together], "with 'pattern: poisson'") }
+      reader.rejectAndOmit([outstanding, think], "without 'model: closed'")
+      if load.pattern != .burst { reader.rejectAndOmit([burst], "without 'pattern: burst'") }
+      if load.pattern == .poisson { reader.rejectAndOmit([together], "with 'pattern: poisson'") }
       reader.require(.openLoad, for: ofOpen + [model, commands])
     }
   }

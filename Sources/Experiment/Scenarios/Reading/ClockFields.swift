@@ -1,14 +1,14 @@
 import Determinism
 
-/// The fields of `clocks:`.
+/// Declares and parses the fields of `clocks:`.
 enum ClockFields {
-  private static let nodes = Field("nodes", Kind<NodeSet>.nodes, "all", "Whose clocks.")
+  private static let nodes = Field("nodes", Kind<NodeSet>.nodes, "all", "The affected nodes.")
   private static let skew = Field(
-    "skew", Kind<Int64>.signedDuration, "0 ms", "By how much they are ahead; below 0, behind.")
+    "skew", Kind<Int64>.signedDuration, "0 ms", "The offset from true time; positive means ahead.")
   private static let drift = Field(
-    "drift", Kind<Int64>.drift, "0 ppm", "How much too fast they run; below 0, too slowly.")
+    "drift", Kind<Int64>.drift, "0 ppm", "The rate error; positive means fast.")
   private static let from = Field(
-    "from", Kind<Ticks>.duration, "0 ms", "From when; the skew changes in a step then.")
+    "from", Kind<Ticks>.duration, "0 ms", "The start time. The clock jumps to the new skew then.")
 
   private static let rule = Kind<ClockRule>.object("a clock rule", [nodes, skew, drift, from]) {
     ClockRule(

@@ -4,14 +4,14 @@ import Faults
 
 /// Detects fields that are set but cannot affect the run.
 extension CrossChecks {
-  func checkEffects() {
+  func reportIneffectiveFields() {
     // After an error some values are placeholders, which would cause false diagnostics.
     guard !reader.reading.diagnostics.hasErrors else { return }
     if !reader.has(TopFields.gst), scenario.liveness == nil {
       reader.refuse([TopFields.delta], "without 'gst' or 'liveness'")
     }
     if scenario.schedule == nil, let end = scenario.loadEnd, scenario.clients.load.start > end {
-      report(
+      reportNoEffect(
         ["clients", "load", "start"], "the load never starts",
         hint: "start it before \(durationText(end)), or raise 'duration'", isError: true)
     }
@@ -19,55 +19,60 @@ extension CrossChecks {
     guard reader.reading.listsSettings else { return }
     checkOverriddenLinks()
     checkOverriddenBandwidth()
-    checkStarts(["crashes"], scenario.crashes.map(\.from))
-    checkStarts(["pauses"], scenario.pauses.map(\.from))
-    checkStarts(["partitions"], scenario.partitions.map(\.from))
+    checkStartTimes(["crashes"], scenario.crashes.map(\.from))
+    checkStartTimes(["pauses"], scenario.pauses.map(\.from))
+    checkStartTimes(["partitions"], scenario.partitions.map(\.from))
     // The steps of a schedule can go beyond the duration.
     guard scenario.schedule == nil else { return }
-    checkStarts(["byzantine"], scenario.byzantine.map(\.from))
-    for rule in scenario.clocks { checkStarts(["clocks", rule.name], [rule.from]) }
-    if scenario.gst != .never { checkStarts(["gst"], [scenario.gst], of: "synchrony") }
+    checkStartTimes(["byzantine"], scenario.byzantine.map(\.from))
+    for rule in scenario.clocks { checkStartTimes(["clocks", rule.name], [rule.from]) }
+    if scenario.gst != .never { checkStartTimes(["gst"], [scenario.gst], of: "synchrony") }
     for store in scenario.stores {
       let (path, faults) = (["stores", store.name, "faults"], store.value.faults)
-      checkStarts(path, faults.map(\.from))
-      if let idle = faults.firstIndex(where: { $0.kind == .delay && $0.by == .zero }) {
-        report(
-          path + ["\(idle)"], "this fault delays no write", hint: "set 'by', as in 'by: 20 ms'")
+      checkStartTimes(path, faults.map(\.from))
+      if let ineffective = faults.firstIndex(where: { $0.kind == .delay && $0.by == .zero }) {
+        reportNoEffect(
+          path + ["\(ineffective)"], "this fault delays no write",
+          hint: "set 'by', as in 'by: 20 ms'")
       }
     }
   }
 
   /// Reports `no-effect` at a path, or at its nearest parent in the file.
-  private func report(_ path: [String], _ message: String, hint: String, isError: Bool = false) {
+  private func reportNoEffect(
+    _ path: [String], _ message: String, hint: String, isError: Bool = false
+  ) {
     let node = path.indices.compactMap { reader.node.at(path[...$0]) }.last ?? reader.node
     reader.reading.report(
       .noEffect, node.place, severity: isError ? .error : .warning, message, hint: hint)
   }
 
-  private func checkStarts(_ path: [String], _ times: [Ticks], of subject: String = "this fault") {
+  private func checkStartTimes(
+    _ path: [String], _ times: [Ticks], of subject: String = "this fault"
+  ) {
     guard let late = times.firstIndex(where: { $0 > scenario.duration }) else { return }
-    report(
+    reportNoEffect(
       path + ["\(late)"], "\(subject) begins after the end of the run",
       hint: "'duration' is \(durationText(scenario.duration))")
   }
 
   /// Reports a bandwidth rule that is empty, or whose rate later rules replace at every node.
   private func checkOverriddenBandwidth() {
-    let written = reader.node["bandwidth"].flatMap(reader.reading.resolved)?.entries ?? []
-    let names = BandwidthFields.defaultFirst(written, \.key).map(\.key)
+    let written = reader.node["bandwidth"].flatMap(reader.reading.resolveReference)?.entries ?? []
+    let names = BandwidthFields.movingDefaultFirst(written, \.key).map(\.key)
     var (incoming, outgoing) = (NodeSet(), NodeSet())
     for (name, rule) in zip(names, scenario.bandwidth).reversed() {
       func check(_ key: String, _ covered: inout NodeSet) {
         defer { covered = covered.union(rule.nodes) }
         guard rule.nodes.subtracting(covered).isEmpty else { return }
         let path = ["bandwidth", name, key]
-        report(
+        reportNoEffect(
           path, "'\(key)' has no effect: later rules replace it at every node",
           hint: "'default' applies first, then the other rules in order",
           isError: reader.reading.pinned.contains(path))
       }
       if rule.nodes.isEmpty || rule.incoming == nil && rule.outgoing == nil {
-        report(
+        reportNoEffect(
           ["bandwidth", name], "this rule limits nothing", hint: "it needs nodes, and 'in' or 'out'"
         )
         continue
@@ -83,16 +88,16 @@ extension CrossChecks {
   /// `--set` sets the field, because all its values would give the same run.
   private func checkOverriddenLinks() {
     let (reading, rules) = (reader.reading, scenario.links)
-    guard let written = reader.node[TopFields.links.name].flatMap(reading.resolved),
+    guard let written = reader.node[TopFields.links.name].flatMap(reading.resolveReference),
       written.entries.count * rules.count * scenario.nodeCount <= 1 << 20
     else { return }
     let fields = rules.map { rule in
-      written[rule.name].flatMap(reading.resolved)?.entries.map(\.key)
+      written[rule.name].flatMap(reading.resolveReference)?.entries.map(\.key)
         ?? (rule.delay == nil ? [] : ["delay"]) + (rule.bytesPerSecond == nil ? [] : ["bandwidth"])
     }
     for (index, rule) in rules.enumerated() {
       for entry in written[rule.name]?.entries ?? []
-      where entry.key != "from" && entry.key != "to" && entry.place != Reading.nowhere {
+      where entry.key != "from" && entry.key != "to" && entry.place != Reading.noLocation {
         let later = rules.indices.filter { $0 > index && fields[$0].contains(entry.key) }.map {
           rules[$0]
         }

@@ -12,14 +12,14 @@ struct CrossChecks {
   func run() {
     checkSizes()
     checkWarmup()
-    checkLiars()
+    checkByzantineCount()
     checkTwins()
     checkLiveness()
-    checkHealing()
-    checkSaying()
+    checkLivenessStart()
+    checkInjectedMessages()
     checkExpectations()
     checkFeatures()
-    checkEffects()
+    reportIneffectiveFields()
     if !reading.diagnostics.hasErrors, !reading.system.isStandIn { runSystemCheck() }
   }
 
@@ -51,7 +51,7 @@ struct CrossChecks {
       reading.report(
         .tooFewReplicas, reader.place(of: TopFields.replicas),
         "\(size.replicas) replicas cannot tolerate f = \(size.faults): n must be at least 3f + 1",
-        hint: "take \(boundedSize(size)), or say 'unsafe: true' to study less")
+        hint: "take \(suggestedClusterSize(size)), or set 'unsafe: true' to allow this")
     } else if 2 * size.quorum - size.replicas <= size.faults {
       let common = max(0, 2 * size.quorum - size.replicas)
       reading.report(
@@ -60,18 +60,18 @@ struct CrossChecks {
           + "\(common) of the replicas, and \(size.faults) may be Byzantine",
         hint: "take quorum: "
           + "\(ClusterSize.quorum(replicas: size.replicas, faults: size.faults)), "
-          + "or say 'unsafe: true' to study less")
+          + "or set 'unsafe: true' to allow this")
     }
   }
 
   /// Suggests how to satisfy n ≥ 3f + 1: a larger n if within the limit, otherwise a smaller f.
-  private func boundedSize(_ size: ClusterSize) -> String {
+  private func suggestedClusterSize(_ size: ClusterSize) -> String {
     let needed = 3 * size.faults + 1
     return needed <= ClusterSize.maxReplicas
       ? "n: \(needed)" : "f: \((size.replicas - 1) / 3) or less"
   }
 
-  private func checkLiars() {
+  private func checkByzantineCount() {
     guard let replicas = reading.groups.first(where: { $0.role == .replicas }),
       !scenario.cluster.isUnsafe
     else { return }
@@ -83,7 +83,7 @@ struct CrossChecks {
           .tooManyLiars,
           reader.node.at(["check", "byzantine"])?.place ?? reader.place(of: TopFields.check),
           "\(liars) \(replicas.plural) are Byzantine, more than f = \(scenario.cluster.faults)",
-          hint: "say 'unsafe: true' to study it")
+          hint: "set 'unsafe: true' to allow this")
       }
     }
     let stores = scenario.faultPlan.lyingStores
@@ -93,19 +93,19 @@ struct CrossChecks {
     reading.report(
       .tooManyLiars,
       isOfStores ? reader.place(of: TopFields.stores) : reader.place(of: TopFields.byzantine),
-      "\(liars) \(replicas.plural) are Byzantine\(stores.isEmpty ? "" : " or have lying stores"), "
+      "\(liars) \(replicas.plural) are Byzantine\(stores.isEmpty ? "" : " or have Byzantine stores"), "
         + "more than f = \(scenario.cluster.faults)",
-      hint: "say 'unsafe: true' to study it")
+      hint: "set 'unsafe: true' to allow this")
   }
 
   /// Checks that no node has the Twins behaviour twice.
   private func checkTwins() {
-    var doubled = NodeSet()
-    for twin in scenario.faultPlan.twins where !doubled.insert(twin.node) {
+    var duplicated = NodeSet()
+    for twin in scenario.faultPlan.twins where !duplicated.insert(twin.node) {
       reading.report(
         .overlappingFaults, reader.place(of: TopFields.byzantine),
         "\(reading.groups.name(of: twin.node)) has twins twice",
-        hint: "a node exists twice at most; give its second copy one side")
+        hint: "a node has at most two copies; keep one 'twins' behaviour")
       return
     }
   }
@@ -123,7 +123,7 @@ struct CrossChecks {
     if let after = phase.after, after + phase.within > scenario.duration {
       reading.report(
         .outOfRange, reader.place(of: TopFields.liveness),
-        "the run ends at \(durationText(scenario.duration)), before what is demanded within "
+        "the run ends at \(durationText(scenario.duration)), before the progress required within "
           + "\(durationText(phase.within)) after \(durationText(after)) is due",
         hint: "let the duration be \(durationText(after + phase.within)) at least")
     }
@@ -131,7 +131,7 @@ struct CrossChecks {
 
   /// Rejects expectations about properties that are not checked.
   private func checkExpectations() {
-    for entry in reader.node["expect"].flatMap(reading.resolved)?.entries ?? []
+    for entry in reader.node["expect"].flatMap(reading.resolveReference)?.entries ?? []
     where reading.system.properties.contains(entry.key)
       && !scenario.properties.contains(entry.key)
     {
@@ -179,7 +179,7 @@ struct CrossChecks {
       for length in path.indices {
         if let node = reader.node.at(path[...length]) { place = node.place }
       }
-      if place == reader.node.place { place = Reading.nowhere }
+      if place == reader.node.place { place = Reading.noLocation }
       reading.report(.systemCheck, place, complaint.message, hint: complaint.hint)
     }
   }

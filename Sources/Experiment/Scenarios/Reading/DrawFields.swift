@@ -1,44 +1,44 @@
 import Determinism
 
-/// The fields of `draw:`.
+/// Declares and parses the fields of `draw:`.
 enum DrawFields {
   private static let chance = Field(
     "chance", Kind<Probability>.probability, "100 %",
-    "The chance that the field is drawn; otherwise it stays as the file has it. Without values to "
-      + "draw from: the chance that it is there; otherwise it is left out.")
+    "The probability of drawing a value; otherwise the file's value applies. If there is "
+      + "nothing to draw from, the probability that the field is kept.")
   private static let oneOf = Field(
-    "oneOf", Kind.list(of: Kind<String>.raw), "[]", "The values, each equally likely.")
+    "oneOf", Kind.list(of: Kind<String>.rawText), "[]", "The values, each equally likely.")
   private static let between = Field(
-    "between", Kind.list(of: Kind<String>.raw), "[]",
-    "The ends of a range, in place of values: numbers with a unit, or nodes such as `replica 0`.")
+    "between", Kind.list(of: Kind<String>.rawText), "[]",
+    "An inclusive range to draw from: numbers with a unit, or nodes such as `replica 0`.")
   private static let some = Field.optional(
-    "some", Kind<NodeSet>.nodes, saying: "not drawn so",
-    "The nodes of which `count` are chosen, in place of values.")
+    "some", Kind<NodeSet>.nodes, saying: "none",
+    "Draws `count` of these nodes.")
   private static let count = Field(
-    "count", Kind<[Int]>.list(of: .count(0...1_024), most: 2, allowsSingle: true), "[1]",
-    "With `some`: how many nodes, or `[least, most]`.")
+    "count", Kind<[Int]>.list(of: .count(0...1_024), maxCount: 2, allowsSingle: true), "[1]",
+    "With `some`: the number of nodes, or `[min, max]`.")
   private static let split = Field.optional(
-    "split", Kind<NodeSet>.nodes, saying: "not drawn so",
-    "The nodes that are split into two sides, in place of values.")
+    "split", Kind<NodeSet>.nodes, saying: "none",
+    "Splits these nodes into two random sides.")
 
-  private static let one = Kind<Draw>.object(
+  private static let drawRule = Kind<Draw>.object(
     "a draw", [chance, oneOf, between, some, count, split]
   ) { reader in
-    Draw(chance: reader[chance], source: source(reader))
+    Draw(chance: reader[chance], source: readSource(reader))
   }
 
-  private static func source(_ reader: ObjectReader) -> Draw.Source {
+  private static func readSource(_ reader: ObjectReader) -> Draw.Source {
     let reading = reader.reading
     let (values, ends) = (reader[oneOf], reader[between])
-    let (pool, numbers, dealt) = (reader[some], reader[count], reader[split])
-    let given = [!values.isEmpty, !ends.isEmpty, pool != nil, dealt != nil]
+    let (pool, numbers, splitNodes) = (reader[some], reader[count], reader[split])
+    let given = [!values.isEmpty, !ends.isEmpty, pool != nil, splitNodes != nil]
     if given.count(where: { $0 }) > 1 {
       reading.report(
         .conflictingFields, reader.node.place,
         "a draw has one of 'oneOf', 'between', 'some' and 'split'",
         hint: "write 'oneOf: [0 %, 1 %]' or 'between: [0 %, 5 %]'")
     }
-    if !reader.has(some) { reader.exclude([count], "without 'some'") }
+    if !reader.has(some) { reader.rejectAndOmit([count], "without 'some'") }
     if !values.isEmpty { return .oneOf(values) }
     if let first = ends.first {
       if ends.count != 2 {
@@ -49,34 +49,37 @@ enum DrawFields {
       return .between(first, ends[ends.count - 1])
     }
     if let pool {
-      let (least, most) = (numbers.min() ?? 1, numbers.max() ?? 1)
-      if most > pool.count, !reading.system.isStandIn {
+      let (minCount, maxCount) = (numbers.min() ?? 1, numbers.max() ?? 1)
+      if maxCount > pool.count, !reading.system.isStandIn {
         reading.report(
-          .outOfRange, reader.place(of: count), "\(most) of \(pool.count) nodes cannot be chosen",
+          .outOfRange, reader.place(of: count),
+          "\(maxCount) of \(pool.count) nodes cannot be chosen",
           hint: "at most \(pool.count)")
       }
-      return .some(pool, least...most)
+      return .some(pool, minCount...maxCount)
     }
-    guard let dealt else { return .asWritten }
-    if dealt.count < 2, !reading.system.isStandIn {
+    guard let splitNodes else { return .asWritten }
+    if splitNodes.count < 2, !reading.system.isStandIn {
       reading.report(
         .outOfRange, reader.place(of: split), "two sides need two nodes at least",
         hint: "write 'split: all'")
     }
-    return .split(dealt)
+    return .split(splitNodes)
   }
 
   /// The fields that must be the same for all seeds, and so cannot be drawn.
-  private static let fixed =
-    TopFields.ofFile + [
+  private static let undrawableFields =
+    TopFields.sharedByAllCases + [
       "variant", "crypto", "formulas", "properties", "draw", "canary", "schedule", "check",
       "expect",
     ]
 
   /// Accepts a mapping from field paths to draw rules.
-  static let draws = Kind<[Named<Draw>]>.map(from: "field paths", to: one) { entry, reading in
+  static let draws = Kind<[Named<Draw>]>.map(from: "field paths", to: drawRule) { entry, reading in
     guard reading.checkPath(entry) else { return false }
-    guard let field = reading.field(among: fixed, changedBy: entry.key) else { return true }
+    guard let field = reading.field(among: undrawableFields, changedBy: entry.key) else {
+      return true
+    }
     reading.report(
       .badPath, entry.place, "'\(field)' cannot be drawn",
       hint: "it is the same for all seeds of a case")

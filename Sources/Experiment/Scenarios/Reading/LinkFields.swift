@@ -1,32 +1,32 @@
 import Determinism
 import Faults
 
-/// The fields of `links:`.
+/// Declares and parses the fields of `links:`.
 enum LinkFields {
   private static let from = Field(
     "from", Kind<NodeSet>.nodes, "all", "The senders: `all`, a group, a node, or a list.")
   private static let to = Field("to", Kind<NodeSet>.nodes, "all", "The receivers.")
   private static let delay = Field.optional(
     "delay", Kind<Delay>.delay, saying: "from earlier rules, else 0 ms",
-    "The time from departure to arrival.")
+    "The one-way propagation delay.")
   private static let jitter = Field.optional(
     "jitter", Kind<Delay>.delay, saying: "from earlier rules, else 0 ms",
     "An extra delay, drawn independently.")
   private static let loss = Field.optional(
     "loss", Kind<Probability>.probability, saying: "from earlier rules, else 0 %",
-    "The chance that a message never arrives.")
+    "The probability that a message is lost.")
   private static let duplicate = Field.optional(
     "duplicate", Kind<Probability>.probability, saying: "from earlier rules, else 0 %",
-    "The chance that it arrives twice.")
+    "The probability that a message is duplicated.")
   private static let reorder = Field.optional(
     "reorder", ReorderFields.kind, saying: "from earlier rules, else never",
     "Holds messages back, so that later ones overtake them.")
   private static let corrupt = Field.optional(
     "corrupt", Kind<Probability>.probability, saying: "from earlier rules, else 0 %",
-    "The chance that a bit of it flips.")
+    "The probability that one bit of a message is flipped.")
   private static let bandwidth = Field.optional(
     "bandwidth", Kind<UInt64>.bandwidth, saying: "from earlier rules, else unlimited",
-    "What the link carries, one message after the other.")
+    "The bandwidth of each link.")
   private static let fifo = Field.optional(
     "fifo", Kind<Bool>.boolean, saying: "from earlier rules, else false",
     "Whether messages keep their order.")
@@ -51,7 +51,7 @@ enum LinkFields {
     read: { node, reading in
       var node = node
       if case .mapping(let entries) = node.content {
-        node.content = .mapping(withDefault(entries))
+        node.content = .mapping(addingDefaultRule(entries))
       }
       return map.read(node, reading)?.map { named in
         var rule = named.value
@@ -62,17 +62,17 @@ enum LinkFields {
     write: { _ in nil })
 
   /// The values of the `default` rule where the file omits them.
-  private static let standard: [(String, String)] = [
+  private static let defaultValues: [(String, String)] = [
     ("from", "all"), ("to", "all"), ("delay", "0 ms"), ("jitter", "0 ms"), ("loss", "0 %"),
     ("duplicate", "0 %"), ("corrupt", "0 %"), ("bandwidth", "unlimited"), ("fifo", "false"),
   ]
 
-  private static func withDefault(_ entries: [YAMLEntry]) -> [YAMLEntry] {
+  private static func addingDefaultRule(_ entries: [YAMLEntry]) -> [YAMLEntry] {
     var first = entries.first { $0.key == "default" }
     var fields: [YAMLEntry] = []
-    for (name, text) in standard where first?.value[name] == nil {
-      let value = YAMLNode(content: .scalar(text, isPlain: true), place: Reading.nowhere)
-      fields.append(YAMLEntry(key: name, place: Reading.nowhere, value: value))
+    for (name, text) in defaultValues where first?.value[name] == nil {
+      let value = YAMLNode(content: .scalar(text, isPlain: true), place: Reading.noLocation)
+      fields.append(YAMLEntry(key: name, place: Reading.noLocation, value: value))
     }
     if let given = first {
       // If `default` is not a mapping, the rule's parser reports the error.
@@ -82,13 +82,13 @@ enum LinkFields {
     let rule =
       first
       ?? YAMLEntry(
-        key: "default", place: Reading.nowhere,
-        value: YAMLNode(content: .mapping(fields), place: Reading.nowhere))
+        key: "default", place: Reading.noLocation,
+        value: YAMLNode(content: .mapping(fields), place: Reading.noLocation))
     return [rule] + entries.filter { $0.key != "default" }
   }
 }
 
-/// The fields of `bandwidth:`.
+/// Declares and parses the fields of `bandwidth:`.
 enum BandwidthFields {
   private static let nodes = Field("nodes", Kind<NodeSet>.nodes, "all", "The nodes.")
   private static let incoming = Field.optional(
@@ -105,26 +105,26 @@ enum BandwidthFields {
     })
 
   /// Moves the rule named `default` to the front.
-  static func defaultFirst<Rule>(_ rules: [Rule], _ name: (Rule) -> String) -> [Rule] {
+  static func movingDefaultFirst<Rule>(_ rules: [Rule], _ name: (Rule) -> String) -> [Rule] {
     rules.filter { name($0) == "default" } + rules.filter { name($0) != "default" }
   }
 }
 
 /// The probability that a link reorders a message, and the extra delay if it does.
-struct Reorder: Sendable {
+struct ReorderSettings: Sendable {
   var chance: Probability
   var by: Ticks
 }
 
-/// The fields of `reorder:` of a link rule.
+/// Declares and parses the fields of `reorder:` of a link rule.
 enum ReorderFields {
   private static let chance = Field(
-    "chance", Kind<Probability>.probability, absent: .required(standIn: .never),
-    "The chance that a message is held back.")
+    "chance", Kind<Probability>.probability, absent: .required(placeholder: .never),
+    "The probability that a message gets an extra delay.")
   private static let by = Field(
-    "by", Kind<Ticks>.duration, absent: .required(standIn: .zero), "For how long.")
+    "by", Kind<Ticks>.duration, absent: .required(placeholder: .zero), "The extra delay.")
 
-  static let kind = Kind<Reorder>.object("reordering", [chance, by]) {
-    Reorder(chance: $0[chance], by: $0[by])
+  static let kind = Kind<ReorderSettings>.object("reordering", [chance, by]) {
+    ReorderSettings(chance: $0[chance], by: $0[by])
   }
 }

@@ -1,6 +1,6 @@
 import Determinism
 
-/// The fields of `liveness:`.
+/// Declares and parses the fields of `liveness:`.
 enum LivenessFields {
   private static let core = Field(
     "core", Kind<NodeSet>.nodes.optional,
@@ -13,9 +13,9 @@ enum LivenessFields {
   static let within = Field(
     "within", Kind<Ticks>.positiveDuration.optional,
     absent: .derived(nil, saying: "computed by the system"),
-    "How soon after that every request must complete.")
+    "The deadline for completing every request, measured from stabilisation.")
 
-  static let kind = Kind<Liveness>.object("a second phase", [core, after, within]) { reader in
+  static let kind = Kind<Liveness>.object("a liveness phase", [core, after, within]) { reader in
     let bound = reader[within]
     return Liveness(
       core: reader[core] ?? NodeSet(), after: reader[after], within: bound ?? Ticks(1),
@@ -23,9 +23,10 @@ enum LivenessFields {
   }
 
   /// Removes Byzantine nodes from `core`, then adds correct replicas until it is a quorum.
-  static func completed(_ core: NodeSet, replicas: NodeSet, liars: NodeSet, quorum: Int) -> NodeSet
+  static func fillToQuorum(_ core: NodeSet, replicas: NodeSet, byzantine: NodeSet, quorum: Int)
+    -> NodeSet
   {
-    let correct = replicas.subtracting(liars)
+    let correct = replicas.subtracting(byzantine)
     var core = core.intersection(correct)
     for replica in correct where core.count < quorum { core.insert(replica) }
     return core

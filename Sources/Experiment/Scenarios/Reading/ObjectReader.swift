@@ -44,7 +44,7 @@ final class ObjectReader {
   /// Returns the location of the field's value, or of the mapping if the field is omitted.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
-  func place<Value>(of field: Field<Value>) -> Place { node[field.name]?.place ?? node.place }
+  func place<Value>(of field: Field<Value>) -> SourceRange { node[field.name]?.place ?? node.place }
 
   /// The value of a field, or its default if the field is omitted or invalid.
   subscript<Value>(field: Field<Value>) -> Value { read(field).value }
@@ -55,14 +55,14 @@ final class ObjectReader {
   func read<Value>(_ field: Field<Value>) -> (value: Value, isGiven: Bool) {
     unread.removeAll { $0 == field.name }
     let mark = reading.settings.count
-    defer { keepSettings(of: field.name, from: mark) }
-    return reading.within(field.name) {
+    defer { collectSettings(of: field.name, from: mark) }
+    return reading.withPathComponent(field.name) {
       if let child = node[field.name] {
         if let value = reading.read(field.kind, child) { return (value, true) }
-        return (reading.quietly { standIn(field) }, false)
+        return (reading.quietly { fallbackValue(field) }, false)
       }
       switch field.absent {
-      case .text, .value: return (standIn(field), false)
+      case .text, .value: return (fallbackValue(field), false)
       case .derived(let value, _): return (value, false)
       case .required(let value):
         reading.report(
@@ -75,7 +75,7 @@ final class ObjectReader {
 
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
-  private func standIn<Value>(_ field: Field<Value>) -> Value {
+  private func fallbackValue<Value>(_ field: Field<Value>) -> Value {
     switch field.absent {
     case .text(let text):
       guard let value = reading.readDefault(field.kind, text) else {
@@ -86,7 +86,7 @@ final class ObjectReader {
     }
   }
 
-  private func keepSettings(of name: String, from mark: Int) {
+  private func collectSettings(of name: String, from mark: Int) {
     guard let index = fields.firstIndex(where: { $0.name == name }) else { return }
     settings.append((index, reading.takeSettings(from: mark)))
   }
@@ -94,28 +94,33 @@ final class ObjectReader {
   /// Records the computed default of an omitted field in the list of settings.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
-  func note<Value>(_ field: Field<Value>, _ text: String) {
+  func recordComputedDefault<Value>(_ field: Field<Value>, _ text: String) {
     let mark = reading.settings.count
-    reading.within(field.name) { reading.note(text) }
-    keepSettings(of: field.name, from: mark)
+    reading.withPathComponent(field.name) { reading.recordSetting(text) }
+    collectSettings(of: field.name, from: mark)
   }
 
   /// Records the computed default of an omitted nested field in the list of settings.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
-  func note<Outer, Value>(_ outer: Field<Outer>, _ field: Field<Value>, _ text: String) {
+  func recordComputedDefault<Outer, Value>(
+    _ outer: Field<Outer>, _ field: Field<Value>, _ text: String
+  ) {
     let mark = reading.settings.count
-    reading.within(outer.name) { reading.within(field.name) { reading.note(text) } }
-    keepSettings(of: outer.name, from: mark)
+    reading.withPathComponent(outer.name) {
+      reading.withPathComponent(field.name) { reading.recordSetting(text) }
+    }
+    collectSettings(of: outer.name, from: mark)
   }
 
   /// Reports `no-effect` for each of these fields that the scenario sets.
   func refuse(
-    _ idle: [any AnyField], _ reason: String, severity: Severity = .error,
+    _ ineffective: [any AnyField], _ reason: String, severity: Severity = .error,
     hint: String = "remove it; a case or --set removes a field with the value 'off'"
   ) {
     for entry in node.entries
-    where entry.place.text != Reading.nowhere.text && idle.contains(where: { $0.name == entry.key })
+    where entry.place.text != Reading.noLocation.text
+      && ineffective.contains(where: { $0.name == entry.key })
     {
       reading.report(
         .noEffect, entry.place, severity: severity, "'\(entry.key)' has no effect \(reason)",
@@ -124,9 +129,9 @@ final class ObjectReader {
   }
 
   /// Rejects these fields, and removes their defaults from the list of settings.
-  func exclude(_ idle: [any AnyField], _ reason: String) {
-    refuse(idle, reason)
-    settings.removeAll { part in idle.contains { $0.name == fields[part.field].name } }
+  func rejectAndOmit(_ ineffective: [any AnyField], _ reason: String) {
+    refuse(ineffective, reason)
+    settings.removeAll { part in ineffective.contains { $0.name == fields[part.field].name } }
   }
 
   /// Rejects these fields unless the system implements `setting`.
@@ -144,7 +149,7 @@ final class ObjectReader {
   func finish() {
     precondition(unread.isEmpty, "fields are in the table but not read: \(unread)")
     for index in fields.indices {
-      for part in settings where part.field == index { reading.giveBack(part.list) }
+      for part in settings where part.field == index { reading.appendSettings(part.list) }
     }
   }
 }

@@ -1,23 +1,23 @@
 import Determinism
 import Faults
 
-/// The fields of `crashes:`.
+/// Declares and parses the fields of `crashes:`.
 enum CrashFields {
   private static let node = Field(
-    "node", Kind<NodeSet>.nodes, absent: .required(standIn: []), "The nodes that crash."
+    "node", Kind<NodeSet>.nodes, absent: .required(placeholder: []), "The nodes that crash."
   )
   private static let at = Field(
-    "at", Kind<Ticks>.duration, absent: .required(standIn: .zero), "When.")
+    "at", Kind<Ticks>.duration, absent: .required(placeholder: .zero), "The time of the crash.")
   private static let restart = Field(
     "restart", Kind<Ticks>.durationOrNever, "never",
-    "When they restart from their stores.")
+    "The time at which the nodes restart from their stores.")
 
   private static let every = Field.optional(
     "every", Kind<Ticks>.positiveDuration, saying: "once",
     "Repeats the crash with this period.")
 
   static let kind = Kind<Outage>.object("a crash", [node, at, restart, every]) { reader in
-    let (start, end) = reader.window(at, restart)
+    let (start, end) = reader.readInterval(at, restart)
     let period = reader[every]
     if let period, end - start >= period {
       reader.reading.report(
@@ -29,17 +29,17 @@ enum CrashFields {
   }
 }
 
-/// The fields of `pauses:`.
+/// Declares and parses the fields of `pauses:`.
 enum PauseFields {
   private static let node = Field(
-    "node", Kind<NodeSet>.nodes, absent: .required(standIn: []), "Who stands still.")
+    "node", Kind<NodeSet>.nodes, absent: .required(placeholder: []), "The nodes that pause.")
   private static let at = Field(
-    "at", Kind<Ticks>.duration, absent: .required(standIn: .zero), "From when.")
+    "at", Kind<Ticks>.duration, absent: .required(placeholder: .zero), "The start time.")
   private static let until = Field(
-    "until", Kind<Ticks>.durationOrNever, absent: .required(standIn: .never), "Until when.")
+    "until", Kind<Ticks>.durationOrNever, absent: .required(placeholder: .never), "The end time.")
 
   static let kind = Kind<Outage>.object("a pause", [node, at, until]) { reader in
-    let (start, end) = reader.window(at, until)
+    let (start, end) = reader.readInterval(at, until)
     return Outage(nodes: reader[node], from: start, until: end)
   }
 }

@@ -1,10 +1,10 @@
 import Determinism
 import Faults
 
-/// The fields of `partitions:`.
+/// Declares and parses the fields of `partitions:`.
 enum PartitionFields {
   /// The values of a partition's `kind:` field.
-  enum Shape: String, CaseIterable, Sendable {
+  enum PartitionKind: String, CaseIterable, Sendable {
     case symmetric
     case oneWay = "one-way"
     case flapping
@@ -12,28 +12,28 @@ enum PartitionFields {
   }
 
   private static let shape = Field(
-    "kind", Kind<Shape>.word("partition"), "symmetric",
+    "kind", Kind<PartitionKind>.keyword("partition"), "symmetric",
     "`symmetric`; `one-way`: nothing passes from an earlier side to a later one; `flapping`: "
       + "closed and open in turn; `permanent`: never healed.")
-  private static let from = Field("from", Kind<Ticks>.duration, "0 ms", "When it begins.")
+  private static let from = Field("from", Kind<Ticks>.duration, "0 ms", "The start time.")
   private static let until = Field(
-    "until", Kind<Ticks>.durationOrNever, "never", "When it is healed.")
+    "until", Kind<Ticks>.durationOrNever, "never", "The time at which the partition heals.")
   private static let period = Field.optional(
-    "period", PeriodFields.either, saying: "needed for flapping",
+    "period", FlappingPeriodFields.either, saying: "needed for flapping",
     "For `flapping`: the length of a cycle, half closed and half open; or `closed` and `open` separately."
   )
   private static let sides = Field(
-    "sides", Kind.list(of: Kind<NodeSet>.nodes, most: 256), absent: .required(standIn: []),
+    "sides", Kind.list(of: Kind<NodeSet>.nodes, maxCount: 256), absent: .required(placeholder: []),
     "The groups of nodes that cannot reach each other; other nodes are not affected.")
 
   static let kind = Kind<Partition>.object(
     "a partition", [shape, from, until, period, sides]
   ) { reader in
     let form = reader[shape]
-    let (start, end) = reader.window(from, until)
+    let (start, end) = reader.readInterval(from, until)
     let cycle = reader[period]
     let groups = reader[sides]
-    check(groups, form, reader)
+    validateSides(groups, form, reader)
     if form == .permanent, end != .never {
       reader.reading.report(
         .conflictingFields, reader.place(of: until), "a permanent partition has no 'until'",
@@ -49,7 +49,9 @@ enum PartitionFields {
     return Partition(partitionShape(form, cycle), sides: groups, from: start, until: end)
   }
 
-  private static func partitionShape(_ form: Shape, _ cycle: Period?) -> Partition.Shape {
+  private static func partitionShape(_ form: PartitionKind, _ cycle: FlappingPeriod?)
+    -> Partition.Shape
+  {
     switch form {
     case .symmetric, .permanent: .symmetric
     case .oneWay: .oneWay
@@ -57,7 +59,9 @@ enum PartitionFields {
     }
   }
 
-  private static func check(_ sides: [NodeSet], _ form: Shape, _ reader: ObjectReader) {
+  private static func validateSides(
+    _ sides: [NodeSet], _ form: PartitionKind, _ reader: ObjectReader
+  ) {
     let reading = reader.reading
     guard !reading.system.isStandIn, let node = reader.node["sides"] else { return }
     guard case .sequence(let items) = node.content, items.count == sides.count else { return }
@@ -82,32 +86,32 @@ enum PartitionFields {
 }
 
 /// The times for which a flapping partition blocks (`closed`) and passes (`open`) messages.
-struct Period: Sendable {
+struct FlappingPeriod: Sendable {
   var closed: Ticks
   var open: Ticks
 }
 
-/// The fields of `period:` of a partition.
-enum PeriodFields {
+/// Declares and parses the fields of `period:` of a partition.
+enum FlappingPeriodFields {
   private static let closed = Field(
-    "closed", Kind<Ticks>.positiveDuration, absent: .required(standIn: Ticks(1)),
+    "closed", Kind<Ticks>.positiveDuration, absent: .required(placeholder: Ticks(1)),
     "How long no message passes.")
   private static let open = Field(
-    "open", Kind<Ticks>.positiveDuration, absent: .required(standIn: Ticks(1)),
+    "open", Kind<Ticks>.positiveDuration, absent: .required(placeholder: Ticks(1)),
     "How long messages pass.")
 
-  private static let object = Kind<Period>.object("a period", [closed, open]) {
-    Period(closed: $0[closed], open: $0[open])
+  private static let object = Kind<FlappingPeriod>.object("a period", [closed, open]) {
+    FlappingPeriod(closed: $0[closed], open: $0[open])
   }
 
-  static let either = Kind<Period>(
+  static let either = Kind<FlappingPeriod>(
     shape: .either([Kind<Ticks>.positiveDuration.shape, object.shape]),
     read: { node, reading in
       if case .mapping = node.content { return object.read(node, reading) }
       guard let cycle = Kind<Ticks>.positiveDuration.read(node, reading) else { return nil }
-      reading.note(durationText(cycle))
+      reading.recordSetting(durationText(cycle))
       let half = Ticks(cycle.microseconds / 2)
-      return Period(closed: cycle - half, open: max(half, Ticks(1)))
+      return FlappingPeriod(closed: cycle - half, open: max(half, Ticks(1)))
     },
     write: { _ in nil })
 }

@@ -8,16 +8,16 @@ final class Reading {
   /// The maximum number of warnings and notes. Further ones are dropped, and parsing continues.
   static let maxWarnings = 100
   /// The maximum length of a chain of variables that refer to each other.
-  static let longestChain = 16
+  static let maxReferenceChain = 16
   /// The maximum number of `let:` variables.
-  static let maxLets = 1_000
+  static let maxVariables = 1_000
   /// The location of values that are not in any source text, such as defaults.
-  static let nowhere = Place(text: -1, range: 0..<0)
+  static let noLocation = SourceRange(text: -1, range: 0..<0)
 
   /// The source texts: the file, then each `--set` override.
   let texts: [SourceText]
   /// The `let:` variables, in file order.
-  let lets: [YAMLEntry]
+  let variables: [YAMLEntry]
   /// The `let:` variables, indexed by name.
   private let values: [String: YAMLNode]
   /// The selected system's schema. Parsing adds the scenario's formulas to its properties.
@@ -32,12 +32,12 @@ final class Reading {
   /// The node groups, available once `n` and the number of clients are parsed.
   var groups: [GroupSize] = []
   /// The built-in variables `n` and `f`, for expressions.
-  var clusterNames: [Named<String>] = []
+  var builtInVariables: [Named<String>] = []
   /// The paths that the case, the sweep and the command line set.
   var pinned: [[String]] = []
   private let tree: YAMLNode
   private var path: [String] = []
-  private var quiet = 0
+  private var suppressionDepth = 0
   /// The `$name` reference through which the current value was reached, if any.
   private var origin: YAMLNode?
 
@@ -45,20 +45,20 @@ final class Reading {
   init(_ tree: YAMLNode, texts: [SourceText], systems: [SystemSchema]) {
     self.texts = texts
     self.tree = tree
-    lets = Array((tree["let"]?.entries ?? []).prefix(Self.maxLets))
-    values = Dictionary(lets.map { ($0.key, $0.value) }) { first, _ in first }
+    variables = Array((tree["let"]?.entries ?? []).prefix(Self.maxVariables))
+    values = Dictionary(variables.map { ($0.key, $0.value) }) { first, _ in first }
     let name = tree["system"]?.text
     system = systems.first { $0.name == name } ?? SystemSchema(name: "", about: "")
     systemNames = systems.map(\.name)
   }
 
   /// Whether the error limit is reached, so that further diagnostics are dropped.
-  var isFull: Bool { errorCount >= Self.maxDiagnostics }
+  var hasTooManyErrors: Bool { errorCount >= Self.maxDiagnostics }
   private var errorCount = 0
 
   /// Adds a prebuilt diagnostic, unless diagnostics are suppressed or at their limit.
   func add(_ diagnostic: Diagnostic) {
-    guard quiet == 0, !isFull else { return }
+    guard suppressionDepth == 0, !hasTooManyErrors else { return }
     if diagnostic.severity == .error {
       errorCount += 1
     } else if diagnostics.count - errorCount >= Self.maxWarnings {
@@ -69,21 +69,21 @@ final class Reading {
 
   /// Reports a diagnostic, unless diagnostics are suppressed or at their limit.
   func report(
-    _ code: ScenarioDiagnostic, _ place: Place, severity: Severity = .error,
+    _ code: ScenarioDiagnostic, _ place: SourceRange, severity: Severity = .error,
     _ message: @autoclosure () -> String, hint: @autoclosure () -> String? = nil
   ) {
-    guard quiet == 0, !isFull else { return }
+    guard suppressionDepth == 0, !hasTooManyErrors else { return }
     if severity == .error {
       errorCount += 1
     } else if diagnostics.count - errorCount >= Self.maxWarnings {
       return
     }
     // A default has no source location, so point at the start of the file.
-    let place = texts.indices.contains(place.text) ? place : Place(text: 0, range: 0..<1)
+    let place = texts.indices.contains(place.text) ? place : SourceRange(text: 0, range: 0..<1)
     var diagnostic = Diagnostic(
       in: texts[place.text], at: place.range, code: code, severity: severity,
       message: message(), hint: hint())
-    if code != .unknownLet, code != .circularLet, let origin = origin.flatMap(originText) {
+    if code != .unknownLet, code != .circularLet, let origin = origin.flatMap(describeDefinition) {
       diagnostic.hint = (diagnostic.hint.map { "\($0); " } ?? "") + origin
     }
     diagnostics.append(diagnostic)
@@ -92,7 +92,8 @@ final class Reading {
   /// Reports an unknown name, with a suggestion. Skips system-specific names if the system is
   /// unknown.
   func reportUnknown(
-    _ name: String, _ place: Place, noun: String, plural: String? = nil, of owner: String? = nil,
+    _ name: String, _ place: SourceRange, noun: String, plural: String? = nil,
+    of owner: String? = nil,
     known: [String], code: ScenarioDiagnostic
   ) {
     guard !(system.isStandIn && code.isAboutSystem) else { return }
@@ -104,13 +105,13 @@ final class Reading {
   }
 
   /// Reports a diagnostic if the selected system does not support `feature`.
-  func require(_ feature: ScenarioFeature, _ place: Place, _ what: String) {
+  func require(_ feature: ScenarioFeature, _ place: SourceRange, _ what: String) {
     guard !system.executable.contains(feature) else { return }
-    let isInert = feature.isInert
+    let isIgnorable = feature.isIgnorable
     report(
-      .notYetExecutable, place, severity: isInert ? .warning : .error,
+      .notYetExecutable, place, severity: isIgnorable ? .warning : .error,
       "\(what) cannot be executed yet for the system '\(system.name)'",
-      hint: isInert ? "a run ignores it" : "leave it out until it can be")
+      hint: isIgnorable ? "a run ignores it" : "leave it out until it can be")
   }
 
   /// Parses a node, resolving `$name` references, and records the value in the settings.
@@ -120,7 +121,7 @@ final class Reading {
     let outer = origin
     defer { origin = outer }
     if case .scalar(let text, true) = node.content, text.hasPrefix("$") { origin = node }
-    guard let node = resolved(node) else { return nil }
+    guard let node = resolveReference(node) else { return nil }
     if node.isNull {
       report(
         .missingValue, node.place, "a value is missing", hint: "expected \(kind.shape.noun)")
@@ -128,9 +129,9 @@ final class Reading {
     }
     let noted = settings.count
     guard let value = kind.read(node, self) else { return nil }
-    if quiet == 0, listsSettings, let text = kind.write(value) {
+    if suppressionDepth == 0, listsSettings, let text = kind.write(value) {
       settings.removeSubrange(noted...)  // One entry replaces those of the nested values.
-      note(text)
+      recordSetting(text)
     }
     return value
   }
@@ -139,12 +140,12 @@ final class Reading {
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   func readDefault<Value>(_ kind: Kind<Value>, _ text: String) -> Value? {
-    YAMLNode(standard: text).flatMap { read(kind, $0) }
+    YAMLNode(parsing: text).flatMap { read(kind, $0) }
   }
 
   /// Records the effective value of the current field.
-  func note(_ value: @autoclosure () -> String) {
-    guard quiet == 0, listsSettings else { return }
+  func recordSetting(_ value: @autoclosure () -> String) {
+    guard suppressionDepth == 0, listsSettings else { return }
     let value = value()
     guard !value.isEmpty else { return }
     settings.append(Named(path.joined(separator: "."), value))
@@ -156,23 +157,23 @@ final class Reading {
     return Array(settings[mark...])
   }
 
-  func giveBack(_ list: [Named<String>]) { settings += list }
+  func appendSettings(_ list: [Named<String>]) { settings += list }
 
   /// Runs `body`, and replaces the settings that it records with the single value `text`.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
-  func summarised<Value>(as text: String, _ body: () -> Value) -> Value {
+  func withSingleSetting<Value>(as text: String, _ body: () -> Value) -> Value {
     let mark = settings.count
     let value = body()
     settings.removeSubrange(mark...)
-    note(text)
+    recordSetting(text)
     return value
   }
 
   /// Runs `body` with `name` appended to the current field path.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
-  func within<Value>(_ name: String, _ body: () -> Value) -> Value {
+  func withPathComponent<Value>(_ name: String, _ body: () -> Value) -> Value {
     path.append(name)
     defer { path.removeLast() }
     return body()
@@ -182,36 +183,36 @@ final class Reading {
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   func quietly<Value>(_ body: () -> Value) -> Value {
-    quiet += 1
-    defer { quiet -= 1 }
+    suppressionDepth += 1
+    defer { suppressionDepth -= 1 }
     return body()
   }
 
   /// Resolves a `$name` reference, keeping the reference's location. Returns other nodes unchanged.
-  func resolved(_ node: YAMLNode) -> YAMLNode? {
+  func resolveReference(_ node: YAMLNode) -> YAMLNode? {
     var node = node
     let place = node.place
-    for _ in 0...Self.longestChain {
+    for _ in 0...Self.maxReferenceChain {
       guard case .scalar(let text, true) = node.content, text.hasPrefix("$") else { return node }
       let name = String(text.dropFirst())
       guard let found = values[name] else {
         reportUnknown(
-          name, place, noun: "name", of: "let", known: lets.map(\.key), code: .unknownLet)
+          name, place, noun: "name", of: "let", known: variables.map(\.key), code: .unknownLet)
         return nil
       }
       node = found
       node.place = place
     }
     report(
-      .circularLet, place, "'\(node.text ?? "")' stands for itself, or for too long a chain",
-      hint: "at most \(Self.longestChain) names may stand for each other")
+      .circularLet, place, "'\(node.text ?? "")' refers to itself, or through too many variables",
+      hint: "at most \(Self.maxReferenceChain) variables may form a chain")
     return nil
   }
 
   /// Follows a chain of references to its last variable; nil if it is undefined or too long.
-  func end(of name: String) -> (name: String, value: YAMLNode)? {
+  func resolveVariable(_ name: String) -> (name: String, value: YAMLNode)? {
     var name = name
-    for _ in 0...Self.longestChain {
+    for _ in 0...Self.maxReferenceChain {
       guard let node = values[name] else { return nil }
       guard case .scalar(let text, true) = node.content, text.hasPrefix("$") else {
         return (name, node)
@@ -223,11 +224,11 @@ final class Reading {
 
   /// Returns the first of `fields` that overriding `key` would change, even through a variable.
   func field(among fields: [String], changedBy key: String) -> String? {
-    let path = components(key)
+    let path = pathComponents(key)
     guard path[0] == "let" else { return fields.first { $0 == path[0] } }
     return fields.first { field in
       var node = tree[field]
-      for _ in 0...Self.longestChain {
+      for _ in 0...Self.maxReferenceChain {
         guard let text = node?.text, text.hasPrefix("$") else { break }
         if path.count == 1 || path[1] == text.dropFirst() { return true }
         node = values[String(text.dropFirst())]
@@ -237,7 +238,7 @@ final class Reading {
   }
 
   /// Describes where the variable of a `$name` reference is defined, for a hint.
-  private func originText(of node: YAMLNode) -> String? {
+  private func describeDefinition(of node: YAMLNode) -> String? {
     guard case .scalar(let text, true) = node.content, text.hasPrefix("$"),
       let found = values[String(text.dropFirst())], texts.indices.contains(found.place.text)
     else { return nil }

@@ -2,25 +2,25 @@ import Determinism
 import Diagnostics
 
 /// The assignment of nodes to geographic regions, and the resulting link rules.
-struct Placement: Sendable {
+struct RegionPlacement: Sendable {
   var regions: [Named<NodeSet>] = []
   var rules: [LinkRule] = []
 }
 
-/// The fields of `regions:`.
+/// Declares and parses the fields of `regions:`.
 enum RegionFields {
   private static let table = Field.optional(
-    "table", Kind<YAMLNode>.any("a table"), saying: "AWS", "")
+    "table", Kind<YAMLNode>.anyValue("a table"), saying: "AWS", "")
   private static let jitter = Field("jitter", Kind<Bool>.boolean, "true", "")
   private static let bandwidth = Field.optional(
     "bandwidth", Kind<UInt64>.bandwidth, saying: "unlimited", "")
 
-  static let kind = Kind<Placement>(
+  static let kind = Kind<RegionPlacement>(
     shape: .map(key: "groups and options", value: .anything("regions, or the value of an option")),
     read: read, write: { _ in nil })
 
   /// Returns a lognormal one-way delay, fitted to the median and 90th percentile of the round trip.
-  private static func delay(_ name: String, _ trip: LatencyTable.RoundTrip, hasJitter: Bool)
+  private static func oneWayDelay(_ name: String, _ trip: LatencyTable.RoundTrip, hasJitter: Bool)
     -> Delay
   {
     // σ = √2 · ln(p90 / p50) / 1.2816, where ln x is close to 2 (x − 1) / (x + 1).
@@ -34,7 +34,7 @@ enum RegionFields {
   /// Parses a latency table from a list of CSV lines. The loader has already inlined the file.
   private static func readTable(_ written: YAMLNode?, _ reading: Reading) -> LatencyTable? {
     guard let written else { return LatencyTable.aws }
-    guard let node = reading.resolved(written) else { return nil }
+    guard let node = reading.resolveReference(written) else { return nil }
     guard case .sequence(let lines) = node.content, !lines.isEmpty,
       lines.allSatisfy({ $0.text != nil })
     else {
@@ -43,9 +43,9 @@ enum RegionFields {
         hint: "a file can be named only in 'regions:' at the top of the scenario, or by --set")
       return nil
     }
-    do throws(LatencyTable.Mistake) {
+    do throws(LatencyTable.ParseError) {
       let table = try LatencyTable(lines.compactMap(\.text))
-      for column in table.unused where !column.isEmpty {
+      for column in table.unusedColumns where !column.isEmpty {
         reading.report(
           .noEffect, node.place, severity: .warning,
           "the table's column '\(column.prefix(60))' is not used",
@@ -54,19 +54,19 @@ enum RegionFields {
       return table
     } catch {
       reading.report(
-        .badValue, lines[error.line].place, error.message, hint: LatencyTable.Mistake.hint)
+        .badValue, lines[error.line].place, error.message, hint: LatencyTable.ParseError.hint)
       return nil
     }
   }
 
-  private static func region(in table: LatencyTable) -> Kind<String> {
+  private static func regionNameType(in table: LatencyTable) -> Kind<String> {
     .scalar(
       "a region", example: "eu-west-1",
-      parse: { (text, _) throws(Malformed) -> String in
-        let name = LatencyTable.name(text)
+      parse: { (text, _) throws(ValueError) -> String in
+        let name = LatencyTable.normalisedName(text)
         if table.regions.contains(name) { return name }
         // A file without a header may be unrelated and private, so do not quote its contents.
-        throw Malformed(
+        throw ValueError(
           .unknownWord, "unknown region '\(text.prefix(60))'",
           hint: table.hasHeader
             ? DidYouMean.hint(for: name, among: table.regions, kind: "regions")
@@ -74,11 +74,11 @@ enum RegionFields {
       }, write: { $0 })
   }
 
-  private static func read(_ node: YAMLNode, _ reading: Reading) -> Placement? {
+  private static func read(_ node: YAMLNode, _ reading: Reading) -> RegionPlacement? {
     guard !reading.system.isStandIn, let trips = readTable(node[table.name], reading) else {
       return nil
     }
-    let names = Kind<[String]>.list(of: region(in: trips), most: 64, allowsSingle: true)
+    let names = Kind<[String]>.list(of: regionNameType(in: trips), maxCount: 64, allowsSingle: true)
     let groups = reading.groups.map { Field($0.plural, names, "[]", "") }
     guard
       let reader = ObjectReader(
@@ -100,7 +100,7 @@ enum RegionFields {
     }
     let (_, hasJitter, rate) = (reader[table], reader[jitter], reader[bandwidth])
     reader.finish()
-    var placement = Placement(regions: regions.map { Named($0.key, $0.value) })
+    var placement = RegionPlacement(regions: regions.map { Named($0.key, $0.value) })
     if regions.count < 2 { reader.refuse([bandwidth], "within one region", severity: .warning) }
     for from in placement.regions {
       for to in placement.regions {
@@ -115,7 +115,7 @@ enum RegionFields {
         placement.rules.append(
           LinkRule(
             name: name, from: from.value, to: to.value,
-            delay: trip.map { delay(name, $0, hasJitter: hasJitter) },
+            delay: trip.map { oneWayDelay(name, $0, hasJitter: hasJitter) },
             bytesPerSecond: isLocal ? nil : rate))
       }
     }

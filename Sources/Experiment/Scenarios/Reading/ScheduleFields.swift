@@ -2,14 +2,15 @@ import Determinism
 import Faults
 import Machine
 
-/// The fields of `schedule:`.
+/// Declares and parses the fields of `schedule:`.
 enum ScheduleFields {
   private static let deliver = Field.optional(
-    "deliver", DeliverFields.kind, saying: "no delivery", "Delivers a message that is in flight.")
+    "deliver", DeliveryFields.kind, saying: "no delivery", "Delivers a message that is in flight.")
   private static let timer = Field.optional(
-    "timer", TimerFields.kind, saying: "no timer", "Lets a timer fire.")
+    "timer", TimerFields.kind, saying: "no timer", "Fires a timer.")
   private static let stored = Field.optional(
-    "stored", StoredFields.kind, saying: "no acknowledgement", "Lets a store acknowledge.")
+    "stored", StoreAcknowledgementFields.kind, saying: "no acknowledgement",
+    "Completes a store's oldest pending write.")
   private static let client = Field.optional(
     "client", clientNode, saying: "no client", "Lets a client send its next command.")
   private static let crash = Field.optional(
@@ -17,31 +18,31 @@ enum ScheduleFields {
   private static let restart = Field.optional(
     "restart", Kind<NodeID>.node, saying: "no restart", "Restarts a node.")
   private static let heal = Field.optional(
-    "heal", Kind<Healed>.word("healing"), saying: "no healing",
+    "heal", Kind<HealTarget>.keyword("healing"), saying: "no healing",
     "Stabilises the core of `liveness:`, once; messages in flight are lost.")
   private static let say = Field.optional(
-    "say", SayFields.kind, saying: "no forged message",
+    "say", InjectedMessageFields.kind, saying: "no forged message",
     "A Byzantine node sends a forged message, which arrives at once.")
   private static let at = Field.optional(
-    "at", Kind<Ticks>.duration, saying: "at once", "When it happens.")
+    "at", Kind<Ticks>.duration, saying: "at once", "The time of the step.")
   private static let then = Field.optional(
-    "then", Kind<Ending>.word("ending"), saying: "stop",
-    "As the last item: whether the run ends or goes on by itself.")
+    "then", Kind<Continuation>.keyword("ending"), saying: "stop",
+    "As the last item: whether the run stops or continues in time order.")
 
   /// Whether the run stops or continues after the schedule's last step.
-  enum Ending: String, CaseIterable, Sendable {
+  enum Continuation: String, CaseIterable, Sendable {
     case stop, run
   }
 
   /// The values of a schedule's `heal:` field.
-  private enum Healed: String, CaseIterable, Sendable {
+  private enum HealTarget: String, CaseIterable, Sendable {
     case core
   }
 
   /// An item of `schedule:`: either a step or the final `then:`.
   struct Item: Sendable {
     var step: Schedule.Step?
-    var ending: Ending?
+    var ending: Continuation?
   }
 
   private static let item = Kind<Item>.object(
@@ -69,7 +70,7 @@ enum ScheduleFields {
     return Item(step: step, ending: ending)
   }
 
-  private static let items = Kind<[Item]>.list(of: item, most: 100_000)
+  private static let items = Kind<[Item]>.list(of: item, maxCount: 100_000)
 
   /// Parses the steps. Only the last item may be `then:`.
   static let schedule = Kind<Schedule>(
@@ -101,21 +102,21 @@ enum ScheduleFields {
     write: { _ in nil })
 
   private static let clientField = Field(
-    "node", Kind<NodeID>.node, absent: .required(standIn: NodeID(0)), "Which client.")
+    "node", Kind<NodeID>.node, absent: .required(placeholder: NodeID(0)), "The client.")
 }
 
-/// The fields of `deliver:`.
-enum DeliverFields {
+/// Declares and parses the fields of `deliver:`.
+enum DeliveryFields {
   private static let type = Field(
-    "type", Kind<String>.known("message", .unknownMessage) { $0.system.messages },
-    absent: .required(standIn: ""), "The type of the message.")
+    "type", Kind<String>.declaredName("message", .unknownMessage) { $0.system.messages },
+    absent: .required(placeholder: ""), "The type of the message.")
   private static let from = Field(
-    "from", Kind<NodeID>.node, absent: .required(standIn: NodeID(0)), "Who sent it.")
+    "from", Kind<NodeID>.node, absent: .required(placeholder: NodeID(0)), "The sender.")
   private static let to = Field(
-    "to", Kind<NodeID>.node, absent: .required(standIn: NodeID(0)), "Who gets it.")
+    "to", Kind<NodeID>.node, absent: .required(placeholder: NodeID(0)), "The receiver.")
   private static let nth = Field(
     "nth", Kind<Int>.count(1...1_000_000), "1",
-    "Which such message in flight on this link; 1 is the oldest.")
+    "Selects among the matching messages in flight; 1 is the oldest.")
   private static let keep = Field(
     "keep", Kind<Bool>.boolean, "false",
     "Whether a copy stays in flight, to be delivered again.")
@@ -132,13 +133,14 @@ enum DeliverFields {
   }
 }
 
-/// The fields of `timer:`.
+/// Declares and parses the fields of `timer:`.
 enum TimerFields {
   private static let node = Field(
-    "node", Kind<NodeID>.node, absent: .required(standIn: NodeID(0)), "Whose timer.")
+    "node", Kind<NodeID>.node, absent: .required(placeholder: NodeID(0)),
+    "The node that set the timer.")
   private static let name = Field(
-    "name", Kind<String>.known("timer", .unknownTimer) { $0.system.timers },
-    absent: .required(standIn: ""), "Which.")
+    "name", Kind<String>.declaredName("timer", .unknownTimer) { $0.system.timers },
+    absent: .required(placeholder: ""), "The name, as the system declares it.")
   private static let nth = Field(
     "nth", Kind<Int>.count(1...1_000_000), "1",
     "Which pending timer of that name; 1 is the first to fire.")
@@ -148,13 +150,14 @@ enum TimerFields {
   }
 }
 
-/// The fields of `stored:`.
-enum StoredFields {
+/// Declares and parses the fields of `stored:`.
+enum StoreAcknowledgementFields {
   private static let node = Field(
-    "node", Kind<NodeID>.node, absent: .required(standIn: NodeID(0)), "Whose store.")
+    "node", Kind<NodeID>.node, absent: .required(placeholder: NodeID(0)),
+    "The node that owns the store.")
   private static let store = Field(
-    "store", Kind<String>.known("store", .unknownStore) { $0.system.stores.map(\.name) },
-    absent: .required(standIn: ""), "Which.")
+    "store", Kind<String>.declaredName("store", .unknownStore) { $0.system.stores.map(\.name) },
+    absent: .required(placeholder: ""), "The name, as the system declares it.")
   private static let nth = Field(
     "nth", Kind<Int>.count(1...1_000_000), "1",
     "For twins: picks the copy that holds the nth pending write. Its oldest write completes.")

@@ -2,21 +2,21 @@ import Determinism
 import Faults
 import Machine
 
-/// The fields of `stores:`.
+/// Declares and parses the fields of `stores:`.
 enum StoreFields {
   private static let faults = Field(
-    "faults", Kind.list(of: StoreFaultFields.kind), "[]", "What goes wrong with the store.")
+    "faults", Kind.list(of: StoreFaultFields.kind), "[]", "The store's faults.")
   private static let checksums = Field(
     "checksums", Kind<Bool>.boolean, "true",
     "Whether a restart drops corrupt records. Without checksums the node gets whatever they decode to."
   )
 
-  private static func delay(_ standard: String) -> Field<Delay> {
+  private static func delayField(_ standard: String) -> Field<Delay> {
     Field("delay", Kind<Delay>.delay, standard, "The time from a write to its acknowledgement.")
   }
 
-  private static func kind(_ standard: String) -> Kind<StoreSettings> {
-    let delay = delay(standard)
+  private static func storeType(_ standard: String) -> Kind<StoreSettings> {
+    let delay = delayField(standard)
     return Kind<StoreSettings>.object("a store", [delay, checksums, faults]) {
       StoreSettings(delay: $0[delay], faults: $0[faults], hasChecksums: $0[checksums])
     }
@@ -24,10 +24,10 @@ enum StoreFields {
 
   /// Parses the settings of all the system's stores. Omitted stores get their defaults.
   static let stores = Kind<[Named<StoreSettings>]>(
-    shape: .map(key: "the system's stores", value: kind("the store's").shape),
+    shape: .map(key: "the system's stores", value: storeType("the store's").shape),
     read: { node, reading in
       let fields = reading.system.stores.map {
-        Field($0.name, kind($0.delay), "{}", "A store.")
+        Field($0.name, storeType($0.delay), "{}", "A store.")
       }
       guard
         let reader = ObjectReader(
@@ -50,25 +50,25 @@ enum StoreFields {
 /// The fields of one fault of a store.
 enum StoreFaultFields {
   private static let fault = Field(
-    "kind", Kind<StoreFault.Kind>.word("store fault"), absent: .required(standIn: .delay),
-    "What goes wrong; 'ackBeforeDurable', 'truncateTail', 'rollback' and 'bitRot' make the nodes "
-      + "Byzantine.")
-  private static let nodes = Field("nodes", Kind<NodeSet>.nodes, "all", "At which nodes.")
-  private static let from = Field("from", Kind<Ticks>.duration, "0 ms", "From when.")
+    "kind", Kind<StoreFault.Kind>.keyword("store fault"), absent: .required(placeholder: .delay),
+    "The failure mode. 'ackBeforeDurable', 'truncateTail', 'rollback' and 'bitRot' make "
+      + "the nodes Byzantine.")
+  private static let nodes = Field("nodes", Kind<NodeSet>.nodes, "all", "The affected nodes.")
+  private static let from = Field("from", Kind<Ticks>.duration, "0 ms", "The start time.")
   private static let until = Field(
-    "until", Kind<Ticks>.durationOrNever, "never", "Until when.")
+    "until", Kind<Ticks>.durationOrNever, "never", "The end time.")
   private static let chance = Field(
     "chance", Kind<Probability>.probability, "100 %",
     "The chance per write; per crash for 'torn', 'truncateTail' and 'rollback'.")
   private static let by = Field(
     "by", Kind<Ticks>.duration, "0 ms",
-    "By how much longer a write takes ('delay') or stays in a cache after it was acknowledged "
-      + "('ackBeforeDurable'); how far back a crash reaches ('truncateTail', 'rollback').")
+    "The extra time until a write is durable ('delay', 'ackBeforeDurable'), or the length"
+      + " of history that a crash loses ('truncateTail', 'rollback').")
 
   static let kind = Kind<StoreFault>.object(
     "a store fault", [fault, nodes, from, until, chance, by]
   ) { reader in
-    let (start, end) = reader.window(from, until)
+    let (start, end) = reader.readInterval(from, until)
     let kind = reader[fault]
     if [.unavailable, .torn, .bitRot].contains(kind) {
       reader.refuse([by], "with 'kind: \(kind.rawValue)'")
@@ -81,7 +81,7 @@ enum StoreFaultFields {
 
 extension ObjectReader {
   /// Reads a time interval. Reports an error unless it ends after it begins.
-  func window(_ from: Field<Ticks>, _ until: Field<Ticks>) -> (from: Ticks, until: Ticks) {
+  func readInterval(_ from: Field<Ticks>, _ until: Field<Ticks>) -> (from: Ticks, until: Ticks) {
     let start = self[from]
     let end = self[until]
     if end <= start {

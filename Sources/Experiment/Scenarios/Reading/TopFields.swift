@@ -6,13 +6,13 @@ import Faults
 /// The top-level fields of a scenario file.
 enum TopFields {
   static let name = Field(
-    "name", Kind<String>.name, absent: .required(standIn: ""),
-    "What the experiment is called; results are filed under it.")
+    "name", Kind<String>.name, absent: .required(placeholder: ""),
+    "The scenario's name, which also names its results folder.")
   static let about = Field(
     "about", Kind<String>.text(4_000), absent: .value("", saying: "nothing"),
-    "What it shows, in a sentence or two.")
+    "A short description of the scenario.")
   static let system = Field(
-    "system", Kind<String>.name, absent: .required(standIn: ""), "The system under test.")
+    "system", Kind<String>.name, absent: .required(placeholder: ""), "The system under test.")
   static let variant = Field(
     "variant", Kind<VariantChoice>.variant.optional, absent: .derived(nil, saying: "the system's"),
     "`published`, `repaired`, or a mapping from operators (and `default`) to these.")
@@ -32,17 +32,16 @@ enum TopFields {
     "Allows sizes and numbers of Byzantine nodes for which the system guarantees nothing.")
   static let letValues = Field(
     "let", letMap, "{}",
-    "Values with a name; `$name` stands for one in any field, and `sweep:` and `--set` know it.")
+    "Variables. Use `$name` in any field; `sweep:` and `--set` can override them.")
   static let parameters = Field(
     "parameters", Kind<Parameters>.systemParameters, "{}", "The system's own parameters.")
   static let clients = Field(
     "clients", ClientFields.kind, "{}", "The clients and their load, in a system that has them.")
   static let links = Field(
     "links", LinkFields.links, "{}",
-    "Rules of the network by name; each adds what it says, and later rules win. The rule "
-      + "`default` comes first.")
+    "Named link rules. `default` applies first; later rules override it field by field.")
   static let regions = Field(
-    "regions", RegionFields.kind, absent: .value(Placement(), saying: "none"),
+    "regions", RegionFields.kind, absent: .value(RegionPlacement(), saying: "none"),
     "For each group a list of regions, which its nodes take in turn. Links get their delays from measured round "
       + "trips, after the rule `default` and before all others. Options: `table` (a CSV file of your own), "
       + "`jitter: false`, `bandwidth` (between regions).")
@@ -58,7 +57,7 @@ enum TopFields {
     "costs", Kind<[Named<Ticks>]>.costs, "{}",
     "The cost of each operation in time; 0 if not given.")
   static let cores = Field(
-    "cores", Kind<Int>.count(1...1_024), "1", "How many inputs a node works on at a time.")
+    "cores", Kind<Int>.count(1...1_024), "1", "The number of CPU cores per node.")
   static let partitions = Field(
     "partitions", Kind<[Partition]>.list(of: PartitionFields.kind), "[]", "Network partitions.")
   static let crashes = Field(
@@ -66,9 +65,9 @@ enum TopFields {
     "Nodes that crash, and perhaps restart.")
   static let pauses = Field(
     "pauses", Kind<[Outage]>.list(of: PauseFields.kind), "[]",
-    "Nodes that stand still with their memory intact.")
+    "Nodes that pause and keep their state.")
   static let byzantine = Field(
-    "byzantine", Kind<[Liars]>.list(of: LiarFields.kind), "[]",
+    "byzantine", Kind<[Liars]>.list(of: ByzantineFields.kind), "[]",
     "Byzantine nodes and their behaviours.")
   static let gst = Field(
     "gst", Kind<Ticks>.durationOrNever, "never",
@@ -77,38 +76,40 @@ enum TopFields {
     despite `links` and `partitions`. Messages in flight arrive by `gst` + `delta`.
     """)
   static let delta = Field(
-    "delta", Kind<Ticks>.duration, "100 ms", "The longest delay of such a link from `gst` on.")
+    "delta", Kind<Ticks>.duration, "100 ms",
+    "The maximum message delay between correct nodes after `gst`.")
   static let duration = Field(
-    "duration", Kind<Ticks>.positiveDuration, "60 s", "When a run ends.")
+    "duration", Kind<Ticks>.positiveDuration, "60 s", "The length of a run in virtual time.")
   static let warmup = Field(
     "warmup", Kind<Ticks>.duration, "0 ms",
     "Latency and throughput are measured from this time on. Properties and counts cover the whole run."
   )
   static let limits = Field(
     "limits", LimitFields.kind, "{}",
-    "What cuts a run short; reaching one makes it inconclusive.")
+    "Resource limits. Reaching a limit makes the run inconclusive.")
   static let seeds = Field(
     "seeds", Kind<SeedRange>.seeds, "1", "The seeds to run if the command line names none.")
   static let crypto = Field(
-    "crypto", Kind<CryptoMode>.word("crypto mode"), "memo",
-    "`ideal` signatures, or real ones verified once (`memo`) or always (`full`). Unless it is said, "
-      + "a run of several seeds takes `ideal`, and repeats its first seed with `memo`.")
+    "crypto", Kind<CryptoMode>.keyword("crypto mode"), "memo",
+    "`ideal` signatures, or real ones verified once (`memo`) or always (`full`). By "
+      + "default, a seed sweep uses `ideal` and repeats its first seed with `memo`.")
   static let mode = Field(
-    "mode", Kind<Mode>.word("mode"), "simulate", "What the scenario is for.")
+    "mode", Kind<Mode>.keyword("mode"), "simulate",
+    "Whether the scenario is written for simulation or for model checking.")
   static let formulas = Field(
     "formulas", FormulaFields.formulas, "{}",
-    "Properties of the scenario's own, as formulas over the facts that the system emits; see "
-      + "`list --propositions`.")
+    "Additional properties, as temporal formulas over the system's facts; see `list "
+      + "--propositions`.")
   static let properties = Field(
     "properties", Kind<[String]>.list(of: Kind<String>.property).optional,
     absent: .derived(nil, saying: "all"),
     "The properties to check.")
   static let mutant = Field(
     "mutant", Kind<String>.mutant.optional, absent: .value(nil, saying: "none"),
-    "A system with one thing broken on purpose, in place of the sound one; or `none`.")
+    "The deliberate bug to enable, or `none`.")
   static let liveness = Field(
     "liveness", LivenessFields.kind.optional, absent: .value(nil, saying: "none"),
-    "A second phase, in which a core of nodes stabilises and must make progress.")
+    "The liveness phase, in which a quorum stabilises and must make progress.")
   static let draw = Field(
     "draw", DrawFields.draws, "{}", "Fields whose values are drawn from the seed.")
   static let canary = Field(
@@ -119,7 +120,7 @@ enum TopFields {
     "A scripted run: pending inputs, performed in this order.")
   static let check = Field(
     "check", CheckFields.kind.optional, absent: .value(nil, saying: "none"),
-    "What `check` explores, and what it is expected to find.")
+    "The bounds and expected results of model checking.")
   static let cases = Field(
     "cases", CaseFields.cases, "[]",
     "Named sets of overrides; each case has its own results.")
@@ -127,17 +128,17 @@ enum TopFields {
     "sweep", CaseFields.sweep, "{}",
     "A list of values for each of some fields; every combination is a case.")
   static let expect = Field(
-    "expect", ExpectationKinds.ofRuns, "{}",
+    "expect", ExpectationParser.forSimulation, "{}",
     "The expected verdict of a property, or value of a figure.")
 
   /// Parses `let:`. A variable must not have a field's name, which would make `--set` ambiguous.
-  private static let letMap = Kind<[Named<String>]>.map(from: "names", to: Kind<String>.raw) {
+  private static let letMap = Kind<[Named<String>]>.map(from: "names", to: Kind<String>.rawText) {
     entry, reading in
     guard reading.checkName(entry) else { return false }
-    guard reading.lets.contains(where: { $0.key == entry.key }) else {
+    guard reading.variables.contains(where: { $0.key == entry.key }) else {
       reading.report(
-        .tooLarge, entry.place, "more than \(Reading.maxLets) names",
-        hint: "at most \(Reading.maxLets)")
+        .tooLarge, entry.place, "more than \(Reading.maxVariables) names",
+        hint: "at most \(Reading.maxVariables)")
       return false
     }
     guard all.contains(where: { $0.name == entry.key }) else { return true }
@@ -148,10 +149,10 @@ enum TopFields {
   }
 
   /// The fields that all cases of a file share.
-  static let ofFile = ["name", "about", "system", "seeds", "mode", "cases", "sweep"]
+  static let sharedByAllCases = ["name", "about", "system", "seeds", "mode", "cases", "sweep"]
 
   /// Returns the fields that apply to a system. For example, `n` requires replicas.
-  static func of(_ system: SystemSchema) -> [any AnyField] {
+  static func applicableFields(_ system: SystemSchema) -> [any AnyField] {
     let ofReplicas = [replicas.name, faults.name, quorum.name, Self.unsafe.name]
     let absent =
       (system.has(.replicas) ? [] : ofReplicas) + (system.has(.clients) ? [] : [clients.name])
@@ -179,7 +180,8 @@ extension Scenario {
   init?(_ tree: YAMLNode, reading: Reading) {
     guard
       let reader = ObjectReader(
-        tree, name: "a scenario", fields: TopFields.of(reading.system), reading: reading)
+        tree, name: "a scenario", fields: TopFields.applicableFields(reading.system),
+        reading: reading)
     else { return nil }
     name = reader[TopFields.name]
     about = reader[TopFields.about]
@@ -188,17 +190,17 @@ extension Scenario {
       reading.reportUnknown(
         system, node.place, noun: "system", known: reading.systemNames, code: .unknownSystem)
     }
-    variant = Self.variant(reader)
-    cluster = Self.cluster(reader)
+    variant = Self.readVariant(reader)
+    cluster = Self.readClusterSize(reader)
     _ = reader[TopFields.letValues]
-    groups = Self.groups(reader, replicas: cluster.replicas)
+    groups = Self.makeNodeGroups(reader, replicas: cluster.replicas)
     reading.groups = groups
     parameters = reader[TopFields.parameters]
     clients = Self.clients(reader)
     links = reader[TopFields.links]
-    regions = Self.place(&links, reader)
+    regions = Self.readRegions(&links, reader)
     stores = reader[TopFields.stores]
-    bandwidth = BandwidthFields.defaultFirst(reader[TopFields.bandwidth], \.name).map(\.value)
+    bandwidth = BandwidthFields.movingDefaultFirst(reader[TopFields.bandwidth], \.name).map(\.value)
     clocks = reader[TopFields.clocks]
     costs = reader[TopFields.costs]
     cores = reader[TopFields.cores]
@@ -215,7 +217,7 @@ extension Scenario {
     (crypto, hasChosenCrypto) = reader.read(TopFields.crypto)
     mode = reader[TopFields.mode]
     formulas = reader[TopFields.formulas]
-    properties = Self.properties(reader)
+    properties = Self.readProperties(reader)
     mutant = reader[TopFields.mutant].flatMap { $0 == "none" ? nil : $0 }
     liveness = reader[TopFields.liveness]
     draw = reader[TopFields.draw]
@@ -225,48 +227,50 @@ extension Scenario {
     _ = reader[TopFields.cases]
     _ = reader[TopFields.sweep]
     expectations = reader[TopFields.expect]
-    completeLiveness(reader)
+    fillLivenessDefaults(reader)
     CrossChecks(reader: reader, scenario: self).run()
     reader.finish()
   }
 
-  private mutating func completeLiveness(_ reader: ObjectReader) {
+  private mutating func fillLivenessDefaults(_ reader: ObjectReader) {
     guard var phase = liveness else { return }
-    phase.core = LivenessFields.completed(
+    phase.core = LivenessFields.fillToQuorum(
       phase.core, replicas: serverNodes,
-      liars: liars.union(faultPlan.byzantine),
+      byzantine: liars.union(faultPlan.byzantine),
       quorum: cluster.replicas == 0 && phase.core.isEmpty ? nodeCount : cluster.quorum)
     liveness = phase
     if phase.isWorkedOut {
-      phase.within = bound(reader)
+      phase.within = computeLivenessDeadline(reader)
       liveness = phase
     }
   }
 
   /// Asks the system to compute the liveness deadline, when the file omits `within`.
-  private func bound(_ reader: ObjectReader) -> Ticks {
+  private func computeLivenessDeadline(_ reader: ObjectReader) -> Ticks {
     let reading = reader.reading
     guard !reading.diagnostics.hasErrors, !reading.system.isStandIn else { return Ticks(1) }
     guard let bound = reading.system.progressBound(self) else {
       reading.report(
         .missingField, reader.place(of: TopFields.liveness), "'within' is missing",
-        hint: "the system '\(reading.system.name)' works out no bound; write 'within: 10 s'")
+        hint: "the system '\(reading.system.name)' has no default deadline; write 'within: 10 s'")
       return Ticks(1)
     }
-    reader.note(TopFields.liveness, LivenessFields.within, durationText(bound))
+    reader.recordComputedDefault(TopFields.liveness, LivenessFields.within, durationText(bound))
     return bound
   }
 
-  private static func variant(_ reader: ObjectReader) -> VariantChoice {
+  private static func readVariant(_ reader: ObjectReader) -> VariantChoice {
     if let choice = reader[TopFields.variant] { return choice }
     let base = reader.reading.system.variants.first.flatMap(VariantChoice.Variant.init)
     let choice = VariantChoice(base: base ?? .repaired)
-    reader.note(TopFields.variant, choice.base.rawValue)
+    reader.recordComputedDefault(TopFields.variant, choice.base.rawValue)
     return choice
   }
 
   /// Adds the link rules between regions, and makes each region's latency available to `expect:`.
-  private static func place(_ links: inout [LinkRule], _ reader: ObjectReader) -> [Named<NodeSet>] {
+  private static func readRegions(_ links: inout [LinkRule], _ reader: ObjectReader) -> [Named<
+    NodeSet
+  >] {
     let placement = reader[TopFields.regions]
     links.insert(contentsOf: placement.rules, at: min(1, links.count))
     reader.reading.system.stages += placement.regions.map(\.name)
@@ -280,7 +284,7 @@ extension Scenario {
     return none
   }
 
-  private static func cluster(_ reader: ObjectReader) -> ClusterSize {
+  private static func readClusterSize(_ reader: ObjectReader) -> ClusterSize {
     let reading = reader.reading
     guard reading.system.has(.replicas) else {
       // A system without replicas has no f, so skip the checks that involve it.
@@ -288,18 +292,18 @@ extension Scenario {
     }
     let replicas = reader[TopFields.replicas]
     let faults = reader[TopFields.faults] ?? (replicas - 1) / 3
-    if !reader.has(TopFields.faults) { reader.note(TopFields.faults, "\(faults)") }
+    if !reader.has(TopFields.faults) { reader.recordComputedDefault(TopFields.faults, "\(faults)") }
     let quorum =
       reader[TopFields.quorum] ?? ClusterSize.quorum(replicas: replicas, faults: faults)
-    if !reader.has(TopFields.quorum) { reader.note(TopFields.quorum, "\(quorum)") }
+    if !reader.has(TopFields.quorum) { reader.recordComputedDefault(TopFields.quorum, "\(quorum)") }
     reader.require(.quorum, for: [TopFields.quorum])
-    reading.clusterNames = [Named("n", "\(replicas)"), Named("f", "\(faults)")]
+    reading.builtInVariables = [Named("n", "\(replicas)"), Named("f", "\(faults)")]
     return ClusterSize(
       replicas: replicas, faults: faults, quorum: quorum, isUnsafe: reader[TopFields.unsafe])
   }
 
   /// Assigns node IDs to the groups. Reports an error if the nodes exceed `NodeSet.capacity`.
-  private static func groups(_ reader: ObjectReader, replicas: Int) -> [GroupSize] {
+  private static func makeNodeGroups(_ reader: ObjectReader, replicas: Int) -> [GroupSize] {
     var first = 0
     var sizes: [GroupSize] = []
     for group in reader.reading.system.groups {
@@ -314,7 +318,7 @@ extension Scenario {
               ? reader.place(of: TopFields.clients) : reader.place(of: TopFields.replicas)
           )
         case .parameter(let name):
-          (count(name, reader), reader.place(of: TopFields.parameters))
+          (readCountParameter(name, reader), reader.place(of: TopFields.parameters))
         }
       let room = NodeSet.capacity - first
       if count > room {
@@ -339,27 +343,27 @@ extension Scenario {
   private static func clientCount(_ reader: ObjectReader) -> Int {
     reader.reading.quietly {
       let field = ClientFields.count
-      let node = reader.node[TopFields.clients.name].flatMap(reader.reading.resolved)
+      let node = reader.node[TopFields.clients.name].flatMap(reader.reading.resolveReference)
       return node?[field.name].flatMap { reader.reading.read(field.kind, $0) } ?? 1
     }
   }
 
-  private static func count(_ name: String, _ reader: ObjectReader) -> Int {
+  private static func readCountParameter(_ name: String, _ reader: ObjectReader) -> Int {
     reader.reading.quietly {
       let table = reader.reading.system.parameters
       guard let standard = table.first(where: { $0.name == name })?.standard,
-        let other = YAMLNode(standard: standard)
+        let other = YAMLNode(parsing: standard)
       else { return 0 }
-      let node = reader.node[TopFields.parameters.name].flatMap(reader.reading.resolved)
+      let node = reader.node[TopFields.parameters.name].flatMap(reader.reading.resolveReference)
       return reader.reading.read(Kind<Int>.count(0...65_535), node?[name] ?? other) ?? 0
     }
   }
 
-  private static func properties(_ reader: ObjectReader) -> [String] {
+  private static func readProperties(_ reader: ObjectReader) -> [String] {
     if let names = reader[TopFields.properties] { return names }
     let system = reader.reading.system
     let names = system.properties.filter { !system.published.contains($0) }
-    reader.note(TopFields.properties, "[\(names.joined(separator: ", "))]")
+    reader.recordComputedDefault(TopFields.properties, "[\(names.joined(separator: ", "))]")
     return names
   }
 }

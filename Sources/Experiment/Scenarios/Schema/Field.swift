@@ -3,7 +3,7 @@
 /// The parser, the JSON Schema and the reference guide are all derived from these declarations.
 struct Field<Value: Sendable>: AnyField {
   /// The value of a field when it is omitted.
-  enum Absent: Sendable {
+  enum DefaultValue: Sendable {
     /// A default in YAML syntax.
     case text(String)
     /// A default value, with its description for the reference guide.
@@ -11,12 +11,12 @@ struct Field<Value: Sendable>: AnyField {
     /// A placeholder for a default that is computed from other fields, with its description.
     case derived(Value, saying: String)
     /// The field is required. The placeholder lets parsing continue after the error.
-    case required(standIn: Value)
+    case required(placeholder: Value)
   }
 
   let name: String
   let kind: Kind<Value>
-  let absent: Absent
+  let absent: DefaultValue
   let about: String
 
   /// Declares a field whose default is the YAML `text`.
@@ -28,7 +28,7 @@ struct Field<Value: Sendable>: AnyField {
 
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
-  init(_ name: String, _ kind: Kind<Value>, absent: Absent, _ about: String) {
+  init(_ name: String, _ kind: Kind<Value>, absent: DefaultValue, _ about: String) {
     self.name = name
     self.kind = kind
     self.absent = absent

@@ -2,9 +2,9 @@
 public enum ScenarioFieldReference {
   /// One Markdown table for the top-level fields, and one for each nested mapping.
   public static var markdown: String {
-    var text = table("Top level", TopFields.all.map(\.summary))
+    var text = markdownTable("Top level", TopFields.all.map(\.summary))
     for (path, fields) in sections(of: TopFields.all.map(\.summary), path: "") {
-      text += "\n" + table("`\(path)`", fields)
+      text += "\n" + markdownTable("`\(path)`", fields)
     }
     return text
   }
@@ -33,27 +33,28 @@ public enum ScenarioFieldReference {
     }
   }
 
-  private static func table(_ title: String, _ fields: [FieldSummary]) -> String {
+  private static func markdownTable(_ title: String, _ fields: [FieldSummary]) -> String {
     var text = "### \(title)\n\n| Field | Value | Default | Meaning |\n|---|---|---|---|\n"
     for field in fields {
-      let value = cell(noun(field.shape))
-      text += "| `\(field.name)` | \(value) | \(cell(field.absent)) | \(cell(field.about)) |\n"
+      let value = escapeCell(describe(field.shape))
+      text +=
+        "| `\(field.name)` | \(value) | \(escapeCell(field.absent)) | \(escapeCell(field.about)) |\n"
     }
     return text
   }
 
-  private static func noun(_ shape: Shape) -> String {
+  private static func describe(_ shape: Shape) -> String {
     switch shape {
     case .scalar(let noun, let example, _): "\(noun), as `\(example)`"
     case .words(let words): words.map { "`\($0)`" }.joined(separator: ", ")
     case .object(_, let fields):
       "a mapping: " + fields.map { "`\($0.name)`" }.joined(separator: ", ")
-    case .map(let key, let value): "a mapping from \(key) to \(noun(value))"
-    case .list(let item): "a list of: \(noun(item))"
-    case .either(let shapes): shapes.map(noun).joined(separator: "; or ")
+    case .map(let key, let value): "a mapping from \(key) to \(describe(value))"
+    case .list(let item): "a list of: \(describe(item))"
+    case .either(let shapes): shapes.map(describe).joined(separator: "; or ")
     case .anything(let noun): noun
     }
   }
 
-  private static func cell(_ text: String) -> String { text.replacing("|", with: "\\|") }
+  private static func escapeCell(_ text: String) -> String { text.replacing("|", with: "\\|") }
 }

@@ -19,7 +19,7 @@ extension Kind {
   @inline(never)
   static func scalar(
     _ noun: String, example: String, pattern: String? = nil,
-    parse: @escaping @Sendable (String, Reading) throws(Malformed) -> Value,
+    parse: @escaping @Sendable (String, Reading) throws(ValueError) -> Value,
     write: @escaping @Sendable (Value) -> String
   ) -> Kind {
     let shape = Shape.scalar(noun: noun, example: example, pattern: pattern)
@@ -30,13 +30,13 @@ extension Kind {
   @inline(never)
   static func readScalar(
     _ node: YAMLNode, _ reading: Reading, _ shape: Shape,
-    _ parse: (String, Reading) throws(Malformed) -> Value
+    _ parse: (String, Reading) throws(ValueError) -> Value
   ) -> Value? {
     guard let text = node.text else {
       reading.report(.wrongShape, node.place, "expected \(shape.noun), found \(node.noun)")
       return nil
     }
-    do throws(Malformed) {
+    do throws(ValueError) {
       return try parse(text, reading)
     } catch {
       reading.report(error.code, node.place, error.message, hint: error.hint)
@@ -53,7 +53,7 @@ extension Kind {
   ) -> Kind {
     scalar(
       dimension.noun, example: dimension.example, pattern: dimension.pattern,
-      parse: { (text, _) throws(Malformed) -> Value in make(try dimension.parse(text)) },
+      parse: { (text, _) throws(ValueError) -> Value in make(try dimension.parse(text)) },
       write: write)
   }
 
@@ -67,13 +67,13 @@ extension Kind {
   /// Accepts the raw value of one of an enum's cases.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
-  static func word(_ noun: String) -> Kind
+  static func keyword(_ noun: String) -> Kind
   where Value: CaseIterable & RawRepresentable<String> {
     let words = Value.allCases.map(\.rawValue)
     return Kind(
       shape: .words(words),
       read: { node, reading in
-        Kind<String>.readWord(node, reading, words: words, noun: noun).flatMap(Value.init)
+        Kind<String>.readKeyword(node, reading, words: words, noun: noun).flatMap(Value.init)
       },
       write: \.rawValue)
   }
@@ -81,7 +81,7 @@ extension Kind {
 
 extension Kind where Value == String {
   /// Parses one of the given keywords. Reports any other text with a suggestion.
-  static func readWord(
+  static func readKeyword(
     _ node: YAMLNode, _ reading: Reading, words: [String], noun: String,
     code: ScenarioDiagnostic = .unknownWord
   ) -> String? {
@@ -104,7 +104,7 @@ extension Kind {
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   static func list<Item: Sendable>(
-    of item: Kind<Item>, most: Int = 10_000, allowsSingle: Bool = false
+    of item: Kind<Item>, maxCount: Int = 10_000, allowsSingle: Bool = false
   ) -> Kind where Value == [Item] {
     let list = Shape.list(item.shape)
     return Kind(
@@ -117,14 +117,14 @@ extension Kind {
             hint: "write each item on a line of its own after '- ', or all in [ ]")
           return nil
         }
-        guard items.count <= most else {
+        guard items.count <= maxCount else {
           reading.report(
-            .tooLarge, node.place, "\(items.count) items, more than \(most)",
-            hint: "at most \(most) items may stand here")
+            .tooLarge, node.place, "\(items.count) items, more than \(maxCount)",
+            hint: "at most \(maxCount) items are allowed here")
           return nil
         }
         return items.enumerated().compactMap { index, child in
-          reading.within(String(index)) { reading.read(item, child) }
+          reading.withPathComponent(String(index)) { reading.read(item, child) }
         }
       },
       write: { items in
@@ -156,7 +156,7 @@ extension Kind {
         }
         return entries.compactMap { entry in
           guard check(entry, reading) else { return nil }
-          let value = reading.within(entry.key) { reading.read(item, entry.value) }
+          let value = reading.withPathComponent(entry.key) { reading.read(item, entry.value) }
           return value.map { Named(entry.key, $0) }
         }
       },

@@ -7,5 +7,5 @@ public enum ScenarioFeature: String, CaseIterable, Sendable {
   case memoryLimit = "limits.memory"
 
   /// Whether a simulation can ignore the feature without changing its meaning.
-  var isInert: Bool { self == .check || self == .memoryLimit }
+  var isIgnorable: Bool { self == .check || self == .memoryLimit }
 }

@@ -27,7 +27,7 @@ public struct SystemSchema: Sendable {
   public var stores: [Store] = []
   /// The operations that `costs:` can name.
   public var operations: [Operation] = []
-  /// The fields of `parameters:`.
+  /// The parameters that a scenario can set under `parameters:`.
   public var parameters: [Parameter] = []
   /// The properties that can be checked.
   public var properties: [String] = []

@@ -3,7 +3,7 @@
 /// Arithmetic reports overflow and never rounds.
 struct Decimal: Hashable, Sendable {
   /// The maximum number of digits in a literal. The product of two literals fits in `Int128`.
-  static let longest = 18
+  static let maxDigits = 18
 
   var coefficient: Int128
   /// The number of digits after the decimal point.
@@ -22,7 +22,7 @@ struct Decimal: Hashable, Sendable {
   /// Parses a leading number such as `13.3` or `1_000`, without sign or exponent.
   ///
   /// - Returns: The number and the remaining text; nil if there is no number or it is too long.
-  static func prefix(of text: Substring) -> (number: Decimal, rest: Substring)? {
+  static func parsePrefix(of text: Substring) -> (number: Decimal, rest: Substring)? {
     var number = Decimal(0)
     var digits = 0
     var rest = text
@@ -30,12 +30,12 @@ struct Decimal: Hashable, Sendable {
     while let character = rest.unicodeScalars.first {
       if let digit = Int128(digit: character) {
         digits += 1
-        guard digits <= longest else { return nil }
+        guard digits <= maxDigits else { return nil }
         number.coefficient = number.coefficient * 10 + digit
         if inFraction { number.scale += 1 }
-      } else if character == "_", digits > 0, !inFraction, isDigit(second(of: rest)) {
+      } else if character == "_", digits > 0, !inFraction, isDigit(secondScalar(of: rest)) {
         // Skip the digit separator.
-      } else if character == ".", digits > 0, !inFraction, isDigit(second(of: rest)) {
+      } else if character == ".", digits > 0, !inFraction, isDigit(secondScalar(of: rest)) {
         inFraction = true
       } else {
         break
@@ -45,7 +45,7 @@ struct Decimal: Hashable, Sendable {
     return digits > 0 ? (number, rest) : nil
   }
 
-  private static func second(of text: Substring) -> Unicode.Scalar? {
+  private static func secondScalar(of text: Substring) -> Unicode.Scalar? {
     text.unicodeScalars.dropFirst().first
   }
 
@@ -70,30 +70,30 @@ struct Decimal: Hashable, Sendable {
   var negated: Decimal { Decimal(coefficient: -coefficient, scale: scale) }
 
   /// Multiplies by a fraction and converts the result to an integer, without rounding.
-  func whole(times numerator: Int128, over denominator: Int128) -> WholeNumber {
+  func exactInteger(times numerator: Int128, over denominator: Int128) -> IntegerConversion {
     let (top, overflow) = coefficient.multipliedReportingOverflow(by: numerator)
-    guard !overflow, let power = Self.power(scale) else { return .tooLarge }
+    guard !overflow, let power = Self.powerOfTen(scale) else { return .tooLarge }
     let (bottom, overflowBelow) = power.multipliedReportingOverflow(by: denominator)
     guard !overflowBelow else { return .tooLarge }
     guard top % bottom == 0 else { return .fraction }
-    return Int64(exactly: top / bottom).map(WholeNumber.number) ?? .tooLarge
+    return Int64(exactly: top / bottom).map(IntegerConversion.number) ?? .tooLarge
   }
 
   private func scaled(to wanted: Int) -> Int128? {
-    guard let power = Self.power(wanted - scale) else { return nil }
+    guard let power = Self.powerOfTen(wanted - scale) else { return nil }
     let (product, overflow) = coefficient.multipliedReportingOverflow(by: power)
     return overflow ? nil : product
   }
 
   /// Returns 10^exponent; nil if it is out of range.
-  static func power(_ exponent: Int) -> Int128? {
+  static func powerOfTen(_ exponent: Int) -> Int128? {
     guard (0...37).contains(exponent) else { return nil }
     return (0..<exponent).reduce(1) { power, _ in power * 10 }
   }
 }
 
 /// The result of converting a decimal number to an integer exactly.
-enum WholeNumber: Hashable, Sendable {
+enum IntegerConversion: Hashable, Sendable {
   case number(Int64)
   case fraction
   case tooLarge

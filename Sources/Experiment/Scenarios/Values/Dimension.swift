@@ -19,7 +19,7 @@ struct Dimension: Sendable {
   /// The name in messages, such as `a duration`.
   var noun: String
   /// The base unit in messages, such as `1 us`.
-  var step: String
+  var baseUnit: String
   var example: String
   /// The accepted units. An empty spelling allows a number without a unit.
   var units: [Unit]
@@ -45,12 +45,12 @@ struct Dimension: Sendable {
 extension Dimension {
   /// Virtual time in microseconds. The longest is 2^53 − 1 µs, some 285 years.
   static let duration = Dimension(
-    noun: "a duration", step: "1 us", example: "25 ms", units: timeUnits,
+    noun: "a duration", baseUnit: "1 us", example: "25 ms", units: timeUnits,
     range: 0...(1 << 53 - 1), rangeText: "0 us to 285 years")
 
   /// A duration that may be negative.
   static let signedDuration = Dimension(
-    noun: "a duration", step: "1 us", example: "-500 ms", units: timeUnits,
+    noun: "a duration", baseUnit: "1 us", example: "-500 ms", units: timeUnits,
     range: -(1 << 53 - 1)...(1 << 53 - 1), rangeText: "-285 years to 285 years")
 
   private static let timeUnits = [
@@ -61,7 +61,7 @@ extension Dimension {
 
   /// A size in bytes.
   static let size = Dimension(
-    noun: "a size", step: "1 B", example: "500 B",
+    noun: "a size", baseUnit: "1 B", example: "500 B",
     units: [
       Unit("B", numerator: 1), Unit("kB", numerator: 1_000), Unit("MB", numerator: 1_000_000),
       Unit("GB", numerator: 1_000_000_000), Unit("KiB", numerator: 1 << 10),
@@ -72,7 +72,7 @@ extension Dimension {
 
   /// A bandwidth in bytes per second.
   static let bandwidth = Dimension(
-    noun: "a bandwidth", step: "8 bit/s", example: "20 Mbit/s",
+    noun: "a bandwidth", baseUnit: "8 bit/s", example: "20 Mbit/s",
     units: [
       Unit("bit/s", numerator: 1, denominator: 8), Unit("kbit/s", numerator: 125),
       Unit("Mbit/s", numerator: 125_000), Unit("Gbit/s", numerator: 125_000_000),
@@ -84,7 +84,7 @@ extension Dimension {
   /// An integer, with an optional suffix `k`, `M` or `G`.
   static func count(_ range: ClosedRange<Int64>) -> Dimension {
     Dimension(
-      noun: "a count", step: "1", example: "50M",
+      noun: "a count", baseUnit: "1", example: "50M",
       units: [
         Unit("", numerator: 1), Unit("k", numerator: 1_000), Unit("M", numerator: 1_000_000),
         Unit("G", numerator: 1_000_000_000),
@@ -95,21 +95,21 @@ extension Dimension {
   /// A bare number in millionths, such as the sigma of a distribution.
   static func decimal(_ range: ClosedRange<Int64>, _ rangeText: String) -> Dimension {
     Dimension(
-      noun: "a number", step: "0.000001", example: "0.35",
+      noun: "a number", baseUnit: "0.000001", example: "0.35",
       units: [Unit("", numerator: 1_000_000)], range: range, rangeText: rangeText)
   }
 
   /// A clock's drift in parts per billion.
   static let drift = Dimension(
-    noun: "a drift", step: "0.001 ppm", example: "50 ppm",
+    noun: "a drift", baseUnit: "0.001 ppm", example: "50 ppm",
     units: [
       Unit("ppm", numerator: 1_000), Unit("ppb", numerator: 1), Unit("%", numerator: 10_000_000),
     ],
     range: -500_000_000...500_000_000, rangeText: "-50 % to 50 %")
 
   /// A probability in parts per billion.
-  static let share = Dimension(
-    noun: "a probability", step: "one part per billion", example: "0.5 %",
+  static let probability = Dimension(
+    noun: "a probability", baseUnit: "one part per billion", example: "0.5 %",
     units: [
       Unit("%", numerator: 10_000_000), Unit("ppm", numerator: 1_000),
       Unit("ppb", numerator: 1),
@@ -118,7 +118,7 @@ extension Dimension {
 
   /// A throughput in thousandths of a request per second.
   static let throughput = Dimension(
-    noun: "a rate", step: "0.001/s", example: "200/s",
+    noun: "a rate", baseUnit: "0.001/s", example: "200/s",
     units: [
       Unit("/s", numerator: 1_000), Unit("/ms", numerator: 1_000_000),
       Unit("/min", numerator: 50, denominator: 3),
@@ -132,47 +132,47 @@ extension Dimension {
   }
 
   /// Parses a number with a unit, and returns it in base units.
-  func parse(_ text: String) throws(Malformed) -> Int64 {
+  func parse(_ text: String) throws(ValueError) -> Int64 {
     let isNegative = text.utf8.first == UInt8(ascii: "-")
     let unsigned = isNegative ? text.dropFirst() : text[...]
-    guard let (number, rest) = Decimal.prefix(of: unsigned) else {
+    guard let (number, rest) = Decimal.parsePrefix(of: unsigned) else {
       if let digit = unsigned.utf8.first, (0x30...0x39).contains(digit) {
-        throw Malformed(
+        throw ValueError(
           .outOfRange, "'\(text.prefix(60))' has too many digits", hint: "allowed: \(rangeText)")
       }
-      throw Malformed(.badValue, "expected \(noun), found '\(text.prefix(60))'", hint: writeIt)
+      throw ValueError(.badValue, "expected \(noun), found '\(text.prefix(60))'", hint: syntaxHint)
     }
-    let unit = try self.unit(after: text, rest: String(rest.drop { $0 == " " }))
+    let unit = try self.parseUnit(after: text, rest: String(rest.drop { $0 == " " }))
     let signed = isNegative ? number.negated : number
-    return try base(of: signed, in: unit, text: text)
+    return try baseUnits(of: signed, in: unit, text: text)
   }
 
   /// Parses `rest` as a unit. `text` is the whole value, for error messages.
-  func unit(after text: String, rest: String) throws(Malformed) -> Unit {
+  func parseUnit(after text: String, rest: String) throws(ValueError) -> Unit {
     if let unit = unit(spelled: rest) { return unit }
     let names = unitNames.joined(separator: ", ")
     if rest.isEmpty {
-      throw Malformed(
-        .badUnit, "'\(text.prefix(60))' has no unit", hint: "\(writeIt); units: \(names)")
+      throw ValueError(
+        .badUnit, "'\(text.prefix(60))' has no unit", hint: "\(syntaxHint); units: \(names)")
     }
-    throw Malformed(
+    throw ValueError(
       .badUnit, "unknown unit '\(rest.prefix(30))' in '\(text.prefix(60))'",
-      hint: "\(writeIt); units: \(names)")
+      hint: "\(syntaxHint); units: \(names)")
   }
 
   /// Converts a number to base units, and checks that it is an integer within the range.
-  func base(of number: Decimal, in unit: Unit, text: String) throws(Malformed) -> Int64 {
-    switch number.whole(times: unit.numerator, over: unit.denominator) {
+  func baseUnits(of number: Decimal, in unit: Unit, text: String) throws(ValueError) -> Int64 {
+    switch number.exactInteger(times: unit.numerator, over: unit.denominator) {
     case .number(let value) where range.contains(value): return value
     case .number, .tooLarge:
-      throw Malformed(
+      throw ValueError(
         .outOfRange, "'\(text.prefix(60))' is out of range", hint: "allowed: \(rangeText)")
     case .fraction:
-      throw Malformed(
-        .notWhole, "'\(text.prefix(60))' is not a whole number of steps of \(step)",
-        hint: "round it to a multiple of \(step)")
+      throw ValueError(
+        .notWhole, "'\(text.prefix(60))' is not a whole number of steps of \(baseUnit)",
+        hint: "round it to a multiple of \(baseUnit)")
     }
   }
 
-  private var writeIt: String { "write \(noun) as in '\(example)'" }
+  private var syntaxHint: String { "write \(noun) as in '\(example)'" }
 }

@@ -6,7 +6,7 @@ import Determinism
 /// A scenario can name any file as its table, so errors never quote the file's contents.
 struct LatencyTable: Sendable {
   /// A parse error, with its line index from 0.
-  struct Mistake: Error {
+  struct ParseError: Error {
     let line: Int
     let message: String
 
@@ -24,7 +24,7 @@ struct LatencyTable: Sendable {
   /// Whether the file has a header row.
   private(set) var hasHeader = true
   /// The names of the columns that are not read.
-  private(set) var unused: [String] = []
+  private(set) var unusedColumns: [String] = []
 
   /// The built-in measurements between AWS regions.
   static let aws: LatencyTable? = {
@@ -36,7 +36,7 @@ struct LatencyTable: Sendable {
   /// The round-trip time between two regions. Falls back to the opposite direction.
   subscript(from: String, to: String) -> RoundTrip? { trips[[from, to]] ?? trips[[to, from]] }
 
-  init(_ lines: [String]) throws(Mistake) {
+  init(_ lines: [String]) throws(ParseError) {
     let used = lines.enumerated().filter {
       !$1.hasPrefix("#") && $1.utf8.contains(where: Self.isWordByte)
     }
@@ -45,35 +45,37 @@ struct LatencyTable: Sendable {
     var rows = used.map { (line: $0.offset, cells: Self.cells(of: $0.element, separator)) }
     var header = Self.cells(of: first, separator)
     if let row = rows.first(where: { $0.cells.count != header.count }) {
-      throw Mistake(
+      throw ParseError(
         line: row.line,
         message: "this line has \(row.cells.count) cells, the first has \(header.count)")
     }
-    if (3...4).contains(header.count), Column("").microseconds(header[2]) != nil {
+    if (3...4).contains(header.count), LatencyColumn("").microseconds(header[2]) != nil {
       (header, hasHeader) = (Array(["from", "to", "p50", "p90"].prefix(header.count)), false)
     } else {
       rows = Array(rows.dropFirst())
     }
-    let columns = header.map(Column.init)
-    func find(_ role: Column.Role) throws(Mistake) -> Int? {
+    let columns = header.map(LatencyColumn.init)
+    func find(_ role: LatencyColumn.Role) throws(ParseError) -> Int? {
       let found = columns.indices.filter { columns[$0].role == role }
       if found.count > 1 {
-        throw Mistake(
+        throw ParseError(
           line: top, message: "columns \(found[0] + 1) and \(found[1] + 1) mean the same")
       }
       return found.first
     }
     if let from = try find(.from), let to = try find(.to) {
       guard let p50 = try find(columns.contains { $0.role == .p50 } ? .p50 : .typical) else {
-        throw Mistake(line: top, message: "no column holds the median")
+        throw ParseError(line: top, message: "no column holds the median")
       }
       let p90 = try find(.p90)
-      if let p90, !columns[p50].agrees(with: columns[p90]) {
-        throw Mistake(
+      if let p90, !columns[p50].hasCompatibleUnit(with: columns[p90]) {
+        throw ParseError(
           line: top,
           message: "only one of columns \(p50 + 1) and \(p90 + 1) names a unit or 'one way'")
       }
-      unused = header.indices.filter { ![from, to, p50, p90].contains($0) }.map { header[$0] }
+      unusedColumns = header.indices.filter { ![from, to, p50, p90].contains($0) }.map {
+        header[$0]
+      }
       for (line, cells) in rows {
         try add(cells[from], cells[to], [p50, p90 ?? p50].map { (cells[$0], columns[$0]) }, line)
       }
@@ -86,33 +88,38 @@ struct LatencyTable: Sendable {
         }
       }
     }
-    if trips.isEmpty { throw Mistake(line: top, message: "this is not a table of round trips") }
+    if trips.isEmpty { throw ParseError(line: top, message: "this is not a table of round trips") }
     regions = Set(trips.keys.joined()).sorted()
   }
 
   /// Adds the round trip between two regions. `cells` holds the median and, optionally, the p90.
-  private mutating func add(_ from: String, _ to: String, _ cells: [(String, Column)], _ line: Int)
-    throws(Mistake)
+  private mutating func add(
+    _ from: String, _ to: String, _ cells: [(String, LatencyColumn)], _ line: Int
+  )
+    throws(ParseError)
   {
     var times: [UInt64] = []
     for (cell, column) in cells.prefix(while: {
       !["", "-", "—", "na", "n/a", "nan"].contains($0.0.lowercased())
     }) {
       guard let time = column.microseconds(cell) else {
-        throw Mistake(line: line, message: "a cell of this line is not a time between 0 and 1 h")
+        throw ParseError(line: line, message: "a cell of this line is not a time between 0 and 1 h")
       }
       times.append(time)
     }
     guard let p50 = times.first, let p90 = times.last else { return }
-    if p90 < p50 { throw Mistake(line: line, message: "the 90th percentile is below the median") }
-    if let old = trips.updateValue((p50, p90), forKey: [from, to].map(Self.name)), old != (p50, p90)
+    if p90 < p50 {
+      throw ParseError(line: line, message: "the 90th percentile is below the median")
+    }
+    if let old = trips.updateValue((p50, p90), forKey: [from, to].map(Self.normalisedName)),
+      old != (p50, p90)
     {
-      throw Mistake(line: line, message: "a pair of regions comes again with another time")
+      throw ParseError(line: line, message: "a pair of regions comes again with another time")
     }
   }
 
   /// Normalises a region's name: "New York" becomes `New-York`.
-  static func name(_ text: String) -> String {
+  static func normalisedName(_ text: String) -> String {
     let words = text.utf8.split { !isWordByte($0) && $0 != UInt8(ascii: "_") }
     return String(decoding: Array(words.joined(separator: "-".utf8)), as: UTF8.self)
   }
@@ -140,7 +147,7 @@ struct LatencyTable: Sendable {
 }
 
 /// The meaning and unit of a CSV column, inferred from its header.
-private struct Column {
+private struct LatencyColumn {
   enum Role { case from, to, p50, p90, typical }
 
   private static let roles: [(role: Role, names: [String])] = [
@@ -192,7 +199,7 @@ private struct Column {
   }
 
   /// Whether both columns have unambiguous units. Next to `p50_us`, a plain `p90` is ambiguous.
-  func agrees(with other: Column) -> Bool {
+  func hasCompatibleUnit(with other: LatencyColumn) -> Bool {
     let named = [exponent, other.exponent].compactMap(\.self)
     return isOneWay == other.isOneWay && (named.count != 1 || named == [3])
   }

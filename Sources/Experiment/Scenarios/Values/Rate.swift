@@ -7,7 +7,7 @@ public struct Rate: Hashable, Sendable {
 
   /// - Precondition: `count` and `span` are positive.
   public init(_ count: UInt64, per span: Ticks) {
-    precondition(count > 0 && span > .zero, "a rate needs something in some time")
+    precondition(count > 0 && span > .zero, "a rate needs a positive count and span")
     var (left, right) = (count, span.microseconds)
     while right != 0 { (left, right) = (right, left % right) }
     self.count = count / left
@@ -32,29 +32,29 @@ extension Rate: CustomStringConvertible {
   ]
 
   /// Parses a rate such as `200/s`, `12.5/min` or `1 per 3 s`.
-  init(parsing text: String) throws(Malformed) {
+  init(parsing text: String) throws(ValueError) {
     let hint = "write a rate as in '200/s', '1/min' or '1 per 3 s'"
-    guard let (number, rest) = Decimal.prefix(of: text[...]) else {
-      throw Malformed(.badValue, "expected a rate, found '\(text.prefix(60))'", hint: hint)
+    guard let (number, rest) = Decimal.parsePrefix(of: text[...]) else {
+      throw ValueError(.badValue, "expected a rate, found '\(text.prefix(60))'", hint: hint)
     }
     let span: Int64
     let trimmed = rest.drop { $0 == " " }
     if trimmed.hasPrefix("/") {
       let unit = trimmed.dropFirst().drop { $0 == " " }
-      let hasNumber = Decimal.prefix(of: unit) != nil
+      let hasNumber = Decimal.parsePrefix(of: unit) != nil
       span = try Dimension.duration.parse(hasNumber ? String(unit) : "1 \(unit)")
     } else if trimmed.hasPrefix("per ") {
       span = try Dimension.duration.parse(String(trimmed.dropFirst(4).drop { $0 == " " }))
     } else {
-      throw Malformed(.badUnit, "'\(text.prefix(60))' does not say per what", hint: hint)
+      throw ValueError(.badUnit, "'\(text.prefix(60))' has no time unit", hint: hint)
     }
     guard number.coefficient > 0, span > 0,
-      let power = Decimal.power(number.scale), let count = UInt64(exactly: number.coefficient),
+      let power = Decimal.powerOfTen(number.scale), let count = UInt64(exactly: number.coefficient),
       let scale = UInt64(exactly: power)
-    else { throw Malformed(.outOfRange, "'\(text.prefix(60))' is out of range", hint: hint) }
+    else { throw ValueError(.outOfRange, "'\(text.prefix(60))' is out of range", hint: hint) }
     let (product, overflow) = UInt64(span).multipliedReportingOverflow(by: scale)
     guard !overflow else {
-      throw Malformed(.outOfRange, "'\(text.prefix(60))' has too many digits", hint: hint)
+      throw ValueError(.outOfRange, "'\(text.prefix(60))' has too many digits", hint: hint)
     }
     self.init(count, per: Ticks(product))
   }

@@ -5,19 +5,21 @@ public struct ScenarioDocument: Sendable {
   private var tree: YAMLNode
 
   init(_ tree: YAMLNode, reading: Reading) {
-    self.tree = Self.resolved(tree.withoutAbsent(), reading)
+    self.tree = Self.substitutingVariables(tree.removingDisabledFields(), reading)
     remove("let")
   }
 
-  private static func resolved(_ node: YAMLNode, _ reading: Reading) -> YAMLNode {
-    var node = reading.resolved(node) ?? node
+  private static func substitutingVariables(_ node: YAMLNode, _ reading: Reading) -> YAMLNode {
+    var node = reading.resolveReference(node) ?? node
     switch node.content {
     case .scalar: break
-    case .sequence(let items): node.content = .sequence(items.map { resolved($0, reading) })
+    case .sequence(let items):
+      node.content = .sequence(items.map { substitutingVariables($0, reading) })
     case .mapping(let entries):
       node.content = .mapping(
         entries.map { entry in
-          YAMLEntry(key: entry.key, place: entry.place, value: resolved(entry.value, reading))
+          YAMLEntry(
+            key: entry.key, place: entry.place, value: substitutingVariables(entry.value, reading))
         })
     }
     return node
@@ -26,11 +28,11 @@ public struct ScenarioDocument: Sendable {
   /// Sets the field at `path` to a value in YAML syntax. Returns false if either is invalid.
   @discardableResult
   public mutating func set(_ path: String, _ value: String) -> Bool {
-    guard let components = FieldPath.components(path), let node = YAMLNode(standard: value) else {
+    guard let components = FieldPath.components(path), let node = YAMLNode(parsing: value) else {
       return false
     }
     do {
-      try tree.put(node, at: components[...], keyPlace: Reading.nowhere)
+      try tree.setValue(node, at: components[...], keyPlace: Reading.noLocation)
       return true
     } catch {
       return false
@@ -60,14 +62,14 @@ public struct ScenarioDocument: Sendable {
   }
 
   /// Returns the source location of the schedule step with an index, from 0.
-  func place(ofStep step: Int) -> Place? {
+  func place(ofStep step: Int) -> SourceRange? {
     guard case .sequence(let items)? = tree["schedule"]?.content else { return nil }
     let steps = items.filter { $0["then"] == nil }
     return steps.indices.contains(step) ? steps[step].place : nil
   }
 
   /// Returns the source location of a field, or of its nearest ancestor.
-  func place(of path: [String]) -> Place? {
+  func place(of path: [String]) -> SourceRange? {
     path.indices.reversed().lazy.compactMap { tree.at(path[...$0])?.place }.first
   }
 
@@ -124,7 +126,9 @@ extension YAMLNode {
       if rest.isEmpty { entries.remove(at: place) } else { entries[place].value.remove(at: rest) }
       content = .mapping(entries)
     case .sequence(var items):
-      guard let index = FieldPath.index(component), items.indices.contains(index) else { return }
+      guard let index = FieldPath.listIndex(component), items.indices.contains(index) else {
+        return
+      }
       if rest.isEmpty { items.remove(at: index) } else { items[index].remove(at: rest) }
       content = .sequence(items)
     }

@@ -12,7 +12,7 @@ struct YAMLNode: Sendable {
   }
 
   var content: Content
-  var place: Place
+  var place: SourceRange
 
   /// The text of a scalar.
   var text: String? {
@@ -61,34 +61,34 @@ struct YAMLNode: Sendable {
 
 extension YAMLNode {
   /// Parses YAML that has no source location, such as a default; nil if it is malformed.
-  init?(standard text: String) {
+  init?(parsing text: String) {
     switch text {
-    case "{}": self.init(content: .mapping([]), place: Reading.nowhere)
-    case "[]": self.init(content: .sequence([]), place: Reading.nowhere)
-    case _ where !text.utf8.contains(where: Self.structure.contains):
-      self.init(content: .scalar(text, isPlain: true), place: Reading.nowhere)
+    case "{}": self.init(content: .mapping([]), place: Reading.noLocation)
+    case "[]": self.init(content: .sequence([]), place: Reading.noLocation)
+    case _ where !text.utf8.contains(where: Self.punctuation.contains):
+      self.init(content: .scalar(text, isPlain: true), place: Reading.noLocation)
     default:
       let source = SourceText(name: "default", text: text)
-      let parsed = YAMLParser.parse(source, textIndex: Reading.nowhere.text)
+      let parsed = YAMLParser.parse(source, textIndex: Reading.noLocation.text)
       guard let tree = parsed.tree else { return nil }
       self = tree
     }
   }
 
   /// The YAML punctuation that requires the full parser.
-  private static let structure = Array("{}[]:,#'\"".utf8)
+  private static let punctuation = Array("{}[]:,#'\"".utf8)
 }
 
 /// A key-value pair of a YAML mapping.
 struct YAMLEntry: Sendable {
   var key: String
   /// The source location of the key.
-  var place: Place
+  var place: SourceRange
   var value: YAMLNode
 }
 
 /// A byte range in the scenario file or in a `--set` override.
-struct Place: Hashable, Sendable {
+struct SourceRange: Hashable, Sendable {
   /// The index of the source text: 0 for the file, then the overrides; -1 for a default.
   var text: Int
   var range: Range<Int>

@@ -11,7 +11,7 @@ struct YAMLParser {
   private let limits: YAMLLimits
   private var diagnostics: [Diagnostic] = []
   /// Whether a fatal error has ended parsing.
-  private var isOver = false
+  private var hasFatalError = false
   /// The byte offset at which the previous event ended.
   private var lastEnd = 0
 
@@ -36,9 +36,9 @@ struct YAMLParser {
 
   private mutating func report(
     _ code: ScenarioDiagnostic, _ range: Range<Int>, _ message: String, hint: String? = nil,
-    isLast: Bool = true
+    isFatal: Bool = true
   ) {
-    if isLast { isOver = true }
+    if isFatal { hasFatalError = true }
     guard diagnostics.count < Reading.maxDiagnostics else { return }
     diagnostics.append(Diagnostic(in: source, at: range, code: code, message: message, hint: hint))
   }
@@ -96,37 +96,39 @@ struct YAMLParser {
       let characters = unsafe start.assumingMemoryBound(to: CChar.self)
       // The buffer and the parser stay valid until the closure ends.
       guard unsafe fy_parser_set_string(parser, characters, buffer.count) == 0 else { return nil }
-      return unsafe takeEvents(from: parser)
+      return unsafe buildTree(from: parser)
     }
-    if !isOver { unsafe takeErrors(from: errorLog) }  // The log is valid until the return.
-    guard !isOver else { return nil }
-    return root ?? node(.mapping([]), 0..<0)
+    // `errorLog` is valid until this function returns.
+    if !hasFatalError { unsafe reportSyntaxError(from: errorLog) }
+    guard !hasFatalError else { return nil }
+    return root ?? makeNode(.mapping([]), 0..<0)
   }
 
   /// Builds the tree from parser events, until the stream ends or a fatal error occurs.
-  private mutating func takeEvents(from parser: OpaquePointer) -> YAMLNode? {
-    var builder = TreeBuilder(limits: limits)
+  private mutating func buildTree(from parser: OpaquePointer) -> YAMLNode? {
+    var builder = YAMLTreeBuilder(limits: limits)
     var documents = 0
     var hasAlias = false
-    defer { isOver = isOver || hasAlias }  // Aliases leave the tree incomplete.
+    defer { hasFatalError = hasFatalError || hasAlias }  // Aliases leave the tree incomplete.
     // Each event is valid until it is freed at the end of its iteration.
-    while !isOver, let event = unsafe fy_parser_parse(parser) {
+    while !hasFatalError, let event = unsafe fy_parser_parse(parser) {
       defer { unsafe fy_parser_event_free(parser, event) }
       let range = unsafe range(of: event)
-      unsafe refuseDecoration(of: event, at: range)
+      unsafe rejectAnchorAndTag(of: event, at: range)
       switch unsafe event.pointee.type {
       case FYET_SCALAR:
         let (text, isPlain) = unsafe scalar(of: event)
-        builder.add(node(.scalar(text, isPlain: isPlain), isPlain ? range : quoted(range)))
-      case FYET_SEQUENCE_START: builder.open(node(.sequence([]), range))
-      case FYET_MAPPING_START: builder.open(node(.mapping([]), range))
-      case FYET_SEQUENCE_END, FYET_MAPPING_END: builder.close(at: range.upperBound)
+        builder.add(
+          makeNode(.scalar(text, isPlain: isPlain), isPlain ? range : includingQuotes(range)))
+      case FYET_SEQUENCE_START: builder.beginCollection(makeNode(.sequence([]), range))
+      case FYET_MAPPING_START: builder.beginCollection(makeNode(.mapping([]), range))
+      case FYET_SEQUENCE_END, FYET_MAPPING_END: builder.endCollection(at: range.upperBound)
       case FYET_ALIAS:
         report(
-          .yamlAlias, word(at: range.lowerBound), "an alias is not allowed",
-          hint: "give the value a name under 'let:' and write $name", isLast: false)
+          .yamlAlias, wordRange(at: range.lowerBound), "an alias is not allowed",
+          hint: "give the value a name under 'let:' and write $name", isFatal: false)
         hasAlias = true
-        builder.add(node(.mapping([]), range))
+        builder.add(makeNode(.mapping([]), range))
       case FYET_DOCUMENT_START:
         documents += 1
         if documents > 1 {
@@ -134,22 +136,22 @@ struct YAMLParser {
         }
       default: break  // Other events, such as the stream's start, carry no content.
       }
-      if builder.isOver { break }
+      if builder.hasFatalError { break }
     }
-    for refusal in builder.refusals {
+    for error in builder.errors {
       report(
-        refusal.code, refusal.range, refusal.message, hint: refusal.hint,
-        isLast: builder.isOver)
+        error.code, error.range, error.message, hint: error.hint,
+        isFatal: builder.hasFatalError)
     }
     return builder.root
   }
 
-  private func node(_ content: YAMLNode.Content, _ range: Range<Int>) -> YAMLNode {
-    YAMLNode(content: content, place: Place(text: textIndex, range: range))
+  private func makeNode(_ content: YAMLNode.Content, _ range: Range<Int>) -> YAMLNode {
+    YAMLNode(content: content, place: SourceRange(text: textIndex, range: range))
   }
 
   /// Extends a scalar's range to include its quotes, which libfyaml leaves out.
-  private func quoted(_ range: Range<Int>) -> Range<Int> {
+  private func includingQuotes(_ range: Range<Int>) -> Range<Int> {
     max(0, range.lowerBound - 1)..<min(source.bytes.count, range.upperBound + 1)
   }
 
@@ -179,7 +181,7 @@ struct YAMLParser {
   }
 
   /// Reports an error if a node has an anchor or a tag.
-  private mutating func refuseDecoration(
+  private mutating func rejectAnchorAndTag(
     of event: UnsafeMutablePointer<fy_event>, at range: Range<Int>
   ) {
     // The caller keeps the event, and therefore its anchor and tag tokens, valid during this call.
@@ -187,25 +189,25 @@ struct YAMLParser {
     guard [FYET_SCALAR, FYET_SEQUENCE_START, FYET_MAPPING_START].contains(kind) else { return }
     if let token = unsafe fy_event_get_anchor_token(event) {
       report(
-        .yamlAlias, unsafe place(of: token, before: range), "an anchor is not allowed",
-        hint: "give the value a name under 'let:' and write $name", isLast: false)
+        .yamlAlias, unsafe tokenRange(of: token, before: range), "an anchor is not allowed",
+        hint: "give the value a name under 'let:' and write $name", isFatal: false)
     }
     if let token = unsafe fy_event_get_tag_token(event) {
       report(
-        .yamlTag, unsafe place(of: token, before: range), "a tag is not allowed",
-        hint: "leave it out: the field decides what the text means", isLast: false)
+        .yamlTag, unsafe tokenRange(of: token, before: range), "a tag is not allowed",
+        hint: "leave it out: the field decides what the text means", isFatal: false)
     }
   }
 
   /// Returns the byte range of an anchor or a tag, including its `&` or `!`.
-  private func place(of token: OpaquePointer, before node: Range<Int>) -> Range<Int> {
+  private func tokenRange(of token: OpaquePointer, before node: Range<Int>) -> Range<Int> {
     // The token belongs to a valid event. A missing position is nil.
     guard let mark = unsafe fy_token_start_mark(token) else { return node }
-    return word(at: Int(clamping: unsafe mark.pointee.input_pos))
+    return wordRange(at: Int(clamping: unsafe mark.pointee.input_pos))
   }
 
   /// Returns the range of the word around `offset`. libfyaml's positions omit `&`, `*` and `!`.
-  private func word(at offset: Int) -> Range<Int> {
+  private func wordRange(at offset: Int) -> Range<Int> {
     let bytes = source.bytes
     var start = min(offset, bytes.count)
     while start > 0, !Self.blanks.contains(bytes[start - 1]) { start -= 1 }
@@ -217,7 +219,7 @@ struct YAMLParser {
   private static let blanks = Array(" \t\r\n,[]{}".utf8)
 
   /// Reports libfyaml's first error. Later errors are mostly its consequences.
-  private mutating func takeErrors(from errorLog: OpaquePointer?) {
+  private mutating func reportSyntaxError(from errorLog: OpaquePointer?) {
     // `errorLog` owns the errors and their strings, and outlives this call.
     var previous: UnsafeMutableRawPointer?
     guard let error = unsafe fy_diag_errors_iterate(errorLog, &previous) else { return }

@@ -37,7 +37,7 @@ struct BellMessage: Labelled {
 }
 
 /// Boxes a noncopyable context, because `#expect` copies its operands.
-final class Bench {
+final class ContextBox {
   var context: Context<Bell>
   let cryptographer: Cryptographer
 

@@ -17,10 +17,10 @@ final class FactLog: Sendable {
   var entries: [Entry] { kept.withLock { $0 } }
 
   var property: Property<ToyFact> {
-    Property("FactLog", "Keeps what it is told.") { Watch(log: self) }
+    Property("FactLog", "Logs all that it observes.") { LoggingMonitor(log: self) }
   }
 
-  private struct Watch: Monitor {
+  private struct LoggingMonitor: Monitor {
     let log: FactLog
 
     mutating func observe(_ fact: ToyFact, _ change: FactChange, at moment: Moment) -> Violation? {

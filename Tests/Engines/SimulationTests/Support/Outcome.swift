@@ -35,7 +35,7 @@ extension Outcome {
   }
 
   /// The number of messages still in flight.
-  var underWay: UInt64 {
+  var inFlight: UInt64 {
     record.messages.sent + record.messages.duplicated - record.messages.delivered
       - record.messages.dropped
   }

@@ -1,0 +1,101 @@
+import Determinism
+import Faults
+public import Machine
+
+// Performs the effects of Byzantine nodes, and counts them per behaviour.
+extension Simulator {
+  /// Shares the signing keys among colluding Byzantine nodes.
+  @_semantics("optimize.sil.specialize.generic.never")
+  mutating func shareColludersKeys() {
+    for sender in plan.faults.byzantine {
+      for other in plan.faults.colluders(of: sender) where other != sender {
+        guard let key = cluster.members[Int(other.index)].key else { continue }
+        context.grant(key, of: other, to: sender)
+      }
+    }
+  }
+
+  /// Sends a Byzantine node's forged messages and counts its other misbehaviour.
+  @usableFromInline
+  @inline(never)
+  mutating func perform(byzantineEffects: [ByzantineEffect<N.S>], of seat: Int) {
+    // The host index is in bounds.
+    precondition(
+      unsafe !seats[seat].isCorrect,
+      "\(name(ofHost: seat)) misbehaves, but is not Byzantine in the plan")
+    for effect in byzantineEffects {
+      switch effect {
+      case .message(let message, let receivers, let delay, let behaviours):
+        let number = storeMessage(message)
+        // The message was just inserted into the slab.
+        unsafe slab.base[Int(number)].forgeryID = tally.internBehaviours(behaviours)
+        for receiver in receivers {
+          tally.count(behaviours)
+          countSentCopies(of: number, copies: 1)
+          transmitOnSlowPath(number, from: seat, to: receiver, late: delay)
+        }
+        freeIfUnreferenced(number)
+      case .withheld(let nodes, let behaviours):
+        for node in nodes {
+          tally.count(behaviours)
+          if isCorrect(node) { tally.countEffective(behaviours) }
+        }
+      case .altered(let behaviours):
+        tally.count(behaviours)
+        tally.countEffective(behaviours)
+      case .missed(let behaviours): tally.count(behaviours, isInjected: false)
+      }
+    }
+  }
+
+  /// Counts the network's duplicate of a forged message as another injected fault.
+  @_semantics("optimize.sil.specialize.generic.never")
+  mutating func countDuplicatedForgery(of number: UInt32) {
+    // The message is in the slab.
+    let mark = unsafe slab.base[Int(number)].forgeryID
+    if mark > 0 { tally.count(tally.behaviourSets[Int(mark) - 1]) }
+  }
+
+  /// Counts a delivered forgery as an effective fault if its receiver is correct.
+  @usableFromInline
+  @inline(never)
+  mutating func countDeliveredForgery(_ mark: UInt16, at seat: Int) {
+    // The host index is in bounds.
+    if unsafe seats[seat].isCorrect { tally.countEffective(tally.behaviourSets[Int(mark) - 1]) }
+  }
+
+  /// Returns the names of the behaviours that forged a message; nil for a genuine message.
+  func behaviourNames(forgeryID mark: UInt16) -> String? {
+    guard mark > 0 else { return nil }
+    return tally.behaviourSets[Int(mark) - 1].numbers.map { plan.behaviours[$0] }.joined(
+      separator: ", ")
+  }
+
+  private func isCorrect(_ node: NodeID) -> Bool {
+    // The bounds check comes first, because a behaviour may name nodes that do not exist.
+    unsafe Int(node.index) < cluster.members.count && seats[Int(node.index)].isCorrect
+  }
+}
+
+extension RunCounters {
+  /// Interns a set of behaviours, and returns its ID, from 1.
+  mutating func internBehaviours(_ behaviours: BehaviourSet) -> UInt16 {
+    if let known = behaviourSets.firstIndex(of: behaviours) { return UInt16(known + 1) }
+    precondition(behaviourSets.count < Int(UInt16.max), "too many combinations of behaviours")
+    behaviourSets.append(behaviours)
+    return UInt16(behaviourSets.count)
+  }
+
+  /// Counts one requested fault for each behaviour in the set.
+  mutating func count(_ behaviours: BehaviourSet, isInjected: Bool = true) {
+    for number in behaviours.numbers {
+      byBehaviour[number].requested += 1
+      if isInjected { byBehaviour[number].injected += 1 }
+    }
+  }
+
+  /// Counts one effective fault for each behaviour in the set.
+  mutating func countEffective(_ behaviours: BehaviourSet) {
+    for number in behaviours.numbers { byBehaviour[number].effective += 1 }
+  }
+}

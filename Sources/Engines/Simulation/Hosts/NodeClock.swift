@@ -1,0 +1,102 @@
+import Determinism
+import Faults
+
+/// A node's local clock, with skew and drift.
+///
+/// All arithmetic is in integers: at a rate of r parts per billion, the clock advances by ⌊t·r /
+/// 10⁹⌋ µs in t µs.
+@usableFromInline
+struct NodeClock {
+  /// An interval of time with a constant rate and skew.
+  private struct RateInterval {
+    /// The start of the interval in true time, in microseconds.
+    var start: UInt64
+    /// The local time at `start`, without skew.
+    var localStart: UInt64
+    /// The clock's speed in parts per billion of true time; always positive.
+    var rate: UInt64
+    /// The clock's offset in microseconds; positive means ahead.
+    var skew: Int64
+  }
+
+  private static let billion: UInt64 = 1_000_000_000
+  private var intervals: [RateInterval]
+  /// Whether a reading or a timer of the node has differed from true time.
+  @usableFromInline
+  var hadEffect = false
+
+  /// Returns nil if the node has no clock fault.
+  init?(_ node: NodeID, _ faults: [ClockFault]) {
+    let own = faults.filter { $0.nodes.contains(node) && $0.from != .never }
+    guard !own.isEmpty else { return nil }
+    let starts = own.map(\.from.microseconds).sorted()
+    intervals = [RateInterval(start: 0, localStart: 0, rate: Self.billion, skew: 0)]
+    for (position, start) in starts.enumerated() where position == 0 || starts[position - 1] < start
+    {
+      guard let fault = own.last(where: { $0.from.microseconds == start }) else { continue }
+      let drift = max(1 - Int64(Self.billion), fault.drift)
+      let rate = drift < 0 ? Self.billion - drift.magnitude : Self.billion + drift.magnitude
+      let interval = RateInterval(
+        start: start, localStart: elapsedLocalTime(at: start), rate: rate, skew: fault.skew)
+      if start == 0 { intervals = [] }
+      intervals.append(interval)
+    }
+  }
+
+  /// Returns the local time at true time `now`, clamped at zero.
+  @usableFromInline
+  mutating func read(at now: UInt64) -> UInt64 {
+    let skew = interval(at: now).skew
+    let elapsed = elapsedLocalTime(at: now)
+    let (sum, overflow) = elapsed.addingReportingOverflow(skew.magnitude)
+    let shown =
+      if skew < 0 {
+        elapsed > skew.magnitude ? elapsed - skew.magnitude : 0
+      } else {
+        overflow ? UInt64.max : sum
+      }
+    if shown != now { hadEffect = true }
+    return shown
+  }
+
+  /// Returns the true time at which `delay` has elapsed on this clock. Clock jumps are ignored.
+  @usableFromInline
+  mutating func deadline(after delay: UInt64, at now: UInt64) -> UInt64 {
+    let (target, overflow) = elapsedLocalTime(at: now).addingReportingOverflow(delay)
+    guard !overflow else { return .max }
+    var due = UInt64.max
+    for (position, interval) in intervals.enumerated() {
+      let end = position + 1 < intervals.count ? intervals[position + 1].start : UInt64.max
+      guard end > now else { continue }
+      due = trueTime(of: target, in: interval)
+      if due <= end { break }
+    }
+    if due != (Ticks(now) + Ticks(delay)).microseconds { hadEffect = true }
+    return max(due, now)
+  }
+
+  private func interval(at now: UInt64) -> RateInterval {
+    guard let interval = intervals.last(where: { $0.start <= now }) else {
+      preconditionFailure("a clock begins at zero")
+    }
+    return interval
+  }
+
+  private func elapsedLocalTime(at now: UInt64) -> UInt64 {
+    let interval = interval(at: now)
+    let product = (now - interval.start).multipliedFullWidth(by: interval.rate)
+    guard product.high < Self.billion else { return .max }
+    let (sum, overflow) = interval.localStart.addingReportingOverflow(
+      Self.billion.dividingFullWidth(product).quotient)
+    return overflow ? .max : sum
+  }
+
+  /// Returns the first true time at which the clock reaches `target`, if its rate never changes.
+  private func trueTime(of target: UInt64, in interval: RateInterval) -> UInt64 {
+    guard target > interval.localStart else { return interval.start }
+    let product = (target - interval.localStart).multipliedFullWidth(by: Self.billion)
+    guard product.high < interval.rate else { return .max }
+    let (quotient, remainder) = interval.rate.dividingFullWidth(product)
+    return (Ticks(interval.start) + Ticks(quotient) + Ticks(remainder > 0 ? 1 : 0)).microseconds
+  }
+}

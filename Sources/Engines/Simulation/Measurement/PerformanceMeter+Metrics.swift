@@ -1,0 +1,201 @@
+import Determinism
+public import Machine
+import Outcomes
+
+/// The performance measurements of one node.
+struct NodeMetrics {
+  /// The total CPU time of the node's steps.
+  var work = Ticks.zero
+  var counters = OrderedMap<String, UInt64>()
+  var gauges = OrderedMap<String, Gauge>()
+  /// The due times of requests that this client has not yet handled, because it is busy, paused or
+  /// down, or has lost them.
+  var unreported: ArraySlice<UInt64> = []
+  var wait = ReplyWait()
+  var offered = 0
+
+  /// Accumulates the time for which a resource is saturated, in microseconds.
+  struct Gauge {
+    var total: UInt64 = 0
+    var since: UInt64?
+
+    mutating func set(_ isFull: Bool, now: UInt64) {
+      total += now - (since ?? now)
+      since = isFull ? now : nil
+    }
+  }
+}
+
+/// The earliest time at which any node completed each phase of a slot, in microseconds.
+struct SlotPhaseTimes: Sendable {
+  var ends: [UInt64]
+  /// The host that proposed the slot; nil once that host has decided the slot.
+  var proposer: Int?
+}
+
+// Per-node metrics, the latency breakdown, and resource utilisation.
+extension PerformanceMeter {
+  /// The number of recent slots with phase times. For older slots, all latency counts as the last
+  /// phase.
+  private static let keptSlots: UInt64 = 1 << 16
+
+  @usableFromInline
+  @inline(never)
+  mutating func take(_ metric: Metric, seat: Int, now: UInt64) {
+    switch metric {
+    case .count(let name, let step): nodes[seat].counters[name, default: 0] += UInt64(step)
+    case .refused(let reason): refusals[reason, default: 0] += 1
+    case .full(let name, let isFull):
+      nodes[seat].gauges[name, default: .init()].set(isFull, now: now)
+    case .phase(0, let slot):
+      // A new proposal for a slot resets its phase times.
+      slots.insert(slot, SlotPhaseTimes(ends: [now], proposer: seat))
+      slots.remove(slot &- Self.keptSlots)
+    case .phase(let phase, let slot):
+      guard var times = slots[slot], times.ends.count <= phase else { return }
+      while times.ends.count <= phase { times.ends.append(now) }
+      slots.insert(slot, times)
+    case .decided(let slot):
+      highestDecided = max(highestDecided ?? 0, slot)
+      guard var times = slots[slot], times.proposer == seat else { return }
+      if measures(times.ends[0], now) { consensus.record(now - times.ends[0]) }
+      decisions += 1
+      times.proposer = nil
+      slots.insert(slot, times)
+    }
+  }
+
+  /// Divides the latency of a request among the phases.
+  mutating func recordPhaseLatencies(from due: UInt64, to now: UInt64, slot: UInt64) {
+    if phaseTimes.isEmpty { return }
+    var time = due
+    for (phase, end) in zip(phaseTimes.indices, slots[slot]?.ends ?? []) where end > time {
+      phaseTimes[phase] &+= end - time
+      time = end
+    }
+    phaseTimes[phaseTimes.count - 1] &+= now - time
+  }
+
+  /// Marks all resources of a node as available, after a crash or at the end of the run.
+  mutating func clearSaturation(seat: Int, now: UInt64) {
+    for name in nodes[seat].gauges.keys { nodes[seat].gauges[name]?.set(false, now: now) }
+  }
+
+  /// Writes the latency histograms of a finished run. An unfinished request is recorded with its
+  /// age, even if it began during the warm-up.
+  @inline(never)
+  func fillLatencies(of measured: inout Measurements, stages: [String], phases: [String]) {
+    measured.latencies = zip(stages, histograms).map(LatencyRecord.init)
+    measured.details = regions.map(\.latency)
+    measured.phases = zip(phases, phaseTimes).map { Count($0, $1) }
+    let unreported = nodes.indices.flatMap { seat in
+      nodes[seat].unreported.map { Request(due: $0, sent: $0, seat: UInt16(seat)) }
+    }
+    for request in open.sorted().map(\.value) + unreported + missed where request.due <= end {
+      for stage in stages.indices.dropFirst(Int(request.stages)) {
+        measured.latencies[stage].unfinished.record(end - request.due)
+      }
+      for index in regions.indices
+      where !request.isAnswered && regions[index].clients.contains(NodeID(Int(request.seat))) {
+        measured.details[index].unfinished.record(end - request.due)
+      }
+    }
+    if phases.isEmpty { return }
+    measured.details.insert(LatencyRecord(stage: "consensus", histogram: consensus), at: 0)
+    for (slot, times) in slots.sorted()
+    where times.ends[0] <= end && highestDecided.map({ slot > $0 }) != false {
+      measured.details[0].unfinished.record(end - times.ends[0])
+    }
+  }
+
+  var hasUnsentCommands: Bool {
+    plan.closedLoad.clients.contains { nodes[Int($0.index)].offered < plan.closedLoad.commands }
+  }
+
+  private var throughput: Throughput {
+    var result = Throughput()
+    (result.from, result.completed) = (plan.from, inWindow.completed)
+    result.until = Ticks(wait.open > 0 || hasUnsentCommands ? end : wait.lastAnswer)
+    if let planned = plan.loadEnd {
+      // The last requests of a Poisson process can come after the planned end.
+      let loadEnd = min(
+        plan.hasWarmup ? planned : max(planned, Ticks(dueTimes?.last ?? 0)), Ticks(end))
+      result.until = plan.hasWarmup ? loadEnd : max(loadEnd, Ticks(wait.lastAnswer))
+      // Requests still in flight are not a backlog. So exclude the demand of twice the minimum
+      // latency, but keep at least half of all requests.
+      let time = result.until - plan.from - (minLatency ?? .zero) * 2
+      let requests = UInt128(inWindow.offered - min(inWindow.rejected, inWindow.offered))
+      let length = UInt128(max((loadEnd - plan.from).microseconds, 1))
+      result.demanded = UInt64(
+        clamping: max(requests * UInt128(time.microseconds) / length, requests / 2))
+    }
+    result.time = result.until - result.from
+    return result
+  }
+
+  /// Accounts for the clients that still wait for a reply at the end of the run.
+  ///
+  /// - Returns: The time for which faults stalled the cluster or a client, and the worst fault's
+  ///   kind.
+  private mutating func finishOpenWaits() -> (time: UInt64, fault: String)? {
+    // Only a wait that is much longer than the minimum latency counts as a stall.
+    let stall = (minLatency ?? .zero) * 4
+    if wait.open > 0 { recordServiceGap(until: end) }
+    for node in nodes where node.wait.open > 0 {
+      for index in recoveries.indices {
+        recoveries[index].recordUnfinishedWait(node.wait, end: end, stall: stall)
+      }
+    }
+    guard let longest = recoveries.compactMap(\.window.longestGap).max(), longest > stall,
+      let worst = recoveries.last(where: { $0.window.longestGap == longest })
+    else { return nil }
+    let total = gaps.filter { Ticks($0.lowest) > stall }.reduce(Ticks.zero) {
+      $0 + Ticks($1.lowest) * $1.count
+    }
+    return (max(total, longest).microseconds, worst.window.kind)
+  }
+
+  /// Returns the load, recovery and utilisation statistics of a finished run.
+  ///
+  /// Counters of Byzantine nodes are left out.
+  @inline(never)
+  mutating func finish(
+    at now: UInt64, seats: [(name: String, cores: Int, isCorrect: Bool)]
+  ) -> Measurements {
+    var measured = Measurements()
+    end = now
+    measured.decisions = decisions
+    measured.load = load
+    measured.load.censored = UInt64(wait.open)
+    measured.completingStage = UInt64(completingStage)
+    measured.throughput = throughput
+    let last = Ticks(wait.open > 0 || dueTimes == nil ? now : wait.lastAnswer)
+    if dueTimes != nil { measured.idleFrom = max(last, measured.throughput.until) }
+    let span = (last - Ticks(dueTimes?.first ?? 0)).microseconds
+    measured.activeUs = span
+    measured.messages.drops = drops
+    measured.series = series
+    // Avoid an extra time-series bucket when the run ends exactly on a bucket boundary.
+    measured.series.shorten(to: Int((max(now, 1) - 1) / series.widthUs) + 1)
+    measured.longestQueue = series.windows.map(\.longestQueue).max() ?? 0
+    measured.refusals = refusals.map { Count($0.key, $0.value) }
+    var busiest = OrderedMap<String, Count>()
+    func recordBusyTime(_ resource: String, _ time: UInt64, at node: @autoclosure () -> String) {
+      guard min(time, span) > busiest[resource]?.value ?? 0 else { return }
+      busiest[resource] = Count(resource, min(time, span), at: node())
+    }
+    for (seat, (name, cores, isCorrect)) in seats.enumerated() {
+      clearSaturation(seat: seat, now: now)
+      if isCorrect {
+        measured.counters += nodes[seat].counters.map { Count($0.key, $0.value, at: name) }
+      }
+      recordBusyTime("cores", nodes[seat].work.microseconds / UInt64(max(cores, 1)), at: name)
+      for gauge in nodes[seat].gauges { recordBusyTime(gauge.key, gauge.value.total, at: name) }
+    }
+    recordBusyTime("link", busiestLink.time, at: busiestLink.name)
+    if let stall = finishOpenWaits() { recordBusyTime("faults", stall.time, at: stall.fault) }
+    measured.windows = recoveries.map(\.result)
+    measured.busy = busiest.values
+    return measured
+  }
+}

@@ -1,0 +1,219 @@
+public import Determinism
+public import Machine
+public import Outcomes
+
+/// Computes throughput and latency from the milestones of requests.
+///
+/// A repeated milestone counts once. A client may repeat milestones when it restarts from its log.
+@usableFromInline
+struct PerformanceMeter {
+  @usableFromInline
+  var load = LoadRecord()
+  @usableFromInline
+  var histograms: [Histogram]
+  @usableFromInline
+  var series = TimeSeries()
+  /// Dropped messages, by reason.
+  @usableFromInline
+  var drops = MessageRecord().drops
+  /// The outstanding requests, by request number.
+  @usableFromInline
+  var open = LookupTable<UInt64, Request>()
+
+  /// The requests that clients never made, because they were down.
+  var missed: [Request] = []
+  var plan = MeasurementPlan()
+  /// The numbers of offered, completed and rejected requests within the measurement window.
+  var inWindow = LoadRecord()
+  /// When the first and the last request were due, in microseconds.
+  var dueTimes: (first: UInt64, last: UInt64)?
+  /// The end of the run, once it is known. Later requests are not measured.
+  var end = UInt64.max
+  var completingStage: Int
+  /// The minimum latency from sending to reply, among requests during which no fault began or
+  /// ended.
+  var minLatency: Ticks?
+  var wait = ReplyWait()
+  /// The lengths of service gaps that overlap a fault. In a gap, requests wait and none is
+  /// answered.
+  var gaps = Histogram(digits: .two)
+  var recoveries: [RecoveryTracker] = []
+  /// The completion latency of each region's clients.
+  var regions: [(clients: NodeSet, latency: LatencyRecord)] = []
+  var nodes: [NodeMetrics]
+  var refusals = OrderedMap<String, UInt64>()
+  /// The link or network interface that was busy for longest, and that time in microseconds.
+  var busiestLink: (name: String, time: UInt64) = ("", 0)
+  var slots = LookupTable<UInt64, SlotPhaseTimes>()
+  var decisions: UInt64 = 0
+  var highestDecided: UInt64?
+  /// Microseconds that completed requests spent in each phase.
+  var phaseTimes: [UInt64]
+  /// The latency from a proposal to the proposer's decision, in microseconds.
+  var consensus = Histogram(digits: .four)
+
+  @usableFromInline
+  struct Request: Sendable {
+    /// The time at which the request was due, in microseconds.
+    let due: UInt64
+    /// The time at which the request was first sent. Valid only if `isAdmitted`.
+    var sent: UInt64
+    let seat: UInt16
+    /// The number of stages that the request has reached.
+    var stages: UInt8 = 0
+    var isAdmitted = false
+    var isAnswered = false
+  }
+
+  @usableFromInline
+  init(stages: Int, phases: Int, seats: Int) {
+    nodes = Array(repeating: NodeMetrics(), count: seats)
+    completingStage = max(stages - 1, 0)
+    phaseTimes = Array(repeating: 0, count: phases)
+    // Five digits: every latency below 262 ms is exact to the microsecond.
+    histograms = (0..<stages).map { _ in Histogram(digits: .five) }
+  }
+
+  @usableFromInline
+  @inline(never)
+  mutating func recordDrop(_ reason: MessageRecord.Drop, at now: UInt64) {
+    drops[reason.rawValue] += 1
+    series[at: now].dropped += 1
+  }
+
+  /// Records the length of a node's input queue.
+  mutating func recordQueueLength(_ length: Int, at now: UInt64) {
+    let longest = max(series[at: now].longestQueue, UInt64(length))
+    series[at: now].longestQueue = longest
+  }
+
+  /// Records the progress of a request.
+  ///
+  /// - Parameters:
+  ///   - slot: The consensus slot of the request.
+  ///   - seat: The client's host.
+  ///   - due: The due time of the input that the client was handling, in microseconds.
+  @usableFromInline
+  mutating func take(
+    _ milestone: Milestone, slot: UInt64, seat: Int, due instant: UInt64, now: UInt64
+  ) {
+    switch milestone {
+    case .offered(let request):
+      guard open[request] == nil else { return }
+      let due = takeDueTime(instant, seat: seat)
+      open.insert(request, Request(due: due, sent: due, seat: UInt16(seat)))
+    case .started(let request):
+      take(.offered(request: request), slot: slot, seat: seat, due: instant, now: now)
+      take(.admitted(request: request), slot: slot, seat: seat, due: instant, now: now)
+    case .admitted(let request):
+      guard var start = open[request], !start.isAdmitted else { return }
+      load.admitted += 1
+      (start.isAdmitted, start.sent) = (true, now)
+      open.insert(request, start)
+    case .reached(let request, let stage, let completes):
+      guard var start = open[request], start.stages <= stage else { return }
+      if measures(start.due, now) { histograms[stage].record(now - start.due) }
+      if completes, !start.isAnswered {
+        (completingStage, start.isAnswered) = (stage, true)
+        recordCompletion(start, slot: slot, at: now)
+      }
+      // Stop tracking a request after its last stage.
+      if stage == histograms.count - 1 {
+        open.remove(request)
+      } else {
+        start.stages = UInt8(stage) + 1
+        open.insert(request, start)
+      }
+    case .rejected(let request):
+      guard let start = open.remove(request), !start.isAnswered else { return }
+      load.rejected += 1
+      if plan.contains(now) { inWindow.rejected += 1 }
+      recordReply(start, at: now)
+    }
+  }
+
+  /// Whether to record a latency. Requests within the warm-up or after the end are excluded.
+  func measures(_ start: UInt64, _ now: UInt64) -> Bool {
+    start <= end && (!plan.hasWarmup || Ticks(start) >= plan.from || Ticks(now) > plan.from)
+  }
+
+  /// Counts an open-loop request as offered, even if its client is busy or down.
+  mutating func recordDueRequest(at instant: UInt64, seat: Int) {
+    if histograms.isEmpty { return }
+    recordOfferedRequest(at: instant, seat: seat)
+    nodes[seat].unreported.append(instant)
+  }
+
+  /// Counts the due requests that a restarting client never handled as missed.
+  mutating func countUnreportedAsMissed(seat: Int, now: UInt64) {
+    while let due = nodes[seat].unreported.popFirst() {
+      if measures(due, now) { missed.append(Request(due: due, sent: due, seat: UInt16(seat))) }
+      load.missed += 1
+      for index in recoveries.indices {
+        recoveries[index].recordMissedRequest(due: due)
+        recoveries[index].recordWait(nodes[seat].wait.since, now)
+      }
+      nodes[seat].wait.open -= 1
+      wait.open -= 1
+      if wait.open == 0 { recordServiceGap(until: now) }
+    }
+  }
+
+  /// Returns the due time of a newly reported request: `instant` if that request is pending or none
+  /// is, otherwise the oldest pending due time.
+  private mutating func takeDueTime(_ instant: UInt64, seat: Int) -> UInt64 {
+    guard let latest = nodes[seat].unreported.last else {
+      recordOfferedRequest(at: instant, seat: seat)
+      return instant
+    }
+    if instant <= latest, let index = nodes[seat].unreported.firstIndex(of: instant) {
+      let first = nodes[seat].unreported.startIndex
+      nodes[seat].unreported.swapAt(first, index)
+    }
+    return nodes[seat].unreported.removeFirst()
+  }
+
+  private mutating func recordCompletion(_ request: Request, slot: UInt64, at now: UInt64) {
+    load.completed += 1
+    if plan.contains(now) { inWindow.completed += 1 }
+    recordReply(request, at: now)
+    series[at: now].latency.record(now - request.due)
+    if Ticks(now - request.sent) < minLatency ?? .never,
+      !recoveries.contains(where: { $0.faultBeginsOrEnds(request.sent, now) })
+    {
+      minLatency = Ticks(now - request.sent)
+    }
+    guard measures(request.due, now) else { return }
+    for index in regions.indices where regions[index].clients.contains(NodeID(Int(request.seat))) {
+      regions[index].latency.histogram.record(now - request.due)
+    }
+    recordPhaseLatencies(from: request.due, to: now, slot: slot)
+  }
+
+  private mutating func recordReply(_ request: Request, at now: UInt64) {
+    for index in recoveries.indices {
+      recoveries[index].recordReply(due: request.due, now: now)
+      recoveries[index].recordWait(nodes[Int(request.seat)].wait.since, now)
+    }
+    recordServiceGap(until: now)
+    wait.recordReply(at: now)
+    nodes[Int(request.seat)].wait.recordReply(at: now)
+  }
+
+  mutating func recordServiceGap(until now: UInt64) {
+    if recoveries.contains(where: { $0.overlapsFault(wait.since, now) }) {
+      gaps.record(now - wait.since)
+    }
+  }
+
+  private mutating func recordOfferedRequest(at instant: UInt64, seat: Int) {
+    load.offered += 1
+    nodes[seat].offered += 1
+    if plan.contains(instant) { inWindow.offered += 1 }
+    dueTimes = (dueTimes?.first ?? instant, instant)
+    wait.recordRequest(at: instant)
+    nodes[seat].wait.recordRequest(at: instant)
+    series[at: instant].offered += 1
+    for index in recoveries.indices { recoveries[index].recordOfferedRequest(due: instant) }
+  }
+}

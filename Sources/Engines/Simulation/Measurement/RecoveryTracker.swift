@@ -1,0 +1,86 @@
+import Determinism
+import Outcomes
+
+/// Measures the recovery time after one fault, and the longest service gap during it.
+struct RecoveryTracker {
+  private(set) var window: FaultWindow
+  /// The outstanding requests that were due before the fault ended, or after a permanent fault
+  /// began.
+  private var open = 0
+
+  init(_ window: FaultWindow) { self.window = window }
+
+  private var isPermanent: Bool { window.until == .never }
+
+  private func tracksRequest(due: UInt64) -> Bool {
+    isPermanent ? Ticks(due) >= window.from : Ticks(due) < window.until
+  }
+
+  mutating func recordOfferedRequest(due: UInt64) {
+    if tracksRequest(due: due) { open += 1 }
+  }
+
+  mutating func recordMissedRequest(due: UInt64) {
+    if tracksRequest(due: due) { open -= 1 }
+  }
+
+  mutating func recordReply(due: UInt64, now: UInt64) {
+    guard tracksRequest(due: due) else { return }
+    open -= 1
+    window.recovery =
+      isPermanent ? window.recovery ?? Ticks(now) - window.from : Ticks(now) - window.until
+  }
+
+  func overlapsFault(_ since: UInt64, _ now: UInt64) -> Bool {
+    window.from < Ticks(now) && Ticks(since) < window.until
+  }
+
+  /// Whether the fault begins or ends in a span of time.
+  func faultBeginsOrEnds(_ since: UInt64, _ now: UInt64) -> Bool {
+    overlapsFault(since, now) && (Ticks(since) <= window.from || window.until <= Ticks(now))
+  }
+
+  /// Records an interval in which a client waited without a reply.
+  mutating func recordWait(_ since: UInt64, _ now: UInt64) {
+    if overlapsFault(since, now) {
+      window.longestGap = max(window.longestGap ?? .zero, Ticks(now - since))
+    }
+  }
+
+  /// Records a client that still waits at the end of the run. If its wait exceeds `stall` and all
+  /// earlier gaps, the system has not recovered.
+  mutating func recordUnfinishedWait(_ client: ReplyWait, end: UInt64, stall: Ticks) {
+    if overlapsFault(client.lastAnswer, end),
+      Ticks(end - client.since) > max(stall, window.longestGap ?? .zero)
+    {
+      window.recovery = .never
+    }
+    let longest = window.longestGap
+    recordWait(client.since, end)
+    if window.longestGap != longest { window.isGapOpen = true }
+  }
+
+  /// The fault's recovery measurements at the end of the run.
+  var result: FaultWindow {
+    var window = window
+    if open > 0, !isPermanent || window.recovery == nil { window.recovery = .never }
+    if isPermanent, let gap = window.longestGap {
+      window.recovery = max(window.recovery ?? gap, gap)
+    }
+    return window
+  }
+}
+
+/// Tracks how long one or all clients have waited for the next reply. Times are in microseconds.
+struct ReplyWait {
+  var open = 0
+  private(set) var since: UInt64 = 0
+  private(set) var lastAnswer: UInt64 = 0
+
+  mutating func recordRequest(at due: UInt64) {
+    if open == 0 { since = max(due, lastAnswer) }
+    open += 1
+  }
+
+  mutating func recordReply(at now: UInt64) { (open, since, lastAnswer) = (open - 1, now, now) }
+}

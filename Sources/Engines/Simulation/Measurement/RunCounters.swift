@@ -1,0 +1,42 @@
+public import Faults
+import Machine
+public import Outcomes
+
+/// The message and fault counters of a run.
+@usableFromInline
+struct RunCounters {
+  @usableFromInline
+  var duplicated: UInt64 = 0
+  /// The sent messages and bytes, by message type.
+  @usableFromInline
+  var byType: [MessageRecord.ByType] = []
+  /// The number of deliveries by message type. Stored inline, because every delivery updates it.
+  @usableFromInline
+  var delivered = InlineArray<256, UInt64>(repeating: 0)
+  @usableFromInline
+  var faults = [FaultCount](repeating: FaultCount(), count: FaultKind.allCases.count)
+  /// The fault counts of each Byzantine behaviour, in the order of the plan.
+  var byBehaviour: [FaultCount] = []
+  /// The interned sets of behaviours that forged messages. A forgery ID is an index plus one.
+  var behaviourSets: [BehaviourSet] = []
+  /// The number of inputs dropped because their node was down.
+  @usableFromInline
+  var droppedInputs: UInt64 = 0
+
+  @usableFromInline
+  init() {}
+
+  @inlinable
+  subscript(kind: FaultKind) -> FaultCount {
+    get { faults[Int(kind.rawValue)] }
+    set { faults[Int(kind.rawValue)] = newValue }
+  }
+
+  /// Counts a random fault as requested and injected.
+  @inlinable
+  mutating func count(_ kind: FaultKind, isEffective: Bool = true) {
+    self[kind].requested += 1
+    self[kind].injected += 1
+    if isEffective { self[kind].effective += 1 }
+  }
+}

@@ -1,0 +1,67 @@
+import Determinism
+import Machine
+import Outcomes
+import TemporalLogic
+
+// Deterministic memory accounting: the result is the same in every build and process.
+extension Simulator {
+  /// Returns the bytes used by the simulator's tables, messages, records, node states and monitors.
+  ///
+  /// Encoding all node states is expensive. So their size is updated only when the event count has
+  /// grown by a factor of two, or by 2²⁰.
+  mutating func countMemory() -> UInt64 {
+    if recorder.events >= nextStateMeasurement {
+      nextStateMeasurement = recorder.events + min(recorder.events, 1 << 20)
+      measureStateSizes()
+    }
+    let monitorMemory = monitors.memory
+    let bytes = stateBytes + slab.bytes + tableAndStoreBytes() + UInt64(monitorMemory.window)
+    let duration = plan.duration.microseconds
+    let (high, low) = now.multipliedFullWidth(by: 4)
+    let quarter = high >= duration ? 0 : duration.dividingFullWidth((high, low)).quotient
+    memory.note(bytes, quarter: Int(min(quarter, 3)))
+    memory.history =
+      UInt64(monitorMemory.history + recorder.digestSnapshots.count * MemoryLayout<UInt64>.stride)
+    return bytes + memory.history
+  }
+
+  private mutating func measureStateSizes() {
+    stateBytes = 0
+    for seat in 0..<hostCount {
+      scratch.reset()
+      // `init` has initialised every host and node.
+      unsafe nodes[seat].encode(into: &scratch)
+      stateBytes += UInt64(scratch.count)
+    }
+  }
+
+  /// Returns the size of the simulator's table entries and of the stored records.
+  private func tableAndStoreBytes() -> UInt64 {
+    let entry = MemoryLayout<EventQueue.Entry>.stride
+    var rows = queue.count * entry
+    rows += slab.count * MemoryLayout<InFlightMessage<N.S.Message>>.stride
+    rows += timers.slots.count * MemoryLayout<TimerTable<N.S.Timer>.Slot>.stride
+    rows +=
+      meter.open.count
+      * (MemoryLayout<UInt64>.stride + MemoryLayout<PerformanceMeter.Request>.stride)
+    for work in deferredSteps { rows += work.effects.count * MemoryLayout<Effect<N.S>>.stride }
+    var bytes: UInt64 = 0
+    for seat in 0..<hostCount {
+      // `init` has initialised every host and node.
+      rows += unsafe seats[seat].inputQueue.count * entry
+      for store in stores[seat] {
+        rows += (store.durable.count + store.pending.count) * store.stride
+        bytes += store.bytes
+      }
+    }
+    return bytes + UInt64(rows)
+  }
+
+  /// Ends the run before the next event, with the memory limit as the reason.
+  @usableFromInline
+  @_semantics("optimize.sil.specialize.generic.never")
+  mutating func stopForMemory() {
+    exceededLimit = .memoryLimit
+    eventBudget = 0
+  }
+}

@@ -1,0 +1,148 @@
+import Determinism
+import Faults
+import Machine
+import Outcomes
+
+// A transfer has one entry in the event queue: first its arrival at a limited downlink, then its
+// delivery. Both use the same sequence number, so that the journal finds the sender's step.
+extension Simulator {
+  /// Describes a copy of a message for the bandwidth queues; nil if nothing limits its path.
+  func makeTransfer(of message: UInt32, from seat: Int, to target: Int, _ profile: LinkProfile)
+    -> Transfer?
+  {
+    if profile.bytesPerSecond == 0, bandwidth.rates(from: seat, to: target) == (0, 0) { return nil }
+    // The message is in the slab.
+    return Transfer(
+      message: message, length: unsafe slab.base[Int(message)].length, sender: seat,
+      receiver: target, linkRate: profile.bytesPerSecond, isOrdered: profile.isOrdered)
+  }
+
+  /// Spends the sender's bandwidth on a message that is lost on the way.
+  mutating func sendLostTransfer(_ transfer: Transfer?) {
+    guard var transfer else { return }
+    transfer.isLost = true
+    lastSequenceNumber += 1
+    send(transfer, sequence: lastSequenceNumber)
+  }
+
+  /// Puts a transfer into the sender's queues.
+  mutating func send(_ transfer: Transfer, sequence: UInt64) {
+    if bandwidth.transfers.count > 2 * queue.count + 1_024 {
+      // Deliveries do not remove their transfers: that would slow down every run.
+      let pending = pendingTransfers()
+      bandwidth.transfers.removeAll()
+      for (sequence, transfer) in pending { bandwidth.transfers.insert(sequence, transfer) }
+    }
+    var transfer = transfer
+    bandwidth.send(&transfer, now: .init(Ticks(now)))
+    bandwidth.transfers.insert(sequence, transfer)
+    // A schedule selects among pending deliveries, so the delivery must be queued immediately.
+    if !transfer.isLost,
+      isScripted || bandwidth.rates(from: transfer.sender, to: transfer.receiver).downlink == 0
+    {
+      return receiveTransfer(sequence)
+    }
+    // After the queues are reset, a reception in progress must get its reservation back first.
+    let time =
+      transfer.downlink != nil ? 0 : transfer.isLost ? transfer.lastByte : transfer.firstByte
+    queue.push(
+      EventQueue.Entry(
+        time: time.microseconds,
+        order: EventClass.fault.order(sequence), slot: 0, to: 0,
+        from: UInt16(FaultAction.reachDownlink.rawValue)))
+  }
+
+  /// Puts a transfer into the receiver's queue, and schedules its delivery.
+  mutating func receiveTransfer(_ sequence: UInt64) {
+    guard var transfer = bandwidth.transfers[sequence], !transfer.isLost else { return }
+    // Event times are rounded up to microseconds. Use the exact time unless it has passed.
+    let ready = transfer.firstByte.microseconds < now ? .init(Ticks(now)) : transfer.firstByte
+    // The receiver's host index is in bounds. A node that is down does not start to receive.
+    if !isScripted, transfer.downlink == nil,
+      unsafe seats[transfer.receiver].blockedBy.contains(.down),
+      bandwidth.rates(from: transfer.sender, to: transfer.receiver).downlink > 0
+    {
+      transfer.interruption = (ready, true)
+      return dropInterrupted(transfer, sequence)
+    }
+    guard let arrival = bandwidth.receive(&transfer, from: ready) else {
+      return dropInterrupted(transfer, sequence)
+    }
+    bandwidth.transfers.insert(sequence, transfer)
+    // The host index is in bounds.
+    queue.push(
+      EventQueue.Entry(
+        time: arrival.microseconds, order: EventClass.delivery.order(sequence),
+        slot: transfer.message, to: UInt16(transfer.receiver),
+        from: unsafe seats[transfer.sender].identity.index))
+  }
+
+  /// Drops the unfinished transfers of a crashed node or, if nil, across the active partitions.
+  /// Then reschedules the remaining transfers.
+  @_semantics("optimize.sil.specialize.generic.never")
+  mutating func interruptTransfers(crashed seat: Int?) {
+    if bandwidth.transfers.isEmpty { return }
+    let (pending, known) = (pendingTransfers(), bandwidth.transfers)
+    let time = Transfer.Time(Ticks(now))
+    queue.removeAll { Self.transfer(of: $0, in: known) != nil }
+    bandwidth.reset(at: time)
+    for (sequence, var transfer) in pending {
+      let isHit =
+        seat.map { $0 == transfer.sender || $0 == transfer.receiver } ?? isPartitioned(transfer)
+      if isHit, transfer.interruption == nil { transfer.interruption = (time, seat != nil) }
+      let receiving =
+        seat == transfer.receiver && transfer.downlink?.isEmpty == false ? transfer.downlink : nil
+      if isHit,
+        [transfer.uplink, transfer.link, receiving].contains(where: { $0?.upperBound ?? 0 > time })
+      {
+        dropInterrupted(transfer, sequence)
+        continue
+      }
+      // Keep only the reservations whose transmission has begun.
+      if transfer.uplink?.lowerBound ?? 0 > time { transfer.uplink = nil }
+      if transfer.link?.lowerBound ?? 0 > time { transfer.link = nil }
+      if transfer.downlink?.lowerBound ?? 0 > time { transfer.downlink = nil }
+      send(transfer, sequence: sequence)
+    }
+  }
+
+  private func isPartitioned(_ transfer: Transfer) -> Bool {
+    // Both host indices are in bounds.
+    let (from, to) = unsafe (seats[transfer.sender].identity, seats[transfer.receiver].identity)
+    return network.partitions.contains { $0.closes(from: from, to: to) }
+      && !deliveryDeadline(from: from, to: to).isAfterGST
+  }
+
+  @_semantics("optimize.sil.specialize.generic.never")
+  private mutating func dropInterrupted(_ transfer: Transfer, _ sequence: UInt64) {
+    if transfer.isLost { return }
+    let isCrash = transfer.interruption?.isCrash == true
+    recordDrop(
+      isCrash ? .crash : .partition, transfer.message, to: transfer.receiver, order: sequence)
+    slab.release(transfer.message)
+    if isCrash { return }
+    // Both host indices are in bounds.
+    unsafe markPartitionEffective(
+      from: seats[transfer.sender].identity, to: seats[transfer.receiver].identity)
+  }
+
+  /// The transfers that have not arrived, in the order of sending.
+  @_semantics("optimize.sil.specialize.generic.never")
+  private func pendingTransfers() -> [(sequence: UInt64, Transfer)] {
+    var pending: [(sequence: UInt64, Transfer)] = []
+    queue.forEach { entry in
+      guard let transfer = Self.transfer(of: entry, in: bandwidth.transfers) else { return }
+      pending.append((Self.sequenceNumber(of: entry.order), transfer))
+    }
+    return pending.sorted { $0.sequence < $1.sequence }
+  }
+
+  private static func transfer(
+    of entry: EventQueue.Entry, in transfers: LookupTable<UInt64, Transfer>
+  ) -> Transfer? {
+    // A start event reuses the latest sequence number, which may belong to a transfer.
+    let isStart =
+      EventClass(order: entry.order) == .fault && entry.from == FaultAction.start.rawValue
+    return isStart ? nil : transfers[sequenceNumber(of: entry.order)]
+  }
+}

@@ -1,0 +1,211 @@
+public import Determinism
+import Faults
+import Machine
+import Outcomes
+
+// The slow path of sending: partitions, GST, Twins, reordering, corruption and duplication.
+extension Simulator {
+  /// Sends one copy of a message, applying every kind of link fault.
+  ///
+  /// Random draws have a fixed order: loss, delay, jitter, reordering, corruption, duplication. A
+  /// fault with probability 0 draws nothing.
+  ///
+  /// - Parameter delay: The extra delay that a Byzantine sender adds.
+  @usableFromInline
+  @inline(never)
+  mutating func transmitOnSlowPath(
+    _ number: UInt32, from seat: Int, to receiver: NodeID, late delay: Ticks = .zero
+  ) {
+    // The host index is in bounds, and the link pointer is valid until the next lookup.
+    let identity = unsafe seats[seat].identity
+    let sender = Int(identity.index)
+    let link = unsafe network.link(from: sender, to: receiver)
+    guard let target = route(from: seat, to: receiver) else {
+      return recordDrop(.twin, number, to: Int(receiver.index))
+    }
+    let (limit, isAfterGST) = deliveryDeadline(from: identity, to: receiver)
+    guard unsafe isAfterGST || link.pointee.partitionCount == 0 else {
+      recordDrop(.partition, number, to: target)
+      return markPartitionEffective(from: identity, to: receiver)
+    }
+    markTwinsEffective(from: seat, to: target)
+    var profile = unsafe network.profiles[Int(link.pointee.profile)]
+    if isAfterGST { profile.calm() }
+    if profile.loss != .never, unsafe link.pointee.stream.chance(profile.loss) {
+      sendLostTransfer(makeTransfer(of: number, from: seat, to: target, profile))
+      return recordRandomLoss(number, to: receiver)
+    }
+    let group = lastSequenceNumber + 1
+    let first = unsafe send(
+      number, from: seat, to: target, over: link, profile, late: delay, by: limit)
+    guard profile.duplicate != .never, unsafe link.pointee.stream.chance(profile.duplicate) else {
+      if let first, first.bit != nil { addToJournal([first], group, of: number, to: target) }
+      return
+    }
+    tally.count(.duplicate)
+    tally.duplicated += 1
+    countDuplicatedForgery(of: number)
+    let second = unsafe send(
+      number, from: seat, to: target, over: link, profile, late: delay, by: limit)
+    addToJournal([first, second].compactMap { $0 }, group, of: number, to: target)
+  }
+
+  /// A queued delivery: its sequence number and, if corrupted, the index of the flipped bit.
+  private struct SentCopy {
+    var sequence: UInt64
+    var bit: Int?
+  }
+
+  /// Records corrupted or duplicated copies of a message in the journal.
+  @_semantics("optimize.sil.specialize.generic.never")
+  private mutating func addToJournal(
+    _ copies: [SentCopy], _ group: UInt64, of number: UInt32, to target: Int
+  ) {
+    guard journal != nil else { return }
+    // The message is in the slab.
+    let slot = unsafe slab.base + Int(number)
+    let original = unsafe Schedule.Mark(
+      view: slot.pointee.view, slot: slot.pointee.slot, payload: slot.pointee.fingerprint,
+      seat: UInt16(target))
+    for copy in copies {
+      journal?.add(
+        RunJournal.MessageCopy(
+          sequence: copy.sequence, group: group, original: original,
+          label: unsafe slot.pointee.label, bit: copy.bit))
+    }
+  }
+
+  /// Returns the latest arrival that partial synchrony allows for a message sent now (`never` if
+  /// unbounded), and whether GST has passed for the link.
+  func deliveryDeadline(
+    from sender: NodeID, to receiver: NodeID
+  ) -> (arrival: Ticks, isAfterGST: Bool) {
+    // A node ID is also a valid host index.
+    let isCorrect =
+      unsafe seats[Int(sender.index)].isCorrect && seats[Int(receiver.index)].isCorrect
+    guard isCorrect else { return (.never, false) }
+    var (arrival, isAfterGST) = (Ticks.never, false)
+    func applyBound(_ synchrony: Synchrony) {
+      guard synchrony.nodes?.contains(sender) ?? true, synchrony.nodes?.contains(receiver) ?? true
+      else { return }
+      arrival = min(arrival, max(Ticks(now), synchrony.from) + synchrony.bound)
+      if now >= synchrony.from.microseconds { isAfterGST = true }
+    }
+    if let synchrony = plan.synchrony { applyBound(synchrony) }
+    if let healing = plan.healing, let time = livenessPhaseStart {
+      applyBound(healing.synchrony(from: time))
+    }
+    return (arrival, isAfterGST)
+  }
+
+  /// Returns the host that receives a message. For a Twins node, this is the copy on the sender's
+  /// side.
+  ///
+  /// - Returns: Nil if a Twins copy sends to a peer of the other copy.
+  func route(from seat: Int, to receiver: NodeID) -> Int? {
+    let members = cluster.members.count
+    // The host index is in bounds.
+    let sender = unsafe seats[seat].identity
+    if receiver == sender { return seat }
+    for twin in plan.faults.twins where twin.node == sender {
+      if twin.side.contains(receiver) != (seat >= members) { return nil }
+    }
+    let twins = plan.faults.twins
+    let copy = twins.firstIndex { $0.node == receiver && $0.side.contains(sender) }
+    return if let copy { members + copy } else { Int(receiver.index) }
+  }
+
+  /// Counts a Twins fault as effective once the second copy exchanges a message with another node.
+  private mutating func markTwinsEffective(from seat: Int, to target: Int) {
+    let members = cluster.members.count
+    guard seat != target else { return }
+    for copy in [seat - members, target - members] where copy >= 0 && !effectiveTwins[copy] {
+      effectiveTwins[copy] = true
+      tally[.twin].effective += 1
+    }
+  }
+
+  /// Schedules the delivery of one copy of a message.
+  ///
+  /// - Returns: Nil if corruption made the message undecodable.
+  private mutating func send(
+    _ number: UInt32, from seat: Int, to target: Int,
+    over link: UnsafeMutablePointer<Network.Link>, _ profile: LinkProfile, late delay: Ticks,
+    by limit: Ticks
+  ) -> SentCopy? {
+    var flipped: Int?
+    var number = number
+    // The link table outlives this call, and the message is in the slab.
+    let transfer = makeTransfer(of: number, from: seat, to: target, profile)
+    var arrival = Ticks(now)
+    arrival = arrival + Ticks(unsafe profile.delay.draw(from: &link.pointee.stream))
+    if let jitter = profile.jitter {
+      arrival = arrival + Ticks(unsafe jitter.draw(from: &link.pointee.stream))
+    }
+    if profile.reorder != .never, unsafe link.pointee.stream.chance(profile.reorder) {
+      tally.count(.reorder, isEffective: profile.reorderBy > .zero)
+      arrival = arrival + profile.reorderBy
+    }
+    arrival = arrival + delay
+    let propagation = arrival - Ticks(now)
+    arrival = min(arrival, limit)
+    if profile.isOrdered {
+      arrival = max(arrival, Ticks(unsafe link.pointee.lastArrival))
+      unsafe link.pointee.lastArrival = arrival.microseconds
+    }
+    if profile.corrupt != .never, unsafe link.pointee.stream.chance(profile.corrupt) {
+      guard let altered = unsafe corrupt(number, over: link) else {
+        sendLostTransfer(transfer)
+        return nil
+      }
+      unsafe slab.base[Int(altered.0)].forgeryID = slab.base[Int(number)].forgeryID
+      (number, flipped) = altered
+    }
+    unsafe slab.base[Int(number)].references += 1
+    if var transfer {
+      transfer.message = number
+      (transfer.delay, transfer.latestArrival) = (.init(propagation), .init(limit))
+      lastSequenceNumber += 1
+      send(transfer, sequence: lastSequenceNumber)
+    } else {
+      enqueue(
+        .delivery, at: arrival.microseconds, slot: number, to: UInt16(target),
+        from: unsafe link.pointee.from.index)
+    }
+    return SentCopy(sequence: lastSequenceNumber, bit: flipped)
+  }
+
+  /// Flips a random bit of an encoded message. An empty message is returned unchanged.
+  ///
+  /// - Returns: The new message's slab index and the bit; nil if it no longer decodes and is
+  ///   dropped.
+  @_semantics("optimize.sil.specialize.generic.never")
+  private mutating func corrupt(
+    _ number: UInt32, over link: UnsafeMutablePointer<Network.Link>
+  ) -> (UInt32, Int?)? {
+    // The message is in the slab, and the link table outlives this call.
+    let length = unsafe slab.base[Int(number)].message.canonicalBytes.count
+    guard length > 0 else {
+      tally[.corrupt].requested += 1
+      return (number, nil)
+    }
+    let bit = unsafe Int(link.pointee.stream.below(UInt64(length * 8)))
+    tally.count(.corrupt)
+    guard let altered = flipBit(bit, of: number) else {
+      recordDrop(.corruption, number, to: unsafe Int(link.pointee.to.index))
+      return nil
+    }
+    return (altered, bit)
+  }
+
+  /// Stores a copy of a message with one bit flipped; nil if the result does not decode.
+  @_semantics("optimize.sil.specialize.generic.never")
+  mutating func flipBit(_ bit: Int, of number: UInt32) -> UInt32? {
+    // The message is in the slab.
+    var bytes = unsafe slab.base[Int(number)].message.canonicalBytes
+    guard bit >= 0, bit < bytes.count * 8 else { return nil }
+    bytes[bit >> 3] ^= 1 << UInt8(bit & 7)
+    guard let altered = try? N.S.Message(canonicalBytes: bytes) else { return nil }
+    return storeMessage(altered)
+  }
+}

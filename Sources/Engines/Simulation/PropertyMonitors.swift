@@ -1,0 +1,125 @@
+import Determinism
+public import Machine
+import Outcomes
+public import TemporalLogic
+
+/// The runtime monitors that check a run's properties, and the violations found so far.
+@usableFromInline
+struct PropertyMonitors<Fact: Sendable> {
+  @usableFromInline
+  let properties: [Property<Fact>]
+  /// The hand-written monitors. `monitorProperties` holds the property index of each. An array
+  /// of tuples would copy a monitor on every mutation.
+  @usableFromInline
+  var monitors: [any Monitor<Fact>] = []
+  @usableFromInline
+  var monitorProperties: [Int] = []
+  /// The property index of each temporal formula in `formulas`.
+  private var formulaProperties: [Int] = []
+  @usableFromInline
+  var formulas: (any FormulaJudge<Fact>)?
+  @usableFromInline
+  var violations: [Violation?]
+  /// Whether facts were emitted since the formulas were last evaluated.
+  @usableFromInline
+  var needsEvaluation = false
+
+  @usableFromInline
+  init(_ properties: [Property<Fact>]) {
+    self.properties = properties
+    violations = properties.map { _ in nil }
+    var formulas: [FormulaProperty<Fact>] = []
+    for (number, property) in properties.enumerated() {
+      switch property.judge {
+      case .monitor(let make):
+        monitors.append(make())
+        monitorProperties.append(number)
+      case .formula(let formula):
+        formulas.append(formula)
+        formulaProperties.append(number)
+      }
+    }
+    self.formulas = FormulaProperty.judge(formulas)
+  }
+
+  /// Passes the set of correct nodes to every monitor, at the start of the run.
+  mutating func beginRun(correct: NodeSet) {
+    for index in monitors.indices { monitors[index].began(correct: correct) }
+    formulas?.began(correct: correct)
+    collectViolations()
+  }
+
+  /// The memory that all monitors use.
+  var memory: MonitorMemory {
+    monitors.reduce(into: formulas?.memory ?? MonitorMemory()) { sum, monitor in
+      let part = monitor.memory
+      sum.window += part.window
+      sum.history += part.history
+    }
+  }
+
+  @usableFromInline
+  var hasViolation: Bool { violations.contains { $0 != nil } }
+
+  /// Passes a fact to every monitor whose property is not yet violated.
+  @usableFromInline
+  mutating func observe(_ fact: Fact, _ change: FactChange, at moment: Moment) {
+    for index in monitors.indices where violations[monitorProperties[index]] == nil {
+      violations[monitorProperties[index]] = monitors[index].observe(fact, change, at: moment)
+    }
+    if formulas != nil {
+      formulas?.observe(fact, change, at: moment)
+      needsEvaluation = true
+    }
+  }
+
+  /// Evaluates the formulas on the facts of the current step.
+  @usableFromInline
+  @inline(never)
+  mutating func evaluateFormulas() {
+    needsEvaluation = false
+    formulas?.settle()
+    collectViolations()
+  }
+
+  private mutating func collectViolations() {
+    while let (number, violation) = formulas?.takeViolation() {
+      violations[formulaProperties[number]] = violation
+    }
+  }
+
+  /// Notifies the monitors that the liveness phase has begun.
+  mutating func beginLivenessPhase(core: NodeSet, within bound: UInt64, at moment: Moment) {
+    for index in monitors.indices where violations[monitorProperties[index]] == nil {
+      monitors[index].healed(core: core, within: bound, at: moment)
+    }
+    formulas?.healed(core: core, within: bound, at: moment)
+    collectViolations()
+  }
+
+  /// Returns the final verdicts. If a limit ended the run, unviolated properties are inconclusive.
+  mutating func verdicts(end: Moment, reachedLimit: Bool) -> [PropertyRecord] {
+    formulas?.advance(to: end)
+    evaluateFormulas()
+    return properties.indices.map { index in
+      let judgement: Judgement
+      if let violation = violations[index] {
+        judgement = Judgement(.violated, violation: violation)
+      } else if reachedLimit {
+        judgement = Judgement(.inconclusive)
+      } else {
+        judgement = self.finalVerdict(index, end)
+      }
+      return PropertyRecord(
+        name: properties[index].name, tla: properties[index].tla, judgement: judgement)
+    }
+  }
+
+  private func finalVerdict(_ property: Int, _ end: Moment) -> Judgement {
+    if let number = formulaProperties.firstIndex(of: property), let formulas {
+      return formulas.judge(number, end: end)
+    }
+    let own = monitorProperties.firstIndex(of: property)
+    return own.map { monitors[$0].judge(end: end) } ?? Judgement(.inconclusive)
+  }
+}

@@ -1,0 +1,54 @@
+import Determinism
+import Faults
+import Machine
+
+extension Simulator {
+  /// Delivers a Byzantine node's message from a schedule immediately.
+  ///
+  /// The message is re-signed with the sender's key, so a schedule cannot forge other signatures.
+  ///
+  /// - Returns: The reason for failure; nil on success.
+  @_semantics("optimize.sil.specialize.generic.never")
+  mutating func injectMessage(
+    _ action: Schedule.Action, _ label: UInt8, by sender: NodeID, to receiver: NodeID,
+    _ bytes: [UInt8]
+  ) -> ScheduleError.Reason? {
+    let members = cluster.members.count
+    guard Int(sender.index) < members, Int(receiver.index) < members else { return .unknownNode }
+    guard plan.faults.byzantine.contains(sender),
+      let message = signInjectedMessage(bytes, by: sender),
+      message.label == label, let behaviour = plan.behaviours.lastIndex(of: Schedule.saying)
+    else { return .unsayable }
+    let number = storeMessage(message)
+    let behaviours = BehaviourSet(behaviour)
+    tally.count(behaviours)
+    // The message was just inserted into the slab.
+    unsafe slab.base[Int(number)].forgeryID = tally.internBehaviours(behaviours)
+    unsafe slab.base[Int(number)].references += 1
+    countSentCopies(of: number, copies: 1)
+    let copy = plan.faults.twins.firstIndex { $0.node == receiver && $0.side.contains(sender) }
+    lastSequenceNumber += 1
+    journal?.addInjection(action, by: lastSequenceNumber)
+    let entry = EventQueue.Entry(
+      time: now, order: EventClass.delivery.order(lastSequenceNumber), slot: number,
+      to: copy.map { UInt16(members + $0) } ?? receiver.index, from: sender.index)
+    processOutOfLine(entry, at: now)
+    return nil
+  }
+
+  /// Decodes and re-signs an injected message; nil if it is malformed or the node cannot forge it.
+  @_semantics("optimize.sil.specialize.generic.never")
+  private mutating func signInjectedMessage(_ bytes: [UInt8], by sender: NodeID) -> N.S.Message? {
+    guard let speech = plan.speech, let message = try? N.S.Message(canonicalBytes: bytes) else {
+      return nil
+    }
+    let seat = Int(sender.index)
+    // The caller checked that the node ID is in bounds.
+    context.begin(
+      as: sender, at: hasClocks ? localTime(of: seat) : Ticks(now), key: cluster.members[seat].key,
+      nextTicket: unsafe seats[seat].nextTicket)
+    let signed = speech(sender, message, &context)
+    context.forgetEffects()
+    return signed
+  }
+}

@@ -1,0 +1,200 @@
+import Determinism
+import Faults
+import Machine
+
+/// A store fault with the random stream that decides when it occurs.
+@usableFromInline
+struct StoreFaultSource {
+  let fault: StoreFault
+  var stream: RandomStream
+
+  /// Draws whether the fault affects this write or crash. If so, counts it as requested.
+  mutating func drawOccurrence(at now: UInt64, _ tally: inout RunCounters) -> Bool {
+    guard fault.isInForce(at: Ticks(now)), stream.chance(fault.chance) else { return false }
+    tally[fault.kind.counted].requested += 1
+    return true
+  }
+}
+
+// Disk fault injection. Stores without planned faults never run this code.
+extension StoreDevice {
+  /// Adds the planned faults of this store, each with its own random stream.
+  ///
+  /// Streams are numbered per kind of fault, so appending a fault does not change the other draws.
+  mutating func installFaults(_ plan: FaultPlan, seed: UInt64, node: NodeID, seat: Int, store: Int)
+  {
+    for kind in StoreFault.Kind.allCases {
+      for (position, fault) in plan.stores.filter({ $0.kind == kind }).enumerated()
+      where fault.store.index == store && fault.nodes.contains(node) {
+        faultSources.append(
+          StoreFaultSource(
+            fault: fault,
+            stream: RandomStream(
+              seed: seed, name: "store \(kind.rawValue)",
+              index: UInt64(seat) << 40 | UInt64(store) << 32 | UInt64(position))))
+      }
+    }
+  }
+
+  /// Starts a write, applying the store's faults.
+  ///
+  /// - Returns: The time of the acknowledgement, in microseconds.
+  @usableFromInline
+  @inline(never)
+  mutating func writeWithFaults(
+    _ write: consuming Write, at now: UInt64, _ tally: inout RunCounters
+  )
+    -> UInt64
+  {
+    var write = write
+    var time = Ticks(now) + Ticks(profile.delay.draw(from: &stream))
+    var (isFailing, isEarly) = (false, false)
+    var rot: UInt64?
+    for index in faultSources.indices where !faultSources[index].fault.kind.isOfCrashes {
+      guard faultSources[index].drawOccurrence(at: now, &tally) else { continue }
+      let later = time + faultSources[index].fault.by
+      switch faultSources[index].fault.kind {
+      case .delay:
+        tally[.storeDelay].injected += 1
+        if later.microseconds > max(time.microseconds, lastDurable) {
+          tally[.storeDelay].effective += 1
+        }
+        time = later
+      case .unavailable: isFailing = true
+      case .ackBeforeDurable:
+        isEarly = true
+        time = later
+      case .bitRot: rot = faultSources[index].stream.next()
+      case .torn, .truncateTail, .rollback: break
+      }
+    }
+    lastDurable = max(time.microseconds, lastDurable)
+    if isFailing {
+      tally[.storeUnavailable].injected += 1
+      write.durableAt = Write.failing
+    } else {
+      if let rot {
+        tally[.bitRot].injected += 1
+        corruptedRecords.append((write.ticket, rot))
+      }
+      if isEarly { write.durableAt = min(max(1, lastDurable), Write.failing - 1) }
+    }
+    lastAcknowledged = isEarly && !isFailing ? max(now, lastAcknowledged) : lastDurable
+    if isEarly, lastAcknowledged < lastDurable { tally[.ackBeforeDurable].injected += 1 }
+    bytes += UInt64(write.length)
+    pending.append(write)
+    return lastAcknowledged
+  }
+
+  /// Removes all faults. Pending writes keep their outcome.
+  mutating func removeFaults() {
+    faultSources.removeAll()
+    lastDurable = max(lastDurable, lastAcknowledged)
+  }
+
+  /// Saves records that are about to be deleted, for as long as a rollback could restore them.
+  mutating func saveForRollback(upTo ticket: Ticket, at now: UInt64) {
+    corruptedRecords.removeAll { $0.ticket <= ticket }
+    var longest: Ticks?
+    for source in faultSources where source.fault.kind == .rollback {
+      longest = max(source.fault.by, longest ?? .zero)
+    }
+    guard let longest else { return }
+    rollbackHistory.removeAll { Ticks($0.at) + longest < Ticks(now) }
+    for write in durable where write.ticket <= ticket { rollbackHistory.append((write, now)) }
+  }
+
+  /// Discards the writes that are not durable, then applies torn writes, truncation and rollback.
+  mutating func crashWithFaults(at now: UInt64, _ tally: inout RunCounters) {
+    let cached = durable.filter { $0.durableAt > now }
+    removeDurable { $0.durableAt > now }
+    var unfinished = ContiguousArray(cached)
+    unfinished += pending[head...].filter { $0.durableAt != Write.failing }
+    discardPendingWrites()
+    lastAcknowledged = 0
+    var left = 0
+    for index in faultSources.indices where faultSources[index].fault.kind.isOfCrashes {
+      guard faultSources[index].drawOccurrence(at: now, &tally) else { continue }
+      let fault = faultSources[index].fault
+      switch fault.kind {
+      case .torn where left == 0: left = tearLastWrite(unfinished, at: now, &tally)
+      case .truncateTail: truncate(to: Ticks(now) - fault.by, &tally)
+      case .rollback: rollBack(to: Ticks(now) - fault.by, &tally)
+      case .torn, .delay, .unavailable, .ackBeforeDurable, .bitRot: break
+      }
+    }
+    tally[.ackBeforeDurable].effective += UInt64(max(0, cached.count - left))
+  }
+
+  /// Tears the last unfinished write, and makes the earlier writes durable.
+  ///
+  /// - Returns: The number of writes that survive intact.
+  private mutating func tearLastWrite(
+    _ unfinished: ContiguousArray<Write>, at now: UInt64, _ tally: inout RunCounters
+  ) -> Int {
+    guard let last = unfinished.last else { return 0 }
+    tally[.torn].injected += 1
+    var left = unfinished.dropLast()
+    if !profile.hasChecksums {
+      let bytes = last.record.canonicalBytes
+      if let half = try? Record(canonicalBytes: Array(bytes.prefix(bytes.count / 2))) {
+        left.append(replacingRecord(last, to: half))
+      }
+    }
+    if !left.isEmpty { tally[.torn].effective += 1 }
+    for var write in left where deletedUpTo.map({ $0 < write.ticket }) ?? true {
+      write.durableAt = now
+      bytes += UInt64(write.length)
+      durable.append(write)
+    }
+    return unfinished.count - 1
+  }
+
+  private mutating func truncate(to time: Ticks, _ tally: inout RunCounters) {
+    guard let last = durable.last?.ticket else { return }
+    tally[.truncateTail].injected += 1
+    tally[.truncateTail].effective += 1
+    removeDurable { $0.durableAt > time.microseconds || $0.ticket == last }
+  }
+
+  private mutating func rollBack(to time: Ticks, _ tally: inout RunCounters) {
+    guard !durable.isEmpty || !rollbackHistory.isEmpty else { return }
+    tally[.rollback].injected += 1
+    let (before, past) = (durable.count, time.microseconds)
+    removeDurable { $0.durableAt > past }
+    let isChanged = durable.count < before
+    let back = rollbackHistory.filter { $0.at > past && $0.write.durableAt <= past }.map(\.write)
+    rollbackHistory.removeAll { $0.at > past }
+    for write in back { bytes += UInt64(write.length) }
+    durable.insert(contentsOf: back, at: 0)
+    if isChanged || !back.isEmpty { tally[.rollback].effective += 1 }
+  }
+
+  /// Applies bit rot on a restart: each affected record is corrupted or, if detected, dropped.
+  mutating func applyBitRot(_ tally: inout RunCounters) {
+    for (ticket, draw) in corruptedRecords {
+      guard let index = durable.firstIndex(where: { $0.ticket == ticket }) else { continue }
+      var raw = durable[index].record.canonicalBytes
+      guard !raw.isEmpty else { continue }
+      tally[.bitRot].effective += 1
+      let bit = draw % UInt64(raw.count * 8)
+      raw[Int(bit >> 3)] ^= 1 << UInt8(bit & 7)
+      if !profile.hasChecksums, let other = try? Record(canonicalBytes: raw) {
+        durable[index] = replacingRecord(durable[index], to: other)
+      } else {
+        bytes -= UInt64(durable[index].length)
+        durable.remove(at: index)
+      }
+    }
+    corruptedRecords = []
+  }
+
+  private func replacingRecord(_ write: Write, to record: Record) -> Write {
+    var write = write
+    write.record = record
+    var writer = CanonicalWriter()
+    record.encode(into: &writer)
+    write.fingerprint = writer.fingerprint
+    return write
+  }
+}

@@ -1,0 +1,147 @@
+public import Determinism
+public import Faults
+public import Machine
+
+/// A simulated disk: the durable records and pending writes of one store.
+@frozen
+@usableFromInline
+struct StoreDevice<Record: Labelled> {
+  /// A written record with its metadata.
+  @frozen
+  @usableFromInline
+  struct Write {
+    @usableFromInline
+    var record: Record
+    @usableFromInline
+    var ticket: Ticket
+    /// The encoded size in bytes. Like `fingerprint`, it is 0 if the run does not encode records.
+    @usableFromInline
+    var length: UInt32
+    @usableFromInline
+    var fingerprint: UInt64
+    /// The time at which the write becomes durable, in microseconds. For a pending write, 0 means
+    /// on acknowledgement, and ``failing`` means never.
+    @usableFromInline
+    var durableAt: UInt64 = 0
+
+    @inlinable
+    init(record: Record, ticket: Ticket, length: UInt32, fingerprint: UInt64) {
+      self.record = record
+      self.ticket = ticket
+      self.length = length
+      self.fingerprint = fingerprint
+    }
+
+    /// The value of `durableAt` for a write that fails.
+    @usableFromInline
+    static var failing: UInt64 { .max }
+  }
+
+  @usableFromInline
+  let profile: StoreProfile
+  @usableFromInline
+  var stream: RandomStream
+  /// The time at which the latest write becomes durable, in microseconds. Writes complete in order.
+  @usableFromInline
+  var lastDurable: UInt64 = 0
+  /// The acknowledged records, oldest first.
+  @usableFromInline
+  var durable: ContiguousArray<Write> = []
+  /// The highest ticket up to which the node has deleted records.
+  @usableFromInline
+  var deletedUpTo: Ticket?
+  /// The writes in flight, oldest first.
+  @usableFromInline
+  var pending: ContiguousArray<Write> = []
+  @usableFromInline
+  var head = 0
+  /// The total encoded size of the durable and pending records.
+  @usableFromInline
+  var bytes: UInt64 = 0
+  /// The memory overhead per record, in bytes.
+  var stride: Int { MemoryLayout<Write>.stride }
+  @usableFromInline
+  var faultSources: ContiguousArray<StoreFaultSource> = []
+  /// The time of the latest acknowledgement, in microseconds. Tracked only for faulty stores.
+  var lastAcknowledged: UInt64 = 0
+  /// The records with bit rot, each with the random number that selects the flipped bit.
+  var corruptedRecords: [(ticket: Ticket, draw: UInt64)] = []
+  /// The deleted records that a rollback could restore, with their deletion times.
+  var rollbackHistory: [(write: Write, at: UInt64)] = []
+
+  @inlinable
+  init(profile: StoreProfile, stream: RandomStream) {
+    self.profile = profile
+    self.stream = stream
+  }
+
+  /// Starts a write on a store without faults.
+  ///
+  /// - Returns: The time at which the write is durable, in microseconds.
+  @inlinable
+  mutating func write(_ write: consuming Write, at now: UInt64) -> UInt64 {
+    bytes += UInt64(write.length)
+    pending.append(write)
+    lastDurable = max(
+      (Ticks(now) + Ticks(profile.delay.draw(from: &stream))).microseconds, lastDurable)
+    return lastDurable
+  }
+
+  /// Completes the oldest pending write, and returns its ticket and whether it succeeded.
+  @inlinable
+  mutating func completeOldestWrite(at now: UInt64) -> (ticket: Ticket, isStored: Bool) {
+    var write = pending[head]
+    head += 1
+    if head == pending.count || (head > 256 && head * 2 > pending.count) {
+      pending.removeFirst(head)
+      head = 0
+    }
+    let isStored = write.durableAt != Write.failing
+    if isStored, deletedUpTo.map({ $0 < write.ticket }) ?? true {
+      if write.durableAt == 0 { write.durableAt = now }
+      durable.append(write)
+    } else {
+      bytes -= UInt64(write.length)
+    }
+    return (write.ticket, isStored)
+  }
+
+  /// Returns the fingerprint of an acknowledged record; 0 if it was deleted or its write failed.
+  @inlinable
+  func fingerprint(of ticket: Ticket) -> UInt64 {
+    // The record is recent, so search from the end.
+    durable.last { $0.ticket == ticket }?.fingerprint ?? 0
+  }
+
+  /// Deletes the records up to and including a ticket, even if their writes are still pending.
+  @usableFromInline
+  mutating func deleteRecords(upTo ticket: Ticket, at now: UInt64) {
+    if !faultSources.isEmpty { saveForRollback(upTo: ticket, at: now) }
+    removeDurable { $0.ticket <= ticket }
+    deletedUpTo = max(ticket, deletedUpTo ?? ticket)
+  }
+
+  /// Discards the pending writes, and applies the faults that a crash triggers.
+  mutating func crash(at now: UInt64, _ tally: inout RunCounters) {
+    if faultSources.isEmpty {
+      discardPendingWrites()
+    } else {
+      crashWithFaults(at: now, &tally)
+    }
+  }
+
+  mutating func removeDurable(where isGone: (Write) -> Bool) {
+    durable.removeAll { write in
+      guard isGone(write) else { return false }
+      bytes -= UInt64(write.length)
+      return true
+    }
+  }
+
+  mutating func discardPendingWrites() {
+    for write in pending[head...] { bytes -= UInt64(write.length) }
+    pending.removeAll()
+    head = 0
+    lastDurable = 0
+  }
+}

@@ -1,0 +1,76 @@
+/// The first difference between two runs that should be identical.
+///
+/// `Entry` represents an event, for example as a trace entry or a line of text.
+public struct Divergence<Entry: Equatable & Sendable>: Equatable, Sendable {
+  /// The number of the first differing event, from 1. One run may have ended before this event.
+  public var event: UInt64
+  /// The first run's events around the difference.
+  public var first: [Entry]
+  /// The second run's events around the difference.
+  public var second: [Entry]
+
+  public init(event: UInt64, first: [Entry], second: [Entry]) {
+    self.event = event
+    self.first = first
+    self.second = second
+  }
+
+  /// The result of comparing two runs.
+  public enum Diagnostic: Equatable, Sendable {
+    /// The runs are identical.
+    case none
+    /// The first event that differs.
+    case event(Divergence)
+    /// The digests or event counts differ in this range, but reruns gave equal trace entries. The
+    /// difference is intermittent, or is not visible in the entries.
+    case window(Range<UInt64>)
+  }
+}
+
+extension Divergence {
+  /// Finds the first event in which two runs differ.
+  ///
+  /// Running digests never agree again once they differ. So a binary search finds the first
+  /// differing digest, and only the events of that interval are compared.
+  ///
+  /// `context` is the number of events to include before and after the difference.
+  public static func find<Failure: Error>(
+    _ first: RunProbe<Entry, Failure>, _ second: RunProbe<Entry, Failure>, context: UInt64 = 8
+  ) throws(Failure) -> Diagnostic {
+    let (left, right) = (try first.marks(), try second.marks())
+    let window = firstDifferingRange(left, right)
+    // If all digests agree, the window holds the events after the last digest.
+    if window.isEmpty { return .none }
+    let shown =
+      window.lowerBound - min(context, window.lowerBound - 1)..<window.upperBound + context
+    let (firstEntries, other) = (try first.entries(shown), try second.entries(shown))
+    let common = zip(firstEntries, other).prefix { $0 == $1 }.count
+    if common == firstEntries.count, common == other.count {
+      return left == right ? .none : .window(window)
+    }
+    let event = shown.lowerBound + UInt64(common)
+    let around = max(0, common - Int(context))..<common + 1 + Int(context)
+    return .event(
+      Divergence(
+        event: event, first: Array(firstEntries[around.clamped(to: firstEntries.indices)]),
+        second: Array(other[around.clamped(to: other.indices)])))
+  }
+
+  /// Returns the range of events that must contain the first difference, if there is any.
+  private static func firstDifferingRange(_ left: RunMarks, _ right: RunMarks) -> Range<UInt64> {
+    let common = min(left.marks.count, right.marks.count)
+    // Binary search for the first digest that differs.
+    var (low, high) = (0, common)
+    while low < high {
+      let middle = (low + high) / 2
+      if left.marks[middle] == right.marks[middle] {
+        low = middle + 1
+      } else {
+        high = middle
+      }
+    }
+    let start = UInt64(low) * RunMarks.interval + 1
+    let end = low < common ? start + RunMarks.interval : max(left.events, right.events) + 1
+    return start..<max(start, end)
+  }
+}

@@ -1,0 +1,112 @@
+import Determinism
+public import Faults
+public import Outcomes
+
+/// The causal history of a run, and the schedule that replays it. Recorded only on request.
+public struct RunJournal: Sendable {
+  /// The causes of each event.
+  public internal(set) var history = CausalHistory()
+  /// The replayable events, in order.
+  public internal(set) var steps: [Entry] = []
+
+  /// An event with the schedule step that replays it.
+  public struct Entry: Equatable, Sendable {
+    /// The number of the event, counted from 1.
+    public var event: UInt64
+    public var step: Schedule.Step
+  }
+
+  /// Attributes queue entries to `event`: from sequence number `after + 1` up to the next span.
+  private struct CauseRange {
+    var after: UInt64
+    var event: UInt64
+  }
+
+  /// A copy of a message that a link has corrupted or duplicated.
+  struct MessageCopy: Sendable {
+    /// The sequence number of the delivery in the event queue.
+    var sequence: UInt64
+    /// An ID shared by the duplicates of one message on one link.
+    var group: UInt64
+    /// The message's identity before corruption.
+    var original: Schedule.Mark?
+    /// The message's type before corruption.
+    var label: UInt8
+    /// The index of the flipped bit; nil if the copy is intact.
+    var bit: Int?
+  }
+
+  private var spans: [CauseRange] = []
+  /// The number of the latest event on each host.
+  private var latest: [UInt64]
+  /// The corrupted and duplicated messages, sorted by sequence number.
+  private var copies: [MessageCopy] = []
+  /// The Byzantine messages that a schedule injected, sorted by sequence number.
+  private var injections: [(sequence: UInt64, action: Schedule.Action)] = []
+  /// Maps each group of duplicates to the index in `steps` of its latest delivery.
+  private var arrivals = LookupTable<UInt64, Int>()
+
+  init(seats: Int) { latest = [UInt64](repeating: 0, count: seats) }
+
+  /// Records `event` as the cause of the queue entries that follow.
+  mutating func setCause(_ event: UInt64, lastSequenceNumber: UInt64) {
+    spans.append(CauseRange(after: lastSequenceNumber, event: event))
+  }
+
+  /// Appends an event to the causal history.
+  ///
+  /// - Parameters:
+  ///   - seat: The host of the event; nil for a network event.
+  ///   - sequence: The sequence number of its queue entry; nil if no other event caused it.
+  mutating func addEvent(seat: Int?, sequence: UInt64?) {
+    let origin = sequence.map(causingEvent) ?? 0
+    history.append(.init(previous: seat.map { latest[$0] } ?? 0, origin: origin))
+    if let seat { latest[seat] = history.count }
+  }
+
+  /// Appends the schedule step that replays the latest event.
+  mutating func add(_ step: Schedule.Step) {
+    steps.append(Entry(event: history.count, step: step))
+  }
+
+  /// Returns the event that created a queue entry; 0 if there is none.
+  func causingEvent(of sequence: UInt64) -> UInt64 {
+    var (low, high) = (0, spans.count)
+    while low < high {
+      let middle = (low + high) / 2
+      if spans[middle].after < sequence { low = middle + 1 } else { high = middle }
+    }
+    return low > 0 ? spans[low - 1].event : 0
+  }
+
+  mutating func add(_ copy: MessageCopy) { copies.append(copy) }
+
+  mutating func addInjection(_ action: Schedule.Action, by sequence: UInt64) {
+    injections.append((sequence, action))
+  }
+
+  /// Returns the schedule action that injected a message; nil if a node sent it normally.
+  func injection(by sequence: UInt64) -> Schedule.Action? {
+    // Search from the end: an injected message is normally delivered at once.
+    injections.last { $0.sequence <= sequence }.flatMap {
+      $0.sequence == sequence ? $0.action : nil
+    }
+  }
+
+  /// Returns the record of a corrupted or duplicated message; nil for other messages.
+  func messageCopy(of sequence: UInt64) -> MessageCopy? {
+    var (low, high) = (0, copies.count)
+    while low < high {
+      let middle = (low + high) / 2
+      if copies[middle].sequence < sequence { low = middle + 1 } else { high = middle }
+    }
+    return low < copies.count && copies[low].sequence == sequence ? copies[low] : nil
+  }
+
+  /// Appends a delivery. If a duplicate was delivered earlier, that step must keep a copy in
+  /// flight.
+  mutating func add(arrival step: Schedule.Step, of copy: MessageCopy) {
+    if let earlier = arrivals.insert(copy.group, steps.count) { steps[earlier].step.keeps = true }
+    add(step)
+  }
+}

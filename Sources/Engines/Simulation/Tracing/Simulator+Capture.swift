@@ -1,0 +1,184 @@
+public import Determinism
+import Faults
+public import Machine
+public import Outcomes
+
+/// The state of a node before a step.
+@usableFromInline
+struct StateSnapshot<N: Sendable>: Sendable {
+  /// The index of the step's trace entry.
+  var entry: Int
+  var seat: Int
+  var state: N
+}
+
+// Builds trace entries for the requested events. All other events cost only one range check.
+extension Simulator {
+  /// Whether the event that was just recorded is to be captured.
+  @inlinable
+  @inline(__always)
+  var isCaptured: Bool { plan.captured.contains(recorder.events) }
+
+  @usableFromInline
+  @inline(never)
+  @_semantics("optimize.sil.specialize.generic.never")
+  mutating func capture(delivery slot: InFlightMessage<N.S.Message>, _ entry: EventQueue.Entry) {
+    addToJournal(slot, entry)
+    guard let causes = beginTraceEntry(seat: Int(entry.to)) else { return }
+    var line = TraceEntry(
+      step: recorder.events, microseconds: now, action: "deliver",
+      node: name(ofHost: Int(entry.to)), from: name(ofHost: Int(entry.from)),
+      label: N.S.Message.labels[Int(slot.label)], view: slot.view, slot: slot.slot,
+      length: slot.length, payload: slot.fingerprint)
+    line.forged = behaviourNames(forgeryID: slot.forgeryID)
+    line.causes = causes
+    // Reflection is slow, so skip message types that had no printable values before.
+    if plan.isJournalled || plan.witness != nil, !labelsWithoutValues.contains(slot.label) {
+      line.values = slot.message.valuesText
+      if line.values.isEmpty { labelsWithoutValues.append(slot.label) }
+    }
+    line.isCorrupted = journal?.messageCopy(of: Self.sequenceNumber(of: entry.order))?.bit != nil
+    line.isLiars = plan.faults.byzantine.contains(NodeID(Int(entry.from)))
+    emitTraceEntry(line)
+    snapshotState(Int(entry.to))
+  }
+
+  @usableFromInline
+  @inline(never)
+  @_semantics("optimize.sil.specialize.generic.never")
+  mutating func capture(timer: N.S.Timer, _ kind: EventClass, _ entry: EventQueue.Entry) {
+    addToJournal(timer, kind, entry)
+    guard let causes = beginTraceEntry(seat: Int(entry.to)) else { return }
+    var line = TraceEntry(
+      step: recorder.events, microseconds: now, action: kind.traceName,
+      node: name(ofHost: Int(entry.to)), from: nil, label: timer.labelText, view: timer.view,
+      slot: timer.slot, length: UInt32(scratch.count), payload: scratch.fingerprint)
+    line.causes = causes
+    emitTraceEntry(line)
+    snapshotState(Int(entry.to))
+  }
+
+  @usableFromInline
+  @inline(never)
+  @_semantics("optimize.sil.specialize.generic.never")
+  mutating func capture(acknowledgement entry: EventQueue.Entry) {
+    addToJournal(acknowledgement: entry)
+    guard let causes = beginTraceEntry(seat: Int(entry.to)) else { return }
+    let isStored = entry.from < Self.failedWriteFlag
+    let store = entry.from & (Self.failedWriteFlag - 1)
+    var line = TraceEntry(
+      step: recorder.events, microseconds: now, action: isStored ? "stored" : "failed",
+      node: name(ofHost: Int(entry.to)), from: nil,
+      label: storeName(store, ofHost: Int(entry.to)), view: 0, slot: UInt64(entry.slot),
+      length: 0, payload: stores[Int(entry.to)][Int(store)].fingerprint(of: Ticket(entry.slot)))
+    line.causes = causes
+    emitTraceEntry(line)
+    snapshotState(Int(entry.to))
+  }
+
+  /// Adds a trace entry for a fault. `seat` is nil for a network fault.
+  @inline(never)
+  @_semantics("optimize.sil.specialize.generic.never")
+  mutating func capture(fault action: FaultAction, seat: Int?, length: UInt32, payload: UInt64) {
+    addToJournal(action, seat: seat)
+    guard let causes = beginTraceEntry(seat: seat) else { return }
+    let node = if let seat { name(ofHost: seat) } else { "network" }
+    var line = TraceEntry(
+      step: recorder.events, microseconds: now, action: action.traceName,
+      node: node, from: nil, label: "", view: 0, slot: 0, length: length, payload: payload)
+    line.causes = causes
+    emitTraceEntry(line)
+    // Only a start gets a state diff. A crash discards the whole state.
+    if let seat, action == .start { snapshotState(seat) }
+  }
+
+  /// Adds a fact to the trace entry of the step that emitted it, which may not be the latest entry.
+  @usableFromInline
+  @inline(never)
+  @_semantics("optimize.sil.specialize.generic.never")
+  mutating func capture(fact: N.S.Fact, _ latch: FactChange, step: UInt64) {
+    guard let position = position(ofCaptured: step) else { return }
+    let sign =
+      switch latch {
+      case .pulse: ""
+      case .latch: "+"
+      case .unlatch: "-"
+      }
+    captured[position].facts.append("\(sign)\(fact)")
+  }
+
+  /// Adds a dropped message to the trace entry of the step that sent it.
+  @usableFromInline
+  @inline(never)
+  @_semantics("optimize.sil.specialize.generic.never")
+  mutating func capture(drop: MessageRecord.Drop, _ number: UInt32, to seat: Int, order: UInt64?) {
+    guard let event = journal?.causingEvent(of: order.map(Self.sequenceNumber) ?? .max),
+      let position = position(ofCaptured: event), isCaptured
+    else { return }
+    // The message is still in the slab.
+    let label = N.S.Message.labels[unsafe Int(slab.base[Int(number)].label)]
+    captured[position].dropped.append(.init(label: label, to: name(ofHost: seat), reason: drop))
+  }
+
+  @_semantics("optimize.sil.specialize.generic.never")
+  private mutating func emitTraceEntry(_ entry: TraceEntry) {
+    var entry = entry
+    entry.isPartitioned = !network.partitions.isEmpty
+    if let witness = plan.witness { witness(entry) } else { captured.append(entry) }
+  }
+
+  @_semantics("optimize.sil.specialize.generic.never")
+  private func position(ofCaptured step: UInt64) -> Int? {
+    var (low, high) = (0, captured.count)
+    while low < high {
+      let middle = (low + high) / 2
+      if captured[middle].step < step { low = middle + 1 } else { high = middle }
+    }
+    return low < captured.count && captured[low].step == step ? low : nil
+  }
+
+  /// Streams out the trace entries that precede every step still in progress.
+  @_semantics("optimize.sil.specialize.generic.never")
+  mutating func streamTraceEntries() {
+    guard let stream = plan.stream else { return }
+    let working = deferredSteps.map(\.step).filter { $0 > 0 }.min() ?? .max
+    let done = Array(captured.prefix { $0.step < working })
+    captured.removeFirst(done.count)
+    stream(done)
+  }
+
+  /// Completes the previous trace entry, and decides whether the current event gets an entry.
+  ///
+  /// - Returns: Nil to skip the event. Otherwise its causes, which are nil without a journal.
+  @_semantics("optimize.sil.specialize.generic.never")
+  private mutating func beginTraceEntry(seat: Int?) -> CausalHistory.Causes?? {
+    recordStateChanges()
+    let event = recorder.events
+    if let kept = plan.kept {
+      var (low, high) = (0, kept.count)
+      while low < high {
+        let middle = (low + high) / 2
+        if kept[middle] < event { low = middle + 1 } else { high = middle }
+      }
+      guard low < kept.count, kept[low] == event else { return nil }
+    }
+    return .some(journal.map { $0.history[event] })
+  }
+
+  @_semantics("optimize.sil.specialize.generic.never")
+  private mutating func snapshotState(_ seat: Int) {
+    guard compare != nil else { return }
+    // The host index is in bounds.
+    stateBeforeStep = StateSnapshot(
+      entry: captured.count - 1, seat: seat, state: unsafe nodes[seat])
+  }
+
+  /// Adds the node's state changes to the trace entry of the finished step.
+  @_semantics("optimize.sil.specialize.generic.never")
+  mutating func recordStateChanges() {
+    guard let before = stateBeforeStep, let compare else { return }
+    stateBeforeStep = nil
+    // The host index is in bounds.
+    captured[before.entry].changes = compare(before.state, unsafe nodes[before.seat])
+  }
+}

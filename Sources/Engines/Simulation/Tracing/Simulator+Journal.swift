@@ -1,0 +1,110 @@
+import Determinism
+import Faults
+import Machine
+import Outcomes
+
+// Records the cause of each event and the schedule step that replays it, if the run has a journal.
+extension Simulator {
+  /// Extracts the sequence number from a queue entry's `order`.
+  static func sequenceNumber(of order: UInt64) -> UInt64 {
+    order & ((1 << 56) - 1)
+  }
+
+  /// Appends the latest event to the causal history.
+  ///
+  /// - Returns: False if there is no journal, or if it has missed an event.
+  @_semantics("optimize.sil.specialize.generic.never")
+  private mutating func addToCausalHistory(seat: Int?, sequence: UInt64?) -> Bool {
+    guard var journal = journal.take() else { return false }
+    let isNext = journal.history.count + 1 == recorder.events
+    if isNext {
+      journal.addEvent(seat: seat, sequence: sequence)
+      journal.setCause(recorder.events, lastSequenceNumber: lastSequenceNumber)
+    }
+    self.journal = journal
+    return isNext
+  }
+
+  @_semantics("optimize.sil.specialize.generic.never")
+  mutating func addToJournal(_ slot: InFlightMessage<N.S.Message>, _ entry: EventQueue.Entry) {
+    let sequence = Self.sequenceNumber(of: entry.order)
+    let injection = journal?.injection(by: sequence)
+    // An injected Byzantine message has no causing event.
+    guard addToCausalHistory(seat: Int(entry.to), sequence: injection == nil ? sequence : nil)
+    else { return }
+    if let injection {
+      journal?.add(Schedule.Step(injection, at: Ticks(now)))
+      return
+    }
+    let copy = journal?.messageCopy(of: sequence)
+    var step = Schedule.Step(
+      .deliver(
+        label: copy?.original == nil ? slot.label : copy?.label ?? slot.label,
+        from: NodeID(Int(entry.from)), to: receiverID(of: entry), nth: 1), at: Ticks(now))
+    step.mark =
+      copy?.original
+      ?? Schedule.Mark(
+        view: slot.view, slot: slot.slot, payload: slot.fingerprint, seat: entry.to)
+    step.flip = copy?.bit
+    if let copy {
+      journal?.add(arrival: step, of: copy)
+    } else {
+      journal?.add(step)
+    }
+  }
+
+  @_semantics("optimize.sil.specialize.generic.never")
+  mutating func addToJournal(_ timer: N.S.Timer, _ kind: EventClass, _ entry: EventQueue.Entry) {
+    // An open-loop request has no causing event.
+    let isTimer = kind == .timer
+    guard
+      addToCausalHistory(
+        seat: Int(entry.to), sequence: isTimer ? Self.sequenceNumber(of: entry.order) : nil)
+    else {
+      return
+    }
+    let node = receiverID(of: entry)
+    var step = Schedule.Step(
+      isTimer ? .timer(label: timer.label, node: node, nth: 1) : .client(node: node),
+      at: Ticks(now))
+    step.mark = Schedule.Mark(
+      view: timer.view, slot: timer.slot, payload: scratch.fingerprint, seat: entry.to)
+    journal?.add(step)
+  }
+
+  @_semantics("optimize.sil.specialize.generic.never")
+  mutating func addToJournal(acknowledgement entry: EventQueue.Entry) {
+    guard addToCausalHistory(seat: Int(entry.to), sequence: Self.sequenceNumber(of: entry.order))
+    else { return }
+    var step = Schedule.Step(
+      .stored(
+        node: receiverID(of: entry),
+        store: StoreID(UInt8(entry.from & (Self.failedWriteFlag - 1)))),
+      at: Ticks(now))
+    step.mark = Schedule.Mark(view: 0, slot: 0, payload: 0, seat: entry.to)
+    journal?.add(step)
+  }
+
+  @_semantics("optimize.sil.specialize.generic.never")
+  mutating func addToJournal(_ action: FaultAction, seat: Int?) {
+    guard addToCausalHistory(seat: seat, sequence: nil) else { return }
+    if action == .beginLivenessPhase { journal?.add(Schedule.Step(.heal, at: Ticks(now))) }
+    guard let seat else { return }
+    switch action {
+    case .crash: journal?.add(Schedule.Step(.crash(NodeID(seat)), at: Ticks(now)))
+    case .start:
+      // The first start of a node is automatic. Only a restart needs a schedule step.
+      let isFirst = journal.map { $0.history[recorder.events].previous == 0 } ?? true
+      if !isFirst { journal?.add(Schedule.Step(.restart(NodeID(seat)), at: Ticks(now))) }
+    case .restart, .pause, .resume, .beginPartition, .endPartition, .beginLivenessPhase,
+      .reachDownlink:
+      break
+    }
+  }
+
+  /// Returns the ID of the node that receives an input.
+  private func receiverID(of entry: EventQueue.Entry) -> NodeID {
+    // The host index is in bounds.
+    unsafe seats[Int(entry.to)].identity
+  }
+}

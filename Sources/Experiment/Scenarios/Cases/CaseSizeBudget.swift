@@ -1,0 +1,29 @@
+/// Limits the total size of a file's cases and canaries. A short file could otherwise expand until
+/// memory is exhausted.
+struct CaseSizeBudget {
+  /// The maximum number of YAML nodes in all cases together.
+  static let maxValues = 5_000_000
+  /// The maximum number of YAML nodes that `$name` references add, in all cases together.
+  static let maxExpanded = 2_000_000
+
+  private var values = 0
+  private var expanded = 0
+
+  var isExceeded: Bool { values > Self.maxValues || expanded > Self.maxExpanded }
+
+  /// Charges one case to the budget. `addedNodes` is the number of nodes that its references add.
+  mutating func charge(_ tree: YAMLNode, expanded addedNodes: Int) {
+    values += tree.size
+    expanded += addedNodes
+  }
+
+  /// Reports that the budget is exceeded.
+  func reportExceeded(at place: SourceRange, _ reading: Reading) {
+    reading.report(
+      .tooManyCases, place,
+      "the cases with their canaries come to more than "
+        + (values > Self.maxValues
+          ? "\(Self.maxValues) values" : "\(Self.maxExpanded) values of 'let:'"),
+      hint: "make fewer cases and canaries, or smaller ones")
+  }
+}

@@ -1,0 +1,132 @@
+import Determinism
+import Diagnostics
+
+extension DrawPlan {
+  /// Builds the rules from a case's `draw:` section, and reports invalid rules.
+  ///
+  /// - Parameter pinned: The paths of overridden fields, which are not drawn.
+  init(_ tree: YAMLNode, _ draws: [Named<Draw>], pinned: [[String]], _ reading: Reading) {
+    self.tree = tree.removingKeys(["draw", "canary"])
+    let entries = tree["draw"].flatMap(reading.resolveReference)?.entries ?? []
+    rules = draws.compactMap { draw in
+      let path = reading.pathComponents(draw.name)
+      // Do not draw a value that contains a pinned field: it would replace that field.
+      let replaces = if case .asWritten = draw.value.source { false } else { true }
+      guard !pinned.contains(where: { path.starts(with: $0) || replaces && $0.starts(with: path) }),
+        let entry = entries.first(where: { $0.key == draw.name }),
+        let node = reading.resolveReference(entry.value)
+      else { return nil }
+      if case .asWritten = draw.value.source, tree.at(path[...]) == nil {
+        reading.report(
+          .badPath, entry.place, "there is no '\(draw.name)' that could be left out",
+          hint: "write it in the file, or draw its value by 'oneOf' or 'between'")
+        return nil
+      }
+      guard let source = Self.makeSource(draw.value.source, node, reading) else { return nil }
+      return Rule(
+        key: draw.name, path: path, keyPlace: entry.place, place: node.place,
+        chance: draw.value.chance, source: source)
+    }
+  }
+
+  private static func makeSource(
+    _ source: Draw.Source, _ node: YAMLNode, _ reading: Reading
+  ) -> ValueSource? {
+    func names(_ nodes: some Sequence<NodeID>) -> [String] {
+      nodes.map { reading.groups.name(of: $0) }
+    }
+    switch source {
+    case .asWritten: return .presence
+    case .oneOf:
+      guard case .sequence(let items)? = node["oneOf"].flatMap(reading.resolveReference)?.content
+      else {
+        return nil
+      }
+      return .values(items)
+    case .between:
+      guard let list = node["between"].flatMap(reading.resolveReference),
+        case .sequence(let items) = list.content
+      else { return nil }
+      let ends = items.compactMap { reading.resolveReference($0)?.text }
+      guard ends.count == 2 else { return nil }
+      guard let range = DrawRange(from: ends[0], to: ends[1]) else {
+        reading.report(
+          .badValue, list.place,
+          "'\(ends[0].prefix(30))' and '\(ends[1].prefix(30))' are not the ends of a range",
+          hint: "two values of one kind, the lesser first, as in '[1 ms, 20 ms]'")
+        return nil
+      }
+      return .range(range)
+    case .some(let pool, let count):
+      return count.upperBound > pool.count ? nil : .some(names(pool), count)
+    case .split(let nodes): return nodes.count < 2 ? nil : .split(names(nodes))
+    }
+  }
+
+  /// A combination of drawn values, used to validate `draw:` before any seed runs.
+  struct BoundarySample {
+    /// The values under test.
+    var tried: [FieldOverride]
+    /// The first possible value of every other field that is always drawn.
+    var others: [FieldOverride]
+  }
+
+  /// The boundary cases to validate: each listed value and range bound alone, and pairs of bounds
+  /// of sibling fields, such as a partition's start and end.
+  var boundarySamples: [BoundarySample] {
+    let extremes = rules.map { rule in rule.boundaryValues.map(rule.makeOverride) }
+    func sample(_ tried: (rule: Int, value: FieldOverride)...) -> BoundarySample {
+      let others = rules.indices.filter { index in
+        rules[index].isAlwaysDrawn && !tried.contains { $0.rule == index }
+      }
+      return BoundarySample(tried: tried.map(\.value), others: others.map { extremes[$0][0] })
+    }
+    var samples: [BoundarySample] = []
+    for index in rules.indices {
+      for value in extremes[index] { samples.append(sample((index, value))) }
+    }
+    for (index, rule) in rules.enumerated() where rule.isRange {
+      for other in rules.indices.dropFirst(index + 1)
+      where rules[other].isRange && rules[other].path.dropLast() == rule.path.dropLast() {
+        for value in extremes[index] {
+          for neighbour in extremes[other] {
+            samples.append(sample((index, value), (other, neighbour)))
+          }
+        }
+      }
+    }
+    return samples
+  }
+}
+
+extension DrawPlan.Rule {
+  /// Whether every seed draws a value.
+  fileprivate var isAlwaysDrawn: Bool {
+    if case .presence = source { false } else { chance == .always }
+  }
+
+  fileprivate var isRange: Bool { if case .range = source { true } else { false } }
+
+  /// All listed values, or the boundary values of a range or a node selection.
+  fileprivate var boundaryValues: [YAMLNode] {
+    switch source {
+    case .presence: [makeScalar(DrawPlan.off)]
+    case .values(let values): values
+    case .range(let range):
+      [range.steps.lowerBound, range.steps.upperBound].map { makeScalar(range.text(of: $0)) }
+    case .some(let names, let count):
+      [names.prefix(count.lowerBound), names.prefix(count.upperBound)].map(makeList)
+        + [makeList(names.suffix(count.upperBound))]
+    case .split(let names):
+      [makeList([makeList(names.prefix(1)), makeList(names.dropFirst())])]
+    }
+  }
+
+  private func makeList(_ names: some Sequence<String>) -> YAMLNode {
+    makeList(names.map(makeScalar))
+  }
+
+  private func makeList(_ items: [YAMLNode]) -> YAMLNode {
+    YAMLNode(content: .sequence(items), place: place)
+  }
+}

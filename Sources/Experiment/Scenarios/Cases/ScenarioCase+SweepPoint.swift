@@ -1,0 +1,47 @@
+import Determinism
+public import Outcomes
+
+extension ScenarioCase {
+  /// The case's offered load and its coordinates in the parameter sweep.
+  public var point: SweepPoint {
+    let load = scenario.clients.load
+    let each =
+      load.model == .open
+      ? UInt128(Self.millionthsPerSecond(load.rate)) * UInt128(load.atOnce)
+      : UInt128(load.outstanding)
+    var point = SweepPoint()
+    point.load = UInt64(clamping: each * UInt128(scenario.clients.count))
+    point.coordinates = parameters.compactMap(Self.coordinate)
+    return point
+  }
+
+  /// Converts a rate to millionths of an event per second.
+  private static func millionthsPerSecond(_ rate: Rate) -> UInt64 {
+    UInt64(clamping: UInt128(rate.count) * 1_000_000_000_000 / UInt128(rate.span.microseconds))
+  }
+
+  /// Parses a swept value as a number with a unit; nil if it is not numeric.
+  private static func coordinate(_ parameter: Named<String>) -> SweepPoint.Coordinate? {
+    var (name, text) = (parameter.name, parameter.value)
+    if text.contains("/"), let fraction = try? Probability(parsing: text) {
+      text = fraction.percentText
+    }
+    if let rate = try? Rate(parsing: text) {
+      return .init(
+        name, dimension: "a rate", steps: millionthsPerSecond(rate), unit: "1/s",
+        unitSteps: 1_000_000)
+    }
+    var number = Dimension.count(0...Int64.max)
+    for index in number.units.indices { number.units[index].numerator *= 1_000_000 }
+    for dimension in [number, .duration, .size, .bandwidth, .probability] {
+      guard let steps = try? dimension.parse(text) else { continue }
+      let units = dimension.units.filter { $0.denominator == 1 }
+      let written = String(text.drop { "0123456789._ ".contains($0) })
+      let unit = units.first { $0.spellings.contains(written) } ?? units[0]
+      return .init(
+        name, dimension: dimension.noun, steps: UInt64(steps), unit: unit.spellings[0],
+        unitSteps: UInt64(unit.numerator))
+    }
+    return nil
+  }
+}

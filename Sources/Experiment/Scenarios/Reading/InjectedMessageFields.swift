@@ -1,0 +1,87 @@
+import Determinism
+import Diagnostics
+import Faults
+
+/// The fields of a schedule's `say:` step, which injects a Byzantine message.
+enum InjectedMessageFields {
+  private static let type = Field(
+    "type", Kind<String>.declaredName("message", .unknownMessage) { $0.system.messages },
+    absent: .required(placeholder: ""), "The type of the message.")
+  static let from = Field(
+    "from", Kind<NodeID>.node, absent: .required(placeholder: NodeID(0)),
+    "The sender, a node under `byzantine:`. It signs with its own key, whatever signature "
+      + "the bytes have.")
+  private static let to = Field(
+    "to", Kind<NodeID>.node, absent: .required(placeholder: NodeID(0)), "The receiver.")
+  private static let message = Field(
+    "message", Kind<[UInt8]>.hexadecimal, absent: .required(placeholder: []),
+    "The message's canonical bytes.")
+
+  static let kind = Kind<Schedule.Action>.object("a forged message", [type, from, to, message]) {
+    reader in
+    let (name, sender, receiver) = (reader[type], reader[from], reader[to])
+    let bytes = reader.read(message)
+    if bytes.isGiven, !reader.reading.system.isStandIn {
+      validateMessageBytes(bytes.value, reader.read(type), reader)
+    }
+    return .say(
+      label: reader.reading.system.messages.label(of: name), from: sender, to: receiver,
+      message: bytes.value)
+  }
+
+  /// Checks that the bytes decode to a message of the declared type.
+  private static func validateMessageBytes(
+    _ bytes: [UInt8], _ type: (value: String, isGiven: Bool), _ reader: ObjectReader
+  ) {
+    let system = reader.reading.system
+    guard let actual = system.messageType(bytes) else {
+      reader.reading.report(
+        .badValue, reader.place(of: message),
+        "the bytes are not a message of the system '\(system.name)'",
+        hint: "'nocturne check --save' writes the canonical bytes of what Byzantine nodes construct"
+      )
+      return
+    }
+    guard type.isGiven, type.value != actual else { return }
+    reader.reading.report(
+      .conflictingFields, reader.place(of: message),
+      "the bytes are a message of type \(actual), not \(type.value)",
+      hint: "write 'type: \(actual)', or other bytes")
+  }
+}
+
+extension Kind where Value == [UInt8] {
+  /// At least one byte, as pairs of hexadecimal digits.
+  static var hexadecimal: Kind {
+    Kind.scalar(
+      "bytes in hexadecimal digits", example: "00ff", pattern: "^([0-9a-fA-F][0-9a-fA-F])+$",
+      parse: { (text, _) throws(ValueError) -> [UInt8] in
+        let digits = text.utf8.compactMap { UInt8(hexDigit: $0) }
+        guard digits.count == text.utf8.count, !digits.isEmpty, digits.count % 2 == 0 else {
+          throw ValueError(
+            .badValue, "expected bytes in hexadecimal digits, found '\(text.prefix(60))'",
+            hint: "two digits of 0 to 9 and a to f for each byte, as in '00ff'")
+        }
+        return stride(from: 0, to: digits.count, by: 2).map { digits[$0] << 4 | digits[$0 + 1] }
+      }, write: hexadecimalText)
+  }
+}
+
+extension UInt8 {
+  /// The value of a hexadecimal digit in ASCII.
+  fileprivate init?(hexDigit: UInt8) {
+    switch hexDigit {
+    case 0x30...0x39: self = hexDigit - 0x30
+    case 0x41...0x46: self = hexDigit - 0x41 + 10
+    case 0x61...0x66: self = hexDigit - 0x61 + 10
+    default: return nil
+    }
+  }
+}
+
+/// Formats bytes as lowercase hexadecimal digits.
+public func hexadecimalText(_ bytes: [UInt8]) -> String {
+  let digits = Array("0123456789abcdef".utf8)
+  let text = bytes.flatMap { [digits[Int($0 >> 4)], digits[Int($0 & 15)]] }
+  return String(decoding: text, as: UTF8.self)
+}

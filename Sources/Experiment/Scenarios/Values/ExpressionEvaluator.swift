@@ -1,0 +1,146 @@
+import Diagnostics
+
+/// Evaluates a linear expression such as `160.064 ms + 3 * $replicaDelay`.
+///
+/// Each term is a product in which at most one factor has a unit. The variables are those of
+/// `let:`, plus `n` and `f`. The `$` is optional.
+struct ExpressionEvaluator {
+  /// A plain number, or a quantity in base units.
+  private enum Factor {
+    case number(Decimal)
+    case quantity(Decimal)
+  }
+
+  /// The maximum number of factors in the whole expression.
+  private static let maxFactors = 100
+
+  private let text: String
+  private let dimension: Dimension
+  /// The variables with their unparsed values.
+  private let names: [Named<String>]
+  private var rest: Substring
+  private var factors = 0
+
+  /// Evaluates an expression, in the base units of `dimension`.
+  static func evaluate(
+    of text: String, in dimension: Dimension, names: [Named<String>]
+  ) throws(ValueError) -> Int64 {
+    var expression = ExpressionEvaluator(
+      text: text, dimension: dimension, names: names, rest: text[...])
+    return try expression.parseSum()
+  }
+
+  private mutating func parseSum() throws(ValueError) -> Int64 {
+    var total = Decimal(0)
+    var isNegative = skipSymbol("-")
+    repeat {
+      let term = try parseProduct()
+      guard let sum = total.plus(isNegative ? term.negated : term) else { throw tooLarge }
+      total = sum
+      skipSpaces()
+      guard let sign = rest.unicodeScalars.first else { break }
+      guard sign == "+" || sign == "-" else {
+        throw syntaxError("expected '+', '-' or '*' before '\(rest.prefix(30))'")
+      }
+      rest = Substring(rest.unicodeScalars.dropFirst())
+      isNegative = sign == "-"
+    } while true
+    switch total.exactInteger(times: 1, over: 1) {
+    case .number(let value): return value
+    case .tooLarge: throw tooLarge
+    case .fraction:
+      throw ValueError(
+        .notWhole, "'\(text.prefix(60))' is not a whole number of steps of \(dimension.baseUnit)")
+    }
+  }
+
+  private mutating func parseProduct() throws(ValueError) -> Decimal {
+    var value = Decimal(1)
+    var hasQuantity = dimension.unit(spelled: "") != nil  // Counts need no unit.
+    repeat {
+      switch try parseFactor() {
+      case .number(let number):
+        guard let product = value.times(number) else { throw tooLarge }
+        value = product
+      case .quantity(let quantity):
+        guard !hasQuantity else { throw syntaxError("two quantities cannot be multiplied") }
+        hasQuantity = true
+        guard let product = value.times(quantity) else { throw tooLarge }
+        value = product
+      }
+    } while skipSymbol("*")
+    guard hasQuantity else {
+      throw syntaxError("'\(text.prefix(60))' has a term without a unit")
+    }
+    return value
+  }
+
+  private mutating func parseFactor() throws(ValueError) -> Factor {
+    factors += 1
+    guard factors <= Self.maxFactors else { throw syntaxError("the expression is too long") }
+    skipSpaces()
+    if let (number, after) = Decimal.parsePrefix(of: rest) {
+      rest = after
+      skipSpaces()
+      return try parseFactor(number, unit: readWord())
+    }
+    if let digit = rest.utf8.first, (0x30...0x39).contains(digit) {
+      throw ValueError(
+        .outOfRange, "'\(rest.prefix(30))' has too many digits",
+        hint: "a number has at most \(Decimal.maxDigits) digits")
+    }
+    let hasSign = skipSymbol("$")
+    let name = readWord()
+    guard !name.isEmpty else {
+      throw syntaxError(
+        "expected \(dimension.noun) or a name"
+          + (rest.isEmpty ? "" : ", found '\(rest.prefix(30))'"))
+    }
+    guard let value = names.first(where: { $0.name == name })?.value else {
+      throw ValueError(
+        .unknownLet, "unknown name '\(hasSign ? "$" : "")\(name.prefix(60))'",
+        hint: DidYouMean.hint(for: name, among: names.map(\.name), kind: "names"))
+    }
+    if let (number, after) = Decimal.parsePrefix(of: value[...]), after.isEmpty {
+      return .number(number)
+    }
+    return .quantity(Decimal(Int128(try dimension.parse(value))))
+  }
+
+  private func parseFactor(_ number: Decimal, unit: String) throws(ValueError) -> Factor {
+    if unit.isEmpty { return .number(number) }
+    let unit = try dimension.parseUnit(after: text, rest: unit)
+    let base = try dimension.baseUnits(of: number, in: unit, text: text)
+    return dimension.unit(spelled: "") == nil
+      ? .quantity(Decimal(Int128(base))) : .number(Decimal(Int128(base)))
+  }
+
+  private mutating func skipSpaces() { rest = rest.drop { $0 == " " } }
+
+  private mutating func skipSymbol(_ symbol: Unicode.Scalar) -> Bool {
+    skipSpaces()
+    guard rest.unicodeScalars.first == symbol else { return false }
+    rest = Substring(rest.unicodeScalars.dropFirst())
+    return true
+  }
+
+  /// Consumes a variable name or a unit.
+  private mutating func readWord() -> String {
+    let word = rest.unicodeScalars.prefix {
+      ("a"..."z").contains($0) || ("A"..."Z").contains($0) || ("0"..."9").contains($0)
+        || ["%", "/", "_", "µ", "μ"].contains($0)
+    }
+    rest = Substring(rest.unicodeScalars.dropFirst(word.count))
+    return String(word)
+  }
+
+  private func syntaxError(_ message: String) -> ValueError {
+    ValueError(
+      .badExpression, message, hint: "write sums of products, as in '160 ms + 3 * $delay'")
+  }
+
+  private var tooLarge: ValueError {
+    ValueError(
+      .outOfRange, "'\(text.prefix(60))' is too large", hint: "allowed: \(dimension.rangeText)")
+  }
+}

@@ -1,0 +1,117 @@
+/// Builds a YAML tree from parser events, without recursion, and enforces the size limits.
+struct YAMLTreeBuilder {
+  /// An error in the document's structure or size.
+  struct BuildError {
+    var code: ScenarioDiagnostic
+    var range: Range<Int>
+    var message: String
+    var hint: String?
+  }
+
+  /// A sequence or mapping that is not closed yet.
+  private struct OpenCollection {
+    var node: YAMLNode
+    var items: [YAMLNode] = []
+    var entries: [YAMLEntry] = []
+    /// The keys so far. They are compared as bytes, without Unicode normalisation.
+    var keys: Set<[UInt8]> = []
+    /// The key whose value comes next.
+    var key: YAMLNode?
+    /// Whether to drop the current entry, because its key is a duplicate or not a scalar.
+    var isRefused = false
+    var isMapping: Bool
+  }
+
+  private let limits: YAMLLimits
+  private var stack: [OpenCollection] = []
+  private var count = 0
+  /// The finished tree.
+  private(set) var root: YAMLNode?
+  private(set) var errors: [BuildError] = []
+  /// Whether a fatal error has ended parsing.
+  private(set) var hasFatalError = false
+
+  init(limits: YAMLLimits) { self.limits = limits }
+
+  private mutating func reportError(
+    _ code: ScenarioDiagnostic, at node: YAMLNode, _ message: String, hint: String? = nil,
+    isFatal: Bool = false
+  ) {
+    guard !hasFatalError else { return }
+    errors.append(
+      BuildError(code: code, range: node.place.range, message: message, hint: hint))
+    hasFatalError = isFatal || errors.count >= Reading.maxDiagnostics
+  }
+
+  private mutating func countNode(_ node: YAMLNode) {
+    count += 1
+    if count > limits.nodes {
+      reportError(
+        .tooLarge, at: node, "the file has more than \(limits.nodes) values",
+        hint: "at most \(limits.nodes): 'sweep:' makes many cases from few lines", isFatal: true)
+    }
+  }
+
+  /// Adds a scalar, or a sequence or mapping that is complete.
+  mutating func add(_ node: YAMLNode) {
+    if case .scalar = node.content { countNode(node) }
+    guard var top = stack.popLast() else {
+      root = node
+      return
+    }
+    if !top.isMapping {
+      top.items.append(node)
+    } else if let key = top.key {
+      var node = node
+      // libfyaml gives no location for an empty value, so use the key's location.
+      if node.isNull, node.place.range.isEmpty { node.place = key.place }
+      if !top.isRefused {
+        top.entries.append(YAMLEntry(key: key.text ?? "", place: key.place, value: node))
+      }
+      top.key = nil
+    } else if let text = node.text {
+      if top.keys.count >= limits.keys {
+        reportError(
+          .tooLarge, at: node, "a mapping has more than \(limits.keys) keys",
+          hint: "at most \(limits.keys)", isFatal: true)
+      }
+      top.isRefused = !top.keys.insert(Array(text.utf8)).inserted
+      if top.isRefused {
+        reportError(
+          .duplicateKey, at: node, "'\(text.prefix(60))' is given twice",
+          hint: "keep one of the two")
+      }
+      top.key = node
+    } else {
+      reportError(.keyNotText, at: node, "a key must be a text, not \(node.noun)")
+      top.key = node
+      top.isRefused = true
+    }
+    stack.append(top)
+  }
+
+  /// Begins a sequence or mapping.
+  mutating func beginCollection(_ node: YAMLNode) {
+    countNode(node)
+    if stack.count >= limits.depth {
+      reportError(
+        .tooDeep, at: node, "values are nested more than \(limits.depth) levels deep",
+        hint: "no field needs more than ten levels; perhaps a bracket is not closed", isFatal: true)
+    }
+    if case .mapping = node.content {
+      stack.append(OpenCollection(node: node, isMapping: true))
+    } else {
+      stack.append(OpenCollection(node: node, isMapping: false))
+    }
+  }
+
+  /// Ends the innermost sequence or mapping.
+  mutating func endCollection(at end: Int) {
+    guard let top = stack.popLast() else { return }
+    var node = top.node
+    node.content = top.isMapping ? .mapping(top.entries) : .sequence(top.items)
+    let start = node.place.range.lowerBound
+    node.place.range = start..<max(start, end)
+    add(node)
+  }
+}

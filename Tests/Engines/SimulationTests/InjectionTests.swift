@@ -1,0 +1,94 @@
+import Cryptography
+import Determinism
+import Faults
+import Machine
+import Outcomes
+import Simulation
+import Testing
+
+@Suite("Byzantine messages injected by a schedule")
+struct InjectionTests {
+  /// Node 0 is Byzantine. No node sends unprompted.
+  private static func run(
+    _ steps: [Schedule.Step], _ change: (inout SimulationPlan<Toy>) -> Void = { _ in }
+  ) throws(ScheduleError) -> (outcome: Outcome<ToyNode>, journal: RunJournal?) {
+    try JournalTests.run([ToyNode(), ToyNode([.anyMessage: [.reply]]), ToyNode()]) { plan in
+      plan.faults.coalitions = [NodeSet(0)]
+      plan.schedule = Schedule(steps)
+      // Message 7 cannot be forged, and re-signing turns 9 into 11.
+      plan.speech = { attacker, message, _ in
+        message.number == 7 ? nil : message.number == 9 ? ToyMessage(11) : message
+      }
+      change(&plan)
+    }
+  }
+
+  private static func say(
+    _ number: UInt64, from attacker: Int = 0, to receiver: Int = 1, label: UInt8? = nil
+  ) -> Schedule.Step {
+    Schedule.Step(
+      .say(
+        label: label ?? UInt8(number & 1), from: NodeID(attacker), to: NodeID(receiver),
+        message: ToyMessage(number).canonicalBytes))
+  }
+
+  @Test("An injected message arrives at once, and is traced and counted as forged")
+  func injected() throws {
+    var later = Self.say(9)
+    later.at = Ticks(30)
+    let (outcome, _) = try Self.run([Self.say(4), later])
+    #expect(outcome.log(1) == ["0: start", "0: 4 from 0", "30: 11 from 0"])
+    let attacks = outcome.entries.filter { $0.action == "deliver" }
+    #expect(attacks.map(\.forged) == ["say", "say"])
+    #expect(attacks.map(\.from) == ["node 0", "node 0"] && attacks.allSatisfy(\.isLiars))
+    // The answers are on their way.
+    #expect(outcome.record.messages.sent == 4 && outcome.record.messages.delivered == 2)
+    let count = try #require(outcome.record.faults.first { $0.kind == "say" })
+    #expect(count.requested == 2 && count.injected == 2 && count.effective == 2)
+  }
+
+  @Test("The journal records the injection without a causing event")
+  func journal() throws {
+    let steps = [Self.say(4), Self.say(6, to: 2)]
+    let (outcome, journal) = try Self.run(steps)
+    #expect(journal?.steps.map(\.step.action) == steps.map(\.action))
+    let attacks = outcome.entries.filter { $0.action == "deliver" }
+    #expect(attacks.map { $0.causes?.origin } == [0, 0])
+  }
+
+  @Test("The Twins copy on the sender's side receives the message")
+  func twin() throws {
+    let (outcome, _) = try Self.run([Self.say(4), Self.say(6, from: 2)]) { plan in
+      plan.faults.twins = [Twin(NodeID(1), side: NodeSet(0))]
+      plan.faults.coalitions = [NodeSet(0), NodeSet(2)]
+    }
+    #expect(outcome.log(1) == ["0: start", "0: 6 from 2"])
+  }
+
+  @Test("A crashed node does not receive the message")
+  func down() throws {
+    let (outcome, _) = try Self.run([.init(.crash(NodeID(1))), Self.say(4)])
+    #expect(outcome.record.messages.delivered == 0 && outcome.record.messages.dropped == 1)
+  }
+
+  @Test("A message that the node cannot forge is rejected")
+  func refused() {
+    let unsayable = [
+      Self.say(4, from: 2), Self.say(7), Self.say(4, label: 1),
+      .init(.say(label: 0, from: NodeID(0), to: NodeID(1), message: [4])),
+    ]
+    for step in unsayable {
+      let error = #expect(throws: ScheduleError.self) { _ = try Self.run([Self.say(4), step]) }
+      #expect(error?.reason == .unsayable && error?.step == 1)
+    }
+    for step in [Self.say(4, from: 3), Self.say(4, to: 3)] {
+      let error = #expect(throws: ScheduleError.self) { _ = try Self.run([step]) }
+      #expect(error?.reason == .unknownNode)
+    }
+    let mute = #expect(throws: ScheduleError.self) {
+      _ = try Self.run([Self.say(4)]) { $0.speech = nil }
+    }
+    #expect(mute?.reason == .unsayable)
+    #expect(mute.map { "\($0)" }?.contains("a message that it cannot forge") ?? false)
+  }
+}
