@@ -1,21 +1,19 @@
 public import Determinism
 import Machine
 
-/// Whether a seed sweep has seen a run fail that is known to.
+/// The result of a canary: a run with a planted bug, which shows that a seed sweep can detect bugs.
 @Canonical
 public struct CanaryReport: Canonical {
-  /// The case.
   public var caseName: String
-  /// What the run sets, such as `mutant=skipWAL`.
+  /// The settings that plant the bug, such as `mutant=skipWAL`.
   public var words: String
-  /// The first of its seeds that failed as it should; nil when none did.
+  /// The first seed that exposed the bug; nil if no seed did.
   public var seed: UInt64?
-  /// The property by which it failed.
+  /// The property that failed.
   public var property: String?
-  /// The command that shows it again.
+  /// The command that replays the run.
   public var replay: String
 
-  /// What came of a run that is known to fail.
   public init(
     caseName: String, words: String, seed: UInt64?, property: String?, replay: String
   ) {
@@ -26,6 +24,5 @@ public struct CanaryReport: Canonical {
     self.replay = replay
   }
 
-  /// Whether it was seen to fail.
   public var isCaught: Bool { seed != nil }
 }

@@ -1,14 +1,12 @@
-/// What a scenario expects of a case.
+/// The verdicts and figures that a scenario expects of one case.
 public struct CaseExpectations: Sendable {
-  /// By property; what is not listed is ``VerdictExpectation/unsaid``.
+  /// Properties that are not listed get ``VerdictExpectation/unsaid``.
   public var properties: [(name: String, expectation: VerdictExpectation)] = []
-  /// By figure, with the unit in which the limit is given.
+  /// The limit on each figure, and the unit of the limit.
   public var figures: [(name: String, unit: String, limit: FigureLimit)] = []
 
-  /// Nothing said.
   public init() {}
 
-  /// What is expected of a property.
   public func property(_ name: String) -> VerdictExpectation {
     properties.first { $0.name == name }?.expectation ?? .unsaid
   }

@@ -1,26 +1,18 @@
 import Determinism
 import TemporalLogic
 
-/// Turns the records of many seeds into the report of their case.
+/// Aggregates the runs of one case into a ``CaseReport``.
 ///
-/// Seeds may come in any order, and in parts that are merged: the report is the same. So workers and
+/// The report does not depend on the order in which runs are added or merged. So workers and
 /// machines can share a seed sweep.
-///
-/// ```swift
-/// var fold = CaseFold(name: "n=4", parameters: [("n", "4")], expectations: expectations)
-/// for seed in seeds { fold.add(run(seed)) }
-/// let report = fold.report { seed in "nocturne replay quorums --seed \(seed) --case n=4" }
-/// ```
 public struct CaseFold: Sendable {
   /// The case's name; empty when the scenario has one case.
   public let name: String
-  /// The parameters that make the case, as they were written.
+  /// The parameters of the case, as written in the scenario file.
   public let parameters: [(name: String, value: String)]
-  /// What the scenario expects of the case.
   public let expectations: CaseExpectations
-  /// How requests come: `open` or `closed`.
+  /// `open` for open-loop load, `closed` for closed-loop load.
   public var loadModel = "open"
-  /// The place of the case on the axes of a sweep.
   public var point = SweepPoint()
   /// Whether the report lists every seed, and not only those that fail.
   public var keepsEverySeed = false
@@ -29,10 +21,8 @@ public struct CaseFold: Sendable {
   /// The order in which the report lists kinds of faults; others follow by name.
   public var faultKinds: [String] = []
 
-  /// What the runs add up to.
   public var sum = CaseSum()
 
-  /// A fold without runs.
   public init(
     name: String, parameters: [(name: String, value: String)], expectations: CaseExpectations
   ) {
@@ -41,22 +31,21 @@ public struct CaseFold: Sendable {
     self.expectations = expectations
   }
 
-  /// How many runs were added.
   public var runs: Int { sum.seeds.count }
 
   /// Adds one run.
   ///
-  /// - Precondition: All runs are of one system, and of different seeds.
-  /// - Returns: Whether the run counts against its case, as one of several: a property that must hold
-  ///   may be vacuous in some runs, though not in all.
+  /// - Precondition: All runs are of the same system, and have different seeds.
+  /// - Returns: Whether this run alone makes a seed sweep fail. A vacuous run does not: another
+  ///   seed may exercise the property.
   @discardableResult
   public mutating func add(_ record: RunRecord) -> Bool {
     let unmet = record.properties.filter {
       !expectations.property($0.name).isMet(by: $0.judgement)
     }
-    let isVacuous = unmet.allSatisfy { property in
+    let isExcused = unmet.allSatisfy { property in
       let verdicts = expectations.property(property.name).verdicts
-      // A sweep that is to find a violation need not find it in every seed.
+      // An expected violation need not occur in every seed.
       if verdicts.contains(.violated), VerdictExpectation.unsaid.isMet(by: property.judgement) {
         return true
       }
@@ -64,30 +53,30 @@ public struct CaseFold: Sendable {
         && (verdicts.contains(.holds) || verdicts.contains(.presumablyHolds))
     }
     sum.add(record, isMet: unmet.isEmpty)
-    if !unmet.isEmpty, isVacuous { sum.vacuous.append(record.seed) }
-    return !isVacuous
+    if !unmet.isEmpty, isExcused { sum.excusedSeeds.append(record.seed) }
+    return !isExcused
   }
 
-  /// Adds the runs of another fold of the same case.
+  /// Adds further runs of the same case.
   public mutating func merge(_ other: CaseFold) {
-    precondition(name == other.name, "folds of different cases do not add up")
+    precondition(name == other.name, "cannot merge the runs of different cases")
     sum.merge(other.sum)
   }
 
-  /// The report of the runs so far.
+  /// Builds the report of the runs so far.
   ///
-  /// - Parameter replay: The command that runs a seed of the case again.
+  /// - Parameter replay: Returns the command that replays a seed.
   public func report(replay: (_ seed: UInt64) -> String) -> CaseReport {
-    let seeds = judgedSeeds
-    for (one, next) in zip(seeds, seeds.dropFirst()) {
-      precondition(one.seed < next.seed, "seed \(one.seed) was added twice")
+    let seeds = sortedSeeds
+    for (previous, next) in zip(seeds, seeds.dropFirst()) {
+      precondition(previous.seed < next.seed, "seed \(previous.seed) was added twice")
     }
     var report = CaseReport(name: name, parameters: parameters)
     report.loadModel = loadModel
     report.point = point
     report.runs = UInt64(seeds.count)
-    fill(&report)
-    report.properties = summaries(first: seeds.first?.seed, replay)
+    addMeasurements(&report)
+    report.properties = propertySummaries(first: seeds.first?.seed, replay)
     report.figures = expectations.figures.map {
       FigureSummary(name: $0.name, unit: $0.unit, limit: $0.limit, in: report)
     }
@@ -98,30 +87,30 @@ public struct CaseFold: Sendable {
     report.each = keepsEverySeed ? seeds : seeds.filter { !$0.isMet }
     report.samples = seeds.compactMap(\.sample)
     report.digest = Self.digest(of: seeds)
-    report.distinctDigests = Self.distinct(seeds)
+    report.distinctDigests = Self.countDistinctDigests(seeds)
     report.agreesWithRealSignatures = sum.agreesWithRealSignatures
     report.traps = sum.traps.sorted { $0.seed < $1.seed }
     for index in sum.traps.indices { report.traps[index].replay = replay(report.traps[index].seed) }
-    if let seed = report.traps.first?.seed ?? notableSeed(report) ?? seeds.first?.seed {
+    if let seed = report.traps.first?.seed ?? seedToReplay(report) ?? seeds.first?.seed {
       report.replay = replay(seed)
     }
     return report
   }
 
-  /// The seeds in order; of several, those count as met that are vacuous at worst.
-  private var judgedSeeds: [SeedSummary] {
+  /// The seeds in ascending order. In a sweep, `sum.excusedSeeds` count as passing.
+  private var sortedSeeds: [SeedSummary] {
     var seeds = sum.seeds.sorted { $0.seed < $1.seed }
     guard seeds.count > 1 else { return seeds }
-    let lenient = sum.vacuous.sorted()
+    let excused = sum.excusedSeeds.sorted()
     var next = 0
-    for index in seeds.indices where next < lenient.count && seeds[index].seed == lenient[next] {
+    for index in seeds.indices where next < excused.count && seeds[index].seed == excused[next] {
       seeds[index].isMet = true
       next += 1
     }
     return seeds
   }
 
-  private func fill(_ report: inout CaseReport) {
+  private func addMeasurements(_ report: inout CaseReport) {
     report.endings = RunRecord.Ending.allCases.map { ending in
       CaseReport.EndingCount(ending: ending, runs: UInt64(sum.seeds.count { $0.ending == ending }))
     }.filter { $0.runs > 0 }
@@ -134,11 +123,11 @@ public struct CaseFold: Sendable {
     report.messages.byType = Self.ordered(measured.messages.byType, by: messageTypes, \.label)
   }
 
-  /// The properties of the runs; then those that are expected and that no run checked, undecided.
-  private func summaries(
+  /// Summarises each property. An expected property that no run checked is inconclusive.
+  private func propertySummaries(
     first: UInt64?, _ replay: (_ seed: UInt64) -> String
   ) -> [PropertySummary] {
-    let judged = sum.tallies.map { tally in
+    let checked = sum.tallies.map { tally in
       var summary = PropertySummary(
         name: tally.name, tla: tally.tla, expectation: expectations.property(tally.name),
         judgement: tally.judgement)
@@ -147,19 +136,19 @@ public struct CaseFold: Sendable {
       summary.replay = (summary.firstSeed ?? first).map(replay)
       return summary
     }
-    let unjudged = expectations.properties.filter { said in
-      !sum.tallies.contains { $0.name == said.name }
+    let unchecked = expectations.properties.filter { expected in
+      !sum.tallies.contains { $0.name == expected.name }
     }
-    return judged
-      + unjudged.map {
+    return checked
+      + unchecked.map {
         PropertySummary(
           name: $0.name, tla: nil, expectation: $0.expectation,
           judgement: Judgement(.inconclusive))
       }
   }
 
-  /// The seed worth looking at first: the lowest of what was not expected, or else of what does not hold.
-  private func notableSeed(_ report: CaseReport) -> UInt64? {
+  /// The lowest seed with an unexpected verdict, or else with a violated or undecided property.
+  private func seedToReplay(_ report: CaseReport) -> UInt64? {
     let unexpected = report.properties.filter { !$0.isExpected }
     let broken = report.properties.filter {
       switch $0.verdict {
@@ -170,8 +159,9 @@ public struct CaseFold: Sendable {
     return unexpected.compactMap(\.firstSeed).min() ?? broken.compactMap(\.firstSeed).min()
   }
 
-  /// The trace digest of the one seed; of several, the SHA-256 of their trace digests in the order of seeds,
-  /// each in hexadecimal and followed by a newline, so that anyone can recompute it.
+  /// The trace digest of a single seed, or the SHA-256 of the trace digests of several.
+  ///
+  /// The hash input has one hexadecimal digest per line, so `sha256sum` can recompute it.
   private static func digest(of seeds: [SeedSummary]) -> String {
     if seeds.count < 2 { return seeds.first?.traceDigest ?? "" }
     var hash = SHA256()
@@ -184,13 +174,13 @@ public struct CaseFold: Sendable {
     }.joined()
   }
 
-  private static func distinct(_ seeds: [SeedSummary]) -> UInt64 {
+  private static func countDistinctDigests(_ seeds: [SeedSummary]) -> UInt64 {
     let digests = seeds.map(\.traceDigest).sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
     let repeats = zip(digests, digests.dropFirst()).count { $0 == $1 }
     return UInt64(digests.count - repeats)
   }
 
-  /// The elements in the order of a list of names, then those that are not in it by name.
+  /// Sorts `elements` in the order of `names`. Unlisted elements follow alphabetically.
   private static func ordered<Element>(
     _ elements: [Element], by names: [String], _ name: (Element) -> String
   ) -> [Element] {

@@ -1,17 +1,18 @@
 import Determinism
 
 extension CaseReport {
-  /// Returns a figure by its name, or nil when the runs give none.
+  /// Returns the figure with the given name, or nil if it has no value.
   ///
   /// - `<stage>.min`, `.mean`, `.p50`, `.p90`, `.p95`, `.p99`, `.p999`, `.p9999`, `.max`, `.count`:
-  ///   latencies over all seeds together. The mean is rounded to a whole microsecond. A percentile
-  ///   with fewer than ten samples above it has no value, unless all samples are equal.
-  /// - `offered`, `admitted`, `completed`, `rejected`, `censored`, `missed`, `events`, `virtualTime` (also
-  ///   `virtual`), `messages.*`, `messages.<TYPE>.*`, `faults.<kind>.*`, `crypto.*`: per run, so that one
-  ///   expectation serves any number of seeds; over several seeds the mean.
-  /// - `throughput` (also `perSecond`): completed requests per second of the measurement window, in thousandths.
-  /// - `queue.longest`, `memory.peak`, `memory.quarter1` to `4`, `memory.history`: over all runs.
-  /// - `runs` and `digest.distinct`: of the case.
+  ///   latencies over all seeds, in microseconds. A percentile with fewer than ten samples above it
+  ///   has no value, unless all samples are equal.
+  /// - The counts of ``LoadRecord``, `events`, `virtualTime` (or `virtual`), `messages.*`,
+  ///   `messages.<TYPE>.*`, `faults.<kind>.*`, `crypto.*`: the mean per run, so that an expectation
+  ///   works for any number of seeds.
+  /// - `throughput` (or `perSecond`): completed requests per 1,000 s of the measurement window.
+  /// - `queue.longest`, `memory.peak`, `memory.quarter1` to `4`, `memory.history`: the maximum over
+  ///   all runs.
+  /// - `runs`, `digest.distinct`: the number of runs, and of distinct trace digests.
   public func figure(_ name: String) -> FigureValue? {
     let parts = name.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
     if let stage = (measured.latencies + measured.details).first(where: { $0.stage == parts[0] }),
@@ -28,7 +29,7 @@ extension CaseReport {
     }
   }
 
-  /// The names of all figures that the case has, in the order of tables.
+  /// The names of the case's figures, in the order of `figures.csv`.
   public var figureNames: [String] {
     var names: [String] = []
     func add(_ prefix: String, _ parts: [String]) { names += parts.map { prefix + $0 } }
@@ -82,7 +83,7 @@ extension CaseReport {
       default: return nil
       }
     }
-    // A type that was never sent is not listed, hence 0.
+    // A message type that was never sent has no entry, and counts as 0.
     let type =
       measured.messages.byType.first { $0.label == parts.first }
       ?? MessageRecord.ByType(label: last)
@@ -95,7 +96,7 @@ extension CaseReport {
   }
 
   private func faultFigure(kind: String, _ part: String) -> FigureValue? {
-    // A kind that was never asked for is not listed, hence 0.
+    // A fault kind that was never requested has no entry, and counts as 0.
     let fault =
       measured.faults.first { $0.kind == kind }
       ?? FaultRecord(kind: kind, requested: 0, injected: 0, effective: 0)

@@ -1,22 +1,22 @@
 public import Determinism
 import Machine
 
-/// What some runs of a case add up to, before it is held against expectations. Shards of a sweep exchange it.
+/// The totals over some runs of a case. Each shard of a seed sweep writes them, for merging.
 @Canonical
 public struct CaseSum: Canonical {
   /// The seeds in which a node trapped.
   public var traps: [Trap] = []
-  /// Whether the first seed has the same verdicts with real signatures; nil where that was not tried.
+  /// Whether the first seed has the same verdicts with real signatures; nil if not tested.
   public var agreesWithRealSignatures: Bool?
   var measured = Measurements()
   var tallies: [PropertyTally] = []
   var seeds: [SeedSummary] = []
-  /// The seeds that miss an expectation only because a property was not exercised, or an expected violation did not occur.
-  var vacuous: [UInt64] = []
-  /// What clients waited for, by the last digit of the seed.
+  /// The seeds that miss an expectation only because a property was not exercised, or an expected
+  /// violation did not occur.
+  var excusedSeeds: [UInt64] = []
+  /// Client latencies, grouped by `seed % 10` for confidence intervals.
   var sections = [Histogram](repeating: Histogram(digits: .five), count: 10)
 
-  /// No runs.
   public init() {}
 
   /// The seeds that ran or trapped, in order.
@@ -40,7 +40,7 @@ public struct CaseSum: Canonical {
     measured.merge(other.measured)
     tallies.merge(other.tallies, by: \.name) { $0.merge($1) }
     seeds += other.seeds
-    vacuous += other.vacuous
+    excusedSeeds += other.excusedSeeds
     for (index, section) in zip(sections.indices, other.sections) { sections[index].merge(section) }
   }
 }

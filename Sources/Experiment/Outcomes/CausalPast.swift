@@ -2,27 +2,25 @@ public import Determinism
 import Machine
 public import TemporalLogic
 
-/// Why a property was violated: what the violation could not have happened without, in order.
+/// The events that happen before a violation, shortened for display.
 @Canonical
 public struct CausalPast: Canonical {
-  /// The events, in order, with their causes and with what they changed.
+  /// The events to show, in order, with their causes and state changes.
   public var steps: [TraceEntry]
-  /// The events in which the violation is seen: its own, and those that it contradicts.
+  /// The event that violates the property, preceded by the earlier events that it contradicts.
   public var violating: [UInt64]
-  /// How many events the run had until then.
+  /// The number of events in the run up to the violation.
   public var events: UInt64
-  /// How many earlier events belong to the causal history too, and are not shown because they changed
-  /// nothing and nothing shown came of them.
+  /// The number of events that are hidden because they had no effect.
   public var leftOut: UInt64
-  /// How many earlier ones are not shown because there are too many.
+  /// The number of early events that are hidden for lack of space.
   public var cut: UInt64
 
-  /// The most events that are shown.
+  /// The maximum number of events to show.
   public static let longest = 60
 
-  /// The events of which a run has to keep entries for an explanation, in order.
-  ///
-  /// - Returns: Also how many older ones there are, which are not looked at.
+  /// Returns the events to trace in order to explain `violation`, and the number of older events in
+  /// its causal history that are skipped.
   public static func wanted(
     _ history: CausalHistory, _ violation: Violation
   ) -> (events: [UInt64], older: UInt64) {
@@ -31,10 +29,9 @@ public struct CausalPast: Canonical {
     return (Array(kept), UInt64(past.count - kept.count))
   }
 
-  /// Explains a violation by the entries that were wanted.
+  /// Selects the entries that explain `violation`.
   ///
-  /// A step is left out when it changed nothing of its node, no property heard of it, and no step that is
-  /// shown came of a message, timer or write of it: then the others went the same way without it.
+  /// An event is hidden if it changed no state, emitted no fact, and caused no event that is shown.
   public init(_ entries: [TraceEntry], _ violation: Violation, older: UInt64) {
     violating = violation.against.sorted() + [violation.step]
     events = violation.step

@@ -1,62 +1,54 @@
 public import TemporalLogic
 
-/// What a check of all runs found out, as reports tell it.
+/// The result of model checking: verdicts, counterexamples and state counts.
 public struct CheckRecord: Sendable {
-  /// What explored the model.
+  /// The kind of model that was checked.
   public enum Engine: String, Sendable {
-    /// Nodes and an adversary.
+    /// A cluster of real nodes, with an adversary.
     case cluster
-    /// A model that is part of the program.
+    /// A transition system written in Swift.
     case compiled
     /// A TLA+ module.
     case tla
   }
 
-  /// The model's name.
   public var model: String
-  /// The variant of the model.
   public var variant: String
-  /// What was chosen or set of a scenario, in words: `case silent-backup`, `mutant=skipWAL`.
+  /// The scenario's case and overrides, such as `case silent-backup` or `mutant=skipWAL`.
   public var settings: [String] = []
-  /// What explored it.
   public var engine = Engine.compiled
-  /// How it was searched: `bfs`, `dfs`, `iddfs` or `random`.
+  /// The search strategy: `bfs`, `dfs`, `iddfs` or `random`.
   public var search: String
-  /// How many workers searched.
   public var workers: Int
-  /// What becomes of messages: `set`, `bag` or `fifo`; nil if there are none.
+  /// The network model: `set`, `bag` or `fifo`; nil if the model has no messages.
   public var network: String?
-  /// The bounds, by name.
   public var bounds: [(name: String, value: Int)] = []
   /// The reductions: `por`, `hints`, `symmetry`.
   public var reductions: [String] = []
-  /// Whether no run to a state is longer than it has to be. Where steps are left out, a first search finds longer ones.
+  /// Whether the counterexamples are known to be the shortest possible.
   public var givesShortest: Bool {
     ["bfs", "iddfs"].contains(search) && (reductions.isEmpty || limit == nil) && !usesHints
   }
   /// Whether the search relied on a system's hints, and so proves nothing.
   public var usesHints: Bool { reductions.contains("hints") }
-  /// Whether the scenario expects `not-found` of some property. It then accepts that for the properties that it does not name.
+  /// Whether `not-found` is acceptable for properties without an expectation. It is if the scenario
+  /// expects `not-found` of some property.
   public var acceptsNotFound = false
-  /// The steps of the run around which was searched, with what happens on it and nothing else; nil for all that can
-  /// happen.
+  /// The length of the recorded run whose neighbourhood was searched; nil for a full search.
   public var around: Int?
-  /// Whether everything was explored.
+  /// Whether every reachable state was explored.
   public var isComplete: Bool
-  /// What ended the search before: `states`, `memory`, `time`, `depth` or `interrupt`.
+  /// The limit that stopped the search: `states`, `memory`, `time`, `depth` or `interrupt`.
   public var limit: String?
-  /// What was counted.
   public var counts: Counts
-  /// How probable it is at most that a state was missed, as `1.2e-9`.
+  /// An upper bound on the probability that a fingerprint collision hid a state, such as `1.2e-9`.
   public var collisionProbability: String
-  /// What is known of each property.
   public var properties: [Property] = []
-  /// The scenario's properties that were left out, because they need fairness or timers.
+  /// The scenario's properties that were skipped because they need fairness or timers.
   public var unchecked: [String] = []
-  /// What is expected of counts, and of the steps to what is violated; without a value where it is not known.
+  /// The expectations on state counts and counterexample lengths, with the actual values.
   public var figures: [FigureSummary] = []
 
-  /// A record without properties.
   public init(
     model: String, variant: String, search: String, workers: Int, isComplete: Bool,
     limit: String?, counts: Counts, collisionProbability: String
@@ -66,66 +58,57 @@ public struct CheckRecord: Sendable {
     self.collisionProbability = collisionProbability
   }
 
-  /// What a search counts, as TLC does.
+  /// The statistics of a search. States are counted as in TLC.
   public struct Counts: Hashable, Sendable {
-    /// The states found, each once.
     public var distinct = 0
-    /// The states told, with repeats.
+    /// The number of states generated, including duplicates.
     public var generated = 0
-    /// The states of the longest of the shortest paths.
+    /// The depth of the state graph, in states.
     public var depth = 0
-    /// The initial states.
     public var initial = 0
-    /// The states that no step leaves.
+    /// The number of states without a successor.
     public var deadlocks = 0
-    /// Of each action, how often it was taken and how many states it was first to find.
     public var actions: [Action] = []
-    /// Bytes of the table of states, with what leads back from each.
+    /// The size of the table of visited states, including parent links.
     public var tableBytes = 0
-    /// The most bytes of states that waited.
+    /// The peak size of the queue of unexplored states.
     public var frontierBytes = 0
-    /// The most bytes that were on disk, as memory had no room for them.
+    /// The peak size of the data spilled to disk.
     public var spilledBytes = 0
 
-    /// Nothing.
     public init() {}
   }
 
-  /// How often an action was seen.
+  /// The coverage statistics of one action.
   public struct Action: Hashable, Sendable {
-    /// Its name.
     public var name: String
-    /// How many steps were it.
+    /// The number of transitions with this action.
     public var taken: Int
-    /// How many states were first found by it.
+    /// The number of new states that this action found.
     public var distinct: Int
 
-    /// An action's counts.
     public init(name: String, taken: Int, distinct: Int) {
       (self.name, self.taken, self.distinct) = (name, taken, distinct)
     }
   }
 
-  /// What is known of a property.
+  /// The result for one property.
   public struct Property: Hashable, Sendable {
-    /// Its name.
     public var name: String
-    /// What it says, in a sentence without a full stop.
+    /// The meaning of the property, as a sentence without a full stop.
     public var about: String
-    /// The operator of a TLA+ module that says the same, such as `Teleport!Fresh`; nil if there is none.
+    /// The equivalent TLA+ operator, such as `Teleport!Fresh`.
     public var tla: String?
-    /// What is known.
     public let verdict: Verdict
-    /// Whether any of its events happened in the search.
+    /// Whether any event that the property mentions occurred in the search.
     public var isExercised = true
-    /// On what the verdict rests besides the bounds, in a sentence without a full stop; nil if on nothing.
+    /// An assumption that the verdict depends on, as a sentence without a full stop.
     public var premise: String?
-    /// What should be; nil if nothing is expected.
+    /// The expected verdict; nil if there is no expectation.
     public var expected: Verdict?
-    /// What refutes it, or shows that it can happen.
+    /// A counterexample, or the witness of a reachability property.
     public var example: Example?
 
-    /// What is known of a property.
     public init(
       name: String, about: String, tla: String? = nil, verdict: Verdict, expected: Verdict?,
       example: Example?
@@ -134,9 +117,9 @@ public struct CheckRecord: Sendable {
       (self.expected, self.example) = (expected, example)
     }
 
-    /// Whether it is as expected; nil if nothing is.
+    /// Whether the verdict is as expected; nil if there is no expectation.
     public var isMet: Bool? {
-      // A proof also meets `not-found`. A search in which the property's events never happened does not.
+      // A proof also meets `not-found`. A search that never exercised the property does not.
       guard expected == .notFound else { return expected.map { $0 == verdict } }
       return verdict == .holds || verdict == .notFound && isExercised
     }
@@ -145,71 +128,63 @@ public struct CheckRecord: Sendable {
     public var isUndecided: Bool { verdict == .inconclusive || verdict == .notFound }
   }
 
-  /// A run, step by step.
+  /// A counterexample or a witness: a finite path or a lasso.
   public struct Example: Hashable, Sendable {
-    /// A variable with its value, in words.
+    /// A state variable with its printed value.
     public struct Variable: Hashable, Sendable {
-      /// Its name.
       public var name: String
-      /// Its value.
       public var value: String
 
-      /// A variable.
       public init(_ name: String, _ value: String) { (self.name, self.value) = (name, value) }
     }
 
-    /// A step.
+    /// One transition of the trace.
     public struct Step: Hashable, Sendable {
-      /// The action; nil where nothing is done.
+      /// The name of the action; nil for a stuttering step.
       public var action: String?
-      /// The variables that it changes, with their new values.
+      /// The changed variables, with their new values.
       public var changes: [Variable]
 
-      /// A step.
       public init(action: String?, changes: [Variable]) {
         (self.action, self.changes) = (action, changes)
       }
     }
 
-    /// The variables of the state in which it begins.
+    /// The initial state.
     public var initial: [Variable]
-    /// Its steps.
     public var steps: [Step]
-    /// How many steps come before those that are repeated for ever; nil if it ends.
+    /// The number of steps before the loop of a lasso; nil for a finite path.
     public var stem: Int?
-    /// Why it is fair, demand by demand.
+    /// One entry for each fairness constraint that the lasso satisfies.
     public var fairness: [Fairness] = []
 
-    /// A run that ends.
     public init(initial: [Variable], steps: [Step]) {
       (self.initial, self.steps) = (initial, steps)
     }
   }
 
-  /// Why a run that goes on for ever meets a demand of fairness.
+  /// The evidence that a lasso satisfies a fairness constraint.
   public struct Fairness: Hashable, Sendable {
-    /// How it does.
+    /// The way in which the loop satisfies the constraint.
     public enum Reason: Hashable, Sendable {
-      /// It takes the action in each round, by a step of the run.
+      /// This step of the loop takes the action.
       case taken(step: Int)
-      /// The action cannot be taken before a step of the run, in each round.
+      /// The action is disabled just before this step of the loop.
       case disabled(step: Int)
-      /// The action cannot be taken anywhere in a round.
+      /// The action is disabled throughout the loop.
       case neverEnabled
     }
 
-    /// The demand's name, such as `WF deliver 0->1`.
+    /// The name of the constraint, such as `WF deliver 0->1`.
     public var demand: String
-    /// How it is met.
     public var reason: Reason
 
-    /// A demand that is met.
     public init(demand: String, reason: Reason) { (self.demand, self.reason) = (demand, reason) }
   }
 }
 
 extension CheckRecord {
-  /// Whether something that is not as it should be is not known either.
+  /// Whether a property or a figure is unexpectedly undecided.
   public var isInconclusive: Bool {
     properties.contains {
       $0.isUndecided && !($0.isMet ?? (acceptsNotFound && $0.verdict == .notFound))
@@ -217,7 +192,7 @@ extension CheckRecord {
       || figures.contains { $0.value == nil }
   }
 
-  /// Whether something is known to be other than it should be.
+  /// Whether a verdict or a figure contradicts its expectation.
   public var isRefuted: Bool {
     properties.contains { property in
       if property.isUndecided { return false }
@@ -225,10 +200,10 @@ extension CheckRecord {
     } || figures.contains { $0.value != nil && !$0.isMet }
   }
 
-  /// What decides the exit code.
+  /// The overall result, which decides the exit code.
   public var outcome: Conclusion { isRefuted ? .unmet : isInconclusive ? .inconclusive : .met }
 
-  /// Holds a count against what is expected of it; nil is one that is not known.
+  /// Compares a count with its expectation, and records the result. Pass nil for an unknown count.
   public mutating func expect(_ name: String, _ limit: FigureLimit, of value: Int?) {
     let value = value.map { UInt64($0) }
     figures.append(

@@ -1,50 +1,50 @@
 public import Determinism
 import Machine
 
-/// A span of time in which a planned fault is in force.
+/// The time interval during which a planned fault is active.
 @Canonical
 public struct FaultWindow: Canonical {
-  /// A run keeps its first windows, so many at most.
+  /// The maximum number of windows per run. Later windows are not recorded.
   public static let most = 32
 
   /// The kind, such as `partition`.
   public var kind: String
-  /// The nodes, in words.
+  /// A description of the affected nodes.
   public var nodes: String
-  /// When it begins.
   public var from: Ticks
-  /// When it ends, if ever.
+  /// The end of the fault; `Ticks.never` if it is permanent.
   public var until: Ticks
-  /// The time to recover, in the slowest run; never if a run ended first, nil if no request could tell.
+  /// The time to recover, in the slowest run; nil if there was no request to measure it.
   ///
-  /// It lasts from the end of the fault until every request from before the end is answered. If the fault has no end,
-  /// it lasts from the start until the first later request is answered, and at least for the ``longestGap``. It is `Ticks.never`
-  /// if some client gets no more answers.
+  /// For a temporary fault, it lasts from the fault's end until all earlier requests are answered.
+  /// For a permanent fault, it lasts from the start until a later request is answered, and at least
+  /// ``longestGap``. It is `Ticks.never` if some client had not recovered by the end of a run.
   public var recovery: Ticks?
-  /// The longest gap in service that overlaps the fault: a time in which some client waited and got no answer.
+  /// The longest time that a client waited without any answer, among waits that overlap the fault.
   public var longestGap: Ticks?
   /// Whether a run ended during its longest gap, which is then a lower bound.
   public var isGapOpen = false
 
-  /// Whether it is in force from the start of the run to the end.
+  /// Whether the fault is active for the whole run.
   public var isConstant: Bool { from == .zero && until == .never }
 
-  /// A window.
   public init(_ kind: String, _ nodes: String, from: Ticks, until: Ticks) {
     (self.kind, self.nodes, self.from, self.until) = (kind, nodes, from, until)
   }
 
-  /// The windows that two sets of runs share.
-  static func shared(_ some: [Self], _ others: [Self]) -> [Self] {
-    some.compactMap { one in
+  /// Returns the windows that occur in both lists, each with the worse of the two measurements.
+  static func shared(_ windows: [Self], _ others: [Self]) -> [Self] {
+    windows.compactMap { window in
       guard
         var other = others.first(where: {
-          ($0.kind, $0.nodes, $0.from, $0.until) == (one.kind, one.nodes, one.from, one.until)
+          ($0.kind, $0.nodes, $0.from, $0.until) == (
+            window.kind, window.nodes, window.from, window.until
+          )
         })
       else { return nil }
-      other.recovery = [one.recovery, other.recovery].compactMap(\.self).max()
-      other.longestGap = [one.longestGap, other.longestGap].compactMap(\.self).max()
-      other.isGapOpen = one.isGapOpen || other.isGapOpen
+      other.recovery = [window.recovery, other.recovery].compactMap(\.self).max()
+      other.longestGap = [window.longestGap, other.longestGap].compactMap(\.self).max()
+      other.isGapOpen = window.isGapOpen || other.isGapOpen
       return other
     }
   }

@@ -4,15 +4,10 @@ import Machine
 /// The values of a figure that meet an expectation.
 @Canonical
 public enum FigureLimit: Hashable, Canonical {
-  /// A value, up or down by the tolerance.
   case equal(UInt64, tolerance: UInt64)
-  /// This or more.
   case atLeast(UInt64)
-  /// This or less.
   case atMost(UInt64)
-  /// More than this.
   case above(UInt64)
-  /// Less than this.
   case below(UInt64)
 
   /// The number that reports show as expected.
@@ -24,7 +19,7 @@ public enum FigureLimit: Hashable, Canonical {
     }
   }
 
-  /// How far the value may lie below and above; 0 for bounds.
+  /// The allowed deviation from ``expected``; 0 for inequalities.
   public var tolerance: UInt64 {
     switch self {
     case .equal(_, let tolerance): tolerance
@@ -32,7 +27,7 @@ public enum FigureLimit: Hashable, Canonical {
     }
   }
 
-  /// The word for the relation in documents.
+  /// The name of the relation in JSON and CSV.
   public var word: String {
     switch self {
     case .equal: "equal"
@@ -43,10 +38,9 @@ public enum FigureLimit: Hashable, Canonical {
     }
   }
 
-  /// Whether a whole number meets it.
   public func isMet(by value: UInt64) -> Bool { isMet(by: UInt128(value), over: 1) }
 
-  /// Whether a fraction meets it, decided without rounding.
+  /// Compares a fraction with the limit exactly, without rounding.
   func isMet(by numerator: UInt128, over denominator: UInt64) -> Bool {
     let bound = UInt128(expected) * UInt128(denominator)
     switch self {

@@ -1,25 +1,22 @@
 /// The value of a figure, such as a percentile or a count per run.
 public struct FigureValue: Equatable, Sendable {
-  /// What it is counted in.
   public let unit: FigureUnit
-  /// The exact value is this number, …
+  /// The exact value is `numerator / denominator`.
   let numerator: UInt128
-  /// … divided by this one, at least 1.
   let denominator: UInt64
   /// The upper bound of the true value, if the value is only a lower bound.
-  var ceiling: UInt64?
+  var upperBound: UInt64?
 
   init(_ unit: FigureUnit, _ numerator: UInt128, over denominator: UInt64 = 1) {
-    precondition(denominator > 0, "a figure over nothing")
+    precondition(denominator > 0, "the denominator must be positive")
     self.unit = unit
     self.numerator = numerator
     self.denominator = denominator
   }
 
-  /// A whole value.
   public init(_ unit: FigureUnit, _ value: UInt64) { self.init(unit, UInt128(value)) }
 
-  /// The value rounded to the nearest whole number, a half upwards.
+  /// The value rounded to the nearest integer. Halves round up.
   public var value: UInt64 {
     let divisor = UInt128(denominator)
     let (whole, rest) = numerator.quotientAndRemainder(dividingBy: divisor)
@@ -28,24 +25,22 @@ public struct FigureValue: Equatable, Sendable {
 
   /// Whether the exact value meets an expectation, however long unfinished requests take.
   public func meets(_ limit: FigureLimit) -> Bool {
-    limit.isMet(by: numerator, over: denominator) && ceiling.map(limit.isMet) != false
+    limit.isMet(by: numerator, over: denominator) && upperBound.map(limit.isMet) != false
   }
 
-  /// Whether the unfinished requests decide if an expectation is met.
-  func leavesOpen(_ limit: FigureLimit) -> Bool {
-    guard let ceiling, !meets(limit) else { return false }
-    return [value, ceiling, min(max(limit.expected, value), ceiling)].contains(where: limit.isMet)
+  /// Whether meeting `limit` depends on how long the unfinished requests take.
+  func isUndecided(against limit: FigureLimit) -> Bool {
+    guard let upperBound, !meets(limit) else { return false }
+    return [value, upperBound, min(max(limit.expected, value), upperBound)].contains(
+      where: limit.isMet)
   }
 }
 
-/// What a figure counts.
+/// The unit of a figure.
 public enum FigureUnit: String, CaseIterable, Sendable {
-  /// Microseconds.
   case microseconds = "us"
-  /// Things.
   case count
-  /// Thousandths a second.
+  /// A rate per second, multiplied by 1,000.
   case perSecondMilli
-  /// Bytes.
   case bytes
 }

@@ -1,30 +1,30 @@
 public import Determinism
 
 extension LatencyRecord {
-  /// A percentile with fewer samples above it is a matter of luck and not shown.
+  /// A percentile is reported only if this many samples are above it. With fewer, it is noise.
   public static let samplesNeeded: UInt64 = 10
 
-  /// The percentiles that reports show, with their names in documents and in tables.
+  /// The percentiles that reports show, with their JSON keys and column titles.
   public static let percentiles: [(name: String, title: String, percentile: Percentile)] = [
     ("p50", "p50", .p50), ("p90", "p90", .p90), ("p95", "p95", .p95), ("p99", "p99", .p99),
     ("p999", "p99.9", .p999), ("p9999", "p99.99", .p9999),
   ]
 
-  /// All requests, the unfinished ones with their ages. The mean, the percentiles and the maximum are taken from it.
+  /// The latencies of all requests. An unfinished request counts with its age.
   public var all: Histogram {
     var all = histogram
     all.merge(unfinished)
     return all
   }
 
-  /// The percentile in microseconds, or nil when fewer than ``samplesNeeded`` samples lie above it.
+  /// The percentile in microseconds; nil if fewer than ``samplesNeeded`` samples are above it.
   public func reportable(_ percentile: Percentile) -> UInt64? {
     let all = all
     return all.samplesAbove(percentile) >= Self.samplesNeeded ? all.value(at: percentile) : nil
   }
 
   /// The percentile if no unfinished request ever finishes.
-  func ceiling(_ percentile: Percentile) -> UInt64 {
+  func upperBound(_ percentile: Percentile) -> UInt64 {
     var worst = self
     worst.unfinished = Histogram(digits: histogram.digits)
     worst.unfinished.record(.max, count: unfinished.count)
@@ -46,24 +46,24 @@ extension LatencyRecord {
 
   func figure(_ name: String) -> FigureValue? {
     if name == "count" { return FigureValue(.count, histogram.count) }
-    guard let least = histogram.min else { return nil }
+    guard let minimum = histogram.min else { return nil }
     switch name {
-    case "min": return time(all.min, atMost: least)
-    case "mean": return time(mean, atMost: .max)
-    case "max": return time(all.max, atMost: .max)
+    case "min": return latencyFigure(all.min, atMost: minimum)
+    case "mean": return latencyFigure(mean, atMost: .max)
+    case "max": return latencyFigure(all.max, atMost: .max)
     default:
       guard let rank = Self.percentiles.first(where: { $0.name == name })?.percentile else {
         return nil
       }
-      // Equal samples have every percentile, however few they are.
-      return time(
-        least == histogram.max ? all.value(at: rank) : reportable(rank), atMost: ceiling(rank))
+      // If all samples are equal, every percentile is known, even with few samples.
+      return latencyFigure(
+        minimum == histogram.max ? all.value(at: rank) : reportable(rank), atMost: upperBound(rank))
     }
   }
 
-  private func time(_ value: UInt64?, atMost ceiling: UInt64) -> FigureValue? {
+  private func latencyFigure(_ value: UInt64?, atMost upperBound: UInt64) -> FigureValue? {
     var figure = value.map { FigureValue(.microseconds, $0) }
-    if !unfinished.isEmpty, ceiling != value { figure?.ceiling = ceiling }
+    if !unfinished.isEmpty, upperBound != value { figure?.upperBound = upperBound }
     return figure
   }
 }

@@ -1,37 +1,35 @@
 public import Determinism
 import Machine
 
-/// What was measured in one run, or in any number of runs together.
+/// The metrics of one run, or the totals of several runs.
 ///
 /// Merging is commutative and associative, up to the order of named entries.
 @Canonical
 public struct Measurements: Canonical {
-  /// The number of inputs that nodes took, and of faults.
+  /// The number of node inputs and fault events.
   public var events: UInt64 = 0
   /// Virtual time in microseconds, summed over the runs.
   public var virtualUs: UInt64 = 0
-  /// One histogram per stage that requests pass, in microseconds from the instant when each was due.
+  /// The latencies of each stage that requests pass through.
   public var latencies: [LatencyRecord] = []
-  /// Requests offered and what became of them.
   public var load = LoadRecord()
-  /// Faults by kind; kinds that were never asked for are left out.
+  /// The fault counts by kind. Kinds that were never requested have no entry.
   public var faults: [FaultRecord] = []
-  /// Messages in all and by type.
   public var messages = MessageRecord()
-  /// Work of the cryptographic layer.
   public var crypto = CryptoRecord()
   /// The longest queue of waiting inputs that any node had.
   public var longestQueue: UInt64 = 0
-  /// The most that a run held in memory.
   public var memory = MemoryRecord()
   /// Load, latency, queues and faults over virtual time.
   public var series = TimeSeries()
 
   /// The measurement window, and the requests that completed in it.
   public var throughput = Throughput()
-  /// The time when the load is over and no request is open, or else the end of the run. The latest over all runs.
+  /// The time when the load had ended and no request was pending, or else the end of the run. For
+  /// several runs, the maximum.
   public var idleFrom = Ticks.zero
-  /// Microseconds from the first request to the last answer, or to the end if one is missing.
+  /// Microseconds from the first request to the last answer, or to the end of the run if a request
+  /// is unanswered.
   public var activeUs: UInt64 = 0
   /// The position in ``latencies`` of the stage that completes a request.
   public var completingStage: UInt64 = 0
@@ -43,15 +41,14 @@ public struct Measurements: Canonical {
   public var decisions: UInt64 = 0
   /// Refused requests, by reason.
   public var refusals: [Count] = []
-  /// What nodes have counted, such as the slots that they voted for.
+  /// The system's own counters, such as the number of slots that each node voted for.
   public var counters: [Count] = []
-  /// For how many microseconds a resource was full, at the node where it was full for longest in a run.
+  /// The microseconds for which each resource was saturated, at the busiest node of each run.
   public var busy: [Count] = []
 
   /// The planned faults that all runs share; nil without runs.
   public var windows: [FaultWindow]?
 
-  /// Nothing measured.
   public init() {}
 
   /// Completed requests per thousand seconds of the measurement window.
@@ -59,16 +56,16 @@ public struct Measurements: Canonical {
     Self.perSecondMilli(throughput.completed, in: throughput.time.microseconds)
   }
 
-  /// A rate in thousandths a second; 0 if no time has passed.
+  /// Returns the rate per second, multiplied by 1,000; 0 if no time has passed.
   public static func perSecondMilli(_ count: UInt64, in microseconds: UInt64) -> UInt64 {
     microseconds == 0 ? 0 : UInt64(clamping: UInt128(count) * 1_000_000_000 / UInt128(microseconds))
   }
 
-  /// Adds what other runs measured.
+  /// Adds the measurements of other runs.
   public mutating func merge(_ other: Self) {
     events &+= other.events
     virtualUs &+= other.virtualUs
-    // A run in which nothing completes names the last stage.
+    // A run in which no request completes reports the last stage, so take the minimum.
     completingStage =
       [self, other].filter { !$0.latencies.isEmpty }.map(\.completingStage).min() ?? 0
     latencies.merge(other.latencies, by: \.stage) { $0.merge($1) }
@@ -109,14 +106,15 @@ public struct Measurements: Canonical {
     }
   }
 
-  /// The latencies of the stage that completes a request, which is what a client waits for.
+  /// The end-to-end latency that clients see: that of the stage which completes a request.
   public var clientLatency: LatencyRecord? {
     latencies.dropFirst(Int(clamping: completingStage)).first
   }
 
-  /// The resource that limits throughput, and the share of the time for which it was full; nil if the load is served.
+  /// The resource that limits throughput, and the share of time for which it was saturated; nil if
+  /// the system keeps up with the load.
   ///
-  /// Busy cores and links, and stalls during faults, fill the windows and lanes before them, so they are named first.
+  /// Cores, links and faults take priority, because they cause the other queues to fill.
   public var bottleneck: (resource: String, node: String, percent: UInt64)? {
     if throughput.keepsUp == true { return nil }
     let physical = ["cores", "link"]
@@ -135,22 +133,19 @@ public struct Measurements: Canonical {
   }
 }
 
-/// A number with a name, perhaps of one node.
+/// A named counter, of one node or of the whole cluster.
 @Canonical
 public struct Count: Canonical {
-  /// What is counted.
   public var name: String
-  /// Where; empty for the whole cluster.
+  /// The node's name; empty for the whole cluster.
   public var node: String
-  /// The number.
   public var value: UInt64
 
-  /// A count.
   public init(_ name: String, _ value: UInt64, at node: String = "") {
     (self.name, self.node, self.value) = (name, node, value)
   }
 
-  /// One count for each name and node, in order; `replica 9` comes before `replica 10`.
+  /// Sums the counts for each name and node, and sorts them: `replica 9` before `replica 10`.
   static func summed(_ counts: [Count]) -> [Count] {
     let sorted = counts.sorted {
       ($0.name, $0.node.utf8.count, $0.node) < ($1.name, $1.node.utf8.count, $1.node)
@@ -165,15 +160,13 @@ public struct Count: Canonical {
   }
 }
 
-/// A result with ``Measurements``, whose members read as its own: `record.events`.
+/// A result that forwards to its ``Measurements``: `record.events` is `record.measured.events`.
 @dynamicMemberLookup
 public protocol Measured: Sendable {
-  /// What was measured.
   var measured: Measurements { get set }
 }
 
 extension Measured {
-  /// A member of the measurements.
   public subscript<Value>(dynamicMember path: WritableKeyPath<Measurements, Value>) -> Value {
     get { measured[keyPath: path] }
     set { measured[keyPath: path] = newValue }
@@ -184,7 +177,7 @@ extension Measured {
 }
 
 extension Array {
-  /// Adds each of some entries to the one with its key, or appends it.
+  /// Combines each of `others` with the element that has the same key, or appends it.
   mutating func merge<Key: Equatable>(
     _ others: Self, by key: (Element) -> Key, add: (inout Element, Element) -> Void
   ) {

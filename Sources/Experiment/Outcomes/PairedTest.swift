@@ -1,27 +1,27 @@
 import Determinism
 
-/// How two series of paired measurements differ. All values are in millionths.
+/// A significance test for two series of paired measurements. All values are in millionths.
 ///
 /// - Source: Efron and Tibshirani, *An Introduction to the Bootstrap* (1993), chapters 13 and 15.
 public struct PairedTest: Sendable {
-  /// The ratio of the first sum to the second.
+  /// The sum of the first series divided by the sum of the second.
   public let ratio: UInt64
-  /// Its 95 % interval, by a percentile bootstrap over the pairs.
+  /// The 95 % confidence interval of ``ratio``, by a percentile bootstrap over the pairs.
   public let interval: ClosedRange<UInt64>
-  /// The two-sided p-value of a permutation test that swaps within pairs. It is exact up to 14 pairs; beyond that,
-  /// 16,384 permutations are drawn.
+  /// The two-sided p-value of a permutation test that swaps within pairs. It is exact up to 14
+  /// pairs; beyond that, 16,384 permutations are drawn.
   public let p: UInt64
 
-  /// Tests some pairs; the same pairs give the same result.
+  /// Runs the test. Resampling uses a fixed seed, so the result is deterministic.
   @inline(never)
   public init(_ pairs: [(UInt64, UInt64)]) {
     func ratio(of pick: (Int) -> Int) -> UInt64 {
-      var (top, bottom): (UInt128, UInt128) = (0, 0)
+      var (numerator, denominator): (UInt128, UInt128) = (0, 0)
       for index in pairs.indices {
         let pair = pairs[pick(index)]
-        (top, bottom) = (top + UInt128(pair.0), bottom + UInt128(pair.1))
+        (numerator, denominator) = (numerator + UInt128(pair.0), denominator + UInt128(pair.1))
       }
-      return UInt64(clamping: max(top, 1) * 1_000_000 / max(bottom, 1))
+      return UInt64(clamping: max(numerator, 1) * 1_000_000 / max(denominator, 1))
     }
     var stream = RandomStream(seed: 1, name: "comparison", index: 0)
     let ratios = (0..<2_000).map { _ in ratio { _ in Int(stream.below(UInt64(pairs.count))) } }

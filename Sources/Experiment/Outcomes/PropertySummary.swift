@@ -2,29 +2,26 @@ public import Determinism
 import Machine
 public import TemporalLogic
 
-/// One property over the seeds of a case.
+/// The result for one property over all seeds of a case.
 @Canonical
 public struct PropertySummary: Canonical {
-  /// The property's name.
   public var name: String
-  /// The TLA+ operator that corresponds to it.
+  /// The equivalent TLA+ operator.
   public var tla: String?
   /// The worst verdict over the seeds.
   public var verdict: Verdict
-  /// What the scenario expects.
   public var expectation: VerdictExpectation
-  /// How many seeds violate it.
+  /// The number of seeds that violate the property.
   public var violations: UInt64 = 0
   /// The first seed with the reported verdict, if that is not `holds`.
   public var firstSeed: UInt64?
-  /// The judgement of that seed.
+  /// The detailed result of the first seed with the worst verdict.
   public var judgement: Judgement
-  /// Why it is violated, where that was looked into.
+  /// The causal history of the violation, if it was computed.
   public var past: CausalPast?
-  /// The command that shows it again.
+  /// The command that replays ``firstSeed``, or else the first seed of the case.
   public var replay: String?
 
-  /// The state before the first seed.
   public init(
     name: String, tla: String?, expectation: VerdictExpectation, judgement: Judgement
   ) {

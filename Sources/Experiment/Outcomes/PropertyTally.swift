@@ -2,14 +2,14 @@ import Determinism
 import Machine
 import TemporalLogic
 
-/// One property over some seeds, in whatever order they came.
+/// Accumulates the results of one property over seeds, in any order.
 @Canonical
 struct PropertyTally: Canonical {
   let name: String
   let tla: String?
-  /// The worst judgement, of the least seed that has it.
+  /// The worst result so far.
   private(set) var judgement: Judgement
-  /// That seed.
+  /// The lowest seed with the worst verdict.
   private(set) var seed: UInt64
   private(set) var violations: UInt64
 

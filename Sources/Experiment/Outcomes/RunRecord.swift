@@ -2,50 +2,46 @@ public import Determinism
 import Machine
 public import TemporalLogic
 
-/// What one run was: what decided it, what it did, how its properties fared, and its figures.
+/// The result of one run: digests, verdicts and measurements.
 ///
-/// (build, scenario, seed) decides every field.
+/// The build, the scenario and the seed determine every field.
 public struct RunRecord: Measured {
-  /// The seed of the run.
   public var seed: UInt64
   /// BLAKE2b-256 over the event records, in lower-case hexadecimal.
   public var traceDigest = ""
-  /// A 128-bit fingerprint over the shapes of the events, equal in all cryptographic modes.
+  /// A 128-bit fingerprint of the events that does not depend on the cryptographic mode.
   public var shapeDigest = ""
-  /// Why the run ended.
   public var ending: Ending = .quiet
-  /// One judgement per property, in the order of the system's list.
+  /// One result per property, in the order in which the system lists them.
   public var properties: [PropertyRecord] = []
-  /// What was measured; its members can be read as members of the record.
   public var measured = Measurements()
-  /// What the system has worked out of the scenario where the file is silent, by path.
+  /// The defaults that the system derived from other scenario fields.
   public var computed: [DrawnValue] = []
-  /// What the seed has drawn of the scenario, by path.
+  /// The scenario fields that were drawn at random.
   public var drawn: [DrawnValue] = []
-  /// Running digests every 4,096 events, by which two runs find where they part.
+  /// The running digest after every 4,096 events, used to find where two runs diverge.
   public var marks: [UInt64] = []
 
-  /// An empty record.
   public init(seed: UInt64) { self.seed = seed }
 
-  /// Why a run ended.
+  /// The reason why a run ended.
   @Canonical
   public enum Ending: String, CaseIterable, Canonical {
-    /// Nothing was left to happen.
+    /// The event queue was empty.
     case quiet
     /// The scenario's duration was over.
     case duration
     /// The last step of a scripted schedule was done.
     case schedule
-    /// The limit on events was reached: what is still open is inconclusive.
+    /// The run reached `limits.events`.
     case eventLimit = "event-limit"
-    /// The limit on virtual time was reached before the duration was over: likewise.
+    /// The run reached `limits.virtualTime` before the end of its duration.
     case timeLimit = "time-limit"
 
-    /// The limit on memory was reached: likewise.
+    /// The run reached `limits.memory`.
     case memoryLimit = "memory-limit"
 
-    /// The limit that cut the run short, as scenario files call it; nil for none.
+    /// The key under `limits:` that stopped the run; nil if it ended normally.
     public var limit: String? {
       switch self {
       case .eventLimit: "events"
@@ -55,21 +51,18 @@ public struct RunRecord: Measured {
       }
     }
 
-    /// Whether a limit cut the run short, so that what is open is inconclusive.
+    /// Whether a limit stopped the run. Pending properties are then inconclusive.
     public var isCut: Bool { limit != nil }
   }
 }
 
-/// The judgement of one property in one run.
+/// The result for one property in one run.
 public struct PropertyRecord: Equatable, Sendable {
-  /// The property's name.
   public var name: String
-  /// The TLA+ operator that corresponds to it.
+  /// The equivalent TLA+ operator.
   public var tla: String?
-  /// The judgement.
   public var judgement: Judgement
 
-  /// A judgement of a property.
   public init(name: String, tla: String?, judgement: Judgement) {
     self.name = name
     self.tla = tla
@@ -77,17 +70,16 @@ public struct PropertyRecord: Equatable, Sendable {
   }
 }
 
-/// The latencies of one stage.
+/// The latencies of requests up to one stage of processing.
 @Canonical
 public struct LatencyRecord: Canonical {
   /// The stage, such as `visible`.
   public var stage: String
-  /// Microseconds from the instant when a request was due, for those that reached the stage.
+  /// Microseconds from the time when a request was due until it reached the stage.
   public var histogram: Histogram
-  /// The ages of the other requests at the end of the run. Each is a lower bound of a latency.
+  /// The final ages of the requests that never reached the stage: lower bounds of their latencies.
   public var unfinished: Histogram
 
-  /// The latencies of a stage.
   public init(stage: String, histogram: Histogram) {
     self.stage = stage
     self.histogram = histogram
@@ -95,26 +87,24 @@ public struct LatencyRecord: Canonical {
   }
 }
 
-/// Requests by what became of them.
+/// The number of requests by outcome.
 @Canonical
 public struct LoadRecord: Canonical {
-  /// Requests that were due.
+  /// Requests that the workload scheduled.
   public var offered: UInt64 = 0
   /// Requests that a client sent.
   public var admitted: UInt64 = 0
   /// Requests that reached the stage which completes them.
   public var completed: UInt64 = 0
-  /// Requests refused for good.
+  /// Requests that were permanently refused.
   public var rejected: UInt64 = 0
-  /// Requests still open at the end of the run.
+  /// Requests still pending at the end of the run.
   public var censored: UInt64 = 0
-  /// Requests that were due at a crashed client, which restarted without them. Latencies count them as unfinished.
+  /// Requests never sent because their client was down. Latencies count them as unfinished.
   public var missed: UInt64 = 0
 
-  /// Nothing offered.
   public init() {}
 
-  /// Adds another run's load.
   public static func += (left: inout Self, right: Self) {
     left.offered &+= right.offered
     left.admitted &+= right.admitted
@@ -125,19 +115,18 @@ public struct LoadRecord: Canonical {
   }
 }
 
-/// How often one kind of fault was asked for, done, and felt.
+/// The counts for one kind of fault.
 @Canonical
 public struct FaultRecord: Canonical {
   /// The kind, such as `drop`.
   public var kind: String
-  /// Times that the plan or a draw asked for it.
+  /// The number of times that the fault plan or a random draw requested the fault.
   public var requested: UInt64
-  /// Times that it was done.
+  /// The number of times that the fault was applied.
   public var injected: UInt64
-  /// Times that it changed a delivery or a state.
+  /// The number of times that the fault changed a delivery or a node's state.
   public var effective: UInt64
 
-  /// The counts of a kind.
   public init(kind: String, requested: UInt64, injected: UInt64, effective: UInt64) {
     self.kind = kind
     self.requested = requested
@@ -146,75 +135,66 @@ public struct FaultRecord: Canonical {
   }
 }
 
-/// Messages counted.
+/// The message counts, in total and by type.
 @Canonical
 public struct MessageRecord: Canonical {
   /// Why a message never arrived.
   @Canonical
   public enum Drop: Int, CaseIterable, Canonical {
-    /// A partition closed its link.
+    /// A partition blocked the link.
     case partition
-    /// The link lost it by chance.
+    /// The link lost the message at random.
     case loss
-    /// Its receiver was down.
+    /// The receiver was down.
     case crash
-    /// A twin sent it to a peer of the other twin.
+    /// Under Twins, the receiver is connected only to the sender's other copy.
     case twin
-    /// A bit flipped, and it no longer decodes.
+    /// A bit flipped, and the message no longer decodes.
     case corruption
-    /// No step of a schedule delivered it.
+    /// The scripted schedule never delivered the message.
     case schedule
   }
 
-  /// One type of message.
+  /// The counts for one message type.
   @Canonical
   public struct ByType: Canonical {
-    /// The type's name.
     public var label: String
-    /// Copies that departed.
+    /// A broadcast counts once per receiver.
     public var sent: UInt64 = 0
-    /// Copies that a node took.
     public var delivered: UInt64 = 0
-    /// Canonical bytes that departed.
+    /// The encoded size of the messages sent.
     public var bytes: UInt64 = 0
 
-    /// Nothing of a type.
     public init(label: String) { self.label = label }
   }
 
-  /// Copies that departed, one per receiver.
+  /// A broadcast counts once per receiver.
   public var sent: UInt64 = 0
-  /// Copies that a node took.
   public var delivered: UInt64 = 0
-  /// Copies that never arrived, by the raw value of their ``Drop``.
+  /// The number of dropped messages, indexed by the raw value of ``Drop``.
   public var drops = [UInt64](repeating: 0, count: Drop.allCases.count)
-  /// Copies that never arrived.
   public var dropped: UInt64 { drops.reduce(0, &+) }
-  /// Second copies that links made.
+  /// The number of extra copies that the network made.
   public var duplicated: UInt64 = 0
-  /// Canonical bytes that departed.
+  /// The encoded size of the messages sent.
   public var bytes: UInt64 = 0
-  /// The types that occur, in the system's order.
+  /// The message types that were sent, in the order in which the system lists them.
   public var byType: [ByType] = []
 
-  /// Nothing counted.
   public init() {}
 }
 
-/// What the cryptographic layer did.
+/// The counts of signature operations.
 @Canonical
 public struct CryptoRecord: Canonical {
-  /// Signatures made.
   public var signs: UInt64 = 0
-  /// Verifications that did the work.
+  /// The number of verifications that were computed, not answered from a cache.
   public var verifies: UInt64 = 0
   /// Distinct (message, signature, key) triples verified.
   public var distinct: UInt64 = 0
 
-  /// Nothing done.
   public init() {}
 
-  /// Adds another run's work.
   public static func += (left: inout Self, right: Self) {
     left.signs &+= right.signs
     left.verifies &+= right.verifies

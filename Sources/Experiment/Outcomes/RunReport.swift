@@ -1,43 +1,41 @@
 public import Determinism
 import Machine
 
-/// The outcome of a scenario over its cases and seeds: what `report.txt` and `result.json` show.
+/// The result of a scenario over all cases and seeds, as shown in `report.txt` and `result.json`.
 @Canonical
 public struct RunReport: Canonical {
   /// The scenario's name.
   public var scenario: String
-  /// What the scenario shows, in its own words; empty if it says nothing.
+  /// The scenario's description; empty if it has none.
   public var about = ""
-  /// How `replay` finds it: the name, or the path that was given.
+  /// The name or path by which `replay` finds the scenario.
   public var reference: String
-  /// The digest of the scenario file and of everything that overrode it.
+  /// The digest of the scenario file and its overrides.
   public var scenarioDigest: String
-  /// The variant in words.
+  /// The protocol variant, such as `published` or `repaired`.
   public var variant: String
-  /// What the command line has set, in words: `mutant=skipWAL`.
+  /// The overrides from the command line, such as `mutant=skipWAL`.
   public var settings: [String] = []
   /// The cryptographic mode.
   public var crypto: String
-  /// The seeds that were asked for.
+  /// The seeds that were requested.
   public var seeds: SeedRange
-  /// How many seeds ran in every case.
+  /// The number of seeds that ran in every case.
   public var runs: UInt64 { cases.map(\.runs).min() ?? 0 }
-  /// How many runs were repeated in another process.
+  /// The number of runs that a second process repeated, to check determinism.
   public var verified: UInt64 = 0
-  /// How many of those came out differently.
+  /// The number of repeated runs that differed from the original.
   public var mismatches: UInt64 = 0
-  /// One report per case.
   public var cases: [CaseReport]
-  /// The runs that are known to fail, where several seeds ran.
+  /// The runs with planted bugs. Only seed sweeps have them.
   public var canaries: [CanaryReport] = []
-  /// Whether it ended early because enough seeds had failed.
+  /// Whether the sweep ended early because enough seeds had failed.
   public var hasFailedFast = false
-  /// Whether it was stopped before all planned work was done: seeds, canaries and verification.
+  /// Whether the run was interrupted before all seeds, canaries and verification were done.
   public var isCut = false
   /// The planned cases that have no result.
   public var missing: [String] = []
 
-  /// A report.
   public init(
     scenario: String, reference: String, scenarioDigest: String, variant: String, crypto: String,
     seeds: SeedRange, cases: [CaseReport]
@@ -55,10 +53,10 @@ public struct RunReport: Canonical {
   public var isMet: Bool { outcome == .met }
   /// Whether all planned work has a result.
   public var isComplete: Bool { !isCut && !hasFailedFast && missing.isEmpty }
-  /// Whether some property was left undecided by a limit, or some runs were never made.
+  /// Whether runs are missing, or a case has an undecided expectation.
   public var isInconclusive: Bool { !isComplete || cases.contains { $0.isInconclusive } }
 
-  /// The status. Exit codes and every form of output take their answer from here.
+  /// The overall result. The exit code and every report format are derived from it.
   public var outcome: Conclusion {
     if mismatches > 0 || cases.contains(where: \.hasFailed) || !canaries.allSatisfy(\.isCaught) {
       return .unmet
@@ -67,12 +65,12 @@ public struct RunReport: Canonical {
   }
 }
 
-/// What came of the expectations of a run, a sweep or an exploration.
+/// The overall result of `run` or `check`, relative to the expectations.
 public enum Conclusion: Sendable {
   /// Every expectation was met.
   case met
-  /// Some expectation was decided otherwise than expected.
+  /// A result contradicts an expectation.
   case unmet
-  /// Nothing speaks against the expectations, but something was left undecided.
+  /// No result contradicts an expectation, but at least one expectation is undecided.
   case inconclusive
 }

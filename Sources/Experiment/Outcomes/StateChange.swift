@@ -1,17 +1,16 @@
 public import Determinism
 import Machine
 
-/// What a step did to one field of a node's state.
+/// A change that a step made to one field of a node's state.
 @Canonical
 public struct StateChange: Canonical {
-  /// Where the field stands.
+  /// The dotted path of the field.
   public var path: String
-  /// Its value before; nil if it was not there.
+  /// The old value; nil if the step added the field.
   public var before: String?
-  /// Its value after; nil if it is gone.
+  /// The new value; nil if the step removed the field.
   public var after: String?
 
-  /// A change.
   public init(_ path: String, before: String?, after: String?) {
     self.path = path
     self.before = before

@@ -1,35 +1,32 @@
 public import Determinism
 import Machine
 
-/// The place of a case on the axes of a sweep.
+/// The coordinates of a case in a parameter sweep, for plotting.
 @Canonical
 public struct SweepPoint: Canonical {
-  /// A parameter that is a quantity.
+  /// The value of one numeric parameter.
   @Canonical
   public struct Coordinate: Canonical {
-    /// The parameter.
     public var name: String
     /// The kind of quantity, such as `a duration`. Only values of one kind share an axis.
     public var dimension: String
-    /// The value, in the smallest steps of the dimension.
+    /// The value in base units, such as microseconds for a duration.
     public var steps: UInt64
-    /// A unit that suits the value.
+    /// The unit for display, such as `ms`.
     public var unit: String
-    /// The number of steps that make one `unit`.
+    /// The number of base units in one `unit`.
     public var unitSteps: UInt64
 
-    /// A quantity.
     public init(_ name: String, dimension: String, steps: UInt64, unit: String, unitSteps: UInt64) {
       (self.name, self.dimension, self.steps) = (name, dimension, steps)
       (self.unit, self.unitSteps) = (unit, unitSteps)
     }
   }
 
-  /// The parameters that are quantities.
   public var coordinates: [Coordinate] = []
-  /// The planned load of all clients: requests in a million seconds if it is open, requests at a time if closed.
+  /// The planned load of all clients: requests per million seconds for an open loop, concurrent
+  /// requests for a closed loop.
   public var load: UInt64 = 0
 
-  /// A case outside any sweep.
   public init() {}
 }

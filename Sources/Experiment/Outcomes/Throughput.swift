@@ -4,21 +4,20 @@ import Machine
 /// The requests that completed in the measurement window.
 @Canonical
 public struct Throughput: Canonical {
-  /// The start of the window, in the run where it is earliest; `Ticks.never` if there are no runs.
+  /// The earliest start of the window in any run; `Ticks.never` if there are no runs.
   public var from = Ticks.never
-  /// The end of the window, in the run where it is latest.
+  /// The latest end of the window in any run.
   public var until = Ticks.zero
   /// The length of the window, summed over the runs.
   public var time = Ticks.zero
-  /// The requests that completed in it.
+  /// The number of requests that completed in the window.
   public var completed: UInt64 = 0
-  /// The requests that complete in it if the system keeps up with an open load; nil for other loads.
+  /// The value that ``completed`` has if the system keeps up; nil unless the load is open-loop.
   public var demanded: UInt64?
 
-  /// No window.
   public init() {}
 
-  /// Whether an open load was served, to within 3 %; nil for other loads.
+  /// Whether the system served an open-loop load to within 3 %; nil for other loads.
   public var keepsUp: Bool? { demanded.map { completed >= $0 - $0 / 33 } }
 
   mutating func merge(_ other: Self) {

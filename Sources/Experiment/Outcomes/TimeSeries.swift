@@ -1,10 +1,10 @@
 public import Determinism
 import Machine
 
-/// What happened in each window of virtual time.
+/// Metrics in equal windows of virtual time.
 ///
-/// There are at most ``maxWindows``. When time passes the last one, neighbours are joined and the width doubles.
-/// So series of any lengths add up, in any order, to the same series.
+/// When time passes the last of ``maxWindows``, neighbouring windows merge and the width doubles.
+/// So series of different lengths can be merged, in any order, with the same result.
 @Canonical
 public struct TimeSeries: Canonical {
   /// The counts of one window, summed over the runs.
@@ -12,7 +12,7 @@ public struct TimeSeries: Canonical {
   public struct Window: Canonical {
     /// Requests that became due.
     public var offered: UInt64 = 0
-    /// The latencies of the requests that completed, in microseconds, to 1 %.
+    /// The latencies of the completed requests, in microseconds, with a precision of 1 %.
     public var latency = Histogram(digits: .two)
     /// The longest queue of waiting inputs at any node.
     public var longestQueue: UInt64 = 0
@@ -33,7 +33,7 @@ public struct TimeSeries: Canonical {
     }
   }
 
-  /// The figures of a window, by their names in documents.
+  /// The metrics of a window, with their JSON keys.
   public static let columns: [(name: String, value: @Sendable (Window) -> UInt64)] = [
     ("offered", { $0.offered }), ("completed", { $0.completed }),
     ("p50Us", { $0.latency.value(at: .p50) ?? 0 }), ("p99Us", { $0.latency.value(at: .p99) ?? 0 }),
@@ -41,18 +41,16 @@ public struct TimeSeries: Canonical {
     ("dropped", { $0.dropped }), ("faults", { $0.faults }),
   ]
 
-  /// The bound on the number of windows.
   public static let maxWindows = 128
 
-  /// The width of a window in microseconds. It starts at 1/64 s, so that it doubles to round times.
+  /// The width of a window in microseconds. It starts at 1/64 s, so doubling gives whole seconds.
   public private(set) var widthUs: UInt64 = 15_625
   /// The windows, from time 0 on.
   public private(set) var windows: [Window] = []
 
-  /// A series without windows.
   public init() {}
 
-  /// The window of an instant in microseconds; the series grows to reach it.
+  /// The window that contains `time`, in microseconds. The series grows if necessary.
   public subscript(at time: UInt64) -> Window {
     mutating get {
       let index = extend(to: time)
@@ -64,9 +62,7 @@ public struct TimeSeries: Canonical {
     }
   }
 
-  /// Adds empty windows up to an instant in microseconds.
-  ///
-  /// - Returns: The position of the instant's window.
+  /// Adds empty windows up to `time`, in microseconds, and returns the index of its window.
   @discardableResult
   public mutating func extend(to time: UInt64) -> Int {
     while time / widthUs >= Self.maxWindows { widen() }
@@ -91,7 +87,7 @@ public struct TimeSeries: Canonical {
     }
   }
 
-  /// Joins neighbouring windows.
+  /// Doubles the window width by merging neighbouring windows.
   public mutating func widen() {
     let narrow = self
     (widthUs, windows) = (2 * widthUs, [])

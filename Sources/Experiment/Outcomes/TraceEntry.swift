@@ -1,71 +1,67 @@
 public import Determinism
 import Machine
 
-/// One event of a run, in the words of reports and trace files.
+/// One event of a run, as shown in reports and trace files.
 @Canonical
 public struct TraceEntry: Canonical {
   /// The event's number, counted from 1.
   public var step: UInt64
   /// Virtual time in microseconds.
   public var microseconds: UInt64
-  /// What kind of event: `deliver`, `timer`, `stored`, `client`, `start`, `crash`, ….
+  /// The kind of event, such as `deliver`, `timer`, `stored`, `client`, `start` or `crash`.
   public var action: String
-  /// The node that it happened to.
+  /// The node that handled the event.
   public var node: String
-  /// The other end of a delivery.
+  /// The sender, if the event is a delivery.
   public var from: String?
   /// The message type, the timer or the store.
   public var label: String
-  /// The view that it belongs to.
   public var view: UInt32
-  /// The slot that it belongs to.
   public var slot: UInt64
   /// The length of the payload's canonical bytes.
   public var length: UInt32
   /// A fingerprint of the payload's canonical bytes.
   public var payload: UInt64
-  /// The behaviours by which a Byzantine node has forged, or held up, the message; nil for a true one.
+  /// The Byzantine behaviours that forged or delayed the message; nil for an honest message.
   public var forged: String?
-  /// The facts that the step let the properties know, in words.
+  /// The facts that the step emitted, as text.
   public var facts: [String] = []
-  /// What the step changed in the node's state, where that was asked for.
+  /// The changes to the node's state, if they were recorded.
   public var changes: [StateChange] = []
-  /// What it needed to happen, where that was asked for.
+  /// The event's direct predecessors in the happens-before relation, if they were recorded.
   public var causes: CausalHistory.Causes?
-  /// Whether it is the arrival of a message of a node that may be Byzantine.
+  /// Whether the event delivers a message from a Byzantine node.
   public var isLiars = false
 
-  /// The numbers that the message holds, each after a space and its label.
+  /// The message's fields as text, each in the form ` label value`.
   public var values = ""
-  /// Whether a partition was in force.
+  /// Whether a partition was active.
   public var isPartitioned = false
-  /// Whether a bit of the message flipped on the way; known where causes are.
+  /// Whether a bit of the message flipped in transit. Recorded only together with ``causes``.
   public var isCorrupted = false
-  /// The messages of the step that never arrived; known where causes are.
+  /// The messages that the step sent and that never arrived. Recorded only together with
+  /// ``causes``.
   public var dropped: [Dropped] = []
 
   /// A message that never arrived.
   @Canonical
   public struct Dropped: Canonical {
-    /// Its type.
+    /// The message type.
     public var label: String
-    /// Its receiver.
     public var to: String
-    /// Why it never arrived.
     public var reason: MessageRecord.Drop
 
-    /// A dropped message.
     public init(label: String, to: String, reason: MessageRecord.Drop) {
       (self.label, self.to, self.reason) = (label, to, reason)
     }
   }
 
-  /// The node's input in words, such as `PREPARE view 0 slot 1 from replica 2`.
+  /// The node's input as text, such as `PREPARE view 0 slot 1 from replica 2`.
   public var input: String {
-    let place = view == 0 && slot == 0 ? "" : " view \(view) slot \(slot)"
+    let viewAndSlot = view == 0 && slot == 0 ? "" : " view \(view) slot \(slot)"
     return switch action {
-    case "deliver": "\(label)\(place)\(values) from \(from ?? "")"
-    case "timer": "timer \(label)\(place) fires"
+    case "deliver": "\(label)\(viewAndSlot)\(values) from \(from ?? "")"
+    case "timer": "timer \(label)\(viewAndSlot) fires"
     case "stored": "write to \(label) is durable"
     case "failed": "write to \(label) fails"
     case "client": "a request is due"
@@ -74,7 +70,6 @@ public struct TraceEntry: Canonical {
     }
   }
 
-  /// An event.
   public init(
     step: UInt64, microseconds: UInt64, action: String, node: String, from: String?, label: String,
     view: UInt32, slot: UInt64, length: UInt32, payload: UInt64

@@ -1,20 +1,17 @@
 public import Determinism
 import Machine
 
-/// A run that ended because code trapped: an index out of range, an overflow, a failed precondition.
+/// A runtime error that ended a run, such as an index out of range or a failed precondition.
 @Canonical
 public struct Trap: CustomStringConvertible, Canonical {
-  /// The seed.
   public var seed: UInt64
   /// The event that was being handled; nil before the first one.
   public var event: TraceEntry?
-  /// The command that shows it again.
+  /// The command that replays the run.
   public var replay = ""
 
-  /// A trap.
   public init(seed: UInt64, event: TraceEntry?) { (self.seed, self.event) = (seed, event) }
 
-  /// Seed, step, node and input, in a sentence.
   public var description: String {
     guard let event else { return "seed \(seed) trapped before its first step" }
     return

@@ -1,9 +1,9 @@
 import TemporalLogic
 
 extension Verdict {
-  /// How much a verdict outweighs others when those of many runs become one.
+  /// The rank for combining the verdicts of several runs: the highest wins.
   ///
-  /// `vacuous` is least: a property that one run exercised is not vacuous.
+  /// `vacuous` is lowest, because one run that exercises a property is enough.
   var severity: Int {
     switch self {
     case .vacuous: 0

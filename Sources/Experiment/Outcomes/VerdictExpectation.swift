@@ -2,21 +2,21 @@ public import Determinism
 import Machine
 public import TemporalLogic
 
-/// What a scenario expects of a property.
+/// The verdict that a scenario expects for a property.
 @Canonical
 public struct VerdictExpectation: Canonical {
-  /// The verdicts that meet it, at least one.
+  /// The acceptable verdicts; never empty.
   public let verdicts: [Verdict]
-  /// Whether the scenario says so itself.
+  /// Whether the scenario states the expectation. False for the default.
   public let isSaid: Bool
-  /// The step at which a violation may come; nil for any.
+  /// The steps at which the violation is expected; nil for any step.
   public let steps: FigureLimit?
 
-  /// An expectation that the scenario states.
+  /// Creates an explicit expectation.
   ///
-  /// - Precondition: At least one verdict.
+  /// - Precondition: `verdicts` is not empty.
   public init(_ verdicts: [Verdict], steps: FigureLimit? = nil) {
-    precondition(!verdicts.isEmpty, "an expectation that nothing meets")
+    precondition(!verdicts.isEmpty, "an expectation needs at least one verdict")
     self.verdicts = verdicts
     self.steps = steps
     isSaid = true
@@ -28,19 +28,16 @@ public struct VerdictExpectation: Canonical {
     isSaid = false
   }
 
-  /// What is expected where the scenario says nothing: that nothing speaks against the property.
+  /// The default for a property that the scenario does not list: it holds, or is vacuous.
   public static let unsaid = VerdictExpectation()
 
-  /// Whether a judgement is as expected.
   public func isMet(by judgement: Judgement) -> Bool {
     guard verdicts.contains(judgement.verdict) else { return false }
     guard let steps, let violation = judgement.violation else { return true }
     return steps.isMet(by: violation.step)
   }
 
-  /// The verdicts as documents write them: `holds`, or `holds|vacuous` for one of several.
-  ///
-  /// An unsaid expectation is `holds`.
+  /// The expectation as written in JSON, such as `holds|vacuous`. The default is written `holds`.
   public var text: String {
     isSaid ? verdicts.map(\.rawValue).joined(separator: "|") : Verdict.holds.rawValue
   }

@@ -1,14 +1,13 @@
-/// Comma-separated values after RFC 4180, with line feeds at the ends of lines.
+/// Builds comma-separated values as in RFC 4180, but with LF line endings.
 struct CSV {
   private(set) var text = ""
 
-  /// Adds a row.
   mutating func add(_ fields: [String]) {
-    text += fields.map(Self.field).joined(separator: ",") + "\n"
+    text += fields.map(Self.escapeField).joined(separator: ",") + "\n"
   }
 
-  private static func field(_ value: String) -> String {
-    // A spreadsheet would run such a field as a formula.
+  private static func escapeField(_ value: String) -> String {
+    // Prevents CSV injection: spreadsheets evaluate fields that begin with =, +, - or @.
     let isFormula = value.utf8.first { $0 > 32 }.map { "=+-@".utf8.contains($0) } ?? false
     let value = isFormula ? "'" + value : value
     let special = ",\"\n\r".utf8

@@ -2,11 +2,11 @@ import Determinism
 public import Outcomes
 import TemporalLogic
 
-/// The forms in which other programs read results.
+/// The output formats of `report --format`.
 public enum Export: String, CaseIterable, Sendable {
-  /// Every figure of every case, one a row.
+  /// One row for each figure of each case.
   case csv
-  /// A JSON object for each case, one a line.
+  /// One line of JSON for each case.
   case jsonl
   /// A table with a row for each case.
   case markdown
@@ -15,7 +15,7 @@ public enum Export: String, CaseIterable, Sendable {
   /// An HdrHistogram log, in microseconds.
   case hlog
 
-  /// A report in this form.
+  /// Renders `report` in this format.
   public func text(_ report: RunReport) -> String {
     switch self {
     case .csv: return FigureTable.csv(report)
@@ -33,15 +33,16 @@ public enum Export: String, CaseIterable, Sendable {
     case .markdown:
       let (title, table) = CaseTable.of(report.cases)
       let rows =
-        [table.columns.map(\.title), table.columns.map { $0.isRight ? "---:" : "---" }] + table.rows
+        [table.columns.map(\.title), table.columns.map { $0.isRightAligned ? "---:" : "---" }]
+        + table.rows
       return
-        "**\(Self.escaped(report.scenario))**: \(Self.escaped("\(report.conclusion). \(title)")):\n\n"
-        + rows.map { "| " + $0.map(Self.escaped).joined(separator: " | ") + " |\n" }.joined()
+        "**\(Self.escapeMarkdown(report.scenario))**: \(Self.escapeMarkdown("\(report.conclusion). \(title)")):\n\n"
+        + rows.map { "| " + $0.map(Self.escapeMarkdown).joined(separator: " | ") + " |\n" }.joined()
     case .junit:
-      var suites = report.cases.map { Self.suite($0, of: report) }
+      var suites = report.cases.map { Self.junitSuite($0, of: report) }
       if !report.isMet {
         let missing = report.missing.map { ($0, "planned, but there is no result" as String?) }
-        suites.append(Self.suite(report.scenario, [("status", report.conclusion)] + missing))
+        suites.append(Self.junitSuite(report.scenario, [("status", report.conclusion)] + missing))
       }
       return
         ("<?xml version='1.0' encoding='UTF-8'?>\n<testsuites>\n\(suites)</testsuites>\n" as Markup)
@@ -50,15 +51,15 @@ public enum Export: String, CaseIterable, Sendable {
     }
   }
 
-  /// Text that Markdown shows as it is, without HTML or links.
-  private static func escaped(_ text: String) -> String {
+  /// Escapes the characters that Markdown would interpret as formatting, HTML or links.
+  private static func escapeMarkdown(_ text: String) -> String {
     Text.printable(text).unicodeScalars.map { scalar -> String in
       if scalar == "<" { return "&lt;" }
       return ("\\`*[]|&".unicodeScalars.contains(scalar) ? "\\" : "") + String(scalar)
     }.joined()
   }
 
-  private static func suite(_ item: CaseReport, of report: RunReport) -> Markup {
+  private static func junitSuite(_ item: CaseReport, of report: RunReport) -> Markup {
     var tests: [(name: String, failure: String?)] = item.properties.map {
       ($0.name, $0.isExpected ? nil : "\($0.sentence(runs: item.runs)) \($0.replay ?? "")")
     }
@@ -72,10 +73,12 @@ public enum Export: String, CaseIterable, Sendable {
     if item.agreesWithRealSignatures == false {
       tests.append(("real signatures", "they give other verdicts"))
     }
-    return suite("\(report.scenario).\(item.name)", tests)
+    return junitSuite("\(report.scenario).\(item.name)", tests)
   }
 
-  private static func suite(_ name: String, _ tests: [(name: String, failure: String?)]) -> Markup {
+  private static func junitSuite(_ name: String, _ tests: [(name: String, failure: String?)])
+    -> Markup
+  {
     let cases = tests.map { test -> Markup in
       "<testcase classname='\(name)' name='\(test.name)'>\(test.failure.map { "<failure message='\($0)'/>" as Markup } ?? "")</testcase>\n"
     }
@@ -86,7 +89,8 @@ public enum Export: String, CaseIterable, Sendable {
 
 /// HdrHistogram's log format 1.3, with histograms in encoding V2.
 enum HistogramLog {
-  /// A line for each case and stage, tagged `case/stage`. What clients wait for also stands there without a tag.
+  /// Renders one line per case and stage, tagged `case/stage`. The end-to-end latency is also
+  /// written without a tag.
   static func text(_ report: RunReport) -> String {
     var text = "#[Histogram log format version 1.3]\n#[Values are microseconds of virtual time]\n"
     text +=
@@ -107,27 +111,28 @@ enum HistogramLog {
 
   private static func encoded(_ histogram: Histogram) -> [UInt8] {
     var (counts, next) = ([UInt8](), 0)
-    // Zigzag LEB128; a negative number stands for so many empty cells.
-    func put(_ zigzag: UInt64) {
+    // Zigzag LEB128. The value -n encodes n empty cells.
+    func appendVarint(_ zigzag: UInt64) {
       if zigzag < 128 { return counts.append(UInt8(zigzag)) }
       counts.append(UInt8(zigzag & 127) | 128)
-      put(zigzag >> 7)
+      appendVarint(zigzag >> 7)
     }
     for cell in histogram {
       let index = histogram.index(of: cell.lowest)
-      if index > next { put(UInt64(2 * (index - next) - 1)) }
-      put(cell.count << 1)
+      if index > next { appendVarint(UInt64(2 * (index - next) - 1)) }
+      appendVarint(cell.count << 1)
       next = index + 1
     }
-    // Cookie, length, index offset, digits; lowest and highest value, and the ratio to floating point.
+    // The header: cookie, length, index offset, digits, lowest and highest value, conversion ratio.
     let words: [UInt32] = [0x1C84_9313, UInt32(counts.count), 0, UInt32(histogram.digits.rawValue)]
     let range: [UInt64] = [1, max(histogram.max ?? 0, 2), Double(1).bitPattern]
-    let stream = zlib(words.flatMap(\.canonicalBytes) + range.flatMap(\.canonicalBytes) + counts)
+    let stream = zlibStream(
+      words.flatMap(\.canonicalBytes) + range.flatMap(\.canonicalBytes) + counts)
     return [0x1C84_9314, UInt32(stream.count)].flatMap(\.canonicalBytes) + stream
   }
 
-  /// A zlib stream of stored blocks (RFC 1950 and 1951). The counts are compact already, and so need no library.
-  private static func zlib(_ bytes: [UInt8]) -> [UInt8] {
+  /// Wraps `bytes` in an uncompressed zlib stream (RFC 1950 and 1951), which needs no library.
+  private static func zlibStream(_ bytes: [UInt8]) -> [UInt8] {
     var stream: [UInt8] = [0x78, 0x01]
     for start in stride(from: 0, to: bytes.count, by: 65_535) {
       let block = bytes[start...].prefix(65_535)
@@ -149,8 +154,8 @@ enum HistogramLog {
     for start in stride(from: 0, to: bytes.count, by: 3) {
       let group = bytes[start...].prefix(3)
       let bits: Int = group.reduce(0) { $0 << 8 | Int($1) } << (24 - 8 * group.count)
-      for place in 0..<4 {
-        text.append(place <= group.count ? digits[bits >> (18 - 6 * place) & 63] : "=")
+      for position in 0..<4 {
+        text.append(position <= group.count ? digits[bits >> (18 - 6 * position) & 63] : "=")
       }
     }
     return text

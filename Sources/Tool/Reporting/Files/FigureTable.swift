@@ -1,16 +1,15 @@
 public import Outcomes
 
-/// `figures.csv`: every figure of every case, one a row.
+/// Renders `figures.csv`, which has one row for each figure of each case.
 public enum FigureTable {
-  /// The names of the columns.
   public static let columns = [
     "case", "figure", "unit", "value", "bound", "expected", "tolerance", "met",
   ]
 
-  /// The table with its header; ends in a newline.
+  /// Returns the table with its header and a final newline.
   ///
-  /// Values are whole numbers in the unit given. A value is empty where the runs give none; the last four columns
-  /// are empty where nothing is expected.
+  /// Values are integers, or empty if not measured. The last four columns are empty if the figure
+  /// has no expectation.
   public static func csv(_ report: RunReport) -> String {
     var csv = CSV()
     csv.add(columns)

@@ -1,19 +1,19 @@
 import Determinism
 
-/// Names for files and folders, made of any text.
+/// Converts arbitrary text to safe file names.
 public enum FileName {
-  /// The longest name in bytes that is written out; file systems take 255.
-  static let longest = 200
+  /// Names with more bytes are shortened. File systems allow 255.
+  static let maxLength = 200
 
-  /// A name for a text: the same on every machine, and another for every other text.
+  /// Returns a portable file name. Different texts get different names.
   ///
-  /// Letters, digits and `-_=,+.` stay. All other bytes become `%` and two hexadecimal digits, and so does a dot that is
-  /// the first byte or follows another, so that no name is hidden or leads elsewhere. Of a long text the beginning is
-  /// kept, then `~` and the start of its SHA-256.
+  /// Letters, digits and `-_=,+.` are kept, and other bytes are percent-encoded. So is a leading or
+  /// repeated dot, which prevents hidden files and path traversal. A long name is truncated, and
+  /// ends in `~` and a hash.
   ///
   /// - Parameters:
-  ///   - text: The text.
-  ///   - empty: The name of the empty text; a text that would get this name is written otherwise.
+  ///   - text: The text to encode.
+  ///   - empty: The name that is reserved for the empty text.
   public static func of(_ text: String, empty: String = "default") -> String {
     if text.isEmpty { return empty }
     var bytes: [UInt8] = []
@@ -22,25 +22,25 @@ public enum FileName {
       let isDot = byte == UInt8(ascii: ".")
       let isHidden = isDot && previous == UInt8(ascii: ".")
       previous = byte
-      if (isPlain(byte) || isDot) && !isHidden {
+      if (isSafeCharacter(byte) || isDot) && !isHidden {
         bytes.append(byte)
       } else {
-        append(byte, to: &bytes)
+        appendPercentEncoded(byte, to: &bytes)
       }
     }
     var name = String(decoding: bytes, as: UTF8.self)
     if name == empty {
       bytes.removeFirst()
       var first: [UInt8] = []
-      append(empty.utf8.first ?? 0, to: &first)
+      appendPercentEncoded(empty.utf8.first ?? 0, to: &first)
       name = String(decoding: first + bytes, as: UTF8.self)
     }
-    guard bytes.count > longest else { return name }
+    guard bytes.count > maxLength else { return name }
     let hash = Array(SHA256.hash(text.utf8).prefix(16)).hex
-    return String(decoding: bytes.prefix(longest - 40), as: UTF8.self) + "~" + hash
+    return String(decoding: bytes.prefix(maxLength - 40), as: UTF8.self) + "~" + hash
   }
 
-  private static func isPlain(_ byte: UInt8) -> Bool {
+  private static func isSafeCharacter(_ byte: UInt8) -> Bool {
     switch byte {
     case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
       UInt8(ascii: "0")...UInt8(ascii: "9"):
@@ -49,7 +49,7 @@ public enum FileName {
     }
   }
 
-  private static func append(_ byte: UInt8, to bytes: inout [UInt8]) {
+  private static func appendPercentEncoded(_ byte: UInt8, to bytes: inout [UInt8]) {
     let digits = Array("0123456789ABCDEF".utf8)
     bytes += [UInt8(ascii: "%"), digits[Int(byte >> 4)], digits[Int(byte & 15)]]
   }

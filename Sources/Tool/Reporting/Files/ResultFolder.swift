@@ -1,48 +1,45 @@
 import Determinism
 public import Outcomes
 
-/// The folder of a result: where it stands and what is in it, for someone else to write.
+/// The path and the files of a result folder, in memory. The caller writes them to disk.
 public struct ResultFolder: Sendable {
-  /// A file of the folder.
+  /// A file's name and contents.
   public struct File: Equatable, Sendable {
-    /// Its name.
     public var name: String
-    /// What is in it.
     public var bytes: [UInt8]
 
-    /// A file that was read.
     public init(_ name: String, _ bytes: [UInt8]) { (self.name, self.bytes) = (name, bytes) }
 
     init(_ name: String, _ text: String) { self.init(name, Array(text.utf8)) }
   }
 
-  /// The path below the folder of all results: `<scenario>/<variant>/<case>/<seed>`.
+  /// The path under the results folder: `<scenario>/<variant>/<case>/<seed>`.
   ///
-  /// A seed sweep stands under the range of its seeds, `1-200`; what the command line has changed goes with the
-  /// case, `n=4,mutant=skipWAL`. The path depends on nothing else, so a second run finds the first.
+  /// A seed sweep uses its range, such as `1-200`. Overrides are appended to the case, as in
+  /// `n=4,mutant=skipWAL`. So repeating a command gives the same path.
   public let path: String
   /// The files in the order in which they are to be written.
   public let files: [File]
 
-  /// The file that holds the command, and the seal of all.
+  /// The file that holds the command, and a checksum of the whole folder.
   public static let commandFile = "run.txt"
-  /// The names that its other files can have.
+  /// All other file names that a result folder can contain.
   public static let otherFiles =
     ["result.json", "report.txt", "report.html", "figures.csv", recordFile]
     + TraceForm.allCases.map(\.fileName)
   /// The file that holds the plan and the whole result, histograms included.
   public static let recordFile = "record.bin"
 
-  /// A folder with one record and its command.
+  /// Creates a folder that holds only ``recordFile`` and ``commandFile``.
   public init(record: [UInt8], at path: String, settings: RunSettings) {
     self.init(path, settings, [File(Self.recordFile, record)])
   }
 
-  /// Where the result of a case stands.
+  /// Returns the folder's path for a case and a range of seeds.
   public static func path(
     scenario: String, variant: String, caseName: String, changes: [String], from: UInt64, to: UInt64
   ) -> String {
-    // A scenario's only case is called `default` unless it has a name, and so is its folder.
+    // An unnamed case is called `default`. That name is dropped if there are overrides.
     let name = caseName == "default" ? [] : [caseName]
     return [
       FileName.of(scenario), FileName.of(variant),
@@ -51,33 +48,33 @@ public struct ResultFolder: Sendable {
     ].joined(separator: "/")
   }
 
-  /// What the name of a folder ends with if not all seeds ran, so that it does not replace a whole result.
+  /// The folder suffix of an incomplete run, which keeps it from replacing a complete result.
   public static func suffix(of report: RunReport) -> String {
     report.isCut ? ".interrupted" : report.hasFailedFast ? ".partial" : ""
   }
 
-  /// The result of one case.
+  /// Creates the folder for one case of `run`.
   ///
   /// - Parameters:
-  ///   - report: The report; its other cases are left out.
-  ///   - index: The case.
+  ///   - report: The report of the scenario.
+  ///   - index: The index of the case in `report`.
   ///   - exit: The exit code for this case alone.
-  ///   - changes: What the command line has changed about the scenario, `key=value`.
-  ///   - settings: The command of the case, for `run.txt`.
-  ///   - record: The content of the ``recordFile``.
-  ///   - trace: The trace, where one is asked for or something failed.
-  ///   - form: A form of the trace besides text and JSON Lines.
-  ///   - page: The page, where one is asked for.
+  ///   - changes: The command line's overrides, as `key=value`.
+  ///   - settings: The contents of `run.txt`.
+  ///   - record: The contents of ``recordFile``.
+  ///   - trace: The events to write as text and JSON Lines.
+  ///   - form: An additional trace format.
+  ///   - page: The contents of `report.html`.
   public init(
     _ report: RunReport, case index: Int, exit: Int, changes: [String] = [], settings: RunSettings,
     record: [UInt8] = [], trace: [TraceEntry]? = nil, form: TraceForm? = nil, page: Page? = nil
   ) {
     var report = report
     report.cases = [report.cases[index]]
-    let place = Self.path(
+    let basePath = Self.path(
       scenario: report.scenario, variant: report.variant, caseName: report.cases[0].name,
       changes: changes, from: report.seeds.first, to: report.seeds.last)
-    let path = place + Self.suffix(of: report)
+    let path = basePath + Self.suffix(of: report)
     let document = RunDocument([report], exit: exit)
     var files = [
       File("result.json", document.json(command: "run", isPretty: true)),
@@ -86,22 +83,19 @@ public struct ResultFolder: Sendable {
       File(Self.recordFile, record),
     ]
     if let page { files.append(File("report.html", page.html)) }
-    for each in TraceForm.allCases where [.text, .jsonl, form].contains(each) {
-      var writer = TraceWriter(each)
-      if let trace { files.append(File(each.fileName, writer.finish(trace, of: report.cases[0]))) }
+    for format in TraceForm.allCases where [.text, .jsonl, form].contains(format) {
+      var writer = TraceWriter(format)
+      if let trace {
+        files.append(File(format.fileName, writer.finish(trace, of: report.cases[0])))
+      }
     }
     self.init(path, settings, files)
   }
 
-  /// The result of an exploration. It stands where a seed would, as `check`.
+  /// Creates the folder for a result of `check`. Its path has `check` in place of a seed.
   ///
-  /// What the search cost is left out, so that a second one gives the same files.
-  ///
-  /// - Parameters:
-  ///   - document: What was found.
-  ///   - exit: The exit code.
-  ///   - changes: The case, and the options that decide the result, `key=value`.
-  ///   - settings: The command, for `run.txt`.
+  /// CPU time and peak memory are omitted, so that the files are reproducible. `changes` lists the
+  /// case and the options that affect the result, as `key=value`.
   public init(_ document: CheckDocument, exit: Int, changes: [String], settings: RunSettings) {
     var document = document
     (document.cpuUs, document.peakBytes, document.saved) = (0, 0, nil)

@@ -1,30 +1,30 @@
 import Determinism
 
-/// A last line by which a text is known to be as the program wrote it. What somebody has changed since is theirs.
+/// A checksum in the last line of a generated file. It detects damage and edits by the user.
 public enum Seal {
-  private static let word = " seal "
+  private static let marker = " seal "
 
-  /// A text with its seal.
+  /// Returns `text` followed by a comment line with its checksum.
   ///
   /// - Parameters:
-  ///   - text: The text, which ends its last line.
-  ///   - comment: What begins a comment in it, such as `#`.
-  ///   - others: Files that belong to it, and are sealed with it.
+  ///   - text: The file's contents, ending in a newline.
+  ///   - comment: The file's comment marker, such as `#`.
+  ///   - others: Further files that the checksum covers.
   public static func sealed(
     _ text: String, comment: String, with others: [ResultFolder.File] = []
   ) -> String {
-    "\(text)\(comment)\(word)\(digest(of: Array(text.utf8), others))\(comment == "<!--" ? " -->" : "")\n"
+    "\(text)\(comment)\(marker)\(digest(of: Array(text.utf8), others))\(comment == "<!--" ? " -->" : "")\n"
   }
 
-  /// Whether a text has a seal, and nothing of it was changed since, or of the files that belong to it.
+  /// Whether `bytes` ends in a checksum line that matches the text before it and `others`.
   public static func isIntact(_ bytes: [UInt8], with others: [ResultFolder.File] = []) -> Bool {
     let newline = UInt8(ascii: "\n")
     guard bytes.last == newline,
       let end = bytes.dropLast().lastIndex(of: newline)
     else { return false }
     let (text, line) = (Array(bytes[...end]), bytes[(end + 1)...].dropLast())
-    return line.dropLast(line.starts(with: "<!--".utf8) ? 4 : 0).suffix(word.utf8.count + 64)
-      .elementsEqual("\(word)\(digest(of: text, others))".utf8)
+    return line.dropLast(line.starts(with: "<!--".utf8) ? 4 : 0).suffix(marker.utf8.count + 64)
+      .elementsEqual("\(marker)\(digest(of: text, others))".utf8)
   }
 
   private static func digest(of text: [UInt8], _ others: [ResultFolder.File]) -> String {
@@ -37,7 +37,7 @@ public enum Seal {
 }
 
 extension [UInt8] {
-  /// Two digits for each byte.
+  /// The bytes in lower-case hexadecimal.
   var hex: String {
     map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
   }

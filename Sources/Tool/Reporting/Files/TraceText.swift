@@ -1,9 +1,8 @@
 public import Outcomes
 
-/// The forms of a trace for people and for programs that read lines.
+/// Renders a trace as plain text or as JSON Lines.
 public enum TraceText {
-  /// One event a line, with the Byzantine node's behaviours that forged its message, if any, and the facts that it
-  /// let the properties know indented below; columns are aligned.
+  /// Renders one aligned line per event. Forgeries, facts and drops are indented below it.
   ///
   /// ```text
   /// #12  25.000 ms  deliver PREPARE  replica 1 → replica 0  view 0 slot 1  132 bytes  9f3a21c07d11
@@ -44,7 +43,7 @@ public enum TraceText {
     return text
   }
 
-  /// One JSON object a line; the fingerprint of the payload is a string of sixteen hexadecimal digits.
+  /// Renders one JSON object per line. The payload's fingerprint has 16 hexadecimal digits.
   public static func jsonLines(_ entries: [TraceEntry]) -> String {
     var text = ""
     for entry in entries {

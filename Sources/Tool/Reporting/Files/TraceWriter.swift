@@ -1,10 +1,10 @@
 public import Outcomes
 
-/// The forms of a trace.
+/// The output formats of `replay --trace`.
 public enum TraceForm: String, CaseIterable, Sendable {
-  /// A line for each event, for people.
+  /// One human-readable line per event.
   case text
-  /// A JSON object for each event, one a line.
+  /// One line of JSON per event.
   case jsonl
   /// A space-time diagram of the violation, or else of the last events.
   case svg
@@ -17,27 +17,26 @@ public enum TraceForm: String, CaseIterable, Sendable {
   /// The happens-before graph, for Graphviz.
   case dot
 
-  /// Its name in a folder of results.
+  /// The name of the trace file in a result folder.
   public var fileName: String {
     "trace." + (self == .text ? "txt" : rawValue)
       + (self == .perfetto || self == .itf ? ".json" : "")
   }
 }
 
-/// Turns the events of a run into text as they come.
+/// Renders a trace incrementally, while the run is in progress.
 public struct TraceWriter: Sendable {
   private let form: TraceForm
   private var nodes: [String] = []
-  /// Of each event, what the events that it causes need to know.
+  /// The node, time and vector clock of every event so far, to link deliveries to their sends.
   private var past: [(node: Int, microseconds: UInt64, clock: [UInt32])] = []
   private var clocks: [[UInt32]] = []
   private var last: [TraceEntry] = []
   private var hasBegun = false
 
-  /// A writer before the first event.
   public init(_ form: TraceForm) { self.form = form }
 
-  /// The text of the next events. Events come in order, from the first on, with their causes.
+  /// Renders the next events. All events of the run must be passed, in order, with their causes.
   public mutating func add(_ entries: [TraceEntry]) -> String {
     defer { hasBegun = true }
     let head = hasBegun ? "" : frame.head
@@ -47,14 +46,14 @@ public struct TraceWriter: Sendable {
     case .svg:
       last = (last + entries).suffix(SpaceTimeDiagram.maxEvents)
       return ""
-    case .perfetto: return head + entries.map { perfetto($0) }.joined()
-    case .shiviz: return head + entries.map { shiviz($0) }.joined()
-    case .itf: return head + entries.map(Self.itf).joined()
-    case .dot: return head + entries.map(Self.dot).joined()
+    case .perfetto: return head + entries.map { renderPerfetto($0) }.joined()
+    case .shiviz: return head + entries.map { renderShiViz($0) }.joined()
+    case .itf: return head + entries.map(Self.renderITF).joined()
+    case .dot: return head + entries.map(Self.renderDot).joined()
     }
   }
 
-  /// The text of the last events, and what ends the trace of a case's one run.
+  /// Renders the final events and the format's footer. `item` is the report of the traced run.
   public mutating func finish(_ entries: [TraceEntry], of item: CaseReport) -> String {
     let text = add(entries) + frame.tail
     guard form == .svg else { return text }
@@ -70,7 +69,7 @@ public struct TraceWriter: Sendable {
         #"{"traceEvents":[{"ph":"M","pid":1,"name":"process_name","args":{"name":"cluster"}}"#,
         "\n]}\n"
       )
-    // The pattern by which ShiViz reads an event, and an empty line for a single execution.
+    // ShiViz's header: a regular expression for events, then an empty execution delimiter.
     case .shiviz: (#"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)"# + "\n\n", "")
     case .itf:
       (
@@ -87,10 +86,10 @@ public struct TraceWriter: Sendable {
     return json.text
   }
 
-  /// Notes an event.
+  /// Records an event.
   ///
-  /// - Returns: The number of its node, and the position in `past` of the event that sent its message.
-  private mutating func note(_ entry: TraceEntry) -> (node: Int, origin: Int?) {
+  /// - Returns: The index of its node and, for a delivery, the index in `past` of the send event.
+  private mutating func record(_ entry: TraceEntry) -> (node: Int, origin: Int?) {
     let node = nodes.firstIndex(of: entry.node) ?? nodes.count
     if node == nodes.count {
       nodes.append(entry.node)
@@ -101,7 +100,7 @@ public struct TraceWriter: Sendable {
     return (node, entry.from != nil && origin >= 0 ? origin : nil)
   }
 
-  private mutating func perfetto(_ entry: TraceEntry) -> String {
+  private mutating func renderPerfetto(_ entry: TraceEntry) -> String {
     func event(_ phase: String, _ node: Int, _ time: UInt64, _ name: String, _ more: String)
       -> String
     {
@@ -109,7 +108,7 @@ public struct TraceWriter: Sendable {
         + #"{"ph":"\#(phase)","pid":1,"tid":\#(node + 2),"ts":\#(time),"cat":"step","name":\#(Self.quoted(name)),\#(more)}"#
     }
     let known = nodes.count
-    let (node, origin) = note(entry)
+    let (node, origin) = record(entry)
     var text =
       node < known
       ? "" : event("M", node, 0, "thread_name", #""args":{"name":\#(Self.quoted(entry.node))}"#)
@@ -124,20 +123,20 @@ public struct TraceWriter: Sendable {
       + event("f", node, entry.microseconds, entry.label, #""id":\#(entry.step),"bp":"e""#)
   }
 
-  private mutating func shiviz(_ entry: TraceEntry) -> String {
-    func host(_ name: String) -> String { String(name.map { $0 == " " ? "-" : $0 }) }
-    let (node, origin) = note(entry)
+  private mutating func renderShiViz(_ entry: TraceEntry) -> String {
+    func hostName(_ name: String) -> String { String(name.map { $0 == " " ? "-" : $0 }) }
+    let (node, origin) = record(entry)
     var clock = clocks[node] + repeatElement(0, count: nodes.count - clocks[node].count)
     let sent: [UInt32] = origin.map { past[$0].clock } ?? []
     for (other, time) in sent.enumerated() { clock[other] = max(clock[other], time) }
     clock[node] += 1
     (clocks[node], past[past.count - 1].clock) = (clock, clock)
-    let times = zip(nodes, clock).filter { $1 > 0 }.map { "\(Self.quoted(host($0))):\($1)" }
-    return "\(host(entry.node)) {\(times.joined(separator: ","))}\n"
+    let times = zip(nodes, clock).filter { $1 > 0 }.map { "\(Self.quoted(hostName($0))):\($1)" }
+    return "\(hostName(entry.node)) {\(times.joined(separator: ","))}\n"
       + Text.short(([entry.input] + entry.facts).joined(separator: "; ")) + "\n"
   }
 
-  private static func itf(_ entry: TraceEntry) -> String {
+  private static func renderITF(_ entry: TraceEntry) -> String {
     var json = JSONWriter()
     json.object { json in
       json.object("#meta") { $0.member("index", entry.step - 1) }
@@ -149,7 +148,7 @@ public struct TraceWriter: Sendable {
     return (entry.step == 1 ? "\n" : ",\n") + json.text
   }
 
-  private static func dot(_ entry: TraceEntry) -> String {
+  private static func renderDot(_ entry: TraceEntry) -> String {
     var text =
       "  e\(entry.step) [label=\(quoted("\(entry.node): \(entry.input)")), group=\(quoted(entry.node))];\n"
     guard let causes = entry.causes else { return text }

@@ -2,32 +2,27 @@ public import Diagnostics
 
 /// The JSON document of `bench`.
 public struct BenchDocument: Sendable {
-  /// One row per measurement.
   public var rows: [Row]
 
-  /// A document of measurements.
   public init(rows: [Row]) { self.rows = rows }
 
-  /// One measurement, perhaps beside a peer's in the same run.
+  /// One benchmark result, optionally compared with another tool (the peer).
   public struct Row: Equatable, Sendable {
-    /// What was measured.
     public var name: String
-    /// What is counted, such as `events/CPU s`.
+    /// The unit, such as `events/CPU s`.
     public var unit: String
-    /// Our figure.
+    /// Nocturne's result.
     public var ours: UInt64
-    /// The peer's figure; nil without a peer.
+    /// The result of the tool that is compared, if any.
     public var peer: UInt64?
-    /// The peer.
     public var peerName: String?
-    /// The ratio of the two in thousandths, better above 1,000.
+    /// The ratio of the two results in thousandths. Above 1,000, Nocturne is better.
     public var ratioMilli: UInt64?
-    /// The ratio, or the figure, that is asked for, in thousandths; nil where nothing is.
+    /// The target for the ratio, or for the result itself, in thousandths.
     public var gateMilli: UInt64?
-    /// Whether the gate is met; nil without one.
+    /// Whether the target is met; nil if there is none.
     public var isMet: Bool?
 
-    /// A measurement without a peer and without a gate.
     public init(name: String, unit: String, ours: UInt64) {
       self.name = name
       self.unit = unit
@@ -35,7 +30,6 @@ public struct BenchDocument: Sendable {
     }
   }
 
-  /// The document.
   public func json(exit: Int, diagnostics: [Diagnostic] = []) -> String {
     var json = JSONWriter()
     json.envelope(command: "bench", exit: exit, diagnostics: diagnostics) { json in

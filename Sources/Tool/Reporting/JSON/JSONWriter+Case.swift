@@ -3,7 +3,7 @@ import Outcomes
 import TemporalLogic
 
 extension JSONWriter {
-  /// The members of a case, in the order that is promised; what was added later comes last.
+  /// Writes a case. The key order is part of the interface: append new keys at the end.
   mutating func members(of item: CaseReport) {
     member("case", item.name)
     object("parameters") { json in
@@ -20,7 +20,7 @@ extension JSONWriter {
         json.object(latency.stage) { $0.members(of: latency) }
       }
     }
-    object("load") { $0.load(of: item) }
+    object("load") { $0.writeLoad(of: item) }
     array("faults") { json in
       for fault in item.faults { json.object { $0.members(of: fault) } }
     }
@@ -51,10 +51,10 @@ extension JSONWriter {
     }
     member("limit", item.limit)
     member("replay", item.replay)
-    details(of: item)
+    writeDetails(of: item)
   }
 
-  private mutating func load(of item: CaseReport) {
+  private mutating func writeLoad(of item: CaseReport) {
     member("model", item.loadModel)
     member("offered", item.load.offered)
     member("admitted", item.load.admitted)
@@ -69,7 +69,7 @@ extension JSONWriter {
     member("missed", item.load.missed)
   }
 
-  private mutating func details(of item: CaseReport) {
+  private mutating func writeDetails(of item: CaseReport) {
     members(of: item.drawn, "drawn")
     members(of: item.computed, "computed")
     let lists = [
@@ -130,7 +130,7 @@ extension JSONWriter {
     member("longestGapUs", window.longestGap?.microseconds)
   }
 
-  /// An array for each figure, with an element for each window. Latencies are 0 where nothing completed.
+  /// Writes one array per metric, indexed by window. Latencies are 0 if no request completed.
   private mutating func members(of series: TimeSeries) {
     member("windowUs", series.widthUs)
     for column in TimeSeries.columns {
@@ -140,7 +140,7 @@ extension JSONWriter {
     }
   }
 
-  /// What a seed has drawn, or the system has worked out, by path; nothing where there is nothing.
+  /// Writes an object that maps paths to values, unless `values` is empty.
   private mutating func members(of values: [DrawnValue], _ name: String) {
     if values.isEmpty { return }
     object(name) { json in

@@ -2,18 +2,18 @@ public import Diagnostics
 
 /// The version of this program, as `version` and every JSON document give it.
 public enum ProductVersion {
-  /// Semantic: a change that breaks the command line or its JSON changes the first number.
+  /// A semantic version. A breaking change to the command line or its JSON raises the major number.
   public static let text = "0.1.0"
 }
 
 extension JSONWriter {
-  /// The object that every command prints with `--json`.
+  /// Writes the top-level object that every command prints with `--json`.
   ///
   /// - Parameters:
-  ///   - command: The command's word; nil, hence null, when the line had none.
+  ///   - command: The subcommand; nil if the command line had none.
   ///   - exit: The exit code.
-  ///   - diagnostics: What was found in the input, or in the command line.
-  ///   - body: The command's own members, which come before the diagnostics.
+  ///   - diagnostics: The errors and warnings about the input or the command line.
+  ///   - body: Writes the subcommand's own keys.
   public mutating func envelope(
     command: String?, exit: Int, diagnostics: [Diagnostic] = [],
     _ body: (inout JSONWriter) -> Void = { _ in }
@@ -30,7 +30,6 @@ extension JSONWriter {
     }
   }
 
-  /// A diagnostic, in the form that it has everywhere.
   public mutating func element(_ diagnostic: Diagnostic) {
     object { json in
       json.member("file", diagnostic.file)

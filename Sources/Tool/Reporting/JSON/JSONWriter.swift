@@ -1,7 +1,6 @@
 /// Writes one JSON document with its keys in the order given.
 ///
-/// The document grows by the calls made; commas, escapes and layout are the writer's business.
-/// Numbers are integers, written in full whatever their width.
+/// The writer adds commas, escapes and indentation. Numbers are integers of any width.
 ///
 /// ```swift
 /// var json = JSONWriter()
@@ -19,130 +18,111 @@ public struct JSONWriter: Sendable {
   private var depth = 0
   private var isFirst = true
 
-  /// A writer for one document.
-  ///
-  /// - Parameter isPretty: One member or element a line, indented by two spaces, instead of all
-  ///   in one line without spaces.
+  /// Creates a writer. With `isPretty`, the output is indented; otherwise it is a single line.
   public init(isPretty: Bool = false) {
     self.isPretty = isPretty
   }
 
-  // MARK: The whole document, or one element of an array
+  // MARK: Top-level values and array elements
 
-  /// An object whose members the closure writes.
   public mutating func object(_ members: (inout JSONWriter) -> Void) {
-    separate()
-    nest("{", "}", members)
+    writeSeparator()
+    writeNested("{", "}", members)
   }
 
-  /// An array whose elements the closure writes.
   public mutating func array(_ elements: (inout JSONWriter) -> Void) {
-    separate()
-    nest("[", "]", elements)
+    writeSeparator()
+    writeNested("[", "]", elements)
   }
 
-  /// An integer.
   public mutating func element(_ value: some BinaryInteger) {
-    separate()
+    writeSeparator()
     text += String(value)
   }
 
-  /// A string.
   public mutating func element(_ value: String) {
-    separate()
-    quote(value)
+    writeSeparator()
+    writeQuoted(value)
   }
 
-  /// A string, or null.
   public mutating func element(_ value: String?) {
     guard let value else { return null() }
     element(value)
   }
 
-  /// True or false.
   public mutating func element(_ value: Bool) {
-    separate()
+    writeSeparator()
     text += value ? "true" : "false"
   }
 
-  /// Null.
   public mutating func null() {
-    separate()
+    writeSeparator()
     text += "null"
   }
 
   // MARK: Members of an object
 
-  /// A member that is an object.
   public mutating func object(_ key: String, _ members: (inout JSONWriter) -> Void) {
-    name(key)
-    nest("{", "}", members)
+    writeKey(key)
+    writeNested("{", "}", members)
   }
 
-  /// A member that is an array.
   public mutating func array(_ key: String, _ elements: (inout JSONWriter) -> Void) {
-    name(key)
-    nest("[", "]", elements)
+    writeKey(key)
+    writeNested("[", "]", elements)
   }
 
-  /// A member that is an array of strings.
   public mutating func array(_ key: String, of values: [String]) {
     array(key) { json in
       for value in values { json.element(value) }
     }
   }
 
-  /// An integer member.
   public mutating func member(_ key: String, _ value: some BinaryInteger) {
-    name(key)
+    writeKey(key)
     text += String(value)
   }
 
-  /// An integer member, or null.
   public mutating func member<Number: BinaryInteger>(_ key: String, _ value: Number?) {
     guard let value else { return null(key) }
     member(key, value)
   }
 
-  /// A string member.
   public mutating func member(_ key: String, _ value: String) {
-    name(key)
-    quote(value)
+    writeKey(key)
+    writeQuoted(value)
   }
 
-  /// A string member, or null.
   public mutating func member(_ key: String, _ value: String?) {
     guard let value else { return null(key) }
     member(key, value)
   }
 
-  /// A member that is true or false.
   public mutating func member(_ key: String, _ value: Bool) {
-    name(key)
+    writeKey(key)
     text += value ? "true" : "false"
   }
 
-  /// A member that is null.
   public mutating func null(_ key: String) {
-    name(key)
+    writeKey(key)
     text += "null"
   }
 
   // MARK: Layout
 
-  private mutating func separate() {
+  private mutating func writeSeparator() {
     if !isFirst { text += "," }
     isFirst = false
     if depth > 0 { breakLine() }
   }
 
-  private mutating func name(_ key: String) {
-    separate()
-    quote(key)
+  private mutating func writeKey(_ key: String) {
+    writeSeparator()
+    writeQuoted(key)
     text += isPretty ? ": " : ":"
   }
 
-  private mutating func nest(
+  private mutating func writeNested(
     _ open: String, _ close: String, _ content: (inout JSONWriter) -> Void
   ) {
     text += open
@@ -159,8 +139,8 @@ public struct JSONWriter: Sendable {
     if isPretty { text += "\n" + String(repeating: "  ", count: depth) }
   }
 
-  /// Quotes a string; only what RFC 8259 §7 demands is escaped, so other text stays readable.
-  private mutating func quote(_ value: String) {
+  /// Writes a string literal. Escapes only the characters that RFC 8259 §7 requires.
+  private mutating func writeQuoted(_ value: String) {
     text += "\""
     for scalar in value.unicodeScalars {
       switch scalar {

@@ -1,31 +1,22 @@
 public import Diagnostics
 
-/// The JSON document of `list`. What was not asked for is nil, and left out.
+/// The JSON document of `list`. Sections that are nil are omitted.
 public struct ListDocument: Sendable {
-  /// The scenarios found.
   public var scenarios: [ScenarioEntry]?
-  /// The systems, by name.
   public var systems: [String]?
-  /// The deliberately broken variants.
   public var mutants: [MutantEntry]?
-  /// The facts that properties of one system speak of.
+  /// The facts that a system's properties can refer to.
   public var propositions: [String]?
 
-  /// A list of nothing.
   public init() {}
 
   /// A scenario that can be run.
   public struct ScenarioEntry: Equatable, Sendable {
-    /// Its name.
     public var name: String
-    /// The system that it is about.
     public var system: String
-    /// The variants that it can run.
     public var variants: [String]
-    /// Its cases, by name.
     public var cases: [String]
 
-    /// An entry.
     public init(name: String, system: String, variants: [String], cases: [String]) {
       self.name = name
       self.system = system
@@ -34,16 +25,13 @@ public struct ListDocument: Sendable {
     }
   }
 
-  /// A variant with one guard or one constant changed.
+  /// A mutant: a version of a system with one planted bug.
   public struct MutantEntry: Equatable, Sendable {
-    /// Its name.
     public var name: String
-    /// The system that it changes.
     public var system: String
-    /// The property that it breaks.
+    /// The property that the mutant violates.
     public var breaks: String
 
-    /// An entry.
     public init(name: String, system: String, breaks: String) {
       self.name = name
       self.system = system
@@ -51,7 +39,6 @@ public struct ListDocument: Sendable {
     }
   }
 
-  /// The document.
   public func json(exit: Int = 0, diagnostics: [Diagnostic] = []) -> String {
     var json = JSONWriter()
     json.envelope(command: "list", exit: exit, diagnostics: diagnostics) { json in

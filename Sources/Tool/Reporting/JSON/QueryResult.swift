@@ -1,14 +1,12 @@
-/// The rows that a query of the results index gives.
+/// The result of an SQL query over the stored results.
 public struct QueryResult: Sendable {
-  /// The names of the columns.
   public let columns: [String]
   /// A cell for each column; nil for NULL.
   public var rows: [[String?]] = []
 
-  /// A result without rows.
   public init(columns: [String]) { self.columns = columns }
 
-  /// An aligned table.
+  /// The rows as an aligned text table.
   public var text: String {
     var table = TextTable(columns.map { .left(Text.printable($0)) })
     table.rows = rows.map { $0.map { Text.printable($0 ?? "-") } }

@@ -6,16 +6,12 @@ public import Outcomes
 public struct RunDocument: Sendable {
   /// One report per scenario of the command line.
   public var reports: [RunReport]
-  /// The exit code.
   public var exit: Int
-  /// What was found in the scenarios, or in the command line.
   public var diagnostics: [Diagnostic]
-  /// The state at a step, where `replay --until` asks for one.
+  /// The cluster's state at the step given to `replay --until`.
   public var stop: Stop?
 
-  /// A document about scenarios.
-  ///
-  /// With exit code 64 or 65 it is the envelope alone, with its diagnostics.
+  /// Creates the document. With exit code 64 or 65, only the diagnostics are written.
   public init(_ reports: [RunReport], exit: Int, diagnostics: [Diagnostic] = [], stop: Stop? = nil)
   {
     self.reports = reports
@@ -28,23 +24,19 @@ public struct RunDocument: Sendable {
   public struct Stop: Sendable {
     /// The step, counted from 1.
     public var step: UInt64
-    /// The state of each node in words, in the order of the cluster.
+    /// The printed state of each node, in node order.
     public var state: [(node: String, state: String)]
 
-    /// The state after a step.
     public init(step: UInt64, state: [(node: String, state: String)]) {
       self.step = step
       self.state = state
     }
   }
 
-  /// The document.
+  /// Renders the document for `command`, which is `run` or `replay`.
   ///
-  /// Several scenarios come as objects in an array `runs`; one comes as members of the document itself.
-  ///
-  /// - Parameters:
-  ///   - command: `run` or `replay`.
-  ///   - isPretty: Whether it is to be read by people too; it then ends in a newline.
+  /// A single scenario is written at the top level, and several go into the array `runs`. With
+  /// `isPretty`, the output is indented and ends in a newline.
   public func json(command: String, isPretty: Bool = false) -> String {
     var json = JSONWriter(isPretty: isPretty)
     let isRefused = exit == 64 || exit == 65 || (exit == 74 && reports.isEmpty)

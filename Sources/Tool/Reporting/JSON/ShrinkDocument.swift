@@ -1,19 +1,17 @@
 public import Diagnostics
 
-/// What `shrink` says of its work, as JSON and in words.
+/// The result of `shrink`, as JSON and as text.
 public struct ShrinkDocument: Sendable {
-  /// How large a failing run is, as far as its violation.
+  /// The size of a failing run, up to its violation.
   public struct Size: Equatable, Sendable {
-    /// Nodes of the cluster.
     public var nodes: Int
-    /// Faults that were done.
+    /// The number of injected faults.
     public var faults: UInt64
-    /// Inputs that nodes took, starts aside, and crashes.
+    /// The number of node inputs and crashes. Starts are not counted.
     public var steps: UInt64
-    /// Messages that arrived.
+    /// The number of delivered messages.
     public var messages: UInt64
 
-    /// A size.
     public init(nodes: Int, faults: UInt64, steps: UInt64, messages: UInt64) {
       self.nodes = nodes
       self.faults = faults
@@ -22,30 +20,24 @@ public struct ShrinkDocument: Sendable {
     }
   }
 
-  /// The scenario that was shrunk.
   public var scenario: String
-  /// Its case.
   public var caseName: String
-  /// The seed of the run.
   public var seed: UInt64
-  /// The property that is violated before and after.
+  /// The property that both the original and the shrunk run violate.
   public var property: String
-  /// Whether the result is a schedule of steps, rather than a run by time.
+  /// Whether the result is a scripted schedule rather than a timed scenario.
   public var isScripted: Bool
-  /// The run before.
   public var before: Size
-  /// The run after.
   public var after: Size
-  /// How many candidates were run.
+  /// The number of smaller runs that were tried.
   public var candidates: Int
-  /// The file that was written, if one was.
+  /// The path of the output file, if one was written.
   public var out: String?
-  /// Whether it stopped before nothing more could be left out.
+  /// Whether shrinking stopped before the run was minimal.
   public var isCut: Bool
-  /// Whether it stopped before a schedule was tried.
+  /// Whether shrinking stopped before it tried to convert the run to a scripted schedule.
   public var isUntried = false
 
-  /// What was done.
   public init(
     scenario: String, caseName: String, seed: UInt64, property: String, isScripted: Bool,
     before: Size, after: Size, candidates: Int, out: String?, isCut: Bool
@@ -62,7 +54,7 @@ public struct ShrinkDocument: Sendable {
     self.isCut = isCut
   }
 
-  /// The document; without a file that was written it holds the scenario itself.
+  /// Renders the JSON. `text` is the shrunk scenario, and is included if no file was written.
   public func json(exit: Int, text: String, diagnostics: [Diagnostic] = []) -> String {
     var json = JSONWriter()
     json.envelope(command: "shrink", exit: exit, diagnostics: diagnostics) { json in
@@ -81,14 +73,14 @@ public struct ShrinkDocument: Sendable {
     return json.text
   }
 
-  /// The document of a run that cannot be shrunk.
+  /// Renders the JSON for a run that cannot be shrunk.
   public static func refusal(exit: Int, diagnostics: [Diagnostic]) -> String {
     var json = JSONWriter()
     json.envelope(command: "shrink", exit: exit, diagnostics: diagnostics)
     return json.text
   }
 
-  /// The figures in words.
+  /// The summary for the terminal, with the sizes before and after shrinking.
   public var text: String {
     var table = TextTable([.left(""), .right("before"), .right("after")])
     table.rows = [

@@ -4,17 +4,15 @@ public struct VersionDocument: Equatable, Sendable {
   public var configuration: String
   /// The processor that the program was built for.
   public var processor: String
-  /// The operating system that it was built for.
+  /// The operating system that the program was built for.
   public var system: String
 
-  /// What the program was built for.
   public init(configuration: String, processor: String, system: String) {
     self.configuration = configuration
     self.processor = processor
     self.system = system
   }
 
-  /// The document.
   public func json() -> String {
     var json = JSONWriter()
     json.envelope(command: "version", exit: 0) { json in

@@ -2,28 +2,23 @@ import Determinism
 public import Outcomes
 import TemporalLogic
 
-/// `report.html`: one file without scripts or requests, for screens of any width and for print.
+/// Renders `report.html`: a self-contained page without scripts, for any screen width and for
+/// print.
 public struct Page {
-  /// So many cases are shown in detail, so that the file stays small. The overview has more.
+  /// The maximum number of cases that are shown in detail. It keeps the file small.
   public static let maxCases = 40
 
   private let report: RunReport
   private let commands: [String]
   private let diagrams: [(name: String, diagram: SpaceTimeDiagram)]
 
-  /// A page.
-  ///
-  /// - Parameters:
-  ///   - report: The results.
-  ///   - commands: The command lines that made them.
-  ///   - diagrams: Pictures, each with the name of its case.
+  /// Creates the page. `commands` reproduce the report. Each diagram is named after its case.
   public init(
     _ report: RunReport, commands: [String], diagrams: [(name: String, diagram: SpaceTimeDiagram)]
   ) {
     (self.report, self.commands, self.diagrams) = (report, commands, diagrams)
   }
 
-  /// The file.
   public var html: String {
     let pictures = diagrams.enumerated().map { index, item -> Markup in
       let picture: Markup = "<div class='scroll'>\(item.diagram.markup)</div>"
@@ -43,13 +38,13 @@ public struct Page {
         ("latency", "Latency", latency),
         (
           "throughput", "Throughput",
-          "\(report.cases.count > 6 ? overview : "")\(each { $0.throughput })"
+          "\(report.cases.count > 6 ? overview : "")\(renderEachCase { $0.throughput })"
         ), ("faults", "Faults", faults),
         (
           "verdicts", "Verdicts",
-          "\(report.cases.count > 4 ? Self.note("\(report.cases.count(where: \.isMet)) of \(report.cases.count) cases are as expected.") : "")\(each { $0.verdicts })"
+          "\(report.cases.count > 4 ? Self.note("\(report.cases.count(where: \.isMet)) of \(report.cases.count) cases are as expected.") : "")\(renderEachCase { $0.verdicts })"
         ), ("diagram", "Space-time diagram", diagram),
-        ("again", "Get the same again", again),
+        ("again", "Reproduce", reproduction),
       ])
   }
 
@@ -57,7 +52,7 @@ public struct Page {
     let news = report.news.map { Text.short($0.sentence) }
     let lead = news.first ?? (report.isMet ? "No property is violated." : report.conclusion + ".")
     var html: Markup =
-      "<p class='lead \(report.isMet ? "met" : "unmet")'>\(lead) \(speed)</p>"
+      "<p class='lead \(report.isMet ? "met" : "unmet")'>\(lead) \(performanceSummary)</p>"
     let seeds = (report.seeds.count == 1 ? "Seed " : "Seeds ") + report.seeds.description
     html +=
       "<p><b>\(([seeds] + report.settings).joined(separator: ", ")): \(report.conclusion).</b> \(report.about)</p>"
@@ -71,7 +66,7 @@ public struct Page {
     if report.cases.allSatisfy({ $0.load.offered == 0 }) {
       return Self.note("No request was made.")
     }
-    return "\(Curves(report.cases)?.markup ?? "")\(each { $0.latency })"
+    return "\(SweepPlot(report.cases)?.markup ?? "")\(renderEachCase { $0.latency })"
   }
 
   private var overview: Markup {
@@ -81,9 +76,9 @@ public struct Page {
   }
 
   /// Latency and throughput in a sentence.
-  private var speed: String {
+  private var performanceSummary: String {
     let served = report.cases.map(\.measured).filter { $0.load.completed > 0 }
-    func range(_ values: [UInt64]) -> String {
+    func formatRange(_ values: [UInt64]) -> String {
       let (low, high) = (Quantity.tenths(values.min() ?? 0), Quantity.tenths(values.max() ?? 0))
       return low == high ? low : "\(low) to \(high)"
     }
@@ -91,14 +86,14 @@ public struct Page {
     if means.isEmpty { return "" }
     let bound = served.contains { $0.clientLatency?.unfinished.isEmpty == false } ? "at least " : ""
     return (served.count > 1 ? "Depending on the case, a" : "A")
-      + " client waits \(bound)\(range(means)) ms on average, at "
-      + "\(range(served.map(\.perSecondMilli))) requests a second."
+      + " client waits \(bound)\(formatRange(means)) ms on average, at "
+      + "\(formatRange(served.map(\.perSecondMilli))) requests a second."
   }
 
-  /// A part of each case. Of many cases each is folded, and those that failed come first.
-  private func each(_ part: (CaseView) -> Markup) -> Markup {
+  /// Renders one section for each case, failed cases first. More than four cases start collapsed.
+  private func renderEachCase(_ part: (CaseSections) -> Markup) -> Markup {
     let views = report.cases.enumerated().map {
-      CaseView(item: $1, index: $0, isAlone: report.cases.count == 1)
+      CaseSections(item: $1, index: $0, isOnlyCase: report.cases.count == 1)
     }
     if views.count == 1 { return part(views[0]) }
     let shown = (views.filter { !$0.item.isMet } + views.filter(\.item.isMet)).prefix(
@@ -122,10 +117,10 @@ public struct Page {
         + "Recovery lasts from the end of a fault until all earlier requests are answered, or from the start of a lasting "
         + "one until service resumes. Both are those of the slowest seed."
     )
-    return "\(each { $0.faults })\(note)"
+    return "\(renderEachCase { $0.faults })\(note)"
   }
 
-  private var again: Markup {
+  private var reproduction: Markup {
     var html: Markup = "<pre>\(commands.prefix(Self.maxCases).map { "\($0)\n" as Markup })</pre>"
     html += Self.note(
       "Nocturne \(ProductVersion.text), variant \(report.variant). Signatures: \(report.signaturesText). Times are computed "
@@ -141,7 +136,7 @@ public struct Page {
   }
 }
 
-// The parts that pages are made of.
+// MARK: HTML building blocks
 extension Page {
   static func document(
     _ title: String, answer: Markup, _ sections: [(id: String, title: String, body: Markup)]
@@ -173,7 +168,7 @@ extension Page {
 
   static func note(_ text: String) -> Markup { "<p class='note'>\(text)</p>" }
 
-  /// The colours are Okabe and Ito's, and no meaning rests on colour alone.
+  /// Uses the colour-blind-safe Okabe–Ito palette. No meaning depends on colour alone.
   private static let style: Markup = """
     :root{color-scheme:light dark;--paper:#fff;--ink:#1b1f24;--dim:#5c6570;--rule:#dde1e6;--tint:#f3f5f7;--blue:#0072b2;--bad:#c24a00}
     @media screen and (prefers-color-scheme:dark){:root{--paper:#14171c;--ink:#e6e9ed;--dim:#9aa4b0;--rule:#333a44;--tint:#1e232b;--blue:#56b4e9;--bad:#ff8f4d}}

@@ -1,62 +1,62 @@
-/// A line chart.
+/// A line chart in inline SVG.
 ///
-/// Positions are percentages and text keeps its size, so one picture serves a phone and a wide screen, and the page's
-/// style sheet colours it. The SVG of a plotting program has fixed colours, and text that shrinks with the picture.
+/// Positions are percentages, so the chart scales to any screen while its text keeps its size. The
+/// page's style sheet supplies the colours.
 struct Plot {
   /// A series. Each has its own colour and dash pattern.
   struct Line {
     var name: String
-    /// Nil leaves a gap.
+    /// A nil point leaves a gap in the line.
     var points: [(x: Double, y: Double)?]
-    /// The position of a point that is circled.
-    var ringed: Int?
+    /// The index of a point to highlight with a circle.
+    var highlightedIndex: Int?
   }
 
   var title: String
   var xTitle: String
   var lines: [Line]
-  /// The right end of the x axis, if the data shall not decide it.
+  /// The maximum of the x axis; nil to derive it from the data.
   var end: Double?
   /// Names for x = 0, 1, …, in place of numbers.
   var categories: [String] = []
   var bands: [(name: String, from: Double, until: Double)] = []
   var whiskers: [(x: Double, low: Double, high: Double)] = []
   /// Whether values that span more than a factor of 20 get a logarithmic axis.
-  var allowsLogarithm = false
+  var allowsLogScale = false
 
   var markup: Markup {
     let points = lines.flatMap(\.points).compactMap(\.self)
     let x = categories.isEmpty ? Axis(points.map(\.x), end: end) : Axis(categories)
-    let y = Axis(points.map(\.y) + whiskers.map(\.high), allowsLogarithm: allowsLogarithm)
-    func at(_ share: Double) -> String { Axis.text(share * 100, decimals: 2) }
-    var svg = shades(x)
+    let y = Axis(points.map(\.y) + whiskers.map(\.high), allowsLogScale: allowsLogScale)
+    func percentage(_ fraction: Double) -> String { Axis.text(fraction * 100, decimals: 2) }
+    var svg = renderBands(x)
     for (value, text) in y.ticks {
-      let height = at(1 - y.share(value))
+      let height = percentage(1 - y.fraction(value))
       svg +=
         "<line class='grid' x2='100%' y1='\(height)%' y2='\(height)%'/><text class='y' x='-6' y='\(height)%' dy='4'>\(text)</text>"
     }
     for (value, text) in x.ticks {
-      svg += "<text class='x' x='\(at(x.share(value)))%' y='100%' dy='20'>\(text)</text>"
+      svg += "<text class='x' x='\(percentage(x.fraction(value)))%' y='100%' dy='20'>\(text)</text>"
     }
     svg += "<text class='x' x='50%' y='100%' dy='38'>\(xTitle)</text>"
-    for (place, low, high) in whiskers {
-      let left = at(x.share(place))
+    for (xValue, low, high) in whiskers {
+      let left = percentage(x.fraction(xValue))
       svg +=
-        "<line class='whisker' x1='\(left)%' x2='\(left)%' y1='\(at(1 - y.share(low)))%' y2='\(at(1 - y.share(high)))%'/>"
+        "<line class='whisker' x1='\(left)%' x2='\(left)%' y1='\(percentage(1 - y.fraction(low)))%' y2='\(percentage(1 - y.fraction(high)))%'/>"
     }
     var legend: Markup = ""
     for (number, line) in lines.enumerated() {
       var (path, dots) = ("", [Markup]())
       for (index, point) in line.points.enumerated() {
         guard let point else { continue }
-        let (left, top) = (at(x.share(point.x)), at(1 - y.share(point.y)))
+        let (left, top) = (percentage(x.fraction(point.x)), percentage(1 - y.fraction(point.y)))
         let starts = index == 0 || line.points[index - 1] == nil
         let ends = index == line.points.count - 1 || line.points[index + 1] == nil
         path += "\(starts ? "M" : "L")\(left) \(top)"
         if line.points.count <= 16 || starts && ends {
           dots.append("<circle cx='\(left)%' cy='\(top)%' r='3'/>")
         }
-        if index == line.ringed {
+        if index == line.highlightedIndex {
           dots.append("<circle class='ring' cx='\(left)%' cy='\(top)%' r='8'/>")
         }
       }
@@ -70,11 +70,11 @@ struct Plot {
       "<figure><figcaption><b>\(title)\(scale)</b> \(legend)</figcaption><div class='plot'><svg role='img' aria-label='\(title)'>\(svg)</svg></div></figure>"
   }
 
-  /// The bands. One is named only if its name cannot touch the name before it, even on a phone.
-  private func shades(_ axis: Axis) -> Markup {
+  /// Renders the shaded bands. Omits labels that could overlap on a narrow screen.
+  private func renderBands(_ axis: Axis) -> Markup {
     var (svg, free): (Markup, Double) = ("", 0)
-    for (name, from, until) in bands where axis.share(from) < 1 {
-      let (left, right) = (axis.share(from) * 100, axis.share(until) * 100)
+    for (name, from, until) in bands where axis.fraction(from) < 1 {
+      let (left, right) = (axis.fraction(from) * 100, axis.fraction(until) * 100)
       svg +=
         "<rect class='band' x='\(Axis.text(left, decimals: 2))%' width='\(Axis.text(max(right - left, 0.3), decimals: 2))%' height='100%'><title>\(name)</title></rect>"
       let width = Double(name.count) * 2.8 + 2
@@ -86,7 +86,7 @@ struct Plot {
   }
 }
 
-/// A range of values with round ticks.
+/// A plot axis, with tick marks at round numbers.
 struct Axis {
   private(set) var ticks: [(value: Double, text: String)] = []
   private(set) var isLogarithmic = false
@@ -98,17 +98,19 @@ struct Axis {
     (low, high) = (-0.3, Double(names.count) - 0.7)
   }
 
-  init(_ values: [Double], end: Double? = nil, allowsLogarithm: Bool = false) {
-    let (least, most) = (values.min() ?? 0, end ?? values.max().flatMap { $0 > 0 ? $0 : nil } ?? 1)
+  init(_ values: [Double], end: Double? = nil, allowsLogScale: Bool = false) {
+    let (minimum, maximum) = (
+      values.min() ?? 0, end ?? values.max().flatMap { $0 > 0 ? $0 : nil } ?? 1
+    )
     let powers = sequence(first: 0.001) { $0 < 1e20 ? $0 * 10 : nil }
     var marks: [Double]
-    if allowsLogarithm, least >= 0.001, most > 20 * least {
+    if allowsLogScale, minimum >= 0.001, maximum > 20 * minimum {
       isLogarithmic = true
-      marks = powers.filter { $0 * 10 > least && $0 < most }
-      (low, high) = (marks[0], most * 1.2)
+      marks = powers.filter { $0 * 10 > minimum && $0 < maximum }
+      (low, high) = (marks[0], maximum * 1.2)
     } else {
-      let step = powers.flatMap { [$0, 2 * $0, 5 * $0] }.first { $0 * 5 >= most } ?? most
-      high = end ?? (most / step).rounded(.up) * step
+      let step = powers.flatMap { [$0, 2 * $0, 5 * $0] }.first { $0 * 5 >= maximum } ?? maximum
+      high = end ?? (maximum / step).rounded(.up) * step
       marks = Array(stride(from: 0, through: high + step / 1_000, by: step))
     }
     ticks = marks.map {
@@ -120,14 +122,14 @@ struct Axis {
     }
   }
 
-  /// Where a value lies, from 0 to 1.
-  func share(_ value: Double) -> Double {
+  /// The position of `value` along the axis, from 0 to 1.
+  func fraction(_ value: Double) -> Double {
     let value = min(max(value, low), high)
     return isLogarithmic
       ? Self.log(value / low) / Self.log(high / low) : (value - low) / (high - low)
   }
 
-  /// A number without trailing zeros.
+  /// Formats a number without trailing zeros.
   static func text(_ value: Double, decimals: Int = 3) -> String {
     var text = Quantity.thousandths(UInt64(min(max(value, 0) * 1_000, 1e19).rounded())).dropLast(
       3 - decimals)
@@ -135,7 +137,7 @@ struct Axis {
     return String(text.last == "." ? text.dropLast() : text)
   }
 
-  /// The natural logarithm by a series, because the last digits of the C library's differ between machines.
+  /// Approximates the natural logarithm. The C library's result differs between machines.
   private static func log(_ value: Double) -> Double {
     let z = (value.significand - 1) / (value.significand + 1)
     let square = z * z

@@ -1,12 +1,13 @@
 public import Outcomes
 
-/// Events as an SVG picture: a line for each node, time running down, an arrow for each message.
+/// An SVG diagram with a vertical line for each node and an arrow for each message.
 ///
-/// Each event has a row of its own, with its words to the right, so no two labels can overlap.
+/// Time runs down. Each event has its own row, so labels cannot overlap.
 ///
-/// - Source: Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System* (1978), figure 1.
+/// - Source: Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System* (1978),
+///   figure 1.
 public struct SpaceTimeDiagram {
-  /// How many events a diagram of a window has at most.
+  /// The maximum number of events in a diagram of the end of a trace.
   public static let maxEvents = 120
 
   private let entries: [TraceEntry]
@@ -16,24 +17,20 @@ public struct SpaceTimeDiagram {
   /// Pixels between two nodes.
   private let pitch: Int
 
-  /// The row from which all rows repeat for ever, in a lasso.
+  /// The row at which the loop of a lasso starts.
   var loop: Int?
 
   private static let (rowHeight, left, wordsWidth) = (22, 92, 500)
 
-  /// How a message fared. Each kind has a dash pattern of its own, so colour is not needed to tell them apart.
+  /// The kind of a message arrow. Each kind has its own colour and dash pattern.
   private enum Fate: String, CaseIterable {
     case delivered, byzantine = "Byzantine", late, duplicated, corrupted, dropped
   }
 
-  /// A diagram.
-  ///
-  /// - Parameters:
-  ///   - entries: Events in order, with their causes.
-  ///   - violating: The steps that are marked as the violation.
-  ///   - caption: A sentence above the picture.
+  /// Creates a diagram of `entries`, which must be in order and include their causes. The steps in
+  /// `violating` are highlighted.
   public init(_ entries: [TraceEntry], violating: [UInt64] = [], caption: String) {
-    // A first start that sends nothing shown says nothing.
+    // Hide a node's first start, unless it sends a message that the diagram shows.
     let entries = entries.filter { one in
       one.action != "start" || one.causes?.previous != 0 || violating.contains(one.step)
         || entries.contains { $0.from != nil && $0.causes?.origin == one.step }
@@ -49,19 +46,19 @@ public struct SpaceTimeDiagram {
     pitch = max(nodes.count <= 5 ? 92 : 76, 8 * (nodes.map(\.count).max() ?? 0) + 4)
   }
 
-  /// The causal history of a violation; nil if none was looked into.
+  /// Draws the causal history of a violation; nil if it was not computed.
   public init?(_ property: PropertySummary) {
     guard let past = property.past else { return nil }
     self.init(past.steps, violating: past.violating, caption: property.sentence(runs: 1))
   }
 
-  /// The causal history of a case's most important violation; nil if there is none.
+  /// Draws the causal history of the case's most important violation; nil if there is none.
   public init?(_ item: CaseReport) {
     guard let property = item.notable.first(where: { $0.past != nil }) else { return nil }
     self.init(property)
   }
 
-  /// A whole SVG document, which can also stand inside HTML.
+  /// A complete SVG document, which can also be embedded in HTML.
   public var svg: String { markup.text }
 
   private var top: Int { 58 + 18 * caption.count }
@@ -110,7 +107,7 @@ public struct SpaceTimeDiagram {
     return svg
   }
 
-  /// Rows under a partition, and those of the violation.
+  /// The background shading of the rows during a partition, and of the violating rows.
   private var bands: Markup {
     var svg: Markup = ""
     for (row, entry) in entries.enumerated()
@@ -133,7 +130,7 @@ public struct SpaceTimeDiagram {
     if earlier.contains(where: { $0.causes?.origin == origin && $0.payload == entry.payload }) {
       return .duplicated
     }
-    // Late: a message that left after it on the same link has overtaken it.
+    // A message is late if a later message on the same link has overtaken it.
     return earlier.contains { $0.causes?.origin ?? 0 > origin } ? .late : .delivered
   }
 
@@ -146,7 +143,8 @@ public struct SpaceTimeDiagram {
     }
     if let sender = entry.from, let fate = fate(row) {
       let origin = entry.causes?.origin ?? 0
-      // A message that left before the first row comes from the top; a scripted one arrives at once.
+      // A message sent before the first row starts at the top. An injected message has no send
+      // event, and starts just above its delivery.
       let start =
         entries.firstIndex { $0.step == origin }.map { (x(entries[$0].node), y($0)) }
         ?? (x(sender), origin == 0 ? here.1 - 8 : top)
@@ -174,7 +172,7 @@ public struct SpaceTimeDiagram {
   private func event(_ row: Int) -> Markup {
     var entry = entries[row]
     let y = y(row)
-    // The sending event knows which twin it was.
+    // Under Twins, only the send event identifies which copy of the node was the sender.
     if entry.from != nil, let origin = entries.first(where: { $0.step == entry.causes?.origin }) {
       entry.from = origin.node
     }
@@ -203,7 +201,7 @@ public struct SpaceTimeDiagram {
     return svg
   }
 
-  /// The colours are Okabe and Ito's, which people with any kind of colour vision can tell apart.
+  /// Uses the colour-blind-safe Okabe–Ito palette.
   private static let style: Markup = """
     .st{--paper:#fff;--ink:#1b1f24;--dim:#5c6570;--bad:#c24a00;--blue:#0072b2;font:12px system-ui,sans-serif}
     @media screen and (prefers-color-scheme:dark){.st{--paper:#14171c;--ink:#e6e9ed;--dim:#9aa4b0;--bad:#ff8f4d;--blue:#56b4e9}}

@@ -1,11 +1,11 @@
 import Determinism
 public import Outcomes
 
-/// Whether clients wait longer in one result than in a baseline, decided on the seeds that both have.
+/// Compares the performance of a result with a baseline, on the seeds that both have.
 ///
-/// Each seed gives a pair of medians, of 99th percentiles and of throughputs. `PairedTest` gives the statistics.
+/// Median latency, 99th percentile and throughput are each tested with a `PairedTest`.
 public struct Comparison: Sendable {
-  /// The answer, from the best to the worst.
+  /// The result of a comparison. The cases are ordered from best to worst.
   public enum Answer: String, CaseIterable, Sendable {
     /// Any difference is within the threshold.
     case noDifference = "no difference"
@@ -19,7 +19,7 @@ public struct Comparison: Sendable {
     case slower
   }
 
-  /// One figure of one case.
+  /// The comparison of one figure in one case.
   struct Row: Sendable {
     var name: String
     var figure: String
@@ -38,14 +38,10 @@ public struct Comparison: Sendable {
 
   private var rows: [Row] = []
   private let percent: Int
-  /// An answer that takes the place of the figures' answer, such as `failed`, and its reason.
+  /// An answer that overrides the statistics, such as `failed`, and the reason for it.
   public var objection: (answer: String, reason: String)?
 
-  /// Compares cases.
-  ///
-  /// - Parameters:
-  ///   - cases: The samples of each case in both results.
-  ///   - percent: The least difference that counts.
+  /// Compares each case with its baseline. Differences of up to `percent` percent are ignored.
   public init(
     _ cases: [(name: String, samples: [SeedSample], baseline: [SeedSample])], percent: Int
   ) {
@@ -53,19 +49,24 @@ public struct Comparison: Sendable {
     for (name, samples, baseline) in cases {
       let others = Dictionary(baseline.map { ($0.seed, $0) }) { first, _ in first }
       var figures = [("p50", \SeedSample.p50), ("p99", \.p99), ("throughput", \.perSecondMilli)]
-      // Refused requests are in no percentile, so a system that refuses the slow ones would look fast.
+      // Percentiles exclude refused requests, so a system that refuses slow requests would look
+      // fast.
       if (samples + baseline).contains(where: { $0.offeredMilli != 1_000 }) {
         figures.append(("offered/completed", \.offeredMilli))
       }
       for (figure, path) in figures {
-        let both = samples.compactMap { one in
-          others[one.seed].map { (one[keyPath: path], $0[keyPath: path]) }
+        let both = samples.compactMap { current in
+          others[current.seed].map { (current[keyPath: path], $0[keyPath: path]) }
         }
-        let pairs = both.compactMap { one, other in one.flatMap { one in other.map { (one, $0) } } }
+        let pairs = both.compactMap { current, other in
+          current.flatMap { current in other.map { (current, $0) } }
+        }
         var row = Row(name: name, figure: figure, seeds: pairs.count)
-        // All tests together err in 5 % of the comparisons at most (Bonferroni).
-        if !pairs.isEmpty { decide(&row, pairs, level: 0.05 / Double(figures.count * cases.count)) }
-        // No answer at all is slower than any answer.
+        // The Bonferroni correction keeps the family-wise error rate at 5 %.
+        if !pairs.isEmpty {
+          testSignificance(&row, pairs, level: 0.05 / Double(figures.count * cases.count))
+        }
+        // More seeds without any completed request than in the baseline counts as slower.
         if both.count(where: { $0.0 == nil }) > both.count(where: { $0.1 == nil }) {
           row.answer = .slower
         }
@@ -77,13 +78,13 @@ public struct Comparison: Sendable {
     }
   }
 
-  /// The worst answer.
+  /// The worst answer over all cases and figures.
   public var answer: Answer {
     let answers = rows.map(\.answer)
     return Answer.allCases.last(where: answers.contains) ?? .tooFewSeeds
   }
 
-  private func decide(_ row: inout Row, _ pairs: [(UInt64, UInt64)], level: Double) {
+  private func testSignificance(_ row: inout Row, _ pairs: [(UInt64, UInt64)], level: Double) {
     let count = Double(pairs.count)
     row.value = pairs.map { Double($0.0) }.reduce(0, +) / count
     row.baseline = pairs.map { Double($0.1) }.reduce(0, +) / count
@@ -93,7 +94,7 @@ public struct Comparison: Sendable {
       Double(test.interval.lowerBound) / 1e6, Double(test.interval.upperBound) / 1e6
     )
     let margin = Double(percent) / 100
-    // With so few pairs even the most one-sided result is not significant.
+    // With too few pairs, even the smallest possible p-value is not significant.
     if 2 / Double(1 << min(pairs.count, 30)) > level { return }
     if row.p <= level, abs(row.ratio - 1) > margin {
       row.answer = (row.ratio > 1) == row.isRate ? .faster : .slower
@@ -102,11 +103,11 @@ public struct Comparison: Sendable {
     }
   }
 
-  private static func milli(_ value: Double) -> UInt64 {
+  private static func thousandths(_ value: Double) -> UInt64 {
     UInt64(min(value * 1_000, 1e18).rounded())
   }
 
-  /// The answer, then a row for each figure.
+  /// Renders the overall answer, then a table with one row per figure.
   public func text(of subject: String, against baseline: String) -> String {
     var table = TextTable(
       [.left("case"), .left("figure")]
@@ -117,7 +118,7 @@ public struct Comparison: Sendable {
       let cells = [
         row.value / 1_000, row.baseline / 1_000, row.ratio, row.low, row.high, max(row.p, 0.001),
       ]
-      .map { row.seeds == 0 ? "-" : Quantity.thousandths(Self.milli($0)) }
+      .map { row.seeds == 0 ? "-" : Quantity.thousandths(Self.thousandths($0)) }
       return [
         Text.printable(row.name), row.figure, "\(row.seeds)", cells[0], cells[1], cells[2],
         "\(cells[3]) to \(cells[4])", cells[5], row.answer.rawValue,
@@ -129,7 +130,6 @@ public struct Comparison: Sendable {
       .joined(separator: "\n") + "\n"
   }
 
-  /// The same as a JSON document.
   public func json(exit: Int) -> String {
     var json = JSONWriter()
     json.envelope(command: "report", exit: exit, diagnostics: []) { json in
@@ -148,7 +148,7 @@ public struct Comparison: Sendable {
               ("lowMilli", row.low), ("highMilli", row.high), ("pMicro", row.p * 1_000),
             ]
             for (name, value) in numbers {
-              json.member(name, row.seeds == 0 ? nil : Self.milli(value))
+              json.member(name, row.seeds == 0 ? nil : Self.thousandths(value))
             }
             json.member("answer", row.answer.rawValue)
             if row.isRate { json.member("unit", FigureUnit.perSecondMilli.rawValue) }

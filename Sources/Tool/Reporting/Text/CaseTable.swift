@@ -2,22 +2,22 @@ import Determinism
 import Outcomes
 import TemporalLogic
 
-/// One row for each case of a sweep.
+/// The overview table of a report, with one row per case.
 enum CaseTable {
   static func of(_ cases: [CaseReport]) -> (title: String, table: TextTable) {
     let stage = cases.first { $0.load.offered > 0 }?.measured.clientLatency?.stage
     let columns: [(TextTable.Column, (CaseReport) -> String?)] = [
       (.left("case"), { Text.printable($0.name) }), (.left("met"), { $0.isMet ? "yes" : "NO" }),
       (.right("hold"), { "\($0.properties.count { $0.verdict == .holds })" }),
-      (.left("violated"), violated),
+      (.left("violated"), violatedCell),
       (
         .right("req/s"),
         { $0.load.offered == 0 ? nil : Quantity.tenths($0.perSecondMilli) }
       ),
-      (.right("p50"), latency { $0.reportable(.p50) }),
-      (.right("p99"), latency { $0.reportable(.p99) }),
-      (.right("max"), latency { $0.all.max }),
-      (.right("gap"), gap),
+      (.right("p50"), latencyCell { $0.reportable(.p50) }),
+      (.right("p99"), latencyCell { $0.reportable(.p99) }),
+      (.right("max"), latencyCell { $0.all.max }),
+      (.right("gap"), gapCell),
       (.right("dropped"), { $0.messages.dropped == 0 ? nil : Quantity.count($0.messages.dropped) }),
       (.left("limited by"), { $0.measured.bottleneck?.resource }),
     ]
@@ -29,22 +29,22 @@ enum CaseTable {
     )
   }
 
-  private static func latency(_ figure: @escaping (LatencyRecord) -> UInt64?) -> (CaseReport) ->
+  private static func latencyCell(_ figure: @escaping (LatencyRecord) -> UInt64?) -> (CaseReport) ->
     String?
   {
     { item in
-      item.measured.clientLatency.flatMap { one in
-        figure(one).map { one.sign + Quantity.tenths($0) }
+      item.measured.clientLatency.flatMap { record in
+        figure(record).map { record.sign + Quantity.tenths($0) }
       }
     }
   }
 
-  private static func gap(_ item: CaseReport) -> String? {
+  private static func gapCell(_ item: CaseReport) -> String? {
     guard let worst = item.windowsByGap.first, let gap = worst.longestGap else { return nil }
     return worst.sign + Quantity.tenths(gap.microseconds)
   }
 
-  private static func violated(_ item: CaseReport) -> String? {
+  private static func violatedCell(_ item: CaseReport) -> String? {
     let names = item.notable.filter { [.violated, .presumablyViolated].contains($0.verdict) }.map(
       \.name)
     return names.first.map {

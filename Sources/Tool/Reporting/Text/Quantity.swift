@@ -1,4 +1,4 @@
-/// Numbers as reports print them.
+/// Formats numbers for reports, independently of the locale.
 enum Quantity {
   /// A number with commas between groups of three digits: `12,345`.
   static func count(_ value: some BinaryInteger) -> String {
@@ -14,13 +14,13 @@ enum Quantity {
     return String(decoding: text, as: UTF8.self)
   }
 
-  /// A number of thousandths with three decimals: `160.064` for 160,064.
+  /// Formats `value / 1000` with three decimals: `160.064` for 160,064.
   static func thousandths(_ value: UInt64) -> String {
     let rest = String(value % 1_000)
     return count(value / 1_000) + "." + String(repeating: "0", count: 3 - rest.count) + rest
   }
 
-  /// A number of thousandths, rounded to one decimal from 1 on: `160.1` for 160,064.
+  /// Formats `value / 1000` with one decimal: `160.1` for 160,064. Results below 1 keep three.
   static func tenths(_ value: UInt64) -> String {
     value < 1_000 ? thousandths(value) : String(thousandths(min(value, .max - 50) + 50).dropLast(2))
   }
@@ -33,7 +33,7 @@ enum Quantity {
     Axis.text(Double(microseconds) / 1e6) + " s"
   }
 
-  /// A value with its unit, for the units that documents use.
+  /// Formats a value with its unit, which is the raw value of a `FigureUnit`.
   static func text(_ value: UInt64, unit: String) -> String {
     switch unit {
     case "us": milliseconds(value)
@@ -44,8 +44,8 @@ enum Quantity {
     }
   }
 
-  /// `1 run`, `2 runs`.
-  static func of(_ number: some BinaryInteger, _ one: String, _ many: String) -> String {
-    count(number) + " " + (number == 1 ? one : many)
+  /// Formats a count with the singular or plural noun: `1 run`, `2 runs`.
+  static func of(_ number: some BinaryInteger, _ singular: String, _ plural: String) -> String {
+    count(number) + " " + (number == 1 ? singular : plural)
   }
 }

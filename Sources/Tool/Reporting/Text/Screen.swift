@@ -2,9 +2,9 @@ import Determinism
 public import Outcomes
 import TemporalLogic
 
-/// What `run` prints: the answer, then the main figures, then how to see more. It fits on one screen.
+/// The one-screen summary that `run` prints: the result, the main figures, and how to see more.
 public struct Screen: Sendable {
-  /// The most lines that it has.
+  /// The maximum number of lines.
   public static let height = 40
 
   /// The text; ends in a newline.
@@ -13,16 +13,12 @@ public struct Screen: Sendable {
   private let report: RunReport
   private var lines: [String] = []
 
-  /// Sums up a report.
-  ///
-  /// - Parameters:
-  ///   - report: The report; it has at least one case.
-  ///   - folder: Where the results of the scenario are written.
+  /// Summarises `report`, which must have at least one case. `folder` holds the full results.
   public init(_ report: RunReport, folder: String) {
     self.report = report
     addAnswer()
     lines.append("")
-    let closing = closing(folder)
+    let closing = footerLines(folder)
     if report.cases.count == 1 {
       addFigures(report.cases[0])
       lines = Array(lines.prefix(Self.height - closing.count))
@@ -32,7 +28,7 @@ public struct Screen: Sendable {
     lines += closing
   }
 
-  /// A finished case in one line.
+  /// Returns the progress line for a finished case.
   public static func line(of item: CaseReport) -> String {
     Text.printable("\(item.name): \(item.isMet ? "met" : "NOT MET"); \(item.tally)")
   }
@@ -71,7 +67,7 @@ public struct Screen: Sendable {
         $0.stage != first.stage && !$0.all.isEmpty
       }
       for latency in [first] + others.prefix(6) {
-        lines += Self.row(latency.stage == first.stage ? "latency" : "", Self.words(latency))
+        lines += Self.row(latency.stage == first.stage ? "latency" : "", Self.describe(latency))
       }
       lines += Self.row(
         "throughput",
@@ -89,7 +85,7 @@ public struct Screen: Sendable {
     if let gap = item.gapTexts.first { lines += Self.row("longest gap", gap) }
   }
 
-  private static func words(_ latency: LatencyRecord) -> String {
+  private static func describe(_ latency: LatencyRecord) -> String {
     let figures = [
       ("mean", latency.mean), ("p50", latency.reportable(.p50)), ("p99", latency.reportable(.p99)),
       ("max", latency.all.max),
@@ -100,7 +96,7 @@ public struct Screen: Sendable {
     return "\(latency.stage): " + parts.joined(separator: ", ")
   }
 
-  /// One row for each case. Where they do not fit, cases that failed are kept.
+  /// Adds a table of at most `rows` cases. Failed cases have priority.
   private mutating func addTable(rows: Int) {
     let cases = report.cases
     let order = cases.indices.filter { !cases[$0].isMet } + cases.indices.filter { cases[$0].isMet }
@@ -111,7 +107,7 @@ public struct Screen: Sendable {
     }
   }
 
-  private func closing(_ folder: String) -> [String] {
+  private func footerLines(_ folder: String) -> [String] {
     var lines = report.cases.count == 1 ? [] : [""]
     lines += Self.row("signatures", report.signaturesText)
     if !report.canaries.isEmpty {
@@ -129,7 +125,7 @@ public struct Screen: Sendable {
         Text.printable("verdict: \($0.name) \($0.verdict.rawValue)")
       }
     }
-    // Of several cases: over their digests, as that of a case is over those of its seeds.
+    // The digest of several cases is the hash of their digests, one per line.
     let digests = report.cases.map(\.digest)
     let digest =
       digests.count == 1 ? digests[0] : SHA256.hash(digests.map { $0 + "\n" }.joined().utf8).hex
@@ -144,7 +140,7 @@ public struct Screen: Sendable {
     return lines
   }
 
-  /// A text on at most three lines.
+  /// Wraps `text`, and truncates it to three lines.
   private static func lines(_ text: String, indent: Int = 0, hanging: Int) -> [String] {
     let lines = Text.wrapped(Text.short(text), indent: indent, hanging: hanging)
     return lines.count <= 3 ? lines : [lines[0], lines[1], lines[2].prefix(Text.width - 1) + "…"]

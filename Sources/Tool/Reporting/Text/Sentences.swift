@@ -2,15 +2,15 @@ import Determinism
 public import Outcomes
 import TemporalLogic
 
-// Results in plain sentences, which every form of report shares.
+// The sentences that all report formats share.
 
 extension PropertySummary {
-  /// Whether a reader has to hear of it by name.
+  /// Whether summaries name the property: it is violated, undecided or not as expected.
   var isNotable: Bool {
     !isExpected || [.violated, .presumablyViolated, .inconclusive].contains(verdict)
   }
 
-  /// `Agreement is violated, as expected: replicas 1 and 3 decided different batches for slot 1.`
+  /// Describes the verdict, such as `Agreement is violated, as expected: replicas 1 and 3 …`.
   func sentence(runs: UInt64) -> String {
     var text =
       switch verdict {
@@ -35,30 +35,31 @@ extension PropertySummary {
 }
 
 extension LatencyRecord {
-  /// The sign before a figure that unfinished requests make a lower bound.
+  /// `≥ ` if unfinished requests make the latencies lower bounds; otherwise empty.
   var sign: String { unfinished.isEmpty ? "" : "≥ " }
 }
 
 extension FaultWindow {
-  /// The sign before a gap that is still open at the end.
+  /// `≥ ` if the run ended during the longest gap in service; otherwise empty.
   var sign: String { isGapOpen ? "≥ " : "" }
 }
 
 extension CaseReport {
-  /// The properties to name, the most important first: surprises, then violations, then the earliest disagreement.
+  /// The properties that summaries name. Unexpected verdicts come first, then violations with a
+  /// headline, then other violations. Ties go to the earliest step.
   var notable: [PropertySummary] {
-    func rank(_ property: PropertySummary) -> (Int, Int, UInt64) {
+    func sortKey(_ property: PropertySummary) -> (Int, Int, UInt64) {
       let violation = property.judgement.violation
       let kind = violation == nil ? 2 : violation?.headline == nil ? 1 : 0
       return (property.isExpected ? 1 : 0, kind, violation?.step ?? 0)
     }
-    return properties.filter(\.isNotable).sorted { rank($0) < rank($1) }
+    return properties.filter(\.isNotable).sorted { sortKey($0) < sortKey($1) }
   }
 
   /// The violated property that reports name first.
   public var mainViolation: PropertySummary? { notable.first { $0.verdict == .violated } }
 
-  /// What a reader has to know, the most important first, each with its replay command.
+  /// The case's failures and violations, most important first, each with its replay command.
   var news: [(sentence: String, replay: String)] {
     var news = traps.map { ("\($0).", $0.replay) }
     if runs == 0, !traps.isEmpty { return news }
@@ -66,7 +67,7 @@ extension CaseReport {
       news.append(
         ("The first seed has other verdicts with real signatures: use --crypto memo.", replay))
     }
-    func told(_ isExpected: Bool) -> [(String, String)] {
+    func verdictSentences(_ isExpected: Bool) -> [(String, String)] {
       notable.filter { $0.isExpected == isExpected }.map {
         ($0.sentence(runs: runs), $0.replay ?? replay)
       }
@@ -84,10 +85,10 @@ extension CaseReport {
         replay
       )
     }
-    return news + told(false) + missed + told(true)
+    return news + verdictSentences(false) + missed + verdictSentences(true)
   }
 
-  /// `18 hold, 3 were not exercised`.
+  /// The number of properties by verdict, such as `18 hold, 3 were not exercised`.
   var tally: String {
     let words: [(Verdict, String, String)] = [
       (.violated, "is violated", "are violated"),
@@ -96,14 +97,14 @@ extension CaseReport {
       (.presumablyHolds, "is pending", "are pending"),
       (.vacuous, "was not exercised", "were not exercised"),
     ]
-    let parts = words.compactMap { verdict, one, many in
+    let parts = words.compactMap { verdict, singular, plural in
       let count = properties.count { $0.verdict == verdict }
-      return count == 0 ? nil : Quantity.of(count, one, many)
+      return count == 0 ? nil : Quantity.of(count, singular, plural)
     }
     return parts.isEmpty ? "none are checked" : parts.joined(separator: ", ")
   }
 
-  /// `from 2 s to 60 s`: the measurement window.
+  /// The measurement window, such as `from 2 s to 60 s`.
   var windowText: String {
     let window = measured.throughput
     if window.time == .zero { return "in an empty measurement window" }
@@ -112,7 +113,7 @@ extension CaseReport {
       + ((window.until - window.from) * runs > window.time ? " at the latest" : "")
   }
 
-  /// A warning about the load that no verdict gives.
+  /// A warning if nothing was measured, or if most requests were not served.
   var loadWarning: String? {
     let (load, window) = (measured.load, measured.throughput)
     if load.offered > 0, window.until <= window.from, measured.clientLatency?.all.isEmpty == true {
@@ -122,7 +123,7 @@ extension CaseReport {
       ? "Most requests were NOT SERVED: \(requestsText)." : nil
   }
 
-  /// The faults, the one with the longest gap in service first.
+  /// The fault windows, sorted by their longest gap in service, descending.
   var windowsByGap: [FaultWindow] {
     (measured.windows ?? []).sorted { $0.longestGap ?? .zero > $1.longestGap ?? .zero }
   }
@@ -136,7 +137,7 @@ extension CaseReport {
     }
   }
 
-  /// The reason why the load is not served; nil if it is served.
+  /// A description of the bottleneck; nil if the system keeps up with the load.
   var limitText: String? {
     guard let (resource, node, percent) = measured.bottleneck else {
       return measured.throughput.keepsUp == false
@@ -152,7 +153,7 @@ extension CaseReport {
     }
   }
 
-  /// `80 offered, 78 completed, 2 refused (2 STALE_HEAD)`.
+  /// The request counts, such as `80 offered, 78 completed, 2 refused (2 STALE_HEAD)`.
   var requestsText: String {
     let load = measured.load
     var text =
@@ -167,7 +168,7 @@ extension CaseReport {
       ? text : text + ", \(Quantity.count(load.censored)) unfinished at the end"
   }
 
-  /// `1,200 sent, 31 dropped (30 by partition, 1 by loss)`.
+  /// The message counts, such as `1,200 sent, 31 dropped (30 by partition, 1 by loss)`.
   var messagesText: String {
     let messages = measured.messages
     var text = "\(Quantity.count(messages.sent)) sent"
@@ -180,7 +181,7 @@ extension CaseReport {
       ? text : text + ", \(Quantity.count(messages.duplicated)) duplicated"
   }
 
-  /// A text for each counter of the nodes: the count of each, or of many the least and the greatest.
+  /// One line per counter, with each node's value. For more than four nodes, only the range.
   var counterTexts: [String] {
     var (rest, texts) = (measured.counters[...], [String]())
     while let name = rest.first?.name {
@@ -204,7 +205,7 @@ extension CaseReport {
 }
 
 extension RunReport {
-  /// Whether it came out as the scenario says, in a few words.
+  /// The overall result in a few words, such as `all expectations are met`.
   public var conclusion: String {
     if mismatches > 0 { return "NOT DETERMINISTIC: a second process gave other runs" }
     return switch outcome {
@@ -221,7 +222,7 @@ extension RunReport {
     }
   }
 
-  /// The news of all cases; those of cases that failed come first. Of several cases each gives its first.
+  /// The failures and violations, failed cases first. With several cases, only the first of each.
   var news: [(sentence: String, replay: String)] {
     let uncaught = canaries.filter { !$0.isCaught }.map {
       ("The canary \($0.words) should fail and does not, so clean seeds prove nothing.", $0.replay)
@@ -233,7 +234,7 @@ extension RunReport {
       }
   }
 
-  /// How signatures were made.
+  /// A description of the signature mode: real or ideal.
   var signaturesText: String {
     guard crypto == "ideal" else { return "real (Ed25519)" }
     let isChecked = cases.allSatisfy { $0.agreesWithRealSignatures == true }

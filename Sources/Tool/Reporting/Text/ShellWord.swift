@@ -1,9 +1,9 @@
-/// Words of a command line.
+/// Quotes command-line arguments for a POSIX shell.
 public enum ShellWord {
-  /// A word as a shell needs it to hand it over unchanged.
+  /// Quotes an argument if necessary.
   ///
-  /// Words with control characters take the form `$'…'`, which sh of POSIX 2024, bash and zsh know, so that a
-  /// command always is one line.
+  /// Arguments with control characters use `$'…'` (POSIX 2024, bash, zsh), so that a command always
+  /// fits on one line.
   public static func quoted(_ word: String) -> String {
     if word.unicodeScalars.contains(where: { $0.properties.generalCategory == .control }) {
       return escaped(word)
@@ -26,7 +26,7 @@ public enum ShellWord {
     return text + "'"
   }
 
-  /// Words as one command line.
+  /// Quotes the arguments and joins them into a command line.
   public static func line(_ words: [String]) -> String {
     words.map(quoted).joined(separator: " ")
   }

@@ -1,19 +1,19 @@
-/// Lines of plain text for terminals of 100 columns.
+/// Wraps, truncates and sanitises text for the terminal.
 enum Text {
-  /// The columns that reports keep to, save for what is there to be copied.
+  /// The maximum line width of reports. Commands and digests may exceed it.
   static let width = 100
 
-  /// The columns that a text takes.
+  /// The display width of `text`.
   static func columns(_ text: String) -> Int { text.count }
 
-  /// Text in one line that cannot disturb a terminal: what does not print shows as U+FFFD.
+  /// Makes `text` safe to print on one line. Non-printing characters become a space or U+FFFD.
   static func printable(_ text: String) -> String {
     if text.utf8.allSatisfy({ $0 >= 32 && $0 < 127 }) { return text }
     var result = String.UnicodeScalarView()
     for scalar in text.unicodeScalars {
       switch scalar.properties.generalCategory {
       case .control: result.append(scalar == "\t" || scalar == "\n" ? " " : "\u{FFFD}")
-      // Bidirectional marks could make a line read as something else.
+      // Bidirectional marks could reorder the displayed text.
       case .format, .lineSeparator, .paragraphSeparator, .surrogate: result.append("\u{FFFD}")
       default: result.append(scalar)
       }
@@ -21,11 +21,8 @@ enum Text {
     return String(result)
   }
 
-  /// Breaks a text into indented lines at spaces; longer words stay whole.
-  ///
-  /// - Parameters:
-  ///   - indent: Spaces before the first line.
-  ///   - hanging: Spaces before the others; the same where unsaid.
+  /// Wraps `text` at spaces. `indent` applies to the first line, and `hanging` to the following
+  /// lines; it defaults to `indent`.
   static func wrapped(_ text: String, indent: Int = 0, hanging: Int? = nil) -> [String] {
     var lines: [String] = []
     var line = spaces(indent)
@@ -42,28 +39,27 @@ enum Text {
     return isEmpty ? lines : lines + [line]
   }
 
-  /// A text cut to so many columns, with an ellipsis in place of what is missing.
+  /// Truncates `text` to `columns`, ending with an ellipsis.
   static func cut(_ text: String, to columns: Int) -> String {
     text.count <= columns ? text : text.prefix(max(columns - 1, 0)) + "…"
   }
 
-  /// A text in one line, with long hexadecimal numbers, such as hashes, cut to 12 digits.
+  /// Makes `text` printable, and shortens hashes (24 or more hexadecimal digits) to 12 digits.
   static func short(_ text: String) -> String {
     var result = ""
     var digits = ""
     for scalar in printable(text).unicodeScalars {
       let isDigit = ("0"..."9").contains(scalar) || ("a"..."f").contains(scalar)
-      if isDigit { digits.unicodeScalars.append(scalar) } else { result += flush(&digits) }
+      if isDigit { digits.unicodeScalars.append(scalar) } else { result += flushDigits(&digits) }
       if !isDigit { result.unicodeScalars.append(scalar) }
     }
-    return result + flush(&digits)
+    return result + flushDigits(&digits)
   }
 
-  private static func flush(_ digits: inout String) -> String {
+  private static func flushDigits(_ digits: inout String) -> String {
     defer { digits = "" }
     return digits.utf8.count < 24 ? digits : String(digits.prefix(12))
   }
 
-  /// So many spaces.
   static func spaces(_ count: Int) -> String { String(repeating: " ", count: max(count, 0)) }
 }

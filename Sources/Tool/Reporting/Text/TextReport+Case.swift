@@ -1,7 +1,7 @@
 import Determinism
 import Outcomes
 
-// One case in full.
+// The detailed section for one case.
 extension TextReport {
   mutating func addCase(_ index: Int) {
     let item = report.cases[index]
@@ -11,8 +11,8 @@ extension TextReport {
       add(title + String(repeating: "─", count: max(Text.width - Text.columns(title), 0)))
     }
     addParameters(item)
-    addDrawn(item)
-    addComputed(item)
+    addDrawnValues(item)
+    addDerivedValues(item)
     addVerdicts(item)
     addFigures(item)
     addLatencies(item)
@@ -31,7 +31,7 @@ extension TextReport {
   }
 
   private mutating func addParameters(_ item: CaseReport) {
-    // A name that lists the parameters needs no second list.
+    // Skip the parameters if the case's name already lists them.
     let listed = item.parameters.map { "\($0.name)=\($0.value)" }.joined(separator: ",")
     if item.parameters.isEmpty || listed == item.name { return }
     let text = item.parameters.map { "\($0.name) = \($0.value)" }.joined(separator: ", ")
@@ -39,14 +39,14 @@ extension TextReport {
     add(Text.wrapped("with " + text, hanging: 2))
   }
 
-  private mutating func addDrawn(_ item: CaseReport) {
+  private mutating func addDrawnValues(_ item: CaseReport) {
     if item.drawn.isEmpty { return }
     var table = TextTable([.left("field"), .left("value")])
     table.rows = item.drawn.map { [Text.printable($0.path), Text.printable($0.value)] }
     add("Drawn from the seed", table)
   }
 
-  private mutating func addComputed(_ item: CaseReport) {
+  private mutating func addDerivedValues(_ item: CaseReport) {
     if item.computed.isEmpty { return }
     var table = TextTable([.left("field"), .left("value")])
     table.rows = item.computed.map { [Text.printable($0.path), Text.printable($0.value)] }
@@ -97,12 +97,12 @@ extension TextReport {
           + times.map { $0.map { latency.sign + Quantity.thousandths($0) } ?? "-" })
     }
     if table.width + 2 > Text.width { table = table.transposed }
-    let isThin = item.latencies.contains { latency in
+    let hasFewSamples = item.latencies.contains { latency in
       LatencyRecord.percentiles.contains { latency.reportable($0.percentile) == nil }
     }
     add(
       "Latency in ms, from the instant when the request was due"
-        + (isThin ? " (-: too few to tell)" : ""), table)
+        + (hasFewSamples ? " (-: too few samples)" : ""), table)
   }
 
   private mutating func addLoad(_ item: CaseReport) {
@@ -169,25 +169,25 @@ extension TextReport {
     let text =
       "\(head): \(Quantity.of(item.events, "event", "events")) in "
       + "\(Quantity.milliseconds(item.virtualUs)) of virtual time, longest queue of a node "
-      + Quantity.count(item.longestQueue) + Self.words(item.endings)
+      + Quantity.count(item.longestQueue) + Self.describe(item.endings)
     add(Text.wrapped(text, hanging: 2))
     add(
-      "Memory: \(Quantity.count(item.memory.peak)) bytes at most; of all that happened "
-        + "\(Quantity.count(item.memory.history)) bytes are kept")
+      "Memory: \(Quantity.count(item.memory.peak)) bytes at peak; the history takes "
+        + "\(Quantity.count(item.memory.history)) bytes")
   }
 
-  private static func words(_ endings: [CaseReport.EndingCount]) -> String {
+  private static func describe(_ endings: [CaseReport.EndingCount]) -> String {
     guard let first = endings.first else { return "" }
-    if endings.count == 1 { return "; ended " + words(first.ending) }
+    if endings.count == 1 { return "; ended " + describe(first.ending) }
     return "; ended "
-      + endings.map { "\(Quantity.count($0.runs)) \(words($0.ending))" }.joined(separator: ", ")
+      + endings.map { "\(Quantity.count($0.runs)) \(describe($0.ending))" }.joined(separator: ", ")
   }
 
-  private static func words(_ ending: RunRecord.Ending) -> String {
+  private static func describe(_ ending: RunRecord.Ending) -> String {
     switch ending {
-    case .quiet: "with nothing left to happen"
-    case .duration: "with the scenario's duration"
-    case .schedule: "with the schedule"
+    case .quiet: "with no events left"
+    case .duration: "after the scenario's duration"
+    case .schedule: "after the schedule"
     case .eventLimit: "at the limit on events"
     case .timeLimit: "at the limit on virtual time"
     case .memoryLimit: "at the limit on memory"
@@ -198,7 +198,7 @@ extension TextReport {
     if item.each.isEmpty || item.runs <= 1 { return }
     var table = TextTable(
       [.right("seed"), .left("met"), .right("events"), .right("virtual ms"), .left("digest")])
-    table.rows = item.each.prefix(Self.listed).map {
+    table.rows = item.each.prefix(Self.maxListLength).map {
       [
         String($0.seed), $0.isMet ? "yes" : "NO", Quantity.count($0.events),
         Quantity.thousandths($0.virtualUs), Text.cut($0.traceDigest, to: 17),
@@ -207,8 +207,8 @@ extension TextReport {
     let failing = Quantity.count(item.each.count { !$0.isMet })
     add(
       "Seeds: \(failing) of \(Quantity.count(item.runs)) miss an expectation by themselves", table)
-    if item.each.count > Self.listed {
-      add("  … and \(Quantity.count(item.each.count - Self.listed)) more in result.json")
+    if item.each.count > Self.maxListLength {
+      add("  … and \(Quantity.count(item.each.count - Self.maxListLength)) more in result.json")
     }
   }
 }

@@ -1,34 +1,36 @@
 import Outcomes
 import TemporalLogic
 
-// The verdicts of a case: a line to search for each, and indented below it what there is to know.
+// Prints one `verdict:` line per property, with the details indented below it.
 extension TextReport {
   mutating func addVerdicts(_ item: CaseReport) {
     if item.properties.isEmpty { return }
     add()
     for property in item.properties {
       add("verdict: \(Text.printable(property.name)) \(property.verdict.rawValue)")
-      add(Text.wrapped(Self.expectation(property), indent: 4, hanging: 6))
+      add(Text.wrapped(Self.describeExpectation(property), indent: 4, hanging: 6))
       add(
-        explanation(property, runs: item.runs).flatMap { Text.wrapped($0, indent: 4, hanging: 6) })
+        explainVerdict(property, runs: item.runs).flatMap {
+          Text.wrapped($0, indent: 4, hanging: 6)
+        })
       if !property.isExpected || property.verdict == .violated, let replay = property.replay,
         replay != item.replay
       {
-        // Whole, because it is there to be copied.
+        // The command is not wrapped, so that it can be copied.
         add("    " + Text.printable(replay))
       }
       if let past = property.past { add(past) }
     }
   }
 
-  private static func expectation(_ property: PropertySummary) -> String {
+  private static func describeExpectation(_ property: PropertySummary) -> String {
     var text = "expected \(words(property.expectation)): "
     text += property.isExpected ? "met" : "NOT MET"
     if let tla = property.tla { text += " · TLA+ \(tla)" }
     return text
   }
 
-  /// The expected verdicts, and the step where one is expected.
+  /// Describes the expected verdicts and, if given, the expected step of the violation.
   static func words(_ expectation: VerdictExpectation) -> String {
     guard expectation.isSaid else { return "\(expectation.text) by default" }
     let verdicts = expectation.verdicts.map(\.rawValue).joined(separator: " or ")
@@ -36,7 +38,7 @@ extension TextReport {
     return "\(verdicts) at step \(limit(steps, unit: "count"))"
   }
 
-  private func explanation(_ property: PropertySummary, runs: UInt64) -> [String] {
+  private func explainVerdict(_ property: PropertySummary, runs: UInt64) -> [String] {
     let seed = property.firstSeed.map { "seed \($0)" } ?? "no seed"
     let isOne = runs <= 1
     switch property.verdict {
@@ -54,11 +56,13 @@ extension TextReport {
       ]
     case .violated:
       return [property.judgement.violation?.headline].compactMap(\.self)
-        + violation(property, seed: seed, runs: runs)
+        + describeViolation(property, seed: seed, runs: runs)
     }
   }
 
-  private func violation(_ property: PropertySummary, seed: String, runs: UInt64) -> [String] {
+  private func describeViolation(_ property: PropertySummary, seed: String, runs: UInt64)
+    -> [String]
+  {
     var place = ""
     if let violation = property.judgement.violation {
       place = "at step \(Quantity.count(violation.step)), "

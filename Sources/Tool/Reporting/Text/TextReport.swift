@@ -2,10 +2,10 @@ import Determinism
 public import Outcomes
 import TemporalLogic
 
-/// The outcome of a scenario as text: `report.txt`, and what the terminal shows.
+/// The full text report: `report.txt`, and the output of `run --verbose`.
 ///
-/// It keeps to 100 columns, save for lines that are there to be copied or searched for: `verdict: <property>
-/// <token>`, `digest: <hex>` and `replay: <command>` stand at the start of lines of their own.
+/// Lines are wrapped at 100 columns. The lines that begin with `verdict:`, `digest:` or `replay:`
+/// are never wrapped, so that scripts can search for them.
 public struct TextReport: Sendable {
   /// The text; ends in a newline.
   public var text: String { lines.joined(separator: "\n") + "\n" }
@@ -13,7 +13,6 @@ public struct TextReport: Sendable {
   let report: RunReport
   private(set) var lines: [String] = []
 
-  /// Puts a report into words.
   public init(_ report: RunReport) {
     self.report = report
     addHeader()
@@ -22,13 +21,13 @@ public struct TextReport: Sendable {
       add(title, table.fitted)
     }
     for index in report.cases.indices { addCase(index) }
-    addClosing()
+    addSummary()
   }
 
   mutating func add(_ line: String = "") { lines.append(line) }
   mutating func add(_ more: [String]) { lines += more }
 
-  /// A section with a title and a table under it.
+  /// Adds a table with a title.
   mutating func add(_ title: String, _ table: TextTable) {
     add()
     add(title)
@@ -56,20 +55,20 @@ public struct TextReport: Sendable {
     let seeds = report.seeds
     if seeds.first == seeds.last { return String(seeds.first) }
     let each = report.cases.count > 1 ? " of each case" : ""
-    return "\(seeds.first) to \(seeds.last), \(runsOfEach("run", "runs"))\(each)"
+    return "\(seeds.first) to \(seeds.last), \(formatRunsPerCase("run", "runs"))\(each)"
   }
 
-  /// The fewest and the most runs of a case: not the same where some end early.
+  /// The range of the number of runs per case. The numbers differ if the sweep ended early.
   private var runs: ClosedRange<UInt64> {
     let runs = report.cases.map(\.runs)
-    let most = runs.max() ?? report.runs
-    return (runs.min() ?? most)...most
+    let maximum = runs.max() ?? report.runs
+    return (runs.min() ?? maximum)...maximum
   }
 
-  /// The runs of each case, in words.
-  private func runsOfEach(_ one: String, _ many: String) -> String {
-    let most = Quantity.of(runs.upperBound, one, many)
-    return runs.count == 1 ? most : "\(Quantity.count(runs.lowerBound)) to \(most)"
+  /// Formats the number of runs per case, such as `3 to 5 runs`.
+  private func formatRunsPerCase(_ singular: String, _ plural: String) -> String {
+    let maximum = Quantity.of(runs.upperBound, singular, plural)
+    return runs.count == 1 ? maximum : "\(Quantity.count(runs.lowerBound)) to \(maximum)"
   }
 
   private var verification: String {
@@ -80,9 +79,9 @@ public struct TextReport: Sendable {
       + (mismatches == 0 ? "no difference" : "\(Quantity.count(mismatches)) CAME OUT DIFFERENTLY")
   }
 
-  // MARK: The end
+  // MARK: Closing summary
 
-  private mutating func addClosing() {
+  private mutating func addSummary() {
     add()
     add(String(repeating: "─", count: Text.width))
     if report.mismatches > 0 {
@@ -96,9 +95,11 @@ public struct TextReport: Sendable {
     } else {
       let answer = report.outcome == .unmet ? "NOT all expectations are met" : report.conclusion
       add(Text.wrapped(answer + (unmet.isEmpty ? "." : ":")))
-      for line in unmet.prefix(Self.listed) { add(Text.wrapped(line, indent: 2, hanging: 4)) }
-      if unmet.count > Self.listed {
-        add("  … and \(Quantity.count(unmet.count - Self.listed)) more")
+      for line in unmet.prefix(Self.maxListLength) {
+        add(Text.wrapped(line, indent: 2, hanging: 4))
+      }
+      if unmet.count > Self.maxListLength {
+        add("  … and \(Quantity.count(unmet.count - Self.maxListLength)) more")
       }
     }
     if report.hasFailedFast {
@@ -107,7 +108,7 @@ public struct TextReport: Sendable {
       add("STOPPED before all runs were made; the report covers the finished ones.")
     }
     add()
-    add(Text.wrapped(limits))
+    add(Text.wrapped(caveats))
   }
 
   private mutating func addCanaries() {
@@ -126,8 +127,8 @@ public struct TextReport: Sendable {
     }
   }
 
-  /// Lists longer than this are cut.
-  static let listed = 20
+  /// Longer lists are truncated.
+  static let maxListLength = 20
 
   private var expectations: String {
     let verdicts = report.cases.reduce(0) { $0 + $1.properties.count }
@@ -150,13 +151,13 @@ public struct TextReport: Sendable {
     return item.traps.map { "\(prefix)\($0)" } + real + properties + figures
   }
 
-  /// What the report does not say.
-  private var limits: String {
+  /// The closing paragraph on the limits of the results.
+  private var caveats: String {
     let each = runs.count == 1 ? "" : " of each case"
     let samples =
       runs.upperBound == 1
       ? "one seed is one sample; nothing is proved about others."
-      : "\(runsOfEach("seed", "seeds"))\(each) are samples; nothing is proved about others."
+      : "\(formatRunsPerCase("seed", "seeds"))\(each) are samples; nothing is proved about others."
     let ideal =
       report.crypto == "ideal" ? " Signatures are ideal: they are assumed to be unforgeable." : ""
     return "Limits: \(samples) Times are computed from the delays, costs and faults that the "

@@ -1,18 +1,15 @@
-/// Rows in columns that are as wide as their widest cell.
+/// A plain-text table. Each column is as wide as its widest cell.
 struct TextTable {
-  /// One column.
   struct Column {
     var title: String
-    var isRight: Bool
+    var isRightAligned: Bool
 
-    /// A column of words.
-    static func left(_ title: String) -> Column { Column(title: title, isRight: false) }
-    /// A column of numbers.
-    static func right(_ title: String) -> Column { Column(title: title, isRight: true) }
+    static func left(_ title: String) -> Column { Column(title: title, isRightAligned: false) }
+    static func right(_ title: String) -> Column { Column(title: title, isRightAligned: true) }
   }
 
   var columns: [Column]
-  /// As many cells as there are columns in each.
+  /// Each row has one cell per column.
   var rows: [[String]] = []
 
   init(_ columns: [Column]) { self.columns = columns }
@@ -26,10 +23,10 @@ struct TextTable {
     }
   }
 
-  /// The columns of the terminal that a line takes.
+  /// The width of the table in characters.
   var width: Int { widths.reduce(0, +) + Self.gap * max(columns.count - 1, 0) }
 
-  /// The table with rows for columns: the cells of the first column become the titles.
+  /// The table with rows and columns swapped. The first column becomes the titles.
   var transposed: TextTable {
     var table = TextTable(
       [.left(columns[0].title)] + rows.map { .right($0[0]) })
@@ -39,7 +36,7 @@ struct TextTable {
     return table
   }
 
-  /// The table with its first column cut so that it fits the terminal.
+  /// The table with its first column truncated to fit the terminal.
   var fitted: TextTable {
     var table = self
     let room = max(widths[0] - (width + 2 - Text.width), 8)
@@ -47,7 +44,7 @@ struct TextTable {
     return table
   }
 
-  /// The lines, titles first unless all are empty.
+  /// Renders the table. The header is omitted if all titles are empty.
   func lines(indent: Int = 2) -> [String] {
     let widths = widths
     let titles = columns.map(\.title)
@@ -57,7 +54,7 @@ struct TextTable {
       for (index, cell) in cells.enumerated() {
         let padding = Text.spaces(widths[index] - Text.columns(cell))
         line += (index > 0 ? Text.spaces(Self.gap) : "")
-        line += columns[index].isRight ? padding + cell : cell + padding
+        line += columns[index].isRightAligned ? padding + cell : cell + padding
       }
       while line.hasSuffix(" ") { line.removeLast() }
       return line

@@ -1,10 +1,10 @@
 import Outcomes
 
-// Why a property was violated: the causal history of the violation.
+// Prints the causal history of a violation.
 extension TextReport {
-  /// The facts of one step that are shown at most.
+  /// The maximum number of facts shown per step.
   private static let maxFacts = 4
-  /// The fields of one step that are shown at most.
+  /// The maximum number of changed fields shown per step.
   private static let maxChanges = 3
 
   mutating func add(_ past: CausalPast) {
@@ -25,7 +25,7 @@ extension TextReport {
         "    " + Text.spaces(width - Text.columns(number)) + number + "  "
         + Text.spaces(timeWidth - Text.columns(time)) + time + "  "
       let isSeen = past.violating.contains(step.step)
-      let words = Self.words(step, in: past) + (isSeen ? "  ← here" : "")
+      let words = Self.describe(step, in: past) + (isSeen ? "  ← here" : "")
       add(Text.cut(margin + words, to: Text.width))
       addDetails(step, indent: indent)
     }
@@ -39,7 +39,7 @@ extension TextReport {
     if step.facts.count > Self.maxFacts {
       add(margin + "… and \(Quantity.of(step.facts.count - Self.maxFacts, "fact", "facts")) more")
     }
-    // What had a value before tells more than what is new.
+    // Modified fields are more informative than new fields, so they come first.
     let known = step.changes.filter { $0.before != nil }
     let changes = known + step.changes.filter { $0.before == nil }
     if changes.isEmpty { return }
@@ -48,12 +48,12 @@ extension TextReport {
     add(Text.wrapped(text, indent: indent + 2, hanging: indent + 4))
   }
 
-  /// What happened, and what it came of: `replica 1: PREPARE view 0 slot 1 from replica 2 (#14)`.
-  private static func words(_ step: TraceEntry, in past: CausalPast) -> String {
+  /// Describes an event and its cause: `replica 1: PREPARE view 0 slot 1 from replica 2 (#14)`.
+  private static func describe(_ step: TraceEntry, in past: CausalPast) -> String {
     let origin = step.causes?.origin ?? 0
     let cause = origin > 0 ? " (#\(origin))" : ""
     var step = step
-    // The sending event knows which twin it was.
+    // Under Twins, only the send event identifies which copy of the node was the sender.
     if step.from != nil { step.from = past.steps.first { $0.step == origin }?.node ?? step.from }
     let mark =
       step.forged.map { ", Byzantine, forged by \($0)" } ?? (step.isLiars ? ", Byzantine" : "")

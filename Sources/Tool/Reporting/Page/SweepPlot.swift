@@ -1,23 +1,24 @@
 import Determinism
 import Outcomes
 
-/// The cases of a sweep as curves: latency against throughput if the load is swept, else against the swept field.
-struct Curves {
-  /// The greatest value of the swept field; the axis has its unit.
-  private let greatest: SweepPoint.Coordinate
-  /// The cases that differ in that field only, in its order.
+/// Plots a parameter sweep: latency against throughput if the load varies, or else against the
+/// swept field.
+struct SweepPlot {
+  /// The maximum of the swept field. It determines the unit of the x axis.
+  private let maximum: SweepPoint.Coordinate
+  /// One group per curve: the cases that differ only in the swept field, sorted.
   private var groups: [(name: String, cases: [CaseReport])] = []
-  private let isOfLoad: Bool
+  private let isLoadSweep: Bool
 
   /// Nil if no numeric field is swept.
   init?(_ all: [CaseReport]) {
     let cases = all.filter { $0.measured.clientLatency?.histogram.isEmpty == false }
     let candidates = (cases.first?.parameters ?? []).map(\.name).compactMap {
-      Curves(cases, field: $0)
+      SweepPlot(cases, field: $0)
     }
     guard
       let best = candidates.reversed().min(by: {
-        ($0.isOfLoad ? 0 : 1, $0.groups.count) < ($1.isOfLoad ? 0 : 1, $1.groups.count)
+        ($0.isLoadSweep ? 0 : 1, $0.groups.count) < ($1.isLoadSweep ? 0 : 1, $1.groups.count)
       })
     else { return nil }
     self = best
@@ -25,10 +26,10 @@ struct Curves {
 
   private init?(_ cases: [CaseReport], field: String) {
     let values = cases.compactMap { Self.value(field, of: $0) }
-    guard values.count == cases.count, let greatest = values.max(by: { $0.steps < $1.steps }),
-      values.allSatisfy({ $0.dimension == greatest.dimension || $0.steps == 0 })
+    guard values.count == cases.count, let maximum = values.max(by: { $0.steps < $1.steps }),
+      values.allSatisfy({ $0.dimension == maximum.dimension || $0.steps == 0 })
     else { return nil }
-    self.greatest = greatest
+    self.maximum = maximum
     for item in cases {
       let name = item.parameters.filter { $0.name != field }.map { "\($0.name) = \($0.value)" }
         .joined(separator: ", ")
@@ -37,14 +38,14 @@ struct Curves {
       groups[index].cases.append(item)
     }
     if groups.count == cases.count { return nil }
-    let isOfLoad = groups.contains { _, cases in
+    let isLoadSweep = groups.contains { _, cases in
       cases.contains { $0.point.load != cases[0].point.load }
     }
-    self.isOfLoad = isOfLoad
-    func rank(_ item: CaseReport) -> UInt64 {
-      isOfLoad ? item.point.load : Self.value(field, of: item)?.steps ?? 0
+    self.isLoadSweep = isLoadSweep
+    func sortKey(_ item: CaseReport) -> UInt64 {
+      isLoadSweep ? item.point.load : Self.value(field, of: item)?.steps ?? 0
     }
-    for index in groups.indices { groups[index].cases.sort { rank($0) < rank($1) } }
+    for index in groups.indices { groups[index].cases.sort { sortKey($0) < sortKey($1) } }
   }
 
   private static func value(_ field: String, of item: CaseReport) -> SweepPoint.Coordinate? {
@@ -52,22 +53,24 @@ struct Curves {
   }
 
   /// The value of the swept field in the unit of the axis.
-  private func position(_ item: CaseReport) -> Double {
-    Double(Self.value(greatest.name, of: item)?.steps ?? 0) / Double(max(greatest.unitSteps, 1))
+  private func xValue(_ item: CaseReport) -> Double {
+    Double(Self.value(maximum.name, of: item)?.steps ?? 0) / Double(max(maximum.unitSteps, 1))
   }
 
-  private static func point(_ item: CaseReport) -> (x: Double, y: Double) {
+  private static func throughputAndLatency(_ item: CaseReport) -> (x: Double, y: Double) {
     (
       Double(item.perSecondMilli) / 1_000,
       Double(item.measured.clientLatency?.mean ?? 0) / 1_000
     )
   }
 
-  /// The case with the most throughput per latency; nil if that is the last one, as the knee may lie beyond.
+  /// The index of the case with the highest ratio of throughput to latency. Nil if that is the last
+  /// case, because the knee may be at a higher load.
   ///
-  /// - Source: Kleinrock, *Power and Deterministic Rules of Thumb for Probabilistic Problems* (1979).
-  private static func knee(_ cases: [CaseReport]) -> Int? {
-    let powers = cases.map(point).map { $0.x / max($0.y, 0.001) }
+  /// - Source: Kleinrock, *Power and Deterministic Rules of Thumb for Probabilistic Problems*
+  ///   (1979).
+  private static func kneeIndex(_ cases: [CaseReport]) -> Int? {
+    let powers = cases.map(throughputAndLatency).map { $0.x / max($0.y, 0.001) }
     return powers.indices.dropLast().first { powers[$0] == powers.max() }
   }
 
@@ -77,15 +80,16 @@ struct Curves {
       Plot.Line(
         name: name.isEmpty ? "mean" : name,
         points: cases.map {
-          isOfLoad ? Self.point($0) : (position($0), Self.point($0).y)
+          isLoadSweep
+            ? Self.throughputAndLatency($0) : (xValue($0), Self.throughputAndLatency($0).y)
         },
-        ringed: isOfLoad ? Self.knee(cases) : nil)
+        highlightedIndex: isLoadSweep ? Self.kneeIndex(cases) : nil)
     }
-    let (field, unit) = (greatest.name, greatest.unit)
+    let (field, unit) = (maximum.name, maximum.unit)
     let xTitle =
-      isOfLoad ? "completed requests per second" : field + (unit.isEmpty ? "" : " in \(unit)")
+      isLoadSweep ? "completed requests per second" : field + (unit.isEmpty ? "" : " in \(unit)")
     var html = Plot(
-      title: "Mean latency in ms", xTitle: xTitle, lines: lines, allowsLogarithm: true
+      title: "Mean latency in ms", xTitle: xTitle, lines: lines, allowsLogScale: true
     ).markup
     if groups.count > shown.count {
       html += Page.note("The first \(shown.count) of \(groups.count) curves.")
@@ -95,17 +99,17 @@ struct Curves {
     }) {
       html += Page.note("Some cases have unfinished requests. Their means are lower bounds.")
     }
-    guard isOfLoad else { return html }
+    guard isLoadSweep else { return html }
     html += Page.note(
       "A ring marks the knee. Beyond it, more load adds more latency than throughput.")
     html += Page.table(
       ["curve", "knee", "most requests/s", "then limited by"],
       groups.map { name, cases in
-        let knee = Self.knee(cases).map { Self.point(cases[$0]) }
+        let knee = Self.kneeIndex(cases).map { Self.throughputAndLatency(cases[$0]) }
           .map { "\(Axis.text($0.x.rounded()))/s at \(Axis.text($0.y, decimals: 1)) ms" }
-        let most = cases.map { Self.point($0).x.rounded() }.max() ?? 0
+        let maxThroughput = cases.map { Self.throughputAndLatency($0).x.rounded() }.max() ?? 0
         return [
-          "\(name)", "\(knee ?? "not reached")", "\(Axis.text(most))",
+          "\(name)", "\(knee ?? "not reached")", "\(Axis.text(maxThroughput))",
           "\(cases.last?.measured.bottleneck?.resource ?? "–")",
         ]
       })

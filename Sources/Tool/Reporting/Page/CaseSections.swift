@@ -2,16 +2,16 @@ import Determinism
 import Outcomes
 import TemporalLogic
 
-/// The sections of a page for one case.
-struct CaseView {
+/// Renders the sections of the HTML report for one case.
+struct CaseSections {
   let item: CaseReport
-  /// Its position in the page's JSON document.
+  /// The index of the case in the JSON report.
   let index: Int
-  /// Whether it is the only case of the page.
-  let isAlone: Bool
+  /// Whether the report has no other case.
+  let isOnlyCase: Bool
 
-  /// A figure, marked with the path at which the JSON document has it.
-  private func number(_ value: UInt64?, _ path: String, isMilli: Bool = false) -> Markup {
+  /// Renders a number, tagged with its path in the JSON report so that the two can be compared.
+  private func taggedNumber(_ value: UInt64?, _ path: String, isMilli: Bool = false) -> Markup {
     guard let value else { return "–" }
     return
       "<span data-json='cases/\(index)/\(path)'>\(isMilli ? Quantity.thousandths(value) : Quantity.count(value))</span>"
@@ -23,25 +23,25 @@ struct CaseView {
     guard item.load.completed > 0, let client = item.measured.clientLatency else {
       return Page.note(item.load.offered == 0 ? "No request was made." : "No request completed.")
     }
-    let waits = overTime(
-      "Latency in ms, by time of completion", allowsLogarithm: true,
+    let waits = timeSeriesPlot(
+      "Latency in ms, by time of completion", allowsLogScale: true,
       [
         ("median", { window, _ in window.latency.value(at: .p50) }),
         ("slowest", { window, _ in window.latency.max }),
       ])
-    let rates = overTime(
+    let rates = timeSeriesPlot(
       "Requests per second",
       [
         ("completed", { Measurements.perSecondMilli($0.completed, in: $1) }),
         ("offered", { Measurements.perSecondMilli($0.offered, in: $1) }),
       ])
     let more: Markup =
-      "\(percentiles(client))<div class='pair'>\(percentilePlot(client))<div>\(phases)</div></div>"
+      "\(percentileTable(client))<div class='pair'>\(percentilePlot(client))<div>\(phases)</div></div>"
     return
-      "<div class='pair'>\(waits)\(rates)</div>\(Page.folded("Percentiles, and where the time goes", more, isOpen: isAlone))"
+      "<div class='pair'>\(waits)\(rates)</div>\(Page.folded("Percentiles, and where the time goes", more, isOpen: isOnlyCase))"
   }
 
-  /// The series without the idle time at its end, in windows wide enough to hold a few requests of each run.
+  /// The time series without its idle tail. Windows are widened to hold a few requests per run.
   private var series: TimeSeries {
     var series = item.series
     var whole: Int {
@@ -54,9 +54,9 @@ struct CaseView {
     return series
   }
 
-  /// A plot of values in thousandths over virtual time, with the faults shaded.
-  private func overTime(
-    _ title: String, allowsLogarithm: Bool = false,
+  /// Plots values, given in thousandths, over virtual time. Faults are shaded.
+  private func timeSeriesPlot(
+    _ title: String, allowsLogScale: Bool = false,
     _ lines: [(String, (TimeSeries.Window, _ microsecondsOfAllRuns: UInt64) -> UInt64?)]
   ) -> Markup {
     let series = series
@@ -66,23 +66,23 @@ struct CaseView {
       lines: lines.map { name, value in
         Plot.Line(
           name: name,
-          points: series.windows.enumerated().map { place, window in
+          points: series.windows.enumerated().map { position, window in
             let step = Ticks(series.widthUs)
             let time =
-              place == series.windows.count - 1 ? item.idleFrom - step * UInt64(place) : step
+              position == series.windows.count - 1 ? item.idleFrom - step * UInt64(position) : step
             return value(window, (time * item.runs).microseconds).map {
-              ((Double(place) + 0.5) * width, Double($0) / 1_000)
+              ((Double(position) + 0.5) * width, Double($0) / 1_000)
             }
           })
       }, end: max(Double(item.idleFrom.microseconds) / 1e6, width),
       bands: (item.windows ?? []).filter { !$0.isConstant }.map {
         ($0.kind, Double($0.from.microseconds) / 1e6, Double($0.until.microseconds) / 1e6)
       },
-      allowsLogarithm: allowsLogarithm
+      allowsLogScale: allowsLogScale
     ).markup
   }
 
-  private func percentiles(_ client: LatencyRecord) -> Markup {
+  private func percentileTable(_ client: LatencyRecord) -> Markup {
     let all = LatencyRecord.percentiles
     let stages = [client] + (item.latencies + item.details).filter { $0.stage != client.stage }
     var rows = stages.map { stage -> [Markup] in
@@ -90,17 +90,19 @@ struct CaseView {
         [("mean", stage.mean)] + all.map { ($0.name, stage.reportable($0.percentile)) } + [
           ("max", stage.all.max)
         ]
-      return ["\(stage.stage)", number(stage.histogram.count, "latencyUs/\(stage.stage)/count")]
+      return [
+        "\(stage.stage)", taggedNumber(stage.histogram.count, "latencyUs/\(stage.stage)/count"),
+      ]
         + times.map { name, time -> Markup in
-          "\(time == nil ? "" : stage.sign)\(number(time, "latencyUs/\(stage.stage)/\(name)", isMilli: true))"
+          "\(time == nil ? "" : stage.sign)\(taggedNumber(time, "latencyUs/\(stage.stage)/\(name)", isMilli: true))"
         }
     }
     if item.sections.count > 1 {
-      let ranges = all.indices.map { place -> Markup in
-        guard let range = item.interval(ofPercentile: place) else { return "" }
-        let path = "intervalsUs/\(all[place].name)"
+      let ranges = all.indices.map { position -> Markup in
+        guard let range = item.interval(ofPercentile: position) else { return "" }
+        let path = "intervalsUs/\(all[position].name)"
         return
-          "<span class='note'>\(number(range.lowerBound, path + "/0", isMilli: true))<br>\(number(range.upperBound, path + "/1", isMilli: true))</span>"
+          "<span class='note'>\(taggedNumber(range.lowerBound, path + "/0", isMilli: true))<br>\(taggedNumber(range.upperBound, path + "/1", isMilli: true))</span>"
       }
       rows.insert(
         ["<span class='note'>95 % interval<br>over seeds</span>", "", ""] + ranges + [""], at: 1)
@@ -126,11 +128,11 @@ struct CaseView {
           name: client.stage, points: known.enumerated().map { (Double($0), Double($1.1) / 1_000) })
       ],
       categories: known.map(\.0),
-      whiskers: known.indices.compactMap { place in
-        item.interval(ofPercentile: place).map {
-          (Double(place), Double($0.lowerBound) / 1_000, Double($0.upperBound) / 1_000)
+      whiskers: known.indices.compactMap { position in
+        item.interval(ofPercentile: position).map {
+          (Double(position), Double($0.lowerBound) / 1_000, Double($0.upperBound) / 1_000)
         }
-      }, allowsLogarithm: true
+      }, allowsLogScale: true
     ).markup
   }
 
@@ -147,13 +149,13 @@ struct CaseView {
       })
   }
 
-  // MARK: The other sections
+  // MARK: Throughput, faults and verdicts
 
   var throughput: Markup {
     var html: Markup = ""
     let (load, messages) = (item.load, item.messages)
     if load.offered > 0 {
-      let rate = number(item.perSecondMilli, "load/perSecondMilli", isMilli: true)
+      let rate = taggedNumber(item.perSecondMilli, "load/perSecondMilli", isMilli: true)
       let limit = item.limitText.map { ", limited by \($0)" } ?? ""
       html += "<p><b>\(rate) requests a second</b> \(item.windowText)\(limit).</p>"
       let counts = [
@@ -162,7 +164,7 @@ struct CaseView {
       ]
       html += Page.table(
         ["offered", "admitted", "completed", "refused", "unfinished"],
-        [counts.map { number($1, "load/\($0)") }])
+        [counts.map { taggedNumber($1, "load/\($0)") }])
     }
     var notes =
       (item.refusals.isEmpty && load.missed == 0 ? [] : [item.requestsText]) + item.counterTexts
@@ -173,9 +175,10 @@ struct CaseView {
         at: 0)
     }
     if !notes.isEmpty { html += Page.note(notes.joined(separator: "; ") + ".") }
-    let types = messages.byType.enumerated().map { place, type -> [Markup] in
+    let types = messages.byType.enumerated().map { position, type -> [Markup] in
       let counts = [("sent", type.sent), ("delivered", type.delivered), ("bytes", type.bytes)]
-      return ["\(type.label)"] + counts.map { number($1, "messages/byType/\(place)/\($0)") }
+      return ["\(type.label)"]
+        + counts.map { taggedNumber($1, "messages/byType/\(position)/\($0)") }
     }
     html += Page.folded(
       "Messages: " + item.messagesText, Page.table(["type", "sent", "delivered", "bytes"], types))
@@ -185,11 +188,11 @@ struct CaseView {
   var faults: Markup {
     if item.faults.isEmpty { return Page.note("None.") }
     func seconds(_ time: Ticks) -> String { Quantity.seconds(time.microseconds) }
-    let windows = (item.windows ?? []).enumerated().map { place, window -> [Markup] in
-      let time = number(
-        window.recovery?.microseconds, "faultWindows/\(place)/recoveryUs", isMilli: true)
-      let gap = number(
-        window.longestGap?.microseconds, "faultWindows/\(place)/longestGapUs", isMilli: true)
+    let windows = (item.windows ?? []).enumerated().map { position, window -> [Markup] in
+      let time = taggedNumber(
+        window.recovery?.microseconds, "faultWindows/\(position)/recoveryUs", isMilli: true)
+      let gap = taggedNumber(
+        window.longestGap?.microseconds, "faultWindows/\(position)/longestGapUs", isMilli: true)
       return [
         "\(window.kind): \(window.nodes)",
         "\(seconds(window.from)) to \(window.until == .never ? "the end" : seconds(window.until))",
@@ -199,12 +202,12 @@ struct CaseView {
           : window.recovery == .zero ? "no backlog at its end" : time,
       ]
     }
-    let counts = item.faults.enumerated().map { place, fault -> [Markup] in
+    let counts = item.faults.enumerated().map { position, fault -> [Markup] in
       let counts = [
         ("requested", fault.requested), ("injected", fault.injected),
         ("effective", fault.effective),
       ]
-      return ["\(fault.kind)"] + counts.map { number($1, "faults/\(place)/\($0)") }
+      return ["\(fault.kind)"] + counts.map { taggedNumber($1, "faults/\(position)/\($0)") }
     }
     return
       "<div class='pair'>\(Page.table(["fault", "when", "longest gap in ms", "ms to recover"], windows, isText: true))\(Page.table(["kind", "requested", "injected", "effective"], counts))</div>"
@@ -213,23 +216,24 @@ struct CaseView {
   var verdicts: Markup {
     var html: Markup = ""
     let news = item.news.prefix(20)
-    for (place, entry) in news.enumerated() {
+    for (position, entry) in news.enumerated() {
       html += "<p class='bad'>\(Text.short(entry.sentence))</p>"
-      if place == news.count - 1 || news[place + 1].replay != entry.replay {
+      if position == news.count - 1 || news[position + 1].replay != entry.replay {
         html += "<pre>\(entry.replay)</pre>"
       }
     }
     let properties = (item.notable + item.properties.filter { !$0.isNotable }).map {
-      one -> [Markup] in
+      summary -> [Markup] in
       [
-        "\(one.name)", "\(one.verdict.rawValue)", "\(TextReport.words(one.expectation))",
-        one.isExpected ? "yes" : "NO",
+        "\(summary.name)", "\(summary.verdict.rawValue)",
+        "\(TextReport.words(summary.expectation))",
+        summary.isExpected ? "yes" : "NO",
       ]
     }
-    let figures = item.figures.map { one -> [Markup] in
+    let figures = item.figures.map { summary -> [Markup] in
       [
-        "\(one.name)", "\(TextReport.value(one))", "\(TextReport.limit(one))",
-        one.isMet ? "yes" : "NO",
+        "\(summary.name)", "\(TextReport.value(summary))", "\(TextReport.limit(summary))",
+        summary.isMet ? "yes" : "NO",
       ]
     }
     html += Page.folded(

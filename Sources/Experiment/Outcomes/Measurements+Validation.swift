@@ -1,0 +1,29 @@
+import Determinism
+
+// Records are decoded from untrusted files. Merging and reporting rely on these checks.
+
+extension Measurements {
+  /// Whether all array lengths and histogram precisions are valid.
+  public var isWellFormed: Bool {
+    latencies.allSatisfy { $0.histogram.isMergeable(.five) && $0.unfinished.isMergeable(.five) }
+      && details.allSatisfy { $0.histogram.isMergeable(.four) && $0.unfinished.isMergeable(.four) }
+      && (0...42).contains { TimeSeries().widthUs << $0 == series.widthUs }
+      && series.windows.count <= TimeSeries.maxWindows
+      && series.windows.allSatisfy { $0.latency.isMergeable(.two) }
+      && messages.drops.count == MessageRecord.Drop.allCases.count && memory.quarters.count == 4
+  }
+}
+
+extension CaseSum {
+  /// Whether all array lengths and histogram precisions are valid.
+  public var isWellFormed: Bool {
+    measured.isWellFormed && sections.allSatisfy { $0.isMergeable(.five) }
+  }
+}
+
+extension Histogram {
+  /// Whether the histogram has the given precision, and can be merged without overflow.
+  fileprivate func isMergeable(_ digits: SignificantDigits) -> Bool {
+    self.digits == digits && count < 1 << 40 && sum <= UInt128(count) << 63
+  }
+}
