@@ -1,62 +1,52 @@
 public import ModelChecking
 import TemporalLogic
 
-/// How a subscriber goes over from the history of a session to its live events.
+/// A subscriber's switch from reading a session's history to receiving its live blocks.
 ///
-/// As published, it reads the history and then subscribes, and takes every mismatch for a violation that halts the system.
-/// Repaired, it subscribes first, holds back what arrives, drops what the history has already, and fetches what is missing
-/// from any source whose answer is certified.
+/// As published, it reads the history and then subscribes, so it can miss a block and halt the
+/// system. The repaired subscriber subscribes first, buffers live blocks, drops duplicates, and
+/// fetches missing blocks with their certificates.
 ///
-/// The twin of the module `Handover`; claims NOC-040 and NOC-041, flaw FN-16.
+/// A port of `Handover.tla`. Claims NOC-040 and NOC-041; flaw FN-16 (see `Guides/Claims.md`).
 ///
 /// - Source: The Nocturne paper, invariant S3.
 public struct Handover: CompiledModel {
-  /// Which subscriber it is.
+  /// The subscriber's algorithm. `noDrop` is `repaired` with a planted bug: it keeps duplicates.
   public enum Variant: String, CaseIterable, Sendable {
-    /// As published, as repaired, and the repaired one without the dropping.
     case published, repaired, noDrop
   }
 
-  /// What links and sources do.
+  /// The faults of the network and of the history sources. By default there are none.
   public struct Environment: Hashable, Sendable {
-    /// Whether live blocks arrive in their order.
+    /// Whether live blocks arrive in order.
     public var isFifo = true
-    /// Whether a source may forge a block of its answer.
-    public var hasLiars = false
-    /// How many live blocks are lost, and how many arrive twice; 2 at most.
+    /// Whether a history source may forge a block in its answer.
+    public var hasByzantineSources = false
+    /// The maximum numbers of lost and of duplicated live blocks, each from 0 to 2.
     public var (losses, duplicates) = (0, 0)
 
-    /// Links in order that lose nothing, and honest sources.
     public init() {}
   }
 
-  /// How many blocks are committed.
+  /// The number of blocks to commit, from 1 to 6.
   public let blocks: Int
-  /// Which subscriber it is.
   public let variant: Variant
-  /// What links and sources do.
   public let environment: Environment
-  /// What the subscriber goes on with if it can; an honest source answers what it has, in the end.
   public let fairness: [ActionFairness]
 
-  /// A subscriber.
-  ///
-  /// - Parameters:
-  ///   - blocks: How many blocks are committed, from 1 to 6.
-  ///   - variant: Which subscriber it is.
-  ///   - environment: What links and sources do.
   public init(blocks: Int, variant: Variant, environment: Environment = Environment()) {
     precondition((1...6).contains(blocks), "\(blocks) blocks")
     let budgets = [environment.losses, environment.duplicates]
     precondition(budgets.allSatisfy { (0...2).contains($0) }, "\(environment)")
     (self.blocks, self.variant, self.environment) = (blocks, variant, environment)
     fairness = [
-      Act.subscribe, Act.readHistory, Act.deliverLive, Act.receive, Act.deliver, Act.honestFetch,
-    ].map { ActionFairness(.weak("WF \(Act.names[$0])"), actions: [$0]) }
+      ActionID.subscribe, ActionID.readHistory, ActionID.deliverLive, ActionID.receive,
+      ActionID.deliver, ActionID.honestFetch,
+    ].map { ActionFairness(.weak("WF \(ActionID.names[$0])"), actions: [$0]) }
   }
 
-  enum Act {
-    // A fetch that brings blocks is one that is owed; others bring none.
+  enum ActionID {
+    // `HonestFetch` is a fetch that yields new blocks. It is separate because only it is fair.
     static let names = [
       "Commit", "Lose", "Duplicate", "Subscribe", "ReadHistory", "DeliverLive", "Receive", "Fetch",
       "HonestFetch", "Deliver",
@@ -70,61 +60,58 @@ public struct Handover: CompiledModel {
     static let (new, read, holding, live): (UInt32, UInt32, UInt32, UInt32) = (0, 1, 2, 3)
   }
 
-  enum At {
-    static let head = Field(0, from: 0, bits: 3)
-    static let pc = Field(0, from: 3, bits: 2)
-    static let halted = Field(0, from: 5, bits: 1)
-    static let losses = Field(0, from: 6, bits: 2)
-    static let duplicates = Field(0, from: 8, bits: 2)
-    /// A bit for each block.
-    static let held = Field(0, from: 10, bits: 6)
-    /// Three bits for each block, the first one lowest; 0 is none.
-    static let q = Field(1, from: 0, bits: 30)
-    /// Four bits for each, the first one lowest: a block, and whether it is forged; then how many they are.
-    static let got = Field(2, from: 0, bits: 4)
-    static let gotCount = Field(0, from: 16, bits: 5)
+  enum Layout {
+    static let head = BitField(0, from: 0, bits: 3)
+    static let pc = BitField(0, from: 3, bits: 2)
+    static let halted = BitField(0, from: 5, bits: 1)
+    static let losses = BitField(0, from: 6, bits: 2)
+    static let duplicates = BitField(0, from: 8, bits: 2)
+    /// The bit set of buffered blocks.
+    static let held = BitField(0, from: 10, bits: 6)
+    /// The blocks in transit: 3 bits each, oldest lowest; 0 means no block.
+    static let q = BitField(1, from: 0, bits: 30)
+    /// The accepted blocks, in words 2 and 3. Each has a 3-bit number and a forgery flag.
+    static let got = BitField(2, from: 0, bits: 4)
+    static let gotCount = BitField(0, from: 16, bits: 5)
   }
 
-  /// Four words.
   public var width: Int { 4 }
-  /// Those of the module, and a fetch that brings blocks as an action of its own.
-  public var actions: [String] { Act.names }
-  /// Every state may be the last one.
+  public var actions: [String] { ActionID.names }
   public var mayEnd: Bool { true }
 
-  /// Nothing is committed.
   public func appendInitialStates(to buffer: inout SuccessorBuffer) {
-    buffer.emit(Act.commit, copying: [0, 0, 0, 0].span) {
-      $0[At.losses] = UInt32(environment.losses)
-      $0[At.duplicates] = UInt32(environment.duplicates)
+    buffer.emit(ActionID.commit, copying: [0, 0, 0, 0].span) {
+      $0[Layout.losses] = UInt32(environment.losses)
+      $0[Layout.duplicates] = UInt32(environment.duplicates)
     }
   }
 
-  /// What the session, the links and the subscriber can do.
   public func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
-    let pc = row[At.pc]
-    let queue = Queue(row[At.q])
-    if row[At.head] < blocks {
+    let pc = row[Layout.pc]
+    let queue = BlockQueue(row[Layout.q])
+    if row[Layout.head] < blocks {
       let isSubscribed = pc == Phase.live || pc == Phase.holding
-      buffer.emit(Act.commit, copying: row) {
-        $0[At.head] += 1
-        if isSubscribed { $0[At.q] = queue.appending(row[At.head] + 1).word }
+      buffer.emit(ActionID.commit, copying: row) {
+        $0[Layout.head] += 1
+        if isSubscribed { $0[Layout.q] = queue.appending(row[Layout.head] + 1).word }
       }
     }
-    appendLinks(of: row, queue, to: &buffer)
+    appendNetworkFaults(of: row, queue, to: &buffer)
     if pc == (variant == .published ? Phase.read : Phase.new) {
-      buffer.emit(Act.subscribe, copying: row) {
-        $0[At.pc] = variant == .published ? Phase.live : Phase.holding
+      buffer.emit(ActionID.subscribe, copying: row) {
+        $0[Layout.pc] = variant == .published ? Phase.live : Phase.holding
       }
     }
     if variant == .published {
-      if pc == Phase.new { appendHistory(of: row, to: &buffer) }
-      if pc == Phase.live, row[At.halted] == 0 { appendLive(of: row, queue, to: &buffer) }
+      if pc == Phase.new { appendHistoryReads(of: row, to: &buffer) }
+      if pc == Phase.live, row[Layout.halted] == 0 {
+        appendLiveDeliveries(of: row, queue, to: &buffer)
+      }
     } else if pc == Phase.holding || pc == Phase.live {
-      for place in arriving(queue) {
-        buffer.emit(Act.receive, copying: row) {
-          $0[At.q] = queue.removing(place).word
-          $0[At.held] |= 1 &<< (queue[place] - 1)
+      for index in deliverableIndices(queue) {
+        buffer.emit(ActionID.receive, copying: row) {
+          $0[Layout.q] = queue.removing(index).word
+          $0[Layout.held] |= 1 &<< (queue[index] - 1)
         }
       }
       appendFetches(of: row, to: &buffer)
@@ -132,76 +119,80 @@ public struct Handover: CompiledModel {
     }
   }
 
-  private func appendLinks(
-    of row: Span<UInt32>, _ queue: Queue, to buffer: inout SuccessorBuffer
+  private func appendNetworkFaults(
+    of row: Span<UInt32>, _ queue: BlockQueue, to buffer: inout SuccessorBuffer
   ) {
-    for place in 0..<queue.count where row[At.losses] > 0 {
-      buffer.emit(Act.lose, copying: row) {
-        $0[At.q] = queue.removing(place).word
-        $0[At.losses] -= 1
+    for index in 0..<queue.count where row[Layout.losses] > 0 {
+      buffer.emit(ActionID.lose, copying: row) {
+        $0[Layout.q] = queue.removing(index).word
+        $0[Layout.losses] -= 1
       }
     }
-    for place in 0..<queue.count where row[At.duplicates] > 0 {
-      buffer.emit(Act.duplicate, copying: row) {
-        $0[At.q] = queue.appending(queue[place]).word
-        $0[At.duplicates] -= 1
+    for index in 0..<queue.count where row[Layout.duplicates] > 0 {
+      buffer.emit(ActionID.duplicate, copying: row) {
+        $0[Layout.q] = queue.appending(queue[index]).word
+        $0[Layout.duplicates] -= 1
       }
     }
   }
 
-  private func arriving(_ queue: Queue) -> Range<Int> {
+  private func deliverableIndices(_ queue: BlockQueue) -> Range<Int> {
     0..<(environment.isFifo ? min(queue.count, 1) : queue.count)
   }
 
   // MARK: Published
 
-  private func appendHistory(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
-    let head = Int(row[At.head])
-    // The block that a source forges; 0 is none.
-    for forged in 0...(environment.hasLiars ? head : 0) {
-      buffer.emit(Act.readHistory, copying: row) {
-        for block in 0..<head { Taken(block + 1, isForged: block + 1 == forged).append(to: &$0) }
-        $0[At.pc] = Phase.read
+  private func appendHistoryReads(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
+    let head = Int(row[Layout.head])
+    // `forged` is the number of the forged block, or 0 for an honest answer.
+    for forged in 0...(environment.hasByzantineSources ? head : 0) {
+      buffer.emit(ActionID.readHistory, copying: row) {
+        for block in 0..<head {
+          AcceptedBlock(block + 1, isForged: block + 1 == forged).append(to: &$0)
+        }
+        $0[Layout.pc] = Phase.read
       }
     }
   }
 
-  private func appendLive(of row: Span<UInt32>, _ queue: Queue, to buffer: inout SuccessorBuffer) {
-    let last = Taken.last(of: row)
-    for place in arriving(queue) {
-      let block = Taken(Int(queue[place]))
-      buffer.emit(Act.deliverLive, copying: row) {
-        $0[At.q] = queue.removing(place).word
-        if block.previous == last { block.append(to: &$0) } else { $0[At.halted] = 1 }
+  private func appendLiveDeliveries(
+    of row: Span<UInt32>, _ queue: BlockQueue, to buffer: inout SuccessorBuffer
+  ) {
+    let last = AcceptedBlock.last(of: row)
+    for index in deliverableIndices(queue) {
+      let block = AcceptedBlock(Int(queue[index]))
+      buffer.emit(ActionID.deliverLive, copying: row) {
+        $0[Layout.q] = queue.removing(index).word
+        if block.previous == last { block.append(to: &$0) } else { $0[Layout.halted] = 1 }
       }
     }
   }
 
   // MARK: Repaired
 
-  /// Asks any source, which may be behind, for what comes after the last block taken.
+  /// Fetches the blocks after the last accepted one, from a source that may lag behind.
   private func appendFetches(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
-    let (first, head) = (Int(row[At.gotCount]), Int(row[At.head]))
+    let (first, head) = (Int(row[Layout.gotCount]), Int(row[Layout.head]))
     if first > head { return }
-    for end in first...head where end > first || row[At.pc] == Phase.holding {
-      buffer.emit(end > first ? Act.honestFetch : Act.fetch, copying: row) {
-        for block in first..<end { Taken(block + 1).append(to: &$0) }
-        $0[At.pc] = Phase.live
+    for end in first...head where end > first || row[Layout.pc] == Phase.holding {
+      buffer.emit(end > first ? ActionID.honestFetch : ActionID.fetch, copying: row) {
+        for block in first..<end { AcceptedBlock(block + 1).append(to: &$0) }
+        $0[Layout.pc] = Phase.live
       }
-      // Each answer with a forged block is refused.
-      if environment.hasLiars {
-        for _ in first..<end { buffer.emit(Act.fetch, copying: row) { _ in } }
+      // Each forged answer is rejected. These stuttering steps keep the counts equal to TLC's.
+      if environment.hasByzantineSources {
+        for _ in first..<end { buffer.emit(ActionID.fetch, copying: row) { _ in } }
       }
     }
   }
 
   private func appendDeliveries(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
-    let last = Taken.last(of: row)
-    for block in 1...blocks where row[At.held] &>> UInt32(block - 1) & 1 == 1 {
+    let last = AcceptedBlock.last(of: row)
+    for block in 1...blocks where row[Layout.held] &>> UInt32(block - 1) & 1 == 1 {
       if block > last + 1 { continue }
-      buffer.emit(Act.deliver, copying: row) {
-        $0[At.held] &= ~(1 &<< UInt32(block - 1))
-        if block == last + 1 || variant == .noDrop { Taken(block).append(to: &$0) }
+      buffer.emit(ActionID.deliver, copying: row) {
+        $0[Layout.held] &= ~(1 &<< UInt32(block - 1))
+        if block == last + 1 || variant == .noDrop { AcceptedBlock(block).append(to: &$0) }
       }
     }
   }

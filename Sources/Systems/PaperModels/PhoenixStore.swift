@@ -1,77 +1,64 @@
 public import ModelChecking
 import TemporalLogic
 
-/// From a commit certificate to what a client is shown: the stores of the replicas, what they anchor, and what is
-/// durable after all. Every ledger is a prefix of one sequence of events, so that a ledger is its length.
+/// The durability of events that clients see, under crashes and faulty stores.
 ///
-/// Claims NOC-021 and NOC-038; flaw FN-12.
+/// A replica sends an ANCHOR when its store acknowledges an event. All ledgers are prefixes of one
+/// sequence, so a ledger is represented by its length.
 ///
-/// - Source: The Nocturne paper, operator Phoenix and invariant S2; the module `PhoenixStore`.
+/// A port of `PhoenixStore.tla`. Claims NOC-021 and NOC-038; flaw FN-12 (see `Guides/Claims.md`).
+///
+/// - Source: The Nocturne paper, operator Phoenix and invariant S2.
 @frozen
 public struct PhoenixStore: CompiledModel {
-  /// What a store's word is worth, and what is shown.
+  /// The rules for acknowledging a write and for showing an event to a client.
   public enum Variant: String, CaseIterable, Sendable {
-    /// A store acknowledges what is in its cache; the replica shows it at once, and as final at any time.
+    /// Stores acknowledge from their cache. One acknowledgement makes an event visible, and later
+    /// final.
     case published
-    /// A store acknowledges what is on disk; an event is shown on F + 1 ANCHORs, and as final on a quorum.
+    /// Stores acknowledge from disk. An event is visible with F + 1 ANCHORs, and final with a
+    /// quorum.
     case repaired
-    /// The published replica, that does not wait for its store.
+    /// A planted bug: the replica shows an event before its store acknowledges it.
     case showFirst
   }
 
-  /// How many replicas and events there are, and what is expected of them.
-  public struct Size: Hashable, Sendable {
-    /// How many replicas follow the protocol, from 1 to 4.
+  /// The bounds of the model.
+  public struct Bounds: Hashable, Sendable {
+    /// The number of correct replicas, from 1 to 4.
     public var correct: Int
-    /// How many of these have stores that do not: the first ones.
-    public var lyingStores = 0
-    /// How many other replicas there are.
-    public var liars = 0
-    /// For how many of both the protocol is made.
+    /// The number of correct replicas, counted from the first, whose stores may lose acknowledged
+    /// data.
+    public var faultyStores = 0
+    /// The number of Byzantine replicas, in addition to the correct ones.
+    public var byzantine = 0
+    /// F: the total number of Byzantine replicas and faulty stores that the protocol tolerates.
     public var faults: Int
-    /// The quorum.
     public var quorum: Int
-    /// How many events are decided, from 1 to 3.
+    /// The number of events to decide, from 1 to 3.
     public var events = 1
-    /// How often a replica crashes, in all, at most 7.
+    /// The maximum total number of crashes, from 0 to 7.
     public var crashes = 1
 
-    /// One event and one crash, and no Byzantine replica.
-    ///
-    /// - Parameters:
-    ///   - correct: How many replicas follow the protocol.
-    ///   - faults: For how many Byzantine replicas and lying stores it is made.
-    ///   - quorum: The quorum.
     public init(correct: Int, faults: Int, quorum: Int) {
       (self.correct, self.faults, self.quorum) = (correct, faults, quorum)
     }
   }
 
-  /// How large it is.
-  public let size: Size
-  /// What a store's word is worth.
+  public let size: Bounds
   public let variant: Variant
-  /// What is owed to the client, and to each replica and its store.
   public let fairness: [ActionFairness]
-  /// Whether it says that replicas whose stores are alike are interchangeable.
   public let hasSymmetry: Bool
 
-  /// Some replicas with their stores.
-  ///
-  /// - Parameters:
-  ///   - size: How many, and how much may happen to them.
-  ///   - variant: What a store's word is worth.
-  ///   - isFair: Whether everything but decisions and faults goes on if it can.
-  ///   - isSymmetric: Whether it says that replicas whose stores are alike are interchangeable.
-  public init(_ size: Size, variant: Variant, isFair: Bool = true, isSymmetric: Bool = false) {
+  public init(_ size: Bounds, variant: Variant, isFair: Bool = true, isSymmetric: Bool = false) {
     precondition(
-      (1...4).contains(size.correct) && (0...size.correct).contains(size.lyingStores)
-        && size.liars >= 0 && (1...3).contains(size.events) && (0...7).contains(size.crashes),
+      (1...4).contains(size.correct) && (0...size.correct).contains(size.faultyStores)
+        && size.byzantine >= 0 && (1...3).contains(size.events) && (0...7).contains(size.crashes),
       "\(size)")
     (self.size, self.variant, hasSymmetry) = (size, variant, isSymmetric)
-    let owed = [("Persist", 0), ("Flush", 1), ("Anchor", 2), ("Restart", 6)]
-    let each = (0..<size.correct).flatMap { replica in
-      owed.map { name, kind in
+    let fairActions = [("Persist", 0), ("Flush", 1), ("Anchor", 2), ("Restart", 6)]
+    let perReplica = (0..<size.correct).flatMap { replica in
+      fairActions.map { name, kind in
         ActionFairness(.weak("WF \(name)(r\(replica + 1))"), actions: [3 + 7 * replica + kind])
       }
     }
@@ -80,15 +67,15 @@ public struct PhoenixStore: CompiledModel {
       ? [
         ActionFairness(.weak("WF Show"), actions: [1]),
         ActionFairness(.weak("WF ShowFinal"), actions: [2]),
-      ] + each : []
+      ] + perReplica : []
   }
 
-  // Word 0 has eight bits for each replica: how much is in its cache, on its disk and anchored (2 bits each), and
-  // whether it is up. Word 1: how many events are certified, shown, and shown as final (2 bits each), and from bit 6 on
-  // the crashes that are left.
-  /// Two words.
+  // State layout:
+  // - Word 0, 8 bits per replica: the numbers of events cached, on disk and anchored (2 bits each),
+  //   and whether the replica is up.
+  // - Word 1: the numbers of events certified, shown, and shown as final (2 bits each), then the
+  //   crashes left.
   @inlinable public var width: Int { 2 }
-  /// What the quorum and the client do, then what each replica and its store do.
   public var actions: [String] {
     ["Decide", "Show", "ShowFinal"]
       + (1...size.correct).flatMap { replica in
@@ -97,73 +84,68 @@ public struct PhoenixStore: CompiledModel {
         }
       }
   }
-  /// The formulas without time, and how much is decided and final.
   public var propositions: [String] {
     [
       "shownAnchored", "shownStored", "finalStored", "finalDurable", "finalOnAll", "lostAndFinal",
     ]
       + events.map { "decided\($0)" } + events.map { "final\($0)" }
   }
-  /// In the end there is nothing left to do.
   public var mayEnd: Bool { true }
 
   private var events: ClosedRange<Int> { 1...size.events }
 
-  /// Its properties.
   public var properties: [ModelProperty] {
     [
       ModelProperty(
         "S2pub", .always, "shownAnchored",
-        about: "what is visible is committed, if the word of a store is enough",
+        about: "some store has acknowledged every visible event",
         tla: "PhoenixStore!S2_pub"),
       ModelProperty(
-        "S2", .always, "shownStored", about: "what is visible is durable with a correct replica",
+        "S2", .always, "shownStored", about: "every visible event is durable at a correct replica",
         tla: "PhoenixStore!S2"),
       ModelProperty(
         "S2f", .always, "finalStored",
-        about: "what is shown as final is durable with Q - F correct replicas",
+        about: "every final event is durable at Q - F correct replicas",
         tla: "PhoenixStore!S2f"),
       ModelProperty(
         "Durability", .always, "finalDurable",
-        about: "what is shown as final is in the ledgers of any Q replicas together",
+        about: "every quorum has a durable copy of every final event",
         tla: "PhoenixStore!Durability"),
       ModelProperty(
         "Finalises", .temporal,
         events.map { "G (decided\($0) -> F final\($0))" }.joined(separator: " & "),
-        about: "all that is decided is eventually final", tla: "PhoenixStore!Finalises"),
+        about: "every decided event is eventually final", tla: "PhoenixStore!Finalises"),
       ModelProperty(
         "FinalOnAll", .sometimes, "finalOnAll",
-        about: "all can be final after all crashes, with all replicas up",
+        about: "all events can be final after all crashes, with all replicas up",
         tla: "PhoenixStore!NeverFinalOnAll"),
       ModelProperty(
         "LostAndFinal", .sometimes, "lostAndFinal",
-        about: "what is final can be lost by a lying store", tla: "PhoenixStore!NeverLostAndFinal"),
+        about: "a faulty store can lose a final event", tla: "PhoenixStore!NeverLostAndFinal"),
     ]
   }
 
-  /// Nothing is decided, and all are up.
   public func appendInitialStates(to buffer: inout SuccessorBuffer) {
     let up = (0..<size.correct).reduce(0 as UInt32) { $0 | 64 << UInt32(8 * $1) }
     buffer.emit(0, [up, UInt32(size.crashes) << 6])
   }
 
-  /// What the quorum, the client and the replicas can do.
   @inlinable
   public func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     let (certs, shown, final) = (row[1] & 3, row[1] >> 2 & 3, row[1] >> 4 & 3)
     if certs < size.events { buffer.emit(0, copying: row) { $0[1] += 1 } }
     if shown < size.events {
-      // One step for each reason to show, which all lead to the same state.
-      for _ in 0..<reasonsToShow(row, certs, shown) { buffer.emit(1, copying: row) { $0[1] += 4 } }
+      // TLC generates one successor per witness of `\E r`. Do the same, so that the counts agree.
+      for _ in 0..<showStepCount(row, certs, shown) { buffer.emit(1, copying: row) { $0[1] += 4 } }
     }
-    if final < shown, variant != .repaired || anchors(row, final + 1) >= size.quorum {
+    if final < shown, variant != .repaired || anchorCount(row, final + 1) >= size.quorum {
       buffer.emit(2, copying: row) { $0[1] += 16 }
     }
     for replica in 0..<size.correct { appendSteps(of: row, replica, certs, &buffer) }
   }
 
   @inlinable
-  func reasonsToShow(_ row: Span<UInt32>, _ certs: UInt32, _ shown: UInt32) -> Int {
+  func showStepCount(_ row: Span<UInt32>, _ certs: UInt32, _ shown: UInt32) -> Int {
     switch variant {
     case .published:
       var count = 0
@@ -173,21 +155,21 @@ public struct PhoenixStore: CompiledModel {
       }
       return count
     case .showFirst: return certs > shown && row[0] & 0x4040_4040 != 0 ? 1 : 0
-    case .repaired: return anchors(row, shown + 1) >= size.faults + 1 ? 1 : 0
+    case .repaired: return anchorCount(row, shown + 1) >= size.faults + 1 ? 1 : 0
     }
   }
 
-  /// How many replicas say that they have so many events.
+  /// The number of replicas that have anchored at least `height` events, including Byzantine ones.
   @inlinable
-  func anchors(_ row: Span<UInt32>, _ height: UInt32) -> Int {
-    var count = size.liars
+  func anchorCount(_ row: Span<UInt32>, _ height: UInt32) -> Int {
+    var count = size.byzantine
     for replica in 0..<UInt32(size.correct) where row[0] >> (8 * replica + 4) & 3 >= height {
       count += 1
     }
     return count
   }
 
-  /// What a replica and its store do, and what befalls them.
+  /// Emits the steps of one replica and its store, including faults.
   @inlinable
   func appendSteps(
     of row: Span<UInt32>, _ replica: Int, _ certs: UInt32, _ buffer: inout SuccessorBuffer
@@ -196,16 +178,16 @@ public struct PhoenixStore: CompiledModel {
     let state = row[0] >> shift & 255
     let (cache, disk, anchored) = (state & 3, state >> 2 & 3, state >> 4 & 3)
     let isUp = state & 64 != 0
-    let isLying = replica < size.lyingStores
+    let hasFaultyStore = replica < size.faultyStores
     if isUp, cache < certs { buffer.emit(action, copying: row) { $0[0] += 1 << shift } }
     if disk < cache { buffer.emit(action + 1, copying: row) { $0[0] += 4 << shift } }
     if isUp, anchored < disk {
       buffer.emit(action + 2, copying: row) { $0[0] += (disk - anchored) << (shift + 4) }
     }
-    if isUp, anchored < cache, variant != .repaired || isLying {
+    if isUp, anchored < cache, variant != .repaired || hasFaultyStore {
       buffer.emit(action + 3, copying: row) { $0[0] += (cache - anchored) << (shift + 4) }
     }
-    if isLying, disk > 0 {
+    if hasFaultyStore, disk > 0 {
       buffer.emit(action + 4, copying: row) { $0[0] -= (4 + cache - (disk - 1)) << shift }
     }
     if isUp, row[1] >> 6 != 0 {
@@ -217,9 +199,9 @@ public struct PhoenixStore: CompiledModel {
     if !isUp { buffer.emit(action + 6, copying: row) { $0[0] += 64 << shift } }
   }
 
-  /// How many of the replicas from one on have so many events on disk.
+  /// The number of replicas, from index `first`, with at least `height` events on disk.
   @inlinable
-  func stored(_ row: Span<UInt32>, _ height: UInt32, from first: Int) -> Int {
+  func durableCopyCount(_ row: Span<UInt32>, _ height: UInt32, from first: Int) -> Int {
     var count = 0
     for replica in first..<size.correct where row[0] >> UInt32(8 * replica + 2) & 3 >= height {
       count += 1
@@ -227,18 +209,19 @@ public struct PhoenixStore: CompiledModel {
     return count
   }
 
-  /// What is shown, and where it is.
   @inlinable
   public func letter(of row: Span<UInt32>) -> UInt64 {
     let (certs, shown, final) = (row[1] & 3, row[1] >> 2 & 3, row[1] >> 4 & 3)
-    let (sound, all) = (size.lyingStores, size.correct + size.liars)
-    var letter: UInt64 = shown == 0 || anchors(row, shown) > size.liars ? 1 : 0
-    if shown == 0 || stored(row, shown, from: sound) > 0 { letter |= 2 }
-    if final == 0 || stored(row, final, from: sound) >= size.quorum - size.faults { letter |= 4 }
-    if final == 0 || stored(row, final, from: 0) > all - size.quorum { letter |= 8 }
+    let (sound, all) = (size.faultyStores, size.correct + size.byzantine)
+    var letter: UInt64 = shown == 0 || anchorCount(row, shown) > size.byzantine ? 1 : 0
+    if shown == 0 || durableCopyCount(row, shown, from: sound) > 0 { letter |= 2 }
+    if final == 0 || durableCopyCount(row, final, from: sound) >= size.quorum - size.faults {
+      letter |= 4
+    }
+    if final == 0 || durableCopyCount(row, final, from: 0) > all - size.quorum { letter |= 8 }
     let up = (row[0] & 0x4040_4040).nonzeroBitCount
     if final == size.events, row[1] >> 6 == 0, up == size.correct { letter |= 16 }
-    for replica in 0..<size.lyingStores {
+    for replica in 0..<size.faultyStores {
       let state = row[0] >> UInt32(8 * replica)
       if state >> 2 & 3 < state >> 4 & 3, state & 3 < final { letter |= 32 }
     }
@@ -249,18 +232,19 @@ public struct PhoenixStore: CompiledModel {
     return letter
   }
 
-  /// Puts the replicas whose stores lie in the order of their states, and so the others.
+  /// Symmetry reduction: sorts the replicas with faulty stores, and separately the other replicas.
   @inlinable
   public func canonicalise(_ row: inout MutableSpan<UInt32>) {
-    row[0] = sorted(sorted(row[0], 0..<size.lyingStores), size.lyingStores..<size.correct)
+    row[0] = sortingReplicas(
+      sortingReplicas(row[0], 0..<size.faultyStores), size.faultyStores..<size.correct)
   }
 
   @inlinable
-  func sorted(_ word: UInt32, _ replicas: Range<Int>) -> UInt32 {
+  func sortingReplicas(_ word: UInt32, _ replicas: Range<Int>) -> UInt32 {
     var word = word
     for end in replicas.dropFirst() {
-      for place in (replicas.lowerBound..<end).reversed() {
-        let shift = UInt32(8 * place)
+      for position in (replicas.lowerBound..<end).reversed() {
+        let shift = UInt32(8 * position)
         let (low, high) = (word >> shift & 255, word >> (shift + 8) & 255)
         if low <= high { break }
         word ^= (low ^ high) << shift | (low ^ high) << (shift + 8)
@@ -269,7 +253,8 @@ public struct PhoenixStore: CompiledModel {
     return word
   }
 
-  /// Each action by itself is owed, if it is; it changes the state.
+  /// Every action except `Decide`, `CacheAck`, `Truncate` and `Crash` has its own fairness
+  /// constraint.
   @inlinable
   public func demands(
     ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
@@ -284,7 +269,6 @@ public struct PhoenixStore: CompiledModel {
     }
   }
 
-  /// The variables, those of each replica by themselves.
   public func variables(of row: Span<UInt32>) -> [ModelVariable] {
     let replicas = (0..<size.correct).map { (number: $0 + 1, state: row[0] >> UInt32(8 * $0)) }
     let up = replicas.reduce(0 as UInt32) { up, replica in
@@ -297,7 +281,7 @@ public struct PhoenixStore: CompiledModel {
       + [
         ModelVariable("shown", "\(row[1] >> 2 & 3)"),
         ModelVariable("shownFinal", "\(row[1] >> 4 & 3)"),
-        ModelVariable("up", Notation.set(up, of: Notation.names("r", size.correct))),
+        ModelVariable("up", TLASyntax.set(up, of: TLASyntax.names("r", size.correct))),
         ModelVariable("crashes", "\(row[1] >> 6)"),
       ]
   }

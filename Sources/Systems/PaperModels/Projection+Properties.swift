@@ -1,14 +1,12 @@
 public import ModelChecking
 
 extension Projection {
-  /// What the invariants say, what the witnesses deny, and for each slot whether it is committed and dealt with.
   public var propositions: [String] {
     ["exactlyOnce", "noSilentDrop", "viewIsFold", "readsItsWrites"]
       + ["unknownAndAnswered", "restartedAndDone"]
       + (1...slots).map { "committed\($0)" } + (1...slots).map { "projected\($0)" }
   }
 
-  /// Its properties.
   public var properties: [ModelProperty] {
     [
       ModelProperty(
@@ -16,7 +14,7 @@ extension Projection {
         tla: "Projection!ExactlyOnce"),
       ModelProperty(
         "NoSilentDrop", .always, "noSilentDrop",
-        about: "what is behind the cursor was applied, or counted as unknown",
+        about: "every slot up to the cursor was applied, or counted as unknown",
         tla: "Projection!NoSilentDrop"),
       ModelProperty(
         "ViewIsFold", .always, "viewIsFold",
@@ -24,81 +22,83 @@ extension Projection {
           + "and in the store", tla: "Projection!ViewIsFold"),
       ModelProperty(
         "RYFW", .always, "readsItsWrites",
-        about: "an answer reflects what its client has seen final", tla: "Projection!RYFW"),
+        about: "an answer includes the slots that its client knows to be final",
+        tla: "Projection!RYFW"),
       ModelProperty(
         "CatchUp", .temporal,
         (1...slots).map { "G (committed\($0) -> F projected\($0))" }.joined(separator: " & "),
         about: "each slot that is committed is eventually processed", tla: "Projection!CatchUp"),
       ModelProperty(
         "UnknownAndAnswered", .sometimes, "unknownAndAnswered",
-        about: "an unknown event can be counted, and the last slot answered for",
+        about: "an unknown event can be counted, and a query for the last slot answered",
         tla: "Projection!NeverUnknownAndAnswered"),
       ModelProperty(
         "RestartedAndDone", .sometimes, "restartedAndDone",
-        about: "all slots can be dealt with after all crashes",
+        about: "all slots can be processed after all crashes",
         tla: "Projection!NeverRestartedAndDone"),
     ]
   }
 
-  /// What is applied, answered and dealt with.
   public func letter(of row: Span<UInt32>) -> UInt64 {
-    let places = 0..<slots
-    let (head, cur) = (Int(row[At.head]), Int(row[At.cur]))
+    let indices = 0..<slots
+    let (head, cur) = (Int(row[Layout.head]), Int(row[Layout.cur]))
     let invariants: [Bool] = [
-      places.allSatisfy { row[At.view[$0]] <= 1 },
-      (0..<cur).allSatisfy { row[At.view[$0]] > 0 || row[At.passed[$0]] == 1 },
-      isFold(row),
-      row[At.at] >= row[At.min],
-      row[1] >> At.passed.shift != 0 && row[At.min] == slots,
-      row[At.crashes] == 0 && cur == slots,
+      indices.allSatisfy { row[Layout.view[$0]] <= 1 },
+      (0..<cur).allSatisfy { row[Layout.view[$0]] > 0 || row[Layout.passed[$0]] == 1 },
+      viewMatchesLedger(row),
+      row[Layout.at] >= row[Layout.min],
+      row[1] >> Layout.passed.shift != 0 && row[Layout.min] == slots,
+      row[Layout.crashes] == 0 && cur == slots,
     ]
     var letter: UInt64 = 0
-    for (bit, isSo) in invariants.enumerated() where isSo { letter |= 1 << UInt64(bit) }
-    // The slots up to a number are as many bits.
+    for (bit, isTrue) in invariants.enumerated() where isTrue { letter |= 1 << UInt64(bit) }
+    // Bit sets of the slots up to `head` and up to `cur`.
     let committed: UInt64 = 1 << UInt64(head) - 1
     let projected: UInt64 = 1 << UInt64(cur) - 1
     return letter | committed << 6 | projected << UInt64(6 + slots)
   }
 
-  private func isFold(_ row: Span<UInt32>) -> Bool {
-    func folded(_ slot: Int, _ cursor: UInt32) -> UInt32 {
+  private func viewMatchesLedger(_ row: Span<UInt32>) -> Bool {
+    func expectedApplyCount(_ slot: Int, _ cursor: UInt32) -> UInt32 {
       slot <= cursor && !unknown.contains(slot) ? 1 : 0
     }
-    let isBetween = row[At.up] == 1 && row[At.pc] == Counter.next
+    let isBetween = row[Layout.up] == 1 && row[Layout.pc] == ProgramCounter.next
     return (0..<slots).allSatisfy {
-      row[At.durableView[$0]] == folded($0 + 1, row[At.durableCur])
-        && (!isBetween || row[At.view[$0]] == folded($0 + 1, row[At.cur]))
+      row[Layout.durableView[$0]] == expectedApplyCount($0 + 1, row[Layout.durableCur])
+        && (!isBetween || row[Layout.view[$0]] == expectedApplyCount($0 + 1, row[Layout.cur]))
     }
   }
 
-  /// Those of the module.
   public func variables(of row: Span<UInt32>) -> [ModelVariable] {
-    func view(_ field: Field) -> String {
-      Notation.sequence((0..<slots).map { "\(row[field[$0]])" })
+    func formatView(_ field: BitField) -> String {
+      TLASyntax.sequence((0..<slots).map { "\(row[field[$0]])" })
     }
-    func passed(_ word: Int) -> String {
-      Notation.set(
-        (0..<slots).filter { row[word] >> (At.passed.shift + UInt32($0)) & 1 == 1 }
+    func formatSkippedSlots(_ word: Int) -> String {
+      TLASyntax.set(
+        (0..<slots).filter { row[word] >> (Layout.passed.shift + UInt32($0)) & 1 == 1 }
           .map { "\($0 + 1)" })
     }
     return [
-      ModelVariable("head", "\(row[At.head])"),
-      ModelVariable("pc", Counter.names[Int(row[At.pc])]),
-      ModelVariable("up", Notation.boolean(row[At.up] == 1)),
-      ModelVariable("looping", Notation.boolean(row[At.looping] == 1)),
-      ModelVariable("cur", "\(row[At.cur])"), ModelVariable("view", view(At.view)),
-      ModelVariable("passed", passed(1)),
+      ModelVariable("head", "\(row[Layout.head])"),
+      ModelVariable("pc", ProgramCounter.names[Int(row[Layout.pc])]),
+      ModelVariable("up", TLASyntax.boolean(row[Layout.up] == 1)),
+      ModelVariable("looping", TLASyntax.boolean(row[Layout.looping] == 1)),
+      ModelVariable("cur", "\(row[Layout.cur])"), ModelVariable("view", formatView(Layout.view)),
+      ModelVariable("passed", formatSkippedSlots(1)),
       ModelVariable(
         "durable",
-        Notation.record([
-          ("cur", "\(row[At.durableCur])"), ("view", view(At.durableView)), ("passed", passed(2)),
+        TLASyntax.record([
+          ("cur", "\(row[Layout.durableCur])"), ("view", formatView(Layout.durableView)),
+          ("passed", formatSkippedSlots(2)),
         ])),
-      ModelVariable("cached", "\(Int(row[At.cached]) - 1)"),
+      ModelVariable("cached", "\(Int(row[Layout.cached]) - 1)"),
       ModelVariable(
-        "answer", Notation.record([("min", "\(row[At.min])"), ("at", "\(row[At.at])")])),
+        "answer", TLASyntax.record([("min", "\(row[Layout.min])"), ("at", "\(row[Layout.at])")])),
       ModelVariable(
         "budget",
-        Notation.record([("crashes", "\(row[At.crashes])"), ("errors", "\(row[At.errors])")])),
+        TLASyntax.record([
+          ("crashes", "\(row[Layout.crashes])"), ("errors", "\(row[Layout.errors])"),
+        ])),
     ]
   }
 }

@@ -1,61 +1,54 @@
 public import ModelChecking
 import TemporalLogic
 
-/// The steps of one gateway from a command to its broadcast, with crashes between them: which order of these steps
-/// leaves every record with what verifies it.
+/// The order in which a gateway validates, persists, signs and broadcasts a command. The model
+/// checks whether a crash can leave a record unsigned or never broadcast.
 ///
-/// Claims NOC-023, NOC-038 and NOC-089; flaw FN-11.
+/// A port of `WritePath.tla`. Claims NOC-023, NOC-038 and NOC-089; flaw FN-11 (see
+/// `Guides/Claims.md`).
 ///
-/// - Source: The Nocturne paper, §8.1 and appendix B; the module `WritePath`.
+/// - Source: The Nocturne paper, §8.1 and appendix B.
 @frozen
 public struct WritePath: CompiledModel {
-  /// The order of the steps, and what is done after a crash.
+  /// The order of the steps, and the recovery after a crash.
   public enum Variant: String, CaseIterable, Sendable {
-    /// §8.1: validate, persist, sign, broadcast. A record that a crash has left unsigned stays unsigned.
+    /// §8.1: validate, persist, sign, broadcast. A crash can leave a record unsigned for ever.
     case published
-    /// Validate, sign, persist, broadcast; after a crash nobody remembers what is to be broadcast.
+    /// Validate, sign, persist, broadcast. A crash can lose the broadcast.
     case appendixB
-    /// A certificate before the record is stored; all that has one is anchored and broadcast after a crash.
+    /// A record is certified before it is stored. Recovery anchors and broadcasts all certified
+    /// records.
     case repaired
-    /// The published order, but what is found unsigned after a crash is signed then.
+    /// The published order, but recovery signs every unsigned record in the store.
     case signOnRestart
-    /// The published order with the broadcast at its head.
+    /// Validate, broadcast, persist, sign.
     case broadcastFirst
   }
 
-  /// A step on the way of a command.
+  /// A stage in the processing of a command.
   @usableFromInline
   enum Step: Int, CaseIterable, Sendable {
     case validate, order, persist, sign, broadcast
   }
 
-  /// How many commands clients submit.
+  /// The number of commands that clients submit, from 1 to 4.
   public let commands: Int
-  /// How many records somebody puts into the store who has access to it.
+  /// The number of records that an attacker writes directly to the store, from 0 to 4.
   public let forgeries: Int
-  /// How often the gateway crashes.
-  public let crashesMax: Int
-  /// The order of the steps.
+  /// The maximum number of gateway crashes, from 0 to 7.
+  public let maxCrashes: Int
   public let variant: Variant
-  /// What is owed to the restart and to each command.
   public let fairness: [ActionFairness]
   @usableFromInline let steps: [Step]
 
-  /// A gateway.
-  ///
-  /// - Parameters:
-  ///   - commands: How many commands clients submit, from 1 to 4.
-  ///   - forgeries: How many records are forged, at most 4.
-  ///   - crashesMax: How often the gateway crashes, at most 7.
-  ///   - variant: The order of the steps.
   public init(
-    commands: Int = 3, forgeries: Int = 1, crashesMax: Int = 2, variant: Variant = .repaired
+    commands: Int = 3, forgeries: Int = 1, maxCrashes: Int = 2, variant: Variant = .repaired
   ) {
     precondition(
-      (1...4).contains(commands) && (0...4).contains(forgeries) && (0...7).contains(crashesMax),
-      "\(commands) commands, \(forgeries) forgeries, \(crashesMax) crashes")
+      (1...4).contains(commands) && (0...4).contains(forgeries) && (0...7).contains(maxCrashes),
+      "\(commands) commands, \(forgeries) forgeries, \(maxCrashes) crashes")
     (self.commands, self.forgeries) = (commands, forgeries)
-    (self.crashesMax, self.variant) = (crashesMax, variant)
+    (self.maxCrashes, self.variant) = (maxCrashes, variant)
     steps =
       switch variant {
       case .published, .signOnRestart: [.validate, .persist, .sign, .broadcast]
@@ -72,71 +65,68 @@ public struct WritePath: CompiledModel {
       }
   }
 
-  // Word 0 has eight bits for each command: how many steps are done (3 bits), then whether its record is committed,
-  // signed and anchored, and whether it was shown. Word 1 has four bits for each forgery, of which two are used
-  // (committed, signed), and from bit 16 on whether the gateway is up, and the crashes that are left.
-  /// Two words.
+  // State layout:
+  // - Word 0, 8 bits per command: the number of completed steps (3 bits), then the flags committed,
+  //   signed, anchored and shown.
+  // - Word 1: 4 bits per forgery (committed, signed, 2 unused), whether the gateway is up (bit 16),
+  //   and the crashes left.
   @inlinable public var width: Int { 2 }
-  /// The steps of each command, the forgeries, the crash and the restart.
   public var actions: [String] {
     (1...commands).flatMap { command in
       ["Validate", "Order", "Persist", "Sign", "Broadcast"].map { "\($0)(c\(command))" }
     } + (0..<forgeries).map { "Forge(x\($0 + 1))" } + ["Crash", "Restart"]
   }
-  /// The formulas without time, and which commands are committed and shown.
   public var propositions: [String] {
     [
       "verifiable", "shownVerifiable", "shownCommitted", "authentic", "shownAnchored",
       "allShownAfterCrashes", "forgedAndShown",
     ] + (1...commands).map { "committed\($0)" } + (1...commands).map { "shown\($0)" }
   }
-  /// In the end there is nothing left to do.
   public var mayEnd: Bool { true }
 
-  /// Its properties.
   public var properties: [ModelProperty] {
     [
       ModelProperty(
         "Verifiable", .always, "verifiable",
-        about: "what the gateway is not working on is verifiable", tla: "WritePath!Verifiable"),
+        about: "every committed record is signed, unless it is in progress",
+        tla: "WritePath!Verifiable"),
       ModelProperty(
-        "ShownVerifiable", .always, "shownVerifiable", about: "what is visible is verifiable",
+        "ShownVerifiable", .always, "shownVerifiable", about: "every visible record is signed",
         tla: "WritePath!ShownVerifiable"),
       ModelProperty(
-        "S2", .always, "shownCommitted", about: "what is visible is committed",
+        "S2", .always, "shownCommitted", about: "every visible record is committed",
         tla: "WritePath!S2"),
       ModelProperty(
         "Authentic", .always, "authentic",
-        about: "nothing is signed that no client has submitted", tla: "WritePath!Authentic"),
+        about: "no forged record is signed", tla: "WritePath!Authentic"),
       ModelProperty(
         "ShownAnchored", .always, "shownAnchored",
-        about: "of what is visible a replica has said that it is durable",
+        about: "every visible record has an ANCHOR",
         tla: "WritePath!ShownAnchored"),
       ModelProperty(
         "ShownInTheEnd", .temporal,
         (1...commands).map { "G (committed\($0) -> F shown\($0))" }.joined(separator: " & "),
-        about: "what is committed is eventually shown", tla: "WritePath!ShownInTheEnd"),
+        about: "every committed command is eventually shown", tla: "WritePath!ShownInTheEnd"),
       ModelProperty(
         "AllShownAfterCrashes", .sometimes, "allShownAfterCrashes",
-        about: "all can be shown after all crashes", tla: "WritePath!NeverAllShownAfterCrashes"),
+        about: "all commands can be shown after all crashes",
+        tla: "WritePath!NeverAllShownAfterCrashes"),
       ModelProperty(
         "ForgedAndShown", .sometimes, "forgedAndShown",
-        about: "a forgery can be in the store, and something be shown",
+        about: "a forgery can be in the store while a command is shown",
         tla: "WritePath!NeverForgedAndShown"),
     ]
   }
 
-  /// The store is empty, and the gateway runs.
   public func appendInitialStates(to buffer: inout SuccessorBuffer) {
-    buffer.emit(0, [0, 1 << 16 | UInt32(crashesMax) << 17])
+    buffer.emit(0, [0, 1 << 16 | UInt32(maxCrashes) << 17])
   }
 
-  /// What the gateway does, unless it is down, and what befalls it and its store.
   @inlinable
   public func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     let isUp = row[1] >> 16 & 1 == 1
     if isUp {
-      for command in 0..<commands { appendProgress(of: row, command, &buffer) }
+      for command in 0..<commands { appendNextStep(of: row, command, &buffer) }
     }
     let forge = 5 * commands
     for forgery in 0..<forgeries where row[1] >> UInt32(4 * forgery) & 1 == 0 {
@@ -144,12 +134,12 @@ public struct WritePath: CompiledModel {
     }
     if isUp, row[1] >> 17 != 0 {
       buffer.emit(forge + forgeries, copying: row) {
-        $0[0] &= 0x7878_7878  // What was done of the steps was in memory.
+        $0[0] &= 0x7878_7878  // A crash resets the step counters, which are volatile.
         $0[1] = $0[1] & ~(1 << 16) - 1 << 17
       }
     }
     if !isUp {
-      let after = afterRestart(row)
+      let after = stateAfterRecovery(row)
       buffer.emit(forge + forgeries + 1, copying: row) {
         ($0[0], $0[1]) = after
         $0[1] |= 1 << 16
@@ -157,9 +147,9 @@ public struct WritePath: CompiledModel {
     }
   }
 
-  /// The one step of a command that is due.
+  /// Emits the next step of a command, if it has one.
   @inlinable
-  func appendProgress(of row: Span<UInt32>, _ command: Int, _ buffer: inout SuccessorBuffer) {
+  func appendNextStep(of row: Span<UInt32>, _ command: Int, _ buffer: inout SuccessorBuffer) {
     let shift = UInt32(8 * command)
     var state = row[0] >> shift & 255
     let done = Int(state & 7)
@@ -167,7 +157,7 @@ public struct WritePath: CompiledModel {
     let step = steps[done]
     switch step {
     case .validate:
-      // What the store has is a duplicate.
+      // A command that is already stored is dropped as a duplicate.
       if state & 8 != 0 { return }
     case .order: break
     case .persist:
@@ -176,7 +166,7 @@ public struct WritePath: CompiledModel {
     case .sign:
       switch variant {
       case .repaired: state |= 32
-      case .appendixB: break  // The signature is in memory, until it is persisted.
+      case .appendixB: break  // The signature stays in memory until `persist`.
       case .published, .signOnRestart, .broadcastFirst: state |= 16
       }
     case .broadcast: state |= 64
@@ -187,14 +177,14 @@ public struct WritePath: CompiledModel {
     }
   }
 
-  /// The words after a restart, but for the bit that says that it happened.
+  /// Returns both state words after crash recovery. The caller sets the `up` bit.
   @inlinable
-  func afterRestart(_ row: Span<UInt32>) -> (UInt32, UInt32) {
+  func stateAfterRecovery(_ row: Span<UInt32>) -> (UInt32, UInt32) {
     var words = (row[0], row[1])
     switch variant {
     case .repaired:
       for command in 0..<UInt32(commands) where row[0] >> (8 * command) & 24 == 24 {
-        words.0 |= 3 << (8 * command)  // All is done that stands before the anchor.
+        words.0 |= 3 << (8 * command)  // Resume at `sign`, which creates the ANCHOR.
       }
     case .signOnRestart:
       words.0 = words.0 & ~0x1010_1010 | (words.0 & 0x0808_0808) << 1
@@ -204,7 +194,6 @@ public struct WritePath: CompiledModel {
     return words
   }
 
-  /// What is shown, signed and anchored.
   @inlinable
   public func letter(of row: Span<UInt32>) -> UInt64 {
     var isVerifiable = true
@@ -216,7 +205,7 @@ public struct WritePath: CompiledModel {
       committed |= UInt64(state >> 3 & 1) << UInt64(command)
       shown |= UInt64(state >> 6 & 1) << UInt64(command)
     }
-    // Of each command whether it was shown, moved to where the others have what it is compared with.
+    // Shift each command's `shown` flag to bit 0 of its byte, to test all commands at once.
     let isShown = row[0] >> 6 & 0x0101_0101
     let isForged = row[1] & 0x1111 != 0
     let isAll = shown == 1 << UInt64(commands) - 1
@@ -230,22 +219,20 @@ public struct WritePath: CompiledModel {
     return letter | committed << 7 | shown << UInt64(7 + commands)
   }
 
-  /// A command's steps are owed to it, and the restart to the gateway.
+  /// Each command has one fairness constraint, and so does `Restart`. No action stutters.
   @inlinable
   public func demands(
     ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> UInt64 {
-    // Each of these steps changes the state.
     if action < 5 * commands { return 2 << UInt64(action / 5) }
     return action == 5 * commands + forgeries + 1 ? 1 : 0
   }
 
-  /// The variables, those of each command by themselves.
   public func variables(of row: Span<UInt32>) -> [ModelVariable] {
     func record(_ bits: UInt32) -> String {
       let names = ["committed", "signed", "anchored"]
-      return Notation.record(
-        names.enumerated().map { ($1, Notation.boolean(bits >> UInt32($0) & 1 == 1)) })
+      return TLASyntax.record(
+        names.enumerated().map { ($1, TLASyntax.boolean(bits >> UInt32($0) & 1 == 1)) })
     }
     let states = (0..<commands).map { row[0] >> UInt32(8 * $0) & 255 }
     let shown = states.indices.reduce(0 as UInt32) { $0 | (states[$1] >> 6 & 1) << UInt32($1) }
@@ -255,8 +242,8 @@ public struct WritePath: CompiledModel {
         ModelVariable("record[x\($0 + 1)]", record(row[1] >> UInt32(4 * $0) & 3))
       }
       + [
-        ModelVariable("shown", Notation.set(shown, of: Notation.names("c", commands))),
-        ModelVariable("up", Notation.boolean(row[1] >> 16 & 1 == 1)),
+        ModelVariable("shown", TLASyntax.set(shown, of: TLASyntax.names("c", commands))),
+        ModelVariable("up", TLASyntax.boolean(row[1] >> 16 & 1 == 1)),
         ModelVariable("crashes", "\(row[1] >> 17)"),
       ]
   }

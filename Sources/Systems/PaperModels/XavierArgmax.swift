@@ -1,57 +1,47 @@
 public import ModelChecking
 import TemporalLogic
 
-/// Choosing the state of greatest utility, and by the smallest hash among equals.
+/// The Xavier operator's conflict resolution: choose the candidate state with the highest utility,
+/// and break ties by the smallest hash.
 ///
-/// As published, a replica decides at once on what it makes of the candidates that it has seen. Repaired, only certified
-/// candidates with a number count, and a replica votes for what it has made of them, once; it decides on enough votes.
+/// As published, each replica decides alone, on the candidates that it has seen. A repaired replica
+/// considers only certified candidates with a finite utility, votes once, and decides on a quorum.
 ///
-/// The twin of the module `XavierArgmax`; claims NOC-003, NOC-044, NOC-045, NOC-069 and NOC-072, flaws FN-04 and FN-05.
+/// A port of `XavierArgmax.tla`. Claims NOC-003, NOC-044, NOC-045, NOC-069 and NOC-072; flaws FN-04
+/// and FN-05 (see `Guides/Claims.md`).
 ///
 /// - Source: The Nocturne paper, the listing of operator Xavier, invariants S5 and I3.
 public struct XavierArgmax: CompiledModel {
-  /// Which listing it is.
+  /// The algorithm. `noTieBreak` is `repaired` with a planted bug: ties are broken arbitrarily.
   public enum Variant: String, CaseIterable, Sendable {
-    /// As published, as repaired, and the repaired one without a rule for ties.
     case published, repaired, noTieBreak
   }
 
-  /// Who proposes what.
+  /// The candidate states, and the adversary.
   public struct Proposals: Hashable, Sendable {
-    /// The hashes of all candidates, from 1 to 3, in ascending order.
+    /// The hashes of the candidates, from 1 to 3, in ascending order.
     public var candidates = [1, 2, 3]
-    /// The candidates that a Byzantine replica has forged; their utility is 1 or infinite.
+    /// The candidates that a Byzantine replica has forged. Their utility is 1 or infinite.
     public var forged: [Int] = []
-    /// How many utilities the others may have, of 1, 0, and what is no number.
+    /// Honest candidates take their utility from this many of the values 1, 0 and NaN.
     public var utilities = 2
-    /// How many replicas are Byzantine: they vote for everything.
-    public var liars = 0
+    /// The number of Byzantine replicas. They vote for every candidate.
+    public var byzantine = 0
 
-    /// Three candidates of honest replicas.
     public init() {}
   }
 
-  /// How many correct replicas there are.
+  /// The number of correct replicas.
   static let replicas = 3
 
-  /// Which listing it is.
   public let variant: Variant
-  /// Who proposes what.
   public let proposals: Proposals
-  /// How many votes decide.
+  /// The quorum size.
   public let votesNeeded: Int
-  /// Of each word of utilities, whether the published formula lets some result pass of all sets.
+  /// A lookup table for `isPublishedSatisfiable`, with one bit per assignment of utilities.
   private(set) var satisfiable: UInt64 = 0
-  /// What replicas go on with if they can.
   public let fairness: [ActionFairness]
 
-  /// Three correct replicas.
-  ///
-  /// - Parameters:
-  ///   - variant: Which listing it is.
-  ///   - proposals: Who proposes what.
-  ///   - votesNeeded: How many votes decide.
-  ///   - isFair: Whether a replica that can decide eventually does.
   public init(
     variant: Variant, proposals: Proposals, votesNeeded: Int = 3, isFair: Bool = true
   ) {
@@ -63,53 +53,49 @@ public struct XavierArgmax: CompiledModel {
     fairness =
       isFair
       ? (0..<Self.replicas).map {
-        ActionFairness(.weak("WF Decide r\($0 + 1)"), actions: [4 * $0 + Act.decide])
+        ActionFairness(.weak("WF Decide r\($0 + 1)"), actions: [4 * $0 + ActionID.decide])
       } : []
     for utilities in 0..<UInt32(64) where isPublishedSatisfiable(utilities) {
       satisfiable |= 1 << UInt64(utilities)
     }
   }
 
-  enum Act {
+  enum ActionID {
     static let names = ["Receive", "ByzPropose", "Resolve", "Decide"]
-    /// A replica's actions stand together.
+    /// Offsets within a replica's four consecutive action IDs.
     static let (receive, byzPropose, resolve, decide) = (0, 1, 2, 3)
   }
 
-  /// What the utility function says of a candidate; in the order of numbers.
+  /// The codes of the utility values. Except for NaN, they are in numeric order.
   enum Utility {
     static let names = ["0", "1", "Inf", "NaN"]
     static let (zero, one, infinite, notANumber): (UInt32, UInt32, UInt32, UInt32) = (0, 1, 2, 3)
   }
 
-  /// Where everything stands: a word for the utilities, and one for each replica.
+  /// The state layout. `utility` is in word 0; the other fields are in each replica's word.
   ///
-  /// Sets have a bit for each candidate, whose hash is one more than the bit's place. A result or a decision is a hash, or
-  /// one of the others below.
-  enum At {
-    static let utility = Field(0, from: 0, bits: 2)
-    static let seen = Field(0, from: 0, bits: 3)
-    static let isResolved = Field(0, from: 3, bits: 1)
-    static let from = Field(0, from: 4, bits: 3)
-    static let result = Field(0, from: 7, bits: 3)
-    static let decision = Field(0, from: 10, bits: 3)
+  /// In a set, candidate `c` is bit `c - 1`. A result or a decision is a candidate, `noCandidate`
+  /// or `panic`.
+  enum Layout {
+    static let utility = BitField(0, from: 0, bits: 2)
+    static let seen = BitField(0, from: 0, bits: 3)
+    static let isResolved = BitField(0, from: 3, bits: 1)
+    static let from = BitField(0, from: 4, bits: 3)
+    static let result = BitField(0, from: 7, bits: 3)
+    static let decision = BitField(0, from: 10, bits: 3)
   }
 
   static let noCandidate: UInt32 = 0
   static let panic: UInt32 = 7
 
-  /// A word for the utilities, and one for each replica.
   public var width: Int { 1 + Self.replicas }
-  /// Those of the module, of each replica.
   public var actions: [String] {
-    (1...Self.replicas).flatMap { replica in Act.names.map { "\($0) r\(replica)" } }
+    (1...Self.replicas).flatMap { replica in ActionID.names.map { "\($0) r\(replica)" } }
   }
-  /// Every state may be the last one.
   public var mayEnd: Bool { true }
-  /// Replicas are interchangeable.
   public var hasSymmetry: Bool { true }
 
-  /// Nobody has seen anything, whatever the utilities are.
+  /// Emits one initial state for each assignment of utilities.
   public func appendInitialStates(to buffer: inout SuccessorBuffer) {
     var words: [UInt32] = [0]
     for candidate in proposals.candidates {
@@ -117,52 +103,53 @@ public struct XavierArgmax: CompiledModel {
         proposals.forged.contains(candidate)
         ? [Utility.one, Utility.infinite]
         : Array([Utility.one, Utility.zero, Utility.notANumber].prefix(proposals.utilities))
-      let place = UInt32(2 * (candidate - 1))
-      words = words.flatMap { word in utilities.map { word | $0 &<< place } }
+      let position = UInt32(2 * (candidate - 1))
+      words = words.flatMap { word in utilities.map { word | $0 &<< position } }
     }
     let others = [UInt32](repeating: 0, count: Self.replicas)
     for word in words { buffer.emit(0, [word] + others) }
   }
 
-  /// What each replica can do.
   public func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     for replica in 0..<Self.replicas {
       let (word, action) = (row[1 + replica], 4 * replica)
-      if At.isResolved.read(word) == 0 {
-        let seen = At.seen.read(word)
+      if Layout.isResolved.read(word) == 0 {
+        let seen = Layout.seen.read(word)
         for candidate in proposals.candidates where !seen.hasCandidate(candidate) {
           let isForged = proposals.forged.contains(candidate)
-          buffer.emit(action + (isForged ? Act.byzPropose : Act.receive), copying: row) {
-            At.seen.write(seen | 1 &<< UInt32(candidate - 1), into: &$0[1 + replica])
+          buffer.emit(action + (isForged ? ActionID.byzPropose : ActionID.receive), copying: row) {
+            Layout.seen.write(seen | 1 &<< UInt32(candidate - 1), into: &$0[1 + replica])
           }
         }
-        for result in results(seen, row[0]) where result != Self.noCandidate {
-          buffer.emit(action + Act.resolve, copying: row) {
-            At.isResolved.write(1, into: &$0[1 + replica])
-            At.from.write(seen, into: &$0[1 + replica])
-            At.result.write(result, into: &$0[1 + replica])
-            if variant == .published { At.decision.write(result, into: &$0[1 + replica]) }
+        for result in possibleResults(seen, row[0]) where result != Self.noCandidate {
+          buffer.emit(action + ActionID.resolve, copying: row) {
+            Layout.isResolved.write(1, into: &$0[1 + replica])
+            Layout.from.write(seen, into: &$0[1 + replica])
+            Layout.result.write(result, into: &$0[1 + replica])
+            if variant == .published { Layout.decision.write(result, into: &$0[1 + replica]) }
           }
         }
       }
-      if variant != .published, At.decision.read(word) == Self.noCandidate {
-        for candidate in proposals.candidates where votes(candidate, row) >= votesNeeded {
-          buffer.emit(action + Act.decide, copying: row) {
-            At.decision.write(UInt32(candidate), into: &$0[1 + replica])
+      if variant != .published, Layout.decision.read(word) == Self.noCandidate {
+        for candidate in proposals.candidates where voteCount(candidate, row) >= votesNeeded {
+          buffer.emit(action + ActionID.decide, copying: row) {
+            Layout.decision.write(UInt32(candidate), into: &$0[1 + replica])
           }
         }
       }
     }
   }
 
-  func votes(_ candidate: Int, _ row: Span<UInt32>) -> Int {
-    proposals.liars + (1...Self.replicas).count { At.result.read(row[$0]) == candidate }
+  func voteCount(_ candidate: Int, _ row: Span<UInt32>) -> Int {
+    proposals.byzantine + (1...Self.replicas).count { Layout.result.read(row[$0]) == candidate }
   }
 
-  /// Puts the replicas in the order of what they have seen and made of it.
+  /// Symmetry reduction: sorts the replicas by state.
   public func canonicalise(_ row: inout MutableSpan<UInt32>) {
     for last in stride(from: Self.replicas, to: 1, by: -1) {
-      for place in 1..<last where row[place] > row[place + 1] { row.swapAt(place, place + 1) }
+      for position in 1..<last where row[position] > row[position + 1] {
+        row.swapAt(position, position + 1)
+      }
     }
   }
 }

@@ -1,14 +1,13 @@
 import ModelChecking
 
 extension XavierPBFT {
-  /// What holds of states and steps.
   var safety: [ModelProperty] {
     [
       ModelProperty(
         "Agreement", .always, "agreement", about: "no two batches are ordered at one slot",
         tla: "XavierPBFT!Agreement"),
       ModelProperty(
-        "Validity", .always, "validity", about: "what is ordered was submitted, or is empty",
+        "Validity", .always, "validity", about: "every ordered batch was submitted, or is empty",
         tla: "XavierPBFT!Validity"),
       ModelProperty(
         "CertUnique", .always, "certUnique",
@@ -22,18 +21,18 @@ extension XavierPBFT {
         tla: "XavierPBFT!ViewMonotone"),
       ModelProperty(
         "L1t", .always, "!setsBack",
-        about: "once the views have settled, every step brings the end nearer",
+        about: "in the last view, every step reduces the remaining work",
         tla: "XavierPBFT!L1t"),
     ]
   }
 
-  /// What comes in the end, and what can happen.
+  /// The liveness and reachability properties.
   var progress: [ModelProperty] {
     [
       ModelProperty(
-        // What is ordered stays ordered, so that each batch in the end means all of them in the end.
+        // Ordering is permanent, so "each eventually" equals "eventually all".
         "L1", .temporal, "F submittedOrdered",
-        about: "what is submitted is eventually ordered, if there is a slot for each batch",
+        about: "every submitted batch is eventually ordered, if there is a slot for each batch",
         tla: "XavierPBFT!L1"),
       ModelProperty(
         "AllOrdered", .temporal, "F allOrdered", about: "every slot eventually gets its batch",
@@ -44,13 +43,13 @@ extension XavierPBFT {
         tla: "XavierPBFT!NeverOrderedAfterChange"),
       ModelProperty(
         "Carried", .sometimes, "carried",
-        about: "a certificate can decide what a view is started with",
+        about: "a prepared batch can be carried into a new view",
         tla: "XavierPBFT!NeverCarried"),
     ]
   }
 
-  /// What can happen where slots stand before others.
-  var empty: ModelProperty {
+  /// The empty batch only fills gaps, so this property needs at least two slots.
+  var emptyBatchOrdered: ModelProperty {
     ModelProperty(
       "EmptyOrdered", .sometimes, "emptyOrdered", about: "the empty batch can be ordered",
       tla: "XavierPBFT!NeverNull")

@@ -1,106 +1,98 @@
 public import ModelChecking
 import TemporalLogic
 
-/// The agreement on the batch of a slot: PREPREPARE, PREPARE, COMMIT, and the change of views with prepared
-/// certificates, all of it signed.
+/// An abstract model of PBFT: PREPREPARE, PREPARE, COMMIT, and view changes with prepared
+/// certificates.
 ///
-/// Messages stay in the network once they are sent, so that what a correct replica has sent is a function of its votes
-/// and of its view. Byzantine replicas have no state: whatever they can sign is there always, for whom it serves.
+/// Sent messages stay available for ever, so a replica's votes and view determine its messages.
+/// Byzantine replicas have no state: every message that they can sign is always available.
 ///
-/// Claims NOC-003, NOC-010, NOC-017, NOC-018, NOC-125 and NOC-126; flaws FN-20, FN-23 and FN-28.
+/// A port of `XavierPBFT.tla`. Claims NOC-003, NOC-010, NOC-017, NOC-018, NOC-125 and NOC-126;
+/// flaws FN-20, FN-23 and FN-28 (see `Guides/Claims.md`).
 ///
-/// - Source: The Nocturne paper, operator Xavier; Castro and Liskov, *Practical Byzantine Fault Tolerance* (OSDI 1999),
-///   §4; the module `XavierPBFT`.
+/// - Source: The Nocturne paper, operator Xavier; Castro and Liskov, *Practical Byzantine Fault
+///   Tolerance* (OSDI 1999), §4.
 @frozen
 public struct XavierPBFT: CompiledModel {
-  /// What a new primary does, and what replicas check.
+  /// The published protocol, the repaired protocol, or a version with one planted bug.
   public enum Variant: String, CaseIterable, Sendable {
-    /// The paper's consensus, without a change of views.
+    /// The paper's consensus, which has no view change.
     case published
-    /// The new primary proposes what the highest certificate of Q VIEWCHANGEs says, and all check that.
+    /// A new primary proposes the value of the highest prepared certificate in a quorum of
+    /// VIEWCHANGEs.
     case repaired
-    /// A new primary ignores the certificates.
+    /// A new primary ignores the prepared certificates.
     case noPreparedCarry
-    /// It takes any certificate there is, not the highest one.
+    /// A new primary uses any prepared certificate instead of the highest.
     case anyCert
-    /// Nobody checks the signatures of the commands of a batch.
+    /// Replicas do not verify the clients' signatures in a batch.
     case noSignatures
   }
 
-  /// How many replicas, views, slots and batches there are, and which replicas are Byzantine.
-  public struct Size: Hashable, Sendable {
-    /// How many replicas there are, 5 at most.
+  /// The bounds of the model, and its faulty replicas.
+  public struct Bounds: Hashable, Sendable {
+    /// The number of replicas, from 1 to 5.
     public var replicas = 4
-    /// For how many Byzantine replicas the protocol is made.
+    /// F: the number of Byzantine replicas that the protocol tolerates.
     public var faults = 1
-    /// The quorum.
     public var quorum = 3
-    /// The Byzantine replicas, as bits.
-    public var liars: UInt32 = 1
-    /// Those that vote before they write it down, so that a crash makes them forget, as bits.
+    /// The bit set of Byzantine replicas.
+    public var byzantine: UInt32 = 1
+    /// The bit set of replicas without a write-ahead log. They forget their votes in a crash.
     public var forgetful: UInt32 = 0
-    /// How many views there are.
+    /// The number of views. `views * slots` must not exceed 4.
     public var views = 2
-    /// How many slots there are, 1 or 2; times the views 4 at most.
+    /// The number of slots, 1 or 2.
     public var slots = 1
-    /// How many batches there are, 1 or 2.
+    /// The number of batches, 1 or 2.
     public var batches = 2
-    /// How many of them have commands that clients have signed: the first ones.
+    /// The number of batches that clients have signed. The remaining batches are forged.
     public var submitted = 2
 
-    /// Four replicas, the first of which is Byzantine, with two views, a slot and two batches.
     public init() {}
   }
 
-  /// How large it is.
-  public let size: Size
-  /// What a new primary does.
+  public let size: Bounds
   public let variant: Variant
-  /// What is owed to each correct replica.
   public let fairness: [ActionFairness]
-  /// Whether it says that batches are interchangeable.
   public let hasSymmetry: Bool
   /// Whether any two quorums share F + 1 replicas.
-  @usableFromInline let doQuorumsMeet: Bool
+  @usableFromInline let quorumsIntersect: Bool
 
-  /// Some replicas.
-  ///
-  /// - Parameters:
-  ///   - size: How many, and which replicas are Byzantine.
-  ///   - variant: What a new primary does.
-  ///   - isSymmetric: Whether it says that two batches are interchangeable, both of which were submitted.
-  public init(_ size: Size, variant: Variant, isSymmetric: Bool = false) {
+  /// Creates the model. `isSymmetric` makes the two batches interchangeable; both must be
+  /// submitted.
+  public init(_ size: Bounds, variant: Variant, isSymmetric: Bool = false) {
     precondition(
       (1...5).contains(size.replicas) && (1...4).contains(size.views)
         && (1...2).contains(size.slots) && size.views * size.slots <= 4
         && (1...2).contains(size.batches) && (0...size.batches).contains(size.submitted)
-        && (size.liars | size.forgetful) >> UInt32(size.replicas) == 0
-        && size.liars & size.forgetful == 0 && (variant != .published || size.views == 1)
+        && (size.byzantine | size.forgetful) >> UInt32(size.replicas) == 0
+        && size.byzantine & size.forgetful == 0 && (variant != .published || size.views == 1)
         && (!isSymmetric || size.submitted == 2), "\(size), \(variant)")
     (self.size, self.variant, hasSymmetry) = (size, variant, isSymmetric)
-    doQuorumsMeet = 2 * size.quorum - size.replicas > size.faults || size.quorum > size.replicas
-    let kinds = 3 + 3 * size.slots
-    let correct = (0..<size.replicas).filter { size.liars >> UInt32($0) & 1 == 0 }
+    quorumsIntersect = 2 * size.quorum - size.replicas > size.faults || size.quorum > size.replicas
+    let actionsPerReplica = 3 + 3 * size.slots
+    let correct = (0..<size.replicas).filter { size.byzantine >> UInt32($0) & 1 == 0 }
     fairness = correct.enumerated().flatMap { rank, replica in
       [
         ActionFairness(
-          .weak("WF Unaided(\(replica))"), actions: (1..<kinds).map { kinds * rank + $0 }),
-        ActionFairness(.weak("WF Timeout(\(replica))"), actions: [kinds * rank]),
+          .weak("WF Unaided(\(replica))"),
+          actions: (1..<actionsPerReplica).map { actionsPerReplica * rank + $0 }),
+        ActionFairness(.weak("WF Timeout(\(replica))"), actions: [actionsPerReplica * rank]),
       ]
     }
   }
 
-  // A row has a word for each replica, 0 for liars, and one for the new views. A vote is a bit, at
-  // 3 * (slot * views + view) + value, values being the batches and, as 2, the empty one; a replica's word has its votes
-  // (12 bits), what it has sent a COMMIT for (12 bits), its view (2 bits), and whether it is active. The last word has
-  // of each view whether it was started by a correct primary, and from bit 4 on with what: four bits for each view, two
-  // of them for each slot: 0 if it is free, else the value and 1.
-  /// A word for each replica, and one more.
+  // State layout. A vote is the bit `3 * (slot * views + view) + value`; value 2 is the empty
+  // batch.
+  // - One word per replica (0 if Byzantine): its PREPARE votes (12 bits), its COMMIT votes (12
+  //   bits), its view (2 bits), and whether it is active in that view.
+  // - The last word: the views with a NEWVIEW from a correct primary (4 bits), then 4 bits per
+  //   NEWVIEW. Each slot has 2 of them: 0 if it is free, otherwise the value plus 1.
   @inlinable public var width: Int { size.replicas + 1 }
-  /// What each correct replica can do, then what the forgetful ones can do besides.
   public var actions: [String] {
     let replicas = 0..<size.replicas
-    let each = replicas.filter { !isLiar($0) }.flatMap { replica in
+    let each = replicas.filter { !isByzantine($0) }.flatMap { replica in
       ["Timeout", "NewView", "FollowNewView"].map { "\($0)(\(replica))" }
         + (1...size.slots).flatMap { slot in
           ["PrePrepare", "Prepare", "Commit"].map { "\($0)(\(replica), \(slot))" }
@@ -108,40 +100,38 @@ public struct XavierPBFT: CompiledModel {
     }
     return each + replicas.filter { isForgetful($0) }.map { "Forget(\($0))" }
   }
-  /// The formulas without time, what steps tell, and what is ordered by the correct alone.
   public var propositions: [String] {
     [
       "agreement", "validity", "certUnique", "quorumIntersection", "orderedAfterChange", "carried",
       "emptyOrdered", "viewFalls", "setsBack", "allOrdered", "submittedOrdered",
     ]
   }
-  /// Steps tell that a view falls, and that the end is no nearer although views have settled.
+  /// `viewFalls` and `setsBack` describe transitions rather than states.
   @inlinable public var pulses: UInt64 { 3 << 7 }
-  /// In the end there is nothing left to vote for.
   public var mayEnd: Bool { true }
 
-  /// Its properties. Where there is one slot, nothing stands before another, and the empty batch is of no use.
-  public var properties: [ModelProperty] { safety + progress + (size.slots == 1 ? [] : [empty]) }
-
-  /// All are in the first view, and nobody has voted.
-  public func appendInitialStates(to buffer: inout SuccessorBuffer) {
-    buffer.emit(0, (0..<size.replicas).map { isLiar($0) ? 0 : 1 << 26 } + [0])
+  public var properties: [ModelProperty] {
+    safety + progress + (size.slots == 1 ? [] : [emptyBatchOrdered])
   }
 
-  // MARK: Parts of a row
+  public func appendInitialStates(to buffer: inout SuccessorBuffer) {
+    buffer.emit(0, (0..<size.replicas).map { isByzantine($0) ? 0 : 1 << 26 } + [0])
+  }
+
+  // MARK: State accessors
 
   @inlinable
   @inline(__always)
-  func isLiar(_ replica: Int) -> Bool { size.liars >> UInt32(replica) & 1 == 1 }
+  func isByzantine(_ replica: Int) -> Bool { size.byzantine >> UInt32(replica) & 1 == 1 }
 
   @inlinable
   @inline(__always)
   func isForgetful(_ replica: Int) -> Bool { size.forgetful >> UInt32(replica) & 1 == 1 }
 
-  /// How many actions each correct replica has.
-  @inlinable var kinds: Int { 3 + 3 * size.slots }
+  /// The number of actions per correct replica.
+  @inlinable var actionsPerReplica: Int { 3 + 3 * size.slots }
 
-  /// How many of some replicas stand before one.
+  /// The index of `replica` within the bit set `replicas`.
   @inlinable
   @inline(__always)
   func rank(_ replica: Int, among replicas: UInt32) -> Int {
@@ -160,25 +150,26 @@ public struct XavierPBFT: CompiledModel {
   @inline(__always)
   func isActive(_ word: UInt32) -> Bool { word >> 26 & 1 == 1 }
 
-  /// Where the votes of a view and a slot begin, the slots from 0.
+  /// The bit offset of the votes for a view and a zero-based slot.
   @inlinable
   @inline(__always)
-  func place(_ view: Int, _ slot: Int) -> UInt32 { UInt32(3 * (slot * size.views + view)) }
+  func voteOffset(_ view: Int, _ slot: Int) -> UInt32 { UInt32(3 * (slot * size.views + view)) }
 
-  /// With what a correct primary has started a view; 16 if none has.
+  /// The contents of the NEWVIEW that a correct primary sent for `view`; 16 if there is none.
   @inlinable
   @inline(__always)
-  func plan(_ row: Span<UInt32>, _ view: Int) -> UInt32 {
+  func sentNewView(_ row: Span<UInt32>, _ view: Int) -> UInt32 {
     let word = row[size.replicas]
     return word >> UInt32(view) & 1 == 0 ? 16 : word >> UInt32(4 + 4 * view) & 15
   }
 
-  /// The votes, or commits if they begin at bit 12, that so many correct replicas share.
+  /// The votes that at least `count` correct replicas have cast. `bit` is 0 for PREPARE, 12 for
+  /// COMMIT.
   @inlinable
-  func shared(_ row: Span<UInt32>, from bit: UInt32, by count: Int) -> UInt32 {
+  func commonVotes(_ row: Span<UInt32>, from bit: UInt32, by count: Int) -> UInt32 {
     if count <= 0 { return 0xFFF }
     if count > 5 { return 0 }
-    // How many have a vote, as a number whose bits stand in three words.
+    // A bit-sliced 3-bit counter for each vote.
     var (ones, twos, fours): (UInt32, UInt32, UInt32) = (0, 0, 0)
     for replica in 0..<size.replicas {
       let votes = row[replica] >> bit & 0xFFF
@@ -196,23 +187,23 @@ public struct XavierPBFT: CompiledModel {
     }
   }
 
-  /// Of what there is a prepared certificate, as bits of votes; a liar's signature is in each that can do with it.
+  /// The votes that have a prepared certificate, assuming that Byzantine replicas sign everything.
   @inlinable
-  func prepared(_ row: Span<UInt32>) -> UInt32 {
+  func preparedCertificates(_ row: Span<UInt32>) -> UInt32 {
     var proposed: UInt32 = 0
     for view in 0..<size.views {
       let number = primary(view)
-      let mask = self.mask(of: view)
-      proposed |= isLiar(number) ? mask : row[number] & mask
+      let mask = voteMask(of: view)
+      proposed |= isByzantine(number) ? mask : row[number] & mask
     }
-    return proposed & shared(row, from: 0, by: size.quorum - size.liars.nonzeroBitCount)
+    return proposed & commonVotes(row, from: 0, by: size.quorum - size.byzantine.nonzeroBitCount)
   }
 
-  /// All votes of a view.
+  /// The bit mask of all votes in a view.
   @inlinable
-  func mask(of view: Int) -> UInt32 {
+  func voteMask(of view: Int) -> UInt32 {
     var mask: UInt32 = 0
-    for slot in 0..<size.slots { mask |= 7 << place(view, slot) }
+    for slot in 0..<size.slots { mask |= 7 << voteOffset(view, slot) }
     return mask
   }
 }

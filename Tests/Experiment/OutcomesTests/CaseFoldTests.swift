@@ -4,7 +4,7 @@ import Testing
 
 @testable import Outcomes
 
-@Suite("Folding seeds into a case")
+@Suite("Aggregating seeds into a case report")
 struct CaseFoldTests {
   private static func fold(_ records: [RunRecord]) -> CaseFold {
     var expectations = CaseExpectations()
@@ -16,7 +16,7 @@ struct CaseFoldTests {
     return fold
   }
 
-  private static func judged(_ verdicts: [Verdict]) -> [RunRecord] {
+  private static func recordsWithVerdicts(_ verdicts: [Verdict]) -> [RunRecord] {
     verdicts.enumerated().map { index, verdict in
       var record = RunRecord(seed: UInt64(index) + 10)
       record.properties = [
@@ -28,13 +28,13 @@ struct CaseFoldTests {
 
   private static func report(_ fold: CaseFold) -> CaseReport { fold.report { "again \($0)" } }
 
-  @Test("Of several runs some may leave a property vacuous; all of them, or one alone, may not")
+  @Test("A property that must hold may be vacuous in some seeds, but not in all")
   func vacuousSeeds() {
     func fold(_ verdicts: [Verdict]) -> (report: CaseReport, fails: [Bool]) {
       var expectations = CaseExpectations()
       expectations.properties = [("Agreement", VerdictExpectation([.holds]))]
       var fold = CaseFold(name: "", parameters: [], expectations: expectations)
-      let fails = Self.judged(verdicts).map { fold.add($0) }
+      let fails = Self.recordsWithVerdicts(verdicts).map { fold.add($0) }
       return (Self.report(fold), fails)
     }
     let some = fold([.vacuous, .holds, .vacuous])
@@ -46,7 +46,7 @@ struct CaseFoldTests {
     #expect(!alone.report.isMet && alone.report.each.map(\.seed) == [10])
   }
 
-  /// Workers hand in their seeds as they get done, and shards are merged as they come.
+  /// Workers and shards finish in any order.
   @Test(
     "Any order and any grouping of the seeds gives the same report",
     arguments: 1...40 as ClosedRange<UInt64>)
@@ -86,7 +86,7 @@ struct CaseFoldTests {
   }
 
   @Test(
-    "The worst verdict counts, with the least seed that has it",
+    "The worst verdict is reported, with the lowest seed that has it",
     arguments: [
       ([.holds, .holds], .holds, nil),
       ([.holds, .violated, .violated], .violated, 11),
@@ -94,13 +94,13 @@ struct CaseFoldTests {
       ([.inconclusive, .presumablyViolated, .holds], .presumablyViolated, 11),
       ([.presumablyHolds, .holds, .inconclusive], .inconclusive, 12),
       ([.holds, .presumablyHolds, .presumablyHolds], .presumablyHolds, 11),
-      // One run in which something happened shows that the property is not empty.
+      // One run that exercises the property makes it non-vacuous.
       ([.vacuous, .holds, .vacuous], .holds, nil),
       ([.vacuous, .presumablyHolds], .presumablyHolds, 11),
       ([.vacuous, .vacuous], .vacuous, 10),
     ] as [([Verdict], Verdict, UInt64?)])
   func worstVerdict(verdicts: [Verdict], worst: Verdict, seed: UInt64?) throws {
-    let report = Self.report(Self.fold(Self.judged(verdicts)))
+    let report = Self.report(Self.fold(Self.recordsWithVerdicts(verdicts)))
     let summary = try #require(report.properties.first)
     #expect(summary.verdict == worst)
     #expect(summary.firstSeed == seed)
@@ -111,16 +111,17 @@ struct CaseFoldTests {
 
   @Test("Failing seeds are listed in order, or all on request")
   func each() {
-    var fold = Self.fold(Self.judged([.violated, .holds, .vacuous, .inconclusive]).reversed())
+    var fold = Self.fold(
+      Self.recordsWithVerdicts([.violated, .holds, .vacuous, .inconclusive]).reversed())
     #expect(Self.report(fold).each.map(\.seed) == [10, 13])
     fold.keepsEverySeed = true
     #expect(Self.report(fold).each.map(\.seed) == [10, 11, 12, 13])
     #expect(Self.report(fold).each.map(\.isMet) == [false, true, true, false])
   }
 
-  @Test("One seed lends the case its digest; of several anyone can recompute it with sha256sum")
+  @Test("The digest of a case is its only seed's, or the SHA-256 of all seeds' digests")
   func digest() {
-    var records = Self.judged([.holds, .holds, .holds])
+    var records = Self.recordsWithVerdicts([.holds, .holds, .holds])
     for (index, digest) in ["aa", "bb", "cc"].enumerated() { records[index].traceDigest = digest }
     #expect(Self.report(Self.fold([records[1]])).digest == "bb")
     // printf 'aa\nbb\ncc\n' | sha256sum
@@ -132,7 +133,7 @@ struct CaseFoldTests {
     #expect(Self.report(Self.fold([])).digest == "")
   }
 
-  @Test("Message types come in the order asked for, unknown ones after them by name")
+  @Test("Message types are in the given order, followed by unlisted types alphabetically")
   func order() {
     var record = RunRecord(seed: 1)
     record.messages.byType = ["ZZ", "PREPARE", "AA", "PREPREPARE"].map {
@@ -146,7 +147,7 @@ struct CaseFoldTests {
     #expect(report.faults.map(\.kind) == ["drop", "pause"])
   }
 
-  @Test("The replay line shows what was not expected before what was")
+  @Test("The replay command prefers a seed with an unexpected verdict")
   func notableSeed() {
     func records(_ agreement: [Verdict], _ l2: [Verdict]) -> [RunRecord] {
       zip(agreement, l2).enumerated().map { index, verdicts in
@@ -163,15 +164,15 @@ struct CaseFoldTests {
     #expect(Self.report(both).replay == "again 11")
     let expected = Self.fold(records([.holds, .holds], [.holds, .violated]))
     #expect(Self.report(expected).replay == "again 11")
-    // Of two that were not expected the one that came first, whatever their order.
+    // The lowest failing seed wins, regardless of the order of the properties.
     let later = Self.fold(records([.violated, .holds], [.holds, .inconclusive]))
     #expect(Self.report(later).replay == "again 10")
     let fine = Self.fold(records([.holds, .vacuous], [.holds, .holds]))
     #expect(Self.report(fine).replay == "again 10")
   }
 
-  @Test("An expected property that no run judged is inconclusive, hence not met")
-  func unjudged() {
+  @Test("An expected property that no run checked is inconclusive, and so not met")
+  func uncheckedProperty() {
     var expectations = CaseExpectations()
     expectations.properties = [("S1", VerdictExpectation([.holds]))]
     let fold = CaseFold(name: "", parameters: [], expectations: expectations)

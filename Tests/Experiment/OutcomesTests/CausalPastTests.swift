@@ -3,9 +3,9 @@ import Outcomes
 import TemporalLogic
 import Testing
 
-@Suite("Why a property was violated")
+@Suite("The causal history of a violation")
 struct CausalPastTests {
-  /// A history in which a seed picks the causes.
+  /// Returns a history with random causes.
   private static func history(_ seed: UInt64) -> CausalHistory {
     var stream = RandomStream(seed: seed, name: "test", index: 0)
     var history = CausalHistory()
@@ -15,7 +15,7 @@ struct CausalPastTests {
     return history
   }
 
-  /// Whether one event is in the past of another, by the definition.
+  /// A naive reference implementation of happens-before.
   private static func isPast(_ event: UInt64, of other: UInt64, _ history: CausalHistory) -> Bool {
     if event == other { return true }
     if other <= event { return false }
@@ -23,7 +23,7 @@ struct CausalPastTests {
     return isPast(event, of: causes.previous, history) || isPast(event, of: causes.origin, history)
   }
 
-  @Test("The causal past is what can be reached from causes to causes", arguments: UInt64(1)...20)
+  @Test("The causal past is the transitive closure of the causes", arguments: UInt64(1)...20)
   func past(seed: UInt64) {
     let history = Self.history(seed)
     for goals in [[], [1], [40], [13, 27], [40, 41, 0]] as [[UInt64]] {
@@ -49,7 +49,7 @@ struct CausalPastTests {
   private static let violation = Violation(
     at: Moment(step: 9, microseconds: 9, node: 0), "no", against: 4, 0, 9)
 
-  @Test("Steps that changed nothing are left out, unless something shown came of them")
+  @Test("Steps without an effect are hidden, unless they caused a step that is shown")
   func leftOut() {
     #expect(Self.violation.against == [4])
     let entries = [
@@ -64,7 +64,7 @@ struct CausalPastTests {
     #expect(past.events == 9)
   }
 
-  @Test("The latest steps are shown, and always those in which the violation is seen")
+  @Test("A long history keeps its latest steps and all violating steps")
   func bounded() {
     let violation = Violation(at: Moment(step: 500, microseconds: 0, node: 0), "no", against: 2)
     let entries = (1...500).map { Self.entry($0, 0, changes: true) }

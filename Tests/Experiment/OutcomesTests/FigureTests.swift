@@ -19,7 +19,7 @@ struct FigureTests {
     return report
   }
 
-  @Test("A percentile is shown from ten samples above it on")
+  @Test("A percentile is reported only with at least ten samples above it")
   func reportable() {
     // Of 19 samples the 10th is the median, which leaves nine above it.
     #expect(Self.latency(Array(1...19)).reportable(.p50) == nil)
@@ -42,7 +42,7 @@ struct FigureTests {
   }
 
   @Test(
-    "The mean is rounded to the nearest microsecond, a half upwards",
+    "The mean is rounded to the nearest microsecond, and halves round up",
     arguments: [([1, 2], 2), ([1, 1, 2], 1), ([1, 2, 2], 2), ([7], 7)] as [([UInt64], UInt64)])
   func mean(samples: [UInt64], mean: UInt64) {
     #expect(Self.latency(samples).mean == mean)
@@ -86,7 +86,7 @@ struct FigureTests {
     #expect(report.figure("faults.drop.injected")?.value == 2)
   }
 
-  @Test("What never happened is counted as 0; what does not exist has no value")
+  @Test("Events that never happened count as 0, and unknown figures have no value")
   func absent() {
     let report = Self.report()
     #expect(report.figure("faults.crash.injected")?.value == 0)
@@ -99,7 +99,7 @@ struct FigureTests {
     }
   }
 
-  @Test("A figure that the runs do not give meets no expectation")
+  @Test("A figure without a value meets no expectation")
   func missing() {
     let limit = FigureLimit.atLeast(0)
     let summary = FigureSummary(name: "final.p50", unit: "us", limit: limit, in: Self.report())
@@ -126,8 +126,8 @@ struct FigureTests {
         == [Conclusion.met, .unmet, .inconclusive].map { $0 == conclusion })
   }
 
-  @Test("A run that was cut short proves no upper bound")
-  func cut() {
+  @Test("A run that reached a limit proves no upper bound")
+  func reachedLimit() {
     var report = Self.report([5])
     report.endings = [.init(ending: .eventLimit, runs: 1)]
     #expect(!FigureSummary(name: "visible.max", unit: "us", limit: .atMost(9), in: report).isMet)
@@ -135,7 +135,7 @@ struct FigureTests {
       FigureSummary(name: "visible.count", unit: "count", limit: .atLeast(1), in: report).isMet)
   }
 
-  @Test("Limits hold between the numbers that they name", arguments: 0...6 as ClosedRange<UInt64>)
+  @Test("Each kind of limit accepts exactly its range", arguments: 0...6 as ClosedRange<UInt64>)
   func limits(value: UInt64) {
     #expect(FigureLimit.equal(3, tolerance: 0).isMet(by: value) == (value == 3))
     #expect(FigureLimit.equal(3, tolerance: 1).isMet(by: value) == [2, 3, 4].contains(value))

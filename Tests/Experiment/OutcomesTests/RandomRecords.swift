@@ -2,7 +2,7 @@ import Determinism
 import Outcomes
 import TemporalLogic
 
-/// Makes records of a made-up system with two properties and two stages.
+/// Generates random run records with two properties and two stages.
 struct RandomRecords {
   private var stream: RandomStream
 
@@ -21,12 +21,12 @@ struct RandomRecords {
     record.longestQueue = below(20)
     record.properties = ["Agreement", "L2"].map { name in
       let verdict = Verdict.allCases[Int(below(6))]
-      var judgement = Judgement(verdict)
+      var result = Judgement(verdict)
       if verdict == .violated {
         let moment = Moment(step: below(100), microseconds: below(100), node: 0)
-        judgement.violation = Violation(at: moment, "seed \(seed)")
+        result.violation = Violation(at: moment, "seed \(seed)")
       }
-      return PropertyRecord(name: name, tla: nil, judgement: judgement)
+      return PropertyRecord(name: name, tla: nil, judgement: result)
     }
     record.latencies = ["visible", "final"].map { stage in
       var histogram = Histogram(digits: .five)

@@ -33,7 +33,7 @@ struct RecordTests {
     #expect(report.perSecondMilli == .max)
   }
 
-  @Test("A seed in short is its record's")
+  @Test("A seed summary copies the fields of its run record")
   func seed() {
     var record = RunRecord(seed: 9)
     (record.traceDigest, record.shapeDigest, record.events) = ("t", "s", 4)

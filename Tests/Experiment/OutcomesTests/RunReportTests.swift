@@ -15,8 +15,8 @@ struct RunReportTests {
       seeds: SeedRange(1, 1), cases: [report])
   }
 
-  @Test("Where nothing is said, a property must not be spoken against", arguments: Verdict.allCases)
-  func unsaid(verdict: Verdict) {
+  @Test("By default, a property must hold or be vacuous", arguments: Verdict.allCases)
+  func defaultExpectation(verdict: Verdict) {
     let outcome = Self.report([(verdict, .unsaid)]).outcome
     switch verdict {
     case .holds, .presumablyHolds, .vacuous: #expect(outcome == .met)
@@ -25,8 +25,8 @@ struct RunReportTests {
     }
   }
 
-  @Test("What is said must come out to the word", arguments: Verdict.allCases)
-  func said(verdict: Verdict) {
+  @Test("An explicit expectation must match exactly", arguments: Verdict.allCases)
+  func explicitExpectation(verdict: Verdict) {
     for expected in Verdict.allCases {
       let report = Self.report([(verdict, VerdictExpectation([expected]))])
       #expect(report.isMet == (verdict == expected))
@@ -37,21 +37,21 @@ struct RunReportTests {
     #expect(VerdictExpectation.unsaid.text == "holds")
   }
 
-  @Test("What failed outweighs what is undecided")
+  @Test("A failure takes priority over an undecided property")
   func mixed() {
     let report = Self.report([(.inconclusive, .unsaid), (.violated, .unsaid), (.holds, .unsaid)])
     #expect(report.outcome == .unmet)
     #expect(report.isInconclusive)
   }
 
-  @Test("A campaign that was stopped early proves nothing")
-  func cut() {
+  @Test("An interrupted seed sweep is inconclusive")
+  func interrupted() {
     var report = Self.report([(.holds, .unsaid)])
     report.isCut = true
     #expect(report.outcome == .inconclusive)
   }
 
-  @Test("A figure that is off fails the run")
+  @Test("A figure outside its limit fails the run")
   func figure() {
     var report = Self.report([(.inconclusive, .unsaid)])
     report.cases[0].figures = [
@@ -62,9 +62,9 @@ struct RunReportTests {
   }
 
   @Test(
-    "A figure of a run that a limit cut short decides nothing", arguments: RunRecord.Ending.allCases
+    "Figures are undecided if the run reached a limit", arguments: RunRecord.Ending.allCases
   )
-  func cutFigure(ending: RunRecord.Ending) {
+  func figureAfterLimit(ending: RunRecord.Ending) {
     var report = Self.report([(.holds, .unsaid)])
     report.cases[0].endings = [
       .init(ending: .quiet, runs: 3), .init(ending: ending, runs: 1),
@@ -81,19 +81,19 @@ struct RunReportTests {
     #expect(report.outcome == .unmet)
   }
 
-  @Test("A run that a limit cut short proves nothing when nothing was expected")
-  func cutNothing() {
+  @Test("A run without expectations is inconclusive if it reached a limit")
+  func limitWithoutExpectations() {
     var report = Self.report([])
     #expect(report.outcome == .met)
     report.cases[0].endings = [.init(ending: .memoryLimit, runs: 1)]
     #expect(report.outcome == .inconclusive)
   }
 
-  @Test("A violation at another step than expected is not the one that was meant")
+  @Test("A violation must occur at the expected step")
   func steps() {
-    var judgement = Judgement(.violated)
-    judgement.violation = Violation(at: Moment(step: 6, microseconds: 0, node: 0), "fork")
-    #expect(VerdictExpectation([.violated], steps: .equal(6, tolerance: 0)).isMet(by: judgement))
-    #expect(!VerdictExpectation([.violated], steps: .below(6)).isMet(by: judgement))
+    var result = Judgement(.violated)
+    result.violation = Violation(at: Moment(step: 6, microseconds: 0, node: 0), "fork")
+    #expect(VerdictExpectation([.violated], steps: .equal(6, tolerance: 0)).isMet(by: result))
+    #expect(!VerdictExpectation([.violated], steps: .below(6)).isMet(by: result))
   }
 }

@@ -5,7 +5,7 @@ import Testing
 @Suite("Time series")
 struct TimeSeriesTests {
   @Test(
-    "Parts of any lengths add up, in either order, to what plain counting gives", arguments: 1...20)
+    "Merging series of any lengths, in either order, equals direct counting", arguments: 1...20)
   func merging(seed: Int) {
     var stream = RandomStream(seed: UInt64(seed), name: "series", index: 0)
     var times: [UInt64] = []
@@ -26,7 +26,7 @@ struct TimeSeriesTests {
     #expect(sum.windows.map(\.completed) == counts)
   }
 
-  @Test("The number of windows is bounded up to the end of time")
+  @Test("The number of windows is bounded even at the maximum time")
   func bounded() {
     var series = TimeSeries()
     series[at: .max].offered = 1

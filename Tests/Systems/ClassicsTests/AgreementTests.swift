@@ -9,7 +9,7 @@ import Testing
 
 @Suite("Agreement in the three-phase exchange")
 struct AgreementTests {
-  /// A leader that exists twice and chooses between two payloads, each copy for itself.
+  /// Runs the leader as Twins. Each copy chooses independently between two payloads.
   static func run(quorum: Int?, seed: UInt64, side: NodeSet) throws -> ThreePhaseRun {
     var configuration = ThreePhase.Configuration(replicas: 4, payload: 8, isSigned: true, slots: 10)
     configuration.payloads = 2
@@ -20,7 +20,7 @@ struct AgreementTests {
     }
   }
 
-  @Test("A doubled leader cannot make correct replicas disagree", arguments: UInt64(1)...20)
+  @Test("An equivocating leader cannot make correct replicas disagree", arguments: UInt64(1)...20)
   func holds(seed: UInt64) throws {
     for side in [[1], [2, 3], [1, 2, 3], [3]] {
       let run = try Self.run(quorum: nil, seed: seed, side: NodeSet(side.map { NodeID($0) }))
@@ -28,12 +28,12 @@ struct AgreementTests {
     }
   }
 
-  @Test("With a quorum of two it can, and the property says so", arguments: UInt64(1)...5)
+  @Test("With a quorum of two, an equivocating leader violates Agreement", arguments: UInt64(1)...5)
   func mutant(seed: UInt64) throws {
     let run = try Self.run(quorum: 2, seed: seed, side: [NodeID(2), NodeID(3)])
-    let judgement = try #require(run.record.properties.first?.judgement)
-    #expect(judgement.verdict == .violated)
-    let violation = try #require(judgement.violation)
+    let result = try #require(run.record.properties.first?.judgement)
+    #expect(result.verdict == .violated)
+    let violation = try #require(result.violation)
     #expect(violation.step > 0 && violation.explanation.contains("slot "))
     // One payload leaves nothing to disagree about.
     var harmless = ThreePhase.Configuration(replicas: 4, payload: 8, slots: 10)
@@ -44,7 +44,7 @@ struct AgreementTests {
     #expect(other.agreement == .holds)
   }
 
-  @Test("Without a decision there is nothing to agree on")
+  @Test("Agreement is vacuous if no replica decides")
   func vacuous() throws {
     let run = try ThreePhaseRun(.init(replicas: 4, slots: 3)) { $0.profiles[0].loss = .always }
     #expect(run.agreement == .vacuous)

@@ -3,10 +3,10 @@ import ModelChecking
 import TemporalLogic
 import Testing
 
-/// The counts that are published stand in `ModelCheckingTests`; those here are pinned, so that one state more is seen.
+/// The state counts here are regression values. `ModelCheckingTests` checks published counts.
 @Suite("Compiled models")
 struct ModelTests {
-  /// The verdicts of a model's properties, in the order in which the searches decide them.
+  /// Checks all properties of a model, and returns the verdicts by name.
   private static func verdicts<Model: CompiledModel>(
     _ model: Model
   ) throws -> [String: Verdict] {
@@ -23,45 +23,48 @@ struct ModelTests {
     return verdicts
   }
 
-  private static func broken<Model: CompiledModel>(_ model: Model) throws -> [String] {
+  private static func failedProperties<Model: CompiledModel>(_ model: Model) throws -> [String] {
     try verdicts(model).filter { $0.value != .holds }.map(\.key).sorted()
   }
 
-  @Test("Two-phase commit holds what it promises, and its mutants do not", arguments: 2...4)
+  @Test("Two-phase commit satisfies its properties, and its mutants do not", arguments: 2...4)
   func twoPhaseCommit(managers: Int) throws {
-    #expect(try Self.broken(TwoPhaseCommit(managers: managers)) == [])
+    #expect(try Self.failedProperties(TwoPhaseCommit(managers: managers)) == [])
     let hasty = TwoPhaseCommit(managers: managers, preparedNeeded: managers - 1)
-    #expect(try Self.broken(hasty) == ["Consistent"])
-    #expect(try Self.broken(TwoPhaseCommit(managers: managers, isFair: false)) == ["Settled"])
-    #expect(try Self.broken(TwoPhaseCommitBag(managers: managers)) == [])
+    #expect(try Self.failedProperties(hasty) == ["Consistent"])
+    #expect(
+      try Self.failedProperties(TwoPhaseCommit(managers: managers, isFair: false)) == ["Settled"])
+    #expect(try Self.failedProperties(TwoPhaseCommitBag(managers: managers)) == [])
     let other = TwoPhaseCommitBag(managers: managers, preparedNeeded: managers - 1)
-    #expect(try Self.broken(other) == ["Consistent"])
-    #expect(try Self.broken(TwoPhaseCommitBag(managers: managers, isFair: false)) == ["Settled"])
+    #expect(try Self.failedProperties(other) == ["Consistent"])
+    #expect(
+      try Self.failedProperties(TwoPhaseCommitBag(managers: managers, isFair: false)) == ["Settled"]
+    )
   }
 
-  @Test("Managers can be exchanged")
+  @Test("Symmetry reduction applies to the resource managers")
   func symmetry() throws {
     #expect(SystemAudit(TwoPhaseCommit(managers: 4, isSymmetric: true)).broken == [])
     let few = try ModelChecker(TwoPhaseCommit(managers: 5, isSymmetric: true)).explore()
     #expect(few.counts.distinct == 314)
   }
 
-  @Test("Paxos agrees where a majority promises")
+  @Test("Paxos satisfies Agreement only with majority quorums")
   func paxos() throws {
-    #expect(try Self.broken(Paxos(ballots: 2)) == [])
-    #expect(try Self.broken(Paxos(ballots: 2, promisesNeeded: 1)) == ["Agreement"])
+    #expect(try Self.failedProperties(Paxos(ballots: 2)) == [])
+    #expect(try Self.failedProperties(Paxos(ballots: 2, promisesNeeded: 1)) == ["Agreement"])
   }
 
-  @Test("Everybody eats if philosophers go on whenever they can again and again")
+  @Test("No philosopher starves under strong fairness")
   func philosophers() throws {
     let seats = Philosophers(seats: 4)
-    #expect(try Self.broken(seats.fair(.strong)) == [])
-    #expect(try Self.broken(seats.fair(.weak)) == ["EverybodyEats"])
+    #expect(try Self.failedProperties(seats.fair(.strong)) == [])
+    #expect(try Self.failedProperties(seats.fair(.weak)) == ["EverybodyEats"])
     let stuck = Philosophers(seats: 4, isLastLeftHanded: false).fair(.strong)
-    #expect(try Self.broken(stuck) == ["EverybodyEats", "NoDeadlock", "SomebodyEats"])
+    #expect(try Self.failedProperties(stuck) == ["EverybodyEats", "NoDeadlock", "SomebodyEats"])
   }
 
-  @Test("Managers do not disturb each other", arguments: 2...4)
+  @Test("Partial-order reduction saves states and preserves verdicts", arguments: 2...4)
   func independence(managers: Int) throws {
     let model = TwoPhaseCommitBag(managers: managers)
     #expect(SystemAudit(model).broken == [])
@@ -74,62 +77,62 @@ struct ModelTests {
     #expect(part.properties.map(\.verdict) == whole.properties.map(\.verdict))
   }
 
-  @Test("Peterson's processes exclude each other, and wait for fairness")
+  @Test("Peterson's algorithm gives mutual exclusion, and needs fairness for progress")
   func peterson() throws {
-    #expect(try Self.broken(Peterson()) == [])
-    #expect(try Self.broken(Peterson(isImpatient: true)) == ["Exclusion"])
-    #expect(try Self.broken(Peterson(isFair: false)) == ["Served"])
+    #expect(try Self.failedProperties(Peterson()) == [])
+    #expect(try Self.failedProperties(Peterson(isImpatient: true)) == ["Exclusion"])
+    #expect(try Self.failedProperties(Peterson(isFair: false)) == ["Served"])
   }
 
-  @Test("The alternating bit tells what comes twice", arguments: 1...3)
+  @Test("The alternating bit detects duplicates", arguments: 1...3)
   func alternatingBit(capacity: Int) throws {
     #expect(SystemAudit(AlternatingBit(capacity: capacity)).broken == [])
-    #expect(try Self.broken(AlternatingBit(capacity: capacity)) == [])
+    #expect(try Self.failedProperties(AlternatingBit(capacity: capacity)) == [])
     let weak = AlternatingBit(capacity: capacity, channels: .weak)
-    #expect(try Self.broken(weak) == ["Progress"])
-    let blind = AlternatingBit(capacity: capacity, looksAtBit: false)
-    #expect(try Self.broken(blind).contains("InOrder"))
+    #expect(try Self.failedProperties(weak) == ["Progress"])
+    let blind = AlternatingBit(capacity: capacity, checksSequenceBit: false)
+    #expect(try Self.failedProperties(blind).contains("InOrder"))
   }
 
-  @Test("The ring of tokens stabilises from every state, if there are values enough")
+  @Test("The token ring stabilises from every state, if it has enough values")
   func tokenRing() throws {
     for machines in 4...5 {
       let model = TokenRing(machines: machines)
       #expect(SystemAudit(model).broken == [])
-      #expect(try Self.broken(model) == [])
+      #expect(try Self.failedProperties(model) == [])
       let few = TokenRing(machines: machines, values: machines - 2)
-      #expect(try Self.broken(few) == ["Stabilises"])
+      #expect(try Self.failedProperties(few) == ["Stabilises"])
       let alike = TokenRing(machines: machines, hasBottom: false)
-      #expect(try Self.broken(alike).contains("SomeToken"))
+      #expect(try Self.failedProperties(alike).contains("SomeToken"))
       let unfair = TokenRing(machines: machines, isFair: false)
-      #expect(try Self.broken(unfair) == ["Circulates", "Stabilises"])
+      #expect(try Self.failedProperties(unfair) == ["Circulates", "Stabilises"])
     }
   }
 
   @Test("Raft needs each of its rules")
   func raft() throws {
-    #expect(try Self.broken(Raft(timeouts: 2, entries: 1)) == ["CommittedAcrossTerms"])
+    #expect(try Self.failedProperties(Raft(timeouts: 2, entries: 1)) == ["CommittedAcrossTerms"])
     let volatile = Raft(timeouts: 2, entries: 1, variant: .volatileVote)
-    #expect(try Self.broken(volatile).contains("ElectionSafety"))
+    #expect(try Self.failedProperties(volatile).contains("ElectionSafety"))
     let unchecked = Raft(timeouts: 2, entries: 1, variant: .noLogCheck)
-    #expect(try Self.broken(unchecked).contains("LeaderCompleteness"))
-    // Of two servers a majority is both, so that neither has missed what is committed.
+    #expect(try Self.failedProperties(unchecked).contains("LeaderCompleteness"))
+    // With two servers a majority is both, so no server can miss a committed entry.
     let two = Raft(servers: 2, timeouts: 3, entries: 2, variant: .commitsOldTerms)
-    #expect(try Self.broken(two) == [])
+    #expect(try Self.failedProperties(two) == [])
   }
 
-  @Test("Raft's members change safely where an entry of the term is committed first")
+  @Test("Raft's membership change is safe if the leader first commits an entry of its term")
   func raftMembership() throws {
     let model = RaftMembership(terms: 2, entries: 2, variant: .repaired)
-    #expect(try Self.broken(model) == [])
-    // The first leader has to come back, which takes a third term.
+    #expect(try Self.failedProperties(model) == [])
+    // The bug needs the first leader to be re-elected, which takes a third term.
     let earlier = RaftMembership(terms: 2, entries: 1, variant: .published)
-    #expect(try Self.broken(earlier) == [])
+    #expect(try Self.failedProperties(earlier) == [])
     let published = RaftMembership(terms: 3, entries: 1, variant: .published)
-    #expect(try Self.broken(published) == ["ElectionSafety", "LeaderCompleteness"])
+    #expect(try Self.failedProperties(published) == ["ElectionSafety", "LeaderCompleteness"])
   }
 
-  @Test("Models have as many states as they had before")
+  @Test("The state counts are unchanged")
   func counts() throws {
     func states<Model: CompiledModel>(_ model: Model) throws -> Int {
       var options = SearchOptions()

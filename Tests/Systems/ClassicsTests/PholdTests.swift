@@ -28,14 +28,14 @@ struct PholdTests {
   @Test("The population neither grows nor shrinks", arguments: [1, 31, 1_024, 3_000])
   func population(count: Int) throws {
     let (record, arrivals) = try Self.run(population: count, events: 10_000)
-    // Every arrival sends one message on.
+    // Every arrival sends one new message.
     #expect(record.messages.sent - record.messages.delivered == UInt64(count))
     #expect(arrivals.reduce(0, +) == record.messages.delivered)
     #expect(record.messages.delivered == 10_000 - UInt64(Phold.nodes))
     #expect(record.ending == .eventLimit)
   }
 
-  @Test("Without a population nothing happens but boots; with losses it dies out")
+  @Test("Without messages the nodes only start, and with loss the messages die out")
   func extinction() throws {
     #expect(try Self.run(population: 0, events: 1_000).record.events == UInt64(Phold.nodes))
     let dying = try Self.run(
@@ -44,14 +44,14 @@ struct PholdTests {
     #expect(dying.record.messages.dropped == 64)
   }
 
-  @Test("One in four goes to a process drawn at random; the load spreads over all hosts")
+  @Test("The load spreads evenly over all hosts")
   func spread() throws {
     let arrivals = try Self.run(population: 1_024, events: 32_000 + 32).arrivals
-    // A thousand each on average; those of one process are correlated.
+    // The mean is 1,000. The range is wide because arrivals at one process are correlated.
     #expect(arrivals.allSatisfy { (700...1_300).contains($0) })
   }
 
-  @Test("A process that no node hosts is not a message")
+  @Test("Decoding rejects an unknown process")
   func unknownProcess() throws {
     #expect(try PholdMessage(canonicalBytes: [0, 0, 3, 255]).process == 1_023)
     #expect(throws: CanonicalError.notCanonical("no process 1024", at: 0)) {

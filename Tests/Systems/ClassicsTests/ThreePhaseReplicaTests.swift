@@ -4,7 +4,7 @@ import Determinism
 import Machine
 import Testing
 
-/// One replica by itself: number 1 of four, with quorums of three.
+/// Tests replica 1 of four in isolation. The quorum is three.
 @Suite("A replica of the three-phase exchange")
 struct ThreePhaseReplicaTests {
   static let payload: [UInt8] = [7, 7, 7, 7]
@@ -36,7 +36,7 @@ struct ThreePhaseReplicaTests {
     .observe(.decided(replica: NodeID(1), slot: 0, payload: digest), .latch)
   }
 
-  @Test("It prepares the proposal, commits at a quorum of prepares, decides at one of commits")
+  @Test("A replica commits on a quorum of PREPAREs, and decides on a quorum of COMMITs")
   func normal() {
     var replica = Self.replica()
     #expect(replica.effects(of: .start(durable: []), as: NodeID(1)) == [])
@@ -53,8 +53,8 @@ struct ThreePhaseReplicaTests {
     for (input, effects) in steps { #expect(replica.effects(of: input, as: NodeID(1)) == effects) }
   }
 
-  @Test("What a liar says it signs itself, whatever signature it had", arguments: [true, false])
-  func spoken(isSigned: Bool) throws {
+  @Test("A Byzantine node signs injected messages with its own key", arguments: [true, false])
+  func signsInjectedMessages(isSigned: Bool) throws {
     let cryptographer = Cryptographer(mode: .ideal, seed: 1)
     let members = ThreePhase.cluster(
       .init(replicas: 4, payload: 4, isSigned: isSigned), cryptographer
@@ -62,19 +62,19 @@ struct ThreePhaseReplicaTests {
     var context = Context<ThreePhase>(
       cryptographer: cryptographer, prices: CostModel(),
       choices: .scripted(answers: [], alternatives: []))
-    func said(_ message: ThreePhaseMessage, by liar: Int) throws -> ThreePhaseMessage {
-      context.begin(as: NodeID(liar), at: .zero, key: members[liar].key, nextTicket: 0)
-      return try #require(members[liar].node.spoken(message, &context))
+    func injected(_ message: ThreePhaseMessage, by sender: Int) throws -> ThreePhaseMessage {
+      context.begin(as: NodeID(sender), at: .zero, key: members[sender].key, nextTicket: 0)
+      return try #require(members[sender].node.spoken(message, &context))
     }
     let message = ThreePhaseMessage(
       phase: .commit, slot: 0, digest: Self.digest, payload: Self.payload)
-    let (own, others) = (try said(message, by: 0), try said(message, by: 2))
+    let (own, others) = (try injected(message, by: 0), try injected(message, by: 2))
     #expect((own.signature == .zero) == !isSigned)
     #expect((own.signature == others.signature) == !isSigned)
-    #expect(try said(others, by: 0).canonicalBytes == own.canonicalBytes)
+    #expect(try injected(others, by: 0).canonicalBytes == own.canonicalBytes)
   }
 
-  @Test("Votes that came before the proposal count once it is there")
+  @Test("Early votes count once the proposal arrives")
   func early() {
     var replica = Self.replica()
     for sender in [2, 3] {
@@ -106,7 +106,7 @@ struct ThreePhaseReplicaTests {
       "the commits that came are for something else")
   }
 
-  @Test("Proposals by others, or with a digest that is not their payload's, are ignored")
+  @Test("Proposals from a backup or with a wrong digest are ignored")
   func wrongProposals() {
     var replica = Self.replica()
     #expect(replica.effects(of: Self.input(.prePrepare, from: 2), as: NodeID(1)) == [])
@@ -117,7 +117,7 @@ struct ThreePhaseReplicaTests {
       replica.effects(of: Self.input(.prePrepare, from: 0), as: NodeID(1)) == [Self.vote(.prepare)])
   }
 
-  @Test("A slot that a later one has replaced is over, and does not disturb it")
+  @Test("Messages for a slot that was evicted from the window are ignored")
   func window() {
     let window = UInt64(ThreePhaseReplica.window)
     var replica = Self.replica()
@@ -130,7 +130,7 @@ struct ThreePhaseReplicaTests {
         == [Self.vote(.commit, slot: window)])
   }
 
-  @Test("No number of slot is too large to be heard of")
+  @Test("Huge slot numbers cause no overflow")
   func hugeSlots() {
     var replica = Self.replica()
     for slot in [UInt64.max, UInt64.max - 1, UInt64.max / 2] {
@@ -145,7 +145,7 @@ struct ThreePhaseReplicaTests {
       replica.effects(of: Self.input(.prePrepare, from: 0), as: NodeID(1)) == [Self.vote(.prepare)])
   }
 
-  @Test("The leader proposes at its start, when it has decided, and when time is over")
+  @Test("The leader proposes at its start, after a decision, and after a timeout")
   func leader() {
     let cryptographer = Cryptographer(mode: .ideal, seed: 1)
     var leader = ThreePhase.cluster(.init(replicas: 4, payload: 4), cryptographer).members[0].node

@@ -11,7 +11,7 @@ import Testing
 @Suite("The three-phase exchange")
 struct ThreePhaseTests {
   @Test(
-    "On links that lose nothing every replica decides every slot, with the messages it takes",
+    "Without loss, every replica decides every slot with the expected number of messages",
     arguments: [4, 7], [false, true])
   func lossless(replicas: Int, isSigned: Bool) throws {
     var configuration = ThreePhase.Configuration(
@@ -23,7 +23,7 @@ struct ThreePhaseTests {
     #expect(run.record.properties.map(\.judgement.verdict) == [.holds, .holds])
     #expect(run.record.ending == .quiet)
     #expect((run.record.load.offered, run.record.load.completed) == (100, 100))
-    // A proposal to all others; a prepare from each of them to all others; a commit from everyone.
+    // The leader broadcasts a PREPREPARE, each backup a PREPARE, and each replica a COMMIT.
     let others = UInt64(replicas - 1)
     let messages = run.record.messages
     #expect(messages.byType.map(\.label) == ["PREPREPARE", "PREPARE", "COMMIT"])
@@ -37,7 +37,7 @@ struct ThreePhaseTests {
   }
 
   @Test(
-    "On links that lose messages the leader gives a slot up in time, and nobody disagrees",
+    "With loss, the leader abandons stalled slots and Agreement holds",
     arguments: [4, 7], [false, true])
   func lossy(replicas: Int, isSigned: Bool) throws {
     let run = try ThreePhaseRun(
@@ -53,15 +53,15 @@ struct ThreePhaseTests {
     #expect(run.record.messages.dropped > 0)
   }
 
-  @Test("A quorum is a majority even among those that could lie", arguments: 1...40)
+  @Test("Quorums intersect in a correct replica, and need no Byzantine vote", arguments: 1...40)
   func quorum(replicas: Int) {
     let quorum = ThreePhase.Configuration(replicas: replicas).quorum
-    let liars = (replicas - 1) / 3
-    #expect(2 * quorum - replicas > liars, "any two share a correct replica")
-    #expect(quorum <= replicas - liars, "the correct ones can decide alone")
+    let byzantine = (replicas - 1) / 3
+    #expect(2 * quorum - replicas > byzantine, "any two share a correct replica")
+    #expect(quorum <= replicas - byzantine, "the correct ones can decide alone")
   }
 
-  @Test("The shape of a signed run is the same in every mode of cryptography, its trace is not")
+  @Test("The shape digest is independent of the cryptographic mode, but the trace digest is not")
   func shapes() throws {
     let runs = try [CryptoMode.ideal, .memo, .full].map { mode in
       try ThreePhaseRun(
@@ -77,8 +77,7 @@ struct ThreePhaseTests {
     #expect(runs[2].record.crypto.verifies > runs[2].record.crypto.distinct)
   }
 
-  /// The same in debug and in release, in this process and in the next.
-  @Test("The digests of a run are those of every build")
+  @Test("The digests of a run are the same in every build and process")
   func golden() throws {
     let run = try ThreePhaseRun(.init(replicas: 4, isSigned: true, slots: 50))
     #expect(
@@ -86,7 +85,7 @@ struct ThreePhaseTests {
     #expect(run.record.shapeDigest == "299d3a9828db113ff02de47c2c9d7528")
   }
 
-  @Test("A replica's state comes back from its bytes")
+  @Test("A replica's state round-trips through its encoding")
   func states() throws {
     let run = try ThreePhaseRun(.init(replicas: 4, payload: 9, isSigned: true, slots: 70)) {
       $0.eventLimit = 1_500
@@ -97,7 +96,7 @@ struct ThreePhaseTests {
     #expect(Set(run.replicas.map(\.canonicalBytes)).count == 4)
   }
 
-  @Test("Messages, bodies, timers and facts come back from their bytes")
+  @Test("Messages, timers and facts round-trip through their encodings")
   func values() throws {
     for phase in ThreePhaseMessage.Phase.allCases {
       let message = ThreePhaseMessage(phase: phase, slot: 1 << 40, digest: 7, payload: [1, 2, 3])

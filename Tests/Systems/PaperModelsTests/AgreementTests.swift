@@ -3,13 +3,14 @@ import Testing
 
 @Suite("Small models agree with TLC")
 struct AgreementTests {
-  @Test("TLC finds the same", arguments: Twin.all.flatMap(\.quick))
+  @Test("The result equals TLC's", arguments: SpecPort.all.flatMap(\.quick))
   func agreement(file: String) throws { try expectAgreement(with: file) }
 
-  /// Distinct states, generated states and depth by TLC 2.15, with `TypeOK` alone and without symmetry.
+  /// Distinct states, generated states and depth by TLC 2.15, with `TypeOK` alone and without
+  /// symmetry.
   private static let graphs: [(String, [Int])] = [
     ("MCFairness_published_rivals_L1.cfg", [14, 39, 4]),
-    ("MCFairness_unjudged_S1.cfg", [28, 119, 7]),
+    ("MCFairness_unguarded_S1.cfg", [28, 119, 7]),
     ("MCPhoenixStore_showFirst_S2pub.cfg", [488, 1_408, 16]),
     ("MCWritePath_broadcastFirst_S2.cfg", [3_422, 10_108, 18]),
     ("MCWritePath_signOnRestart_Authentic.cfg", [2_628, 6_667, 18]),
@@ -23,26 +24,28 @@ struct AgreementTests {
     ("MCXavierPBFT_noPreparedCarry_Agreement.cfg", [7_392, 17_022, 19]),
     ("MCXavierPBFT_noSignatures_Validity.cfg", [77, 163, 7]),
     ("MCXavierPBFT_threeReplicas_Agreement.cfg", [25, 41, 5]),
-    ("MCXavierPBFT_twoLiars_Agreement.cfg", [25, 41, 5]),
+    ("MCXavierPBFT_twoByzantine_Agreement.cfg", [25, 41, 5]),
   ]
 
   @Test("A model with a violation has as many states as TLC counts", arguments: graphs)
   func wholeGraph(file: String, counts: [Int]) throws {
     let configuration = try SpecConfiguration(file)
-    #expect(try Twin.of(configuration).counts(configuration) == counts)
+    #expect(try SpecPort.of(configuration).counts(configuration) == counts)
   }
 
-  /// Counted by TLC 2.15 of the configurations `published_S3`, with four blocks, and `noDrop_S3`, of `TypeOK` alone.
+  /// TLC 2.15's counts for `published_S3` (with four blocks) and `noDrop_S3`, checking only
+  /// `TypeOK`.
   @Test func handover() throws {
     var environment = Handover.Environment()
-    environment.hasLiars = true
+    environment.hasByzantineSources = true
     let published = Handover(blocks: 4, variant: .published, environment: environment)
     #expect(try graphCounts(of: published) == [131, 153, 8])
     let mutant = Handover(blocks: 6, variant: .noDrop)
     #expect(try graphCounts(of: mutant) == [12_895, 22_358, 23])
   }
 
-  /// Counted by TLC 2.15 of the configuration of the repaired one, with the other variant and `TypeOK` alone.
+  /// TLC 2.15's counts for the published variant with the bounds of `repaired`, checking only
+  /// `TypeOK`.
   @Test func projection() throws {
     let model = Projection(slots: 4, unknown: [2], crashes: 2, errors: 1, isRepaired: false)
     #expect(try graphCounts(of: model) == [5_907, 24_173, 26])
@@ -51,42 +54,43 @@ struct AgreementTests {
 
 @Suite("Large models agree with TLC")
 struct AgreementTestsSlow {
-  @Test("TLC finds the same", arguments: Twin.all.flatMap(\.slow))
+  @Test("The result equals TLC's", arguments: SpecPort.all.flatMap(\.slow))
   func agreement(file: String) throws { try expectAgreement(with: file) }
 
-  /// Distinct states, generated states and depth by TLC 2.15, with `TypeOK` alone and without symmetry.
+  /// Distinct states, generated states and depth by TLC 2.15, with `TypeOK` alone and without
+  /// symmetry.
   private static let graphs: [(String, [Int])] = [
     ("MCPhoenixStore_published_Durability.cfg", [30_110, 195_472, 20]),
-    ("MCPhoenixStore_twoLying_S2.cfg", [344_928, 2_661_753, 30]),
+    ("MCPhoenixStore_twoFaultyStores_S2.cfg", [344_928, 2_661_753, 30]),
     ("MCXavierPBFT_anyCert_Agreement.cfg", [262_381, 600_578, 27]),
   ]
 
   @Test("A model with a violation has as many states as TLC counts", arguments: graphs)
   func wholeGraph(file: String, counts: [Int]) throws {
     let configuration = try SpecConfiguration(file)
-    #expect(try Twin.of(configuration).counts(configuration) == counts)
+    #expect(try SpecPort.of(configuration).counts(configuration) == counts)
   }
 
-  /// Counted by TLC 2.15 of the configurations of the published one, without updates, of `TypeOK` alone.
+  /// TLC 2.15's counts for the published variant without updates, checking only `TypeOK`.
   @Test func teleport() throws {
     let model = Teleport(budget: .init(updates: 0, retries: 1, replays: 1), isRepaired: false)
     #expect(try graphCounts(of: model) == [30_601, 53_873, 12])
   }
 
-  /// Counted by TLC 2.15 of the configurations `repaired`, `published_S5`, `noTieBreak_S5` and, of the candidates 1 and 2,
-  /// `twoLiars_AgreementArgmax`, of `TypeOK` alone and without their symmetry.
+  /// TLC 2.15's counts for `repaired`, `published_S5`, `noTieBreak_S5` and (with candidates 1 and
+  /// 2) `twoByzantine_AgreementArgmax`, checking only `TypeOK` and without symmetry.
   @Test func xavierArgmax() throws {
     var proposals = XavierArgmax.Proposals()
-    (proposals.forged, proposals.utilities, proposals.liars) = ([3], 3, 1)
+    (proposals.forged, proposals.utilities, proposals.byzantine) = ([3], 3, 1)
     let repaired = XavierArgmax(variant: .repaired, proposals: proposals)
     #expect(try graphCounts(of: repaired) == [100_864, 357_906, 16])
     let published = XavierArgmax(variant: .published, proposals: proposals)
     #expect(try graphCounts(of: published) == [73_728, 276_498, 13])
-    (proposals.forged, proposals.utilities, proposals.liars) = ([], 2, 0)
+    (proposals.forged, proposals.utilities, proposals.byzantine) = ([], 2, 0)
     let mutant = XavierArgmax(variant: .noTieBreak, proposals: proposals)
     #expect(try graphCounts(of: mutant) == [50_104, 170_441, 16])
-    (proposals.candidates, proposals.liars) = ([1, 2], 2)
-    let twoLiars = XavierArgmax(variant: .repaired, proposals: proposals)
-    #expect(try graphCounts(of: twoLiars) == [14_200, 54_388, 13])
+    (proposals.candidates, proposals.byzantine) = ([1, 2], 2)
+    let twoByzantine = XavierArgmax(variant: .repaired, proposals: proposals)
+    #expect(try graphCounts(of: twoByzantine) == [14_200, 54_388, 13])
   }
 }

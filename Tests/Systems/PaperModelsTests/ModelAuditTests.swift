@@ -15,7 +15,7 @@ struct ModelAuditTests {
   @Test(arguments: Handover.Variant.allCases)
   func handover(variant: Handover.Variant) {
     var environment = Handover.Environment()
-    (environment.isFifo, environment.hasLiars) = (false, true)
+    (environment.isFifo, environment.hasByzantineSources) = (false, true)
     (environment.losses, environment.duplicates) = (1, 1)
     let model = Handover(blocks: 3, variant: variant, environment: environment)
     #expect(SystemAudit(model, limit: 2_000).broken == [])
@@ -23,14 +23,14 @@ struct ModelAuditTests {
 
   @Test(arguments: [false, true])
   func hysteresisPub(isRepaired: Bool) {
-    let model = HysteresisPub(window: 4, failures: 5, isRepaired: isRepaired)
+    let model = HysteresisBreaker(window: 4, failures: 5, isRepaired: isRepaired)
     #expect(SystemAudit(model).broken == [])
   }
 
   @Test(arguments: XavierArgmax.Variant.allCases)
   func xavierArgmax(variant: XavierArgmax.Variant) {
     var proposals = XavierArgmax.Proposals()
-    (proposals.forged, proposals.utilities, proposals.liars) = ([3], 3, 1)
+    (proposals.forged, proposals.utilities, proposals.byzantine) = ([3], 3, 1)
     let model = XavierArgmax(variant: variant, proposals: proposals)
     #expect(SystemAudit(model, limit: 1_000).broken == [])
   }
@@ -41,18 +41,19 @@ struct ModelAuditTests {
     #expect(SystemAudit(model, limit: 2_000).broken == [])
   }
 
-  @Test(arguments: FairnessForms.Variant.allCases)
-  func fairnessForms(variant: FairnessForms.Variant) {
-    for areRivals in [false, true] {
-      let model = FairnessForms(commands: 3, areRivals: areRivals, variant: variant)
+  @Test(arguments: LivenessFormulas.Variant.allCases)
+  func fairnessForms(variant: LivenessFormulas.Variant) {
+    for commandsConflict in [false, true] {
+      let model = LivenessFormulas(
+        commands: 3, commandsConflict: commandsConflict, variant: variant)
       #expect(SystemAudit(model).broken == [])
     }
   }
 
   @Test(arguments: PhoenixStore.Variant.allCases)
   func phoenixStore(variant: PhoenixStore.Variant) {
-    var size = PhoenixStore.Size(correct: 4, faults: 1, quorum: 3)
-    size.lyingStores = 2
+    var size = PhoenixStore.Bounds(correct: 4, faults: 1, quorum: 3)
+    size.faultyStores = 2
     size.events = 2
     let model = PhoenixStore(size, variant: variant, isSymmetric: true)
     #expect(SystemAudit(model, limit: 1_000).broken == [])
@@ -60,20 +61,20 @@ struct ModelAuditTests {
 
   @Test(arguments: WritePath.Variant.allCases)
   func writePath(variant: WritePath.Variant) {
-    let model = WritePath(commands: 2, forgeries: 2, crashesMax: 1, variant: variant)
+    let model = WritePath(commands: 2, forgeries: 2, maxCrashes: 1, variant: variant)
     #expect(SystemAudit(model).broken == [])
   }
 
   @Test(arguments: MtorGossip.Variant.allCases)
   func mtorGossip(variant: MtorGossip.Variant) {
-    var size = MtorGossip.Size()
+    var size = MtorGossip.Bounds()
     (size.nodes, size.forged, size.losses, size.crashes) = (4, 1, 1, 1)
     #expect(SystemAudit(MtorGossip(size, variant: variant), limit: 1_000).broken == [])
   }
 
   @Test(arguments: XavierPBFT.Variant.allCases)
   func xavierPBFT(variant: XavierPBFT.Variant) {
-    var size = XavierPBFT.Size()
+    var size = XavierPBFT.Bounds()
     size.views = variant == .published ? 1 : 3
     #expect(
       SystemAudit(XavierPBFT(size, variant: variant, isSymmetric: true), limit: 1_000).broken == [])

@@ -28,7 +28,7 @@ struct DocumentTests {
       RunDocument([Samples.happy], exit: 0).json(command: "run", isPretty: true), "happy.json")
   }
 
-  @Test("The keys of a run come in the promised order; what was added stands behind")
+  @Test("The keys of a run are in the documented order, with newer keys last")
   func order() throws {
     let json = try Self.read(RunDocument([Samples.sweep], exit: 1).json(command: "run"))
     #expect(
@@ -99,7 +99,7 @@ struct DocumentTests {
     #expect(json["cases"][0]["properties"][0]["firstSeed"] == .null)
   }
 
-  @Test("A refusal is the envelope alone, with its findings", arguments: [64, 65])
+  @Test("A usage or input error gives only the envelope and its diagnostics", arguments: [64, 65])
   func refusal(exit: Int) throws {
     let text = RunDocument([Samples.happy], exit: exit, diagnostics: [Self.diagnostic()])
       .json(command: "run")
@@ -137,7 +137,7 @@ struct DocumentTests {
       ])
   }
 
-  @Test("Pretty or not, the document says the same")
+  @Test("Pretty and compact output have the same content")
   func pretty() throws {
     let document = RunDocument([Samples.sweep], exit: 1)
     let plain = document.json(command: "run")
@@ -146,7 +146,7 @@ struct DocumentTests {
       try Self.read(plain) == Self.read(document.json(command: "run", isPretty: true)))
   }
 
-  @Test("Lists hold what was asked for")
+  @Test("A list has only the requested sections")
   func list() throws {
     var document = ListDocument()
     document.systems = ["ledger", "phold"]

@@ -10,7 +10,7 @@ struct FileTests {
     command: ["nocturne", "run", "noc-happy-160", "--seed", "1", "--set", "cluster.n=4"],
     settings: [("cluster.n", "4"), ("network.delay", "25 ms"), ("note", "two\nlines")])
 
-  @Test("Events stand in aligned columns with their facts below")
+  @Test("A text trace has aligned columns, with facts below each event")
   func traceText() throws { try expectGolden(TraceText.plain(Samples.trace), "trace.txt") }
 
   @Test("Events as JSON Lines")
@@ -34,10 +34,10 @@ struct FileTests {
     #expect(csv.text == "\"n=4,byzantine=2\",\"a \"\"b\"\"\",\"c\nd\",plain,\n")
   }
 
-  @Test("The command with all that it left unsaid")
+  @Test("run.txt has the command and all effective settings")
   func runText() throws { try expectGolden(Self.settings.text, "run.txt") }
 
-  @Test("A result has its place and its files")
+  @Test("A result folder has the expected path and files")
   func folder() throws {
     let trace = Samples.trace
     let folder = ResultFolder(
@@ -55,13 +55,13 @@ struct FileTests {
     #expect(result.hasSuffix("}\n"))
     let happy = ResultFolder(Samples.happy, case: 0, exit: 0, settings: Self.settings)
     #expect(happy.path == "noc-happy-160/repaired/default/1")
-    // What a scenario without cases calls its one case.
+    // A scenario without `cases:` has one case, named `default`.
     var named = Samples.happy
     named.cases[0].name = "default"
     let same = ResultFolder(named, case: 0, exit: 0, settings: Self.settings)
     #expect(same.path == happy.path)
     #expect(happy.files.count == 5)
-    // What the command line changes is another result.
+    // Overrides give a different folder.
     let changed = ["crypto=full", "mutant=skipWAL"]
     let mutant = ResultFolder(named, case: 0, exit: 0, changes: changed, settings: Self.settings)
     #expect(mutant.path == "noc-happy-160/repaired/crypto=full,mutant=skipWAL/1")
@@ -82,7 +82,7 @@ struct FileTests {
   }
 
   /// Two cases in one folder would overwrite each other.
-  @Test("Different texts have different names, whatever is in them")
+  @Test("Different texts always get different file names")
   func injective() {
     var stream = RandomStream(seed: 1, name: "names", index: 0)
     let pieces = [
@@ -105,7 +105,7 @@ struct FileTests {
   }
 
   @Test(
-    "Words reach the command as they are",
+    "Shell arguments are quoted where necessary",
     arguments: [
       ("noc-happy-160", "noc-happy-160"), ("n=4,byzantine=2", "n=4,byzantine=2"),
       ("d_r=1 ms", "'d_r=1 ms'"), ("", "''"), ("it's", #"'it'\''s'"#), ("$(rm)", "'$(rm)'"),
@@ -116,7 +116,7 @@ struct FileTests {
   }
 
   @Test(
-    "Numbers are written out by integer arithmetic",
+    "Numbers are formatted exactly",
     arguments: [
       (0, "0", "0.000"), (7, "7", "0.007"), (999, "999", "0.999"), (160_064, "160,064", "160.064"),
       (1_234_567, "1,234,567", "1,234.567"),

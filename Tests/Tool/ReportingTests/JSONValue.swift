@@ -1,4 +1,4 @@
-/// A small strict JSON reader of its own kind: keys keep their order, numbers their text.
+/// A strictly parsed JSON value that preserves key order and the text of numbers.
 indirect enum JSONValue: Equatable {
   case object([Member])
   case array([JSONValue])
@@ -30,7 +30,7 @@ indirect enum JSONValue: Equatable {
     return elements
   }
 
-  /// A member of an object; null where there is none.
+  /// The value for `key`; null if the key is missing.
   subscript(key: String) -> JSONValue {
     guard case .object(let members) = self else { return .null }
     return members.first { $0.key == key }?.value ?? .null
@@ -111,7 +111,7 @@ private struct JSONReader {
     return nil
   }
 
-  /// Integers only: that is all we write.
+  /// Parses an integer. `JSONWriter` writes no other numbers.
   mutating func number() -> JSONValue? {
     skipSpace()
     var text = ""

@@ -11,7 +11,7 @@ struct JSONWriterTests {
     return json.text
   }
 
-  @Test("Keys keep the order given, values their kind")
+  @Test("Keys keep their order, and values keep their types")
   func orderAndKinds() {
     let text = document { json in
       json.member("schema", 1)
@@ -44,7 +44,7 @@ struct JSONWriterTests {
     #expect(text == #"{"max":18446744073709551615,"min":-9223372036854775808}"#)
   }
 
-  @Test("The pretty form puts one member a line and keeps empty ones short")
+  @Test("Pretty output has one key per line, and keeps empty objects on one line")
   func pretty() {
     let text = document(isPretty: true) { json in
       json.array("a") { $0.element(1) }
@@ -53,9 +53,9 @@ struct JSONWriterTests {
     #expect(text == "{\n  \"a\": [\n    1\n  ],\n  \"b\": {}\n}")
   }
 
-  /// The reader of another implementation is the oracle, over every scalar below U+0100, the
-  /// ends of each UTF-8 length, and separators that JavaScript treats as line ends.
-  @Test("Any text comes back from a foreign reader unchanged", arguments: [false, true])
+  /// Covers every scalar below U+0100, the boundaries of each UTF-8 length, and JavaScript's line
+  /// separators.
+  @Test("Any string round-trips through Foundation's decoder", arguments: [false, true])
   func roundTrip(isPretty: Bool) throws {
     let scalars =
       (0..<0x100).compactMap(Unicode.Scalar.init)

@@ -4,7 +4,7 @@ import TemporalLogic
 
 @testable import Reporting
 
-/// Made-up reports in the shape of real ones.
+/// Synthetic reports for tests.
 enum Samples {
   static func digest(_ number: UInt64) -> String {
     SHA256.hash(String(number).utf8).map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()

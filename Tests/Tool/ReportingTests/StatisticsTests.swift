@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Statistics")
 struct StatisticsTests {
-  /// Of a thousand comparisons, those with an answer. Each side has noise of its own.
+  /// Counts how many of 1,000 comparisons give `answer`. The two sides have independent noise.
   private func count(
     _ answer: Comparison.Answer, slowdown: UInt64, noise: UInt64, seeds: UInt64 = 10,
     threshold: Int = 2
@@ -30,7 +30,7 @@ struct StatisticsTests {
     #expect(count(.tooFewSeeds, slowdown: 5, noise: 5, seeds: 5) == 1_000)
   }
 
-  @Test("No change is called slower in 5 % at most, even with much noise and no threshold")
+  @Test("The false alarm rate is at most 5 %, even with much noise and no threshold")
   func falseAlarms() {
     #expect(count(.slower, slowdown: 0, noise: 40, threshold: 0) <= 50)
   }
@@ -61,12 +61,12 @@ struct StatisticsTests {
     #expect((48_000...57_000).contains(p))
   }
 
-  @Test("About 95 of 100 intervals hold the true median")
+  @Test("About 95 of 100 confidence intervals contain the true median")
   func coverage() {
     var stream = RandomStream(seed: 1, name: "latencies", index: 0)
     let hits = (0..<200).count { _ in
       var fold = CaseFold(name: "", parameters: [], expectations: CaseExpectations())
-      // All requests of a seed are shifted alike, so they are far from independent.
+      // All requests of a seed have the same offset, so they are strongly correlated.
       for seed in 1...10 as ClosedRange<UInt64> {
         fold.add(Samples.record(seed: seed, requests: 101, visible: stream.below(101), step: 2))
       }
@@ -75,7 +75,7 @@ struct StatisticsTests {
     #expect((180...198).contains(hits))
   }
 
-  @Test("A report comes back from its bytes")
+  @Test("A report round-trips through its encoding")
   func bytes() throws {
     let isSame = try RunReport(canonicalBytes: Samples.sweep.canonicalBytes) == Samples.sweep
     #expect(isSame)
@@ -96,7 +96,7 @@ struct StatisticsTests {
     }
   }
 
-  @Test("Exports are as on record", arguments: [Export.markdown, .junit, .hlog])
+  @Test("Exports match their golden files", arguments: [Export.markdown, .junit, .hlog])
   func exports(form: Export) throws {
     try expectGolden(
       form.text(form == .hlog ? Samples.happy : Samples.sweep), "export.\(form.rawValue)")

@@ -17,7 +17,7 @@ struct TextReportTests {
   @Test("A sweep over many seeds, with failures")
   func sweep() throws { try expectGolden(TextReport(Samples.sweep).text, "sweep.txt") }
 
-  @Test("No line is wider than 100 columns, save for what is there to be copied")
+  @Test("Only replay commands exceed 100 columns")
   func width() {
     for report in [Samples.happy, Samples.sweep, Samples.grid] {
       for line in Self.lines(report) where !line.contains("nocturne replay ") {
@@ -26,7 +26,7 @@ struct TextReportTests {
     }
   }
 
-  @Test("Nothing hangs over the end of a line, and no two empty lines follow each other")
+  @Test("There are no trailing spaces and no consecutive empty lines")
   func space() {
     for report in [Samples.happy, Samples.sweep, Samples.grid] {
       let lines = Self.lines(report)
@@ -35,7 +35,7 @@ struct TextReportTests {
     }
   }
 
-  @Test("The lines for those who grep stand alone, once per case")
+  @Test("Each case has its own verdict, digest and replay lines")
   func grep() {
     let lines = Self.lines(Samples.sweep)
     #expect(lines.count { $0 == "verdict: S1 holds" } == 6)
@@ -45,7 +45,7 @@ struct TextReportTests {
     #expect(
       lines.contains("replay: nocturne replay noc-write-pbft-sweep --seed 8 --case 'd_r=20.000 ms'")
     )
-    // The digest of a campaign is not that of the one run that is repeated, and the report says so.
+    // The report explains that the digest covers all seeds, not only the replayed one.
     let whole = "runs in the order of their seeds; this command repeats one of them:"
     #expect(lines.count { $0.hasSuffix(whole) } == 7)
     #expect(!Self.lines(Samples.happy).contains { $0.hasSuffix(whole) })
@@ -61,7 +61,7 @@ struct TextReportTests {
     #expect(Set(lines[(title + 1)...(title + 41)].map(\.count)).count == 1)
   }
 
-  @Test("Latencies of many digits turn the table on its side, and lose none")
+  @Test("A latency table that is too wide is transposed, not truncated")
   func transposed() throws {
     var report = Samples.happy
     var fold = CaseFold(name: "", parameters: [], expectations: CaseExpectations())
@@ -81,7 +81,7 @@ struct TextReportTests {
         == ["visible", "3", "160.064", "-", "-", "-", "-", "-", "-", "160.064"])
   }
 
-  @Test("The closing line says what came of the expectations")
+  @Test("The closing line states whether the expectations were met")
   func closing() {
     var report = Samples.happy
     #expect(
@@ -100,7 +100,7 @@ struct TextReportTests {
     #expect(lines.contains { $0.contains("1 CAME OUT DIFFERENTLY") })
   }
 
-  @Test("A scenario cannot write to the terminal what does not print")
+  @Test("Control characters in a scenario never reach the terminal")
   func controls() {
     var report = Samples.happy
     report.scenario = "red\u{1B}[31m"

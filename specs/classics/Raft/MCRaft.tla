@@ -1,4 +1,4 @@
 ------------------------------- MODULE MCRaft -------------------------------
-(* All constants are numbers and strings: the configurations give them. *)
+(* The configurations set all constants directly. *)
 EXTENDS Raft
 =============================================================================

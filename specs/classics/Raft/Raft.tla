@@ -1,44 +1,40 @@
 -------------------------------- MODULE Raft --------------------------------
 (***************************************************************************)
-(* Raft: leader election and log replication, messages as a set, and       *)
-(* members that do not change.                                             *)
+(* Raft's leader election and log replication, with a fixed set of         *)
+(* servers.                                                                *)
 (*                                                                         *)
 (* Source: Ongaro and Ousterhout, In search of an understandable consensus *)
-(* algorithm (USENIX ATC 2014), whose figure 3 has the properties; Ongaro, *)
-(* Consensus: bridging theory and practice (2014), chapter 3.              *)
+(* algorithm (USENIX ATC 2014); the properties are those of figure 3.      *)
+(* Ongaro, Consensus: bridging theory and practice (2014), chapter 3.      *)
 (*                                                                         *)
-(* Messages that were sent stay, so that they are lost, repeated and late  *)
-(* in every way, until nobody can act on them any more: whoever is in a    *)
-(* later term ignores them. A leader sends at once whatever it may send,   *)
-(* one entry in each message, as what is lost need not be received; that   *)
-(* it finds out what a follower lacks (nextIndex) is therefore left out,   *)
-(* and so are answers that say no. The commit index goes out by            *)
-(* heartbeats, messages without an entry. An entry is its term alone: with *)
-(* its index that tells it from all others, as a leader writes an index    *)
-(* once.                                                                   *)
+(* Abstractions:                                                           *)
+(* - The network is a set of messages, which covers loss, duplication and  *)
+(*   reordering. A message is removed when no server can act on it.        *)
+(* - A leader sends all its entries at once, one per message. So nextIndex *)
+(*   and negative replies are not needed.                                  *)
+(* - Heartbeats carry the commit index.                                    *)
+(* - An entry is represented by its term. Index and term identify it.      *)
+(* - A restart keeps the term, the vote and the log. It also keeps the     *)
+(*   commit index, so the properties cover every entry ever committed.     *)
 (*                                                                         *)
-(* A server that restarts is a follower, and keeps its term, its vote and  *)
-(* its log; it keeps its commit index, too, so that properties speak of    *)
-(* all that was ever committed.                                            *)
+(* Variants:                                                               *)
+(* - raft: the correct protocol.                                           *)
+(* - commitsOldTerms: a leader commits entries of earlier terms by         *)
+(*   counting replicas (section 5.4.2).                                    *)
+(* - volatileVote: a restart loses votedFor.                               *)
+(* - noLogCheck: a voter does not check the candidate's log (5.4.1).       *)
+(* - noConsistencyCheck: a follower does not check the preceding entry     *)
+(*   (5.3).                                                                *)
 (*                                                                         *)
-(* raft: the protocol.                                                     *)
-(* commitsOldTerms: a leader commits what a majority has, of whatever term *)
-(*   (section 5.4.2).                                                      *)
-(* volatileVote: a restart forgets the vote.                               *)
-(* noLogCheck: a vote does not look at the candidate's log (5.4.1).        *)
-(* noConsistencyCheck: a follower does not look at the entry before (5.3). *)
-(*                                                                         *)
-(* Bounds: Servers; MaxTimeouts, how often one of them becomes a           *)
-(* candidate; MaxEntries, how many entries a log has. Start: "nothing", or *)
-(* "figure8", where all have voted for server 1 in term 1, and it has      *)
-(* written an entry, which is (a) in that figure.                          *)
+(* Start is "nothing" for empty logs, or "figure8" for figure 8 (a):       *)
+(* server 1 leads term 1 and has appended one entry.                       *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets
 
 CONSTANTS
-    Servers,      \* how many servers there are
-    MaxTimeouts,  \* how often a server becomes a candidate, all of them together
-    MaxEntries,   \* how many entries a log has at most
+    Servers,      \* the number of servers
+    MaxTimeouts,  \* the maximum total number of election timeouts
+    MaxEntries,   \* the maximum log length
     Variant,
     Start
 
@@ -47,13 +43,13 @@ ASSUME /\ {Servers, MaxTimeouts, MaxEntries} \subseteq Nat \ {0}
        /\ Start \in {"nothing", "figure8"}
 
 VARIABLES
-    currentTerm,  \* of each server its term
-    state,        \* "follower", "candidate" or "leader"
-    votedFor,     \* whom it has voted for in its term, or Nobody
-    log,          \* its log: the terms of the entries
-    commitIndex,  \* up to where it knows its log to be committed
-    messages,     \* what was sent, and can still be acted on
-    timeouts      \* how many timeouts there were
+    currentTerm,  \* per server: its term
+    state,        \* per server: "follower", "candidate" or "leader"
+    votedFor,     \* per server: its vote in the current term, or Nobody
+    log,          \* per server: the terms of its log entries
+    commitIndex,  \* per server: the highest index known to be committed
+    messages,     \* the sent messages that are not obsolete
+    timeouts      \* the number of timeouts so far
 
 vars == <<currentTerm, state, votedFor, log, commitIndex, messages, timeouts>>
 
@@ -85,7 +81,7 @@ TypeOK ==
     /\ messages \subseteq Message
     /\ timeouts \in 0..MaxTimeouts
 
-(* The message by which leader i sends the entry k of a log. *)
+(* The message in which leader i sends entry k of log l. *)
 AppendEntries(i, l, k) ==
     [type |-> "AppendEntries", term |-> currentTerm[i], from |-> i,
      prevIndex |-> k - 1, prevTerm |-> TermAt(l, k - 1), entry |-> l[k]]
@@ -99,7 +95,7 @@ Init ==
     /\ messages = IF Start = "figure8" THEN {AppendEntries(1, <<1>>, 1)} ELSE {}
     /\ timeouts = 0
 
-(* Whether somebody can still act on a message, given the terms and the states of all. *)
+(* Whether some server can still act on m, given all terms and roles. *)
 IsLive(m, term, role) ==
     CASE m.type = "Vote" -> term[m.to] = m.term /\ role[m.to] = "candidate"
       [] m.type = "Appended" -> term[m.to] = m.term /\ role[m.to] = "leader"
@@ -108,7 +104,7 @@ IsLive(m, term, role) ==
 Send(ms) == messages' = {m \in messages \cup ms : IsLive(m, currentTerm', state')}
 
 ---------------------------------------------------------------------------
-(* What a server does by itself. *)
+(* Actions that need no incoming message. *)
 
 Timeout(i) ==
     /\ state[i] # "leader"
@@ -137,7 +133,7 @@ ClientRequest(i) ==
     /\ UNCHANGED <<currentTerm, state, votedFor, commitIndex, timeouts>>
     /\ Send({AppendEntries(i, log'[i], Len(log'[i]))})
 
-(* Who has the entry k of leader i, as far as it was told. *)
+(* Leader i, and the servers that have acknowledged its entry k. *)
 Holders(i, k) ==
     {i} \cup {m.from : m \in {a \in messages : /\ a.type = "Appended"
                                                /\ a.to = i
@@ -162,7 +158,7 @@ Restart(i) ==
     /\ Send({})
 
 ---------------------------------------------------------------------------
-(* What server j does by a message, if that changes anything. *)
+(* Message handlers of server j. Each is enabled only if it changes the state. *)
 
 HandleRequestVote(j, m) ==
     LET isNewer == m.term > currentTerm[j]
@@ -180,18 +176,18 @@ HandleRequestVote(j, m) ==
         /\ UNCHANGED <<log, commitIndex, timeouts>>
         /\ Send(IF grants THEN {[type |-> "Vote", term |-> m.term, from |-> j, to |-> m.from]} ELSE {})
 
-(* What leaders send makes followers of all that are not in a later term. *)
+(* Server j becomes a follower in the term of the leader's message m. *)
 Follow(j, m) ==
     /\ currentTerm' = [currentTerm EXCEPT ![j] = m.term]
     /\ state' = [state EXCEPT ![j] = "follower"]
     /\ votedFor' = [votedFor EXCEPT ![j] = IF m.term > currentTerm[j] THEN Nobody ELSE @]
 
-(* A leader does not listen to another one of its term. *)
+(* A server ignores earlier terms. A leader also ignores other leaders of its own term. *)
 MayFollow(j, m) ==
     /\ m.term >= currentTerm[j]
     /\ m.term = currentTerm[j] => state[j] # "leader"
 
-(* Whether j has to follow, whatever comes of it. *)
+(* Whether m changes j's term or role, even if the consistency check fails. *)
 MustFollow(j, m) == m.term > currentTerm[j] \/ state[j] = "candidate"
 
 HandleAppendEntries(j, m) ==
@@ -232,16 +228,16 @@ Next ==
 Spec == Init /\ [][Next]_vars
 
 ---------------------------------------------------------------------------
-(* A term has one leader at most. *)
+(* Each term has at most one leader. *)
 ElectionSafety ==
     \A i, j \in Server : state[i] = "leader" /\ state[j] = "leader" /\ currentTerm[i] = currentTerm[j] => i = j
 
-(* Logs that have an entry in common are the same up to it. *)
+(* Two logs that share an entry are identical up to that entry. *)
 LogMatching ==
     \A i, j \in Server : \A k \in 1..Len(log[i]) :
         TermAt(log[j], k) = log[i][k] => Prefix(log[i], k) = Prefix(log[j], k)
 
-(* What is committed in a term is in the logs of the leaders of later ones. *)
+(* A committed entry is in the log of every leader of a later term. *)
 LeaderCompleteness ==
     \A i, j \in Server :
         state[i] = "leader" /\ currentTerm[i] >= currentTerm[j]
@@ -252,7 +248,7 @@ StateMachineSafety ==
     \A i, j \in Server :
         commitIndex[i] <= commitIndex[j] => Prefix(log[i], commitIndex[i]) = Prefix(log[j], commitIndex[i])
 
-(* For witnesses. *)
+(* Witnesses: a violation shows that the situation is reachable, and guards against vacuity. *)
 NeverElected == \A i \in Server : state[i] # "leader"
 NeverCommitted == \A i \in Server : commitIndex[i] = 0
 NeverCommittedAcrossTerms ==

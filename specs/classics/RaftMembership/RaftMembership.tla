@@ -1,45 +1,40 @@
 --------------------------- MODULE RaftMembership ---------------------------
 (***************************************************************************)
-(* Raft whose members change one at a time, without messages: an election  *)
-(* is a step, and so is what a leader sends to one server.                 *)
+(* Raft's single-server membership changes, with the bug reported in 2015. *)
 (*                                                                         *)
 (* Source: Ongaro, Consensus: bridging theory and practice (2014), section *)
-(* 4.1, and Bug in single-server membership changes (raft-dev, 2015), for  *)
-(* the flaw and the repair; Schultz, Dardik and Tripakis, Design and       *)
-(* analysis of a logless dynamic reconfiguration protocol (OPODIS 2021),   *)
-(* for elections and replication in a step.                                *)
+(* 4.1, and Bug in single-server membership changes (raft-dev, 2015). The  *)
+(* atomic steps follow Schultz, Dardik and Tripakis, Design and analysis   *)
+(* of a logless dynamic reconfiguration protocol (OPODIS 2021).            *)
 (*                                                                         *)
-(* Each entry has a term and the configuration from it on; a server acts   *)
-(* on the last one in its log, committed or not. Votes and                 *)
-(* acknowledgements are seen as soon as they are given, only a leader      *)
-(* knows what is committed, and who leads may time out, as if it had       *)
-(* restarted.                                                              *)
+(* There are no messages: an election is one step, and so is the           *)
+(* replication of an entry to one server. Each entry holds a term and a    *)
+(* configuration. A server uses the latest configuration in its log,       *)
+(* committed or not. Only leaders advance their commit index. A leader may *)
+(* start a new election, as if it had restarted.                           *)
 (*                                                                         *)
-(* published: a leader may begin a change once the one before it is        *)
-(*   committed. A leader of a later term that has committed nothing of its *)
-(*   own then changes the same configuration in another way, and           *)
-(*   majorities of the two need not meet.                                  *)
-(* repaired: it may once an entry of its own term is committed, too.       *)
-(*                                                                         *)
-(* Bounds: Servers, all of them members at first; MaxTerm; MaxEntries, how *)
-(* many entries a log has.                                                 *)
+(* Variants:                                                               *)
+(* - published: a leader may start a change once the previous change is    *)
+(*   committed. Leaders of two terms can then change one configuration in  *)
+(*   different ways, and the new majorities need not intersect.            *)
+(* - repaired: the leader must also have committed an entry of its term.   *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets
 
 CONSTANTS
-    Servers,     \* how many servers there are
-    MaxTerm,     \* the last term
-    MaxEntries,  \* how many entries a log has at most
+    Servers,     \* the number of servers; all are in the initial configuration
+    MaxTerm,     \* the highest term
+    MaxEntries,  \* the maximum log length
     Variant      \* "published" or "repaired"
 
 ASSUME /\ {Servers, MaxTerm, MaxEntries} \subseteq Nat \ {0}
        /\ Variant \in {"published", "repaired"}
 
 VARIABLES
-    currentTerm,  \* of each server its term
-    leads,        \* whether it leads its term
-    log,          \* its log: entries [term, members]
-    commitIndex   \* up to where it has committed its log
+    currentTerm,  \* per server: its term
+    leads,        \* per server: whether it is a leader
+    log,          \* per server: a sequence of [term, members]
+    commitIndex   \* per server: the highest index that it has committed
 
 vars == <<currentTerm, leads, log, commitIndex>>
 
@@ -50,7 +45,7 @@ TermAt(l, k) == IF k \in 1..Len(l) THEN l[k].term ELSE 0
 LastTerm(l) == TermAt(l, Len(l))
 Prefix(l, k) == SubSeq(l, 1, IF k < Len(l) THEN k ELSE Len(l))
 
-(* The configuration once the entries up to the index k are all there are. *)
+(* The configuration at index k of log l. *)
 MembersAt(l, k) == CASE k = 0 -> Server [] k \in 1..Len(l) -> l[k].members [] OTHER -> {}
 Members(i) == MembersAt(log[i], Len(log[i]))
 IsQuorum(s, members) == 2 * Cardinality(s \cap members) > Cardinality(members)
@@ -72,7 +67,7 @@ IsUpToDate(i, j) ==
     \/ LastTerm(log[i]) > LastTerm(log[j])
     \/ LastTerm(log[i]) = LastTerm(log[j]) /\ Len(log[i]) >= Len(log[j])
 
-(* A majority of its configuration votes for it, in a term that is new to all of them. *)
+(* A majority of i's configuration elects i, in a term that is new to all voters. *)
 BecomeLeader(i) ==
     \E term \in (currentTerm[i] + 1)..MaxTerm : \E voters \in SUBSET Members(i) :
         /\ IsQuorum(voters, Members(i))
@@ -100,7 +95,7 @@ ChangeMembers(i) ==
          LET members == IF j \in Members(i) THEN Members(i) \ {j} ELSE Members(i) \cup {j}
          IN  members # {} /\ Write(i, members)
 
-(* Leader i sends to another member the first entry of its log that is not there. *)
+(* Leader i sends server j the first entry that j lacks. *)
 AppendEntry(i, j) ==
     LET missing == {k \in 1..Len(log[i]) : k > Len(log[j]) \/ log[i][k] # log[j][k]}
         first == CHOOSE k \in missing : \A l \in missing : k <= l
@@ -114,7 +109,7 @@ AppendEntry(i, j) ==
                   ELSE [log EXCEPT ![j] = Append(Prefix(@, first - 1), log[i][first])]
         /\ UNCHANGED commitIndex
 
-(* It commits an entry of its own term that a majority of its configuration has, in its term. *)
+(* Leader i commits an entry of its term that a majority of its configuration has stored. *)
 AdvanceCommitIndex(i) ==
     /\ leads[i]
     /\ \E k \in (commitIndex[i] + 1)..Len(log[i]) :
@@ -131,16 +126,16 @@ Next ==
 Spec == Init /\ [][Next]_vars
 
 ---------------------------------------------------------------------------
-(* A term has one leader at most. *)
+(* Each term has at most one leader. *)
 ElectionSafety ==
     \A i, j \in Server : leads[i] /\ leads[j] /\ currentTerm[i] = currentTerm[j] => i = j
 
-(* Logs that have an entry in common are the same up to it; an index and a term tell which one it is. *)
+(* Two logs with the same term at an index are identical up to that index. *)
 LogMatching ==
     \A i, j \in Server : \A k \in 1..Len(log[i]) :
         TermAt(log[j], k) = log[i][k].term => Prefix(log[i], k) = Prefix(log[j], k)
 
-(* What is committed in a term is in the logs of the leaders of later ones. *)
+(* A committed entry is in the log of every leader of a later term. *)
 LeaderCompleteness ==
     \A i, j \in Server :
         leads[i] /\ currentTerm[i] >= currentTerm[j]
@@ -151,6 +146,6 @@ StateMachineSafety ==
     \A i, j \in Server :
         commitIndex[i] <= commitIndex[j] => Prefix(log[i], commitIndex[i]) = Prefix(log[j], commitIndex[i])
 
-(* For a witness. *)
+(* Witnesses: a violation shows that the situation is reachable, and guards against vacuity. *)
 NeverChanged == \A i \in Server : MembersAt(log[i], commitIndex[i]) = Server
 =============================================================================

@@ -1,5 +1,5 @@
 ---------------------------- MODULE MCMtorGossip ----------------------------
-(* Three or four nodes, each the neighbour of every other, and two intents of different origins. *)
+(* Three or four nodes, fully connected or in a line, and up to two intents. *)
 EXTENDS MtorGossip
 
 CONSTANTS a, b, c, d, i1, i2, x

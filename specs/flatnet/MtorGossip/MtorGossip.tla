@@ -1,30 +1,30 @@
 ----------------------------- MODULE MtorGossip -----------------------------
 (***************************************************************************)
-(* How the intents of MTOR FLATNET spread: algorithm 3.1.                  *)
+(* The gossip protocol that spreads intents (client operations) in MTOR    *)
+(* FLATNET: algorithm 3.1 of the paper.                                    *)
 (*                                                                         *)
 (* Claims: MTR-012 to MTR-014, MTR-023; flaws FM-04 and FM-08.             *)
+(* Sources/Guides/Claims.md defines these numbers.                         *)
 (*                                                                         *)
-(* published: whoever gets an intent appends it to its log, sends it to    *)
-(*   every neighbour whose log does not have it at that moment (the        *)
-(*   algorithm reads the log of another node), and updates its state in a  *)
-(*   last step. Signatures are not checked: the listing of verify is true. *)
-(* repaired: whoever has an intent ignores it; log and state change in one *)
-(*   step; it is sent on to all neighbours but the one it has come from,   *)
-(*   and a node that lacks one asks a neighbour that has it (Pull). What   *)
-(*   is forged is dropped.                                                 *)
-(*                                                                         *)
-(* Bounds: the set of intents; MaxLosses and MaxCrashes are budgets.       *)
+(* Variants:                                                               *)
+(* - published: a node logs each received intent, forwards it to every     *)
+(*   neighbour whose log lacks it, and applies it in a separate step. The  *)
+(*   algorithm reads remote logs directly. Signatures are not checked,     *)
+(*   because the paper's verify function always returns true.              *)
+(* - repaired: a node drops duplicates and forgeries. It logs and applies  *)
+(*   an intent atomically, and forwards it to all neighbours except the    *)
+(*   sender. It pulls missing intents from its neighbours.                 *)
 (***************************************************************************)
 EXTENDS Integers, FiniteSets
 
 CONSTANTS
     Nodes,       \* the nodes
-    Links,       \* the sets of two nodes that are neighbours
-    Intents,     \* what is issued, each by its origin and once
-    Origin,      \* the node that an intent is of
-    Forged,      \* intents that were never issued: somebody sends them
-    MaxLosses,   \* how many messages are lost
-    MaxCrashes,  \* how often a node crashes
+    Links,       \* the undirected links, each a set of two nodes
+    Intents,     \* the genuine intents; each is issued once
+    Origin,      \* per intent: the node that issues it
+    Forged,      \* the intents that an attacker injects
+    MaxLosses,   \* the maximum number of lost messages
+    MaxCrashes,  \* the maximum total number of crashes
     Variant      \* "published" or "repaired"
 
 ASSUME /\ Links \subseteq {l \in SUBSET Nodes : Cardinality(l) = 2}
@@ -35,12 +35,12 @@ ASSUME /\ Links \subseteq {l \in SUBSET Nodes : Cardinality(l) = 2}
 
 VARIABLES
     issued,  \* the intents that were issued
-    log,     \* how often an intent is in the log of a node
-    app,     \* how often a node has applied it
-    busy,    \* the intents that a node has in its log but is yet to apply: in memory
-    net,     \* the messages on their way
-    up,      \* which nodes are up
-    budget   \* what may still go wrong
+    log,     \* per node and intent: the number of log entries
+    app,     \* per node and intent: the number of times applied
+    busy,    \* per node: the intents logged but not yet applied (volatile)
+    net,     \* the messages in transit
+    up,      \* the running nodes
+    budget   \* the remaining losses and crashes
 
 vars == <<issued, log, app, busy, net, up, budget>>
 
@@ -70,7 +70,7 @@ Init ==
 
 To(v, i, nodes) == {[from |-> v, to |-> u, intent |-> i] : u \in nodes}
 
-(* What a node does with an intent of `sender` that it has not dropped; `rest` are the other messages. *)
+(* Node v logs intent i and forwards it. `rest` is the network without the received message. *)
 Process(v, i, sender, rest) ==
     /\ log' = [log EXCEPT ![v][i] = @ + 1]
     /\ IF Variant = "published"
@@ -101,14 +101,14 @@ Recv(v) ==
             ELSE Process(v, m.intent, m.from, net \ {m})
     /\ UNCHANGED <<issued, up, budget>>
 
-(* Published: the last line of the algorithm. *)
+(* Published: the node applies the intent that it has logged. *)
 Update(v) ==
     /\ v \in up
     /\ \E i \in busy[v] : app' = [app EXCEPT ![v][i] = @ + 1]
     /\ busy' = [busy EXCEPT ![v] = {}]
     /\ UNCHANGED <<issued, log, net, up, budget>>
 
-(* Repaired: a node learns from a summary that a neighbour has what it lacks, and nothing of it is on its way. *)
+(* Repaired: a node requests a missing intent from a neighbour, unless it is in transit. *)
 Pull(v) ==
     /\ Variant = "repaired"
     /\ v \in up
@@ -158,22 +158,22 @@ Spec == Init /\ [][Next]_vars /\ Fairness
 ---------------------------------------------------------------------------
 Store(v) == {i \in All : log[v][i] > 0}
 
-(* M5: at most once in a log, and applied at most once. *)
+(* Each node logs and applies each intent at most once. *)
 ExactlyOnce == \A v \in Nodes, i \in All : log[v][i] <= 1 /\ app[v][i] <= 1
 
-(* What a node is not working on is applied as often as it is in its log. *)
+(* An intent is applied as often as it is logged, unless it is in progress. *)
 Applied == \A v \in Nodes, i \in All : i \notin busy[v] => log[v][i] = app[v][i]
 
-(* M9: nothing is in a store that was not issued. *)
+(* Every stored intent was issued. *)
 NoForge == \A v \in Nodes : Store(v) \subseteq issued
 
-(* M3: the stores are equal in the end, as there is an end of new intents. *)
+(* Eventually, all nodes store the same intents. *)
 SetConvergence == <>[](\A u, v \in Nodes : Store(u) = Store(v))
 
-(* M4: what is issued reaches every node. *)
+(* Every issued intent eventually reaches every node. *)
 Delivery == \A i \in Intents : i \in issued ~> \A v \in Nodes : log[v][i] > 0
 
-(* For witnesses. *)
+(* Witnesses: a violation shows that the situation is reachable, and guards against vacuity. *)
 NeverAllEverywhere == ~(\A v \in Nodes : Store(v) = Intents) \/ net # {}
 NeverDuplicateAtReceiver == ~\E m \in net : log[m.to][m.intent] > 0
 NeverLostAndDelivered == ~(budget.losses = 0 /\ budget.crashes = 0 /\ \A v \in Nodes : Store(v) = Intents)

@@ -1,33 +1,32 @@
 ------------------------------ MODULE Fairness ------------------------------
 (***************************************************************************)
-(* What is submitted is final in the end: three readings of L1, and what   *)
-(* each of them says of systems that never finalise, that finalise one of  *)
-(* two rivals, and that discard the other.                                 *)
+(* Compares formalisations of the Nocturne paper's liveness property L1:   *)
+(* every submitted command is eventually final. A client may submit a      *)
+(* command repeatedly. Two commands are rivals if they conflict.           *)
 (*                                                                         *)
 (* Claims: NOC-046, NOC-047, NOC-122, NOC-126; flaw FN-02 (a) to (f).      *)
+(* Sources/Guides/Claims.md defines these numbers.                         *)
 (*                                                                         *)
-(* neverFinalises: commands are submitted, and nothing else happens.       *)
-(* published: a command is finalised unless its rival is; none is ever     *)
-(*   discarded.                                                            *)
-(* repaired: one whose rival is final is discarded.                        *)
-(* unjudged: the same, but nobody asks what a command has become already.  *)
-(*                                                                         *)
-(* Bounds: the constant set of commands; a client submits each as often as *)
-(* it likes.                                                               *)
+(* Variants:                                                               *)
+(* - neverFinalises: commands are submitted but never finalised.           *)
+(* - published: a command is finalised unless a rival is final. No command *)
+(*   is discarded.                                                         *)
+(* - repaired: a command is discarded if a rival is final.                 *)
+(* - unguarded: repaired, but Finalise and Discard ignore earlier outcomes. *)
 (***************************************************************************)
 CONSTANTS
     Commands,  \* the commands of correct clients
-    Rivals,    \* the sets of which at most one command may be final, by S1
-    Variant    \* "neverFinalises", "published", "repaired" or "unjudged"
+    Rivals,    \* the sets of conflicting commands
+    Variant    \* "neverFinalises", "published", "repaired" or "unguarded"
 
 ASSUME /\ Rivals \subseteq SUBSET Commands
-       /\ Variant \in {"neverFinalises", "published", "repaired", "unjudged"}
+       /\ Variant \in {"neverFinalises", "published", "repaired", "unguarded"}
 
 VARIABLES
-    submitting,  \* the commands submitted by the very last step
-    submitted,   \* those submitted ever
-    final,       \* those that are final
-    discarded    \* those that are discarded
+    submitting,  \* the command submitted by the latest step, if any
+    submitted,   \* all commands submitted so far
+    final,       \* the final commands
+    discarded    \* the discarded commands
 
 vars == <<submitting, submitted, final, discarded>>
 
@@ -53,7 +52,7 @@ Submit(m) ==
     /\ submitted' = submitted \cup {m}
     /\ UNCHANGED <<final, discarded>>
 
-(* The submission has passed: nothing else happens in this step. *)
+(* A step in which nothing is submitted, so that `submitting` becomes empty. *)
 Pass ==
     /\ submitting # {}
     /\ submitting' = {}
@@ -62,15 +61,15 @@ Pass ==
 Finalise(m) ==
     /\ Variant # "neverFinalises"
     /\ m \in submitted
-    /\ Variant # "unjudged" => ~Settled(m) /\ ~Beaten(m)
+    /\ Variant # "unguarded" => ~Settled(m) /\ ~Beaten(m)
     /\ final' = final \cup {m}
     /\ submitting' = {}
     /\ UNCHANGED <<submitted, discarded>>
 
 Discard(m) ==
-    /\ Variant \in {"repaired", "unjudged"}
+    /\ Variant \in {"repaired", "unguarded"}
     /\ m \in submitted
-    /\ Variant # "unjudged" => ~Settled(m)
+    /\ Variant # "unguarded" => ~Settled(m)
     /\ Beaten(m)
     /\ discarded' = discarded \cup {m}
     /\ submitting' = {}
@@ -89,20 +88,21 @@ Spec ==
 (* No two rivals are final. *)
 S1 == \A s \in Rivals : \A m, o \in s : {m, o} \subseteq final => m = o
 
-(* A witness: there is nothing to keep two commands apart that are no rivals. *)
+(* A witness: two commands that do not conflict can both be final. *)
 NeverBothFinal == \A m, o \in final : m = o
 
 OutcomeUnique == final \cap discarded = {}
 
-(* []<>(submitted(e) -> finalized(e)), with a proposition that is true only while it happens. *)
+(* The paper's []<>(submitted(e) -> finalized(e)), if "submitted" is true only in the step of *)
+(* submission. A system that never finalises satisfies it.                                    *)
 L1_pub_transient == \A m \in Commands : []<>(m \in submitting => m \in final)
 
-(* The same with one that stays true: what was meant, but for those that are discarded. *)
+(* The same formula, if "submitted" stays true. A discarded command violates it. *)
 L1_pub_latched == \A m \in Commands : []<>(m \in submitted => m \in final)
 
 L1 == \A m \in Commands : m \in submitted ~> Settled(m)
 
-(* The paper's own form quantifies over a variable, which TLC refuses; its value would be that of the first state, in *)
-(* which nothing is submitted, so that it says nothing. *)
+(* The paper's TLA+ formula. TLC rejects it, because it quantifies over a variable. The set is *)
+(* empty in the initial state, so the formula is vacuous.                                      *)
 L1_pub_tla == \A m \in submitted : <>(m \in final)
 =============================================================================

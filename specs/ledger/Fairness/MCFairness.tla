@@ -1,5 +1,5 @@
 ----------------------------- MODULE MCFairness -----------------------------
-(* Two commands, as rivals or not. *)
+(* Two commands, which may or may not conflict. *)
 EXTENDS Fairness
 
 CONSTANTS m1, m2

@@ -1,46 +1,45 @@
 ------------------------------ MODULE Handover ------------------------------
 (***************************************************************************)
-(* How a subscriber goes over from the history of a session to its live    *)
-(* events: invariant S3 of the Nocturne paper.                             *)
+(* A subscriber's switch from reading a session's history to receiving its *)
+(* live blocks: invariant S3 of the Nocturne paper.                        *)
 (*                                                                         *)
 (* Claims: NOC-040, NOC-041; flaw FN-16.                                   *)
+(* Sources/Guides/Claims.md defines these numbers.                         *)
 (*                                                                         *)
-(* A block is its number; the block k was built on the block k - 1. The    *)
-(* number -k is a forgery of the block k, which no certificate goes with.  *)
+(* A block is represented by its number, and block k extends block k - 1.  *)
+(* The number -k is a forgery of block k, which has no certificate.        *)
 (*                                                                         *)
-(* published: read the history, then subscribe; the first live block must  *)
-(*   be built on the last one of the history, and any mismatch is taken    *)
-(*   for a violation of S3, which halts the system.                        *)
-(* repaired: subscribe, hold back what arrives, then read the history, and *)
-(*   drop what it has already; fetch what is missing from any source, and  *)
-(*   refuse an answer unless every block of it is certified. A mismatch    *)
-(*   never halts anything.                                                 *)
-(* noDrop: the repaired subscriber without the dropping.                   *)
-(*                                                                         *)
-(* Bounds: N blocks; MaxLosses and MaxDuplicates are budgets of the links. *)
+(* Variants:                                                               *)
+(* - published: read the history, then subscribe. A live block that does   *)
+(*   not extend the previous block counts as a violation of S3, and halts  *)
+(*   the system.                                                           *)
+(* - repaired: subscribe, buffer the live blocks, read the history, and    *)
+(*   drop duplicates. Fetch missing blocks from any source, and accept     *)
+(*   only certified answers. Never halt.                                   *)
+(* - noDrop: repaired, but duplicates are not dropped.                     *)
 (***************************************************************************)
 EXTENDS Integers, Sequences
 
 CONSTANTS
-    N,              \* how many blocks are committed
-    Fifo,           \* whether live blocks arrive in their order
-    Liars,          \* whether a source may forge a block of its answer
-    MaxLosses,      \* how many live blocks are lost
-    MaxDuplicates,  \* how many live blocks arrive twice
+    N,              \* the number of blocks to commit
+    Fifo,           \* whether live blocks arrive in order
+    ByzSources,     \* whether a history source may forge a block in its answer
+    MaxLosses,      \* the maximum number of lost live blocks
+    MaxDuplicates,  \* the maximum number of duplicated live blocks
     Variant         \* "published", "repaired" or "noDrop"
 
 ASSUME /\ {N, MaxLosses, MaxDuplicates} \subseteq Nat
-       /\ {Fifo, Liars} \subseteq BOOLEAN
+       /\ {Fifo, ByzSources} \subseteq BOOLEAN
        /\ Variant \in {"published", "repaired", "noDrop"}
 
 VARIABLES
-    head,    \* the number of the last block that is committed
+    head,    \* the latest committed block
     pc,      \* the subscriber: "new", "read", "holding" or "live"
-    q,       \* the live blocks on their way to the subscriber
-    held,    \* the live blocks that it holds back
-    got,     \* the blocks it has taken, in their order
-    halted,  \* whether it has called a halt
-    budget   \* what the links may still do
+    q,       \* the live blocks in transit to the subscriber
+    held,    \* the live blocks that the subscriber has buffered
+    got,     \* the blocks that the subscriber has accepted, in order
+    halted,  \* whether the subscriber has halted the system
+    budget   \* the remaining losses and duplications
 
 vars == <<head, pc, q, held, got, halted, budget>>
 
@@ -94,12 +93,12 @@ Duplicate ==
 
 Arriving == IF Fifo THEN 1..Len(q) \cap {1} ELSE 1..Len(q)
 
-(* What a source that has the blocks up to h answers to one that asks for those after l. *)
+(* The honest answer to a request for the blocks after l, from a source at height h. *)
 Genuine(l, h) == [i \in 1..(h - l) |-> l + i]
 
 Answers(l, h) ==
     {Genuine(l, h)} \cup
-    IF Liars THEN {[Genuine(l, h) EXCEPT ![i] = -@] : i \in 1..(h - l)} ELSE {}
+    IF ByzSources THEN {[Genuine(l, h) EXCEPT ![i] = -@] : i \in 1..(h - l)} ELSE {}
 
 Certified(answer) == \A i \in 1..Len(answer) : answer[i] > 0
 
@@ -109,7 +108,7 @@ Subscribe ==
     /\ UNCHANGED <<head, q, held, got, halted, budget>>
 
 ---------------------------------------------------------------------------
-(* Published. *)
+(* The published subscriber. *)
 
 ReadHistory ==
     /\ Variant = "published"
@@ -130,7 +129,7 @@ DeliverLive ==
     /\ UNCHANGED <<head, pc, held, budget>>
 
 ---------------------------------------------------------------------------
-(* Repaired. *)
+(* The repaired subscriber. *)
 
 Receive ==
     /\ Variant # "published"
@@ -140,7 +139,7 @@ Receive ==
          /\ held' = held \cup {q[i]}
     /\ UNCHANGED <<head, pc, got, halted, budget>>
 
-(* Asks any source, which may be behind, for what comes after the last block taken. *)
+(* Fetches the blocks after the last accepted one, from a source that may lag behind. *)
 Fetch ==
     /\ Variant # "published"
     /\ pc \in {"holding", "live"}
@@ -162,7 +161,7 @@ Deliver ==
 
 Next == Commit \/ Lose \/ Duplicate \/ Subscribe \/ ReadHistory \/ DeliverLive \/ Receive \/ Fetch \/ Deliver
 
-(* An honest source answers what it has, in the end. *)
+(* A fetch that yields new blocks. Fairness assumes that an honest source eventually answers. *)
 HonestFetch == Fetch /\ Len(got') > Len(got)
 
 Fairness ==
@@ -176,21 +175,21 @@ Fairness ==
 Spec == Init /\ [][Next]_vars /\ Fairness
 
 ---------------------------------------------------------------------------
-(* Each block that is taken was built on the one before it. *)
+(* Each genuine accepted block extends the previous accepted block. *)
 S3 == \A i \in 1..Len(got) : got[i] > 0 => Previous(got[i]) = IF i = 1 THEN 0 ELSE got[i - 1]
 
-(* No block is a forgery. *)
+(* No accepted block is forged. *)
 Authentic == \A i \in 1..Len(got) : got[i] > 0
 
 NoDuplicate == \A i, j \in 1..Len(got) : got[i] = got[j] => i = j
 
-(* Nobody has broken a rule here, so that nobody may call a halt. *)
+(* The ledger never forks in this model, so any halt is a false alarm. *)
 NoFalseHalt == ~halted
 
-(* What is committed is taken in the end. *)
+(* Every committed block is eventually accepted. *)
 Delivery == \A k \in Block : head >= k ~> \E i \in 1..Len(got) : got[i] = k
 
-(* For witnesses. *)
+(* Witnesses: a violation shows that the situation is reachable, and guards against vacuity. *)
 NeverHeldOldAndNew == ~\E b, c \in held : b <= Len(got) /\ c > Len(got) + 1
 NeverComplete == Len(got) < N
 =============================================================================

@@ -1,4 +1,4 @@
 ----------------------------- MODULE MCHandover -----------------------------
-(* All constants are numbers, truth values and strings: the configurations give them. *)
+(* The configurations set all constants directly. *)
 EXTENDS Handover
 =============================================================================

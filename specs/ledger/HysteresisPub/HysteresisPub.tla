@@ -1,33 +1,33 @@
 ---------------------------- MODULE HysteresisPub ----------------------------
 (***************************************************************************)
-(* The breaker that moves a replica between SYNC_WS, SYNC_FV and DEGRADED. *)
+(* The circuit breaker that switches a replica between the modes SYNC_WS   *)
+(* (normal operation), SYNC_FV and DEGRADED.                               *)
 (*                                                                         *)
 (* Claims: NOC-004, NOC-081, NOC-083 to NOC-086; flaws FN-09, FN-10.       *)
+(* Sources/Guides/Claims.md defines these numbers.                         *)
 (*                                                                         *)
-(* published: the listing of section 7.2. It counts all failures there     *)
-(*   have ever been and looks at the time since the last of them:          *)
-(*   count > Theta and time > Duration: DEGRADED; otherwise, count = 0 and *)
-(*   time > Recovery: SYNC_FV. At boot the last failure is at time 0, long *)
-(*   ago. Nothing leads to SYNC_WS, and the present mode is not asked for. *)
-(* repaired: the part of the table of modes that one replica decides: the  *)
-(*   weight of the failures of a sliding window, with a dwell time and two *)
-(*   times of calm. (The votes of the others are the matter of the module  *)
-(*   Hysteresis.)                                                          *)
+(* Variants:                                                               *)
+(* - published: the code in section 7.2 of the Nocturne paper. It uses the *)
+(*   total number of failures and the time since the last one. Initially   *)
+(*   that time is large. It ignores the current mode, and never selects    *)
+(*   SYNC_WS.                                                              *)
+(* - repaired: counts the failures in a sliding window, stays in each mode *)
+(*   for a minimum time, and recovers in two stages. Only one replica's    *)
+(*   local decision is modelled.                                           *)
 (*                                                                         *)
-(* Time has no bound: ages and times are counted up to the greatest value  *)
-(* that anything is compared with, and stay there. MaxFailures is a budget *)
-(* of the environment. Every tick is followed by a poll.                   *)
+(* Time is unbounded. The state space is finite because each timer         *)
+(* saturates at its threshold. The breaker is polled after every tick.     *)
 (***************************************************************************)
 EXTENDS Integers
 
 CONSTANTS
-    Theta,        \* more failures than these are too many
-    Down,         \* so few are calm
+    Theta,        \* the breaker trips above this number of failures
+    Down,         \* a window with at most this number of failures is calm
     Duration,     \* published: threshold_duration
-    Recovery,     \* published: recovery_duration; repaired: how long calm, and quiet, must last
-    Hold,         \* repaired: the least time between two changes of mode
-    Window,       \* how many ticks the sliding window has
-    MaxFailures,  \* how many failures there are, in all
+    Recovery,     \* published: recovery_duration; repaired: the length of each recovery stage
+    Hold,         \* repaired: the minimum time between two mode changes
+    Window,       \* the length of the sliding window, in ticks
+    MaxFailures,  \* the maximum total number of failures
     Variant       \* "published" or "repaired"
 
 ASSUME /\ {Theta, Down, Duration, Recovery, Hold, MaxFailures} \subseteq Nat
@@ -36,14 +36,14 @@ ASSUME /\ {Theta, Down, Duration, Recovery, Hold, MaxFailures} \subseteq Nat
        /\ Variant \in {"published", "repaired"}
 
 VARIABLES
-    mode,    \* the mode
-    fails,   \* how many failures there have been
-    age,     \* the time since the last one
-    window,  \* how many there were in each of the last ticks, the present one first
+    mode,    \* the current mode
+    fails,   \* the total number of failures
+    age,     \* the time since the last failure
+    window,  \* the number of failures in each recent tick, newest first
     dwell,   \* the time since the last change of mode
-    calm,    \* for how long the weight has not been above Down
-    quiet,   \* for how long it has been 0
-    polled   \* whether the breaker has looked at all this
+    calm,    \* the time for which the window has had at most Down failures
+    quiet,   \* the time for which the window has had no failure
+    polled   \* whether the breaker has run since the last tick or failure
 
 vars == <<mode, fails, age, window, dwell, calm, quiet, polled>>
 
@@ -121,17 +121,17 @@ Next == Fail \/ Tick \/ Poll
 Spec == Init /\ [][Next]_vars /\ WF_vars(Tick) /\ WF_vars(Poll)
 
 ---------------------------------------------------------------------------
-(* Whoever has seen too many failures in the window, and has dwelt, has left SYNC_WS. *)
+(* After too many failures in the window, and the hold time, the mode is not SYNC_WS. *)
 TripsInBurst == polled /\ Weight > Theta /\ dwell >= Hold => mode # "SYNC_WS"
 
-(* Only too many failures within the window degrade. *)
+(* DEGRADED is entered only after too many failures in the window. *)
 TripsOnlyInBurst == [][mode # "DEGRADED" /\ mode' = "DEGRADED" => Weight > Theta]_vars
 
 NeverFVfromHealthy == fails = 0 => mode = "SYNC_WS"
 
 NoFlap == [][mode' # mode => dwell >= Hold]_vars
 
-(* Flaws, which the published breaker has for certain. *)
+(* Two flaws, stated as properties. They hold for the published breaker. *)
 DegAbsorbing == [][mode = "DEGRADED" => mode' = "DEGRADED"]_vars
 NoReturnWS == [][mode # "SYNC_WS" => mode' # "SYNC_WS"]_vars
 

@@ -1,5 +1,5 @@
 --------------------------- MODULE MCPhoenixStore ---------------------------
-(* One replica as the paper has it, and four, of which one has a lying store or is a liar. *)
+(* One replica, as in the paper; or four, with faulty stores or a Byzantine replica. *)
 EXTENDS PhoenixStore, TLC
 
 CONSTANTS r1, r2, r3, r4
@@ -7,8 +7,8 @@ CONSTANTS r1, r2, r3, r4
 MCOne == {r1}
 MCThree == {r1, r2, r3}
 MCFour == {r1, r2, r3, r4}
-MCLying == {r1}
-MCTwoLying == {r1, r2}
+MCFaulty == {r1}
+MCTwoFaulty == {r1, r2}
 MCSymmetryThree == Permutations(MCThree)
-MCSymmetryLying == Permutations({r2, r3, r4})
+MCSymmetryFaulty == Permutations({r2, r3, r4})
 =============================================================================

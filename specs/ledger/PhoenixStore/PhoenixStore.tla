@@ -1,55 +1,54 @@
 ---------------------------- MODULE PhoenixStore ----------------------------
 (***************************************************************************)
-(* From a commit certificate to what a client is shown: the stores of the  *)
-(* replicas, what they anchor, and what is durable after all: operator     *)
-(* Phoenix, invariant S2 of the Nocturne paper.                            *)
+(* The durability of events that clients see, under crashes and faulty     *)
+(* stores: operator Phoenix and invariant S2 of the Nocturne paper.        *)
 (*                                                                         *)
 (* Claims: NOC-021, NOC-038; flaw FN-12.                                   *)
+(* Sources/Guides/Claims.md defines these numbers.                         *)
 (*                                                                         *)
-(* Every ledger is a prefix of one sequence of events (that this is so is  *)
-(* the matter of XavierPBFT), so that a ledger is its length.              *)
+(* All ledgers are prefixes of one sequence (XavierPBFT checks that), so a *)
+(* ledger is represented by its length. A replica sends an ANCHOR when its *)
+(* store acknowledges an event. A faulty store acknowledges from its       *)
+(* cache, and may lose the tail of its disk. A Byzantine replica anchors   *)
+(* everything.                                                             *)
 (*                                                                         *)
-(* published: a store acknowledges what is in its cache, the replica takes *)
-(*   the event for committed, and shows it at once; what was shown is      *)
-(*   final when it is old enough, that is at any time.                     *)
-(* repaired: a store acknowledges what is on disk; then the replica sends  *)
-(*   its ANCHOR. A client shows an event on F + 1 ANCHORs, and as final on *)
-(*   Q. A lying store acknowledges from its cache, and may lose the tail   *)
-(*   of its disk; a liar anchors everything. Together they are at most F.  *)
-(*                                                                         *)
-(* showFirst: the published replica, that does not wait for its store.     *)
-(*                                                                         *)
-(* Bounds: the number of events; MaxCrashes is a budget.                   *)
+(* Variants:                                                               *)
+(* - published: every store acknowledges from its cache. One               *)
+(*   acknowledgement makes an event visible. It becomes final by age       *)
+(*   alone.                                                                *)
+(* - repaired: a correct store acknowledges from disk. An event is visible *)
+(*   with F + 1 ANCHORs, and final with Q.                                 *)
+(* - showFirst: published, but the replica does not wait for its store.    *)
 (***************************************************************************)
 EXTENDS Integers, FiniteSets
 
 CONSTANTS
-    Correct,      \* the replicas that follow the protocol
-    LyingStores,  \* those of them whose stores do not
-    Liars,        \* how many other replicas there are
-    F,            \* for how many of both the protocol is made
-    Q,            \* the quorum
-    MaxEvents,    \* how many events are decided
-    MaxCrashes,   \* how often a replica crashes, in all
-    Variant       \* "published", "repaired" or "showFirst"
+    Correct,       \* the replicas that follow the protocol
+    FaultyStores,  \* the correct replicas whose stores are faulty
+    ByzCount,      \* the number of additional, Byzantine replicas
+    F,             \* the tolerated total of faulty stores and Byzantine replicas
+    Q,             \* the quorum size
+    MaxEvents,     \* the number of events to decide
+    MaxCrashes,    \* the maximum total number of crashes
+    Variant        \* "published", "repaired" or "showFirst"
 
-ASSUME /\ LyingStores \subseteq Correct
-       /\ {Liars, F, Q, MaxEvents, MaxCrashes} \subseteq Nat
+ASSUME /\ FaultyStores \subseteq Correct
+       /\ {ByzCount, F, Q, MaxEvents, MaxCrashes} \subseteq Nat
        /\ Variant \in {"published", "repaired", "showFirst"}
 
 VARIABLES
-    certs,       \* how many events have a commit certificate
-    cache,       \* how many of them a replica has written to its store
-    disk,        \* how many of these are on disk
-    anchored,    \* how many were acknowledged, and anchored by that
-    shown,       \* how many a client is shown
-    shownFinal,  \* how many it is shown as final
-    up,          \* which replicas are up
-    crashes      \* how many crashes there may be yet
+    certs,       \* the number of events with a commit certificate
+    cache,       \* per replica: the number of events written to its store
+    disk,        \* per replica: the number of events on disk
+    anchored,    \* per replica: the number of events acknowledged and anchored
+    shown,       \* the number of events visible to the client
+    shownFinal,  \* the number of events shown as final
+    up,          \* the running replicas
+    crashes      \* the remaining crashes
 
 vars == <<certs, cache, disk, anchored, shown, shownFinal, up, crashes>>
 
-n == Cardinality(Correct) + Liars
+n == Cardinality(Correct) + ByzCount
 
 Height == 0..MaxEvents
 
@@ -76,14 +75,14 @@ Decide ==
     /\ certs' = certs + 1
     /\ UNCHANGED <<cache, disk, anchored, shown, shownFinal, up, crashes>>
 
-(* The replica issues the write of the next event: the first one of its ledger that is not there, after a crash. *)
+(* The replica writes the first certified event that its store lacks. *)
 Persist(r) ==
     /\ r \in up
     /\ cache[r] < certs
     /\ cache' = [cache EXCEPT ![r] = @ + 1]
     /\ UNCHANGED <<certs, disk, anchored, shown, shownFinal, up, crashes>>
 
-(* The next event reaches the disk, whether the replica is up or not is all the same to the store. *)
+(* The next cached event reaches the disk. *)
 Flush(r) ==
     /\ disk[r] < cache[r]
     /\ disk' = [disk EXCEPT ![r] = @ + 1]
@@ -95,17 +94,17 @@ Acknowledged(r, height) ==
     /\ anchored' = [anchored EXCEPT ![r] = height]
     /\ UNCHANGED <<certs, cache, disk, shown, shownFinal, up, crashes>>
 
-(* The store says that it has what is on its disk. *)
+(* The store acknowledges the events on its disk. *)
 Anchor(r) == Acknowledged(r, disk[r])
 
-(* The store says that it has what is in its cache. *)
+(* The store acknowledges the events in its volatile cache. *)
 CacheAck(r) ==
-    /\ Variant # "repaired" \/ r \in LyingStores
+    /\ Variant # "repaired" \/ r \in FaultyStores
     /\ Acknowledged(r, cache[r])
 
-(* A lying store loses the last of what it had. *)
+(* A faulty store loses its last durable event, and all later ones. *)
 Truncate(r) ==
-    /\ r \in LyingStores
+    /\ r \in FaultyStores
     /\ disk[r] > 0
     /\ disk' = [disk EXCEPT ![r] = @ - 1]
     /\ cache' = [cache EXCEPT ![r] = disk[r] - 1]
@@ -124,8 +123,8 @@ Restart(r) ==
     /\ up' = up \cup {r}
     /\ UNCHANGED <<certs, cache, disk, anchored, shown, shownFinal, crashes>>
 
-(* How many replicas say that they have that many events. *)
-Anchors(height) == Liars + Cardinality({r \in Correct : anchored[r] >= height})
+(* The number of replicas that have anchored at least `height` events. *)
+Anchors(height) == ByzCount + Cardinality({r \in Correct : anchored[r] >= height})
 
 Show ==
     /\ shown < MaxEvents
@@ -156,26 +155,26 @@ Fairness ==
 Spec == Init /\ [][Next]_vars /\ Fairness
 
 ---------------------------------------------------------------------------
-Sound == Correct \ LyingStores
+Sound == Correct \ FaultyStores
 
 Stored(replicas, height) == Cardinality({r \in replicas : disk[r] >= height})
 
-(* The published formula: what is visible is committed, if the word of a store is enough. *)
+(* The paper's S2: some store has acknowledged every visible event. *)
 S2_pub == shown > 0 => \E r \in Correct : anchored[r] >= shown
 
-(* What a client is shown is durable with a correct replica. *)
+(* Every visible event is durable in a correct store. *)
 S2 == shown > 0 => Stored(Sound, shown) > 0
 
-(* What it is shown as final is durable with Q - F correct replicas. *)
+(* Every final event is durable in Q - F correct stores. *)
 S2f == shownFinal > 0 => Stored(Sound, shownFinal) >= Q - F
 
-(* It is in the ledgers of any Q replicas together, whatever has happened since. *)
+(* Every quorum has a durable copy of every final event. *)
 Durability == shownFinal > 0 => Stored(Correct, shownFinal) > n - Q
 
-(* All that is decided is final in the end. *)
+(* Every decided event is eventually final. *)
 Finalises == \A k \in 1..MaxEvents : certs >= k ~> shownFinal >= k
 
-(* For witnesses. *)
+(* Witnesses: a violation shows that the situation is reachable, and guards against vacuity. *)
 NeverFinalOnAll == ~(shownFinal = MaxEvents /\ crashes = 0 /\ up = Correct)
-NeverLostAndFinal == ~(shownFinal > 0 /\ \E r \in LyingStores : disk[r] < anchored[r] /\ cache[r] < shownFinal)
+NeverLostAndFinal == ~(shownFinal > 0 /\ \E r \in FaultyStores : disk[r] < anchored[r] /\ cache[r] < shownFinal)
 =============================================================================

@@ -1,4 +1,4 @@
 ---------------------------- MODULE MCProjection ----------------------------
-(* All constants are numbers, sets of numbers and strings: the configurations give them. *)
+(* The configurations set all constants directly. *)
 EXTENDS Projection
 =============================================================================

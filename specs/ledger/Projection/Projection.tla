@@ -1,28 +1,27 @@
 ----------------------------- MODULE Projection -----------------------------
 (***************************************************************************)
-(* A read model that follows the ledger: the projector, its store, and a   *)
-(* cache before it.                                                        *)
+(* A CQRS read model of the ledger: a projector, its store, and a query    *)
+(* cache.                                                                  *)
 (*                                                                         *)
 (* Claims: NOC-094 to NOC-096, NOC-138; flaw FN-21.                        *)
+(* Sources/Guides/Claims.md defines these numbers.                         *)
 (*                                                                         *)
-(* published: the loop of section 8.3. Apply changes the view in memory,   *)
-(*   Persist commits the view to its store, Ack moves the position in the  *)
-(*   stream of events. What is of a type that the loop does not know is    *)
-(*   passed over. An error of the store ends the loop. A cached answer is  *)
-(*   used for ever, as nothing says when it is not valid.                  *)
-(* repaired: Persist commits view and cursor in one transaction and        *)
-(*   invalidates the cache; unknown events are counted; an error is        *)
-(*   retried; a query states the slot that it must have seen, and waits.   *)
-(*                                                                         *)
-(* Bounds: N slots; MaxCrashes and MaxErrors are budgets.                  *)
+(* Variants:                                                               *)
+(* - published: the loop in section 8.3 of the Nocturne paper. Apply       *)
+(*   updates the view in memory, Persist commits the view, and Ack         *)
+(*   advances the cursor. Unknown event types are skipped silently. A      *)
+(*   store error ends the loop. The cache is never invalidated.            *)
+(* - repaired: Persist commits the view and the cursor in one transaction, *)
+(*   and invalidates the cache. Unknown events are recorded, and errors    *)
+(*   are retried. A query waits for the slot that it names.                *)
 (***************************************************************************)
 EXTENDS Integers
 
 CONSTANTS
-    N,           \* how many slots are committed
-    Unknown,     \* the slots whose event is of a type that the projector does not know
-    MaxCrashes,  \* how often the projector crashes
-    MaxErrors,   \* how often its store fails
+    N,           \* the number of slots to commit
+    Unknown,     \* the slots whose event type the projector does not know
+    MaxCrashes,  \* the maximum number of projector crashes
+    MaxErrors,   \* the maximum number of store errors
     Variant      \* "published" or "repaired"
 
 ASSUME /\ {N, MaxCrashes, MaxErrors} \subseteq Nat
@@ -30,17 +29,17 @@ ASSUME /\ {N, MaxCrashes, MaxErrors} \subseteq Nat
        /\ Variant \in {"published", "repaired"}
 
 VARIABLES
-    head,      \* the last slot that is committed
-    pc,        \* the projector: "next", "applied" or "persisted"
-    up,        \* whether it runs
-    looping,   \* whether its loop has not ended
-    cur,       \* the last slot it has dealt with
-    view,      \* how often it has applied a slot
-    passed,    \* the unknown slots that it has counted
-    durable,   \* what its store has of cur, view and passed
-    cached,    \* the slot that the cached answer is of, or -1
-    answer,    \* the last answer: the slot it must reflect, and the one that it does
-    budget     \* what may still go wrong
+    head,     \* the latest committed slot
+    pc,       \* the projector: "next", "applied" or "persisted"
+    up,       \* whether the projector's process is running
+    looping,  \* whether the projector's loop is running
+    cur,      \* the cursor: the last slot processed
+    view,     \* per slot: the number of times that it was applied
+    passed,   \* the slots recorded as unknown
+    durable,  \* the stored copies of cur, view and passed
+    cached,   \* the slot of the cached answer, or -1
+    answer,   \* the last query: the slot required (min) and the slot returned (at)
+    budget    \* the remaining crashes and errors
 
 vars == <<head, pc, up, looping, cur, view, passed, durable, cached, answer, budget>>
 
@@ -136,7 +135,7 @@ Restart ==
     /\ UNCHANGED <<head, durable, cached, answer, budget>>
 
 ---------------------------------------------------------------------------
-(* A client that has seen the slot `min` final asks for a view that reflects it. *)
+(* A client that knows slot `min` to be final asks for a view that includes it. *)
 Query ==
     /\ up
     /\ \E min \in 1..head :
@@ -159,7 +158,7 @@ Spec ==
 ---------------------------------------------------------------------------
 ExactlyOnce == \A k \in Slot : view[k] <= 1
 
-(* What is behind the cursor was applied, or counted as unknown. *)
+(* Every slot up to the cursor was applied, or recorded as unknown. *)
 NoSilentDrop == \A k \in 1..cur : view[k] > 0 \/ k \in passed
 
 (* Between two events the view is the fold of the ledger up to the cursor, in memory and in the store. *)
@@ -174,7 +173,7 @@ RYFW == answer.at >= answer.min
 
 CatchUp == \A k \in Slot : head >= k ~> cur >= k
 
-(* For witnesses. *)
+(* Witnesses: a violation shows that the situation is reachable, and guards against vacuity. *)
 NeverUnknownAndAnswered == ~(passed # {} /\ answer.min = N)
 NeverRestartedAndDone == ~(budget.crashes = 0 /\ cur = N)
 =============================================================================

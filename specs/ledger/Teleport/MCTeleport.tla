@@ -1,5 +1,5 @@
 ----------------------------- MODULE MCTeleport -----------------------------
-(* Two nodes that have an object each, a third that has none, and two operations between any two of them. *)
+(* Three nodes, of which two hold an object each, and two teleports. *)
 EXTENDS Teleport
 
 CONSTANTS a, b, c, A, B, o1, o2

@@ -1,37 +1,36 @@
 ------------------------------ MODULE Teleport ------------------------------
 (***************************************************************************)
-(* Moving state from one node to another: operator Nightcrawler, invariant *)
-(* I1 of the Nocturne paper.                                               *)
+(* The teleport, which moves state between nodes: operator Nightcrawler    *)
+(* and invariant I1 of the Nocturne paper.                                 *)
 (*                                                                         *)
 (* Claims: NOC-002, NOC-056 to NOC-061; flaw FN-08 (a) to (g).             *)
+(* Sources/Guides/Claims.md defines these numbers.                         *)
 (*                                                                         *)
-(* published: the listing of section 6.1, a step for each of its locks.    *)
-(*   Read the state of the source under a guard that is dropped at once,   *)
-(*   Write it over the state of the target, Log a proof of (state, time).  *)
-(*   The source keeps its state; the proof names neither operation nor     *)
-(*   target, so whoever holds it can present it elsewhere (Replay).        *)
-(* repaired: a teleport is a command on one object that names the object,  *)
-(*   its source, its target and the version it expects; the ledger judges  *)
-(*   it in one step (Judge) and keeps the operations it has judged.        *)
+(* Variants:                                                               *)
+(* - published: the code in section 6.1, with one step per lock. Read      *)
+(*   copies the source's state and releases the lock. Write overwrites the *)
+(*   target's state. Log appends a proof of (state, time). The source      *)
+(*   keeps its state. The proof names neither the operation nor the        *)
+(*   target, so it can be used again at another node (Replay).             *)
+(* - repaired: a teleport is a command that names an object, a source, a   *)
+(*   target and an expected version. The ledger executes it atomically     *)
+(*   (Execute), and recognises duplicates.                                 *)
 (*                                                                         *)
-(* In both, holders write to their objects meanwhile (Update), whoever     *)
-(* executes a teleport may crash between two of its steps (Crash), and a   *)
-(* client that has no reply asks again (Retry).                            *)
-(*                                                                         *)
-(* Bounds: all of them are budgets of the environment, MaxUpdates,         *)
-(* MaxRetries and MaxReplays.                                              *)
+(* In both variants, nodes write to their objects concurrently (Update), a *)
+(* teleport may crash between two steps (Crash), and a client without a    *)
+(* reply tries again (Retry).                                              *)
 (***************************************************************************)
 EXTENDS Integers, FiniteSets, Sequences
 
 CONSTANTS
-    Nodes,        \* the nodes between which state moves
-    Objects,      \* what the state of a node consists of
-    Ops,          \* the teleports that are asked for
-    Home,         \* the node at which an object is in the beginning
-    MaxUpdates,   \* how often a holder writes to an object, in all
-    MaxRetries,   \* how often a client asks again, in all
-    MaxReplays,   \* how often a proof is presented again, in all
-    Variant       \* "published" or "repaired"
+    Nodes,       \* the nodes between which state moves
+    Objects,     \* the objects that nodes hold
+    Ops,         \* the teleport operations
+    Home,        \* per object: the node that holds it initially
+    MaxUpdates,  \* the maximum total number of writes to objects
+    MaxRetries,  \* the maximum total number of client retries
+    MaxReplays,  \* the maximum total number of replayed proofs
+    Variant      \* "published" or "repaired"
 
 ASSUME /\ Home \in [Objects -> Nodes]
        /\ Cardinality(Nodes) >= 2
@@ -39,13 +38,13 @@ ASSUME /\ Home \in [Objects -> Nodes]
        /\ Variant \in {"published", "repaired"}
 
 VARIABLES
-    holds,     \* the state of a node: the objects it has, each with the number of its version
-    pc,        \* where the execution of an operation is
-    request,   \* what an operation moves, and what it has read; None before it has begun
-    log,       \* the proofs, or events, in their order
-    applied,   \* how often the operation has changed the state of its target
-    effects,   \* everything that has changed a state, in that order: a history, for Serialisable
-    budget     \* how often the environment may still do what it does
+    holds,    \* per node: its objects, with their versions
+    pc,       \* per operation: its program counter
+    request,  \* per operation: its arguments and the state that it read, or None
+    log,      \* the sequence of proofs
+    applied,  \* per operation: the number of times that it changed a target
+    effects,  \* a history variable for Serialisable: all state changes, in order
+    budget    \* the remaining updates, retries and replays
 
 vars == <<holds, pc, request, log, applied, effects, budget>>
 
@@ -55,7 +54,7 @@ Copy == [object : Objects, version : Nat]
 
 Request == [from : Nodes, to : Nodes, object : Objects, read : SUBSET Copy]
 
-(* What a transaction does to the states of all nodes, in one step. *)
+(* The node states after transaction t runs atomically. *)
 Effect(t, states) ==
     CASE t.kind = "update" ->
            [states EXCEPT ![t.node] = {IF c.object = t.object THEN [c EXCEPT !.version = @ + 1] ELSE c : c \in @}]
@@ -91,9 +90,9 @@ Init ==
     /\ budget = [updates |-> MaxUpdates, retries |-> MaxRetries, replays |-> MaxReplays]
 
 (***************************************************************************)
-(* An operation begins. Published, it copies the whole state of its        *)
-(* source; repaired, its client notes the version it expects. An operation *)
-(* that is asked for again asks for the same.                              *)
+(* Starts an operation. As published, it copies the source's whole state.  *)
+(* As repaired, the client records the version that it expects. A retry    *)
+(* keeps the original source, target and object.                           *)
 (***************************************************************************)
 Read(o) ==
     /\ pc[o] = "idle"
@@ -106,7 +105,7 @@ Read(o) ==
     /\ UNCHANGED <<holds, log, applied, effects, budget>>
 
 ---------------------------------------------------------------------------
-(* Published: two steps more. *)
+(* The published teleport continues with Write and Log. *)
 
 Write(o) ==
     /\ Variant = "published"
@@ -124,7 +123,7 @@ Log(o) ==
     /\ pc' = [pc EXCEPT ![o] = "done"]
     /\ UNCHANGED <<holds, request, applied, effects, budget>>
 
-(* A proof covers a state and a time: any node takes the state that comes with it. *)
+(* A replay attack: a proof does not name its target, so any node accepts it. *)
 Replay ==
     /\ Variant = "published"
     /\ budget.replays > 0
@@ -137,16 +136,16 @@ Replay ==
     /\ UNCHANGED <<pc, request, log>>
 
 ---------------------------------------------------------------------------
-(* Repaired: one step, which answers what has been judged before with what was judged then. *)
+(* The repaired teleport is one atomic step. A duplicate succeeds without effect. *)
 
-Judged(o) == \E i \in 1..Len(log) : log[i].op = o
+Executed(o) == \E i \in 1..Len(log) : log[i].op = o
 
 Expected(o) == {c \in request[o].read : c.object = request[o].object}
 
-Judge(o) ==
+Execute(o) ==
     /\ Variant = "repaired"
     /\ pc[o] = "read"
-    /\ IF Judged(o)
+    /\ IF Executed(o)
        THEN /\ pc' = [pc EXCEPT ![o] = "done"]
             /\ UNCHANGED <<holds, log, applied, effects>>
        ELSE IF Expected(o) \subseteq holds[request[o].from]
@@ -177,7 +176,7 @@ Crash(o) ==
     /\ pc' = [pc EXCEPT ![o] = "crashed"]
     /\ UNCHANGED <<holds, request, log, applied, effects, budget>>
 
-(* No reply has come: of a crash, or because it was lost. *)
+(* The client retries after a crash or a lost reply. *)
 Retry(o) ==
     /\ budget.retries > 0
     /\ pc[o] \in {"crashed", "done"}
@@ -185,7 +184,7 @@ Retry(o) ==
     /\ budget' = [budget EXCEPT !.retries = @ - 1]
     /\ UNCHANGED <<holds, request, log, applied, effects>>
 
-Proceed(o) == Write(o) \/ Log(o) \/ Judge(o)
+Proceed(o) == Write(o) \/ Log(o) \/ Execute(o)
 
 Next ==
     \/ \E o \in Ops : Read(o) \/ Proceed(o) \/ Crash(o) \/ Retry(o)
@@ -195,7 +194,7 @@ Next ==
 Spec == Init /\ [][Next]_vars /\ \A o \in Ops : WF_vars(Proceed(o))
 
 ---------------------------------------------------------------------------
-(* An operation that is over has changed the target if and only if there is one proof of it. *)
+(* I1: every finished operation that changed its target has exactly one proof. *)
 
 Proofs(o) == Cardinality({i \in 1..Len(log) : log[i].op = o})
 
@@ -209,23 +208,24 @@ I1 == Logged /\ UniqueProof
 
 NoDoubleTeleport == \A o \in Ops : applied[o] <= 1
 
-(* Every object is in one place. *)
+(* Every object is at exactly one node. *)
 Conservation ==
     \A x \in Objects : Cardinality({p \in Nodes \X (UNION {holds[n] : n \in Nodes}) :
                                         p[2] \in holds[p[1]] /\ p[2].object = x}) = 1
 
-(* What an operation writes is what its source has when it does. *)
+(* Fresh: an operation writes the current state of its source. *)
 Taken(o) == IF Variant = "published" THEN request[o].read ELSE Expected(o)
 
 Fresh == [][\A o \in Ops : applied'[o] > applied[o] => Taken(o) \subseteq holds[request[o].from]]_vars
 
-(* The state of a node changes by a write to it, or by an operation from it or to it that is proceeding. *)
+(* A node changes only by an Update, or as the source or target of the operation that takes the *)
+(* step.                                                                                        *)
 Frame ==
     [][\A n \in Nodes : holds'[n] # holds[n] =>
           \/ budget'.updates < budget.updates
           \/ \E o \in Ops : pc[o] = "read" /\ pc'[o] # "read" /\ n \in {request[o].from, request[o].to}]_vars
 
-(* Some order of all that has had an effect, one after the other, leads to the states there are. *)
+(* Serialisable: the state results from some serial order of all transactions. *)
 Permutations(n) == {p \in [1..n -> 1..n] : \A i, j \in 1..n : i # j => p[i] # p[j]}
 
 RECURSIVE Run(_, _, _)
@@ -233,10 +233,10 @@ Run(p, i, states) == IF i > Len(effects) THEN states ELSE Run(p, i + 1, Effect(e
 
 Serialisable == \E p \in Permutations(Len(effects)) : Run(p, 1, Initially) = holds
 
-(* What is being executed is done, refused or crashed in the end. *)
+(* Every started operation is eventually done, refused or crashed. *)
 Settles == \A o \in Ops : InFlight(o) ~> ~InFlight(o)
 
-(* For witnesses: what can be reached. *)
+(* Witnesses: a violation shows that the situation is reachable, and guards against vacuity. *)
 NeverRefused == \A o \in Ops : pc[o] # "refused"
 NeverAskedTwice == \A o \in Ops : ~(pc[o] = "read" /\ Proofs(o) > 0)
 NeverAllDone == \E o \in Ops : pc[o] # "done"

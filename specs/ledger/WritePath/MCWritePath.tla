@@ -1,5 +1,5 @@
 ---------------------------- MODULE MCWritePath -----------------------------
-(* Three commands, and one that a forger puts into the store. *)
+(* Two or three commands, and one forged record. *)
 EXTENDS WritePath, TLC
 
 CONSTANTS c1, c2, c3, x

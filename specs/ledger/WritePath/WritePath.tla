@@ -1,32 +1,30 @@
 ----------------------------- MODULE WritePath ------------------------------
 (***************************************************************************)
-(* The steps of one gateway from a command to its broadcast, with crashes  *)
-(* between them: which order of these steps leaves every record with what  *)
-(* verifies it.                                                            *)
+(* The order in which a gateway validates, persists, signs and broadcasts  *)
+(* a command. Can a crash leave a record unsigned, or never broadcast?     *)
 (*                                                                         *)
 (* Claims: NOC-023, NOC-038, NOC-089; flaw FN-11.                          *)
+(* Sources/Guides/Claims.md defines these numbers.                         *)
 (*                                                                         *)
-(* published: section 8.1, validate, persist, sign, broadcast. What a      *)
-(*   store has is immutable, and a command that is there already is a      *)
-(*   duplicate: a record that a crash has left unsigned stays unsigned.    *)
-(* appendixB: the other order of the paper, validate, sign, persist,       *)
-(*   broadcast; after a crash nobody remembers what is to be broadcast.    *)
-(* repaired: order makes a certificate of signatures, persist stores the   *)
-(*   record with it, sign makes the ANCHOR of a durable record, broadcast; *)
-(*   after a crash all that is certified is anchored and broadcast again.  *)
-(* signOnRestart: the published order, but what is found unsigned after a  *)
-(*   crash is signed then: whoever can write to the store gets his records *)
-(*   signed.                                                               *)
-(* broadcastFirst: the published order with the broadcast at its head.     *)
-(*                                                                         *)
-(* Bounds: the set of commands; MaxCrashes is a budget.                    *)
+(* Variants:                                                               *)
+(* - published (section 8.1 of the Nocturne paper): validate, persist,     *)
+(*   sign, broadcast. A retry of a stored command is dropped as a          *)
+(*   duplicate, so a crash can leave a record unsigned for ever.           *)
+(* - appendixB: validate, sign, persist, broadcast. A crash can lose the   *)
+(*   broadcast.                                                            *)
+(* - repaired: validate, order, persist, sign, broadcast. Ordering yields  *)
+(*   a certificate, which is stored with the record. Signing creates the   *)
+(*   ANCHOR. Recovery anchors and broadcasts all certified records.        *)
+(* - signOnRestart: published, but recovery signs every unsigned record,   *)
+(*   including records that an attacker wrote to the store.                *)
+(* - broadcastFirst: validate, broadcast, persist, sign.                   *)
 (***************************************************************************)
 EXTENDS Integers, Sequences
 
 CONSTANTS
-    Commands,    \* what clients submit, again and again until it is in the store
-    Forgeries,   \* what somebody puts into the store who has access to it
-    MaxCrashes,  \* how often the gateway crashes
+    Commands,    \* the commands; clients retry each until it is stored
+    Forgeries,   \* the records that an attacker writes directly to the store
+    MaxCrashes,  \* the maximum number of gateway crashes
     Variant      \* "published", "appendixB", "repaired", "signOnRestart" or "broadcastFirst"
 
 ASSUME /\ Commands \cap Forgeries = {}
@@ -34,11 +32,11 @@ ASSUME /\ Commands \cap Forgeries = {}
        /\ Variant \in {"published", "appendixB", "repaired", "signOnRestart", "broadcastFirst"}
 
 VARIABLES
-    pc,       \* how many steps of a command are done: in memory, and lost in a crash
-    record,   \* what the store has of it: whether it is committed, and what it is signed by
-    shown,    \* the commands that were broadcast
-    up,       \* whether the gateway runs
-    crashes   \* how often it may crash yet
+    pc,      \* per command: the number of completed steps (volatile)
+    record,  \* per command: whether it is committed, signed and anchored
+    shown,   \* the commands that were broadcast
+    up,      \* whether the gateway runs
+    crashes  \* the remaining crashes
 
 vars == <<pc, record, shown, up, crashes>>
 
@@ -52,7 +50,7 @@ Steps ==
 
 IsDone(c, step) == \E i \in 1..pc[c] : Steps[i] = step
 
-(* The number of steps before the one of that name. *)
+(* The number of steps that precede `step`. *)
 Before(step) == (CHOOSE i \in 1..Len(Steps) : Steps[i] = step) - 1
 
 InFlight(c) == pc[c] \in 1..(Len(Steps) - 1)
@@ -77,7 +75,7 @@ Due(c, step) ==
     /\ Steps[pc[c] + 1] = step
     /\ pc' = [pc EXCEPT ![c] = @ + 1]
 
-(* A client has submitted the command; one that the store has is dropped as a duplicate. *)
+(* Accepts a submitted command, unless it is already stored. *)
 Validate(c) ==
     /\ ~record[c].committed
     /\ Due(c, "validate")
@@ -87,7 +85,7 @@ Order(c) ==
     /\ Due(c, "order")
     /\ UNCHANGED <<record, shown, up, crashes>>
 
-(* The record takes with it the signatures that there are by now. *)
+(* Stores the record with the signatures that exist so far. *)
 Persist(c) ==
     /\ Due(c, "persist")
     /\ record' = [record EXCEPT ![c].committed = TRUE, ![c].signed = IsDone(c, "sign") \/ IsDone(c, "order")]
@@ -140,24 +138,25 @@ Next ==
 Spec == Init /\ [][Next]_vars /\ WF_vars(Restart) /\ \A c \in Commands : WF_vars(Proceed(c))
 
 ---------------------------------------------------------------------------
-(* What the gateway is not working on is verifiable. *)
+(* Every committed record is signed, unless it is in progress. *)
 Verifiable == \A c \in Commands : record[c].committed /\ ~InFlight(c) => record[c].signed
 
-(* What is visible is verifiable. *)
+(* Every visible record is signed. *)
 ShownVerifiable == \A c \in shown : record[c].signed
 
 S2 == \A c \in shown : record[c].committed
 
-(* Nothing is signed that no client has submitted. *)
+(* No forged record is signed. *)
 Authentic == \A c \in Forgeries : ~record[c].signed
 
-(* Of what is visible a replica has said, in an ANCHOR, that it is durable: the paper has nothing like that. *)
+(* Every visible record has an ANCHOR, a signed confirmation of durability. The paper has no such *)
+(* message.                                                                                       *)
 ShownAnchored == \A c \in shown : record[c].anchored
 
-(* What is committed is shown in the end. *)
+(* Every committed command is eventually broadcast. *)
 ShownInTheEnd == \A c \in Commands : record[c].committed ~> c \in shown
 
-(* For witnesses. *)
+(* Witnesses: a violation shows that the situation is reachable, and guards against vacuity. *)
 NeverAllShownAfterCrashes == ~(crashes = 0 /\ shown = Commands)
 NeverForgedAndShown == ~(shown # {} /\ \E c \in Forgeries : record[c].committed)
 =============================================================================

@@ -1,5 +1,5 @@
 --------------------------- MODULE MCXavierArgmax ---------------------------
-(* Three correct replicas and up to one liar; three candidates, of which one may be a liar's. *)
+(* Three correct replicas, and the utilities that candidates may have. *)
 EXTENDS XavierArgmax, TLC
 
 CONSTANTS r1, r2, r3

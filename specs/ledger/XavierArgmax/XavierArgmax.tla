@@ -1,34 +1,35 @@
 ---------------------------- MODULE XavierArgmax ----------------------------
 (***************************************************************************)
-(* Choosing the state of greatest utility, and by the smallest hash among  *)
-(* equals: the listing of operator Xavier, invariants S5 and I3.           *)
+(* Conflict resolution: choose the candidate state with the highest        *)
+(* utility, and break ties by the smallest hash. This is operator Xavier   *)
+(* of the Nocturne paper, with invariants S5 and I3.                       *)
 (*                                                                         *)
 (* Claims: NOC-003, NOC-044, NOC-045, NOC-069, NOC-072; flaws FN-04 and    *)
 (* FN-05.                                                                  *)
+(* Sources/Guides/Claims.md defines these numbers.                         *)
 (*                                                                         *)
-(* A candidate is its hash. Utilities are small numbers; NaN and Inf stand *)
-(* for the values of a binary64 that bear these names. A candidate of Byz  *)
-(* was made up by a liar, with a utility of ByzUtilities.                  *)
+(* A candidate is represented by its hash. Utilities are small integers,   *)
+(* or the floating-point values NaN and Inf.                               *)
 (*                                                                         *)
-(* published: a replica resolves the candidates it has seen and decides on *)
-(*   the result at once. Nothing says who may make candidates, or that all *)
-(*   have seen the same; NaN is ignored by the maximum and equal to        *)
-(*   nothing; with no maximum the listing panics.                          *)
-(* repaired: only certified candidates with a number count, and a replica  *)
-(*   that has resolved votes for the result, once: it decides on Q votes.  *)
-(*   A liar votes for everything, to everyone.                             *)
-(* noTieBreak: repaired, but any candidate of greatest utility will do.    *)
+(* Variants:                                                               *)
+(* - published: each replica decides alone, on the candidates that it has  *)
+(*   seen. Anyone may propose a candidate. The maximum ignores NaN, and    *)
+(*   the code panics if there is no maximum.                               *)
+(* - repaired: only certified candidates with a finite utility are         *)
+(*   eligible. A replica votes once, and decides on Q votes. A Byzantine   *)
+(*   replica votes for every candidate.                                    *)
+(* - noTieBreak: repaired, but ties are broken arbitrarily.                *)
 (***************************************************************************)
 EXTENDS Integers, FiniteSets
 
 CONSTANTS
     Correct,       \* the correct replicas
-    Liars,         \* how many replicas lie
-    Q,             \* how many votes decide
+    ByzCount,      \* the number of Byzantine replicas
+    Q,             \* the quorum size
     Candidates,    \* the hashes of all candidates
-    Byz,           \* those that a liar has made up
-    Utilities,     \* the utilities that the others may have
-    ByzUtilities,  \* the utilities that those of a liar may have
+    Byz,           \* the candidates that a Byzantine replica has forged
+    Utilities,     \* the possible utilities of honest candidates
+    ByzUtilities,  \* the possible utilities of forged candidates
     Variant        \* "published", "repaired" or "noTieBreak"
 
 NaN == -1
@@ -38,15 +39,15 @@ Panic == -1
 
 ASSUME /\ Candidates \subseteq Nat \ {0}
        /\ Byz \subseteq Candidates
-       /\ {Liars, Q} \subseteq Nat
+       /\ {ByzCount, Q} \subseteq Nat
        /\ Utilities \cup ByzUtilities \subseteq 0..9 \cup {NaN, Inf}
        /\ Variant \in {"published", "repaired", "noTieBreak"}
 
 VARIABLES
-    utility,   \* what the utility function says of a candidate
-    seen,      \* the candidates that a replica has seen
-    resolved,  \* what it has made of which candidates; None before
-    decision   \* what it has decided on; NoCandidate before
+    utility,   \* per candidate: its utility
+    seen,      \* per replica: the candidates received
+    resolved,  \* per replica: the input and the result of its choice, or None
+    decision   \* per replica: its decision, or NoCandidate
 
 vars == <<utility, seen, resolved, decision>>
 
@@ -54,14 +55,14 @@ None == [none |-> TRUE]
 
 Least(s) == CHOOSE x \in s : \A y \in s : x <= y
 
-(* The candidates of a set that count at all. *)
+(* The eligible candidates in c. *)
 Counted(c) ==
     IF Variant = "published" THEN c
     ELSE {x \in c : x \notin Byz /\ utility[x] \notin {NaN, Inf}}
 
 ArgMax(c) == {x \in c : utility[x] # NaN /\ \A y \in c : utility[y] # NaN => utility[y] <= utility[x]}
 
-(* All that resolving a set may lead to. *)
+(* The possible results of resolving the set c. *)
 Results(c) ==
     LET best == ArgMax(Counted(c))
     IN IF best = {} THEN {IF Variant = "published" THEN Panic ELSE NoCandidate}
@@ -82,7 +83,7 @@ Init ==
     /\ resolved = [r \in Correct |-> None]
     /\ decision = [r \in Correct |-> NoCandidate]
 
-(* A candidate comes by, of an honest replica or, as ByzPropose, of a liar; some see it and others do not. *)
+(* Replica r receives candidate c. Other replicas may never receive it. *)
 Receive(r, c) ==
     /\ resolved[r] = None
     /\ c \notin seen[r]
@@ -91,7 +92,7 @@ Receive(r, c) ==
 
 ByzPropose(r) == \E c \in Byz : Receive(r, c)
 
-(* One that has no candidate yet waits, if it can: the listing can not. *)
+(* Without an eligible candidate, a repaired replica waits, and the published code panics. *)
 Resolve(r) ==
     /\ resolved[r] = None
     /\ \E y \in Results(seen[r]) :
@@ -100,7 +101,7 @@ Resolve(r) ==
          /\ decision' = IF Variant = "published" THEN [decision EXCEPT ![r] = y] ELSE decision
     /\ UNCHANGED <<utility, seen>>
 
-Votes(y) == Liars + Cardinality({r \in Correct : resolved[r] # None /\ resolved[r].result = y})
+Votes(y) == ByzCount + Cardinality({r \in Correct : resolved[r] # None /\ resolved[r].result = y})
 
 Decide(r) ==
     /\ Variant # "published"
@@ -120,34 +121,35 @@ Spec == Init /\ [][Next]_vars /\ \A r \in Correct : WF_vars(Decide(r))
 ---------------------------------------------------------------------------
 Resolved(r) == resolved[r] # None /\ resolved[r].result \in Candidates
 
-(* The result is the one of the smallest hash among those of greatest utility, and the same of the same. *)
+(* The result is the candidate with the highest utility and, among those, the smallest hash. *)
+(* Equal inputs give equal results.                                                          *)
 S5 ==
     /\ \A r \in Correct :
          Resolved(r) => resolved[r].result = Least(ArgMax(Counted(resolved[r].from)))
     /\ \A r, s \in Correct :
          Resolved(r) /\ Resolved(s) /\ resolved[r].from = resolved[s].from => resolved[r].result = resolved[s].result
 
-(* The published formula: of any two of equal utility the one with the smaller hash is the result. *)
+(* The paper's S5: if any two candidates tie, the one with the smaller hash is the result. *)
 FitsPub(y, c) ==
     \A s, t \in c : utility[s] # NaN /\ utility[s] = utility[t] /\ s < t => y = s
 
 S5_pub == \A r \in Correct : Resolved(r) => FitsPub(resolved[r].result, resolved[r].from)
 
-(* There is a result that the published formula lets pass, whatever the listing does. *)
+(* Every non-empty set of candidates has a result that satisfies the paper's S5. *)
 S5_pubSatisfiable == \A c \in SUBSET Candidates : c = {} \/ \E y \in c : FitsPub(y, c)
 
 AgreementArgmax ==
     \A r, s \in Correct : {decision[r], decision[s]} \subseteq Candidates => decision[r] = decision[s]
 
-(* No liar makes up what is decided. *)
+(* No forged candidate is decided. *)
 Validity == \A r \in Correct : decision[r] \notin Byz
 
 NoPanic == \A r \in Correct : decision[r] # Panic
 
-(* A vote that has enough others is followed. *)
+(* Once a candidate has a quorum of votes, every correct replica eventually decides. *)
 Follows == \A r \in Correct, y \in Candidates : Votes(y) >= Q ~> decision[r] \in Candidates
 
-(* For witnesses. *)
+(* Witnesses: a violation shows that the situation is reachable, and guards against vacuity. *)
 NeverDecidedFromLess == ~\E r, s \in Correct : /\ Resolved(r) /\ Resolved(s)
                                                /\ resolved[r].from # resolved[s].from
                                                /\ decision[r] \in Candidates

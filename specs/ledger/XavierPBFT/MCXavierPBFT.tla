@@ -1,5 +1,5 @@
 ---------------------------- MODULE MCXavierPBFT ----------------------------
-(* Two batches, which only their names tell apart, and one that was forged. *)
+(* Two interchangeable batches, and a forged batch x. *)
 EXTENDS XavierPBFT, TLC
 
 CONSTANTS a, b, x

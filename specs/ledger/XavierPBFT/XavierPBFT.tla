@@ -1,47 +1,45 @@
 ----------------------------- MODULE XavierPBFT -----------------------------
 (***************************************************************************)
-(* The agreement on the batch of a slot: PREPREPARE, PREPARE, COMMIT, and  *)
-(* the change of views with prepared certificates, all of it signed.       *)
+(* An abstract model of PBFT with signed messages: PREPREPARE, PREPARE,    *)
+(* COMMIT, and view changes with prepared certificates.                    *)
 (*                                                                         *)
 (* Claims: NOC-003, NOC-010, NOC-017, NOC-018, NOC-125, NOC-126; flaws     *)
 (* FN-20, FN-23, FN-28.                                                    *)
+(* Sources/Guides/Claims.md defines these numbers.                         *)
 (*                                                                         *)
-(* Messages stay in the network once they are sent and may be read by      *)
-(* anyone at any time, so that what a correct replica has sent is a        *)
-(* function of its votes and of its view. The replicas of Byz have no      *)
-(* state: whatever they can sign is there always, for whom it serves. A    *)
-(* liar prepares and commits everything; as a primary it proposes any      *)
-(* submitted batch, another one to everybody, and starts its view with any *)
-(* Q VIEWCHANGEs there are; in its own VIEWCHANGE it shows any certificate *)
-(* that can be made, or none.                                              *)
+(* Sent messages stay available to all replicas, so a correct replica's    *)
+(* votes and view determine its messages. A batch is ordered when Q        *)
+(* COMMITs for it exist. Checkpoints are not modelled.                     *)
 (*                                                                         *)
-(* A replica decides when there is a certificate of Q COMMITs: whether     *)
-(* there is one is all that is modelled of this. Checkpoints are left out: *)
-(* they forget slots, of which there are too few here.                     *)
+(* Byzantine replicas have no state: every message that they can sign is   *)
+(* always available. They prepare and commit every batch. A Byzantine      *)
+(* primary equivocates, and builds its NEWVIEW from any Q VIEWCHANGEs. A   *)
+(* Byzantine VIEWCHANGE reports any existing certificate, or none.         *)
 (*                                                                         *)
-(* published is the paper's consensus without a change of views: MaxView   *)
-(*   is 0, and a primary that lies stops everything.                       *)
-(* repaired: the new primary proposes what the highest certificate of Q    *)
-(*   VIEWCHANGEs says, and all check that.                                 *)
-(* noPreparedCarry: a new primary ignores the certificates.                *)
-(* anyCert: it takes any certificate there is, not the highest one.        *)
-(* noSignatures: nobody checks the signatures of the commands of a batch.  *)
+(* A plan is the content of a NEWVIEW: the batch for each slot, or Free.   *)
 (*                                                                         *)
-(* Bounds: the views 0 to MaxView, the slots 1 to MaxSlot, the batches.    *)
+(* Variants:                                                               *)
+(* - published: the Nocturne paper's consensus, which has no view change.  *)
+(*   A silent primary blocks it for ever.                                  *)
+(* - repaired: a new primary proposes the batch of the highest prepared    *)
+(*   certificate in Q VIEWCHANGEs, and the backups verify that.            *)
+(* - noPreparedCarry: a new primary ignores the certificates.              *)
+(* - anyCert: a new primary uses any certificate instead of the highest.   *)
+(* - noSignatures: replicas do not verify the clients' signatures.         *)
 (***************************************************************************)
 EXTENDS Integers, FiniteSets
 
 CONSTANTS
     N,           \* the number of replicas, 0 to N - 1
-    F,           \* for how many liars the protocol is made
-    Q,           \* the quorum
-    Byz,         \* the replicas that lie
-    Forgetful,   \* those that vote before they write it down, so that a crash makes them forget
+    F,           \* the number of Byzantine replicas that the protocol tolerates
+    Q,           \* the quorum size
+    Byz,         \* the Byzantine replicas
+    Forgetful,   \* the replicas without a write-ahead log; a crash erases their votes
     MaxView,     \* the last view
     MaxSlot,     \* the last slot
-    Batches,     \* all batches, forged ones with them
-    Submitted,   \* those whose commands clients have signed
-    Null, Free,  \* the empty batch, and no batch at all
+    Batches,     \* all batches, including forged ones
+    Submitted,   \* the batches that clients have signed
+    Null, Free,  \* the empty batch; the marker of a slot that a NEWVIEW leaves open
     Variant      \* "published", "repaired", "noPreparedCarry", "anyCert" or "noSignatures"
 
 ASSUME /\ {N, F, Q, MaxView, MaxSlot} \subseteq Nat
@@ -53,11 +51,11 @@ ASSUME /\ {N, F, Q, MaxView, MaxSlot} \subseteq Nat
        /\ Variant = "published" => MaxView = 0
 
 VARIABLES
-    view,     \* the view of a replica
-    active,   \* whether it has the NEWVIEW of this view
-    vote,     \* what it has prepared, or proposed as a primary, in a view and a slot
-    commit,   \* what it has sent a COMMIT for
-    newView   \* what a correct primary has started a view with; {} before
+    view,    \* per replica: its view
+    active,  \* per replica: whether it has accepted the NEWVIEW of its view
+    vote,    \* per replica, view and slot: the batches in its PREPREPARE or PREPARE
+    commit,  \* per replica, view and slot: the batches in its COMMIT
+    newView  \* per view: the plan that a correct primary has sent, or {}
 
 vars == <<view, active, vote, commit, newView>>
 
@@ -86,7 +84,7 @@ Init ==
     /\ newView = [v \in Views |-> {}]
 
 ---------------------------------------------------------------------------
-(* Certificates. A liar's signature is in each that can do with it. *)
+(* Certificates. Byzantine replicas sign every certificate. *)
 
 Enough(replicas) == Cardinality(replicas) + Cardinality(Byz) >= Q
 
@@ -96,7 +94,8 @@ PreparedCert(v, k, d) ==
 
 CommitCert(v, k, d) == Enough({r \in Correct : d \in commit[r][v][k]})
 
-(* The certificates of a slot that a correct replica shows in its VIEWCHANGE to v, and those that a liar can show. *)
+(* The certificates for slot k in a VIEWCHANGE for view v: Shown by correct replica r, and *)
+(* CanBeShown by a Byzantine replica.                                                      *)
 Shown(r, v, k) ==
     IF r \in Forgetful THEN {} ELSE {c \in (0..(v - 1)) \X Votes : c[2] \in commit[r][c[1]][k]}
 
@@ -104,14 +103,14 @@ CanBeShown(v, k) == {c \in (0..(v - 1)) \X Votes : PreparedCert(c[1], k, c[2])}
 
 Highest(certs) == {c \in certs : \A e \in certs : e[1] <= c[1]}
 
-(* What a NEWVIEW with these certificates of every slot proposes; the slots after all certificates are free. *)
+(* Whether `certs` justify `plan`. Gaps get the empty batch, and later slots stay free. *)
 Follows(plan, certs) ==
     \A k \in Slots :
         IF certs[k] # {}
         THEN \E c \in IF Variant = "anyCert" THEN certs[k] ELSE Highest(certs[k]) : plan[k] = c[2]
         ELSE plan[k] = IF \E j \in Slots : j > k /\ certs[j] # {} THEN Null ELSE Free
 
-(* All that a view may be started with: by Q VIEWCHANGEs, of correct replicas that have come so far, and of liars. *)
+(* The choices of certificates that Byzantine replicas can report for view v. *)
 Claims(v) ==
     {claim \in [Slots -> SUBSET (UNION {CanBeShown(v, k) : k \in Slots})] :
         \A k \in Slots : claim[k] \subseteq CanBeShown(v, k) /\ Cardinality(claim[k]) <= IF Byz = {} THEN 0 ELSE 1}
@@ -126,7 +125,7 @@ PossiblePlans(v) ==
 ---------------------------------------------------------------------------
 (* The steps of a correct replica. *)
 
-(* Takes up the work of its view, and votes for all that this is started with. *)
+(* Replica r enters its view, and votes for the proposals of the NEWVIEW. *)
 Enter(r, plan) ==
     /\ active' = [active EXCEPT ![r] = TRUE]
     /\ vote' = [vote EXCEPT ![r][view[r]] =
@@ -147,13 +146,13 @@ FollowNewView(r) ==
     /\ \E plan \in IF Primary(view[r]) \in Byz THEN PossiblePlans(view[r]) ELSE newView[view[r]] : Enter(r, plan)
     /\ UNCHANGED newView
 
-(* What may be proposed in a slot that is free: by a correct primary, which has chosen, or by a liar. *)
+(* The batches that r may vote for in a free slot. A backup must follow a correct primary. *)
 Proposals(r, v, k) ==
     IF r = Primary(v) \/ Primary(v) \in Byz
     THEN IF Variant = "noSignatures" THEN Batches ELSE Submitted
     ELSE vote[Primary(v)][v][k]
 
-(* A primary that does this sends a PREPREPARE, and a backup a PREPARE. *)
+(* The primary sends a PREPREPARE, or a backup sends a PREPARE. *)
 Vote(r, k) ==
     LET v == view[r]
     IN /\ active[r]
@@ -175,14 +174,14 @@ Commit(r, k) ==
             /\ commit' = [commit EXCEPT ![r][v][k] = @ \cup {d}]
        /\ UNCHANGED <<view, active, vote, newView>>
 
-(* Gives up its view, and says so in a VIEWCHANGE: at any time, as nothing is said of clocks. *)
+(* Replica r sends a VIEWCHANGE. There are no clocks, so this can happen at any time. *)
 Timeout(r) ==
     /\ view[r] < MaxView
     /\ view' = [view EXCEPT ![r] = @ + 1]
     /\ active' = [active EXCEPT ![r] = FALSE]
     /\ UNCHANGED <<vote, commit, newView>>
 
-(* Crashes and comes back without its log. *)
+(* Replica r crashes, and restarts in view 0 without its log. *)
 Forget(r) ==
     /\ r \in Forgetful
     /\ view[r] > 0
@@ -197,7 +196,8 @@ Step(r) ==
 
 Next == \E r \in Correct : Step(r) \/ Timeout(r) \/ Forget(r)
 
-(* A step for which no message of a liar is needed, as a liar may send none. *)
+(* A step that needs no Byzantine message. Only such steps are fair, because Byzantine replicas *)
+(* may stay silent.                                                                             *)
 Unaided(r) ==
     LET v == view[r]
     IN /\ Primary(v) \notin Byz
@@ -214,10 +214,10 @@ Ordered(k) == {d \in Votes : \E v \in Views : CommitCert(v, k, d)}
 (* No two batches are ordered at one slot. *)
 Agreement == \A k \in Slots : Cardinality(Ordered(k)) <= 1
 
-(* What is ordered was submitted, or is the empty batch. *)
+(* Every ordered batch was submitted, or is the empty batch. *)
 Validity == \A k \in Slots : Ordered(k) \subseteq Submitted \cup {Null}
 
-(* There is one certificate at most for a slot in a view: why the highest one is enough. *)
+(* Each view and slot has at most one prepared batch, so the highest certificate is unique. *)
 CertUnique ==
     \A v \in Views, k \in Slots : Cardinality({d \in Votes : PreparedCert(v, k, d)}) <= 1
 
@@ -228,19 +228,20 @@ QuorumIntersection ==
 
 ViewMonotone == [][\A r \in Correct : view'[r] >= view[r]]_vars
 
-(* Ordered even if no liar ever sends anything. *)
+(* Correct replicas alone form a commit certificate for batch d in slot k. *)
 OrderedByCorrect(k, d) == \E v \in Views : Cardinality({r \in Correct : d \in commit[r][v][k]}) >= Q
 
-(* What is submitted is ordered in the end: if the last primary is correct, and there is a slot for each batch. *)
+(* Every submitted batch is eventually ordered. This needs a correct last primary, and a slot for *)
+(* each batch.                                                                                    *)
 L1 == \A d \in Submitted : <>(\E k \in Slots : OrderedByCorrect(k, d))
 
-(* Every slot gets its batch, if the last primary is correct. *)
+(* Every slot is eventually ordered. This needs a correct last primary. *)
 AllOrdered == <>(\A k \in Slots : \E d \in Votes : OrderedByCorrect(k, d))
 
 (***************************************************************************)
-(* L1 with a bound, without a clock: once the views have settled, every    *)
-(* step brings the end nearer. Remaining is at most                        *)
-(* 1 + |Correct| * (1 + 2 * MaxSlot).                                      *)
+(* L1t is a bounded form of L1 that needs no clock: once all replicas are  *)
+(* in the last view, every step decreases Remaining. Remaining is at most  *)
+(* 1 + Cardinality(Correct) * (1 + 2 * MaxSlot).                           *)
 (***************************************************************************)
 Settled == \A r \in Correct : view[r] = MaxView
 
@@ -251,7 +252,7 @@ Remaining ==
 
 L1t == [][Settled => Remaining' < Remaining]_vars
 
-(* For witnesses. *)
+(* Witnesses: a violation shows that the situation is reachable, and guards against vacuity. *)
 NeverOrderedAfterChange == ~\E k \in Slots, d \in Votes : CommitCert(MaxView, k, d)
 NeverCarried == ~\E v \in 1..MaxView, plan \in Plans : plan \in newView[v] /\ \E k \in Slots : plan[k] # Free
 NeverNull == \A k \in Slots : Null \notin Ordered(k)

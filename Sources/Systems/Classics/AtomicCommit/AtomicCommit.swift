@@ -3,28 +3,21 @@ import Diagnostics
 public import Machine
 public import TemporalLogic
 
-/// Two-phase commit among nodes: resource managers that prepare or abort, and a coordinator that commits once all are
-/// prepared, or aborts.
+/// Two-phase commit, written as nodes. Each resource manager prepares or aborts. The coordinator
+/// may commit once all have prepared.
 ///
-/// Nothing in it takes time: each decision is a timer that may run out at any time, so that the explorer of all runs
-/// tries it in every state.
+/// Each decision is triggered by a timer, so the model checker tries it in every state.
 ///
 /// - Source: Gray and Lamport, *Consensus on transaction commit* (TODS 31, 2006), §3.
 public enum AtomicCommit: System {
-  /// What managers and coordinator send.
   public typealias Message = CommitMessage
-  /// The one timer.
   public typealias Timer = CommitTimer
-  /// Nothing is stored.
   public typealias Record = Unused
-  /// What a manager ends with.
   public typealias Fact = CommitFact
 
-  /// A cluster of managers, and the coordinator after them.
+  /// Creates the resource managers, followed by the coordinator.
   ///
-  /// - Parameters:
-  ///   - managers: How many.
-  ///   - preparedNeeded: Of how many managers the coordinator must know that they are prepared; nil for all.
+  /// `preparedNeeded` is the number of PREPARED votes required to commit; nil requires all.
   public static func cluster(
     managers: Int, preparedNeeded: Int? = nil
   ) -> Cluster<CommitNode> {
@@ -40,51 +33,42 @@ public enum AtomicCommit: System {
       } + [.init(group: "coordinator", index: 0, node: coordinator)])
   }
 
-  /// What is judged of it.
   public static let properties = PropertyBook<CommitProjection>(
     SourceText(
       name: "AtomicCommit.properties",
       text: """
-        /// No manager commits where another one aborts.
+        /// No manager commits if another one aborts.
         property Consistent = G !((exists m: committed(m)) & (exists m: aborted(m)))
-        /// Whoever begins ends with a commit or an abort.
+        /// Every manager that starts eventually commits or aborts.
         property Settled = forall m: G (began(m) -> F (committed(m) | aborted(m)))
         """)
   ).all
 }
 
-/// What is sent in two-phase commit.
+/// The messages of two-phase commit.
 @Labelled("PREPARED", "COMMIT", "ABORT")
 @frozen
 public enum CommitMessage: UInt8, Labelled, CaseIterable {
-  /// A manager is prepared.
   case prepared
-  /// The coordinator commits, and aborts.
   case commit, abort
 }
 
-/// The timer after which a manager, or the coordinator, makes up its mind.
+/// The timer that makes a manager or the coordinator decide.
 @frozen
 public enum CommitTimer: UInt8, Labelled, CaseIterable {
-  /// The only one.
   case decide
 
-  /// One name.
   public static let labels = ["decide"]
-  /// Always 0.
   public var label: UInt8 { rawValue }
 }
 
-/// What properties of two-phase commit speak of.
+/// The events that the properties of two-phase commit observe. Each holds a manager's index.
 @Canonical
 @Labelled
 @frozen
 public enum CommitFact: Labelled {
-  /// A manager works on the transaction.
   case began(UInt16)
-  /// A manager has committed.
   case committed(UInt16)
-  /// A manager has aborted.
   case aborted(UInt16)
 
   var manager: UInt16 {
@@ -94,25 +78,22 @@ public enum CommitFact: Labelled {
   }
 }
 
-/// What the facts of two-phase commit mean in propositions.
+/// Maps each ``CommitFact`` to the proposition of the same name.
 public struct CommitProjection: FactProjection {
-  /// The propositions, by the labels of facts.
+  /// The propositions, in the order of the cases of ``CommitFact``.
   public static let schema = FactSchema([
     Proposition("began", [.init("manager", .number)], "A manager works on the transaction."),
     Proposition("committed", [.init("manager", .number)], "A manager has committed."),
     Proposition("aborted", [.init("manager", .number)], "A manager has aborted."),
   ])
 
-  /// Before the first fact.
   public init() {}
 
-  /// Tells what a fact means.
   public mutating func tell(
     _ fact: CommitFact, _ change: FactChange, at moment: Moment, _ base: inout FactBase
   ) {
     base.tell(Int(fact.label), FactValues(UInt64(fact.manager)))
   }
 
-  /// Keeps nothing.
   public func encodeState(into writer: inout CanonicalWriter) -> Bool { true }
 }

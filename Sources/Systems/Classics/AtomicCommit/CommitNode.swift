@@ -5,24 +5,19 @@ public import Machine
 /// A participant of two-phase commit.
 @Canonical
 public enum CommitNode: Node, Forging {
-  /// The system.
   public typealias S = AtomicCommit
 
   /// A resource manager.
   @Canonical
   public struct Manager: Canonical {
-    /// How far a manager has come.
+    /// The phase of a resource manager.
     public enum State: UInt8, Canonical, CaseIterable, Sendable {
-      /// It works on the transaction.
       case working
-      /// It has told the coordinator that it can commit.
       case prepared
-      /// It has committed, and aborted.
       case committed, aborted
     }
 
     let coordinator: NodeID
-    /// How far it has come.
     public private(set) var state = State.working
 
     mutating func step(
@@ -33,44 +28,41 @@ public enum CommitNode: Node, Forging {
         context.setTimer(.decide, after: .milliseconds(10))
         context.observe(.began(context.me.index), .latch)
       case .timerFired: if state == .working { decide(&context) }
-      case .received(.commit, _): end(.committed, &context)
-      case .received(.abort, _): end(.aborted, &context)
-      case .received(.prepared, _), .stored, .storeFailed: break  // None of its business.
+      case .received(.commit, _): finish(.committed, &context)
+      case .received(.abort, _): finish(.aborted, &context)
+      case .received(.prepared, _), .stored, .storeFailed: break
       }
     }
 
-    /// Prepares, or aborts of its own accord.
+    /// Chooses nondeterministically between preparing and aborting.
     private mutating func decide(_ context: inout Context<AtomicCommit>) {
-      if context.choose(2) == 1 { return end(.aborted, &context) }
+      if context.choose(2) == 1 { return finish(.aborted, &context) }
       state = .prepared
       context.send(.prepared, to: coordinator)
     }
 
-    private mutating func end(_ end: State, _ context: inout Context<AtomicCommit>) {
-      if state == end { return }
+    private mutating func finish(_ outcome: State, _ context: inout Context<AtomicCommit>) {
+      if state == outcome { return }
       if state == .working { context.cancelTimer(.decide) }
-      state = end
+      state = outcome
       let me = context.me.index
-      context.observe(end == .committed ? .committed(me) : .aborted(me), .latch)
+      context.observe(outcome == .committed ? .committed(me) : .aborted(me), .latch)
     }
   }
 
-  /// The coordinator.
+  /// The transaction coordinator.
   @Canonical
   public struct Coordinator: Canonical {
-    /// What a coordinator has made up its mind to do.
+    /// The coordinator's decision.
     public enum State: UInt8, Canonical, CaseIterable, Sendable {
-      /// It waits.
       case undecided
-      /// It has told all managers so.
       case committed, aborted
     }
 
     let managers: NodeSet
     let needed: UInt16
-    /// What it has made up its mind to do.
     public private(set) var state = State.undecided
-    /// Of whom it knows that they are prepared.
+    /// The managers whose PREPARED has arrived.
     public private(set) var prepared = NodeSet()
 
     mutating func step(
@@ -84,17 +76,14 @@ public enum CommitNode: Node, Forging {
         let mayCommit = prepared.count >= Int(needed)
         state = mayCommit && context.choose(2) == 0 ? .committed : .aborted
         context.broadcast(state == .committed ? .commit : .abort, to: managers)
-      case .received(.commit, _), .received(.abort, _), .stored, .storeFailed: break  // Its own.
+      case .received(.commit, _), .received(.abort, _), .stored, .storeFailed: break
       }
     }
   }
 
-  /// A resource manager.
   case manager(Manager)
-  /// The coordinator.
   case coordinator(Coordinator)
 
-  /// Takes one input.
   public mutating func step(
     _ input: Input<AtomicCommit>, _ context: inout Context<AtomicCommit>
   ) {

@@ -1,38 +1,32 @@
 public import ModelChecking
 
-/// Paxos with three acceptors, three ballots and two values, messages as a set.
+/// Single-decree Paxos with three acceptors and two values. The network is a set of messages.
 ///
 /// - Source: Lamport, *Paxos made simple* (2001); the module `Paxos` of the TLA+ examples.
 @frozen
 public struct Paxos: CompiledModel {
   @usableFromInline static var acceptors: Int { 3 }
-  /// How many ballots there are, 3 at most.
+  /// The number of ballots, from 1 to 3.
   public let ballots: Int
-  /// How many promises a ballot needs before it proposes; 2, unless it is a mutant.
+  /// The size of a phase 1 quorum. A value below 2 is a planted bug.
   public let promisesNeeded: Int
 
-  /// Paxos with so many ballots.
-  ///
-  /// - Parameters:
-  ///   - ballots: From 1 to 3.
-  ///   - promisesNeeded: How many promises a ballot needs; a majority unless said.
   public init(ballots: Int = 3, promisesNeeded: Int = 2) {
     precondition((1...3).contains(ballots), "\(ballots) ballots")
     (self.ballots, self.promisesNeeded) = (ballots, promisesNeeded)
   }
 
-  // Word 0: of each acceptor the highest ballot it answered (2 bits), and ballot and value of its last vote (2 bits
-  // each; 0 is none). Word 1: ballots begun (3 bits), their proposals (2 bits each, from bit 3), and votes (2 bits for
-  // each acceptor and ballot, from bit 9). Words 2 and 3: promises, 5 bits for each acceptor and ballot: whether it was
-  // made, and ballot and value of the last vote.
-  /// Five words.
+  // State layout (0 means no ballot or no value):
+  // - Word 0, per acceptor: the highest ballot answered, and the ballot and value of its last vote,
+  //   2 bits each.
+  // - Word 1: the started ballots (bits 0–2), their proposals (2 bits each, from bit 3), and the
+  //   votes (2 bits per acceptor and ballot, from bit 9).
+  // - Words 2–4, one per acceptor, 5 bits per ballot: whether it promised, and the ballot and value
+  //   of the vote that the promise reports.
   @inlinable public var width: Int { 5 }
-  /// To begin a ballot, to propose in it, and to answer the one and the other.
   public var actions: [String] { ["begin", "propose", "promise", "vote"] }
-  /// Whether one value at most is chosen, and whether one is.
   public var propositions: [String] { ["agreed", "chosen"] }
 
-  /// Its properties.
   public var properties: [ModelProperty] {
     [
       ModelProperty("Agreement", .always, "agreed", about: "no two values are chosen"),
@@ -40,7 +34,6 @@ public struct Paxos: CompiledModel {
     ]
   }
 
-  /// Nothing was sent.
   public func appendInitialStates(to buffer: inout SuccessorBuffer) {
     buffer.emit(0, [0, 0, 0, 0, 0])
   }
@@ -55,7 +48,6 @@ public struct Paxos: CompiledModel {
     row[1] >> UInt32(3 + 2 * ballot) & 3
   }
 
-  /// What can be begun, proposed and answered.
   @inlinable
   public func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     for ballot in 0..<ballots {
@@ -65,12 +57,12 @@ public struct Paxos: CompiledModel {
           buffer.emit(1, copying: row) { $0[1] |= value << UInt32(3 + 2 * ballot) }
         }
       }
-      for acceptor in 0..<Self.acceptors { appendAnswers(of: row, acceptor, ballot, &buffer) }
+      for acceptor in 0..<Self.acceptors { appendAcceptorSteps(of: row, acceptor, ballot, &buffer) }
     }
   }
 
   @inlinable
-  func appendAnswers(
+  func appendAcceptorSteps(
     of row: Span<UInt32>, _ acceptor: Int, _ ballot: Int, _ buffer: inout SuccessorBuffer
   ) {
     let shift = UInt32(6 * acceptor)
@@ -86,13 +78,13 @@ public struct Paxos: CompiledModel {
     if value != 0, own & 3 <= number {
       buffer.emit(3, copying: row) {
         $0[0] = $0[0] & ~(63 << shift) | (number | number << 2 | value << 4) << shift
-        let place = UInt32(9 + 2 * (3 * acceptor + ballot))
-        $0[1] = $0[1] & ~(3 << place) | value << place
+        let offset = UInt32(9 + 2 * (3 * acceptor + ballot))
+        $0[1] = $0[1] & ~(3 << offset) | value << offset
       }
     }
   }
 
-  /// Whether some quorum has promised, and the latest vote among its promises, if there is one, is for the value.
+  /// Whether some quorum has promised, and reports either no vote or `value` as its latest vote.
   @inlinable
   func mayPropose(_ row: Span<UInt32>, _ ballot: Int, _ value: UInt32) -> Bool {
     for quorum in 0..<8 where quorum.nonzeroBitCount == promisesNeeded {
@@ -107,7 +99,6 @@ public struct Paxos: CompiledModel {
     return false
   }
 
-  /// What is chosen.
   @inlinable
   public func letter(of row: Span<UInt32>) -> UInt64 {
     var chosen: [Bool] = [false, false]
@@ -122,7 +113,6 @@ public struct Paxos: CompiledModel {
     return (chosen[0] && chosen[1] ? 0 : 1) | (chosen[0] || chosen[1] ? 2 : 0)
   }
 
-  /// The acceptors' states, and what was sent in each ballot.
   public func variables(of row: Span<UInt32>) -> [ModelVariable] {
     let acceptors = (0..<Self.acceptors).map { acceptor in
       let own = row[0] >> UInt32(6 * acceptor)

@@ -6,12 +6,11 @@ import TemporalLogic
 /// - Source: Peterson, *Myths about the mutual exclusion problem* (IPL 12, 1981).
 @frozen
 public struct Peterson: CompiledModel {
-  /// Whether it is a mutant that does not wait for its turn.
+  /// A planted bug: a process enters the critical section without waiting for its turn.
   public let isImpatient: Bool
-  /// A process that is not in its remainder goes on if it can, if it is owed.
+  /// Weak fairness for each process that has left its non-critical section.
   public let fairness: [ActionFairness]
 
-  /// Two processes.
   public init(isImpatient: Bool = false, isFair: Bool = true) {
     self.isImpatient = isImpatient
     fairness =
@@ -23,19 +22,17 @@ public struct Peterson: CompiledModel {
       : []
   }
 
-  // Word 0 and 1: where each process is (0 remainder, 1 wants, 2 waits, 3 critical); word 2: whose turn it is.
-  /// Three words.
+  // State layout: words 0 and 1 are the program counters (0 remainder, 1 wants, 2 waits, 3
+  // critical). Word 2 is `turn`.
   @inlinable public var width: Int { 3 }
-  /// To want, which nobody has to, and to go on, of each process.
   public var actions: [String] { ["want 0", "go 0", "want 1", "go 1"] }
-  /// Who wants or waits to enter, and who is inside.
   public var propositions: [String] { ["wants0", "wants1", "critical0", "critical1"] }
 
-  /// Its properties.
   public var properties: [ModelProperty] {
     [
       ModelProperty(
-        "Exclusion", .always, "!(critical0 & critical1)", about: "never are both inside"),
+        "Exclusion", .always, "!(critical0 & critical1)",
+        about: "the processes are never both in the critical section"),
       ModelProperty("Enters", .sometimes, "critical0", about: "a process can enter"),
       ModelProperty(
         "Served", .temporal, "G (wants0 -> F critical0) & G (wants1 -> F critical1)",
@@ -43,10 +40,8 @@ public struct Peterson: CompiledModel {
     ]
   }
 
-  /// Both are in their remainder.
   public func appendInitialStates(to buffer: inout SuccessorBuffer) { buffer.emit(0, [0, 0, 0]) }
 
-  /// What each process can do.
   @inlinable
   public func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     for process in 0..<2 {
@@ -66,7 +61,6 @@ public struct Peterson: CompiledModel {
     }
   }
 
-  /// Who wants what, and who is where.
   @inlinable
   public func letter(of row: Span<UInt32>) -> UInt64 {
     var letter: UInt64 = 0
@@ -77,7 +71,6 @@ public struct Peterson: CompiledModel {
     return letter
   }
 
-  /// Where both are, and whose turn it is.
   public func variables(of row: Span<UInt32>) -> [ModelVariable] {
     let names = ["remainder", "wants", "waits", "critical"]
     return (0..<2).map { ModelVariable("process \($0)", names[Int(row[$0])]) }

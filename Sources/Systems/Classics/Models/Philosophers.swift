@@ -1,30 +1,23 @@
 public import ModelChecking
 public import TemporalLogic
 
-/// Philosophers who take the fork on their left, then the one on their right, and put both back after they ate. The
-/// last one may be left-handed, so that nobody waits for ever; otherwise all of them may hold one fork each, and are stuck.
+/// The dining philosophers. Each takes the left fork, then the right fork, eats, and releases both.
 ///
 /// - Source: Dijkstra, *Hierarchical ordering of sequential processes* (Acta Informatica 1, 1971).
 @frozen
 public struct Philosophers: CompiledModel {
-  /// How many there are.
+  /// The number of philosophers, from 2 to 16.
   public let seats: Int
-  /// Whether the last one takes the fork on her right first.
+  /// Whether the last philosopher takes the forks in the opposite order, which prevents deadlock.
   public var isLastLeftHanded = true
-  /// What is owed to each.
   public private(set) var fairness: [ActionFairness] = []
 
-  /// Philosophers to whom nothing is owed.
-  ///
-  /// - Parameters:
-  ///   - seats: How many, from 2 to 16.
-  ///   - isLastLeftHanded: Whether the last one takes the fork on her right first.
   public init(seats: Int, isLastLeftHanded: Bool = true) {
     precondition((2...16).contains(seats), "\(seats) seats")
     (self.seats, self.isLastLeftHanded) = (seats, isLastLeftHanded)
   }
 
-  /// The same, where each philosopher goes on if she can.
+  /// Returns the model with a fairness constraint for each philosopher.
   public func fair(_ strength: Fairness.Strength) -> Philosophers {
     var fair = self
     fair.fairness = (0..<seats).map {
@@ -35,41 +28,38 @@ public struct Philosophers: CompiledModel {
     return fair
   }
 
-  // Word 0: two bits for each seat (thinking, one fork, eating); word 1: which forks are taken.
-  /// Two words.
+  // State layout: word 0 has 2 bits per philosopher (thinking, one fork, eating). Word 1 is the set
+  // of taken forks.
   @inlinable public var width: Int { 2 }
-  /// To take each of the two forks, and to put both back, of each.
   public var actions: [String] {
-    (0..<seats).flatMap { seat in ["first", "second", "release"].map { "\($0) \(seat)" } }
+    (0..<seats).flatMap { philosopher in
+      ["first", "second", "release"].map { "\($0) \(philosopher)" }
+    }
   }
-  /// Whether somebody eats, and who.
   public var propositions: [String] { ["eating"] + (0..<seats).map { "eating\($0)" } }
 
-  /// What is said of them.
   public var properties: [ModelProperty] {
     [
       ModelProperty("Eats", .sometimes, "eating0", about: "a philosopher can eat"),
       ModelProperty(
-        "SomebodyEats", .temporal, "G F eating", about: "again and again somebody eats"),
+        "SomebodyEats", .temporal, "G F eating", about: "some philosopher eats infinitely often"),
       ModelProperty(
         "EverybodyEats", .temporal,
         (0..<seats).map { "G F eating\($0)" }.joined(separator: " & "),
-        about: "again and again each of them eats"),
+        about: "every philosopher eats infinitely often"),
     ]
   }
 
-  /// Everybody thinks.
   public func appendInitialStates(to buffer: inout SuccessorBuffer) { buffer.emit(0, [0, 0]) }
 
-  /// What each philosopher can do.
   @inlinable
   public func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
-    for seat in 0..<UInt32(seats) {
-      let next = seat + 1 == UInt32(seats) ? 0 : seat + 1
+    for philosopher in 0..<UInt32(seats) {
+      let next = philosopher + 1 == UInt32(seats) ? 0 : philosopher + 1
       let isLeftHanded = isLastLeftHanded && next == 0
-      let (first, second) = isLeftHanded ? (next, seat) : (seat, next)
-      let shift = 2 * seat
-      let action = 3 * Int(seat)
+      let (first, second) = isLeftHanded ? (next, philosopher) : (philosopher, next)
+      let shift = 2 * philosopher
+      let action = 3 * Int(philosopher)
       switch row[0] >> shift & 3 {
       case 0 where row[1] >> first & 1 == 0:
         buffer.emit(action, copying: row) {
@@ -91,17 +81,16 @@ public struct Philosophers: CompiledModel {
     }
   }
 
-  /// Who eats.
   @inlinable
   public func letter(of row: Span<UInt32>) -> UInt64 {
     var letter: UInt64 = 0
-    for seat in 0..<UInt64(seats) where row[0] >> UInt32(2 * seat) & 3 == 2 {
-      letter |= 1 | 1 << (seat + 1)
+    for philosopher in 0..<UInt64(seats) where row[0] >> UInt32(2 * philosopher) & 3 == 2 {
+      letter |= 1 | 1 << (philosopher + 1)
     }
     return letter
   }
 
-  /// A step is owed to whose it is; every step changes something.
+  /// Each philosopher has three actions and one fairness constraint. No action stutters.
   @inlinable
   public func demands(
     ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
@@ -109,7 +98,6 @@ public struct Philosophers: CompiledModel {
     fairness.isEmpty ? 0 : 1 << UInt64(action / 3)
   }
 
-  /// What each philosopher does, and which forks are taken.
   public func variables(of row: Span<UInt32>) -> [ModelVariable] {
     let names = ["thinks", "has one fork", "eats"]
     let taken = (0..<seats).filter { row[1] >> UInt32($0) & 1 == 1 }.map(String.init)

@@ -1,31 +1,24 @@
 public import ModelChecking
 import TemporalLogic
 
-/// Dijkstra's ring of machines, which from whatever state it begins in comes to have one token, and to pass it on.
+/// Dijkstra's self-stabilising token ring: from any state, it converges to one circulating token.
 ///
-/// Machine 0 has a token if its value is that of the last machine, and then counts up; every other one if its value is not
-/// that of the machine before it, and then takes that value.
+/// Machine 0 has a token if its value equals the last machine's, and then increments its value. Any
+/// other machine has a token if its value differs from its predecessor's, and then copies that
+/// value.
 ///
-/// - Source: Dijkstra, *Self-stabilizing systems in spite of distributed control* (CACM 17, 1974), the solution with
-///   k-state machines.
+/// - Source: Dijkstra, *Self-stabilizing systems in spite of distributed control* (CACM 17, 1974),
+///   the solution with k-state machines.
 @frozen
 public struct TokenRing: CompiledModel {
-  /// How many machines there are.
+  /// The number of machines, from 2 to 16. The state has one word per machine.
   public let machines: Int
-  /// How many values each of them can have.
+  /// The number of states per machine, Dijkstra's K. Defaults to `machines`.
   public let values: Int
-  /// Whether machine 0 is the one that is different; not so in a mutant.
+  /// Whether machine 0, Dijkstra's "bottom machine", has its special rule. False is a planted bug.
   public let hasBottom: Bool
-  /// Some machine goes on if one can.
   public let fairness: [ActionFairness]
 
-  /// A ring.
-  ///
-  /// - Parameters:
-  ///   - machines: How many, from 2 to 16.
-  ///   - values: How many values each can have; as many as machines unless said.
-  ///   - hasBottom: Whether machine 0 follows its own rule.
-  ///   - isFair: Whether some machine goes on if one can.
   public init(machines: Int, values: Int? = nil, hasBottom: Bool = true, isFair: Bool = true) {
     precondition((2...16).contains(machines), "\(machines) machines")
     (self.machines, self.values, self.hasBottom) = (machines, values ?? machines, hasBottom)
@@ -33,17 +26,12 @@ public struct TokenRing: CompiledModel {
       isFair ? [ActionFairness(.weak("WF ring"), actions: Array(0..<machines))] : []
   }
 
-  // A word for each machine: its value.
-  /// A word for each machine.
   @inlinable public var width: Int { machines }
-  /// The step of each machine.
   public var actions: [String] { (0..<machines).map { "pass \($0)" } }
-  /// Whether there is a token, whether there is one only, and who has one.
   public var propositions: [String] {
     ["someToken", "oneToken"] + (0..<machines).map { "token\($0)" }
   }
 
-  /// Its properties.
   public var properties: [ModelProperty] {
     [
       ModelProperty("SomeToken", .always, "someToken", about: "there is a token"),
@@ -53,16 +41,16 @@ public struct TokenRing: CompiledModel {
       ModelProperty(
         "Circulates", .temporal,
         (0..<machines).map { "G F token\($0)" }.joined(separator: " & "),
-        about: "again and again each machine has a token"),
+        about: "every machine has a token infinitely often"),
     ]
   }
 
-  /// All that there are.
+  /// Every assignment of values is an initial state.
   public func appendInitialStates(to buffer: inout SuccessorBuffer) {
     var row = [UInt32](repeating: 0, count: machines)
     while true {
       buffer.emit(0, row)
-      // The next one, as a number whose first digit counts least.
+      // Increment the row as a little-endian number in base `values`.
       var digit = 0
       while digit < machines, row[digit] == UInt32(values - 1) {
         row[digit] = 0
@@ -79,7 +67,6 @@ public struct TokenRing: CompiledModel {
     return machine == 0 && hasBottom ? row[0] == before : row[machine] != before
   }
 
-  /// What each machine with a token can do.
   @inlinable
   public func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     for machine in 0..<machines where hasToken(machine, row) {
@@ -92,7 +79,6 @@ public struct TokenRing: CompiledModel {
     }
   }
 
-  /// Who has a token.
   @inlinable
   public func letter(of row: Span<UInt32>) -> UInt64 {
     var tokens: UInt64 = 0
@@ -100,7 +86,6 @@ public struct TokenRing: CompiledModel {
     return (tokens == 0 ? 0 : 1) | (tokens.nonzeroBitCount == 1 ? 2 : 0) | tokens << 2
   }
 
-  /// The values, and who has a token.
   public func variables(of row: Span<UInt32>) -> [ModelVariable] {
     let tokens = (0..<machines).filter { hasToken($0, row) }.map(String.init)
     return (0..<machines).map { ModelVariable("machine \($0)", "\(row[$0])") }

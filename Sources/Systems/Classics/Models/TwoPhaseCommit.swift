@@ -1,27 +1,19 @@
 public import ModelChecking
 import TemporalLogic
 
-/// Two-phase commit with a set of messages, which stay.
+/// Two-phase commit. The network is a set, so a message can be received any number of times.
 ///
-/// - Source: Gray and Lamport, *Consensus on transaction commit* (TODS 31, 2006), module `TwoPhase`.
+/// - Source: Gray and Lamport, *Consensus on transaction commit* (TODS 31, 2006), module
+///   `TwoPhase`.
 @frozen
 public struct TwoPhaseCommit: CompiledModel {
-  /// How many managers there are, 10 at most.
+  /// The number of resource managers, from 1 to 10.
   public let managers: Int
-  /// How many managers must have prepared before the coordinator commits; all, unless it is a mutant.
+  /// The number of PREPARED votes required to commit. Fewer than `managers` is a planted bug.
   public let preparedNeeded: Int
-  /// What runs owe to the coordinator and to each manager.
   public let fairness: [ActionFairness]
-  /// Whether it says that managers are interchangeable.
   public let hasSymmetry: Bool
 
-  /// A coordinator and some managers.
-  ///
-  /// - Parameters:
-  ///   - managers: How many, from 1 to 10.
-  ///   - preparedNeeded: How many must have prepared before the coordinator commits; all unless said.
-  ///   - isFair: Whether each of them goes on if it can.
-  ///   - isSymmetric: Whether it says that managers are interchangeable.
   public init(
     managers: Int, preparedNeeded: Int? = nil, isFair: Bool = true, isSymmetric: Bool = false
   ) {
@@ -29,38 +21,33 @@ public struct TwoPhaseCommit: CompiledModel {
     self.managers = managers
     self.preparedNeeded = preparedNeeded ?? managers
     hasSymmetry = isSymmetric
-    fairness = isFair ? CommitFairness.demands(managers: managers) : []
+    fairness = isFair ? TwoPhaseCommitShared.fairnessConstraints(managers: managers) : []
   }
 
-  // Word 0: two bits for each manager (working, prepared, committed, aborted), from bit 20 on the coordinator's (init,
-  // committed, aborted), from bit 22 whether `commit` and `abort` were sent. Word 1: who is known to have prepared, and
-  // from bit 16 on who said so.
-  /// Two words.
+  // State layout:
+  // - Word 0: 2 bits per manager (working, prepared, committed, aborted), the coordinator's state
+  //   (bits 20–21: undecided, committed, aborted), and whether COMMIT (22) and ABORT (23) were
+  //   sent.
+  // - Word 1: the managers whose PREPARED was received (from bit 0) and sent (from bit 16).
   @inlinable public var width: Int { 2 }
 
-  /// Those of the coordinator, then those of each manager.
-  public var actions: [String] { CommitFairness.actions(managers: managers) }
+  public var actions: [String] { TwoPhaseCommitShared.actions(managers: managers) }
 
-  /// Whether nobody contradicts, all have committed, all have aborted, or all have done one of the two.
   public var propositions: [String] { ["consistent", "allCommitted", "allAborted", "settled"] }
 
-  /// Its properties.
   public var properties: [ModelProperty] { Self.properties }
 
-  /// What is said of it, whatever its size.
   static let properties = [
     ModelProperty(
-      "Consistent", .always, "consistent", about: "no manager commits where another one aborts"),
+      "Consistent", .always, "consistent", about: "no manager commits if another one aborts"),
     ModelProperty("AllCommit", .sometimes, "allCommitted", about: "all managers can commit"),
     ModelProperty("AllAbort", .sometimes, "allAborted", about: "all managers can abort"),
     ModelProperty(
       "Settled", .temporal, "F G settled", about: "each manager eventually commits or aborts"),
   ]
 
-  /// Everyone works, and nothing was sent.
   public func appendInitialStates(to buffer: inout SuccessorBuffer) { buffer.emit(0, [0, 0]) }
 
-  /// What the coordinator and the managers can do.
   @inlinable
   public func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     let (states, messages) = (row[0], row[1])
@@ -94,7 +81,6 @@ public struct TwoPhaseCommit: CompiledModel {
     }
   }
 
-  /// What has been decided.
   @inlinable
   public func letter(of row: Span<UInt32>) -> UInt64 {
     let mask: UInt32 = 0x55555 & (1 << (2 * UInt32(managers)) - 1)
@@ -105,19 +91,21 @@ public struct TwoPhaseCommit: CompiledModel {
       | (aborted == mask ? 4 : 0) | (high == mask ? 8 : 0)
   }
 
-  /// Puts the managers in the order of what they and the messages tell of them.
+  /// Symmetry reduction: sorts the managers.
   public func canonicalise(_ row: inout MutableSpan<UInt32>) {
-    // A key of each manager: its state, whether it is known to have prepared, and whether it said so.
+    // A manager's sort key is its state, and whether its PREPARED was received and sent.
     var sorted: UInt64 = 0
     for manager in 0..<UInt32(managers) {
       let key =
         row[0] >> (2 * manager) & 3 | (row[1] >> manager & 1) << 2
         | (row[1] >> (16 + manager) & 1) << 3
-      // The greater keys stand higher, in four bits each.
-      var place: UInt64 = 0
-      while place < UInt64(manager), UInt32(sorted >> (4 * place) & 15) < key { place += 1 }
-      let below = sorted & (1 << (4 * place) - 1)
-      sorted = below | UInt64(key) << (4 * place) | (sorted ^ below) << 4
+      // Insertion sort on 4-bit keys, with the largest key in the highest bits.
+      var position: UInt64 = 0
+      while position < UInt64(manager), UInt32(sorted >> (4 * position) & 15) < key {
+        position += 1
+      }
+      let below = sorted & (1 << (4 * position) - 1)
+      sorted = below | UInt64(key) << (4 * position) | (sorted ^ below) << 4
     }
     var (states, messages) = (row[0] & ~(1 << 20 - 1), 0 as UInt32)
     for manager in 0..<UInt32(managers) {
@@ -128,36 +116,34 @@ public struct TwoPhaseCommit: CompiledModel {
     (row[0], row[1]) = (states, messages)
   }
 
-  /// The coordinator's steps are owed to it, and each manager's to that one.
   public func demands(
     ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> UInt64 {
     if fairness.isEmpty || row[0] == next[0] && row[1] == next[1] { return 0 }
-    return CommitFairness.bit(of: action, managers: managers)
+    return TwoPhaseCommitShared.fairnessBit(of: action, managers: managers)
   }
 
-  /// Everyone's state, and the messages there are.
   public func variables(of row: Span<UInt32>) -> [ModelVariable] {
-    CommitFairness.states(row, managers)
+    TwoPhaseCommitShared.stateVariables(row, managers)
       + [
-        ModelVariable("prepared", CommitFairness.list(row[1] & 0xFFFF, managers)),
+        ModelVariable("prepared", TwoPhaseCommitShared.formatManagers(row[1] & 0xFFFF, managers)),
         ModelVariable(
           "sent",
-          "prepared of " + CommitFairness.list(row[1] >> 16, managers)
+          "prepared of " + TwoPhaseCommitShared.formatManagers(row[1] >> 16, managers)
             + (row[0] >> 22 & 1 == 1 ? ", commit" : "") + (row[0] >> 23 & 1 == 1 ? ", abort" : "")),
       ]
   }
 }
 
-/// What two-phase commit has whatever its network is: the first words of rows, names, and what is owed to whom.
-enum CommitFairness {
+/// The action names, fairness constraints and state printing that both two-phase commit models use.
+enum TwoPhaseCommitShared {
   static func actions(managers: Int) -> [String] {
     ["commit", "abort"]
       + ["receivePrepared", "prepare", "chooseAbort", "receiveCommit", "receiveAbort"]
       .flatMap { name in (0..<managers).map { "\(name) \($0)" } }
   }
 
-  static func demands(managers: Int) -> [ActionFairness] {
+  static func fairnessConstraints(managers: Int) -> [ActionFairness] {
     [ActionFairness(.weak("WF coordinator"), actions: Array(0..<(2 + managers)))]
       + (0..<managers).map { manager in
         ActionFairness(
@@ -165,11 +151,11 @@ enum CommitFairness {
       }
   }
 
-  static func bit(of action: Int, managers: Int) -> UInt64 {
+  static func fairnessBit(of action: Int, managers: Int) -> UInt64 {
     action < 2 + managers ? 1 : 2 << UInt64((action - 2) % managers)
   }
 
-  static func states(_ row: Span<UInt32>, _ managers: Int) -> [ModelVariable] {
+  static func stateVariables(_ row: Span<UInt32>, _ managers: Int) -> [ModelVariable] {
     let coordinator = ["undecided", "committed", "aborted"][Int(row[0] >> 20 & 3)]
     let names = ["working", "prepared", "committed", "aborted"]
     return [ModelVariable("coordinator", coordinator)]
@@ -178,8 +164,8 @@ enum CommitFairness {
       }
   }
 
-  /// The managers of a word's low bits, in braces.
-  static func list(_ bits: UInt32, _ managers: Int) -> String {
+  /// Formats a bit set of managers, such as `{0, 2}`.
+  static func formatManagers(_ bits: UInt32, _ managers: Int) -> String {
     "{"
       + (0..<managers).filter { bits >> UInt32($0) & 1 == 1 }.map(String.init)
       .joined(separator: ", ") + "}"

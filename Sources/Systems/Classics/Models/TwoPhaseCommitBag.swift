@@ -1,44 +1,38 @@
 public import ModelChecking
 import TemporalLogic
 
-/// Two-phase commit with a bag of messages: each goes to one addressee, which takes it out. A coordinator that has
-/// decided still takes what it receives, and does nothing with it.
+/// ``TwoPhaseCommit`` over a network that is a multiset: receiving a message consumes it.
 ///
-/// - Source: As ``TwoPhaseCommit``, with the network of the usual implementations.
+/// After its decision, the coordinator discards the messages that it receives.
+///
+/// - Source: Gray and Lamport, *Consensus on transaction commit* (TODS 31, 2006).
 @frozen
 public struct TwoPhaseCommitBag: CompiledModel {
-  /// How many managers there are, 10 at most.
+  /// The number of resource managers, from 1 to 10.
   public let managers: Int
-  /// How many managers must have prepared before the coordinator commits; all, unless it is a mutant.
+  /// The number of PREPARED votes required to commit. Fewer than `managers` is a planted bug.
   public let preparedNeeded: Int
-  /// What runs owe to the coordinator and to each manager.
   public let fairness: [ActionFairness]
 
-  /// A coordinator and some managers; see ``TwoPhaseCommit/init(managers:preparedNeeded:isFair:isSymmetric:)``.
   public init(managers: Int, preparedNeeded: Int? = nil, isFair: Bool = true) {
     precondition((1...10).contains(managers), "\(managers) managers")
     self.managers = managers
     self.preparedNeeded = preparedNeeded ?? managers
-    fairness = isFair ? CommitFairness.demands(managers: managers) : []
+    fairness = isFair ? TwoPhaseCommitShared.fairnessConstraints(managers: managers) : []
   }
 
-  // Word 0: two bits for each manager, from bit 20 on the coordinator's, as in `TwoPhaseCommit`. Word 1: who is known to
-  // have prepared, and from bit 16 on whose message of it waits. Word 2: for whom `commit` waits, and from bit 16 on `abort`.
-  /// Three words.
+  // State layout:
+  // - Word 0: the states of the managers and the coordinator, as in `TwoPhaseCommit`.
+  // - Word 1: the managers whose PREPARED was received (from bit 0) or is in flight (from bit 16).
+  // - Word 2: the managers with a COMMIT (from bit 0) or an ABORT (from bit 16) in flight.
   @inlinable public var width: Int { 3 }
-  /// Those of the coordinator, then those of each manager.
-  public var actions: [String] { CommitFairness.actions(managers: managers) }
-  /// Those of ``TwoPhaseCommit``.
+  public var actions: [String] { TwoPhaseCommitShared.actions(managers: managers) }
   public var propositions: [String] { ["consistent", "allCommitted", "allAborted", "settled"] }
-  /// Those of ``TwoPhaseCommit``.
   public var properties: [ModelProperty] { TwoPhaseCommit.properties }
-  /// Once all messages are taken, nothing is left to do.
   public var mayEnd: Bool { true }
 
-  /// Everyone works, and nothing was sent.
   public func appendInitialStates(to buffer: inout SuccessorBuffer) { buffer.emit(0, [0, 0, 0]) }
 
-  /// What the coordinator and the managers can do.
   @inlinable
   public func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     let all: UInt32 = 1 << UInt32(managers) - 1
@@ -86,43 +80,42 @@ public struct TwoPhaseCommitBag: CompiledModel {
     }
   }
 
-  /// What has been decided.
   public func letter(of row: Span<UInt32>) -> UInt64 {
     TwoPhaseCommit(managers: managers, isFair: false).letter(of: row)
   }
 
-  /// The coordinator's steps are owed to it, and each manager's to that one; every step changes something.
   public func demands(
     ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> UInt64 {
-    fairness.isEmpty ? 0 : CommitFairness.bit(of: action, managers: managers)
+    fairness.isEmpty ? 0 : TwoPhaseCommitShared.fairnessBit(of: action, managers: managers)
   }
 
-  /// The coordinator's steps depend on each other, as far as it decides, and each manager's.
+  /// Actions of different processes commute, and so do the receipts of different PREPARED messages.
   public var independence: Independence? {
-    let told = (0..<managers).map { 2 + $0 }
-    let ofManagers = (0..<managers).map { manager in
+    let receipts = (0..<managers).map { 2 + $0 }
+    let managerActions = (0..<managers).map { manager in
       (1...4).map { 2 + $0 * managers + manager }
     }
     return Independence(
-      dependent: [[0, 1] + told, [0, 1] + told] + told.map { [0, 1, $0] }
-        + (0..<4).flatMap { _ in ofManagers },
-      enablers: [told, []] + (0..<managers).map { [2 + managers + $0] }
+      dependent: [[0, 1] + receipts, [0, 1] + receipts] + receipts.map { [0, 1, $0] }
+        + (0..<4).flatMap { _ in managerActions },
+      enablers: [receipts, []] + (0..<managers).map { [2 + managers + $0] }
         + Array(repeating: [], count: 2 * managers) + Array(repeating: [0], count: managers)
         + Array(repeating: [1], count: managers),
-      // To prepare, and what the coordinator does, no letter tells.
+      // The coordinator's actions and `prepare` change no proposition.
       changes: Array(repeating: 0, count: 2 + 2 * managers)
         + Array(repeating: 0b1101, count: managers)
         + Array(repeating: 0b1111, count: 2 * managers))
   }
 
-  /// Everyone's state, and the messages that wait.
   public func variables(of row: Span<UInt32>) -> [ModelVariable] {
     let lists = [
       ("prepared", row[1] & 0xFFFF), ("prepared waits of", row[1] >> 16),
       ("commit waits for", row[2] & 0xFFFF), ("abort waits for", row[2] >> 16),
     ]
-    return CommitFairness.states(row, managers)
-      + lists.map { name, bits in ModelVariable(name, CommitFairness.list(bits, managers)) }
+    return TwoPhaseCommitShared.stateVariables(row, managers)
+      + lists.map { name, bits in
+        ModelVariable(name, TwoPhaseCommitShared.formatManagers(bits, managers))
+      }
   }
 }

@@ -4,9 +4,7 @@ public import Registration
 import TemporalLogic
 
 extension ModelEntry {
-  /// The models of this library, in the order in which `list` shows them.
-  ///
-  /// A new one costs an entry here, besides its file and its tests.
+  /// The textbook models, in the order in which `nocturne list` shows them.
   public static let classics = [
     twoPhaseCommit, twoPhaseCommitBag, atomicCommit, paxos, philosophers, peterson, alternatingBit,
     tokenRing, raft, raftMembership,
@@ -15,14 +13,14 @@ extension ModelEntry {
   private static let managers = ModelBound("managers", 2...9, usual: 3, about: "resource managers")
 
   private static let commitVariants = [
-    ModelVariant("fair", about: "the protocol, whose processes go on if they can"),
+    ModelVariant("fair", about: "the protocol, with weak fairness"),
     ModelVariant(
       "hasty", about: "the coordinator commits one vote early", violates: ["Consistent"]),
     ModelVariant("unfair", about: "processes may stop", violates: ["Settled"]),
   ]
 
   static let twoPhaseCommit = ModelEntry(
-    "two-phase-commit", about: "two-phase commit; messages that were sent stay", network: "set",
+    "two-phase-commit", about: "two-phase commit; the network is a set of messages", network: "set",
     bounds: [managers], variants: commitVariants, engine: .own
   ) { variant, bounds in
     TwoPhaseCommit(
@@ -31,7 +29,7 @@ extension ModelEntry {
   }
 
   static let twoPhaseCommitBag = ModelEntry(
-    "two-phase-commit-bag", about: "two-phase commit; a message is taken by its addressee",
+    "two-phase-commit-bag", about: "two-phase commit; each message is received once",
     network: "bag", bounds: [managers], variants: commitVariants
   ) { variant, bounds in
     TwoPhaseCommitBag(
@@ -43,16 +41,16 @@ extension ModelEntry {
     "atomic-commit", about: "two-phase commit among nodes, as they are simulated",
     bounds: [
       ModelBound("managers", 2...9, usual: 3, about: "resource managers"),
-      ModelBound("drops", 0...3, usual: 0, about: "messages that may be lost, out of a bag"),
+      ModelBound("drops", 0...3, usual: 0, about: "messages that may be lost"),
     ],
     variants: [
       ModelVariant(
-        "set", about: "messages that were sent stay; what can happen eventually does"),
-      ModelVariant("bag", about: "a message is taken by its addressee, in any order"),
-      ModelVariant("fifo", about: "a message is taken by its addressee, in the order of its link"),
+        "set", about: "the network is a set of messages; with fairness"),
+      ModelVariant("bag", about: "each message is received once, in any order"),
+      ModelVariant("fifo", about: "each message is received once, in FIFO order"),
       ModelVariant(
         "hasty", about: "the coordinator commits one vote early", violates: ["Consistent"]),
-      ModelVariant("unfair", about: "out of a bag; all may stop", violates: ["Settled"]),
+      ModelVariant("unfair", about: "like bag, without fairness", violates: ["Settled"]),
     ]
   ) { variant, bounds in
     let network = variant == "unfair" ? .bag : ClusterNetwork(rawValue: variant) ?? .set
@@ -64,7 +62,7 @@ extension ModelEntry {
   }
 
   static let paxos = ModelEntry(
-    "paxos", about: "Paxos of three acceptors and two values; messages that were sent stay",
+    "paxos", about: "Paxos with three acceptors and two values; the network is a set of messages",
     network: "set", bounds: [ModelBound("ballots", 2...3, usual: 3, about: "ballots")],
     variants: [
       ModelVariant("majority", about: "the protocol: two of three promises let a ballot propose"),
@@ -80,9 +78,9 @@ extension ModelEntry {
     bounds: [ModelBound("seats", 3...14, usual: 5, about: "philosophers, and forks")],
     variants: [
       ModelVariant(
-        "weak", about: "each goes on if she can from some time on; one may starve",
+        "weak", about: "weak fairness; a philosopher may starve",
         violates: ["EverybodyEats"]),
-      ModelVariant("strong", about: "each goes on if she can again and again"),
+      ModelVariant("strong", about: "strong fairness"),
       ModelVariant(
         "right-handed", about: "the last one is right-handed, too",
         violates: ["SomebodyEats", "EverybodyEats", "NoDeadlock"]),
@@ -95,7 +93,7 @@ extension ModelEntry {
   static let peterson = ModelEntry(
     "peterson", about: "Peterson's mutual exclusion of two processes", bounds: [],
     variants: [
-      ModelVariant("fair", about: "the algorithm; who wants to enter goes on if it can"),
+      ModelVariant("fair", about: "the algorithm, with weak fairness"),
       ModelVariant(
         "impatient", about: "a process does not wait for its turn", violates: ["Exclusion"]),
       ModelVariant("unfair", about: "processes may stop anywhere", violates: ["Served"]),
@@ -109,14 +107,14 @@ extension ModelEntry {
     network: "fifo",
     bounds: [ModelBound("capacity", 1...6, usual: 2, about: "messages that a channel holds")],
     variants: [
-      ModelVariant("fair", about: "the protocol; what is sent again and again eventually arrives"),
+      ModelVariant("fair", about: "the protocol; a message that is resent for ever arrives"),
       ModelVariant(
-        "blind", about: "the receiver does not look at the bit", violates: ["InOrder"]),
+        "blind", about: "the receiver ignores the sequence bit", violates: ["InOrder"]),
       ModelVariant("lossy", about: "a channel may lose everything", violates: ["Progress"]),
     ]
   ) { variant, bounds in
     AlternatingBit(
-      capacity: bounds[0], looksAtBit: variant != "blind",
+      capacity: bounds[0], checksSequenceBit: variant != "blind",
       channels: variant == "lossy" ? .weak : .strong)
   }
 
@@ -124,11 +122,11 @@ extension ModelEntry {
     "token-ring", about: "Dijkstra's self-stabilising ring, from every state",
     bounds: [ModelBound("machines", 4...7, usual: 5, about: "machines")],
     variants: [
-      ModelVariant("stable", about: "as many values as machines; some machine goes on if one can"),
+      ModelVariant("stable", about: "as many values as machines, with weak fairness"),
       ModelVariant(
         "few-values", about: "two values fewer than machines", violates: ["Stabilises"]),
       ModelVariant(
-        "alike", about: "no machine has a rule of its own",
+        "alike", about: "machine 0 has no special rule",
         violates: ["SomeToken", "OneToken", "Stabilises", "Circulates", "NoDeadlock"]),
       ModelVariant(
         "unfair", about: "the ring may stop", violates: ["Stabilises", "Circulates"]),

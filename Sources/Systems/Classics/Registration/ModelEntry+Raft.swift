@@ -1,27 +1,26 @@
 import Registration
 
-/// Raft, and how its members change.
 extension ModelEntry {
   static let raft = ModelEntry(
-    "raft", about: "Raft of three servers; messages that were sent stay", network: "set",
+    "raft", about: "Raft with three servers; the network is a set of messages", network: "set",
     bounds: [
-      ModelBound("timeouts", 3...5, usual: 3, about: "times that a server becomes a candidate"),
+      ModelBound("timeouts", 3...5, usual: 3, about: "election timeouts in total"),
       ModelBound("entries", 2...4, usual: 2, about: "entries of a log"),
     ],
     variants: [
       ModelVariant("raft", about: "the protocol"),
       ModelVariant(
         "commits-old-terms",
-        about: "from figure 8 (a) on, a leader commits what a majority has, of whatever term",
+        about: "a leader commits entries of earlier terms by counting replicas (figure 8)",
         violates: ["LeaderCompleteness", "StateMachineSafety"]),
       ModelVariant(
         "volatile-vote", about: "a restart forgets the vote",
         violates: ["ElectionSafety", "LogMatching", "LeaderCompleteness", "StateMachineSafety"]),
       ModelVariant(
-        "no-log-check", about: "a vote does not look at the candidate's log",
+        "no-log-check", about: "a voter does not check the candidate's log",
         violates: ["LeaderCompleteness", "StateMachineSafety"]),
       ModelVariant(
-        "no-consistency-check", about: "a follower does not look at the entry before",
+        "no-consistency-check", about: "a follower does not check the preceding entry",
         violates: ["LogMatching", "LeaderCompleteness", "StateMachineSafety"]),
     ]
   ) { variant, bounds in
@@ -39,9 +38,9 @@ extension ModelEntry {
   }
 
   static let raftMembership = ModelEntry(
-    "raft-membership", about: "Raft of four servers, whose members change one at a time",
+    "raft-membership", about: "Raft's single-server membership changes, with four servers",
     bounds: [
-      ModelBound("terms", 3...4, usual: 3, about: "terms, one after the other"),
+      ModelBound("terms", 3...4, usual: 3, about: "terms"),
       ModelBound("entries", 2...3, usual: 2, about: "entries of a log"),
     ],
     variants: [

@@ -5,7 +5,7 @@ public import Registration
 import Scenarios
 
 extension SystemEntry {
-  /// The three-phase exchange, for measuring and as the smallest example of a system.
+  /// The system `three-phase`: PBFT's normal case, used for benchmarks.
   public static let threePhase = SystemEntry(
     threePhaseSchema,
     Blueprint<ThreePhaseReplica>(
@@ -26,7 +26,7 @@ extension SystemEntry {
   private static var threePhaseSchema: SystemSchema {
     var schema = SystemSchema(
       name: "three-phase",
-      about: "PBFT's three phases under one leader, without view changes: the yardstick exchange")
+      about: "PBFT's three phases under one leader, without view changes: a benchmark")
     schema.groups = [.init("replica", "replicas", count: .replicas)]
     schema.implements = [.quorum]
     schema.operations = [
@@ -36,13 +36,13 @@ extension SystemEntry {
     schema.parameters = [
       .init(
         "slots", .count(1...1_000_000_000), "100", about: "how many slots the leader proposes"),
-      .init("payload", .size, "500 B", about: "what every message carries"),
+      .init("payload", .size, "500 B", about: "the payload size of every message"),
       .init(
         "payloads", .count(1...65_535), "1",
         about: "how many different contents the leader chooses from"),
       .init("signed", .boolean, "true", about: "whether messages are signed and verified"),
       .init(
-        "timeout", .duration, "2 s", about: "when the leader gives a slot up and goes on"),
+        "timeout", .duration, "2 s", about: "when the leader abandons a slot"),
     ]
     return schema
   }

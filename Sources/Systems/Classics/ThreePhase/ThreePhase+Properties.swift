@@ -4,15 +4,15 @@ import Machine
 public import TemporalLogic
 
 extension ThreePhase {
-  /// What is judged of the exchange: by hand, since its formula `forall k: G (count p: decided(slot: k, payload: p) <= 1)`
-  /// takes 60 ns more an event at n = 4, and this system is a yardstick.
+  /// The properties for simulation. The monitor is written by hand because this system is a
+  /// benchmark: ``formulas`` costs 60 ns more per event at n = 4.
   public static let properties: [Property<ThreePhaseFact>] = [
     Property("Agreement", "No two correct replicas decide one slot for different payloads.") {
       ThreePhaseAgreement()
     }
   ]
 
-  /// The same by formulas, for exploration.
+  /// The same properties as temporal formulas, for the model checker.
   public static let formulas = PropertyBook<ThreePhaseProjection>(
     SourceText(
       name: "ThreePhase.properties",
@@ -23,7 +23,7 @@ extension ThreePhase {
   ).all
 }
 
-/// No two correct replicas decide one slot for different payloads.
+/// Checks that no two correct replicas decide different payloads for the same slot.
 struct ThreePhaseAgreement: Monitor {
   private var decided = OrderedMap<UInt64, Decision>()
 
@@ -55,9 +55,8 @@ struct ThreePhaseAgreement: Monitor {
   func judge(end moment: Moment) -> Judgement { Judgement(decided.isEmpty ? .vacuous : .holds) }
 }
 
-/// What the facts of the exchange mean in propositions.
+/// Maps each ``ThreePhaseFact`` to the proposition of the same name.
 public struct ThreePhaseProjection: FactProjection {
-  /// The propositions.
   public static let schema = FactSchema([
     Proposition("proposed", [.init("slot", .number)], "The leader has proposed a slot."),
     Proposition(
@@ -66,10 +65,8 @@ public struct ThreePhaseProjection: FactProjection {
       "A replica has decided a slot for a payload."),
   ])
 
-  /// Before the first fact.
   public init() {}
 
-  /// Tells what a fact means.
   public mutating func tell(
     _ fact: ThreePhaseFact, _ change: FactChange, at moment: Moment, _ base: inout FactBase
   ) {
@@ -80,6 +77,5 @@ public struct ThreePhaseProjection: FactProjection {
     }
   }
 
-  /// Keeps nothing.
   public func encodeState(into writer: inout CanonicalWriter) -> Bool { true }
 }

@@ -4,12 +4,13 @@ public import Faults
 public import Machine
 
 extension ThreePhaseReplica: Forging {
-  /// So many messages at most are constructed.
+  /// If there are more possible messages than this, the adversary constructs none.
   private static let maxConstructed: UInt64 = 256
 
-  /// Votes for every payload in every slot, and proposals if it leads.
+  /// Returns votes for every payload in every slot, and also proposals if this replica is the
+  /// leader.
   public func constructions(
-    hearing heard: [ThreePhaseMessage], _ context: inout Context<ThreePhase>
+    hearing observed: [ThreePhaseMessage], _ context: inout Context<ThreePhase>
   ) -> [ThreePhaseMessage] {
     let phases = ThreePhaseMessage.Phase.allCases.filter { $0 != .prePrepare || id == NodeID(0) }
     let count = lastSlot.multipliedReportingOverflow(by: UInt64(payloads) * UInt64(phases.count))
@@ -18,14 +19,14 @@ extension ThreePhaseReplica: Forging {
     for slot in 0..<lastSlot {
       for number in 0..<Int(payloads) {
         for phase in phases {
-          messages.append(constructed(phase, slot, payload: number, &context))
+          messages.append(makeSignedMessage(phase, slot, payload: number, &context))
         }
       }
     }
     return messages
   }
 
-  private func constructed(
+  private func makeSignedMessage(
     _ phase: ThreePhaseMessage.Phase, _ slot: UInt64, payload number: Int,
     _ context: inout Context<ThreePhase>
   ) -> ThreePhaseMessage {
@@ -37,7 +38,7 @@ extension ThreePhaseReplica: Forging {
     return message
   }
 
-  /// Any message: nobody else has to sign anything in it.
+  /// Signs an injected message. This always succeeds, since messages hold no other signatures.
   public func spoken(
     _ message: ThreePhaseMessage, _ context: inout Context<ThreePhase>
   ) -> ThreePhaseMessage? {

@@ -2,10 +2,9 @@ public import Cryptography
 public import Determinism
 public import Machine
 
-/// A replica of the three-phase exchange; replica 0 leads.
+/// A replica of ``ThreePhase``. Replica 0 is the leader.
 @frozen
 public struct ThreePhaseReplica: Node {
-  /// The system.
   public typealias S = ThreePhase
 
   /// The votes of one slot.
@@ -14,7 +13,8 @@ public struct ThreePhaseReplica: Node {
   struct SlotState: Canonical {
     @usableFromInline
     var slot: UInt64 = .max
-    /// What the votes are for: the proposal, or before it the first vote.
+    /// The digest whose votes are counted: the proposal's, or the first vote's until a proposal
+    /// arrives.
     @usableFromInline
     var digest: UInt64 = 0
     @usableFromInline
@@ -60,10 +60,10 @@ public struct ThreePhaseReplica: Node {
     }
   }
 
-  /// Slots whose votes are remembered at one time; an older one is forgotten.
+  /// The size of the ring buffer of slots. Votes for older slots are discarded.
   public static let window = 64
 
-  /// The domain of its signatures.
+  /// The domain separation tag for signatures.
   @inlinable
   static var tag: Tag { Tag("3p") }
 
@@ -105,13 +105,12 @@ public struct ThreePhaseReplica: Node {
     slots = Array(repeating: SlotState(), count: Self.window)
   }
 
-  /// The payload of a number, of so many bytes.
+  /// Returns payload number `number`, which has `count` bytes.
   @usableFromInline
   static func payload(_ number: Int, count: Int) -> [UInt8] {
     [UInt8](repeating: 7 &+ UInt8(truncatingIfNeeded: number), count: count)
   }
 
-  /// Takes one input.
   @inlinable
   public mutating func step(_ input: Input<ThreePhase>, _ context: inout Context<ThreePhase>) {
     switch input {
@@ -119,8 +118,8 @@ public struct ThreePhaseReplica: Node {
       if isSigned, !isAuthentic(message, from: sender, &context) { return }
       receive(message, from: sender, &context)
     case .start: if id == NodeID(0) { propose(&context) }
-    case .timerFired(let timer): if isLatest(timer.slot) { propose(&context) }
-    case .stored, .storeFailed: break  // It writes nothing.
+    case .timerFired(let timer): if isLatestProposal(timer.slot) { propose(&context) }
+    case .stored, .storeFailed: break
     }
   }
 
@@ -137,73 +136,74 @@ public struct ThreePhaseReplica: Node {
   mutating func receive(
     _ message: ThreePhaseMessage, from sender: NodeID, _ context: inout Context<ThreePhase>
   ) {
-    let ring = Int(message.slot % UInt64(Self.window))
-    if slots[ring].slot != message.slot {
-      // A slot that this one has replaced is over.
-      guard slots[ring].slot == .max || slots[ring].slot < message.slot else { return }
-      remember(message.slot, message.digest, at: ring)
+    let index = Int(message.slot % UInt64(Self.window))
+    if slots[index].slot != message.slot {
+      // Ignore a slot that a later slot has evicted from the ring buffer.
+      guard slots[index].slot == .max || slots[index].slot < message.slot else { return }
+      resetSlot(message.slot, message.digest, at: index)
     }
     switch message.phase {
-    case .prePrepare: accept(message, from: sender, ring, &context)
+    case .prePrepare: acceptProposal(message, from: sender, index, &context)
     case .prepare:
-      if slots[ring].digest == message.digest { prepare(by: sender, ring, &context) }
+      if slots[index].digest == message.digest { recordPrepare(by: sender, index, &context) }
     case .commit:
-      if slots[ring].digest == message.digest { commit(by: sender, ring, &context) }
+      if slots[index].digest == message.digest { recordCommit(by: sender, index, &context) }
     }
   }
 
   @inlinable
-  mutating func accept(
-    _ message: ThreePhaseMessage, from sender: NodeID, _ ring: Int,
+  mutating func acceptProposal(
+    _ message: ThreePhaseMessage, from sender: NodeID, _ index: Int,
     _ context: inout Context<ThreePhase>
   ) {
-    guard !slots[ring].isProposed, sender == NodeID(0),
+    guard !slots[index].isProposed, sender == NodeID(0),
       message.digest == Fingerprint.hash64(message.payload)
     else { return }
-    // Votes for anything else are forgotten: only a liar casts them, or misleads those who do.
-    if slots[ring].digest != message.digest { remember(message.slot, message.digest, at: ring) }
-    slots[ring].isProposed = true
-    prepare(by: NodeID(0), ring, &context)
-    prepare(by: id, ring, &context)
-    broadcast(.prepare, ring, payload, &context)
+    // Discard early votes for a different digest. Only a Byzantine node can cause them.
+    if slots[index].digest != message.digest { resetSlot(message.slot, message.digest, at: index) }
+    slots[index].isProposed = true
+    recordPrepare(by: NodeID(0), index, &context)
+    recordPrepare(by: id, index, &context)
+    broadcast(.prepare, index, payload, &context)
   }
 
   @inlinable
   @inline(never)
-  mutating func remember(_ slot: UInt64, _ digest: UInt64, at ring: Int) {
-    slots[ring] = SlotState()
-    slots[ring].slot = slot
-    slots[ring].digest = digest
+  mutating func resetSlot(_ slot: UInt64, _ digest: UInt64, at index: Int) {
+    slots[index] = SlotState()
+    slots[index].slot = slot
+    slots[index].digest = digest
   }
 
   @inlinable
   @inline(__always)
-  mutating func prepare(by voter: NodeID, _ ring: Int, _ context: inout Context<ThreePhase>) {
-    guard slots[ring].prepares.insert(voter) else { return }
-    slots[ring].prepareCount += 1
-    guard slots[ring].isProposed, slots[ring].prepareCount >= quorum, !slots[ring].isPrepared
+  mutating func recordPrepare(by voter: NodeID, _ index: Int, _ context: inout Context<ThreePhase>)
+  {
+    guard slots[index].prepares.insert(voter) else { return }
+    slots[index].prepareCount += 1
+    guard slots[index].isProposed, slots[index].prepareCount >= quorum, !slots[index].isPrepared
     else { return }
-    slots[ring].isPrepared = true
-    commit(by: id, ring, &context)
-    broadcast(.commit, ring, payload, &context)
+    slots[index].isPrepared = true
+    recordCommit(by: id, index, &context)
+    broadcast(.commit, index, payload, &context)
   }
 
   @inlinable
-  mutating func commit(by voter: NodeID, _ ring: Int, _ context: inout Context<ThreePhase>) {
-    guard slots[ring].commits.insert(voter) else { return }
-    slots[ring].commitCount += 1
-    guard slots[ring].isPrepared, slots[ring].commitCount >= quorum, !slots[ring].isDecided
+  mutating func recordCommit(by voter: NodeID, _ index: Int, _ context: inout Context<ThreePhase>) {
+    guard slots[index].commits.insert(voter) else { return }
+    slots[index].commitCount += 1
+    guard slots[index].isPrepared, slots[index].commitCount >= quorum, !slots[index].isDecided
     else { return }
-    slots[ring].isDecided = true
-    let slot = slots[ring].slot
+    slots[index].isDecided = true
+    let slot = slots[index].slot
     context.observe(
-      .decided(replica: id, slot: slot, payload: slots[ring].digest), .latch)
-    if id == NodeID(0), isLatest(slot) { propose(&context) }
+      .decided(replica: id, slot: slot, payload: slots[index].digest), .latch)
+    if id == NodeID(0), isLatestProposal(slot) { propose(&context) }
   }
 
-  /// Whether a slot is the one that was proposed last.
+  /// Whether `slot` is the most recently proposed slot.
   @inlinable
-  func isLatest(_ slot: UInt64) -> Bool { nextSlot > 0 && slot == nextSlot - 1 }
+  func isLatestProposal(_ slot: UInt64) -> Bool { nextSlot > 0 && slot == nextSlot - 1 }
 
   @inlinable
   mutating func propose(_ context: inout Context<ThreePhase>) {
@@ -211,30 +211,30 @@ public struct ThreePhaseReplica: Node {
     guard nextSlot < lastSlot else { return }
     let slot = nextSlot
     nextSlot += 1
-    let ring = Int(slot % UInt64(Self.window))
+    let index = Int(slot % UInt64(Self.window))
     let payload =
       payloads > 1 ? Self.payload(context.choose(Int(payloads)), count: payload.count) : payload
-    remember(slot, Fingerprint.hash64(payload), at: ring)
-    slots[ring].isProposed = true
+    resetSlot(slot, Fingerprint.hash64(payload), at: index)
+    slots[index].isProposed = true
     context.observe(.proposed(slot: slot), .pulse)
-    prepare(by: id, ring, &context)
-    broadcast(.prePrepare, ring, payload, &context)
+    recordPrepare(by: id, index, &context)
+    broadcast(.prePrepare, index, payload, &context)
     context.setTimer(ThreePhaseTimer(slot: slot), after: timeout)
   }
 
   @inlinable
   @inline(__always)
   func broadcast(
-    _ phase: ThreePhaseMessage.Phase, _ ring: Int, _ payload: [UInt8],
+    _ phase: ThreePhaseMessage.Phase, _ index: Int, _ payload: [UInt8],
     _ context: inout Context<ThreePhase>
   ) {
     var message = ThreePhaseMessage(
-      phase: phase, slot: slots[ring].slot, digest: slots[ring].digest, payload: payload)
+      phase: phase, slot: slots[index].slot, digest: slots[index].digest, payload: payload)
     if isSigned { message.signature = context.sign(ThreePhaseMessage.Body(message), Self.tag) }
     context.broadcast(consume message, to: peers)
   }
 
-  /// Appends the whole state.
+  /// Written by hand to copy `payload` as one block; `@Canonical` would encode it byte by byte.
   public func encode(into writer: inout CanonicalWriter) {
     writer.encode(id)
     writer.encode(peers)
@@ -249,7 +249,6 @@ public struct ThreePhaseReplica: Node {
     writer.encode(slots)
   }
 
-  /// Reads a state.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     id = try reader.decode()
     peers = try reader.decode()

@@ -1,15 +1,15 @@
 public import Registration
 
 extension ModelEntry {
-  /// The models of the papers' claims, in the order of the modules in `specs/`.
+  /// The models that test the papers' claims, in the order in which `nocturne list` shows them.
   public static let papers = [
     teleport, handover, hysteresis, xavierArgmax, projection, fairnessForms, phoenixStore,
     writePath, mtorGossip, xavierPBFT,
   ]
 
   static let teleport = ModelEntry(
-    "teleport", about: "a teleport of state between nodes, two of them asked for",
-    bounds: [ModelBound("updates", 0...2, usual: 2, about: "writes of holders to their objects")],
+    "teleport", about: "two concurrent teleports of state between nodes",
+    bounds: [ModelBound("updates", 0...2, usual: 2, about: "concurrent writes to objects")],
     variants: [
       ModelVariant("repaired", about: "a command on one object, which the ledger validates"),
       ModelVariant(
@@ -27,23 +27,23 @@ extension ModelEntry {
   }
 
   static let handover = ModelEntry(
-    "handover", about: "how a subscriber goes over from history to live events",
+    "handover", about: "a subscriber's switch from history to live events",
     bounds: [ModelBound("blocks", 3...6, usual: 4, about: "blocks that are committed")],
     variants: [
       ModelVariant(
-        "repaired", about: "subscribes first, over links and from sources that keep faith"),
+        "repaired", about: "subscribes first; reliable links and honest sources"),
       ModelVariant(
         "faults", about: "repaired; links reorder, lose and duplicate, and sources forge"),
       ModelVariant(
         "published", about: "reads the history first, from sources that may forge",
         violates: ["S3", "Authentic", "NoFalseHalt", "Delivery", "HeldOldAndNew"]),
       ModelVariant(
-        "no-drop", about: "repaired, but what is in the history already is not dropped",
+        "no-drop", about: "repaired, but duplicates are not dropped",
         violates: ["S3", "NoDuplicate", "Delivery"]),
     ]
   ) { variant, bounds in
     var environment = Handover.Environment()
-    environment.hasLiars = ["faults", "published"].contains(variant)
+    environment.hasByzantineSources = ["faults", "published"].contains(variant)
     if variant == "faults" {
       environment.isFifo = false
       (environment.losses, environment.duplicates) = (1, 1)
@@ -54,22 +54,22 @@ extension ModelEntry {
   }
 
   static let hysteresis = ModelEntry(
-    "hysteresis-pub", about: "the breaker that moves a replica between its modes",
+    "hysteresis-pub", about: "the circuit breaker that moves a replica between its modes",
     bounds: [
       ModelBound("window", 4...8, usual: 4, about: "ticks of the sliding window"),
       ModelBound("failures", 4...7, usual: 5, about: "failures in all"),
     ],
     variants: [
-      ModelVariant("repaired", about: "weighs the failures of a sliding window"),
+      ModelVariant("repaired", about: "counts the failures in a sliding window"),
       ModelVariant(
-        "published", about: "counts all failures there have ever been",
+        "published", about: "counts all failures since the start",
         violates: [
           "TripsInBurst", "TripsOnlyInBurst", "NeverFVfromHealthy", "NoFlap", "ModeReturn",
           "LeavesDegraded", "ReturnsToWS",
         ]),
     ]
   ) { variant, bounds in
-    HysteresisPub(window: bounds[0], failures: bounds[1], isRepaired: variant == "repaired")
+    HysteresisBreaker(window: bounds[0], failures: bounds[1], isRepaired: variant == "repaired")
   }
 
   static let xavierArgmax = ModelEntry(
@@ -79,29 +79,29 @@ extension ModelEntry {
     ],
     variants: [
       ModelVariant(
-        "repaired", about: "certified candidates with a number count, and votes decide",
+        "repaired", about: "a quorum decides among certified candidates with finite utility",
         violates: ["S5_pub", "S5_pubSatisfiable"]),
       ModelVariant(
-        "published", about: "each decides at once on what it has seen",
+        "published", about: "each replica decides alone, on the candidates that it has seen",
         violates: [
           "S5_pub", "S5_pubSatisfiable", "AgreementArgmax", "Validity", "NoPanic", "Follows",
         ]),
       ModelVariant(
-        "no-tie-break", about: "repaired, of two candidates; any of greatest utility will do",
+        "no-tie-break", about: "repaired, with two candidates; ties are broken arbitrarily",
         violates: ["S5", "S5_pub"]),
       ModelVariant(
-        "two-liars",
-        about: "repaired, of two candidates; one Byzantine replica more than the votes allow for",
+        "two-byzantine",
+        about: "repaired, with two candidates; one Byzantine replica too many",
         violates: ["AgreementArgmax"]),
       ModelVariant(
-        "unfair", about: "repaired, of two candidates; nobody need decide", violates: ["Follows"]),
+        "unfair", about: "repaired, with two candidates; no fairness", violates: ["Follows"]),
     ]
   ) { variant, bounds in
     var proposals = XavierArgmax.Proposals()
     proposals.utilities = bounds[0]
-    proposals.liars = variant == "two-liars" ? 2 : 1
+    proposals.byzantine = variant == "two-byzantine" ? 2 : 1
     switch variant {
-    case "no-tie-break", "two-liars": proposals.candidates = [1, 2]
+    case "no-tie-break", "two-byzantine": proposals.candidates = [1, 2]
     case "unfair": (proposals.candidates, proposals.forged) = ([1, 3], [3])
     default: proposals.forged = [3]
     }
@@ -118,7 +118,7 @@ extension ModelEntry {
       ModelBound("errors", 1...3, usual: 1, about: "errors of its store"),
     ],
     variants: [
-      ModelVariant("repaired", about: "view and position are committed at once"),
+      ModelVariant("repaired", about: "view and position are committed atomically"),
       ModelVariant(
         "published", about: "the view is committed first, the position after it",
         violates: [

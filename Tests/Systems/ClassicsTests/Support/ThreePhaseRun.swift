@@ -7,7 +7,7 @@ import Outcomes
 import Simulation
 import TemporalLogic
 
-/// A run of the three-phase exchange that is over.
+/// A finished simulation of `ThreePhase`.
 struct ThreePhaseRun {
   var record: RunRecord
   var replicas: [ThreePhaseReplica]
@@ -29,13 +29,11 @@ struct ThreePhaseRun {
     replicas = (0..<configuration.replicas).map { simulator[NodeID($0)] }
   }
 
-  /// What is known of agreement in the end.
   var agreement: Verdict? { record.properties.first?.judgement.verdict }
 }
 
-/// Counts decisions by replica.
+/// Checks the total number of decisions.
 struct DecisionCount: Monitor {
-  /// The decisions that a run must have in all.
   let expected: Int
   var count = 0
 

@@ -1,42 +1,38 @@
 import FoundationEssentials
 import Testing
 
-/// A configuration of a TLA+ module in `specs/`: what TLC is asked, and in its first line what it answered.
+/// A parsed TLC configuration from `specs/`, with TLC's result from its `expect:` line.
 struct SpecConfiguration: Sendable {
-  /// What TLC found.
-  struct Answer: Equatable, Sendable {
+  /// The result of a TLC run.
+  struct TLCResult: Equatable, Sendable {
     /// `holds`, `violated` or `refused`.
     var verdict = ""
-    /// What is violated.
+    /// The name of the violated property.
     var violated: String?
-    /// The states of the whole graph, where everything holds.
+    /// The size of the state graph; nil unless all properties hold.
     var (distinct, generated, depth): (Int?, Int?, Int?)
-    /// The states of a shortest trace, where a state or a step violates something.
+    /// The number of states in a shortest counterexample to a safety property.
     var traceStates: Int?
   }
 
-  /// The file's name.
   let file: String
-  /// The module that it is of, without `MC`.
+  /// The name of the module, without the prefix `MC`.
   let module: String
-  /// What TLC found.
-  private(set) var answer = Answer()
+  private(set) var answer = TLCResult()
   /// The constants, as they are written.
   private(set) var constants: [(name: String, value: String)] = []
   /// The names of the invariants, `TypeOK` among them.
   private(set) var invariants: [String] = []
   /// The names of the other properties.
   private(set) var properties: [String] = []
-  /// Whether the counts are of classes of symmetric states.
+  /// Whether the configuration has a `SYMMETRY` set.
   private(set) var isSymmetric = false
-  /// Whether a state that no step leaves is an error.
+  /// Whether a deadlock is an error.
   private(set) var refusesDeadlock = true
-  /// The formula of the behaviours, such as `Spec`; nil where there are `INIT` and `NEXT` alone, without fairness.
+  /// The `SPECIFICATION` formula; nil for `INIT` and `NEXT`, which have no fairness.
   private(set) var specification: String?
 
-  /// Reads a configuration.
-  ///
-  /// - Parameter file: The name of its file in `specs/`.
+  /// Reads the configuration with the given file name from `specs/`.
   init(_ file: String) throws {
     self.file = file
     module = String(file.dropFirst(2).prefix { $0 != "_" && $0 != "." })
@@ -89,7 +85,8 @@ struct SpecConfiguration: Sendable {
 
   // MARK: Constants
 
-  /// A constant as it is written: `3`, `"repaired"`, `{1, 2}`, `TRUE`, or the name of a definition in the MC module.
+  /// A constant as it is written: `3`, `"repaired"`, `{1, 2}`, `TRUE`, or the name of a definition
+  /// in the MC module.
   func constant(_ name: String) throws -> String {
     try #require(constants.first { $0.name == name }, "\(file) has no constant \(name)").value
   }
@@ -97,7 +94,7 @@ struct SpecConfiguration: Sendable {
   /// A constant that is a string, without its quotes.
   func text(_ name: String) throws -> String { try constant(name).filter { $0 != "\"" } }
 
-  /// A constant that names a case.
+  /// A string constant, converted to an enum case.
   func choice<Value: RawRepresentable<String>>(_ name: String) throws -> Value {
     let value = Value(rawValue: try text(name))
     return try #require(value, "\(file): \(name)")
@@ -117,8 +114,8 @@ struct SpecConfiguration: Sendable {
     return try items.map { try parsed($0) }.sorted()
   }
 
-  /// What is said of the model, but `TypeOK`: a row of words has no room for values of another type.
-  var said: [String] { (invariants + properties).filter { $0 != "TypeOK" } }
+  /// The properties to check on the port. `TypeOK` is omitted: a packed state is always well typed.
+  var checkedProperties: [String] { (invariants + properties).filter { $0 != "TypeOK" } }
 }
 
 /// The files of `specs/`.
@@ -136,7 +133,7 @@ enum SpecFiles {
     return String(decoding: data, as: UTF8.self)
   }
 
-  /// The names of the configurations of a module, in their order.
+  /// The sorted file names of a module's configurations.
   static func configurations(of module: String) throws -> [String] {
     paths.compactMap { $0.split(separator: "/").last.map(String.init) }
       .filter { $0.hasPrefix("MC\(module)_") && $0.hasSuffix(".cfg") }.sorted()

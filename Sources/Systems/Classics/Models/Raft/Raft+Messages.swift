@@ -1,7 +1,7 @@
 import ModelChecking
 
 extension Raft {
-  /// What a server has sent to all in a term, and one that has not gone beyond that term.
+  /// One server's broadcasts in one term, and a receiver that is not yet in a later term.
   struct Delivery {
     let sender: Int
     let term: UInt32
@@ -9,7 +9,7 @@ extension Raft {
     let receiver: Int
   }
 
-  func appendVote(
+  func appendRequestVoteSteps(
     of row: Span<UInt32>, _ delivery: Delivery, _ buffer: inout SuccessorBuffer
   ) {
     let (own, sent) = (server(row, delivery.receiver), delivery.sent)
@@ -20,51 +20,52 @@ extension Raft {
     let grants = (isNewer || own.votedFor == 0) && (isUpToDate || variant == .noLogCheck)
     guard sent.hasRequest, isNewer || grants else { return }
     emit(.handleRequestVote, delivery.receiver, row, &buffer) {
-      var next = isNewer ? own.following(in: delivery.term) : own
+      var next = isNewer ? own.asFollower(in: delivery.term) : own
       if grants { next.votedFor = UInt32(delivery.sender + 1) }
-      $0[place(of: delivery.receiver)] = next.word
+      $0[wordIndex(of: delivery.receiver)] = next.word
       if grants, server(row, delivery.sender).term == delivery.term {
-        let place = place(ofRepliesTo: delivery.sender)
-        var replies = RaftReplies($0[place])
+        let position = wordIndex(ofRepliesTo: delivery.sender)
+        var replies = RaftReplies($0[position])
         replies.addVote(delivery.receiver)
-        $0[place] = replies.word
+        $0[position] = replies.word
       }
     }
   }
 
-  func appendEntries(
+  func appendAppendEntriesSteps(
     of row: Span<UInt32>, _ delivery: Delivery, _ buffer: inout SuccessorBuffer
   ) {
     let (own, entries) = (server(row, delivery.receiver), delivery.sent.entries)
     let isNewer = delivery.term > own.term
     guard entries.count > 0, isNewer || own.role != RaftServer.leader else { return }
     let sender = server(row, delivery.sender)
-    let isHeard = sender.term == delivery.term && sender.role == RaftServer.leader
+    let isSenderStillLeader = sender.term == delivery.term && sender.role == RaftServer.leader
     let replies = replies(row, to: delivery.sender)
     for index in 1...entries.count {
       let matches =
         variant == .noConsistencyCheck || own.log[index - 1] == entries[index - 1]
       let log = matches ? own.log.writing(entries[index], at: index) : own.log
-      let isNews =
-        matches && isHeard
+      let isNewAcknowledgement =
+        matches && isSenderStillLeader
         && replies.acknowledged(index) >> UInt32(delivery.receiver) & 1 == 0
-      guard isNewer || own.role == RaftServer.candidate || log != own.log || isNews else {
+      guard isNewer || own.role == RaftServer.candidate || log != own.log || isNewAcknowledgement
+      else {
         continue
       }
       emit(.handleAppendEntries, delivery.receiver, row, &buffer) {
-        var next = own.following(in: delivery.term)
+        var next = own.asFollower(in: delivery.term)
         next.log = log
-        $0[place(of: delivery.receiver)] = next.word
-        if isNews {
+        $0[wordIndex(of: delivery.receiver)] = next.word
+        if isNewAcknowledgement {
           var replies = replies
           replies.acknowledge(index, by: delivery.receiver)
-          $0[place(ofRepliesTo: delivery.sender)] = replies.word
+          $0[wordIndex(ofRepliesTo: delivery.sender)] = replies.word
         }
       }
     }
   }
 
-  func appendHeartbeats(
+  func appendHeartbeatSteps(
     of row: Span<UInt32>, _ delivery: Delivery, _ buffer: inout SuccessorBuffer
   ) {
     let (own, sent) = (server(row, delivery.receiver), delivery.sent)
@@ -79,9 +80,9 @@ extension Raft {
         isNewer || own.role == RaftServer.candidate || commitIndex != own.commitIndex
       else { continue }
       emit(.handleHeartbeat, delivery.receiver, row, &buffer) {
-        var next = own.following(in: delivery.term)
+        var next = own.asFollower(in: delivery.term)
         next.commitIndex = commitIndex
-        $0[place(of: delivery.receiver)] = next.word
+        $0[wordIndex(of: delivery.receiver)] = next.word
       }
     }
   }

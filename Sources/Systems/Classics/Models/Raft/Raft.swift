@@ -1,63 +1,47 @@
 public import ModelChecking
 import TemporalLogic
 
-/// Raft: leader election and log replication, messages as a set, and members that do not change.
+/// Raft's leader election and log replication, with a fixed set of servers.
 ///
-/// The twin of the module `Raft` in `specs/`. Messages that were sent stay, so that they are lost, repeated and late in
-/// every way, until nobody can act on them any more: whoever is in a later term ignores them. A leader sends at once
-/// whatever it may send, one entry in each message, as what is lost need not be received; that it finds out what a follower
-/// lacks is therefore left out, and so are answers that say no. The commit index goes out by heartbeats, messages without an
-/// entry. An entry is its term alone: with its index that tells it from all others, as a leader writes an index once.
+/// A port of `Raft.tla`, whose header lists the abstractions. The network is a set of messages,
+/// which covers loss, duplication and reordering. A log entry is represented by its term.
 ///
-/// A server that restarts is a follower, and keeps its term, its vote and its log; it keeps its commit index, too, so that
-/// properties speak of all that was ever committed.
-///
-/// - Source: Ongaro and Ousterhout, *In search of an understandable consensus algorithm* (USENIX ATC 2014), whose figure 3
-///   has the properties; Ongaro, *Consensus: bridging theory and practice* (2014), chapter 3.
+/// - Source: Ongaro and Ousterhout, *In search of an understandable consensus algorithm* (USENIX
+///   ATC 2014), whose figure 3 has the properties; Ongaro, *Consensus: bridging theory and
+///   practice* (2014), chapter 3.
 public struct Raft: CompiledModel {
-  /// The protocol, and what may be missing from it.
+  /// The correct protocol, or a version with one planted bug.
   public enum Variant: String, CaseIterable, Sendable {
-    /// The protocol.
     case raft
-    /// A leader commits what a majority has, of whatever term: section 5.4.2.
+    /// A leader commits entries of earlier terms by counting replicas (§5.4.2).
     case commitsOldTerms
-    /// A restart forgets the vote.
+    /// A server loses `votedFor` when it restarts.
     case volatileVote
-    /// A vote does not look at the candidate's log: section 5.4.1.
+    /// A voter does not check that the candidate's log is up to date (§5.4.1).
     case noLogCheck
-    /// A follower does not look at the entry before: section 5.3.
+    /// A follower does not check the preceding entry in AppendEntries (§5.3).
     case noConsistencyCheck
   }
 
-  /// Where runs begin.
+  /// The initial state.
   public enum Start: String, CaseIterable, Sendable {
-    /// Nobody has done anything.
+    /// All servers are followers with empty logs.
     case nothing
-    /// All have voted for server 1 in term 1, and it has written an entry: (a) in figure 8.
+    /// Figure 8 (a) of the paper: server 1 leads term 1 and has appended one entry.
     case figure8
   }
 
-  /// How many servers there are.
+  /// The number of servers, from 2 to 5.
   public let servers: Int
-  /// How often a server becomes a candidate, all of them together.
+  /// The maximum total number of election timeouts, from 1 to 6.
   public let timeouts: Int
-  /// How many entries a log has at most.
+  /// The maximum log length, from 1 to 4.
   public let entries: Int
-  /// The protocol, or what is missing from it.
   public let variant: Variant
-  /// Where runs begin.
   public let start: Start
-  /// The last term that can be reached.
+  /// The highest reachable term.
   let terms: Int
 
-  /// Some servers.
-  ///
-  /// - Parameters:
-  ///   - servers: How many, from 2 to 5.
-  ///   - timeouts: How often one of them becomes a candidate, from 1 to 6.
-  ///   - entries: How many a log has at most, from 1 to 4.
-  ///   - variant: The protocol, unless said.
-  ///   - start: Where nothing has happened, unless said.
   public init(
     servers: Int = 3, timeouts: Int, entries: Int, variant: Variant = .raft,
     start: Start = .nothing
@@ -69,29 +53,25 @@ public struct Raft: CompiledModel {
     terms = timeouts + (start == .figure8 ? 1 : 0)
   }
 
-  /// What servers do; an action is one of these, of one server.
-  enum Act: Int, CaseIterable {
+  /// The kinds of action. The model has one action per kind and server.
+  enum ActionKind: Int, CaseIterable {
     case timeout, becomeLeader, clientRequest, advanceCommitIndex, restart
     case handleRequestVote, handleAppendEntries, handleHeartbeat
 
-    /// As the module calls it.
+    /// The action's name in `Raft.tla`.
     var name: String { "\(self)".prefix(1).uppercased() + "\(self)".dropFirst() }
   }
 
-  func action(_ act: Act, _ server: Int) -> Int { act.rawValue * servers + server }
+  func action(_ kind: ActionKind, _ server: Int) -> Int { kind.rawValue * servers + server }
 
-  // Word 0: how many timeouts there were. Then of each server a word of its state, then of each one of the answers to it,
-  // then of each and each term one of what it has sent to all.
-  /// A word, two for each server, and one for each server and term.
+  // State layout: the number of timeouts so far, one `RaftServer` per server, one `RaftReplies` per
+  // server, and one `RaftBroadcasts` per server and term.
   public var width: Int { 1 + servers * (2 + terms) }
-  /// Those of the module, of each server.
   public var actions: [String] {
-    Act.allCases.flatMap { act in (1...servers).map { "\(act.name) \($0)" } }
+    ActionKind.allCases.flatMap { kind in (1...servers).map { "\(kind.name) \($0)" } }
   }
-  /// Every state may be the last one.
   public var mayEnd: Bool { true }
 
-  /// Nothing was sent, or what figure 8 begins with.
   public func appendInitialStates(to buffer: inout SuccessorBuffer) {
     buffer.emit(0, copying: Array(repeating: 0, count: width).span) {
       guard start == .figure8 else { return }
@@ -100,11 +80,11 @@ public struct Raft: CompiledModel {
         var own = RaftServer(0)
         (own.term, own.votedFor) = (1, 1)
         if server == 0 { (own.role, own.log) = (RaftServer.leader, log) }
-        $0[place(of: server)] = own.word
+        $0[wordIndex(of: server)] = own.word
       }
       var sent = RaftBroadcasts(0)
       sent.entries = log
-      $0[place(ofBroadcastsBy: 0, in: 1)] = sent.word
+      $0[wordIndex(ofBroadcastsBy: 0, in: 1)] = sent.word
     }
   }
 }

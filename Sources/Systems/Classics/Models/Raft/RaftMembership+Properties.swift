@@ -2,12 +2,10 @@ public import ModelChecking
 import TemporalLogic
 
 extension RaftMembership {
-  /// Those of ``Raft``, and whether a change of the members is committed.
   public var propositions: [String] {
     ["oneLeader", "logsMatch", "leadersComplete", "committedAgree", "changed"]
   }
 
-  /// Its properties.
   public var properties: [ModelProperty] {
     [
       ModelProperty(
@@ -19,62 +17,66 @@ extension RaftMembership {
         tla: "RaftMembership!LogMatching"),
       ModelProperty(
         "LeaderCompleteness", .always, "leadersComplete",
-        about: "what is committed in a term is in the logs of the leaders of later ones",
+        about: "a committed entry is in the log of every leader of a later term",
         tla: "RaftMembership!LeaderCompleteness"),
       ModelProperty(
         "StateMachineSafety", .always, "committedAgree",
         about: "no two servers commit different entries at an index",
         tla: "RaftMembership!StateMachineSafety"),
       ModelProperty(
-        "Changed", .sometimes, "changed", about: "a change of the members can be committed",
+        "Changed", .sometimes, "changed", about: "a membership change can be committed",
         tla: "RaftMembership!NeverChanged"),
     ]
   }
 
-  /// What holds of every two servers, and what there is.
   public func letter(of row: Span<UInt32>) -> UInt64 {
     var bits: UInt64 = 0b1111
     for first in 0..<Self.servers {
-      let own = RaftMember(row[first])
-      if own.members(at: own.commitIndex) != RaftMember.all { bits |= 1 << 4 }
+      let own = RaftMembershipServer(row[first])
+      if own.configuration(at: own.commitIndex) != RaftMembershipServer.all { bits |= 1 << 4 }
       for second in 0..<Self.servers where second != first {
-        bits &= ~broken(own, RaftMember(row[second]))
+        bits &= ~violatedInvariants(own, RaftMembershipServer(row[second]))
       }
     }
     return bits
   }
 
-  private func broken(_ own: RaftMember, _ other: RaftMember) -> UInt64 {
+  private func violatedInvariants(_ own: RaftMembershipServer, _ other: RaftMembershipServer)
+    -> UInt64
+  {
     var bits: UInt64 = 0
-    if own.leads {
-      if other.leads, own.term == other.term { bits |= 1 }
+    if own.isLeader {
+      if other.isLeader, own.term == other.term { bits |= RaftInvariant.electionSafety }
       let index = other.commitIndex
-      if own.term >= other.term, own.prefix(index) != other.prefix(index) { bits |= 4 }
+      if own.term >= other.term, own.prefix(index) != other.prefix(index) {
+        bits |= RaftInvariant.leaderCompleteness
+      }
     }
     for index in 1...entries where own.term(at: index) == other.term(at: index) {
-      if own.term(at: index) != 0, own.prefix(index) != other.prefix(index) { bits |= 2 }
+      if own.term(at: index) != 0, own.prefix(index) != other.prefix(index) {
+        bits |= RaftInvariant.logMatching
+      }
     }
     let index = min(own.commitIndex, other.commitIndex)
-    if own.prefix(index) != other.prefix(index) { bits |= 8 }
+    if own.prefix(index) != other.prefix(index) { bits |= RaftInvariant.stateMachineSafety }
     return bits
   }
 
-  /// The servers' states.
   public func variables(of row: Span<UInt32>) -> [ModelVariable] {
     (0..<Self.servers).map { number in
-      let own = RaftMember(row[number])
-      let entries = (0..<own.count).map { place in
-        "\(own.term(at: place + 1)): \(list(own.members(at: place + 1)))"
+      let own = RaftMembershipServer(row[number])
+      let entries = (0..<own.count).map { position in
+        "\(own.term(at: position + 1)): \(formatServers(own.configuration(at: position + 1)))"
       }
       return ModelVariable(
         "server \(number + 1)",
-        "\(own.leads ? "leader" : "follower") in term \(own.term), log <"
+        "\(own.isLeader ? "leader" : "follower") in term \(own.term), log <"
           + entries.joined(separator: ", ") + ">, commit index \(own.commitIndex)")
     }
   }
 
-  private func list(_ members: UInt32) -> String {
-    let numbers = (0..<Self.servers).filter { members >> UInt32($0) & 1 == 1 }
+  private func formatServers(_ configuration: UInt32) -> String {
+    let numbers = (0..<Self.servers).filter { configuration >> UInt32($0) & 1 == 1 }
     return "{" + numbers.map { String($0 + 1) }.joined(separator: ", ") + "}"
   }
 }

@@ -3,14 +3,14 @@ import ModelChecking
 import PaperModels
 import Testing
 
-/// How a configuration of each module becomes a model.
-extension Twin {
+/// Builds each module's Swift port from the constants of a TLC configuration.
+extension SpecPort {
   static let all = [
     teleport, handover, hysteresisPub, xavierArgmax, projection, fairnessForms, phoenixStore,
     writePath, mtorGossip, xavierPBFT, raft, raftMembership,
   ]
 
-  private static let teleport = Twin(
+  private static let teleport = SpecPort(
     "Teleport", slow: ["published_UniqueProof", "repaired", "unfair"]
   ) { file in
     try Teleport(
@@ -21,10 +21,10 @@ extension Twin {
       isFair: file.specification != nil)
   }
 
-  private static let handover = Twin("Handover") { file in
+  private static let handover = SpecPort("Handover") { file in
     var environment = Handover.Environment()
     environment.isFifo = try file.flag("Fifo")
-    environment.hasLiars = try file.flag("Liars")
+    environment.hasByzantineSources = try file.flag("ByzSources")
     environment.losses = try file.number("MaxLosses")
     environment.duplicates = try file.number("MaxDuplicates")
     return try Handover(
@@ -33,62 +33,65 @@ extension Twin {
       environment: environment)
   }
 
-  private static let hysteresisPub = Twin("HysteresisPub") { file in
-    var thresholds = HysteresisPub.Thresholds()
+  private static let hysteresisPub = SpecPort("HysteresisPub") { file in
+    var thresholds = HysteresisBreaker.Thresholds()
     thresholds.tooMany = try file.number("Theta")
     thresholds.calm = try file.number("Down")
     thresholds.duration = try file.number("Duration")
     thresholds.recovery = try file.number("Recovery")
     thresholds.hold = try file.number("Hold")
-    return try HysteresisPub(
+    return try HysteresisBreaker(
       thresholds: thresholds, window: file.number("Window"),
       failures: file.number("MaxFailures"),
       isRepaired: file.text("Variant") == "repaired")
   }
 
-  private static let xavierArgmax = Twin(
+  private static let xavierArgmax = SpecPort(
     "XavierArgmax",
-    slow: ["published_S5", "repaired", "twoLiars_AgreementArgmax", "witness_NeverDecidedFromLess"]
+    slow: [
+      "published_S5", "repaired", "twoByzantine_AgreementArgmax", "witness_NeverDecidedFromLess",
+    ]
   ) { file in
     var proposals = XavierArgmax.Proposals()
     proposals.candidates = try file.numbers("Candidates")
     proposals.forged = try file.numbers("Byz")
     proposals.utilities = try file.constant("Utilities") == "MCUtilities" ? 3 : 2
-    proposals.liars = try file.number("Liars")
+    proposals.byzantine = try file.number("ByzCount")
     return try XavierArgmax(
       variant: file.choice("Variant"),
       proposals: proposals, votesNeeded: file.number("Q"),
       isFair: file.specification != nil)
   }
 
-  private static let projection = Twin("Projection") { file in
+  private static let projection = SpecPort("Projection") { file in
     try Projection(
       slots: file.number("N"), unknown: file.numbers("Unknown"),
       crashes: file.number("MaxCrashes"), errors: file.number("MaxErrors"),
       isRepaired: file.text("Variant") == "repaired")
   }
 
-  private static let fairnessForms = Twin("Fairness") { file in
-    FairnessForms(
-      areRivals: try file.constant("Rivals") == "MCRivals",
+  private static let fairnessForms = SpecPort("Fairness") { file in
+    LivenessFormulas(
+      commandsConflict: try file.constant("Rivals") == "MCRivals",
       variant: try file.choice("Variant"),
       isFair: file.specification == "Spec")
   }
 
-  private static let phoenixStore = Twin(
+  private static let phoenixStore = SpecPort(
     "PhoenixStore",
     slow: [
-      "repaired_store", "twoLying_Durability", "twoLying_S2f", "witness_NeverFinalOnAll",
+      "repaired_store", "twoFaultyStores_Durability", "twoFaultyStores_S2f",
+      "witness_NeverFinalOnAll",
       "witness_NeverLostAndFinal",
     ]
   ) { file in
     let names = ["{}", "MCOne", "", "MCThree", "MCFour"]
-    var size = PhoenixStore.Size(
+    var size = PhoenixStore.Bounds(
       correct: try #require(names.firstIndex(of: file.constant("Correct"))),
       faults: try file.number("F"), quorum: try file.number("Q"))
-    size.lyingStores = try #require(
-      ["{}", "MCLying", "MCTwoLying"].firstIndex(of: file.constant("LyingStores")))
-    size.liars = try file.number("Liars")
+    size.faultyStores = try #require(
+      ["{}", "MCFaulty", "MCTwoFaulty"].firstIndex(of: file.constant("FaultyStores")))
+    size.byzantine = try file.number("ByzCount")
     size.events = try file.number("MaxEvents")
     size.crashes = try file.number("MaxCrashes")
     return PhoenixStore(
@@ -96,16 +99,16 @@ extension Twin {
       isFair: file.specification == "Spec", isSymmetric: file.isSymmetric)
   }
 
-  private static let writePath = Twin("WritePath") { file in
+  private static let writePath = SpecPort("WritePath") { file in
     WritePath(
       commands: try file.constant("Commands") == "MCTwo" ? 2 : 3,
-      crashesMax: try file.number("MaxCrashes"),
+      maxCrashes: try file.number("MaxCrashes"),
       variant: try file.choice("Variant"))
   }
 
-  private static let mtorGossip = Twin("MtorGossip", slow: ["repaired", "repaired_faults"]) {
+  private static let mtorGossip = SpecPort("MtorGossip", slow: ["repaired", "repaired_faults"]) {
     file in
-    var size = MtorGossip.Size()
+    var size = MtorGossip.Bounds()
     size.nodes = try file.constant("Nodes") == "MCFour" ? 4 : 3
     size.links = try file.constant("Links") == "MCLine" ? .line : .full
     size.intents = try file.constant("Intents") == "MCOne" ? 1 : 2
@@ -115,7 +118,7 @@ extension Twin {
     return MtorGossip(size, variant: try file.choice("Variant"))
   }
 
-  private static let xavierPBFT = Twin(
+  private static let xavierPBFT = SpecPort(
     "XavierPBFT",
     slow: [
       "anyCert_Agreement", "fiveReplicas_repaired", "repaired_2slots", "repaired_3views",
@@ -125,10 +128,10 @@ extension Twin {
     func bits(_ name: String) throws -> UInt32 {
       try file.numbers(name).reduce(0) { $0 | 1 << UInt32($1) }
     }
-    var size = XavierPBFT.Size()
+    var size = XavierPBFT.Bounds()
     size.replicas = try file.number("N")
     (size.faults, size.quorum) = (try file.number("F"), try file.number("Q"))
-    (size.liars, size.forgetful) = (try bits("Byz"), try bits("Forgetful"))
+    (size.byzantine, size.forgetful) = (try bits("Byz"), try bits("Forgetful"))
     size.views = try file.number("MaxView") + 1
     size.slots = try file.number("MaxSlot")
     size.batches = try file.constant("Batches") == "MCOne" ? 1 : 2
@@ -138,7 +141,7 @@ extension Twin {
       isSymmetric: file.isSymmetric)
   }
 
-  private static let raft = Twin(
+  private static let raft = SpecPort(
     "Raft",
     slow: [
       "commitsOldTerms_LeaderCompleteness", "commitsOldTerms_StateMachineSafety", "raft",
@@ -152,7 +155,7 @@ extension Twin {
       start: file.choice("Start"))
   }
 
-  private static let raftMembership = Twin(
+  private static let raftMembership = SpecPort(
     "RaftMembership", slow: ["published_LogMatching", "published_StateMachineSafety", "repaired"]
   ) { file in
     #expect(try file.number("Servers") == 4)

@@ -3,15 +3,14 @@ import PaperModels
 import TemporalLogic
 import Testing
 
-/// A small model beside the module that it is the twin of.
-struct Twin: Sendable, CustomTestStringConvertible {
-  /// The module's name.
+/// A TLA+ module and its Swift port.
+struct SpecPort: Sendable, CustomTestStringConvertible {
   let module: String
-  /// The module's configurations: those of the quick tests, and those of the slow ones.
+  /// The module's configuration files, split into quick and slow tests.
   let (quick, slow): ([String], [String])
   let model: @Sendable (SpecConfiguration) throws -> any CompiledModel
   // Closures, so that a release build specialises the search for each model.
-  let found: @Sendable (SpecConfiguration) throws -> SpecConfiguration.Answer
+  let found: @Sendable (SpecConfiguration) throws -> SpecConfiguration.TLCResult
   let counts: @Sendable (SpecConfiguration) throws -> [Int]
 
   var testDescription: String { module }
@@ -28,50 +27,52 @@ struct Twin: Sendable, CustomTestStringConvertible {
     counts = { try graphCounts(of: make($0)) }
   }
 
-  static func of(_ configuration: SpecConfiguration) throws -> Twin {
+  static func of(_ configuration: SpecConfiguration) throws -> SpecPort {
     try #require(all.first { $0.module == configuration.module })
   }
 }
 
 extension ModelProperty {
-  /// What the module says: of what can happen here, a witness there says that it never does.
-  fileprivate var asInTheModule: ModelProperty {
+  /// The property as TLC checks it: "P is reachable" becomes the invariant "never P".
+  fileprivate var asTLCProperty: ModelProperty {
     kind == .sometimes
       ? ModelProperty(name, .always, "!(\(formula))", about: about, tla: tla) : self
   }
 }
 
-/// What is found out about a model that TLC is asked about its module: the counts, the verdict, what is violated, and how
-/// many states the shortest trace has.
+/// Checks the properties of `configuration` on the Swift model, and returns the result in TLC's
+/// terms.
 func answer<Model: CompiledModel>(
   of model: Model, to configuration: SpecConfiguration
-) throws -> SpecConfiguration.Answer {
-  let said = try configuration.said.map { name in
+) throws -> SpecConfiguration.TLCResult {
+  let checkedProperties = try configuration.checkedProperties.map { name in
     let tla = "\(configuration.module)!\(name)"
-    return try #require(model.properties.first { $0.tla == tla }, "nothing is \(tla)").asInTheModule
+    return try #require(
+      model.properties.first { $0.tla == tla }, "no property corresponds to \(tla)"
+    ).asTLCProperty
   }
   var options = SearchOptions()
   options.identity = .fingerprint128
   options.usesSymmetry = configuration.isSymmetric
   options.refusesDeadlock = configuration.refusesDeadlock
   let states = try ModelChecker(model).explore(
-    said.compactMap { $0.ofLetters(model.propositions) }, options)
+    checkedProperties.compactMap { $0.ofLetters(model.propositions) }, options)
   options.usesSymmetry = false
-  let formulas = said.compactMap(\.ofRuns)
+  let formulas = checkedProperties.compactMap(\.ofRuns)
   let runs =
     formulas.isEmpty
     ? [] : try ModelChecker(model).judge(formulas, stuttering: .everywhere, options).properties
   let broken = runs.filter { $0.verdict == .violated }.map(\.name)
-  let violated = said.filter {
+  let violated = checkedProperties.filter {
     states[$0.name]?.verdict == .violated || broken.contains($0.name)
   }
-  #expect(violated.count <= 1, "TLC tells one: \(violated.map(\.name))")
-  var answer = SpecConfiguration.Answer()
+  #expect(violated.count <= 1, "TLC reports only one violation: \(violated.map(\.name))")
+  var answer = SpecConfiguration.TLCResult()
   if let first = violated.first {
     answer.verdict = "violated"
     answer.violated = first.tla.map { String($0.drop { $0 != "!" }.dropFirst()) }
     answer.traceStates = states[first.name]?.path.map { $0.steps.count + 1 }
-    // TLC shows no trace of an invariant that is false of the constants.
+    // TLC prints no trace for an invariant that depends only on constants.
     if answer.traceStates == 1, configuration.answer.traceStates == nil { answer.traceStates = nil }
   } else if configuration.refusesDeadlock, let deadlock = states.deadlock {
     (answer.verdict, answer.traceStates) = ("deadlock", deadlock.steps.count + 1)
@@ -83,14 +84,14 @@ func answer<Model: CompiledModel>(
   return answer
 }
 
-/// Compares what is found out about a model with all that the first line of a configuration tells.
+/// Expects the Swift port to give the result in the configuration's `expect:` line.
 func expectAgreement(with file: String) throws {
   let configuration = try SpecConfiguration(file)
-  // There is nothing to agree with.
+  // TLC rejected the formula, so there is no result to compare.
   if configuration.answer.verdict == "refused" { return }
-  let twin = try Twin.of(configuration)
-  #expect(try twin.found(configuration) == configuration.answer)
-  #expect(try twin.model(configuration).mayEnd != configuration.refusesDeadlock)
+  let port = try SpecPort.of(configuration)
+  #expect(try port.found(configuration) == configuration.answer)
+  #expect(try port.model(configuration).mayEnd != configuration.refusesDeadlock)
 }
 
 /// The distinct states, generated states and depth of a model's whole graph.
