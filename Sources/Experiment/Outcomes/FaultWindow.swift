@@ -7,7 +7,7 @@ public struct FaultWindow: Canonical {
   /// The maximum number of windows per run. Later windows are not recorded.
   public static let most = 32
 
-  /// The kind, such as `partition`.
+  /// The kind of fault, such as `partition`.
   public var kind: String
   /// A description of the affected nodes.
   public var nodes: String

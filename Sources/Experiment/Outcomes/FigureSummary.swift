@@ -4,7 +4,7 @@ import Machine
 /// A measured figure, compared with the scenario's expectation.
 @Canonical
 public struct FigureSummary: Canonical {
-  /// The figure, such as `visible.p50`.
+  /// The name of the metric, such as `visible.p50`.
   public var name: String
   /// The raw value of a ``FigureUnit``.
   public var unit: String

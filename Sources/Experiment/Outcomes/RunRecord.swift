@@ -73,7 +73,7 @@ public struct PropertyRecord: Equatable, Sendable {
 /// The latencies of requests up to one stage of processing.
 @Canonical
 public struct LatencyRecord: Canonical {
-  /// The stage, such as `visible`.
+  /// The name of the processing stage, such as `visible`.
   public var stage: String
   /// Microseconds from the time when a request was due until it reached the stage.
   public var histogram: Histogram
@@ -118,7 +118,7 @@ public struct LoadRecord: Canonical {
 /// The counts for one kind of fault.
 @Canonical
 public struct FaultRecord: Canonical {
-  /// The kind, such as `drop`.
+  /// The kind of fault, such as `drop`.
   public var kind: String
   /// The number of times that the fault plan or a random draw requested the fault.
   public var requested: UInt64

@@ -52,7 +52,7 @@ extension Handover {
     }
 
     /// The numbers of all accepted blocks, in order.
-    static func all(of row: Span<UInt32>) -> [Int] {
+    static func decodeAll(from row: Span<UInt32>) -> [Int] {
       (0..<Int(row[Layout.gotCount])).map { AcceptedBlock(at: $0, of: row).number }
     }
   }

@@ -35,7 +35,7 @@ extension Handover {
   }
 
   public func letter(of row: Span<UInt32>) -> UInt64 {
-    let got = AcceptedBlock.all(of: row)
+    let got = AcceptedBlock.decodeAll(from: row)
     let isLinked = got.indices.allSatisfy {
       got[$0] < 0 || got[$0] - 1 == ($0 == 0 ? 0 : got[$0 - 1])
     }
@@ -60,7 +60,7 @@ extension Handover {
       ModelVariable("pc", Phase.names[Int(row[Layout.pc])]),
       ModelVariable("q", TLASyntax.sequence((0..<queue.count).map { "\(queue[$0])" })),
       ModelVariable("held", TLASyntax.set(held.map(String.init))),
-      ModelVariable("got", TLASyntax.sequence(AcceptedBlock.all(of: row).map(String.init))),
+      ModelVariable("got", TLASyntax.sequence(AcceptedBlock.decodeAll(from: row).map(String.init))),
       ModelVariable("halted", TLASyntax.boolean(row[Layout.halted] == 1)),
       ModelVariable(
         "budget",

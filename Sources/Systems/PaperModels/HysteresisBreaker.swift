@@ -7,7 +7,7 @@ import TemporalLogic
 /// breaker counts failures in a sliding window, stays in each mode for a minimum time, and recovers
 /// after a calm period.
 ///
-/// A port of `HysteresisBreaker.tla`. Claims NOC-004, NOC-081 and NOC-083 to NOC-086; flaws FN-09
+/// A port of `HysteresisPub.tla`. Claims NOC-004, NOC-081 and NOC-083 to NOC-086; flaws FN-09
 /// and FN-10 (see `Guides/Claims.md`).
 ///
 /// - Source: The Nocturne paper, §7.2.
@@ -120,7 +120,7 @@ public struct HysteresisBreaker: CompiledModel {
       }
     } else {
       let mode = isRepaired ? nextModeAsRepaired(row) : nextModeAsPublished(row)
-      buffer.emit(ActionID.poll, copying: row, pulses: pulses(row, to: mode)) {
+      buffer.emit(ActionID.poll, copying: row, pulses: transitionPropositions(row, to: mode)) {
         if mode != row[Layout.mode] { ($0[Layout.mode], $0[Layout.dwell]) = (mode, 0) }
         $0[Layout.polled] = 1
       }
@@ -145,7 +145,7 @@ public struct HysteresisBreaker: CompiledModel {
   }
 
   /// The propositions that hold on the transition to mode `next`.
-  private func pulses(_ row: Span<UInt32>, to next: UInt32) -> UInt64 {
+  private func transitionPropositions(_ row: Span<UInt32>, to next: UInt32) -> UInt64 {
     let mode = row[Layout.mode]
     if mode == next { return 0 }
     let isCalm = failureCount(of: row[1]) <= thresholds.tooMany

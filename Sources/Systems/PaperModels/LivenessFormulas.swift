@@ -124,7 +124,7 @@ public struct LivenessFormulas: CompiledModel {
   }
 
   public func variables(of row: Span<UInt32>) -> [ModelVariable] {
-    let names = TLASyntax.names("m", commands)
+    let names = TLASyntax.numberedNames("m", commands)
     return ["submitting", "submitted", "final", "discarded"].enumerated().map { part, name in
       ModelVariable(name, TLASyntax.set(row[0] >> UInt32(8 * part), of: names))
     }

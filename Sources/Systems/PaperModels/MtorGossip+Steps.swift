@@ -19,7 +19,7 @@ extension MtorGossip {
         }
       }
     }
-    for number in 0..<size.nodes { appendSteps(of: row, number, all + 5 * number, &buffer) }
+    for number in 0..<size.nodes { appendNodeSteps(of: row, number, all + 5 * number, &buffer) }
     if row[3] >> 18 & 3 == 0 { return }
     for intent in 0..<all {
       var rest = messagesInTransit(row, intent)
@@ -42,7 +42,7 @@ extension MtorGossip {
 
   /// Emits the steps of one node: receive, update, pull, crash and restart.
   @inlinable
-  func appendSteps(
+  func appendNodeSteps(
     of row: Span<UInt32>, _ number: Int, _ action: Int, _ buffer: inout SuccessorBuffer
   ) {
     let (word, shift) = (number >> 1, UInt32(16 * (number & 1)))
@@ -191,7 +191,7 @@ extension MtorGossip {
   }
 
   public func variables(of row: Span<UInt32>) -> [ModelVariable] {
-    let issued = TLASyntax.names("i", size.intents)
+    let issued = TLASyntax.numberedNames("i", size.intents)
     let intents = issued + (size.forged == 0 ? [] : ["x"])
     let names = Array(Self.names.prefix(size.nodes))
     let states = names.indices.map { nodeState(row, $0) }

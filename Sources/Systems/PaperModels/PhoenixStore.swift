@@ -141,7 +141,7 @@ public struct PhoenixStore: CompiledModel {
     if final < shown, variant != .repaired || anchorCount(row, final + 1) >= size.quorum {
       buffer.emit(2, copying: row) { $0[1] += 16 }
     }
-    for replica in 0..<size.correct { appendSteps(of: row, replica, certs, &buffer) }
+    for replica in 0..<size.correct { appendReplicaSteps(of: row, replica, certs, &buffer) }
   }
 
   @inlinable
@@ -171,7 +171,7 @@ public struct PhoenixStore: CompiledModel {
 
   /// Emits the steps of one replica and its store, including faults.
   @inlinable
-  func appendSteps(
+  func appendReplicaSteps(
     of row: Span<UInt32>, _ replica: Int, _ certs: UInt32, _ buffer: inout SuccessorBuffer
   ) {
     let (shift, action) = (UInt32(8 * replica), 3 + 7 * replica)
@@ -281,7 +281,7 @@ public struct PhoenixStore: CompiledModel {
       + [
         ModelVariable("shown", "\(row[1] >> 2 & 3)"),
         ModelVariable("shownFinal", "\(row[1] >> 4 & 3)"),
-        ModelVariable("up", TLASyntax.set(up, of: TLASyntax.names("r", size.correct))),
+        ModelVariable("up", TLASyntax.set(up, of: TLASyntax.numberedNames("r", size.correct))),
         ModelVariable("crashes", "\(row[1] >> 6)"),
       ]
   }

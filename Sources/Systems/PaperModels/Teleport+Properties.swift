@@ -14,7 +14,7 @@ extension Teleport {
 
   public var pulses: UInt64 { TransitionProposition.stale | TransitionProposition.touches }
 
-  func pulses(from row: Span<UInt32>, to next: Span<UInt32>) -> UInt64 {
+  func transitionPropositions(from row: Span<UInt32>, to next: Span<UInt32>) -> UInt64 {
     let isStale = Self.ops.indices.contains { op in
       guard next[Layout.applied[op]] > row[Layout.applied[op]] else { return false }
       let request = Request(op, of: row)
@@ -87,12 +87,12 @@ extension Teleport {
   }
 
   public func letter(of row: Span<UInt32>) -> UInt64 {
-    let log = TeleportProof.all(of: row)
+    let log = TeleportProof.decodeAll(from: row)
     let proofs = Self.ops.indices.map { op in log.count { $0.op == op } }
     let pcs = Self.ops.indices.map { row[Layout.pc[$0]] }
     let inFlight = pcs.map { $0 == Phase.read || $0 == Phase.written }
     let states = Self.nodes.indices.map { HeldObjects(row[Layout.holds[$0]]) }
-    let effects = Effect.all(of: row)
+    let effects = Effect.decodeAll(from: row)
     let facts: [Bool] = [
       false,
       false,
@@ -126,7 +126,7 @@ extension Teleport {
         ("object", Self.objects[request.object]), ("read", request.read.text),
       ])
     }
-    let log = TeleportProof.all(of: row).map {
+    let log = TeleportProof.decodeAll(from: row).map {
       TLASyntax.record([
         ("op", Self.ops[$0.op]), ("to", Self.nodes[$0.to]), ("state", $0.state.text),
       ])
@@ -137,7 +137,7 @@ extension Teleport {
       ModelVariable("request", requests),
       ModelVariable("log", TLASyntax.sequence(log)),
       ModelVariable("applied", formatPerOperation { "\(row[Layout.applied[$0]])" }),
-      ModelVariable("effects", TLASyntax.sequence(Effect.all(of: row).map(\.text))),
+      ModelVariable("effects", TLASyntax.sequence(Effect.decodeAll(from: row).map(\.text))),
       ModelVariable(
         "budget",
         TLASyntax.record([

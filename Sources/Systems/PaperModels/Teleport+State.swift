@@ -93,7 +93,7 @@ extension Teleport {
       row[Layout.logCount] += 1
     }
 
-    static func all(of row: Span<UInt32>) -> [TeleportProof] {
+    static func decodeAll(from row: Span<UInt32>) -> [TeleportProof] {
       (0..<Int(row[Layout.logCount])).map { position in
         let code = row[Layout.log[position]]
         return TeleportProof(
@@ -140,7 +140,7 @@ extension Teleport {
       row[Layout.effectCount] += 1
     }
 
-    static func all(of row: Span<UInt32>) -> [Effect] {
+    static func decodeAll(from row: Span<UInt32>) -> [Effect] {
       (0..<Int(row[Layout.effectCount])).map {
         let (word, field) = location($0)
         return Effect(field.read(row[word]))

@@ -123,7 +123,7 @@ public struct Teleport: CompiledModel {
     var next = row.indices.map { row[$0] }
     var draft = next.mutableSpan
     change(&draft)
-    buffer.emit(action, next, pulses: pulses(from: row, to: next.span))
+    buffer.emit(action, next, pulses: transitionPropositions(from: row, to: next.span))
   }
 
   /// Starts an operation. A retry keeps the original source, target and object.
@@ -160,7 +160,7 @@ public struct Teleport: CompiledModel {
   /// succeeds without effect.
   private func appendExecute(_ op: Int, of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     let request = Request(op, of: row)
-    let isExecuted = TeleportProof.all(of: row).contains { $0.op == op }
+    let isExecuted = TeleportProof.decodeAll(from: row).contains { $0.op == op }
     let isExpected = HeldObjects(row[Layout.holds[request.from]]).contains(request.expected)
     emitStep(ActionID.execute + op, of: row, to: &buffer) {
       if isExecuted || !isExpected {
@@ -207,7 +207,7 @@ public struct Teleport: CompiledModel {
 
   /// A replay attack: a proof does not name its target, so any node accepts it.
   private func appendReplays(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
-    for proof in TeleportProof.all(of: row) {
+    for proof in TeleportProof.decodeAll(from: row) {
       for node in Self.nodes.indices where node != proof.to {
         emitStep(ActionID.replay, of: row, to: &buffer) {
           $0[Layout.holds[node]] = proof.state.code

@@ -229,7 +229,7 @@ public struct WritePath: CompiledModel {
   }
 
   public func variables(of row: Span<UInt32>) -> [ModelVariable] {
-    func record(_ bits: UInt32) -> String {
+    func formatRecord(_ bits: UInt32) -> String {
       let names = ["committed", "signed", "anchored"]
       return TLASyntax.record(
         names.enumerated().map { ($1, TLASyntax.boolean(bits >> UInt32($0) & 1 == 1)) })
@@ -237,12 +237,12 @@ public struct WritePath: CompiledModel {
     let states = (0..<commands).map { row[0] >> UInt32(8 * $0) & 255 }
     let shown = states.indices.reduce(0 as UInt32) { $0 | (states[$1] >> 6 & 1) << UInt32($1) }
     return states.enumerated().map { ModelVariable("pc[c\($0 + 1)]", "\($1 & 7)") }
-      + states.enumerated().map { ModelVariable("record[c\($0 + 1)]", record($1 >> 3 & 7)) }
+      + states.enumerated().map { ModelVariable("record[c\($0 + 1)]", formatRecord($1 >> 3 & 7)) }
       + (0..<forgeries).map {
-        ModelVariable("record[x\($0 + 1)]", record(row[1] >> UInt32(4 * $0) & 3))
+        ModelVariable("record[x\($0 + 1)]", formatRecord(row[1] >> UInt32(4 * $0) & 3))
       }
       + [
-        ModelVariable("shown", TLASyntax.set(shown, of: TLASyntax.names("c", commands))),
+        ModelVariable("shown", TLASyntax.set(shown, of: TLASyntax.numberedNames("c", commands))),
         ModelVariable("up", TLASyntax.boolean(row[1] >> 16 & 1 == 1)),
         ModelVariable("crashes", "\(row[1] >> 17)"),
       ]

@@ -75,7 +75,7 @@ extension XavierArgmax {
   }
 
   /// Whether every set of candidates has a result that satisfies the paper's S5.
-  func isPublishedSatisfiable(_ utilities: UInt32) -> Bool {
+  func isPublishedS5Satisfiable(_ utilities: UInt32) -> Bool {
     let all = proposals.candidates.reduce(0 as UInt32) { $0 | 1 &<< UInt32($1 - 1) }
     return (1...all).allSatisfy { set in
       set & ~all != 0 || candidatesInSet(set).contains { satisfiesPublishedS5($0, set, utilities) }

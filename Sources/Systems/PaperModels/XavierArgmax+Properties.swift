@@ -2,14 +2,14 @@ public import ModelChecking
 
 extension XavierArgmax {
   public var propositions: [String] {
-    ["leastOfBest", "fitsPublished", "satisfiable", "agreed", "valid", "noPanic"]
+    ["bestChosen", "fitsPublished", "satisfiable", "agreed", "valid", "noPanic"]
       + ["decidedFromLess", "enough", "allDecided"]
   }
 
   public var properties: [ModelProperty] {
     [
       ModelProperty(
-        "S5", .always, "leastOfBest",
+        "S5", .always, "bestChosen",
         about: "the result has the smallest hash among those of greatest utility, and is the same "
           + "for the same candidates", tla: "XavierArgmax!S5"),
       ModelProperty(

@@ -38,7 +38,7 @@ public struct XavierArgmax: CompiledModel {
   public let proposals: Proposals
   /// The quorum size.
   public let votesNeeded: Int
-  /// A lookup table for `isPublishedSatisfiable`, with one bit per assignment of utilities.
+  /// A lookup table for `isPublishedS5Satisfiable`, with one bit per assignment of utilities.
   private(set) var satisfiable: UInt64 = 0
   public let fairness: [ActionFairness]
 
@@ -55,7 +55,7 @@ public struct XavierArgmax: CompiledModel {
       ? (0..<Self.replicas).map {
         ActionFairness(.weak("WF Decide r\($0 + 1)"), actions: [4 * $0 + ActionID.decide])
       } : []
-    for utilities in 0..<UInt32(64) where isPublishedSatisfiable(utilities) {
+    for utilities in 0..<UInt32(64) where isPublishedS5Satisfiable(utilities) {
       satisfiable |= 1 << UInt64(utilities)
     }
   }

@@ -47,7 +47,7 @@ struct AgreementTests {
   /// TLC 2.15's counts for the published variant with the bounds of `repaired`, checking only
   /// `TypeOK`.
   @Test func projection() throws {
-    let model = Projection(slots: 4, unknown: [2], crashes: 2, errors: 1, isRepaired: false)
+    let model = ReadModelProjector(slots: 4, unknown: [2], crashes: 2, errors: 1, isRepaired: false)
     #expect(try graphCounts(of: model) == [5_907, 24_173, 26])
   }
 }

@@ -29,8 +29,10 @@ struct CrossReferenceTests {
   @Test("The comparison with TLC detects a different model")
   func detectsDifferentModel() throws {
     let holds = try SpecConfiguration("MCProjection_repaired.cfg")
-    let published = Projection(slots: 4, unknown: [2], crashes: 2, errors: 1, isRepaired: false)
-    let fewerCrashes = Projection(slots: 4, unknown: [2], crashes: 1, errors: 1, isRepaired: true)
+    let published = ReadModelProjector(
+      slots: 4, unknown: [2], crashes: 2, errors: 1, isRepaired: false)
+    let fewerCrashes = ReadModelProjector(
+      slots: 4, unknown: [2], crashes: 1, errors: 1, isRepaired: true)
     #expect(try answer(of: fewerCrashes, to: holds).verdict == "holds")
     #expect(try answer(of: fewerCrashes, to: holds) != holds.answer)
     let violated = try SpecConfiguration("MCProjection_published_RYFW.cfg")

@@ -37,7 +37,8 @@ struct ModelAuditTests {
 
   @Test(arguments: [false, true])
   func projection(isRepaired: Bool) {
-    let model = Projection(slots: 3, unknown: [2], crashes: 1, errors: 1, isRepaired: isRepaired)
+    let model = ReadModelProjector(
+      slots: 3, unknown: [2], crashes: 1, errors: 1, isRepaired: isRepaired)
     #expect(SystemAudit(model, limit: 2_000).broken == [])
   }
 
@@ -85,7 +86,7 @@ struct ModelAuditTests {
 
   @Test(arguments: Raft.Variant.allCases)
   func raft(variant: Raft.Variant) {
-    for start in Raft.Start.allCases {
+    for start in Raft.InitialState.allCases {
       let model = Raft(timeouts: 2, entries: 2, variant: variant, start: start)
       #expect(SystemAudit(model, limit: 800).broken == [])
     }

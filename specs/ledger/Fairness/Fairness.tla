@@ -12,7 +12,7 @@
 (* - published: a command is finalised unless a rival is final. No command *)
 (*   is discarded.                                                         *)
 (* - repaired: a command is discarded if a rival is final.                 *)
-(* - unguarded: repaired, but Finalise and Discard ignore earlier outcomes. *)
+(* - unguarded: repaired, but Finalise and Discard ignore past outcomes.   *)
 (***************************************************************************)
 CONSTANTS
     Commands,  \* the commands of correct clients

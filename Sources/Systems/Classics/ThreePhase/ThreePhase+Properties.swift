@@ -8,7 +8,7 @@ extension ThreePhase {
   /// benchmark: ``formulas`` costs 60 ns more per event at n = 4.
   public static let properties: [Property<ThreePhaseFact>] = [
     Property("Agreement", "No two correct replicas decide one slot for different payloads.") {
-      ThreePhaseAgreement()
+      AgreementMonitor()
     }
   ]
 
@@ -24,7 +24,7 @@ extension ThreePhase {
 }
 
 /// Checks that no two correct replicas decide different payloads for the same slot.
-struct ThreePhaseAgreement: Monitor {
+struct AgreementMonitor: Monitor {
   private var decided = OrderedMap<UInt64, Decision>()
 
   /// The first decision of a slot.

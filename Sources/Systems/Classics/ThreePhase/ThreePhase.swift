@@ -135,7 +135,7 @@ public struct ThreePhaseMessage: Labelled {
 
   /// The signed part of a message: all fields but the signature.
   @frozen
-  public struct Body: Canonical {
+  public struct SignedBody: Canonical {
     @usableFromInline
     var message: ThreePhaseMessage
 

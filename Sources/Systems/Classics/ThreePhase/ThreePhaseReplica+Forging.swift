@@ -50,6 +50,6 @@ extension ThreePhaseReplica: Forging {
   private func signature(
     of message: ThreePhaseMessage, _ context: inout Context<ThreePhase>
   ) -> Signature {
-    isSigned ? context.sign(ThreePhaseMessage.Body(message), Self.tag) : .zero
+    isSigned ? context.sign(ThreePhaseMessage.SignedBody(message), Self.tag) : .zero
   }
 }

@@ -105,7 +105,7 @@ public struct ThreePhaseReplica: Node {
     slots = Array(repeating: SlotState(), count: Self.window)
   }
 
-  /// Returns payload number `number`, which has `count` bytes.
+  /// Returns a dummy payload of `count` bytes, whose content depends on `number`.
   @usableFromInline
   static func payload(_ number: Int, count: Int) -> [UInt8] {
     [UInt8](repeating: 7 &+ UInt8(truncatingIfNeeded: number), count: count)
@@ -128,7 +128,8 @@ public struct ThreePhaseReplica: Node {
     _ message: ThreePhaseMessage, from sender: NodeID, _ context: inout Context<ThreePhase>
   ) -> Bool {
     context.verify(
-      message.signature, of: ThreePhaseMessage.Body(message), Self.tag, by: keys[Int(sender.index)])
+      message.signature, of: ThreePhaseMessage.SignedBody(message), Self.tag,
+      by: keys[Int(sender.index)])
   }
 
   @inlinable
@@ -230,7 +231,9 @@ public struct ThreePhaseReplica: Node {
   ) {
     var message = ThreePhaseMessage(
       phase: phase, slot: slots[index].slot, digest: slots[index].digest, payload: payload)
-    if isSigned { message.signature = context.sign(ThreePhaseMessage.Body(message), Self.tag) }
+    if isSigned {
+      message.signature = context.sign(ThreePhaseMessage.SignedBody(message), Self.tag)
+    }
     context.broadcast(consume message, to: peers)
   }
 

@@ -126,7 +126,7 @@ extension ModelEntry {
         ]),
     ]
   ) { variant, bounds in
-    Projection(
+    ReadModelProjector(
       slots: bounds[0], unknown: [2], crashes: bounds[1], errors: bounds[2],
       isRepaired: variant == "repaired")
   }

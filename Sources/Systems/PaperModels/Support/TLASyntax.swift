@@ -16,7 +16,7 @@ enum TLASyntax {
   }
 
   /// Returns numbered names, such as `r1`, `r2`, `r3`.
-  static func names(_ prefix: String, _ count: Int) -> [String] {
+  static func numberedNames(_ prefix: String, _ count: Int) -> [String] {
     (0..<count).map { "\(prefix)\($0 + 1)" }
   }
 }

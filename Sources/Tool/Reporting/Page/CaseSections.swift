@@ -109,7 +109,7 @@ struct CaseSections {
     }
     var html = Page.table(["in ms", "count", "mean"] + all.map(\.title) + ["max"], rows)
     html += Page.note(
-      "A client waits for '\(client.stage)', counted from when its request was due. A dash: fewer than ten samples lie above."
+      "A client waits for '\(client.stage)', counted from when its request was due. A dash: fewer than ten samples are above the percentile."
         + (client.unfinished.isEmpty
           ? "" : " Unfinished requests count with their age, so these are lower bounds.")
     )

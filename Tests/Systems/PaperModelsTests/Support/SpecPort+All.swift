@@ -64,7 +64,7 @@ extension SpecPort {
   }
 
   private static let projection = SpecPort("Projection") { file in
-    try Projection(
+    try ReadModelProjector(
       slots: file.number("N"), unknown: file.numbers("Unknown"),
       crashes: file.number("MaxCrashes"), errors: file.number("MaxErrors"),
       isRepaired: file.text("Variant") == "repaired")

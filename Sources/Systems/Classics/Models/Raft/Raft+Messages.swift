@@ -44,10 +44,10 @@ extension Raft {
     for index in 1...entries.count {
       let matches =
         variant == .noConsistencyCheck || own.log[index - 1] == entries[index - 1]
-      let log = matches ? own.log.writing(entries[index], at: index) : own.log
+      let log = matches ? own.log.writingEntry(entries[index], at: index) : own.log
       let isNewAcknowledgement =
         matches && isSenderStillLeader
-        && replies.acknowledged(index) >> UInt32(delivery.receiver) & 1 == 0
+        && replies.acknowledgers(index) >> UInt32(delivery.receiver) & 1 == 0
       guard isNewer || own.role == RaftServer.candidate || log != own.log || isNewAcknowledgement
       else {
         continue

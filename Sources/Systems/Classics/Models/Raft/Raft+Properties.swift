@@ -101,8 +101,8 @@ extension Raft {
 
   private func describe(_ replies: RaftReplies) -> String {
     let votes = replies.votes == 0 ? [] : ["votes of \(formatServers(replies.votes))"]
-    let entries = (1...entries).filter { replies.acknowledged($0) != 0 }
-      .map { "entry \($0) at \(formatServers(replies.acknowledged($0)))" }
+    let entries = (1...entries).filter { replies.acknowledgers($0) != 0 }
+      .map { "entry \($0) at \(formatServers(replies.acknowledgers($0)))" }
     return votes.isEmpty && entries.isEmpty
       ? "nothing" : (votes + entries).joined(separator: ", ")
   }

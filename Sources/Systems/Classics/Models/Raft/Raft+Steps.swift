@@ -41,7 +41,7 @@ extension Raft {
       for server in 0..<servers {
         let role = RaftServer(draft[wordIndex(of: server)]).role
         let position = wordIndex(ofRepliesTo: server)
-        draft[position] = RaftReplies(draft[position]).relevant(to: role).word
+        draft[position] = RaftReplies(draft[position]).keepingRelevant(to: role).word
         var minTerm = UInt32(terms) + 1
         for other in 0..<servers where other != server {
           minTerm = min(minTerm, RaftServer(draft[self.wordIndex(of: other)]).term)
@@ -111,7 +111,7 @@ extension Raft {
     for index in own.commitIndex + 1...own.log.count {
       guard own.log[index] == own.term || variant == .commitsOldTerms else { continue }
       var holders: UInt32 = 1 << UInt32(server)
-      for later in index...own.log.count { holders |= replies.acknowledged(later) }
+      for later in index...own.log.count { holders |= replies.acknowledgers(later) }
       guard isQuorum(holders) else { continue }
       emit(.advanceCommitIndex, server, row, &buffer) {
         var next = own

@@ -24,7 +24,7 @@ public struct Raft: CompiledModel {
   }
 
   /// The initial state.
-  public enum Start: String, CaseIterable, Sendable {
+  public enum InitialState: String, CaseIterable, Sendable {
     /// All servers are followers with empty logs.
     case nothing
     /// Figure 8 (a) of the paper: server 1 leads term 1 and has appended one entry.
@@ -38,13 +38,13 @@ public struct Raft: CompiledModel {
   /// The maximum log length, from 1 to 4.
   public let entries: Int
   public let variant: Variant
-  public let start: Start
+  public let start: InitialState
   /// The highest reachable term.
   let terms: Int
 
   public init(
     servers: Int = 3, timeouts: Int, entries: Int, variant: Variant = .raft,
-    start: Start = .nothing
+    start: InitialState = .nothing
   ) {
     precondition((2...5).contains(servers), "\(servers) servers")
     precondition((1...6).contains(timeouts) && (1...4).contains(entries), "\(timeouts), \(entries)")

@@ -23,7 +23,7 @@ struct RaftLog: Equatable {
 
   /// Returns the log with an entry written at `index`. A conflicting entry is deleted, together
   /// with all later entries.
-  func writing(_ term: UInt32, at index: Int) -> RaftLog {
+  func writingEntry(_ term: UInt32, at index: Int) -> RaftLog {
     self[index] == term ? self : prefix(index - 1).appending(term)
   }
 }

@@ -11,7 +11,7 @@ import TemporalLogic
 /// `Guides/Claims.md`).
 ///
 /// - Source: The Nocturne paper, §8.3.
-public struct Projection: CompiledModel {
+public struct ReadModelProjector: CompiledModel {
   /// The number of slots to commit, from 1 to 6.
   public let slots: Int
   /// The slots whose event type the projector does not know.

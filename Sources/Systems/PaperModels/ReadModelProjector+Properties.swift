@@ -1,6 +1,6 @@
 public import ModelChecking
 
-extension Projection {
+extension ReadModelProjector {
   public var propositions: [String] {
     ["exactlyOnce", "noSilentDrop", "viewIsFold", "readsItsWrites"]
       + ["unknownAndAnswered", "restartedAndDone"]
