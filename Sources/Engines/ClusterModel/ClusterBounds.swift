@@ -1,72 +1,75 @@
 public import Determinism
 public import Faults
 
-/// How much may happen to a cluster besides what its nodes do: budgets, so that what is within them is explored whole.
+/// Budgets for faults, timers and requests. A search explores every run within these budgets.
 ///
-/// A message to a node that is down waits until it restarts; to lose it is a drop.
+/// A message to a crashed node waits until the node restarts. Losing it counts as a drop.
 public struct ClusterBounds: Hashable, Sendable {
-  /// What becomes of messages.
+  /// The delivery semantics: `set`, `bag` or `fifo`.
   public var network: ClusterNetwork
-  /// How often timers may fire at each node; nil for as often as they are set.
+  /// The maximum number of timer firings at each node; nil for no limit.
   public var timers: Int?
-  /// How often timers of some kinds may run out at each node in a row, until it stops one, while those of no other kind ever
-  /// do; nil for all kinds alike, as ``timers`` says.
+  /// Limits by kind of timer, which replace ``timers``. Unlisted kinds never fire.
   public var timerKinds: [TimerBound]?
-  /// How many views there are: in the last one timers of nodes that have a view do not run out. Nil for no end of them.
+  /// The number of views; nil for no limit. A node's timers do not fire in the last view.
   public var views: UInt32?
-  /// How many messages may be lost. A `set` of messages needs none: what is not delivered is lost.
+  /// The maximum number of lost messages. A `set` network needs no drops, because it may leave any
+  /// message undelivered.
   public var drops = 0
-  /// How many deliveries may leave a copy in flight. In a `set` all do.
+  /// The maximum number of duplicated messages. A `set` network duplicates without limit.
   public var duplicates = 0
-  /// How many crashes there may be.
+  /// The maximum number of crashes, over all nodes.
   public var crashes = 0
-  /// Who may crash; nil for anyone.
+  /// The nodes that may crash; nil for all nodes.
   public var crashing: NodeSet?
-  /// How many times a node may restart.
+  /// The maximum number of restarts, over all nodes.
   public var restarts = 0
-  /// How many writes may fail.
+  /// The maximum number of failed writes.
   public var storeFaults = 0
-  /// How many requests may become due at clients, all together.
+  /// The maximum number of requests, over all clients.
   public var requests = 0
 
-  /// The most that each of the budgets may be.
+  /// The largest allowed value of a fault or request budget.
   public static let most = Budgets.most
 
-  /// Nothing besides what nodes do.
+  /// Creates bounds that allow no faults and no requests.
   public init(network: ClusterNetwork, timers: Int? = nil) {
     (self.network, self.timers) = (network, timers)
   }
 }
 
-/// How often timers of a kind may run out at each node in a row, until it stops one: what it waited for has come then.
+/// Limits the consecutive firings of one kind of timer at each node. The count starts again when
+/// the node cancels such a timer, since that shows progress.
 public struct TimerBound: Hashable, Sendable {
-  /// The kind's label.
+  /// The label that identifies the kind of timer.
   public let label: UInt8
-  /// The most that one node sees of it in a row.
+  /// The maximum number of consecutive firings.
   public let count: UInt8
 
-  /// Bounds a kind of timers.
   public init(_ label: UInt8, _ count: UInt8) { (self.label, self.count) = (label, count) }
 }
 
 extension ClusterBounds {
-  /// The counts that a node begins with: one for each kind, one for all, or none where timers are free.
+  /// A node's initial timer budgets: one per kind, or one shared by all kinds. Empty if timers are
+  /// unlimited.
   var timerCounts: [UInt8] { timerKinds?.map(\.count) ?? timers.map { [UInt8($0)] } ?? [] }
 
-  /// Which of the counts a timer takes from; nil for none. Of a kind that has none it never runs out.
+  /// Finds the budget that a timer is charged to.
+  ///
+  /// - Returns: The budget's index, or nil if there is none; and whether the timer may ever fire.
   func timerCount(of label: UInt8) -> (place: Int?, exists: Bool) {
     guard let timerKinds else { return (timers == nil ? nil : 0, true) }
     let place = timerKinds.firstIndex { $0.label == label }
     return (place, place != nil)
   }
 
-  /// Whether a timer may fire where some counts are left.
+  /// Whether the remaining budgets allow a timer to fire.
   func canRunOut(_ label: UInt8, with left: [UInt8]) -> Bool {
     let (place, exists) = timerCount(of: label)
     return exists && (place.map { left[$0] > 0 } ?? true)
   }
 
-  /// What makes no difference to honest nodes that do not crash, given the timers by which they repeat what they have said.
+  /// Returns the fields that state comparison may ignore for correct nodes that never crash.
   func omissions(repeating: [UInt8]) -> Omissions {
     let repeats = repeating.contains { canRunOut($0, with: timerCounts) }
     let always: Omissions = [.evidence, .recovery, .patience]
@@ -74,18 +77,19 @@ extension ClusterBounds {
   }
 }
 
-/// Where a state keeps what is left of the budgets, five bits each, and in the last two what Byzantine nodes have overheard.
+/// Packs the remaining budgets into one 32-bit word, five bits each. The top two bits record which
+/// messages the adversary has overheard.
 struct Budgets {
-  /// What costs something.
+  /// The budget that a move is charged to.
   enum Cost: UInt8, CaseIterable, Sendable {
     case nothing, drop, duplicate, crash, restart, storeFault, request
-    /// Nothing, but somebody has to have said something before.
+    /// Free, but enabled only after the adversary has overheard the first or second message.
     case firstOverheard, secondOverheard
 
-    /// What can be said once so many messages were overheard.
+    /// The cost of a forged message, indexed by the number of overheard messages that it needs.
     static let overheard: [Self] = [.nothing, .firstOverheard, .secondOverheard]
 
-    /// By how much the word becomes less.
+    /// The amount to subtract from the budget word.
     var price: UInt32 {
       switch self {
       case .nothing, .firstOverheard, .secondOverheard: 0
@@ -98,7 +102,7 @@ struct Budgets {
       }
     }
 
-    /// The bits of the word that must not all be 0.
+    /// The bits of this budget in the budget word. A move is disabled if they are all 0.
     var mask: UInt32 {
       switch self {
       case .firstOverheard: 1 << 30
@@ -108,10 +112,9 @@ struct Budgets {
     }
   }
 
-  /// The most that a budget may be.
+  /// The largest value that fits in five bits.
   static let most = 31
 
-  /// The word of a beginning.
   static func word(_ bounds: ClusterBounds) -> UInt32 {
     let counts: [(Cost, Int)] = [
       (.drop, bounds.drops), (.duplicate, bounds.duplicates), (.crash, bounds.crashes),
@@ -124,10 +127,10 @@ struct Budgets {
     }
   }
 
-  /// How many messages Byzantine nodes have overheard.
+  /// Returns the number of messages that the adversary has overheard.
   static func overheard(_ word: UInt32) -> Int { (word >> 30).nonzeroBitCount }
 
-  /// What is left, by the names of scenario files.
+  /// Describes the remaining budgets, with the names used in scenario files.
   static func text(_ word: UInt32) -> String {
     let names: [(Cost, String)] = [
       (.drop, "drop"), (.duplicate, "duplicate"), (.crash, "crash"), (.restart, "restart"),

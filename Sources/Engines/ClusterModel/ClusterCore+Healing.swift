@@ -3,27 +3,27 @@ import Machine
 
 /// One run after GST: the network is timely, and Byzantine nodes are silent.
 ///
-/// A run may come to rest with an obligation open, because a node must ask again for a message.
-/// Exploring every moment of that request takes too many states. So each state of rest is taken as
-/// GST: messages arrive in the order of sending, and the timers that are set fire in rounds.
+/// A run may become quiescent with a liveness obligation pending, because a node must ask again for
+/// a message. Exploring every timing of that request takes too many states. So each quiescent state
+/// is treated as GST: messages arrive in the order of sending, and timers fire in rounds.
 ///
-/// - Source: the global stabilisation time of Dwork, Lynch and Stockmeyer, *Consensus in the Presence of Partial Synchrony*
-///   (JACM 1988), §2.
+/// - Source: the global stabilisation time of Dwork, Lynch and Stockmeyer, *Consensus in the
+///   Presence of Partial Synchrony* (JACM 1988), §2.
 struct Healing<N: Node> {
   private let core: ClusterCore<N>
   /// Resend timers that count as set at every node, because a search with hints forgets them.
   private var assumedTimers: [N.S.Timer] = []
-  /// As they are, and not as states are told apart: it matters now what a node has said.
+  /// The nodes' states. They are not interned, since that could drop fields needed for resending.
   private var seats: [Seat<N>]
   /// The timers that are set, oldest first.
   private var set: [(place: Int, timer: N.S.Timer)] = []
-  /// What is on its way, oldest first.
+  /// The undelivered inputs, oldest first.
   private var inputs: [(place: Int, input: Input<N.S>)] = []
-  /// What properties know.
+  /// The ID of the property monitors' state.
   private var facts: UInt32
 
   private static var maxRounds: Int { 24 }
-  /// The most rounds between two timeouts. Until then, nodes only resend.
+  /// The maximum number of rounds between two timeouts. In between, nodes only resend.
   private static var roundsPerTimeout: Int { 6 }
   /// The limit that ends a round if the nodes never stop sending.
   private static var maxStepsPerRound: Int { 10_000 }
@@ -48,7 +48,9 @@ struct Healing<N: Node> {
     }
   }
 
-  /// What properties know in the end, or as soon as none has anything open.
+  /// Runs until no liveness obligation is pending, or for `maxRounds`.
+  ///
+  /// - Returns: The ID of the final monitor state.
   mutating func outcome() -> UInt32 {
     deliver()
     for round in 1...Self.maxRounds where core.facts.hasOpen(facts) {
@@ -100,13 +102,13 @@ struct Healing<N: Node> {
     inputs.removeFirst(next)
   }
 
-  /// Byzantine nodes are neither heard nor told anything.
+  /// Queues a message, unless its sender or receiver is Byzantine.
   private mutating func send(_ message: N.S.Message, from sender: Int, to place: Int) {
     if core.isLying(place) || core.isLying(sender) { return }
     inputs.append((place, .received(message, from: core.routes.identity(sender))))
   }
 
-  /// A member takes an input; what it writes is durable at once.
+  /// Runs one step of a node and applies its effects. Every write succeeds.
   private mutating func take(_ input: Input<N.S>, at place: Int) {
     if seats[place].node == nil { return }
     let outcomes = core.outcomes(of: input, at: seats[place])
@@ -140,10 +142,10 @@ struct Healing<N: Node> {
 }
 
 extension ClusterCore {
-  /// What properties know of members, with what waits for them, once all is healed.
+  /// Continues a run after GST, and returns the ID of the final monitor state.
   func healed(_ members: [(local: UInt32, waiting: [UInt32])], _ facts: UInt32) -> UInt32 {
     locked {
-      // What happens in a single order exercises no property.
+      // This run samples only one schedule, so it must not affect the vacuity check.
       let exercised = self.facts.exercised
       defer { self.facts.exercised = exercised }
       let members = members.map { (seat: locals[Int($0.local)].seat, waiting: $0.waiting) }

@@ -1,9 +1,10 @@
 import Determinism
 import Machine
 
-// A bug often lies in the handling of a message that the protocol calls obsolete. So the real step overrides the hint.
+// Bugs often hide in the handling of messages that the protocol calls obsolete. So the node's real
+// step overrides the hint.
 extension ClusterCore {
-  /// The use that a member has for a message, as its system says; due where the step says otherwise.
+  /// Checks a timeliness hint by running the node's step. Returns `.due` if the hint is wrong.
   func checked(_ use: Timeliness, of input: UInt32, at seat: UInt32) -> Timeliness {
     if use == .due { return use }
     let cause = Cause(kind: .deliver, sender: sender(input), pending: input)
@@ -16,19 +17,20 @@ extension ClusterCore {
     }
     let isRemembered = found.allSatisfy { result in
       if !isSilent(result, at: seat) { return false }
-      // What a Byzantine node sends again must not count again.
+      // A repeated Byzantine message must have no further effect.
       return !canConstruct(cause.sender)
         || all(of: cause, at: result.seat).allSatisfy { isNothing($0, at: result.seat) }
     }
     return isRemembered ? use : .due
   }
 
-  /// The results by themselves: as long as a slice of them is held, each step that is new copies all that there are.
+  /// Returns a step's results as a new array. Holding a slice instead would make every later append
+  /// copy the whole table.
   func all(of cause: Cause, at seat: UInt32) -> [Result] {
     Array(results[results(of: cause, at: seat).range])
   }
 
-  /// Whether a member is afterwards as it was, and nobody hears of anything.
+  /// Whether a step leaves the node unchanged and has no visible effect.
   private func isNothing(_ result: Result, at seat: UInt32) -> Bool {
     if !isSilent(result, at: seat) { return false }
     let isTimed = result.edits.contains { edit in
@@ -40,7 +42,8 @@ extension ClusterCore {
     return !isTimed && result.seat == seat
   }
 
-  /// A member without what is left out of its bytes, where that would decide what it does about messages that come again.
+  /// Resets the node's fields that state comparison ignores, so that they cannot affect its
+  /// response to repeated messages.
   func simplified(_ seat: Seat<N>) -> Seat<N> {
     guard let hints, let node = seat.node, !mayCrash(seat), !isLying(Int(seat.place)) else {
       return seat

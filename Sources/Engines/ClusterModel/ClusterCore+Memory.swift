@@ -1,6 +1,6 @@
 import Determinism
 
-/// What words of states stand for, saved so that another process gives the same numbers to the same things.
+/// Saves and restores the interning tables, so that a resumed search assigns the same IDs.
 extension ClusterCore {
   func encodeMemory() -> [UInt8] {
     locked {
@@ -25,8 +25,8 @@ extension ClusterCore {
     }
   }
 
-  /// By what was measured: a member takes half as much again as its canonical bytes, as its parts are shared with others, and
-  /// what it does is kept here and by who explores.
+  /// An estimate, from measurements. A snapshot takes 1.5 times its encoded size. Each move is
+  /// stored twice: here and in a worker's cache.
   var memoryBytes: Int {
     locked {
       let others =
@@ -48,12 +48,12 @@ extension ClusterCore {
     }
   }
 
-  /// - Returns: Whether all members have the numbers that they had.
+  /// - Returns: Whether every local state received the ID that it had when saved.
   private func takeMemory(from reader: inout CanonicalReader) throws(CanonicalError) -> Bool {
     let exercised: [Bool] = try reader.decode()
     guard exercised.count == facts.exercised.count, try facts.decode(&reader) else { return false }
     facts.exercise(exercised)
-    // The numbers of inputs and seats may be others: only those of members are in rows.
+    // Inputs and snapshots may get new IDs, because saved states do not refer to them directly.
     var (inputs, seats): ([UInt32], [UInt32]) = ([], [])
     for _ in 0..<(try reader.takeCount()) {
       var input = CanonicalReader(try reader.takeBytes())

@@ -3,10 +3,10 @@ import Faults
 import Machine
 
 extension ClusterCore {
-  /// All that may happen to a member as it is, in an order that does not depend on numbers.
+  /// Returns all moves from a local state. Their order does not depend on the order of interning.
   func moves(of local: UInt32) -> Part { locked { singleMoves(of: local) } }
 
-  /// The same, under the lock.
+  /// Implements `moves(of:)`. The caller holds the lock.
   func singleMoves(of local: UInt32) -> Part {
     let key = UInt64(local)
     if let known = movesOf[key] { return known }
@@ -36,7 +36,7 @@ extension ClusterCore {
     allowed.map { $0[kindOf(move, at: place)] != nil } ?? true
   }
 
-  /// How a member begins.
+  /// Returns the moves that start a node: one for each outcome of its nondeterministic choices.
   func boots(of place: Int) -> Part {
     locked {
       var list = moveList(of: number(blank: place))
@@ -49,10 +49,9 @@ extension ClusterCore {
     }
   }
 
-  /// The moves of one member, as they are found.
+  /// Collects the moves from one local state.
   struct MoveList {
     let local: UInt32
-    /// The number of its seat.
     let number: UInt32
     let inbox: [UInt32]
     let place: Int
@@ -74,19 +73,19 @@ extension ClusterCore {
     return part
   }
 
-  /// What arrives, or is lost on the way.
+  /// Appends the moves that deliver, duplicate or drop a message in the inbox.
   private func appendArrivals(_ list: inout MoveList) {
     var before: UInt32?
     var senders = NodeSet()
     for (position, input) in list.inbox.enumerated() where isMessage(input) {
       let sender = sender(input)
-      // Of equal ones it does not matter which; of a link's only the first can arrive.
+      // Skip identical copies. On a FIFO link, only the oldest message can arrive.
       if before == input { continue }
       before = input
       if bounds.network == .fifo, !senders.insert(NodeID(Int(sender))) { continue }
       let isSet = bounds.network == .set
       if list.isUp {
-        // What a Byzantine node has made can be said again.
+        // The adversary can resend its messages, so they stay in the inbox.
         let isKept = canConstruct(sender)
         append(
           Cause(kind: .deliver, sender: sender, pending: input), &list,
@@ -115,9 +114,9 @@ extension ClusterCore {
         local: number(seat: crashed(list.number), inbox: inbox), kind: .crash))
   }
 
-  /// Adds what can come of an input.
+  /// Appends one move for each result of an event.
   ///
-  /// - Parameter position: Where the input waited, if it does so no longer; in a `set` it still does.
+  /// - Parameter position: The inbox entry that the event consumes. A `set` network keeps messages.
   private func append(_ cause: Cause, _ list: inout MoveList, removing position: Int? = nil) {
     let (kind, pending) = (cause.kind, cause.pending)
     let use = hints != nil && kind == .deliver ? use(of: pending, at: list.number) : .due
@@ -128,13 +127,13 @@ extension ClusterCore {
       let isSilent = cause.cost == .nothing && isSilent(result, at: list.number)
       var inbox = rest
       for edit in result.edits { change(&inbox, by: edit) }
-      // Timers that cannot run out any more are as good as none.
+      // Discard timers that can no longer fire.
       if hints != nil {
         inbox.removeAll { !isMessage($0) && !canRunOut($0, at: result.seat) }
       }
-      // What comes too early may still have set a timer.
+      // Skip a premature message, unless it has a visible effect or changes a timer.
       if use == .early, isSilent, inbox == rest { continue }
-      // So are messages that come too late.
+      // Discard obsolete messages.
       if hints != nil {
         inbox.removeAll { isMessage($0) && self.use(of: $0, at: result.seat) == .late }
       }

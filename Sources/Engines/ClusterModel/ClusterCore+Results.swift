@@ -2,27 +2,27 @@ import Determinism
 import Faults
 import Machine
 
-// What may happen to a member as it is, whatever else waits for it, and what comes of it.
+// Computes and caches the results of node steps. A result does not depend on the node's inbox.
 extension ClusterCore {
-  /// Something that may happen to a member, by which its node takes an input.
+  /// An event that makes a node take a step, such as a delivery or a timer firing.
   struct Cause {
     let kind: ActionNames.Kind
     var cost = Budgets.Cost.nothing
     var sender: UInt16 = 0
-    /// What arrives or runs out; `.max` for other kinds.
+    /// The ID of the message or timer; `.max` for other events.
     var pending: UInt32 = .max
     var store: UInt8 = 0
   }
 
-  /// Something that the adversary can say to a member, with the use that it has for that.
+  /// The delivery of a forged message, with its relevance to the receiver.
   struct ByzantineEffect {
     let cause: Cause
     let use: Use
-    /// Of the same Byzantine node, type, view and slot; `.max` for what others would have to vouch for.
+    /// Shared by messages with the same sender, type, view and slot; `.max` if badly signed.
     let group: Int
   }
 
-  /// What a step of a node comes to, whatever else waits for it.
+  /// The interned result of a node's step: its next snapshot, and the facts and messages it emits.
   struct Result {
     var seat: UInt32
     var told: UInt32 = 0
@@ -30,11 +30,11 @@ extension ClusterCore {
     var sendCount: UInt32 = 0
     var overheard: UInt32 = 0
     var routine = Commutativity.no
-    /// What changes in what waits for the node itself.
+    /// The changes to the node's own inbox: timers, and messages to itself.
     var edits: [InboxEdit] = []
   }
 
-  /// What the adversary can say to a member.
+  /// Returns the forged messages that the per-slot limit still allows a node to receive.
   private func lyingCauses(at seat: UInt32) -> [(Cause, group: Int)] {
     let heard = seatMarks[Int(seat)].heard
     return constructed.indices.compactMap { number in
@@ -48,7 +48,7 @@ extension ClusterCore {
     }
   }
 
-  /// What the adversary can say to a member that changes anything, with the use that the member has for it.
+  /// Returns the forged messages that would have an effect on a node.
   func noticedLies(at seat: UInt32) -> [ByzantineEffect] {
     if constructed.isEmpty || !seatMarks[Int(seat)].isUp || isLying(seatMarks[Int(seat)].place) {
       return []
@@ -64,24 +64,24 @@ extension ClusterCore {
     return lies
   }
 
-  /// Whether a member does anything about something.
+  /// Whether an event can change a node's state or make it emit anything.
   func isNoticed(_ cause: Cause, at seat: UInt32) -> Bool {
     results[results(of: cause, at: seat).range].contains {
       $0.seat != seat || $0.sendCount > 0 || $0.told != 0 || $0.overheard != 0 || !$0.edits.isEmpty
     }
   }
 
-  /// How many votes for a matter the adversary can say to a member that counts them.
+  /// Returns the number of votes for a subject that the adversary can add at a node.
   func voices(for matter: UInt64, at seat: UInt32) -> Int {
     noticedLies(at: seat).count { $0.use.matter == matter }
   }
 
-  /// Whether it has to be noted that somebody hears a construction.
+  /// Whether delivering a forged message would count against the per-slot limit.
   private func isNews(_ number: Int, to heard: [UInt16]) -> Bool {
     constructed[number].isCounted && !heard.contains(UInt16(number))
   }
 
-  /// What can happen at a member without the network, timers and crashes aside.
+  /// Returns the restart, client request and storage events that are possible at a node.
   func ownCauses(at seat: UInt32) -> [Cause] {
     let mark = seatMarks[Int(seat)]
     if !mark.isUp { return bounds.restarts > 0 ? [Cause(kind: .boot, cost: .restart)] : [] }
@@ -98,13 +98,13 @@ extension ClusterCore {
     return causes
   }
 
-  /// The volatile state and the writes in flight are gone.
+  /// Returns the snapshot after a crash, which loses volatile state and writes in flight.
   func crashed(_ number: UInt32) -> UInt32 {
     mirror(.crash(number))
     return plainCrashed(number)
   }
 
-  /// The same, whatever it is to others.
+  /// Computes the snapshot after a crash, without the symmetry check.
   func plainCrashed(_ number: UInt32) -> UInt32 {
     var seat = seats[number]
     seat.node = nil
@@ -112,7 +112,7 @@ extension ClusterCore {
     return self.number(seat)
   }
 
-  /// The move by which something comes to a result; what waits for the member is yet to be said.
+  /// Creates the move for an event and its result. The caller must set the move's `local`.
   func move(_ cause: Cause, _ result: Result, at seat: UInt32) -> Move {
     let place = seatMarks[Int(seat)].place
     return Move(
@@ -122,21 +122,21 @@ extension ClusterCore {
       isSilent: cause.cost == .nothing && isSilent(result, at: seat))
   }
 
-  /// Whether nobody else can notice a result.
+  /// Whether a result is invisible to other nodes and to properties.
   func isSilent(_ result: Result, at seat: UInt32) -> Bool {
     result.sendCount == 0 && result.told == 0 && result.overheard == 0
       && seatLetters[Int(result.seat)] == seatLetters[Int(seat)]
   }
 
-  /// Takes a step for each choice of a node, unless that was done before.
+  /// Returns a step's results, one for each outcome of the node's nondeterministic choices.
   func results(of cause: Cause, at number: UInt32) -> Part {
     mirror(.take(cause, at: number))
     return plainResults(of: cause, at: number)
   }
 
-  /// The same, whatever it is to others.
+  /// Computes or looks up a step's results, without the symmetry check.
   func plainResults(of cause: Cause, at number: UInt32) -> Part {
-    // What comes of a write depends on the seat alone, too.
+    // Cache deliveries, timer firings and completed writes.
     let isKept = cause.pending != .max || cause.kind == .stored
     let about = cause.kind == .stored ? .max - UInt32(cause.store) : cause.pending
     let key = UInt64(number) << 32 | UInt64(about)
@@ -152,7 +152,7 @@ extension ClusterCore {
     }
     for outcome in outcomes(of: input, at: seat) {
       var result = result(of: outcome, from: number, telling: kept)
-      // A crash shows when something was written.
+      // A write does not commute with a crash.
       if !(mayCrash && outcome.writes) { result.routine = routine }
       results.append(result)
     }
@@ -161,7 +161,7 @@ extension ClusterCore {
     return part
   }
 
-  /// What the node takes in.
+  /// Converts an event to the input that the node receives.
   func input(of cause: Cause, at number: UInt32) -> Input<N.S> {
     switch cause.kind {
     case .deliver, .duplicate, .timer:
@@ -185,7 +185,7 @@ extension ClusterCore {
     }
   }
 
-  /// Changes a seat before its node takes an input, as the seat and the input decide.
+  /// Updates a snapshot's stores, timer budgets and forgery record before the node's step runs.
   private func prepare(_ seat: inout Seat<N>, _ number: UInt32, for cause: Cause) {
     let store = Int(cause.store)
     switch cause.kind {
@@ -201,7 +201,7 @@ extension ClusterCore {
     case .stored: complete(&seat.stores[store], of: number)
     case .storeFailed: seat.stores[store].pending.removeFirst()
     case .boot:
-      // No timer of an earlier life is left.
+      // A restart resets the timer budgets.
       seat.timers = bounds.timerCounts
       if cause.cost == .restart { seat.isBack = hints != nil }
     case .duplicate, .drop, .request, .crash: break
@@ -210,9 +210,9 @@ extension ClusterCore {
 
   private func complete(_ store: inout Seat<N>.Store, of seat: UInt32) {
     let write = store.pending.removeFirst()
-    if hints != nil, !seatMarks[Int(seat)].mayCrash { return }  // Nobody will read it.
+    if hints != nil, !seatMarks[Int(seat)].mayCrash { return }  // Only recovery reads the record.
     if let forgotten = store.forgotten, write.ticket <= forgotten { return }
-    // A start makes the same of what was written for different slots and views in any order.
+    // Hints assume that recovery ignores the order of records across slots and views, so sort them.
     func order(_ record: N.S.Record) -> (UInt64, UInt32, UInt8) {
       (record.slot, record.view, record.label)
     }
@@ -222,13 +222,13 @@ extension ClusterCore {
     store.durable.insert(write, at: place ?? store.durable.count)
   }
 
-  /// Whether it makes a difference when a node takes an input.
+  /// Returns whether an input commutes with other steps, according to the hints.
   ///
-  /// In a `set` a node that may crash can take its messages again. So it may as well have taken them before a crash, if all
-  /// that it does is to say something.
+  /// A `set` network can deliver a message again after a crash. There, even a node that may crash
+  /// can receive a message early, if its only reaction is to send.
   func routine(_ input: Input<N.S>, at number: UInt32) -> Commutativity {
     let mark = seatMarks[Int(number)]
-    // What a Byzantine node hears makes a difference only once somebody takes what it has made of it.
+    // Early delivery to the adversary is harmless: its forgeries can still arrive at any time.
     if takesRoutine, adversary.contains(NodeID(mark.place)) { return .yes }
     guard takesRoutine, let hints, let node = seats[number].node, !isLying(mark.place) else {
       return .no
@@ -245,9 +245,9 @@ extension ClusterCore {
     return hints.routine(node, input, outlook)
   }
 
-  /// Carries out the effects of a step.
+  /// Applies the effects of a step, and interns the result.
   ///
-  /// - Parameter kept: What its stores tell before the node does anything.
+  /// - Parameter kept: Facts recovered from the stores. They are emitted before the step's own.
   private func result(
     of outcome: Outcome, from before: UInt32, telling kept: [N.S.Fact]
   ) -> Result {
@@ -282,7 +282,7 @@ extension ClusterCore {
     result.sendCount = UInt32(sendings.count) - result.firstSend
     if correct.contains(NodeID(place)) { result.told = facts.number(told, at: place) }
     let isUnnoticed = result.sendCount == 0 && result.told == 0 && result.edits.isEmpty
-    // What a Byzantine node sends does not count as said where nothing comes of it.
+    // A forged message without effect does not count against the per-slot limit.
     if isUnnoticed { seat.heard = seatMarks[Int(before)].heard }
     if isUnnoticed, isUntouched(seat, since: seats[before]) || key(of: seat) == seats.key(before) {
       result.seat = before
@@ -293,10 +293,10 @@ extension ClusterCore {
     return result
   }
 
-  /// Whether nothing was written to a member, so that it is known to be the same: most lies come to nothing, and to encode
-  /// a member takes longer than its step.
+  /// A fast, conservative equality test. Most forged messages change nothing, and encoding a
+  /// snapshot takes longer than the step itself.
   private func isUntouched(_ seat: Seat<N>, since before: Seat<N>) -> Bool {
-    // Both are compared as they lie in memory, and live as long as this does.
+    // Both values outlive the closures, which only read their bytes.
     unsafe withUnsafeBytes(of: seat) { bytes in
       unsafe withUnsafeBytes(of: before) { unsafe $0.elementsEqual(bytes) }
     }

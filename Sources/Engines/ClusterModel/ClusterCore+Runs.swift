@@ -2,26 +2,25 @@ import Determinism
 import Faults
 import Machine
 
-// Moves of one member in a row, of which others can notice the last one only.
+// Partial-order reduction by compound moves: a node's silent moves, followed by one visible move.
 //
-// A silent move changes the member alone, so that whatever others do next they can do before it as well: it can be put
-// off until the member's next move that is not silent, and if there is none it can be left out (Lipton: silent moves are
-// right movers). A run of silent moves and one noticeable move is one step then. Most runs need not be taken either: where
-// a silent move is not needed for what comes at the end of the run, it can be put off further, until after the run.
+// A silent move changes only its own node, so it commutes with later moves of other nodes (a right
+// mover, in Lipton's terms). It can be postponed until the node's next visible move, or omitted if
+// there is none. If the visible move does not need it, it can be postponed further.
 extension ClusterCore {
-  /// A member as it is after silent moves.
+  /// A path of silent moves, identified by the local state at its end.
   private struct Place {
     let local: UInt32
-    /// The place before it, and the move that leads from there; none for where runs begin.
+    /// The index of the path that this path extends by `move`; -1 for the empty path.
     let before: Int
     let move: UInt32
     let length: UInt32
-    /// What it has taken some votes for, but not enough of those that wait: nothing else is looked at before.
+    /// The subject of a partly collected quorum. Only votes for this subject may follow.
     var counting: UInt64?
     var key: UInt64 { UInt64(local) }
   }
 
-  /// A run: the place that it is taken to by silent moves, and the noticeable move from there.
+  /// A candidate compound move: a path of silent moves, and one final move.
   private struct Candidate {
     let place: Int
     let number: UInt32
@@ -42,11 +41,11 @@ extension ClusterCore {
     return Part(first: UInt32(moves.count - runs.count), count: UInt32(runs.count))
   }
 
-  /// The noticeable moves of a member, each with the silent ones that it needs before it.
+  /// Returns a node's visible moves, each joined with the silent moves that it needs first.
   private func compoundMoves(from local: UInt32) -> [Move] {
     let (places, left) = silentPlaces(from: local, within: .max)
     var groups: [[Candidate]] = []
-    // Where there are too many, the run ends with a silent move, and goes on from there.
+    // Paths beyond the search limit become moves of their own, so that no behaviour is lost.
     let ended = places[left...].map {
       Candidate(place: $0.before, number: $0.move, length: $0.length)
     }
@@ -62,7 +61,7 @@ extension ClusterCore {
     return groups.flatMap(needed).map { joined($0, places) }
   }
 
-  /// A member without what comes too late for it.
+  /// Returns the local state without its obsolete messages.
   func timely(_ local: UInt32) -> UInt32 { locked { withoutLate(local) } }
 
   private func withoutLate(_ local: UInt32) -> UInt32 {
@@ -72,7 +71,7 @@ extension ClusterCore {
     return timely.count == waiting.count ? local : replace(inboxOf: local, with: timely)
   }
 
-  /// Whether a member has a use for what arrives by a move; other moves are due.
+  /// Returns the timeliness of the message that a move delivers; `.due` for other moves.
   private func use(of move: Move, at place: Place) -> Timeliness {
     move.kind == .deliver ? use(of: move.input, at: locals[Int(place.local)].seat) : .due
   }
@@ -94,37 +93,37 @@ extension ClusterCore {
     var use = checked(
       hints.timeliness(node, message, routes.identity(Int(sender)), mark.isInLastView),
       of: input, at: seat)
-    // A Byzantine node's vote may not come in the end, so that it cannot stand for those of others.
+    // A Byzantine vote may never arrive, so for liveness it cannot replace a correct node's vote.
     if setting.isFair, isLying(Int(sender)), case .vote(let matter, _, let missing) = use {
       use = .vote(matter: matter, kind: UInt64(input), missing: missing)
     }
     if !mark.mayCrash { return use }
-    // What has to come in the end may fail to, because of what a crash has lost.
+    // A crash can lose a consumed message and so violate liveness. Explore every delivery.
     if hasOneChance { return .due }
     return switch use {
     case .early, .wasted, .late: .wasted
     case .due: .due
-    // Whose votes are left after a crash may matter; all are in a `set`.
+    // After a crash it matters whose votes are still in flight. A `set` network keeps all votes.
     case .vote where bounds.network == .set: use
     case .vote(let matter, _, let missing):
       .vote(matter: matter, kind: UInt64(input), missing: missing)
     }
   }
 
-  /// Whether a member has to look at a message, given the use that it has for it.
+  /// Whether the search must explore the delivery of a message.
   ///
-  /// Of votes for the same it looks at those of the first voters, if there are enough: it does
-  /// not matter whose they are, as the others come too late then.
+  /// Votes are delivered only when a quorum is available, and then in sender order. The choice of
+  /// voters is irrelevant, because the remaining votes become obsolete.
   func matters(_ input: UInt32, for use: Timeliness, in list: MoveList) -> Bool {
     switch use {
     case .due: return true
     case .late: return false
-    // It may have set a timer by which the member says again what it has said.
+    // A premature message may set a resend timer.
     case .early: return !omissions.contains(.repetition)
-    // What is never taken does no more than what was wasted, unless it has to be taken in the end.
+    // A discarded message equals an undelivered message, except for liveness and resending.
     case .wasted: return hasOneChance || !omissions.contains(.repetition)
     case .vote(let matter, let kind, let missing):
-      // Others can be constructed at any time.
+      // The adversary can add its votes at any time.
       let more = voices(for: matter, at: list.number)
       var (found, isMet) = (0, canConstruct(sender(input)))
       for other in list.inbox where isMessage(other) {
@@ -139,7 +138,7 @@ extension ClusterCore {
     }
   }
 
-  /// Whether a move may be next where a member is counting votes: it takes them all, before anything else.
+  /// Whether a move may extend a path. A node that is collecting a quorum must complete it first.
   private func mayFollow(_ number: Int, _ place: Place) -> Bool {
     guard let counting = place.counting else { return true }
     guard case .vote(counting, _, _) = use(of: moves[number], at: place) else { return false }
@@ -150,7 +149,7 @@ extension ClusterCore {
     locked { Array(runParts[Int(run.firstPart)..<Int(run.firstPart + run.length)]) }
   }
 
-  /// What a member is after a move; it stands at some position among others.
+  /// Extends a path by one move. `position` is the index of the original path.
   private func place(after move: UInt32, from place: Place, at position: Int) -> Place {
     let taken = moves[Int(move)]
     var after = Place(
@@ -163,11 +162,12 @@ extension ClusterCore {
     return after
   }
 
-  /// So many places at most are looked at before a run has to end: one of many messages has very many.
+  /// Limits the search of silent moves, which grows exponentially with the size of the inbox.
   private static var maxPlaces: Int { 4_096 }
 
-  /// All that a member can become by silent moves, by the least number of them; those from `left` on were not left, since
-  /// there are too many.
+  /// Finds a shortest silent path to each reachable local state, breadth first.
+  ///
+  /// - Returns: The paths, and how many of them were expanded before the limit was reached.
   private func silentPlaces(
     from local: UInt32, within length: UInt32
   ) -> (places: [Place], left: Int) {
@@ -194,7 +194,7 @@ extension ClusterCore {
     return (places, next)
   }
 
-  /// Whether others cannot tell two moves apart.
+  /// Whether two moves look the same to other nodes and to properties.
   private func areNoticedAlike(_ move: Move, _ other: Move) -> Bool {
     if move.cost != other.cost || move.told != other.told || move.sendCount != other.sendCount
       || move.overheard != other.overheard
@@ -210,12 +210,13 @@ extension ClusterCore {
     }
   }
 
-  /// Those of some runs, noticed alike, to which no other leads by silent moves after it without being longer.
+  /// Filters candidates with the same visible effect. A candidate is redundant if another, followed
+  /// by silent moves, reaches the same local state in no more moves.
   private func needed(_ runs: [Candidate]) -> [Candidate] {
     if runs.count == 1 { return runs }
     var (kept, known) = ([Candidate](), LookupTable<UInt64, UInt32>())
     let longest = runs[runs.count - 1].length
-    // They stand in the order of their lengths.
+    // The candidates are sorted by length.
     for run in runs {
       let move = moves[Int(run.number)]
       if let length = known[UInt64(move.local)], length <= run.length { continue }
@@ -229,7 +230,7 @@ extension ClusterCore {
     return kept
   }
 
-  /// A run, from the first place on.
+  /// Creates the compound move for a candidate.
   private func joined(_ run: Candidate, _ places: [Place]) -> Move {
     var (parts, place) = ([run.number], run.place)
     while places[place].before >= 0 {
@@ -239,7 +240,7 @@ extension ClusterCore {
     return joined(parts.reversed())
   }
 
-  /// Moves in a row as one.
+  /// Creates a compound move from a sequence of move IDs.
   private func joined(_ parts: [UInt32]) -> Move {
     var move = moves[Int(parts[parts.count - 1])]
     (move.firstPart, move.length) = (UInt32(runParts.count), UInt32(parts.count))

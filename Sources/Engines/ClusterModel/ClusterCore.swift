@@ -5,39 +5,40 @@ import Machine
 import ModelChecking
 import TemporalLogic
 
-/// What all workers of a search share: everything that was ever met, by number, and what comes of it.
-/// A node takes a step here, once for each state of it and each input; workers remember the answers. All of it happens
-/// under one lock, since it is rare.
+/// The interning tables and step caches that all workers of a search share.
+///
+/// Nodes take their steps here, once for each state and input. Workers cache the results, so calls
+/// are rare and one lock is enough.
 final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
-  // Unchecked, as the lock guards whatever changes.
+  // Sendable is unchecked because this lock guards all mutable state.
   private let gate = Gate()
-  /// The members and the second copies of those that exist twice, by place.
+  /// The cluster's nodes, followed by the second copies of Twins nodes.
   let members: [Cluster<N>.Member]
   let routes: Routes
   let cryptographer: Cryptographer
   let bounds: ClusterBounds
   let names: ActionNames
   let requests: [N.S.Timer?]
-  /// Whose facts are checked.
+  /// The correct nodes. Properties observe only their facts.
   let correct: NodeSet
   let grants: [(key: SigningKey, owner: NodeID, holder: NodeID)]
   let differencesOfNodes: (@Sendable (N, N) -> [ModelVariable])?
   let letterOfNode: @Sendable (Int, N) -> UInt64
   let textOfNode: @Sendable (N) -> String
 
-  /// What the adversary can construct.
+  /// The messages that the adversary can forge.
   private(set) var constructed: [Construction] = []
   let constructionsPerSlot: Int
-  /// The messages that it has to have heard for some of that.
+  /// The IDs of the messages that enable more forgeries once the adversary overhears them.
   private(set) var overheard: [UInt32] = []
   let adversary: NodeSet
   let lying: NodeSet
 
   var inputs = Interner<Pending<N.S>>()
   var seats = Interner<Seat<N>>()
-  /// What waits for members, by the numbers of inputs.
+  /// Each inbox is a list of input IDs.
   var inboxes = Interner<[UInt32]>()
-  /// Members as they are with what waits for them: the words of states.
+  /// The local states, by ID. A global state holds one such ID per node.
   private(set) var locals: [LocalState] = []
   private(set) var localKeys: [Fingerprint128] = []
   private(set) var localLetters: [UInt64] = []
@@ -48,35 +49,35 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
   var moves: [Move] = []
   var sendings: [Sending] = []
   var movesOf = LookupTable<UInt64, Part>()
-  /// The moves that end runs of silent ones, and the numbers of the moves of such runs.
+  /// The cached compound moves of each local state.
   var runsOf = LookupTable<UInt64, Part>()
   var runParts: [UInt32] = []
-  /// The kinds of moves that happen; nil for all.
+  /// The keys of the moves that the search is restricted to; nil for no restriction.
   var allowed: LookupTable<Fingerprint128, Bool>?
-  /// What comes of steps, and which of it of a member's state and an input.
+  /// The results of all node steps computed so far.
   var results: [Result] = []
   var resultsOf = LookupTable<UInt64, Part>()
   var inputKeys: [[UInt8]] = []
   var marks: [InputMark] = []
   let setting: ClusterSetting<N>
-  /// What makes no difference to honest nodes, where states are told apart by less than whatever differs.
+  /// The reduction hints in use; nil if states are compared exactly.
   let hints: ReductionHints<N>?
   let omissions: Omissions
   let takesRoutine: Bool
-  // By themselves, as the whole setting would be copied whenever they are asked for.
+  // Stored separately, because reading it through `setting` would copy the whole setting.
   let views: ViewStructure<N>?
   var skipped = SkippedSteps()
-  /// Whether what comes has to be taken in the end, and cannot be taken again.
+  /// Whether fairness forces each message to be delivered, and delivery consumes the message.
   let hasOneChance: Bool
   var symmetry: Symmetry
-  /// What is known of the use that members have for messages.
+  /// The timeliness of messages, keyed by snapshot ID and input ID.
   var uses = LookupTable<UInt64, Timeliness>()
-  /// What Byzantine nodes can send to members as they are.
+  /// The forged messages that have an effect, keyed by the receiver's snapshot ID.
   var liesTo = LookupTable<UInt64, [ByzantineEffect]>()
 
   init(_ setting: ClusterSetting<N>, _ names: ActionNames, _ detail: Detail = .all) {
     self.setting = setting
-    // On a link in order, what makes no difference is in the way of what does.
+    // Hints do not apply to FIFO links, where a skipped message would block later messages.
     hints = detail == .all || setting.bounds.network == .fifo ? nil : setting.hints
     omissions =
       hints == nil ? [] : setting.bounds.omissions(repeating: setting.views?.resendTimers ?? [])
@@ -116,14 +117,14 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
     beginExchanges()
   }
 
-  /// A message that a Byzantine node can send at any time, once it has heard what it needs for it.
+  /// A message that the adversary can send at any time, once it has overheard any prerequisite.
   struct Construction {
     let input: UInt32
     let cost: Budgets.Cost
     let liar: NodeID
-    /// Of the same Byzantine node, type, view and slot.
+    /// Shared by messages with the same sender, type, view and slot.
     let group: Int
-    /// Whether it has to be remembered who has heard it, as there are more of its group than may be said.
+    /// Whether the group exceeds the per-slot limit, so that each delivery must be recorded.
     var isCounted = false
   }
 
@@ -153,31 +154,30 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
       constructed[place].isCounted = alternatives > constructionsPerSlot
     }
     for (messages, cost) in zip(fabrications, Budgets.Cost.overheard) {
-      // Each is a group of its own, of which nobody counts anything.
+      // Badly signed messages are exempt from the per-slot limit.
       for message in messages { add(message, cost, group: .max) }
     }
   }
 
-  /// What does not change in condensed steps; nil where there are none.
+  /// The options for the condensed search; nil if this cluster does not support that search.
   var condensedTraits: CondensedTraits? {
-    // Where somebody lies as it goes, it makes a difference whose word comes first.
+    // A Byzantine node that runs protocol code may depend on the order of its inputs.
     if hints == nil || lying != adversary || members.count > 64 { return nil }
     return CondensedTraits(
       isSet: bounds.network == .set, hasAdversary: !adversary.isEmpty,
       mayLose: bounds.network != .set && bounds.drops > 0)
   }
 
-  /// Does something while nobody else is here.
   func locked<Result>(_ body: () -> Result) -> Result { gate.locked(body) }
 
-  // MARK: Steps of nodes
+  // MARK: Node steps
 
-  /// What a step of a node does to itself and others.
+  /// A node's state and effects after a step, before interning.
   struct Outcome {
     var seat: Seat<N>
     var effects: [Effect<N.S>]
 
-    /// Whether it changes what the stores keep, or will.
+    /// Whether the step writes or deletes stored records.
     var writes: Bool {
       effects.contains {
         switch $0 {
@@ -188,7 +188,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
     }
   }
 
-  /// Everything that can come of an input: a step is taken once for each answer to its choices.
+  /// Runs a node's step once for each combination of answers to its nondeterministic choices.
   func outcomes(of input: Input<N.S>, at seat: Seat<N>) -> [Outcome] {
     var (outcomes, answers): ([Outcome], [Int]?) = ([], [])
     while let given = answers {
@@ -200,7 +200,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
       context.begin(
         as: routes.identity(place), at: .zero, key: members[place].key, nextTicket: seat.nextTicket)
       var after = seat
-      // A node that is down starts as it was in the beginning.
+      // A crashed node restarts from its initial state.
       var node = seat.node ?? members[place].node
       if let schemes = setting.schemes, adversary.contains(NodeID(place)),
         case .received(let message, _) = input
@@ -217,7 +217,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
     return outcomes
   }
 
-  /// The answers to try after some: the last that can be greater is by one, and those after it are forgotten.
+  /// Returns the next combination of answers in lexicographic order; nil after the last.
   private static func next(_ answers: [Int], _ alternatives: [Int]) -> [Int]? {
     var all = answers + Array(repeating: 0, count: max(0, alternatives.count - answers.count))
     while let last = all.popLast() {
@@ -226,7 +226,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
     return nil
   }
 
-  // MARK: Numbers
+  // MARK: Interning
 
   func number(_ pending: Pending<N.S>) -> UInt32 {
     let bytes = bytes(of: pending, without: omissions)
@@ -243,8 +243,8 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
     return number
   }
 
-  /// The canonical bytes of what waits; what a Byzantine node sends is told from all else to the letter, but for who has signed what it
-  /// proves.
+  /// Encodes an input for state comparison. A Byzantine message keeps every field, except the
+  /// signers of a certificate.
   func bytes(of pending: Pending<N.S>, without omissions: Omissions) -> [UInt8] {
     guard case .message(let message, let sender) = pending else {
       return pending.bytes(without: omissions)
@@ -258,7 +258,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
       .bytes(without: omissions)
   }
 
-  /// Whether it means the same whoever sends it.
+  /// Whether the input is a correct node's message whose meaning does not depend on the sender.
   func isSenderIndependent(_ pending: Pending<N.S>) -> Bool {
     guard case .message(let message, let sender) = pending, !isLying(Int(sender)) else {
       return false
@@ -268,23 +268,24 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
 
   func isLying(_ place: Int) -> Bool { lying.contains(NodeID(place)) }
 
-  /// Whether somebody says whatever can be constructed, at any time, and nothing else.
+  /// Whether a node only sends forged messages, instead of running the protocol.
   func canConstruct(_ place: UInt16) -> Bool { adversary.contains(NodeID(Int(place))) }
 
-  /// The canonical bytes of a member; who may crash will read what it has kept.
+  /// Encodes a snapshot for state comparison. With hints, durable records count only if the node
+  /// may still recover from them.
   private func bytes(of seat: Seat<N>) -> [UInt8] {
     var omissions = omissionsThatHold(omissions, for: seat)
     if mayCrash(seat) {
-      // How far others have come decides whom it helps.
+      // Recovery state affects liveness: it decides which lagging peers the node helps.
       if hasOneChance { omissions.remove(.recovery) }
-      // It may restart in an earlier view.
+      // Keep the timer budgets, because the node may restart in an earlier view.
       return seat.bytes(without: omissions, keepsTimers: true)
     }
     let isRead = hints == nil || seat.node == nil || isLying(Int(seat.place))
     return (isRead ? seat : seat.withoutWritten).bytes(without: omissions)
   }
 
-  /// Those of some omissions that make no difference to a member as it is.
+  /// Returns the subset of `omissions` that is valid for this node in its current state.
   func omissionsThatHold(_ omissions: Omissions, for seat: Seat<N>) -> Omissions {
     if adversary.contains(NodeID(Int(seat.place))) { return omissions.intersection(.evidence) }
     if isLying(Int(seat.place)) { return [] }
@@ -314,7 +315,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
     return number
   }
 
-  /// The number of a member as it is, with what waits for it.
+  /// Returns the ID of the local state with this snapshot and inbox.
   func number(seat: UInt32, inbox: UInt32) -> UInt32 {
     let key = UInt64(seat) << 32 | UInt64(inbox)
     if let known = localsOf[key] { return known }
@@ -328,7 +329,6 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
     return number
   }
 
-  /// What waits for a member.
   func inbox(of local: UInt32) -> [UInt32] { inbox(locals[Int(local)].inbox) }
 
   func number(ofInbox inbox: [UInt32], at place: Int) -> UInt32 {
@@ -342,12 +342,12 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
     return inboxes.number(of: writer.bytes) { inbox }
   }
 
-  /// What waits, by the numbers of inputs in canonical order.
+  /// Returns an inbox's input IDs, in canonical order.
   func inbox(_ number: UInt32) -> [UInt32] { inboxes[number] }
 
   // MARK: Inboxes
 
-  /// Takes a message, or a timer, into what waits.
+  /// Inserts a message or timer into an inbox, preserving the canonical order.
   func insert(_ input: UInt32, into inbox: inout [UInt32]) {
     let isMessage = isMessage(input)
     let isKept = !isMessage || bounds.network == .set || canConstruct(sender(input))
@@ -368,7 +368,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
 
   func sender(_ input: UInt32) -> UInt16 { marks[Int(input)].sender }
 
-  /// Whether what waits for a member is a timer that may fire.
+  /// Whether an input is a timer that the bounds allow to fire.
   func canRunOut(_ input: UInt32, at seat: UInt32) -> Bool {
     let (mark, seat) = (marks[Int(input)], seatMarks[Int(seat)])
     return !mark.isMessage && !seat.isInLastView && bounds.canRunOut(mark.timer, with: seat.timers)
@@ -391,7 +391,7 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
     }
   }
 
-  /// A member for which something else waits.
+  /// Returns the ID of the local state with the same snapshot and a new inbox.
   func replace(inboxOf local: UInt32, with inbox: [UInt32]) -> UInt32 {
     let seat = locals[Int(local)].seat
     return number(seat: seat, inbox: number(ofInbox: inbox, at: seatMarks[Int(seat)].place))

@@ -5,33 +5,29 @@ public import Machine
 public import ModelChecking
 public import TemporalLogic
 
-/// What is explored: a cluster, how much may happen to it, and what is said of it.
+/// The input to model checking: a cluster, its fault budgets, its adversary and its properties.
 public struct ClusterSetting<N: Node> {
-  /// What a client takes in as its next request is due.
+  /// A client, and the timer that makes it submit its next request.
   public struct Request {
-    /// The client.
     public let node: NodeID
-    /// The input.
     public let timer: N.S.Timer
 
-    /// A client that has requests.
     public init(_ node: NodeID, _ timer: N.S.Timer) { (self.node, self.timer) = (node, timer) }
   }
 
-  /// Something that is said of nodes, whatever was told: it holds where some node makes it hold.
+  /// A predicate on node state. It holds in a global state if it holds for at least one node.
   public struct Proposition: Sendable {
-    /// Its name in formulas.
+    /// The name used in formulas.
     public let name: String
-    /// Whether a member, by its place and node, makes it hold.
+    /// Evaluates the predicate, given a node's index and state.
     public let holds: @Sendable (Int, N) -> Bool
 
-    /// A proposition.
     public init(_ name: String, _ holds: @escaping @Sendable (Int, N) -> Bool) {
       (self.name, self.holds) = (name, holds)
     }
   }
 
-  /// What Byzantine nodes that say whatever they can construct make of others' messages.
+  /// Describes how adversary nodes build new messages from signatures that they receive.
   public struct Schemes: Sendable {
     let members: NodeSet
     let makesUse: @Sendable (N, N.S.Message) -> Bool
@@ -39,10 +35,12 @@ public struct ClusterSetting<N: Node> {
     let proof: @Sendable (N.S.Message) -> UInt8?
 
     /// - Parameters:
-    ///   - members: Who makes something of them.
-    ///   - makesUse: Whether a node has a use for a message.
-    ///   - overhear: Takes a message to a node that has a use for it, and lets it send what it makes of it.
-    ///   - proof: What kind of proof a message is that many have signed, if it does not matter who has; nil for others.
+    ///   - members: The adversary nodes that reuse signatures.
+    ///   - makesUse: Whether a node can reuse a message.
+    ///   - overhear: Passes a reusable message to a node, which sends the messages it can now
+    ///     build.
+    ///   - proof: The kind of certificate in a message, if the signers are irrelevant; otherwise
+    ///     nil.
     public init(
       _ members: NodeSet, makesUse: @escaping @Sendable (N, N.S.Message) -> Bool,
       overhear: @escaping @Sendable (inout N, N.S.Message, inout Context<N.S>) -> Void,
@@ -53,58 +51,62 @@ public struct ClusterSetting<N: Node> {
     }
   }
 
-  /// The members, each as it starts.
+  /// The nodes in their initial states.
   public var cluster: Cluster<N>
-  /// What made their keys. Nobody else uses it.
+  /// The cryptographer that created the nodes' keys. The search needs exclusive use of it.
   public var cryptographer: Cryptographer
-  /// How much may happen.
   public var bounds: ClusterBounds
-  /// Who is Byzantine: what these emit is not checked, and they owe nobody anything.
+  /// The Byzantine nodes. Properties ignore their facts, and fairness does not apply to them.
   public var liars = NodeSet()
-  /// Members that say whatever they can construct, to whom and when they like, and do nothing else.
+  /// Byzantine nodes that run no protocol code. They may send any forgeable message to any node at
+  /// any time.
   public var adversary = NodeSet()
-  /// How many different messages of one type, view and slot such a member says to one node at most.
+  /// The maximum number of different messages with the same type, view and slot that an adversary
+  /// node sends to one receiver.
   public var constructionsPerSlot = 1
-  /// The types of messages that such a member says, by labels; nil for all.
+  /// The labels of the message types that the adversary sends; nil for all types.
   public var constructedTypes: [UInt8]?
-  /// What others say later on, in this order, that such members make use of once it is on its way to anybody; at most two
-  /// messages, and who sends them.
+  /// At most two messages of other nodes, in the order of sending. The adversary learns each
+  /// message as soon as it is sent to any node.
   public var overheard: [(message: N.S.Message, sender: NodeID)] = []
-  /// What such a member can construct: from the first, and after each of ``overheard``.
+  /// The messages that an adversary node can sign: initially, then after each of ``overheard``.
   public var constructions: @Sendable (NodeID) -> [[N.S.Message]] = { _ in [] }
-  /// What it can say in the same way, as often as it likes, as nobody should take notice: others would have to vouch for it.
+  /// Messages with invalid signatures, which receivers should reject. They are indexed like
+  /// ``constructions``, and are exempt from the per-slot limit.
   public var fabrications: @Sendable (NodeID) -> [[N.S.Message]] = { _ in [] }
-  /// What some of them make of what others have signed.
+  /// The adversary's reuse of other nodes' signatures; nil for no reuse.
   public var schemes: Schemes?
-  /// Members that exist twice with one key; each is Byzantine.
+  /// Byzantine nodes that run as two copies with one key, as in Twins.
   public var twins: [Twin] = []
   /// Byzantine nodes that share their keys.
   public var coalitions: [NodeSet] = []
-  /// The clients that have requests.
+  /// The clients that submit requests.
   public var requests: [Request] = []
-  /// What formulas over nodes speak of.
+  /// The state predicates that ``modelProperties`` refer to.
   public var propositions: [Proposition] = []
-  /// What is said of nodes.
+  /// Properties of the nodes' states.
   public var modelProperties: [ModelProperty] = []
-  /// What is said of what nodes tell, by formulas.
+  /// Properties of the facts that nodes emit. Each must be a formula.
   public var properties: [Property<N.S.Fact>] = []
-  /// Whether messages between honest members arrive, timers fire, writes end and nodes restart in the end.
+  /// Whether weak fairness applies to correct nodes: their messages arrive, their timers fire,
+  /// their writes complete, and they restart.
   public var isFair = false
-  /// Whether liveness is checked after GST: messages arrive, Byzantine nodes are silent, and timers fire.
+  /// Whether liveness is checked after GST: messages arrive, Byzantine nodes are silent, and timers
+  /// fire.
   public var heals = false
-  /// Groups of members that are said to be interchangeable, so that of states that differ in who is who one is explored. The
-  /// search sees whether they are; see ``ClusterSystem/asymmetry``.
+  /// Groups of interchangeable nodes, for symmetry reduction. The search verifies the symmetry; see
+  /// ``ClusterSystem/asymmetry``.
   public var interchangeable: [NodeSet] = []
   /// The protocol's views; nil to read them from its messages and timers.
   public var views: ViewStructure<N>?
   /// Hints for a reduced search, which then proves nothing; nil for a sound search.
   public var hints: ReductionHints<N>?
-  /// What tells two states of a node apart, part by part; nil for both in words.
+  /// Lists the fields that differ between two states of a node. If nil, traces show whole states.
   public var differences: (@Sendable (N, N) -> [ModelVariable])?
-  /// A node in words.
+  /// Describes a node's state for traces.
   public var textOfNode: @Sendable (N) -> String
 
-  /// A cluster of which nothing is said.
+  /// Creates a setting without properties or Byzantine nodes.
   public init(
     _ cluster: Cluster<N>, _ cryptographer: Cryptographer, _ bounds: ClusterBounds,
     textOfNode: @escaping @Sendable (N) -> String
@@ -113,26 +115,26 @@ public struct ClusterSetting<N: Node> {
     self.textOfNode = textOfNode
   }
 
-  /// The members, and after them the second copies of those that exist twice.
+  /// The cluster's nodes, followed by the second copies of Twins nodes.
   var members: [Cluster<N>.Member] {
     cluster.members + twins.map { cluster.members[Int($0.node.index)] }
   }
 
-  /// Whether a member that says whatever it can construct says messages of some type.
+  /// Whether the adversary may send messages of this type.
   func isSaid(_ message: N.S.Message) -> Bool { constructedTypes?.contains(message.label) ?? true }
 
-  /// What reports call them.
+  /// The nodes' names in reports. A second copy has a prime after its name.
   var memberNames: [String] {
     cluster.members.map(\.name) + twins.map { cluster.members[Int($0.node.index)].name + "′" }
   }
 
-  /// Who is Byzantine, by place.
+  /// The indices of all Byzantine nodes, including adversary nodes and both copies of Twins nodes.
   var lyingPlaces: NodeSet {
     NodeSet(cluster.members.count..<members.count).union(liars).union(adversary)
       .union(NodeSet(twins.map(\.node)))
   }
 
-  /// The propositions that a member makes hold, as bits.
+  /// Evaluates all propositions on one node, and returns them as a bit set.
   var letterOfNode: @Sendable (Int, N) -> UInt64 {
     { [propositions] place, node in
       var letter: UInt64 = 0
@@ -143,10 +145,9 @@ public struct ClusterSetting<N: Node> {
     }
   }
 
-  /// What may happen, by name.
   var actionNames: ActionNames { ActionNames(members: memberNames, isPossible: isPossible) }
 
-  /// What may happen to whom, and from whom.
+  /// Whether the bounds allow an action, given its kind, node index and sender index.
   var isPossible: (ActionNames.Kind, Int, Int) -> Bool {
     let (members, routes) = (members, Routes(originals: cluster.members.count, twins: twins))
     let lossy = bounds.network != .set
@@ -170,25 +171,25 @@ public struct ClusterSetting<N: Node> {
       case .stored: !members[member].stores.isEmpty
       case .storeFailed: bounds.storeFaults > 0 && !members[member].stores.isEmpty
       case .crash: bounds.crashes > 0
-      // All start in the beginning.
+      // The action of node 0 also labels the initial states, so it always exists.
       case .boot: member == 0 || bounds.restarts > 0
       }
     }
   }
 }
 
-/// Who talks with whom, where some members exist twice.
+/// Routes messages between nodes, some of which run as two copies (Twins).
 struct Routes: Sendable {
-  /// How many places are those of no second copies.
+  /// The number of nodes, without second copies.
   let originals: Int
   let twins: [Twin]
 
-  /// Who a member is to others: the second copy of one that exists twice is that one.
+  /// Returns the node ID for an index. Both copies of a Twins node have the same ID.
   func identity(_ place: Int) -> NodeID {
     place < originals ? NodeID(place) : twins[place - originals].node
   }
 
-  /// Where a message arrives: at the copy of its addressee that talks with the sender; nil where no copy does.
+  /// Returns the index of the receiver's copy that the sender can reach; nil if there is none.
   func place(from place: Int, to receiver: NodeID) -> Int? {
     let sender = identity(place)
     if receiver == sender { return place }
@@ -199,7 +200,7 @@ struct Routes: Sendable {
     return copy.map { originals + $0 } ?? Int(receiver.index)
   }
 
-  /// Whether messages from one place arrive at another.
+  /// Whether messages from the sender reach the node with this index.
   func connects(_ sender: Int, with place: Int) -> Bool {
     self.place(from: sender, to: identity(place)) == place
   }

@@ -2,66 +2,64 @@ import Determinism
 import Machine
 import ModelChecking
 
-/// What a ``ClusterSystem`` asks of the cluster, whatever its nodes are, besides ``ClusterSteps``.
+/// A `ClusterCore` with its node type erased. Frequent calls use `SpecialisedCore` instead.
 protocol ClusterSource: AnyObject, Sendable {
-  /// The moves that a run stands for, by number.
+  /// Returns the IDs of the single moves that make up a compound move.
   func parts(of run: Move) -> [UInt32]
-  /// What makes no difference where states are told apart.
+  /// The fields that state comparison ignores.
   var omissions: Omissions { get }
-  /// What happens by a move, and what the member is afterwards, but for what makes no difference.
+  /// Fingerprints a move, so that it can be matched in the unreduced system.
   func likeness(of move: Move, without omissions: Omissions) -> MoveLikeness
-  /// How a member begins.
+  /// Returns the moves that start a node.
   func boots(of place: Int) -> Part
-  /// A member once what has waited for it before waits for it, too.
+  /// Returns the local state `other` with the inbox of `local` added to its own.
   func add(waitingFor local: UInt32, to other: UInt32) -> UInt32
-  /// What properties know of members, with what waits for them, once all is healed.
+  /// Continues a run after GST, and returns the ID of the final monitor state.
   func healed(_ members: [(local: UInt32, waiting: [UInt32])], _ facts: UInt32) -> UInt32
-  /// What a member is before it starts.
+  /// Returns a node's local state before its first start.
   func blank(_ place: Int) -> UInt32
 
-  /// The members that can be exchanged.
+  /// The permutations of interchangeable nodes.
   var permutations: Permutations { get }
-  /// What a member, with what waits for it, and what properties know are by each permutation; nothing where members cannot be
-  /// exchanged after all.
+  /// Returns the image of a local state under each permutation; empty if the symmetry check failed.
   func images(of local: UInt32) -> [UInt32]
   func images(ofFacts state: UInt32) -> [UInt32]
-  /// Two members that were said to be interchangeable, and are not.
+  /// Two nodes that were declared interchangeable but behave differently.
   var asymmetry: (String, String)? { get }
 
-  /// The label, view and slot of an input.
   func marks(of input: UInt32) -> (label: UInt8, view: UInt32, slot: UInt64)
-  /// What tells a move of a member from others, but for what exactly is in a message or timer.
+  /// Identifies a move by its kind, node, store, sender and input header. The payload is ignored.
   func kind(of move: Move, at place: Int) -> Fingerprint128
-  /// Lets nothing happen from now on but moves of some kinds, starts in the beginning aside.
+  /// Disables every move whose key is not in the table. The nodes' first starts stay enabled.
   func restrict(to kinds: LookupTable<Fingerprint128, Bool>)
-  /// Whether a move is the arrival of a message that a Byzantine node has constructed.
+  /// Whether a move delivers a forged message.
   func isConstructed(_ move: Move) -> Bool
-  /// Whether a member says whatever it can construct.
+  /// Whether a node only sends forged messages, instead of running the protocol.
   func canConstruct(_ place: UInt16) -> Bool
   /// The canonical bytes of a message, and its sender.
   func message(of input: UInt32) -> (bytes: [UInt8], sender: NodeID)
-  /// A move in words.
+  /// Describes a move's message or timer; nil if it has neither.
   func text(of move: Move) -> String?
-  /// What a member is, and what waits for it.
+  /// Describes a node's state and inbox for traces.
   func text(local: UInt32) -> (seat: String, inbox: String)
-  /// What tells two states of a member apart, part by part; nil where nobody can say.
+  /// Lists the node's fields that differ; nil if the node is down or the system cannot compare
+  /// them.
   func differences(from local: UInt32, to other: UInt32) -> [ModelVariable]?
-  /// What waits for a member and did not before.
+  /// Describes the inputs that are in the inbox of `other` but not of `local`.
   func news(from local: UInt32, to other: UInt32) -> [String]
-  /// The canonical bytes of all that words of states stand for, and back to the same numbers.
+  /// Encodes the interning tables for a checkpoint.
   func encodeMemory() -> [UInt8]
   func decodeMemory(_ bytes: [UInt8]) -> Bool
-  /// The bytes of memory that it takes, about.
+  /// The approximate size of all tables.
   var memoryBytes: Int { get }
-  /// Of each property of facts, whether something happened that it speaks of.
+  /// For each fact property, whether any of its events has occurred. Used to detect vacuity.
   var exercised: [Bool] { get }
-  /// The steps that were left out so far.
   var skippedSteps: SkippedSteps { get }
-  /// Notes that something happened that some of them speak of.
+  /// Merges the vacuity and discarded-fact flags of another search into this search.
   func exercise(_ properties: [Bool], hasDiscarded: Bool)
 }
 
-/// What one worker knows of all that was met, by number.
+/// One worker's copy of the shared tables, indexed by ID. Reading it needs no lock.
 struct WorkerCache: Sendable {
   var localKeys: [Fingerprint128] = []
   var localLetters: [UInt64] = []
@@ -74,7 +72,7 @@ struct WorkerCache: Sendable {
 extension ClusterCore {
   func blank(_ place: Int) -> UInt32 { locked { number(blank: place) } }
 
-  /// The same, under the lock.
+  /// Interns a node's local state before its first start. The caller holds the lock.
   func number(blank place: Int) -> UInt32 {
     let seat = Seat<N>(
       place: place, stores: members[place].stores.count, timers: bounds.timerCounts)
@@ -82,7 +80,7 @@ extension ClusterCore {
   }
 
   func learn(into known: inout WorkerCache) {
-    // Only what is new is copied.
+    // The tables only grow, so copy just the new entries.
     func extend<Thing>(_ list: inout [Thing], _ all: [Thing]) {
       if list.count < all.count { list += all[list.count...] }
     }
@@ -126,7 +124,7 @@ extension ClusterCore {
     locked { kindOf(move, at: place) }
   }
 
-  /// The same, under the lock.
+  /// Implements `restrictionKey(of:at:)`. The caller holds the lock.
   func kindOf(_ move: Move, at place: Int) -> Fingerprint128 {
     var writer = CanonicalWriter(capacity: 32)
     writer.put(UInt8(move.kind.rawValue))
@@ -164,7 +162,7 @@ extension ClusterCore {
   func likeness(of move: Move, without omissions: Omissions) -> MoveLikeness {
     locked {
       var writer = CanonicalWriter(capacity: 128)
-      // A message that is anybody's may be another's here.
+      // The reduced search may have used an equal message from another sender.
       let isSenderIndependent =
         !omissions.isEmpty && move.input != .max && isSenderIndependent(inputs[move.input])
       writer.put(isSenderIndependent ? .max - UInt32(move.kind.rawValue) : move.action)
@@ -175,7 +173,8 @@ extension ClusterCore {
     }
   }
 
-  /// The node afterwards, and what it has sent: all that the choices of a node can make different at once.
+  /// Fingerprints the node's next state and sent messages, to distinguish its nondeterministic
+  /// choices.
   private func effect(of move: Move, without omissions: Omissions) -> Fingerprint128 {
     let seat = seats[locals[Int(move.local)].seat]
     var writer = CanonicalWriter(capacity: 256)
@@ -198,7 +197,7 @@ extension ClusterCore {
     }
   }
 
-  // MARK: Words
+  // MARK: Descriptions
 
   func text(of move: Move) -> String? {
     locked {

@@ -3,18 +3,18 @@ public import Faults
 import Machine
 import ModelChecking
 
-/// A step of a script that cannot happen to a cluster within its bounds.
+/// A scripted step is impossible within the cluster's bounds.
 public struct ClusterScriptError: Error, Hashable, Sendable {
-  /// Which one, from 0.
+  /// The index of the step, from 0.
   public let step: Int
 }
 
 extension ClusterSystem {
-  /// The same cluster with nothing but what happens on a scripted run: crashes, restarts, writes, requests, timers and
-  /// messages of the same kinds, senders, views and slots, in any order or not at all.
+  /// Restricts the cluster to the events of a scripted run, which may then occur in any order or
+  /// not at all. Messages and timers are matched by type, sender, view and slot.
   ///
   /// - Parameter script: The run, which must be possible within the bounds.
-  /// - Throws: The first step that cannot happen.
+  /// - Throws: An error that names the first impossible step.
   public mutating func around(_ script: [Schedule.Step]) throws(ClusterScriptError) -> Self {
     var buffer = SuccessorBuffer(width: width)
     appendInitialStates(to: &buffer)
@@ -25,7 +25,7 @@ extension ClusterSystem {
       return run
     }
     for (number, step) in script.enumerated() {
-      // Choices of nodes may split a run; a thousand are followed.
+      // Nondeterministic choices can fork the run. Follow at most 1,000 branches.
       runs = Array(runs.flatMap { after(step, $0) }.prefix(1_000))
       if runs.isEmpty { throw ClusterScriptError(step: number) }
     }
@@ -37,15 +37,15 @@ extension ClusterSystem {
     return system
   }
 
-  /// A scripted run as far as it was followed.
+  /// The state reached by a prefix of the script.
   private struct ScriptedRun {
     var row: [UInt32]
     var links: DepartedMessages
-    /// The kinds of what happened.
+    /// The keys of the moves taken so far.
     var kinds: [Fingerprint128] = []
   }
 
-  /// The runs that a step leads to, one for each choice of the node.
+  /// Applies a scripted step. Returns one run for each nondeterministic choice of the node.
   private mutating func after(_ step: Schedule.Step, _ run: ScriptedRun) -> [ScriptedRun] {
     var runs: [ScriptedRun] = []
     for place in 0..<members where routes.identity(place) == step.action.node {
@@ -67,7 +67,7 @@ extension ClusterSystem {
     return runs
   }
 
-  /// Whether a move is what a step says.
+  /// Whether a move performs the scripted step.
   private func isMove(_ move: Move, _ step: Schedule.Step, _ links: DepartedMessages) -> Bool {
     switch (step.action, move.kind) {
     case (.deliver(let label, let from, let to, let nth), let kind):

@@ -2,12 +2,12 @@ import Determinism
 import ModelChecking
 
 extension ClusterSystem {
-  /// The same cluster in runs of a member, of which others can notice the last move only; what its system can say of nodes
-  /// leaves fewer states to tell apart.
+  /// The cluster under partial-order reduction: each step joins a node's invisible moves with its
+  /// next visible move. Hints, if given, merge more states.
   public var compound: Self? { told(apart: .lengths) }
 
-  /// The same cluster in steps after which whatever makes no difference to anybody happens at once; nil where its system
-  /// cannot say what does.
+  /// The cluster under a stronger reduction, which takes commuting moves immediately. Nil if there
+  /// are no hints, or they do not apply.
   public var condensed: Self? {
     var system = told(apart: .verdicts)
     guard let traits = system.steps.condensed else { return nil }
@@ -24,7 +24,7 @@ extension ClusterSystem {
     return system
   }
 
-  /// Forgets what comes too late for a member.
+  /// Removes the obsolete messages from a node's inbox.
   mutating func settle(_ place: Int, _ draft: inout MutableSpan<UInt32>) {
     let local = draft[place]
     let after: UInt32
@@ -38,7 +38,6 @@ extension ClusterSystem {
     replace(place, with: after, &draft)
   }
 
-  /// The moves that a step stands for, by their places among those that this system tells.
   public mutating func steps(
     ofStep ordinal: Int, from before: Span<UInt32>, in compound: inout Self, at row: Span<UInt32>
   ) -> [Int]? {
@@ -52,7 +51,7 @@ extension ClusterSystem {
     return ordinals
   }
 
-  /// The moves that a compound step stands for, in turn, with the places of the members.
+  /// Returns the single moves of a reduced step in order, each with its node's index.
   private mutating func moves(
     ofStep ordinal: Int, from row: Span<UInt32>
   ) -> [(Move, place: Int)] {
@@ -61,9 +60,9 @@ extension ClusterSystem {
     return source.parts(of: run).map { (known.moves[Int($0)], place) }
   }
 
-  /// Takes a move of a member that was told of another system.
+  /// Applies the move that matches a move of the reduced system.
   ///
-  /// - Returns: Its place among the steps that the state tells; nil if there is none like it.
+  /// - Returns: The move's index among the state's successors; nil if no move matches.
   private mutating func take(
     _ likeness: MoveLikeness, without omissions: Omissions, at place: Int, _ row: inout [UInt32]
   ) -> Int? {
@@ -74,7 +73,7 @@ extension ClusterSystem {
         if move.cost.mask != 0, row[budgetWord] & move.cost.mask == 0 { continue }
         if member == place {
           let other = source.likeness(of: move, without: omissions)
-          // Where a node has a choice, it makes the same one.
+          // Prefer the move in which the node makes the same nondeterministic choice.
           if other.cause == likeness.cause, found == nil || other.effect == likeness.effect {
             found = (count, move)
             if other.effect == likeness.effect { break search }

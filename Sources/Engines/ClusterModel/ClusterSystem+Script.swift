@@ -4,10 +4,10 @@ import Machine
 public import ModelChecking
 
 extension ClusterSystem {
-  /// A path as the steps of a scripted simulation.
+  /// Converts a path to a schedule that the simulator can replay. A dropped message needs no step:
+  /// the schedule never delivers it.
   ///
-  /// - Returns: Nil where a step has no counterpart in a simulation: a write that fails. A message that is lost is never
-  ///   delivered there, and so no step.
+  /// - Returns: Nil if the path has a failed write, which a schedule cannot express.
   public mutating func script(of path: StatePath) -> [Schedule.Step]? {
     var links = DepartedMessages(isSet: network == .set)
     for (place, move) in boots(of: path.start).enumerated() { depart(move, from: place, &links) }
@@ -22,7 +22,7 @@ extension ClusterSystem {
     return steps
   }
 
-  /// The moves by which an initial state began, by place.
+  /// Returns each node's start move for the initial state with this index.
   mutating func boots(of start: Int) -> [Move] {
     let parts = (0..<members).map { source.boots(of: $0) }
     learn()
@@ -34,7 +34,7 @@ extension ClusterSystem {
     return moves.reversed()
   }
 
-  /// A move of a state by its position among the steps that the state tells, and whose it is.
+  /// Returns the move to a state's successor with index `ordinal`, and the node that moves.
   mutating func move(ordinal: Int, from row: Span<UInt32>) -> (Move, place: Int)? {
     var count = 0
     for place in 0..<members {
@@ -61,7 +61,7 @@ extension ClusterSystem {
   ) -> Schedule.Step? {
     let node = routes.identity(place)
     let label = move.input == .max ? 0 : source.marks(of: move.input).label
-    // What a Byzantine node hears it is told of in no simulation.
+    // The simulator does not deliver messages to adversary nodes.
     if source.canConstruct(UInt16(place)) { return nil }
     if source.isConstructed(move) {
       let (message, liar) = source.message(of: move.input)
@@ -74,7 +74,7 @@ extension ClusterSystem {
       var step = Schedule.Step(
         .deliver(label: label, from: sender ?? node, to: node, nth: nth), keeps: keeps)
       if sender == nil {
-        // The order of a node's messages to itself is not known here, so the content names the message.
+        // A node's messages to itself are not tracked, so identify this message by its content.
         let (marks, bytes) = (source.marks(of: move.input), source.message(of: move.input).bytes)
         step.mark = .init(
           view: marks.view, slot: marks.slot, payload: Fingerprint.hash64(bytes),
@@ -91,7 +91,7 @@ extension ClusterSystem {
   }
 }
 
-/// The messages in flight, in the order of departure.
+/// The messages in flight, in the order of sending.
 struct DepartedMessages {
   struct Entry {
     let input: UInt32
@@ -109,7 +109,7 @@ struct DepartedMessages {
     entries.append(Entry(input: input, sender: sender, receiver: receiver, label: label))
   }
 
-  /// A message in flight: the one of so many of its label on its link.
+  /// Returns the ID of the nth message with this label on a link, counting from 1.
   func input(_ label: UInt8, from sender: NodeID, to receiver: NodeID, nth: Int) -> UInt32? {
     let alike = entries.filter {
       $0.sender == sender && $0.receiver == receiver && $0.label == label
@@ -117,7 +117,10 @@ struct DepartedMessages {
     return alike.indices.contains(nth - 1) ? alike[nth - 1].input : nil
   }
 
-  /// Who has sent a message, and which of its kind it is; a node's own messages to itself are not looked at.
+  /// Records a delivery.
+  ///
+  /// - Returns: The sender, and the message's position among those with its label on its link. The
+  ///   sender is nil for a node's message to itself.
   mutating func arrive(
     _ input: UInt32, at receiver: NodeID, _ label: UInt8, keeps: Bool
   ) -> (sender: NodeID?, nth: Int) {

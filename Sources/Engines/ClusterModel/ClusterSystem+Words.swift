@@ -1,7 +1,8 @@
 public import ModelChecking
 
 extension ClusterSystem {
-  /// What each member is, what waits for it, what is left of the budgets, and how much Byzantine nodes have overheard.
+  /// Describes each node's state and inbox, the remaining budgets, and the number of messages that
+  /// the adversary has overheard.
   public func variables(of row: Span<UInt32>) -> [ModelVariable] {
     let all = (0..<members).flatMap { place in
       let text = source.text(local: row[place])
@@ -10,14 +11,13 @@ extension ClusterSystem {
         ModelVariable("for \(names.members[place])", text.inbox),
       ]
     }
-    // The same ones in every state.
+    // Test the initial budgets, so that every state lists the same variables.
     let word = row[budgetWord]
     return all + (budgets == 0 ? [] : [ModelVariable("budget left", Budgets.text(word))])
       + (overhears ? [ModelVariable("overheard", String(Budgets.overheard(word)))] : [])
   }
 
-  /// What tells two states apart: what is new for each member, the parts of nodes that differ, and what is left of the
-  /// budgets.
+  /// Describes a step's changes: new inbox entries, changed node fields, and changed budgets.
   public func changes(from row: Span<UInt32>, to next: Span<UInt32>) -> [ModelVariable] {
     let (before, after) = (variables(of: row), variables(of: next))
     let changed = (0..<members).filter { row[$0] != next[$0] }
@@ -28,7 +28,8 @@ extension ClusterSystem {
     }
     let members = changed.flatMap { place -> [ModelVariable] in
       let variable = after[2 * place]
-      // What differs may be in none of the parts that are told, nor in the words.
+      // If no listed field differs, fall back on the node's description, which may be unchanged
+      // too.
       guard let parts = source.differences(from: row[place], to: next[place]), !parts.isEmpty
       else { return variable == before[2 * place] ? [] : [variable] }
       return parts.map { ModelVariable("\(variable.name) \($0.name)", $0.value) }
@@ -37,7 +38,7 @@ extension ClusterSystem {
     return news + members + shared.map { after[$0] }
   }
 
-  /// The action, with the message or timer that it is about.
+  /// Returns the action's name, followed by its message or timer.
   public mutating func text(
     ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> String {

@@ -4,33 +4,29 @@ public import Machine
 public import ModelChecking
 import TemporalLogic
 
-/// A cluster of nodes, and all that may happen to it within bounds, as a system that the model checker explores: the
-/// very nodes, and the very Byzantine nodes, that the simulator runs.
+/// A cluster as a transition system for the model checker. It runs the same node code as the
+/// simulator.
 ///
-/// A state is a row of numbers: for each member one for what it is and what waits for it, then what is left of the budgets,
-/// and what the properties know. A sum of the fingerprints of all these follows, which steps keep up to date. The numbers
-/// depend on the order in which things were met; whatever is compared or counted goes by canonical bytes. A node takes one
-/// step for each of its states, inputs and choices; after that a step of the system is the change of a few words.
+/// A state is a row of words: one local state ID per node, the remaining budgets, the monitor state
+/// ID, and an incrementally updated sum of fingerprints. IDs depend on the order of discovery, so
+/// ordering and fingerprints use canonical bytes instead. Node steps are cached, so most
+/// transitions only change a few words.
 ///
-/// Time stands still: the clocks of nodes say 0, and a timer that is set may run out at any time.
+/// The model is untimed: clocks read 0, and a timer that is set may fire at any moment.
 public struct ClusterSystem: CompiledModel {
-  /// A word for each member, the budgets, what properties know, and two for the sum.
   public internal(set) var width: Int
-  /// What may happen to whom.
   public let actions: [String]
-  /// What formulas speak of: what is said of nodes, and how each property of facts stands.
+  /// The state predicates, followed by `NAME_violated` and `NAME_open` for each fact property.
   public let propositions: [String]
-  /// What is said of the cluster.
   public let properties: [ModelProperty]
-  /// That messages arrive, timers fire, writes end and nodes restart in the end, if it is fair: link by link, or
-  /// member by member where there are too many links.
+  /// Weak fairness of deliveries, timers, requests, writes and restarts, if the setting asks for
+  /// it. Deliveries are fair per link, or per receiver if there are too many links.
   public let fairness: [ActionFairness]
-  /// What becomes of messages.
   public let network: ClusterNetwork
-  /// Who leads the last view; nil where views have no end, or nobody leads them.
+  /// The primary of the last view; nil if views are unbounded or have no primary.
   public let lastPrimary: LastPrimary?
 
-  /// The properties of facts, by name.
+  /// The names of the fact properties.
   private let factProperties: [String]
   var steps: ClusterSteps
   var source: any ClusterSource { steps.source }
@@ -38,37 +34,35 @@ public struct ClusterSystem: CompiledModel {
   public let usesHints: Bool
   let names: ActionNames
   let members: Int
-  /// Where rows say what is left of the budgets.
+  /// The index in a row of the remaining budgets.
   var budgetWord: Int { members }
-  /// Where rows say what properties know.
+  /// The index in a row of the monitor state ID.
   var factWord: Int { members + 1 }
-  /// Where the two words of the sum begin.
+  /// The index in a row of the fingerprint sum, which takes two words.
   var sumWord: Int { members + 2 }
   let routes: Routes
   let budgets: UInt32
-  /// Whether Byzantine nodes make use of what others say.
+  /// Whether the adversary learns from other nodes' messages.
   let overhears: Bool
   private let factBit: UInt64
   /// Whether liveness is checked after GST.
   public let heals: Bool
   private let demandOfAction: [UInt64]
-  /// Whether its steps are runs of a member, of which others can notice the last move only.
+  /// Whether each step joins a node's invisible moves with its next visible move.
   var isCompound = false
 
   var known = WorkerCache()
-  /// What may happen to members, by their numbers; unknown where nobody has asked.
+  /// The cached moves of each local state; `.unknown` until first needed.
   private var parts: [Part] = []
   private var additions = LookupTable<UInt64, UInt32>()
   var timely = LookupTable<UInt64, UInt32>()
   private var tellings = LookupTable<UInt64, UInt32>()
-  /// How states look once members have changed places.
   var view: SymmetricView
-  /// Its steps where whatever makes no difference happens at once; nil where it does not.
+  /// Generates the successors in the condensed form; nil in other forms.
   var condensedSteps: CondensedSteps?
 
-  /// A cluster within bounds.
-  ///
-  /// - Precondition: All properties of facts are formulas, and propositions are at most 64 with two for each of these.
+  /// - Precondition: Every fact property is a formula. There are at most 64 propositions, counting
+  ///   two for each fact property.
   public init<N: Node>(_ setting: ClusterSetting<N>) {
     let names = setting.actionNames
     self.names = names
@@ -98,9 +92,9 @@ public struct ClusterSystem: CompiledModel {
     demandOfAction = demands
   }
 
-  /// A property of facts as one of what the states say of it.
+  /// Restates a fact property in terms of its monitor's `violated` and `open` flags.
   ///
-  /// What it says of times is left out: what has to come, has to come in the end.
+  /// Deadlines are dropped: "within a time" becomes "eventually".
   private static func ofModel<Fact>(_ property: Property<Fact>) -> ModelProperty {
     guard case .formula(let formula) = property.judge else {
       preconditionFailure("\(property.name) has no formula")
@@ -114,7 +108,7 @@ public struct ClusterSystem: CompiledModel {
       tla: property.tla)
   }
 
-  // Seldom called: one copy serves all models, which saves compiling others.
+  // Rarely called, so left unspecialised to save compile time.
   @_semantics("optimize.sil.specialize.generic.never")
   private static func fairness<N: Node>(
     _ setting: ClusterSetting<N>, _ names: ActionNames
@@ -137,7 +131,7 @@ public struct ClusterSystem: CompiledModel {
       senders(to: receiver).map { weak(.deliver, receiver, from: $0) }
     }
     if demands.count + links.count <= maxDemands { return links + demands }
-    // Too many links for a word: something arrives at each member in the end, if anything waits.
+    // There are too many links for a 64-bit set. Use one fairness condition per receiver instead.
     return honest.map { receiver in
       ActionFairness(
         Fairness("WF deliver to \(names.members[receiver])", .weak),
@@ -147,10 +141,10 @@ public struct ClusterSystem: CompiledModel {
     } + demands
   }
 
-  /// More demands of fairness than these are no set of bits.
+  /// Fairness conditions must fit in a 64-bit set.
   private static let maxDemands = 64
 
-  /// Forgets all numbers, which are another source's.
+  /// Clears this worker's caches, which are invalid after the core is replaced or restricted.
   mutating func forget() {
     (known, parts, timely) = (WorkerCache(), [], LookupTable())
     (additions, tellings) = (LookupTable(), LookupTable())
@@ -159,7 +153,7 @@ public struct ClusterSystem: CompiledModel {
 
   // MARK: Steps
 
-  /// All members start, in their order.
+  /// Starts all nodes in index order. Each combination of their choices gives one initial state.
   public mutating func appendInitialStates(to buffer: inout SuccessorBuffer) {
     let blanks = (0..<members).map { source.blank($0) }
     var rows = [blanks + [budgets, 0, 0, 0]]
@@ -172,7 +166,7 @@ public struct ClusterSystem: CompiledModel {
           let move = known.moves[number]
           var draft = next.mutableSpan
           take(move, at: place, &draft, isBoot: true)
-          // A message that came before the restart has waited for it.
+          // Keep the messages that were sent to this node before it started.
           if row[place] != blanks[place] {
             next[place] = source.add(waitingFor: row[place], to: next[place])
             learn()
@@ -187,7 +181,6 @@ public struct ClusterSystem: CompiledModel {
     }
   }
 
-  /// All that may happen, member by member.
   public mutating func appendSuccessors(
     of row: Span<UInt32>, to buffer: inout SuccessorBuffer
   ) {
@@ -227,7 +220,7 @@ public struct ClusterSystem: CompiledModel {
     return part
   }
 
-  /// Changes a row by a move of a member.
+  /// Applies a node's move to a state.
   @inline(__always)
   mutating func take(
     _ move: Move, at place: Int, _ draft: inout MutableSpan<UInt32>, isBoot: Bool = false
@@ -254,7 +247,7 @@ public struct ClusterSystem: CompiledModel {
     draft[factWord] = facts
   }
 
-  /// Changes what a member is, or what waits for it.
+  /// Sets a node's local state, and updates the fingerprint sum.
   @inline(__always)
   func replace(_ place: Int, with local: UInt32, _ draft: inout MutableSpan<UInt32>) {
     let before = draft[place]
@@ -270,7 +263,7 @@ public struct ClusterSystem: CompiledModel {
     draft[sumWord + 1] = UInt32(truncatingIfNeeded: sum >> 32)
   }
 
-  /// A row with the sum that belongs to it.
+  /// Returns the row with its fingerprint sum computed from scratch.
   private func summed(_ row: [UInt32]) -> [UInt32] {
     var sum = known.factKeys[Int(row[factWord])].low
     for place in 0..<members { sum &+= known.localKeys[Int(row[place])].low }
@@ -302,14 +295,13 @@ public struct ClusterSystem: CompiledModel {
 
   // MARK: States
 
-  /// Makes sure that everything in a row is known.
+  /// Refreshes the cache if the row contains an ID that this worker has not seen.
   @inline(__always)
   private mutating func meet(_ row: Span<UInt32>) {
     for place in 0..<members where row[place] >= known.localKeys.count { return learn() }
     if row[factWord] >= known.factKeys.count { learn() }
   }
 
-  /// What nodes make hold, and how the properties of facts stand.
   public mutating func letter(of row: Span<UInt32>) -> UInt64 {
     let facts = Int(row[factWord])
     if facts >= known.factLetters.count { learn() }
@@ -322,7 +314,8 @@ public struct ClusterSystem: CompiledModel {
     return letter
   }
 
-  /// The same, but that nothing is open that comes once the cluster has healed, if that is asked for.
+  /// Returns the propositions of a quiescent state. If liveness is checked after GST, obligations
+  /// that are met after GST no longer count as pending.
   public mutating func letter(atRest row: Span<UInt32>) -> UInt64 {
     let letter = letter(of: row)
     let open = FactLetter.open << factBit
@@ -335,16 +328,15 @@ public struct ClusterSystem: CompiledModel {
     return letter & (~open | after) | after & ~open
   }
 
-  /// That of what the words stand for.
+  /// Fingerprints the interned values, so that the result does not depend on their IDs.
   @inline(__always)
   public mutating func fingerprint(of row: Span<UInt32>) -> UInt64 {
     let sum = UInt64(row[sumWord + 1]) << 32 | UInt64(row[sumWord])
     return (sum &+ UInt64(row[budgetWord]).scattered).scattered
   }
 
-  /// That of what the words stand for.
   public mutating func fingerprint128(of row: Span<UInt32>) -> Fingerprint128 {
-    // Numbers of one worker; words of 32 bits have no padding to read.
+    // The condensed search has one worker, so its IDs are deterministic. `UInt32` has no padding.
     if condensedSteps != nil { return unsafe Fingerprint.hash128(row.bytes) }
     meet(row)
     var high = UInt64(row[budgetWord]) &* 0xD134_2543_DE82_EF95
@@ -354,7 +346,6 @@ public struct ClusterSystem: CompiledModel {
     return Fingerprint128(high: (high ^ 0x9E37_79B9_7F4A_7C15).scattered, low: low)
   }
 
-  /// Those whose action it is.
   public mutating func demands(
     ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> UInt64 {
@@ -363,24 +354,21 @@ public struct ClusterSystem: CompiledModel {
     return bits
   }
 
-  /// All that was met, in the order of its numbers, and of which properties of facts something happened.
+  /// Encodes the interning tables and the vacuity flags.
   public mutating func encodeMemory() -> [UInt8] { source.encodeMemory() }
 
-  /// What had been met gets the numbers that it had.
   public mutating func decodeMemory(_ bytes: [UInt8]) -> Bool {
     defer { learn() }
     return source.decodeMemory(bytes)
   }
 
-  /// That of members and messages, for the most part.
   public var memoryBytes: Int { source.memoryBytes }
 
-  /// Of which properties of facts something happened.
   public mutating func adoptNotes(of other: Self) {
     source.exercise(other.source.exercised, hasDiscarded: other.skippedSteps.discardedFacts)
   }
 
-  /// Whether something happened that a property of facts speaks of, in what was explored so far; nil of others.
+  /// Whether any event of a fact property has occurred in the search so far; nil for other names.
   public func isExercised(_ property: String) -> Bool? {
     factProperties.firstIndex(of: property).map { source.exercised[$0] }
   }
@@ -388,9 +376,8 @@ public struct ClusterSystem: CompiledModel {
   /// The steps that searches have left out so far.
   public var skippedSteps: SkippedSteps { source.skippedSteps }
 
-  /// The network's name.
   public var networkName: String? { network.rawValue }
 
-  /// Nothing has to happen for ever.
+  /// True: a cluster may become idle, so a deadlock is not an error.
   public var mayEnd: Bool { true }
 }

@@ -2,47 +2,48 @@ import Determinism
 import Machine
 import TemporalLogic
 
-/// How properties stand: two bits for each, the first where it is violated, the second where something is open.
+/// The layout of the monitors' flags. Each property has two bits: violated, then pending.
 enum FactLetter {
-  /// The bits that say that something is open.
+  /// The mask of the bits that mark a pending liveness obligation.
   static let open: UInt64 = 0xAAAA_AAAA_AAAA_AAAA
 }
 
-/// What properties know of runs: one state for all runs that they will check alike from now on.
+/// Interns the states of the property monitors. Runs that share a monitor state get the same
+/// verdicts for every continuation.
 struct FactStates<Fact: Canonical & Sendable> {
-  /// What a step tells.
+  /// The facts that one node emits in one step.
   struct Told {
     let facts: [(fact: Fact, latch: FactChange)]
     let node: UInt16
     var order = Order.indifferent
   }
 
-  /// Whether a property hears of something that could tell in which order it came.
+  /// The dependence of the properties on when a fact is emitted.
   enum Order: Comparable {
-    /// None does.
+    /// No property depends on the order.
     case indifferent
-    /// One does that can only be the harder to keep the sooner it is told.
+    /// Emitting the fact earlier can only make the properties harder to satisfy.
     case hardestFirst
-    /// One does.
+    /// Any change of order may change a verdict.
     case any
   }
 
   private struct State {
-    /// Nil where no property speaks of facts.
+    /// Nil if there are no fact properties.
     var judge: (any FormulaJudge<Fact>)?
     var letter: UInt64
-    /// What was told last, to which state, where it was first met; and how often something was told until then.
+    /// The ID of the fact batch that first led to this state from `parent`.
     var last: UInt32 = 0
     var before: UInt32 = 0
     var length: UInt64 = 0
   }
 
   let properties: [FormulaProperty<Fact>]
-  /// Those to whom the order matters, each with what hears what it speaks of.
+  /// The order-sensitive properties, each with a monitor that identifies the facts it observes.
   private let ordered: [(property: FormulaProperty<Fact>, judge: any FormulaJudge<Fact>)]
-  /// Whether nothing that was told is ever taken back.
+  /// Whether emitted facts are never retracted.
   private let isLasting: Bool
-  /// Of each property, whether something happened that it speaks of.
+  /// For each property, whether any of its events has occurred. Used to detect vacuity.
   var exercised: [Bool]
   /// Whether some property depended on facts that its monitor had discarded.
   var hasDiscarded = false
@@ -50,9 +51,6 @@ struct FactStates<Fact: Canonical & Sendable> {
   private var states = Interner<State>()
   private(set) var letters: [UInt64] = []
 
-  /// - Parameters:
-  ///   - correct: Whose facts are emitted.
-  ///   - isLasting: Whether nothing that was told is ever taken back.
   init(_ properties: [Property<Fact>], correct: NodeSet, isLasting: Bool) {
     self.isLasting = isLasting
     self.properties = properties.map { property in
@@ -65,7 +63,7 @@ struct FactStates<Fact: Canonical & Sendable> {
     ordered = self.properties.filter { !$0.ignoresOrder }.compactMap { property in
       FormulaProperty.judge([property]).map { (property, $0) }
     }
-    // Number 0: nothing is told, or was.
+    // ID 0 is reserved for the empty batch and for the initial state.
     _ = told.number(of: []) { Told(facts: [], node: 0) }
     var judge = FormulaProperty.judge(self.properties)
     judge?.keepRows()
@@ -78,10 +76,9 @@ struct FactStates<Fact: Canonical & Sendable> {
   }
 
   var keys: [Fingerprint128] { states.keys }
-  /// How many things steps have told.
   var toldCount: Int { told.count }
 
-  /// The number of what a step tells; 0 for nothing, or nothing that somebody asks for.
+  /// Interns the facts of a step. Returns 0 if no property observes any of them.
   mutating func number(_ facts: [(fact: Fact, latch: FactChange)], at place: Int) -> UInt32 {
     guard let judge = states[0].judge else { return 0 }
     let facts = facts.filter { judge.hears($0.fact) }
@@ -107,18 +104,17 @@ struct FactStates<Fact: Canonical & Sendable> {
     }.max() ?? .indifferent
   }
 
-  /// Whether something is open in a state.
+  /// Whether a liveness obligation is pending in a monitor state.
   func hasOpen(_ state: UInt32) -> Bool { letters[Int(state)] & FactLetter.open != 0 }
 
-  /// Whether it may matter to a property when something is told.
   func order(of number: UInt32) -> Order { told[number].order }
 
-  /// The state after something was told.
+  /// Returns the monitor state after observing a batch of facts.
   mutating func tell(_ number: UInt32, to state: UInt32) -> UInt32 {
     let before = states[state]
     guard number != 0, var judge = before.judge else { return state }
     let (told, length) = (told[number], before.length + 1)
-    // Every step is followed by one that tells nothing, in which pulses have ended.
+    // Add an empty step after each batch, so that momentary facts (pulses) become false again.
     var moment = Moment(step: 2 * length, microseconds: 0, node: told.node)
     for (fact, change) in told.facts {
       judge.observe(fact, change, at: moment)
@@ -158,7 +154,7 @@ struct FactStates<Fact: Canonical & Sendable> {
     return number
   }
 
-  /// Everything that was told, and to which state, in the order in which states were met.
+  /// Encodes all fact batches, and the transition that first reached each monitor state.
   func encode(into writer: inout CanonicalWriter) {
     writer.put(UInt32(told.count))
     for step in told.things {
@@ -176,9 +172,9 @@ struct FactStates<Fact: Canonical & Sendable> {
     }
   }
 
-  /// Tells it again.
+  /// Rebuilds the monitor states by replaying the saved transitions.
   ///
-  /// - Returns: Whether all states have the numbers that they had.
+  /// - Returns: Whether every state received the ID that it had when saved.
   mutating func decode(_ reader: inout CanonicalReader) throws(CanonicalError) -> Bool {
     var steps: [UInt32] = []
     for _ in 0..<(try reader.takeCount()) {

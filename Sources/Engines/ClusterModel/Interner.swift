@@ -1,20 +1,19 @@
 import Determinism
 
-/// What a member is, together with what waits for it, by number.
+/// The IDs of a node's snapshot and inbox.
 struct LocalState {
   let seat: UInt32
   let inbox: UInt32
 }
 
-/// Things that were given numbers in the order in which they were first met, each with the fingerprint of its canonical
-/// bytes, by which it is known again.
+/// Interns values: maps the fingerprint of each value's canonical bytes to a dense ID.
 ///
-/// Two different things are taken for one with a probability of about 2⁻¹²⁸ for a pair.
+/// Two different values collide with a probability of about 2⁻¹²⁸.
 struct Interner<Thing> {
   private(set) var things: [Thing] = []
   private(set) var keys: [Fingerprint128] = []
   private var numbers = LookupTable<Fingerprint128, UInt32>()
-  /// How many canonical bytes they had in all.
+  /// The total encoded size of the values.
   private(set) var canonicalBytes = 0
 
   var count: Int { things.count }
@@ -23,7 +22,7 @@ struct Interner<Thing> {
 
   func key(_ number: UInt32) -> Fingerprint128 { keys[Int(number)] }
 
-  /// The number of what has a key, which is made if it is new.
+  /// Returns the ID for a fingerprint. Calls `make` only if the fingerprint is new.
   mutating func number(_ key: Fingerprint128, make: () -> Thing) -> UInt32 {
     if let known = numbers[key] { return known }
     let number = UInt32(things.count)
@@ -33,7 +32,7 @@ struct Interner<Thing> {
     return number
   }
 
-  /// The number of what has some canonical bytes.
+  /// Returns the ID for a canonical encoding. Calls `make` only if the encoding is new.
   mutating func number(of bytes: [UInt8], make: () -> Thing) -> UInt32 {
     let before = count
     let number = number(Fingerprint.hash128(bytes), make: make)

@@ -1,84 +1,79 @@
 import Determinism
 
-/// One thing that may happen to a member as it is, with all that comes of it.
+/// A transition of one node's local state, with its effects on the rest of the cluster.
 struct Move: Sendable {
-  /// The number of the action.
+  /// The action's index in the `ActionTable`.
   var action: UInt32
-  /// What it costs.
   var cost = Budgets.Cost.nothing
-  /// What the member is afterwards, with what waits for it.
+  /// The ID of the local state after the move.
   var local: UInt32
-  /// What it tells the properties; 0 for nothing.
+  /// The ID of the emitted facts; 0 for none.
   var told: UInt32 = 0
-  /// What Byzantine nodes can make use of from then on, as bits of the budgets' word.
+  /// The bits to set in the budget word for messages that the adversary overhears.
   var overheard: UInt32 = 0
-  /// The messages to others, among all that were ever sent.
+  /// The index of the move's first message in the shared table of sent messages.
   var firstSend: UInt32 = 0
   var sendCount: UInt32 = 0
-  /// What arrives or runs out, among all inputs; `.max` for other moves.
+  /// The ID of the message or timer; `.max` for other moves.
   var input: UInt32 = .max
-  /// The kind of the action, and the store that it is about.
   var kind: ActionNames.Kind
   var store: UInt8 = 0
-  /// Whether nobody else can notice it: it sends nothing, tells nothing, takes nothing of what all share, and changes no
-  /// proposition.
+  /// Whether the move is invisible: it sends no message, emits no fact, spends no budget and
+  /// changes no proposition.
   var isSilent = false
-  /// Of several moves in a row, which they are: their numbers stand together from here on.
+  /// For a compound move, the index of its first single move in `compoundParts`.
   var firstPart: UInt32 = 0
-  /// How many moves it stands for.
+  /// The number of single moves that this move consists of.
   var length: UInt32 = 1
 }
 
-/// A change of what waits for a member.
+/// A change to a node's inbox, by input ID.
 enum InboxEdit: Sendable {
   case insert(UInt32)
   case remove(UInt32)
 }
 
-/// By what a move is known again where states are told apart in another way.
+/// Identifies a move across the reduced and unreduced systems, whose IDs differ.
 struct MoveLikeness {
-  /// The action, and what it is about.
+  /// The fingerprint of the action and its input.
   let cause: Fingerprint128
-  /// What the member is afterwards.
+  /// The fingerprint of the node's next state and sent messages.
   let effect: Fingerprint128
 }
 
-/// A message to another member.
+/// A message to another node.
 struct Sending: Sendable {
-  /// The place of the addressee.
+  /// The receiver's index.
   var place: UInt32
-  /// The number of the input.
+  /// The message's ID.
   var input: UInt32
 }
 
-/// A part of a list.
+/// A compact range of array indices.
 struct Part: Sendable {
   var first: UInt32
   var count: UInt32
 
-  /// What nobody has asked for yet.
+  /// Marks a cache entry that has not been computed.
   static let unknown = Part(first: 0, count: .max)
 
   var range: Range<Int> { Int(first)..<Int(first) + Int(count) }
 }
 
-/// What actions are called, and how they are numbered: those that bounds allow, each kind by member or link.
+/// Names and numbers the actions that the bounds allow: one per kind and node, or kind and link.
 struct ActionNames: Sendable {
-  /// What an action does to a member, or between two.
   enum Kind: Int, CaseIterable, Sendable {
-    // Those with a sender come first.
+    // The kinds that have a sender must come first.
     case deliver, drop, duplicate
     case timer, request, stored, storeFailed, crash, boot
   }
 
   let members: [String]
-  /// The names by number.
+  /// The action names, by index.
   private(set) var all: [String] = []
-  /// The number of each kind at each member from each sender; that of a kind without a sender stands at sender 0.
+  /// The action index for each kind, sender and node. Kinds without a sender use sender 0.
   private var numbers: [UInt32]
 
-  /// - Parameters:
-  ///   - isPossible: Whether an action can happen.
   init(
     members: [String], isPossible: (_ kind: Kind, _ member: Int, _ sender: Int) -> Bool
   ) {
@@ -104,7 +99,7 @@ struct ActionNames: Sendable {
     (kind.rawValue * members.count + sender) * members.count + member
   }
 
-  /// The number of an action at a member; of those with a sender, of the link.
+  /// Returns the index of an action at a node, or on the link from `sender` to the node.
   func number(_ kind: Kind, at member: Int, from sender: Int = 0) -> UInt32 {
     numbers[place(kind, member, sender)]
   }

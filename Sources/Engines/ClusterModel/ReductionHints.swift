@@ -7,19 +7,19 @@ public import Machine
 /// hints finds violations and never proves a property. It also assumes that a node recovers the
 /// same state from its records in any order.
 public struct ReductionHints<N: Node>: Sendable {
-  /// Whether a node, as it is, has a use for a message of somebody; it may be told that it is in the last view. Where the node's
-  /// step says otherwise, that counts.
+  /// Classifies a message from a sender, given the receiver's state. The search overrides the
+  /// answer if the node's real step contradicts it.
   public let timeliness: @Sendable (N, N.S.Message, NodeID, _ isInLastView: Bool) -> Timeliness
-  /// Whether it makes a difference to anybody when a node takes an input, so that it may as well do so at once. Of a node
-  /// that may crash that is asked only of messages that it can take again, and of writes that end: one that a crash undoes
-  /// is as good as one that was never begun.
+  /// Whether an input commutes with other steps, so that the search may deliver it immediately.
+  ///
+  /// For a node that may crash, the search asks only about redeliverable messages and local inputs.
+  /// A write lost in a crash is equivalent to a write that never began.
   public let routine: @Sendable (N, Input<N.S>, SearchAssumptions) -> Commutativity
-  /// Whether a message means the same whoever sends it.
+  /// Whether a message's meaning is independent of its sender.
   public let isSenderIndependent: @Sendable (N.S.Message) -> Bool
-  /// A node without what its bytes leave out under some conditions.
+  /// Returns the node with the omitted fields reset.
   public let simplified: @Sendable (N, Omissions) -> N
 
-  /// What is known of nodes.
   public init(
     timeliness: @escaping @Sendable (N, N.S.Message, NodeID, _ isInLastView: Bool) -> Timeliness,
     routine: @escaping @Sendable (N, Input<N.S>, SearchAssumptions) -> Commutativity,
@@ -30,7 +30,7 @@ public struct ReductionHints<N: Node>: Sendable {
     (self.isSenderIndependent, self.simplified) = (isSenderIndependent, simplified)
   }
 
-  /// The hints for a wrapper of such nodes. They apply only where `isKnown` is true.
+  /// Adapts the hints to a node type that wraps `N`. They apply only if `isKnown` is true.
   public func inside<Outer: Node>(
     _ inner: @escaping @Sendable (Outer) -> (node: N, isKnown: Bool)
   ) -> ReductionHints<Outer> where Outer.S == N.S {
@@ -46,12 +46,12 @@ public struct ReductionHints<N: Node>: Sendable {
   }
 }
 
-/// How closely a search tells the states of a cluster apart.
+/// The state-space reduction that a search uses.
 enum Detail: Sendable {
-  /// By whatever differs.
+  /// No partial-order reduction: states are compared exactly.
   case all
-  /// By what a property could tell, now or later; the paths to it keep their lengths.
+  /// Joins invisible moves. Preserves the lengths of shortest paths.
   case lengths
-  /// By that too, but paths may be longer than they have to be.
+  /// Also takes commuting moves immediately. Paths may be longer than necessary.
   case verdicts
 }

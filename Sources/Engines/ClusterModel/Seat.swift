@@ -1,9 +1,8 @@
 import Determinism
 import Machine
 
-/// What there is of a member at some moment, but for what waits for it.
+/// A node's state and stores, without its inbox.
 struct Seat<N: Node>: Sendable {
-  /// A record with its ticket.
   @Canonical
   struct Write: Canonical {
     let record: N.S.Record
@@ -12,11 +11,11 @@ struct Seat<N: Node>: Sendable {
     init(_ record: N.S.Record, _ ticket: Ticket) { (self.record, self.ticket) = (record, ticket) }
   }
 
-  /// One store: what it keeps, and what is under way into it.
+  /// A store's durable records and writes in flight.
   struct Store: Canonical {
     var durable: [Write] = []
     var pending: [Write] = []
-    /// Records up to this ticket are of no more use to the node.
+    /// The node has deleted all records up to this ticket.
     var forgotten: Ticket?
 
     init() {}
@@ -24,7 +23,7 @@ struct Seat<N: Node>: Sendable {
     func encode(into writer: inout CanonicalWriter) {
       writer.encode(durable)
       writer.encode(pending)
-      // What was forgotten matters to writes in flight only.
+      // `forgotten` affects only writes in flight, so omit it if there are none.
       writer.put(pending.isEmpty ? 0 : (forgotten?.number ?? 0) + (forgotten == nil ? 0 : 1))
     }
 
@@ -36,19 +35,16 @@ struct Seat<N: Node>: Sendable {
     }
   }
 
-  /// Which member it is.
   let place: UInt16
   /// The node; nil while it is down.
   var node: N?
   var stores: [Store]
-  /// The number of the next write.
   var nextTicket: UInt32 = 0
-  /// What it has heard of the adversary, by position among all that can be constructed, ascending; only of messages of
-  /// which there are more than may be said.
+  /// The sorted indices of the received forgeries that count against the per-slot limit.
   var heard: [UInt16] = []
-  /// Whether it has restarted; noted only where that tells what may still happen to it.
+  /// Whether the node has restarted. Recorded only with hints, to rule out a second crash.
   var isBack = false
-  /// How often timers may still run out: the counts of ``ClusterBounds/timerCounts``.
+  /// The remaining number of firings in each timer budget.
   var timers: [UInt8]
 
   init(place: Int, stores: Int, timers: [UInt8]) {
@@ -57,9 +53,9 @@ struct Seat<N: Node>: Sendable {
     self.timers = timers
   }
 
-  /// The canonical bytes, which tell the place too.
+  /// Returns the canonical encoding, which includes the node's index.
   ///
-  /// - Parameter keepsTimers: Whether it matters how often timers may still run out, whatever is left out.
+  /// - Parameter keepsTimers: Whether to encode the timer budgets regardless of `omissions`.
   func bytes(without omissions: Omissions = [], keepsTimers: Bool = false) -> [UInt8] {
     var writer = CanonicalWriter(capacity: 256)
     writer.omissions = omissions
@@ -75,14 +71,12 @@ struct Seat<N: Node>: Sendable {
     return writer.bytes
   }
 
-  /// The same where nobody will read what its stores keep.
   var withoutWritten: Self {
     var seat = self
     for store in seat.stores.indices { seat.stores[store].durable = [] }
     return seat
   }
 
-  /// Reads the canonical bytes.
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     place = try reader.take()
     node = try reader.decode(Bool.self) ? try reader.decode(N.self) : nil
@@ -94,39 +88,38 @@ struct Seat<N: Node>: Sendable {
   }
 }
 
-/// What is asked of a member's state most often.
+/// The frequently read attributes of a snapshot, cached to avoid copying the node.
 struct SeatMark {
   let place: Int
   let isUp: Bool
-  /// Whether it may crash, now or later.
+  /// Whether the node may crash, now or later.
   let mayCrash: Bool
   let timers: [UInt8]
-  /// How many views it may still enter.
+  /// The number of views that the node may still enter.
   let viewsLeft: UInt32
-  /// What it has heard of the adversary, as its seat has it.
   let heard: [UInt16]
-  /// The first write that is in flight into each of its stores.
+  /// The oldest write in flight to each store.
   let pending: [Ticket?]
 
-  /// Whether it is in the last view, where no timer fires.
+  /// Whether the node is in the last view, where no timer fires.
   var isInLastView: Bool { viewsLeft == 0 }
 }
 
-/// What is asked of an input most often.
+/// The frequently read attributes of an input, cached to avoid copying the message.
 struct InputMark {
   let isMessage: Bool
-  /// The place of who sent it; the greatest number for timers.
+  /// The sender's index; `.max` for a timer.
   let sender: UInt16
-  /// The label of a timer.
+  /// The timer's label; 0 for a message.
   let timer: UInt8
 }
 
-/// What waits for a member.
+/// An inbox entry: a message in flight, or a timer that is set.
 enum Pending<S: System>: Sendable {
   case message(S.Message, from: UInt16)
   case timer(S.Timer)
 
-  /// The canonical bytes: messages stand before timers, those of a sender together.
+  /// Returns the canonical encoding. It sorts messages by sender, and timers last.
   func bytes(without omissions: Omissions = []) -> [UInt8] {
     var writer = CanonicalWriter(capacity: 128)
     writer.omissions = omissions

@@ -24,16 +24,16 @@ public struct ViewStructure<N: Node>: Sendable {
     (self.view, self.primary, self.resendTimers) = (view, primary, resendTimers)
   }
 
-  /// The structure for a wrapper of such nodes.
+  /// Adapts the structure to a node type that wraps `N`.
   public func inside<Outer: Node>(_ inner: @escaping @Sendable (Outer) -> N) -> ViewStructure<Outer>
   {
     .init(view: { [view] in view(inner($0)) }, primary: primary, resendTimers: resendTimers)
   }
 }
 
-/// The steps that a search left out. They limit what it can say about liveness.
+/// The steps that a search skipped. They weaken its verdicts.
 public struct SkippedSteps: Sendable {
-  /// Whether the bound on views stopped a message or timer of a system without a ``ViewStructure``.
+  /// Whether the view bound stopped a message or timer of a system without a ``ViewStructure``.
   public var laterViews = false
   /// Whether a node had a choice after GST, where only the first answer is explored.
   public var choicesAfterGST = false
@@ -42,14 +42,14 @@ public struct SkippedSteps: Sendable {
 }
 
 extension ClusterCore {
-  /// The number of views that a member may still enter; `.max` if unknown.
+  /// The number of views that a node may still enter; `.max` if unknown.
   func viewsLeft(to seat: Seat<N>) -> UInt32 {
     guard let bound = bounds.views, let view = seat.node.flatMap({ views?.view($0) })
     else { return .max }
     return view < bound ? bound - view - 1 : 0
   }
 
-  /// Whether the `view` of a message or timer puts it beyond the bound. If so, sets `skipped.laterViews`.
+  /// Whether the view bound excludes a message or timer. If so, sets `skipped.laterViews`.
   func skipsForView(_ input: UInt32) -> Bool {
     guard let bound = bounds.views, views == nil else { return false }
     let isBeyond =
@@ -62,12 +62,13 @@ extension ClusterCore {
   }
 }
 
-/// The primary of the last view that an exploration allows. No node leaves that view, so liveness can be
-/// required only if this primary is correct. Otherwise a run without progress is no violation: the bound stopped it.
+/// The primary of the last view that the bounds allow.
+///
+/// No node leaves that view, so liveness can be required only if this primary is correct. Otherwise
+/// the bound, not the protocol, may have prevented progress.
 public struct LastPrimary: Hashable, Sendable {
-  /// The member's name.
   public let name: String
-  /// Whether it is honest, and restarts whenever it has crashed.
+  /// Whether the primary is not Byzantine, and can restart after every crash.
   public let isCorrect: Bool
 
   /// - Returns: Nil if views are unbounded, or the system has no `ViewStructure`.

@@ -1,22 +1,20 @@
 public import TemporalLogic
 
 extension ModelChecker {
-  /// Decides formulas on all runs of the system that are fair as it demands.
+  /// Checks temporal formulas on all fair runs of the system.
   ///
-  /// All states are found first, and distinguished by 128-bit fingerprints; the graph of their steps is kept. Each formula
-  /// is then decided on it by itself.
+  /// One worker builds the state graph, with 128-bit fingerprints. Each formula is then checked on
+  /// that graph.
   ///
   /// - Parameters:
   ///   - properties: The formulas.
-  ///   - stuttering: Where runs may do nothing for a step: `everywhere` as in TLA+; where no step leaves a
-  ///     state, a run must be able to stay.
-  ///   - options: How to go about it. Of the limits, that of states holds for the product of states and automaton too.
-  ///     Steps are left out only if no formula could tell, and nothing is demanded of runs; see
-  ///     ``TemporalJudgement/isReduced``. One worker does it.
-  /// - Throws: ``ExplorationError/unsound(_:)`` if the system has symmetry, unless the options say not to use it, or a
-  ///   constraint: a run that it cuts off is none, and one that ends where it cuts is not stuck.
-  ///   ``ExplorationError/graph(_:)`` if a formula is too large, or speaks of what the system does not tell, or a state is
-  ///   stuck where runs may not stay.
+  ///   - stuttering: The states in which a run may stutter; `everywhere` as in TLA+.
+  ///   - options: The state limit also applies to the product with each formula's automaton.
+  ///     Partial-order reduction is used only if the formulas and fairness allow it; see
+  ///     ``TemporalJudgement/isReduced``.
+  /// - Throws: ``ExplorationError/unsound(_:)`` with symmetry reduction or a state constraint.
+  ///   ``ExplorationError/graph(_:)`` if a formula is too large or names an unknown proposition, or
+  ///   if a deadlocked state may not stutter.
   public func judge(
     _ properties: [TemporalProperty], stuttering: Stuttering,
     _ options: SearchOptions = SearchOptions()
@@ -34,7 +32,7 @@ extension ModelChecker {
     return try judge(properties, stuttering, options, nil)
   }
 
-  /// - Parameter condensed: The form of the system of which the graph is kept; nil for itself.
+  /// - Parameter condensed: The reduced system to build the graph from; nil for the original.
   func judge(
     _ properties: [TemporalProperty], _ stuttering: Stuttering, _ options: SearchOptions,
     _ condensed: System?
@@ -55,7 +53,7 @@ extension ModelChecker {
         results.append(try judge(property, stuttering, options, &graph, condensed))
       }
     }
-    // The graph may fit the limit of states while its product with an automaton does not.
+    // The graph may fit the state limit while its product with an automaton does not.
     let isCut = results.contains { $0.verdict == .inconclusive }
     return TemporalJudgement(
       counts: builder.counts, limit: builder.limit ?? (isCut ? .states : nil),
@@ -99,8 +97,8 @@ extension ModelChecker {
     return result
   }
 
-  /// What may be left out, unless a formula could tell: one that speaks of the next step or of pulses, or where fairness
-  /// speaks of steps.
+  /// Returns the partial-order reduction, or nil if it would be unsound: with fairness, the next
+  /// operator or step propositions.
   private func stubbornSets(for properties: [TemporalProperty]) -> StubbornSets? {
     guard let independence = system.independence, system.fairness.isEmpty else { return nil }
     var reads: UInt64 = 0

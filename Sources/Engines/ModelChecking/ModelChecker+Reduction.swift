@@ -32,7 +32,8 @@ extension ModelChecker {
     return [try explore(properties, probing), walked].first { $0.hasPath }
   }
 
-  /// Probes, searches the condensed form for any path, and then the compound form for a shortest path.
+  /// Runs the probe, then searches the condensed form for any path, and the compound form for a
+  /// shortest path.
   func exploreReduced(
     _ compound: System, _ properties: [LetterProperty], _ options: SearchOptions
   ) throws(ExplorationError) -> Exploration {
@@ -83,7 +84,8 @@ extension ModelChecker {
     return result
   }
 
-  /// Probes with walks that end, then decides formulas on the condensed form, or else on the whole graph.
+  /// Checks formulas on the condensed form if possible, otherwise on the full graph. Also checks
+  /// them on random walks that terminate.
   func judgeReduced(
     _ properties: [TemporalProperty], _ stuttering: Stuttering, _ options: SearchOptions
   ) throws(ExplorationError) -> TemporalJudgement {
@@ -99,7 +101,7 @@ extension ModelChecker {
     for (index, property) in properties.enumerated() where judgement.properties[index].run == nil {
       for end in ends.sorted(by: { $0.steps.count < $1.steps.count }) {
         var walk = CondensedRun(end, on: system)
-        // It throws if the walk satisfies the property.
+        // The call throws if the walk satisfies the property.
         if let run = try? walk.inSingleSteps(breaking: property, stuttering: stuttering) {
           judgement.properties[index] = TemporalResult(property.name, run: run, coverage: .partial)
           break

@@ -3,34 +3,30 @@ import TemporalLogic
 
 /// Explores a system, and checks its properties.
 public struct ModelChecker<System: TransitionSystem>: Sendable {
-  /// What is explored.
   public let system: System
 
-  /// A checker of a system.
   public init(_ system: System) { self.system = system }
 
-  /// Explores breadth first: every path is a shortest one.
+  /// Explores breadth first, so that every reported path is a shortest path.
   ///
-  /// - Parameters:
-  ///   - properties: What is to be checked; at most 64.
-  ///   - options: How to go about it.
-  /// - Returns: What was found out; the same with any number of workers.
-  /// - Throws: An ``ExplorationError`` if the system or the options do not allow an answer.
+  /// The result does not depend on the number of workers. At most 64 properties can be checked.
+  ///
+  /// - Throws: An ``ExplorationError`` if the system or the options do not allow a sound answer.
   public func explore(
     _ properties: [LetterProperty] = [], _ options: SearchOptions = SearchOptions()
   ) throws(ExplorationError) -> Exploration {
     try explore(properties, options, from: nil)
   }
 
-  /// Goes on with a breadth-first search that was saved, by any process.
-  ///
-  /// The answer is that of a search that was never interrupted, with the limits that the options now have.
+  /// Resumes a breadth-first search from a checkpoint. The result equals that of an uninterrupted
+  /// search with the new limits.
   ///
   /// - Parameters:
-  ///   - store: Where it was saved, see ``SearchOptions/checkpoints``.
-  ///   - properties: The properties that it had.
-  ///   - options: Its options; limits, workers and checkpoints may be others.
-  /// - Throws: ``ExplorationError/checkpoint(_:)`` if there is nothing, or it is damaged, or of another search.
+  ///   - store: The checkpoint's store; see ``SearchOptions/checkpoints``.
+  ///   - properties: The properties of the saved search.
+  ///   - options: The options of the saved search. Limits, workers and checkpoints may differ.
+  /// - Throws: ``ExplorationError/checkpoint(_:)`` if the checkpoint is missing, damaged or from
+  ///   another search.
   public func resume(
     from store: any BlockStore, _ properties: [LetterProperty] = [],
     _ options: SearchOptions = SearchOptions()
@@ -78,10 +74,10 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
     }
   }
 
-  /// Explores depth first: less is kept, and paths are not the shortest. What is kept are 128-bit fingerprints, whatever
-  /// the options say, and one worker explores.
+  /// Explores depth first, which needs less memory but may report longer paths. It always uses one
+  /// worker and 128-bit fingerprints.
   ///
-  /// With a limit of depth, every state within it is found, though it may first be found by a longer path.
+  /// With a depth limit, every state within the limit is still found.
   public func exploreDepthFirst(
     _ properties: [LetterProperty] = [], _ options: SearchOptions = SearchOptions()
   ) throws(ExplorationError) -> Exploration {
@@ -90,10 +86,9 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
     return try search.run()
   }
 
-  /// Explores depth first with a limit of depth that grows by one, until something is wrong or everything is explored, so
-  /// that a path to what is wrong is a shortest one.
+  /// Explores by iterative deepening, so that a counterexample is a shortest path.
   ///
-  /// - Returns: What the last search found out; its counts are those of that search alone.
+  /// - Returns: The result and statistics of the last iteration only.
   public func exploreDeepening(
     _ properties: [LetterProperty] = [], _ options: SearchOptions = SearchOptions()
   ) throws(ExplorationError) -> Exploration {
@@ -105,13 +100,13 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
       var search = DepthFirstSearch(system, properties, bounded)
       let result = try search.run()
       if result.limit != .depth || depth >= options.limits.depth { return result }
-      // What was found ends it, and no limit.
+      // The violation ended the search, so do not report the depth limit.
       if result.isViolated(options) { return result.ended(by: nil) }
       depth += 1
     }
   }
 
-  /// Walks at random, as the seed decides.
+  /// Checks the properties on seeded random walks.
   public func walk(
     _ walks: RandomWalks, _ properties: [LetterProperty] = [],
     _ options: SearchOptions = SearchOptions()
@@ -136,12 +131,12 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
 }
 
 extension Exploration {
-  /// Whether something was found whose path should be a shortest one.
+  /// Whether the search found a counterexample, a witness or a system failure.
   var hasPath: Bool {
     failure != nil || properties.contains { $0.path != nil }
   }
 
-  /// Whether something is wrong that ends a search.
+  /// Whether the search found a violated property, a forbidden deadlock or a system failure.
   func isViolated(_ options: SearchOptions) -> Bool {
     failure != nil || options.refusesDeadlock && deadlock != nil
       || properties.contains { $0.verdict == .violated }

@@ -2,9 +2,9 @@ import Determinism
 import Faults
 import Machine
 
-// What members can do by themselves, as ``CondensedSteps`` asks for it.
+// The moves of a node apart from its inbox. `CondensedSteps` tracks the inboxes itself.
 extension ClusterCore {
-  /// A member without what waits for it, and that.
+  /// Splits a local state into the same state with an empty inbox, and the inbox's inputs.
   func parts(of local: UInt32) -> (local: UInt32, waiting: [UInt32]) {
     locked {
       let (seat, waiting) = (locals[Int(local)].seat, inbox(of: local))
@@ -12,7 +12,7 @@ extension ClusterCore {
     }
   }
 
-  /// A member for which nothing waits.
+  /// Returns the local state with this snapshot and an empty inbox.
   private func bare(_ seat: UInt32) -> UInt32 {
     number(seat: seat, inbox: number(ofInbox: [], at: seatMarks[Int(seat)].place))
   }
@@ -27,18 +27,18 @@ extension ClusterCore {
     }
   }
 
-  /// Whether a member may crash, and loses then what it has taken and not written.
+  /// Whether the node may still crash.
   func mayCrash(_ local: UInt32) -> Bool {
     locked { seatMarks[Int(locals[Int(local)].seat)].mayCrash }
   }
 
-  /// The use that a member has for something that waits for it.
+  /// Classifies an input in a node's inbox.
   func useNow(of input: UInt32, for local: UInt32) -> Use {
     locked {
       let seat = locals[Int(local)].seat
       let mark = seatMarks[Int(seat)]
       if adversary.contains(NodeID(mark.place)) {
-        // What it has a use for it keeps, until it needs no more of that.
+        // The adversary never forgets, so a message that adds nothing now is obsolete.
         let cause = Cause(kind: .deliver, sender: sender(input), pending: input)
         return isNoticed(cause, at: seat) ? .due : .gone
       }
@@ -51,7 +51,7 @@ extension ClusterCore {
     }
   }
 
-  /// Whether it makes a difference when a member takes something that waits for it, whatever comes of that.
+  /// Whether the timing of an input matters, whatever facts the step emits.
   func isWeighty(_ input: UInt32, for local: UInt32) -> Bool {
     locked {
       let kind = isMessage(input) ? ActionNames.Kind.deliver : .timer
@@ -65,16 +65,16 @@ extension ClusterCore {
     return switch message {
     case .due: .due
     case .late: .gone
-    // It may have set a timer by which the member says again what it has said.
+    // A premature message may set a resend timer.
     case .early: isRepeated ? .early : .none
-    // What is never taken does no more than what was wasted, unless it has to be taken in the end.
+    // A discarded message equals an undelivered message, except for liveness and resending.
     case .wasted: hasOneChance || isRepeated ? .due : .none
     case .vote(let matter, let kind, let missing):
       .vote(matter: matter, kind: kind, missing: missing)
     }
   }
 
-  /// What can come of something that waits for a member.
+  /// Returns the moves that deliver a message or fire a timer.
   func answers(to input: UInt32, of local: UInt32) -> [SeatMove] {
     locked {
       let seat = locals[Int(local)].seat
@@ -93,7 +93,7 @@ extension ClusterCore {
     }
   }
 
-  /// The move by which a message to a member is lost.
+  /// Returns the move that drops a message, if that move is allowed.
   func loss(of input: UInt32, for local: UInt32) -> [SeatMove] {
     locked {
       let place = seatMarks[Int(locals[Int(local)].seat)].place
@@ -105,7 +105,7 @@ extension ClusterCore {
     }
   }
 
-  /// What else can happen to a member: writes end, requests become due, it crashes or restarts.
+  /// Returns the moves that need no inbox entry: storage events, requests, crashes and restarts.
   func ownMoves(of local: UInt32) -> [SeatMove] {
     locked {
       let seat = locals[Int(local)].seat
@@ -121,7 +121,7 @@ extension ClusterCore {
     }
   }
 
-  /// What Byzantine nodes can send to a member that it takes notice of.
+  /// Returns the deliveries of forged messages that have an effect on a node.
   func lies(to local: UInt32) -> [SeatMove] {
     locked {
       let seat = locals[Int(local)].seat
@@ -144,9 +144,9 @@ extension ClusterCore {
       var move = move(cause, result, at: seat)
       if !isAllowed(move, at: mark.place) { return nil }
       move.local = bare(result.seat)
-      // Whether what it takes was overheard is asked before each step.
+      // A forgery that needs an overheard message spends no budget, so it can be silent too.
       move.isSilent = cause.cost.price == 0 && isSilent(result, at: seat)
-      // In a `set` it can take the message again if it loses what came of it.
+      // Keep an ignored message for later: a `set` network can deliver it again after a crash.
       let isLeft = cause.kind == .deliver && mark.mayCrash && result.seat == seat
       let isUncertain = setting.isFair && cause.kind == .deliver && isLying(Int(cause.sender))
       let isFree = found.count == 1 && !isLeft && !isUncertain
@@ -158,7 +158,8 @@ extension ClusterCore {
     }
   }
 
-  /// Whether it makes no difference when a result comes about. Whoever is down may as well restart, if it may at all.
+  /// Whether a step commutes with all others, so that the search may take it immediately. A restart
+  /// qualifies only if the budget allows a restart for every crash.
   private func isRoutine(_ result: Result, _ cause: Cause, at seat: UInt32) -> Bool {
     let routine: Commutativity =
       cause.kind == .boot

@@ -1,10 +1,10 @@
 import Determinism
 
-// What a member can do as it is, given what waits for it.
+// Selects the steps that a node can take, given its inbox.
 extension CondensedSteps {
-  /// Finds what a member can do, by numbers of steps.
+  /// Appends the IDs of a node's candidate steps to `chosen`.
   ///
-  /// - Parameter matter: What it is counting votes for; nil for nothing, when it can do anything.
+  /// - Parameter matter: The subject of the quorum being collected; nil to allow every step.
   mutating func choose(from here: Here, of member: Int, counting matter: UInt64?) {
     look(at: here, of: member)
     pick(from: here, of: member, counting: matter)
@@ -23,7 +23,8 @@ extension CondensedSteps {
     for number in steps.range { chosen.append(UInt32(number)) }
   }
 
-  /// Whether a lie is due, and not a vote that would not be enough, or for something else than what is being counted.
+  /// Whether a forged message may be delivered next. A vote needs an attainable quorum. While a
+  /// quorum is being collected, only its votes qualify.
   private func isChoice(_ number: Int, _ here: Here, _ counting: UInt64?) -> Bool {
     guard case .vote(let matter, _, let missing) = all[number].use else { return counting == nil }
     if let counting, counting != matter { return false }
@@ -33,7 +34,7 @@ extension CondensedSteps {
     return waiting + all[number].voices >= missing
   }
 
-  /// The first step of a member that makes no difference when it happens, and what the member is after it.
+  /// Returns a node's first step that can be taken immediately, and the resulting local state.
   mutating func urgent(from here: Here, of member: Int) -> (number: Int, next: Here)? {
     pick(from: here, of: member, counting: nil, isUrgent: true)
     for index in picked.indices {
@@ -55,13 +56,13 @@ extension CondensedSteps {
     return nil
   }
 
-  /// Whether what a step costs is left, and what has to be overheard for it was.
+  /// Whether a step's budget is not used up, and any message that it needs has been overheard.
   private func isPaid(_ number: Int) -> Bool {
     let mask = all[number].move.cost.mask
     return mask == 0 || budgets & mask != 0
   }
 
-  /// Whether nothing comes at once of whatever waits for a member, as far as that was found out.
+  /// Whether the cache already shows that the node has no step to take immediately.
   @inline(__always)
   func isCalm(_ here: Here) -> Bool {
     let local = Int(here.local)
@@ -69,7 +70,7 @@ extension CondensedSteps {
       && here.waiting.isSubset(of: conditions[local].weighty)
   }
 
-  /// The first step that a member may as well take at once whatever waits for it; -1 for none.
+  /// Returns the first commuting step that needs no inbox entry; -1 if there is none.
   private mutating func urgentStep(_ local: UInt32, of member: Int) -> Int {
     let known = conditions[Int(local)].urgentStep
     if known != -2 { return known }
@@ -79,8 +80,8 @@ extension CondensedSteps {
     return number
   }
 
-  /// A Byzantine node's vote that is all that a member still needs for something: it makes no difference when it comes, unless the Byzantine node
-  /// could give its vote for something else instead, that needs no more either.
+  /// Returns a forged vote that can be delivered immediately, because forged votes alone complete
+  /// its quorum. The sender must have no conflicting vote that would also complete a quorum.
   private mutating func lastVote(_ local: UInt32, of member: Int) -> Int? {
     if !traits.hasAdversary { return nil }
     let votes = lies(local, to: member).range.filter { number in
@@ -95,10 +96,10 @@ extension CondensedSteps {
     }
   }
 
-  /// Finds what a member can take of what waits, by ranks.
+  /// Fills `picked` with the inbox entries that the node can receive, in rank order.
   ///
-  /// Of votes for the same it takes those of the first voters, if there are enough: it does not matter whose they are, as the
-  /// others come too late then.
+  /// Votes are picked only when a quorum is available, and then in sender order. The choice of
+  /// voters is irrelevant, because the remaining votes become obsolete.
   private mutating func pick(
     from here: Here, of member: Int, counting matter: UInt64?, isUrgent: Bool = false
   ) {
@@ -118,7 +119,7 @@ extension CondensedSteps {
       let count = (matters[place].votes & here.waiting).count
       if count == 0 || count < matters[place].missing { continue }
       var kind = matters[place].firstKind
-      // Where there is a choice, one of them takes the place of the others.
+      // Votes of different kinds compete for the quorum, so the search must branch on them.
       if isUrgent, isChoice(ofKinds: kind, here.waiting) { continue }
       while kind >= 0 {
         if let vote = first(of: kinds[kind].votes & here.waiting, for: member),
@@ -131,7 +132,7 @@ extension CondensedSteps {
     }
   }
 
-  /// Whether votes of more than one kind wait.
+  /// Whether the inbox has votes of more than one kind.
   private func isChoice(ofKinds first: Int, _ waiting: InputSet) -> Bool {
     var (kind, count) = (first, 0)
     while kind >= 0, count < 2 {
@@ -141,7 +142,7 @@ extension CondensedSteps {
     return count > 1
   }
 
-  /// The place with the least rank.
+  /// Returns the input with the lowest rank.
   private func first(of places: InputSet, for member: Int) -> Int? {
     var places = places
     guard var first = places.popFirst() else { return nil }
@@ -158,7 +159,8 @@ extension CondensedSteps {
     picked.insert((rank, place), at: position)
   }
 
-  /// What a member is after a step, and whether it makes no difference when it takes it; nil if it changes nothing.
+  /// Returns the local state after a step, and whether the step can be taken immediately. Returns
+  /// nil if the step has no effect.
   mutating func after(
     _ number: Int, _ here: Here, of member: Int
   ) -> (next: Here, isRoutine: Bool)? {
@@ -171,16 +173,16 @@ extension CondensedSteps {
     if kind == .crash { next.waiting = rest & posts[member].messages }
     look(at: next, of: member)
     let gone = conditions[Int(next.local)].gone
-    // Timers that cannot run out any more are as good as none.
+    // Discard timers that can no longer fire.
     next.waiting = next.waiting - (gone - posts[member].messages)
     if all[number].use == .early, all[number].move.isSilent, next.waiting == rest { return nil }
-    // A timer that this stops may run out first.
+    // A step that cancels a timer does not commute with the firing of that timer.
     let isRoutine = all[number].isRoutine && rest.isSubset(of: next.waiting)
     if isRoutine, traits.isSet, kind == .deliver, !mayCrash(here.local) {
-      // It never matters again, but to a node that may lose what came of it.
+      // Only a node that crashes could need this message again.
       next.waiting = next.waiting - InputSet(all[number].place)
     }
-    // So are messages that come too late.
+    // Discard obsolete messages.
     next.waiting = next.waiting - gone
     let isIdle =
       next.local == here.local && next.waiting == here.waiting

@@ -1,78 +1,79 @@
 import Determinism
 
-// What members can do as they are: found out once, and kept.
+// Caches the steps of each node snapshot, and the classification of its inputs.
 extension CondensedSteps {
-  /// What is known of a member as it is.
+  /// The classification of inputs for one node snapshot. It grows as new inputs appear.
   struct Condition: Sendable {
-    /// The places of those inputs of which it makes a difference when it takes them, or which it cannot take.
+    /// The inputs that cannot be delivered immediately: their timing matters, or the node ignores
+    /// them.
     var weighty = InputSet()
-    /// The step that it may as well take at once whatever waits for it; -1 for none, -2 where nobody has asked.
+    /// The first commuting step that needs no inbox entry; -1 for none, -2 if not yet computed.
     var urgentStep = -2
-    /// The places of what was looked at.
+    /// The inputs classified so far.
     var known = InputSet()
-    /// Of these, those that need not wait any longer.
+    /// The inputs that can be discarded.
     var gone = InputSet()
-    /// Those that it can take, votes aside.
+    /// The deliverable inputs, except votes.
     var due = InputSet()
     var votes = InputSet()
-    /// The first of what it may count votes for; -1 for nothing.
+    /// The head of this snapshot's linked list in `tallies`; -1 if the list is empty.
     var firstMatter = -1
     var mayCrash: Bool?
   }
 
-  /// What a member may count votes for.
+  /// The votes for one subject that a node can receive.
   struct Matter: Sendable {
     let matter: UInt64
-    /// How many have to be there before it takes any, besides those that Byzantine nodes can send.
+    /// The number of votes still needed for a quorum, after counting those the adversary can forge.
     let missing: Int
     var votes = InputSet()
-    /// Its votes of each kind, the first of them.
+    /// The head of this tally's linked list in `voteGroups`; -1 if the list is empty.
     var firstKind = -1
-    /// Another one of the same member.
+    /// The index of the snapshot's next tally; -1 at the end.
     let next: Int
   }
 
-  /// Votes that differ in whose they are only.
+  /// Votes that differ only in their sender.
   struct Kind: Sendable {
     let kind: UInt64
     var votes: InputSet
-    /// Another one for the same matter.
+    /// The index of the tally's next group; -1 at the end.
     let next: Int
   }
 
-  /// A step of a member, as far as it does not depend on what else waits.
+  /// A cached node step. It does not depend on the rest of the inbox.
   struct Step: Sendable {
     let move: Move
     let isRoutine: Bool
-    /// The place of what it takes; -1 for nothing that waits.
+    /// The index of the step's input in the node's `InputTable`; -1 if it needs no inbox entry.
     let place: Int
-    /// Whether that waits no longer.
+    /// Whether the step removes its input from the inbox.
     let isTaken: Bool
     let isUncertain: Bool
     let use: Use
-    /// How many votes for the same matter Byzantine nodes can send, if this is one.
+    /// For a forged vote, the number of votes for its subject that the adversary can forge.
     let voices: Int
-    /// Which votes of a Byzantine node exclude each other, if this is one.
+    /// For a forged vote, the ID that it shares with the sender's conflicting votes.
     let group: Int
-    /// Which timers it stops and sets, among all such changes.
+    /// An index into `timerChanges`.
     let change: Int
-    /// What it sends, among all.
+    /// The sent messages, as a range of `deliveries`.
     let sendings: Part
   }
 
-  /// Timers that a step stops, and those that it sets after that.
+  /// The timers that a step cancels, and the timers that it then sets.
   struct TimerChange: Equatable, Sendable {
     var stopped = InputSet()
     var set = InputSet()
   }
 
-  /// Something that is sent: to whom, and its place there.
+  /// A sent message: the receiver, and the message's index in the receiver's `InputTable`.
   struct Delivery: Sendable {
     let member: Int
     let place: Int
   }
 
-  /// Looks at whatever waits for a member and was not looked at.
+  /// Classifies the inbox entries that are new to this snapshot.
   @inline(__always)
   mutating func look(at here: Here, of member: Int) {
     let place = Int(here.local)
@@ -90,7 +91,7 @@ extension CondensedSteps {
     while let place = news.popFirst() {
       let input = InputSet(place)
       var use = steps.use(posts[member].inputs[place], here.local)
-      // One of equal messages is enough.
+      // Among identical messages, only the first copy is deliverable.
       if posts[member].copies.contains(place), use != .gone { use = .none }
       if use == .gone {
         condition.gone = condition.gone | input
@@ -135,33 +136,32 @@ extension CondensedSteps {
     }
   }
 
-  /// The steps by which a member takes what has some place.
+  /// Returns the steps that deliver a message or fire a timer.
   mutating func answers(_ place: Int, _ local: UInt32, of member: Int) -> Part {
     let key = Self.key(.answer, local, place)
     if let known = parts[key] { return known }
     return keep(steps.answers(posts[member].inputs[place], local), as: key, of: member, place)
   }
 
-  /// The step by which something that waits for a member is lost.
+  /// Returns the step that drops a message, if that step is allowed.
   mutating func loss(of place: Int, _ local: UInt32, for member: Int) -> Part {
     let key = Self.key(.loss, local, place)
     if let known = parts[key] { return known }
     return keep(steps.loss(posts[member].inputs[place], local), as: key, of: member, place)
   }
 
-  /// The steps that a member can take whatever waits for it.
+  /// Returns the steps that need no inbox entry: storage events, requests, crashes and restarts.
   mutating func ownSteps(_ local: UInt32, of member: Int) -> Part {
     let key = Self.key(.own, local)
     return parts[key] ?? keep(steps.ownMoves(local), as: key, of: member)
   }
 
-  /// What Byzantine nodes can send to a member.
+  /// Returns the steps that deliver a forged message to a node.
   mutating func lies(_ local: UInt32, to member: Int) -> Part {
     let key = Self.key(.lie, local)
     return parts[key] ?? keep(steps.lies(local), as: key, of: member)
   }
 
-  /// What brings steps about.
   private enum Cause: UInt64 { case answer, loss, own, lie }
 
   private static func key(_ cause: Cause, _ local: UInt32, _ place: Int = 0) -> UInt64 {
@@ -217,7 +217,7 @@ extension CondensedSteps {
     return changes.count - 1
   }
 
-  /// The place of an input among all that has ever waited for a member.
+  /// Returns an input's index in the node's `InputTable`, and adds the input if it is new.
   mutating func place(of input: UInt32, for member: Int) -> Int {
     posts[member].place(of: input) { steps.traits(input) }
   }

@@ -1,14 +1,13 @@
 import Determinism
 import ModelChecking
 
-/// The steps of a cluster in which whatever makes no difference to anybody happens as soon as it can, and votes are taken
-/// together.
+/// Generates successors for the condensed search, which takes commuting steps immediately and
+/// delivers a quorum of votes in one step.
 ///
-/// A state tells of each member what it is by itself, and what waits for it, as a set of places. So what comes too late, what
-/// is due and what may as well happen at once are found by a few words of bits, and little has to be kept of a state; a node
-/// takes one step for each of its states and each input. One worker explores.
+/// A state holds each node's snapshot and its inbox as a bit set. So a few bit operations find the
+/// obsolete, deliverable and commuting inputs. Only one worker may use this type.
 struct CondensedSteps: Sendable {
-  /// A member as it is, with what waits for it.
+  /// A node's state, with its inbox as a bit set.
   struct Here: Sendable {
     var local: UInt32
     var waiting = InputSet()
@@ -18,7 +17,6 @@ struct CondensedSteps: Sendable {
   let members: Int
   let traits: CondensedTraits
 
-  // What members can do, see `choose`.
   var posts: [Post]
   var conditions: [Condition] = []
   var matters: [Matter] = []
@@ -26,27 +24,27 @@ struct CondensedSteps: Sendable {
   var all: [Step] = []
   var deliveries: [Delivery] = []
   var changes: [TimerChange] = []
-  /// Which steps come of what.
+  /// Ranges of `steps`, keyed by local state, step category and input.
   var parts = LookupTable<UInt64, Part>()
-  /// Steps that were chosen, by number.
+  /// A stack of the step IDs that remain to be explored.
   var chosen: [UInt32] = []
-  /// The places of what a member can take, by ranks.
+  /// The deliverable inputs of the current node, sorted by rank.
   var picked: [(rank: UInt64, place: Int)] = []
 
   private var sets = [InputSet()]
   private var setNumbers = LookupTable<InputSet, UInt32>()
   private var tellings = LookupTable<UInt64, UInt32>()
 
-  /// The state that a step leads to, as far as it was taken.
+  /// The successor state under construction.
   private var draft: [Here]
   private(set) var budgets: UInt32 = 0
   private var facts: UInt32 = 0
-  /// The members for whom something is new.
+  /// A bit set of the nodes whose state or inbox has changed.
   private var news: UInt64 = 0
   private var row: [UInt32]
-  /// The steps of a member on the way to the present one.
+  /// The IDs of the node's steps that make up the current transition.
   private var trail: [UInt32] = []
-  /// Which of a state's steps is to be written down, and how it went.
+  /// The index of the successor whose moves are recorded for a trace; -1 during the search.
   private var wanted = -1
   private var told = 0
   private var isNoted = false
@@ -59,12 +57,12 @@ struct CondensedSteps: Sendable {
     row = Array(repeating: 0, count: 2 * members + 2)
   }
 
-  /// Members by themselves, budgets and facts, and the numbers of what waits.
+  /// A row holds a state ID per node, the budgets, the monitor state ID, and an inbox ID per node.
   var width: Int { row.count }
 
   // MARK: States
 
-  /// The state of a row that says what members are together with what waits for them.
+  /// Converts a state of the unreduced system to the condensed layout.
   mutating func row(of whole: [UInt32]) -> [UInt32] {
     var row = Array(whole.prefix(members + 2))
     for member in 0..<members {
@@ -90,7 +88,7 @@ struct CondensedSteps: Sendable {
     Here(local: row[member], waiting: sets[Int(row[members + 2 + member])])
   }
 
-  /// The members of a state, each with what waits for it.
+  /// Returns each node's state ID and the input IDs in its inbox.
   func parts(of row: Span<UInt32>) -> [(local: UInt32, waiting: [UInt32])] {
     (0..<members).map { member in
       var (here, inputs) = (here(member, in: row), [UInt32]())
@@ -101,7 +99,7 @@ struct CondensedSteps: Sendable {
 
   // MARK: Steps
 
-  /// Tells the steps of a state, or that more has waited for a member than there is room for.
+  /// Emits a state's successors. Reports a failure if a node's `InputTable` has overflowed.
   mutating func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     if posts.contains(where: \.isFull) { return buffer.fail() }
     told = 0
@@ -110,7 +108,7 @@ struct CondensedSteps: Sendable {
     }
   }
 
-  /// The moves that one of a state's steps stands for, in turn, with whose they are.
+  /// Returns the single moves of a condensed step in order, each with its node's index.
   mutating func moves(ofStep ordinal: Int, from row: Span<UInt32>) -> [(Move, place: Int)] {
     (wanted, noted) = (ordinal, [])
     defer { wanted = -1 }
@@ -119,7 +117,7 @@ struct CondensedSteps: Sendable {
     return noted
   }
 
-  /// Tells what a member can do next; where it is counting votes it takes them all, before anything else.
+  /// Emits the successors in which one node moves. Recurses until a started quorum is complete.
   private mutating func follow(
     _ here: Here, of member: Int, counting matter: UInt64?, _ row: Span<UInt32>,
     _ buffer: inout SuccessorBuffer
@@ -145,7 +143,7 @@ struct CondensedSteps: Sendable {
     chosen.removeLast(last - first)
   }
 
-  /// Tells a step, with all that may as well happen at once then.
+  /// Applies a step and all commuting steps that follow it, then emits the resulting state.
   private mutating func tell(
     _ number: Int, to next: Here, of member: Int, _ before: Span<UInt32>,
     _ buffer: inout SuccessorBuffer
@@ -163,14 +161,14 @@ struct CondensedSteps: Sendable {
         sets[Int(set)] == draft[other].waiting ? set : self.number(of: draft[other].waiting)
     }
     (row[members], row[members + 1]) = (budgets, facts)
-    // What takes a Byzantine node's vote is the Byzantine node's step, whoever votes last.
+    // Label a quorum that needs a Byzantine vote with that vote, so that fairness cannot force it.
     let owner = trail.last { all[Int($0)].isUncertain }.map { Int($0) } ?? number
     buffer.emit(Int(all[owner].move.action), length: trail.count, copying: row.span) { _ in }
     isNoted = false
     told += 1
   }
 
-  /// Takes a step, and notes for whom something new waits then.
+  /// Applies a step to `draft`, and marks the node and its receivers as changed.
   private mutating func take(_ number: Int, to next: Here, of member: Int) {
     draft[member] = next
     news |= 1 << UInt64(member)
@@ -187,7 +185,7 @@ struct CondensedSteps: Sendable {
     }
   }
 
-  /// Forgets what comes too late for members, and lets happen what makes no difference to anybody.
+  /// Discards obsolete inputs and takes commuting steps, until no node has either.
   private mutating func settle() {
     while news != 0 {
       let member = news.trailingZeroBitCount
@@ -207,7 +205,7 @@ struct CondensedSteps: Sendable {
     }
   }
 
-  /// Writes down a step that is about to be taken, unless all that it does is to forget a message that stays in a `set`.
+  /// Records a step for the trace, unless it only discards a message that a `set` network keeps.
   private mutating func note(_ number: Int, of member: Int) {
     let (step, move) = (all[number], all[number].move)
     let isForgotten =
@@ -225,11 +223,11 @@ struct CondensedSteps: Sendable {
   }
 }
 
-/// What does not change while a cluster is explored in condensed steps.
+/// The fixed parameters of a condensed search.
 struct CondensedTraits: Sendable {
-  /// Whether what was sent can be delivered again and again.
+  /// Whether the network is a `set`, which can deliver a message any number of times.
   let isSet: Bool
-  /// Whether a vote can be constructed at any time.
+  /// Whether an adversary can forge votes.
   let hasAdversary: Bool
   /// Whether messages may be lost.
   let mayLose: Bool

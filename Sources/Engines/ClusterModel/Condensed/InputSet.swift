@@ -1,8 +1,7 @@
 import Determinism
 
-/// Some of the inputs that have ever waited for a member, by their places among them all.
+/// A bit set of indices into a node's `InputTable`.
 struct InputSet: LookupKey {
-  /// How many places there are.
   static let room = 512
 
   private var low = FourWords()
@@ -10,17 +9,16 @@ struct InputSet: LookupKey {
 
   init() {}
 
-  /// One place.
+  /// Creates a set with one element.
   init(_ place: Int) {
     if place < 256 { low = FourWords(place) } else { high = FourWords(place - 256) }
   }
 
   private init(_ low: FourWords, _ high: FourWords) { (self.low, self.high) = (low, high) }
 
-  /// None.
   static var vacant: Self { Self() }
 
-  /// A word of which every bit depends on all of them.
+  /// A hash of all bits.
   var scattered: UInt64 { (low.scattered ^ high.scattered &* 0xD134_2543_DE82_EF95).scattered }
 
   var isEmpty: Bool { low.isEmpty && high.isEmpty }
@@ -42,16 +40,14 @@ struct InputSet: LookupKey {
     Self(left.low | right.low, left.high | right.high)
   }
 
-  /// Those of the first that are not among the second.
   static func - (left: Self, right: Self) -> Self {
     Self(left.low - right.low, left.high - right.high)
   }
 
-  /// Takes out the least place.
+  /// Removes and returns the smallest element.
   mutating func popFirst() -> Int? { low.popFirst() ?? high.popFirst().map { 256 + $0 } }
 }
 
-/// 256 bits.
 private struct FourWords: Equatable {
   private var words: (UInt64, UInt64, UInt64, UInt64) = (0, 0, 0, 0)
 

@@ -1,25 +1,25 @@
 import Determinism
 
-/// All that has ever waited for a member, by places in the order in which it came.
+/// Assigns a bit index to each input that appears in one node's inbox during the search.
 ///
-/// Of several equal messages at once each further one has a place of its own.
+/// If an inbox holds identical messages, each copy has its own index.
 struct Post: Sendable {
   private(set) var inputs: [UInt32] = []
-  /// The order of what waits, whenever it came first.
+  /// Each input's sort key, which does not depend on the order of discovery.
   private(set) var ranks: [UInt64] = []
-  /// Which places are those of messages.
+  /// The inputs that are messages, not timers.
   private(set) var messages = InputSet()
   private var places = LookupTable<UInt64, Int>()
-  /// The place of the next one of equal messages; 0 for none yet, as none is first.
+  /// For each message, the index of its next identical copy; 0 if there is none yet.
   private var nextCopies: [Int] = []
-  /// Which places are those of messages that wait on once they were taken.
+  /// The messages that stay in the inbox after delivery.
   private var keeps = InputSet()
-  /// Which places are those of further ones.
+  /// The second and later copies of identical messages.
   private(set) var copies = InputSet()
-  /// Whether something had no place any more.
+  /// Whether the table has overflowed.
   private(set) var isFull = false
 
-  /// The place of an input.
+  /// Returns an input's index, and adds the input if it is new.
   mutating func place(of input: UInt32, _ traits: () -> InputTraits) -> Int {
     if let known = places[UInt64(input)] { return known }
     let traits = traits()
@@ -41,7 +41,7 @@ struct Post: Sendable {
     return inputs.count - 1
   }
 
-  /// Adds a message to what waits, whether or not an equal one does.
+  /// Adds a message to an inbox, as another copy if the inbox already has it.
   mutating func insert(_ place: Int, into waiting: inout InputSet) {
     var place = place
     while waiting.contains(place), !keeps.contains(place), !isFull {
@@ -55,7 +55,7 @@ struct Post: Sendable {
     waiting = waiting | InputSet(place)
   }
 
-  /// Takes one of equal inputs out of what waits.
+  /// Removes one copy of an input from an inbox.
   func remove(_ place: Int, from waiting: inout InputSet) {
     var last = place
     while nextCopies[last] != 0, waiting.contains(nextCopies[last]) { last = nextCopies[last] }

@@ -1,49 +1,48 @@
-/// Something that may happen to a member as it is, whatever waits for it.
+/// A move from a node snapshot, with its inbox changes listed instead of applied.
 struct SeatMove: Sendable {
-  /// The move, after which nothing waits for the member.
+  /// The move. Its target local state has an empty inbox.
   let move: Move
-  /// Whether it makes no difference when it happens, unless it stops a timer that could run out.
+  /// Whether the search may take the move immediately, provided that it cancels no live timer.
   let isRoutine: Bool
-  /// What changes in what waits for the member.
   let edits: [InboxEdit]
-  /// Who is sent something, and what.
   let sendings: [Sending]
-  /// Which use the member has for a message that arrives; others are due.
+  /// The relevance of the delivered message; `.due` for other moves.
   var use = Use.due
-  /// Whether the message waits on: a Byzantine node can send it again.
+  /// Whether the message stays in the inbox, because the adversary can resend it.
   var isKept = false
-  /// Whether a Byzantine node has to say something for it, that something has to come of in the end: nobody can count on that.
+  /// Whether the move needs a Byzantine message, which fairness does not guarantee.
   var isUncertain = false
-  /// How many votes for the same matter Byzantine nodes can send, if this is one.
+  /// For a forged vote, the number of votes for its subject that the adversary can forge.
   var voices = 0
-  /// Which of the Byzantine node's votes this one stands for all the same: its vote for something else is not taken any more.
+  /// For a forged vote, the ID that it shares with the sender's conflicting votes.
   var group = 0
 }
 
-/// What a member can do about an input that waits for it.
+/// The relevance of an inbox entry to a node, which decides whether the search delivers it.
 enum Use: Hashable, Sendable {
-  /// Nothing, now or later: it need not wait any longer.
+  /// The input will never have an effect, and can be discarded.
   case gone
-  /// Nothing as it is.
+  /// The input is not delivered in this state, but stays in the inbox.
   case none
-  /// To take it.
+  /// The input can be delivered.
   case due
-  /// To take it, though that changes little.
+  /// The message is premature, but is delivered because it may set a resend timer.
   case early
-  /// To take it together with so many others for the same, itself among them; votes of one kind differ in whose they are only.
+  /// A vote, delivered as part of a quorum that needs `missing` more votes, including this vote.
+  /// Votes of one kind differ only in their sender.
   case vote(matter: UInt64, kind: UInt64, missing: Int)
 
-  /// What a vote is for.
+  /// The subject of a vote; nil for other inputs.
   var matter: UInt64? {
     if case .vote(let matter, _, _) = self { matter } else { nil }
   }
 }
 
-/// What is known of an input from the first.
+/// The attributes of an input that do not depend on the receiver's state.
 struct InputTraits: Sendable {
   let isMessage: Bool
-  /// Whether it waits on once it was taken, so that another one is as good as none.
+  /// Whether the message stays in the inbox after delivery, which makes copies redundant.
   let isKept: Bool
-  /// Its place among others, whatever their numbers.
+  /// A sort key that does not depend on the order of interning.
   let rank: UInt64
 }

@@ -1,22 +1,21 @@
 import Determinism
 import Machine
 
-// Who can be exchanged is not believed: whatever a member does is done by the others in its place, too, and has to come to
-// the same, but for who did it. What becomes of a node, a message or a fact when two members change places is what comes of
-// the same steps then, so that no system has to say how to rename anything.
+// Verifies the declared symmetry. Each transition is repeated with two nodes swapped, and must give
+// the swapped result. Pairing the results also defines how a swap maps states, messages and facts,
+// so a system needs no code to rename nodes.
 extension ClusterCore {
-  /// What members do that others have to do, too.
+  /// A transition that must commute with every swap of interchangeable nodes.
   enum Deed {
     case take(Cause, at: UInt32)
     case crash(UInt32)
     case tell(UInt32, to: UInt32)
 
-    /// By what it is known again.
     var key: Fingerprint128 {
       var writer = CanonicalWriter(capacity: 16)
       switch self {
       case .take(let cause, let seat):
-        // To take a copy of a message is to take the message.
+        // The receiver cannot distinguish a duplicate from a normal delivery.
         let kind: ActionNames.Kind = cause.kind == .duplicate ? .deliver : cause.kind
         writer.put(UInt8(kind.rawValue))
         writer.put(cause.store)
@@ -35,9 +34,9 @@ extension ClusterCore {
     }
   }
 
-  /// Sees to it that exchanges are known of all that a deed comes to, and that others come to the same by it.
+  /// Repeats a transition under every swap, and records the images of its results or an asymmetry.
   ///
-  /// Of everything that is there before, all exchanges are known.
+  /// - Precondition: The images of the transition's source state and input are already recorded.
   func mirror(_ deed: Deed) {
     if symmetry.exchanges.isEmpty || symmetry.unlike != nil { return }
     var waiting = [deed]
@@ -70,7 +69,7 @@ extension ClusterCore {
     }
   }
 
-  /// Whether a deed and its image come to the same, as far as is known; what was not is noted.
+  /// Pairs the results of a transition and its image. Returns false if they are not symmetric.
   private func agree(_ deed: Deed, _ image: Deed, by number: Int) -> Bool {
     switch (deed, image) {
     case (.take(let cause, let seat), .take(let otherCause, let otherSeat)):
@@ -102,7 +101,7 @@ extension ClusterCore {
       default: false
       }
     }
-    // Who is addressed first makes no difference.
+    // Sort by receiver, since the order of sends to different nodes is irrelevant.
     func sent(_ result: Result, _ place: (Int) -> Int) -> [Sending] {
       let all = sendings[Int(result.firstSend)..<Int(result.firstSend + result.sendCount)]
       let placed = all.map { Sending(place: UInt32(place(Int($0.place))), input: $0.input) }
@@ -141,7 +140,7 @@ extension ClusterCore {
       && symmetry.exchanges[number].facts.pair(one, other)
   }
 
-  /// What there is before anything has happened: members that are down, and what Byzantine nodes send of their own accord.
+  /// Records the first images under each swap: unstarted nodes and the adversary's messages.
   func beginExchanges() {
     if symmetry.exchanges.isEmpty { return }
     let numbers = members.indices.map { number(blank: $0) }
@@ -170,7 +169,7 @@ extension ClusterCore {
 
   var asymmetry: (String, String)? { locked { symmetry.unlike } }
 
-  /// What a member with what waits for it becomes by each permutation, by number.
+  /// Returns the ID of a local state's image under each permutation.
   func images(of local: UInt32) -> [UInt32] {
     locked {
       if let known = symmetry.images[UInt64(local)] { return known }
@@ -190,12 +189,12 @@ extension ClusterCore {
     }
   }
 
-  /// What properties know by each permutation, by number.
+  /// Returns the ID of a monitor state's image under each permutation.
   func images(ofFacts state: UInt32) -> [UInt32] {
     locked { images(of: state) { symmetry.exchanges[$1].facts[$0] } }
   }
 
-  /// - Returns: Nothing where nobody can be exchanged after all.
+  /// - Returns: An empty array if an image is missing because the symmetry check failed.
   private func images(
     of number: UInt32, by exchange: (UInt32, Int) -> UInt32?
   ) -> [UInt32] {
@@ -209,7 +208,7 @@ extension ClusterCore {
     return images
   }
 
-  /// What properties know once something was told.
+  /// Returns the monitor state after observing a batch of facts.
   func tell(_ told: UInt32, to state: UInt32) -> UInt32 {
     locked {
       mirror(.tell(told, to: state))

@@ -1,20 +1,20 @@
 import Determinism
 
-/// What one worker knows of things by all permutations of members: of each its images, one after the other.
+/// One worker's cache of the images of IDs under all node permutations.
 struct KnownImages: Sendable {
-  /// Where the images of each number begin; -1 where nobody has asked.
+  /// The offset of each ID's images; -1 if they are not cached.
   private var firsts: [Int] = []
   fileprivate var numbers: [UInt32] = []
   fileprivate var keys: [UInt64] = []
 
-  /// Where the images of a number begin; nil where nobody has asked.
+  /// The offset of an ID's images; nil if they are not cached.
   @inline(__always)
   subscript(number: UInt32) -> Int? {
     let place = Int(number)
     return place < firsts.count && firsts[place] >= 0 ? firsts[place] : nil
   }
 
-  /// Notes the images of a number, and the fingerprints of all that they are among.
+  /// Caches an ID's images and their fingerprints, and returns their offset.
   mutating func add(_ images: [UInt32], of number: UInt32, _ all: [Fingerprint128]) -> Int {
     let count = Int(number) + 1
     if firsts.count < count { firsts += repeatElement(-1, count: count - firsts.count) }
@@ -25,57 +25,56 @@ struct KnownImages: Sendable {
   }
 }
 
-/// How states look once members have changed places.
+/// Finds a state's canonical permutation: the one with the smallest fingerprint sum.
 struct SymmetricView: Sendable {
   let permutations: Permutations
   var locals = KnownImages()
   var facts = KnownImages()
-  /// Whether members turned out not to be interchangeable.
+  /// Whether the symmetry check has failed.
   var isBroken = false
-  /// Of the state at hand, the sum of fingerprints by each permutation, and where the images of its members begin.
+  /// The current state's fingerprint sum under each permutation.
   private(set) var sums: [UInt64]
   private var firsts: [Int]
 
-  /// Nothing is known yet.
   init(_ permutations: Permutations) {
     self.permutations = permutations
     sums = Array(repeating: 0, count: permutations.all.count)
     firsts = Array(repeating: 0, count: permutations.all[0].places.count)
   }
 
-  /// Begins with what properties know.
+  /// Starts each sum with the fingerprint of the permuted monitor state.
   mutating func begin(facts first: Int) {
     for number in sums.indices { sums[number] = facts.keys[first &+ number] }
   }
 
-  /// Goes on with a member.
+  /// Adds the fingerprint of a node's permuted local state to each sum.
   mutating func add(_ place: Int, _ first: Int) {
     firsts[place] = first
     for number in sums.indices { sums[number] &+= locals.keys[first &+ number] }
   }
 
-  /// The permutation by which the sum is the least.
+  /// The index of the permutation with the smallest sum.
   var least: Int {
     var least = 0
     for number in sums.indices where sums[number] < sums[least] { least = number }
     return least
   }
 
-  /// Where a member stands by a permutation, and what it is there.
+  /// Returns a node's index and local state under a permutation.
   func image(_ place: Int, by number: Int) -> (place: Int, local: UInt32) {
     (permutations.all[number].places[place], locals.numbers[firsts[place] + number])
   }
 }
 
 extension ClusterSystem {
-  /// Whether some members are said to be interchangeable.
+  /// Whether any nodes are declared interchangeable.
   public var hasSymmetry: Bool { view.permutations.all.count > 1 }
 
-  /// Two members that were said to be interchangeable, and are not: what one of them does, the other one does not do in its
-  /// place. What was found with symmetry says nothing then.
+  /// Two nodes that were declared interchangeable but behave differently. If this is not nil,
+  /// results obtained with symmetry reduction are invalid.
   public var asymmetry: (String, String)? { source.asymmetry }
 
-  /// Lets interchangeable members change places until the sum of fingerprints is the least.
+  /// Permutes interchangeable nodes to minimise the state's fingerprint sum.
   public mutating func canonicalise(_ row: inout MutableSpan<UInt32>) {
     let facts = row[factWord]
     guard let first = view.facts[facts] ?? find(imagesOfFacts: facts) else { return }
@@ -108,7 +107,7 @@ extension ClusterSystem {
     return areKnown(images) ? view.facts.add(images, of: state, known.factKeys) : nil
   }
 
-  /// Learns what images are, if there are any.
+  /// Refreshes the worker's cache. Records an asymmetry and returns false if `images` is empty.
   private mutating func areKnown(_ images: [UInt32]) -> Bool {
     learn()
     view.isBroken = view.isBroken || images.isEmpty

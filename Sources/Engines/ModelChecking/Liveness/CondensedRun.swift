@@ -1,16 +1,15 @@
 import TemporalLogic
 
-/// A run of a system's condensed form that goes on for ever, on its way to being told in steps of the system itself.
+/// Expands a lasso of the reduced system into single steps of the original system.
 ///
-/// What its cycle stands for is taken round after round, and with it whatever fairness demands and the condensed form has
-/// left out, until a state is come back to. Nothing of this has to be believed: what comes of it is checked as a graph of
-/// one run, as any lasso is.
+/// The cycle is repeated until a state recurs, adding any skipped steps that fairness requires. The
+/// expansion is not trusted: the resulting lasso is checked against the formula again.
 struct CondensedRun<System: TransitionSystem> {
-  /// What fairness says of a state.
+  /// The fairness conditions at one state, as bit sets.
   private struct Dues {
-    /// The demands that each of its steps takes.
+    /// For each outgoing step, the conditions whose action it takes.
     var steps: [UInt64] = []
-    /// The demands that could be taken.
+    /// The conditions whose action is enabled.
     var enabled: UInt64 = 0
   }
 
@@ -19,17 +18,12 @@ struct CondensedRun<System: TransitionSystem> {
   private let told: StatePath
   private let stem: Int
   private var path: StatePath
-  /// Of the path's states, as far as they were asked for.
+  /// One entry per state of `path`, computed on demand.
   private var dues: [Dues] = []
 
-  /// Takes what the steps before the cycle stand for.
+  /// Expands the stem of `walk`, a lasso in the state graph of `condensed`.
   ///
-  /// - Parameters:
-  ///   - walk: The run, on the graph.
-  ///   - graph: All states of the condensed form.
-  ///   - condensed: The condensed form.
-  ///   - system: The system.
-  /// - Throws: ``ExplorationError/notRepeatable`` if one of them does not do the same again.
+  /// - Throws: ``ExplorationError/notRepeatable`` if the stem does not replay.
   init(
     _ walk: Walk, of graph: StateGraph, in condensed: System, on system: System
   ) throws(ExplorationError) {
@@ -42,18 +36,15 @@ struct CondensedRun<System: TransitionSystem> {
       told.steps[..<stem], after: told.initial, in: &self.condensed, on: &self.system)
   }
 
-  /// A run of the system itself that comes to an end.
+  /// Wraps a finite path of the original system, which then stutters in its last state.
   init(_ path: StatePath, on system: System) {
     (condensed, self.system, told, self.path) = (system, system, path, path)
     stem = path.steps.count
   }
 
-  /// The run in single steps.
+  /// Returns the lasso in single steps, after checking that it violates the property.
   ///
-  /// - Parameters:
-  ///   - property: What it breaks.
-  ///   - stuttering: Where runs may do nothing for a step.
-  /// - Throws: ``ExplorationError/unsound(_:)`` if there is none that breaks the property, so far as can be told.
+  /// - Throws: ``ExplorationError/unsound(_:)`` if the expansion is not a fair counterexample.
   mutating func inSingleSteps(
     breaking property: TemporalProperty, stuttering: Stuttering
   ) throws(ExplorationError) -> FairRun {
@@ -77,9 +68,9 @@ struct CondensedRun<System: TransitionSystem> {
     return try FairRun(replaying: walk, of: graph, on: system)
   }
 
-  /// Goes round until a state at the end of a round is that at the end of an earlier one.
+  /// Repeats the cycle until two rounds end in the same state.
   ///
-  /// - Returns: How many steps lead to it for the first time.
+  /// - Returns: The number of steps to the first visit of that state.
   private mutating func closeCycle() throws(ExplorationError) -> Int {
     let corner = stem == 0 ? told.initial : told.steps[stem - 1].row
     var ends = [path.steps.count]
@@ -93,14 +84,14 @@ struct CondensedRun<System: TransitionSystem> {
     throw .notRepeatable
   }
 
-  /// Every round leaves out less than the one before.
+  /// Each round catches up on skipped steps, so few rounds are needed.
   private static var maxRounds: Int { 64 }
 
   private func row(_ state: Int) -> [UInt32] {
     state == 0 ? path.initial : path.steps[state - 1].row
   }
 
-  /// Takes a step for each demand that a round could have met in every state and never did.
+  /// Takes each fair action that was continuously enabled since `start` but never taken.
   private mutating func giveDue(since start: Int) throws(ExplorationError) {
     var owed = UInt64.max
     for state in start..<path.steps.count { owed &= enabled(in: state) & ~taken(after: state) }
@@ -131,10 +122,11 @@ struct CondensedRun<System: TransitionSystem> {
     return dues[state].enabled
   }
 
-  /// The demands that the path's step out of a state takes, whose dues are known.
+  /// Returns the fairness conditions whose action the path takes from a state. Call `enabled(in:)`
+  /// first.
   private func taken(after state: Int) -> UInt64 { dues[state].steps[path.steps[state].ordinal] }
 
-  /// The path as a run that goes on for ever, on the graph of its own states.
+  /// Closes the path into a lasso, and builds a graph of only its states.
   private mutating func walk(returningTo first: Int) -> (Walk, StateGraph) {
     var graph = StateGraph(of: system, isReduced: true)
     let end = path.steps.count
@@ -152,7 +144,7 @@ struct CondensedRun<System: TransitionSystem> {
       }
       graph.endSteps(of: state + 1, enabled: enabled)
     }
-    // One step leaves each state.
+    // Each state has one outgoing step, so a step's index is also its source state.
     var steps = graph.targets.indices.map { Walk.Step(from: $0, graph.step($0)) }
     if first == end {
       let stay = GraphStep(to: end + 1, letter: graph.letters[end + 1])

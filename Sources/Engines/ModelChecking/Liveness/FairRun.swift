@@ -1,52 +1,50 @@
 public import TemporalLogic
 
-/// A run that refutes a formula: steps that are taken once, and steps that are repeated for ever. It was found on the
-/// graph of a system's states, checked there without an automaton, and replayed on the system.
+/// A counterexample to a temporal formula: a stem, and a cycle that repeats forever. It has been
+/// checked independently of the automaton, and replayed on the system.
 public struct FairRun: Hashable, Sendable {
   /// A step of the run.
   public struct Step: Hashable, Sendable {
-    /// The number of the action; nil where nothing is done for a step.
+    /// The action's index; nil for a stuttering step.
     public let action: Int?
-    /// The propositions of its letter, as bits: what it pulses, and what holds in the state that it leads to.
+    /// The propositions true of the step or its target state, as a bit set.
     public let letter: UInt64
-    /// The state that it leads to.
+    /// The target state.
     public let row: [UInt32]
   }
 
-  /// Why the run is fair to an action.
+  /// The reason why the run satisfies a fairness condition.
   public struct Reason: Hashable, Sendable {
-    /// How it meets a demand.
+    /// The ways to satisfy a fairness condition. Steps of the cycle count from 0.
     public enum Kind: Hashable, Sendable {
-      /// It takes the action in each round, by a step of the cycle, counted from 0.
+      /// This step of the cycle takes the action.
       case taken(step: Int)
-      /// The action cannot be taken in a state of the cycle, the one that a step leaves, counted from 0.
+      /// The action is disabled in the source state of this step of the cycle.
       case disabled(step: Int)
-      /// The action cannot be taken in any state of the cycle.
+      /// The action is disabled in every state of the cycle.
       case neverEnabled
     }
 
-    /// The demand.
     public let demand: Fairness
-    /// How it is met.
     public let kind: Kind
   }
 
-  /// The state that it begins in.
+  /// The initial state.
   public let initial: [UInt32]
   /// The steps before the cycle; there may be none.
   public let stem: [Step]
-  /// The steps that are repeated; they lead back to where they begin.
+  /// The steps that repeat forever.
   public let cycle: [Step]
-  /// Why it is fair, demand by demand.
+  /// One reason for each fairness condition.
   public let fairness: [Reason]
-  /// Its steps as a path, if it comes to an end, so that nothing happens for ever.
+  /// The run as a finite path if its cycle only stutters; otherwise nil.
   public let ending: StatePath?
 }
 
 extension FairRun {
-  /// Replays what was found on a graph.
+  /// Replays a lasso of the state graph on the system.
   ///
-  /// - Throws: ``ExplorationError/notRepeatable`` if the system does not do the same again.
+  /// - Throws: ``ExplorationError/notRepeatable`` if the replay differs.
   init<System: TransitionSystem>(
     replaying walk: Walk, of graph: StateGraph, on system: System
   ) throws(ExplorationError) {

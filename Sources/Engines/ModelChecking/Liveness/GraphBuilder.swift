@@ -13,7 +13,7 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
   private var failure: Int?
   private let reduction: StubbornSets?
 
-  /// - Parameter reduction: What tells which steps may be left out; nil if none may.
+  /// - Parameter reduction: The partial-order reduction; nil to keep every step.
   init(_ system: System, _ limits: SearchLimits, reduction: StubbornSets?) {
     (self.system, self.limits, self.reduction) = (system, limits, reduction)
     graph = StateGraph(of: system, isReduced: reduction != nil)
@@ -33,7 +33,7 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
     }
     graph.endSteps(of: 0, enabled: 0)
     counts.initial = graph.count
-    // No action leads to where runs begin.
+    // Initial states do not count towards any action.
     counts.actions = system.actions.map { ActionCount(name: $0) }
     var (state, end) = (1, 1)
     while state <= graph.count {
@@ -56,9 +56,9 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
     return graph
   }
 
-  /// Adds the steps of a state.
+  /// Adds a state's outgoing steps.
   ///
-  /// - Parameter newFrom: The first number of states that are deeper than this one.
+  /// - Parameter newFrom: The first state ID of the next depth.
   private mutating func expand(_ state: Int, newFrom: Int) throws(ExplorationError) {
     buffer.clear()
     rows.withRow(state - 1) { system.appendSuccessors(of: $0, to: &buffer) }
@@ -94,12 +94,12 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
     rows.release(before: state)
   }
 
-  /// The actions to which reduction restricts the steps in the buffer; nil if all of them are kept.
+  /// Returns the actions that partial-order reduction keeps; nil to keep all steps in the buffer.
   private mutating func keptSteps(_ newFrom: Int) -> [Int]? {
     guard let reduction, buffer.count > 1 else { return nil }
     let told = (0..<buffer.count).map { buffer.action($0) }
     return reduction.choices(among: told).first { actions in
-      // Where a step of the set leads back, another action might be put off for ever.
+      // The cycle condition: a step back to an earlier state could postpone other actions forever.
       told.indices.allSatisfy { index in
         if !actions.contains(told[index]) { return true }
         let key = buffer.withRow(index) { system.fingerprint128(of: $0) }
@@ -109,7 +109,7 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
     }
   }
 
-  /// The number of a state that was told, which is a new one if it was not found before.
+  /// Returns the ID of a successor in the buffer, and adds the state to the graph if it is new.
   private mutating func number(of index: Int) -> Int {
     let key = buffer.withRow(index) { system.fingerprint128(of: $0) }
     if let known = numbers[key] { return Int(known) }

@@ -1,25 +1,24 @@
 import Determinism
 import TemporalLogic
 
-/// All states of a system and the steps between them, in little memory: of a step the number of the state that it leads
-/// to, what it pulses if the system has pulses, and the demands that it meets if there are any.
+/// A system's state graph, stored as compact adjacency arrays.
 ///
-/// The letter at a position of a run is that with which its state is come to. A ``FairGraph`` has it on the step, so
-/// state 0 stands before all runs, and leads to the initial ones; the first state found is 1.
+/// A `FairGraph` labels steps, not states, so each step carries the propositions of its target.
+/// State 0 is an artificial root with a step to each initial state. Real states start at 1.
 struct StateGraph: FairGraph, Sendable {
   let propositions: [String]
   let fairness: [Fairness]
   let initialStates = [0]
-  /// The letter of each state, and the demands whose action can be taken there.
+  /// The propositions true in each state, as bit sets.
   private(set) var letters: [UInt64] = [0]
   private(set) var enabled: [UInt64] = [0]
-  /// Where the steps of each state begin, and where the last ones end.
+  /// The offset of each state's steps in `targets`, followed by the end offset.
   private(set) var starts: [Int] = [0]
   private(set) var targets: [UInt32] = []
-  /// Of each step; empty where none has any.
+  /// The propositions true of each step; empty if the system has no step propositions.
   private(set) var pulses: [UInt64] = []
   private(set) var taken: [UInt64] = []
-  /// Of each step its place among those that the system tells; empty where all of them are kept.
+  /// Each step's index among its state's successors; empty without partial-order reduction.
   private(set) var ordinals: [UInt32] = []
   private let hasPulses: Bool
   private let isReduced: Bool
@@ -31,10 +30,9 @@ struct StateGraph: FairGraph, Sendable {
     self.isReduced = isReduced
   }
 
-  /// The states found, without the one before all.
+  /// The number of states, without the artificial root.
   var count: Int { letters.count - 1 }
 
-  /// The bytes of the arrays.
   var bytes: Int {
     letters.count * 16 + starts.count * 8
       + targets.count * 4 + (pulses.count + taken.count) * 8 + ordinals.count * 4
@@ -46,10 +44,9 @@ struct StateGraph: FairGraph, Sendable {
     enabled.append(0)
   }
 
-  /// Changes the letter of a state.
   mutating func change(letterOf state: Int, to letter: UInt64) { letters[state] = letter }
 
-  /// Adds a step of the state whose steps are being added.
+  /// Adds an outgoing step to the state being expanded.
   mutating func addStep(to target: Int, pulses: UInt64, taken: UInt64, ordinal: Int) {
     targets.append(UInt32(target))
     if hasPulses { self.pulses.append(pulses) }
@@ -57,18 +54,16 @@ struct StateGraph: FairGraph, Sendable {
     if isReduced { ordinals.append(UInt32(ordinal)) }
   }
 
-  /// Ends the steps of a state.
+  /// Completes a state's list of steps. States must be completed in ID order.
   ///
-  /// - Parameters:
-  ///   - state: Its number, one more than that of the state before.
-  ///   - enabled: The demands whose action can be taken there.
+  /// - Parameter enabled: The fairness conditions whose action is enabled in the state.
   mutating func endSteps(of state: Int, enabled: UInt64) {
     precondition(starts.count == state + 1, "steps of state \(state)")
     starts.append(targets.count)
     self.enabled[state] = enabled
   }
 
-  // MARK: As a graph
+  // MARK: FairGraph
 
   func step(_ index: Int) -> GraphStep {
     let target = Int(targets[index])
@@ -85,10 +80,10 @@ struct StateGraph: FairGraph, Sendable {
 
   mutating func stutter(in state: Int) -> UInt64? { state == 0 ? nil : letters[state] }
 
-  /// What has to be chosen to take a walk's steps, among those that the system tells.
+  /// Converts a walk to the index of its initial state and the successor index of each step.
+  /// Stuttering steps are skipped.
   ///
-  /// - Returns: Which of the initial states, and which step of each state; doing nothing is none.
-  /// - Throws: ``ExplorationError/notRepeatable`` if the graph has no such steps.
+  /// - Throws: ``ExplorationError/notRepeatable`` if a step is not in the graph.
   func choices(of walk: Walk) throws(ExplorationError) -> (start: Int, steps: [Int]) {
     var ordinals: [Int] = []
     for taken in walk.stem + walk.cycle where !taken.isStutter {

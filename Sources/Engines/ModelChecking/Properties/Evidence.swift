@@ -10,7 +10,7 @@ public enum Coverage: Comparable, Hashable, Sendable {
   case complete
 }
 
-/// The evidence that a search found about one property. Every verdict of a check is decided here.
+/// The evidence that a search found about one property. It determines the verdict.
 public struct Evidence: Hashable, Sendable {
   /// A run that decides a property. It has been replayed on the unreduced system.
   public enum Run: Sendable {
@@ -24,14 +24,12 @@ public struct Evidence: Hashable, Sendable {
 
   /// The run that was found, if any.
   public var run: Run?
-  /// The coverage of the search.
   public var coverage: Coverage
   /// Whether the property asks that some state is reachable.
   public var needsWitness = false
   /// Whether any of the property's events happened.
   public var isExercised = true
 
-  /// Describes the evidence of a search.
   public init(run: Run?, coverage: Coverage) { (self.run, self.coverage) = (run, coverage) }
 
   /// The verdict. Without a deciding run, only a complete search proves anything.

@@ -1,32 +1,24 @@
 public import TemporalLogic
 
-/// A question about one letter, without time: a Boolean formula over propositions.
+/// A Boolean formula over propositions, without temporal operators.
 public struct LetterCondition: Sendable {
-  /// Whether it is so in a letter, of which the bits are propositions by their places.
+  /// Evaluates the condition on the bit set of true propositions.
   public let isMet: @Sendable (UInt64) -> Bool
-  /// The propositions that it asks about, as bits.
+  /// The propositions that the condition depends on, as a bit set.
   public let reads: UInt64
 
-  /// A question that a function answers.
-  ///
-  /// - Parameters:
-  ///   - reads: The propositions that the function asks about, as bits.
-  ///   - isMet: Whether it is so in a letter; depends on nothing but these bits.
+  /// Creates a condition from a closure, which must depend only on the bits in `reads`.
   public init(reads: UInt64, _ isMet: @escaping @Sendable (UInt64) -> Bool) {
     (self.reads, self.isMet) = (reads, isMet)
   }
 
-  /// Whether all propositions of some hold, and none of some others.
+  /// Requires every proposition in `all` to be true, and every proposition in `none` to be false.
   public init(all: UInt64, none: UInt64 = 0) {
     self.init(reads: all | none) { $0 & all == all && $0 & none == 0 }
   }
 
-  /// What a formula says, or nil if it speaks of time.
-  ///
-  /// - Parameters:
-  ///   - formula: The formula.
-  ///   - store: Where it is.
-  ///   - propositions: The names of a letter's bits, all of the formula's among them.
+  /// Compiles a formula, given the proposition names in bit order. Returns nil if the formula has a
+  /// temporal operator or an unknown proposition.
   public init?(_ formula: FormulaID, in store: FormulaStore, propositions: [String]) {
     guard store.isBoolean(formula) else { return nil }
     let parts = store.parts(of: formula)

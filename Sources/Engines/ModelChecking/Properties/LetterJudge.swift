@@ -1,10 +1,10 @@
-/// Tells which properties a letter decides, by a small memory of the letters that were asked about last: a search asks
-/// about few letters, and very often.
+/// Evaluates invariants and reachability properties on letters (bit sets of true propositions).
+/// Results are cached, because a search sees the same few letters very often.
 struct LetterJudge: Sendable {
   private let properties: [LetterProperty]
-  /// Those that ask about pulses, which have to be asked of every step.
+  /// The properties that read step propositions, and so must be evaluated on every step.
   let ofSteps: UInt64
-  /// The properties that nothing has decided yet, as bits.
+  /// The undecided properties, as a bit set.
   var open: UInt64
   private var letters: [UInt64]
   private var answers: [UInt64]
@@ -22,7 +22,7 @@ struct LetterJudge: Sendable {
     answers = Array(repeating: ask(0), count: 64)
   }
 
-  /// Which properties a letter decides: those of every letter that it breaks, those of some letter that it has.
+  /// Returns the invariants that a letter violates and the reachability properties it satisfies.
   mutating func decided(by letter: UInt64) -> UInt64 {
     let place = Int(truncatingIfNeeded: (letter &* 0x9E37_79B9_7F4A_7C15) >> 58)
     if letters[place] != letter {

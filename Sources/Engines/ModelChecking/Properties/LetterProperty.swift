@@ -1,34 +1,31 @@
-/// A property that a search decides as it finds letters: of every one, or of some one.
+/// An invariant or a reachability property.
 ///
-/// The letters are those of initial states, and after each step that of the state it leads to with what the step pulses;
-/// the steps out of what a constraint allows among them.
+/// It is evaluated on each initial state, and on each step together with its target state. This
+/// includes steps that leave the state constraint.
 public struct LetterProperty: Sendable {
-  /// What is said.
+  /// Whether the condition must hold everywhere or somewhere.
   public enum Quantity: Hashable, Sendable {
-    /// Every letter meets the condition: an invariant, or, of pulses, a property of actions.
+    /// An invariant of states or steps.
     case always
-    /// Some letter does: a witness is wanted, so that nothing holds because nothing happens.
+    /// The condition is reachable; guards against vacuity.
     case sometimes
   }
 
   /// The name that reports use.
   public let name: String
-  /// How many letters meet the condition.
   public let quantity: Quantity
-  /// The condition.
   public let condition: LetterCondition
 
-  /// A property.
   public init(_ name: String, _ quantity: Quantity, _ condition: LetterCondition) {
     (self.name, self.quantity, self.condition) = (name, quantity, condition)
   }
 
-  /// A property that every letter is to have.
+  /// Creates an invariant.
   public static func always(_ name: String, _ condition: LetterCondition) -> LetterProperty {
     LetterProperty(name, .always, condition)
   }
 
-  /// A property that some letter is to have.
+  /// Creates a reachability property.
   public static func sometimes(_ name: String, _ condition: LetterCondition) -> LetterProperty {
     LetterProperty(name, .sometimes, condition)
   }

@@ -1,30 +1,27 @@
 public import TemporalLogic
 
-/// A formula that every fair run is to satisfy.
+/// An LTL formula that every fair run must satisfy.
 ///
-/// The letter at the first position of a run is that of its initial state, and at every later one that of the state that
-/// a step leads to with what the step pulses.
+/// The first position of a run has the propositions of the initial state. Each later position has
+/// those of a step and its target state.
 public struct TemporalProperty: Sendable {
   /// The name that reports use.
   public let name: String
-  /// What is to hold at the first position, past operators included.
+  /// The formula, evaluated at the first position. It may use past operators.
   public let formula: FormulaID
-  /// Where the formula is.
+  /// The store that owns `formula`.
   public let store: FormulaStore
 
-  /// A property.
   public init(_ name: String, _ formula: FormulaID, in store: FormulaStore) {
     (self.name, self.formula, self.store) = (name, formula, store)
   }
 
-  /// Whether doing nothing for a step, or one step more, may matter to it by the way that it is written.
+  /// Whether the formula has an operator, such as next, that can detect stuttering.
   var speaksOfSteps: Bool {
     store.usesNext(formula)
   }
 
-  /// The propositions that it speaks of, as bits.
-  ///
-  /// - Parameter propositions: Their names.
+  /// Returns the formula's propositions as a bit set, given all names in bit order.
   func reads(_ propositions: [String]) -> UInt64 {
     store.parts(of: formula).reduce(0) { bits, part in
       guard let atom = store.atomNumber(part),

@@ -1,19 +1,15 @@
 extension SearchWorker {
-  /// Leaves out steps of one state, if some of them are enough.
+  /// Applies partial-order reduction to one state's steps, which start at `first` in the buffer.
   ///
-  /// A set is taken only if all of its steps lead deeper: to states that were not found before this depth. That depends
-  /// neither on how far this depth has been explored nor on who explores it.
-  ///
-  /// - Parameters:
-  ///   - first: The first of the state's steps.
-  ///   - reduction: What tells which steps are enough.
+  /// A stubborn set is used only if all its steps lead to the next depth. That test does not depend
+  /// on the order of expansion or on the number of workers.
   func reduce(from first: Int, _ reduction: Reduction<Visited>) {
     let actions = (first..<buffer.count).map { buffer.action($0) }
-    // The last list is of what is not yet known to be looked up.
+    // `lists` has an extra last entry, which holds the lookups that await reduction.
     let undecided = unsafe lists[workers]
     let chosen = reduction.sets.choices(among: actions).first { choice in
       let steps = actions.count { choice.contains($0) }
-      // A step that has no look-up does not lead deeper.
+      // A step without a lookup is a self-loop, so it does not lead deeper.
       return steps == (0..<undecided.count).count { choice.contains(action(undecided[$0].step)) }
         && (0..<undecided.count).allSatisfy {
           !choice.contains(action(undecided[$0].step)) || leadsDeeper(undecided[$0], reduction)
@@ -28,14 +24,14 @@ extension SearchWorker {
     for index in 0..<undecided.count {
       let (key, step) = undecided[index]
       if let chosen, !chosen.contains(action(step)) { continue }
-      // There is a list for each worker.
+      // `lists` has an entry for each worker.
       unsafe lists[Self.owner(of: key, workers)].append(key, step: step)
     }
-    // As above.
+    // `lists` has `workers + 1` entries.
     unsafe lists[workers].clear()
   }
 
-  /// Inserts states that were found at this depth before the search was saved.
+  /// Adds the next depth's states to `fresh` after a checkpoint is restored.
   func insert(_ rows: RowBlocks, into fresh: Visited) {
     for index in 0..<rows.count {
       var row = rows.withRow(index) { row in row.indices.map { row[$0] } }
@@ -58,11 +54,10 @@ extension SearchWorker {
   }
 }
 
-/// What reduction asks, all workers the same.
+/// The data for partial-order reduction that all workers share.
 struct Reduction<Visited: VisitedStates>: Sendable {
   let sets: StubbornSets
-  /// All states that were found.
   let visited: Visited
-  /// Those among them that are one step deeper than the states being expanded.
+  /// The visited states that are one step deeper than the frontier.
   var fresh: Visited
 }

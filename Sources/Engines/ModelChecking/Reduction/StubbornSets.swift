@@ -1,31 +1,29 @@
-/// Chooses actions of which the steps may be explored instead of all steps of a state.
+/// Partial-order reduction: chooses a subset of a state's actions that is sufficient to explore.
 ///
-/// A stubborn set holds, with each of its actions that is enabled, all that depend on it, and with each that is not, all
-/// that may enable it: whatever else happens, its enabled actions stay enabled, and can be moved to the front. Here it
-/// is taken instead of all steps only if its enabled actions change nothing that is asked about.
+/// A stubborn set contains every action that depends on one of its enabled actions, and every
+/// action that may enable one of its disabled actions. A set is used only if its enabled actions
+/// are invisible to the properties.
 ///
-/// It is the search's to see to it that no action is put off for ever: it takes a set only if all of its steps lead to
-/// states that are deeper. Every cycle has a step that does not lead deeper, so that some state of it has all of its steps.
+/// The search must ensure that no action is postponed forever. It uses a set only if all its steps
+/// lead deeper, so every cycle has a fully expanded state.
 ///
-/// - Source: Valmari, *Stubborn sets for reduced state space generation* (1991); Peled, *All from one, one for all*
-///   (CAV 1993), whose conditions C0, C1 and C2 these are; for C3, Bošnački and Holzmann, *Improving Spin's partial-order
-///   reduction for breadth-first search* (SPIN 2005).
+/// - Source: Valmari, *Stubborn sets for reduced state space generation* (1991); for conditions C0
+///   to C2, Peled, *All from one, one for all* (CAV 1993); for C3, Bošnački and Holzmann,
+///   *Improving Spin's partial-order reduction for breadth-first search* (SPIN 2005).
 struct StubbornSets: Sendable {
   private let independence: Independence
-  /// The actions that change nothing that is asked about.
+  /// For each action, whether it leaves all propositions of the properties unchanged.
   private let isInvisible: [Bool]
 
-  /// - Parameters:
-  ///   - independence: What the system promises.
-  ///   - reads: The propositions that are asked about, as bits.
+  /// - Parameter reads: The propositions that the properties read, as a bit set.
   init(_ independence: Independence, reads: UInt64) {
     self.independence = independence
     isInvisible = independence.changes.map { $0 & reads == 0 }
   }
 
-  /// The sets of enabled actions that may be taken instead of all, smaller ones first; none of them is all.
+  /// Returns the sufficient proper subsets of the enabled actions, smallest first.
   ///
-  /// - Parameter told: The actions of the steps of a state, which may be several of one action.
+  /// - Parameter told: The action of each outgoing step. Actions may repeat.
   func choices(among told: [Int]) -> [[Int]] {
     let enabled = Self.unique(told)
     if enabled.count < 2 { return [] }
@@ -39,7 +37,7 @@ struct StubbornSets: Sendable {
     return choices.sorted { $0.count < $1.count }
   }
 
-  /// The least stubborn set that holds an action.
+  /// Returns the smallest stubborn set that contains an action.
   private func closure(of seed: Int, enabled: [Int]) -> [Bool] {
     var members = [Bool](repeating: false, count: isInvisible.count)
     var isEnabled = members

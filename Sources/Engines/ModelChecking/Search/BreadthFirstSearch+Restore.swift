@@ -1,16 +1,16 @@
 import Determinism
 
 extension BreadthFirstSearch {
-  /// The numbers of a head, in their order there.
+  /// The counts and block list from a checkpoint's `head` block.
   private struct Head {
     var (frontier, next, links) = (0, 0, 0)
     var number: UInt64 = 0
     var blocks: [BlockList.Block] = []
   }
 
-  /// Takes over a search that was saved, instead of beginning one.
+  /// Restores the search from a checkpoint.
   ///
-  /// - Returns: The number of the first state that is to be expanded.
+  /// - Returns: The ID of the next state to expand.
   @_semantics("optimize.sil.specialize.generic.never")
   func restore(from store: any BlockStore) throws(CheckpointError) -> UInt64 {
     let bytes = try Self.read("head", store)
@@ -64,7 +64,7 @@ extension BreadthFirstSearch {
     return (block.name, bytes)
   }
 
-  /// - Returns: Nil if it is that of another search.
+  /// - Returns: Nil if the checkpoint belongs to another search.
   private func readHead(_ reader: inout CanonicalReader) throws(CanonicalError) -> Head? {
     if try reader.take(UInt64.self) != signature { return nil }
     var head = Head()
@@ -102,7 +102,7 @@ extension BreadthFirstSearch {
     return head
   }
 
-  /// Whether links that a head has lead to states that there are.
+  /// Whether every state ID in the checkpoint's head is in range.
   private func isPlausible(_ head: Head) -> Bool {
     func isState(_ number: UInt64?) -> Bool { number.map { $0 < UInt64(head.links) } ?? true }
     func isKnown(_ link: UInt64) -> Bool {
@@ -125,7 +125,7 @@ extension BreadthFirstSearch {
     }
   }
 
-  /// Inserts states that were saved with all of their words.
+  /// Inserts states that were saved in full. Returns false if the data is invalid.
   private func insert(_ bytes: [UInt8], into segment: Int) -> Bool {
     Self.rows(bytes, width: system.width)?.allSatisfy { row in
       let key = Visited.key(of: row.span, in: &workers[0].system)
@@ -133,7 +133,7 @@ extension BreadthFirstSearch {
     } ?? false
   }
 
-  /// Whether the system still leads to some of the states that wait, spread over all of them, by the steps that did.
+  /// Replays the paths to a sample of the queued states, to detect that the system has changed.
   private func repeats(from number: Int) -> Bool {
     let count = frontier.count + next.count
     for place in stride(from: 0, to: count, by: max(1, count / 8)) {
@@ -159,7 +159,7 @@ extension BreadthFirstSearch {
       let (name, bytes) = try Self.read(&blocks, store)
       guard let words = Self.words(bytes), !words.isEmpty else { throw .damaged(name) }
       for link in words {
-        // A state is found after the one before it.
+        // A parent's ID is always smaller than its child's.
         guard Link.parent(link) == Link.root || Link.parent(link) < UInt64(links.count) else {
           throw .damaged(name)
         }

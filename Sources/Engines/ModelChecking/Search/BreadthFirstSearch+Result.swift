@@ -1,14 +1,14 @@
 import Determinism
 
 extension BreadthFirstSearch {
-  /// Takes over what a worker found.
+  /// Appends a worker's new states to the next frontier.
   func take(from worker: SearchWorker<System, Visited>) {
     if let spilled { return take(from: worker, spilled) }
     worker.buffer.withRows { next.append($0) }
     worker.buffer.withLinks { links.append($0) }
   }
 
-  /// Puts together what the workers found since the last time.
+  /// Merges the workers' counterexamples, witnesses and statistics since the last call.
   func gather() {
     for worker in workers {
       counts.deadlocks += worker.deadlocks
@@ -21,7 +21,7 @@ extension BreadthFirstSearch {
         found[property] = discovery
       }
     }
-    // What has been decided is no longer asked; what one worker found, the others need not find.
+    // No worker needs to evaluate a decided property again.
     let open = properties.indices.reduce(0 as UInt64) {
       $0 | (found[$1] == nil ? 1 << UInt64($1) : 0)
     }
@@ -38,7 +38,7 @@ extension BreadthFirstSearch {
     }
   }
 
-  /// Whether a limit is reached, which is then noted.
+  /// Whether a limit is reached. Also sets `limit` and reports progress.
   var isBeyondLimits: Bool {
     counts.distinct = links.count
     options.limits.tell(counts.distinct)
@@ -54,7 +54,7 @@ extension BreadthFirstSearch {
     return limit != nil
   }
 
-  /// The choices that lead to a state.
+  /// Follows parent links to the root. Returns the initial state's index and each successor index.
   func choices(
     to link: UInt64
   ) throws(ExplorationError) -> (start: Int, ordinals: [Int]) {
@@ -81,7 +81,7 @@ extension BreadthFirstSearch {
     return try StatePath(replaying: ordinals, from: start, on: &replayed)
   }
 
-  // Seldom called: one copy serves all models, which saves compiling others.
+  // Rarely called, so left unspecialised to save compile time.
   @_semantics("optimize.sil.specialize.generic.never")
   func result() throws(ExplorationError) -> Exploration {
     counts.distinct = links.count
@@ -110,7 +110,8 @@ extension BreadthFirstSearch {
         try path(to: try link(of: number))
       },
       failure: try failure.map { number throws(ExplorationError) in
-        // The initial states are told by no state.
+        // A failure while generating initial states has no source state. Use the first initial
+        // state.
         try path(to: number == Link.root ? number << Link.ordinalBits : try link(of: number))
       },
       fingerprintBits: visited.collisionBits)

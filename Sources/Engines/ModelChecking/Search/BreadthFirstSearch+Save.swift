@@ -1,10 +1,9 @@
 import Determinism
 
 extension BreadthFirstSearch {
-  /// How many rows are in a block that is saved.
   private var rowsPerBlock: Int { 1 << 16 }
 
-  /// What must be the same where a search goes on.
+  /// A hash of the system's shape, the properties and the options. It must match on resumption.
   @_semantics("optimize.sil.specialize.generic.never")
   var signature: UInt64 {
     var writer = CanonicalWriter(capacity: 1_024)
@@ -24,11 +23,11 @@ extension BreadthFirstSearch {
     return Fingerprint.hash64(writer.bytes)
   }
 
-  /// Saves the search, if that is wanted and it is time to.
+  /// Writes a checkpoint if one is due.
   ///
   /// - Parameters:
-  ///   - first: The place in the frontier of the first state that was not expanded.
-  ///   - isLast: Whether the search ends here.
+  ///   - first: The frontier index of the first unexpanded state.
+  ///   - isLast: Whether the search ends here, which forces a checkpoint.
   func saveIfDue(from first: Int, isLast: Bool = false) throws(CheckpointError) {
     guard let checkpoints = options.checkpoints else { return }
     guard isLast || checkpoints.isDue(links.count - savedStates) else { return }
@@ -50,7 +49,7 @@ extension BreadthFirstSearch {
       try head.add(bytes(of: segment), named: "visited-\(saves % 2)-\(segment)", store)
     }
     for block in 0..<links.blockCount {
-      // Blocks that are full do not change any more.
+      // Full blocks never change, so each is written only once.
       let isFull = block + 1 < links.blockCount
       if isFull, block < savedLinks.count {
         head.add(savedLinks[block])
@@ -80,7 +79,7 @@ extension BreadthFirstSearch {
     }
   }
 
-  /// The states of a segment: their keys, or all of their words where keys do not suffice.
+  /// Encodes a segment of the visited set: fingerprints, or full states in exact mode.
   private func bytes(of segment: Int) -> [UInt8] {
     if Visited.keyWords > 0 { return Self.bytes(visited.keys(of: segment).flatMap(\.words)) }
     var writer = CanonicalWriter(capacity: 1 << 16)
@@ -98,10 +97,10 @@ extension BreadthFirstSearch {
     return writer.bytes
   }
 
-  /// What heads begin with; the digit is that of the format.
+  /// The first bytes of the `head` block. The digit is the format version.
   static var magic: [UInt8] { Array("nocturne checkpoint 2\n".utf8) }
 
-  /// The head: what is searched, the signature, the blocks, and all that is not in them.
+  /// Encodes the `head` block: the search's identity, counters, results so far and block list.
   private func bytes(of blocks: BlockList, from first: Int) -> [UInt8] {
     var writer = CanonicalWriter(capacity: 1 << 14)
     writer.put(bytes: Self.magic)

@@ -1,18 +1,19 @@
-/// How a search goes on where memory has no room for it.
+/// Continues a search on disk when it exceeds the memory limit.
 ///
-/// Between rounds, where too much is in memory, full blocks of links and of waiting rows are written out, and if that is
-/// not enough, the states of the table, which begins anew. What a round finds that is not in the table is then a
-/// candidate: it waits with the others, in order, without a number. Before the depth ends, or the table is emptied again,
-/// all candidates are looked up on disk; those that are there are struck out, and the others get their numbers in order.
-/// So every state has the number, the link and the depth that it has in memory. Judging a candidate that was visited is
-/// harmless: what its letter decides was decided when it was found first.
+/// Between rounds, full blocks of parent links and queued states are written out. If that is not
+/// enough, the visited table is written out and emptied. From then on, a state missing from the
+/// table is only a candidate, because it may be on disk.
 ///
-/// - Source: Stern and Dill, *Using magnetic disk instead of main memory in the Murphi verifier* (CAV 1998), who look up a
-///   depth at once; Korf, *Best-first frontier search with delayed duplicate detection* (AAAI 2004).
+/// All candidates are looked up together, before the depth ends or the table is emptied again.
+/// Duplicates are discarded, and the rest get IDs in order. So IDs, parents and depths equal those
+/// of a search in memory. Checking properties on a duplicate is harmless.
+///
+/// - Source: Stern and Dill, *Using magnetic disk instead of main memory in the Murphi verifier*
+///   (CAV 1998); Korf, *Best-first frontier search with delayed duplicate detection* (AAAI 2004).
 extension BreadthFirstSearch {
   typealias Spilled = SpilledSearch<Visited.Key>
 
-  /// Explores until nothing is left, or something ends it.
+  /// Explores until the frontier is empty, or a limit or violation ends the search.
   func goOn(_ spilled: Spilled) throws(SpillError) {
     while limit == nil, spilled.next.count > 0, descends() {
       spilled.descend()
@@ -23,7 +24,7 @@ extension BreadthFirstSearch {
         expandRound(0..<frontier.count, from: number)
         number += UInt64(frontier.count)
         try relieve(spilled)
-        // Which of the candidates are new matters to the limit, which ends the search after the same round as in memory.
+        // Count exactly near the state limit, to stop in the same round as a search in memory.
         if links.count + spilled.candidates.count > options.limits.states {
           try settleCandidates(spilled)
         }
@@ -34,7 +35,7 @@ extension BreadthFirstSearch {
     if limit != nil, spilled.next.count > 0 { counts.depth += 1 }
   }
 
-  /// Takes over what a worker found that is not in the table.
+  /// Queues the states that a worker did not find in the in-memory table.
   func take(from worker: SearchWorker<System, Visited>, _ spilled: Spilled) {
     for step in 0..<worker.buffer.count {
       let link = worker.buffer.withLinks { $0[step] }
@@ -51,19 +52,20 @@ extension BreadthFirstSearch {
     }
   }
 
-  /// Gives candidates that are new their numbers, and forgets the others.
+  /// Assigns IDs to the candidates that are new, and discards those already on disk.
   private func settleCandidates(_ spilled: Spilled) throws(SpillError) {
     try spilled.settle { candidate, isNew in
       if isNew {
         links.append(candidate.link)
       } else {
-        // The worker that looked it up took it for new; only the sum over all of them is told.
+        // Some worker counted this duplicate as new. Only the total is reported, so correct worker
+        // 0.
         workers[0].distinct[Int(candidate.action)] -= 1
       }
     }
   }
 
-  /// Puts on disk what memory has no room for.
+  /// Writes data to disk if the search exceeds the memory limit.
   private func relieve(_ spilled: Spilled) throws(SpillError) {
     defer { spilled.tell() }
     if !isTooMuch(spilled) { return }
@@ -80,7 +82,7 @@ extension BreadthFirstSearch {
   private func isTooMuch(_ spilled: Spilled) -> Bool {
     let table = visited.bytes + spilled.tableBytes
     return table + links.bytes + frontier.bytes + spilled.rowBytes > options.limits.bytes
-      // Candidates are numbered by 32 bits.
+      // Candidate indices must fit in 32 bits.
       || spilled.candidates.count >= 1 << 31
   }
 }

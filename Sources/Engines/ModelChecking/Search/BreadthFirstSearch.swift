@@ -1,34 +1,37 @@
 import Determinism
 import TemporalLogic
 
-/// Explores a system depth by depth, so that every path that it gives is a shortest one.
+/// A parallel breadth-first search whose result does not depend on the number of workers.
 ///
-/// States are numbered in the order of the textbook's queue: by the number of the state before, and then in the order in
-/// which the system tells steps; a state's parent is the first that finds it. Workers keep that order, whatever their
-/// number: in rounds of some thousand states they first expand parts of the frontier, each into a buffer of its own; then
-/// each looks up, in order, what falls into its segments of the table; and then what is new is appended in order. So no two
-/// threads ever use a slot at once, nothing has to be locked or compared again, and counts, depths and paths are the same.
+/// States get the IDs that a sequential queue would give: by parent, then by successor index. Each
+/// round handles a few thousand states in three phases:
+///
+/// 1. Each worker expands a part of the frontier into its own buffer.
+/// 2. Each worker looks up, in order, the successors in its segments of the visited table.
+/// 3. The new states are appended in order.
+///
+/// No two threads write to the same segment, so the search needs no locks.
 final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates> {
   let system: System
   let properties: [LetterProperty]
   let options: SearchOptions
   var visited: Visited
   let workers: [SearchWorker<System, Visited>]
-  /// What tells which steps may be left out, if some may.
+  /// Nil without partial-order reduction.
   private let sets: StubbornSets?
   var frontier: RowBlocks
   var next: RowBlocks
-  /// The links of all states, by number.
+  /// The parent link of each state, by state ID.
   var links: WordLog<UInt64>
   var counts: ExplorationCounts
   var found: [SearchWorker<System, Visited>.Discovery?]
   var deadlock: UInt64?
   var failure: UInt64?
   var limit: SearchLimits.Reason?
-  /// How often the search was saved, with how many states the last time, and the blocks of links that stay as they are.
+  /// The number of checkpoints written, and the number of states in the latest checkpoint.
   var (saves, savedStates) = (0, 0)
   var savedLinks: [BlockList.Block] = []
-  /// What is on disk; nil if all is kept in memory.
+  /// The data on disk; nil if spilling is off.
   let spilled: SpilledSearch<Visited.Key>?
 
   init(_ system: System, _ properties: [LetterProperty], _ options: SearchOptions) {
@@ -55,9 +58,9 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
 
   // MARK: The search
 
-  /// Explores until nothing is left, or something ends it.
+  /// Explores until the frontier is empty, or a limit or violation ends the search.
   ///
-  /// - Parameter saved: Where a search was saved that is to be gone on with; nil to begin.
+  /// - Parameter saved: The checkpoint to resume from; nil to start a new search.
   func run(from saved: (any BlockStore)? = nil) throws(ExplorationError) -> Exploration {
     if let spilled {
       begin()
@@ -67,7 +70,7 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
     do throws(CheckpointError) {
       if let saved {
         let number = try restore(from: saved)
-        // What was found may be too much already.
+        // The restored search may already exceed the new limits.
         if !isBeyondLimits { try expandFrontier(from: number) }
       } else {
         begin()
@@ -84,7 +87,7 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
     counts.generated = workers[0].generated
     settleAlone()
     counts.initial = waiting
-    // No action leads to where runs begin.
+    // Initial states do not count towards any action.
     workers[0].forgetActions()
     gather()
   }
@@ -104,7 +107,7 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
     if limit == nil { try saveIfDue(from: frontier.count, isLast: true) }
   }
 
-  /// Goes one deeper, unless a limit or what was found ends the search before.
+  /// Advances to the next depth. Returns false if the depth limit or a violation ends the search.
   func descends() -> Bool {
     if !isOver && counts.depth + 1 >= options.limits.depth {
       limit = .depth
@@ -114,10 +117,10 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
     return !isOver
   }
 
-  /// How many states of the next depth were found.
+  /// The number of states queued for the next depth.
   var waiting: Int { spilled?.next.count ?? next.count }
 
-  /// Whether what was found ends the search before the next depth.
+  /// Whether a violation ends the search before the next depth.
   private var isOver: Bool {
     guard options.stopsAtViolation else { return false }
     if failure != nil || options.refusesDeadlock && deadlock != nil { return true }
@@ -126,9 +129,7 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
     }
   }
 
-  /// Expands what is in the frontier.
-  ///
-  /// - Parameter number: The number of its first state.
+  /// - Parameter number: The ID of the frontier's first state.
   private func expandFrontier(from number: UInt64) throws(CheckpointError) {
     if let sets {
       let reduction = Reduction(
@@ -147,11 +148,9 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
     }
   }
 
-  /// Expands some of what is in the frontier, and puts together what was found.
+  /// Expands a range of the frontier, and merges the workers' results.
   ///
-  /// - Parameters:
-  ///   - range: A round, by the places in the frontier.
-  ///   - number: The number of the frontier's first state.
+  /// - Parameter number: The ID of the frontier's first state.
   func expandRound(_ range: Range<Int>, from number: UInt64) {
     if workers.count > 1 && range.count >= 4 * options.batch {
       let share = share * workers.count
@@ -175,16 +174,15 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
     take(from: workers[0])
   }
 
-  /// How many states there are between two looks at the limits: more where there have been many, as work is handed over
-  /// twice and more in each round.
+  /// Returns the number of states to expand between two checks of the limits.
   ///
-  /// - Parameter number: The number of the first one, which alone decides, so that limits end every search at the same
-  ///   state.
+  /// Rounds grow with the search, to amortise synchronisation. The size depends only on the first
+  /// state's ID, so a limit stops the search at the same state with any number of workers.
   func round(from number: UInt64) -> Int {
     min(max(options.round, Int(number / 64)), 4 * options.round)
   }
 
-  /// How many states each worker expands at a time: fewer than there are if they have very many steps, which have to wait.
+  /// The number of states that a worker expands at once, chosen to buffer about 2²⁰ successors.
   private var share: Int {
     let steps = counts.generated / max(1, links.count - next.count) + 1
     return max(options.batch, (1 << 20) / steps)

@@ -1,26 +1,24 @@
 public import Determinism
 
-/// Where and how often a breadth-first search is saved, so that another process can go on with it.
+/// Configures the checkpoints from which another process can resume a breadth-first search.
 ///
-/// A search is saved at its end too, and one that a limit ended goes on where it was with other limits. What is saved is
-/// written whole or not at all: the block `head` is the last one, and tells which others belong to it; no block is
-/// written over before the next head is there.
+/// A search is also saved when it ends, so it can be resumed with higher limits. Saving is atomic:
+/// the `head` block lists the other blocks and is written last. The previous checkpoint stays
+/// intact until then.
 public struct Checkpoints: Sendable {
-  /// Where to.
   public let store: any BlockStore
-  /// Asked between rounds, with the states found since the search was saved last, whether to save it; what it says may
-  /// depend on the clock.
+  /// Decides between rounds whether to save, given the number of states found since the last
+  /// checkpoint. It may read the clock.
   public let isDue: @Sendable (_ states: Int) -> Bool
-  /// Called when the search was saved.
+  /// Called after each checkpoint is written.
   public let tell: @Sendable () -> Void
 
-  /// Saves a search after so many more states, at least 1.
+  /// Saves after every `every` new states, which must be at least 1.
   public init(_ store: any BlockStore, every: Int = 10_000_000) {
     precondition(every > 0, "every \(every) states")
     self.init(store, isDue: { $0 >= every })
   }
 
-  /// Saves a search when somebody says so.
   public init(
     _ store: any BlockStore, isDue: @escaping @Sendable (_ states: Int) -> Bool,
     tell: @escaping @Sendable () -> Void = {}
@@ -29,20 +27,20 @@ public struct Checkpoints: Sendable {
   }
 }
 
-/// Why a search cannot be saved or gone on with.
+/// An error in saving or resuming a search.
 public enum CheckpointError: Error, Hashable, Sendable {
-  /// The store has not what it should have, or will not give it.
+  /// A block is missing or cannot be read.
   case store(BlockStoreError)
-  /// The store will not keep it; what was saved before is whole.
+  /// A block cannot be written. The previous checkpoint is intact.
   case unsaved(BlockStoreError)
-  /// A block is not what was written, or was written by something else.
+  /// The named block is corrupt or has an unknown format.
   case damaged(String)
-  /// What was saved is of another system, or of other properties or options; or the system takes other steps by now.
+  /// The checkpoint belongs to a different system, properties or options.
   ///
-  /// - Parameter subject: What it is of, see ``SearchOptions/subject``.
+  /// - Parameter subject: The saved ``SearchOptions/subject``.
   case other(subject: String)
-  /// Nothing is asked but temporal formulas, and the graph of all states is not saved.
+  /// Only temporal formulas are checked, and that search has no checkpoints.
   case formulas
-  /// The system is searched in compound steps, and such a search is not saved.
+  /// The search uses compound steps, and that search has no checkpoints.
   case compound
 }

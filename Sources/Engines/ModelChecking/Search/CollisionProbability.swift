@@ -1,8 +1,9 @@
-/// The probability that among so many fingerprints two are the same, as if they were drawn: at most n(n − 1) / 2^(bits + 1).
+/// Bounds the probability of a collision among n random fingerprints: n(n − 1) / 2^(bits + 1).
 ///
-/// It is computed in integers, and rounded down to two digits.
+/// The bound is computed in integers, and rounded down to two digits.
 ///
-/// - Source: the birthday bound; Stern and Dill, *Improved probabilistic verification by hash compaction* (CHARME 1995).
+/// - Source: the birthday bound; Stern and Dill, *Improved probabilistic verification by hash
+///   compaction* (CHARME 1995).
 struct CollisionProbability: CustomStringConvertible {
   let description: String
 
@@ -11,7 +12,7 @@ struct CollisionProbability: CustomStringConvertible {
       description = "0"
       return
     }
-    // value = numerator · 2^exponent · 10^−digits throughout, until the exponent is used up.
+    // Loop invariant: value = numerator · 2^exponent · 10^−digits.
     var numerator = UInt128(states) * UInt128(states - 1)
     var exponent = -(bits + 1)
     var digits = 0

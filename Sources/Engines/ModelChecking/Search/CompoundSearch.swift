@@ -1,15 +1,15 @@
 import Determinism
 import TemporalLogic
 
-/// Explores a system in compound steps, by the lengths of paths in single steps, so that every path that it gives is a
-/// shortest one.
+/// A shortest-path search over compound steps, each weighted by its number of single steps.
 ///
-/// A state waits by the length of the shortest path that was found to it; when its turn has come nothing shorter can be
-/// found any more. What no compound step leaves counts as stuck, though single steps may leave it. One worker explores, and what is kept are 128-bit fingerprints, whatever the options say.
+/// States are queued in buckets by distance. A state without compound steps counts as a deadlock in
+/// the statistics, although it may have single steps. The search always uses one worker and 128-bit
+/// fingerprints.
 ///
 /// - Source: Dial, *Algorithm 360: shortest-path forest with topological ordering* (CACM 12, 1969).
 struct CompoundSearch<System: TransitionSystem>: ~Copyable {
-  /// States that were found by paths of one length, and may have been found by shorter ones since.
+  /// The states queued at one distance. An entry is stale if a shorter path was found later.
   private struct Waiting {
     let rows: RowBlocks
     var links: [UInt64] = []
@@ -21,23 +21,23 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
   private let properties: [LetterProperty]
   private let options: SearchOptions
   private var judge: StateJudge<System>
-  /// The least length of a path to each state that was found.
+  /// The shortest known distance to each state.
   private var lengths = LookupTable<Fingerprint128, UInt32>()
-  /// What waits, by length; nil where nothing does.
+  /// The queue, indexed by distance; nil for an empty bucket.
   private var waiting: [Waiting?] = []
-  /// The links of the states whose turn has come, by number.
+  /// The parent link of each dequeued state, by state ID.
   private var links = WordLog<UInt64>()
   private var buffer: SuccessorBuffer
   private var counts: ExplorationCounts
   private var found: [UInt64?]
   private var failure: UInt64?
   private var limit: SearchLimits.Reason?
-  /// Whether a violation ended it while there was more to explore.
+  /// Whether a violation ended the search with states still unexplored.
   private var isCut = false
 
   /// - Parameters:
-  ///   - compound: The system in compound steps.
-  ///   - plain: The system in single ones.
+  ///   - compound: The reduced system, which is searched.
+  ///   - plain: The original system, on which paths are replayed.
   init(
     _ compound: System, of plain: System, _ properties: [LetterProperty], _ options: SearchOptions
   ) {
@@ -54,7 +54,7 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
 
   // MARK: The search
 
-  /// Explores until nothing is left, or something ends it.
+  /// Explores until the queue is empty, or a limit or violation ends the search.
   mutating func run() throws(ExplorationError) -> Exploration {
     begin()
     var length = 0
@@ -87,7 +87,7 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
     for index in 0..<buffer.count { find(index, length: 0) }
   }
 
-  /// Takes notice of a state that a step leads to.
+  /// Queues a successor from the buffer, unless an equally short path to it is known.
   private mutating func find(_ index: Int, length: Int) {
     let key = buffer.withRow(index) { system.fingerprint128(of: $0) }
     if let known = lengths[key], known <= length { return }
@@ -96,13 +96,13 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
     if waiting[length] == nil {
       waiting[length] = Waiting(rows: RowBlocks(width: system.width))
     }
-    let link = unsafe buffer.links[index]  // As many as steps were told.
+    let link = unsafe buffer.links[index]  // The index is below `buffer.count`.
     buffer.withRow(index) { waiting[length]?.rows.append($0) }
     waiting[length]?.links.append(link)
     waiting[length]?.actions.append(UInt32(buffer.action(index)))
   }
 
-  /// Numbers and checks the states that no shorter path leads to.
+  /// Assigns IDs to a bucket's states and checks their properties. Skips stale entries.
   private mutating func settle(_ states: Waiting, _ length: Int) -> RowBlocks {
     let frontier = RowBlocks(width: system.width)
     for index in 0..<states.rows.count {
@@ -139,7 +139,7 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
         counts.actions[buffer.action(index)].taken += 1
         find(index, length: length + Int(buffer.lengths[index]))
       }
-      // One compound state can take milliseconds, so the clock is read more often than the other limits.
+      // One state can take milliseconds, so check the clock more often than the other limits.
       if place & 0xFFF == 0 || place & 0xF == 0 && options.limits.shouldStop() {
         if isBeyondLimits { return }
         frontier.release(before: place)
@@ -148,7 +148,7 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
     _ = isBeyondLimits
   }
 
-  // MARK: The end
+  // MARK: Termination and results
 
   private var isOver: Bool {
     guard options.stopsAtViolation else { return false }

@@ -1,17 +1,16 @@
 import Determinism
 import TemporalLogic
 
-/// Explores a system depth first, by one worker: what waits is one path and the steps that leave it.
+/// A sequential depth-first search. Its stack holds one path and the successors along that path.
 ///
-/// Paths are those on which something was found first, and not the shortest. Given a bound on depth, states are found
-/// again where they are found by a shorter path, so that everything within the bound is found; with bounds that grow by
-/// one, the first path is a shortest one.
+/// Reported paths need not be shortest. With a depth limit, a state is expanded again when a
+/// shorter path reaches it, so every state within the limit is found.
 ///
-/// - Source: Tarjan, *Depth-first search and linear graph algorithms* (1972); Korf, *Depth-first iterative-deepening*
-///   (AI 27, 1985).
+/// - Source: Tarjan, *Depth-first search and linear graph algorithms* (1972); Korf, *Depth-first
+///   iterative-deepening* (AI 27, 1985).
 struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
   private struct Frame {
-    /// The first of the steps that leave the state, and the next one to take, by their places in ``buffer``.
+    /// The index in `buffer` of the state's first successor.
     var first: Int
     var next: Int
   }
@@ -20,12 +19,12 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
   private let properties: [LetterProperty]
   private let options: SearchOptions
   private var judge: StateJudge<System>
-  /// The least depth of each state that was found, by its fingerprint.
+  /// The smallest known depth of each visited state, by fingerprint.
   private var depths = LookupTable<Fingerprint128, Int>()
   /// The deadlocks: states without a next step.
   private var stuck = LookupTable<Fingerprint128, Bool>()
   private var frames: [Frame] = []
-  /// The steps of the states of the path.
+  /// The successors of all states on the current path.
   private var buffer: SuccessorBuffer
   private var counts: ExplorationCounts
   private var choices: [Choices?]
@@ -33,7 +32,7 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
   private var failure: Choices?
   private(set) var limit: SearchLimits.Reason?
 
-  /// How a state was come to.
+  /// A path, as the index of its initial state and the successor index of each step.
   private struct Choices {
     var start: Int
     var ordinals: [Int]
@@ -49,7 +48,7 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
 
   // MARK: The search
 
-  /// Explores until nothing is left, or something ends it.
+  /// Explores until the stack is empty, or a limit or violation ends the search.
   mutating func run() throws(ExplorationError) -> Exploration {
     system.appendInitialStates(to: &buffer)
     if buffer.hasFailed { failure = Choices(start: 0, ordinals: []) }
@@ -79,7 +78,7 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
     counts.initial = seen.count
   }
 
-  /// Takes a step that was told.
+  /// Checks a successor from the buffer, and expands it if necessary.
   private mutating func follow(_ index: Int) {
     let depth = frames.count
     counts.generated += 1
@@ -104,7 +103,7 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
     expand(row, key)
   }
 
-  /// Follows the steps of a state next.
+  /// Pushes a state's successors onto the stack, or records a deadlock.
   private mutating func expand(_ row: [UInt32], _ key: Fingerprint128) {
     let first = buffer.count
     buffer.begin(0)
@@ -121,7 +120,7 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
 
   private mutating func isWithin(_ row: [UInt32]) -> Bool {
     if !system.hasConstraint { return true }
-    // The state before it is the one that the frame's state was told as.
+    // The parent is the successor that the previous frame visited last.
     let parent = frames.count < 2 ? [] : buffer.row(frames[frames.count - 2].next - 1)
     return system.isWithin(row.span, from: parent.span)
   }
@@ -135,7 +134,7 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
     return system.fingerprint128(of: row.span)
   }
 
-  /// The choices that lead to the step that was followed last.
+  /// Returns the path to the state visited last.
   private func path() -> Choices {
     Choices(
       start: frames[0].next - 1, ordinals: frames.dropFirst().map { $0.next - 1 - $0.first })
@@ -147,7 +146,7 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
     }
   }
 
-  // MARK: The end
+  // MARK: Termination and results
 
   private var isOver: Bool {
     guard options.stopsAtViolation else { return false }

@@ -1,60 +1,59 @@
-/// What one worker leaves to another to look up, in order, and what the other finds to be new.
+/// Keys that one worker passes to another for lookup in the visited table, and the answers.
 ///
-/// The one writes keys and steps before the other reads them, and reads what is new after the other has written it, so
-/// that no two threads write to the same lines of memory.
+/// The producer writes the keys. In the next phase, the consumer marks those that are new. So no
+/// two threads write to the same cache line.
 @safe
 struct LookupList<Key: BitwiseCopyable> {
-  /// How many look-ups there are.
   private(set) var count = 0
   private var capacity = 32
-  /// `capacity` keys, and which steps told them.
+  /// Has `capacity` entries, as does `steps`.
   private var keys: UnsafeMutablePointer<Key>
   private var steps: UnsafeMutablePointer<Int32>
-  /// A bit for each step of who left the look-ups: whether it found a state.
+  /// One bit per step in the producer's buffer, set if the step reaches a new state.
   private var news: UnsafeMutablePointer<UInt64>
-  /// How many words these bits take, and how many there is room for.
+  /// The used and allocated sizes of the bit set, in words.
   private var (newsWords, newsCapacity) = (0, 0)
 
   init() {
-    // Freed in `free` or when there is no room; all types are trivial.
+    // Freed in `free` or on growth. The element types are trivial.
     unsafe (keys, steps) = (.allocate(capacity: capacity), .allocate(capacity: capacity))
     unsafe news = .allocate(capacity: 0)
   }
 
-  /// Gives its memory back; to be called last.
+  /// Frees the memory. The list must not be used afterwards.
   func free() {
-    // Nobody else has it.
+    // The list owns these allocations.
     unsafe keys.deallocate()
     unsafe steps.deallocate()
     unsafe news.deallocate()
   }
 
-  // MARK: Leaving look-ups
+  // MARK: Requests
 
   mutating func clear() { count = 0 }
 
-  /// Adds a look-up once, or not at all: without a branch.
+  /// Appends a lookup if `times` is 1, and nothing if it is 0. This saves the caller a branch.
   @inline(__always)
   mutating func append(_ key: Key, step: Int32, times: Int = 1) {
     if count == capacity { grow() }
-    // There is room for one more.
+    // `count` is now below `capacity`.
     unsafe keys[count] = key
     unsafe steps[count] = step
     count &+= times
   }
 
-  /// The key of a look-up, and the step that told it.
+  /// The key of a lookup, and the index of the step that produced it.
   @inline(__always)
   subscript(index: Int) -> (key: Key, step: Int32) {
     assert(index < count)
-    // Whoever asks counts them.
+    // Callers pass an index below `count`.
     return unsafe (keys[index], steps[index])
   }
 
   @inline(__always)
   func key(_ index: Int) -> Key {
     assert(index < count)
-    // As above.
+    // Callers pass an index below `count`.
     return unsafe keys[index]
   }
 
@@ -63,7 +62,7 @@ struct LookupList<Key: BitwiseCopyable> {
     let larger = 2 * capacity
     let newKeys = UnsafeMutablePointer<Key>.allocate(capacity: larger)
     let newSteps = UnsafeMutablePointer<Int32>.allocate(capacity: larger)
-    // The old blocks are moved and freed.
+    // The new allocations are larger. The old ones are freed after the copy.
     unsafe newKeys.update(from: keys, count: count)
     unsafe newSteps.update(from: steps, count: count)
     unsafe keys.deallocate()
@@ -71,35 +70,33 @@ struct LookupList<Key: BitwiseCopyable> {
     unsafe (keys, steps, capacity) = (newKeys, newSteps, larger)
   }
 
-  // MARK: Finding states
+  // MARK: Answers
 
-  /// Takes none of so many steps for new.
+  /// Resizes the bit set to `steps` bits, and clears it.
   mutating func forgetNews(steps: Int) {
     newsWords = (steps + 63) / 64
     if newsWords > newsCapacity {
       newsCapacity = 2 * newsWords
-      // The old bits are not wanted any more.
+      // The list owns the old allocation, and replaces the pointer immediately.
       unsafe news.deallocate()
       unsafe news = .allocate(capacity: newsCapacity)
     }
-    // There is room for them, as was seen to.
+    // The capacity was ensured above.
     for word in 0..<newsWords { unsafe news[word] = 0 }
   }
 
-  /// Notes that a step found a state.
+  /// Records that a step reaches a new state.
   @inline(__always)
   func setNew(_ step: Int) {
     assert(step < 64 * newsWords)
-    // The step is one of those that there were when the bits were cleared.
+    // The bit set was sized for every step in the producer's buffer.
     unsafe news[step >> 6] |= 1 << UInt64(truncatingIfNeeded: step & 63)
   }
 
-  /// Which of 64 steps found a state.
-  ///
-  /// - Parameter word: The first step, divided by 64.
+  /// Returns one word of the bit set of steps that reach new states.
   @inline(__always)
   func newSteps(_ word: Int) -> UInt64 {
-    // Where nothing was looked up, nothing is new.
+    // The index is checked. Words beyond the end count as 0.
     word < newsWords ? unsafe news[word] : 0
   }
 }

@@ -1,30 +1,29 @@
 public import Determinism
 import TemporalLogic
 
-/// Walks at random, where there is too much to explore: it can find what is wrong, and never that nothing is.
+/// Random walks, for state spaces too large to explore. They can find violations, but cannot prove
+/// their absence.
 public struct RandomWalks: Sendable {
-  /// Decides every choice.
   public var seed: Seed
-  /// How many walks there are.
+  /// The number of walks.
   public var walks: Int
-  /// How many steps a walk has at most.
+  /// The maximum number of steps in a walk.
   public var steps: Int
-  /// How many steps are looked at in all, taken or not; the walk in which there are so many is the last one.
+  /// The budget of successors generated over all walks. The walk that exceeds it is the last.
   var looks = Int.max
 
-  /// Walks at random.
   public init(seed: Seed, walks: Int, steps: Int) {
     (self.seed, self.walks, self.steps) = (seed, walks, steps)
   }
 
-  /// Walks until everything is decided, or all walks are done, or something is wrong.
+  /// Walks until all properties are decided, all walks are done, or a violation is found.
   func run<System: TransitionSystem>(
     on system: System, _ properties: [LetterProperty], _ options: SearchOptions
   ) throws(ExplorationError) -> Exploration {
     try search(system, properties, options).result()
   }
 
-  /// The walks that came to an end, as nothing could happen any more.
+  /// Returns the walks that ended in a state without successors.
   func ends<System: TransitionSystem>(
     on system: System, _ options: SearchOptions
   ) throws(ExplorationError) -> [StatePath] {
@@ -46,7 +45,7 @@ public struct RandomWalks: Sendable {
   }
 }
 
-/// What walks have found so far.
+/// Runs random walks and accumulates their results.
 private struct WalkSearch<System: TransitionSystem>: ~Copyable {
   private var system: System
   private let properties: [LetterProperty]
@@ -54,12 +53,12 @@ private struct WalkSearch<System: TransitionSystem>: ~Copyable {
   private var judge: StateJudge<System>
   private var buffer: SuccessorBuffer
   private var counts: ExplorationCounts
-  /// What was decided, by the start and the ordinals of a walk.
+  /// For each decided property, its path: the initial state's index, then successor indices.
   private var found: [[Int]?]
   private var ends: [[Int]] = []
   private var failure: [Int]?
   private var limit: SearchLimits.Reason?
-  /// How many steps were looked at.
+  /// The number of successors generated, whether taken or not.
   private(set) var looks = 0
 
   init(_ system: System, _ properties: [LetterProperty], _ options: SearchOptions) {
@@ -110,7 +109,7 @@ private struct WalkSearch<System: TransitionSystem>: ~Copyable {
     }
   }
 
-  /// Notes a limit that ends all walks. Walks keep no states, so every visit counts as one.
+  /// Checks the limits, and sets `limit`. Walks store no states, so each visit counts as a state.
   mutating func isBeyondLimits() -> Bool {
     if counts.generated >= options.limits.states {
       limit = .states
@@ -122,7 +121,7 @@ private struct WalkSearch<System: TransitionSystem>: ~Copyable {
     return limit != nil && limit != .depth
   }
 
-  /// Whether nothing is left to find.
+  /// Whether all properties are decided, or a violation ends the search.
   var isOver: Bool {
     if judge.open == 0, !properties.isEmpty { return true }
     guard options.stopsAtViolation else { return false }

@@ -1,12 +1,12 @@
-/// The keys that one worker looked up last, as far as no other one took their places: most steps lead to states that were
-/// found shortly before, and need not be looked up again.
+/// A direct-mapped cache of the keys that one worker looked up recently.
 ///
-/// It fits into the cache that a processor has for itself, while the table of all states does not.
+/// Most steps lead to recently found states. Unlike the visited table, this cache fits in a core's
+/// private CPU cache.
 @safe
 struct RecentKeys<Key: StateKey> {
   private static var slots: Int { 1 << 14 }
 
-  /// A key for each of the lowest bits that a key's word can have.
+  /// Indexed by the low bits of the key.
   private let keys: UnsafeMutablePointer<Key>
 
   init() {
@@ -15,18 +15,18 @@ struct RecentKeys<Key: StateKey> {
     unsafe keys.initialize(repeating: .unused, count: Self.slots)
   }
 
-  /// Gives its memory back; to be called last.
+  /// Frees the memory. The cache must not be used afterwards.
   func free() {
-    // Nobody else has it.
+    // The cache owns this allocation.
     unsafe keys.deallocate()
   }
 
-  /// Notes a key that is looked up unless it is known; the key is not ``StateKey/unused``.
+  /// Inserts a key, which must not be ``StateKey/unused``.
   ///
-  /// - Returns: Whether it is known, as it was noted before.
+  /// - Returns: Whether the key was already cached.
   @inline(__always)
   func note(_ key: Key) -> Bool {
-    // The place is below the number of slots.
+    // The mask keeps the index below `slots`.
     let slot = unsafe keys + Int(truncatingIfNeeded: key.word) & (Self.slots - 1)
     let isKnown = unsafe slot.pointee == key
     unsafe slot.pointee = key

@@ -1,29 +1,25 @@
-/// How far a search goes before it says that it does not know.
+/// Resource limits. A search that reaches a limit is inconclusive about undecided properties.
 public struct SearchLimits: Sendable {
-  /// What ended a search that had more to explore.
+  /// The limit that ended a search.
   public enum Reason: String, Sendable {
-    /// As many states were found as allowed.
     case states
-    /// The search took as much memory as allowed.
     case memory
-    /// It was asked to stop.
+    /// ``SearchLimits/shouldStop`` returned true.
     case time
-    /// As many steps from an initial state were looked at as allowed.
     case depth
   }
 
-  /// The most distinct states; a search may find some thousands more before it looks.
+  /// The maximum number of distinct states. A search may overshoot by a few thousand.
   public var states: Int
-  /// The most bytes of memory of tables, links and waiting states, and of what the system remembers beside them.
+  /// The memory limit for the search's data and the system's own tables.
   public var bytes: Int
-  /// The most states of a path, counted as TLC does: an initial state has depth 1.
+  /// The maximum depth, counted as in TLC: an initial state has depth 1.
   public var depth: Int
-  /// Asked now and then whether to stop; what it says may depend on the clock, and then so does where the search ends.
+  /// Polled periodically. If it reads the clock, the point of stopping is not deterministic.
   public var shouldStop: @Sendable () -> Bool
-  /// Called now and then with how many distinct states were found so far, for whoever watches.
+  /// Called periodically with the number of distinct states found so far.
   public var tell: @Sendable (_ distinct: Int) -> Void = { _ in }
 
-  /// Limits.
   public init(
     states: Int = .max, bytes: Int = .max, depth: Int = .max,
     shouldStop: @escaping @Sendable () -> Bool = { false }

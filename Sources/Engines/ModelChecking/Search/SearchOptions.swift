@@ -1,41 +1,39 @@
 public import Determinism
 
-/// How a search goes about it. Whatever is chosen, the same choice gives the same answer, with any number of workers.
+/// The options of a search. The number of workers never affects the result.
 public struct SearchOptions: Sendable {
-  /// How states are distinguished.
+  /// The method of recognising visited states.
   public enum Identity: Sendable {
-    /// By fingerprints; ``Exploration/collisionProbability`` says how sure that is.
+    /// Compares fingerprints. ``Exploration/collisionProbability`` gives the risk of a missed
+    /// state.
     case fingerprint64, fingerprint128
-    /// By all of their words, which are kept.
+    /// Stores and compares full states.
     case exact
   }
 
-  /// How states are distinguished.
   public var identity = Identity.fingerprint64
-  /// Where to stop.
   public var limits = SearchLimits()
-  /// Whether the search ends with the first depth at which something is wrong; if not, it goes on for the other
-  /// properties and for the counts.
+  /// Whether the search ends at the first depth with a violation. Otherwise it continues, to decide
+  /// the other properties and count all states.
   public var stopsAtViolation = true
   /// Whether a deadlock is a violation.
   public var refusesDeadlock = true
-  /// Whether symmetric states are explored once, if the system has any.
+  /// Whether to use symmetry reduction, if the system supports it.
   public var usesSymmetry = true
-  /// Whether steps are left out that lead nowhere else, if the system says which actions do not depend on each other.
+  /// Whether to use partial-order reduction, if the system supports it.
   public var usesPartialOrderReduction = false
-  /// What is searched, in words that tell it from all else; a search that was saved goes on with the same only.
+  /// A unique description of the model. A checkpoint can be resumed only with the same subject.
   public var subject = ""
-  /// Where the search is saved, if it is to be; breadth first only.
+  /// Enables checkpoints. Breadth-first search only.
   public var checkpoints: Checkpoints?
-  /// Where to put what memory has no room for; nil to end there. Breadth first only.
+  /// Enables spilling to disk at the memory limit. Breadth-first search only.
   public var spill: Spill?
-  /// Who does it.
   public var workers: any WorkerPool = SingleWorker()
 
-  /// How many states are expanded at least between two looks at the limits, and how many before what they lead to is
-  /// looked up where one worker does both; four times that are worth the others' while.
+  /// `round` is the minimum number of states expanded between two checks of the limits. `batch` is
+  /// the number that a lone worker expands at once. Fewer than four batches are not parallelised.
   var (round, batch) = (4_096, 64)
 
-  /// The usual: 64-bit fingerprints, one worker, no limit, to the first violation.
+  /// Creates the defaults: 64-bit fingerprints, one worker, no limits, stop at the first violation.
   public init() {}
 }

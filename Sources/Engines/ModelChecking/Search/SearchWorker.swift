@@ -1,49 +1,42 @@
-/// What one worker of a ``BreadthFirstSearch`` does: expands a part of the round's states, and then looks up what all
-/// workers found, as far as it falls into its segments.
+/// One worker of a ``BreadthFirstSearch``. It expands a part of the frontier, then looks up all
+/// workers' successors that fall into its segments of the visited table.
 ///
-/// In each phase only one thread has a worker, and it reads of the others what they left in the phase before.
+/// In each phase one thread owns the worker, and reads only the others' output of earlier phases.
 @safe
 final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unchecked Sendable {
-  // Unchecked, as the phases say who may read and write what.
+  // Sendable is unchecked because the phases keep readers and writers apart.
   var system: System
   var buffer: SuccessorBuffer
-  /// What each worker is to look up; last, what is out of the constraint, or not yet known to be looked up at all.
+  /// One lookup list per worker. An extra last list holds the successors that violate the state
+  /// constraint or await partial-order reduction.
   let lists: UnsafeMutablePointer<LookupList<Visited.Key>>
-  /// What need not be looked up again.
   let recent = RecentKeys<Visited.Key>()
-  /// How many workers there are, and which of them this one is.
+  /// The number of workers, and this worker's index.
   let (workers, number): (Int, Int)
-  /// The canonical rows, where there is symmetry, and for how many there is room.
+  /// The canonical form of each successor under symmetry reduction. Holds `capacity` rows.
   var canonical: UnsafeMutablePointer<UInt32>
   var capacity = 0
   var isSymmetric: Bool
   let isConstrained: Bool
   var judge: LetterJudge
-  /// What was found first of each property, and of what has no property.
+  /// The first counterexample or witness found for each property.
   var found: [Discovery?]
   var deadlock: UInt64?
   var failure: UInt64?
   var deadlocks = 0
   var taken: [Int]
   var distinct: [Int]
-  /// What leaves steps out.
   var reduction: Reduction<Visited>?
-  /// How many steps were told of the states that were expanded last, and not left out.
+  /// The number of successors in the latest expansion, after reduction.
   var generated = 0
 
-  /// A state that decides a property.
+  /// A state that violates an invariant or witnesses a reachability property.
   struct Discovery {
-    /// How it was come to.
+    /// The state's parent link.
     var link: UInt64
     var row: [UInt32]
   }
 
-  /// - Parameters:
-  ///   - system: What is explored.
-  ///   - judge: What is asked of states and steps.
-  ///   - properties: How many properties that checks.
-  ///   - number: Which worker this is.
-  ///   - workers: How many there are.
   init(_ system: System, _ judge: LetterJudge, properties: Int, number: Int, of workers: Int) {
     (self.system, self.judge, self.number, self.workers) = (system, judge, number, workers)
     buffer = SuccessorBuffer(width: system.width)
@@ -54,31 +47,27 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
     // Freed in `deinit`.
     unsafe lists = .allocate(capacity: workers + 1)
     for list in 0...workers { unsafe (lists + list).initialize(to: LookupList()) }
-    // Empty until `makeRoom`; freed there or in `deinit`.
+    // Freed in `growCanonicalRows` or `deinit`.
     unsafe canonical = .allocate(capacity: 0)
   }
 
   deinit {
-    // As many as were made; the type is trivial.
+    // The worker owns these allocations, and `lists` has `workers + 1` entries.
     for list in 0...workers { unsafe lists[list].free() }
     unsafe lists.deallocate()
     recent.free()
     unsafe canonical.deallocate()
   }
 
-  /// Counts no action as taken.
   func forgetActions() {
     for action in taken.indices { (taken[action], distinct[action]) = (0, 0) }
   }
 
   // MARK: Expanding
 
-  /// Tells the steps of some states of the frontier into the buffer, and takes their keys.
+  /// Generates the successors of a range of the frontier, and queues their lookups.
   ///
-  /// - Parameters:
-  ///   - range: Which states, by their places in the frontier.
-  ///   - frontier: The states of this depth.
-  ///   - number: The number of the frontier's first state.
+  /// - Parameter number: The ID of the frontier's first state.
   func expand(_ range: Range<Int>, of frontier: RowBlocks, from number: UInt64) {
     clear()
     for place in range {
@@ -93,7 +82,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
     }
   }
 
-  /// Tells the initial states into the buffer.
+  /// Generates the initial states, and queues their lookups.
   func begin() {
     clear()
     buffer.begin(Link.root)
@@ -106,7 +95,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   private func clear() {
     buffer.clear()
     generated = 0
-    // As many as were made.
+    // `lists` has `workers + 1` entries.
     for list in 0...workers { unsafe lists[list].clear() }
   }
 
@@ -119,7 +108,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
     if failure == nil { failure = number }
   }
 
-  /// Takes the keys of the steps of one state, and asks of each step what is to be asked of steps.
+  /// Queues the lookups for one state's successors, and checks the step properties.
   @inline(__always)
   func finish(from first: Int, parent: Span<UInt32>) {
     precondition(buffer.count - first < 1 << Link.ordinalBits, "a state has too many steps")
@@ -127,38 +116,38 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
     if isSymmetric && buffer.count > capacity { makeRoom(buffer.count) }
     if judge.open & judge.ofSteps != 0 { judgeSteps(from: first) }
     generated &+= buffer.count - first
-    // Reduction has to know of all steps where they lead.
+    // Partial-order reduction needs every successor, even one seen recently.
     let skipsKnown = Visited.keyWords > 0 && reduction == nil
     for index in first..<buffer.count {
       let key = key(index)
       let isOutside = isConstrained && !isWithin(index, parent)
       let isKnown = skipsKnown && !isOutside && recent.note(key)
-      // A step that changes nothing finds nothing. What is looked up is as likely as not, so that no branch is taken.
+      // Skip self-loops and recent states. Use arithmetic, since a branch would be unpredictable.
       let times = (buffer.isRow(index, parent) ? 0 : 1) & (isKnown ? 0 : 1)
-      // There is a list for each worker, and one more.
+      // `lists` has `workers + 1` entries.
       unsafe lists[isOutside || reduction != nil ? workers : Self.owner(of: key, workers)].append(
         key, step: Int32(truncatingIfNeeded: index), times: times)
     }
     if let reduction { reduce(from: first, reduction) }
   }
 
-  /// Which worker looks up a key: each has segments of its own.
+  /// Returns the worker that owns the key's segment of the visited table.
   @inline(__always)
   static func owner(of key: Visited.Key, _ workers: Int) -> Int {
     (Segments.index(key.word) &* workers) / Segments.count
   }
 
-  /// Counts the actions of steps; that the counts are nobody else's is looked up once for all.
+  /// Counts the steps of each action. The span avoids a copy-on-write check per step.
   @inline(__always)
   private static func count(
     _ steps: Range<Int>, of buffer: borrowing SuccessorBuffer, in taken: inout [Int]
   ) {
     var taken = taken.mutableSpan
-    // The indices are those of steps that were told.
+    // The indices are below `buffer.count`.
     for index in steps { unsafe taken[Int(truncatingIfNeeded: buffer.actions[index])] &+= 1 }
   }
 
-  /// The key of the state that a step leads to.
+  /// Returns the key of a step's target state.
   @inline(__always)
   func key(_ step: Int) -> Visited.Key {
     isSymmetric
@@ -188,7 +177,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
 
   private func canonicalKey(_ index: Int) -> Visited.Key {
     let width = buffer.width
-    // Room was made for as many rows as there are steps.
+    // `canonical` was grown to hold a row for every step in the buffer.
     let target = unsafe canonical + index * width
     buffer.withRow(index) { row in
       for word in 0..<width { unsafe target[word] = row[word] }
@@ -200,21 +189,22 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
 
   // MARK: Looking up
 
-  /// Looks up what a worker left to this one; no other may ask about the same segments meanwhile.
+  /// Inserts the keys that `other` queued for this worker, and marks those that are new. No other
+  /// thread may access this worker's segments meanwhile.
   func settle(_ other: SearchWorker, _ visited: Visited) {
-    // There is a list for each worker, and this one's is nobody else's now.
+    // `lists` has an entry for each worker. In this phase, only this worker uses its entry.
     let list = unsafe other.lists + number
     unsafe list.pointee.forgetNews(steps: other.buffer.count)
     let lookups = unsafe list.pointee
     var first = 0
     while first < lookups.count {
       let end = min(first &+ 32, lookups.count)
-      // Looking at 32 keys together lets their cache misses overlap.
+      // Probing 32 keys together lets their cache misses overlap.
       var unseen: UInt64 = 0
       for index in (first..<end).reversed() {
         unseen = unseen &<< 1 | (1 ^ visited.glance(lookups.key(index)))
       }
-      // Those that may be elsewhere, likewise.
+      // Probe the next cache line for the keys that were not found.
       var others = unseen
       while others != 0 {
         let place = UInt64(truncatingIfNeeded: others.trailingZeroBitCount)
@@ -239,9 +229,10 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
     lookups.setNew(Int(step))
   }
 
-  /// Checks the states that this worker's steps found, and leaves only these steps in the buffer.
+  /// Checks the properties on new states, and removes all other successors from the buffer.
   func keepNew() {
-    // The last list is of steps out of the constraint: their states are judged, as TLC does, and not explored.
+    // The extra last list holds states outside the constraint. As in TLC, they are checked but not
+    // explored.
     let outside = unsafe lists + workers
     if isConstrained {
       unsafe outside.pointee.forgetNews(steps: buffer.count)
@@ -252,7 +243,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
     var kept = 0
     for word in 0..<(buffer.count + 63) / 64 {
       var found: UInt64 = 0
-      // There is a list for each worker.
+      // `lists` has an entry for each worker.
       for list in 0..<workers { found |= unsafe lists[list].newSteps(word) }
       var judged = isConstrained ? unsafe found | outside.pointee.newSteps(word) : found
       while judged != 0 {
@@ -261,7 +252,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
         judged ^= bit
         if judge.open != 0 { judgeState(step) }
         if found & bit == 0 { continue }
-        // The action is one of the system's, and the step was told.
+        // `step` is below `buffer.count`.
         distinct[unsafe Int(truncatingIfNeeded: buffer.actions[step])] &+= 1
         buffer.move(step, to: kept)
         kept &+= 1
@@ -273,26 +264,26 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   @inline(__always)
   func withCanonicalRow<R>(_ index: Int, _ body: (Span<UInt32>) -> R) -> R {
     if !isSymmetric { return buffer.withRow(index, body) }
-    // The row was written when its key was taken.
+    // `canonicalKey` has already written this row.
     return unsafe body(
       Span(_unsafeStart: canonical + index * buffer.width, count: buffer.width))
   }
 
-  /// Asks of a state what is to be asked of states.
+  /// Evaluates the undecided state properties on a step's target.
   private func judgeState(_ step: Int) {
     let letter = buffer.withRow(step) { system.letter(of: $0) }
     let decided = judge.decided(by: letter) & judge.open & ~judge.ofSteps
     if decided != 0 { note(decided, step) }
   }
 
-  /// Notes what a step decides, if nothing before it did.
+  /// Records a step as the counterexample or witness of each property that it is first to decide.
   func note(_ decided: UInt64, _ index: Int) {
     var bits = decided & judge.open
     while bits != 0 {
       let property = bits.trailingZeroBitCount
       bits &= bits - 1
       judge.open &= ~(1 << UInt64(property))
-      // The index is that of a step that was told.
+      // The index is below `buffer.count`.
       let link = unsafe buffer.links[index]
       let row = buffer.withRow(index) { row in row.indices.map { row[$0] } }
       found[property] = Discovery(link: link, row: row)

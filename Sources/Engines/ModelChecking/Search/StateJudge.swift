@@ -1,4 +1,4 @@
-/// Checks states one at a time, for searches by one worker.
+/// Evaluates properties on one state at a time, for sequential searches.
 struct StateJudge<System: TransitionSystem> {
   private var judge: LetterJudge
   private let hasPulses: Bool
@@ -8,14 +8,14 @@ struct StateJudge<System: TransitionSystem> {
     hasPulses = judge.ofSteps != 0
   }
 
-  /// The properties that nothing has decided yet, as bits.
+  /// The undecided properties, as a bit set.
   var open: UInt64 { judge.open }
 
-  /// The properties that a step decides first, as bits, which are then no longer open.
+  /// Returns the properties that a step is first to decide, and marks them as decided.
   ///
   /// - Parameters:
-  ///   - row: The state that it leads to.
-  ///   - pulses: What it pulses.
+  ///   - row: The step's target state.
+  ///   - pulses: The propositions true of the step itself.
   ///   - isNew: Whether the state has not been checked before.
   mutating func decided(
     by row: Span<UInt32>, pulses: UInt64, isNew: Bool, in system: inout System

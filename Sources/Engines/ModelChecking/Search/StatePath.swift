@@ -1,36 +1,34 @@
 public import TemporalLogic
 
-/// A run of a system from an initial state, step by step, which was replayed.
+/// A finite run from an initial state, obtained by replaying it on the system.
 public struct StatePath: Hashable, Sendable {
   /// A step of a path.
   public struct Step: Hashable, Sendable {
-    /// The number of the action.
+    /// The action's index.
     public let action: Int
-    /// Which of the steps of the state before it is, in the order in which the system tells them.
+    /// The step's index among the successors of its source state.
     public let ordinal: Int
-    /// The propositions that it pulses, as bits.
+    /// The propositions true of the step itself, as a bit set.
     public let pulses: UInt64
-    /// The state that it leads to.
+    /// The target state.
     public let row: [UInt32]
   }
 
-  /// Which of the initial states it begins in, in the order in which the system tells them.
+  /// The index of ``initial`` among the system's initial states.
   public let start: Int
-  /// The state that it begins in.
   public let initial: [UInt32]
-  /// Its steps; none if the initial state is all that matters.
   public private(set) var steps: [Step] = []
 
-  /// The state that it ends in.
+  /// The final state.
   public var last: [UInt32] { steps.last?.row ?? initial }
 
-  /// Replays choices on a system.
+  /// Replays a path on a system.
   ///
   /// - Parameters:
-  ///   - start: Which initial state to begin in.
-  ///   - ordinals: Which step to take in each state, in turn.
+  ///   - ordinals: The index of the successor to take in each state.
+  ///   - start: The index of the initial state.
   ///   - system: The system.
-  /// - Throws: ``ExplorationError/notRepeatable`` if the system does not tell so many steps.
+  /// - Throws: ``ExplorationError/notRepeatable`` if an index is out of range.
   public init<System: TransitionSystem>(
     replaying ordinals: [Int], from start: Int, on system: inout System
   ) throws(ExplorationError) {
@@ -42,9 +40,9 @@ public struct StatePath: Hashable, Sendable {
     for ordinal in ordinals { try take(ordinal, on: &system) }
   }
 
-  /// Takes one more step.
+  /// Extends the path to the last state's successor with index `ordinal`.
   ///
-  /// - Throws: ``ExplorationError/notRepeatable`` if the system does not tell so many in the last state.
+  /// - Throws: ``ExplorationError/notRepeatable`` if the index is out of range.
   mutating func take<System: TransitionSystem>(
     _ ordinal: Int, on system: inout System
   ) throws(ExplorationError) {
@@ -52,16 +50,17 @@ public struct StatePath: Hashable, Sendable {
     system.appendSuccessors(of: last.span, to: &buffer)
     guard ordinal < buffer.count else { throw .notRepeatable }
     let row = buffer.withRow(ordinal) { row in row.indices.map { row[$0] } }
-    // The ordinal is that of a step that was told.
+    // The guard above checked the index.
     let (action, pulses) = unsafe (Int(buffer.actions[ordinal]), buffer.pulses[ordinal])
     steps.append(Step(action: action, ordinal: ordinal, pulses: pulses, row: row))
   }
 }
 
 extension StatePath {
-  /// The path of a system that one of a compound form of it stands for.
+  /// Expands a path of the reduced system into single steps of the original system.
   ///
-  /// - Throws: ``ExplorationError/notRepeatable`` if the system has no such path, or properties could tell its end.
+  /// - Throws: ``ExplorationError/notRepeatable`` if the path does not replay, or ends with
+  ///   different propositions.
   init<System: TransitionSystem>(
     _ path: StatePath, in compound: inout System, on system: inout System
   ) throws(ExplorationError) {
@@ -72,11 +71,9 @@ extension StatePath {
     }
   }
 
-  /// Takes what steps of a compound form of the system stand for.
+  /// Appends the single steps that make up steps of the reduced system.
   ///
-  /// - Parameters:
-  ///   - steps: The steps.
-  ///   - first: The state of the compound form in which the first one is taken.
+  /// - Parameter first: The reduced system's state before `steps`.
   mutating func take<System: TransitionSystem>(
     _ steps: ArraySlice<Step>, after first: [UInt32], in compound: inout System,
     on system: inout System
@@ -92,24 +89,20 @@ extension StatePath {
   }
 }
 
-/// Why a system cannot be explored.
+/// An error that prevents a search from giving a verdict.
 public enum ExplorationError: Error, Hashable, Sendable {
-  /// It does not tell the same steps, asked again, or a row means something else.
+  /// Replaying a path gave different steps or states.
   case notRepeatable
-  /// Properties, or propositions, or demands of fairness, are more than a word has bits.
-  ///
-  /// - Parameters:
-  ///   - what: Which of them.
-  ///   - count: How many there are; 64 is the most.
+  /// There are more than 64 properties, propositions or fairness conditions; `what` names which.
   case tooMany(_ what: String, count: Int)
   /// The system reported an error in some state.
   case failed
-  /// The search cannot be saved, or gone on with.
+  /// The search cannot be saved or resumed.
   case checkpoint(CheckpointError)
-  /// The search has no place for what memory has no room for.
+  /// The search cannot spill to disk.
   case spill(SpillError)
-  /// Reduction, symmetry or a constraint was asked for where the verdict could be wrong with it.
+  /// A reduction or a state constraint could make the verdict wrong.
   case unsound(String)
-  /// A formula cannot be checked on the graph of all states, of which the first has the number 1.
+  /// A formula cannot be checked on the state graph. States in the error are numbered from 1.
   case graph(GraphError)
 }

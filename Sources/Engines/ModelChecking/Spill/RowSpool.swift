@@ -1,30 +1,30 @@
-/// Rows that wait, taken in the order in which they were added, in blocks that can be written out.
+/// A FIFO queue of states, in blocks that can be written to disk.
 ///
-/// A row can be struck out until it is taken; it is then passed over, wherever its block is.
+/// A queued row can be marked as discarded, even while it is on disk. Dequeuing then skips it.
 final class RowSpool {
   private struct Block {
-    /// The rows in memory; empty once they are written out or taken.
+    /// The rows in memory; empty once they are written to disk or dequeued.
     var words: [UInt32]
     var written: ScratchBlocks.Block?
-    /// The bits of rows that were struck out; empty if none was.
+    /// A bit set of the discarded rows; empty if there are none.
     var struck: [UInt64] = []
   }
 
   private let width: Int
   private let shift: Int
   private var blocks: [Block] = []
-  /// The block of which rows are being taken.
+  /// The block being dequeued.
   private var current: [UInt32] = []
-  /// How many rows were added, how many of them taken or passed over, and how many struck out.
+  /// The number of rows ever appended.
   private(set) var added = 0
   private var (taken, struck) = (0, 0)
   private var passed = 0
-  /// The first block that was not written out, and the blocks in memory.
+  /// The index of the first block not yet written to disk, and the number of blocks in memory.
   private var (unwritten, inMemory) = (0, 0)
 
   /// - Parameters:
-  ///   - width: How many words a row has.
-  ///   - blockBytes: The most bytes of a block, unless 4 rows take more.
+  ///   - width: The number of words in a row.
+  ///   - blockBytes: The maximum block size. A block always holds at least 4 rows.
   init(width: Int, blockBytes: Int) {
     self.width = width
     var shift = 2
@@ -32,10 +32,10 @@ final class RowSpool {
     self.shift = shift
   }
 
-  /// How many rows are to be taken.
+  /// The number of queued rows, without discarded rows.
   var count: Int { added - struck - (taken - passed) }
 
-  /// The bytes of rows in memory.
+  /// The size of the rows in memory.
   var bytes: Int { (inMemory + (current.isEmpty ? 0 : 1)) * (width << shift) * 4 }
 
   func append(_ row: Span<UInt32>) {
@@ -49,9 +49,7 @@ final class RowSpool {
     added += 1
   }
 
-  /// Strikes a row out that was not taken.
-  ///
-  /// - Parameter place: Its place among all that were added.
+  /// Marks a queued row as discarded, given its index among all rows ever appended.
   func strike(_ place: Int) {
     let (block, row) = (place >> shift, place & (1 << shift - 1))
     if blocks[block].struck.isEmpty {
@@ -61,18 +59,12 @@ final class RowSpool {
     struck += 1
   }
 
-  /// Whether a row that was not taken was struck out.
   func isStruck(_ place: Int) -> Bool {
     let (struck, row) = (blocks[place >> shift].struck, place & (1 << shift - 1))
     return !struck.isEmpty && struck[row / 64] >> UInt64(row % 64) & 1 != 0
   }
 
-  /// Takes rows from the front.
-  ///
-  /// - Parameters:
-  ///   - most: So many, or all if there are fewer.
-  ///   - rows: Where to.
-  ///   - scratch: Where the blocks are that were written out.
+  /// Moves up to `maxCount` rows from the front of the queue to `rows`.
   func take(
     _ most: Int, into rows: RowBlocks, from scratch: ScratchBlocks
   ) throws(SpillError) {
@@ -111,7 +103,7 @@ final class RowSpool {
     unwritten = block + 1
   }
 
-  /// Writes out the blocks that are full.
+  /// Moves the full blocks to disk.
   func writeOut(to scratch: ScratchBlocks) throws(SpillError) {
     while unwritten < added >> shift {
       blocks[unwritten].written = try scratch.write(blocks[unwritten].words)

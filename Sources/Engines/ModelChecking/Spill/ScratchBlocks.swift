@@ -1,8 +1,8 @@
 import Determinism
 
-/// Blocks of words that a search has written out. Each has a name of its own, and is checked when it comes back.
+/// The blocks that a search has spilled to disk. Reading a block verifies its checksum.
 final class ScratchBlocks {
-  /// One of them.
+  /// A handle to a block on disk.
   struct Block: Sendable {
     let number: Int
     let bytes: Int
@@ -13,16 +13,14 @@ final class ScratchBlocks {
 
   private let store: any ScratchStore
   private var written = 0
-  /// The bytes that are there.
+  /// The current size on disk.
   private(set) var bytes = 0
-  /// The most bytes that were there.
   private(set) var most = 0
 
   init(_ store: any ScratchStore) { self.store = store }
 
-  /// Writes words out.
   func write<Word: BitwiseCopyable>(_ words: [Word]) throws(SpillError) -> Block {
-    // Words here are integers, or pairs of them, without padding; the bytes are copied at once.
+    // `Word` is an integer or a pair of integers, without padding. The pointer does not escape.
     let bytes = unsafe words.withUnsafeBytes { unsafe Array($0) }
     let block = Block(
       number: written, bytes: bytes.count, fingerprint: Fingerprint.hash64(bytes))
@@ -35,7 +33,7 @@ final class ScratchBlocks {
     return block
   }
 
-  /// The words of a block, of the type with which they were written.
+  /// Reads a block. `Word` must be the type that the block was written with.
   func read<Word: BitwiseCopyable>(
     _ block: Block, as type: Word.Type = Word.self
   ) throws(SpillError) -> [Word] {
@@ -45,7 +43,7 @@ final class ScratchBlocks {
       throw .damaged(block.name)
     }
     let count = bytes.count / MemoryLayout<Word>.stride
-    // These are the bytes of so many words, as `write` took them from an array; every pattern of bits is a word.
+    // The bytes are exactly `count` words, and every bit pattern is a valid `Word`.
     return unsafe [Word](unsafeUninitializedCapacity: count) { buffer, initialised in
       unsafe bytes.withUnsafeBytes {
         unsafe UnsafeMutableRawBufferPointer(buffer).copyMemory(from: $0)
@@ -54,7 +52,6 @@ final class ScratchBlocks {
     }
   }
 
-  /// Forgets a block.
   func remove(_ block: Block) throws(SpillError) {
     do throws(BlockStoreError) { try store.remove(block.name) } catch { throw .store(error) }
     bytes -= block.bytes

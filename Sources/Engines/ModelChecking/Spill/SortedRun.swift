@@ -1,6 +1,6 @@
-/// Keys on disk, in ascending order, each once.
+/// A sorted set of keys on disk.
 ///
-/// In memory there is only the first key of each block, so that a look-up of few keys reads few blocks.
+/// The first key of each block stays in memory, so a lookup reads only the blocks it needs.
 struct SortedRun<Key: BitwiseCopyable & Comparable & Sendable> {
   private struct Part {
     let first: Key
@@ -8,18 +8,12 @@ struct SortedRun<Key: BitwiseCopyable & Comparable & Sendable> {
   }
 
   private var parts: [Part] = []
-  /// How many keys there are.
   private(set) var count = 0
 
-  /// The bytes that it takes in memory.
+  /// The size of the in-memory index.
   var bytes: Int { parts.capacity * MemoryLayout<Part>.stride }
 
-  /// Looks keys up.
-  ///
-  /// - Parameters:
-  ///   - keys: The keys, in ascending order.
-  ///   - scratch: Where the run is.
-  ///   - tell: Told the place of each key that is in the run, in their order.
+  /// Calls `onMatch` with the index of each given key that is on disk. `keys` must be sorted.
   func lookUp(
     _ keys: [Key], in scratch: ScratchBlocks, _ tell: (_ place: Int) -> Void
   ) throws(SpillError) {
@@ -42,12 +36,9 @@ struct SortedRun<Key: BitwiseCopyable & Comparable & Sendable> {
     }
   }
 
-  /// Adds keys; some may be there already. The run is written anew, block by block.
+  /// Merges sorted, distinct keys into the set, and rewrites all its blocks.
   ///
-  /// - Parameters:
-  ///   - keys: The keys, in ascending order, each once.
-  ///   - blockKeys: How many keys a block has, but for the last one.
-  ///   - scratch: Where the run is.
+  /// - Parameter blockKeys: The number of keys in a full block.
   mutating func merge(
     _ keys: [Key], blockKeys: Int, in scratch: ScratchBlocks
   ) throws(SpillError) {

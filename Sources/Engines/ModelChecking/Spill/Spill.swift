@@ -1,16 +1,14 @@
 public import Determinism
 
-/// Where a breadth-first search puts what memory has no room for, instead of ending.
+/// Lets a breadth-first search continue on disk when it reaches ``SearchLimits/bytes``.
 ///
-/// The most bytes of ``SearchLimits`` then say when something is written out. What is found out is the same, to the last
-/// count. Systems that remember what they found, beside their states, keep that in memory.
+/// Verdicts, paths and state counts are unchanged. The system's own tables stay in memory.
 public struct Spill: Sendable {
-  /// Where to; nothing else may be kept there while the search works.
+  /// The store for spilled data. The search needs exclusive use of it.
   public let store: any ScratchStore
-  /// Called between rounds with how many bytes are there.
+  /// Called between rounds with the number of bytes on disk.
   public let tell: @Sendable (_ bytes: Int) -> Void
 
-  /// Puts what there is no room for into a store.
   public init(
     _ store: any ScratchStore, tell: @escaping @Sendable (_ bytes: Int) -> Void = { _ in }
   ) {
@@ -18,12 +16,12 @@ public struct Spill: Sendable {
   }
 }
 
-/// Why a search cannot put on disk what memory has no room for.
+/// An error in spilling a search to disk.
 public enum SpillError: Error, Hashable, Sendable {
-  /// The store has not what it should have, or will not take or give it.
+  /// A block cannot be read, written or removed.
   case store(BlockStoreError)
-  /// A block is not what was written.
+  /// The named block is corrupt.
   case damaged(String)
-  /// Searches with this option keep all in memory.
+  /// Another search option rules out spilling. The string gives the reason.
   case unavailable(String)
 }

@@ -1,16 +1,15 @@
 import Determinism
 
-/// What a search that spills keeps besides its table: states on disk, and states of which it is not known yet whether
-/// they are among those.
+/// The disk-backed queues and visited keys of a breadth-first search.
 ///
-/// The table in memory has all states that were found since it was last emptied. What is not in it may be on disk, and is
-/// a candidate until a look-up of all candidates together, in the order of their keys, has told.
+/// The in-memory table holds only the states found since it was last emptied. Any other state is a
+/// candidate until a batched lookup shows whether it is on disk (delayed duplicate detection).
 final class SpilledSearch<Key: StateKey> {
-  /// A state that was found, and may be on disk.
+  /// A state that is either new or a duplicate of a state on disk.
   struct Candidate: BitwiseCopyable, Sendable {
     var key: Key
     var link: UInt64
-    /// The action of the step that found it.
+    /// The action of the step that reached the state.
     var action: UInt32
   }
 
@@ -18,16 +17,16 @@ final class SpilledSearch<Key: StateKey> {
   private let tellBytes: @Sendable (Int) -> Void
   private let width: Int
   private let blockBytes: Int
-  /// The states of this depth that are still to be expanded, and those of the next one, with the candidates last.
+  /// The unexpanded states of the current depth.
   private(set) var frontier: RowSpool
   private(set) var next: RowSpool
-  /// The states on disk, by segment.
+  /// The visited keys on disk, by segment.
   private(set) var runs: [SortedRun<Key>]
-  /// Whether states are on disk.
+  /// Whether any visited keys are on disk.
   private(set) var hasRuns = false
   private(set) var candidates: WordLog<Candidate>
 
-  /// - Parameter limit: The most bytes of memory, of which a block takes little.
+  /// - Parameter limit: The memory limit in bytes, which determines the block size.
   init(_ spill: Spill, width: Int, limit: Int) {
     scratch = ScratchBlocks(spill.store)
     tellBytes = spill.tell
@@ -39,32 +38,31 @@ final class SpilledSearch<Key: StateKey> {
     candidates = WordLog(blockBytes: blockBytes)
   }
 
-  /// An empty log of links.
+  /// A new, empty log for parent links, with this search's block size.
   var links: WordLog<UInt64> { WordLog(blockBytes: blockBytes) }
 
-  /// The bytes of memory of waiting rows.
+  /// The memory used by queued states.
   var rowBytes: Int { frontier.bytes + next.bytes }
-  /// The bytes of memory of what belongs to the table.
+  /// The memory used by the candidates and by the indices of the keys on disk.
   var tableBytes: Int { candidates.bytes + runs.reduce(0) { $0 + $1.bytes } }
 
-  /// Tells how much is on disk.
   func tell() { tellBytes(scratch.bytes) }
 
-  /// What was found is what is to be expanded.
+  /// Makes the next depth's states the frontier.
   func descend() {
     frontier = next
     next = RowSpool(width: width, blockBytes: blockBytes)
   }
 
-  /// Adds a state that is in the table, and may be on disk.
+  /// Queues a state that may be a duplicate of a state on disk.
   func append(_ candidate: Candidate, _ row: Span<UInt32>) {
     next.append(row)
     candidates.append(candidate)
   }
 
-  /// Finds out which of the candidates are on disk, and strikes those out.
+  /// Looks up all candidates on disk, and discards the duplicates from the queue.
   ///
-  /// - Parameter tell: Told of each candidate in turn whether it is new.
+  /// - Parameter tell: Called for each candidate, in order.
   func settle(_ tell: (Candidate, _ isNew: Bool) -> Void) throws(SpillError) {
     let base = next.added - candidates.count
     let (order, ends) = placesBySegment
@@ -83,7 +81,7 @@ final class SpilledSearch<Key: StateKey> {
     candidates = WordLog(blockBytes: blockBytes)
   }
 
-  /// The places of the candidates, those of the first segment first, and where each segment ends.
+  /// The candidates' indices sorted by segment, and the end offset of each segment.
   private var placesBySegment: (order: [UInt32], ends: [Int]) {
     var ends = [Int](repeating: 0, count: Segments.count)
     for place in 0..<candidates.count { ends[Segments.index(candidates[place].key.word)] += 1 }
@@ -98,7 +96,7 @@ final class SpilledSearch<Key: StateKey> {
     return (order, ends)
   }
 
-  /// Puts the keys of a segment on disk.
+  /// Merges a segment's keys into those on disk.
   func store(_ keys: consuming [Key], of segment: Int) throws(SpillError) {
     if keys.isEmpty { return }
     keys.sort()
@@ -107,7 +105,7 @@ final class SpilledSearch<Key: StateKey> {
     hasRuns = true
   }
 
-  /// Writes out rows that wait.
+  /// Moves the full blocks of both queues to disk.
   func writeOutRows() throws(SpillError) {
     try frontier.writeOut(to: scratch)
     try next.writeOut(to: scratch)

@@ -1,27 +1,26 @@
-/// The fingerprints of states that were visited, without locks: the table is cut into 64 segments by the upper bits,
-/// and in each phase of a search a segment belongs to one worker.
+/// A hash set of the fingerprints of visited states. The top bits select one of 64 segments. Each
+/// segment belongs to one worker, so the table needs no locks.
 ///
-/// Open addressing by lines of 64 bytes, so that most look-ups cost one miss of the cache and no branch: a fingerprint
-/// stands in the line that its bits choose, or in the next one that had room. At most three quarters of the slots are
-/// used. A segment grows by two fifths at a time, when its worker needs room, so that a fingerprint of 8 bytes takes
-/// between 10.7 and 14.9, and never more than a 64th of the table is there twice.
+/// It uses linear probing over 64-byte cache lines, so most lookups cost one cache miss. The load
+/// is at most 3/4, and a segment grows by 2/5 at a time. So an 8-byte fingerprint takes 10.7 to
+/// 14.9 bytes, and growth copies only one segment.
 ///
-/// The upper bits choose the line too, in a way that keeps the order of fingerprints: no division, and any capacity.
+/// The next bits select the line by multiplication, which allows any capacity without a division.
 @safe
 @usableFromInline
 final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable {
-  // Unchecked, as whoever uses it keeps to its segments.
+  // Sendable is unchecked because each worker writes only to its own segments.
   @usableFromInline let segments: UnsafeMutablePointer<Segment>
 
-  /// How many slots a line has: 8 or 4.
+  /// The number of slots in a cache line: 8 or 4.
   @inlinable static var lineSlots: Int { 64 / MemoryLayout<Key>.stride }
 
-  /// Safe, as what probes it stays below its number of lines.
+  /// Safe because every probe uses a line index below `lines`.
   @frozen
   @safe
   @usableFromInline
   struct Segment {
-    /// `lines` times ``FingerprintTable/lineSlots`` slots, of which each line uses the first ones.
+    /// Holds `lines * lineSlots` slots. Each line fills from its start.
     @usableFromInline var slots: UnsafeMutablePointer<Key>
     @usableFromInline var lines: Int
     @usableFromInline var used = 0
@@ -29,14 +28,14 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
     init(lines: Int) {
       self.lines = lines
       let count = lines * lineSlots
-      // Freed by the table, or when the segment grows; a line of slots is one of the cache.
+      // Aligned to cache lines. Freed by the table, or when the segment grows.
       let block = UnsafeMutableRawPointer.allocate(byteCount: 64 * lines, alignment: 64)
       unsafe slots = block.initializeMemory(as: Key.self, repeating: .unused, count: count)
     }
 
     @inlinable var capacity: Int { lines &* lineSlots }
 
-    /// The line that a key's bits choose.
+    /// Returns the line at which probing for a key starts.
     @inlinable
     @inline(__always)
     func line(of key: Key) -> Int { Segments.place(key.word, lines) }
@@ -45,37 +44,36 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
     @inline(__always)
     func line(after line: Int) -> Int { line &+ 1 == lines ? 0 : line &+ 1 }
 
-    /// 1 if a line has a key, else 0; all slots are compared, in a way that leaves a compiler no branch to put in.
+    /// Returns 1 if a line contains the key, else 0. Compares all slots without branching.
     @inlinable
     @inline(__always)
     func holds(_ key: Key, in line: Int) -> UInt64 {
-      // The line is one of `lines`.
+      // `line` is below `lines`.
       let slots = unsafe self.slots + line &* lineSlots
       var found: UInt64 = 0
       for slot in 0..<lineSlots {
         let difference = unsafe slots[slot].difference(from: key)
-        // The uppermost bit is set where there is none.
+        // Sets the top bit only if `difference` is 0.
         found |= (difference &- 1) & ~difference
       }
       return found >> 63
     }
 
-    /// Whether a line has no unused slot.
     @inlinable
     @inline(__always)
     func isFull(_ line: Int) -> Bool {
-      // As above; the last slot is used last.
+      // `line` is below `lines`. A line fills from its start, so test its last slot.
       unsafe slots[(line &+ 1) &* lineSlots &- 1] != .unused
     }
 
-    /// Puts a key that is not there into the first line with room, from one on.
+    /// Stores a new key in the first free slot at or after a line.
     @inlinable
     @inline(__always)
     func put(_ key: Key, from line: Int) {
       var line = line
-      // Some line has room, as not all slots are used.
+      // The loop ends, because the load is at most 3/4.
       while isFull(line) { line = self.line(after: line) }
-      // The first unused slot of the line, found by halves.
+      // A binary search for the first free slot, which stays within the line.
       var slot = unsafe slots + line &* lineSlots
       var half = lineSlots / 2
       while half > 0 {
@@ -96,7 +94,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
   }
 
   deinit {
-    // Allocated in `init`; the slots are the segment's.
+    // The table owns the segments and their slots.
     for index in 0..<Segments.count { unsafe segments[index].slots.deallocate() }
     unsafe segments.deallocate()
   }
@@ -110,7 +108,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
   @inlinable
   @inline(__always)
   func glance(_ key: Key) -> UInt64 {
-    // The index is below 64.
+    // A segment index is always below `Segments.count`.
     let segment = unsafe segments + Segments.index(key.word)
     return unsafe segment.pointee.holds(key, in: segment.pointee.line(of: key))
   }
@@ -118,7 +116,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
   @inlinable
   @inline(__always)
   func glanceFurther(_ key: Key) -> UInt64 {
-    // As above.
+    // A segment index is always below `Segments.count`.
     let segment = unsafe segments + Segments.index(key.word)
     let line = unsafe segment.pointee.line(of: key)
     let next = unsafe segment.pointee.line(after: line)
@@ -129,7 +127,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
   @inlinable
   @inline(__always)
   func insert(_ key: Key, _ row: Span<UInt32>) -> Bool {
-    // As above; only the worker that the segment belongs to comes here.
+    // The segment index is in range, and only the owning worker inserts into the segment.
     let segment = unsafe segments + Segments.index(key.word)
     let line = unsafe segment.pointee.line(of: key)
     if unsafe Self.contains(key, segment.pointee, from: line) { return false }
@@ -143,7 +141,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
 
   @usableFromInline
   func contains(_ key: Key, _ row: Span<UInt32>) -> Bool {
-    // As in `glance`.
+    // A segment index is always below `Segments.count`.
     let segment = unsafe segments[Segments.index(key.word)]
     return Self.contains(key, segment, from: segment.line(of: key))
   }
@@ -160,12 +158,12 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
   }
 
   @usableFromInline var count: Int {
-    // As above, of all 64.
+    // `init` initialised all segments.
     (0..<Segments.count).reduce(0) { unsafe $0 + segments[$1].used }
   }
 
   @usableFromInline var bytes: Int {
-    // As above.
+    // `init` initialised all segments.
     (0..<Segments.count).reduce(0) { unsafe $0 + 64 * segments[$1].lines }
   }
 
@@ -174,7 +172,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
 
   @usableFromInline
   func keys(of segment: Int) -> [Key] {
-    // The index is below 64, and all slots are initialised.
+    // The segment index is in range, and all slots are initialised.
     let slots = unsafe UnsafeBufferPointer(
       start: segments[segment].slots, count: segments[segment].capacity)
     return unsafe slots.filter { $0 != .unused }
@@ -184,7 +182,8 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
   func insert(words: [UInt64], into segment: Int) -> Bool {
     let none: [UInt32] = []
     if words.count % Self.keyWords != 0 { return false }
-    // They come in ascending order, which would crowd the beginning of a segment that has to grow.
+    // Grow first: the keys are nearly sorted, so they would cluster in a small segment. The segment
+    // index is in range.
     while unsafe words.count / Self.keyWords * 4 > segments[segment].capacity * 3 {
       unsafe Self.grow(segments + segment)
     }
@@ -210,7 +209,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
   }
 }
 
-/// How tables of visited states are cut.
+/// The division of a visited table into segments, by the top 6 bits of the fingerprint.
 @usableFromInline
 enum Segments {
   @usableFromInline static var count: Int { 64 }
@@ -219,7 +218,7 @@ enum Segments {
   @inline(__always)
   static func index(_ fingerprint: UInt64) -> Int { Int(truncatingIfNeeded: fingerprint >> 58) }
 
-  /// A place below a capacity, chosen by the bits below those that choose the segment.
+  /// Maps a fingerprint to `0..<capacity`, using the bits below the segment index.
   @inlinable
   @inline(__always)
   static func place(_ fingerprint: UInt64, _ capacity: Int) -> Int {

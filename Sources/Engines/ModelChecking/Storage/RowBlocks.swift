@@ -1,20 +1,20 @@
-/// Rows in the order in which they were added, in blocks of 64 KiB or so, which can be given back from the front.
+/// An append-only list of states, in blocks of about 64 KiB that can be freed from the front.
 ///
-/// Any number of threads may read rows while none adds or gives back.
+/// Threads may read concurrently while no thread appends or frees.
 @safe
 final class RowBlocks: @unchecked Sendable {
-  // Unchecked, as said above.
+  // Sendable is unchecked because the search never reads and writes in the same phase.
   let width: Int
-  /// How many rows were added.
+  /// The number of rows ever appended.
   var count = 0
-  /// The base-2 logarithm of the rows of a block.
+  /// The base-2 logarithm of the number of rows in a block.
   let shift: Int
-  /// Blocks of `width << shift` words; nil those that were given back.
+  /// Blocks of `width << shift` words; nil once freed.
   var blocks: [UnsafeMutablePointer<UInt32>?]
   private var blockCount = 0
   private var released = 0
 
-  /// - Parameter blockBytes: The most bytes of a block, unless 16 rows take more.
+  /// - Parameter blockBytes: The maximum block size. A block always holds at least 16 rows.
   init(width: Int, blockBytes: Int = 1 << 16) {
     self.width = width
     var shift = 4
@@ -24,21 +24,21 @@ final class RowBlocks: @unchecked Sendable {
   }
 
   deinit {
-    // Each was allocated in `addBlock`, and is nil once it was freed.
+    // `addBlock` allocated each block. Freed blocks are nil, so none is freed twice.
     for index in 0..<blockCount { unsafe blocks[index]?.deallocate() }
   }
 
-  /// The bytes of the blocks.
+  /// The size of the blocks that are still allocated.
   var bytes: Int { (blockCount - released) * (width << shift) * 4 }
 
-  /// Appends one row, or several that stand one after the other.
+  /// Appends one row, or several contiguous rows.
   func append(_ rows: Span<UInt32>) {
     var taken = 0
     while taken < rows.count {
       if count == blockCount << shift { addBlock() }
       let place = count & (1 << shift - 1)
       let words = min(rows.count - taken, (1 << shift - place) * width)
-      // There is a block for `count`, which is not given back before it is full, and it has room for so many words.
+      // The last block is never freed before it is full, and it has room for `words` words.
       let target = unsafe blocks[count >> shift].unsafelyUnwrapped + place * width
       for word in 0..<words { unsafe target[word] = rows[unchecked: taken + word] }
       taken += words
@@ -49,7 +49,7 @@ final class RowBlocks: @unchecked Sendable {
   @inline(__always)
   func withRow<R>(_ index: Int, _ body: (Span<UInt32>) -> R) -> R {
     precondition(index < count, "row \(index) of \(count)")
-    // A block is nil once it was given back.
+    // A freed block is nil, so the pointer cannot dangle.
     guard let block = unsafe blocks[index >> shift] else {
       preconditionFailure("row \(index) is gone")
     }
@@ -65,10 +65,10 @@ final class RowBlocks: @unchecked Sendable {
     blockCount += 1
   }
 
-  /// Frees the blocks of which all rows are before an index.
+  /// Frees the blocks whose rows all precede an index.
   func release(before index: Int) {
     while released < index >> shift {
-      // As in `deinit`.
+      // The pointer is set to nil, so the block is freed only once.
       unsafe blocks[released]?.deallocate()
       unsafe blocks[released] = nil
       released += 1

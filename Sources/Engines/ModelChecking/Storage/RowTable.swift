@@ -1,16 +1,16 @@
-/// The states that were visited, by all of their words: nothing is mistaken for something else.
+/// A hash set of full visited states, which fingerprint collisions cannot affect.
 ///
-/// As in ``FingerprintTable`` there are 64 segments; a slot has the place of a row among those of its segment, which also
-/// keeps the rows' fingerprints, so that few other rows are compared.
+/// Like ``FingerprintTable``, it has 64 segments. Fingerprints are stored too, to avoid most
+/// comparisons of rows.
 @safe
 final class RowTable: VisitedStates, @unchecked Sendable {
-  // Unchecked, as whoever uses it keeps to its segments.
+  // Sendable is unchecked because each worker writes only to its own segments.
   private let segments: UnsafeMutablePointer<Segment>
 
-  /// Safe, as what probes it stays below its capacity.
+  /// Safe because every probe uses an index below `capacity`.
   @safe
   private struct Segment {
-    /// `capacity` slots: a row's place plus 1, or 0 in unused ones.
+    /// Holds `capacity` slots. Each is a row's index plus 1, or 0 if free.
     var slots: UnsafeMutablePointer<UInt64>
     var capacity: UInt64
     let rows: RowBlocks
@@ -24,17 +24,17 @@ final class RowTable: VisitedStates, @unchecked Sendable {
     }
 
     static func slots(_ capacity: UInt64) -> UnsafeMutablePointer<UInt64> {
-      // Freed as said above.
+      // All slots are initialised here. The caller owns the allocation.
       let slots = UnsafeMutablePointer<UInt64>.allocate(capacity: Int(capacity))
       unsafe slots.initialize(repeating: 0, count: Int(capacity))
       return unsafe slots
     }
 
-    /// The slot that holds a row, or the unused one where it belongs.
+    /// Returns the slot that holds a row, or the free slot where the row belongs.
     func place(of key: UInt64, _ row: Span<UInt32>) -> Int {
       var place = Segments.place(key, Int(capacity))
       while true {
-        // The place is below the capacity, and some slot is unused.
+        // The index is below `capacity`. The loop ends, because some slot is free.
         let slot = unsafe Int(slots[place])
         if slot == 0 || keys[slot - 1] == key && holds(slot - 1, row) { return place }
         place += 1
@@ -57,7 +57,7 @@ final class RowTable: VisitedStates, @unchecked Sendable {
   }
 
   deinit {
-    // Allocated in `init`; the slots are the segment's.
+    // The table owns the segments and their slots.
     for index in 0..<Segments.count { unsafe segments[index].slots.deallocate() }
     unsafe segments.deinitialize(count: Segments.count)
     unsafe segments.deallocate()
@@ -73,7 +73,7 @@ final class RowTable: VisitedStates, @unchecked Sendable {
   func glanceFurther(_ key: UInt64) -> UInt64 { 0 }
 
   func insert(_ key: UInt64, _ row: Span<UInt32>) -> Bool {
-    // The index is below 64, and only the worker that the segment belongs to comes here.
+    // The segment index is in range, and only the owning worker inserts into the segment.
     let segment = unsafe segments + Segments.index(key)
     let place = unsafe segment.pointee.place(of: key, row)
     if unsafe segment.pointee.slots[place] != 0 { return false }
@@ -86,18 +86,18 @@ final class RowTable: VisitedStates, @unchecked Sendable {
   }
 
   func contains(_ key: UInt64, _ row: Span<UInt32>) -> Bool {
-    // As above, but that nothing changes.
+    // The segment index and the slot index are both in range.
     let segment = unsafe segments[Segments.index(key)]
     return unsafe segment.slots[segment.place(of: key, row)] != 0
   }
 
   var count: Int {
-    // As above, of all 64.
+    // `init` initialised all segments.
     (0..<Segments.count).reduce(0) { unsafe $0 + segments[$1].rows.count }
   }
 
   var bytes: Int {
-    // As above.
+    // `init` initialised all segments.
     (0..<Segments.count).reduce(0) {
       unsafe $0 + 8 * (Int(segments[$1].capacity) + segments[$1].keys.count)
         + segments[$1].rows.bytes
@@ -109,14 +109,14 @@ final class RowTable: VisitedStates, @unchecked Sendable {
   func keys(of segment: Int) -> [UInt64] { [] }
 
   func forEachRow(of segment: Int, _ body: (Span<UInt32>) -> Void) {
-    // The index is below 64.
+    // Callers pass a segment index below `Segments.count`.
     let rows = unsafe segments[segment].rows
     for index in 0..<rows.count { rows.withRow(index, body) }
   }
   func insert(words: [UInt64], into segment: Int) -> Bool { false }
 
   private static func grow(_ segment: UnsafeMutablePointer<Segment>) {
-    // The slots are made anew in a larger block, and the old one is freed; the rows stay where they are.
+    // Rehash into a larger allocation, then free the old slots. The rows do not move.
     let capacity = unsafe segment.pointee.capacity + segment.pointee.capacity * 2 / 5
     let slots = unsafe Segment.slots(capacity)
     for (index, key) in unsafe segment.pointee.keys.enumerated() {

@@ -1,20 +1,20 @@
 public import Determinism
 
-/// What a state is looked up by: its fingerprint, which is never ``unused`` where fingerprints alone tell states apart.
+/// A state's fingerprint, used as its key in the visited table.
 @usableFromInline
 protocol StateKey: BitwiseCopyable, Comparable, Sendable {
-  /// What stands in slots of tables that no key has.
+  /// The reserved value that marks a free slot.
   static var unused: Self { get }
-  /// The fingerprint of a canonical row, but another one instead of ``unused``.
+  /// Returns the fingerprint of a canonical state, adjusted so that it is never ``unused``.
   static func of<System: TransitionSystem>(_ row: Span<UInt32>, in system: inout System) -> Self
 
-  /// The 64 bits that choose its place.
+  /// The 64 bits that select the key's segment and slot.
   var word: UInt64 { get }
-  /// Some bits that are all 0 only if the other key is the same.
+  /// Returns 0 exactly if the keys are equal, without branching.
   func difference(from other: Self) -> UInt64
-  /// All of its words, the more significant one first.
+  /// The key as 64-bit words, most significant first.
   var words: [UInt64] { get }
-  /// A key of so many words as it has.
+  /// The inverse of ``words``.
   init(words: ArraySlice<UInt64>)
 }
 

@@ -1,47 +1,41 @@
-/// The states that a search has visited, in one of several ways of telling them apart.
+/// The set of visited states, divided by key into 64 segments.
 ///
-/// Their keys fall into 64 segments. Several workers may use the states at once if none inserts, or if each inserts
-/// only, and asks only about, what falls into segments of its own.
+/// Workers may use it concurrently if none inserts, or if each accesses only its own segments.
 @usableFromInline
 protocol VisitedStates: AnyObject, Sendable {
-  /// What is looked up.
   associatedtype Key: StateKey
 
-  /// No states, of rows of so many words.
+  /// Creates an empty set for states of `width` words.
   init(width: Int)
 
-  /// The key of a canonical row.
+  /// Returns the key of a state, which must be canonical under symmetry reduction.
   static func key<System: TransitionSystem>(of row: Span<UInt32>, in system: inout System) -> Key
 
-  /// 1 if the key is where it is looked up first, else 0; asked for some keys together, without branches, it lets their
-  /// cache misses overlap.
+  /// Returns 1 if the first probe finds the key, else 0. It has no branches, so the cache misses of
+  /// consecutive calls overlap.
   func glance(_ key: Key) -> UInt64
-  /// Likewise where it is looked up next, if it is not where it was looked up first.
+  /// Returns 1 if the second probe finds the key, else 0.
   func glanceFurther(_ key: Key) -> UInt64
-  /// Makes a state a visited one.
-  ///
-  /// - Returns: Whether it was none before.
+  /// Inserts a state, and returns whether it is new.
   func insert(_ key: Key, _ row: Span<UInt32>) -> Bool
-  /// Whether a state was visited.
   func contains(_ key: Key, _ row: Span<UInt32>) -> Bool
 
-  /// How many words of 64 bits a key has; 0 if keys do not suffice to tell states apart.
+  /// The number of 64-bit words in a key; 0 if the set stores full states.
   static var keyWords: Int { get }
-  /// The keys of a segment, in the order of their slots; none if keys do not suffice to tell states apart.
+  /// Returns a segment's keys in slot order; empty if the set stores full states.
   func keys(of segment: Int) -> [Key]
-  /// Inserts keys that are told as words, see ``StateKey/words``.
+  /// Inserts keys that are encoded as ``StateKey/words``.
   ///
-  /// - Returns: Whether these were keys of the segment, and none was there before.
+  /// - Returns: Whether all keys are new and belong to the segment.
   func insert(words: [UInt64], into segment: Int) -> Bool
 
-  /// Lends the rows of a segment, in some order; none where they are not kept.
+  /// Calls `body` with each state of a segment. Does nothing if the set stores only fingerprints.
   func forEachRow(of segment: Int, _ body: (Span<UInt32>) -> Void)
 
-  /// How many states there are.
   var count: Int { get }
-  /// The bytes of memory that they take.
+  /// The memory used by the set.
   var bytes: Int { get }
-  /// How many bits tell states apart; nil where their words do.
+  /// The fingerprint size; nil if the set stores full states.
   var collisionBits: Int? { get }
 }
 

@@ -1,18 +1,16 @@
 public import TemporalLogic
 
-/// What infinite runs owe to an action, or to several as if they were one.
+/// A weak or strong fairness condition on an action, or on a disjunction of actions.
 ///
-/// As in TLA+, a step that changes nothing takes no action, and an action that could but leave the state as it is is
-/// not enabled.
+/// As in TLA+, only steps that change the state count as taking or enabling the action.
 ///
 /// - Source: Lamport, *The temporal logic of actions* (TOPLAS 16, 1994), §5.3 and §5.4.
 public struct ActionFairness: Hashable, Sendable {
-  /// The demand, with the name that reports use, such as `WF deliver 0->1`.
+  /// The condition's strength and its name in reports, such as `WF deliver 0->1`.
   public let demand: Fairness
-  /// The numbers of the actions.
+  /// The indices of the actions.
   public let actions: [Int]
 
-  /// A demand of fairness for actions.
   public init(_ demand: Fairness, actions: [Int]) {
     (self.demand, self.actions) = (demand, actions)
   }

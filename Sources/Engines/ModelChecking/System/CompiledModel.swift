@@ -1,62 +1,55 @@
 import Diagnostics
 import TemporalLogic
 
-/// A protocol as a state machine that is compiled into the program: what an explorer of all runs can do at most, without
-/// nodes, messages or keys.
+/// A transition system written in Swift, with its properties and with descriptions for traces.
 public protocol CompiledModel: TransitionSystem {
-  /// Its properties.
   var properties: [ModelProperty] { get }
   /// Whether runs may end, so that a deadlock is expected. False by default.
   var mayEnd: Bool { get }
 
-  /// What becomes of messages: `set`, `bag` or `fifo`; nil, unless said, where there are none or its entry says it.
+  /// The network semantics for reports: `set`, `bag` or `fifo`. Nil by default.
   var networkName: String? { get }
 
-  /// The variables of a state, always the same ones in the same order.
+  /// Describes a state. Every state must list the same variables in the same order.
   func variables(of row: Span<UInt32>) -> [ModelVariable]
 
-  /// What tells two states apart; unless said, the variables that have other values.
+  /// Describes the changes between two states. By default, lists the variables that differ.
   func changes(from row: Span<UInt32>, to next: Span<UInt32>) -> [ModelVariable]
 
-  /// A step in words; unless said, the name of its action.
+  /// Describes a step. By default, returns the action's name.
   mutating func text(ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>) -> String
 }
 
-/// One variable in one state, in words.
+/// A variable's name and value, as shown in a trace.
 public struct ModelVariable: Hashable, Sendable {
-  /// Its name.
   public let name: String
-  /// Its value.
   public let value: String
 
-  /// A variable with its value.
   public init(_ name: String, _ value: String) { (self.name, self.value) = (name, value) }
 }
 
 /// A property of a model, as a formula over its propositions.
 public struct ModelProperty: Hashable, Sendable {
-  /// How the formula is meant.
+  /// The interpretation of a property's formula.
   public enum Kind: Hashable, Sendable {
     /// An invariant. It has no temporal operators.
     case always
     /// Reachable; guards against vacuity. It has no temporal operators.
     case sometimes
-    /// It holds on every fair run.
+    /// An LTL formula that must hold on every fair run.
     case temporal
   }
 
   /// The name that reports use.
   public let name: String
-  /// How the formula is meant.
   public let kind: Kind
-  /// The formula, in the spelling of `Dialect.nocturne`.
+  /// The formula, in the syntax of `Dialect.nocturne`.
   public let formula: String
-  /// What it says, in a sentence without a full stop.
+  /// A one-sentence summary, without a full stop.
   public let about: String
-  /// The operator of a TLA+ module that says the same, such as `Teleport!Fresh`; nil if there is none.
+  /// The equivalent TLA+ operator, such as `Teleport!Fresh`; nil if there is none.
   public let tla: String?
 
-  /// A property.
   public init(
     _ name: String, _ kind: Kind, _ formula: String, about: String, tla: String? = nil
   ) {
@@ -64,9 +57,9 @@ public struct ModelProperty: Hashable, Sendable {
     self.tla = tla
   }
 
-  /// As a search decides it by the letters that it finds; nil if it speaks of time.
+  /// Compiles an invariant or reachability property. Returns nil for a temporal property.
   ///
-  /// - Parameter propositions: The names of a letter's bits.
+  /// - Parameter propositions: The proposition names, in bit order.
   public func ofLetters(_ propositions: [String]) -> LetterProperty? {
     let quantity: LetterProperty.Quantity
     switch kind {
@@ -81,7 +74,7 @@ public struct ModelProperty: Hashable, Sendable {
     return LetterProperty(name, quantity, condition)
   }
 
-  /// As it is decided on all fair runs; nil if it speaks of single states.
+  /// The parsed temporal property; nil for an invariant or reachability property.
   public var ofRuns: TemporalProperty? {
     guard kind == .temporal else { return nil }
     let (formula, store) = read()
@@ -99,31 +92,26 @@ public struct ModelProperty: Hashable, Sendable {
 }
 
 extension CompiledModel {
-  /// No.
   public var mayEnd: Bool { false }
 
-  /// Said elsewhere, if at all.
   public var networkName: String? { nil }
 
-  /// The variables that have other values.
   public func changes(from row: Span<UInt32>, to next: Span<UInt32>) -> [ModelVariable] {
     zip(variables(of: row), variables(of: next)).filter { $0 != $1 }.map(\.1)
   }
 
-  /// The name of the action.
   public mutating func text(
     ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> String { actions[action] }
 
-  /// The properties that a search decides by the letters that it finds.
+  /// The invariants and reachability properties.
   public var letterProperties: [LetterProperty] {
     properties.compactMap { $0.ofLetters(propositions) }
   }
 
-  /// The properties that are decided on all fair runs.
+  /// The properties that are checked on all fair runs.
   public var temporalProperties: [TemporalProperty] { properties.compactMap(\.ofRuns) }
 
-  /// Its variables with their values.
   public mutating func describe(_ row: Span<UInt32>) -> String {
     variables(of: row).map { "\($0.name) = \($0.value)" }.joined(separator: ", ")
   }

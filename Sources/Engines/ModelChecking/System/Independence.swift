@@ -1,18 +1,20 @@
-/// What a system promises of actions that do not depend on each other. All of it may say too little, and never too
-/// much; ``SystemAudit`` finds what is too much on a small system.
+/// The dependencies between a system's actions, for partial-order reduction.
 ///
-/// - Source: Valmari, *Stubborn sets for reduced state space generation* (1991); Peled, *All from one, one for all*
-///   (CAV 1993).
+/// Listing too many dependencies is safe; omitting one is unsound. ``SystemAudit`` finds omissions
+/// on a small instance.
+///
+/// - Source: Valmari, *Stubborn sets for reduced state space generation* (1991); Peled, *All from
+///   one, one for all* (CAV 1993).
 public struct Independence: Sendable {
-  /// Of each action, the actions that depend on it: where both are enabled, one may change what the other does, or
-  /// whether it is enabled. Sorted; each action depends on itself.
+  /// For each action, the sorted actions that depend on it, including itself. Two actions are
+  /// dependent if one can disable the other or change its effect.
   public let dependent: [[Int]]
-  /// Of each action, the actions that may enable it. Sorted.
+  /// For each action, the sorted actions that may enable it.
   public let enablers: [[Int]]
-  /// Of each action, the propositions that its steps may change or pulse, as bits.
+  /// For each action, the propositions that its steps may affect, as a bit set.
   public let changes: [UInt64]
 
-  /// What is promised of a system's actions, by their numbers.
+  /// - Precondition: Each array has one entry per action.
   public init(dependent: [[Int]], enablers: [[Int]], changes: [UInt64]) {
     precondition(
       dependent.count == enablers.count && enablers.count == changes.count,

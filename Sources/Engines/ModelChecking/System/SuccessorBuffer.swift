@@ -1,35 +1,35 @@
-/// Where a ``TransitionSystem`` tells its steps.
+/// Collects the successor states that a ``TransitionSystem`` emits.
 ///
-/// The rows stand one after the other in one block, which is kept, so that telling a step allocates nothing. It is safe
-/// to use: indices are checked, and nothing that it lends outlives the call.
+/// The storage is contiguous and reused, so emitting rarely allocates. The public interface is
+/// safe: indices are checked, and no pointer escapes.
 @safe
 public struct SuccessorBuffer: ~Copyable {
-  /// How many words a row has.
+  /// The number of words in a state.
   public let width: Int
-  /// How many steps were emitted since the buffer was cleared.
+  /// The number of steps emitted since the buffer was cleared.
   @inlinable public var count: Int { told }
   @usableFromInline var told = 0
   /// Whether the system reported an error in a state, see ``fail()``.
   public internal(set) var hasFailed = false
 
   @usableFromInline var capacity: Int
-  /// `capacity` rows.
+  /// Holds `capacity` rows of `width` words.
   @usableFromInline var rows: UnsafeMutablePointer<UInt32>
-  /// Of each row the number of the state before it, and its place among the steps of that state; see ``Link``.
+  /// The `ParentLink` of each row.
   @usableFromInline var links: UnsafeMutablePointer<UInt64>
   @usableFromInline var actions: UnsafeMutablePointer<UInt32>
   @usableFromInline var pulses: UnsafeMutablePointer<UInt64>
-  /// What the links of the next steps begin with, less the count at which they do.
+  /// Adding a step's buffer index to this value gives its parent link.
   @usableFromInline var linkBase: UInt64 = 0
-  /// How many steps each step stands for; empty where all stand for one.
+  /// The number of single steps in each compound step; empty for an unreduced system.
   private(set) var lengths: [UInt32] = []
   @usableFromInline var first = 0
 
-  /// An empty buffer for rows of so many words.
+  /// Creates an empty buffer for states of `width` words.
   public init(width: Int, capacity: Int = 64) {
     precondition(width > 0 && capacity > 0, "width \(width), capacity \(capacity)")
     (self.width, self.capacity) = (width, capacity)
-    // Each block has room for `capacity` entries, of trivial types, and is freed in `deinit` or `grow`.
+    // The element types are trivial. Each allocation is freed in `deinit` or `grow`.
     unsafe rows = .allocate(capacity: width * capacity)
     unsafe links = .allocate(capacity: capacity)
     unsafe actions = .allocate(capacity: capacity)
@@ -37,20 +37,20 @@ public struct SuccessorBuffer: ~Copyable {
   }
 
   deinit {
-    // Allocated in `init` or `grow`, and nobody else has them.
+    // The buffer owns these allocations, and cannot be copied.
     unsafe rows.deallocate()
     unsafe links.deallocate()
     unsafe actions.deallocate()
     unsafe pulses.deallocate()
   }
 
-  /// Tells a step that makes some changes to a row.
+  /// Emits a successor by copying a state and changing the copy.
   ///
   /// - Parameters:
-  ///   - action: The number of the action.
-  ///   - row: The words to begin with, usually those of the state that the step leaves.
-  ///   - pulses: The propositions that the step tells, as bits.
-  ///   - change: Changes the copy of the row.
+  ///   - action: The action's index.
+  ///   - row: The state to copy, normally the step's source.
+  ///   - pulses: The propositions true of the step itself, as a bit set.
+  ///   - change: Turns the copy into the successor.
   @inlinable
   @inline(__always)
   public mutating func emit(
@@ -67,19 +67,19 @@ public struct SuccessorBuffer: ~Copyable {
     finish(action, pulses)
   }
 
-  /// Tells a step to a row.
+  /// Emits `row` as a successor or an initial state.
   @inlinable
   public mutating func emit(_ action: Int, _ row: [UInt32], pulses: UInt64 = 0) {
     emit(action, copying: row.span, pulses: pulses) { _ in }
   }
 
-  /// Tells a step of a compound system.
+  /// Emits a compound step, which joins several single steps.
   ///
   /// - Parameters:
-  ///   - action: The number of the action; of the last one that it stands for.
-  ///   - length: How many steps it stands for, at least 1.
-  ///   - row: The state whose steps are emitted.
-  ///   - change: Makes of a copy of that state the one that the step leads to.
+  ///   - action: The action index of the last single step.
+  ///   - length: The number of single steps, at least 1.
+  ///   - row: The state to copy.
+  ///   - change: Turns the copy into the successor.
   public mutating func emit(
     _ action: Int, length: Int, copying row: Span<UInt32>,
     _ change: (inout MutableSpan<UInt32>) -> Void
@@ -89,44 +89,43 @@ public struct SuccessorBuffer: ~Copyable {
     lengths.append(UInt32(length))
   }
 
-  /// Tells that something is wrong in the state whose steps are emitted, such as an expression without a value.
+  /// Reports an error in the state being expanded, such as an undefined expression.
   public mutating func fail() { hasFailed = true }
 
   @inlinable
   @inline(__always)
   mutating func finish(_ action: Int, _ pulses: UInt64) {
-    // As in `emit`.
+    // `emit` has made room for this entry.
     unsafe links[told] = linkBase &+ UInt64(truncatingIfNeeded: told)
     unsafe actions[told] = UInt32(truncatingIfNeeded: action)
     unsafe self.pulses[told] = pulses
     told &+= 1
   }
 
-  /// Forgets all steps.
   mutating func clear() {
     told = 0
     lengths.removeAll(keepingCapacity: true)
     hasFailed = false
   }
 
-  /// Forgets the steps from one on.
+  /// Keeps only the first `count` steps.
   mutating func truncate(to count: Int) {
     precondition(count <= told, "\(count) of \(told) steps")
     told = count
   }
 
-  /// Puts a step in the place of one that was emitted before it.
+  /// Overwrites an earlier step with the row, parent link and action at `index`.
   @inline(__always)
   mutating func move(_ index: Int, to place: Int) {
     assert(place <= index && index < told, "step \(index) to \(place) of \(told)")
-    // Both are within the blocks, as whoever asks counts up to `told`.
+    // Callers pass indices below `count`.
     let (source, target) = unsafe (rows + index &* width, rows + place &* width)
     for word in 0..<width { unsafe target[word] = source[word] }
     unsafe links[place] = links[index]
     unsafe actions[place] = actions[index]
   }
 
-  /// The next steps are those of the state with a number.
+  /// Sets the parent state ID for the steps emitted next.
   @inline(__always)
   mutating func begin(_ number: UInt64) {
     first = told
@@ -134,7 +133,7 @@ public struct SuccessorBuffer: ~Copyable {
     linkBase = (number << Link.ordinalBits) &- UInt64(truncatingIfNeeded: count)
   }
 
-  /// A row that was emitted.
+  /// Calls `body` with a step's target state.
   @inlinable
   @inline(__always)
   func withRow<R>(_ index: Int, _ body: (Span<UInt32>) -> R) -> R {
@@ -143,44 +142,42 @@ public struct SuccessorBuffer: ~Copyable {
     return unsafe body(Span(_unsafeStart: rows + index &* width, count: width))
   }
 
-  /// Lends all rows that were emitted, one after the other.
+  /// Calls `body` with all emitted rows as one contiguous span.
   func withRows<R>(_ body: (Span<UInt32>) -> R) -> R {
     // The rows are within the block, which lives as long as the call.
     unsafe body(Span(_unsafeStart: rows, count: count * width))
   }
 
-  /// Lends the links of all steps.
+  /// Calls `body` with the parent links of all steps.
   func withLinks<R>(_ body: (Span<UInt64>) -> R) -> R {
-    // As above.
+    // The first `count` links are initialised, and the span does not outlive the call.
     unsafe body(Span(_unsafeStart: links, count: count))
   }
 
-  /// The state that a step leads to.
-  ///
-  /// - Parameter index: Which step, in the order in which they were emitted.
+  /// Returns the target state of the step at `index`.
   public func row(_ index: Int) -> [UInt32] {
     withRow(index) { row in row.indices.map { row[$0] } }
   }
 
-  /// The action of a step.
+  /// Returns the action index of a step.
   public func action(_ index: Int) -> Int {
     precondition(index < count, "step \(index) of \(count)")
-    // Within the block, as was checked.
+    // The precondition checked the index.
     return unsafe Int(actions[index])
   }
 
-  /// The propositions that a step pulses, as bits.
+  /// Returns the propositions true of a step itself, as a bit set.
   public func pulses(_ index: Int) -> UInt64 {
     precondition(index < count, "step \(index) of \(count)")
-    // Within the block, as was checked.
+    // The precondition checked the index.
     return unsafe pulses[index]
   }
 
-  /// Whether a row that was emitted has the words of another one.
+  /// Whether a step's target state equals `other`.
   @inline(__always)
   func isRow(_ index: Int, _ other: Span<UInt32>) -> Bool {
     if other.count != width { return false }
-    // The row is within the block.
+    // Callers pass an index below `count`, and both rows have `width` words.
     let row = unsafe rows + index &* width
     var differences: UInt32 = 0
     for word in 0..<width { unsafe differences |= row[word] ^ other[unchecked: word] }
@@ -192,7 +189,7 @@ public struct SuccessorBuffer: ~Copyable {
   mutating func grow() {
     let larger = capacity * 2
     precondition(larger < Int(Int32.max), "too many steps for one buffer")
-    // The blocks are moved to larger ones of our own, and the old ones are freed.
+    // Each pointer is replaced as soon as its old allocation is freed.
     unsafe rows = Self.moved(rows, width * capacity, to: width * larger)
     unsafe links = Self.moved(links, capacity, to: larger)
     unsafe actions = Self.moved(actions, capacity, to: larger)
@@ -204,19 +201,19 @@ public struct SuccessorBuffer: ~Copyable {
     _ old: UnsafeMutablePointer<Word>, _ count: Int, to larger: Int
   ) -> UnsafeMutablePointer<Word> {
     let new = UnsafeMutablePointer<Word>.allocate(capacity: larger)
-    // The types are trivial; the new block has room for all that was in the old one.
+    // The element type is trivial, and the new allocation holds at least `count` elements.
     unsafe new.update(from: old, count: count)
     unsafe old.deallocate()
     return unsafe new
   }
 }
 
-/// How a state was come to: the number of the state before it, and which of that state's steps led there.
+/// Packs the ID of a state's parent, and the state's index among that parent's successors.
 @usableFromInline
 enum Link {
-  /// How many of a link's bits tell the step, counted in the order in which the system tells them.
+  /// The number of low bits that hold the successor index.
   @usableFromInline static var ordinalBits: UInt64 { 24 }
-  /// What initial states have instead of a state before them.
+  /// The parent ID of an initial state.
   @usableFromInline static var root: UInt64 { 1 << 40 - 1 }
 
   @usableFromInline

@@ -1,11 +1,11 @@
 import Determinism
 
-/// Compares what a ``TransitionSystem`` promises with what it does, in every state of a small one: for the tests of
-/// whoever writes a system. Auditing its ``Independence`` takes time with the square of a state's steps.
+/// Tests a small ``TransitionSystem`` for determinism, and verifies its declared fairness, symmetry
+/// and ``Independence``. The independence test is quadratic in the number of a state's steps.
 public struct SystemAudit: Sendable {
-  /// What was promised, and is not so; at most ten of it, and none if the promises are kept.
+  /// Descriptions of up to ten violations; empty if the audit passed.
   public private(set) var broken: [String] = []
-  /// How many states were looked at.
+  /// The number of states audited.
   public private(set) var states = 0
 
   private struct Step: Equatable {
@@ -14,11 +14,7 @@ public struct SystemAudit: Sendable {
     var pulses: UInt64
   }
 
-  /// Looks at the states of a system.
-  ///
-  /// - Parameters:
-  ///   - system: The system.
-  ///   - limit: The most states to look at.
+  /// Audits up to `limit` reachable states.
   public init<System: TransitionSystem>(_ system: System, limit: Int = 10_000) {
     var system = system
     var buffer = SuccessorBuffer(width: system.width)
@@ -105,7 +101,7 @@ public struct SystemAudit: Sendable {
             false, "\(system.actions[first.action]) disables \(system.actions[other])", row, &system
           )
         }
-        // Whatever they do in this order, they can do in the other one.
+        // Independent actions must reach the same states in the opposite order.
         let others = steps.filter { $0.action == other }.flatMap { second in
           Self.steps(of: second.row, &system).filter { $0.action == first.action }.map(\.row)
         }
@@ -125,7 +121,7 @@ public struct SystemAudit: Sendable {
     return actions
   }
 
-  /// Compares a state with the one that stands for it.
+  /// Checks that a state and its canonical form have the same propositions and successors.
   private mutating func checkSymmetry<System: TransitionSystem>(
     _ row: [UInt32], _ steps: [Step], _ system: inout System
   ) {
