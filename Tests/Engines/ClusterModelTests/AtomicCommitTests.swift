@@ -7,7 +7,7 @@ import ModelChecking
 import TemporalLogic
 import Testing
 
-@Suite("Two-phase commit among nodes")
+@Suite("Two-phase commit as a cluster of nodes")
 struct AtomicCommitTests {
   static func model(
     managers: Int, _ network: ClusterNetwork, preparedNeeded: Int? = nil, facts: Bool = false,
@@ -23,7 +23,7 @@ struct AtomicCommitTests {
   }
 
   @Test(
-    "There are as many states as in the specification",
+    "The state count equals that of the specification",
     arguments: [
       (2, ClusterNetwork.set, 56), (3, .set, 288), (5, .set, 8832), (3, .bag, 584),
       (5, .bag, 33824),

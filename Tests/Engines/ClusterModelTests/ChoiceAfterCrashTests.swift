@@ -6,7 +6,7 @@ import Machine
 import ModelChecking
 import Testing
 
-/// A node that writes a line, and tosses a coin when it finds one as it boots.
+/// A node writes a record, and tosses a coin if it finds the record after a restart.
 private enum Toss: System {
   typealias Message = Unused
   typealias Timer = Unused
@@ -43,10 +43,10 @@ private struct Tosser: Node {
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) { side = try reader.take() }
 }
 
-@Suite("Choices of nodes that have crashed")
+@Suite("Nondeterministic choices after a crash")
 struct ChoiceAfterCrashTests {
   @Test(
-    "A run that is found in compound steps is told with the choice that it takes", arguments: 1...2)
+    "A path found in compound steps replays with the same choice", arguments: 1...2)
   func choice(side: UInt8) throws {
     var bounds = ClusterBounds(network: .bag)
     (bounds.crashes, bounds.restarts) = (1, 1)

@@ -8,7 +8,7 @@ import ModelChecking
 import TemporalLogic
 import Testing
 
-@Suite("What is said of clusters, in exploration")
+@Suite("Properties of clusters")
 struct ClusterJudgementTests {
   static func explore(_ model: ClusterSystem) throws -> Exploration {
     var options = SearchOptions()
@@ -16,7 +16,7 @@ struct ClusterJudgementTests {
     return try ModelChecker(model).explore(model.letterProperties, options)
   }
 
-  /// The three-phase exchange of one slot, whose leader exists twice.
+  /// Explores one slot of the three-phase protocol, with two copies of the leader (Twins).
   static func forked(replicas: Int, quorum: Int, side: NodeSet) throws -> Exploration {
     let cryptographer = Cryptographer(mode: .ideal, seed: 0)
     var setting = ClusterSetting(
@@ -28,20 +28,21 @@ struct ClusterJudgementTests {
     return try explore(ClusterSystem(setting))
   }
 
-  @Test("A commit one vote early is found in five steps, by what is told as by what nodes are")
+  @Test("A fact property catches a commit that is one vote early, and adds no states")
   func hasty() throws {
     let told = try Self.explore(
       AtomicCommitTests.model(managers: 3, .set, preparedNeeded: 2, facts: true))
-    // Two prepare and are heard, the coordinator commits, one takes notice, and the third one aborts.
+    // Two managers prepare, and both votes arrive. The coordinator commits, one manager receives
+    // the decision, and the third aborts.
     #expect(told["Consistent"]?.verdict == .violated)
     #expect(told["Consistent"]?.path?.steps.count == 7)
     let kept = try Self.explore(AtomicCommitTests.model(managers: 3, .set, facts: true))
     #expect(kept["Consistent"]?.verdict == .holds && kept.isComplete)
-    // What is told is a function of what nodes are, so that it adds no state.
+    // The facts are a function of the nodes' states, so they add no states.
     #expect(kept.counts.distinct == 288)
   }
 
-  @Test("Whoever begins ends, where what can happen does so in the end")
+  @Test("Two-phase commit terminates only under fairness")
   func settled() throws {
     for isFair in [true, false] {
       let model = AtomicCommitTests.model(managers: 2, .bag, facts: true, isFair: isFair)
@@ -51,18 +52,18 @@ struct ClusterJudgementTests {
     }
   }
 
-  @Test("A doubled leader forks a slot where two quorums meet in it alone, in the fewest steps")
+  @Test("A Twins leader forks a slot if quorums share no correct node; the path is shortest")
   func forks() throws {
-    // Each side: the leader proposes at its boot; a proposal, a vote back, a commit.
+    // The leader proposes at its start. Each side then needs a proposal, a vote and a commit.
     let small = try Self.forked(replicas: 4, quorum: 2, side: [NodeID(3)])
     #expect(small["Agreement"]?.verdict == .violated)
     #expect(small["Agreement"]?.path?.steps.count == 6)
-    // Replicas that are not doubled would have to vote for both.
+    // With a quorum of 3, a correct replica would have to vote for both values.
     let safe = try Self.forked(replicas: 3, quorum: 3, side: [NodeID(2)])
     #expect(safe["Agreement"]?.verdict == .holds && safe.isComplete)
   }
 
-  @Test("A model keeps its promises")
+  @Test("A cluster with faults passes the audit")
   func promises() throws {
     var bounds = ClusterBounds(network: .bag)
     (bounds.drops, bounds.duplicates, bounds.crashes, bounds.restarts) = (1, 1, 1, 1)

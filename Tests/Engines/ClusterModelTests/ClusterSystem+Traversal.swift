@@ -4,7 +4,7 @@ import ModelChecking
 @testable import ClusterModel
 
 extension ClusterSystem {
-  /// Calls with every state, and whether nothing can happen there any more.
+  /// Calls `body` with every reachable state, and whether that state is terminal.
   private mutating func forEachState(_ body: (inout ClusterSystem, [UInt32], Bool) -> Void) {
     var (waiting, known) = ([initialRow()], LookupTable<Fingerprint128, Bool>())
     while let row = waiting.popLast() {
@@ -15,14 +15,14 @@ extension ClusterSystem {
     }
   }
 
-  /// What holds in each state.
+  /// Returns the reachable combinations of propositions.
   mutating func letters() -> Set<UInt64> {
     var letters = Set<UInt64>()
     forEachState { system, row, _ in letters.insert(system.letter(of: row.span)) }
     return letters
   }
 
-  /// What properties know in a state, and how they stand.
+  /// Returns the fingerprint and flags of a state's property monitors.
   private mutating func knowledge(_ row: [UInt32]) -> [UInt64] {
     learn()
     let (key, letter) = (
@@ -31,7 +31,7 @@ extension ClusterSystem {
     return [key.high, key.low, letter]
   }
 
-  /// What properties know where nothing can happen any more, by all runs.
+  /// Returns the monitor states of all terminal states.
   mutating func ends() -> Set<[UInt64]> {
     var ends = Set<[UInt64]>()
     forEachState { system, row, isLast in
@@ -40,8 +40,8 @@ extension ClusterSystem {
     return ends
   }
 
-  /// The same at the end of a run that a seed draws; or after so many steps that only a liar goes on, of whom clients learn
-  /// nothing more (they have learned all after some 250).
+  /// Returns the monitor state at the end of a random run. The run stops after 600 steps, since a
+  /// Byzantine node can act forever; clients finish within about 250.
   mutating func randomEnd(_ seed: UInt64) -> [UInt64] {
     var random = RandomStream(seed: seed, name: "end", index: 0)
     var row = initialRow()
@@ -53,7 +53,8 @@ extension ClusterSystem {
     return knowledge(row)
   }
 
-  /// Which of the first two propositions held by then, at the ends of runs; found as soon as there are all four.
+  /// Returns, for each terminating run, which of the first two propositions were ever true. Stops
+  /// once all four combinations are found.
   mutating func histories() -> Set<UInt64> {
     var (waiting, ends) = ([initialRow() + [0]], Set<UInt64>())
     var known = Set(waiting)

@@ -10,7 +10,7 @@ import Testing
 
 @Suite("Clusters in compound steps")
 struct CompoundClusterTests {
-  /// What the properties come to: in single steps, and in compound ones.
+  /// The results of one model without and with partial-order reduction.
   struct Both {
     let single: Exploration
     let compound: Exploration
@@ -27,7 +27,7 @@ struct CompoundClusterTests {
       (single, compound) = (try explore(reduces: false), try explore(reduces: true))
     }
 
-    /// Whether both say the same, in as few steps.
+    /// Expects the same verdicts and path lengths from both searches.
     func agree() {
       #expect(single.isComplete && compound.coverage == (usesHints ? .heuristic : .complete))
       let expected = single.properties.map { usesHints && $0.path == nil ? .notFound : $0.verdict }
@@ -63,7 +63,7 @@ struct CompoundClusterTests {
     return ClusterSystem(setting)
   }
 
-  @Test("What is known of nodes counts as memory, beside the states", arguments: [false, true])
+  @Test("The interning tables count towards the memory limit", arguments: [false, true])
   func memory(reduces: Bool) throws {
     let model = Self.slot(ClusterBounds(network: .set), replicas: 3, quorum: 3)
     var options = SearchOptions()
@@ -75,22 +75,22 @@ struct CompoundClusterTests {
     #expect(stopped.limit == .memory)
   }
 
-  @Test("Two-phase commit: the same verdicts in as few steps", arguments: SlowClusterTests.bounds)
+  @Test("Two-phase commit: verdicts and path lengths are equal", arguments: SlowClusterTests.bounds)
   func commit(bounds: ClusterBounds) throws {
     try Both(Self.commit(bounds, preparedNeeded: nil)).agree()
-    // With one vote too few it is wrong, and found so in as many steps.
+    // Both searches must catch a commit with one vote too few.
     let hasty = try Both(Self.commit(bounds, preparedNeeded: 1))
     hasty.agree()
     #expect(hasty.single["Consistent"]?.verdict == .violated)
   }
 
-  @Test("A slot: the same verdicts in as few steps", arguments: SlowClusterTests.bounds)
+  @Test("Three-phase slot: verdicts and path lengths are equal", arguments: SlowClusterTests.bounds)
   func slot(bounds: ClusterBounds) throws {
-    // Budgets multiply the states: for two replicas they are few enough.
+    // Fault budgets multiply the states, so use only two replicas.
     try Both(Self.slot(bounds, replicas: 2, quorum: 2)).agree()
   }
 
-  @Test("A fork is as short as it is", arguments: ClusterNetwork.allCases)
+  @Test("The reduced search finds a shortest fork", arguments: ClusterNetwork.allCases)
   func forks(network: ClusterNetwork) throws {
     let forked = try Both(
       Self.slot(ClusterBounds(network: network), replicas: 3, quorum: 2, side: [2]))
@@ -99,13 +99,13 @@ struct CompoundClusterTests {
     #expect(forked.compound.counts.distinct * 4 < forked.single.counts.distinct)
   }
 
-  @Test("What nodes make hold is noticed")
+  @Test("A move that changes a proposition is visible")
   func propositions() throws {
     var setting = ClusterSetting(
       AtomicCommit.cluster(managers: 3), Cryptographer(mode: .ideal, seed: 0),
       ClusterBounds(network: .bag)
     ) { "\($0)" }
-    // That the coordinator has heard of two makes no difference to others.
+    // The second vote has no effect on other nodes.
     setting.propositions = [
       .init("two") { _, node in
         if case .coordinator(let coordinator) = node {

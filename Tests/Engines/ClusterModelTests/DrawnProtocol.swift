@@ -6,7 +6,7 @@ import Faults
 import Machine
 import TemporalLogic
 
-/// Small protocols whose nodes do what a table says, and the table is drawn.
+/// Small protocols whose nodes follow a random transition table.
 enum DrawnProtocol: System {
   typealias Message = DrawnMessage
   typealias Timer = DrawnTimer
@@ -24,7 +24,7 @@ enum DrawnProtocol: System {
         """)
   ).all
 
-  /// A cluster, and what may happen to it.
+  /// Generates a cluster and its bounds.
   static func setting(seed: UInt64) -> ClusterSetting<DrawnNode> {
     var random = RandomStream(seed: seed, name: "protocol", index: 0)
     let nodes = 2 + Int(random.below(2))
@@ -69,7 +69,6 @@ struct DrawnTimer: Labelled {
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) {}
 }
 
-/// Something that a node tells.
 struct DrawnFact: Labelled {
   static let labels = ["a", "b", "c"]
   let label: UInt8
@@ -87,7 +86,7 @@ struct DrawnFact: Labelled {
   }
 }
 
-/// What the facts mean.
+/// Maps each fact to the proposition with the same name.
 struct DrawnProjection: FactProjection {
   static let schema = FactSchema(
     DrawnFact.labels.map { Proposition($0, [.init("node", .number)], "A node tells \($0).") })
@@ -101,18 +100,17 @@ struct DrawnProjection: FactProjection {
   func encodeState(into writer: inout CanonicalWriter) -> Bool { true }
 }
 
-/// A node: what it does in a state about an input stands in a table, of which each entry is drawn when it is read.
+/// A node whose reaction to each state and input is a pseudorandom function of a seed.
 ///
-/// A third of the entries ignore the input, and a third only remember it, as nodes do with votes: so many orders of inputs
-/// come to the same, and others do not.
+/// A third of the reactions ignore the input, and a third only record it, like a vote. So some
+/// inputs commute, and others do not.
 struct DrawnNode: Node {
   typealias S = DrawnProtocol
 
   let table: UInt64
   let nodes: UInt8
-  /// What it remembers, as bits.
   var state: UInt8 = 0
-  /// How often it may still say something, so that every protocol comes to an end.
+  /// The number of sends and writes left. It makes every protocol terminate.
   var words: UInt8 = 3
 
   init(table: UInt64, nodes: UInt8) { (self.table, self.nodes) = (table, nodes) }
@@ -142,7 +140,6 @@ struct DrawnNode: Node {
     }
   }
 
-  /// Looks up what to do.
   private mutating func act(_ input: UInt8, _ context: inout Context<S>) {
     var entry = RandomStream(
       seed: table, name: "entry",
@@ -155,7 +152,7 @@ struct DrawnNode: Node {
     default: state = UInt8(entry.below(16)) | UInt8(context.choose(2))
     }
     if state == before, input < 8 { return }
-    // What it says depends on what it remembers by now, whatever came last.
+    // The output depends on the new state, not on the last input.
     var outcome = RandomStream(
       seed: table, name: "outcome", index: UInt64(context.me.index) << 8 | UInt64(state))
     if words > 0, outcome.below(2) == 0 || input == 8 {

@@ -4,17 +4,16 @@ import ModelChecking
 import TemporalLogic
 import Testing
 
-@Suite("Protocols that are drawn, whole and reduced")
+@Suite("Random protocols, with and without reduction")
 struct DrawnProtocolTests {
-  /// What became of many protocols.
+  /// The totals over all compared protocols.
   struct Tally {
-    /// How many were compared, and how many of them violate a property.
     var (compared, violated) = (0, 0)
-    /// How many had fewer states with the reduction.
+    /// The number of protocols that had fewer states with the reduction.
     var smaller = 0
     var different: [String] = []
 
-    /// A protocol with more states is passed over.
+    /// Protocols that exceed the state limit are skipped.
     private static var options: SearchOptions {
       var options = SearchOptions()
       (options.refusesDeadlock, options.stopsAtViolation) = (false, false)
@@ -43,16 +42,16 @@ struct DrawnProtocolTests {
     }
   }
 
-  @Test("The same verdicts, in as few steps")
+  @Test("Verdicts and path lengths are equal")
   func few() throws {
     var tally = Tally()
     for seed in UInt64(1)...100 { try tally.compare(seed) }
     #expect(tally.different == [])
-    // Something has to be found, something has to hold, and something has to be left out.
+    // Guards against vacuity: some protocols fail, some pass, and many are reduced.
     #expect(tally.violated > 10 && tally.compared - tally.violated > 10 && tally.smaller > 50)
   }
 
-  @Test("Something false that is said of the nodes hides nothing that is near")
+  @Test("A wrong hint does not hide a shallow violation")
   func wrong() throws {
     var violated = 0
     for seed in UInt64(1)...100 {
@@ -76,9 +75,9 @@ struct DrawnProtocolTests {
   }
 }
 
-@Suite("Very many protocols that are drawn")
+@Suite("A thousand random protocols")
 struct DrawnProtocolTestsSlow {
-  @Test("The same verdicts, in as few steps")
+  @Test("Verdicts and path lengths are equal")
   func many() throws {
     var tally = DrawnProtocolTests.Tally()
     for seed in UInt64(1)...1_000 { try tally.compare(seed) }

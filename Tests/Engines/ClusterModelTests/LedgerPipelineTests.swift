@@ -9,7 +9,7 @@ import Testing
 @testable import ClusterModel
 @testable import NocturneLedger
 
-/// The event ledger, explored with what it can say of its nodes.
+/// Builds small models of the ledger, with its reduction hints.
 enum LedgerPipeline {
   struct Case: Sendable, CustomStringConvertible {
     var replicas = 2
@@ -43,7 +43,7 @@ enum LedgerPipeline {
     }
   }
 
-  /// How far each replica has come.
+  /// Propositions for each replica's progress.
   static let progress = (0..<4).flatMap { index in
     func proposition(_ name: String, _ holds: @escaping @Sendable (Replica) -> Bool) -> Proposition
     {
@@ -120,7 +120,7 @@ enum LedgerPipeline {
 @Suite("The ledger's pipeline")
 struct LedgerPipelineTests {
   @Test(
-    "What the ledger says of its nodes changes neither verdicts nor lengths",
+    "The ledger's hints change neither verdicts nor path lengths",
     arguments: [
       LedgerPipeline.commands(2), LedgerPipeline.retried(), LedgerPipeline.crashed(0),
       LedgerPipeline.crashed(1), LedgerPipeline.retried().on(.set),
@@ -135,7 +135,7 @@ struct LedgerPipelineTests {
   }
 
   @Test(
-    "Nor where something is wrong",
+    "The hints preserve the counterexamples of mutants",
     arguments: [
       (LedgerPipeline.retried(mutant: "showBeforeDurable"), "S2"),
       (LedgerPipeline.retried(mutant: "finalAtOneAnchor"), "S2f"),
@@ -155,7 +155,7 @@ struct LedgerPipelineTests {
   }
 
   @Test(
-    "Every run at random ends as one of those that are left",
+    "Every random run ends in a monitor state that the reduced search also reaches",
     arguments: [
       LedgerPipeline.Case(
         replicas: 4, timers: [(.retry(lane: 0), 1), (.request, 1)], silent: NodeID(0)),
@@ -179,7 +179,7 @@ struct LedgerPipelineTests {
   }
 
   @Test(
-    "How far replicas can have come at once is the same in compound steps",
+    "Reduction preserves the reachable combinations of replica progress",
     arguments: [
       LedgerPipeline.retried(), LedgerPipeline.crashed(0), LedgerPipeline.crashed(1),
       LedgerPipeline.retried().on(.set), LedgerPipeline.crashed(1).on(.set),
@@ -199,7 +199,7 @@ struct LedgerPipelineTests {
   }
 
   @Test(
-    "What is violated is so where routine happens at once, too",
+    "The compound and condensed forms violate the same properties",
     arguments: [
       (nil, ""), ("finalAtOneAnchor", "S2f Durability"), ("showBeforeDurable", "S2 S2f Durability"),
     ])
@@ -221,7 +221,7 @@ struct LedgerPipelineTests {
     }
   }
 
-  @Test("What bounds the timers of a kind bounds them in a row: each command is asked for again")
+  @Test("A timer bound limits consecutive firings, so each command can be retried")
   func timersInARow() throws {
     let explored = LedgerPipeline.Case(commands: 2, timers: [(.retry(lane: 0), 1)])
     var system = try #require(LedgerPipeline.system(explored, ["S2f"]).compound)
@@ -229,7 +229,7 @@ struct LedgerPipelineTests {
   }
 
   @Test(
-    "What is found where routine happens at once is repeated in single steps, after a crash too")
+    "A counterexample of the condensed form replays in single steps, even with crashes")
   func repeated() throws {
     var explored = LedgerPipeline.Case(
       replicas: 2, timers: [(.request, 1)], crashing: NodeID(1), mutant: "showBeforeDurable",
@@ -243,7 +243,7 @@ struct LedgerPipelineTests {
     #expect(try #require(found?.path).steps.count > 0)
   }
 
-  @Test("A silent primary is left, and every command is final in the end")
+  @Test("A silent primary is replaced, and every command eventually becomes final")
   func progress() throws {
     var explored = LedgerPipeline.Case(
       replicas: 4, timers: [(.retry(lane: 0), 1), (.request, 1)], silent: NodeID(0))
@@ -268,7 +268,7 @@ struct LedgerPipelineTests {
 @Suite("The ledger's pipeline with four replicas, state by state")
 struct LedgerPipelineTestsSlow {
   @Test(
-    "What is violated is so where routine happens at once, too",
+    "The compound and condensed forms violate the same properties",
     arguments: [
       (nil, ""), ("finalAtOneAnchor", "S2f Durability"), ("showBeforeDurable", "S2 S2f Durability"),
     ])
@@ -276,7 +276,7 @@ struct LedgerPipelineTestsSlow {
     try LedgerPipelineTests.routine(mutant, silent: NodeID(1), violated: violated)
   }
 
-  @Test("What was decided in a view that is over may come to be known late")
+  @Test("A replica can learn a decision after its view has ended")
   func decidedLate() throws {
     let explored = LedgerPipeline.Case(
       replicas: 4, clients: 2, timers: [(.request, 1)], silent: NodeID(3),
@@ -290,7 +290,7 @@ struct LedgerPipelineTestsSlow {
     #expect(system.letters().contains { $0 & violated != 0 })
   }
 
-  @Test("How far replicas can have come at once is the same in compound steps")
+  @Test("Reduction preserves the reachable combinations of replica progress")
   func progressAtOnce() throws {
     try LedgerPipelineTests.progressAtOnce(
       LedgerPipeline.Case(

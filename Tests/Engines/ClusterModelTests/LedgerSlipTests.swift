@@ -7,11 +7,11 @@ import Testing
 @testable import ClusterModel
 @testable import NocturneLedger
 
-@Suite("Slips in the ledger, with orders of steps left out")
+@Suite("Ledger mutants under partial-order reduction")
 struct LedgerSlipTests {
-  // What the ledger says of its nodes does not know of these mutants: steps have to show them.
+  // The hints do not account for these mutants, so the nodes' real steps must expose them.
   @Test(
-    "Slips are found that nobody has told the search of",
+    "The search catches mutants that the hints do not account for",
     arguments: [
       ("forgetEarlyPrepares", "L1", 4), ("forgetEarlyCommits", "L1", 4),
       ("lateChangeStopsView", "L1", 4), ("changeBeforeLog", "ViewMonotone", 2),

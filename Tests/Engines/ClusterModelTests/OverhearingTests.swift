@@ -7,7 +7,7 @@ import ModelChecking
 import TemporalLogic
 import Testing
 
-/// One tells another a secret once that has asked for it.
+/// One node sends a secret when another node asks for it.
 private enum Talk: System {
   typealias Message = Word
   typealias Timer = Unused
@@ -26,7 +26,7 @@ private struct Talker: Node {
   typealias S = Talk
   let isTeller: Bool
   var hasTold = false
-  /// Whether it has heard the secret of the liar.
+  /// Whether the node has received the secret from the Byzantine node.
   var isDeceived = false
 
   init(isTeller: Bool) { self.isTeller = isTeller }
@@ -53,7 +53,7 @@ private struct Talker: Node {
   }
 }
 
-@Suite("What liars make of what they overhear")
+@Suite("Forgeries built from overheard messages")
 struct OverhearingTests {
   private static func model(
     _ constructions: [[Word]], schemes: ClusterSetting<Talker>.Schemes? = nil
@@ -77,7 +77,7 @@ struct OverhearingTests {
   }
 
   @Test(
-    "What they make of what they hear can be heard after that"
+    "The adversary can reuse a message only after receiving it"
   )
   func schemes() throws {
     let schemes = ClusterSetting<Talker>.Schemes(
@@ -88,13 +88,13 @@ struct OverhearingTests {
     let both = try CompoundClusterTests.Both(model)
     both.agree()
     #expect(both.single["Late"]?.verdict == .holds)
-    // The question, the secret on its way to the liar, and from there.
+    // Three deliveries: the question, the secret to the adversary, and the forwarded secret.
     let path = try #require(both.single["Deceived"]?.path)
     #expect(path.steps.count == 3)
     #expect(model.script(of: path)?.map { Schedule([$0]).says } == [false, true])
   }
 
-  @Test("They say what they need it for once it is on its way, and not before")
+  @Test("A forgery is enabled once its prerequisite is sent, and not before")
   func order() throws {
     let model = Self.model([[.question], [.secret]])
     let late = try CompoundClusterTests.Both(model)
@@ -102,7 +102,7 @@ struct OverhearingTests {
     #expect(late.single["Late"]?.verdict == .holds)
     let path = try #require(late.single["Deceived"]?.path)
     try #require(path.steps.count == 2)
-    // Reports say so.
+    // The trace shows that the message was overheard.
     let (first, second) = (path.initial, path.steps[0].row)
     let changes = model.changes(from: first.span, to: second.span)
     #expect(changes.contains { $0.name == "overheard" && $0.value == "1" })

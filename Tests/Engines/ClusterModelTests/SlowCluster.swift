@@ -4,17 +4,17 @@ import Determinism
 import Faults
 import Machine
 
-/// Every state of a cluster within bounds, by the definition: states are values, and every step runs the node again.
+/// A naive reference model of a cluster: states are plain values, and no step is cached.
 struct SlowCluster<N: Node> {
   typealias S = N.S
 
   struct State: Hashable {
-    /// The canonical bytes of each node; nil of one that is down.
+    /// The canonical bytes of each node; nil while the node is down.
     var nodes: [[UInt8]?]
-    /// What is under way: sender, receiver and bytes, in the order of sending where that matters.
+    /// The messages in flight. FIFO links keep the order of sending.
     var network: [Message]
     var timers: [Set<[UInt8]>]
-    /// What is left of drops, duplicates, crashes and restarts.
+    /// The remaining budgets of drops, duplicates, crashes and restarts.
     var left: [Int]
   }
 
@@ -28,7 +28,7 @@ struct SlowCluster<N: Node> {
   let bounds: ClusterBounds
   let cryptographer = Cryptographer(mode: .ideal, seed: 0)
 
-  /// How many states there are.
+  /// Returns the number of reachable states.
   func count() throws -> Int {
     let blank = State(
       nodes: cluster.members.map { _ in nil }, network: [],

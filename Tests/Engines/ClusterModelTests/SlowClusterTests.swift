@@ -6,7 +6,7 @@ import Machine
 import ModelChecking
 import Testing
 
-@Suite("Clusters, beside the definition of what may happen to them")
+@Suite("Clusters against the reference model")
 struct SlowClusterTests {
   static let bounds: [ClusterBounds] = ClusterNetwork.allCases.flatMap { network in
     [(0, 0, 0, 0), (1, 0, 0, 0), (0, 1, 0, 0), (0, 0, 1, 0), (1, 1, 1, 1), (2, 0, 1, 1)].map {
@@ -26,7 +26,7 @@ struct SlowClusterTests {
     return try ModelChecker(model).explore([], options).counts.distinct
   }
 
-  @Test("Two-phase commit has as many states", arguments: bounds)
+  @Test("Two-phase commit has the same state count", arguments: bounds)
   func commit(bounds: ClusterBounds) throws {
     let cluster = AtomicCommit.cluster(managers: 2)
     let slow = try SlowCluster(cluster: cluster, bounds: bounds).count()
@@ -35,9 +35,9 @@ struct SlowClusterTests {
   }
 }
 
-@Suite("Larger clusters beside the definition")
+@Suite("Larger clusters against the reference model")
 struct ClusterNetworksSlow {
-  @Test("A slot among three has as many states", arguments: ClusterNetwork.allCases)
+  @Test("A three-replica slot has the same state count", arguments: ClusterNetwork.allCases)
   func slot(network: ClusterNetwork) throws {
     let cluster = ThreePhaseCase.cluster(replicas: 3, quorum: 2, payloads: 2)
     let bounds = ClusterBounds(network: network)
@@ -47,7 +47,7 @@ struct ClusterNetworksSlow {
   }
 }
 
-/// The three-phase exchange, small.
+/// Builds small clusters of the three-phase protocol.
 enum ThreePhaseCase {
   static func cluster(
     replicas: Int, quorum: Int, payloads: Int = 1, slots: UInt64 = 1,

@@ -9,9 +9,9 @@ import Testing
 
 @testable import ClusterModel
 
-@Suite("Members that can be exchanged")
+@Suite("Symmetry reduction of clusters")
 struct SymmetryTests {
-  /// A system without symmetry, and the same with it.
+  /// Returns the same system without and with symmetry reduction.
   static func both<N: Node>(
     _ cluster: Cluster<N>, _ bounds: ClusterBounds, _ groups: [NodeSet],
     _ change: (inout ClusterSetting<N>) -> Void = { _ in }
@@ -23,8 +23,7 @@ struct SymmetryTests {
     return (plain, ClusterSystem(setting))
   }
 
-  /// How many states there are once symmetric ones are one, and how many all of them are: each stands for as many as differ
-  /// among its images.
+  /// Returns the number of orbits (classes of symmetric states), and the sum of their sizes.
   static func orbits(_ system: ClusterSystem) -> (few: Int, all: Int) {
     var system = system
     var (seen, waiting, all) = (Set<[UInt32]>(), [[UInt32]](), 0)
@@ -56,7 +55,7 @@ struct SymmetryTests {
   }
 
   @Test(
-    "Each state stands for as many as there are",
+    "The orbit sizes add up to the unreduced state count",
     arguments: SlowClusterTests.bounds.map { (2, $0) }
       + ClusterNetwork.allCases.map { (3, ClusterBounds(network: $0)) })
   func commit(managers: Int, bounds: ClusterBounds) throws {
@@ -68,7 +67,7 @@ struct SymmetryTests {
     #expect(symmetric.asymmetry == nil && few < all * 2 / 3)
   }
 
-  @Test("As many states are left as in a model that was written with symmetry", arguments: 2...5)
+  @Test("The state count equals that of a hand-written symmetric model", arguments: 2...5)
   func compiled(managers: Int) throws {
     let (_, symmetric) = Self.both(
       AtomicCommit.cluster(managers: managers), ClusterBounds(network: .set),
@@ -77,7 +76,7 @@ struct SymmetryTests {
     #expect(try Self.count(symmetric) == ModelChecker(compiled).explore().counts.distinct)
   }
 
-  @Test("Verdicts are the same, and what is violated is so in as many steps")
+  @Test("Verdicts and counterexample lengths are unchanged")
   func verdicts() throws {
     for isForked in [false, true] {
       let replicas = isForked ? 4 : 3
@@ -96,7 +95,7 @@ struct SymmetryTests {
     }
   }
 
-  @Test("Who is not like the others is found")
+  @Test("A false symmetry declaration is detected")
   func refused() throws {
     let commit = AtomicCommit.cluster(managers: 3)
     let bounds = ClusterBounds(network: .set)
@@ -108,13 +107,13 @@ struct SymmetryTests {
       _ = try Self.count(symmetric)
       return symmetric.asymmetry.map { [$0, $1] } ?? []
     }
-    // The coordinator is no manager, and the leader proposes.
+    // The coordinator differs from the managers, and the leader from the backups.
     let strangers = try refused(commit, NodeSet(0..<4))
     #expect(strangers == ["manager 2", "coordinator 0"])
     let slot = ThreePhaseCase.cluster(replicas: 3, quorum: 2)
     #expect(try refused(slot, NodeSet(0..<3)) == ["replica 0", "replica 1"])
     #expect(try refused(slot, NodeSet(1..<3)) == [])
-    // They do the same, and something is said of one of them.
+    // The managers behave alike, but a proposition singles one out.
     let one = try refused(commit, NodeSet(0..<3)) { setting in
       setting.propositions = [
         .init("second") { place, node in
@@ -129,7 +128,7 @@ struct SymmetryTests {
     #expect(one == ["manager 0", "manager 1"])
   }
 
-  @Test("What was found out is saved with a search")
+  @Test("A checkpoint restores the symmetry tables")
   func memory() throws {
     let bounds = ClusterBounds(network: .bag)
     let cluster = AtomicCommit.cluster(managers: 3)
@@ -142,7 +141,7 @@ struct SymmetryTests {
     #expect(Self.orbits(second) == all && second.asymmetry == nil)
   }
 
-  @Test("Large groups are taken for several")
+  @Test("Large groups are split to limit the number of permutations")
   func permutations() {
     func orders(_ groups: [NodeSet]) -> Int {
       let all = Permutations(of: groups, among: 9).all.map(\.places)
@@ -156,7 +155,7 @@ struct SymmetryTests {
     #expect(orders([NodeSet(0..<9)]) == 720)
   }
 
-  @Test("A model keeps its promises")
+  @Test("A symmetric cluster passes the audit")
   func promises() {
     let (_, symmetric) = Self.both(
       AtomicCommit.cluster(managers: 3), ClusterBounds(network: .bag), [NodeSet(0..<3)]

@@ -4,7 +4,7 @@ import Testing
 
 @testable import ModelChecking
 
-/// Breaks one promise.
+/// A system that breaks one requirement of `TransitionSystem`.
 struct Liar: TransitionSystem {
   enum ByzantineEffect: CaseIterable {
     case none, steps, pulse, letter, stepPulse, action, enabled, symmetry
@@ -46,14 +46,14 @@ struct Liar: TransitionSystem {
 
 @Suite("Audits of systems")
 struct AuditTests {
-  @Test("Every broken promise is found", arguments: Liar.ByzantineEffect.allCases)
+  @Test("The audit finds every kind of defect", arguments: Liar.ByzantineEffect.allCases)
   func lies(lie: Liar.ByzantineEffect) {
     let audit = SystemAudit(Liar(lie))
     #expect(audit.broken.isEmpty == (lie == .none), "\(audit.broken)")
     #expect(audit.states > 0)
   }
 
-  @Test("The models of the tests keep their promises")
+  @Test("The test models pass the audit")
   func models() {
     #expect(SystemAudit(TwoPhaseCommit(managers: 3)).broken == [])
     #expect(SystemAudit(TwoPhaseCommitBag(managers: 3)).broken == [])

@@ -21,8 +21,8 @@ struct BreadthFirstSearchTests {
     #expect(result.counts.actions.reduce(0) { $0 + $1.taken } == result.counts.generated - 1)
   }
 
-  /// Both counts are known from a second program.
-  @Test("Messages that are taken out make more states", arguments: [(3, 584), (5, 33_824)])
+  /// An independent program gave both counts.
+  @Test("A bag network has more states than a set", arguments: [(3, 584), (5, 33_824)])
   func bag(managers: Int, states: Int) throws {
     var options = SearchOptions()
     options.refusesDeadlock = false
@@ -44,7 +44,7 @@ struct BreadthFirstSearchTests {
     #expect(!result.isComplete && result.limit == nil)
   }
 
-  @Test("Philosophers are stuck only if all of them are right-handed", arguments: [3, 10])
+  @Test("Philosophers deadlock only if all are right-handed", arguments: [3, 10])
   func philosophers(seats: Int) throws {
     var model = Philosophers(seats: seats)
     let fine = try ModelChecker(model).explore()
@@ -56,7 +56,7 @@ struct BreadthFirstSearchTests {
     #expect(stuck.counts.deadlocks == 1)
   }
 
-  @Test("A limit is no success")
+  @Test("A search that reaches a limit is inconclusive")
   func limits() throws {
     var options = SearchOptions()
     options.limits = SearchLimits(states: 100)
@@ -75,7 +75,7 @@ struct BreadthFirstSearchTests {
     #expect(full.limit == .memory)
   }
 
-  @Test("A system that tells something else when it is asked again is refused")
+  @Test("Replaying a step that does not exist throws")
   func unrepeatable() {
     var model = Philosophers(seats: 3)
     model.isLastLeftHanded = false
@@ -86,7 +86,7 @@ struct BreadthFirstSearchTests {
     }
   }
 
-  @Test("How probable collisions are is said in two digits")
+  @Test("The collision probability has two significant digits")
   func collisions() {
     func text(_ states: Int, _ bits: Int) -> String {
       CollisionProbability(states: states, bits: bits).description

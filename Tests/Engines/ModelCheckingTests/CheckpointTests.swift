@@ -9,7 +9,7 @@ import Testing
 /// Keeps blocks in memory.
 final class MemoryBlocks: BlockStore {
   let blocks = Mutex<[String: [UInt8]]>([:])
-  /// How many more blocks it takes.
+  /// The number of writes that will still succeed.
   let room = Mutex(Int.max)
 
   func write(_ bytes: [UInt8], to name: String) throws(BlockStoreError) {
@@ -31,14 +31,14 @@ final class MemoryBlocks: BlockStore {
 
 @Suite("Checkpoints")
 struct CheckpointTests {
-  /// Everything that a search finds out, but how much memory waiting states took.
+  /// Describes a result for comparison, without the frontier's memory use.
   static func facts(_ exploration: Exploration) -> String {
     var counts = exploration.counts
     counts.frontierBytes = 0
     return "\(counts) \(exploration.properties) \(String(describing: exploration.deadlock?.rows))"
   }
 
-  /// Explores with an interruption after so many states, again and again.
+  /// Explores, stopping and resuming after every `pause` states.
   static func explore<System: TransitionSystem>(
     _ system: System, _ properties: [LetterProperty], _ options: SearchOptions, pause: Int
   ) throws -> (exploration: Exploration, pauses: Int) {
@@ -58,7 +58,7 @@ struct CheckpointTests {
     return (result, pauses)
   }
 
-  @Test("An interrupted search finds the same as one that was not")
+  @Test("A resumed search gives the same result as an uninterrupted search")
   func same() throws {
     for (number, identity) in [SearchOptions.Identity.fingerprint64, .fingerprint128, .exact]
       .enumerated()
@@ -75,7 +75,7 @@ struct CheckpointTests {
     }
   }
 
-  @Test("With reductions too")
+  @Test("Resuming also preserves the result under reductions")
   func reduced() throws {
     for seed in UInt64(1)...30 {
       let program = RandomProgram(seed: seed, processes: 4, isSymmetric: seed % 2 == 0)
@@ -88,7 +88,7 @@ struct CheckpointTests {
     }
   }
 
-  @Test("A search that a depth ended goes on deeper")
+  @Test("A search stopped by the depth limit resumes with a higher limit")
   func depth() throws {
     let store = MemoryBlocks()
     let checker = ModelChecker(Philosophers(seats: 6))
@@ -104,7 +104,7 @@ struct CheckpointTests {
     #expect(Self.facts(try checker.resume(from: store)) == Self.facts(plain))
   }
 
-  @Test("Nothing that is damaged is gone on with, nor what is of another search")
+  @Test("Damaged checkpoints and checkpoints of other searches are rejected")
   func damage() throws {
     let store = MemoryBlocks()
     let checker = ModelChecker(TwoPhaseCommit(managers: 4))
@@ -152,7 +152,7 @@ struct CheckpointTests {
       try checker.resume(from: store, properties, options)
     }
     options.subject = ""
-    // The same names, and another rule: what was saved is not what this system does.
+    // This system has the same action names but different steps.
     #expect(throws: ExplorationError.checkpoint(.other(subject: ""))) {
       try ModelChecker(TwoPhaseCommit(managers: 4, preparedNeeded: 0))
         .resume(from: store, properties, options)
@@ -160,7 +160,7 @@ struct CheckpointTests {
     #expect(try checker.resume(from: store, properties, options).isComplete)
   }
 
-  @Test("A store that is full ends the search, and what was saved before is whole")
+  @Test("A full store ends the search, and leaves the previous checkpoint intact")
   func full() throws {
     let store = MemoryBlocks()
     let checker = ModelChecker(TwoPhaseCommit(managers: 5))
@@ -175,8 +175,8 @@ struct CheckpointTests {
         == Self.facts(try checker.explore([], options)))
   }
 
-  /// As a process that is killed: what it wrote until then is there, and nothing else.
-  @Test("Whatever block is the last that is written, the search before it can be gone on with")
+  /// A store that refuses further writes simulates a killed process.
+  @Test("A search can be resumed after being killed at any point of a save")
   func killed() throws {
     for identity in [SearchOptions.Identity.fingerprint64, .exact] {
       let checker = ModelChecker(TwoPhaseCommit(managers: 4))

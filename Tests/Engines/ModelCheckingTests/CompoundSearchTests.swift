@@ -4,7 +4,7 @@ import Testing
 
 @testable import ModelChecking
 
-/// A drawn graph whose edges have lengths: in single steps an edge is walked place by place.
+/// A random weighted graph. An edge of length n is one compound step, or n single steps.
 struct LengthGraph: TransitionSystem {
   struct Edge: Sendable {
     let to: UInt32
@@ -17,20 +17,19 @@ struct LengthGraph: TransitionSystem {
   let letters: [UInt64]
   let edges: [[Edge]]
   var isCompound = false
-  /// What its condensed form is worth.
+  /// The behaviour of the condensed form.
   enum Condensed { case absent, failing, forgetful, right }
   var condensedForm = Condensed.absent
-  /// Whether its compound form misses steps.
+  /// Whether the compound form wrongly omits steps.
   var misses = false
   private var isCondensed = false
-  /// Whoever can walk does so in the end.
   let fairness = [ActionFairness(.weak("WF walk"), actions: [1])]
 
   init(seed: UInt64, states: Int = 30) {
     var stream = RandomStream(seed: seed, name: "lengths", index: 0)
     func below(_ bound: Int) -> Int { Int(stream.below(UInt64(bound))) }
     letters = (0..<states).map { state in
-      // The rarer the letters, the longer the paths to them.
+      // Rare propositions make the paths to them long.
       state > 0 && below(8) == 0 ? UInt64(below(4)) : 0
     }
     edges = (0..<states).map { _ in
@@ -55,7 +54,7 @@ struct LengthGraph: TransitionSystem {
 
   func appendInitialStates(to buffer: inout SuccessorBuffer) { buffer.emit(0, [0, 0, 0]) }
 
-  /// A row is a state, and the edge that is walked with the places that are left.
+  /// A row holds a vertex, the edge being traversed, and the steps left on that edge.
   func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     if isCondensed {
       if condensedForm == .failing { return buffer.fail() }
@@ -89,7 +88,7 @@ struct LengthGraph: TransitionSystem {
     return [ordinal] + Array(repeating: 0, count: Int(length) - 1)
   }
 
-  /// To walk in a circle is to walk, however long it is.
+  /// Every step takes the fair action, even a compound step that returns to its source.
   func demands(ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>) -> UInt64 { 1 }
 
   func letter(of row: Span<UInt32>) -> UInt64 { letters[Int(row[0])] }
@@ -110,7 +109,7 @@ struct CompoundSearchTests {
     return options
   }
 
-  @Test("Verdicts and the lengths of paths are those of single steps")
+  @Test("Verdicts and path lengths equal those of the unreduced search")
   func lengths() throws {
     var (violated, longest) = (0, 0)
     for seed in UInt64(1)...400 {
@@ -131,7 +130,7 @@ struct CompoundSearchTests {
     #expect(violated > 100 && longest > 15)
   }
 
-  @Test("A violation ends it, and so does a limit")
+  @Test("A violation or a limit ends the search")
   func ends() throws {
     let graph = try #require(
       (UInt64(1)...100).map { LengthGraph(seed: $0) }.first { graph in
@@ -150,7 +149,7 @@ struct CompoundSearchTests {
     #expect(shallow.limit == .depth && shallow.counts.distinct == 1)
   }
 
-  @Test("A condensed form that comes to nothing is done without")
+  @Test("The search falls back if the condensed form fails")
   func failure() throws {
     for seed in UInt64(1)...50 {
       var graph = LengthGraph(seed: seed)
@@ -167,7 +166,7 @@ struct CompoundSearchTests {
     }
   }
 
-  @Test("What was found is not lost where the search for a shorter path misses it")
+  @Test("A counterexample is kept if the search for a shorter path misses it")
   func missed() throws {
     var longer = 0
     for seed in UInt64(1)...200 {
@@ -183,7 +182,7 @@ struct CompoundSearchTests {
     #expect(longer > 5)
   }
 
-  @Test("A run that goes on for ever is told in single steps, and believed only there")
+  @Test("A lasso is reported only if it replays in single steps")
   func lassos() throws {
     let properties = try ["F a", "G F b", "G (a -> F b)", "F G !a"].map { try TemporalProperty($0) }
     var (longest, distrusted) = (0, 0)
@@ -196,7 +195,7 @@ struct CompoundSearchTests {
           let judged = try ModelChecker(graph).judge(
             [property], stuttering: .everywhere, Self.options(reduces: true))
           let result = try #require(judged.properties.first)
-          // What is forgotten may hide a run, and never makes one up.
+          // A form that omits steps may miss a counterexample, but must never invent one.
           if form == .right || result.verdict == .violated {
             let expected = single.properties[0].verdict
             #expect(result.verdict == expected, "\(property.name), seed \(seed)")
@@ -209,7 +208,7 @@ struct CompoundSearchTests {
     #expect(longest > 10 && distrusted > 10)
   }
 
-  @Test("It is not saved, and finds no deadlock")
+  @Test("Checkpoints and deadlock checking are rejected")
   func refused() {
     var options = Self.options(reduces: true)
     options.refusesDeadlock = true

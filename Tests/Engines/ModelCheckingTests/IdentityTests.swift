@@ -4,10 +4,10 @@ import Testing
 
 @testable import ModelChecking
 
-/// A system with fingerprints that a test spoils.
+/// Wraps a system so that its fingerprints collide.
 struct Spoiled: TransitionSystem {
   var base: RandomSystem
-  /// How many different fingerprints there are.
+  /// The number of distinct fingerprints.
   let fingerprints: UInt64
 
   var width: Int { base.width }
@@ -29,7 +29,7 @@ struct Spoiled: TransitionSystem {
   }
 }
 
-@Suite("Telling states apart")
+@Suite("State identity")
 struct IdentityTests {
   static func options(_ identity: SearchOptions.Identity) -> SearchOptions {
     var options = SearchOptions()
@@ -37,7 +37,7 @@ struct IdentityTests {
     return options
   }
 
-  @Test("Where fingerprints collide states are lost, but not if all of a state is compared")
+  @Test("Fingerprint collisions lose states, but exact comparison does not")
   func collisions() throws {
     for fingerprints: UInt64 in [1, 3, 7] {
       let system = Spoiled(
@@ -52,7 +52,7 @@ struct IdentityTests {
     }
   }
 
-  @Test("Tables keep what was put in, however often they grow")
+  @Test("Visited tables keep their entries as they grow")
   func tables() {
     let narrow = FingerprintTable<UInt64>(width: 1)
     let wide = FingerprintTable<Fingerprint128>(width: 1)
@@ -75,7 +75,7 @@ struct IdentityTests {
     #expect(narrow.bytes <= 15 * 20_000 && wide.bytes <= 30 * 20_000)
   }
 
-  @Test("Of symmetric states one is explored, and a path has the steps of the system")
+  @Test("Symmetry reduction explores one state per orbit, and reports real paths")
   func symmetry() throws {
     for seed in UInt64(1)...40 {
       var program = RandomProgram(seed: seed, isSymmetric: true)
@@ -96,7 +96,7 @@ struct IdentityTests {
     }
   }
 
-  /// How many canonical rows there are among all that can be reached.
+  /// Returns the number of distinct canonical forms of the reachable states.
   private static func orbits(_ program: inout RandomProgram) -> Int {
     var (seen, orbits): ([[UInt32]: Bool], [[UInt32]: Bool]) = ([:], [:])
     var waiting = SlowSearch.initial(&program).map(\.row)

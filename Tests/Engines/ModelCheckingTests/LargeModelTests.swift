@@ -13,7 +13,7 @@ struct LargeModelTests {
     #expect(result.counts.distinct == 33_461 && result.isComplete)
   }
 
-  /// A quorum of one acceptor does not meet every other one.
+  /// Quorums of one acceptor do not intersect.
   @Test("Finds that Paxos disagrees when one promise is enough")
   func paxosMutant() throws {
     let result = try ModelChecker(Paxos(promisesNeeded: 1)).explore(Paxos.known)
@@ -43,12 +43,11 @@ struct LargeModelTestsSlow {
     #expect(result.counts.depth == 3 * managers + 2)
     #expect(result.properties.allSatisfy { $0.verdict == .holds })
     if managers == 9 {
-      // The table and the links together.
       #expect(result.counts.tableBytes + result.counts.linkBytes <= 24 * states)
     }
   }
 
-  @Test("All of a state tells as many states apart as its fingerprints do")
+  @Test("Exact comparison and 128-bit fingerprints give the same state count")
   func identities() throws {
     for identity in [SearchOptions.Identity.fingerprint128, .exact] {
       var options = SearchOptions()

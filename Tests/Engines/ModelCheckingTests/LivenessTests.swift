@@ -6,7 +6,7 @@ import Testing
 @testable import ModelChecking
 
 extension TemporalProperty {
-  /// A property that is named as it is written.
+  /// Parses a formula, and uses its text as the property's name.
   init(_ text: String) throws {
     var store = FormulaStore()
     let source = SourceText(name: "formula", text: text)
@@ -15,7 +15,7 @@ extension TemporalProperty {
   }
 }
 
-@Suite("Formulas on systems")
+@Suite("Temporal formulas on transition systems")
 struct LivenessTests {
   static func judge<System: TransitionSystem>(
     _ text: String, on system: System, _ stuttering: Stuttering = .whereStuck
@@ -23,26 +23,26 @@ struct LivenessTests {
     try ModelChecker(system).judge([TemporalProperty(text)], stuttering: stuttering).properties[0]
   }
 
-  /// Stateright says of itself that it misses both: it takes what was visited for what was satisfied.
-  @Test("Finds what is never reached on a cycle, and where ways of a graph without cycles join")
+  /// Stateright documents that it misses both, because it treats visited states as satisfied.
+  @Test("Finds liveness violations on a cycle, and where two acyclic paths join")
   func knownMisses() throws {
     let cycle = WrittenGraph(successors: [[1], [2], [1]], marked: [])
     let first = try #require(try Self.judge("F p", on: cycle).run)
     #expect(first.stem.map(\.row) == [[1]] && first.cycle.map(\.row) == [[2], [1]])
-    // 0 leads to 1, where p holds, and to 2, where it does not; both lead to 3, and 3 to nowhere.
+    // A diamond: p holds on the branch through 1, but not on the branch through 2.
     let joining = WrittenGraph(successors: [[1, 2], [3], [3], []], marked: [1])
     let second = try #require(try Self.judge("F p", on: joining).run)
     #expect(second.initial == [0] && second.stem.map(\.row) == [[2], [3]])
     #expect(second.cycle.map(\.action) == [nil])
     let fine = WrittenGraph(successors: [[1, 2], [3], [3], []], marked: [1, 2])
     #expect(try Self.judge("F p", on: fine).verdict == .holds)
-    // Not even a cycle that holds p leads out of the one that does not.
+    // A run may stay on the cycle without p, or visit p forever.
     let two = WrittenGraph(successors: [[1, 0], [0]], marked: [1])
     #expect(try Self.judge("G F p", on: two).verdict == .violated)
     #expect(try Self.judge("F G !p", on: two).verdict == .violated)
   }
 
-  @Test("What holds of a state only if runs end there is no help on the way")
+  @Test("The propositions for quiescence apply only in quiescent states")
   func atRest() throws {
     func verdict(_ markedAtRest: [Int]) throws -> Verdict {
       let graph = WrittenGraph(successors: [[1], [2], []], marked: [], markedAtRest: markedAtRest)
@@ -53,7 +53,7 @@ struct LivenessTests {
     #expect(try verdict([2]) == .holds)
   }
 
-  @Test("Peterson's processes exclude each other, and are served if they go on")
+  @Test("Peterson's algorithm is mutually exclusive, and starvation-free under fairness")
   func peterson() throws {
     #expect(try Self.judge("G !(critical0 & critical1)", on: Peterson()).verdict == .holds)
     for process in 0...1 {
@@ -66,11 +66,11 @@ struct LivenessTests {
     let mutant = try Self.judge("G !(critical0 & critical1)", on: Peterson(isImpatient: true))
     let run = try #require(mutant.run)
     #expect((run.stem + run.cycle).contains { $0.letter & 12 == 12 })
-    // Nobody has to want anything.
+    // Fairness does not force a process to request the lock.
     #expect(try Self.judge("F wants0", on: Peterson()).verdict == .violated)
   }
 
-  @Test("A run says why it is fair")
+  @Test("A counterexample explains how it meets each fairness condition")
   func reasons() throws {
     let result = try Self.judge("F G !critical0", on: Peterson())
     let run = try #require(result.run)
@@ -84,20 +84,20 @@ struct LivenessTests {
     }
   }
 
-  @Test("Philosophers eat for ever if each goes on", arguments: [3, 5])
+  @Test("Under fairness, philosophers eat infinitely often", arguments: [3, 5])
   func philosophers(seats: Int) throws {
     let weak = Philosophers(seats: seats).fair(.weak)
     #expect(try Self.judge("G F eating", on: weak).verdict == .holds)
     #expect(
       try Self.judge("G F eating", on: Philosophers(seats: seats), .everywhere).verdict == .violated
     )
-    // One may starve although she goes on when she can, unless she is owed it.
+    // Weak fairness still lets one philosopher starve.
     #expect(try Self.judge("G F eating0", on: weak).verdict == .violated)
     let strong = Philosophers(seats: seats).fair(.strong)
     #expect(try Self.judge("G F eating", on: strong).verdict == .holds)
   }
 
-  @Test("What would be unsound is refused")
+  @Test("Constraints, unknown propositions and forbidden deadlocks are errors")
   func refusals() throws {
     let cut = RandomSystem(seed: 1, hasConstraint: true)
     #expect(throws: ExplorationError.self) { try Self.judge("G a", on: cut) }
@@ -110,7 +110,7 @@ struct LivenessTests {
     }
   }
 
-  @Test("A limit is no success")
+  @Test("A search that reaches a limit is inconclusive")
   func limit() throws {
     var options = SearchOptions()
     options.limits.states = 10

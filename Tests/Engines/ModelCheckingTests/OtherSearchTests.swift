@@ -5,7 +5,7 @@ import Testing
 
 @testable import ModelChecking
 
-@Suite("Searches other than breadth first")
+@Suite("Depth-first search and random walks")
 struct OtherSearchTests {
   static let properties: [LetterProperty] = [
     .always("never a and b", LetterCondition(reads: 3) { $0 & 3 != 3 }),
@@ -13,7 +13,7 @@ struct OtherSearchTests {
     .always("no pulse where b", LetterCondition(reads: 10) { $0 & 10 != 10 }),
   ]
 
-  @Test("Depth first within a bound finds what breadth first finds within it")
+  @Test("Depth-first and breadth-first search find as many states within a depth limit")
   func bounded() throws {
     for seed in UInt64(1)...100 {
       let system = RandomSystem(seed: seed)
@@ -28,21 +28,21 @@ struct OtherSearchTests {
     }
   }
 
-  @Test("With a bound that grows, the first path to what is wrong is a shortest one")
+  @Test("Iterative deepening finds a shortest counterexample")
   func deepening() throws {
     let mutant = TwoPhaseCommit(managers: 2, preparedNeeded: 1)
     let path = try ModelChecker(mutant).exploreDeepening(TwoPhaseCommit.known)["Consistent"]
     #expect(path?.path?.steps.count == 5)
   }
 
-  @Test("Two-phase commit has as many states depth first")
+  @Test("Depth-first search finds all states of two-phase commit")
   func twoPhaseCommit() throws {
     let result = try ModelChecker(TwoPhaseCommit(managers: 4)).exploreDepthFirst()
     let broad = try ModelChecker(TwoPhaseCommit(managers: 4)).explore()
     #expect(result.counts.distinct == broad.counts.distinct)
   }
 
-  @Test("Walks find what is wrong, the same for a seed, and never that nothing is")
+  @Test("Walks find violations reproducibly, and never prove an invariant")
   func walks() throws {
     let walks = RandomWalks(seed: .standard, walks: 200, steps: 30)
     let mutant = ModelChecker(TwoPhaseCommit(managers: 3, preparedNeeded: 2))
@@ -57,7 +57,7 @@ struct OtherSearchTests {
     #expect(fine["AllCommit"]?.verdict == .holds && !fine.isComplete)
   }
 
-  @Test("Walks come to deadlocks, and a walk that is long enough ends")
+  @Test("Walks find deadlocks")
   func stuck() throws {
     var model = Philosophers(seats: 3)
     model.isLastLeftHanded = false

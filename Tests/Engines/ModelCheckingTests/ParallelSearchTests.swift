@@ -6,7 +6,7 @@ import Testing
 
 @testable import ModelChecking
 
-/// Real threads, or one that does the parts in an unusual order.
+/// Runs the workers on real threads, or sequentially in reverse order.
 struct TestPool: WorkerPool {
   let count: Int
   var isReversed = false
@@ -22,12 +22,12 @@ struct TestPool: WorkerPool {
 
 @Suite("Search with several workers")
 struct ParallelSearchTests {
-  /// Everything that a search finds out, to compare.
+  /// Describes a result for comparison.
   static func facts(_ exploration: Exploration) -> String {
     "\(exploration.counts) \(exploration.properties) \(String(describing: exploration.deadlock))"
   }
 
-  @Test("Finds the same with any number of workers, in rounds of any size")
+  @Test("The result is independent of the number of workers and the round size")
   func sameOnRandomSystems() throws {
     let properties = OtherSearchTests.properties
     for seed in UInt64(1)...60 {
@@ -46,7 +46,7 @@ struct ParallelSearchTests {
     }
   }
 
-  @Test("Finds the same in a larger system, and the same way to what is wrong")
+  @Test("Two workers give the same counts and counterexample for two-phase commit")
   func sameOnTwoPhaseCommit() throws {
     for needed in [5, 4] {
       let system = TwoPhaseCommit(managers: 5, preparedNeeded: needed)
@@ -60,7 +60,7 @@ struct ParallelSearchTests {
     }
   }
 
-  @Test("States are limited at the same place, whatever the number of workers")
+  @Test("The state limit stops at the same state with any number of workers")
   func sameLimit() throws {
     var options = SearchOptions()
     options.limits = SearchLimits(states: 5_000)

@@ -2,11 +2,11 @@ import ModelChecking
 import TemporalLogic
 import Testing
 
-/// Small systems on which other model checkers once gave a wrong answer, as they published it themselves.
-@Suite("What others have published that they got wrong")
+/// Small systems on which other model checkers gave wrong answers, from their bug trackers.
+@Suite("Published bugs of other model checkers")
 struct PublishedFailuresTests {
   struct Failure: Sendable, CustomTestStringConvertible {
-    /// Where it was published.
+    /// The bug report.
     var source: String
     var system: RelationSystem
     /// Formulas, and whether they hold.
@@ -15,9 +15,9 @@ struct PublishedFailuresTests {
     var testDescription: String { source }
   }
 
-  /// Violations that were reported and are none: of fairness, or of runs that are not fair.
+  /// Violations that were reported in error.
   static let falseAlarms: [Failure] = [
-    // A step of one action is one of another, too, and a cycle there and back seemed to be without it.
+    // One step can take two actions. A cycle wrongly seemed not to take the fair action.
     Failure(
       source: "tlaplus/tlaplus#201",
       system: RelationSystem(
@@ -36,7 +36,7 @@ struct PublishedFailuresTests {
         count: 6, initial: 1, facts: ["one": { $0 == 1 }, "five": { $0 == 5 }],
         fair: [("next", .weak, { _, _ in true })], next: { $1 == min($0 + 1, 5) }),
       formulas: ["one -> F G five": true, "one -> X F G one": false]),
-    // A step that may change nothing was taken for one that does.
+    // A stuttering step was counted as taking the fair action.
     Failure(
       source: "fabracht/tla-rs#63",
       system: RelationSystem(
@@ -46,7 +46,7 @@ struct PublishedFailuresTests {
       formulas: ["F three": true, "F !three & G !three": false]),
   ]
 
-  /// A seat is free (0), or held in one of two ways, and can be given back in those from which `released` leads.
+  /// A lock is free (0), or held in mode 1 or 2. It can be released from the modes in `released`.
   static func seat(_ strength: Fairness.Strength, released: Set<Int>) -> RelationSystem {
     RelationSystem(
       count: 3, initial: 0, facts: ["held": { $0 > 0 }, "first": { $0 == 1 }],
@@ -54,7 +54,7 @@ struct PublishedFailuresTests {
       next: { $1 > 0 || released.contains($0) })
   }
 
-  /// Two seats, a bit each, that are taken and given back; `fair` says of whose steps something is demanded.
+  /// Two locks, one bit each, with the given fairness conditions.
   static func seats(_ fair: [(String, Fairness.Strength, RelationSystem.Relation)])
     -> RelationSystem
   {
@@ -64,8 +64,8 @@ struct PublishedFailuresTests {
       next: { ($0 ^ $1).nonzeroBitCount == 1 })
   }
 
-  /// Cycles that no fair run stays in were reported, and fairness was judged of all states that lead to each other, where
-  /// those of the violation are fewer; demands for each of several things were not understood.
+  /// Unfair cycles were reported, because fairness was checked on the whole strongly connected
+  /// component. Quantified fairness conditions were also mishandled.
   static let unfairCycles: [Failure] = [
     Failure(
       source: "fabracht/tla-rs#59, a seat that can always be given back",
@@ -77,7 +77,7 @@ struct PublishedFailuresTests {
     Failure(
       source: "fabracht/tla-rs#59, the same with strong fairness",
       system: seat(.strong, released: [1]),
-      // It may still be held in the other way for ever.
+      // The lock may still be held in mode 2 forever.
       formulas: ["G (held -> F !held)": false, "G F first -> G F !held": true]),
     Failure(
       source: "fabracht/tla-rs#59, a demand for each seat",
@@ -91,7 +91,7 @@ struct PublishedFailuresTests {
       formulas: ["G (held0 -> F !held0)": false, "G F !(held0 & held1)": true]),
   ]
 
-  /// Violations that were not found: runs that stay where they are, and formulas that were left out in silence.
+  /// Missed violations: stuttering runs, and formulas that were silently ignored.
   static let misses: [Failure] = [
     Failure(
       source: "fabracht/tla-rs#62, nothing has to happen",
@@ -109,11 +109,11 @@ struct PublishedFailuresTests {
       system: coin, formulas: ["G (x -> G (!x -> G !x))": false, "G (x -> F !x)": false]),
   ]
 
-  /// True or false, and anything next.
+  /// A Boolean variable that may take any value in each step.
   static let coin = RelationSystem(
     count: 2, initial: 0, facts: ["x": { $0 == 1 }], next: { _, _ in true })
 
-  @Test("The answer is right here", arguments: falseAlarms + unfairCycles + misses)
+  @Test("The verdict is correct", arguments: falseAlarms + unfairCycles + misses)
   func answers(failure: Failure) throws {
     for (formula, holds) in failure.formulas {
       let result = try LivenessTests.judge(formula, on: failure.system, .everywhere)
@@ -122,8 +122,8 @@ struct PublishedFailuresTests {
     }
   }
 
-  /// TLC missed this one in some runs with several workers, and told it with steps that nobody needs.
-  @Test("A violation is found every time, by the same shortest run, whatever the number of workers")
+  /// With several workers, TLC sometimes missed this violation or reported needless steps.
+  @Test("Any number of workers always finds the same shortest counterexample")
   func everyTime() throws {
     let property = try TemporalProperty("G (x -> G (!x -> G !x))")
     for round in 0..<100 {
@@ -136,9 +136,9 @@ struct PublishedFailuresTests {
     }
   }
 
-  /// fabracht/tla-rs#64: all states that lead to each other were shown as one cycle, in an order in which none leads to
-  /// the next.
-  @Test("A cycle that is shown is one, and no longer than it has to be")
+  /// fabracht/tla-rs#64: a strongly connected component was printed as a cycle, although
+  /// consecutive states were not connected.
+  @Test("A reported cycle is a real cycle of minimal length")
   func realCycle() throws {
     let system = RelationSystem(
       count: 3, initial: 0, facts: ["zero": { $0 == 0 }],

@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Reductions")
 struct ReductionTests {
-  /// Conditions on few propositions, so that some actions are not asked about.
+  /// Generates properties that read few propositions, so that some actions are invisible.
   static func properties(_ random: inout RandomStream) -> [LetterProperty] {
     (0..<(1 + Int(random.below(2)))).map { number in
       let all: UInt64 = 1 << random.below(5)
@@ -23,10 +23,10 @@ struct ReductionTests {
     return options
   }
 
-  /// A comparison that lets such promises pass would show nothing.
-  @Test("False promises are found: by what they lead to, and by the audit")
+  /// Shows that the comparisons with the unreduced search are able to fail.
+  @Test("A false independence declaration changes the verdict, and the audit detects it")
   func lies() throws {
-    // The first process sets a variable; the second one sets the other variable unless it is set.
+    // Process 0 sets variable 0. Process 1 sets variable 1, unless variable 0 is set.
     var race = RandomProgram(
       processes: 2,
       moves: [
@@ -43,9 +43,10 @@ struct ReductionTests {
     #expect(SystemAudit(race).broken.first == "move 0 disables move 1 in 0 0 0 0")
   }
 
-  @Test("What can enable a step that another one prevents is not put off")
+  @Test("A stubborn set includes the enablers of its disabled actions")
   func enablers() throws {
-    // The first process sets a variable. The second one sets the other one in its second step unless the first is set.
+    // Process 0 sets variable 0. Process 1 sets variable 1 in its second step, unless variable 0 is
+    // set.
     let race = RandomProgram(
       processes: 2,
       moves: [
@@ -58,7 +59,7 @@ struct ReductionTests {
     #expect(judged.properties[0].verdict == .violated)
   }
 
-  @Test("Of processes that share nothing one order is left")
+  @Test("Independent processes reduce to one interleaving")
   func oneOrder() throws {
     let moves = (0..<4).flatMap { process in
       (2..<5).map { RandomProgram.Move(process: process, from: $0, to: $0 + 1) }
@@ -72,7 +73,7 @@ struct ReductionTests {
     #expect(judged.counts.distinct == 17 && judged.properties[0].verdict == .violated)
   }
 
-  @Test("The audit finds nothing wrong with promises that are kept")
+  @Test("Correct independence declarations pass the audit")
   func audit() {
     for seed in UInt64(1)...30 {
       let audit = SystemAudit(RandomProgram(seed: seed, isSymmetric: seed % 2 == 0))
@@ -80,7 +81,7 @@ struct ReductionTests {
     }
   }
 
-  @Test("With reductions too, the number of workers makes no difference")
+  @Test("A reduced search is independent of the number of workers")
   func workers() throws {
     for seed in UInt64(1)...20 {
       var random = RandomStream(seed: seed, name: "reduction", index: 0)
@@ -96,7 +97,7 @@ struct ReductionTests {
     }
   }
 
-  @Test("Reductions are refused where a verdict could be wrong with them")
+  @Test("Unsound uses of reductions are rejected")
   func refusals() throws {
     let symmetric = RandomProgram(seed: 2, isSymmetric: true)
     #expect(throws: ExplorationError.self) {
@@ -106,7 +107,7 @@ struct ReductionTests {
     #expect(throws: ExplorationError.self) {
       try ModelChecker(cut).explore([], Self.options(orders: true))
     }
-    // Formulas of pulses, and runs that owe something, are judged on all steps.
+    // A formula with a step proposition is checked without reduction.
     let pulse = try ModelChecker(RandomProgram(seed: 1)).judge(
       [TemporalProperty("G F e")], stuttering: .whereStuck, Self.options(orders: true))
     #expect(!pulse.isReduced)

@@ -3,10 +3,10 @@ import TemporalLogic
 
 @testable import struct TemporalLogic.Automaton
 
-/// Whether a formula fails on a fair run of a small system: slow, and plainly right. It knows nothing of the graph that
-/// the checker makes: it has the rows, and the automaton of the opposite formula, which reads a state's letter as the
-/// state is come to. For each choice of the actions that are disabled from some time on, paths are closed transitively,
-/// and whatever reaches itself is asked for all that is demanded.
+/// A naive reference for liveness checking, independent of the checker's state graph.
+///
+/// It builds the product with the automaton of the negated formula. For each set of eventually
+/// disabled actions, it computes the transitive closure and looks for a fair accepting component.
 struct SlowLiveness<System: TransitionSystem> {
   private struct Edge {
     var (source, target): (Int, Int)
@@ -20,7 +20,7 @@ struct SlowLiveness<System: TransitionSystem> {
   private var edges: [Edge] = []
   private var starts: UInt64 = 0
 
-  /// Writes down the product; nil if it has more than 64 states.
+  /// Builds the product; nil if it has more than 64 states.
   init?(_ system: System, _ automaton: Automaton, _ stuttering: Stuttering) {
     (self.system, self.automaton) = (system, automaton)
     let initial = SlowSearch.initial(&self.system).map(\.row)
@@ -81,7 +81,7 @@ struct SlowLiveness<System: TransitionSystem> {
 
   private func enabled(at place: Int) -> UInt64 { enabled[place / automaton.stateCount] }
 
-  /// For each state the ones to which a path of one edge or more leads, as bits.
+  /// Returns, for each state, the bit set of states reachable by at least one edge.
   private func closure(_ edges: [Edge]) -> [UInt64] {
     let count = rows.count * automaton.stateCount
     var reached = [UInt64](repeating: 0, count: count)

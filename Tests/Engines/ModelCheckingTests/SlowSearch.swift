@@ -1,12 +1,12 @@
 import ModelChecking
 import TemporalLogic
 
-/// Breadth-first search in plain words: one queue, dictionaries, whole rows.
+/// A naive reference for breadth-first search: one queue, dictionaries and full states.
 struct SlowSearch<System: TransitionSystem> {
   var counts: (distinct: Int, generated: Int, depth: Int, initial: Int, deadlocks: Int)
   var taken: [Int]
   var first: [Int]
-  /// The shortest paths that decide properties, as rows; the first ones of the queue's order.
+  /// For each property, the states of the first counterexample or witness in queue order.
   var deciding: [[[UInt32]]?]
   var deadlock: [[UInt32]]?
 
@@ -95,6 +95,5 @@ struct SlowSearch<System: TransitionSystem> {
 }
 
 extension StatePath {
-  /// All of its states.
   var rows: [[UInt32]] { [initial] + steps.map(\.row) }
 }

@@ -6,9 +6,9 @@ import Testing
 
 @testable import ModelChecking
 
-@Suite("Searches that memory has no room for")
+@Suite("Spilling to disk")
 struct SpillTests {
-  /// Explores with so much memory.
+  /// Explores with a memory limit of `bytes`.
   static func explore<System: TransitionSystem>(
     _ system: System, _ properties: [LetterProperty], _ options: SearchOptions, bytes: Int,
     to scratch: MemoryScratch = MemoryScratch()
@@ -19,7 +19,7 @@ struct SpillTests {
     return try ModelChecker(system).explore(properties, options)
   }
 
-  @Test("What is found is the same, to the last count, however little memory there is")
+  @Test("The result is the same under any memory limit")
   func same() throws {
     for needed in [5, 4] {
       let system = TwoPhaseCommit(managers: 5, preparedNeeded: needed)
@@ -36,7 +36,7 @@ struct SpillTests {
           let spilled = try Self.explore(
             system, TwoPhaseCommit.known, options, bytes: bytes, to: scratch)
           #expect(SystemSweep.facts(spilled) == SystemSweep.facts(plain))
-          // Not all states are in memory at the end, and what is on disk is not forgotten.
+          // Many keys were spilled, and the reported peak covers the data still on disk.
           let key = identity == .fingerprint64 ? 8 : 16
           #expect(spilled.counts.spilledBytes > key * spilled.counts.distinct / 2)
           #expect(scratch.bytes <= spilled.counts.spilledBytes)
@@ -45,7 +45,7 @@ struct SpillTests {
     }
   }
 
-  @Test("Symmetric states are one, on disk too")
+  @Test("Symmetry reduction works with spilling")
   func symmetry() throws {
     let system = TwoPhaseCommit(managers: 7, isSymmetric: true)
     let plain = try ModelChecker(system).explore(TwoPhaseCommit.known)
@@ -64,7 +64,7 @@ struct SpillTests {
     #expect(result.isComplete && result.counts.spilledBytes == 0 && scratch.names.isEmpty)
   }
 
-  @Test("How much is on disk is told")
+  @Test("Disk use is reported during the search")
   func told() throws {
     let told = Mutex(0)
     var options = SearchOptions()
@@ -76,7 +76,7 @@ struct SpillTests {
     #expect(most > 8 * result.counts.distinct / 2 && most <= result.counts.spilledBytes)
   }
 
-  @Test("A store that is full, or loses or changes what it was given, ends the search")
+  @Test("A full store, a lost block or a corrupt block ends the search")
   func failing() throws {
     let system = TwoPhaseCommit(managers: 4)
     var options = SearchOptions()
@@ -109,7 +109,7 @@ struct SpillTests {
     }
   }
 
-  @Test("What is not there for searches that spill is refused")
+  @Test("Options that do not support spilling are rejected")
   func refused() {
     for change: (inout SearchOptions) -> Void in [
       { $0.identity = .exact }, { $0.usesPartialOrderReduction = true },

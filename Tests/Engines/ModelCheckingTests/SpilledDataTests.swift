@@ -3,14 +3,14 @@ import Testing
 
 @testable import ModelChecking
 
-@Suite("What is written out")
+@Suite("Disk-backed data structures")
 struct SpilledDataTests {
-  /// Keys that are drawn, in ascending order, each once.
+  /// Generates sorted, distinct keys.
   private static func keys(_ random: inout RandomStream, below: UInt64) -> [UInt64] {
     Set((0..<random.below(60)).map { _ in random.below(below) }).sorted()
   }
 
-  @Test("A run has the keys that were merged into it, and finds them")
+  @Test("A key set finds exactly the keys merged into it")
   func runs() throws {
     for seed in UInt64(1)...200 {
       var random = RandomStream(seed: seed, name: "runs", index: 0)
@@ -32,7 +32,7 @@ struct SpilledDataTests {
     }
   }
 
-  @Test("Few keys read few blocks")
+  @Test("A lookup reads only the blocks it needs")
   func fences() throws {
     let store = MemoryScratch()
     let scratch = ScratchBlocks(store)
@@ -44,8 +44,7 @@ struct SpilledDataTests {
     #expect(found == 3 && store.whole == 997)
   }
 
-  /// One row after the other, as an array of them would give them.
-  @Test("Rows come back in order, but for those that were struck out")
+  @Test("A queue returns its rows in order, and skips discarded rows")
   func spools() throws {
     for seed in UInt64(1)...200 {
       var random = RandomStream(seed: seed, name: "spool", index: 0)
@@ -77,7 +76,7 @@ struct SpilledDataTests {
     }
   }
 
-  @Test("Words are the same in memory and out of it")
+  @Test("A log returns the same words from memory and from disk")
   func logs() throws {
     let scratch = ScratchBlocks(MemoryScratch())
     var log = WordLog<UInt64>(blockBytes: 64)

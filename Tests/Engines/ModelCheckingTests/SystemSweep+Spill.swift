@@ -4,7 +4,7 @@ import TemporalLogic
 @testable import ModelChecking
 
 extension SystemSweep {
-  /// All that a search finds out, but what it took.
+  /// Describes a result for comparison, without its memory and disk use.
   static func facts(_ exploration: Exploration) -> String {
     var counts = exploration.counts
     (counts.tableBytes, counts.linkBytes, counts.frontierBytes) = (0, 0, 0)
@@ -44,7 +44,7 @@ extension SystemSweep {
     let checker = ModelChecker(system)
     let plain = try checker.explore(properties, options)
     tally.violated += plain.properties.count { $0.verdict == .violated }
-    // An empty table takes 32 KiB, and is emptied all the time below that.
+    // An empty table takes 32 KiB, so a lower limit spills in every round.
     let tight = Int(random.below(60_000))
     for limit in [0, tight] {
       for workers in 1...2 {

@@ -6,30 +6,29 @@ import Testing
 @testable import ModelChecking
 @testable import struct TemporalLogic.Automaton
 
-/// Searches of systems that are drawn, each held against one that is slow and plainly right.
+/// Differential tests: each search runs on random systems, and is compared with a naive reference.
 enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
-  /// Breadth first with every way to tell states apart, alone and with two workers; depth first; with a bound that
-  /// grows: against a queue of whole rows.
+  /// Breadth-first search in every configuration, depth-first search and iterative deepening.
   case searches
-  /// Symmetric states explored once, and orders of steps left out, in every combination: against all of them, one by one.
+  /// Every combination of symmetry and partial-order reduction, against the unreduced search.
   case reductions
-  /// Breadth first with next to no memory, so that all is on disk: against the same search in memory.
+  /// Breadth-first search on disk, against the same search in memory.
   case spills
-  /// Formulas on runs that are fair, weakly and strongly: against the closure of the product with the automaton.
+  /// Temporal formulas under weak and strong fairness, against `ReferenceLiveness`.
   case formulas
-  /// Formulas where orders of steps are left out: against the same, and against all orders where the product is too large.
+  /// Temporal formulas with partial-order reduction, against the unreduced check.
   case reducedFormulas = "reduced formulas"
 
   var testDescription: String { rawValue }
 
-  /// What was compared: systems, searches of them, and verdicts of violation, so that something is at stake.
+  /// The mismatches, and counters that guard against vacuity.
   struct Tally {
     var (systems, searches, violated) = (0, 0, 0)
-    /// Verdicts that hold, deadlocks, counterexamples that owe fairness, and reductions that saved states.
+    /// Counts of satisfied properties, deadlocks, fair counterexamples and effective reductions.
     var (held, stuck, fair, smaller) = (0, 0, 0, 0)
     var different: [String] = []
 
-    /// Notes what differs between what a search and the slow one have found.
+    /// Records a mismatch between a search and the reference.
     mutating func compare<Fact: Equatable>(
       _ found: Fact, _ right: Fact, _ what: @autoclosure () -> String
     ) {
@@ -37,12 +36,9 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
     }
   }
 
-  /// Compares one system after the other.
+  /// Tests random systems with consecutive seeds.
   ///
-  /// - Parameters:
-  ///   - systems: So many.
-  ///   - seed: That of the first system.
-  ///   - seconds: When to end before that, in seconds of wall-clock time; nil for never.
+  /// - Parameter seconds: A wall-clock limit; nil for no limit.
   func tally(systems: Int, seed: UInt64, seconds: Int? = nil) throws -> Tally {
     let deadline = seconds.map { ContinuousClock.now + .seconds($0) }
     var (tally, seed) = (Tally(), seed)
@@ -63,7 +59,7 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
 
   // MARK: Properties of states
 
-  /// Conditions that are drawn: of some of the propositions, one of all functions of them.
+  /// Generates properties, each a random Boolean function of a random subset of the propositions.
   static func properties(_ random: inout RandomStream, propositions: Int) -> [LetterProperty] {
     (0..<(1 + Int(random.below(4)))).map { number in
       let reads = 1 + random.below(1 << UInt64(propositions) - 1)
@@ -103,7 +99,7 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
     try deepening(system, properties[0], "seed \(seed)", &tally)
   }
 
-  /// All that breadth first finds out.
+  /// Compares the counts and paths of a breadth-first search with the reference.
   private static func compare<System: TransitionSystem>(
     _ fast: Exploration, with slow: SlowSearch<System>, _ name: String, _ tally: inout Tally
   ) {
@@ -134,7 +130,7 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
     tally.compare(found.properties.map(\.verdict), right, "\(name), verdicts")
   }
 
-  /// What is true of all paths: depth first decides the same, and finds as much.
+  /// Checks that depth-first search gives the reference's verdicts and counts.
   private static func depthFirst<System: TransitionSystem>(
     _ system: System, _ properties: [LetterProperty], _ slow: SlowSearch<System>, _ name: String,
     _ tally: inout Tally
@@ -154,7 +150,7 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
     tally.compare(deep.deadlock != nil, slow.deadlock != nil, "\(name), depth first, no step")
   }
 
-  /// With a bound that grows, the first path to what is wrong is a shortest one.
+  /// Checks that iterative deepening finds a shortest counterexample.
   private static func deepening(
     _ system: RandomSystem, _ property: LetterProperty, _ name: String, _ tally: inout Tally
   ) throws {
@@ -164,7 +160,7 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
     let deep = try ModelChecker(system).exploreDeepening([property], options)
     tally.searches += 1
     compareVerdicts(deep, [property], slow.deciding, "\(name), deepening", &tally)
-    // What ends no search may be found on a longer path, by the last bound.
+    // A witness does not end the deepening, so its path need not be shortest.
     if property.quantity == .sometimes { return }
     tally.compare(
       deep.properties[0].path?.rows.count, slow.deciding[0]?.count, "\(name), deepening, length")
@@ -178,7 +174,7 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
     let program = RandomProgram(
       seed: seed, processes: 2 + Int(random.below(2)), locals: 2 + Int(random.below(3)),
       isSymmetric: isSymmetric, rarity: 2 + Int(random.below(7)))
-    // Of what properties do not read, more can be left out.
+    // Properties that read fewer propositions allow more reduction.
     let properties =
       random.below(4) == 0
       ? properties(&random, propositions: 5) : ReductionTests.properties(&random)
@@ -221,7 +217,7 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
     var formulas = RandomFormula()
     let property = formulas.property(&random)
     let automaton = try automaton(against: property)
-    // The product may be too large for the closure: then a smaller system, of which one state is the least.
+    // Shrink the system until the product fits the reference's limit of 64 states.
     for states in [30, 16, 8, 3, 1] {
       var system = RandomSystem(seed: seed, states: states, branching: 3)
       system.letters = system.letters.map { $0 | random.below(8) }
@@ -252,7 +248,7 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
     let less = try ModelChecker(program).judge(
       [property], stuttering: stuttering, ReductionTests.options(orders: true))
     note(less, isViolated: isViolated, "seed \(seed), some orders", &tally)
-    // The formulas have no pulses, so only a next step forbids the reduction.
+    // The formulas have no step propositions, so only the next operator prevents reduction.
     tally.compare(less.isReduced, !property.speaksOfSteps, "seed \(seed), reduced")
     if !less.isReduced { tally.compare(less.counts, full.counts, "seed \(seed), counts") }
     if less.counts.distinct < full.counts.distinct { tally.smaller += 1 }
@@ -275,9 +271,9 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
   }
 }
 
-@Suite("Searches of systems that are drawn")
+@Suite("Searches of random systems")
 struct SystemSweepTests {
-  @Test("They find what a slow and obvious search finds", arguments: SystemSweep.allCases)
+  @Test("Each search agrees with its reference", arguments: SystemSweep.allCases)
   func same(campaign: SystemSweep) throws {
     let tally = try campaign.tally(systems: campaign == .spills ? 60 : 300, seed: 1)
     #expect(tally.different == [])
@@ -294,10 +290,10 @@ struct SystemSweepTests {
   }
 }
 
-/// For `.ci/long systems`, which may set how many seconds each may take.
-@Suite("Searches of systems that are drawn, very often")
+/// Run by `.ci/long systems`, which may set a time limit for each sweep.
+@Suite("Searches of many random systems")
 struct SystemSweepTestsSlow {
-  @Test("They find what a slow and obvious search finds", arguments: SystemSweep.allCases)
+  @Test("Each search agrees with its reference", arguments: SystemSweep.allCases)
   func same(campaign: SystemSweep) throws {
     let seconds = ProcessInfo.processInfo.environment["NOCTURNE_SYSTEMS_SECONDS"].flatMap(Int.init)
     let systems = ProcessInfo.processInfo.environment["NOCTURNE_SYSTEMS"].flatMap(Int.init) ?? 2_000

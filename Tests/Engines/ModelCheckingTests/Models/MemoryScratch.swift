@@ -1,22 +1,22 @@
 import Determinism
 import Synchronization
 
-/// Keeps blocks in memory, and fails when it is told to.
+/// An in-memory store with fault injection.
 final class MemoryScratch: ScratchStore {
   private let blocks = MemoryBlocks()
   private let wholeReads = Mutex(Int.max)
-  /// What is made of later ones.
+  /// Corrupts each block read after `intactReads` is used up; nil reports the block missing.
   let spoil: @Sendable ([UInt8]) -> [UInt8]?
 
   init(spoil: @escaping @Sendable ([UInt8]) -> [UInt8]? = { $0 }) { self.spoil = spoil }
 
-  /// How many more blocks it takes.
+  /// The number of writes that will still succeed.
   var room: Int {
     get { blocks.room.withLock { $0 } }
     set { blocks.room.withLock { $0 = newValue } }
   }
 
-  /// How many more blocks are read as they are.
+  /// The number of reads that will still return intact data.
   var whole: Int {
     get { wholeReads.withLock { $0 } }
     set { wholeReads.withLock { $0 = newValue } }

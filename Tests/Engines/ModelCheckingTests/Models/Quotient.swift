@@ -1,6 +1,6 @@
 import ModelChecking
 
-/// A system of which every state is the canonical one.
+/// Wraps a system, and replaces every state by its canonical form under symmetry.
 struct Quotient<Whole: TransitionSystem>: TransitionSystem {
   private var whole: Whole
 

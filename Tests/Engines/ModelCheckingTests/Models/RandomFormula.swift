@@ -2,7 +2,7 @@ import Determinism
 import ModelChecking
 import TemporalLogic
 
-/// Formulas that are drawn.
+/// Generates random LTL formulas.
 struct RandomFormula {
   var store = FormulaStore()
   let names = ["a", "b", "c", "d"]
@@ -21,7 +21,8 @@ struct RandomFormula {
     return store.make(form, first, draw(size - left, &random, next: next))
   }
 
-  /// One of two is any formula; the others fail where some small things recur, so that there are marks to wait for.
+  /// Half of the formulas are arbitrary. The others have the form `!(G F a & G F b)`, to exercise
+  /// several acceptance sets.
   mutating func property(_ random: inout RandomStream, next: Bool = true) -> TemporalProperty {
     var formula = draw(2 + Int(random.below(5)), &random, next: next)
     if random.below(2) == 0 {

@@ -1,15 +1,15 @@
 import Determinism
 import ModelChecking
 
-/// Some processes that share two variables, all of it drawn; or one process many times over.
+/// Random processes that share two variables. In a symmetric program, all run the same code.
 struct RandomProgram: TransitionSystem {
   struct Move {
     var process: Int
     var from: UInt32
     var to: UInt32
-    /// A variable and what it must be.
+    /// A variable, and the value that enables the move.
     var guarded: (variable: Int, value: UInt32)?
-    /// A variable and what it becomes.
+    /// A variable, and the value that the move assigns.
     var written: (variable: Int, value: UInt32)?
     var pulses: UInt64 = 0
 
@@ -21,24 +21,24 @@ struct RandomProgram: TransitionSystem {
   let locals: Int
   let moves: [Move]
   let hasSymmetry: Bool
-  /// Whether actions of different processes are said to be independent, whatever they share.
+  /// Whether to declare different processes independent even if they share variables.
   var lies = false
   var pulses: UInt64 { 0b10000 }
 
   /// A word for each process, and one for each variable.
   var width: Int { processes + 2 }
   var actions: [String] { moves.indices.map { "move \($0)" } }
-  /// Whether some process is at 0; all are at 1; the first variable is 1; the second one is; and a pulse.
+  /// a: some process is at 0. b: all are at 1. c, d: the two variables. e: a step proposition.
   var propositions: [String] { ["a", "b", "c", "d", "e"] }
 
-  /// - Parameter rarity: One of so many moves is guarded, one is a write, one pulses.
+  /// - Parameter rarity: A move has a guard, a write or a pulse, each with probability 1/`rarity`.
   init(
     seed: UInt64, processes: Int = 3, locals: Int = 4, isSymmetric: Bool = false, rarity: Int = 8
   ) {
     var random = RandomStream(seed: seed, name: "program", index: 0)
     func below(_ bound: Int) -> Int { Int(random.below(UInt64(bound))) }
     var moves: [Move] = []
-    // Half of the programs mostly go forward: where little comes again, more can be left out.
+    // Half of the programs have few cycles, which allows more reduction.
     let isForward = below(2) == 0
     for process in 0..<(isSymmetric ? 1 : processes) {
       for _ in 0..<(locals + below(3)) {
@@ -66,7 +66,7 @@ struct RandomProgram: TransitionSystem {
     hasSymmetry = isSymmetric
   }
 
-  /// A program that is written down.
+  /// Creates a program with the given moves.
   init(processes: Int, moves: [Move]) {
     (self.processes, locals, self.moves, hasSymmetry) = (processes, 3, moves, false)
   }
@@ -89,7 +89,7 @@ struct RandomProgram: TransitionSystem {
         }
       },
       changes: moves.map { move in
-        // Steps that stay where they are change no process.
+        // A self-loop changes no process's location.
         let places: UInt64 =
           move.from == move.to
           ? 0

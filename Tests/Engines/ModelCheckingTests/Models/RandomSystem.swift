@@ -2,7 +2,7 @@ import Determinism
 import ModelChecking
 import TemporalLogic
 
-/// A system of some states, all of it drawn.
+/// A random state graph.
 struct RandomSystem: TransitionSystem {
   struct Step {
     var action: Int
@@ -13,7 +13,7 @@ struct RandomSystem: TransitionSystem {
   var initial: [Int]
   var steps: [[Step]]
   var letters: [UInt64]
-  /// The states that are not to be explored.
+  /// For each state, whether it violates the state constraint.
   var outside: [Bool]
   var fairness: [ActionFairness] = []
   var hasConstraint: Bool
@@ -42,7 +42,7 @@ struct RandomSystem: TransitionSystem {
     outside = (0..<count).map { _ in hasConstraint && below(8) == 0 }
   }
 
-  /// Demands of fairness for some actions.
+  /// Adds up to three random fairness conditions.
   mutating func demandFairness(_ random: inout RandomStream) {
     fairness = (0..<Int(random.below(4))).map { number in
       let strength: Fairness.Strength = random.below(2) == 0 ? .weak : .strong
@@ -52,7 +52,8 @@ struct RandomSystem: TransitionSystem {
     }
   }
 
-  /// Makes the upper half of the states one that no step leaves, so that steps lead out of cycles.
+  /// Redirects steps so that none leaves the upper half of the states. This creates exits from
+  /// cycles.
   mutating func keepUpperHalf() {
     let half = steps.count / 2
     for state in half..<steps.count {

@@ -1,17 +1,17 @@
 import ModelChecking
 import TemporalLogic
 
-/// A system of one variable, said as a TLA+ module says it: numbers, a relation for the next step, and fairness for other
-/// relations. A step is of every relation that holds of it, whatever it was taken for.
+/// A one-variable system in the style of TLA+: a next-state relation, and fairness on other
+/// relations. A step takes every action whose relation it satisfies.
 struct RelationSystem: TransitionSystem {
   typealias Relation = @Sendable (Int, Int) -> Bool
 
-  /// The numbers are those below this one.
+  /// The variable ranges over `0..<count`.
   var count: Int
   var initial: Int
-  /// Which propositions hold of a number.
+  /// The state predicates, by name.
   var facts: KeyValuePairs<String, @Sendable (Int) -> Bool>
-  /// Each is a proposition, too, of the steps that change something and that it holds of.
+  /// The fair actions. Each is also a proposition, true of its non-stuttering steps.
   var fair: [(name: String, strength: Fairness.Strength, relation: Relation)] = []
   var next: Relation
 

@@ -1,12 +1,12 @@
 import ModelChecking
 import TemporalLogic
 
-/// A system whose states are the numbers from 0 on, written down; state 0 is initial, and one action leads everywhere.
+/// A system given by adjacency lists, with one action and the initial state 0.
 struct WrittenGraph: TransitionSystem {
   var successors: [[Int]]
-  /// In which states `p` holds.
+  /// The states in which `p` holds.
   var marked: [Int]
-  /// In which it does besides if no step has to leave them; nil where no step ever has to be taken.
+  /// The states in which `p` also holds if they are quiescent; nil for a system without fairness.
   var markedAtRest: [Int]?
 
   var width: Int { 1 }
