@@ -30,7 +30,7 @@ public struct ClusterBounds: Hashable, Sendable {
   public var requests = 0
 
   /// The largest allowed value of a fault or request budget.
-  public static let most = Budgets.most
+  public static let most = Budgets.maxBudget
 
   /// Creates bounds that allow no faults and no requests.
   public init(network: ClusterNetwork, timers: Int? = nil) {
@@ -52,28 +52,28 @@ public struct TimerBound: Hashable, Sendable {
 extension ClusterBounds {
   /// A node's initial timer budgets: one per kind, or one shared by all kinds. Empty if timers are
   /// unlimited.
-  var timerCounts: [UInt8] { timerKinds?.map(\.count) ?? timers.map { [UInt8($0)] } ?? [] }
+  var timerBudgets: [UInt8] { timerKinds?.map(\.count) ?? timers.map { [UInt8($0)] } ?? [] }
 
   /// Finds the budget that a timer is charged to.
   ///
   /// - Returns: The budget's index, or nil if there is none; and whether the timer may ever fire.
-  func timerCount(of label: UInt8) -> (place: Int?, exists: Bool) {
+  func timerBudget(of label: UInt8) -> (index: Int?, mayFire: Bool) {
     guard let timerKinds else { return (timers == nil ? nil : 0, true) }
-    let place = timerKinds.firstIndex { $0.label == label }
-    return (place, place != nil)
+    let index = timerKinds.firstIndex { $0.label == label }
+    return (index, index != nil)
   }
 
   /// Whether the remaining budgets allow a timer to fire.
-  func canRunOut(_ label: UInt8, with left: [UInt8]) -> Bool {
-    let (place, exists) = timerCount(of: label)
-    return exists && (place.map { left[$0] > 0 } ?? true)
+  func canFire(_ label: UInt8, with left: [UInt8]) -> Bool {
+    let (index, mayFire) = timerBudget(of: label)
+    return mayFire && (index.map { left[$0] > 0 } ?? true)
   }
 
   /// Returns the fields that state comparison may ignore for correct nodes that never crash.
-  func omissions(repeating: [UInt8]) -> Omissions {
-    let repeats = repeating.contains { canRunOut($0, with: timerCounts) }
+  func omissions(resendTimers: [UInt8]) -> Omissions {
+    let mayResend = resendTimers.contains { canFire($0, with: timerBudgets) }
     let always: Omissions = [.evidence, .recovery, .patience]
-    return repeats ? always : always.union(.repetition)
+    return mayResend ? always : always.union(.repetition)
   }
 }
 
@@ -82,17 +82,17 @@ extension ClusterBounds {
 struct Budgets {
   /// The budget that a move is charged to.
   enum Cost: UInt8, CaseIterable, Sendable {
-    case nothing, drop, duplicate, crash, restart, storeFault, request
+    case free, drop, duplicate, crash, restart, storeFault, request
     /// Free, but enabled only after the adversary has overheard the first or second message.
     case firstOverheard, secondOverheard
 
     /// The cost of a forged message, indexed by the number of overheard messages that it needs.
-    static let overheard: [Self] = [.nothing, .firstOverheard, .secondOverheard]
+    static let overheard: [Self] = [.free, .firstOverheard, .secondOverheard]
 
     /// The amount to subtract from the budget word.
-    var price: UInt32 {
+    var decrement: UInt32 {
       switch self {
-      case .nothing, .firstOverheard, .secondOverheard: 0
+      case .free, .firstOverheard, .secondOverheard: 0
       case .drop: 1
       case .duplicate: 1 << 5
       case .crash: 1 << 10
@@ -107,37 +107,37 @@ struct Budgets {
       switch self {
       case .firstOverheard: 1 << 30
       case .secondOverheard: 1 << 31
-      default: price * 31
+      default: decrement * 31
       }
     }
   }
 
   /// The largest value that fits in five bits.
-  static let most = 31
+  static let maxBudget = 31
 
-  static func word(_ bounds: ClusterBounds) -> UInt32 {
+  static func pack(_ bounds: ClusterBounds) -> UInt32 {
     let counts: [(Cost, Int)] = [
       (.drop, bounds.drops), (.duplicate, bounds.duplicates), (.crash, bounds.crashes),
       (.restart, bounds.restarts), (.storeFault, bounds.storeFaults),
       (.request, bounds.requests),
     ]
     return counts.reduce(0) { word, part in
-      precondition((0...most).contains(part.1), "a budget of \(part.1)")
-      return word + part.0.price * UInt32(part.1)
+      precondition((0...maxBudget).contains(part.1), "a budget of \(part.1)")
+      return word + part.0.decrement * UInt32(part.1)
     }
   }
 
   /// Returns the number of messages that the adversary has overheard.
-  static func overheard(_ word: UInt32) -> Int { (word >> 30).nonzeroBitCount }
+  static func overheardCount(_ word: UInt32) -> Int { (word >> 30).nonzeroBitCount }
 
   /// Describes the remaining budgets, with the names used in scenario files.
-  static func text(_ word: UInt32) -> String {
+  static func describe(_ word: UInt32) -> String {
     let names: [(Cost, String)] = [
       (.drop, "drop"), (.duplicate, "duplicate"), (.crash, "crash"), (.restart, "restart"),
       (.storeFault, "store"), (.request, "request"),
     ]
     let parts = names.compactMap { cost, name in
-      word & cost.mask == 0 ? nil : "\(name) \((word & cost.mask) / cost.price)"
+      word & cost.mask == 0 ? nil : "\(name) \((word & cost.mask) / cost.decrement)"
     }
     return parts.isEmpty ? "none" : parts.joined(separator: ", ")
   }

@@ -5,51 +5,51 @@ import Machine
 // step overrides the hint.
 extension ClusterCore {
   /// Checks a timeliness hint by running the node's step. Returns `.due` if the hint is wrong.
-  func checked(_ use: Timeliness, of input: UInt32, at seat: UInt32) -> Timeliness {
-    if use == .due { return use }
-    let cause = Cause(kind: .deliver, sender: sender(input), pending: input)
-    let found = all(of: cause, at: seat)
-    if found.allSatisfy({ isNothing($0, at: seat) }) { return use == .late ? use : .wasted }
-    switch use {
+  func verifyTimeliness(_ timing: Timeliness, of input: UInt32, at snapshot: UInt32) -> Timeliness {
+    if timing == .due { return timing }
+    let event = Event(kind: .deliver, sender: sender(input), input: input)
+    let found = copyResults(of: event, at: snapshot)
+    if found.allSatisfy({ isNoOp($0, at: snapshot) }) { return timing == .late ? timing : .wasted }
+    switch timing {
     case .due, .late, .wasted: return .due
-    case .vote(_, _, let missing) where missing <= 1: return use
+    case .vote(_, _, let missing) where missing <= 1: return timing
     case .early, .vote: break
     }
-    let isRemembered = found.allSatisfy { result in
-      if !isSilent(result, at: seat) { return false }
+    let isOnlyBuffered = found.allSatisfy { result in
+      if !isSilent(result, at: snapshot) { return false }
       // A repeated Byzantine message must have no further effect.
-      return !canConstruct(cause.sender)
-        || all(of: cause, at: result.seat).allSatisfy { isNothing($0, at: result.seat) }
+      return !isAdversary(event.sender)
+        || copyResults(of: event, at: result.snapshot).allSatisfy { isNoOp($0, at: result.snapshot) }
     }
-    return isRemembered ? use : .due
+    return isOnlyBuffered ? timing : .due
   }
 
   /// Returns a step's results as a new array. Holding a slice instead would make every later append
   /// copy the whole table.
-  func all(of cause: Cause, at seat: UInt32) -> [Result] {
-    Array(results[results(of: cause, at: seat).range])
+  func copyResults(of event: Event, at snapshot: UInt32) -> [StepResult] {
+    Array(results[results(of: event, at: snapshot).range])
   }
 
   /// Whether a step leaves the node unchanged and has no visible effect.
-  private func isNothing(_ result: Result, at seat: UInt32) -> Bool {
-    if !isSilent(result, at: seat) { return false }
-    let isTimed = result.edits.contains { edit in
+  private func isNoOp(_ result: StepResult, at snapshot: UInt32) -> Bool {
+    if !isSilent(result, at: snapshot) { return false }
+    let changesInbox = result.edits.contains { edit in
       switch edit {
-      case .insert(let input): isMessage(input) || canRunOut(input, at: seat)
-      case .remove(let input): canRunOut(input, at: seat)
+      case .insert(let input): isMessage(input) || canFire(input, at: snapshot)
+      case .remove(let input): canFire(input, at: snapshot)
       }
     }
-    return !isTimed && result.seat == seat
+    return !changesInbox && result.snapshot == snapshot
   }
 
   /// Resets the node's fields that state comparison ignores, so that they cannot affect its
   /// response to repeated messages.
-  func simplified(_ seat: Seat<N>) -> Seat<N> {
-    guard let hints, let node = seat.node, !mayCrash(seat), !isLying(Int(seat.place)) else {
-      return seat
+  func resettingOmittedFields(_ snapshot: NodeSnapshot<N>) -> NodeSnapshot<N> {
+    guard let hints, let node = snapshot.node, !mayCrash(snapshot), !isByzantine(Int(snapshot.nodeIndex)) else {
+      return snapshot
     }
-    var simple = seat
-    simple.node = hints.simplified(node, omissionsThatHold(omissions, for: seat))
+    var simple = snapshot
+    simple.node = hints.simplified(node, validOmissions(omissions, for: snapshot))
     return simple
   }
 }

@@ -2,22 +2,22 @@ import Determinism
 
 /// Saves and restores the interning tables, so that a resumed search assigns the same IDs.
 extension ClusterCore {
-  func encodeMemory() -> [UInt8] {
-    locked {
+  func encodeTables() -> [UInt8] {
+    withLock {
       var writer = CanonicalWriter(capacity: 1 << 16)
-      writer.encode(facts.exercised)
-      facts.encode(into: &writer)
+      writer.encode(monitors.exercised)
+      monitors.encode(into: &writer)
       writer.put(UInt32(inputs.count))
-      for input in inputs.things { writer.put(bytes: input.bytes()) }
-      writer.put(UInt32(seats.count))
-      for seat in seats.things { writer.put(bytes: seat.bytes()) }
+      for input in inputs.values { writer.put(bytes: input.bytes()) }
+      writer.put(UInt32(snapshots.count))
+      for snapshot in snapshots.values { writer.put(bytes: snapshot.bytes()) }
       writer.put(UInt32(locals.count))
       for local in locals {
-        writer.put(local.seat)
+        writer.put(local.snapshot)
         writer.encode(inbox(local.inbox))
       }
-      for exchange in symmetry.exchanges {
-        for map in [exchange.inputs, exchange.seats, exchange.told, exchange.facts] {
+      for swap in symmetry.swaps {
+        for map in [swap.inputs, swap.snapshots, swap.factBatches, swap.monitorStates] {
           writer.encode(map.pairs)
         }
       }
@@ -28,20 +28,20 @@ extension ClusterCore {
   /// An estimate, from measurements. A snapshot takes 1.5 times its encoded size. Each move is
   /// stored twice: here and in a worker's cache.
   var memoryBytes: Int {
-    locked {
+    withLock {
       let others =
-        results.count + sendings.count + uses.count + inboxes.count
+        results.count + sentMessages.count + timelinessCache.count + inboxes.count
         + symmetry.images.count * symmetry.permutations.all.count / 4
-      return seats.canonicalBytes * 3 / 2 + locals.count * 256
+      return snapshots.canonicalBytes * 3 / 2 + locals.count * 256
         + moves.count * 2 * MemoryLayout<Move>.stride + others * 64
     }
   }
 
-  func decodeMemory(_ bytes: [UInt8]) -> Bool {
-    locked {
+  func restoreTables(_ bytes: [UInt8]) -> Bool {
+    withLock {
       var reader = CanonicalReader(bytes)
       do throws(CanonicalError) {
-        return try takeMemory(from: &reader) && reader.remaining == 0
+        return try readTables(from: &reader) && reader.remaining == 0
       } catch {
         return false
       }
@@ -49,43 +49,43 @@ extension ClusterCore {
   }
 
   /// - Returns: Whether every local state received the ID that it had when saved.
-  private func takeMemory(from reader: inout CanonicalReader) throws(CanonicalError) -> Bool {
+  private func readTables(from reader: inout CanonicalReader) throws(CanonicalError) -> Bool {
     let exercised: [Bool] = try reader.decode()
-    guard exercised.count == facts.exercised.count, try facts.decode(&reader) else { return false }
-    facts.exercise(exercised)
+    guard exercised.count == monitors.exercised.count, try monitors.decode(&reader) else { return false }
+    monitors.markExercised(exercised)
     // Inputs and snapshots may get new IDs, because saved states do not refer to them directly.
-    var (inputs, seats): ([UInt32], [UInt32]) = ([], [])
+    var (inputs, snapshots): ([UInt32], [UInt32]) = ([], [])
     for _ in 0..<(try reader.takeCount()) {
       var input = CanonicalReader(try reader.takeBytes())
-      inputs.append(number(try Pending<N.S>(decoding: &input)))
+      inputs.append(intern(try PendingInput<N.S>(decoding: &input)))
     }
     for _ in 0..<(try reader.takeCount()) {
       var bytes = CanonicalReader(try reader.takeBytes())
-      let seat = try Seat<N>(decoding: &bytes)
-      guard Int(seat.place) < members.count, seat.timers.count == bounds.timerCounts.count else {
+      let snapshot = try NodeSnapshot<N>(decoding: &bytes)
+      guard Int(snapshot.nodeIndex) < nodes.count, snapshot.timerBudgets.count == bounds.timerBudgets.count else {
         return false
       }
-      seats.append(number(seat))
+      snapshots.append(intern(snapshot))
     }
     for local in 0..<(try reader.takeCount()) {
-      let seat = Int(try reader.take(UInt32.self))
+      let snapshot = Int(try reader.take(UInt32.self))
       let inbox: [UInt32] = try reader.decode()
-      guard seat < seats.count, inbox.allSatisfy({ Int($0) < inputs.count }) else { return false }
-      let waiting = number(
-        ofInbox: inbox.map { inputs[Int($0)] }, at: seatMarks[Int(seats[seat])].place)
-      if number(seat: seats[seat], inbox: waiting) != local { return false }
+      guard snapshot < snapshots.count, inbox.allSatisfy({ Int($0) < inputs.count }) else { return false }
+      let waiting = internInbox(
+        inbox.map { inputs[Int($0)] }, at: snapshotSummaries[Int(snapshots[snapshot])].nodeIndex)
+      if internLocal(snapshot: snapshots[snapshot], inbox: waiting) != local { return false }
     }
-    let (told, states) = (0..<UInt32(facts.toldCount), 0..<UInt32(facts.keys.count))
-    for number in symmetry.exchanges.indices {
-      for (things, map) in [
-        (inputs, \Exchange.inputs), (seats, \.seats), (Array(told), \.told),
-        (Array(states), \.facts),
+    let (batches, states) = (0..<UInt32(monitors.batchCount), 0..<UInt32(monitors.keys.count))
+    for swap in symmetry.swaps.indices {
+      for (ids, map) in [
+        (inputs, \NodeSwap.inputs), (snapshots, \.snapshots), (Array(batches), \.factBatches),
+        (Array(states), \.monitorStates),
       ] {
         let pairs: [UInt32] = try reader.decode()
         for index in stride(from: 0, to: pairs.count - 1, by: 2) {
-          let (one, other) = (Int(pairs[index]), Int(pairs[index + 1]))
-          guard one < things.count, other < things.count,
-            symmetry.exchanges[number][keyPath: map].pair(things[one], things[other])
+          let (first, second) = (Int(pairs[index]), Int(pairs[index + 1]))
+          guard first < ids.count, second < ids.count,
+            symmetry.swaps[swap][keyPath: map].pair(ids[first], ids[second])
           else { return false }
         }
       }

@@ -9,104 +9,104 @@ import Machine
 // there is none. If the visible move does not need it, it can be postponed further.
 extension ClusterCore {
   /// A path of silent moves, identified by the local state at its end.
-  private struct Place {
+  private struct SilentPath {
     let local: UInt32
     /// The index of the path that this path extends by `move`; -1 for the empty path.
-    let before: Int
+    let parent: Int
     let move: UInt32
     let length: UInt32
     /// The subject of a partly collected quorum. Only votes for this subject may follow.
-    var counting: UInt64?
+    var quorumSubject: UInt64?
     var key: UInt64 { UInt64(local) }
   }
 
   /// A candidate compound move: a path of silent moves, and one final move.
-  private struct Candidate {
-    let place: Int
-    let number: UInt32
+  private struct CandidateMove {
+    let path: Int
+    let move: UInt32
     let length: UInt32
   }
 
-  func runs(of local: UInt32) -> Part {
-    locked {
-      if let known = runsOf[UInt64(local)] { return known }
-      let part = keep(compoundMoves(from: local))
-      runsOf.insert(UInt64(local), part)
-      return part
+  func compoundMoves(of local: UInt32) -> IndexRange {
+    withLock {
+      if let known = compoundMoveCache[UInt64(local)] { return known }
+      let moveIDs = storeMoves(computeCompoundMoves(from: local))
+      compoundMoveCache.insert(UInt64(local), moveIDs)
+      return moveIDs
     }
   }
 
-  private func keep(_ runs: [Move]) -> Part {
-    moves += runs
-    return Part(first: UInt32(moves.count - runs.count), count: UInt32(runs.count))
+  private func storeMoves(_ candidates: [Move]) -> IndexRange {
+    moves += candidates
+    return IndexRange(first: UInt32(moves.count - candidates.count), count: UInt32(candidates.count))
   }
 
   /// Returns a node's visible moves, each joined with the silent moves that it needs first.
-  private func compoundMoves(from local: UInt32) -> [Move] {
-    let (places, left) = silentPlaces(from: local, within: .max)
-    var groups: [[Candidate]] = []
+  private func computeCompoundMoves(from local: UInt32) -> [Move] {
+    let (paths, expanded) = silentPaths(from: local, within: .max)
+    var groups: [[CandidateMove]] = []
     // Paths beyond the search limit become moves of their own, so that no behaviour is lost.
-    let ended = places[left...].map {
-      Candidate(place: $0.before, number: $0.move, length: $0.length)
+    let ended = paths[expanded...].map {
+      CandidateMove(path: $0.parent, move: $0.move, length: $0.length)
     }
     if !ended.isEmpty { groups.append(ended) }
-    for (index, place) in places[..<left].enumerated() {
-      for number in singleMoves(of: place.local).range
-      where !moves[number].isSilent && mayFollow(number, place) {
-        let run = Candidate(place: index, number: UInt32(number), length: place.length + 1)
-        let group = groups.firstIndex { areNoticedAlike(moves[Int($0[0].number)], moves[number]) }
-        if let group { groups[group].append(run) } else { groups.append([run]) }
+    for (index, path) in paths[..<expanded].enumerated() {
+      for moveID in singleMoves(of: path.local).range
+      where !moves[moveID].isSilent && canExtendPath(moveID, path) {
+        let candidate = CandidateMove(path: index, move: UInt32(moveID), length: path.length + 1)
+        let group = groups.firstIndex { haveSameVisibleEffect(moves[Int($0[0].move)], moves[moveID]) }
+        if let group { groups[group].append(candidate) } else { groups.append([candidate]) }
       }
     }
-    return groups.flatMap(needed).map { joined($0, places) }
+    return groups.flatMap(removingRedundantMoves).map { makeCompoundMove($0, paths) }
   }
 
   /// Returns the local state without its obsolete messages.
-  func timely(_ local: UInt32) -> UInt32 { locked { withoutLate(local) } }
+  func droppingObsoleteMessages(_ local: UInt32) -> UInt32 { withLock { removingObsoleteMessages(local) } }
 
-  private func withoutLate(_ local: UInt32) -> UInt32 {
+  private func removingObsoleteMessages(_ local: UInt32) -> UInt32 {
     if hints == nil { return local }
-    let (seat, waiting) = (locals[Int(local)].seat, inbox(of: local))
-    let timely = waiting.filter { !isMessage($0) || use(of: $0, at: seat) != .late }
-    return timely.count == waiting.count ? local : replace(inboxOf: local, with: timely)
+    let (snapshot, waiting) = (locals[Int(local)].snapshot, inbox(of: local))
+    let timely = waiting.filter { !isMessage($0) || timeliness(of: $0, at: snapshot) != .late }
+    return timely.count == waiting.count ? local : replaceInbox(of: local, with: timely)
   }
 
   /// Returns the timeliness of the message that a move delivers; `.due` for other moves.
-  private func use(of move: Move, at place: Place) -> Timeliness {
-    move.kind == .deliver ? use(of: move.input, at: locals[Int(place.local)].seat) : .due
+  private func timeliness(of move: Move, at path: SilentPath) -> Timeliness {
+    move.kind == .deliver ? timeliness(of: move.input, at: locals[Int(path.local)].snapshot) : .due
   }
 
-  func use(of input: UInt32, at seat: UInt32) -> Timeliness {
-    let key = UInt64(seat) << 32 | UInt64(input)
-    if let known = uses[key] { return known }
-    let use = useNow(of: input, at: seat)
-    uses.insert(key, use)
-    return use
+  func timeliness(of input: UInt32, at snapshot: UInt32) -> Timeliness {
+    let key = UInt64(snapshot) << 32 | UInt64(input)
+    if let known = timelinessCache[key] { return known }
+    let timing = computeTimeliness(of: input, at: snapshot)
+    timelinessCache.insert(key, timing)
+    return timing
   }
 
-  func useNow(of input: UInt32, at seat: UInt32) -> Timeliness {
-    let mark = seatMarks[Int(seat)]
-    guard let hints, mark.isUp, !isLying(mark.place),
-      let node = seats[seat].node, case .message(let message, let sender) = inputs[input],
-      !isLying(Int(sender)) || canConstruct(sender)
+  func computeTimeliness(of input: UInt32, at snapshot: UInt32) -> Timeliness {
+    let summary = snapshotSummaries[Int(snapshot)]
+    guard let hints, summary.isUp, !isByzantine(summary.nodeIndex),
+      let node = snapshots[snapshot].node, case .message(let message, let sender) = inputs[input],
+      !isByzantine(Int(sender)) || isAdversary(sender)
     else { return .due }
-    var use = checked(
-      hints.timeliness(node, message, routes.identity(Int(sender)), mark.isInLastView),
-      of: input, at: seat)
+    var timing = verifyTimeliness(
+      hints.timeliness(node, message, routes.nodeID(Int(sender)), summary.isInLastView),
+      of: input, at: snapshot)
     // A Byzantine vote may never arrive, so for liveness it cannot replace a correct node's vote.
-    if setting.isFair, isLying(Int(sender)), case .vote(let matter, _, let missing) = use {
-      use = .vote(matter: matter, kind: UInt64(input), missing: missing)
+    if setting.isFair, isByzantine(Int(sender)), case .vote(let subject, _, let missing) = timing {
+      timing = .vote(matter: subject, kind: UInt64(input), missing: missing)
     }
-    if !mark.mayCrash { return use }
+    if !summary.mayCrash { return timing }
     // A crash can lose a consumed message and so violate liveness. Explore every delivery.
-    if hasOneChance { return .due }
-    return switch use {
+    if mustConsumeMessages { return .due }
+    return switch timing {
     case .early, .wasted, .late: .wasted
     case .due: .due
     // After a crash it matters whose votes are still in flight. A `set` network keeps all votes.
-    case .vote where bounds.network == .set: use
-    case .vote(let matter, _, let missing):
-      .vote(matter: matter, kind: UInt64(input), missing: missing)
+    case .vote where bounds.network == .set: timing
+    case .vote(let subject, _, let missing):
+      .vote(matter: subject, kind: UInt64(input), missing: missing)
     }
   }
 
@@ -114,89 +114,89 @@ extension ClusterCore {
   ///
   /// Votes are delivered only when a quorum is available, and then in sender order. The choice of
   /// voters is irrelevant, because the remaining votes become obsolete.
-  func matters(_ input: UInt32, for use: Timeliness, in list: MoveList) -> Bool {
-    switch use {
+  func mustExploreDelivery(_ input: UInt32, for timing: Timeliness, in list: MoveList) -> Bool {
+    switch timing {
     case .due: return true
     case .late: return false
     // A premature message may set a resend timer.
     case .early: return !omissions.contains(.repetition)
     // A discarded message equals an undelivered message, except for liveness and resending.
-    case .wasted: return hasOneChance || !omissions.contains(.repetition)
-    case .vote(let matter, let kind, let missing):
+    case .wasted: return mustConsumeMessages || !omissions.contains(.repetition)
+    case .vote(let subject, let kind, let missing):
       // The adversary can add its votes at any time.
-      let more = voices(for: matter, at: list.number)
-      var (found, isMet) = (0, canConstruct(sender(input)))
+      let forgeable = forgeableVoteCount(for: subject, at: list.snapshot)
+      var (found, isReached) = (0, isAdversary(sender(input)))
       for other in list.inbox where isMessage(other) {
-        guard case .vote(matter, let otherKind, _) = self.use(of: other, at: list.number) else {
+        guard case .vote(subject, let otherKind, _) = self.timeliness(of: other, at: list.snapshot) else {
           continue
         }
-        if other == input { isMet = true }
-        if !isMet, otherKind == kind { return false }
+        if other == input { isReached = true }
+        if !isReached, otherKind == kind { return false }
         found += 1
       }
-      return found + more >= missing
+      return found + forgeable >= missing
     }
   }
 
   /// Whether a move may extend a path. A node that is collecting a quorum must complete it first.
-  private func mayFollow(_ number: Int, _ place: Place) -> Bool {
-    guard let counting = place.counting else { return true }
-    guard case .vote(counting, _, _) = use(of: moves[number], at: place) else { return false }
+  private func canExtendPath(_ moveID: Int, _ path: SilentPath) -> Bool {
+    guard let subject = path.quorumSubject else { return true }
+    guard case .vote(subject, _, _) = timeliness(of: moves[moveID], at: path) else { return false }
     return true
   }
 
-  func parts(of run: Move) -> [UInt32] {
-    locked { Array(runParts[Int(run.firstPart)..<Int(run.firstPart + run.length)]) }
+  func componentMoves(of candidate: Move) -> [UInt32] {
+    withLock { Array(compoundParts[Int(candidate.firstPart)..<Int(candidate.firstPart + candidate.length)]) }
   }
 
   /// Extends a path by one move. `position` is the index of the original path.
-  private func place(after move: UInt32, from place: Place, at position: Int) -> Place {
+  private func extendPath(by move: UInt32, from path: SilentPath, at position: Int) -> SilentPath {
     let taken = moves[Int(move)]
-    var after = Place(
-      local: withoutLate(taken.local), before: position, move: move, length: place.length + 1)
-    if taken.isSilent, case .vote(let matter, _, let missing) = use(of: taken, at: place),
+    var after = SilentPath(
+      local: removingObsoleteMessages(taken.local), parent: position, move: move, length: path.length + 1)
+    if taken.isSilent, case .vote(let subject, _, let missing) = timeliness(of: taken, at: path),
       missing > 1
     {
-      after.counting = matter
+      after.quorumSubject = subject
     }
     return after
   }
 
   /// Limits the search of silent moves, which grows exponentially with the size of the inbox.
-  private static var maxPlaces: Int { 4_096 }
+  private static var maxSilentPaths: Int { 4_096 }
 
   /// Finds a shortest silent path to each reachable local state, breadth first.
   ///
   /// - Returns: The paths, and how many of them were expanded before the limit was reached.
-  private func silentPlaces(
+  private func silentPaths(
     from local: UInt32, within length: UInt32
-  ) -> (places: [Place], left: Int) {
-    var places = [Place(local: local, before: -1, move: 0, length: 0)]
+  ) -> (paths: [SilentPath], expanded: Int) {
+    var paths = [SilentPath(local: local, parent: -1, move: 0, length: 0)]
     var known = LookupTable<UInt64, Bool>()
-    known.insert(places[0].key, true)
+    known.insert(paths[0].key, true)
     var next = 0
-    while next < places.count, places.count < Self.maxPlaces {
-      let place = places[next]
-      if place.length < length {
-        for number in singleMoves(of: place.local).range
-        where moves[number].isSilent && mayFollow(number, place) {
-          let after = self.place(after: UInt32(number), from: place, at: next)
-          let isComplete = after.counting == nil
+    while next < paths.count, paths.count < Self.maxSilentPaths {
+      let path = paths[next]
+      if path.length < length {
+        for moveID in singleMoves(of: path.local).range
+        where moves[moveID].isSilent && canExtendPath(moveID, path) {
+          let after = self.extendPath(by: UInt32(moveID), from: path, at: next)
+          let isComplete = after.quorumSubject == nil
           let before = known[after.key]
           if before == nil || isComplete && before == false {
             known.insert(after.key, isComplete)
-            places.append(after)
+            paths.append(after)
           }
         }
       }
       next += 1
     }
-    return (places, next)
+    return (paths, next)
   }
 
   /// Whether two moves look the same to other nodes and to properties.
-  private func areNoticedAlike(_ move: Move, _ other: Move) -> Bool {
-    if move.cost != other.cost || move.told != other.told || move.sendCount != other.sendCount
+  private func haveSameVisibleEffect(_ move: Move, _ other: Move) -> Bool {
+    if move.cost != other.cost || move.factBatch != other.factBatch || move.sendCount != other.sendCount
       || move.overheard != other.overheard
       || localLetters[Int(move.local)] != localLetters[Int(other.local)]
     {
@@ -204,47 +204,47 @@ extension ClusterCore {
     }
     return (0..<Int(move.sendCount)).allSatisfy {
       let (sent, otherSent) = (
-        sendings[Int(move.firstSend) + $0], sendings[Int(other.firstSend) + $0]
+        sentMessages[Int(move.firstSend) + $0], sentMessages[Int(other.firstSend) + $0]
       )
-      return sent.place == otherSent.place && sent.input == otherSent.input
+      return sent.receiver == otherSent.receiver && sent.input == otherSent.input
     }
   }
 
   /// Filters candidates with the same visible effect. A candidate is redundant if another, followed
   /// by silent moves, reaches the same local state in no more moves.
-  private func needed(_ runs: [Candidate]) -> [Candidate] {
-    if runs.count == 1 { return runs }
-    var (kept, known) = ([Candidate](), LookupTable<UInt64, UInt32>())
-    let longest = runs[runs.count - 1].length
+  private func removingRedundantMoves(_ candidates: [CandidateMove]) -> [CandidateMove] {
+    if candidates.count == 1 { return candidates }
+    var (kept, known) = ([CandidateMove](), LookupTable<UInt64, UInt32>())
+    let longest = candidates[candidates.count - 1].length
     // The candidates are sorted by length.
-    for run in runs {
-      let move = moves[Int(run.number)]
-      if let length = known[UInt64(move.local)], length <= run.length { continue }
-      kept.append(run)
-      let places = silentPlaces(from: move.local, within: longest - run.length)
-      for place in places.places {
-        let length = run.length + place.length
-        if known[place.key].map({ $0 > length }) ?? true { known.insert(place.key, length) }
+    for candidate in candidates {
+      let move = moves[Int(candidate.move)]
+      if let length = known[UInt64(move.local)], length <= candidate.length { continue }
+      kept.append(candidate)
+      let paths = silentPaths(from: move.local, within: longest - candidate.length)
+      for path in paths.paths {
+        let length = candidate.length + path.length
+        if known[path.key].map({ $0 > length }) ?? true { known.insert(path.key, length) }
       }
     }
     return kept
   }
 
   /// Creates the compound move for a candidate.
-  private func joined(_ run: Candidate, _ places: [Place]) -> Move {
-    var (parts, place) = ([run.number], run.place)
-    while places[place].before >= 0 {
-      parts.append(places[place].move)
-      place = places[place].before
+  private func makeCompoundMove(_ candidate: CandidateMove, _ paths: [SilentPath]) -> Move {
+    var (parts, path) = ([candidate.move], candidate.path)
+    while paths[path].parent >= 0 {
+      parts.append(paths[path].move)
+      path = paths[path].parent
     }
-    return joined(parts.reversed())
+    return makeCompoundMove(parts.reversed())
   }
 
   /// Creates a compound move from a sequence of move IDs.
-  private func joined(_ parts: [UInt32]) -> Move {
+  private func makeCompoundMove(_ parts: [UInt32]) -> Move {
     var move = moves[Int(parts[parts.count - 1])]
-    (move.firstPart, move.length) = (UInt32(runParts.count), UInt32(parts.count))
-    runParts += parts
+    (move.firstPart, move.length) = (UInt32(compoundParts.count), UInt32(parts.count))
+    compoundParts += parts
     return move
   }
 }

@@ -9,137 +9,137 @@ import TemporalLogic
 ///
 /// Nodes take their steps here, once for each state and input. Workers cache the results, so calls
 /// are rare and one lock is enough.
-final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
+final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   // Sendable is unchecked because this lock guards all mutable state.
-  private let gate = Gate()
+  private let lock = Lock()
   /// The cluster's nodes, followed by the second copies of Twins nodes.
-  let members: [Cluster<N>.Member]
-  let routes: Routes
+  let nodes: [Cluster<N>.Member]
+  let routes: TwinsRouting
   let cryptographer: Cryptographer
   let bounds: ClusterBounds
-  let names: ActionNames
+  let actionTable: ActionTable
   let requests: [N.S.Timer?]
   /// The correct nodes. Properties observe only their facts.
   let correct: NodeSet
   let grants: [(key: SigningKey, owner: NodeID, holder: NodeID)]
-  let differencesOfNodes: (@Sendable (N, N) -> [ModelVariable])?
+  let diffNodes: (@Sendable (N, N) -> [ModelVariable])?
   let letterOfNode: @Sendable (Int, N) -> UInt64
-  let textOfNode: @Sendable (N) -> String
+  let describeNode: @Sendable (N) -> String
 
   /// The messages that the adversary can forge.
-  private(set) var constructed: [Construction] = []
-  let constructionsPerSlot: Int
+  private(set) var forgeries: [Forgery] = []
+  let maxForgeriesPerSlot: Int
   /// The IDs of the messages that enable more forgeries once the adversary overhears them.
   private(set) var overheard: [UInt32] = []
   let adversary: NodeSet
-  let lying: NodeSet
+  let byzantineNodes: NodeSet
 
-  var inputs = Interner<Pending<N.S>>()
-  var seats = Interner<Seat<N>>()
+  var inputs = Interner<PendingInput<N.S>>()
+  var snapshots = Interner<NodeSnapshot<N>>()
   /// Each inbox is a list of input IDs.
   var inboxes = Interner<[UInt32]>()
   /// The local states, by ID. A global state holds one such ID per node.
   private(set) var locals: [LocalState] = []
   private(set) var localKeys: [Fingerprint128] = []
   private(set) var localLetters: [UInt64] = []
-  private var localsOf = LookupTable<UInt64, UInt32>()
-  var facts: FactStates<N.S.Fact>
-  var seatLetters: [UInt64] = []
-  var seatMarks: [SeatMark] = []
+  private var localIDs = LookupTable<UInt64, UInt32>()
+  var monitors: MonitorStates<N.S.Fact>
+  var snapshotLetters: [UInt64] = []
+  var snapshotSummaries: [SnapshotSummary] = []
   var moves: [Move] = []
-  var sendings: [Sending] = []
-  var movesOf = LookupTable<UInt64, Part>()
+  var sentMessages: [SentMessage] = []
+  var moveCache = LookupTable<UInt64, IndexRange>()
   /// The cached compound moves of each local state.
-  var runsOf = LookupTable<UInt64, Part>()
-  var runParts: [UInt32] = []
+  var compoundMoveCache = LookupTable<UInt64, IndexRange>()
+  var compoundParts: [UInt32] = []
   /// The keys of the moves that the search is restricted to; nil for no restriction.
-  var allowed: LookupTable<Fingerprint128, Bool>?
+  var allowedMoves: LookupTable<Fingerprint128, Bool>?
   /// The results of all node steps computed so far.
-  var results: [Result] = []
-  var resultsOf = LookupTable<UInt64, Part>()
-  var inputKeys: [[UInt8]] = []
-  var marks: [InputMark] = []
+  var results: [StepResult] = []
+  var resultCache = LookupTable<UInt64, IndexRange>()
+  var inputEncodings: [[UInt8]] = []
+  var inputSummaries: [InputSummary] = []
   let setting: ClusterSetting<N>
   /// The reduction hints in use; nil if states are compared exactly.
   let hints: ReductionHints<N>?
   let omissions: Omissions
-  let takesRoutine: Bool
+  let takesEagerMoves: Bool
   // Stored separately, because reading it through `setting` would copy the whole setting.
   let views: ViewStructure<N>?
   var skipped = SkippedSteps()
   /// Whether fairness forces each message to be delivered, and delivery consumes the message.
-  let hasOneChance: Bool
-  var symmetry: Symmetry
+  let mustConsumeMessages: Bool
+  var symmetry: SymmetryTables
   /// The timeliness of messages, keyed by snapshot ID and input ID.
-  var uses = LookupTable<UInt64, Timeliness>()
+  var timelinessCache = LookupTable<UInt64, Timeliness>()
   /// The forged messages that have an effect, keyed by the receiver's snapshot ID.
-  var liesTo = LookupTable<UInt64, [ByzantineEffect]>()
+  var forgeryCache = LookupTable<UInt64, [ForgedDelivery]>()
 
-  init(_ setting: ClusterSetting<N>, _ names: ActionNames, _ detail: Detail = .all) {
+  init(_ setting: ClusterSetting<N>, _ actionTable: ActionTable, _ level: ReductionLevel = .exact) {
     self.setting = setting
     // Hints do not apply to FIFO links, where a skipped message would block later messages.
-    hints = detail == .all || setting.bounds.network == .fifo ? nil : setting.hints
+    hints = level == .exact || setting.bounds.network == .fifo ? nil : setting.hints
     omissions =
-      hints == nil ? [] : setting.bounds.omissions(repeating: setting.views?.resendTimers ?? [])
-    takesRoutine = detail == .verdicts
-    let groups = detail == .all ? setting.interchangeable : []
-    symmetry = Symmetry(Permutations(of: groups, among: setting.members.count))
-    (members, cryptographer) = (setting.members, setting.cryptographer)
-    routes = Routes(originals: setting.cluster.members.count, twins: setting.twins)
+      hints == nil ? [] : setting.bounds.omissions(resendTimers: setting.views?.resendTimers ?? [])
+    takesEagerMoves = level == .condensed
+    let groups = level == .exact ? setting.interchangeable : []
+    symmetry = SymmetryTables(Permutations(of: groups, among: setting.nodes.count))
+    (nodes, cryptographer) = (setting.nodes, setting.cryptographer)
+    routes = TwinsRouting(originalCount: setting.cluster.members.count, twins: setting.twins)
     bounds = setting.bounds
-    lying = setting.lyingPlaces
-    self.names = names
-    correct = NodeSet(setting.members.indices).subtracting(setting.lyingPlaces)
-    requests = setting.members.indices.map { place in
-      setting.requests.first { $0.node.index == place }?.timer
+    byzantineNodes = setting.byzantineIndices
+    self.actionTable = actionTable
+    correct = NodeSet(setting.nodes.indices).subtracting(setting.byzantineIndices)
+    requests = setting.nodes.indices.map { nodeIndex in
+      setting.requests.first { $0.node.index == nodeIndex }?.timer
     }
     letterOfNode = setting.letterOfNode
     views = setting.views
-    hasOneChance = setting.isFair && setting.bounds.network != .set
-    textOfNode = setting.textOfNode
-    differencesOfNodes = setting.differences
-    facts = FactStates(
-      setting.properties, correct: correct, isLasting: setting.bounds.crashes == 0)
-    (adversary, constructionsPerSlot) = (setting.adversary, setting.constructionsPerSlot)
-    let members = setting.cluster.members
+    mustConsumeMessages = setting.isFair && setting.bounds.network != .set
+    describeNode = setting.textOfNode
+    diffNodes = setting.differences
+    monitors = MonitorStates(
+      setting.properties, correct: correct, factsArePermanent: setting.bounds.crashes == 0)
+    (adversary, maxForgeriesPerSlot) = (setting.adversary, setting.constructionsPerSlot)
+    let originals = setting.cluster.members
     grants = setting.coalitions.flatMap { nodes in
       nodes.flatMap { owner in
         nodes.compactMap { holder in
-          guard owner != holder, let key = members[Int(owner.index)].key else { return nil }
+          guard owner != holder, let key = originals[Int(owner.index)].key else { return nil }
           return (key, owner, holder)
         }
       }
     }
-    overheard = setting.overheard.map { number(.message($0.message, from: $0.sender.index)) }
-    for liar in setting.adversary {
-      construct(setting.constructions(liar), setting.fabrications(liar), by: liar)
+    overheard = setting.overheard.map { intern(.message($0.message, from: $0.sender.index)) }
+    for sender in setting.adversary {
+      addForgeries(setting.constructions(sender), setting.fabrications(sender), by: sender)
     }
-    beginExchanges()
+    recordInitialImages()
   }
 
   /// A message that the adversary can send at any time, once it has overheard any prerequisite.
-  struct Construction {
+  struct Forgery {
     let input: UInt32
     let cost: Budgets.Cost
-    let liar: NodeID
+    let sender: NodeID
     /// Shared by messages with the same sender, type, view and slot.
     let group: Int
     /// Whether the group exceeds the per-slot limit, so that each delivery must be recorded.
     var isCounted = false
   }
 
-  private func construct(
-    _ messages: [[N.S.Message]], _ fabrications: [[N.S.Message]], by liar: NodeID
+  private func addForgeries(
+    _ messages: [[N.S.Message]], _ badlySigned: [[N.S.Message]], by sender: NodeID
   ) {
-    let first = constructed.count
+    let first = forgeries.count
     var groups: [(label: UInt8, view: UInt32, slot: UInt64)] = []
     func add(_ message: N.S.Message, _ cost: Budgets.Cost, group: Int) {
-      if !setting.isSaid(message) { return }
-      let input = number(.message(message, from: liar.index))
-      if skipsForView(input) || constructed[first...].contains(where: { $0.input == input }) {
+      if !setting.adversaryMaySend(message) { return }
+      let input = intern(.message(message, from: sender.index))
+      if exceedsViewBound(input) || forgeries[first...].contains(where: { $0.input == input }) {
         return
       }
-      constructed.append(Construction(input: input, cost: cost, liar: liar, group: group))
+      forgeries.append(Forgery(input: input, cost: cost, sender: sender, group: group))
     }
     for (messages, cost) in zip(messages, Budgets.Cost.overheard) {
       for message in messages {
@@ -149,32 +149,32 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
         add(message, cost, group: first + group)
       }
     }
-    for place in first..<constructed.count {
-      let alternatives = constructed[first...].count { $0.group == constructed[place].group }
-      constructed[place].isCounted = alternatives > constructionsPerSlot
+    for index in first..<forgeries.count {
+      let alternatives = forgeries[first...].count { $0.group == forgeries[index].group }
+      forgeries[index].isCounted = alternatives > maxForgeriesPerSlot
     }
-    for (messages, cost) in zip(fabrications, Budgets.Cost.overheard) {
+    for (messages, cost) in zip(badlySigned, Budgets.Cost.overheard) {
       // Badly signed messages are exempt from the per-slot limit.
       for message in messages { add(message, cost, group: .max) }
     }
   }
 
   /// The options for the condensed search; nil if this cluster does not support that search.
-  var condensedTraits: CondensedTraits? {
+  var condensedOptions: CondensedOptions? {
     // A Byzantine node that runs protocol code may depend on the order of its inputs.
-    if hints == nil || lying != adversary || members.count > 64 { return nil }
-    return CondensedTraits(
-      isSet: bounds.network == .set, hasAdversary: !adversary.isEmpty,
-      mayLose: bounds.network != .set && bounds.drops > 0)
+    if hints == nil || byzantineNodes != adversary || nodes.count > 64 { return nil }
+    return CondensedOptions(
+      isSetNetwork: bounds.network == .set, hasAdversary: !adversary.isEmpty,
+      mayDrop: bounds.network != .set && bounds.drops > 0)
   }
 
-  func locked<Result>(_ body: () -> Result) -> Result { gate.locked(body) }
+  func withLock<Result>(_ body: () -> Result) -> Result { lock.withLock(body) }
 
   // MARK: Node steps
 
   /// A node's state and effects after a step, before interning.
-  struct Outcome {
-    var seat: Seat<N>
+  struct RawStepResult {
+    var snapshot: NodeSnapshot<N>
     var effects: [Effect<N.S>]
 
     /// Whether the step writes or deletes stored records.
@@ -189,20 +189,20 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
   }
 
   /// Runs a node's step once for each combination of answers to its nondeterministic choices.
-  func outcomes(of input: Input<N.S>, at seat: Seat<N>) -> [Outcome] {
-    var (outcomes, answers): ([Outcome], [Int]?) = ([], [])
+  func runStep(of input: Input<N.S>, at snapshot: NodeSnapshot<N>) -> [RawStepResult] {
+    var (outcomes, answers): ([RawStepResult], [Int]?) = ([], [])
     while let given = answers {
       var context = Context<N.S>(
         cryptographer: cryptographer, prices: CostModel(),
         choices: .scripted(answers: given, alternatives: []))
       for grant in grants { context.grant(grant.key, of: grant.owner, to: grant.holder) }
-      let place = Int(seat.place)
+      let nodeIndex = Int(snapshot.nodeIndex)
       context.begin(
-        as: routes.identity(place), at: .zero, key: members[place].key, nextTicket: seat.nextTicket)
-      var after = seat
+        as: routes.nodeID(nodeIndex), at: .zero, key: nodes[nodeIndex].key, nextTicket: snapshot.nextTicket)
+      var after = snapshot
       // A crashed node restarts from its initial state.
-      var node = seat.node ?? members[place].node
-      if let schemes = setting.schemes, adversary.contains(NodeID(place)),
+      var node = snapshot.node ?? nodes[nodeIndex].node
+      if let schemes = setting.schemes, adversary.contains(NodeID(nodeIndex)),
         case .received(let message, _) = input
       {
         schemes.overhear(&node, message, &context)
@@ -211,14 +211,14 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
       }
       after.node = node
       after.nextTicket = context.ticketAfter
-      outcomes.append(Outcome(seat: after, effects: context.effects))
-      answers = Self.next(given, context.alternatives)
+      outcomes.append(RawStepResult(snapshot: after, effects: context.effects))
+      answers = Self.nextAnswers(given, context.alternatives)
     }
     return outcomes
   }
 
   /// Returns the next combination of answers in lexicographic order; nil after the last.
-  private static func next(_ answers: [Int], _ alternatives: [Int]) -> [Int]? {
+  private static func nextAnswers(_ answers: [Int], _ alternatives: [Int]) -> [Int]? {
     var all = answers + Array(repeating: 0, count: max(0, alternatives.count - answers.count))
     while let last = all.popLast() {
       if last + 1 < alternatives[all.count] { return all + [last + 1] }
@@ -228,28 +228,28 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
 
   // MARK: Interning
 
-  func number(_ pending: Pending<N.S>) -> UInt32 {
-    let bytes = bytes(of: pending, without: omissions)
-    let number = inputs.number(of: bytes) { pending }
-    if Int(number) == inputKeys.count {
-      inputKeys.append(bytes)
+  func intern(_ pending: PendingInput<N.S>) -> UInt32 {
+    let bytes = encoding(of: pending, without: omissions)
+    let id = inputs.intern(bytes: bytes) { pending }
+    if Int(id) == inputEncodings.count {
+      inputEncodings.append(bytes)
       switch pending {
       case .message(_, let sender):
-        marks.append(InputMark(isMessage: true, sender: sender, timer: 0))
+        inputSummaries.append(InputSummary(isMessage: true, sender: sender, timerLabel: 0))
       case .timer(let timer):
-        marks.append(InputMark(isMessage: false, sender: .max, timer: timer.label))
+        inputSummaries.append(InputSummary(isMessage: false, sender: .max, timerLabel: timer.label))
       }
     }
-    return number
+    return id
   }
 
   /// Encodes an input for state comparison. A Byzantine message keeps every field, except the
   /// signers of a certificate.
-  func bytes(of pending: Pending<N.S>, without omissions: Omissions) -> [UInt8] {
+  func encoding(of pending: PendingInput<N.S>, without omissions: Omissions) -> [UInt8] {
     guard case .message(let message, let sender) = pending else {
       return pending.bytes(without: omissions)
     }
-    if isLying(Int(sender)) {
+    if isByzantine(Int(sender)) {
       guard let kind = setting.schemes?.proof(message) else { return pending.bytes() }
       return [.max, kind] + pending.bytes(without: omissions.intersection(.evidence))
     }
@@ -259,141 +259,141 @@ final class ClusterCore<N: Node>: ClusterSource, @unchecked Sendable {
   }
 
   /// Whether the input is a correct node's message whose meaning does not depend on the sender.
-  func isSenderIndependent(_ pending: Pending<N.S>) -> Bool {
-    guard case .message(let message, let sender) = pending, !isLying(Int(sender)) else {
+  func isSenderIndependent(_ pending: PendingInput<N.S>) -> Bool {
+    guard case .message(let message, let sender) = pending, !isByzantine(Int(sender)) else {
       return false
     }
     return setting.hints?.isSenderIndependent(message) ?? false
   }
 
-  func isLying(_ place: Int) -> Bool { lying.contains(NodeID(place)) }
+  func isByzantine(_ nodeIndex: Int) -> Bool { byzantineNodes.contains(NodeID(nodeIndex)) }
 
   /// Whether a node only sends forged messages, instead of running the protocol.
-  func canConstruct(_ place: UInt16) -> Bool { adversary.contains(NodeID(Int(place))) }
+  func isAdversary(_ nodeIndex: UInt16) -> Bool { adversary.contains(NodeID(Int(nodeIndex))) }
 
   /// Encodes a snapshot for state comparison. With hints, durable records count only if the node
   /// may still recover from them.
-  private func bytes(of seat: Seat<N>) -> [UInt8] {
-    var omissions = omissionsThatHold(omissions, for: seat)
-    if mayCrash(seat) {
+  private func encoding(of snapshot: NodeSnapshot<N>) -> [UInt8] {
+    var omissions = validOmissions(omissions, for: snapshot)
+    if mayCrash(snapshot) {
       // Recovery state affects liveness: it decides which lagging peers the node helps.
-      if hasOneChance { omissions.remove(.recovery) }
+      if mustConsumeMessages { omissions.remove(.recovery) }
       // Keep the timer budgets, because the node may restart in an earlier view.
-      return seat.bytes(without: omissions, keepsTimers: true)
+      return snapshot.bytes(without: omissions, keepsTimers: true)
     }
-    let isRead = hints == nil || seat.node == nil || isLying(Int(seat.place))
-    return (isRead ? seat : seat.withoutWritten).bytes(without: omissions)
+    let isRead = hints == nil || snapshot.node == nil || isByzantine(Int(snapshot.nodeIndex))
+    return (isRead ? snapshot : snapshot.withoutDurableRecords).bytes(without: omissions)
   }
 
   /// Returns the subset of `omissions` that is valid for this node in its current state.
-  func omissionsThatHold(_ omissions: Omissions, for seat: Seat<N>) -> Omissions {
-    if adversary.contains(NodeID(Int(seat.place))) { return omissions.intersection(.evidence) }
-    if isLying(Int(seat.place)) { return [] }
-    return viewsLeft(to: seat) == 0 ? omissions : omissions.subtracting(.patience)
+  func validOmissions(_ omissions: Omissions, for snapshot: NodeSnapshot<N>) -> Omissions {
+    if adversary.contains(NodeID(Int(snapshot.nodeIndex))) { return omissions.intersection(.evidence) }
+    if isByzantine(Int(snapshot.nodeIndex)) { return [] }
+    return viewsLeft(for: snapshot) == 0 ? omissions : omissions.subtracting(.patience)
   }
 
-  func mayCrash(_ seat: Seat<N>) -> Bool {
-    if bounds.crashes == 0 || bounds.crashes == 1 && seat.isBack { return false }
-    return bounds.crashing?.contains(routes.identity(Int(seat.place))) ?? true
+  func mayCrash(_ snapshot: NodeSnapshot<N>) -> Bool {
+    if bounds.crashes == 0 || bounds.crashes == 1 && snapshot.hasRestarted { return false }
+    return bounds.crashing?.contains(routes.nodeID(Int(snapshot.nodeIndex))) ?? true
   }
 
-  private func mark(of seat: Seat<N>) -> SeatMark {
-    SeatMark(
-      place: Int(seat.place), isUp: seat.node != nil, mayCrash: mayCrash(seat),
-      timers: seat.timers, viewsLeft: viewsLeft(to: seat), heard: seat.heard,
-      pending: seat.stores.map { $0.pending.first?.ticket })
+  private func summary(of snapshot: NodeSnapshot<N>) -> SnapshotSummary {
+    SnapshotSummary(
+      nodeIndex: Int(snapshot.nodeIndex), isUp: snapshot.node != nil, mayCrash: mayCrash(snapshot),
+      timerBudgets: snapshot.timerBudgets, viewsLeft: viewsLeft(for: snapshot), receivedForgeries: snapshot.receivedForgeries,
+      pendingWrites: snapshot.stores.map { $0.pending.first?.ticket })
   }
 
-  func key(of seat: Seat<N>) -> Fingerprint128 { Fingerprint.hash128(bytes(of: seat)) }
+  func fingerprint(of snapshot: NodeSnapshot<N>) -> Fingerprint128 { Fingerprint.hash128(encoding(of: snapshot)) }
 
-  func number(_ seat: Seat<N>) -> UInt32 {
-    let number = seats.number(of: bytes(of: seat)) { simplified(seat) }
-    if Int(number) == seatLetters.count {
-      seatMarks.append(mark(of: seat))
-      seatLetters.append(seat.node.map { letterOfNode(Int(seat.place), $0) } ?? 0)
+  func intern(_ snapshot: NodeSnapshot<N>) -> UInt32 {
+    let id = snapshots.intern(bytes: encoding(of: snapshot)) { resettingOmittedFields(snapshot) }
+    if Int(id) == snapshotLetters.count {
+      snapshotSummaries.append(summary(of: snapshot))
+      snapshotLetters.append(snapshot.node.map { letterOfNode(Int(snapshot.nodeIndex), $0) } ?? 0)
     }
-    return number
+    return id
   }
 
   /// Returns the ID of the local state with this snapshot and inbox.
-  func number(seat: UInt32, inbox: UInt32) -> UInt32 {
-    let key = UInt64(seat) << 32 | UInt64(inbox)
-    if let known = localsOf[key] { return known }
-    let number = UInt32(locals.count)
-    localsOf.insert(key, number)
-    locals.append(LocalState(seat: seat, inbox: inbox))
-    let (own, waiting) = (seats.key(seat), inboxes.key(inbox))
+  func internLocal(snapshot: UInt32, inbox: UInt32) -> UInt32 {
+    let key = UInt64(snapshot) << 32 | UInt64(inbox)
+    if let known = localIDs[key] { return known }
+    let id = UInt32(locals.count)
+    localIDs.insert(key, id)
+    locals.append(LocalState(snapshot: snapshot, inbox: inbox))
+    let (own, waiting) = (snapshots.key(snapshot), inboxes.key(inbox))
     localKeys.append(
       Fingerprint128(high: own.high &+ waiting.high, low: own.low &+ waiting.low))
-    localLetters.append(seatLetters[Int(seat)])
-    return number
+    localLetters.append(snapshotLetters[Int(snapshot)])
+    return id
   }
 
   func inbox(of local: UInt32) -> [UInt32] { inbox(locals[Int(local)].inbox) }
 
-  func number(ofInbox inbox: [UInt32], at place: Int) -> UInt32 {
+  func internInbox(_ inbox: [UInt32], at nodeIndex: Int) -> UInt32 {
     var writer = CanonicalWriter(capacity: 16 * inbox.count + 8)
-    writer.put(UInt16(place))
+    writer.put(UInt16(nodeIndex))
     for input in inbox {
       let key = inputs.key(input)
       writer.put(key.high)
       writer.put(key.low)
     }
-    return inboxes.number(of: writer.bytes) { inbox }
+    return inboxes.intern(bytes: writer.bytes) { inbox }
   }
 
   /// Returns an inbox's input IDs, in canonical order.
-  func inbox(_ number: UInt32) -> [UInt32] { inboxes[number] }
+  func inbox(_ id: UInt32) -> [UInt32] { inboxes[id] }
 
   // MARK: Inboxes
 
   /// Inserts a message or timer into an inbox, preserving the canonical order.
   func insert(_ input: UInt32, into inbox: inout [UInt32]) {
     let isMessage = isMessage(input)
-    let isKept = !isMessage || bounds.network == .set || canConstruct(sender(input))
-    if isKept, inbox.contains(input) { return }
+    let staysInInbox = !isMessage || bounds.network == .set || isAdversary(sender(input))
+    if staysInInbox, inbox.contains(input) { return }
     if isMessage, bounds.network == .fifo {
       let sender = sender(input)
-      let place =
+      let position =
         inbox.firstIndex { !self.isMessage($0) || self.sender($0) > sender } ?? inbox.count
-      return inbox.insert(input, at: place)
+      return inbox.insert(input, at: position)
     }
-    let bytes = inputKeys[Int(input)]
-    let place =
-      inbox.firstIndex { !inputKeys[Int($0)].lexicographicallyPrecedes(bytes) } ?? inbox.count
-    inbox.insert(input, at: place)
+    let bytes = inputEncodings[Int(input)]
+    let position =
+      inbox.firstIndex { !inputEncodings[Int($0)].lexicographicallyPrecedes(bytes) } ?? inbox.count
+    inbox.insert(input, at: position)
   }
 
-  func isMessage(_ input: UInt32) -> Bool { marks[Int(input)].isMessage }
+  func isMessage(_ input: UInt32) -> Bool { inputSummaries[Int(input)].isMessage }
 
-  func sender(_ input: UInt32) -> UInt16 { marks[Int(input)].sender }
+  func sender(_ input: UInt32) -> UInt16 { inputSummaries[Int(input)].sender }
 
   /// Whether an input is a timer that the bounds allow to fire.
-  func canRunOut(_ input: UInt32, at seat: UInt32) -> Bool {
-    let (mark, seat) = (marks[Int(input)], seatMarks[Int(seat)])
-    return !mark.isMessage && !seat.isInLastView && bounds.canRunOut(mark.timer, with: seat.timers)
-      && !skipsForView(input)
+  func canFire(_ input: UInt32, at snapshot: UInt32) -> Bool {
+    let (summary, snapshot) = (inputSummaries[Int(input)], snapshotSummaries[Int(snapshot)])
+    return !summary.isMessage && !snapshot.isInLastView && bounds.canFire(summary.timerLabel, with: snapshot.timerBudgets)
+      && !exceedsViewBound(input)
   }
 
-  func add(_ input: UInt32, to local: UInt32) -> UInt32 {
-    locked {
+  func addInput(_ input: UInt32, to local: UInt32) -> UInt32 {
+    withLock {
       var inbox = inbox(of: local)
       insert(input, into: &inbox)
-      return replace(inboxOf: local, with: inbox)
+      return replaceInbox(of: local, with: inbox)
     }
   }
 
-  func add(waitingFor local: UInt32, to other: UInt32) -> UInt32 {
-    locked {
+  func mergeInbox(of local: UInt32, into other: UInt32) -> UInt32 {
+    withLock {
       var inbox = inbox(of: local)
       for input in self.inbox(of: other) { insert(input, into: &inbox) }
-      return replace(inboxOf: other, with: inbox)
+      return replaceInbox(of: other, with: inbox)
     }
   }
 
   /// Returns the ID of the local state with the same snapshot and a new inbox.
-  func replace(inboxOf local: UInt32, with inbox: [UInt32]) -> UInt32 {
-    let seat = locals[Int(local)].seat
-    return number(seat: seat, inbox: number(ofInbox: inbox, at: seatMarks[Int(seat)].place))
+  func replaceInbox(of local: UInt32, with inbox: [UInt32]) -> UInt32 {
+    let snapshot = locals[Int(local)].snapshot
+    return internLocal(snapshot: snapshot, inbox: internInbox(inbox, at: snapshotSummaries[Int(snapshot)].nodeIndex))
   }
 }

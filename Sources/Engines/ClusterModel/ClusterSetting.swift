@@ -116,92 +116,92 @@ public struct ClusterSetting<N: Node> {
   }
 
   /// The cluster's nodes, followed by the second copies of Twins nodes.
-  var members: [Cluster<N>.Member] {
+  var nodes: [Cluster<N>.Member] {
     cluster.members + twins.map { cluster.members[Int($0.node.index)] }
   }
 
   /// Whether the adversary may send messages of this type.
-  func isSaid(_ message: N.S.Message) -> Bool { constructedTypes?.contains(message.label) ?? true }
+  func adversaryMaySend(_ message: N.S.Message) -> Bool { constructedTypes?.contains(message.label) ?? true }
 
   /// The nodes' names in reports. A second copy has a prime after its name.
-  var memberNames: [String] {
+  var nodeNames: [String] {
     cluster.members.map(\.name) + twins.map { cluster.members[Int($0.node.index)].name + "′" }
   }
 
   /// The indices of all Byzantine nodes, including adversary nodes and both copies of Twins nodes.
-  var lyingPlaces: NodeSet {
-    NodeSet(cluster.members.count..<members.count).union(liars).union(adversary)
+  var byzantineIndices: NodeSet {
+    NodeSet(cluster.members.count..<nodes.count).union(liars).union(adversary)
       .union(NodeSet(twins.map(\.node)))
   }
 
   /// Evaluates all propositions on one node, and returns them as a bit set.
   var letterOfNode: @Sendable (Int, N) -> UInt64 {
-    { [propositions] place, node in
+    { [propositions] nodeIndex, node in
       var letter: UInt64 = 0
-      for (bit, proposition) in propositions.enumerated() where proposition.holds(place, node) {
+      for (bit, proposition) in propositions.enumerated() where proposition.holds(nodeIndex, node) {
         letter |= 1 << UInt64(bit)
       }
       return letter
     }
   }
 
-  var actionNames: ActionNames { ActionNames(members: memberNames, isPossible: isPossible) }
+  var actionTable: ActionTable { ActionTable(nodeNames: nodeNames, isPossible: isPossible) }
 
   /// Whether the bounds allow an action, given its kind, node index and sender index.
-  var isPossible: (ActionNames.Kind, Int, Int) -> Bool {
-    let (members, routes) = (members, Routes(originals: cluster.members.count, twins: twins))
+  var isPossible: (ActionTable.Kind, Int, Int) -> Bool {
+    let (nodes, routes) = (nodes, TwinsRouting(originalCount: cluster.members.count, twins: twins))
     let lossy = bounds.network != .set
-    let (adversary, schemers) = (adversary, schemes?.members ?? NodeSet())
-    func isPassive(_ place: Int) -> Bool { adversary.contains(NodeID(place)) }
-    return { [bounds, requests] kind, member, sender in
-      if kind == .deliver, schemers.contains(NodeID(member)), !isPassive(sender) {
-        return routes.connects(sender, with: member)
+    let (adversary, signatureReusers) = (adversary, schemes?.members ?? NodeSet())
+    func isPassive(_ nodeIndex: Int) -> Bool { adversary.contains(NodeID(nodeIndex)) }
+    return { [bounds, requests] kind, receiver, sender in
+      if kind == .deliver, signatureReusers.contains(NodeID(receiver)), !isPassive(sender) {
+        return routes.connects(sender, with: receiver)
       }
-      if isPassive(member), kind != .boot || member > 0 { return false }
+      if isPassive(receiver), kind != .start || receiver > 0 { return false }
       return switch kind {
-      case .deliver: routes.connects(sender, with: member)
+      case .deliver: routes.connects(sender, with: receiver)
       case .drop:
-        !isPassive(sender) && lossy && bounds.drops > 0 && routes.connects(sender, with: member)
+        !isPassive(sender) && lossy && bounds.drops > 0 && routes.connects(sender, with: receiver)
       case .duplicate:
         !isPassive(sender) && lossy && bounds.duplicates > 0
-          && routes.connects(sender, with: member)
-      case .timer: bounds.timerCounts.isEmpty || bounds.timerCounts.contains { $0 > 0 }
+          && routes.connects(sender, with: receiver)
+      case .timer: bounds.timerBudgets.isEmpty || bounds.timerBudgets.contains { $0 > 0 }
       case .request:
-        bounds.requests > 0 && requests.contains { $0.node == routes.identity(member) }
-      case .stored: !members[member].stores.isEmpty
-      case .storeFailed: bounds.storeFaults > 0 && !members[member].stores.isEmpty
+        bounds.requests > 0 && requests.contains { $0.node == routes.nodeID(receiver) }
+      case .stored: !nodes[receiver].stores.isEmpty
+      case .storeFailed: bounds.storeFaults > 0 && !nodes[receiver].stores.isEmpty
       case .crash: bounds.crashes > 0
       // The action of node 0 also labels the initial states, so it always exists.
-      case .boot: member == 0 || bounds.restarts > 0
+      case .start: receiver == 0 || bounds.restarts > 0
       }
     }
   }
 }
 
 /// Routes messages between nodes, some of which run as two copies (Twins).
-struct Routes: Sendable {
+struct TwinsRouting: Sendable {
   /// The number of nodes, without second copies.
-  let originals: Int
+  let originalCount: Int
   let twins: [Twin]
 
   /// Returns the node ID for an index. Both copies of a Twins node have the same ID.
-  func identity(_ place: Int) -> NodeID {
-    place < originals ? NodeID(place) : twins[place - originals].node
+  func nodeID(_ nodeIndex: Int) -> NodeID {
+    nodeIndex < originalCount ? NodeID(nodeIndex) : twins[nodeIndex - originalCount].node
   }
 
   /// Returns the index of the receiver's copy that the sender can reach; nil if there is none.
-  func place(from place: Int, to receiver: NodeID) -> Int? {
-    let sender = identity(place)
-    if receiver == sender { return place }
+  func receiverIndex(from nodeIndex: Int, to receiver: NodeID) -> Int? {
+    let sender = nodeID(nodeIndex)
+    if receiver == sender { return nodeIndex }
     for twin in twins where twin.node == sender {
-      if twin.side.contains(receiver) != (place >= originals) { return nil }
+      if twin.side.contains(receiver) != (nodeIndex >= originalCount) { return nil }
     }
     let copy = twins.firstIndex { $0.node == receiver && $0.side.contains(sender) }
-    return copy.map { originals + $0 } ?? Int(receiver.index)
+    return copy.map { originalCount + $0 } ?? Int(receiver.index)
   }
 
   /// Whether messages from the sender reach the node with this index.
-  func connects(_ sender: Int, with place: Int) -> Bool {
-    self.place(from: sender, to: identity(place)) == place
+  func connects(_ sender: Int, with nodeIndex: Int) -> Bool {
+    self.receiverIndex(from: sender, to: nodeID(nodeIndex)) == nodeIndex
   }
 }

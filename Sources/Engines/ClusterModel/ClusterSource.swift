@@ -3,260 +3,260 @@ import Machine
 import ModelChecking
 
 /// A `ClusterCore` with its node type erased. Frequent calls use `SpecialisedCore` instead.
-protocol ClusterSource: AnyObject, Sendable {
+protocol AnyClusterCore: AnyObject, Sendable {
   /// Returns the IDs of the single moves that make up a compound move.
-  func parts(of run: Move) -> [UInt32]
+  func componentMoves(of run: Move) -> [UInt32]
   /// The fields that state comparison ignores.
   var omissions: Omissions { get }
   /// Fingerprints a move, so that it can be matched in the unreduced system.
-  func likeness(of move: Move, without omissions: Omissions) -> MoveLikeness
+  func fingerprint(of move: Move, without omissions: Omissions) -> MoveFingerprint
   /// Returns the moves that start a node.
-  func boots(of place: Int) -> Part
+  func startMoves(of nodeIndex: Int) -> IndexRange
   /// Returns the local state `other` with the inbox of `local` added to its own.
-  func add(waitingFor local: UInt32, to other: UInt32) -> UInt32
+  func mergeInbox(of local: UInt32, into other: UInt32) -> UInt32
   /// Continues a run after GST, and returns the ID of the final monitor state.
-  func healed(_ members: [(local: UInt32, waiting: [UInt32])], _ facts: UInt32) -> UInt32
+  func runAfterGST(_ nodes: [(local: UInt32, inputs: [UInt32])], _ monitorState: UInt32) -> UInt32
   /// Returns a node's local state before its first start.
-  func blank(_ place: Int) -> UInt32
+  func unstartedState(_ nodeIndex: Int) -> UInt32
 
   /// The permutations of interchangeable nodes.
   var permutations: Permutations { get }
   /// Returns the image of a local state under each permutation; empty if the symmetry check failed.
   func images(of local: UInt32) -> [UInt32]
-  func images(ofFacts state: UInt32) -> [UInt32]
+  func images(ofMonitorState state: UInt32) -> [UInt32]
   /// Two nodes that were declared interchangeable but behave differently.
   var asymmetry: (String, String)? { get }
 
-  func marks(of input: UInt32) -> (label: UInt8, view: UInt32, slot: UInt64)
+  func header(of input: UInt32) -> (label: UInt8, view: UInt32, slot: UInt64)
   /// Identifies a move by its kind, node, store, sender and input header. The payload is ignored.
-  func kind(of move: Move, at place: Int) -> Fingerprint128
+  func restrictionKey(of move: Move, at nodeIndex: Int) -> Fingerprint128
   /// Disables every move whose key is not in the table. The nodes' first starts stay enabled.
   func restrict(to kinds: LookupTable<Fingerprint128, Bool>)
   /// Whether a move delivers a forged message.
-  func isConstructed(_ move: Move) -> Bool
+  func deliversForgery(_ move: Move) -> Bool
   /// Whether a node only sends forged messages, instead of running the protocol.
-  func canConstruct(_ place: UInt16) -> Bool
+  func isAdversary(_ nodeIndex: UInt16) -> Bool
   /// The canonical bytes of a message, and its sender.
   func message(of input: UInt32) -> (bytes: [UInt8], sender: NodeID)
   /// Describes a move's message or timer; nil if it has neither.
-  func text(of move: Move) -> String?
+  func describeInput(of move: Move) -> String?
   /// Describes a node's state and inbox for traces.
-  func text(local: UInt32) -> (seat: String, inbox: String)
+  func describe(local: UInt32) -> (snapshot: String, inbox: String)
   /// Lists the node's fields that differ; nil if the node is down or the system cannot compare
   /// them.
   func differences(from local: UInt32, to other: UInt32) -> [ModelVariable]?
   /// Describes the inputs that are in the inbox of `other` but not of `local`.
-  func news(from local: UInt32, to other: UInt32) -> [String]
+  func describeNewInputs(from local: UInt32, to other: UInt32) -> [String]
   /// Encodes the interning tables for a checkpoint.
-  func encodeMemory() -> [UInt8]
-  func decodeMemory(_ bytes: [UInt8]) -> Bool
+  func encodeTables() -> [UInt8]
+  func restoreTables(_ bytes: [UInt8]) -> Bool
   /// The approximate size of all tables.
   var memoryBytes: Int { get }
   /// For each fact property, whether any of its events has occurred. Used to detect vacuity.
   var exercised: [Bool] { get }
   var skippedSteps: SkippedSteps { get }
   /// Merges the vacuity and discarded-fact flags of another search into this search.
-  func exercise(_ properties: [Bool], hasDiscarded: Bool)
+  func mergeCoverage(_ properties: [Bool], hasDiscarded: Bool)
 }
 
 /// One worker's copy of the shared tables, indexed by ID. Reading it needs no lock.
 struct WorkerCache: Sendable {
   var localKeys: [Fingerprint128] = []
   var localLetters: [UInt64] = []
-  var factKeys: [Fingerprint128] = []
-  var factLetters: [UInt64] = []
+  var monitorKeys: [Fingerprint128] = []
+  var monitorLetters: [UInt64] = []
   var moves: [Move] = []
-  var sendings: [Sending] = []
+  var sentMessages: [SentMessage] = []
 }
 
 extension ClusterCore {
-  func blank(_ place: Int) -> UInt32 { locked { number(blank: place) } }
+  func unstartedState(_ nodeIndex: Int) -> UInt32 { withLock { internUnstarted(at: nodeIndex) } }
 
   /// Interns a node's local state before its first start. The caller holds the lock.
-  func number(blank place: Int) -> UInt32 {
-    let seat = Seat<N>(
-      place: place, stores: members[place].stores.count, timers: bounds.timerCounts)
-    return number(seat: number(seat), inbox: number(ofInbox: [], at: place))
+  func internUnstarted(at nodeIndex: Int) -> UInt32 {
+    let snapshot = NodeSnapshot<N>(
+      nodeIndex: nodeIndex, stores: nodes[nodeIndex].stores.count, timerBudgets: bounds.timerBudgets)
+    return internLocal(snapshot: intern(snapshot), inbox: internInbox([], at: nodeIndex))
   }
 
-  func learn(into known: inout WorkerCache) {
+  func refreshCache(_ cache: inout WorkerCache) {
     // The tables only grow, so copy just the new entries.
-    func extend<Thing>(_ list: inout [Thing], _ all: [Thing]) {
+    func extend<Value>(_ list: inout [Value], _ all: [Value]) {
       if list.count < all.count { list += all[list.count...] }
     }
-    locked {
-      extend(&known.localKeys, localKeys)
-      extend(&known.localLetters, localLetters)
-      extend(&known.factKeys, facts.keys)
-      extend(&known.factLetters, facts.letters)
-      extend(&known.moves, moves)
-      extend(&known.sendings, sendings)
+    withLock {
+      extend(&cache.localKeys, localKeys)
+      extend(&cache.localLetters, localLetters)
+      extend(&cache.monitorKeys, monitors.keys)
+      extend(&cache.monitorLetters, monitors.letters)
+      extend(&cache.moves, moves)
+      extend(&cache.sentMessages, sentMessages)
     }
   }
 
-  var exercised: [Bool] { locked { facts.exercised } }
+  var exercised: [Bool] { withLock { monitors.exercised } }
   var skippedSteps: SkippedSteps {
-    locked {
-      skipped.discardedFacts = facts.hasDiscarded
+    withLock {
+      skipped.discardedFacts = monitors.hasDiscarded
       return skipped
     }
   }
 
-  func exercise(_ properties: [Bool], hasDiscarded: Bool) {
-    locked {
-      facts.exercise(properties)
-      if hasDiscarded { facts.hasDiscarded = true }
+  func mergeCoverage(_ properties: [Bool], hasDiscarded: Bool) {
+    withLock {
+      monitors.markExercised(properties)
+      if hasDiscarded { monitors.hasDiscarded = true }
     }
   }
 
-  func marks(of input: UInt32) -> (label: UInt8, view: UInt32, slot: UInt64) {
-    locked { marksOf(input) }
+  func header(of input: UInt32) -> (label: UInt8, view: UInt32, slot: UInt64) {
+    withLock { readHeader(input) }
   }
 
-  private func marksOf(_ input: UInt32) -> (label: UInt8, view: UInt32, slot: UInt64) {
+  private func readHeader(_ input: UInt32) -> (label: UInt8, view: UInt32, slot: UInt64) {
     switch inputs[input] {
     case .message(let message, _): (message.label, message.view, message.slot)
     case .timer(let timer): (timer.label, timer.view, timer.slot)
     }
   }
 
-  func kind(of move: Move, at place: Int) -> Fingerprint128 {
-    locked { kindOf(move, at: place) }
+  func restrictionKey(of move: Move, at nodeIndex: Int) -> Fingerprint128 {
+    withLock { computeRestrictionKey(move, at: nodeIndex) }
   }
 
   /// Implements `restrictionKey(of:at:)`. The caller holds the lock.
-  func kindOf(_ move: Move, at place: Int) -> Fingerprint128 {
+  func computeRestrictionKey(_ move: Move, at nodeIndex: Int) -> Fingerprint128 {
     var writer = CanonicalWriter(capacity: 32)
     writer.put(UInt8(move.kind.rawValue))
-    writer.put(UInt16(place))
+    writer.put(UInt16(nodeIndex))
     writer.put(move.store)
     if move.input != .max {
       writer.put(sender(move.input))
-      let marks = marksOf(move.input)
-      writer.put(marks.label)
-      writer.put(marks.view)
-      writer.put(marks.slot)
+      let header = readHeader(move.input)
+      writer.put(header.label)
+      writer.put(header.view)
+      writer.put(header.slot)
     }
     return Fingerprint.hash128(writer.bytes)
   }
 
   func restrict(to kinds: LookupTable<Fingerprint128, Bool>) {
-    locked {
-      allowed = kinds
-      (movesOf, runsOf) = (LookupTable(), LookupTable())
+    withLock {
+      allowedMoves = kinds
+      (moveCache, compoundMoveCache) = (LookupTable(), LookupTable())
     }
   }
 
-  func isConstructed(_ move: Move) -> Bool {
-    locked { move.kind == .deliver && canConstruct(sender(move.input)) }
+  func deliversForgery(_ move: Move) -> Bool {
+    withLock { move.kind == .deliver && isAdversary(sender(move.input)) }
   }
 
-  func told(apart detail: Detail) -> ClusterCore {
-    locked {
-      let core = ClusterCore(setting, names, detail)
-      core.allowed = allowed
+  func reduced(to level: ReductionLevel) -> ClusterCore {
+    withLock {
+      let core = ClusterCore(setting, actionTable, level)
+      core.allowedMoves = allowedMoves
       return core
     }
   }
 
-  func likeness(of move: Move, without omissions: Omissions) -> MoveLikeness {
-    locked {
+  func fingerprint(of move: Move, without omissions: Omissions) -> MoveFingerprint {
+    withLock {
       var writer = CanonicalWriter(capacity: 128)
       // The reduced search may have used an equal message from another sender.
       let isSenderIndependent =
         !omissions.isEmpty && move.input != .max && isSenderIndependent(inputs[move.input])
       writer.put(isSenderIndependent ? .max - UInt32(move.kind.rawValue) : move.action)
       writer.put(move.store)
-      if move.input != .max { writer.put(bytes: bytes(of: inputs[move.input], without: omissions)) }
-      return MoveLikeness(
-        cause: Fingerprint.hash128(writer.bytes), effect: effect(of: move, without: omissions))
+      if move.input != .max { writer.put(bytes: encoding(of: inputs[move.input], without: omissions)) }
+      return MoveFingerprint(
+        event: Fingerprint.hash128(writer.bytes), effect: effectFingerprint(of: move, without: omissions))
     }
   }
 
   /// Fingerprints the node's next state and sent messages, to distinguish its nondeterministic
   /// choices.
-  private func effect(of move: Move, without omissions: Omissions) -> Fingerprint128 {
-    let seat = seats[locals[Int(move.local)].seat]
+  private func effectFingerprint(of move: Move, without omissions: Omissions) -> Fingerprint128 {
+    let snapshot = snapshots[locals[Int(move.local)].snapshot]
     var writer = CanonicalWriter(capacity: 256)
-    writer.omissions = omissionsThatHold(omissions, for: seat)
-    writer.encode(seat.node)
+    writer.omissions = validOmissions(omissions, for: snapshot)
+    writer.encode(snapshot.node)
     for number in 0..<Int(move.sendCount) {
-      let sending = sendings[Int(move.firstSend) + number]
-      writer.put(sending.place)
-      writer.put(bytes: bytes(of: inputs[sending.input], without: omissions))
+      let sentMessage = sentMessages[Int(move.firstSend) + number]
+      writer.put(sentMessage.receiver)
+      writer.put(bytes: encoding(of: inputs[sentMessage.input], without: omissions))
     }
     return Fingerprint.hash128(writer.bytes)
   }
 
   func message(of input: UInt32) -> (bytes: [UInt8], sender: NodeID) {
-    locked {
+    withLock {
       guard case .message(let message, let sender) = inputs[input] else {
         preconditionFailure("a timer is no message")
       }
-      return (message.canonicalBytes, routes.identity(Int(sender)))
+      return (message.canonicalBytes, routes.nodeID(Int(sender)))
     }
   }
 
   // MARK: Descriptions
 
-  func text(of move: Move) -> String? {
-    locked {
+  func describeInput(of move: Move) -> String? {
+    withLock {
       if move.input == .max { return nil }
       switch inputs[move.input] {
-      case .message(let message, _): return Self.text(message) + message.valuesText
-      case .timer(let timer): return Self.text(timer)
+      case .message(let message, _): return Self.describeHeader(message) + message.valuesText
+      case .timer(let timer): return Self.describeHeader(timer)
       }
     }
   }
 
-  private static func text(_ value: some Labelled) -> String {
+  private static func describeHeader(_ value: some Labelled) -> String {
     var text = value.labelText
     if value.view > 0 { text += " view \(value.view)" }
     if value.slot > 0 { text += " slot \(value.slot)" }
     return text
   }
 
-  func text(local: UInt32) -> (seat: String, inbox: String) {
-    locked {
-      let known = seats[locals[Int(local)].seat]
+  func describe(local: UInt32) -> (snapshot: String, inbox: String) {
+    withLock {
+      let snapshot = snapshots[locals[Int(local)].snapshot]
       var text =
-        known.node.map(textOfNode)
-        ?? (adversary.contains(NodeID(Int(known.place))) ? "Byzantine" : "down")
-      for (number, store) in known.stores.enumerated() {
-        let name = members[Int(known.place)].stores[number]
+        snapshot.node.map(describeNode)
+        ?? (adversary.contains(NodeID(Int(snapshot.nodeIndex))) ? "Byzantine" : "down")
+      for (number, store) in snapshot.stores.enumerated() {
+        let name = nodes[Int(snapshot.nodeIndex)].stores[number]
         if !store.durable.isEmpty { text += "; \(name) keeps \(store.durable.count)" }
         if !store.pending.isEmpty { text += ", writes \(store.pending.count)" }
       }
-      let waiting = inbox(of: local).map(text(ofInput:))
+      let waiting = inbox(of: local).map(describe(input:))
       return (text, waiting.isEmpty ? "nothing" : waiting.joined(separator: ", "))
     }
   }
 
-  private func text(ofInput input: UInt32) -> String {
+  private func describe(input: UInt32) -> String {
     switch inputs[input] {
     case .message(let message, let sender):
-      "\(Self.text(message)) of \(names.members[Int(sender)])"
-    case .timer(let timer): Self.text(timer)
+      "\(Self.describeHeader(message)) of \(actionTable.nodeNames[Int(sender)])"
+    case .timer(let timer): Self.describeHeader(timer)
     }
   }
 
-  func news(from local: UInt32, to other: UInt32) -> [String] {
-    locked {
+  func describeNewInputs(from local: UInt32, to other: UInt32) -> [String] {
+    withLock {
       var before = inbox(of: local)
       return inbox(of: other).filter { input in
-        guard let place = before.firstIndex(of: input) else { return true }
-        before.remove(at: place)
+        guard let position = before.firstIndex(of: input) else { return true }
+        before.remove(at: position)
         return false
-      }.map(text(ofInput:))
+      }.map(describe(input:))
     }
   }
 
   func differences(from local: UInt32, to other: UInt32) -> [ModelVariable]? {
-    locked {
-      guard let before = seats[locals[Int(local)].seat].node,
-        let after = seats[locals[Int(other)].seat].node
+    withLock {
+      guard let before = snapshots[locals[Int(local)].snapshot].node,
+        let after = snapshots[locals[Int(other)].snapshot].node
       else { return nil }
-      return differencesOfNodes.map { $0(before, after) }
+      return diffNodes.map { $0(before, after) }
     }
   }
 }

@@ -20,47 +20,47 @@ extension ClusterSystem {
     appendInitialStates(to: &buffer)
     let rows = (0..<buffer.count).map { buffer.row($0) }
     var runs = rows.indices.map { start in
-      var run = ScriptedRun(row: rows[start], links: DepartedMessages(isSet: network == .set))
-      for (place, move) in boots(of: start).enumerated() { depart(move, from: place, &run.links) }
+      var run = ScriptedRun(row: rows[start], links: InFlightMessages(isSet: network == .set))
+      for (nodeIndex, move) in startMoves(of: start).enumerated() { recordSentMessages(move, from: nodeIndex, &run.links) }
       return run
     }
-    for (number, step) in script.enumerated() {
+    for (index, step) in script.enumerated() {
       // Nondeterministic choices can fork the run. Follow at most 1,000 branches.
-      runs = Array(runs.flatMap { after(step, $0) }.prefix(1_000))
-      if runs.isEmpty { throw ClusterScriptError(step: number) }
+      runs = Array(runs.flatMap { applyScriptStep(step, $0) }.prefix(1_000))
+      if runs.isEmpty { throw ClusterScriptError(step: index) }
     }
     var kinds = LookupTable<Fingerprint128, Bool>()
-    for kind in runs.flatMap(\.kinds) { kinds.insert(kind, true) }
-    source.restrict(to: kinds)
+    for kind in runs.flatMap(\.moveKeys) { kinds.insert(kind, true) }
+    core.restrict(to: kinds)
     var system = self
-    system.forget()
+    system.clearCaches()
     return system
   }
 
   /// The state reached by a prefix of the script.
   private struct ScriptedRun {
     var row: [UInt32]
-    var links: DepartedMessages
+    var links: InFlightMessages
     /// The keys of the moves taken so far.
-    var kinds: [Fingerprint128] = []
+    var moveKeys: [Fingerprint128] = []
   }
 
   /// Applies a scripted step. Returns one run for each nondeterministic choice of the node.
-  private mutating func after(_ step: Schedule.Step, _ run: ScriptedRun) -> [ScriptedRun] {
+  private mutating func applyScriptStep(_ step: Schedule.Step, _ run: ScriptedRun) -> [ScriptedRun] {
     var runs: [ScriptedRun] = []
-    for place in 0..<members where routes.identity(place) == step.action.node {
-      for number in moves(of: run.row[place]).range {
-        let move = known.moves[number]
+    for nodeIndex in 0..<nodeCount where routes.nodeID(nodeIndex) == step.action.node {
+      for moveID in moves(of: run.row[nodeIndex]).range {
+        let move = cache.moves[moveID]
         if move.cost.mask != 0, run.row[budgetWord] & move.cost.mask == 0 { continue }
-        guard isMove(move, step, run.links) else { continue }
+        guard matchesScriptStep(move, step, run.links) else { continue }
         var next = run
         var draft = next.row.mutableSpan
-        take(move, at: place, &draft)
+        applyMove(move, at: nodeIndex, &draft)
         if case .deliver(let label, _, let node, _) = step.action {
-          _ = next.links.arrive(move.input, at: node, label, keeps: step.keeps)
+          _ = next.links.recordDelivery(move.input, at: node, label, keeps: step.keeps)
         }
-        depart(move, from: place, &next.links)
-        next.kinds.append(source.kind(of: move, at: place))
+        recordSentMessages(move, from: nodeIndex, &next.links)
+        next.moveKeys.append(core.restrictionKey(of: move, at: nodeIndex))
         runs.append(next)
       }
     }
@@ -68,16 +68,16 @@ extension ClusterSystem {
   }
 
   /// Whether a move performs the scripted step.
-  private func isMove(_ move: Move, _ step: Schedule.Step, _ links: DepartedMessages) -> Bool {
+  private func matchesScriptStep(_ move: Move, _ step: Schedule.Step, _ links: InFlightMessages) -> Bool {
     switch (step.action, move.kind) {
     case (.deliver(let label, let from, let to, let nth), let kind):
       (kind == .duplicate ? step.keeps : kind == .deliver && (!step.keeps || network == .set))
         && move.input == links.input(label, from: from, to: to, nth: nth)
     case (.say(_, _, _, let message), .deliver):
-      source.isConstructed(move) && source.message(of: move.input).bytes == message
-    case (.timer(let label, _, _), .timer): source.marks(of: move.input).label == label
+      core.deliversForgery(move) && core.message(of: move.input).bytes == message
+    case (.timer(let label, _, _), .timer): core.header(of: move.input).label == label
     case (.stored(_, let store, _), .stored): move.store == store.index
-    case (.client, .request), (.crash, .crash), (.restart, .boot): true
+    case (.client, .request), (.crash, .crash), (.restart, .start): true
     default: false
     }
   }

@@ -4,47 +4,47 @@ import ModelChecking
 extension ClusterSystem {
   /// The cluster under partial-order reduction: each step joins a node's invisible moves with its
   /// next visible move. Hints, if given, merge more states.
-  public var compound: Self? { told(apart: .lengths) }
+  public var compound: Self? { reduced(to: .compound) }
 
   /// The cluster under a stronger reduction, which takes commuting moves immediately. Nil if there
   /// are no hints, or they do not apply.
   public var condensed: Self? {
-    var system = told(apart: .verdicts)
-    guard let traits = system.steps.condensed else { return nil }
-    let condensed = CondensedSteps(system.steps, members: members, traits)
+    var system = reduced(to: .condensed)
+    guard let traits = system.specialised.condensedOptions else { return nil }
+    let condensed = CondensedSteps(system.specialised, nodeCount: nodeCount, traits)
     (system.condensedSteps, system.width) = (condensed, condensed.width)
     return system
   }
 
-  private func told(apart detail: Detail) -> Self {
+  private func reduced(to level: ReductionLevel) -> Self {
     var system = self
-    system.steps = steps.told(detail)
+    system.specialised = specialised.reduced(level)
     system.isCompound = true
-    system.forget()
+    system.clearCaches()
     return system
   }
 
   /// Removes the obsolete messages from a node's inbox.
-  mutating func settle(_ place: Int, _ draft: inout MutableSpan<UInt32>) {
-    let local = draft[place]
+  mutating func dropObsoleteMessages(_ nodeIndex: Int, _ draft: inout MutableSpan<UInt32>) {
+    let local = draft[nodeIndex]
     let after: UInt32
-    if let known = timely[UInt64(local)] {
+    if let known = dropObsoleteCache[UInt64(local)] {
       after = known
     } else {
-      after = steps.timely(local)
-      timely.insert(UInt64(local), after)
-      learn()
+      after = specialised.droppingObsoleteMessages(local)
+      dropObsoleteCache.insert(UInt64(local), after)
+      refreshCache()
     }
-    replace(place, with: after, &draft)
+    setLocalState(nodeIndex, to: after, &draft)
   }
 
   public mutating func steps(
     ofStep ordinal: Int, from before: Span<UInt32>, in compound: inout Self, at row: Span<UInt32>
   ) -> [Int]? {
     var (row, ordinals) = (row.indices.map { row[$0] }, [Int]())
-    for (move, place) in compound.moves(ofStep: ordinal, from: before) {
-      let likeness = compound.source.likeness(of: move, without: compound.source.omissions)
-      guard let ordinal = take(likeness, without: compound.source.omissions, at: place, &row)
+    for (move, nodeIndex) in compound.moves(ofStep: ordinal, from: before) {
+      let signature = compound.core.fingerprint(of: move, without: compound.core.omissions)
+      guard let ordinal = applyMatchingMove(signature, without: compound.core.omissions, at: nodeIndex, &row)
       else { return nil }
       ordinals.append(ordinal)
     }
@@ -54,29 +54,29 @@ extension ClusterSystem {
   /// Returns the single moves of a reduced step in order, each with its node's index.
   private mutating func moves(
     ofStep ordinal: Int, from row: Span<UInt32>
-  ) -> [(Move, place: Int)] {
+  ) -> [(Move, nodeIndex: Int)] {
     if let moves = condensedSteps?.moves(ofStep: ordinal, from: row) { return moves }
-    guard let (run, place) = move(ordinal: ordinal, from: row) else { return [] }
-    return source.parts(of: run).map { (known.moves[Int($0)], place) }
+    guard let (run, nodeIndex) = move(ordinal: ordinal, from: row) else { return [] }
+    return core.componentMoves(of: run).map { (cache.moves[Int($0)], nodeIndex) }
   }
 
   /// Applies the move that matches a move of the reduced system.
   ///
   /// - Returns: The move's index among the state's successors; nil if no move matches.
-  private mutating func take(
-    _ likeness: MoveLikeness, without omissions: Omissions, at place: Int, _ row: inout [UInt32]
+  private mutating func applyMatchingMove(
+    _ signature: MoveFingerprint, without omissions: Omissions, at nodeIndex: Int, _ row: inout [UInt32]
   ) -> Int? {
     var (count, found) = (0, nil as (ordinal: Int, move: Move)?)
-    search: for member in 0...place {
-      for number in moves(of: row[member]).range {
-        let move = known.moves[number]
+    search: for index in 0...nodeIndex {
+      for moveID in moves(of: row[index]).range {
+        let move = cache.moves[moveID]
         if move.cost.mask != 0, row[budgetWord] & move.cost.mask == 0 { continue }
-        if member == place {
-          let other = source.likeness(of: move, without: omissions)
+        if index == nodeIndex {
+          let other = core.fingerprint(of: move, without: omissions)
           // Prefer the move in which the node makes the same nondeterministic choice.
-          if other.cause == likeness.cause, found == nil || other.effect == likeness.effect {
+          if other.event == signature.event, found == nil || other.effect == signature.effect {
             found = (count, move)
-            if other.effect == likeness.effect { break search }
+            if other.effect == signature.effect { break search }
           }
         }
         count += 1
@@ -84,7 +84,7 @@ extension ClusterSystem {
     }
     guard let (ordinal, move) = found else { return nil }
     var draft = row.mutableSpan
-    take(move, at: place, &draft)
+    applyMove(move, at: nodeIndex, &draft)
     return ordinal
   }
 }

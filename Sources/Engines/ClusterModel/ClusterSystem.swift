@@ -28,74 +28,74 @@ public struct ClusterSystem: CompiledModel {
 
   /// The names of the fact properties.
   private let factProperties: [String]
-  var steps: ClusterSteps
-  var source: any ClusterSource { steps.source }
+  var specialised: SpecialisedCore
+  var core: any AnyClusterCore { specialised.erased }
   /// Whether the setting has ``ReductionHints``.
   public let usesHints: Bool
-  let names: ActionNames
-  let members: Int
+  let actionTable: ActionTable
+  let nodeCount: Int
   /// The index in a row of the remaining budgets.
-  var budgetWord: Int { members }
+  var budgetWord: Int { nodeCount }
   /// The index in a row of the monitor state ID.
-  var factWord: Int { members + 1 }
+  var monitorWord: Int { nodeCount + 1 }
   /// The index in a row of the fingerprint sum, which takes two words.
-  var sumWord: Int { members + 2 }
-  let routes: Routes
-  let budgets: UInt32
+  var sumWord: Int { nodeCount + 2 }
+  let routes: TwinsRouting
+  let initialBudgets: UInt32
   /// Whether the adversary learns from other nodes' messages.
   let overhears: Bool
-  private let factBit: UInt64
+  private let firstMonitorBit: UInt64
   /// Whether liveness is checked after GST.
   public let heals: Bool
-  private let demandOfAction: [UInt64]
+  private let fairnessByAction: [UInt64]
   /// Whether each step joins a node's invisible moves with its next visible move.
   var isCompound = false
 
-  var known = WorkerCache()
+  var cache = WorkerCache()
   /// The cached moves of each local state; `.unknown` until first needed.
-  private var parts: [Part] = []
-  private var additions = LookupTable<UInt64, UInt32>()
-  var timely = LookupTable<UInt64, UInt32>()
-  private var tellings = LookupTable<UInt64, UInt32>()
-  var view: SymmetricView
+  private var moveCache: [IndexRange] = []
+  private var addInputCache = LookupTable<UInt64, UInt32>()
+  var dropObsoleteCache = LookupTable<UInt64, UInt32>()
+  private var monitorCache = LookupTable<UInt64, UInt32>()
+  var canonicaliser: Canonicaliser
   /// Generates the successors in the condensed form; nil in other forms.
   var condensedSteps: CondensedSteps?
 
   /// - Precondition: Every fact property is a formula. There are at most 64 propositions, counting
   ///   two for each fact property.
   public init<N: Node>(_ setting: ClusterSetting<N>) {
-    let names = setting.actionNames
-    self.names = names
-    steps = ClusterSteps(ClusterCore(setting, names))
-    view = SymmetricView(steps.source.permutations)
+    let actionTable = setting.actionTable
+    self.actionTable = actionTable
+    specialised = SpecialisedCore(ClusterCore(setting, actionTable))
+    canonicaliser = Canonicaliser(specialised.erased.permutations)
     usesHints = setting.hints != nil
-    members = names.members.count
-    routes = Routes(originals: setting.cluster.members.count, twins: setting.twins)
-    width = members + 4
-    actions = names.all
-    budgets = Budgets.word(setting.bounds)
+    nodeCount = actionTable.nodeNames.count
+    routes = TwinsRouting(originalCount: setting.cluster.members.count, twins: setting.twins)
+    width = nodeCount + 4
+    actions = actionTable.names
+    initialBudgets = Budgets.pack(setting.bounds)
     overhears = !setting.overheard.isEmpty
-    factBit = UInt64(setting.propositions.count)
+    firstMonitorBit = UInt64(setting.propositions.count)
     heals = setting.heals
     propositions =
       setting.propositions.map(\.name)
       + setting.properties.flatMap { ["\($0.name)_violated", "\($0.name)_open"] }
-    properties = setting.modelProperties + setting.properties.map(Self.ofModel)
+    properties = setting.modelProperties + setting.properties.map(Self.makeModelProperty)
     factProperties = setting.properties.map(\.name)
     network = setting.bounds.network
     lastPrimary = LastPrimary(setting)
-    fairness = setting.isFair ? Self.fairness(setting, names) : []
-    var demands = [UInt64](repeating: 0, count: actions.count)
-    for (bit, demand) in fairness.enumerated() {
-      for action in demand.actions { demands[action] |= 1 << UInt64(bit) }
+    fairness = setting.isFair ? Self.makeFairnessConditions(setting, actionTable) : []
+    var conditions = [UInt64](repeating: 0, count: actions.count)
+    for (bit, condition) in fairness.enumerated() {
+      for action in condition.actions { conditions[action] |= 1 << UInt64(bit) }
     }
-    demandOfAction = demands
+    fairnessByAction = conditions
   }
 
   /// Restates a fact property in terms of its monitor's `violated` and `open` flags.
   ///
   /// Deadlines are dropped: "within a time" becomes "eventually".
-  private static func ofModel<Fact>(_ property: Property<Fact>) -> ModelProperty {
+  private static func makeModelProperty<Fact>(_ property: Property<Fact>) -> ModelProperty {
     guard case .formula(let formula) = property.judge else {
       preconditionFailure("\(property.name) has no formula")
     }
@@ -110,66 +110,66 @@ public struct ClusterSystem: CompiledModel {
 
   // Rarely called, so left unspecialised to save compile time.
   @_semantics("optimize.sil.specialize.generic.never")
-  private static func fairness<N: Node>(
-    _ setting: ClusterSetting<N>, _ names: ActionNames
+  private static func makeFairnessConditions<N: Node>(
+    _ setting: ClusterSetting<N>, _ actionTable: ActionTable
   ) -> [ActionFairness] {
-    let honest = names.members.indices.filter { !setting.lyingPlaces.contains(NodeID($0)) }
-    func weak(_ kind: ActionNames.Kind, _ member: Int, from sender: Int = 0) -> ActionFairness {
-      let number = Int(names.number(kind, at: member, from: sender))
-      let name = names.all[number]
-      return ActionFairness(Fairness("WF \(name)", .weak), actions: [number])
+    let correct = actionTable.nodeNames.indices.filter { !setting.byzantineIndices.contains(NodeID($0)) }
+    func weakFairness(_ kind: ActionTable.Kind, _ node: Int, from sender: Int = 0) -> ActionFairness {
+      let action = Int(actionTable.index(kind, at: node, from: sender))
+      let name = actionTable.names[action]
+      return ActionFairness(Fairness("WF \(name)", .weak), actions: [action])
     }
     let isPossible = setting.isPossible
     func senders(to receiver: Int) -> [Int] {
-      honest.filter { isPossible(.deliver, receiver, $0) }
+      correct.filter { isPossible(.deliver, receiver, $0) }
     }
-    var demands: [ActionFairness] = []
-    for kind in [ActionNames.Kind.timer, .request, .stored, .boot] {
-      demands += honest.filter { isPossible(kind, $0, 0) }.map { weak(kind, $0) }
+    var conditions: [ActionFairness] = []
+    for kind in [ActionTable.Kind.timer, .request, .stored, .start] {
+      conditions += correct.filter { isPossible(kind, $0, 0) }.map { weakFairness(kind, $0) }
     }
-    let links = honest.flatMap { receiver in
-      senders(to: receiver).map { weak(.deliver, receiver, from: $0) }
+    let links = correct.flatMap { receiver in
+      senders(to: receiver).map { weakFairness(.deliver, receiver, from: $0) }
     }
-    if demands.count + links.count <= maxDemands { return links + demands }
+    if conditions.count + links.count <= maxFairnessConditions { return links + conditions }
     // There are too many links for a 64-bit set. Use one fairness condition per receiver instead.
-    return honest.map { receiver in
+    return correct.map { receiver in
       ActionFairness(
-        Fairness("WF deliver to \(names.members[receiver])", .weak),
+        Fairness("WF deliver to \(actionTable.nodeNames[receiver])", .weak),
         actions: senders(to: receiver).map {
-          Int(names.number(.deliver, at: receiver, from: $0))
+          Int(actionTable.index(.deliver, at: receiver, from: $0))
         })
-    } + demands
+    } + conditions
   }
 
   /// Fairness conditions must fit in a 64-bit set.
-  private static let maxDemands = 64
+  private static let maxFairnessConditions = 64
 
   /// Clears this worker's caches, which are invalid after the core is replaced or restricted.
-  mutating func forget() {
-    (known, parts, timely) = (WorkerCache(), [], LookupTable())
-    (additions, tellings) = (LookupTable(), LookupTable())
-    view = SymmetricView(source.permutations)
+  mutating func clearCaches() {
+    (cache, moveCache, dropObsoleteCache) = (WorkerCache(), [], LookupTable())
+    (addInputCache, monitorCache) = (LookupTable(), LookupTable())
+    canonicaliser = Canonicaliser(core.permutations)
   }
 
   // MARK: Steps
 
   /// Starts all nodes in index order. Each combination of their choices gives one initial state.
   public mutating func appendInitialStates(to buffer: inout SuccessorBuffer) {
-    let blanks = (0..<members).map { source.blank($0) }
-    var rows = [blanks + [budgets, 0, 0, 0]]
-    for place in 0..<members {
-      let part = source.boots(of: place)
-      learn()
+    let unstarted = (0..<nodeCount).map { core.unstartedState($0) }
+    var rows = [unstarted + [initialBudgets, 0, 0, 0]]
+    for nodeIndex in 0..<nodeCount {
+      let moveIDs = core.startMoves(of: nodeIndex)
+      refreshCache()
       rows = rows.flatMap { row in
-        part.range.map { number in
+        moveIDs.range.map { moveID in
           var next = row
-          let move = known.moves[number]
+          let move = cache.moves[moveID]
           var draft = next.mutableSpan
-          take(move, at: place, &draft, isBoot: true)
+          applyMove(move, at: nodeIndex, &draft, isInitial: true)
           // Keep the messages that were sent to this node before it started.
-          if row[place] != blanks[place] {
-            next[place] = source.add(waitingFor: row[place], to: next[place])
-            learn()
+          if row[nodeIndex] != unstarted[nodeIndex] {
+            next[nodeIndex] = core.mergeInbox(of: row[nodeIndex], into: next[nodeIndex])
+            refreshCache()
           }
           return next
         }
@@ -177,7 +177,7 @@ public struct ClusterSystem: CompiledModel {
     }
     for row in rows {
       buffer.emit(
-        Int(names.number(.boot, at: 0)), condensedSteps?.row(of: row) ?? summed(row))
+        Int(actionTable.index(.start, at: 0)), condensedSteps?.condensedRow(of: row) ?? withFingerprintSum(row))
     }
   }
 
@@ -185,131 +185,131 @@ public struct ClusterSystem: CompiledModel {
     of row: Span<UInt32>, to buffer: inout SuccessorBuffer
   ) {
     if condensedSteps?.appendSuccessors(of: row, to: &buffer) != nil { return }
-    if view.isBroken { return buffer.fail() }
+    if canonicaliser.foundAsymmetry { return buffer.fail() }
     let left = row[budgetWord]
-    for place in 0..<members {
-      let part = moves(of: row[place])
-      for number in part.range {
-        let move = known.moves[number]
+    for nodeIndex in 0..<nodeCount {
+      let moveIDs = moves(of: row[nodeIndex])
+      for moveID in moveIDs.range {
+        let move = cache.moves[moveID]
         let mask = move.cost.mask
         if mask != 0, left & mask == 0 { continue }
         if isCompound {
           buffer.emit(Int(move.action), length: Int(move.length), copying: row) {
-            take(move, at: place, &$0)
+            applyMove(move, at: nodeIndex, &$0)
           }
         } else {
-          buffer.emit(Int(move.action), copying: row) { take(move, at: place, &$0) }
+          buffer.emit(Int(move.action), copying: row) { applyMove(move, at: nodeIndex, &$0) }
         }
       }
     }
   }
 
   @inline(__always)
-  mutating func moves(of local: UInt32) -> Part {
-    let place = Int(local)
-    if place < parts.count, parts[place].count != Part.unknown.count { return parts[place] }
-    return find(movesOf: local)
+  mutating func moves(of local: UInt32) -> IndexRange {
+    let index = Int(local)
+    if index < moveCache.count, moveCache[index].count != IndexRange.unknown.count { return moveCache[index] }
+    return fetchMoves(of: local)
   }
 
   @inline(never)
-  private mutating func find(movesOf local: UInt32) -> Part {
-    let part = isCompound ? steps.runs(local) : steps.moves(local)
-    learn()
-    parts += repeatElement(.unknown, count: known.localKeys.count - parts.count)
-    parts[Int(local)] = part
-    return part
+  private mutating func fetchMoves(of local: UInt32) -> IndexRange {
+    let moveIDs = isCompound ? specialised.compoundMoves(local) : specialised.moves(local)
+    refreshCache()
+    moveCache += repeatElement(.unknown, count: cache.localKeys.count - moveCache.count)
+    moveCache[Int(local)] = moveIDs
+    return moveIDs
   }
 
   /// Applies a node's move to a state.
   @inline(__always)
-  mutating func take(
-    _ move: Move, at place: Int, _ draft: inout MutableSpan<UInt32>, isBoot: Bool = false
+  mutating func applyMove(
+    _ move: Move, at nodeIndex: Int, _ draft: inout MutableSpan<UInt32>, isInitial: Bool = false
   ) {
-    replace(place, with: move.local, &draft)
-    draft[budgetWord] = (draft[budgetWord] &- move.cost.price) | move.overheard
+    setLocalState(nodeIndex, to: move.local, &draft)
+    draft[budgetWord] = (draft[budgetWord] &- move.cost.decrement) | move.overheard
     if move.sendCount > 0 {
       let sent = Int(move.firstSend)..<Int(move.firstSend + move.sendCount)
-      for number in sent {
-        let sending = known.sendings[number]
-        let receiver = Int(sending.place)
-        let after = add(sending.input, to: draft[receiver])
-        replace(receiver, with: after, &draft)
+      for index in sent {
+        let sentMessage = cache.sentMessages[index]
+        let receiver = Int(sentMessage.receiver)
+        let after = addInput(sentMessage.input, to: draft[receiver])
+        setLocalState(receiver, to: after, &draft)
       }
-      if isCompound && !isBoot {
-        for number in sent { settle(Int(known.sendings[number].place), &draft) }
+      if isCompound && !isInitial {
+        for index in sent { dropObsoleteMessages(Int(cache.sentMessages[index].receiver), &draft) }
       }
     }
-    if isCompound && !isBoot { settle(place, &draft) }
-    if move.told == 0 { return }
-    let facts = tell(move.told, to: draft[factWord])
-    addToSum(
-      known.factKeys[Int(facts)].low &- known.factKeys[Int(draft[factWord])].low, &draft)
-    draft[factWord] = facts
+    if isCompound && !isInitial { dropObsoleteMessages(nodeIndex, &draft) }
+    if move.factBatch == 0 { return }
+    let monitorState = observeFacts(move.factBatch, in: draft[monitorWord])
+    addToFingerprintSum(
+      cache.monitorKeys[Int(monitorState)].low &- cache.monitorKeys[Int(draft[monitorWord])].low, &draft)
+    draft[monitorWord] = monitorState
   }
 
   /// Sets a node's local state, and updates the fingerprint sum.
   @inline(__always)
-  func replace(_ place: Int, with local: UInt32, _ draft: inout MutableSpan<UInt32>) {
-    let before = draft[place]
+  func setLocalState(_ nodeIndex: Int, to local: UInt32, _ draft: inout MutableSpan<UInt32>) {
+    let before = draft[nodeIndex]
     if local == before { return }
-    addToSum(known.localKeys[Int(local)].low &- known.localKeys[Int(before)].low, &draft)
-    draft[place] = local
+    addToFingerprintSum(cache.localKeys[Int(local)].low &- cache.localKeys[Int(before)].low, &draft)
+    draft[nodeIndex] = local
   }
 
   @inline(__always)
-  private func addToSum(_ difference: UInt64, _ draft: inout MutableSpan<UInt32>) {
+  private func addToFingerprintSum(_ difference: UInt64, _ draft: inout MutableSpan<UInt32>) {
     let sum = (UInt64(draft[sumWord + 1]) << 32 | UInt64(draft[sumWord])) &+ difference
     draft[sumWord] = UInt32(truncatingIfNeeded: sum)
     draft[sumWord + 1] = UInt32(truncatingIfNeeded: sum >> 32)
   }
 
   /// Returns the row with its fingerprint sum computed from scratch.
-  private func summed(_ row: [UInt32]) -> [UInt32] {
-    var sum = known.factKeys[Int(row[factWord])].low
-    for place in 0..<members { sum &+= known.localKeys[Int(row[place])].low }
+  private func withFingerprintSum(_ row: [UInt32]) -> [UInt32] {
+    var sum = cache.monitorKeys[Int(row[monitorWord])].low
+    for nodeIndex in 0..<nodeCount { sum &+= cache.localKeys[Int(row[nodeIndex])].low }
     return row[..<sumWord] + [
       UInt32(truncatingIfNeeded: sum), UInt32(truncatingIfNeeded: sum >> 32),
     ]
   }
 
   @inline(__always)
-  private mutating func add(_ input: UInt32, to local: UInt32) -> UInt32 {
+  private mutating func addInput(_ input: UInt32, to local: UInt32) -> UInt32 {
     let key = UInt64(local) << 32 | UInt64(input)
-    if let after = additions[key] { return after }
-    let after = steps.adding(input, local)
-    additions.insert(key, after)
-    learn()
+    if let after = addInputCache[key] { return after }
+    let after = specialised.addInput(input, local)
+    addInputCache.insert(key, after)
+    refreshCache()
     return after
   }
 
-  private mutating func tell(_ told: UInt32, to state: UInt32) -> UInt32 {
-    let key = UInt64(state) << 32 | UInt64(told)
-    if let after = tellings[key] { return after }
-    let after = steps.telling(told, state)
-    tellings.insert(key, after)
-    learn()
+  private mutating func observeFacts(_ factBatch: UInt32, in state: UInt32) -> UInt32 {
+    let key = UInt64(state) << 32 | UInt64(factBatch)
+    if let after = monitorCache[key] { return after }
+    let after = specialised.observeFacts(factBatch, state)
+    monitorCache.insert(key, after)
+    refreshCache()
     return after
   }
 
-  mutating func learn() { steps.learn(&known) }
+  mutating func refreshCache() { specialised.refreshCache(&cache) }
 
   // MARK: States
 
   /// Refreshes the cache if the row contains an ID that this worker has not seen.
   @inline(__always)
-  private mutating func meet(_ row: Span<UInt32>) {
-    for place in 0..<members where row[place] >= known.localKeys.count { return learn() }
-    if row[factWord] >= known.factKeys.count { learn() }
+  private mutating func refreshCacheIfStale(_ row: Span<UInt32>) {
+    for nodeIndex in 0..<nodeCount where row[nodeIndex] >= cache.localKeys.count { return refreshCache() }
+    if row[monitorWord] >= cache.monitorKeys.count { refreshCache() }
   }
 
   public mutating func letter(of row: Span<UInt32>) -> UInt64 {
-    let facts = Int(row[factWord])
-    if facts >= known.factLetters.count { learn() }
-    var letter = known.factLetters[facts] << factBit
-    for place in 0..<members {
-      let local = Int(row[place])
-      if local >= known.localLetters.count { learn() }
-      letter |= known.localLetters[local]
+    let monitorState = Int(row[monitorWord])
+    if monitorState >= cache.monitorLetters.count { refreshCache() }
+    var letter = cache.monitorLetters[monitorState] << firstMonitorBit
+    for nodeIndex in 0..<nodeCount {
+      let local = Int(row[nodeIndex])
+      if local >= cache.localLetters.count { refreshCache() }
+      letter |= cache.localLetters[local]
     }
     return letter
   }
@@ -318,13 +318,13 @@ public struct ClusterSystem: CompiledModel {
   /// that are met after GST no longer count as pending.
   public mutating func letter(atRest row: Span<UInt32>) -> UInt64 {
     let letter = letter(of: row)
-    let open = FactLetter.open << factBit
+    let open = MonitorFlags.open << firstMonitorBit
     if !heals || letter & open == 0 { return letter }
-    let parts = condensedSteps?.parts(of: row) ?? (0..<members).map { steps.parts(row[$0]) }
-    let healed = Int(source.healed(parts, row[factWord]))
-    learn()
+    let parts = condensedSteps?.splitInboxes(of: row) ?? (0..<nodeCount).map { specialised.splitInbox(row[$0]) }
+    let afterGST = Int(core.runAfterGST(parts, row[monitorWord]))
+    refreshCache()
     // Keep violations that happen after GST, but ignore obligations that first open after GST.
-    let after = known.factLetters[healed] << factBit
+    let after = cache.monitorLetters[afterGST] << firstMonitorBit
     return letter & (~open | after) | after & ~open
   }
 
@@ -338,43 +338,43 @@ public struct ClusterSystem: CompiledModel {
   public mutating func fingerprint128(of row: Span<UInt32>) -> Fingerprint128 {
     // The condensed search has one worker, so its IDs are deterministic. `UInt32` has no padding.
     if condensedSteps != nil { return unsafe Fingerprint.hash128(row.bytes) }
-    meet(row)
+    refreshCacheIfStale(row)
     var high = UInt64(row[budgetWord]) &* 0xD134_2543_DE82_EF95
     let low = fingerprint(of: row)
-    high &+= known.factKeys[Int(row[factWord])].high
-    for place in 0..<members { high &+= known.localKeys[Int(row[place])].high }
+    high &+= cache.monitorKeys[Int(row[monitorWord])].high
+    for nodeIndex in 0..<nodeCount { high &+= cache.localKeys[Int(row[nodeIndex])].high }
     return Fingerprint128(high: (high ^ 0x9E37_79B9_7F4A_7C15).scattered, low: low)
   }
 
   public mutating func demands(
     ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> UInt64 {
-    let bits = demandOfAction[action]
+    let bits = fairnessByAction[action]
     if bits == 0 || row.indices.allSatisfy({ row[$0] == next[$0] }) { return 0 }
     return bits
   }
 
   /// Encodes the interning tables and the vacuity flags.
-  public mutating func encodeMemory() -> [UInt8] { source.encodeMemory() }
+  public mutating func encodeMemory() -> [UInt8] { core.encodeTables() }
 
   public mutating func decodeMemory(_ bytes: [UInt8]) -> Bool {
-    defer { learn() }
-    return source.decodeMemory(bytes)
+    defer { refreshCache() }
+    return core.restoreTables(bytes)
   }
 
-  public var memoryBytes: Int { source.memoryBytes }
+  public var memoryBytes: Int { core.memoryBytes }
 
   public mutating func adoptNotes(of other: Self) {
-    source.exercise(other.source.exercised, hasDiscarded: other.skippedSteps.discardedFacts)
+    core.mergeCoverage(other.core.exercised, hasDiscarded: other.skippedSteps.discardedFacts)
   }
 
   /// Whether any event of a fact property has occurred in the search so far; nil for other names.
   public func isExercised(_ property: String) -> Bool? {
-    factProperties.firstIndex(of: property).map { source.exercised[$0] }
+    factProperties.firstIndex(of: property).map { core.exercised[$0] }
   }
 
   /// The steps that searches have left out so far.
-  public var skippedSteps: SkippedSteps { source.skippedSteps }
+  public var skippedSteps: SkippedSteps { core.skippedSteps }
 
   public var networkName: String? { network.rawValue }
 

@@ -1,8 +1,8 @@
 import Synchronization
 
 /// Wraps a mutex, because storing one directly in a generic class breaks Swift 6.3.1's optimiser.
-final class Gate: Sendable {
-  private let lock = Mutex(())
+final class Lock: Sendable {
+  private let mutex = Mutex(())
 
-  func locked<Result>(_ body: () -> Result) -> Result { lock.withLock { _ in body() } }
+  func withLock<Result>(_ body: () -> Result) -> Result { mutex.withLock { _ in body() } }
 }

@@ -39,19 +39,19 @@ public struct ReductionHints<N: Node>: Sendable {
         let (node, isKnown) = inner(outer)
         return isKnown ? timeliness(node, message, sender, isInLastView) : .due
       },
-      routine: { [routine] outer, input, outlook in
+      routine: { [routine] outer, input, assumptions in
         let (node, isKnown) = inner(outer)
-        return isKnown ? routine(node, input, outlook) : .no
+        return isKnown ? routine(node, input, assumptions) : .no
       }, isSenderIndependent: isSenderIndependent)
   }
 }
 
 /// The state-space reduction that a search uses.
-enum Detail: Sendable {
+enum ReductionLevel: Sendable {
   /// No partial-order reduction: states are compared exactly.
-  case all
+  case exact
   /// Joins invisible moves. Preserves the lengths of shortest paths.
-  case lengths
+  case compound
   /// Also takes commuting moves immediately. Paths may be longer than necessary.
-  case verdicts
+  case condensed
 }

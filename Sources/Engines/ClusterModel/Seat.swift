@@ -2,7 +2,7 @@ import Determinism
 import Machine
 
 /// A node's state and stores, without its inbox.
-struct Seat<N: Node>: Sendable {
+struct NodeSnapshot<N: Node>: Sendable {
   @Canonical
   struct Write: Canonical {
     let record: N.S.Record
@@ -35,22 +35,22 @@ struct Seat<N: Node>: Sendable {
     }
   }
 
-  let place: UInt16
+  let nodeIndex: UInt16
   /// The node; nil while it is down.
   var node: N?
   var stores: [Store]
   var nextTicket: UInt32 = 0
   /// The sorted indices of the received forgeries that count against the per-slot limit.
-  var heard: [UInt16] = []
+  var receivedForgeries: [UInt16] = []
   /// Whether the node has restarted. Recorded only with hints, to rule out a second crash.
-  var isBack = false
+  var hasRestarted = false
   /// The remaining number of firings in each timer budget.
-  var timers: [UInt8]
+  var timerBudgets: [UInt8]
 
-  init(place: Int, stores: Int, timers: [UInt8]) {
-    self.place = UInt16(place)
+  init(nodeIndex: Int, stores: Int, timerBudgets: [UInt8]) {
+    self.nodeIndex = UInt16(nodeIndex)
     self.stores = Array(repeating: Store(), count: stores)
-    self.timers = timers
+    self.timerBudgets = timerBudgets
   }
 
   /// Returns the canonical encoding, which includes the node's index.
@@ -59,63 +59,63 @@ struct Seat<N: Node>: Sendable {
   func bytes(without omissions: Omissions = [], keepsTimers: Bool = false) -> [UInt8] {
     var writer = CanonicalWriter(capacity: 256)
     writer.omissions = omissions
-    writer.put(place)
+    writer.put(nodeIndex)
     writer.encode(node != nil)
     if let node { writer.encode(node) }
     writer.encode(stores)
     writer.encode(nextTicket, unless: .recovery)
-    writer.encode(isBack)
-    let isPatient = omissions.isSuperset(of: [.patience, .recovery])
-    writer.put(bytes: isPatient && !keepsTimers ? [] : timers)
-    writer.encode(heard)
+    writer.encode(hasRestarted)
+    let omitsTimers = omissions.isSuperset(of: [.patience, .recovery])
+    writer.put(bytes: omitsTimers && !keepsTimers ? [] : timerBudgets)
+    writer.encode(receivedForgeries)
     return writer.bytes
   }
 
-  var withoutWritten: Self {
-    var seat = self
-    for store in seat.stores.indices { seat.stores[store].durable = [] }
-    return seat
+  var withoutDurableRecords: Self {
+    var snapshot = self
+    for store in snapshot.stores.indices { snapshot.stores[store].durable = [] }
+    return snapshot
   }
 
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    place = try reader.take()
+    nodeIndex = try reader.take()
     node = try reader.decode(Bool.self) ? try reader.decode(N.self) : nil
     stores = try reader.decode()
     nextTicket = try reader.take()
-    isBack = try reader.decode()
-    timers = try reader.takeBytes()
-    heard = try reader.decode()
+    hasRestarted = try reader.decode()
+    timerBudgets = try reader.takeBytes()
+    receivedForgeries = try reader.decode()
   }
 }
 
 /// The frequently read attributes of a snapshot, cached to avoid copying the node.
-struct SeatMark {
-  let place: Int
+struct SnapshotSummary {
+  let nodeIndex: Int
   let isUp: Bool
   /// Whether the node may crash, now or later.
   let mayCrash: Bool
-  let timers: [UInt8]
+  let timerBudgets: [UInt8]
   /// The number of views that the node may still enter.
   let viewsLeft: UInt32
-  let heard: [UInt16]
+  let receivedForgeries: [UInt16]
   /// The oldest write in flight to each store.
-  let pending: [Ticket?]
+  let pendingWrites: [Ticket?]
 
   /// Whether the node is in the last view, where no timer fires.
   var isInLastView: Bool { viewsLeft == 0 }
 }
 
 /// The frequently read attributes of an input, cached to avoid copying the message.
-struct InputMark {
+struct InputSummary {
   let isMessage: Bool
   /// The sender's index; `.max` for a timer.
   let sender: UInt16
   /// The timer's label; 0 for a message.
-  let timer: UInt8
+  let timerLabel: UInt8
 }
 
 /// An inbox entry: a message in flight, or a timer that is set.
-enum Pending<S: System>: Sendable {
+enum PendingInput<S: System>: Sendable {
   case message(S.Message, from: UInt16)
   case timer(S.Timer)
 

@@ -43,14 +43,14 @@ public struct SkippedSteps: Sendable {
 
 extension ClusterCore {
   /// The number of views that a node may still enter; `.max` if unknown.
-  func viewsLeft(to seat: Seat<N>) -> UInt32 {
-    guard let bound = bounds.views, let view = seat.node.flatMap({ views?.view($0) })
+  func viewsLeft(for snapshot: NodeSnapshot<N>) -> UInt32 {
+    guard let bound = bounds.views, let view = snapshot.node.flatMap({ views?.view($0) })
     else { return .max }
     return view < bound ? bound - view - 1 : 0
   }
 
   /// Whether the view bound excludes a message or timer. If so, sets `skipped.laterViews`.
-  func skipsForView(_ input: UInt32) -> Bool {
+  func exceedsViewBound(_ input: UInt32) -> Bool {
     guard let bound = bounds.views, views == nil else { return false }
     let isBeyond =
       switch inputs[input] {
@@ -75,10 +75,10 @@ public struct LastPrimary: Hashable, Sendable {
   init?<N: Node>(_ setting: ClusterSetting<N>) {
     guard let views = setting.bounds.views, let primary = setting.views?.primary(views - 1)
     else { return nil }
-    name = setting.memberNames[Int(primary.index)]
+    name = setting.nodeNames[Int(primary.index)]
     let mayStayDown =
       setting.bounds.crashes > setting.bounds.restarts
       && setting.bounds.crashing?.contains(primary) ?? true
-    isCorrect = !mayStayDown && !setting.lyingPlaces.contains(primary)
+    isCorrect = !mayStayDown && !setting.byzantineIndices.contains(primary)
   }
 }

@@ -27,13 +27,13 @@ extension ModelChecker {
       throw .unsound("a constraint cuts off runs that a temporal formula speaks of")
     }
     if options.usesPartialOrderReduction, system.compound != nil {
-      return try judgeReduced(properties, stuttering, options)
+      return try checkReduced(properties, stuttering, options)
     }
-    return try judge(properties, stuttering, options, nil)
+    return try checkOnGraph(properties, stuttering, options, nil)
   }
 
   /// - Parameter condensed: The reduced system to build the graph from; nil for the original.
-  func judge(
+  func checkOnGraph(
     _ properties: [TemporalProperty], _ stuttering: Stuttering, _ options: SearchOptions,
     _ condensed: System?
   ) throws(ExplorationError) -> TemporalJudgement {
@@ -50,18 +50,18 @@ extension ModelChecker {
       if builder.limit != nil {
         results.append(TemporalResult(property.name, coverage: .partial))
       } else {
-        results.append(try judge(property, stuttering, options, &graph, condensed))
+        results.append(try checkFormula(property, stuttering, options, &graph, condensed))
       }
     }
     // The graph may fit the state limit while its product with an automaton does not.
-    let isCut = results.contains { $0.verdict == .inconclusive }
+    let isIncomplete = results.contains { $0.verdict == .inconclusive }
     return TemporalJudgement(
-      counts: builder.counts, limit: builder.limit ?? (isCut ? .states : nil),
+      counts: builder.counts, limit: builder.limit ?? (isIncomplete ? .states : nil),
       isReduced: reduction != nil || condensed != nil,
       properties: results)
   }
 
-  private func judge(
+  private func checkFormula(
     _ property: TemporalProperty, _ stuttering: Stuttering, _ options: SearchOptions,
     _ graph: inout StateGraph, _ condensed: System?
   ) throws(ExplorationError) -> TemporalResult {
@@ -70,20 +70,20 @@ extension ModelChecker {
       result.evidence.isExercised = false
       return result
     }
-    let judgement: GraphJudgement
+    let outcome: GraphJudgement
     do {
       let checker = try GraphChecker(
         property.formula, in: property.store, stuttering: stuttering,
         statesMax: options.limits.states)
-      judgement = try checker.check(&graph)
+      outcome = try checker.check(&graph)
     } catch {
       throw .graph(error)
     }
     var run: FairRun?
-    if let lasso = judgement.lasso {
+    if let lasso = outcome.lasso {
       if let condensed {
-        var found = try CondensedRun(lasso.walk, of: graph, in: condensed, on: system)
-        run = try found.inSingleSteps(breaking: property, stuttering: stuttering)
+        var found = try LassoExpander(lasso.walk, of: graph, in: condensed, on: system)
+        run = try found.expandCounterexample(to: property, stuttering: stuttering)
       } else {
         run = try FairRun(replaying: lasso.walk, of: graph, on: system)
       }
@@ -91,9 +91,9 @@ extension ModelChecker {
     let isHinted = options.usesPartialOrderReduction && system.usesHints
     var result = TemporalResult(
       property.name, run: run,
-      coverage: judgement.verdict == .inconclusive ? .partial : isHinted ? .heuristic : .complete,
-      search: judgement.counts)
-    result.evidence.isExercised = judgement.verdict != .vacuous
+      coverage: outcome.verdict == .inconclusive ? .partial : isHinted ? .heuristic : .complete,
+      search: outcome.counts)
+    result.evidence.isExercised = outcome.verdict != .vacuous
     return result
   }
 
@@ -103,8 +103,8 @@ extension ModelChecker {
     guard let independence = system.independence, system.fairness.isEmpty else { return nil }
     var reads: UInt64 = 0
     for property in properties {
-      if property.speaksOfSteps { return nil }
-      reads |= property.reads(system.propositions)
+      if property.usesNext { return nil }
+      reads |= property.propositionMask(system.propositions)
     }
     if reads & system.pulses != 0 { return nil }
     return StubbornSets(independence, reads: reads)

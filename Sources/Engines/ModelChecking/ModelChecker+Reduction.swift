@@ -7,7 +7,7 @@ extension ModelChecker {
   /// The probe's walks. Their budget counts successors, since a Byzantine node adds hundreds to each state.
   private static var walks: RandomWalks {
     var walks = RandomWalks(seed: .standard, walks: 200, steps: 500)
-    walks.looks = 50_000
+    walks.maxSuccessors = 50_000
     return walks
   }
 
@@ -78,7 +78,7 @@ extension ModelChecker {
     if result.limit == .depth, bounded.limits.depth < options.limits.depth { result.limit = nil }
     for (index, known) in earlier.properties.enumerated()
     where known.path?.steps.count ?? .max < result.properties[index].path?.steps.count ?? .max {
-      result = result.ended(by: result.limit)
+      result = result.markedPartial(by: result.limit)
       result.properties[index] = known
     }
     return result
@@ -86,28 +86,28 @@ extension ModelChecker {
 
   /// Checks formulas on the condensed form if possible, otherwise on the full graph. Also checks
   /// them on random walks that terminate.
-  func judgeReduced(
+  func checkReduced(
     _ properties: [TemporalProperty], _ stuttering: Stuttering, _ options: SearchOptions
   ) throws(ExplorationError) -> TemporalJudgement {
-    let ends = try Self.walks.ends(on: system, Self.probing(options))
-    let condensed = properties.contains(where: \.speaksOfSteps) ? nil : system.condensed
-    var judgement: TemporalJudgement
+    let ends = try Self.walks.terminatedWalks(on: system, Self.probing(options))
+    let condensed = properties.contains(where: \.usesNext) ? nil : system.condensed
+    var outcome: TemporalJudgement
     do {
-      judgement = try judge(properties, stuttering, options, condensed)
+      outcome = try checkOnGraph(properties, stuttering, options, condensed)
     } catch .failed where condensed != nil, .unsound where condensed != nil {
       // The condensed form overflowed, or its counterexample does not replay.
-      judgement = try judge(properties, stuttering, options, nil)
+      outcome = try checkOnGraph(properties, stuttering, options, nil)
     }
-    for (index, property) in properties.enumerated() where judgement.properties[index].run == nil {
+    for (index, property) in properties.enumerated() where outcome.properties[index].run == nil {
       for end in ends.sorted(by: { $0.steps.count < $1.steps.count }) {
-        var walk = CondensedRun(end, on: system)
+        var walk = LassoExpander(end, on: system)
         // The call throws if the walk satisfies the property.
-        if let run = try? walk.inSingleSteps(breaking: property, stuttering: stuttering) {
-          judgement.properties[index] = TemporalResult(property.name, run: run, coverage: .partial)
+        if let run = try? walk.expandCounterexample(to: property, stuttering: stuttering) {
+          outcome.properties[index] = TemporalResult(property.name, run: run, coverage: .partial)
           break
         }
       }
     }
-    return judgement
+    return outcome
   }
 }

@@ -57,7 +57,7 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
       )
       .run(from: saved)
     case .exact:
-      return try BreadthFirstSearch<System, RowTable>(system, properties, options).run(from: saved)
+      return try BreadthFirstSearch<System, ExactStateTable>(system, properties, options).run(from: saved)
     }
   }
 
@@ -101,7 +101,7 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
       let result = try search.run()
       if result.limit != .depth || depth >= options.limits.depth { return result }
       // The violation ended the search, so do not report the depth limit.
-      if result.isViolated(options) { return result.ended(by: nil) }
+      if result.isViolated(options) { return result.markedPartial(by: nil) }
       depth += 1
     }
   }

@@ -59,8 +59,8 @@ struct ChoiceAfterCrashTests {
     setting.hints = ReductionHints(
       timeliness: { _, _, _, _ in .due }, routine: { _, _, _ in .no })
     var model = ClusterSystem(setting)
-    let both = try CompoundClusterTests.Both(model)
-    both.agree()
+    let both = try CompoundClusterTests.Comparison(model)
+    both.expectAgreement()
     let last = try #require(both.compound["Shown"]?.path?.steps.last)
     #expect(model.letter(of: last.row.span) & 1 == 1)
   }

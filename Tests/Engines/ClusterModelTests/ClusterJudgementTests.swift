@@ -29,26 +29,26 @@ struct ClusterJudgementTests {
   }
 
   @Test("A fact property catches a commit that is one vote early, and adds no states")
-  func hasty() throws {
-    let told = try Self.explore(
+  func earlyCommit() throws {
+    let mutant = try Self.explore(
       AtomicCommitTests.model(managers: 3, .set, preparedNeeded: 2, facts: true))
     // Two managers prepare, and both votes arrive. The coordinator commits, one manager receives
     // the decision, and the third aborts.
-    #expect(told["Consistent"]?.verdict == .violated)
-    #expect(told["Consistent"]?.path?.steps.count == 7)
-    let kept = try Self.explore(AtomicCommitTests.model(managers: 3, .set, facts: true))
-    #expect(kept["Consistent"]?.verdict == .holds && kept.isComplete)
+    #expect(mutant["Consistent"]?.verdict == .violated)
+    #expect(mutant["Consistent"]?.path?.steps.count == 7)
+    let correct = try Self.explore(AtomicCommitTests.model(managers: 3, .set, facts: true))
+    #expect(correct["Consistent"]?.verdict == .holds && correct.isComplete)
     // The facts are a function of the nodes' states, so they add no states.
-    #expect(kept.counts.distinct == 288)
+    #expect(correct.counts.distinct == 288)
   }
 
   @Test("Two-phase commit terminates only under fairness")
   func settled() throws {
     for isFair in [true, false] {
       let model = AtomicCommitTests.model(managers: 2, .bag, facts: true, isFair: isFair)
-      let judged = try ModelChecker(model).judge(
+      let outcome = try ModelChecker(model).judge(
         model.temporalProperties, stuttering: .everywhere)
-      #expect(judged["Settled"]?.verdict == (isFair ? .holds : .violated))
+      #expect(outcome["Settled"]?.verdict == (isFair ? .holds : .violated))
     }
   }
 
@@ -64,7 +64,7 @@ struct ClusterJudgementTests {
   }
 
   @Test("A cluster with faults passes the audit")
-  func promises() throws {
+  func passesAudit() throws {
     var bounds = ClusterBounds(network: .bag)
     (bounds.drops, bounds.duplicates, bounds.crashes, bounds.restarts) = (1, 1, 1, 1)
     var setting = ClusterSetting(

@@ -23,26 +23,26 @@ extension ClusterSystem {
   }
 
   /// Returns the fingerprint and flags of a state's property monitors.
-  private mutating func knowledge(_ row: [UInt32]) -> [UInt64] {
-    learn()
+  private mutating func monitorState(_ row: [UInt32]) -> [UInt64] {
+    refreshCache()
     let (key, letter) = (
-      known.factKeys[Int(row[factWord])], known.factLetters[Int(row[factWord])]
+      cache.monitorKeys[Int(row[monitorWord])], cache.monitorLetters[Int(row[monitorWord])]
     )
     return [key.high, key.low, letter]
   }
 
   /// Returns the monitor states of all terminal states.
-  mutating func ends() -> Set<[UInt64]> {
+  mutating func terminalMonitorStates() -> Set<[UInt64]> {
     var ends = Set<[UInt64]>()
     forEachState { system, row, isLast in
-      if isLast { ends.insert(system.knowledge(row)) }
+      if isLast { ends.insert(system.monitorState(row)) }
     }
     return ends
   }
 
   /// Returns the monitor state at the end of a random run. The run stops after 600 steps, since a
   /// Byzantine node can act forever; clients finish within about 250.
-  mutating func randomEnd(_ seed: UInt64) -> [UInt64] {
+  mutating func monitorStateAfterRandomRun(_ seed: UInt64) -> [UInt64] {
     var random = RandomStream(seed: seed, name: "end", index: 0)
     var row = initialRow()
     for _ in 0..<600 {
@@ -50,7 +50,7 @@ extension ClusterSystem {
       if after.isEmpty { break }
       row = after[Int(random.below(UInt64(after.count)))]
     }
-    return knowledge(row)
+    return monitorState(row)
   }
 
   /// Returns, for each terminating run, which of the first two propositions were ever true. Stops

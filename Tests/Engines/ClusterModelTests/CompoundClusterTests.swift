@@ -11,7 +11,7 @@ import Testing
 @Suite("Clusters in compound steps")
 struct CompoundClusterTests {
   /// The results of one model without and with partial-order reduction.
-  struct Both {
+  struct Comparison {
     let single: Exploration
     let compound: Exploration
     let usesHints: Bool
@@ -28,7 +28,7 @@ struct CompoundClusterTests {
     }
 
     /// Expects the same verdicts and path lengths from both searches.
-    func agree() {
+    func expectAgreement() {
       #expect(single.isComplete && compound.coverage == (usesHints ? .heuristic : .complete))
       let expected = single.properties.map { usesHints && $0.path == nil ? .notFound : $0.verdict }
       #expect(compound.properties.map(\.verdict) == expected)
@@ -77,24 +77,24 @@ struct CompoundClusterTests {
 
   @Test("Two-phase commit: verdicts and path lengths are equal", arguments: SlowClusterTests.bounds)
   func commit(bounds: ClusterBounds) throws {
-    try Both(Self.commit(bounds, preparedNeeded: nil)).agree()
+    try Comparison(Self.commit(bounds, preparedNeeded: nil)).expectAgreement()
     // Both searches must catch a commit with one vote too few.
-    let hasty = try Both(Self.commit(bounds, preparedNeeded: 1))
-    hasty.agree()
-    #expect(hasty.single["Consistent"]?.verdict == .violated)
+    let earlyCommit = try Comparison(Self.commit(bounds, preparedNeeded: 1))
+    earlyCommit.expectAgreement()
+    #expect(earlyCommit.single["Consistent"]?.verdict == .violated)
   }
 
   @Test("Three-phase slot: verdicts and path lengths are equal", arguments: SlowClusterTests.bounds)
   func slot(bounds: ClusterBounds) throws {
     // Fault budgets multiply the states, so use only two replicas.
-    try Both(Self.slot(bounds, replicas: 2, quorum: 2)).agree()
+    try Comparison(Self.slot(bounds, replicas: 2, quorum: 2)).expectAgreement()
   }
 
   @Test("The reduced search finds a shortest fork", arguments: ClusterNetwork.allCases)
   func forks(network: ClusterNetwork) throws {
-    let forked = try Both(
+    let forked = try Comparison(
       Self.slot(ClusterBounds(network: network), replicas: 3, quorum: 2, side: [2]))
-    forked.agree()
+    forked.expectAgreement()
     #expect(forked.single["Agreement"]?.verdict == .violated)
     #expect(forked.compound.counts.distinct * 4 < forked.single.counts.distinct)
   }
@@ -118,8 +118,8 @@ struct CompoundClusterTests {
     setting.modelProperties = [
       ModelProperty("Two", .sometimes, "two", about: "the coordinator has heard of two")
     ]
-    let both = try Both(ClusterSystem(setting))
-    both.agree()
+    let both = try Comparison(ClusterSystem(setting))
+    both.expectAgreement()
     #expect(both.compound["Two"]?.path?.steps.count == 4)
   }
 }

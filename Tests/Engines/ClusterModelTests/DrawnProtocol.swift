@@ -111,7 +111,7 @@ struct DrawnNode: Node {
   let nodes: UInt8
   var state: UInt8 = 0
   /// The number of sends and writes left. It makes every protocol terminate.
-  var words: UInt8 = 3
+  var outputsLeft: UInt8 = 3
 
   init(table: UInt64, nodes: UInt8) { (self.table, self.nodes) = (table, nodes) }
 
@@ -119,12 +119,12 @@ struct DrawnNode: Node {
     writer.put(table)
     writer.put(nodes)
     writer.put(state)
-    writer.put(words)
+    writer.put(outputsLeft)
   }
 
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     (table, nodes) = (try reader.take(), try reader.take())
-    (state, words) = (try reader.take(), try reader.take())
+    (state, outputsLeft) = (try reader.take(), try reader.take())
   }
 
   mutating func step(_ input: Input<S>, _ context: inout Context<S>) {
@@ -155,8 +155,8 @@ struct DrawnNode: Node {
     // The output depends on the new state, not on the last input.
     var outcome = RandomStream(
       seed: table, name: "outcome", index: UInt64(context.me.index) << 8 | UInt64(state))
-    if words > 0, outcome.below(2) == 0 || input == 8 {
-      words -= 1
+    if outputsLeft > 0, outcome.below(2) == 0 || input == 8 {
+      outputsLeft -= 1
       let message = DrawnMessage(UInt8(outcome.below(4)))
       let receiver = NodeID(Int(outcome.below(UInt64(nodes))))
       if outcome.below(3) == 0 {
@@ -169,8 +169,8 @@ struct DrawnNode: Node {
       let fact = DrawnFact(UInt8(outcome.below(3)), context.me.index)
       context.observe(fact, outcome.below(2) == 0 ? .latch : .pulse)
     }
-    if words > 0, outcome.below(6) == 0 {
-      words -= 1
+    if outputsLeft > 0, outcome.below(6) == 0 {
+      outputsLeft -= 1
       _ = context.write(DrawnMessage(UInt8(outcome.below(4))), to: StoreID(0))
     }
   }

@@ -47,8 +47,8 @@ enum LedgerPipeline {
   static let progress = (0..<4).flatMap { index in
     func proposition(_ name: String, _ holds: @escaping @Sendable (Replica) -> Bool) -> Proposition
     {
-      Proposition("replica \(index) \(name)") { place, node in
-        guard place == index, case .replica(let replica) = node else { return false }
+      Proposition("replica \(index) \(name)") { nodeIndex, node in
+        guard nodeIndex == index, case .replica(let replica) = node else { return false }
         return holds(replica)
       }
     }
@@ -127,9 +127,9 @@ struct LedgerPipelineTests {
       LedgerPipeline.crashed(1).on(.set),
     ])
   func holds(explored: LedgerPipeline.Case) throws {
-    let both = try CompoundClusterTests.Both(
+    let both = try CompoundClusterTests.Comparison(
       LedgerPipeline.system(explored, LedgerPipeline.safety))
-    both.agree()
+    both.expectAgreement()
     #expect(both.single.properties.allSatisfy { $0.verdict == .holds })
     #expect(both.compound.counts.distinct * 10 < both.single.counts.distinct)
   }
@@ -148,9 +148,9 @@ struct LedgerPipelineTests {
       (LedgerPipeline.askedAgain, "Integrity"),
     ])
   func violated(explored: LedgerPipeline.Case, property: String?) throws {
-    let both = try CompoundClusterTests.Both(
+    let both = try CompoundClusterTests.Comparison(
       LedgerPipeline.system(explored, LedgerPipeline.safety))
-    both.agree()
+    both.expectAgreement()
     if let property { #expect(both.single[property]?.verdict == .violated) }
   }
 
@@ -172,9 +172,9 @@ struct LedgerPipelineTests {
   ) throws {
     for form in forms {
       var reduced = try #require(form)
-      let ends = reduced.ends()
+      let ends = reduced.terminalMonitorStates()
       var plain = system
-      for seed in UInt64(1)...60 { #expect(ends.contains(plain.randomEnd(seed)), "seed \(seed)") }
+      for seed in UInt64(1)...60 { #expect(ends.contains(plain.monitorStateAfterRandomRun(seed)), "seed \(seed)") }
     }
   }
 
@@ -185,13 +185,13 @@ struct LedgerPipelineTests {
       LedgerPipeline.retried().on(.set), LedgerPipeline.crashed(1).on(.set),
     ])
   func progressAtOnce(explored: LedgerPipeline.Case) throws {
-    try Self.progressAtOnce(explored, least: 5)
+    try Self.progressAtOnce(explored, minCount: 5)
   }
 
-  static func progressAtOnce(_ explored: LedgerPipeline.Case, least: Int) throws {
+  static func progressAtOnce(_ explored: LedgerPipeline.Case, minCount: Int) throws {
     var system = try LedgerPipeline.system(explored, ["S2f"], LedgerPipeline.progress)
     let letters = system.letters()
-    #expect(letters.count >= least)
+    #expect(letters.count >= minCount)
     for form in [system.compound, system.condensed] {
       var reduced = try #require(form)
       #expect(reduced.letters() == letters)
@@ -203,11 +203,11 @@ struct LedgerPipelineTests {
     arguments: [
       (nil, ""), ("finalAtOneAnchor", "S2f Durability"), ("showBeforeDurable", "S2 S2f Durability"),
     ])
-  func routine(mutant: String?, violated: String) throws {
-    try Self.routine(mutant, silent: NodeID(0), violated: violated)
+  func sameViolations(mutant: String?, violated: String) throws {
+    try Self.sameViolations(mutant, silent: NodeID(0), violated: violated)
   }
 
-  static func routine(_ mutant: String?, silent: NodeID, violated: String) throws {
+  static func sameViolations(_ mutant: String?, silent: NodeID, violated: String) throws {
     let explored = LedgerPipeline.Case(
       replicas: 4, timers: [(.retry(lane: 0), 1), (.request, 1)], silent: silent, mutant: mutant)
     let system = try LedgerPipeline.system(explored, LedgerPipeline.safety)
@@ -251,10 +251,10 @@ struct LedgerPipelineTests {
       let system = try LedgerPipeline.system(explored, ["L1"])
       var options = SearchOptions()
       options.usesPartialOrderReduction = true
-      let judged = try ModelChecker(system).judge(
+      let outcome = try ModelChecker(system).judge(
         system.properties.compactMap(\.ofRuns), stuttering: .everywhere, options)
-      #expect(judged.isReduced)
-      return judged["L1"]?.verdict
+      #expect(outcome.isReduced)
+      return outcome["L1"]?.verdict
     }
     #expect(try verdict() == .notFound)
     explored.mutant = "neverViewChange"
@@ -272,8 +272,8 @@ struct LedgerPipelineTestsSlow {
     arguments: [
       (nil, ""), ("finalAtOneAnchor", "S2f Durability"), ("showBeforeDurable", "S2 S2f Durability"),
     ])
-  func routine(mutant: String?, violated: String) throws {
-    try LedgerPipelineTests.routine(mutant, silent: NodeID(1), violated: violated)
+  func sameViolations(mutant: String?, violated: String) throws {
+    try LedgerPipelineTests.sameViolations(mutant, silent: NodeID(1), violated: violated)
   }
 
   @Test("A replica can learn a decision after its view has ended")
@@ -294,6 +294,6 @@ struct LedgerPipelineTestsSlow {
   func progressAtOnce() throws {
     try LedgerPipelineTests.progressAtOnce(
       LedgerPipeline.Case(
-        replicas: 4, timers: [(.retry(lane: 0), 1), (.request, 1)], silent: NodeID(0)), least: 15)
+        replicas: 4, timers: [(.retry(lane: 0), 1), (.request, 1)], silent: NodeID(0)), minCount: 15)
   }
 }

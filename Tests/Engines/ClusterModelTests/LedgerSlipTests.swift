@@ -16,7 +16,7 @@ struct LedgerSlipTests {
       ("forgetEarlyPrepares", "L1", 4), ("forgetEarlyCommits", "L1", 4),
       ("lateChangeStopsView", "L1", 4), ("changeBeforeLog", "ViewMonotone", 2),
     ])
-  func slips(mutant: String, property: String, replicas: Int) throws {
+  func mutants(mutant: String, property: String, replicas: Int) throws {
     var explored = LedgerPipeline.Case(
       replicas: replicas, timers: [(.request, 1)], asksEveryone: true)
     if replicas == 4 { explored.silent = NodeID(3) }

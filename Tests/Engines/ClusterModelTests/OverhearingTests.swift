@@ -8,34 +8,34 @@ import TemporalLogic
 import Testing
 
 /// One node sends a secret when another node asks for it.
-private enum Talk: System {
-  typealias Message = Word
+private enum SecretSharing: System {
+  typealias Message = SecretMessage
   typealias Timer = Unused
   typealias Record = Unused
   typealias Fact = Unused
 }
 
-private enum Word: UInt8, Labelled, Canonical {
+private enum SecretMessage: UInt8, Labelled, Canonical {
   case question, secret
 
   static let labels = ["QUESTION", "SECRET"]
   var label: UInt8 { rawValue }
 }
 
-private struct Talker: Node {
-  typealias S = Talk
-  let isTeller: Bool
-  var hasTold = false
+private struct SecretNode: Node {
+  typealias S = SecretSharing
+  let hasSecret: Bool
+  var hasSent = false
   /// Whether the node has received the secret from the Byzantine node.
   var isDeceived = false
 
-  init(isTeller: Bool) { self.isTeller = isTeller }
+  init(hasSecret: Bool) { self.hasSecret = hasSecret }
 
-  mutating func step(_ input: Input<Talk>, _ context: inout Context<Talk>) {
+  mutating func step(_ input: Input<SecretSharing>, _ context: inout Context<SecretSharing>) {
     switch input {
-    case .start where !isTeller: context.send(.question, to: NodeID(0))
-    case .received(.question, NodeID(1)) where isTeller:
-      hasTold = true
+    case .start where !hasSecret: context.send(.question, to: NodeID(0))
+    case .received(.question, NodeID(1)) where hasSecret:
+      hasSent = true
       context.broadcast(.secret, to: [NodeID(1), NodeID(2)])
     case .received(.secret, NodeID(2)): isDeceived = true
     default: break
@@ -43,12 +43,12 @@ private struct Talker: Node {
   }
 
   func encode(into writer: inout CanonicalWriter) {
-    for flag in [isTeller, hasTold, isDeceived] { writer.encode(flag) }
+    for flag in [hasSecret, hasSent, isDeceived] { writer.encode(flag) }
   }
 
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    isTeller = try reader.decode()
-    hasTold = try reader.decode()
+    hasSecret = try reader.decode()
+    hasSent = try reader.decode()
     isDeceived = try reader.decode()
   }
 }
@@ -56,10 +56,10 @@ private struct Talker: Node {
 @Suite("Forgeries built from overheard messages")
 struct OverhearingTests {
   private static func model(
-    _ constructions: [[Word]], schemes: ClusterSetting<Talker>.Schemes? = nil
+    _ constructions: [[SecretMessage]], schemes: ClusterSetting<SecretNode>.Schemes? = nil
   ) -> ClusterSystem {
     var setting = ClusterSetting(
-      Cluster((0..<3).map { .init(group: "node", index: $0, node: Talker(isTeller: $0 == 0)) }),
+      Cluster((0..<3).map { .init(group: "node", index: $0, node: SecretNode(hasSecret: $0 == 0)) }),
       Cryptographer(mode: .ideal, seed: 0), ClusterBounds(network: .bag)
     ) { "\($0)" }
     setting.adversary = [NodeID(2)]
@@ -67,7 +67,7 @@ struct OverhearingTests {
     setting.constructions = { _ in constructions }
     setting.schemes = schemes
     setting.propositions = [
-      .init("told") { _, node in node.hasTold }, .init("deceived") { _, node in node.isDeceived },
+      .init("told") { _, node in node.hasSent }, .init("deceived") { _, node in node.isDeceived },
     ]
     setting.modelProperties = [
       ModelProperty("Late", .always, "deceived -> told", about: "nobody lies of what is not said"),
@@ -80,13 +80,13 @@ struct OverhearingTests {
     "The adversary can reuse a message only after receiving it"
   )
   func schemes() throws {
-    let schemes = ClusterSetting<Talker>.Schemes(
+    let schemes = ClusterSetting<SecretNode>.Schemes(
       [NodeID(2)], makesUse: { _, message in message == .secret },
       overhear: { _, message, context in context.send(message, to: NodeID(1)) },
       proof: { _ in nil })
     var model = Self.model([[.question]], schemes: schemes)
-    let both = try CompoundClusterTests.Both(model)
-    both.agree()
+    let both = try CompoundClusterTests.Comparison(model)
+    both.expectAgreement()
     #expect(both.single["Late"]?.verdict == .holds)
     // Three deliveries: the question, the secret to the adversary, and the forwarded secret.
     let path = try #require(both.single["Deceived"]?.path)
@@ -97,8 +97,8 @@ struct OverhearingTests {
   @Test("A forgery is enabled once its prerequisite is sent, and not before")
   func order() throws {
     let model = Self.model([[.question], [.secret]])
-    let late = try CompoundClusterTests.Both(model)
-    late.agree()
+    let late = try CompoundClusterTests.Comparison(model)
+    late.expectAgreement()
     #expect(late.single["Late"]?.verdict == .holds)
     let path = try #require(late.single["Deceived"]?.path)
     try #require(path.steps.count == 2)
@@ -106,8 +106,8 @@ struct OverhearingTests {
     let (first, second) = (path.initial, path.steps[0].row)
     let changes = model.changes(from: first.span, to: second.span)
     #expect(changes.contains { $0.name == "overheard" && $0.value == "1" })
-    let early = try CompoundClusterTests.Both(Self.model([[.question, .secret]]))
-    early.agree()
+    let early = try CompoundClusterTests.Comparison(Self.model([[.question, .secret]]))
+    early.expectAgreement()
     #expect(early.single["Late"]?.path?.steps.count == 1)
   }
 }

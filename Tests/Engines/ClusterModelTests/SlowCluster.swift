@@ -35,8 +35,8 @@ struct SlowCluster<N: Node> {
       timers: cluster.members.map { _ in [] },
       left: [bounds.drops, bounds.duplicates, bounds.crashes, bounds.restarts])
     var states = [blank]
-    for place in cluster.members.indices {
-      states = try states.flatMap { try steps(of: .start(durable: []), at: place, $0) }
+    for index in cluster.members.indices {
+      states = try states.flatMap { try steps(of: .start(durable: []), at: index, $0) }
     }
     var (seen, waiting) = (Set(states), states)
     while let state = waiting.popLast() {
@@ -72,41 +72,41 @@ struct SlowCluster<N: Node> {
         found.append(rest)
       }
     }
-    for place in cluster.members.indices {
-      guard state.nodes[place] != nil else {
+    for index in cluster.members.indices {
+      guard state.nodes[index] != nil else {
         guard state.left[3] > 0 else { continue }
-        var boots = state
-        boots.left[3] -= 1
-        found += try steps(of: .start(durable: []), at: place, boots)
+        var restarted = state
+        restarted.left[3] -= 1
+        found += try steps(of: .start(durable: []), at: index, restarted)
         continue
       }
-      for timer in state.timers[place] {
+      for timer in state.timers[index] {
         var rest = state
-        rest.timers[place].remove(timer)
+        rest.timers[index].remove(timer)
         var reader = CanonicalReader(timer)
-        found += try steps(of: .timerFired(try reader.decode()), at: place, rest)
+        found += try steps(of: .timerFired(try reader.decode()), at: index, rest)
       }
       if state.left[2] > 0 {
         var down = state
         down.left[2] -= 1
-        down.nodes[place] = nil
-        down.timers[place] = []
+        down.nodes[index] = nil
+        down.timers[index] = []
         found.append(down)
       }
     }
     return found
   }
 
-  private func steps(of input: Input<S>, at place: Int, _ state: State) throws -> [State] {
+  private func steps(of input: Input<S>, at index: Int, _ state: State) throws -> [State] {
     var (found, answers): ([State], [[Int]]) = ([], [[]])
     while let given = answers.popLast() {
       var context = Context<S>(
         cryptographer: cryptographer, prices: CostModel(),
         choices: .scripted(answers: given, alternatives: []))
       context.begin(
-        as: NodeID(place), at: .zero, key: cluster.members[place].key, nextTicket: 0)
-      var node = cluster.members[place].node
-      if let bytes = state.nodes[place] {
+        as: NodeID(index), at: .zero, key: cluster.members[index].key, nextTicket: 0)
+      var node = cluster.members[index].node
+      if let bytes = state.nodes[index] {
         var reader = CanonicalReader(bytes)
         node = try reader.decode()
       }
@@ -115,31 +115,31 @@ struct SlowCluster<N: Node> {
         answers += (0..<context.alternatives[given.count]).map { given + [$0] }
         continue
       }
-      found.append(after(context.effects, node, at: place, state))
+      found.append(after(context.effects, node, at: index, state))
     }
     return found
   }
 
   private func after(
-    _ effects: [Effect<S>], _ node: N, at place: Int, _ state: State
+    _ effects: [Effect<S>], _ node: N, at index: Int, _ state: State
   ) -> State {
     var next = state
-    next.nodes[place] = bytes(node)
+    next.nodes[index] = bytes(node)
     for effect in effects {
       switch effect {
-      case .send(let message, let to): send(message, from: place, to: to, &next)
+      case .send(let message, let to): send(message, from: index, to: to, &next)
       case .broadcast(let message, let all):
-        for to in all { send(message, from: place, to: to, &next) }
-      case .setTimer(let timer, _): next.timers[place].insert(bytes(timer))
-      case .cancelTimer(let timer): next.timers[place].remove(bytes(timer))
+        for to in all { send(message, from: index, to: to, &next) }
+      case .setTimer(let timer, _): next.timers[index].insert(bytes(timer))
+      case .cancelTimer(let timer): next.timers[index].remove(bytes(timer))
       case .observe, .measure, .lies, .write, .forget: break
       }
     }
     return next
   }
 
-  private func send(_ message: S.Message, from place: Int, to: NodeID, _ state: inout State) {
-    let message = Message(from: place, to: Int(to.index), bytes: bytes(message))
+  private func send(_ message: S.Message, from index: Int, to: NodeID, _ state: inout State) {
+    let message = Message(from: index, to: Int(to.index), bytes: bytes(message))
     if bounds.network == .set, state.network.contains(message) { return }
     state.network.append(message)
     switch bounds.network {

@@ -34,7 +34,7 @@ struct SymmetryTests {
         system.canonicalise(&draft)
         guard seen.insert(row).inserted else { continue }
         waiting.append(row)
-        all += Set(system.view.sums).count
+        all += Set(system.canonicaliser.sums).count
       }
     }
     var buffer = SuccessorBuffer(width: system.width)
@@ -116,8 +116,8 @@ struct SymmetryTests {
     // The managers behave alike, but a proposition singles one out.
     let one = try refused(commit, NodeSet(0..<3)) { setting in
       setting.propositions = [
-        .init("second") { place, node in
-          if place == 1, case .manager(let manager) = node {
+        .init("second") { index, node in
+          if index == 1, case .manager(let manager) = node {
             manager.state == .prepared
           } else {
             false
@@ -144,7 +144,7 @@ struct SymmetryTests {
   @Test("Large groups are split to limit the number of permutations")
   func permutations() {
     func orders(_ groups: [NodeSet]) -> Int {
-      let all = Permutations(of: groups, among: 9).all.map(\.places)
+      let all = Permutations(of: groups, among: 9).all.map(\.indices)
       #expect(Set(all).count == all.count)
       return all.count
     }
@@ -156,7 +156,7 @@ struct SymmetryTests {
   }
 
   @Test("A symmetric cluster passes the audit")
-  func promises() {
+  func passesAudit() {
     let (_, symmetric) = Self.both(
       AtomicCommit.cluster(managers: 3), ClusterBounds(network: .bag), [NodeSet(0..<3)]
     ) { $0.properties = AtomicCommit.properties }

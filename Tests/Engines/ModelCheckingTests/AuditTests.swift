@@ -6,10 +6,10 @@ import Testing
 
 /// A system that breaks one requirement of `TransitionSystem`.
 struct Liar: TransitionSystem {
-  enum ByzantineEffect: CaseIterable {
+  enum Defect: CaseIterable {
     case none, steps, pulse, letter, stepPulse, action, enabled, symmetry
   }
-  let lie: ByzantineEffect
+  let defect: Defect
   var asked = 0
 
   var width: Int { 2 }
@@ -19,37 +19,37 @@ struct Liar: TransitionSystem {
   var hasSymmetry: Bool { true }
   var fairness: [ActionFairness] { [ActionFairness(.weak("WF left"), actions: [0])] }
 
-  init(_ lie: ByzantineEffect) { self.lie = lie }
+  init(_ defect: Defect) { self.defect = defect }
 
   func appendInitialStates(to buffer: inout SuccessorBuffer) { buffer.emit(0, [0, 0]) }
 
   mutating func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     asked += 1
     if row[0] < 2 { buffer.emit(0, copying: row) { $0[0] += 1 } }
-    if row[1] < (lie == .symmetry ? 1 : 2), lie != .steps || asked % 2 == 0 {
-      buffer.emit(lie == .action ? 2 : 1, copying: row, pulses: lie == .stepPulse ? 1 : 0) {
+    if row[1] < (defect == .symmetry ? 1 : 2), defect != .steps || asked % 2 == 0 {
+      buffer.emit(defect == .action ? 2 : 1, copying: row, pulses: defect == .stepPulse ? 1 : 0) {
         $0[1] += 1
       }
     }
   }
 
   func letter(of row: Span<UInt32>) -> UInt64 {
-    (row[0] == row[1] ? 1 : 0) | (lie == .pulse ? 2 : 0) | (lie == .letter ? 4 : 0)
+    (row[0] == row[1] ? 1 : 0) | (defect == .pulse ? 2 : 0) | (defect == .letter ? 4 : 0)
   }
 
   func canonicalise(_ row: inout MutableSpan<UInt32>) {
     if row[0] > row[1] { row.swapAt(0, 1) }
   }
 
-  func demands(enabledIn row: Span<UInt32>, taken: UInt64) -> UInt64 { lie == .enabled ? 0 : taken }
+  func demands(enabledIn row: Span<UInt32>, taken: UInt64) -> UInt64 { defect == .enabled ? 0 : taken }
 }
 
 @Suite("Audits of systems")
 struct AuditTests {
-  @Test("The audit finds every kind of defect", arguments: Liar.ByzantineEffect.allCases)
-  func lies(lie: Liar.ByzantineEffect) {
-    let audit = SystemAudit(Liar(lie))
-    #expect(audit.broken.isEmpty == (lie == .none), "\(audit.broken)")
+  @Test("The audit finds every kind of defect", arguments: Liar.Defect.allCases)
+  func defects(defect: Liar.Defect) {
+    let audit = SystemAudit(Liar(defect))
+    #expect(audit.broken.isEmpty == (defect == .none), "\(audit.broken)")
     #expect(audit.states > 0)
   }
 

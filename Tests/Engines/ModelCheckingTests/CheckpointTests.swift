@@ -32,7 +32,7 @@ final class MemoryBlocks: BlockStore {
 @Suite("Checkpoints")
 struct CheckpointTests {
   /// Describes a result for comparison, without the frontier's memory use.
-  static func facts(_ exploration: Exploration) -> String {
+  static func summary(_ exploration: Exploration) -> String {
     var counts = exploration.counts
     counts.frontierBytes = 0
     return "\(counts) \(exploration.properties) \(String(describing: exploration.deadlock?.rows))"
@@ -70,7 +70,7 @@ struct CheckpointTests {
         let plain = try ModelChecker(system).explore(TwoPhaseCommit.known, options)
         let (resumed, pauses) = try Self.explore(
           system, TwoPhaseCommit.known, options, pause: 1_500 + number)
-        #expect(Self.facts(resumed) == Self.facts(plain) && pauses > 2)
+        #expect(Self.summary(resumed) == Self.summary(plain) && pauses > 2)
       }
     }
   }
@@ -84,7 +84,7 @@ struct CheckpointTests {
       let properties = OtherSearchTests.properties
       let plain = try ModelChecker(program).explore(properties, options)
       let (resumed, _) = try Self.explore(program, properties, options, pause: 7)
-      #expect(Self.facts(resumed) == Self.facts(plain), "seed \(seed)")
+      #expect(Self.summary(resumed) == Self.summary(plain), "seed \(seed)")
     }
   }
 
@@ -97,11 +97,11 @@ struct CheckpointTests {
     options.checkpoints = Checkpoints(store)
     for depth in 1...4 {
       options.limits.depth = depth
-      let cut =
+      let bounded =
         try depth == 1 ? checker.explore([], options) : checker.resume(from: store, [], options)
-      #expect(cut.limit == .depth && cut.counts.depth == depth)
+      #expect(bounded.limit == .depth && bounded.counts.depth == depth)
     }
-    #expect(Self.facts(try checker.resume(from: store)) == Self.facts(plain))
+    #expect(Self.summary(try checker.resume(from: store)) == Self.summary(plain))
   }
 
   @Test("Damaged checkpoints and checkpoints of other searches are rejected")
@@ -119,11 +119,11 @@ struct CheckpointTests {
     for name in store.names {
       let whole = try store.read(name)
       if whole.isEmpty { continue }  // A segment without states.
-      for place in stride(from: 0, to: whole.count, by: max(1, whole.count / 5)) {
-        var spoiled = whole
-        spoiled[place] ^= 0x40
-        try store.write(spoiled, to: name)
-        #expect(throws: ExplorationError.self, "\(name), byte \(place)") {
+      for index in stride(from: 0, to: whole.count, by: max(1, whole.count / 5)) {
+        var corrupted = whole
+        corrupted[index] ^= 0x40
+        try store.write(corrupted, to: name)
+        #expect(throws: ExplorationError.self, "\(name), byte \(index)") {
           try checker.resume(from: store, properties, options)
         }
       }
@@ -171,8 +171,8 @@ struct CheckpointTests {
     #expect(throws: ExplorationError.self) { try checker.explore([], options) }
     options.checkpoints = nil
     #expect(
-      Self.facts(try checker.resume(from: store, [], options))
-        == Self.facts(try checker.explore([], options)))
+      Self.summary(try checker.resume(from: store, [], options))
+        == Self.summary(try checker.explore([], options)))
   }
 
   /// A store that refuses further writes simulates a killed process.
@@ -182,7 +182,7 @@ struct CheckpointTests {
       let checker = ModelChecker(TwoPhaseCommit(managers: 4))
       var options = SearchOptions()
       (options.identity, options.round) = (identity, 64)
-      let plain = Self.facts(try checker.explore(TwoPhaseCommit.known, options))
+      let plain = Self.summary(try checker.explore(TwoPhaseCommit.known, options))
       var resumed = 0
       for blocks in stride(from: 60, to: 380, by: 7) {
         let store = MemoryBlocks()
@@ -193,7 +193,7 @@ struct CheckpointTests {
         guard store.names.contains("head") else { continue }
         resumed += 1
         let result = try checker.resume(from: store, TwoPhaseCommit.known, options)
-        #expect(Self.facts(result) == plain, "\(blocks) blocks")
+        #expect(Self.summary(result) == plain, "\(blocks) blocks")
       }
       #expect(resumed > 30)
     }

@@ -154,15 +154,15 @@ struct CompoundSearchTests {
     for seed in UInt64(1)...50 {
       var graph = LengthGraph(seed: seed)
       let options = Self.options(reduces: true)
-      let usual = try ModelChecker(graph).explore(Self.properties, options)
+      let baseline = try ModelChecker(graph).explore(Self.properties, options)
       let property = try TemporalProperty("F a")
-      let judged = try ModelChecker(graph).judge([property], stuttering: .everywhere, options)
+      let outcome = try ModelChecker(graph).judge([property], stuttering: .everywhere, options)
       graph.condensedForm = .failing
       let again = try ModelChecker(graph).explore(Self.properties, options)
-      #expect(again.properties.map(\.verdict) == usual.properties.map(\.verdict))
-      #expect(again.counts.distinct == usual.counts.distinct)
-      let judgedAgain = try ModelChecker(graph).judge([property], stuttering: .everywhere, options)
-      #expect(judgedAgain["F a"]?.verdict == judged["F a"]?.verdict)
+      #expect(again.properties.map(\.verdict) == baseline.properties.map(\.verdict))
+      #expect(again.counts.distinct == baseline.counts.distinct)
+      let secondOutcome = try ModelChecker(graph).judge([property], stuttering: .everywhere, options)
+      #expect(secondOutcome["F a"]?.verdict == outcome["F a"]?.verdict)
     }
   }
 
@@ -192,15 +192,15 @@ struct CompoundSearchTests {
         let single = try ModelChecker(graph).judge([property], stuttering: .everywhere)
         for form in [LengthGraph.Condensed.right, .forgetful] {
           graph.condensedForm = form
-          let judged = try ModelChecker(graph).judge(
+          let outcome = try ModelChecker(graph).judge(
             [property], stuttering: .everywhere, Self.options(reduces: true))
-          let result = try #require(judged.properties.first)
+          let result = try #require(outcome.properties.first)
           // A form that omits steps may miss a counterexample, but must never invent one.
           if form == .right || result.verdict == .violated {
             let expected = single.properties[0].verdict
             #expect(result.verdict == expected, "\(property.name), seed \(seed)")
           }
-          if form == .forgetful && !judged.isReduced { distrusted += 1 }
+          if form == .forgetful && !outcome.isReduced { distrusted += 1 }
           longest = max(longest, result.run?.cycle.count ?? 0)
         }
       }

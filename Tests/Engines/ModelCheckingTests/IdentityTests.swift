@@ -56,7 +56,7 @@ struct IdentityTests {
   func tables() {
     let narrow = FingerprintTable<UInt64>(width: 1)
     let wide = FingerprintTable<Fingerprint128>(width: 1)
-    let rows = RowTable(width: 1)
+    let rows = ExactStateTable(width: 1)
     for round in 0..<2 {
       for number in UInt32(0)..<20_000 {
         let row = [number]

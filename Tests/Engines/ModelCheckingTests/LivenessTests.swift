@@ -17,7 +17,7 @@ extension TemporalProperty {
 
 @Suite("Temporal formulas on transition systems")
 struct LivenessTests {
-  static func judge<System: TransitionSystem>(
+  static func check<System: TransitionSystem>(
     _ text: String, on system: System, _ stuttering: Stuttering = .whereStuck
   ) throws -> TemporalResult {
     try ModelChecker(system).judge([TemporalProperty(text)], stuttering: stuttering).properties[0]
@@ -27,26 +27,26 @@ struct LivenessTests {
   @Test("Finds liveness violations on a cycle, and where two acyclic paths join")
   func knownMisses() throws {
     let cycle = WrittenGraph(successors: [[1], [2], [1]], marked: [])
-    let first = try #require(try Self.judge("F p", on: cycle).run)
+    let first = try #require(try Self.check("F p", on: cycle).run)
     #expect(first.stem.map(\.row) == [[1]] && first.cycle.map(\.row) == [[2], [1]])
     // A diamond: p holds on the branch through 1, but not on the branch through 2.
     let joining = WrittenGraph(successors: [[1, 2], [3], [3], []], marked: [1])
-    let second = try #require(try Self.judge("F p", on: joining).run)
+    let second = try #require(try Self.check("F p", on: joining).run)
     #expect(second.initial == [0] && second.stem.map(\.row) == [[2], [3]])
     #expect(second.cycle.map(\.action) == [nil])
     let fine = WrittenGraph(successors: [[1, 2], [3], [3], []], marked: [1, 2])
-    #expect(try Self.judge("F p", on: fine).verdict == .holds)
+    #expect(try Self.check("F p", on: fine).verdict == .holds)
     // A run may stay on the cycle without p, or visit p forever.
     let two = WrittenGraph(successors: [[1, 0], [0]], marked: [1])
-    #expect(try Self.judge("G F p", on: two).verdict == .violated)
-    #expect(try Self.judge("F G !p", on: two).verdict == .violated)
+    #expect(try Self.check("G F p", on: two).verdict == .violated)
+    #expect(try Self.check("F G !p", on: two).verdict == .violated)
   }
 
   @Test("The propositions for quiescence apply only in quiescent states")
   func atRest() throws {
     func verdict(_ markedAtRest: [Int]) throws -> Verdict {
       let graph = WrittenGraph(successors: [[1], [2], []], marked: [], markedAtRest: markedAtRest)
-      return try Self.judge("G F p", on: graph, .everywhere).verdict
+      return try Self.check("G F p", on: graph, .everywhere).verdict
     }
     #expect(try verdict([]) == .violated)
     #expect(try verdict([0, 1]) == .violated)
@@ -55,24 +55,24 @@ struct LivenessTests {
 
   @Test("Peterson's algorithm is mutually exclusive, and starvation-free under fairness")
   func peterson() throws {
-    #expect(try Self.judge("G !(critical0 & critical1)", on: Peterson()).verdict == .holds)
+    #expect(try Self.check("G !(critical0 & critical1)", on: Peterson()).verdict == .holds)
     for process in 0...1 {
       let served = "G (wants\(process) -> F critical\(process))"
-      #expect(try Self.judge(served, on: Peterson()).verdict == .holds)
-      #expect(try Self.judge(served, on: Peterson(), .everywhere).verdict == .holds)
-      let lazy = try Self.judge(served, on: Peterson(isFair: false), .everywhere)
+      #expect(try Self.check(served, on: Peterson()).verdict == .holds)
+      #expect(try Self.check(served, on: Peterson(), .everywhere).verdict == .holds)
+      let lazy = try Self.check(served, on: Peterson(isFair: false), .everywhere)
       #expect(lazy.verdict == .violated && lazy.run?.fairness == [])
     }
-    let mutant = try Self.judge("G !(critical0 & critical1)", on: Peterson(isImpatient: true))
+    let mutant = try Self.check("G !(critical0 & critical1)", on: Peterson(isImpatient: true))
     let run = try #require(mutant.run)
     #expect((run.stem + run.cycle).contains { $0.letter & 12 == 12 })
     // Fairness does not force a process to request the lock.
-    #expect(try Self.judge("F wants0", on: Peterson()).verdict == .violated)
+    #expect(try Self.check("F wants0", on: Peterson()).verdict == .violated)
   }
 
   @Test("A counterexample explains how it meets each fairness condition")
   func reasons() throws {
-    let result = try Self.judge("F G !critical0", on: Peterson())
+    let result = try Self.check("F G !critical0", on: Peterson())
     let run = try #require(result.run)
     #expect(run.fairness.map(\.demand.name) == ["WF go 0", "WF go 1"])
     for reason in run.fairness {
@@ -87,26 +87,26 @@ struct LivenessTests {
   @Test("Under fairness, philosophers eat infinitely often", arguments: [3, 5])
   func philosophers(seats: Int) throws {
     let weak = Philosophers(seats: seats).fair(.weak)
-    #expect(try Self.judge("G F eating", on: weak).verdict == .holds)
+    #expect(try Self.check("G F eating", on: weak).verdict == .holds)
     #expect(
-      try Self.judge("G F eating", on: Philosophers(seats: seats), .everywhere).verdict == .violated
+      try Self.check("G F eating", on: Philosophers(seats: seats), .everywhere).verdict == .violated
     )
     // Weak fairness still lets one philosopher starve.
-    #expect(try Self.judge("G F eating0", on: weak).verdict == .violated)
+    #expect(try Self.check("G F eating0", on: weak).verdict == .violated)
     let strong = Philosophers(seats: seats).fair(.strong)
-    #expect(try Self.judge("G F eating", on: strong).verdict == .holds)
+    #expect(try Self.check("G F eating", on: strong).verdict == .holds)
   }
 
   @Test("Constraints, unknown propositions and forbidden deadlocks are errors")
   func refusals() throws {
-    let cut = RandomSystem(seed: 1, hasConstraint: true)
-    #expect(throws: ExplorationError.self) { try Self.judge("G a", on: cut) }
+    let bounded = RandomSystem(seed: 1, hasConstraint: true)
+    #expect(throws: ExplorationError.self) { try Self.check("G a", on: bounded) }
     #expect(throws: ExplorationError.graph(.unknownProposition("q"))) {
-      try Self.judge("G q", on: Peterson())
+      try Self.check("G q", on: Peterson())
     }
     let stuck = WrittenGraph(successors: [[]], marked: [])
     #expect(throws: ExplorationError.graph(.deadlock(state: 1))) {
-      try Self.judge("G p", on: stuck, .never)
+      try Self.check("G p", on: stuck, .never)
     }
   }
 
@@ -114,9 +114,9 @@ struct LivenessTests {
   func limit() throws {
     var options = SearchOptions()
     options.limits.states = 10
-    let judgement = try ModelChecker(Philosophers(seats: 10)).judge(
+    let outcome = try ModelChecker(Philosophers(seats: 10)).judge(
       [TemporalProperty("G F eating")], stuttering: .everywhere, options)
-    #expect(judgement.properties[0].verdict == .inconclusive && judgement.limit == .states)
+    #expect(outcome.properties[0].verdict == .inconclusive && outcome.limit == .states)
     options.limits = SearchLimits(depth: 4)
     let shallow = try ModelChecker(Philosophers(seats: 3)).judge(
       [TemporalProperty("G F eating")], stuttering: .everywhere, options)

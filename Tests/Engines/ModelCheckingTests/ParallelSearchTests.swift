@@ -23,7 +23,7 @@ struct TestPool: WorkerPool {
 @Suite("Search with several workers")
 struct ParallelSearchTests {
   /// Describes a result for comparison.
-  static func facts(_ exploration: Exploration) -> String {
+  static func summary(_ exploration: Exploration) -> String {
     "\(exploration.counts) \(exploration.properties) \(String(describing: exploration.deadlock))"
   }
 
@@ -36,11 +36,11 @@ struct ParallelSearchTests {
       var options = SearchOptions()
       options.stopsAtViolation = seed % 3 == 0
       options.identity = [.fingerprint64, .fingerprint128, .exact][Int(seed % 3)]
-      let alone = Self.facts(try ModelChecker(system).explore(properties, options))
+      let alone = Self.summary(try ModelChecker(system).explore(properties, options))
       for workers in [2, 3, 7] {
         options.workers = TestPool(count: workers, isReversed: workers == 3)
         (options.round, options.batch) = (8, 3)
-        let together = Self.facts(try ModelChecker(system).explore(properties, options))
+        let together = Self.summary(try ModelChecker(system).explore(properties, options))
         #expect(together == alone, "seed \(seed), \(workers) workers")
       }
     }
@@ -55,7 +55,7 @@ struct ParallelSearchTests {
       options.workers = TestPool(count: 2)
       options.round = 512
       let together = try ModelChecker(system).explore(TwoPhaseCommit.known, options)
-      #expect(Self.facts(together) == Self.facts(alone))
+      #expect(Self.summary(together) == Self.summary(alone))
       #expect((alone["Consistent"]?.path == nil) == (needed == 5))
     }
   }
@@ -68,6 +68,6 @@ struct ParallelSearchTests {
     let alone = try ModelChecker(system).explore([], options)
     options.workers = TestPool(count: 2)
     let together = try ModelChecker(system).explore([], options)
-    #expect(alone.limit == .states && Self.facts(together) == Self.facts(alone))
+    #expect(alone.limit == .states && Self.summary(together) == Self.summary(alone))
   }
 }

@@ -47,7 +47,7 @@ struct PublishedFailuresTests {
   ]
 
   /// A lock is free (0), or held in mode 1 or 2. It can be released from the modes in `released`.
-  static func seat(_ strength: Fairness.Strength, released: Set<Int>) -> RelationSystem {
+  static func lock(_ strength: Fairness.Strength, released: Set<Int>) -> RelationSystem {
     RelationSystem(
       count: 3, initial: 0, facts: ["held": { $0 > 0 }, "first": { $0 == 1 }],
       fair: [("release", strength, { released.contains($0) && $1 == 0 })],
@@ -55,7 +55,7 @@ struct PublishedFailuresTests {
   }
 
   /// Two locks, one bit each, with the given fairness conditions.
-  static func seats(_ fair: [(String, Fairness.Strength, RelationSystem.Relation)])
+  static func twoLocks(_ fair: [(String, Fairness.Strength, RelationSystem.Relation)])
     -> RelationSystem
   {
     RelationSystem(
@@ -69,25 +69,25 @@ struct PublishedFailuresTests {
   static let unfairCycles: [Failure] = [
     Failure(
       source: "fabracht/tla-rs#59, a seat that can always be given back",
-      system: seat(.weak, released: [1, 2]), formulas: ["G (held -> F !held)": true]),
+      system: lock(.weak, released: [1, 2]), formulas: ["G (held -> F !held)": true]),
     Failure(
       source: "fabracht/tla-rs#59, a seat that can be given back again and again",
-      system: seat(.weak, released: [1]),
+      system: lock(.weak, released: [1]),
       formulas: ["G (held -> F !held)": false, "G F first -> G F !held": false]),
     Failure(
       source: "fabracht/tla-rs#59, the same with strong fairness",
-      system: seat(.strong, released: [1]),
+      system: lock(.strong, released: [1]),
       // The lock may still be held in mode 2 forever.
       formulas: ["G (held -> F !held)": false, "G F first -> G F !held": true]),
     Failure(
       source: "fabracht/tla-rs#59, a demand for each seat",
-      system: seats([
+      system: twoLocks([
         ("release0", .weak, { $0 & 1 > $1 & 1 }), ("release1", .weak, { $0 & 2 > $1 & 2 }),
       ]),
       formulas: ["G (held0 -> F !held0)": true, "G (held1 -> F !held1)": true]),
     Failure(
       source: "fabracht/tla-rs#59, one demand for both",
-      system: seats([("release", .weak, { $0 > $1 })]),
+      system: twoLocks([("release", .weak, { $0 > $1 })]),
       formulas: ["G (held0 -> F !held0)": false, "G F !(held0 & held1)": true]),
   ]
 
@@ -116,7 +116,7 @@ struct PublishedFailuresTests {
   @Test("The verdict is correct", arguments: falseAlarms + unfairCycles + misses)
   func answers(failure: Failure) throws {
     for (formula, holds) in failure.formulas {
-      let result = try LivenessTests.judge(formula, on: failure.system, .everywhere)
+      let result = try LivenessTests.check(formula, on: failure.system, .everywhere)
       #expect(result.verdict == (holds ? .holds : .violated), "\(formula)")
       #expect((result.run == nil) == holds)
     }
@@ -129,9 +129,9 @@ struct PublishedFailuresTests {
     for round in 0..<100 {
       var options = SearchOptions()
       options.workers = TestPool(count: 1 + round % 4)
-      let judgement = try ModelChecker(Self.coin).judge(
+      let outcome = try ModelChecker(Self.coin).judge(
         [property], stuttering: .everywhere, options)
-      let run = try #require(judgement.properties[0].run)
+      let run = try #require(outcome.properties[0].run)
       #expect(run.stem.map(\.row) == [[1], [0], [1]] && run.cycle.map(\.row) == [[1]])
     }
   }
@@ -144,10 +144,10 @@ struct PublishedFailuresTests {
       count: 3, initial: 0, facts: ["zero": { $0 == 0 }],
       next: { $1 == ($0 + 1) % 3 || $0 + $1 == 0 })
     for stuttering in [Stuttering.everywhere, .whereStuck] {
-      let run = try #require(try LivenessTests.judge("F G !zero", on: system, stuttering).run)
+      let run = try #require(try LivenessTests.check("F G !zero", on: system, stuttering).run)
       #expect(run.stem.isEmpty && run.cycle.map(\.row) == [[0]])
     }
-    let round = try #require(try LivenessTests.judge("G (!zero -> G !zero)", on: system).run)
+    let round = try #require(try LivenessTests.check("G (!zero -> G !zero)", on: system).run)
     #expect(round.stem.map(\.row) == [[1], [2], [0]])
   }
 }

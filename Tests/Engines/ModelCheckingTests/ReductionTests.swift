@@ -25,7 +25,7 @@ struct ReductionTests {
 
   /// Shows that the comparisons with the unreduced search are able to fail.
   @Test("A false independence declaration changes the verdict, and the audit detects it")
-  func lies() throws {
+  func falseIndependence() throws {
     // Process 0 sets variable 0. Process 1 sets variable 1, unless variable 0 is set.
     var race = RandomProgram(
       processes: 2,
@@ -37,7 +37,7 @@ struct ReductionTests {
     let honest = try ModelChecker(race).explore(property, Self.options(orders: true))
     #expect(honest.properties[0].verdict == .violated)
     #expect(SystemAudit(race).broken == [])
-    race.lies = true
+    race.omitsDependencies = true
     let misled = try ModelChecker(race).explore(property, Self.options(orders: true))
     #expect(misled.properties[0].verdict == .holds)
     #expect(SystemAudit(race).broken.first == "move 0 disables move 1 in 0 0 0 0")
@@ -55,8 +55,8 @@ struct ReductionTests {
         .init(process: 1, from: 2, to: 3, guarded: (0, 0), written: (1, 1)),
       ])
     let property = [LetterProperty.always("never d", LetterCondition(all: 0, none: 0b1000))]
-    let judged = try ModelChecker(race).explore(property, Self.options(orders: true))
-    #expect(judged.properties[0].verdict == .violated)
+    let outcome = try ModelChecker(race).explore(property, Self.options(orders: true))
+    #expect(outcome.properties[0].verdict == .violated)
   }
 
   @Test("Independent processes reduce to one interleaving")
@@ -69,8 +69,8 @@ struct ReductionTests {
     #expect(try program.explore([], Self.options()).counts.distinct == 625)
     #expect(try program.explore([], Self.options(orders: true)).counts.distinct == 17)
     let formula = try [TemporalProperty("F c")]
-    let judged = try program.judge(formula, stuttering: .whereStuck, Self.options(orders: true))
-    #expect(judged.counts.distinct == 17 && judged.properties[0].verdict == .violated)
+    let outcome = try program.judge(formula, stuttering: .whereStuck, Self.options(orders: true))
+    #expect(outcome.counts.distinct == 17 && outcome.properties[0].verdict == .violated)
   }
 
   @Test("Correct independence declarations pass the audit")
@@ -93,7 +93,7 @@ struct ReductionTests {
       (options.round, options.batch) = (8, 3)
       let together = try ModelChecker(program).explore(properties, options)
       #expect(
-        ParallelSearchTests.facts(together) == ParallelSearchTests.facts(alone), "seed \(seed)")
+        ParallelSearchTests.summary(together) == ParallelSearchTests.summary(alone), "seed \(seed)")
     }
   }
 
@@ -103,9 +103,9 @@ struct ReductionTests {
     #expect(throws: ExplorationError.self) {
       try ModelChecker(symmetric).judge([], stuttering: .whereStuck)
     }
-    let cut = RandomSystem(seed: 1, hasConstraint: true)
+    let bounded = RandomSystem(seed: 1, hasConstraint: true)
     #expect(throws: ExplorationError.self) {
-      try ModelChecker(cut).explore([], Self.options(orders: true))
+      try ModelChecker(bounded).explore([], Self.options(orders: true))
     }
     // A formula with a step proposition is checked without reduction.
     let pulse = try ModelChecker(RandomProgram(seed: 1)).judge(

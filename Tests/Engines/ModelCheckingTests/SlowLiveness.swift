@@ -35,14 +35,14 @@ struct SlowLiveness<System: TransitionSystem> {
     for row in initial {
       let letter = self.system.letter(of: row.span)
       for edge in automaton.edges[automaton.initial] where takes(edge.label, letter) {
-        starts |= 1 << UInt64(place(row, edge.target))
+        starts |= 1 << UInt64(productState(row, edge.target))
       }
     }
   }
 
   private mutating func addSteps(of row: [UInt32], _ stuttering: Stuttering) {
-    let told = SlowSearch.steps(of: row, &system)
-    var steps = told.map { step in
+    let successors = SlowSearch.steps(of: row, &system)
+    var steps = successors.map { step in
       let taken = system.fairness.indices.reduce(0 as UInt64) {
         let isTaken = system.fairness[$1].actions.contains(step.action) && step.row != row
         return $0 | (isTaken ? 1 << UInt64($1) : 0)
@@ -59,7 +59,7 @@ struct SlowLiveness<System: TransitionSystem> {
         for edge in leaving where takes(edge.label, letter) {
           edges.append(
             Edge(
-              source: place(row, number), target: place(step.row, edge.target), marks: edge.marks,
+              source: productState(row, number), target: productState(step.row, edge.target), marks: edge.marks,
               taken: step.taken))
         }
       }
@@ -75,11 +75,11 @@ struct SlowLiveness<System: TransitionSystem> {
     }
   }
 
-  private func place(_ row: [UInt32], _ state: Int) -> Int {
+  private func productState(_ row: [UInt32], _ state: Int) -> Int {
     (rows.firstIndex(of: row) ?? 0) * automaton.stateCount + state
   }
 
-  private func enabled(at place: Int) -> UInt64 { enabled[place / automaton.stateCount] }
+  private func enabled(at index: Int) -> UInt64 { enabled[index / automaton.stateCount] }
 
   /// Returns, for each state, the bit set of states reachable by at least one edge.
   private func closure(_ edges: [Edge]) -> [UInt64] {

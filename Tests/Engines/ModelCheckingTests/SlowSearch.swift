@@ -10,25 +10,25 @@ struct SlowSearch<System: TransitionSystem> {
   var deciding: [[[UInt32]]?]
   var deadlock: [[UInt32]]?
 
-  struct Told {
+  struct Successor {
     var (action, row, pulses): (Int, [UInt32], UInt64)
   }
 
-  static func initial(_ system: inout System) -> [Told] {
+  static func initial(_ system: inout System) -> [Successor] {
     var buffer = SuccessorBuffer(width: system.width)
     system.appendInitialStates(to: &buffer)
     return Self.all(buffer)
   }
 
-  static func steps(of row: [UInt32], _ system: inout System) -> [Told] {
+  static func steps(of row: [UInt32], _ system: inout System) -> [Successor] {
     var buffer = SuccessorBuffer(width: system.width)
     system.appendSuccessors(of: row.span, to: &buffer)
     return Self.all(buffer)
   }
 
-  private static func all(_ buffer: borrowing SuccessorBuffer) -> [Told] {
+  private static func all(_ buffer: borrowing SuccessorBuffer) -> [Successor] {
     (0..<buffer.count).map { index in
-      Told(action: buffer.action(index), row: buffer.row(index), pulses: buffer.pulses(index))
+      Successor(action: buffer.action(index), row: buffer.row(index), pulses: buffer.pulses(index))
     }
   }
 
@@ -52,27 +52,27 @@ struct SlowSearch<System: TransitionSystem> {
       return path.reversed()
     }
 
-    func visit(_ told: Told, from parent: [UInt32]?) {
+    func visit(_ successor: Successor, from parent: [UInt32]?) {
       counts.generated += 1
-      if parent != nil { taken[told.action] += 1 }
+      if parent != nil { taken[successor.action] += 1 }
       let before = parent ?? []
-      let isWithin = !system.hasConstraint || system.isWithin(told.row.span, from: before.span)
-      let isNew = isWithin && parents[told.row] == nil
-      let letter = system.letter(of: told.row.span) | told.pulses
+      let isWithin = !system.hasConstraint || system.isWithin(successor.row.span, from: before.span)
+      let isNew = isWithin && parents[successor.row] == nil
+      let letter = system.letter(of: successor.row.span) | successor.pulses
       for (number, property) in properties.enumerated() where deciding[number] == nil {
         let asks = isNew || !isWithin || property.condition.reads & system.pulses != 0
         let isMet = property.condition.isMet(letter)
         if asks, isMet == (property.quantity == .sometimes) {
-          deciding[number] = path(told.row, from: parent)
+          deciding[number] = path(successor.row, from: parent)
         }
       }
       guard isNew else { return }
-      parents[told.row] = .some(parent)
-      if parent != nil { first[told.action] += 1 }
-      next.append(told.row)
+      parents[successor.row] = .some(parent)
+      if parent != nil { first[successor.action] += 1 }
+      next.append(successor.row)
     }
 
-    for told in Self.initial(&system) { visit(told, from: nil) }
+    for successor in Self.initial(&system) { visit(successor, from: nil) }
     counts.initial = next.count
     while !next.isEmpty {
       counts.depth += 1
@@ -87,7 +87,7 @@ struct SlowSearch<System: TransitionSystem> {
           counts.deadlocks += 1
           if deadlock == nil { deadlock = path(row, from: parents[row] ?? nil) }
         }
-        for told in steps { visit(told, from: row) }
+        for successor in steps { visit(successor, from: row) }
       }
     }
     counts.distinct = parents.count

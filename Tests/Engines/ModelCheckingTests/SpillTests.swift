@@ -35,7 +35,7 @@ struct SpillTests {
           let scratch = MemoryScratch()
           let spilled = try Self.explore(
             system, TwoPhaseCommit.known, options, bytes: bytes, to: scratch)
-          #expect(SystemSweep.facts(spilled) == SystemSweep.facts(plain))
+          #expect(SystemSweep.summary(spilled) == SystemSweep.summary(plain))
           // Many keys were spilled, and the reported peak covers the data still on disk.
           let key = identity == .fingerprint64 ? 8 : 16
           #expect(spilled.counts.spilledBytes > key * spilled.counts.distinct / 2)
@@ -52,7 +52,7 @@ struct SpillTests {
     var options = SearchOptions()
     options.round = 32
     let spilled = try Self.explore(system, TwoPhaseCommit.known, options, bytes: 0)
-    #expect(SystemSweep.facts(spilled) == SystemSweep.facts(plain))
+    #expect(SystemSweep.summary(spilled) == SystemSweep.summary(plain))
     #expect(plain.counts.distinct < 1_000)
   }
 
@@ -65,15 +65,15 @@ struct SpillTests {
   }
 
   @Test("Disk use is reported during the search")
-  func told() throws {
-    let told = Mutex(0)
+  func diskUse() throws {
+    let reported = Mutex(0)
     var options = SearchOptions()
     options.limits.bytes = 100_000
     options.round = 64
-    options.spill = Spill(MemoryScratch()) { bytes in told.withLock { $0 = max($0, bytes) } }
+    options.spill = Spill(MemoryScratch()) { bytes in reported.withLock { $0 = max($0, bytes) } }
     let result = try ModelChecker(TwoPhaseCommit(managers: 5)).explore([], options)
-    let most = told.withLock { $0 }
-    #expect(most > 8 * result.counts.distinct / 2 && most <= result.counts.spilledBytes)
+    let peak = reported.withLock { $0 }
+    #expect(peak > 8 * result.counts.distinct / 2 && peak <= result.counts.spilledBytes)
   }
 
   @Test("A full store, a lost block or a corrupt block ends the search")
@@ -90,7 +90,7 @@ struct SpillTests {
         try Self.explore(system, [], options, bytes: 10_000, to: scratch)
       }
     }
-    let spoils: [@Sendable ([UInt8]) -> [UInt8]?] = [
+    let corruptions: [@Sendable ([UInt8]) -> [UInt8]?] = [
       { _ in nil }, { _ in [] }, { $0.dropLast() }, { $0 + [0] },
       { bytes in
         var bytes = bytes
@@ -98,10 +98,10 @@ struct SpillTests {
         return bytes
       },
     ]
-    for (number, spoil) in spoils.enumerated() {
+    for (number, corrupt) in corruptions.enumerated() {
       for whole in [0, 1, 7, 50, 200] {
-        let scratch = MemoryScratch(spoil: spoil)
-        scratch.whole = whole
+        let scratch = MemoryScratch(corrupt: corrupt)
+        scratch.intactReads = whole
         #expect(throws: ExplorationError.self, "spoil \(number) after \(whole) blocks") {
           try Self.explore(system, [], options, bytes: 10_000, to: scratch)
         }

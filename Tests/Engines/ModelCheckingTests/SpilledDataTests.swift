@@ -15,7 +15,7 @@ struct SpilledDataTests {
     for seed in UInt64(1)...200 {
       var random = RandomStream(seed: seed, name: "runs", index: 0)
       let scratch = ScratchBlocks(MemoryScratch())
-      var run = SortedRun<UInt64>()
+      var run = DiskKeySet<UInt64>()
       var all = Set<UInt64>()
       let below = 1 + random.below(300)
       let blockKeys = 1 + Int(random.below(9))
@@ -36,12 +36,12 @@ struct SpilledDataTests {
   func fences() throws {
     let store = MemoryScratch()
     let scratch = ScratchBlocks(store)
-    var run = SortedRun<UInt64>()
+    var run = DiskKeySet<UInt64>()
     try run.merge((0..<1_000).map { 2 * $0 }, blockKeys: 10, in: scratch)
-    store.whole = 1_000
+    store.intactReads = 1_000
     var found = 0
     try run.lookUp([4, 6, 777, 1_998, 5_000], in: scratch) { _ in found += 1 }
-    #expect(found == 3 && store.whole == 997)
+    #expect(found == 3 && store.intactReads == 997)
   }
 
   @Test("A queue returns its rows in order, and skips discarded rows")
@@ -50,17 +50,17 @@ struct SpilledDataTests {
       var random = RandomStream(seed: seed, name: "spool", index: 0)
       let scratch = ScratchBlocks(MemoryScratch())
       let width = 1 + Int(random.below(3))
-      let spool = RowSpool(width: width, blockBytes: 64 << Int(random.below(3)))
+      let spool = DiskQueue(width: width, blockBytes: 64 << Int(random.below(3)))
       var left: [UInt32] = []
       for number in 0..<UInt32(random.below(200)) {
         spool.append([UInt32](repeating: number, count: width).span)
         left.append(number)
         if random.below(20) == 0 { try spool.writeOut(to: scratch) }
         if random.below(3) == 0 {
-          let place = Int(random.below(UInt64(number) + 1))
-          if !spool.isStruck(place) {
-            spool.strike(place)
-            left.removeAll { $0 == UInt32(place) }
+          let index = Int(random.below(UInt64(number) + 1))
+          if !spool.isDiscarded(index) {
+            spool.discard(index)
+            left.removeAll { $0 == UInt32(index) }
           }
         }
       }
@@ -68,7 +68,7 @@ struct SpilledDataTests {
       while spool.count > 0 {
         #expect(spool.count == left.count - taken.count)
         let rows = RowBlocks(width: width)
-        try spool.take(1 + Int(random.below(30)), into: rows, from: scratch)
+        try spool.dequeue(1 + Int(random.below(30)), into: rows, from: scratch)
         for index in 0..<rows.count { taken.append(rows.withRow(index) { $0[width - 1] }) }
         if random.below(2) == 0 { try spool.writeOut(to: scratch) }
       }

@@ -5,7 +5,7 @@ import TemporalLogic
 
 extension SystemSweep {
   /// Describes a result for comparison, without its memory and disk use.
-  static func facts(_ exploration: Exploration) -> String {
+  static func summary(_ exploration: Exploration) -> String {
     var counts = exploration.counts
     (counts.tableBytes, counts.linkBytes, counts.frontierBytes) = (0, 0, 0)
     counts.spilledBytes = 0
@@ -55,7 +55,7 @@ extension SystemSweep {
         options.workers = TestPool(count: workers, isReversed: random.below(2) == 0)
         let spilled = try checker.explore(properties, options)
         tally.searches += 1
-        tally.compare(facts(spilled), facts(plain), "\(name), \(limit) bytes, \(workers) workers")
+        tally.compare(summary(spilled), summary(plain), "\(name), \(limit) bytes, \(workers) workers")
       }
     }
   }

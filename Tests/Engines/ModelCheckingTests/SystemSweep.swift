@@ -222,11 +222,11 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
       var system = RandomSystem(seed: seed, states: states, branching: 3)
       system.letters = system.letters.map { $0 | random.below(8) }
       if random.below(2) == 0 { system.keepUpperHalf() }
-      system.demandFairness(&random)
+      system.addRandomFairness(&random)
       let stuttering: Stuttering = random.below(2) == 0 ? .whereStuck : .everywhere
       guard let slow = SlowLiveness(system, automaton, stuttering) else { continue }
       let fast = try ModelChecker(system).judge([property], stuttering: stuttering)
-      note(fast, isViolated: slow.hasRun(), "seed \(seed), \(states) states", &tally)
+      compareVerdict(fast, isViolated: slow.hasRun(), "seed \(seed), \(states) states", &tally)
       return
     }
   }
@@ -243,13 +243,13 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
     let full = try ModelChecker(program).judge([property], stuttering: stuttering)
     let isViolated = full.properties[0].verdict == .violated
     if let slow = SlowLiveness(program, automaton, stuttering) {
-      note(full, isViolated: slow.hasRun(), "seed \(seed), all orders", &tally)
+      compareVerdict(full, isViolated: slow.hasRun(), "seed \(seed), all orders", &tally)
     }
     let less = try ModelChecker(program).judge(
       [property], stuttering: stuttering, ReductionTests.options(orders: true))
-    note(less, isViolated: isViolated, "seed \(seed), some orders", &tally)
+    compareVerdict(less, isViolated: isViolated, "seed \(seed), some orders", &tally)
     // The formulas have no step propositions, so only the next operator prevents reduction.
-    tally.compare(less.isReduced, !property.speaksOfSteps, "seed \(seed), reduced")
+    tally.compare(less.isReduced, !property.usesNext, "seed \(seed), reduced")
     if !less.isReduced { tally.compare(less.counts, full.counts, "seed \(seed), counts") }
     if less.counts.distinct < full.counts.distinct { tally.smaller += 1 }
   }
@@ -260,13 +260,13 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
     return try #require(Automaton.translate(opposite, in: opposites)).0
   }
 
-  private static func note(
-    _ judgement: TemporalJudgement, isViolated: Bool, _ name: String, _ tally: inout Tally
+  private static func compareVerdict(
+    _ outcome: TemporalJudgement, isViolated: Bool, _ name: String, _ tally: inout Tally
   ) {
-    let verdict = judgement.properties[0].verdict
+    let verdict = outcome.properties[0].verdict
     tally.searches += 1
     if isViolated { tally.violated += 1 } else { tally.held += 1 }
-    if judgement.properties[0].run?.fairness.isEmpty == false { tally.fair += 1 }
+    if outcome.properties[0].run?.fairness.isEmpty == false { tally.fair += 1 }
     tally.compare(verdict, isViolated ? .violated : .holds, name)
   }
 }
@@ -274,12 +274,12 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
 @Suite("Searches of random systems")
 struct SystemSweepTests {
   @Test("Each search agrees with its reference", arguments: SystemSweep.allCases)
-  func same(campaign: SystemSweep) throws {
-    let tally = try campaign.tally(systems: campaign == .spills ? 60 : 300, seed: 1)
+  func same(sweep: SystemSweep) throws {
+    let tally = try sweep.tally(systems: sweep == .spills ? 60 : 300, seed: 1)
     #expect(tally.different == [])
     // Guards against vacuity.
     let seen: [Int] =
-      switch campaign {
+      switch sweep {
       case .searches: [tally.violated, tally.held, tally.stuck]
       case .reductions: [tally.violated, tally.stuck, tally.smaller]
       case .spills: [tally.violated]
@@ -294,14 +294,14 @@ struct SystemSweepTests {
 @Suite("Searches of many random systems")
 struct SystemSweepTestsSlow {
   @Test("Each search agrees with its reference", arguments: SystemSweep.allCases)
-  func same(campaign: SystemSweep) throws {
+  func same(sweep: SystemSweep) throws {
     let seconds = ProcessInfo.processInfo.environment["NOCTURNE_SYSTEMS_SECONDS"].flatMap(Int.init)
     let systems = ProcessInfo.processInfo.environment["NOCTURNE_SYSTEMS"].flatMap(Int.init) ?? 2_000
-    let tally = try campaign.tally(systems: systems, seed: 1_000_000, seconds: seconds)
+    let tally = try sweep.tally(systems: systems, seed: 1_000_000, seconds: seconds)
     #expect(tally.different == [])
     #expect(seconds != nil || tally.systems == systems)
     print(
-      "campaign \(campaign.rawValue): \(tally.systems) systems, \(tally.searches) searches, "
+      "campaign \(sweep.rawValue): \(tally.systems) systems, \(tally.searches) searches, "
         + "\(tally.violated) violations, \(tally.different.count) differ")
   }
 }

@@ -4,94 +4,94 @@ import Determinism
 extension CondensedSteps {
   /// Appends the IDs of a node's candidate steps to `chosen`.
   ///
-  /// - Parameter matter: The subject of the quorum being collected; nil to allow every step.
-  mutating func choose(from here: Here, of member: Int, counting matter: UInt64?) {
-    look(at: here, of: member)
-    pick(from: here, of: member, counting: matter)
-    for index in picked.indices { append(answers(picked[index].place, here.local, of: member)) }
-    for number in lies(here.local, to: member).range where isChoice(number, here, matter) {
-      chosen.append(UInt32(number))
+  /// - Parameter subject: The subject of the quorum being collected; nil to allow every step.
+  mutating func chooseSteps(from state: NodeState, of node: Int, counting subject: UInt64?) {
+    classifyInbox(at: state, of: node)
+    pickDeliverableInputs(from: state, of: node, counting: subject)
+    for index in picked.indices { pushSteps(inputSteps(picked[index].bit, state.local, of: node)) }
+    for id in forgerySteps(state.local, to: node).range where canDeliverForgery(id, state, subject) {
+      chosen.append(UInt32(id))
     }
-    if matter != nil { return }
-    append(ownSteps(here.local, of: member))
-    if !traits.mayLose { return }
-    var messages = here.waiting & posts[member].messages - posts[member].copies
-    while let place = messages.popFirst() { append(loss(of: place, here.local, for: member)) }
+    if subject != nil { return }
+    pushSteps(localSteps(state.local, of: node))
+    if !options.mayDrop { return }
+    var messages = state.inbox & inputTables[node].messages - inputTables[node].copies
+    while let bit = messages.popFirst() { pushSteps(dropSteps(of: bit, state.local, for: node)) }
   }
 
-  private mutating func append(_ steps: Part) {
-    for number in steps.range { chosen.append(UInt32(number)) }
+  private mutating func pushSteps(_ steps: IndexRange) {
+    for id in steps.range { chosen.append(UInt32(id)) }
   }
 
   /// Whether a forged message may be delivered next. A vote needs an attainable quorum. While a
   /// quorum is being collected, only its votes qualify.
-  private func isChoice(_ number: Int, _ here: Here, _ counting: UInt64?) -> Bool {
-    guard case .vote(let matter, _, let missing) = all[number].use else { return counting == nil }
-    if let counting, counting != matter { return false }
-    var place = conditions[Int(here.local)].firstMatter
-    while place >= 0, matters[place].matter != matter { place = matters[place].next }
-    let waiting = place < 0 ? 0 : (matters[place].votes & here.waiting).count
-    return waiting + all[number].voices >= missing
+  private func canDeliverForgery(_ id: Int, _ state: NodeState, _ counting: UInt64?) -> Bool {
+    guard case .vote(let subject, _, let missing) = steps[id].relevance else { return counting == nil }
+    if let counting, counting != subject { return false }
+    var tally = classifications[Int(state.local)].firstTally
+    while tally >= 0, tallies[tally].subject != subject { tally = tallies[tally].next }
+    let waiting = tally < 0 ? 0 : (tallies[tally].votes & state.inbox).count
+    return waiting + steps[id].forgeableVotes >= missing
   }
 
   /// Returns a node's first step that can be taken immediately, and the resulting local state.
-  mutating func urgent(from here: Here, of member: Int) -> (number: Int, next: Here)? {
-    pick(from: here, of: member, counting: nil, isUrgent: true)
+  mutating func nextEagerStep(from state: NodeState, of node: Int) -> (id: Int, next: NodeState)? {
+    pickDeliverableInputs(from: state, of: node, counting: nil, eagerOnly: true)
     for index in picked.indices {
-      let place = picked[index].place
-      let part = answers(place, here.local, of: member)
-      if part.count == 0 || !all[Int(part.first)].isRoutine {
-        let (local, weighty) = (Int(here.local), InputSet(place))
-        conditions[local].weighty = conditions[local].weighty | weighty
-      } else if let (next, isRoutine) = after(Int(part.first), here, of: member), isRoutine {
-        return (Int(part.first), next)
+      let bit = picked[index].bit
+      let moveIDs = inputSteps(bit, state.local, of: node)
+      if moveIDs.count == 0 || !steps[Int(moveIDs.first)].isEager {
+        let (local, input) = (Int(state.local), InputSet(bit))
+        classifications[local].notEager = classifications[local].notEager | input
+      } else if let (next, isEager) = stateAfterStep(Int(moveIDs.first), state, of: node), isEager {
+        return (Int(moveIDs.first), next)
       }
     }
-    let number = urgentStep(here.local, of: member)
-    if number >= 0, isPaid(number), let (next, isRoutine) = after(number, here, of: member),
-      isRoutine
+    let id = eagerStepWithoutInput(state.local, of: node)
+    if id >= 0, isWithinBudget(id), let (next, isEager) = stateAfterStep(id, state, of: node),
+      isEager
     {
-      return (number, next)
+      return (id, next)
     }
     return nil
   }
 
   /// Whether a step's budget is not used up, and any message that it needs has been overheard.
-  private func isPaid(_ number: Int) -> Bool {
-    let mask = all[number].move.cost.mask
+  private func isWithinBudget(_ id: Int) -> Bool {
+    let mask = steps[id].move.cost.mask
     return mask == 0 || budgets & mask != 0
   }
 
   /// Whether the cache already shows that the node has no step to take immediately.
   @inline(__always)
-  func isCalm(_ here: Here) -> Bool {
-    let local = Int(here.local)
-    return local < conditions.count && conditions[local].urgentStep == -1
-      && here.waiting.isSubset(of: conditions[local].weighty)
+  func hasNoEagerStep(_ state: NodeState) -> Bool {
+    let local = Int(state.local)
+    return local < classifications.count && classifications[local].eagerStep == -1
+      && state.inbox.isSubset(of: classifications[local].notEager)
   }
 
   /// Returns the first commuting step that needs no inbox entry; -1 if there is none.
-  private mutating func urgentStep(_ local: UInt32, of member: Int) -> Int {
-    let known = conditions[Int(local)].urgentStep
+  private mutating func eagerStepWithoutInput(_ local: UInt32, of node: Int) -> Int {
+    let known = classifications[Int(local)].eagerStep
     if known != -2 { return known }
-    let own = ownSteps(local, of: member).range.first { all[$0].isRoutine }
-    let number = own ?? lastVote(local, of: member) ?? -1
-    conditions[Int(local)].urgentStep = number
-    return number
+    let own = localSteps(local, of: node).range.first { steps[$0].isEager }
+    let id = own ?? decisiveForgedVote(local, of: node) ?? -1
+    classifications[Int(local)].eagerStep = id
+    return id
   }
 
   /// Returns a forged vote that can be delivered immediately, because forged votes alone complete
   /// its quorum. The sender must have no conflicting vote that would also complete a quorum.
-  private mutating func lastVote(_ local: UInt32, of member: Int) -> Int? {
-    if !traits.hasAdversary { return nil }
-    let votes = lies(local, to: member).range.filter { number in
-      guard case .vote(_, _, let missing) = all[number].use else { return false }
-      return missing <= all[number].voices
+  private mutating func decisiveForgedVote(_ local: UInt32, of node: Int) -> Int? {
+    if !options.hasAdversary { return nil }
+    let votes = forgerySteps(local, to: node).range.filter { id in
+      guard case .vote(_, _, let missing) = steps[id].relevance else { return false }
+      return missing <= steps[id].forgeableVotes
     }
-    return votes.first { number in
-      all[number].isRoutine
+    return votes.first { id in
+      steps[id].isEager
         && votes.allSatisfy { other in
-          all[other].group != all[number].group || all[other].use.matter == all[number].use.matter
+          steps[other].group != steps[id].group || steps[other].relevance.subject == steps[id].relevance.subject
         }
     }
   }
@@ -100,101 +100,101 @@ extension CondensedSteps {
   ///
   /// Votes are picked only when a quorum is available, and then in sender order. The choice of
   /// voters is irrelevant, because the remaining votes become obsolete.
-  private mutating func pick(
-    from here: Here, of member: Int, counting matter: UInt64?, isUrgent: Bool = false
+  private mutating func pickDeliverableInputs(
+    from state: NodeState, of node: Int, counting subject: UInt64?, eagerOnly: Bool = false
   ) {
     picked.removeAll(keepingCapacity: true)
-    let number = Int(here.local)
-    let open = isUrgent ? here.waiting - conditions[number].weighty : here.waiting
-    if matter == nil {
-      var due = open & conditions[number].due
-      while let place = due.popFirst() { pick(place, of: member) }
+    let id = Int(state.local)
+    let open = eagerOnly ? state.inbox - classifications[id].notEager : state.inbox
+    if subject == nil {
+      var due = open & classifications[id].due
+      while let bit = due.popFirst() { insertByRank(bit, of: node) }
     }
-    if (open & conditions[number].votes).isEmpty { return }
-    var next = conditions[number].firstMatter
+    if (open & classifications[id].votes).isEmpty { return }
+    var next = classifications[id].firstTally
     while next >= 0 {
-      let place = next
-      next = matters[place].next
-      if let matter, matters[place].matter != matter { continue }
-      let count = (matters[place].votes & here.waiting).count
-      if count == 0 || count < matters[place].missing { continue }
-      var kind = matters[place].firstKind
+      let tally = next
+      next = tallies[tally].next
+      if let subject, tallies[tally].subject != subject { continue }
+      let count = (tallies[tally].votes & state.inbox).count
+      if count == 0 || count < tallies[tally].missing { continue }
+      var kind = tallies[tally].firstGroup
       // Votes of different kinds compete for the quorum, so the search must branch on them.
-      if isUrgent, isChoice(ofKinds: kind, here.waiting) { continue }
+      if eagerOnly, hasCompetingVotes(from: kind, state.inbox) { continue }
       while kind >= 0 {
-        if let vote = first(of: kinds[kind].votes & here.waiting, for: member),
+        if let vote = lowestRanked(of: voteGroups[kind].votes & state.inbox, for: node),
           open.contains(vote)
         {
-          pick(vote, of: member)
+          insertByRank(vote, of: node)
         }
-        kind = kinds[kind].next
+        kind = voteGroups[kind].next
       }
     }
   }
 
   /// Whether the inbox has votes of more than one kind.
-  private func isChoice(ofKinds first: Int, _ waiting: InputSet) -> Bool {
+  private func hasCompetingVotes(from first: Int, _ waiting: InputSet) -> Bool {
     var (kind, count) = (first, 0)
     while kind >= 0, count < 2 {
-      if !(kinds[kind].votes & waiting).isEmpty { count += 1 }
-      kind = kinds[kind].next
+      if !(voteGroups[kind].votes & waiting).isEmpty { count += 1 }
+      kind = voteGroups[kind].next
     }
     return count > 1
   }
 
   /// Returns the input with the lowest rank.
-  private func first(of places: InputSet, for member: Int) -> Int? {
-    var places = places
-    guard var first = places.popFirst() else { return nil }
-    while let other = places.popFirst() {
-      if posts[member].ranks[other] < posts[member].ranks[first] { first = other }
+  private func lowestRanked(of bits: InputSet, for node: Int) -> Int? {
+    var bits = bits
+    guard var first = bits.popFirst() else { return nil }
+    while let other = bits.popFirst() {
+      if inputTables[node].ranks[other] < inputTables[node].ranks[first] { first = other }
     }
     return first
   }
 
-  private mutating func pick(_ place: Int, of member: Int) {
-    let rank = posts[member].ranks[place]
+  private mutating func insertByRank(_ bit: Int, of node: Int) {
+    let rank = inputTables[node].ranks[bit]
     var position = picked.count
     while position > 0, picked[position - 1].rank > rank { position -= 1 }
-    picked.insert((rank, place), at: position)
+    picked.insert((rank, bit), at: position)
   }
 
   /// Returns the local state after a step, and whether the step can be taken immediately. Returns
   /// nil if the step has no effect.
-  mutating func after(
-    _ number: Int, _ here: Here, of member: Int
-  ) -> (next: Here, isRoutine: Bool)? {
-    var rest = here.waiting
-    if all[number].isTaken { posts[member].remove(all[number].place, from: &rest) }
-    var next = Here(
-      local: all[number].move.local,
-      waiting: (rest - changes[all[number].change].stopped) | changes[all[number].change].set)
-    let kind = all[number].move.kind
-    if kind == .crash { next.waiting = rest & posts[member].messages }
-    look(at: next, of: member)
-    let gone = conditions[Int(next.local)].gone
+  mutating func stateAfterStep(
+    _ id: Int, _ state: NodeState, of node: Int
+  ) -> (next: NodeState, isEager: Bool)? {
+    var rest = state.inbox
+    if steps[id].consumesInput { inputTables[node].remove(steps[id].bit, from: &rest) }
+    var next = NodeState(
+      local: steps[id].move.local,
+      inbox: (rest - timerChanges[steps[id].timerChange].cancelled) | timerChanges[steps[id].timerChange].set)
+    let kind = steps[id].move.kind
+    if kind == .crash { next.inbox = rest & inputTables[node].messages }
+    classifyInbox(at: next, of: node)
+    let obsolete = classifications[Int(next.local)].obsolete
     // Discard timers that can no longer fire.
-    next.waiting = next.waiting - (gone - posts[member].messages)
-    if all[number].use == .early, all[number].move.isSilent, next.waiting == rest { return nil }
+    next.inbox = next.inbox - (obsolete - inputTables[node].messages)
+    if steps[id].relevance == .early, steps[id].move.isSilent, next.inbox == rest { return nil }
     // A step that cancels a timer does not commute with the firing of that timer.
-    let isRoutine = all[number].isRoutine && rest.isSubset(of: next.waiting)
-    if isRoutine, traits.isSet, kind == .deliver, !mayCrash(here.local) {
+    let isEager = steps[id].isEager && rest.isSubset(of: next.inbox)
+    if isEager, options.isSetNetwork, kind == .deliver, !mayCrash(state.local) {
       // Only a node that crashes could need this message again.
-      next.waiting = next.waiting - InputSet(all[number].place)
+      next.inbox = next.inbox - InputSet(steps[id].bit)
     }
     // Discard obsolete messages.
-    next.waiting = next.waiting - gone
+    next.inbox = next.inbox - obsolete
     let isIdle =
-      next.local == here.local && next.waiting == here.waiting
-      && all[number].sendings.count == 0 && all[number].move.told == 0
-      && all[number].move.cost.price == 0 && all[number].move.overheard == 0
-    return isIdle ? nil : (next, isRoutine)
+      next.local == state.local && next.inbox == state.inbox
+      && steps[id].sentMessages.count == 0 && steps[id].move.factBatch == 0
+      && steps[id].move.cost.decrement == 0 && steps[id].move.overheard == 0
+    return isIdle ? nil : (next, isEager)
   }
 
   private mutating func mayCrash(_ local: UInt32) -> Bool {
-    if let known = conditions[Int(local)].mayCrash { return known }
-    let mayCrash = steps.mayCrash(local)
-    conditions[Int(local)].mayCrash = mayCrash
+    if let known = classifications[Int(local)].mayCrash { return known }
+    let mayCrash = core.mayCrash(local)
+    classifications[Int(local)].mayCrash = mayCrash
     return mayCrash
   }
 }

@@ -8,53 +8,53 @@ import ModelChecking
 /// obsolete, deliverable and commuting inputs. Only one worker may use this type.
 struct CondensedSteps: Sendable {
   /// A node's state, with its inbox as a bit set.
-  struct Here: Sendable {
+  struct NodeState: Sendable {
     var local: UInt32
-    var waiting = InputSet()
+    var inbox = InputSet()
   }
 
-  let steps: ClusterSteps
-  let members: Int
-  let traits: CondensedTraits
+  let core: SpecialisedCore
+  let nodeCount: Int
+  let options: CondensedOptions
 
-  var posts: [Post]
-  var conditions: [Condition] = []
-  var matters: [Matter] = []
-  var kinds: [Kind] = []
-  var all: [Step] = []
+  var inputTables: [InputTable]
+  var classifications: [InputClassification] = []
+  var tallies: [VoteTally] = []
+  var voteGroups: [VoteGroup] = []
+  var steps: [Step] = []
   var deliveries: [Delivery] = []
-  var changes: [TimerChange] = []
+  var timerChanges: [TimerChange] = []
   /// Ranges of `steps`, keyed by local state, step category and input.
-  var parts = LookupTable<UInt64, Part>()
+  var stepCache = LookupTable<UInt64, IndexRange>()
   /// A stack of the step IDs that remain to be explored.
   var chosen: [UInt32] = []
   /// The deliverable inputs of the current node, sorted by rank.
-  var picked: [(rank: UInt64, place: Int)] = []
+  var picked: [(rank: UInt64, bit: Int)] = []
 
-  private var sets = [InputSet()]
-  private var setNumbers = LookupTable<InputSet, UInt32>()
-  private var tellings = LookupTable<UInt64, UInt32>()
+  private var inboxes = [InputSet()]
+  private var inboxIDs = LookupTable<InputSet, UInt32>()
+  private var monitorCache = LookupTable<UInt64, UInt32>()
 
   /// The successor state under construction.
-  private var draft: [Here]
+  private var draft: [NodeState]
   private(set) var budgets: UInt32 = 0
-  private var facts: UInt32 = 0
+  private var monitorState: UInt32 = 0
   /// A bit set of the nodes whose state or inbox has changed.
-  private var news: UInt64 = 0
+  private var changedNodes: UInt64 = 0
   private var row: [UInt32]
   /// The IDs of the node's steps that make up the current transition.
   private var trail: [UInt32] = []
   /// The index of the successor whose moves are recorded for a trace; -1 during the search.
-  private var wanted = -1
-  private var told = 0
-  private var isNoted = false
-  private var noted: [(Move, place: Int)] = []
+  private var tracedOrdinal = -1
+  private var emittedCount = 0
+  private var isTracing = false
+  private var tracedMoves: [(Move, nodeIndex: Int)] = []
 
-  init(_ steps: ClusterSteps, members: Int, _ traits: CondensedTraits) {
-    (self.steps, self.members, self.traits) = (steps, members, traits)
-    posts = Array(repeating: Post(), count: members)
-    draft = Array(repeating: Here(local: 0), count: members)
-    row = Array(repeating: 0, count: 2 * members + 2)
+  init(_ steps: SpecialisedCore, nodeCount: Int, _ traits: CondensedOptions) {
+    (self.core, self.nodeCount, self.options) = (steps, nodeCount, traits)
+    inputTables = Array(repeating: InputTable(), count: nodeCount)
+    draft = Array(repeating: NodeState(local: 0), count: nodeCount)
+    row = Array(repeating: 0, count: 2 * nodeCount + 2)
   }
 
   /// A row holds a state ID per node, the budgets, the monitor state ID, and an inbox ID per node.
@@ -63,37 +63,37 @@ struct CondensedSteps: Sendable {
   // MARK: States
 
   /// Converts a state of the unreduced system to the condensed layout.
-  mutating func row(of whole: [UInt32]) -> [UInt32] {
-    var row = Array(whole.prefix(members + 2))
-    for member in 0..<members {
-      let (local, inputs) = steps.parts(whole[member])
-      row[member] = local
+  mutating func condensedRow(of whole: [UInt32]) -> [UInt32] {
+    var row = Array(whole.prefix(nodeCount + 2))
+    for node in 0..<nodeCount {
+      let (local, inputs) = core.splitInbox(whole[node])
+      row[node] = local
       var waiting = InputSet()
-      for input in inputs { posts[member].insert(place(of: input, for: member), into: &waiting) }
-      row.append(number(of: waiting))
+      for input in inputs { inputTables[node].insert(inputIndex(of: input, for: node), into: &waiting) }
+      row.append(intern(waiting))
     }
     return row
   }
 
-  private mutating func number(of set: InputSet) -> UInt32 {
+  private mutating func intern(_ set: InputSet) -> UInt32 {
     if set.isEmpty { return 0 }
-    if let known = setNumbers[set] { return known }
-    let number = UInt32(sets.count)
-    sets.append(set)
-    setNumbers.insert(set, number)
-    return number
+    if let known = inboxIDs[set] { return known }
+    let id = UInt32(inboxes.count)
+    inboxes.append(set)
+    inboxIDs.insert(set, id)
+    return id
   }
 
-  private func here(_ member: Int, in row: Span<UInt32>) -> Here {
-    Here(local: row[member], waiting: sets[Int(row[members + 2 + member])])
+  private func nodeState(_ node: Int, in row: Span<UInt32>) -> NodeState {
+    NodeState(local: row[node], inbox: inboxes[Int(row[nodeCount + 2 + node])])
   }
 
   /// Returns each node's state ID and the input IDs in its inbox.
-  func parts(of row: Span<UInt32>) -> [(local: UInt32, waiting: [UInt32])] {
-    (0..<members).map { member in
-      var (here, inputs) = (here(member, in: row), [UInt32]())
-      while let place = here.waiting.popFirst() { inputs.append(posts[member].inputs[place]) }
-      return (here.local, inputs)
+  func splitInboxes(of row: Span<UInt32>) -> [(local: UInt32, inputs: [UInt32])] {
+    (0..<nodeCount).map { node in
+      var (state, inputs) = (nodeState(node, in: row), [UInt32]())
+      while let bit = state.inbox.popFirst() { inputs.append(inputTables[node].inputs[bit]) }
+      return (state.local, inputs)
     }
   }
 
@@ -101,42 +101,42 @@ struct CondensedSteps: Sendable {
 
   /// Emits a state's successors. Reports a failure if a node's `InputTable` has overflowed.
   mutating func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
-    if posts.contains(where: \.isFull) { return buffer.fail() }
-    told = 0
-    for member in 0..<members {
-      follow(here(member, in: row), of: member, counting: nil, row, &buffer)
+    if inputTables.contains(where: \.isFull) { return buffer.fail() }
+    emittedCount = 0
+    for node in 0..<nodeCount {
+      expandNode(nodeState(node, in: row), of: node, counting: nil, row, &buffer)
     }
   }
 
   /// Returns the single moves of a condensed step in order, each with its node's index.
-  mutating func moves(ofStep ordinal: Int, from row: Span<UInt32>) -> [(Move, place: Int)] {
-    (wanted, noted) = (ordinal, [])
-    defer { wanted = -1 }
+  mutating func moves(ofStep ordinal: Int, from row: Span<UInt32>) -> [(Move, nodeIndex: Int)] {
+    (tracedOrdinal, tracedMoves) = (ordinal, [])
+    defer { tracedOrdinal = -1 }
     var buffer = SuccessorBuffer(width: width)
     appendSuccessors(of: row, to: &buffer)
-    return noted
+    return tracedMoves
   }
 
   /// Emits the successors in which one node moves. Recurses until a started quorum is complete.
-  private mutating func follow(
-    _ here: Here, of member: Int, counting matter: UInt64?, _ row: Span<UInt32>,
+  private mutating func expandNode(
+    _ state: NodeState, of node: Int, counting subject: UInt64?, _ row: Span<UInt32>,
     _ buffer: inout SuccessorBuffer
   ) {
     let first = chosen.count
-    choose(from: here, of: member, counting: matter)
+    chooseSteps(from: state, of: node, counting: subject)
     let last = chosen.count
-    for place in first..<last {
-      let number = Int(chosen[place])
-      let mask = all[number].move.cost.mask
-      if mask != 0, row[members] & mask == 0 { continue }
-      guard let (next, _) = after(number, here, of: member) else { continue }
-      trail.append(UInt32(number))
-      if all[number].move.isSilent, case .vote(let matter, _, let missing) = all[number].use,
+    for position in first..<last {
+      let id = Int(chosen[position])
+      let mask = steps[id].move.cost.mask
+      if mask != 0, row[nodeCount] & mask == 0 { continue }
+      guard let (next, _) = stateAfterStep(id, state, of: node) else { continue }
+      trail.append(UInt32(id))
+      if steps[id].move.isSilent, case .vote(let subject, _, let missing) = steps[id].relevance,
         missing > 1
       {
-        follow(next, of: member, counting: matter, row, &buffer)
+        expandNode(next, of: node, counting: subject, row, &buffer)
       } else {
-        tell(number, to: next, of: member, row, &buffer)
+        emitSuccessor(id, to: next, of: node, row, &buffer)
       }
       trail.removeLast()
     }
@@ -144,91 +144,91 @@ struct CondensedSteps: Sendable {
   }
 
   /// Applies a step and all commuting steps that follow it, then emits the resulting state.
-  private mutating func tell(
-    _ number: Int, to next: Here, of member: Int, _ before: Span<UInt32>,
+  private mutating func emitSuccessor(
+    _ id: Int, to next: NodeState, of node: Int, _ before: Span<UInt32>,
     _ buffer: inout SuccessorBuffer
   ) {
-    isNoted = told == wanted
-    for other in 0..<members { draft[other] = here(other, in: before) }
-    if isNoted { for step in trail { note(Int(step), of: member) } }
-    (budgets, facts) = (before[members], before[members + 1])
-    take(number, to: next, of: member)
-    settle()
-    for other in 0..<members {
+    isTracing = emittedCount == tracedOrdinal
+    for other in 0..<nodeCount { draft[other] = nodeState(other, in: before) }
+    if isTracing { for step in trail { traceStep(Int(step), of: node) } }
+    (budgets, monitorState) = (before[nodeCount], before[nodeCount + 1])
+    applyStep(id, to: next, of: node)
+    takeEagerSteps()
+    for other in 0..<nodeCount {
       row[other] = draft[other].local
-      let set = before[members + 2 + other]
-      row[members + 2 + other] =
-        sets[Int(set)] == draft[other].waiting ? set : self.number(of: draft[other].waiting)
+      let set = before[nodeCount + 2 + other]
+      row[nodeCount + 2 + other] =
+        inboxes[Int(set)] == draft[other].inbox ? set : self.intern(draft[other].inbox)
     }
-    (row[members], row[members + 1]) = (budgets, facts)
+    (row[nodeCount], row[nodeCount + 1]) = (budgets, monitorState)
     // Label a quorum that needs a Byzantine vote with that vote, so that fairness cannot force it.
-    let owner = trail.last { all[Int($0)].isUncertain }.map { Int($0) } ?? number
-    buffer.emit(Int(all[owner].move.action), length: trail.count, copying: row.span) { _ in }
-    isNoted = false
-    told += 1
+    let owner = trail.last { steps[Int($0)].needsByzantineMessage }.map { Int($0) } ?? id
+    buffer.emit(Int(steps[owner].move.action), length: trail.count, copying: row.span) { _ in }
+    isTracing = false
+    emittedCount += 1
   }
 
   /// Applies a step to `draft`, and marks the node and its receivers as changed.
-  private mutating func take(_ number: Int, to next: Here, of member: Int) {
-    draft[member] = next
-    news |= 1 << UInt64(member)
-    budgets = (budgets &- all[number].move.cost.price) | all[number].move.overheard
-    if all[number].move.told != 0 { facts = telling(all[number].move.told) }
-    for index in all[number].sendings.range {
-      let (receiver, place) = (deliveries[index].member, deliveries[index].place)
-      if traits.isSet {
-        draft[receiver].waiting = draft[receiver].waiting | InputSet(place)
+  private mutating func applyStep(_ id: Int, to next: NodeState, of node: Int) {
+    draft[node] = next
+    changedNodes |= 1 << UInt64(node)
+    budgets = (budgets &- steps[id].move.cost.decrement) | steps[id].move.overheard
+    if steps[id].move.factBatch != 0 { monitorState = observeFacts(steps[id].move.factBatch) }
+    for index in steps[id].sentMessages.range {
+      let (receiver, bit) = (deliveries[index].node, deliveries[index].bit)
+      if options.isSetNetwork {
+        draft[receiver].inbox = draft[receiver].inbox | InputSet(bit)
       } else {
-        posts[receiver].insert(place, into: &draft[receiver].waiting)
+        inputTables[receiver].insert(bit, into: &draft[receiver].inbox)
       }
-      news |= 1 << UInt64(receiver)
+      changedNodes |= 1 << UInt64(receiver)
     }
   }
 
   /// Discards obsolete inputs and takes commuting steps, until no node has either.
-  private mutating func settle() {
-    while news != 0 {
-      let member = news.trailingZeroBitCount
-      if isCalm(draft[member]) {
-        news &= ~(1 << UInt64(member))
+  private mutating func takeEagerSteps() {
+    while changedNodes != 0 {
+      let node = changedNodes.trailingZeroBitCount
+      if hasNoEagerStep(draft[node]) {
+        changedNodes &= ~(1 << UInt64(node))
         continue
       }
-      look(at: draft[member], of: member)
-      let gone = conditions[Int(draft[member].local)].gone
-      draft[member].waiting = draft[member].waiting - gone
-      if let (number, next) = urgent(from: draft[member], of: member) {
-        if isNoted { note(number, of: member) }
-        take(number, to: next, of: member)
+      classifyInbox(at: draft[node], of: node)
+      let obsolete = classifications[Int(draft[node].local)].obsolete
+      draft[node].inbox = draft[node].inbox - obsolete
+      if let (id, next) = nextEagerStep(from: draft[node], of: node) {
+        if isTracing { traceStep(id, of: node) }
+        applyStep(id, to: next, of: node)
       } else {
-        news &= ~(1 << UInt64(member))
+        changedNodes &= ~(1 << UInt64(node))
       }
     }
   }
 
   /// Records a step for the trace, unless it only discards a message that a `set` network keeps.
-  private mutating func note(_ number: Int, of member: Int) {
-    let (step, move) = (all[number], all[number].move)
+  private mutating func traceStep(_ id: Int, of node: Int) {
+    let (step, move) = (steps[id], steps[id].move)
     let isForgotten =
-      traits.isSet && move.kind == .deliver && move.local == draft[member].local
-      && step.sendings.count == 0 && move.told == 0
-    if !isForgotten { noted.append((move, member)) }
+      options.isSetNetwork && move.kind == .deliver && move.local == draft[node].local
+      && step.sentMessages.count == 0 && move.factBatch == 0
+    if !isForgotten { tracedMoves.append((move, node)) }
   }
 
-  private mutating func telling(_ told: UInt32) -> UInt32 {
-    let key = UInt64(facts) << 32 | UInt64(told)
-    if let known = tellings[key] { return known }
-    let after = steps.telling(told, facts)
-    tellings.insert(key, after)
+  private mutating func observeFacts(_ factBatch: UInt32) -> UInt32 {
+    let key = UInt64(monitorState) << 32 | UInt64(factBatch)
+    if let known = monitorCache[key] { return known }
+    let after = core.observeFacts(factBatch, monitorState)
+    monitorCache.insert(key, after)
     return after
   }
 }
 
 /// The fixed parameters of a condensed search.
-struct CondensedTraits: Sendable {
+struct CondensedOptions: Sendable {
   /// Whether the network is a `set`, which can deliver a message any number of times.
-  let isSet: Bool
+  let isSetNetwork: Bool
   /// Whether an adversary can forge votes.
   let hasAdversary: Bool
   /// Whether messages may be lost.
-  let mayLose: Bool
+  let mayDrop: Bool
 }

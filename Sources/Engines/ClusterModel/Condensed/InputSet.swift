@@ -2,19 +2,19 @@ import Determinism
 
 /// A bit set of indices into a node's `InputTable`.
 struct InputSet: LookupKey {
-  static let room = 512
+  static let capacity = 512
 
-  private var low = FourWords()
-  private var high = FourWords()
+  private var low = BitSet256()
+  private var high = BitSet256()
 
   init() {}
 
   /// Creates a set with one element.
-  init(_ place: Int) {
-    if place < 256 { low = FourWords(place) } else { high = FourWords(place - 256) }
+  init(_ bit: Int) {
+    if bit < 256 { low = BitSet256(bit) } else { high = BitSet256(bit - 256) }
   }
 
-  private init(_ low: FourWords, _ high: FourWords) { (self.low, self.high) = (low, high) }
+  private init(_ low: BitSet256, _ high: BitSet256) { (self.low, self.high) = (low, high) }
 
   static var vacant: Self { Self() }
 
@@ -24,7 +24,7 @@ struct InputSet: LookupKey {
   var isEmpty: Bool { low.isEmpty && high.isEmpty }
   var count: Int { low.count + high.count }
 
-  func contains(_ place: Int) -> Bool { !(self & Self(place)).isEmpty }
+  func contains(_ bit: Int) -> Bool { !(self & Self(bit)).isEmpty }
 
   func isSubset(of other: Self) -> Bool { (self - other).isEmpty }
 
@@ -48,18 +48,18 @@ struct InputSet: LookupKey {
   mutating func popFirst() -> Int? { low.popFirst() ?? high.popFirst().map { 256 + $0 } }
 }
 
-private struct FourWords: Equatable {
+private struct BitSet256: Equatable {
   private var words: (UInt64, UInt64, UInt64, UInt64) = (0, 0, 0, 0)
 
   init() {}
 
-  init(_ place: Int) {
-    let bit: UInt64 = 1 << UInt64(place & 63)
-    switch place >> 6 {
-    case 0: words.0 = bit
-    case 1: words.1 = bit
-    case 2: words.2 = bit
-    default: words.3 = bit
+  init(_ bit: Int) {
+    let mask: UInt64 = 1 << UInt64(bit & 63)
+    switch bit >> 6 {
+    case 0: words.0 = mask
+    case 1: words.1 = mask
+    case 2: words.2 = mask
+    default: words.3 = mask
     }
   }
 

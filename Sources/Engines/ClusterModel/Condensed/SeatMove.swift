@@ -1,40 +1,40 @@
 /// A move from a node snapshot, with its inbox changes listed instead of applied.
-struct SeatMove: Sendable {
+struct SnapshotMove: Sendable {
   /// The move. Its target local state has an empty inbox.
   let move: Move
   /// Whether the search may take the move immediately, provided that it cancels no live timer.
-  let isRoutine: Bool
+  let isEager: Bool
   let edits: [InboxEdit]
-  let sendings: [Sending]
+  let sentMessages: [SentMessage]
   /// The relevance of the delivered message; `.due` for other moves.
-  var use = Use.due
+  var relevance = InputRelevance.due
   /// Whether the message stays in the inbox, because the adversary can resend it.
-  var isKept = false
+  var staysInInbox = false
   /// Whether the move needs a Byzantine message, which fairness does not guarantee.
-  var isUncertain = false
+  var needsByzantineMessage = false
   /// For a forged vote, the number of votes for its subject that the adversary can forge.
-  var voices = 0
+  var forgeableVotes = 0
   /// For a forged vote, the ID that it shares with the sender's conflicting votes.
   var group = 0
 }
 
 /// The relevance of an inbox entry to a node, which decides whether the search delivers it.
-enum Use: Hashable, Sendable {
+enum InputRelevance: Hashable, Sendable {
   /// The input will never have an effect, and can be discarded.
-  case gone
+  case obsolete
   /// The input is not delivered in this state, but stays in the inbox.
-  case none
+  case ignored
   /// The input can be delivered.
   case due
   /// The message is premature, but is delivered because it may set a resend timer.
   case early
   /// A vote, delivered as part of a quorum that needs `missing` more votes, including this vote.
   /// Votes of one kind differ only in their sender.
-  case vote(matter: UInt64, kind: UInt64, missing: Int)
+  case vote(subject: UInt64, kind: UInt64, missing: Int)
 
   /// The subject of a vote; nil for other inputs.
-  var matter: UInt64? {
-    if case .vote(let matter, _, _) = self { matter } else { nil }
+  var subject: UInt64? {
+    if case .vote(let subject, _, _) = self { subject } else { nil }
   }
 }
 
@@ -42,7 +42,7 @@ enum Use: Hashable, Sendable {
 struct InputTraits: Sendable {
   let isMessage: Bool
   /// Whether the message stays in the inbox after delivery, which makes copies redundant.
-  let isKept: Bool
+  let staysInInbox: Bool
   /// A sort key that does not depend on the order of interning.
   let rank: UInt64
 }

@@ -6,28 +6,28 @@ import Machine
 // so a system needs no code to rename nodes.
 extension ClusterCore {
   /// A transition that must commute with every swap of interchangeable nodes.
-  enum Deed {
-    case take(Cause, at: UInt32)
+  enum Transition {
+    case step(Event, at: UInt32)
     case crash(UInt32)
-    case tell(UInt32, to: UInt32)
+    case observe(UInt32, to: UInt32)
 
     var key: Fingerprint128 {
       var writer = CanonicalWriter(capacity: 16)
       switch self {
-      case .take(let cause, let seat):
+      case .step(let event, let snapshot):
         // The receiver cannot distinguish a duplicate from a normal delivery.
-        let kind: ActionNames.Kind = cause.kind == .duplicate ? .deliver : cause.kind
+        let kind: ActionTable.Kind = event.kind == .duplicate ? .deliver : event.kind
         writer.put(UInt8(kind.rawValue))
-        writer.put(cause.store)
-        writer.encode(cause.cost == .restart)
-        writer.put(cause.pending)
-        writer.put(seat)
-      case .crash(let seat):
+        writer.put(event.store)
+        writer.encode(event.cost == .restart)
+        writer.put(event.input)
+        writer.put(snapshot)
+      case .crash(let snapshot):
         writer.put(UInt8.max)
-        writer.put(seat)
-      case .tell(let told, let state):
+        writer.put(snapshot)
+      case .observe(let factBatch, let state):
         writer.put(UInt8.max - 1)
-        writer.put(told)
+        writer.put(factBatch)
         writer.put(state)
       }
       return Fingerprint.hash128(writer.bytes)
@@ -37,152 +37,152 @@ extension ClusterCore {
   /// Repeats a transition under every swap, and records the images of its results or an asymmetry.
   ///
   /// - Precondition: The images of the transition's source state and input are already recorded.
-  func mirror(_ deed: Deed) {
-    if symmetry.exchanges.isEmpty || symmetry.unlike != nil { return }
-    var waiting = [deed]
-    while let deed = waiting.popLast() {
-      if symmetry.done.insert(deed.key, true) != nil { continue }
-      for number in symmetry.exchanges.indices {
-        guard let other = image(of: deed, by: number), agree(deed, other, by: number) else {
-          return refuse(symmetry.exchanges[number])
+  func verifySymmetry(_ transition: Transition) {
+    if symmetry.swaps.isEmpty || symmetry.asymmetry != nil { return }
+    var waiting = [transition]
+    while let transition = waiting.popLast() {
+      if symmetry.verified.insert(transition.key, true) != nil { continue }
+      for swapIndex in symmetry.swaps.indices {
+        guard let other = image(of: transition, by: swapIndex), pairOutcomes(transition, other, by: swapIndex) else {
+          return recordAsymmetry(symmetry.swaps[swapIndex])
         }
         waiting.append(other)
       }
     }
   }
 
-  private func image(of deed: Deed, by number: Int) -> Deed? {
-    let exchange = symmetry.exchanges[number]
-    switch deed {
-    case .take(var cause, let seat):
-      if cause.pending != .max {
-        guard let pending = exchange.inputs[cause.pending] else { return nil }
-        cause = Cause(
-          kind: cause.kind, cost: cause.cost, sender: sender(pending), pending: pending,
-          store: cause.store)
+  private func image(of transition: Transition, by swapIndex: Int) -> Transition? {
+    let swap = symmetry.swaps[swapIndex]
+    switch transition {
+    case .step(var event, let snapshot):
+      if event.input != .max {
+        guard let pending = swap.inputs[event.input] else { return nil }
+        event = Event(
+          kind: event.kind, cost: event.cost, sender: sender(pending), input: pending,
+          store: event.store)
       }
-      return exchange.seats[seat].map { .take(cause, at: $0) }
-    case .crash(let seat): return exchange.seats[seat].map { .crash($0) }
-    case .tell(let told, let state):
-      guard let told = exchange.told[told] else { return nil }
-      return exchange.facts[state].map { .tell(told, to: $0) }
+      return swap.snapshots[snapshot].map { .step(event, at: $0) }
+    case .crash(let snapshot): return swap.snapshots[snapshot].map { .crash($0) }
+    case .observe(let factBatch, let state):
+      guard let factBatch = swap.factBatches[factBatch] else { return nil }
+      return swap.monitorStates[state].map { .observe(factBatch, to: $0) }
     }
   }
 
   /// Pairs the results of a transition and its image. Returns false if they are not symmetric.
-  private func agree(_ deed: Deed, _ image: Deed, by number: Int) -> Bool {
-    switch (deed, image) {
-    case (.take(let cause, let seat), .take(let otherCause, let otherSeat)):
-      let ours = plainResults(of: cause, at: seat)
-      let theirs = plainResults(of: otherCause, at: otherSeat)
+  private func pairOutcomes(_ transition: Transition, _ image: Transition, by swapIndex: Int) -> Bool {
+    switch (transition, image) {
+    case (.step(let event, let snapshot), .step(let otherEvent, let otherSnapshot)):
+      let ours = computeResults(of: event, at: snapshot)
+      let theirs = computeResults(of: otherEvent, at: otherSnapshot)
       return ours.count == theirs.count
         && zip(ours.range, theirs.range).allSatisfy {
-          pair(results[$0], results[$1], by: number)
+          recordImage(results[$0], results[$1], by: swapIndex)
         }
-    case (.crash(let seat), .crash(let other)):
-      return pair(seat: plainCrashed(seat), plainCrashed(other), by: number)
-    case (.tell(let told, let state), .tell(let otherTold, let other)):
-      return pair(
-        facts: facts.tell(told, to: state), facts.tell(otherTold, to: other), by: number)
+    case (.crash(let snapshot), .crash(let other)):
+      return recordImage(snapshot: applyCrash(snapshot), applyCrash(other), by: swapIndex)
+    case (.observe(let factBatch, let state), .observe(let otherBatch, let other)):
+      return recordImage(
+        facts: monitors.observe(factBatch, in: state), monitors.observe(otherBatch, in: other), by: swapIndex)
     default: return false
     }
   }
 
   // MARK: Pairs
 
-  private func pair(_ one: Result, _ other: Result, by number: Int) -> Bool {
-    guard one.overheard == other.overheard, one.edits.count == other.edits.count,
-      one.sendCount == other.sendCount, (one.told == 0) == (other.told == 0)
+  private func recordImage(_ original: StepResult, _ other: StepResult, by swapIndex: Int) -> Bool {
+    guard original.overheard == other.overheard, original.edits.count == other.edits.count,
+      original.sendCount == other.sendCount, (original.factBatch == 0) == (other.factBatch == 0)
     else { return false }
-    let edits = zip(one.edits, other.edits).allSatisfy { one, other in
-      switch (one, other) {
-      case (.insert(let one), .insert(let other)), (.remove(let one), .remove(let other)):
-        pair(input: one, other, by: number)
+    let edits = zip(original.edits, other.edits).allSatisfy { original, other in
+      switch (original, other) {
+      case (.insert(let original), .insert(let other)), (.remove(let original), .remove(let other)):
+        recordImage(input: original, other, by: swapIndex)
       default: false
       }
     }
     // Sort by receiver, since the order of sends to different nodes is irrelevant.
-    func sent(_ result: Result, _ place: (Int) -> Int) -> [Sending] {
-      let all = sendings[Int(result.firstSend)..<Int(result.firstSend + result.sendCount)]
-      let placed = all.map { Sending(place: UInt32(place(Int($0.place))), input: $0.input) }
-      return members.indices.flatMap { place in placed.filter { Int($0.place) == place } }
+    func sortedMessages(_ result: StepResult, _ nodeIndex: (Int) -> Int) -> [SentMessage] {
+      let all = sentMessages[Int(result.firstSend)..<Int(result.firstSend + result.sendCount)]
+      let swapped = all.map { SentMessage(receiver: UInt32(nodeIndex(Int($0.receiver))), input: $0.input) }
+      return nodes.indices.flatMap { nodeIndex in swapped.filter { Int($0.receiver) == nodeIndex } }
     }
-    let ours = sent(one, symmetry.exchanges[number].place)
-    let sends = zip(ours, sent(other) { $0 }).allSatisfy { one, other in
-      one.place == other.place && pair(input: one.input, other.input, by: number)
+    let ours = sortedMessages(original, symmetry.swaps[swapIndex].swappedIndex)
+    let sends = zip(ours, sortedMessages(other) { $0 }).allSatisfy { original, other in
+      original.receiver == other.receiver && recordImage(input: original.input, other.input, by: swapIndex)
     }
-    return edits && sends && symmetry.exchanges[number].told.pair(one.told, other.told)
-      && pair(seat: one.seat, other.seat, by: number)
+    return edits && sends && symmetry.swaps[swapIndex].factBatches.pair(original.factBatch, other.factBatch)
+      && recordImage(snapshot: original.snapshot, other.snapshot, by: swapIndex)
   }
 
-  func pair(input: UInt32, _ other: UInt32, by number: Int) -> Bool {
-    let (one, image) = (marks[Int(input)], marks[Int(other)])
-    guard one.isMessage == image.isMessage, one.timer == image.timer,
-      !one.isMessage || symmetry.exchanges[number].place(Int(one.sender)) == Int(image.sender)
+  func recordImage(input: UInt32, _ other: UInt32, by swapIndex: Int) -> Bool {
+    let (original, image) = (inputSummaries[Int(input)], inputSummaries[Int(other)])
+    guard original.isMessage == image.isMessage, original.timerLabel == image.timerLabel,
+      !original.isMessage || symmetry.swaps[swapIndex].swappedIndex(Int(original.sender)) == Int(image.sender)
     else { return false }
-    return symmetry.exchanges[number].inputs.pair(input, other)
+    return symmetry.swaps[swapIndex].inputs.pair(input, other)
   }
 
-  func pair(seat: UInt32, _ other: UInt32, by number: Int) -> Bool {
-    let (one, image) = (seatMarks[Int(seat)], seatMarks[Int(other)])
-    guard symmetry.exchanges[number].place(one.place) == image.place, one.isUp == image.isUp,
-      one.mayCrash == image.mayCrash, one.timers == image.timers, one.heard == image.heard,
-      one.viewsLeft == image.viewsLeft,
-      one.pending.map({ $0 == nil }) == image.pending.map({ $0 == nil }),
-      (requests[one.place] == nil) == (requests[image.place] == nil),
-      seatLetters[Int(seat)] == seatLetters[Int(other)]
+  func recordImage(snapshot: UInt32, _ other: UInt32, by swapIndex: Int) -> Bool {
+    let (original, image) = (snapshotSummaries[Int(snapshot)], snapshotSummaries[Int(other)])
+    guard symmetry.swaps[swapIndex].swappedIndex(original.nodeIndex) == image.nodeIndex, original.isUp == image.isUp,
+      original.mayCrash == image.mayCrash, original.timerBudgets == image.timerBudgets, original.receivedForgeries == image.receivedForgeries,
+      original.viewsLeft == image.viewsLeft,
+      original.pendingWrites.map({ $0 == nil }) == image.pendingWrites.map({ $0 == nil }),
+      (requests[original.nodeIndex] == nil) == (requests[image.nodeIndex] == nil),
+      snapshotLetters[Int(snapshot)] == snapshotLetters[Int(other)]
     else { return false }
-    return symmetry.exchanges[number].seats.pair(seat, other)
+    return symmetry.swaps[swapIndex].snapshots.pair(snapshot, other)
   }
 
-  private func pair(facts one: UInt32, _ other: UInt32, by number: Int) -> Bool {
-    facts.letters[Int(one)] == facts.letters[Int(other)]
-      && symmetry.exchanges[number].facts.pair(one, other)
+  private func recordImage(facts original: UInt32, _ other: UInt32, by swapIndex: Int) -> Bool {
+    monitors.letters[Int(original)] == monitors.letters[Int(other)]
+      && symmetry.swaps[swapIndex].monitorStates.pair(original, other)
   }
 
   /// Records the first images under each swap: unstarted nodes and the adversary's messages.
-  func beginExchanges() {
-    if symmetry.exchanges.isEmpty { return }
-    let numbers = members.indices.map { number(blank: $0) }
-    let blanks = numbers.map { locals[Int($0)].seat }
-    for number in symmetry.exchanges.indices {
+  func recordInitialImages() {
+    if symmetry.swaps.isEmpty { return }
+    let localIDs = nodes.indices.map { internUnstarted(at: $0) }
+    let unstarted = localIDs.map { locals[Int($0)].snapshot }
+    for swapIndex in symmetry.swaps.indices {
       var agrees =
-        symmetry.exchanges[number].told.pair(0, 0) && symmetry.exchanges[number].facts.pair(0, 0)
-      for input in inputs.things.indices {
-        agrees = agrees && pair(input: UInt32(input), UInt32(input), by: number)
+        symmetry.swaps[swapIndex].factBatches.pair(0, 0) && symmetry.swaps[swapIndex].monitorStates.pair(0, 0)
+      for input in inputs.values.indices {
+        agrees = agrees && recordImage(input: UInt32(input), UInt32(input), by: swapIndex)
       }
-      for place in members.indices {
-        let other = symmetry.exchanges[number].place(place)
-        agrees = agrees && pair(seat: blanks[place], blanks[other], by: number)
+      for nodeIndex in nodes.indices {
+        let other = symmetry.swaps[swapIndex].swappedIndex(nodeIndex)
+        agrees = agrees && recordImage(snapshot: unstarted[nodeIndex], unstarted[other], by: swapIndex)
       }
-      if !agrees { return refuse(symmetry.exchanges[number]) }
+      if !agrees { return recordAsymmetry(symmetry.swaps[swapIndex]) }
     }
   }
 
-  private func refuse(_ exchange: Exchange) {
-    symmetry.unlike = (names.members[exchange.one], names.members[exchange.other])
+  private func recordAsymmetry(_ swap: NodeSwap) {
+    symmetry.asymmetry = (actionTable.nodeNames[swap.first], actionTable.nodeNames[swap.second])
   }
 
   // MARK: States
 
   var permutations: Permutations { symmetry.permutations }
 
-  var asymmetry: (String, String)? { locked { symmetry.unlike } }
+  var asymmetry: (String, String)? { withLock { symmetry.asymmetry } }
 
   /// Returns the ID of a local state's image under each permutation.
   func images(of local: UInt32) -> [UInt32] {
-    locked {
+    withLock {
       if let known = symmetry.images[UInt64(local)] { return known }
-      let images = images(of: local) { local, number in
-        let (exchange, known) = (symmetry.exchanges[number], locals[Int(local)])
-        guard let seat = exchange.seats[known.seat] else { return nil }
+      let images = images(of: local) { local, swapIndex in
+        let (swap, known) = (symmetry.swaps[swapIndex], locals[Int(local)])
+        guard let snapshot = swap.snapshots[known.snapshot] else { return nil }
         var waiting: [UInt32] = []
         for input in inbox(known.inbox) {
-          guard let image = exchange.inputs[input] else { return nil }
+          guard let image = swap.inputs[input] else { return nil }
           insert(image, into: &waiting)
         }
-        let place = seatMarks[Int(seat)].place
-        return self.number(seat: seat, inbox: self.number(ofInbox: waiting, at: place))
+        let nodeIndex = snapshotSummaries[Int(snapshot)].nodeIndex
+        return self.internLocal(snapshot: snapshot, inbox: self.internInbox(waiting, at: nodeIndex))
       }
       symmetry.images.insert(UInt64(local), images)
       return images
@@ -190,17 +190,17 @@ extension ClusterCore {
   }
 
   /// Returns the ID of a monitor state's image under each permutation.
-  func images(ofFacts state: UInt32) -> [UInt32] {
-    locked { images(of: state) { symmetry.exchanges[$1].facts[$0] } }
+  func images(ofMonitorState state: UInt32) -> [UInt32] {
+    withLock { images(of: state) { symmetry.swaps[$1].monitorStates[$0] } }
   }
 
   /// - Returns: An empty array if an image is missing because the symmetry check failed.
   private func images(
-    of number: UInt32, by exchange: (UInt32, Int) -> UInt32?
+    of id: UInt32, by swap: (UInt32, Int) -> UInt32?
   ) -> [UInt32] {
-    var images = [number]
+    var images = [id]
     for permutation in symmetry.permutations.all.dropFirst() {
-      guard let image = exchange(images[permutation.before], permutation.exchange) else {
+      guard let image = swap(images[permutation.parent], permutation.swap) else {
         return []
       }
       images.append(image)
@@ -209,10 +209,10 @@ extension ClusterCore {
   }
 
   /// Returns the monitor state after observing a batch of facts.
-  func tell(_ told: UInt32, to state: UInt32) -> UInt32 {
-    locked {
-      mirror(.tell(told, to: state))
-      return facts.tell(told, to: state)
+  func observeFacts(_ factBatch: UInt32, in state: UInt32) -> UInt32 {
+    withLock {
+      verifySymmetry(.observe(factBatch, to: state))
+      return monitors.observe(factBatch, in: state)
     }
   }
 }

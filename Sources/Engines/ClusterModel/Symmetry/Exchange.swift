@@ -5,45 +5,45 @@ struct Involution: Sendable {
   private var images: [UInt32] = []
 
   /// The image of an ID; nil if none is recorded.
-  subscript(number: UInt32) -> UInt32? {
-    let place = Int(number)
-    return place < images.count && images[place] != .max ? images[place] : nil
+  subscript(id: UInt32) -> UInt32? {
+    let index = Int(id)
+    return index < images.count && images[index] != .max ? images[index] : nil
   }
 
   /// The recorded pairs as a flat list, each pair once.
   var pairs: [UInt32] {
-    images.indices.flatMap { number in
-      images[number] != .max && images[number] >= number ? [UInt32(number), images[number]] : []
+    images.indices.flatMap { id in
+      images[id] != .max && images[id] >= id ? [UInt32(id), images[id]] : []
     }
   }
 
   /// Records that two IDs map to each other.
   ///
   /// - Returns: False if that contradicts an earlier pair.
-  mutating func pair(_ one: UInt32, _ other: UInt32) -> Bool {
-    let count = Int(max(one, other)) + 1
+  mutating func pair(_ first: UInt32, _ second: UInt32) -> Bool {
+    let count = Int(max(first, second)) + 1
     if images.count < count { images += repeatElement(.max, count: count - images.count) }
-    if images[Int(one)] == .max, images[Int(other)] == .max {
-      (images[Int(one)], images[Int(other)]) = (other, one)
+    if images[Int(first)] == .max, images[Int(second)] == .max {
+      (images[Int(first)], images[Int(second)]) = (second, first)
     }
-    return images[Int(one)] == other && images[Int(other)] == one
+    return images[Int(first)] == second && images[Int(second)] == first
   }
 }
 
 /// A swap of two interchangeable nodes, and the maps that it induces on interned values.
-struct Exchange: Sendable {
-  let one: Int
-  let other: Int
-  var seats = Involution()
+struct NodeSwap: Sendable {
+  let first: Int
+  let second: Int
+  var snapshots = Involution()
   var inputs = Involution()
-  var told = Involution()
-  var facts = Involution()
+  var factBatches = Involution()
+  var monitorStates = Involution()
 
-  init(_ one: Int, _ other: Int) { (self.one, self.other) = (one, other) }
+  init(_ first: Int, _ second: Int) { (self.first, self.second) = (first, second) }
 
   /// Returns a node's index after the swap.
-  func place(_ place: Int) -> Int {
-    place == one ? other : place == other ? one : place
+  func swappedIndex(_ nodeIndex: Int) -> Int {
+    nodeIndex == first ? second : nodeIndex == second ? first : nodeIndex
   }
 }
 
@@ -51,39 +51,39 @@ struct Exchange: Sendable {
 struct Permutations: Sendable {
   struct Permutation: Sendable {
     /// The new index of each node.
-    var places: [Int]
+    var indices: [Int]
     /// The index of the permutation that gives this permutation when followed by `swap`.
-    var before = 0
-    var exchange = 0
+    var parent = 0
+    var swap = 0
   }
 
-  private(set) var exchanges: [Exchange] = []
+  private(set) var swaps: [NodeSwap] = []
   /// The permutations, starting with the identity. Each comes after its parent.
   private(set) var all: [Permutation]
 
   /// Limits the number of permutations, since each is tried on every state.
-  static let most = 720
+  static let maxCount = 720
 
   /// - Parameters:
   ///   - groups: Sets of interchangeable nodes. A group is split if it has too many permutations.
   ///   - count: The number of nodes.
   init(of groups: [NodeSet], among count: Int) {
-    all = [Permutation(places: Array(0..<count))]
+    all = [Permutation(indices: Array(0..<count))]
     for group in groups {
-      let members = group.map { Int($0.index) }
-      var first = exchanges.count
-      for (member, next) in zip(members, members.dropFirst()) {
+      let nodes = group.map { Int($0.index) }
+      var first = swaps.count
+      for (node, next) in zip(nodes, nodes.dropFirst()) {
         // Growing a group to k nodes multiplies the number of permutations by k.
-        if all.count * (exchanges.count - first + 2) > Self.most {
-          first = exchanges.count
+        if all.count * (swaps.count - first + 2) > Self.maxCount {
+          first = swaps.count
           continue
         }
-        exchanges.append(Exchange(member, next))
+        swaps.append(NodeSwap(node, next))
         for number in all.indices {
           var before = number
-          for exchange in (first..<exchanges.count).reversed() {
-            let places = all[before].places.map(exchanges[exchange].place)
-            all.append(Permutation(places: places, before: before, exchange: exchange))
+          for swap in (first..<swaps.count).reversed() {
+            let indices = all[before].indices.map(swaps[swap].swappedIndex)
+            all.append(Permutation(indices: indices, parent: before, swap: swap))
             before = all.count - 1
           }
         }
@@ -93,17 +93,17 @@ struct Permutations: Sendable {
 }
 
 /// The state of the symmetry check, shared by all workers.
-struct Symmetry: Sendable {
+struct SymmetryTables: Sendable {
   let permutations: Permutations
-  var exchanges: [Exchange]
+  var swaps: [NodeSwap]
   /// The keys of the transitions already checked.
-  var done = LookupTable<Fingerprint128, Bool>()
+  var verified = LookupTable<Fingerprint128, Bool>()
   /// Two nodes that were declared interchangeable but behave differently.
-  var unlike: (String, String)?
+  var asymmetry: (String, String)?
   /// The images of each local state under all permutations.
   var images = LookupTable<UInt64, [UInt32]>()
 
   init(_ permutations: Permutations) {
-    (self.permutations, exchanges) = (permutations, permutations.exchanges)
+    (self.permutations, swaps) = (permutations, permutations.swaps)
   }
 }

@@ -4,9 +4,9 @@ import TemporalLogic
 ///
 /// The cycle is repeated until a state recurs, adding any skipped steps that fairness requires. The
 /// expansion is not trusted: the resulting lasso is checked against the formula again.
-struct CondensedRun<System: TransitionSystem> {
+struct LassoExpander<System: TransitionSystem> {
   /// The fairness conditions at one state, as bit sets.
-  private struct Dues {
+  private struct FairnessMasks {
     /// For each outgoing step, the conditions whose action it takes.
     var steps: [UInt64] = []
     /// The conditions whose action is enabled.
@@ -15,11 +15,11 @@ struct CondensedRun<System: TransitionSystem> {
 
   private var condensed: System
   private var system: System
-  private let told: StatePath
-  private let stem: Int
+  private let reducedPath: StatePath
+  private let stemLength: Int
   private var path: StatePath
   /// One entry per state of `path`, computed on demand.
-  private var dues: [Dues] = []
+  private var fairnessMasks: [FairnessMasks] = []
 
   /// Expands the stem of `walk`, a lasso in the state graph of `condensed`.
   ///
@@ -28,25 +28,25 @@ struct CondensedRun<System: TransitionSystem> {
     _ walk: Walk, of graph: StateGraph, in condensed: System, on system: System
   ) throws(ExplorationError) {
     (self.condensed, self.system) = (condensed, system)
-    let choices = try graph.choices(of: walk)
-    told = try StatePath(replaying: choices.steps, from: choices.start, on: &self.condensed)
-    stem = walk.stem.dropFirst().count { !$0.isStutter }
+    let choices = try graph.successorIndices(of: walk)
+    reducedPath = try StatePath(replaying: choices.steps, from: choices.start, on: &self.condensed)
+    stemLength = walk.stem.dropFirst().count { !$0.isStutter }
     path = try StatePath(replaying: [], from: choices.start, on: &self.system)
-    try path.take(
-      told.steps[..<stem], after: told.initial, in: &self.condensed, on: &self.system)
+    try path.appendExpandedSteps(
+      reducedPath.steps[..<stemLength], after: reducedPath.initial, in: &self.condensed, on: &self.system)
   }
 
   /// Wraps a finite path of the original system, which then stutters in its last state.
   init(_ path: StatePath, on system: System) {
-    (condensed, self.system, told, self.path) = (system, system, path, path)
-    stem = path.steps.count
+    (condensed, self.system, reducedPath, self.path) = (system, system, path, path)
+    stemLength = path.steps.count
   }
 
   /// Returns the lasso in single steps, after checking that it violates the property.
   ///
   /// - Throws: ``ExplorationError/unsound(_:)`` if the expansion is not a fair counterexample.
-  mutating func inSingleSteps(
-    breaking property: TemporalProperty, stuttering: Stuttering
+  mutating func expandCounterexample(
+    to property: TemporalProperty, stuttering: Stuttering
   ) throws(ExplorationError) -> FairRun {
     let first: Int
     do {
@@ -54,7 +54,7 @@ struct CondensedRun<System: TransitionSystem> {
     } catch {
       throw .unsound("a run that goes on for ever stands for several")
     }
-    var (walk, graph) = walk(returningTo: first)
+    var (walk, graph) = makeLasso(returningTo: first)
     if stuttering != .everywhere && walk.cycle.contains(where: \.isStutter) {
       throw .unsound("a run that stays where it is has left something out")
     }
@@ -72,11 +72,11 @@ struct CondensedRun<System: TransitionSystem> {
   ///
   /// - Returns: The number of steps to the first visit of that state.
   private mutating func closeCycle() throws(ExplorationError) -> Int {
-    let corner = stem == 0 ? told.initial : told.steps[stem - 1].row
+    let cycleStart = stemLength == 0 ? reducedPath.initial : reducedPath.steps[stemLength - 1].row
     var ends = [path.steps.count]
     for _ in 0..<Self.maxRounds {
-      try path.take(told.steps[stem...], after: corner, in: &condensed, on: &system)
-      try giveDue(since: ends[ends.count - 1])
+      try path.appendExpandedSteps(reducedPath.steps[stemLength...], after: cycleStart, in: &condensed, on: &system)
+      try takeStarvedActions(since: ends[ends.count - 1])
       let last = path.last
       if let first = ends.first(where: { row($0) == last }) { return first }
       ends.append(path.steps.count)
@@ -92,22 +92,22 @@ struct CondensedRun<System: TransitionSystem> {
   }
 
   /// Takes each fair action that was continuously enabled since `start` but never taken.
-  private mutating func giveDue(since start: Int) throws(ExplorationError) {
-    var owed = UInt64.max
-    for state in start..<path.steps.count { owed &= enabled(in: state) & ~taken(after: state) }
+  private mutating func takeStarvedActions(since start: Int) throws(ExplorationError) {
+    var starved = UInt64.max
+    for state in start..<path.steps.count { starved &= enabled(in: state) & ~taken(after: state) }
     while true {
-      owed &= enabled(in: path.steps.count)
-      let steps = dues[path.steps.count].steps
-      guard let ordinal = steps.firstIndex(where: { $0 & owed != 0 }) else { return }
-      owed &= ~steps[ordinal]
-      try path.take(ordinal, on: &system)
+      starved &= enabled(in: path.steps.count)
+      let steps = fairnessMasks[path.steps.count].steps
+      guard let ordinal = steps.firstIndex(where: { $0 & starved != 0 }) else { return }
+      starved &= ~steps[ordinal]
+      try path.appendStep(ordinal, on: &system)
     }
   }
 
   private mutating func enabled(in state: Int) -> UInt64 {
     var buffer = SuccessorBuffer(width: system.width)
-    while dues.count <= state {
-      let row = row(dues.count)
+    while fairnessMasks.count <= state {
+      let row = row(fairnessMasks.count)
       buffer.clear()
       system.appendSuccessors(of: row.span, to: &buffer)
       let steps = (0..<buffer.count).map { index in
@@ -116,18 +116,18 @@ struct CondensedRun<System: TransitionSystem> {
         }
       }
       let taken = steps.reduce(0, |)
-      dues.append(
-        Dues(steps: steps, enabled: taken | system.demands(enabledIn: row.span, taken: taken)))
+      fairnessMasks.append(
+        FairnessMasks(steps: steps, enabled: taken | system.demands(enabledIn: row.span, taken: taken)))
     }
-    return dues[state].enabled
+    return fairnessMasks[state].enabled
   }
 
   /// Returns the fairness conditions whose action the path takes from a state. Call `enabled(in:)`
   /// first.
-  private func taken(after state: Int) -> UInt64 { dues[state].steps[path.steps[state].ordinal] }
+  private func taken(after state: Int) -> UInt64 { fairnessMasks[state].steps[path.steps[state].ordinal] }
 
   /// Closes the path into a lasso, and builds a graph of only its states.
-  private mutating func walk(returningTo first: Int) -> (Walk, StateGraph) {
+  private mutating func makeLasso(returningTo first: Int) -> (Walk, StateGraph) {
     var graph = StateGraph(of: system, isReduced: true)
     let end = path.steps.count
     graph.addStep(to: 1, pulses: 0, taken: 0, ordinal: path.start)

@@ -49,7 +49,7 @@ extension FairRun {
     replaying walk: Walk, of graph: StateGraph, on system: System
   ) throws(ExplorationError) {
     var (system, graph) = (system, graph)
-    let choices = try graph.choices(of: walk)
+    let choices = try graph.successorIndices(of: walk)
     let path = try StatePath(replaying: choices.steps, from: choices.start, on: &system)
     var steps: [Step] = []
     var (row, next) = (path.initial, 0)
@@ -68,7 +68,7 @@ extension FairRun {
       }
       steps.append(Step(action: action, letter: letter, row: row))
     }
-    fairness = graph.fairness.indices.map { Self.reason($0, walk.cycle, &graph) }
+    fairness = graph.fairness.indices.map { Self.explainFairness($0, walk.cycle, &graph) }
     initial = path.initial
     stem = Array(steps.prefix(walk.stem.count - 1))
     cycle = Array(steps.dropFirst(walk.stem.count - 1))
@@ -76,7 +76,7 @@ extension FairRun {
     if cycle.last?.row != stem.last?.row ?? initial { throw .notRepeatable }
   }
 
-  private static func reason(
+  private static func explainFairness(
     _ number: Int, _ cycle: [Walk.Step], _ graph: inout StateGraph
   ) -> Reason {
     let bit: UInt64 = 1 << UInt64(number)

@@ -5,7 +5,7 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
   private var system: System
   private let limits: SearchLimits
   private var graph: StateGraph
-  private var numbers = LookupTable<Fingerprint128, UInt32>()
+  private var ids = LookupTable<Fingerprint128, UInt32>()
   private var rows: RowBlocks
   private var buffer: SuccessorBuffer
   private(set) var counts: ExplorationCounts
@@ -28,7 +28,7 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
     if buffer.hasFailed { throw .failed }
     counts.generated = buffer.count
     for index in 0..<buffer.count {
-      let target = number(of: index)
+      let target = internSuccessor(at: index)
       graph.addStep(to: target, pulses: 0, taken: 0, ordinal: index)
     }
     graph.endSteps(of: 0, enabled: 0)
@@ -51,7 +51,7 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
       if isDue, isBeyondLimits { break }
     }
     counts.distinct = graph.count
-    counts.tableBytes = numbers.bytes
+    counts.tableBytes = ids.bytes
     counts.linkBytes = graph.bytes
     return graph
   }
@@ -65,7 +65,7 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
     if buffer.hasFailed { throw .failed }
     counts.generated += buffer.count
     if buffer.count == 0 { counts.deadlocks += 1 }
-    let kept = keptSteps(newFrom)
+    let kept = reducedActions(newFrom)
     var enabled: UInt64 = 0
     for index in 0..<buffer.count {
       counts.actions[buffer.action(index)].taken += 1
@@ -79,15 +79,15 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
         enabled |= taken
       }
       if let kept, !kept.contains(buffer.action(index)) { continue }
-      let target = number(of: index)
+      let target = internSuccessor(at: index)
       graph.addStep(
         to: target, pulses: buffer.pulses(index) & system.pulses, taken: taken, ordinal: index)
     }
     if !graph.fairness.isEmpty {
       enabled |= rows.withRow(state - 1) { system.demands(enabledIn: $0, taken: enabled) }
       if enabled == 0 {
-        graph.change(
-          letterOf: state, to: rows.withRow(state - 1) { system.letter(atRest: $0) })
+        graph.setLetter(
+          of: state, to: rows.withRow(state - 1) { system.letter(atRest: $0) })
       }
     }
     graph.endSteps(of: state, enabled: enabled)
@@ -95,27 +95,27 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
   }
 
   /// Returns the actions that partial-order reduction keeps; nil to keep all steps in the buffer.
-  private mutating func keptSteps(_ newFrom: Int) -> [Int]? {
+  private mutating func reducedActions(_ newFrom: Int) -> [Int]? {
     guard let reduction, buffer.count > 1 else { return nil }
-    let told = (0..<buffer.count).map { buffer.action($0) }
-    return reduction.choices(among: told).first { actions in
+    let stepActions = (0..<buffer.count).map { buffer.action($0) }
+    return reduction.candidateSets(among: stepActions).first { actions in
       // The cycle condition: a step back to an earlier state could postpone other actions forever.
-      told.indices.allSatisfy { index in
-        if !actions.contains(told[index]) { return true }
+      stepActions.indices.allSatisfy { index in
+        if !actions.contains(stepActions[index]) { return true }
         let key = buffer.withRow(index) { system.fingerprint128(of: $0) }
-        guard let known = numbers[key] else { return true }
+        guard let known = ids[key] else { return true }
         return known >= newFrom
       }
     }
   }
 
   /// Returns the ID of a successor in the buffer, and adds the state to the graph if it is new.
-  private mutating func number(of index: Int) -> Int {
+  private mutating func internSuccessor(at index: Int) -> Int {
     let key = buffer.withRow(index) { system.fingerprint128(of: $0) }
-    if let known = numbers[key] { return Int(known) }
+    if let known = ids[key] { return Int(known) }
     let letter = buffer.withRow(index) { system.letter(of: $0) }
     graph.addState(letter: letter)
-    numbers.insert(key, UInt32(graph.count))
+    ids.insert(key, UInt32(graph.count))
     counts.actions[buffer.action(index)].distinct += 1
     buffer.withRow(index) { rows.append($0) }
     return graph.count
@@ -127,7 +127,7 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
       limits.tell(graph.count)
       if graph.count > limits.states {
         limit = .states
-      } else if graph.bytes + rows.bytes + numbers.bytes + system.memoryBytes > limits.bytes {
+      } else if graph.bytes + rows.bytes + ids.bytes + system.memoryBytes > limits.bytes {
         limit = .memory
       } else if limits.shouldStop() {
         limit = .time

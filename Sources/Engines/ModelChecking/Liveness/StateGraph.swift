@@ -44,7 +44,7 @@ struct StateGraph: FairGraph, Sendable {
     enabled.append(0)
   }
 
-  mutating func change(letterOf state: Int, to letter: UInt64) { letters[state] = letter }
+  mutating func setLetter(of state: Int, to letter: UInt64) { letters[state] = letter }
 
   /// Adds an outgoing step to the state being expanded.
   mutating func addStep(to target: Int, pulses: UInt64, taken: UInt64, ordinal: Int) {
@@ -84,7 +84,7 @@ struct StateGraph: FairGraph, Sendable {
   /// Stuttering steps are skipped.
   ///
   /// - Throws: ``ExplorationError/notRepeatable`` if a step is not in the graph.
-  func choices(of walk: Walk) throws(ExplorationError) -> (start: Int, steps: [Int]) {
+  func successorIndices(of walk: Walk) throws(ExplorationError) -> (start: Int, steps: [Int]) {
     var ordinals: [Int] = []
     for taken in walk.stem + walk.cycle where !taken.isStutter {
       guard let ordinal = ordinal(of: taken.step, from: taken.source) else { throw .notRepeatable }

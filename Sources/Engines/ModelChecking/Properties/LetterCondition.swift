@@ -27,8 +27,8 @@ public struct LetterCondition: Sendable {
     for part in parts {
       var bit: UInt64 = 0
       if let atom = store.atomNumber(part) {
-        guard let place = propositions.firstIndex(of: store.atoms[atom]) else { return nil }
-        bit = 1 << UInt64(place)
+        guard let position = propositions.firstIndex(of: store.atoms[atom]) else { return nil }
+        bit = 1 << UInt64(position)
         reads |= bit
       }
       let operands = store.operands(part).compactMap { parts.firstIndex(of: $0) }
@@ -39,13 +39,13 @@ public struct LetterCondition: Sendable {
       var values: [Bool] = []
       for step in program {
         let operands = step.operands.map { values[$0] }
-        values.append(Self.value(step.form, operands, letter & step.bit != 0))
+        values.append(Self.evaluate(step.form, operands, letter & step.bit != 0))
       }
       return values[values.count - 1]
     }
   }
 
-  private static func value(_ form: Operator, _ operands: [Bool], _ atom: Bool) -> Bool {
+  private static func evaluate(_ form: Operator, _ operands: [Bool], _ atom: Bool) -> Bool {
     switch form {
     case .true: true
     case .false: false

@@ -17,17 +17,17 @@ public struct TemporalProperty: Sendable {
   }
 
   /// Whether the formula has an operator, such as next, that can detect stuttering.
-  var speaksOfSteps: Bool {
+  var usesNext: Bool {
     store.usesNext(formula)
   }
 
   /// Returns the formula's propositions as a bit set, given all names in bit order.
-  func reads(_ propositions: [String]) -> UInt64 {
+  func propositionMask(_ propositions: [String]) -> UInt64 {
     store.parts(of: formula).reduce(0) { bits, part in
       guard let atom = store.atomNumber(part),
-        let place = propositions.firstIndex(of: store.atoms[atom])
+        let position = propositions.firstIndex(of: store.atoms[atom])
       else { return bits }
-      return bits | 1 << UInt64(place)
+      return bits | 1 << UInt64(position)
     }
   }
 }

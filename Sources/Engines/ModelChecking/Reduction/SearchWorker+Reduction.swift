@@ -3,11 +3,11 @@ extension SearchWorker {
   ///
   /// A stubborn set is used only if all its steps lead to the next depth. That test does not depend
   /// on the order of expansion or on the number of workers.
-  func reduce(from first: Int, _ reduction: Reduction<Visited>) {
+  func applyReduction(from first: Int, _ reduction: ReductionContext<Visited>) {
     let actions = (first..<buffer.count).map { buffer.action($0) }
     // `lists` has an extra last entry, which holds the lookups that await reduction.
-    let undecided = unsafe lists[workers]
-    let chosen = reduction.sets.choices(among: actions).first { choice in
+    let undecided = unsafe lists[workerCount]
+    let chosen = reduction.sets.candidateSets(among: actions).first { choice in
       let steps = actions.count { choice.contains($0) }
       // A step without a lookup is a self-loop, so it does not lead deeper.
       return steps == (0..<undecided.count).count { choice.contains(action(undecided[$0].step)) }
@@ -25,10 +25,10 @@ extension SearchWorker {
       let (key, step) = undecided[index]
       if let chosen, !chosen.contains(action(step)) { continue }
       // `lists` has an entry for each worker.
-      unsafe lists[Self.owner(of: key, workers)].append(key, step: step)
+      unsafe lists[Self.owner(of: key, workerCount)].append(key, step: step)
     }
     // `lists` has `workers + 1` entries.
-    unsafe lists[workers].clear()
+    unsafe lists[workerCount].clear()
   }
 
   /// Adds the next depth's states to `fresh` after a checkpoint is restored.
@@ -46,7 +46,7 @@ extension SearchWorker {
   private func action(_ step: Int32) -> Int { buffer.action(Int(step)) }
 
   private func leadsDeeper(
-    _ lookup: (key: Visited.Key, step: Int32), _ reduction: Reduction<Visited>
+    _ lookup: (key: Visited.Key, step: Int32), _ reduction: ReductionContext<Visited>
   ) -> Bool {
     withCanonicalRow(Int(lookup.step)) { row in
       !reduction.visited.contains(lookup.key, row) || reduction.fresh.contains(lookup.key, row)
@@ -55,7 +55,7 @@ extension SearchWorker {
 }
 
 /// The data for partial-order reduction that all workers share.
-struct Reduction<Visited: VisitedStates>: Sendable {
+struct ReductionContext<Visited: VisitedStates>: Sendable {
   let sets: StubbornSets
   let visited: Visited
   /// The visited states that are one step deeper than the frontier.

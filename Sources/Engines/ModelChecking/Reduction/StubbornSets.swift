@@ -23,14 +23,14 @@ struct StubbornSets: Sendable {
 
   /// Returns the sufficient proper subsets of the enabled actions, smallest first.
   ///
-  /// - Parameter told: The action of each outgoing step. Actions may repeat.
-  func choices(among told: [Int]) -> [[Int]] {
-    let enabled = Self.unique(told)
+  /// - Parameter stepActions: The action of each outgoing step. Actions may repeat.
+  func candidateSets(among stepActions: [Int]) -> [[Int]] {
+    let enabled = Self.unique(stepActions)
     if enabled.count < 2 { return [] }
     var choices: [[Int]] = []
     for seed in enabled where isInvisible[seed] {
-      let members = closure(of: seed, enabled: enabled)
-      let chosen = enabled.filter { members[$0] }
+      let isInSet = closure(of: seed, enabled: enabled)
+      let chosen = enabled.filter { isInSet[$0] }
       guard chosen.count < enabled.count, chosen.allSatisfy({ isInvisible[$0] }) else { continue }
       if !choices.contains(chosen) { choices.append(chosen) }
     }
@@ -39,20 +39,20 @@ struct StubbornSets: Sendable {
 
   /// Returns the smallest stubborn set that contains an action.
   private func closure(of seed: Int, enabled: [Int]) -> [Bool] {
-    var members = [Bool](repeating: false, count: isInvisible.count)
-    var isEnabled = members
+    var isInSet = [Bool](repeating: false, count: isInvisible.count)
+    var isEnabled = isInSet
     for action in enabled { isEnabled[action] = true }
-    members[seed] = true
+    isInSet[seed] = true
     var waiting = [seed]
     while let action = waiting.popLast() {
       let needed =
         isEnabled[action] ? independence.dependent[action] : independence.enablers[action]
-      for other in needed where !members[other] {
-        members[other] = true
+      for other in needed where !isInSet[other] {
+        isInSet[other] = true
         waiting.append(other)
       }
     }
-    return members
+    return isInSet
   }
 
   private static func unique(_ actions: [Int]) -> [Int] {

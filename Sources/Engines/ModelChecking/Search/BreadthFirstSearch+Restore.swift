@@ -2,7 +2,7 @@ import Determinism
 
 extension BreadthFirstSearch {
   /// The counts and block list from a checkpoint's `head` block.
-  private struct Head {
+  private struct CheckpointHeader {
     var (frontier, next, links) = (0, 0, 0)
     var number: UInt64 = 0
     var blocks: [BlockList.Block] = []
@@ -13,23 +13,23 @@ extension BreadthFirstSearch {
   /// - Returns: The ID of the next state to expand.
   @_semantics("optimize.sil.specialize.generic.never")
   func restore(from store: any BlockStore) throws(CheckpointError) -> UInt64 {
-    let bytes = try Self.read("head", store)
+    let bytes = try Self.readBlock("head", store)
     let body = Array(bytes.dropLast(8))
-    guard let hash = Self.words(Array(bytes.suffix(8)))?.first, hash == Fingerprint.hash64(body)
+    guard let hash = Self.decodeWords(Array(bytes.suffix(8)))?.first, hash == Fingerprint.hash64(body)
     else { throw .damaged("head") }
     var reader = CanonicalReader(body)
-    let names = Self.sound({ () throws(CanonicalError) in
+    let names = Self.decodeOrNil({ () throws(CanonicalError) in
       (magic: try reader.takeBytes(), subject: try reader.takeBytes())
     })
     guard let names, names.magic == Self.magic else { throw .damaged("head") }
     let subject = String(decoding: names.subject, as: UTF8.self)
     if subject != options.subject { throw .other(subject: subject) }
-    guard let head = Self.sound({ () throws(CanonicalError) in try readHead(&reader) }) else {
+    guard let head = Self.decodeOrNil({ () throws(CanonicalError) in try readHeader(&reader) }) else {
       throw .damaged("head")
     }
     guard let head else { throw .other(subject: subject) }
     var blocks = head.blocks[...]
-    let memory = try Self.read(&blocks, store)
+    let memory = try Self.readBlock(&blocks, store)
     guard workers[0].system.decodeMemory(memory.bytes) else { throw .damaged(memory.name) }
     try restoreVisited(&blocks, store)
     try restoreLinks(head.links, &blocks, store)
@@ -38,42 +38,42 @@ extension BreadthFirstSearch {
     guard blocks.isEmpty, visited.count == links.count,
       head.number + UInt64(head.frontier + head.next) == UInt64(links.count)
     else { throw .damaged("head") }
-    guard repeats(from: Int(head.number)) else { throw .other(subject: subject) }
+    guard canReplayFrontier(from: Int(head.number)) else { throw .other(subject: subject) }
     savedStates = links.count
     counts.distinct = links.count
-    gather()
+    mergeWorkerResults()
     return head.number
   }
 
-  private static func sound<T>(_ body: () throws(CanonicalError) -> T) -> T? {
+  private static func decodeOrNil<T>(_ body: () throws(CanonicalError) -> T) -> T? {
     do throws(CanonicalError) { return try body() } catch { return nil }
   }
 
-  private static func read(
+  private static func readBlock(
     _ name: String, _ store: any BlockStore
   ) throws(CheckpointError) -> [UInt8] {
     do throws(BlockStoreError) { return try store.read(name) } catch { throw .store(error) }
   }
 
-  private static func read(
+  private static func readBlock(
     _ blocks: inout ArraySlice<BlockList.Block>, _ store: any BlockStore
   ) throws(CheckpointError) -> (name: String, bytes: [UInt8]) {
     guard let block = blocks.popFirst() else { throw .damaged("head") }
-    let bytes = try read(block.name, store)
+    let bytes = try readBlock(block.name, store)
     if Fingerprint.hash64(bytes) != block.fingerprint { throw .damaged(block.name) }
     return (block.name, bytes)
   }
 
   /// - Returns: Nil if the checkpoint belongs to another search.
-  private func readHead(_ reader: inout CanonicalReader) throws(CanonicalError) -> Head? {
+  private func readHeader(_ reader: inout CanonicalReader) throws(CanonicalError) -> CheckpointHeader? {
     if try reader.take(UInt64.self) != signature { return nil }
-    var head = Head()
+    var head = CheckpointHeader()
     func number() throws(CanonicalError) -> Int {
       let word = try reader.take(UInt64.self)
       guard word < 1 << 48 else { throw .truncated(at: reader.offset) }
       return Int(word)
     }
-    saves = try number()
+    checkpointCount = try number()
     (head.frontier, head.next, head.links) = (try number(), try number(), try number())
     (counts.generated, counts.depth) = (try number(), try number())
     (counts.initial, counts.deadlocks) = (try number(), try number())
@@ -98,17 +98,17 @@ extension BreadthFirstSearch {
       head.blocks.append(
         BlockList.Block(name: name, fingerprint: try reader.take(UInt64.self)))
     }
-    guard reader.remaining == 0, isPlausible(head) else { throw .truncated(at: reader.offset) }
+    guard reader.remaining == 0, hasValidStateIDs(head) else { throw .truncated(at: reader.offset) }
     return head
   }
 
   /// Whether every state ID in the checkpoint's head is in range.
-  private func isPlausible(_ head: Head) -> Bool {
+  private func hasValidStateIDs(_ head: CheckpointHeader) -> Bool {
     func isState(_ number: UInt64?) -> Bool { number.map { $0 < UInt64(head.links) } ?? true }
     func isKnown(_ link: UInt64) -> Bool {
-      Link.parent(link) == Link.root || isState(Link.parent(link))
+      ParentLink.parent(link) == ParentLink.root || isState(ParentLink.parent(link))
     }
-    return isState(deadlock) && (failure == Link.root || isState(failure))
+    return isState(deadlock) && (failure == ParentLink.root || isState(failure))
       && found.allSatisfy { $0.map { isKnown($0.link) } ?? true }
   }
 
@@ -116,32 +116,32 @@ extension BreadthFirstSearch {
     _ blocks: inout ArraySlice<BlockList.Block>, _ store: any BlockStore
   ) throws(CheckpointError) {
     for segment in 0..<Segments.count {
-      let (name, bytes) = try Self.read(&blocks, store)
-      let isSound =
+      let (name, bytes) = try Self.readBlock(&blocks, store)
+      let isValid =
         Visited.keyWords > 0
-        ? Self.words(bytes).map { visited.insert(words: $0, into: segment) } ?? false
+        ? Self.decodeWords(bytes).map { visited.insert(words: $0, into: segment) } ?? false
         : insert(bytes, into: segment)
-      if !isSound { throw .damaged(name) }
+      if !isValid { throw .damaged(name) }
     }
   }
 
   /// Inserts states that were saved in full. Returns false if the data is invalid.
   private func insert(_ bytes: [UInt8], into segment: Int) -> Bool {
-    Self.rows(bytes, width: system.width)?.allSatisfy { row in
+    Self.decodeRows(bytes, width: system.width)?.allSatisfy { row in
       let key = Visited.key(of: row.span, in: &workers[0].system)
       return Segments.index(key.word) == segment && visited.insert(key, row.span)
     } ?? false
   }
 
   /// Replays the paths to a sample of the queued states, to detect that the system has changed.
-  private func repeats(from number: Int) -> Bool {
+  private func canReplayFrontier(from number: Int) -> Bool {
     let count = frontier.count + next.count
-    for place in stride(from: 0, to: count, by: max(1, count / 8)) {
+    for position in stride(from: 0, to: count, by: max(1, count / 8)) {
       let (rows, index) =
-        place < frontier.count ? (frontier, place) : (next, place - frontier.count)
+        position < frontier.count ? (frontier, position) : (next, position - frontier.count)
       let row = rows.withRow(index) { row in row.indices.map { row[$0] } }
       do throws(ExplorationError) {
-        let (start, ordinals) = try choices(to: links[number + place])
+        let (start, ordinals) = try successorIndices(to: links[number + position])
         let path = try StatePath(replaying: ordinals, from: start, on: &workers[0].system)
         if path.last != row { return false }
       } catch {
@@ -156,11 +156,11 @@ extension BreadthFirstSearch {
   ) throws(CheckpointError) {
     while links.count < count {
       let block = blocks.first
-      let (name, bytes) = try Self.read(&blocks, store)
-      guard let words = Self.words(bytes), !words.isEmpty else { throw .damaged(name) }
+      let (name, bytes) = try Self.readBlock(&blocks, store)
+      guard let words = Self.decodeWords(bytes), !words.isEmpty else { throw .damaged(name) }
       for link in words {
         // A parent's ID is always smaller than its child's.
-        guard Link.parent(link) == Link.root || Link.parent(link) < UInt64(links.count) else {
+        guard ParentLink.parent(link) == ParentLink.root || ParentLink.parent(link) < UInt64(links.count) else {
           throw .damaged(name)
         }
         links.append(link)
@@ -175,8 +175,8 @@ extension BreadthFirstSearch {
   ) throws(CheckpointError) -> RowBlocks {
     let rows = RowBlocks(width: system.width)
     while rows.count < count {
-      let (name, bytes) = try Self.read(&blocks, store)
-      guard let more = Self.rows(bytes, width: system.width), !more.isEmpty else {
+      let (name, bytes) = try Self.readBlock(&blocks, store)
+      guard let more = Self.decodeRows(bytes, width: system.width), !more.isEmpty else {
         throw .damaged(name)
       }
       for row in more { rows.append(row.span) }
@@ -185,7 +185,7 @@ extension BreadthFirstSearch {
     return rows
   }
 
-  private static func rows(_ bytes: [UInt8], width: Int) -> [[UInt32]]? {
+  private static func decodeRows(_ bytes: [UInt8], width: Int) -> [[UInt32]]? {
     if bytes.count % (4 * width) != 0 { return nil }
     return stride(from: 0, to: bytes.count, by: 4 * width).map { start in
       (0..<width).map { word in
@@ -194,7 +194,7 @@ extension BreadthFirstSearch {
     }
   }
 
-  private static func words(_ bytes: [UInt8]) -> [UInt64]? {
+  private static func decodeWords(_ bytes: [UInt8]) -> [UInt64]? {
     if bytes.count % 8 != 0 { return nil }
     return stride(from: 0, to: bytes.count, by: 8).map { start in
       bytes[start..<start + 8].reduce(0) { $0 << 8 | UInt64($1) }

@@ -2,14 +2,14 @@ import Determinism
 
 extension BreadthFirstSearch {
   /// Appends a worker's new states to the next frontier.
-  func take(from worker: SearchWorker<System, Visited>) {
-    if let spilled { return take(from: worker, spilled) }
+  func collectNewStates(from worker: SearchWorker<System, Visited>) {
+    if let spilled { return collectNewStates(from: worker, spilled) }
     worker.buffer.withRows { next.append($0) }
     worker.buffer.withLinks { links.append($0) }
   }
 
   /// Merges the workers' counterexamples, witnesses and statistics since the last call.
-  func gather() {
+  func mergeWorkerResults() {
     for worker in workers {
       counts.deadlocks += worker.deadlocks
       worker.deadlocks = 0
@@ -26,7 +26,7 @@ extension BreadthFirstSearch {
       $0 | (found[$1] == nil ? 1 << UInt64($1) : 0)
     }
     for worker in workers {
-      worker.judge.open = open
+      worker.evaluator.undecided = open
       (worker.deadlock, worker.failure) = (nil, nil)
       for property in properties.indices { worker.found[property] = nil }
     }
@@ -55,15 +55,15 @@ extension BreadthFirstSearch {
   }
 
   /// Follows parent links to the root. Returns the initial state's index and each successor index.
-  func choices(
+  func successorIndices(
     to link: UInt64
   ) throws(ExplorationError) -> (start: Int, ordinals: [Int]) {
     var (link, ordinals) = (link, [Int]())
-    while Link.parent(link) != Link.root {
-      ordinals.append(Link.ordinal(link))
-      link = try self.link(of: Link.parent(link))
+    while ParentLink.parent(link) != ParentLink.root {
+      ordinals.append(ParentLink.ordinal(link))
+      link = try self.link(of: ParentLink.parent(link))
     }
-    return (Link.ordinal(link), ordinals.reversed())
+    return (ParentLink.ordinal(link), ordinals.reversed())
   }
 
   private func link(of number: UInt64) throws(ExplorationError) -> UInt64 {
@@ -77,7 +77,7 @@ extension BreadthFirstSearch {
 
   private func path(to link: UInt64) throws(ExplorationError) -> StatePath {
     var replayed = system
-    let (start, ordinals) = try choices(to: link)
+    let (start, ordinals) = try successorIndices(to: link)
     return try StatePath(replaying: ordinals, from: start, on: &replayed)
   }
 
@@ -85,14 +85,14 @@ extension BreadthFirstSearch {
   @_semantics("optimize.sil.specialize.generic.never")
   func result() throws(ExplorationError) -> Exploration {
     counts.distinct = links.count
-    counts.spilledBytes = spilled?.scratch.most ?? 0
+    counts.spilledBytes = spilled?.scratch.peakBytes ?? 0
     for worker in workers {
       for action in counts.actions.indices {
         counts.actions[action].taken += worker.taken[action]
         counts.actions[action].distinct += worker.distinct[action]
       }
     }
-    let coverage: Coverage = limit == nil && waiting == 0 ? .complete : .partial
+    let coverage: Coverage = limit == nil && queuedCount == 0 ? .complete : .partial
     var results: [PropertyResult] = []
     for (number, property) in properties.enumerated() {
       let discovery = found[number]
@@ -112,8 +112,8 @@ extension BreadthFirstSearch {
       failure: try failure.map { number throws(ExplorationError) in
         // A failure while generating initial states has no source state. Use the first initial
         // state.
-        try path(to: number == Link.root ? number << Link.ordinalBits : try link(of: number))
+        try path(to: number == ParentLink.root ? number << ParentLink.ordinalBits : try link(of: number))
       },
-      fingerprintBits: visited.collisionBits)
+      fingerprintBits: visited.fingerprintBits)
   }
 }

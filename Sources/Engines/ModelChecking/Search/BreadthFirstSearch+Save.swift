@@ -42,11 +42,11 @@ extension BreadthFirstSearch {
 
   @_semantics("optimize.sil.specialize.generic.never")
   private func save(from first: Int, to store: any BlockStore) throws(BlockStoreError) {
-    saves += 1
+    checkpointCount += 1
     var head = BlockList()
-    try head.add(workers[0].system.encodeMemory(), named: "memory-\(saves % 2)", store)
+    try head.add(workers[0].system.encodeMemory(), named: "memory-\(checkpointCount % 2)", store)
     for segment in 0..<Segments.count {
-      try head.add(bytes(of: segment), named: "visited-\(saves % 2)-\(segment)", store)
+      try head.add(encode(of: segment), named: "visited-\(checkpointCount % 2)-\(segment)", store)
     }
     for block in 0..<links.blockCount {
       // Full blocks never change, so each is written only once.
@@ -55,13 +55,13 @@ extension BreadthFirstSearch {
         head.add(savedLinks[block])
         continue
       }
-      let name = isFull ? "links-\(block)" : "links-\(saves % 2)-last"
-      try head.add(Self.bytes(links.words(of: block)), named: name, store)
+      let name = isFull ? "links-\(block)" : "links-\(checkpointCount % 2)-last"
+      try head.add(Self.encode(links.words(of: block)), named: name, store)
       if isFull, let last = head.blocks.last { savedLinks.append(last) }
     }
     try saveRows(of: frontier, from: first, "frontier", to: store, &head)
     try saveRows(of: next, from: 0, "next", to: store, &head)
-    try store.write(bytes(of: head, from: first), to: "head")
+    try store.write(encode(of: head, from: first), to: "head")
   }
 
   private func saveRows(
@@ -74,14 +74,14 @@ extension BreadthFirstSearch {
       let end = min(start + rowsPerBlock, rows.count)
       var writer = CanonicalWriter(capacity: 4 * system.width * (end - start))
       for index in start..<end { rows.withRow(index) { Self.put($0, into: &writer) } }
-      try head.add(writer.bytes, named: "\(name)-\(saves % 2)-\(block)", store)
+      try head.add(writer.bytes, named: "\(name)-\(checkpointCount % 2)-\(block)", store)
       (start, block) = (end, block + 1)
     }
   }
 
   /// Encodes a segment of the visited set: fingerprints, or full states in exact mode.
-  private func bytes(of segment: Int) -> [UInt8] {
-    if Visited.keyWords > 0 { return Self.bytes(visited.keys(of: segment).flatMap(\.words)) }
+  private func encode(of segment: Int) -> [UInt8] {
+    if Visited.keyWords > 0 { return Self.encode(visited.keys(of: segment).flatMap(\.words)) }
     var writer = CanonicalWriter(capacity: 1 << 16)
     visited.forEachRow(of: segment) { Self.put($0, into: &writer) }
     return writer.bytes
@@ -91,7 +91,7 @@ extension BreadthFirstSearch {
     for index in row.indices { writer.put(row[index]) }
   }
 
-  private static func bytes(_ words: [UInt64]) -> [UInt8] {
+  private static func encode(_ words: [UInt64]) -> [UInt8] {
     var writer = CanonicalWriter(capacity: 8 * words.count + 16)
     for word in words { writer.put(word) }
     return writer.bytes
@@ -101,13 +101,13 @@ extension BreadthFirstSearch {
   static var magic: [UInt8] { Array("nocturne checkpoint 2\n".utf8) }
 
   /// Encodes the `head` block: the search's identity, counters, results so far and block list.
-  private func bytes(of blocks: BlockList, from first: Int) -> [UInt8] {
+  private func encode(of blocks: BlockList, from first: Int) -> [UInt8] {
     var writer = CanonicalWriter(capacity: 1 << 14)
     writer.put(bytes: Self.magic)
     writer.put(bytes: Array(options.subject.utf8))
     writer.put(signature)
     for number in [
-      saves, frontier.count - first, next.count, links.count, counts.generated, counts.depth,
+      checkpointCount, frontier.count - first, next.count, links.count, counts.generated, counts.depth,
       counts.initial, counts.deadlocks, counts.frontierBytes,
       links.count - next.count - frontier.count + first,
     ] { writer.put(UInt64(number)) }

@@ -11,35 +11,35 @@
 /// - Source: Stern and Dill, *Using magnetic disk instead of main memory in the Murphi verifier*
 ///   (CAV 1998); Korf, *Best-first frontier search with delayed duplicate detection* (AAAI 2004).
 extension BreadthFirstSearch {
-  typealias Spilled = SpilledSearch<Visited.Key>
+  typealias Spilled = SpillStorage<Visited.Key>
 
   /// Explores until the frontier is empty, or a limit or violation ends the search.
-  func goOn(_ spilled: Spilled) throws(SpillError) {
-    while limit == nil, spilled.next.count > 0, descends() {
-      spilled.descend()
-      var number = UInt64(links.count - spilled.frontier.count)
+  func exploreRemainingDepths(_ spilled: Spilled) throws(SpillError) {
+    while limit == nil, spilled.next.count > 0, advanceDepth() {
+      spilled.advanceDepth()
+      var stateID = UInt64(links.count - spilled.frontier.count)
       while limit == nil, spilled.frontier.count > 0 {
         frontier = RowBlocks(width: system.width)
-        try spilled.frontier.take(round(from: number), into: frontier, from: spilled.scratch)
-        expandRound(0..<frontier.count, from: number)
-        number += UInt64(frontier.count)
-        try relieve(spilled)
+        try spilled.frontier.dequeue(roundSize(from: stateID), into: frontier, from: spilled.scratch)
+        expandRound(0..<frontier.count, from: stateID)
+        stateID += UInt64(frontier.count)
+        try spillIfNeeded(spilled)
         // Count exactly near the state limit, to stop in the same round as a search in memory.
         if links.count + spilled.candidates.count > options.limits.states {
-          try settleCandidates(spilled)
+          try resolveCandidates(spilled)
         }
         _ = isBeyondLimits
       }
-      try settleCandidates(spilled)
+      try resolveCandidates(spilled)
     }
     if limit != nil, spilled.next.count > 0 { counts.depth += 1 }
   }
 
   /// Queues the states that a worker did not find in the in-memory table.
-  func take(from worker: SearchWorker<System, Visited>, _ spilled: Spilled) {
+  func collectNewStates(from worker: SearchWorker<System, Visited>, _ spilled: Spilled) {
     for step in 0..<worker.buffer.count {
       let link = worker.buffer.withLinks { $0[step] }
-      if spilled.hasRuns {
+      if spilled.hasKeysOnDisk {
         let key = worker.key(step)
         let action = UInt32(worker.buffer.action(step))
         worker.buffer.withRow(step) {
@@ -53,8 +53,8 @@ extension BreadthFirstSearch {
   }
 
   /// Assigns IDs to the candidates that are new, and discards those already on disk.
-  private func settleCandidates(_ spilled: Spilled) throws(SpillError) {
-    try spilled.settle { candidate, isNew in
+  private func resolveCandidates(_ spilled: Spilled) throws(SpillError) {
+    try spilled.resolveCandidates { candidate, isNew in
       if isNew {
         links.append(candidate.link)
       } else {
@@ -66,20 +66,20 @@ extension BreadthFirstSearch {
   }
 
   /// Writes data to disk if the search exceeds the memory limit.
-  private func relieve(_ spilled: Spilled) throws(SpillError) {
-    defer { spilled.tell() }
-    if !isTooMuch(spilled) { return }
+  private func spillIfNeeded(_ spilled: Spilled) throws(SpillError) {
+    defer { spilled.reportDiskUse() }
+    if !exceedsMemoryLimit(spilled) { return }
     try links.writeOut(to: spilled.scratch)
     try spilled.writeOutRows()
-    if !isTooMuch(spilled) { return }
-    try settleCandidates(spilled)
+    if !exceedsMemoryLimit(spilled) { return }
+    try resolveCandidates(spilled)
     for segment in 0..<Segments.count {
       try spilled.store(visited.keys(of: segment), of: segment)
     }
     visited = Visited(width: system.width)
   }
 
-  private func isTooMuch(_ spilled: Spilled) -> Bool {
+  private func exceedsMemoryLimit(_ spilled: Spilled) -> Bool {
     let table = visited.bytes + spilled.tableBytes
     return table + links.bytes + frontier.bytes + spilled.rowBytes > options.limits.bytes
       // Candidate indices must fit in 32 bits.

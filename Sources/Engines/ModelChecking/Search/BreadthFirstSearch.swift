@@ -18,7 +18,7 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
   var visited: Visited
   let workers: [SearchWorker<System, Visited>]
   /// Nil without partial-order reduction.
-  private let sets: StubbornSets?
+  private let stubbornSets: StubbornSets?
   var frontier: RowBlocks
   var next: RowBlocks
   /// The parent link of each state, by state ID.
@@ -29,17 +29,17 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
   var failure: UInt64?
   var limit: SearchLimits.Reason?
   /// The number of checkpoints written, and the number of states in the latest checkpoint.
-  var (saves, savedStates) = (0, 0)
+  var (checkpointCount, savedStates) = (0, 0)
   var savedLinks: [BlockList.Block] = []
   /// The data on disk; nil if spilling is off.
-  let spilled: SpilledSearch<Visited.Key>?
+  let spilled: SpillStorage<Visited.Key>?
 
   init(_ system: System, _ properties: [LetterProperty], _ options: SearchOptions) {
     (self.system, self.properties, self.options) = (system, properties, options)
     let width = system.width
     visited = Visited(width: width)
     spilled = options.spill.map {
-      SpilledSearch($0, width: width, limit: options.limits.bytes)
+      SpillStorage($0, width: width, limit: options.limits.bytes)
     }
     links = spilled?.links ?? WordLog()
     (frontier, next) = (RowBlocks(width: width), RowBlocks(width: width))
@@ -47,11 +47,11 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
     found = Array(repeating: nil, count: properties.count)
     let reads = properties.reduce(0 as UInt64) { $0 | $1.condition.reads }
     let independence = options.usesPartialOrderReduction ? system.independence : nil
-    sets = independence.map { StubbornSets($0, reads: reads) }
-    let judge = LetterJudge(properties, pulses: system.pulses)
+    stubbornSets = independence.map { StubbornSets($0, reads: reads) }
+    let evaluator = PropertyEvaluator(properties, pulses: system.pulses)
     let count = max(1, min(options.workers.count, Segments.count))
     workers = (0..<count).map {
-      SearchWorker(system, judge, properties: properties.count, number: $0, of: count)
+      SearchWorker(system, evaluator, properties: properties.count, workerIndex: $0, of: count)
     }
     for worker in workers { worker.isSymmetric = worker.isSymmetric && options.usesSymmetry }
   }
@@ -63,38 +63,38 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
   /// - Parameter saved: The checkpoint to resume from; nil to start a new search.
   func run(from saved: (any BlockStore)? = nil) throws(ExplorationError) -> Exploration {
     if let spilled {
-      begin()
-      do throws(SpillError) { try goOn(spilled) } catch { throw .spill(error) }
+      addInitialStates()
+      do throws(SpillError) { try exploreRemainingDepths(spilled) } catch { throw .spill(error) }
       return try result()
     }
     do throws(CheckpointError) {
       if let saved {
-        let number = try restore(from: saved)
+        let stateID = try restore(from: saved)
         // The restored search may already exceed the new limits.
-        if !isBeyondLimits { try expandFrontier(from: number) }
+        if !isBeyondLimits { try expandFrontier(from: stateID) }
       } else {
-        begin()
+        addInitialStates()
       }
-      try goOn()
+      try exploreRemainingDepths()
     } catch {
       throw .checkpoint(error)
     }
     return try result()
   }
 
-  private func begin() {
-    workers[0].begin()
+  private func addInitialStates() {
+    workers[0].generateInitialStates()
     counts.generated = workers[0].generated
-    settleAlone()
-    counts.initial = waiting
+    deduplicateSequentially()
+    counts.initial = queuedCount
     // Initial states do not count towards any action.
-    workers[0].forgetActions()
-    gather()
+    workers[0].resetActionCounts()
+    mergeWorkerResults()
   }
 
-  private func goOn() throws(CheckpointError) {
+  private func exploreRemainingDepths() throws(CheckpointError) {
     while limit == nil, next.count > 0 {
-      guard descends() else {
+      guard advanceDepth() else {
         if limit == nil { return }
         try saveIfDue(from: frontier.count, isLast: true)
         break
@@ -108,20 +108,20 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
   }
 
   /// Advances to the next depth. Returns false if the depth limit or a violation ends the search.
-  func descends() -> Bool {
-    if !isOver && counts.depth + 1 >= options.limits.depth {
+  func advanceDepth() -> Bool {
+    if !mustStopAtViolation && counts.depth + 1 >= options.limits.depth {
       limit = .depth
       return false
     }
     counts.depth += 1
-    return !isOver
+    return !mustStopAtViolation
   }
 
   /// The number of states queued for the next depth.
-  var waiting: Int { spilled?.next.count ?? next.count }
+  var queuedCount: Int { spilled?.next.count ?? next.count }
 
   /// Whether a violation ends the search before the next depth.
-  private var isOver: Bool {
+  private var mustStopAtViolation: Bool {
     guard options.stopsAtViolation else { return false }
     if failure != nil || options.refusesDeadlock && deadlock != nil { return true }
     return properties.indices.contains {
@@ -129,18 +129,18 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
     }
   }
 
-  /// - Parameter number: The ID of the frontier's first state.
-  private func expandFrontier(from number: UInt64) throws(CheckpointError) {
-    if let sets {
-      let reduction = Reduction(
-        sets: sets, visited: visited, fresh: Visited(width: system.width))
+  /// - Parameter stateID: The ID of the frontier's first state.
+  private func expandFrontier(from stateID: UInt64) throws(CheckpointError) {
+    if let stubbornSets {
+      let reduction = ReductionContext(
+        sets: stubbornSets, visited: visited, fresh: Visited(width: system.width))
       for worker in workers { worker.reduction = reduction }
       workers[0].insert(next, into: reduction.fresh)
     }
     var first = 0
     while first < frontier.count {
-      let end = min(first + round(from: number + UInt64(first)), frontier.count)
-      expandRound(first..<end, from: number)
+      let end = min(first + roundSize(from: stateID + UInt64(first)), frontier.count)
+      expandRound(first..<end, from: stateID)
       first = end
       frontier.release(before: first)
       if isBeyondLimits { return try saveIfDue(from: first, isLast: true) }
@@ -150,61 +150,61 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
 
   /// Expands a range of the frontier, and merges the workers' results.
   ///
-  /// - Parameter number: The ID of the frontier's first state.
-  func expandRound(_ range: Range<Int>, from number: UInt64) {
+  /// - Parameter stateID: The ID of the frontier's first state.
+  func expandRound(_ range: Range<Int>, from stateID: UInt64) {
     if workers.count > 1 && range.count >= 4 * options.batch {
-      let share = share * workers.count
+      let share = statesPerWorker * workers.count
       for start in stride(from: range.lowerBound, to: range.upperBound, by: share) {
-        expandTogether(start..<min(start + share, range.upperBound), number)
+        expandInParallel(start..<min(start + share, range.upperBound), stateID)
       }
     } else {
       for start in stride(from: range.lowerBound, to: range.upperBound, by: options.batch) {
         let stop = min(start + options.batch, range.upperBound)
-        workers[0].expand(start..<stop, of: frontier, from: number)
+        workers[0].expand(start..<stop, of: frontier, from: stateID)
         counts.generated += workers[0].generated
-        settleAlone()
+        deduplicateSequentially()
       }
     }
-    gather()
+    mergeWorkerResults()
   }
 
-  private func settleAlone() {
-    for worker in workers { worker.settle(workers[0], visited) }
-    workers[0].keepNew()
-    take(from: workers[0])
+  private func deduplicateSequentially() {
+    for worker in workers { worker.performLookups(workers[0], visited) }
+    workers[0].keepNewStates()
+    collectNewStates(from: workers[0])
   }
 
   /// Returns the number of states to expand between two checks of the limits.
   ///
   /// Rounds grow with the search, to amortise synchronisation. The size depends only on the first
   /// state's ID, so a limit stops the search at the same state with any number of workers.
-  func round(from number: UInt64) -> Int {
-    min(max(options.round, Int(number / 64)), 4 * options.round)
+  func roundSize(from stateID: UInt64) -> Int {
+    min(max(options.round, Int(stateID / 64)), 4 * options.round)
   }
 
   /// The number of states that a worker expands at once, chosen to buffer about 2²⁰ successors.
-  private var share: Int {
+  private var statesPerWorker: Int {
     let steps = counts.generated / max(1, links.count - next.count) + 1
     return max(options.batch, (1 << 20) / steps)
   }
 
-  private func expandTogether(_ range: Range<Int>, _ number: UInt64) {
+  private func expandInParallel(_ range: Range<Int>, _ stateID: UInt64) {
     let (workers, visited, frontier) = (workers, visited, frontier)
     let share = (range.count + workers.count - 1) / workers.count
     options.workers.run { index in
       guard index < workers.count else { return }
       let first = min(range.lowerBound + index * share, range.upperBound)
       let end = min(first + share, range.upperBound)
-      workers[index].expand(first..<end, of: frontier, from: number)
+      workers[index].expand(first..<end, of: frontier, from: stateID)
     }
     options.workers.run { index in
       guard index < workers.count else { return }
-      for other in workers { workers[index].settle(other, visited) }
+      for other in workers { workers[index].performLookups(other, visited) }
     }
     for worker in workers { counts.generated += worker.generated }
     options.workers.run { index in
-      if index < workers.count { workers[index].keepNew() }
+      if index < workers.count { workers[index].keepNewStates() }
     }
-    for worker in workers { take(from: worker) }
+    for worker in workers { collectNewStates(from: worker) }
   }
 }

@@ -10,21 +10,21 @@ import TemporalLogic
 /// - Source: Dial, *Algorithm 360: shortest-path forest with topological ordering* (CACM 12, 1969).
 struct CompoundSearch<System: TransitionSystem>: ~Copyable {
   /// The states queued at one distance. An entry is stale if a shorter path was found later.
-  private struct Waiting {
+  private struct Bucket {
     let rows: RowBlocks
     var links: [UInt64] = []
     var actions: [UInt32] = []
   }
 
   private var system: System
-  private let plain: System
+  private let original: System
   private let properties: [LetterProperty]
   private let options: SearchOptions
-  private var judge: StateJudge<System>
+  private var checker: StateChecker<System>
   /// The shortest known distance to each state.
-  private var lengths = LookupTable<Fingerprint128, UInt32>()
+  private var distances = LookupTable<Fingerprint128, UInt32>()
   /// The queue, indexed by distance; nil for an empty bucket.
-  private var waiting: [Waiting?] = []
+  private var buckets: [Bucket?] = []
   /// The parent link of each dequeued state, by state ID.
   private var links = WordLog<UInt64>()
   private var buffer: SuccessorBuffer
@@ -33,22 +33,22 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
   private var failure: UInt64?
   private var limit: SearchLimits.Reason?
   /// Whether a violation ended the search with states still unexplored.
-  private var isCut = false
+  private var stoppedEarly = false
 
   /// - Parameters:
   ///   - compound: The reduced system, which is searched.
-  ///   - plain: The original system, on which paths are replayed.
+  ///   - original: The original system, on which paths are replayed.
   init(
-    _ compound: System, of plain: System, _ properties: [LetterProperty], _ options: SearchOptions
+    _ compound: System, of original: System, _ properties: [LetterProperty], _ options: SearchOptions
   ) {
     precondition(
-      !(plain.hasSymmetry && options.usesSymmetry) && !plain.hasConstraint && plain.pulses == 0,
+      !(original.hasSymmetry && options.usesSymmetry) && !original.hasConstraint && original.pulses == 0,
       "compound steps of a system that has more than states")
-    (system, self.plain) = (compound, plain)
+    (system, self.original) = (compound, original)
     (self.properties, self.options) = (properties, options)
-    judge = StateJudge(compound, properties)
+    checker = StateChecker(compound, properties)
     buffer = SuccessorBuffer(width: compound.width)
-    counts = ExplorationCounts(actions: plain.actions)
+    counts = ExplorationCounts(actions: original.actions)
     found = properties.map { _ in nil }
   }
 
@@ -56,20 +56,20 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
 
   /// Explores until the queue is empty, or a limit or violation ends the search.
   mutating func run() throws(ExplorationError) -> Exploration {
-    begin()
+    addInitialStates()
     var length = 0
-    while length < waiting.count, limit == nil, !isOver {
-      if let states = waiting[length] {
-        waiting[length] = nil
+    while length < buckets.count, limit == nil, !mustStopAtViolation {
+      if let states = buckets[length] {
+        buckets[length] = nil
         if length + 1 > options.limits.depth {
           limit = .depth
           break
         }
-        let frontier = settle(states, length)
+        let frontier = visitBucket(states, length)
         if frontier.count > 0 { counts.depth = length + 1 }
         if length == 0 { counts.initial = frontier.count }
-        if isOver {
-          isCut = frontier.count > 0
+        if mustStopAtViolation {
+          stoppedEarly = frontier.count > 0
         } else {
           expand(frontier, length)
         }
@@ -79,46 +79,46 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
     return try result()
   }
 
-  private mutating func begin() {
-    buffer.begin(Link.root)
+  private mutating func addInitialStates() {
+    buffer.setParent(ParentLink.root)
     system.appendInitialStates(to: &buffer)
-    if buffer.hasFailed { failure = Link.root << Link.ordinalBits }
+    if buffer.hasFailed { failure = ParentLink.root << ParentLink.ordinalBits }
     counts.generated = buffer.count
-    for index in 0..<buffer.count { find(index, length: 0) }
+    for index in 0..<buffer.count { enqueueSuccessor(index, length: 0) }
   }
 
   /// Queues a successor from the buffer, unless an equally short path to it is known.
-  private mutating func find(_ index: Int, length: Int) {
+  private mutating func enqueueSuccessor(_ index: Int, length: Int) {
     let key = buffer.withRow(index) { system.fingerprint128(of: $0) }
-    if let known = lengths[key], known <= length { return }
-    lengths.insert(key, UInt32(length))
-    while waiting.count <= length { waiting.append(nil) }
-    if waiting[length] == nil {
-      waiting[length] = Waiting(rows: RowBlocks(width: system.width))
+    if let known = distances[key], known <= length { return }
+    distances.insert(key, UInt32(length))
+    while buckets.count <= length { buckets.append(nil) }
+    if buckets[length] == nil {
+      buckets[length] = Bucket(rows: RowBlocks(width: system.width))
     }
     let link = unsafe buffer.links[index]  // The index is below `buffer.count`.
-    buffer.withRow(index) { waiting[length]?.rows.append($0) }
-    waiting[length]?.links.append(link)
-    waiting[length]?.actions.append(UInt32(buffer.action(index)))
+    buffer.withRow(index) { buckets[length]?.rows.append($0) }
+    buckets[length]?.links.append(link)
+    buckets[length]?.actions.append(UInt32(buffer.action(index)))
   }
 
   /// Assigns IDs to a bucket's states and checks their properties. Skips stale entries.
-  private mutating func settle(_ states: Waiting, _ length: Int) -> RowBlocks {
+  private mutating func visitBucket(_ states: Bucket, _ length: Int) -> RowBlocks {
     let frontier = RowBlocks(width: system.width)
     for index in 0..<states.rows.count {
       states.rows.withRow(index) { row in
         let key = system.fingerprint128(of: row)
-        guard lengths[key] == UInt32(length) else { return }
+        guard distances[key] == UInt32(length) else { return }
         frontier.append(row)
         links.append(states.links[index])
         if length > 0 { counts.actions[Int(states.actions[index])].distinct += 1 }
-        note(judge.decided(by: row, pulses: 0, isNew: true, in: &system), states.links[index])
+        recordDecisions(checker.decideProperties(by: row, pulses: 0, isNew: true, in: &system), states.links[index])
       }
     }
     return frontier
   }
 
-  private mutating func note(_ decided: UInt64, _ link: UInt64) {
+  private mutating func recordDecisions(_ decided: UInt64, _ link: UInt64) {
     for property in properties.indices where decided >> UInt64(property) & 1 == 1 {
       found[property] = link
     }
@@ -126,23 +126,23 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
 
   private mutating func expand(_ frontier: RowBlocks, _ length: Int) {
     let first = links.count - frontier.count
-    for place in 0..<frontier.count {
+    for position in 0..<frontier.count {
       buffer.clear()
-      buffer.begin(UInt64(first + place))
-      frontier.withRow(place) { system.appendSuccessors(of: $0, to: &buffer) }
+      buffer.setParent(UInt64(first + position))
+      frontier.withRow(position) { system.appendSuccessors(of: $0, to: &buffer) }
       counts.generated += buffer.count
-      if buffer.hasFailed, failure == nil { failure = links[first + place] }
+      if buffer.hasFailed, failure == nil { failure = links[first + position] }
       if buffer.count == 0 {
         counts.deadlocks += 1
       }
       for index in 0..<buffer.count {
         counts.actions[buffer.action(index)].taken += 1
-        find(index, length: length + Int(buffer.lengths[index]))
+        enqueueSuccessor(index, length: length + Int(buffer.lengths[index]))
       }
       // One state can take milliseconds, so check the clock more often than the other limits.
-      if place & 0xFFF == 0 || place & 0xF == 0 && options.limits.shouldStop() {
+      if position & 0xFFF == 0 || position & 0xF == 0 && options.limits.shouldStop() {
         if isBeyondLimits { return }
-        frontier.release(before: place)
+        frontier.release(before: position)
       }
     }
     _ = isBeyondLimits
@@ -150,7 +150,7 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
 
   // MARK: Termination and results
 
-  private var isOver: Bool {
+  private var mustStopAtViolation: Bool {
     guard options.stopsAtViolation else { return false }
     if failure != nil { return true }
     return properties.indices.contains {
@@ -160,9 +160,9 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
 
   private var isBeyondLimits: Bool {
     mutating get {
-      counts.tableBytes = lengths.bytes
+      counts.tableBytes = distances.bytes
       counts.linkBytes = links.bytes
-      let waiting = waiting.reduce(0) { sum, states in
+      let waiting = buckets.reduce(0) { sum, states in
         sum + (states.map { $0.rows.bytes + 12 * $0.links.count } ?? 0)
       }
       counts.frontierBytes = max(counts.frontierBytes, waiting)
@@ -181,35 +181,35 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
   /// The path to a state in single steps.
   private func path(to link: UInt64) throws(ExplorationError) -> StatePath {
     var (link, ordinals) = (link, [Int]())
-    while Link.parent(link) != Link.root {
-      ordinals.append(Link.ordinal(link))
-      link = links[Int(Link.parent(link))]
+    while ParentLink.parent(link) != ParentLink.root {
+      ordinals.append(ParentLink.ordinal(link))
+      link = links[Int(ParentLink.parent(link))]
     }
-    let start = Link.ordinal(link)
-    var (compound, plain) = (system, plain)
+    let start = ParentLink.ordinal(link)
+    var (compound, original) = (system, original)
     let path = try StatePath(replaying: ordinals.reversed(), from: start, on: &compound)
-    return try StatePath(path, in: &compound, on: &plain)
+    return try StatePath(path, in: &compound, on: &original)
   }
 
-  private func replayed(_ link: UInt64?) throws(ExplorationError) -> StatePath? {
+  private func replayPath(_ link: UInt64?) throws(ExplorationError) -> StatePath? {
     guard let link else { return nil }
     return try path(to: link)
   }
 
   private mutating func result() throws(ExplorationError) -> Exploration {
-    var plain = plain
-    plain.adoptNotes(of: system)
+    var original = original
+    original.adoptNotes(of: system)
     counts.distinct = links.count
-    counts.tableBytes = lengths.bytes
+    counts.tableBytes = distances.bytes
     counts.linkBytes = links.bytes
     let coverage: Coverage =
-      limit != nil || isCut ? .partial : plain.usesHints ? .heuristic : .complete
+      limit != nil || stoppedEarly ? .partial : original.usesHints ? .heuristic : .complete
     var results: [PropertyResult] = []
     for (property, link) in zip(properties, found) {
-      results.append(PropertyResult(property, path: try replayed(link), coverage: coverage))
+      results.append(PropertyResult(property, path: try replayPath(link), coverage: coverage))
     }
     return Exploration(
       counts: counts, limit: limit, coverage: coverage, properties: results,
-      deadlock: nil, failure: try replayed(failure), fingerprintBits: 128)
+      deadlock: nil, failure: try replayPath(failure), fingerprintBits: 128)
   }
 }

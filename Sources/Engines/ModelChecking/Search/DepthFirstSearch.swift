@@ -18,29 +18,29 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
   private var system: System
   private let properties: [LetterProperty]
   private let options: SearchOptions
-  private var judge: StateJudge<System>
+  private var checker: StateChecker<System>
   /// The smallest known depth of each visited state, by fingerprint.
   private var depths = LookupTable<Fingerprint128, Int>()
   /// The deadlocks: states without a next step.
-  private var stuck = LookupTable<Fingerprint128, Bool>()
+  private var deadlocks = LookupTable<Fingerprint128, Bool>()
   private var frames: [Frame] = []
   /// The successors of all states on the current path.
   private var buffer: SuccessorBuffer
   private var counts: ExplorationCounts
-  private var choices: [Choices?]
-  private var deadlock: Choices?
-  private var failure: Choices?
+  private var choices: [PathIndices?]
+  private var deadlock: PathIndices?
+  private var failure: PathIndices?
   private(set) var limit: SearchLimits.Reason?
 
   /// A path, as the index of its initial state and the successor index of each step.
-  private struct Choices {
+  private struct PathIndices {
     var start: Int
     var ordinals: [Int]
   }
 
   init(_ system: System, _ properties: [LetterProperty], _ options: SearchOptions) {
     (self.system, self.properties, self.options) = (system, properties, options)
-    judge = StateJudge(system, properties)
+    checker = StateChecker(system, properties)
     buffer = SuccessorBuffer(width: system.width)
     counts = ExplorationCounts(actions: system.actions)
     choices = properties.map { _ in nil }
@@ -51,17 +51,17 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
   /// Explores until the stack is empty, or a limit or violation ends the search.
   mutating func run() throws(ExplorationError) -> Exploration {
     system.appendInitialStates(to: &buffer)
-    if buffer.hasFailed { failure = Choices(start: 0, ordinals: []) }
+    if buffer.hasFailed { failure = PathIndices(start: 0, ordinals: []) }
     countInitialStates()
     frames.append(Frame(first: 0, next: 0))
-    while let frame = frames.last, !isOver {
+    while let frame = frames.last, !mustStopAtViolation {
       if frame.next == buffer.count {
         buffer.truncate(to: frame.first)
         frames.removeLast()
         continue
       }
       frames[frames.count - 1].next += 1
-      follow(frame.next)
+      visitSuccessor(frame.next)
       if isBeyondLimits { break }
     }
     counts.distinct = depths.count
@@ -73,24 +73,24 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
     var seen = LookupTable<Fingerprint128, Bool>()
     for index in 0..<buffer.count {
       let row = buffer.row(index)
-      if isWithin(row) { seen.insert(key(of: row), true) }
+      if satisfiesConstraint(row) { seen.insert(key(of: row), true) }
     }
     counts.initial = seen.count
   }
 
   /// Checks a successor from the buffer, and expands it if necessary.
-  private mutating func follow(_ index: Int) {
+  private mutating func visitSuccessor(_ index: Int) {
     let depth = frames.count
     counts.generated += 1
     let action = buffer.action(index)
     if depth > 1 { counts.actions[action].taken += 1 }
     let row = buffer.row(index)
-    let isWithin = isWithin(row)
+    let isWithin = satisfiesConstraint(row)
     let key = key(of: row)
     let known = isWithin ? depths[key] : nil
     let isNew = known == nil
-    note(
-      judge.decided(by: row.span, pulses: buffer.pulses(index), isNew: isNew, in: &system), depth)
+    recordDecisions(
+      checker.decideProperties(by: row.span, pulses: buffer.pulses(index), isNew: isNew, in: &system), depth)
     if !isWithin { return }
     if let known, known <= depth || options.limits.depth == .max { return }
     depths.insert(key, depth)
@@ -106,19 +106,19 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
   /// Pushes a state's successors onto the stack, or records a deadlock.
   private mutating func expand(_ row: [UInt32], _ key: Fingerprint128) {
     let first = buffer.count
-    buffer.begin(0)
+    buffer.setParent(0)
     system.appendSuccessors(of: row.span, to: &buffer)
-    if buffer.hasFailed, failure == nil { failure = path() }
+    if buffer.hasFailed, failure == nil { failure = currentPath() }
     if buffer.count == first {
-      if stuck.insert(key, true) == nil { counts.deadlocks += 1 }
-      if deadlock == nil { deadlock = path() }
+      if deadlocks.insert(key, true) == nil { counts.deadlocks += 1 }
+      if deadlock == nil { deadlock = currentPath() }
       return
     }
     frames.append(Frame(first: first, next: first))
     counts.frontierBytes = max(counts.frontierBytes, buffer.count * (buffer.width * 4 + 20))
   }
 
-  private mutating func isWithin(_ row: [UInt32]) -> Bool {
+  private mutating func satisfiesConstraint(_ row: [UInt32]) -> Bool {
     if !system.hasConstraint { return true }
     // The parent is the successor that the previous frame visited last.
     let parent = frames.count < 2 ? [] : buffer.row(frames[frames.count - 2].next - 1)
@@ -135,20 +135,20 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
   }
 
   /// Returns the path to the state visited last.
-  private func path() -> Choices {
-    Choices(
+  private func currentPath() -> PathIndices {
+    PathIndices(
       start: frames[0].next - 1, ordinals: frames.dropFirst().map { $0.next - 1 - $0.first })
   }
 
-  private mutating func note(_ decided: UInt64, _ depth: Int) {
+  private mutating func recordDecisions(_ decided: UInt64, _ depth: Int) {
     for property in properties.indices where decided >> UInt64(property) & 1 == 1 {
-      choices[property] = path()
+      choices[property] = currentPath()
     }
   }
 
   // MARK: Termination and results
 
-  private var isOver: Bool {
+  private var mustStopAtViolation: Bool {
     guard options.stopsAtViolation else { return false }
     if failure != nil || options.refusesDeadlock && deadlock != nil { return true }
     return properties.indices.contains {
@@ -172,7 +172,7 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
     }
   }
 
-  private func replayed(_ choices: Choices?) throws(ExplorationError) -> StatePath? {
+  private func replayPath(_ choices: PathIndices?) throws(ExplorationError) -> StatePath? {
     guard let choices else { return nil }
     var system = system
     return try StatePath(replaying: choices.ordinals, from: choices.start, on: &system)
@@ -183,10 +183,10 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
     var results: [PropertyResult] = []
     for (property, found) in zip(properties, choices) {
       results.append(
-        PropertyResult(property, path: try replayed(found), coverage: coverage))
+        PropertyResult(property, path: try replayPath(found), coverage: coverage))
     }
     return Exploration(
       counts: counts, limit: limit, coverage: coverage, properties: results,
-      deadlock: try replayed(deadlock), failure: try replayed(failure), fingerprintBits: 128)
+      deadlock: try replayPath(deadlock), failure: try replayPath(failure), fingerprintBits: 128)
   }
 }

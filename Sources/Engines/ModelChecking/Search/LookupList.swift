@@ -10,14 +10,14 @@ struct LookupList<Key: BitwiseCopyable> {
   private var keys: UnsafeMutablePointer<Key>
   private var steps: UnsafeMutablePointer<Int32>
   /// One bit per step in the producer's buffer, set if the step reaches a new state.
-  private var news: UnsafeMutablePointer<UInt64>
+  private var newBits: UnsafeMutablePointer<UInt64>
   /// The used and allocated sizes of the bit set, in words.
-  private var (newsWords, newsCapacity) = (0, 0)
+  private var (newBitWords, newBitCapacity) = (0, 0)
 
   init() {
     // Freed in `free` or on growth. The element types are trivial.
     unsafe (keys, steps) = (.allocate(capacity: capacity), .allocate(capacity: capacity))
-    unsafe news = .allocate(capacity: 0)
+    unsafe newBits = .allocate(capacity: 0)
   }
 
   /// Frees the memory. The list must not be used afterwards.
@@ -25,7 +25,7 @@ struct LookupList<Key: BitwiseCopyable> {
     // The list owns these allocations.
     unsafe keys.deallocate()
     unsafe steps.deallocate()
-    unsafe news.deallocate()
+    unsafe newBits.deallocate()
   }
 
   // MARK: Requests
@@ -73,30 +73,30 @@ struct LookupList<Key: BitwiseCopyable> {
   // MARK: Answers
 
   /// Resizes the bit set to `steps` bits, and clears it.
-  mutating func forgetNews(steps: Int) {
-    newsWords = (steps + 63) / 64
-    if newsWords > newsCapacity {
-      newsCapacity = 2 * newsWords
+  mutating func clearNewMarks(steps: Int) {
+    newBitWords = (steps + 63) / 64
+    if newBitWords > newBitCapacity {
+      newBitCapacity = 2 * newBitWords
       // The list owns the old allocation, and replaces the pointer immediately.
-      unsafe news.deallocate()
-      unsafe news = .allocate(capacity: newsCapacity)
+      unsafe newBits.deallocate()
+      unsafe newBits = .allocate(capacity: newBitCapacity)
     }
     // The capacity was ensured above.
-    for word in 0..<newsWords { unsafe news[word] = 0 }
+    for word in 0..<newBitWords { unsafe newBits[word] = 0 }
   }
 
   /// Records that a step reaches a new state.
   @inline(__always)
-  func setNew(_ step: Int) {
-    assert(step < 64 * newsWords)
+  func markNew(_ step: Int) {
+    assert(step < 64 * newBitWords)
     // The bit set was sized for every step in the producer's buffer.
-    unsafe news[step >> 6] |= 1 << UInt64(truncatingIfNeeded: step & 63)
+    unsafe newBits[step >> 6] |= 1 << UInt64(truncatingIfNeeded: step & 63)
   }
 
   /// Returns one word of the bit set of steps that reach new states.
   @inline(__always)
   func newSteps(_ word: Int) -> UInt64 {
     // The index is checked. Words beyond the end count as 0.
-    word < newsWords ? unsafe news[word] : 0
+    word < newBitWords ? unsafe newBits[word] : 0
   }
 }

@@ -10,7 +10,7 @@ public struct RandomWalks: Sendable {
   /// The maximum number of steps in a walk.
   public var steps: Int
   /// The budget of successors generated over all walks. The walk that exceeds it is the last.
-  var looks = Int.max
+  var maxSuccessors = Int.max
 
   public init(seed: Seed, walks: Int, steps: Int) {
     (self.seed, self.walks, self.steps) = (seed, walks, steps)
@@ -24,12 +24,12 @@ public struct RandomWalks: Sendable {
   }
 
   /// Returns the walks that ended in a state without successors.
-  func ends<System: TransitionSystem>(
+  func terminatedWalks<System: TransitionSystem>(
     on system: System, _ options: SearchOptions
   ) throws(ExplorationError) -> [StatePath] {
     var options = options
     (options.refusesDeadlock, options.stopsAtViolation) = (false, false)
-    return try search(system, [], options).allEnds()
+    return try search(system, [], options).terminatedWalks()
   }
 
   private func search<System: TransitionSystem>(
@@ -39,7 +39,7 @@ public struct RandomWalks: Sendable {
     for walk in 0..<walks {
       var random = RandomStream(seed: seed.value, name: "walk", index: UInt64(walk))
       search.walk(steps, &random)
-      if search.isOver || search.looks > looks || search.isBeyondLimits() { break }
+      if search.isFinished || search.successorCount > maxSuccessors || search.isBeyondLimits() { break }
     }
     return search
   }
@@ -50,20 +50,20 @@ private struct WalkSearch<System: TransitionSystem>: ~Copyable {
   private var system: System
   private let properties: [LetterProperty]
   private let options: SearchOptions
-  private var judge: StateJudge<System>
+  private var checker: StateChecker<System>
   private var buffer: SuccessorBuffer
   private var counts: ExplorationCounts
   /// For each decided property, its path: the initial state's index, then successor indices.
   private var found: [[Int]?]
-  private var ends: [[Int]] = []
+  private var terminated: [[Int]] = []
   private var failure: [Int]?
   private var limit: SearchLimits.Reason?
   /// The number of successors generated, whether taken or not.
-  private(set) var looks = 0
+  private(set) var successorCount = 0
 
   init(_ system: System, _ properties: [LetterProperty], _ options: SearchOptions) {
     (self.system, self.properties, self.options) = (system, properties, options)
-    judge = StateJudge(system, properties)
+    checker = StateChecker(system, properties)
     buffer = SuccessorBuffer(width: system.width)
     counts = ExplorationCounts(actions: system.actions)
     found = properties.map { _ in nil }
@@ -82,10 +82,10 @@ private struct WalkSearch<System: TransitionSystem>: ~Copyable {
       if buffer.hasFailed, failure == nil { failure = choices }
       if buffer.count == 0 {
         counts.deadlocks += 1
-        ends.append(choices)
+        terminated.append(choices)
         return
       }
-      looks += buffer.count
+      successorCount += buffer.count
       let choice = Int(random.below(UInt64(buffer.count)))
       let before = row
       choices.append(choice)
@@ -93,13 +93,13 @@ private struct WalkSearch<System: TransitionSystem>: ~Copyable {
       counts.generated += 1
       if choices.count > 1 { counts.actions[buffer.action(choice)].taken += 1 }
       counts.depth = max(counts.depth, choices.count)
-      let decided = judge.decided(
+      let decided = checker.decideProperties(
         by: row.span, pulses: buffer.pulses(choice), isNew: true, in: &system)
       for property in properties.indices where decided >> UInt64(property) & 1 == 1 {
         found[property] = choices
       }
       if system.hasConstraint, !system.isWithin(row.span, from: before.span) { return }
-      if isOver { return }
+      if isFinished { return }
       if choices.count >= options.limits.depth {
         limit = .depth
         return
@@ -122,34 +122,34 @@ private struct WalkSearch<System: TransitionSystem>: ~Copyable {
   }
 
   /// Whether all properties are decided, or a violation ends the search.
-  var isOver: Bool {
-    if judge.open == 0, !properties.isEmpty { return true }
+  var isFinished: Bool {
+    if checker.undecided == 0, !properties.isEmpty { return true }
     guard options.stopsAtViolation else { return false }
-    if failure != nil || options.refusesDeadlock && !ends.isEmpty { return true }
+    if failure != nil || options.refusesDeadlock && !terminated.isEmpty { return true }
     return properties.indices.contains {
       properties[$0].quantity == .always && found[$0] != nil
     }
   }
 
-  private func replayed(_ choices: [Int]?) throws(ExplorationError) -> StatePath? {
+  private func replayPath(_ choices: [Int]?) throws(ExplorationError) -> StatePath? {
     guard let choices, let start = choices.first else { return nil }
     var system = system
     return try StatePath(replaying: Array(choices.dropFirst()), from: start, on: &system)
   }
 
-  func allEnds() throws(ExplorationError) -> [StatePath] {
+  func terminatedWalks() throws(ExplorationError) -> [StatePath] {
     var paths: [StatePath] = []
-    for end in ends { if let path = try replayed(end) { paths.append(path) } }
+    for end in terminated { if let path = try replayPath(end) { paths.append(path) } }
     return paths
   }
 
   func result() throws(ExplorationError) -> Exploration {
     var results: [PropertyResult] = []
     for (property, choices) in zip(properties, found) {
-      results.append(PropertyResult(property, path: try replayed(choices), coverage: .partial))
+      results.append(PropertyResult(property, path: try replayPath(choices), coverage: .partial))
     }
     return Exploration(
       counts: counts, limit: limit, coverage: .partial, properties: results,
-      deadlock: try replayed(ends.first), failure: try replayed(failure), fingerprintBits: nil)
+      deadlock: try replayPath(terminated.first), failure: try replayPath(failure), fingerprintBits: nil)
   }
 }

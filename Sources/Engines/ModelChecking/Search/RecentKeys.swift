@@ -25,7 +25,7 @@ struct RecentKeys<Key: StateKey> {
   ///
   /// - Returns: Whether the key was already cached.
   @inline(__always)
-  func note(_ key: Key) -> Bool {
+  func testAndInsert(_ key: Key) -> Bool {
     // The mask keeps the index below `slots`.
     let slot = unsafe keys + Int(truncatingIfNeeded: key.word) & (Self.slots - 1)
     let isKnown = unsafe slot.pointee == key

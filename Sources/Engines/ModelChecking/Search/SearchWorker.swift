@@ -12,13 +12,13 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   let lists: UnsafeMutablePointer<LookupList<Visited.Key>>
   let recent = RecentKeys<Visited.Key>()
   /// The number of workers, and this worker's index.
-  let (workers, number): (Int, Int)
+  let (workerCount, workerIndex): (Int, Int)
   /// The canonical form of each successor under symmetry reduction. Holds `capacity` rows.
   var canonical: UnsafeMutablePointer<UInt32>
   var capacity = 0
   var isSymmetric: Bool
   let isConstrained: Bool
-  var judge: LetterJudge
+  var evaluator: PropertyEvaluator
   /// The first counterexample or witness found for each property.
   var found: [Discovery?]
   var deadlock: UInt64?
@@ -26,7 +26,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   var deadlocks = 0
   var taken: [Int]
   var distinct: [Int]
-  var reduction: Reduction<Visited>?
+  var reduction: ReductionContext<Visited>?
   /// The number of successors in the latest expansion, after reduction.
   var generated = 0
 
@@ -37,8 +37,8 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
     var row: [UInt32]
   }
 
-  init(_ system: System, _ judge: LetterJudge, properties: Int, number: Int, of workers: Int) {
-    (self.system, self.judge, self.number, self.workers) = (system, judge, number, workers)
+  init(_ system: System, _ evaluator: PropertyEvaluator, properties: Int, workerIndex: Int, of workers: Int) {
+    (self.system, self.evaluator, self.workerIndex, self.workerCount) = (system, evaluator, workerIndex, workers)
     buffer = SuccessorBuffer(width: system.width)
     (isSymmetric, isConstrained) = (system.hasSymmetry, system.hasConstraint)
     found = Array(repeating: nil, count: properties)
@@ -53,13 +53,13 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
 
   deinit {
     // The worker owns these allocations, and `lists` has `workers + 1` entries.
-    for list in 0...workers { unsafe lists[list].free() }
+    for list in 0...workerCount { unsafe lists[list].free() }
     unsafe lists.deallocate()
     recent.free()
     unsafe canonical.deallocate()
   }
 
-  func forgetActions() {
+  func resetActionCounts() {
     for action in taken.indices { (taken[action], distinct[action]) = (0, 0) }
   }
 
@@ -67,68 +67,68 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
 
   /// Generates the successors of a range of the frontier, and queues their lookups.
   ///
-  /// - Parameter number: The ID of the frontier's first state.
-  func expand(_ range: Range<Int>, of frontier: RowBlocks, from number: UInt64) {
+  /// - Parameter stateID: The ID of the frontier's first state.
+  func expand(_ range: Range<Int>, of frontier: RowBlocks, from stateID: UInt64) {
     clear()
-    for place in range {
+    for position in range {
       let before = buffer.count
-      let number = number &+ UInt64(truncatingIfNeeded: place)
-      buffer.begin(number)
-      frontier.withRow(place) { row in
+      let stateID = stateID &+ UInt64(truncatingIfNeeded: position)
+      buffer.setParent(stateID)
+      frontier.withRow(position) { row in
         system.appendSuccessors(of: row, to: &buffer)
-        if buffer.hasFailed { fail(number) }
-        if buffer.count == before { stuck(number) } else { finish(from: before, parent: row) }
+        if buffer.hasFailed { recordFailure(stateID) }
+        if buffer.count == before { recordDeadlock(stateID) } else { queueLookups(from: before, parent: row) }
       }
     }
   }
 
   /// Generates the initial states, and queues their lookups.
-  func begin() {
+  func generateInitialStates() {
     clear()
-    buffer.begin(Link.root)
+    buffer.setParent(ParentLink.root)
     system.appendInitialStates(to: &buffer)
-    if buffer.hasFailed { fail(Link.root) }
+    if buffer.hasFailed { recordFailure(ParentLink.root) }
     let none: [UInt32] = []
-    finish(from: 0, parent: none.span)
+    queueLookups(from: 0, parent: none.span)
   }
 
   private func clear() {
     buffer.clear()
     generated = 0
     // `lists` has `workers + 1` entries.
-    for list in 0...workers { unsafe lists[list].clear() }
+    for list in 0...workerCount { unsafe lists[list].clear() }
   }
 
-  func stuck(_ number: UInt64) {
+  func recordDeadlock(_ stateID: UInt64) {
     deadlocks += 1
-    if deadlock == nil { deadlock = number }
+    if deadlock == nil { deadlock = stateID }
   }
 
-  func fail(_ number: UInt64) {
-    if failure == nil { failure = number }
+  func recordFailure(_ stateID: UInt64) {
+    if failure == nil { failure = stateID }
   }
 
   /// Queues the lookups for one state's successors, and checks the step properties.
   @inline(__always)
-  func finish(from first: Int, parent: Span<UInt32>) {
-    precondition(buffer.count - first < 1 << Link.ordinalBits, "a state has too many steps")
-    Self.count(first..<buffer.count, of: buffer, in: &taken)
-    if isSymmetric && buffer.count > capacity { makeRoom(buffer.count) }
-    if judge.open & judge.ofSteps != 0 { judgeSteps(from: first) }
+  func queueLookups(from first: Int, parent: Span<UInt32>) {
+    precondition(buffer.count - first < 1 << ParentLink.ordinalBits, "a state has too many steps")
+    Self.countActions(first..<buffer.count, of: buffer, in: &taken)
+    if isSymmetric && buffer.count > capacity { growCanonicalRows(buffer.count) }
+    if evaluator.undecided & evaluator.stepProperties != 0 { checkStepProperties(from: first) }
     generated &+= buffer.count - first
     // Partial-order reduction needs every successor, even one seen recently.
     let skipsKnown = Visited.keyWords > 0 && reduction == nil
     for index in first..<buffer.count {
       let key = key(index)
-      let isOutside = isConstrained && !isWithin(index, parent)
-      let isKnown = skipsKnown && !isOutside && recent.note(key)
+      let isOutside = isConstrained && !satisfiesConstraint(index, parent)
+      let isKnown = skipsKnown && !isOutside && recent.testAndInsert(key)
       // Skip self-loops and recent states. Use arithmetic, since a branch would be unpredictable.
-      let times = (buffer.isRow(index, parent) ? 0 : 1) & (isKnown ? 0 : 1)
+      let times = (buffer.rowEquals(index, parent) ? 0 : 1) & (isKnown ? 0 : 1)
       // `lists` has `workers + 1` entries.
-      unsafe lists[isOutside || reduction != nil ? workers : Self.owner(of: key, workers)].append(
+      unsafe lists[isOutside || reduction != nil ? workerCount : Self.owner(of: key, workerCount)].append(
         key, step: Int32(truncatingIfNeeded: index), times: times)
     }
-    if let reduction { reduce(from: first, reduction) }
+    if let reduction { applyReduction(from: first, reduction) }
   }
 
   /// Returns the worker that owns the key's segment of the visited table.
@@ -139,7 +139,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
 
   /// Counts the steps of each action. The span avoids a copy-on-write check per step.
   @inline(__always)
-  private static func count(
+  private static func countActions(
     _ steps: Range<Int>, of buffer: borrowing SuccessorBuffer, in taken: inout [Int]
   ) {
     var taken = taken.mutableSpan
@@ -155,7 +155,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   }
 
   @inline(never)
-  private func makeRoom(_ count: Int) {
+  private func growCanonicalRows(_ count: Int) {
     let larger = max(2 * capacity, count, 256)
     let newRows = UnsafeMutablePointer<UInt32>.allocate(capacity: larger * buffer.width)
     // The old block, which holds `capacity` rows, is moved and freed.
@@ -164,14 +164,14 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
     unsafe (canonical, capacity) = (newRows, larger)
   }
 
-  func isWithin(_ index: Int, _ parent: Span<UInt32>) -> Bool {
+  func satisfiesConstraint(_ index: Int, _ parent: Span<UInt32>) -> Bool {
     buffer.withRow(index) { system.isWithin($0, from: parent) }
   }
 
-  func judgeSteps(from first: Int) {
+  func checkStepProperties(from first: Int) {
     for index in first..<buffer.count {
       let letter = buffer.withRow(index) { system.letter(of: $0) }
-      note(judge.decided(by: letter | buffer.pulses(index)) & judge.ofSteps, index)
+      recordDecisions(evaluator.decidedProperties(by: letter | buffer.pulses(index)) & evaluator.stepProperties, index)
     }
   }
 
@@ -191,10 +191,10 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
 
   /// Inserts the keys that `other` queued for this worker, and marks those that are new. No other
   /// thread may access this worker's segments meanwhile.
-  func settle(_ other: SearchWorker, _ visited: Visited) {
+  func performLookups(_ other: SearchWorker, _ visited: Visited) {
     // `lists` has an entry for each worker. In this phase, only this worker uses its entry.
-    let list = unsafe other.lists + number
-    unsafe list.pointee.forgetNews(steps: other.buffer.count)
+    let list = unsafe other.lists + workerIndex
+    unsafe list.pointee.clearNewMarks(steps: other.buffer.count)
     let lookups = unsafe list.pointee
     var first = 0
     while first < lookups.count {
@@ -202,17 +202,17 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
       // Probing 32 keys together lets their cache misses overlap.
       var unseen: UInt64 = 0
       for index in (first..<end).reversed() {
-        unseen = unseen &<< 1 | (1 ^ visited.glance(lookups.key(index)))
+        unseen = unseen &<< 1 | (1 ^ visited.firstProbe(lookups.key(index)))
       }
       // Probe the next cache line for the keys that were not found.
       var others = unseen
       while others != 0 {
-        let place = UInt64(truncatingIfNeeded: others.trailingZeroBitCount)
+        let position = UInt64(truncatingIfNeeded: others.trailingZeroBitCount)
         others &= others &- 1
-        unseen ^= visited.glanceFurther(lookups.key(first &+ Int(place))) &<< place
+        unseen ^= visited.secondProbe(lookups.key(first &+ Int(position))) &<< position
       }
       while unseen != 0 {
-        settle(other, lookups, first &+ unseen.trailingZeroBitCount, visited)
+        performLookups(other, lookups, first &+ unseen.trailingZeroBitCount, visited)
         unseen &= unseen &- 1
       }
       first = end
@@ -220,37 +220,37 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   }
 
   @inline(__always)
-  private func settle(
+  private func performLookups(
     _ other: SearchWorker, _ lookups: LookupList<Visited.Key>, _ index: Int, _ visited: Visited
   ) {
     let (key, step) = lookups[index]
     if !other.withCanonicalRow(Int(step), { visited.insert(key, $0) }) { return }
     if let reduction { _ = other.withCanonicalRow(Int(step)) { reduction.fresh.insert(key, $0) } }
-    lookups.setNew(Int(step))
+    lookups.markNew(Int(step))
   }
 
   /// Checks the properties on new states, and removes all other successors from the buffer.
-  func keepNew() {
+  func keepNewStates() {
     // The extra last list holds states outside the constraint. As in TLC, they are checked but not
     // explored.
-    let outside = unsafe lists + workers
+    let outside = unsafe lists + workerCount
     if isConstrained {
-      unsafe outside.pointee.forgetNews(steps: buffer.count)
+      unsafe outside.pointee.clearNewMarks(steps: buffer.count)
       for index in 0..<(unsafe outside.pointee.count) {
-        unsafe outside.pointee.setNew(Int(outside.pointee[index].step))
+        unsafe outside.pointee.markNew(Int(outside.pointee[index].step))
       }
     }
     var kept = 0
     for word in 0..<(buffer.count + 63) / 64 {
       var found: UInt64 = 0
       // `lists` has an entry for each worker.
-      for list in 0..<workers { found |= unsafe lists[list].newSteps(word) }
-      var judged = isConstrained ? unsafe found | outside.pointee.newSteps(word) : found
-      while judged != 0 {
-        let bit = judged & (0 &- judged)
-        let step = word &* 64 &+ judged.trailingZeroBitCount
-        judged ^= bit
-        if judge.open != 0 { judgeState(step) }
+      for list in 0..<workerCount { found |= unsafe lists[list].newSteps(word) }
+      var unchecked = isConstrained ? unsafe found | outside.pointee.newSteps(word) : found
+      while unchecked != 0 {
+        let bit = unchecked & (0 &- unchecked)
+        let step = word &* 64 &+ unchecked.trailingZeroBitCount
+        unchecked ^= bit
+        if evaluator.undecided != 0 { checkStateProperties(step) }
         if found & bit == 0 { continue }
         // `step` is below `buffer.count`.
         distinct[unsafe Int(truncatingIfNeeded: buffer.actions[step])] &+= 1
@@ -270,19 +270,19 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   }
 
   /// Evaluates the undecided state properties on a step's target.
-  private func judgeState(_ step: Int) {
+  private func checkStateProperties(_ step: Int) {
     let letter = buffer.withRow(step) { system.letter(of: $0) }
-    let decided = judge.decided(by: letter) & judge.open & ~judge.ofSteps
-    if decided != 0 { note(decided, step) }
+    let decided = evaluator.decidedProperties(by: letter) & evaluator.undecided & ~evaluator.stepProperties
+    if decided != 0 { recordDecisions(decided, step) }
   }
 
   /// Records a step as the counterexample or witness of each property that it is first to decide.
-  func note(_ decided: UInt64, _ index: Int) {
-    var bits = decided & judge.open
+  func recordDecisions(_ decided: UInt64, _ index: Int) {
+    var bits = decided & evaluator.undecided
     while bits != 0 {
       let property = bits.trailingZeroBitCount
       bits &= bits - 1
-      judge.open &= ~(1 << UInt64(property))
+      evaluator.undecided &= ~(1 << UInt64(property))
       // The index is below `buffer.count`.
       let link = unsafe buffer.links[index]
       let row = buffer.withRow(index) { row in row.indices.map { row[$0] } }

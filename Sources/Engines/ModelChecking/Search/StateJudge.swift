@@ -1,15 +1,15 @@
 /// Evaluates properties on one state at a time, for sequential searches.
-struct StateJudge<System: TransitionSystem> {
-  private var judge: LetterJudge
+struct StateChecker<System: TransitionSystem> {
+  private var evaluator: PropertyEvaluator
   private let hasPulses: Bool
 
   init(_ system: System, _ properties: [LetterProperty]) {
-    judge = LetterJudge(properties, pulses: system.pulses)
-    hasPulses = judge.ofSteps != 0
+    evaluator = PropertyEvaluator(properties, pulses: system.pulses)
+    hasPulses = evaluator.stepProperties != 0
   }
 
   /// The undecided properties, as a bit set.
-  var open: UInt64 { judge.open }
+  var undecided: UInt64 { evaluator.undecided }
 
   /// Returns the properties that a step is first to decide, and marks them as decided.
   ///
@@ -17,13 +17,13 @@ struct StateJudge<System: TransitionSystem> {
   ///   - row: The step's target state.
   ///   - pulses: The propositions true of the step itself.
   ///   - isNew: Whether the state has not been checked before.
-  mutating func decided(
+  mutating func decideProperties(
     by row: Span<UInt32>, pulses: UInt64, isNew: Bool, in system: inout System
   ) -> UInt64 {
-    let asked = judge.open & (isNew ? ~0 : judge.ofSteps)
+    let asked = evaluator.undecided & (isNew ? ~0 : evaluator.stepProperties)
     if asked == 0 { return 0 }
-    let decided = judge.decided(by: system.letter(of: row) | pulses) & asked
-    judge.open &= ~decided
+    let decided = evaluator.decidedProperties(by: system.letter(of: row) | pulses) & asked
+    evaluator.undecided &= ~decided
     return decided
   }
 }

@@ -37,13 +37,13 @@ public struct StatePath: Hashable, Sendable {
     guard start < buffer.count else { throw .notRepeatable }
     self.start = start
     initial = buffer.withRow(start) { row in row.indices.map { row[$0] } }
-    for ordinal in ordinals { try take(ordinal, on: &system) }
+    for ordinal in ordinals { try appendStep(ordinal, on: &system) }
   }
 
   /// Extends the path to the last state's successor with index `ordinal`.
   ///
   /// - Throws: ``ExplorationError/notRepeatable`` if the index is out of range.
-  mutating func take<System: TransitionSystem>(
+  mutating func appendStep<System: TransitionSystem>(
     _ ordinal: Int, on system: inout System
   ) throws(ExplorationError) {
     var buffer = SuccessorBuffer(width: system.width)
@@ -65,7 +65,7 @@ extension StatePath {
     _ path: StatePath, in compound: inout System, on system: inout System
   ) throws(ExplorationError) {
     try self.init(replaying: [], from: path.start, on: &system)
-    try take(path.steps[...], after: path.initial, in: &compound, on: &system)
+    try appendExpandedSteps(path.steps[...], after: path.initial, in: &compound, on: &system)
     if system.letter(of: last.span) != compound.letter(of: path.last.span) {
       throw .notRepeatable
     }
@@ -74,7 +74,7 @@ extension StatePath {
   /// Appends the single steps that make up steps of the reduced system.
   ///
   /// - Parameter first: The reduced system's state before `steps`.
-  mutating func take<System: TransitionSystem>(
+  mutating func appendExpandedSteps<System: TransitionSystem>(
     _ steps: ArraySlice<Step>, after first: [UInt32], in compound: inout System,
     on system: inout System
   ) throws(ExplorationError) {
@@ -83,7 +83,7 @@ extension StatePath {
       let single = system.steps(
         ofStep: step.ordinal, from: before.span, in: &compound, at: last.span)
       guard let single else { throw .notRepeatable }
-      for ordinal in single { try take(ordinal, on: &system) }
+      for ordinal in single { try appendStep(ordinal, on: &system) }
       before = step.row
     }
   }

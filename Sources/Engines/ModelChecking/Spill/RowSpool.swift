@@ -1,13 +1,13 @@
 /// A FIFO queue of states, in blocks that can be written to disk.
 ///
 /// A queued row can be marked as discarded, even while it is on disk. Dequeuing then skips it.
-final class RowSpool {
+final class DiskQueue {
   private struct Block {
     /// The rows in memory; empty once they are written to disk or dequeued.
     var words: [UInt32]
     var written: ScratchBlocks.Block?
     /// A bit set of the discarded rows; empty if there are none.
-    var struck: [UInt64] = []
+    var discarded: [UInt64] = []
   }
 
   private let width: Int
@@ -17,8 +17,8 @@ final class RowSpool {
   private var current: [UInt32] = []
   /// The number of rows ever appended.
   private(set) var added = 0
-  private var (taken, struck) = (0, 0)
-  private var passed = 0
+  private var (dequeued, discarded) = (0, 0)
+  private var skipped = 0
   /// The index of the first block not yet written to disk, and the number of blocks in memory.
   private var (unwritten, inMemory) = (0, 0)
 
@@ -33,7 +33,7 @@ final class RowSpool {
   }
 
   /// The number of queued rows, without discarded rows.
-  var count: Int { added - struck - (taken - passed) }
+  var count: Int { added - discarded - (dequeued - skipped) }
 
   /// The size of the rows in memory.
   var bytes: Int { (inMemory + (current.isEmpty ? 0 : 1)) * (width << shift) * 4 }
@@ -50,43 +50,43 @@ final class RowSpool {
   }
 
   /// Marks a queued row as discarded, given its index among all rows ever appended.
-  func strike(_ place: Int) {
-    let (block, row) = (place >> shift, place & (1 << shift - 1))
-    if blocks[block].struck.isEmpty {
-      blocks[block].struck = [UInt64](repeating: 0, count: (1 << shift + 63) / 64)
+  func discard(_ position: Int) {
+    let (block, row) = (position >> shift, position & (1 << shift - 1))
+    if blocks[block].discarded.isEmpty {
+      blocks[block].discarded = [UInt64](repeating: 0, count: (1 << shift + 63) / 64)
     }
-    blocks[block].struck[row / 64] |= 1 << UInt64(row % 64)
-    struck += 1
+    blocks[block].discarded[row / 64] |= 1 << UInt64(row % 64)
+    discarded += 1
   }
 
-  func isStruck(_ place: Int) -> Bool {
-    let (struck, row) = (blocks[place >> shift].struck, place & (1 << shift - 1))
-    return !struck.isEmpty && struck[row / 64] >> UInt64(row % 64) & 1 != 0
+  func isDiscarded(_ position: Int) -> Bool {
+    let (discarded, row) = (blocks[position >> shift].discarded, position & (1 << shift - 1))
+    return !discarded.isEmpty && discarded[row / 64] >> UInt64(row % 64) & 1 != 0
   }
 
   /// Moves up to `maxCount` rows from the front of the queue to `rows`.
-  func take(
-    _ most: Int, into rows: RowBlocks, from scratch: ScratchBlocks
+  func dequeue(
+    _ maxCount: Int, into rows: RowBlocks, from scratch: ScratchBlocks
   ) throws(SpillError) {
-    let end = rows.count + most
-    while rows.count < end, taken < added {
-      let block = taken >> shift
-      if taken & (1 << shift - 1) == 0 { try load(block, from: scratch) }
+    let end = rows.count + maxCount
+    while rows.count < end, dequeued < added {
+      let block = dequeued >> shift
+      if dequeued & (1 << shift - 1) == 0 { try load(block, from: scratch) }
       let words = current
       let span = words.span
       let last = min((block + 1) << shift, added)
-      while rows.count < end, taken < last {
-        let row = taken & (1 << shift - 1)
-        if isStruck(taken) {
-          passed += 1
+      while rows.count < end, dequeued < last {
+        let row = dequeued & (1 << shift - 1)
+        if isDiscarded(dequeued) {
+          skipped += 1
         } else {
           rows.append(span.extracting(row * width..<(row + 1) * width))
         }
-        taken += 1
+        dequeued += 1
       }
-      if taken == last {
+      if dequeued == last {
         current = []
-        blocks[block].struck = []
+        blocks[block].discarded = []
       }
     }
   }

@@ -15,7 +15,7 @@ final class ScratchBlocks {
   private var written = 0
   /// The current size on disk.
   private(set) var bytes = 0
-  private(set) var most = 0
+  private(set) var peakBytes = 0
 
   init(_ store: any ScratchStore) { self.store = store }
 
@@ -29,7 +29,7 @@ final class ScratchBlocks {
     }
     written += 1
     self.bytes += bytes.count
-    most = max(most, self.bytes)
+    peakBytes = max(peakBytes, self.bytes)
     return block
   }
 

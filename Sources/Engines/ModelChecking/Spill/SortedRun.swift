@@ -1,36 +1,36 @@
 /// A sorted set of keys on disk.
 ///
 /// The first key of each block stays in memory, so a lookup reads only the blocks it needs.
-struct SortedRun<Key: BitwiseCopyable & Comparable & Sendable> {
-  private struct Part {
+struct DiskKeySet<Key: BitwiseCopyable & Comparable & Sendable> {
+  private struct IndexEntry {
     let first: Key
     let block: ScratchBlocks.Block
   }
 
-  private var parts: [Part] = []
+  private var entries: [IndexEntry] = []
   private(set) var count = 0
 
   /// The size of the in-memory index.
-  var bytes: Int { parts.capacity * MemoryLayout<Part>.stride }
+  var bytes: Int { entries.capacity * MemoryLayout<IndexEntry>.stride }
 
   /// Calls `onMatch` with the index of each given key that is on disk. `keys` must be sorted.
   func lookUp(
-    _ keys: [Key], in scratch: ScratchBlocks, _ tell: (_ place: Int) -> Void
+    _ keys: [Key], in scratch: ScratchBlocks, _ onMatch: (_ position: Int) -> Void
   ) throws(SpillError) {
-    var place = 0
+    var position = 0
     var number = 0
-    while place < keys.count, number < parts.count {
-      let next = number + 1 < parts.count ? parts[number + 1].first : nil
-      if let next, next <= keys[place] {
+    while position < keys.count, number < entries.count {
+      let next = number + 1 < entries.count ? entries[number + 1].first : nil
+      if let next, next <= keys[position] {
         number += 1
         continue
       }
-      let known = try scratch.read(parts[number].block, as: Key.self)
+      let known = try scratch.read(entries[number].block, as: Key.self)
       var index = 0
-      while place < keys.count, next.map({ keys[place] < $0 }) ?? true {
-        while index < known.count, known[index] < keys[place] { index += 1 }
-        if index < known.count, known[index] == keys[place] { tell(place) }
-        place += 1
+      while position < keys.count, next.map({ keys[position] < $0 }) ?? true {
+        while index < known.count, known[index] < keys[position] { index += 1 }
+        if index < known.count, known[index] == keys[position] { onMatch(position) }
+        position += 1
       }
       number += 1
     }
@@ -49,20 +49,20 @@ struct SortedRun<Key: BitwiseCopyable & Comparable & Sendable> {
       waiting.append(key)
       if waiting.count == blockKeys { try merged.writeOut(&waiting, to: scratch) }
     }
-    var place = 0
-    for part in parts {
+    var position = 0
+    for part in entries {
       let known = try scratch.read(part.block, as: Key.self)
       try scratch.remove(part.block)
       for key in known {
-        while place < keys.count, keys[place] < key {
-          try append(keys[place])
-          place += 1
+        while position < keys.count, keys[position] < key {
+          try append(keys[position])
+          position += 1
         }
-        if place < keys.count, keys[place] == key { place += 1 }
+        if position < keys.count, keys[position] == key { position += 1 }
         try append(key)
       }
     }
-    for key in keys[place...] { try append(key) }
+    for key in keys[position...] { try append(key) }
     try merged.writeOut(&waiting, to: scratch)
     self = merged
   }
@@ -71,7 +71,7 @@ struct SortedRun<Key: BitwiseCopyable & Comparable & Sendable> {
     _ keys: inout [Key], to scratch: ScratchBlocks
   ) throws(SpillError) {
     guard let first = keys.first else { return }
-    parts.append(Part(first: first, block: try scratch.write(keys)))
+    entries.append(IndexEntry(first: first, block: try scratch.write(keys)))
     count += keys.count
     keys.removeAll(keepingCapacity: true)
   }

@@ -38,7 +38,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
     /// Returns the line at which probing for a key starts.
     @inlinable
     @inline(__always)
-    func line(of key: Key) -> Int { Segments.place(key.word, lines) }
+    func line(of key: Key) -> Int { Segments.homePosition(key.word, lines) }
 
     @inlinable
     @inline(__always)
@@ -47,7 +47,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
     /// Returns 1 if a line contains the key, else 0. Compares all slots without branching.
     @inlinable
     @inline(__always)
-    func holds(_ key: Key, in line: Int) -> UInt64 {
+    func matches(_ key: Key, in line: Int) -> UInt64 {
       // `line` is below `lines`.
       let slots = unsafe self.slots + line &* lineSlots
       var found: UInt64 = 0
@@ -102,26 +102,26 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
   @inlinable
   @inline(__always)
   static func key<System: TransitionSystem>(of row: Span<UInt32>, in system: inout System) -> Key {
-    Key.of(row, in: &system)
+    Key.fingerprint(row, in: &system)
   }
 
   @inlinable
   @inline(__always)
-  func glance(_ key: Key) -> UInt64 {
+  func firstProbe(_ key: Key) -> UInt64 {
     // A segment index is always below `Segments.count`.
     let segment = unsafe segments + Segments.index(key.word)
-    return unsafe segment.pointee.holds(key, in: segment.pointee.line(of: key))
+    return unsafe segment.pointee.matches(key, in: segment.pointee.line(of: key))
   }
 
   @inlinable
   @inline(__always)
-  func glanceFurther(_ key: Key) -> UInt64 {
+  func secondProbe(_ key: Key) -> UInt64 {
     // A segment index is always below `Segments.count`.
     let segment = unsafe segments + Segments.index(key.word)
     let line = unsafe segment.pointee.line(of: key)
     let next = unsafe segment.pointee.line(after: line)
     let isFull = unsafe segment.pointee.isFull(line)
-    return unsafe segment.pointee.holds(key, in: isFull ? next : line)
+    return unsafe segment.pointee.matches(key, in: isFull ? next : line)
   }
 
   @inlinable
@@ -151,7 +151,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
   static func contains(_ key: Key, _ segment: Segment, from line: Int) -> Bool {
     var line = line
     while true {
-      if segment.holds(key, in: line) == 1 { return true }
+      if segment.matches(key, in: line) == 1 { return true }
       if !segment.isFull(line) { return false }
       line = segment.line(after: line)
     }
@@ -167,7 +167,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
     (0..<Segments.count).reduce(0) { unsafe $0 + 64 * segments[$1].lines }
   }
 
-  @usableFromInline var collisionBits: Int? { 8 * MemoryLayout<Key>.size }
+  @usableFromInline var fingerprintBits: Int? { 8 * MemoryLayout<Key>.size }
   @usableFromInline static var keyWords: Int { MemoryLayout<Key>.size / 8 }
 
   @usableFromInline
@@ -187,8 +187,8 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
     while unsafe words.count / Self.keyWords * 4 > segments[segment].capacity * 3 {
       unsafe Self.grow(segments + segment)
     }
-    return stride(from: 0, to: words.count, by: Self.keyWords).allSatisfy { place in
-      let key = Key(words: words[place..<place + Self.keyWords])
+    return stride(from: 0, to: words.count, by: Self.keyWords).allSatisfy { position in
+      let key = Key(words: words[position..<position + Self.keyWords])
       return key != .unused && Segments.index(key.word) == segment && insert(key, none.span)
     }
   }
@@ -221,7 +221,7 @@ enum Segments {
   /// Maps a fingerprint to `0..<capacity`, using the bits below the segment index.
   @inlinable
   @inline(__always)
-  static func place(_ fingerprint: UInt64, _ capacity: Int) -> Int {
+  static func homePosition(_ fingerprint: UInt64, _ capacity: Int) -> Int {
     let capacity = UInt64(truncatingIfNeeded: capacity)
     return Int(truncatingIfNeeded: (fingerprint << 6).multipliedFullWidth(by: capacity).high)
   }

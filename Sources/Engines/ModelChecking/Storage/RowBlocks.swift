@@ -36,10 +36,10 @@ final class RowBlocks: @unchecked Sendable {
     var taken = 0
     while taken < rows.count {
       if count == blockCount << shift { addBlock() }
-      let place = count & (1 << shift - 1)
-      let words = min(rows.count - taken, (1 << shift - place) * width)
+      let position = count & (1 << shift - 1)
+      let words = min(rows.count - taken, (1 << shift - position) * width)
       // The last block is never freed before it is full, and it has room for `words` words.
-      let target = unsafe blocks[count >> shift].unsafelyUnwrapped + place * width
+      let target = unsafe blocks[count >> shift].unsafelyUnwrapped + position * width
       for word in 0..<words { unsafe target[word] = rows[unchecked: taken + word] }
       taken += words
       count += words / width

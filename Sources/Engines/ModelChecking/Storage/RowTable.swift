@@ -3,7 +3,7 @@
 /// Like ``FingerprintTable``, it has 64 segments. Fingerprints are stored too, to avoid most
 /// comparisons of rows.
 @safe
-final class RowTable: VisitedStates, @unchecked Sendable {
+final class ExactStateTable: VisitedStates, @unchecked Sendable {
   // Sendable is unchecked because each worker writes only to its own segments.
   private let segments: UnsafeMutablePointer<Segment>
 
@@ -20,10 +20,10 @@ final class RowTable: VisitedStates, @unchecked Sendable {
     init(capacity: UInt64, rows: RowBlocks) {
       (self.capacity, self.rows) = (capacity, rows)
       // Freed by the table, or when the segment grows.
-      unsafe slots = Self.slots(capacity)
+      unsafe slots = Self.allocateSlots(capacity)
     }
 
-    static func slots(_ capacity: UInt64) -> UnsafeMutablePointer<UInt64> {
+    static func allocateSlots(_ capacity: UInt64) -> UnsafeMutablePointer<UInt64> {
       // All slots are initialised here. The caller owns the allocation.
       let slots = UnsafeMutablePointer<UInt64>.allocate(capacity: Int(capacity))
       unsafe slots.initialize(repeating: 0, count: Int(capacity))
@@ -31,18 +31,18 @@ final class RowTable: VisitedStates, @unchecked Sendable {
     }
 
     /// Returns the slot that holds a row, or the free slot where the row belongs.
-    func place(of key: UInt64, _ row: Span<UInt32>) -> Int {
-      var place = Segments.place(key, Int(capacity))
+    func findSlot(of key: UInt64, _ row: Span<UInt32>) -> Int {
+      var position = Segments.homePosition(key, Int(capacity))
       while true {
         // The index is below `capacity`. The loop ends, because some slot is free.
-        let slot = unsafe Int(slots[place])
-        if slot == 0 || keys[slot - 1] == key && holds(slot - 1, row) { return place }
-        place += 1
-        if place == Int(capacity) { place = 0 }
+        let slot = unsafe Int(slots[position])
+        if slot == 0 || keys[slot - 1] == key && matches(slot - 1, row) { return position }
+        position += 1
+        if position == Int(capacity) { position = 0 }
       }
     }
 
-    private func holds(_ index: Int, _ row: Span<UInt32>) -> Bool {
+    private func matches(_ index: Int, _ row: Span<UInt32>) -> Bool {
       rows.withRow(index) { known in row.indices.allSatisfy { row[$0] == known[$0] } }
     }
   }
@@ -69,18 +69,18 @@ final class RowTable: VisitedStates, @unchecked Sendable {
     system.fingerprint(of: row)
   }
 
-  func glance(_ key: UInt64) -> UInt64 { 0 }
-  func glanceFurther(_ key: UInt64) -> UInt64 { 0 }
+  func firstProbe(_ key: UInt64) -> UInt64 { 0 }
+  func secondProbe(_ key: UInt64) -> UInt64 { 0 }
 
   func insert(_ key: UInt64, _ row: Span<UInt32>) -> Bool {
     // The segment index is in range, and only the owning worker inserts into the segment.
     let segment = unsafe segments + Segments.index(key)
-    let place = unsafe segment.pointee.place(of: key, row)
-    if unsafe segment.pointee.slots[place] != 0 { return false }
+    let position = unsafe segment.pointee.findSlot(of: key, row)
+    if unsafe segment.pointee.slots[position] != 0 { return false }
     unsafe segment.pointee.rows.append(row)
     unsafe segment.pointee.keys.append(key)
     let count = unsafe UInt64(segment.pointee.keys.count)
-    unsafe segment.pointee.slots[place] = count
+    unsafe segment.pointee.slots[position] = count
     if unsafe count * 4 > segment.pointee.capacity * 3 { unsafe Self.grow(segment) }
     return true
   }
@@ -88,7 +88,7 @@ final class RowTable: VisitedStates, @unchecked Sendable {
   func contains(_ key: UInt64, _ row: Span<UInt32>) -> Bool {
     // The segment index and the slot index are both in range.
     let segment = unsafe segments[Segments.index(key)]
-    return unsafe segment.slots[segment.place(of: key, row)] != 0
+    return unsafe segment.slots[segment.findSlot(of: key, row)] != 0
   }
 
   var count: Int {
@@ -104,7 +104,7 @@ final class RowTable: VisitedStates, @unchecked Sendable {
     }
   }
 
-  var collisionBits: Int? { nil }
+  var fingerprintBits: Int? { nil }
   static var keyWords: Int { 0 }
   func keys(of segment: Int) -> [UInt64] { [] }
 
@@ -118,14 +118,14 @@ final class RowTable: VisitedStates, @unchecked Sendable {
   private static func grow(_ segment: UnsafeMutablePointer<Segment>) {
     // Rehash into a larger allocation, then free the old slots. The rows do not move.
     let capacity = unsafe segment.pointee.capacity + segment.pointee.capacity * 2 / 5
-    let slots = unsafe Segment.slots(capacity)
+    let slots = unsafe Segment.allocateSlots(capacity)
     for (index, key) in unsafe segment.pointee.keys.enumerated() {
-      var place = Segments.place(key, Int(capacity))
-      while unsafe slots[place] != 0 {
-        place += 1
-        if place == Int(capacity) { place = 0 }
+      var position = Segments.homePosition(key, Int(capacity))
+      while unsafe slots[position] != 0 {
+        position += 1
+        if position == Int(capacity) { position = 0 }
       }
-      unsafe slots[place] = UInt64(index + 1)
+      unsafe slots[position] = UInt64(index + 1)
     }
     unsafe segment.pointee.slots.deallocate()
     unsafe (segment.pointee.slots, segment.pointee.capacity) = (slots, capacity)

@@ -6,7 +6,7 @@ protocol StateKey: BitwiseCopyable, Comparable, Sendable {
   /// The reserved value that marks a free slot.
   static var unused: Self { get }
   /// Returns the fingerprint of a canonical state, adjusted so that it is never ``unused``.
-  static func of<System: TransitionSystem>(_ row: Span<UInt32>, in system: inout System) -> Self
+  static func fingerprint<System: TransitionSystem>(_ row: Span<UInt32>, in system: inout System) -> Self
 
   /// The 64 bits that select the key's segment and slot.
   var word: UInt64 { get }
@@ -23,7 +23,7 @@ extension UInt64: StateKey {
 
   @inlinable
   @inline(__always)
-  static func of<System: TransitionSystem>(
+  static func fingerprint<System: TransitionSystem>(
     _ row: Span<UInt32>, in system: inout System
   ) -> UInt64 {
     let fingerprint = system.fingerprint(of: row)
@@ -45,7 +45,7 @@ extension Fingerprint128: StateKey {
 
   @inlinable
   @inline(__always)
-  static func of<System: TransitionSystem>(
+  static func fingerprint<System: TransitionSystem>(
     _ row: Span<UInt32>, in system: inout System
   ) -> Fingerprint128 {
     let fingerprint = system.fingerprint128(of: row)

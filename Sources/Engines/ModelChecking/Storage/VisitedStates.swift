@@ -13,9 +13,9 @@ protocol VisitedStates: AnyObject, Sendable {
 
   /// Returns 1 if the first probe finds the key, else 0. It has no branches, so the cache misses of
   /// consecutive calls overlap.
-  func glance(_ key: Key) -> UInt64
+  func firstProbe(_ key: Key) -> UInt64
   /// Returns 1 if the second probe finds the key, else 0.
-  func glanceFurther(_ key: Key) -> UInt64
+  func secondProbe(_ key: Key) -> UInt64
   /// Inserts a state, and returns whether it is new.
   func insert(_ key: Key, _ row: Span<UInt32>) -> Bool
   func contains(_ key: Key, _ row: Span<UInt32>) -> Bool
@@ -36,7 +36,7 @@ protocol VisitedStates: AnyObject, Sendable {
   /// The memory used by the set.
   var bytes: Int { get }
   /// The fingerprint size; nil if the set stores full states.
-  var collisionBits: Int? { get }
+  var fingerprintBits: Int? { get }
 }
 
 extension VisitedStates {

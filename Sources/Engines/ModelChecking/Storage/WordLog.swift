@@ -34,7 +34,7 @@ struct WordLog<Word: BitwiseCopyable & Sendable>: Sendable {
     var taken = 0
     while taken < words.count {
       append(words[taken])
-      let rest = words.extracting(taken + 1..<min(words.count, taken + 1 + room))
+      let rest = words.extracting(taken + 1..<min(words.count, taken + 1 + freeCount))
       // The pointer does not escape the closure.
       unsafe rest.withUnsafeBufferPointer { unsafe blocks[blocks.count - 1].append(contentsOf: $0) }
       count += rest.count
@@ -43,7 +43,7 @@ struct WordLog<Word: BitwiseCopyable & Sendable>: Sendable {
   }
 
   /// The number of free entries in the last block.
-  private var room: Int { -count & (1 << shift - 1) }
+  private var freeCount: Int { -count & (1 << shift - 1) }
 
   /// The number of blocks. Only the last can be partly filled.
   var blockCount: Int { blocks.count }

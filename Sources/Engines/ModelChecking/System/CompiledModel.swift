@@ -67,7 +67,7 @@ public struct ModelProperty: Hashable, Sendable {
     case .sometimes: quantity = .sometimes
     case .temporal: return nil
     }
-    let (formula, store) = read()
+    let (formula, store) = parseFormula()
     guard let condition = LetterCondition(formula, in: store, propositions: propositions) else {
       preconditionFailure("\(name) speaks of time, or of what there is not")
     }
@@ -77,11 +77,11 @@ public struct ModelProperty: Hashable, Sendable {
   /// The parsed temporal property; nil for an invariant or reachability property.
   public var ofRuns: TemporalProperty? {
     guard kind == .temporal else { return nil }
-    let (formula, store) = read()
+    let (formula, store) = parseFormula()
     return TemporalProperty(name, formula, in: store)
   }
 
-  private func read() -> (FormulaID, FormulaStore) {
+  private func parseFormula() -> (FormulaID, FormulaStore) {
     var store = FormulaStore()
     let source = SourceText(name: name, text: formula)
     guard let formula = FormulaParser.read(source, keepsNames: true, into: &store).formula else {

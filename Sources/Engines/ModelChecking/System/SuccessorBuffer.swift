@@ -7,8 +7,8 @@ public struct SuccessorBuffer: ~Copyable {
   /// The number of words in a state.
   public let width: Int
   /// The number of steps emitted since the buffer was cleared.
-  @inlinable public var count: Int { told }
-  @usableFromInline var told = 0
+  @inlinable public var count: Int { emittedCount }
+  @usableFromInline var emittedCount = 0
   /// Whether the system reported an error in a state, see ``fail()``.
   public internal(set) var hasFailed = false
 
@@ -58,13 +58,13 @@ public struct SuccessorBuffer: ~Copyable {
     _ change: (inout MutableSpan<UInt32>) -> Void
   ) {
     precondition(row.count == width, "a row of \(row.count) words where \(width) are expected")
-    if told == capacity { grow() }
+    if emittedCount == capacity { grow() }
     // `grow` has made room for an entry at `count`.
-    let target = unsafe rows + told &* width
+    let target = unsafe rows + emittedCount &* width
     for index in 0..<width { unsafe target[index] = row[unchecked: index] }
     var draft = unsafe MutableSpan(_unsafeStart: target, count: width)
     change(&draft)
-    finish(action, pulses)
+    commitStep(action, pulses)
   }
 
   /// Emits `row` as a successor or an initial state.
@@ -84,7 +84,7 @@ public struct SuccessorBuffer: ~Copyable {
     _ action: Int, length: Int, copying row: Span<UInt32>,
     _ change: (inout MutableSpan<UInt32>) -> Void
   ) {
-    precondition(length > 0 && lengths.count == told, "a length among steps without")
+    precondition(length > 0 && lengths.count == emittedCount, "a length among steps without")
     emit(action, copying: row, change)
     lengths.append(UInt32(length))
   }
@@ -94,43 +94,43 @@ public struct SuccessorBuffer: ~Copyable {
 
   @inlinable
   @inline(__always)
-  mutating func finish(_ action: Int, _ pulses: UInt64) {
+  mutating func commitStep(_ action: Int, _ pulses: UInt64) {
     // `emit` has made room for this entry.
-    unsafe links[told] = linkBase &+ UInt64(truncatingIfNeeded: told)
-    unsafe actions[told] = UInt32(truncatingIfNeeded: action)
-    unsafe self.pulses[told] = pulses
-    told &+= 1
+    unsafe links[emittedCount] = linkBase &+ UInt64(truncatingIfNeeded: emittedCount)
+    unsafe actions[emittedCount] = UInt32(truncatingIfNeeded: action)
+    unsafe self.pulses[emittedCount] = pulses
+    emittedCount &+= 1
   }
 
   mutating func clear() {
-    told = 0
+    emittedCount = 0
     lengths.removeAll(keepingCapacity: true)
     hasFailed = false
   }
 
   /// Keeps only the first `count` steps.
   mutating func truncate(to count: Int) {
-    precondition(count <= told, "\(count) of \(told) steps")
-    told = count
+    precondition(count <= emittedCount, "\(count) of \(emittedCount) steps")
+    emittedCount = count
   }
 
   /// Overwrites an earlier step with the row, parent link and action at `index`.
   @inline(__always)
-  mutating func move(_ index: Int, to place: Int) {
-    assert(place <= index && index < told, "step \(index) to \(place) of \(told)")
+  mutating func move(_ index: Int, to position: Int) {
+    assert(position <= index && index < emittedCount, "step \(index) to \(position) of \(emittedCount)")
     // Callers pass indices below `count`.
-    let (source, target) = unsafe (rows + index &* width, rows + place &* width)
+    let (source, target) = unsafe (rows + index &* width, rows + position &* width)
     for word in 0..<width { unsafe target[word] = source[word] }
-    unsafe links[place] = links[index]
-    unsafe actions[place] = actions[index]
+    unsafe links[position] = links[index]
+    unsafe actions[position] = actions[index]
   }
 
   /// Sets the parent state ID for the steps emitted next.
   @inline(__always)
-  mutating func begin(_ number: UInt64) {
-    first = told
+  mutating func setParent(_ stateID: UInt64) {
+    first = emittedCount
     hasFailed = false
-    linkBase = (number << Link.ordinalBits) &- UInt64(truncatingIfNeeded: count)
+    linkBase = (stateID << ParentLink.ordinalBits) &- UInt64(truncatingIfNeeded: count)
   }
 
   /// Calls `body` with a step's target state.
@@ -175,7 +175,7 @@ public struct SuccessorBuffer: ~Copyable {
 
   /// Whether a step's target state equals `other`.
   @inline(__always)
-  func isRow(_ index: Int, _ other: Span<UInt32>) -> Bool {
+  func rowEquals(_ index: Int, _ other: Span<UInt32>) -> Bool {
     if other.count != width { return false }
     // Callers pass an index below `count`, and both rows have `width` words.
     let row = unsafe rows + index &* width
@@ -190,14 +190,14 @@ public struct SuccessorBuffer: ~Copyable {
     let larger = capacity * 2
     precondition(larger < Int(Int32.max), "too many steps for one buffer")
     // Each pointer is replaced as soon as its old allocation is freed.
-    unsafe rows = Self.moved(rows, width * capacity, to: width * larger)
-    unsafe links = Self.moved(links, capacity, to: larger)
-    unsafe actions = Self.moved(actions, capacity, to: larger)
-    unsafe pulses = Self.moved(pulses, capacity, to: larger)
+    unsafe rows = Self.reallocate(rows, width * capacity, to: width * larger)
+    unsafe links = Self.reallocate(links, capacity, to: larger)
+    unsafe actions = Self.reallocate(actions, capacity, to: larger)
+    unsafe pulses = Self.reallocate(pulses, capacity, to: larger)
     capacity = larger
   }
 
-  private static func moved<Word: BitwiseCopyable>(
+  private static func reallocate<Word: BitwiseCopyable>(
     _ old: UnsafeMutablePointer<Word>, _ count: Int, to larger: Int
   ) -> UnsafeMutablePointer<Word> {
     let new = UnsafeMutablePointer<Word>.allocate(capacity: larger)
@@ -210,7 +210,7 @@ public struct SuccessorBuffer: ~Copyable {
 
 /// Packs the ID of a state's parent, and the state's index among that parent's successors.
 @usableFromInline
-enum Link {
+enum ParentLink {
   /// The number of low bits that hold the successor index.
   @usableFromInline static var ordinalBits: UInt64 { 24 }
   /// The parent ID of an initial state.

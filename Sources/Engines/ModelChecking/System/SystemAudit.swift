@@ -20,8 +20,8 @@ public struct SystemAudit: Sendable {
     var buffer = SuccessorBuffer(width: system.width)
     system.appendInitialStates(to: &buffer)
     var waiting = (0..<buffer.count).map { buffer.row($0) }
-    let promise = system.independence
-    let seen = RowTable(width: system.width)
+    let independence = system.independence
+    let seen = ExactStateTable(width: system.width)
     while let row = waiting.popLast(), states < limit, broken.count < 10 {
       guard seen.insert(system.fingerprint(of: row.span), row.span) else { continue }
       states += 1
@@ -30,7 +30,7 @@ public struct SystemAudit: Sendable {
       checkState(row, steps, &system)
       checkFairness(row, steps, &system)
       if system.hasSymmetry { checkSymmetry(row, steps, &system) }
-      if let promise { checkIndependence(row, steps, promise, &system) }
+      if let independence { checkIndependence(row, steps, independence, &system) }
     }
   }
 
@@ -77,24 +77,24 @@ public struct SystemAudit: Sendable {
   }
 
   private mutating func checkIndependence<System: TransitionSystem>(
-    _ row: [UInt32], _ steps: [Step], _ promise: Independence, _ system: inout System
+    _ row: [UInt32], _ steps: [Step], _ independence: Independence, _ system: inout System
   ) {
     let letter = system.letter(of: row.span)
     for first in steps {
       let changed = letter ^ system.letter(of: first.row.span) | first.pulses
-      if changed & ~promise.changes[first.action] != 0 {
+      if changed & ~independence.changes[first.action] != 0 {
         expect(false, "\(system.actions[first.action]) changes more", row, &system)
       }
       let after = Self.steps(of: first.row, &system)
       for later in after
       where !steps.contains(where: { $0.action == later.action })
-        && !promise.enablers[later.action].contains(first.action)
+        && !independence.enablers[later.action].contains(first.action)
       {
         expect(
           false, "\(system.actions[first.action]) enables \(system.actions[later.action])", row,
           &system)
       }
-      for other in Self.actions(of: steps) where !promise.dependent[first.action].contains(other) {
+      for other in Self.actions(of: steps) where !independence.dependent[first.action].contains(other) {
         let ends = after.filter { $0.action == other }.map(\.row)
         if ends.isEmpty {
           expect(
@@ -155,8 +155,8 @@ public struct SystemAudit: Sendable {
   }
 
   private mutating func expect<System: TransitionSystem>(
-    _ isSo: Bool, _ text: String, _ row: [UInt32], _ system: inout System
+    _ condition: Bool, _ text: String, _ row: [UInt32], _ system: inout System
   ) {
-    if !isSo, broken.count < 10 { broken.append("\(text) in \(system.describe(row.span))") }
+    if !condition, broken.count < 10 { broken.append("\(text) in \(system.describe(row.span))") }
   }
 }

@@ -4,11 +4,11 @@ import Synchronization
 /// An in-memory store with fault injection.
 final class MemoryScratch: ScratchStore {
   private let blocks = MemoryBlocks()
-  private let wholeReads = Mutex(Int.max)
+  private let intactReadsLeft = Mutex(Int.max)
   /// Corrupts each block read after `intactReads` is used up; nil reports the block missing.
-  let spoil: @Sendable ([UInt8]) -> [UInt8]?
+  let corrupt: @Sendable ([UInt8]) -> [UInt8]?
 
-  init(spoil: @escaping @Sendable ([UInt8]) -> [UInt8]? = { $0 }) { self.spoil = spoil }
+  init(corrupt: @escaping @Sendable ([UInt8]) -> [UInt8]? = { $0 }) { self.corrupt = corrupt }
 
   /// The number of writes that will still succeed.
   var room: Int {
@@ -17,9 +17,9 @@ final class MemoryScratch: ScratchStore {
   }
 
   /// The number of reads that will still return intact data.
-  var whole: Int {
-    get { wholeReads.withLock { $0 } }
-    set { wholeReads.withLock { $0 = newValue } }
+  var intactReads: Int {
+    get { intactReadsLeft.withLock { $0 } }
+    set { intactReadsLeft.withLock { $0 = newValue } }
   }
 
   var names: [String] { blocks.names }
@@ -31,13 +31,13 @@ final class MemoryScratch: ScratchStore {
 
   func read(_ name: String) throws(BlockStoreError) -> [UInt8] {
     let bytes = try blocks.read(name)
-    let isWhole = wholeReads.withLock { whole in
+    let isWhole = intactReadsLeft.withLock { whole in
       whole -= 1
       return whole >= 0
     }
     if isWhole { return bytes }
-    guard let spoilt = spoil(bytes) else { throw .missing(name) }
-    return spoilt
+    guard let corrupted = corrupt(bytes) else { throw .missing(name) }
+    return corrupted
   }
 
   func remove(_ name: String) throws(BlockStoreError) {

@@ -12,19 +12,19 @@ struct Quotient<Whole: TransitionSystem>: TransitionSystem {
   init(_ whole: Whole) { self.whole = whole }
 
   mutating func appendInitialStates(to buffer: inout SuccessorBuffer) {
-    for told in SlowSearch.initial(&whole) { emit(told, to: &buffer) }
+    for successor in SlowSearch.initial(&whole) { emit(successor, to: &buffer) }
   }
 
   mutating func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     let row = row.indices.map { row[$0] }
-    for told in SlowSearch.steps(of: row, &whole) { emit(told, to: &buffer) }
+    for successor in SlowSearch.steps(of: row, &whole) { emit(successor, to: &buffer) }
   }
 
-  private mutating func emit(_ told: SlowSearch<Whole>.Told, to buffer: inout SuccessorBuffer) {
-    var row = told.row
+  private mutating func emit(_ successor: SlowSearch<Whole>.Successor, to buffer: inout SuccessorBuffer) {
+    var row = successor.row
     var draft = row.mutableSpan
     whole.canonicalise(&draft)
-    buffer.emit(told.action, row, pulses: told.pulses)
+    buffer.emit(successor.action, row, pulses: successor.pulses)
   }
 
   mutating func letter(of row: Span<UInt32>) -> UInt64 { whole.letter(of: row) }

@@ -22,7 +22,7 @@ struct RandomProgram: TransitionSystem {
   let moves: [Move]
   let hasSymmetry: Bool
   /// Whether to declare different processes independent even if they share variables.
-  var lies = false
+  var omitsDependencies = false
   var pulses: UInt64 { 0b10000 }
 
   /// A word for each process, and one for each variable.
@@ -74,7 +74,7 @@ struct RandomProgram: TransitionSystem {
   var independence: Independence? {
     func depend(_ left: Move, _ right: Move) -> Bool {
       left.process == right.process
-        || !lies
+        || !omitsDependencies
           && (0..<2).contains {
             left.writes($0) && (right.reads($0) || right.writes($0))
               || right.writes($0) && left.reads($0)
@@ -85,17 +85,17 @@ struct RandomProgram: TransitionSystem {
       enablers: moves.map { move in
         moves.indices.filter { index in
           moves[index].process == move.process
-            || !lies && (0..<2).contains { moves[index].writes($0) && move.reads($0) }
+            || !omitsDependencies && (0..<2).contains { moves[index].writes($0) && move.reads($0) }
         }
       },
       changes: moves.map { move in
         // A self-loop changes no process's location.
-        let places: UInt64 =
+        let locations: UInt64 =
           move.from == move.to
           ? 0
           : (move.from == 0 || move.to == 0 ? 1 : 0)
             | (move.from == 1 || move.to == 1 ? 2 : 0)
-        return places | (move.writes(0) ? 4 : 0) | (move.writes(1) ? 8 : 0) | move.pulses
+        return locations | (move.writes(0) ? 4 : 0) | (move.writes(1) ? 8 : 0) | move.pulses
       })
   }
 
@@ -114,17 +114,17 @@ struct RandomProgram: TransitionSystem {
   }
 
   func letter(of row: Span<UInt32>) -> UInt64 {
-    let places = (0..<processes).map { row[$0] }
-    return (places.contains(0) ? 1 : 0) | (places.allSatisfy { $0 == 1 } ? 2 : 0)
+    let locations = (0..<processes).map { row[$0] }
+    return (locations.contains(0) ? 1 : 0) | (locations.allSatisfy { $0 == 1 } ? 2 : 0)
       | UInt64(row[processes]) << 2 | UInt64(row[processes + 1]) << 3
   }
 
   func canonicalise(_ row: inout MutableSpan<UInt32>) {
     for end in 1..<processes {
-      var place = end
-      while place > 0, row[place - 1] > row[place] {
-        row.swapAt(place - 1, place)
-        place -= 1
+      var index = end
+      while index > 0, row[index - 1] > row[index] {
+        row.swapAt(index - 1, index)
+        index -= 1
       }
     }
   }

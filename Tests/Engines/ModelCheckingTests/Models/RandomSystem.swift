@@ -43,7 +43,7 @@ struct RandomSystem: TransitionSystem {
   }
 
   /// Adds up to three random fairness conditions.
-  mutating func demandFairness(_ random: inout RandomStream) {
+  mutating func addRandomFairness(_ random: inout RandomStream) {
     fairness = (0..<Int(random.below(4))).map { number in
       let strength: Fairness.Strength = random.below(2) == 0 ? .weak : .strong
       return ActionFairness(
