@@ -75,7 +75,7 @@ struct CompoundClusterTests {
     #expect(stopped.limit == .memory)
   }
 
-  @Test("Two-phase commit: verdicts and path lengths are equal", arguments: SlowClusterTests.bounds)
+  @Test("Two-phase commit: verdicts and path lengths are equal", arguments: ReferenceClusterTests.bounds)
   func commit(bounds: ClusterBounds) throws {
     try Comparison(Self.commit(bounds, preparedNeeded: nil)).expectAgreement()
     // Both searches must catch a commit with one vote too few.
@@ -84,7 +84,7 @@ struct CompoundClusterTests {
     #expect(earlyCommit.single["Consistent"]?.verdict == .violated)
   }
 
-  @Test("Three-phase slot: verdicts and path lengths are equal", arguments: SlowClusterTests.bounds)
+  @Test("Three-phase slot: verdicts and path lengths are equal", arguments: ReferenceClusterTests.bounds)
   func slot(bounds: ClusterBounds) throws {
     // Fault budgets multiply the states, so use only two replicas.
     try Comparison(Self.slot(bounds, replicas: 2, quorum: 2)).expectAgreement()

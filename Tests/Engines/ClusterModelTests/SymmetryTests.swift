@@ -56,7 +56,7 @@ struct SymmetryTests {
 
   @Test(
     "The orbit sizes add up to the unreduced state count",
-    arguments: SlowClusterTests.bounds.map { (2, $0) }
+    arguments: ReferenceClusterTests.bounds.map { (2, $0) }
       + ClusterNetwork.allCases.map { (3, ClusterBounds(network: $0)) })
   func commit(managers: Int, bounds: ClusterBounds) throws {
     let (plain, symmetric) = Self.both(
@@ -87,7 +87,7 @@ struct SymmetryTests {
         if isForked { $0.twins = [Twin(NodeID(0), side: [NodeID(3)])] }
         $0.properties = ThreePhase.formulas
       }
-      let found = try [plain, symmetric].map { try ClusterJudgementTests.explore($0) }
+      let found = try [plain, symmetric].map { try ClusterPropertyTests.explore($0) }
       #expect(found.allSatisfy { $0["Agreement"]?.verdict == (isForked ? .violated : .holds) })
       #expect(found.allSatisfy { $0["Agreement"]?.path?.steps.count == (isForked ? 6 : nil) })
       #expect(found[1].counts.distinct < found[0].counts.distinct)

@@ -5,7 +5,7 @@ import Testing
 @testable import ModelChecking
 
 /// A system that breaks one requirement of `TransitionSystem`.
-struct Liar: TransitionSystem {
+struct DefectiveSystem: TransitionSystem {
   enum Defect: CaseIterable {
     case none, steps, pulse, letter, stepPulse, action, enabled, symmetry
   }
@@ -46,9 +46,9 @@ struct Liar: TransitionSystem {
 
 @Suite("Audits of systems")
 struct AuditTests {
-  @Test("The audit finds every kind of defect", arguments: Liar.Defect.allCases)
-  func defects(defect: Liar.Defect) {
-    let audit = SystemAudit(Liar(defect))
+  @Test("The audit finds every kind of defect", arguments: DefectiveSystem.Defect.allCases)
+  func defects(defect: DefectiveSystem.Defect) {
+    let audit = SystemAudit(DefectiveSystem(defect))
     #expect(audit.broken.isEmpty == (defect == .none), "\(audit.broken)")
     #expect(audit.states > 0)
   }

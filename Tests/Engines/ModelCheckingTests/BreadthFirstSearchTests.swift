@@ -11,7 +11,7 @@ struct BreadthFirstSearchTests {
   @Test("Visits exactly the published number of states", arguments: [(3, 288, 11), (5, 8_832, 17)])
   func twoPhaseCommit(managers: Int, states: Int, depth: Int) throws {
     let model = TwoPhaseCommit(managers: managers)
-    let result = try ModelChecker(model).explore(TwoPhaseCommit.known)
+    let result = try ModelChecker(model).explore(TwoPhaseCommit.checked)
     #expect(result.counts.distinct == states && result.counts.depth == depth)
     #expect(result.isComplete && result.limit == nil && result.counts.initial == 1)
     #expect(result.properties.map(\.verdict) == [.holds, .holds, .holds])
@@ -27,7 +27,7 @@ struct BreadthFirstSearchTests {
     var options = SearchOptions()
     options.refusesDeadlock = false
     let result = try ModelChecker(TwoPhaseCommitBag(managers: managers)).explore(
-      TwoPhaseCommit.known, options)
+      TwoPhaseCommit.checked, options)
     #expect(result.counts.distinct == states && result.counts.deadlocks > 0)
     #expect(result.properties.map(\.verdict) == [.holds, .holds, .holds])
   }
@@ -36,7 +36,7 @@ struct BreadthFirstSearchTests {
   @Test("Finds the shortest inconsistency when one vote is skipped")
   func skippedVoteIsCaught() throws {
     let mutant = TwoPhaseCommit(managers: 2, preparedNeeded: 1)
-    let result = try ModelChecker(mutant).explore(TwoPhaseCommit.known)
+    let result = try ModelChecker(mutant).explore(TwoPhaseCommit.checked)
     let path = try #require(result["Consistent"]?.path)
     #expect(path.steps.count == 5)
     #expect(mutant.letter(of: path.last.span) & 1 == 0)
@@ -61,7 +61,7 @@ struct BreadthFirstSearchTests {
     var options = SearchOptions()
     options.limits = SearchLimits(states: 100)
     let few = try ModelChecker(TwoPhaseCommit(managers: 5)).explore(
-      TwoPhaseCommit.known, options)
+      TwoPhaseCommit.checked, options)
     #expect(few.limit == .states && !few.isComplete)
     #expect(few["Consistent"]?.verdict == .inconclusive)
     options.limits = SearchLimits(depth: 4)

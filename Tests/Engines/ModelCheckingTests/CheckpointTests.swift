@@ -67,9 +67,9 @@ struct CheckpointTests {
       (options.identity, options.round, options.batch) = (identity, 256, 32)
       for needed in [5, 4] {
         let system = TwoPhaseCommit(managers: 5, preparedNeeded: needed)
-        let plain = try ModelChecker(system).explore(TwoPhaseCommit.known, options)
+        let plain = try ModelChecker(system).explore(TwoPhaseCommit.checked, options)
         let (resumed, pauses) = try Self.explore(
-          system, TwoPhaseCommit.known, options, pause: 1_500 + number)
+          system, TwoPhaseCommit.checked, options, pause: 1_500 + number)
         #expect(Self.summary(resumed) == Self.summary(plain) && pauses > 2)
       }
     }
@@ -81,7 +81,7 @@ struct CheckpointTests {
       let program = RandomProgram(seed: seed, processes: 4, isSymmetric: seed % 2 == 0)
       var options = ReductionTests.options(orders: true, symmetry: true)
       (options.round, options.batch) = (4, 2)
-      let properties = OtherSearchTests.properties
+      let properties = DepthFirstAndWalkTests.properties
       let plain = try ModelChecker(program).explore(properties, options)
       let (resumed, _) = try Self.explore(program, properties, options, pause: 7)
       #expect(Self.summary(resumed) == Self.summary(plain), "seed \(seed)")
@@ -112,7 +112,7 @@ struct CheckpointTests {
     options.checkpoints = Checkpoints(store)
     options.limits.states = 500
     options.round = 64
-    let properties = TwoPhaseCommit.known
+    let properties = TwoPhaseCommit.checked
     _ = try checker.explore(properties, options)
     options.limits.states = .max
     options.checkpoints = nil
@@ -182,17 +182,17 @@ struct CheckpointTests {
       let checker = ModelChecker(TwoPhaseCommit(managers: 4))
       var options = SearchOptions()
       (options.identity, options.round) = (identity, 64)
-      let plain = Self.summary(try checker.explore(TwoPhaseCommit.known, options))
+      let plain = Self.summary(try checker.explore(TwoPhaseCommit.checked, options))
       var resumed = 0
       for blocks in stride(from: 60, to: 380, by: 7) {
         let store = MemoryBlocks()
         options.checkpoints = Checkpoints(store, every: 300)
         store.room.withLock { $0 = blocks }
-        _ = try? checker.explore(TwoPhaseCommit.known, options)
+        _ = try? checker.explore(TwoPhaseCommit.checked, options)
         store.room.withLock { $0 = .max }
         guard store.names.contains("head") else { continue }
         resumed += 1
-        let result = try checker.resume(from: store, TwoPhaseCommit.known, options)
+        let result = try checker.resume(from: store, TwoPhaseCommit.checked, options)
         #expect(Self.summary(result) == plain, "\(blocks) blocks")
       }
       #expect(resumed > 30)

@@ -5,7 +5,7 @@ import Testing
 @testable import ModelChecking
 
 /// A random weighted graph. An edge of length n is one compound step, or n single steps.
-struct LengthGraph: TransitionSystem {
+struct WeightedGraph: TransitionSystem {
   struct Edge: Sendable {
     let to: UInt32
     let length: UInt32
@@ -113,7 +113,7 @@ struct CompoundSearchTests {
   func lengths() throws {
     var (violated, longest) = (0, 0)
     for seed in UInt64(1)...400 {
-      let checker = ModelChecker(LengthGraph(seed: seed))
+      let checker = ModelChecker(WeightedGraph(seed: seed))
       let single = try checker.explore(Self.properties, Self.options(reduces: false))
       let compound = try checker.explore(Self.properties, Self.options(reduces: true))
       #expect(single.isComplete && compound.isComplete)
@@ -133,7 +133,7 @@ struct CompoundSearchTests {
   @Test("A violation or a limit ends the search")
   func ends() throws {
     let graph = try #require(
-      (UInt64(1)...100).map { LengthGraph(seed: $0) }.first { graph in
+      (UInt64(1)...100).map { WeightedGraph(seed: $0) }.first { graph in
         let all = try? ModelChecker(graph).explore(Self.properties, Self.options(reduces: true))
         return all.map { $0["no a"]?.verdict == .violated && $0.counts.distinct > 10 } ?? false
       })
@@ -152,7 +152,7 @@ struct CompoundSearchTests {
   @Test("The search falls back if the condensed form fails")
   func failure() throws {
     for seed in UInt64(1)...50 {
-      var graph = LengthGraph(seed: seed)
+      var graph = WeightedGraph(seed: seed)
       let options = Self.options(reduces: true)
       let baseline = try ModelChecker(graph).explore(Self.properties, options)
       let property = try TemporalProperty("F a")
@@ -170,7 +170,7 @@ struct CompoundSearchTests {
   func missed() throws {
     var longer = 0
     for seed in UInt64(1)...200 {
-      var graph = LengthGraph(seed: seed)
+      var graph = WeightedGraph(seed: seed)
       let single = try ModelChecker(graph).explore(
         [Self.properties[0]], Self.options(reduces: false))
       (graph.condensedForm, graph.misses) = (.right, true)
@@ -187,10 +187,10 @@ struct CompoundSearchTests {
     let properties = try ["F a", "G F b", "G (a -> F b)", "F G !a"].map { try TemporalProperty($0) }
     var (longest, distrusted) = (0, 0)
     for seed in UInt64(1)...100 {
-      var graph = LengthGraph(seed: seed)
+      var graph = WeightedGraph(seed: seed)
       for property in properties {
         let single = try ModelChecker(graph).judge([property], stuttering: .everywhere)
-        for form in [LengthGraph.Condensed.right, .forgetful] {
+        for form in [WeightedGraph.Condensed.right, .forgetful] {
           graph.condensedForm = form
           let outcome = try ModelChecker(graph).judge(
             [property], stuttering: .everywhere, Self.options(reduces: true))
@@ -213,12 +213,12 @@ struct CompoundSearchTests {
     var options = Self.options(reduces: true)
     options.refusesDeadlock = true
     #expect(throws: ExplorationError.self) {
-      try ModelChecker(LengthGraph(seed: 1)).explore([], options)
+      try ModelChecker(WeightedGraph(seed: 1)).explore([], options)
     }
     options.refusesDeadlock = false
     options.checkpoints = Checkpoints(MemoryBlocks())
     #expect(throws: ExplorationError.checkpoint(.compound)) {
-      try ModelChecker(LengthGraph(seed: 1)).explore([], options)
+      try ModelChecker(WeightedGraph(seed: 1)).explore([], options)
     }
   }
 }

@@ -5,7 +5,7 @@ import Testing
 @testable import ModelChecking
 
 /// Wraps a system so that its fingerprints collide.
-struct Spoiled: TransitionSystem {
+struct CollidingSystem: TransitionSystem {
   var base: RandomSystem
   /// The number of distinct fingerprints.
   let fingerprints: UInt64
@@ -40,7 +40,7 @@ struct IdentityTests {
   @Test("Fingerprint collisions lose states, but exact comparison does not")
   func collisions() throws {
     for fingerprints: UInt64 in [1, 3, 7] {
-      let system = Spoiled(
+      let system = CollidingSystem(
         base: RandomSystem(seed: 8, states: 500, branching: 6), fingerprints: fingerprints)
       let right = try ModelChecker(system.base).explore([], Self.options(.fingerprint64)).counts
       let lossy = try ModelChecker(system).explore([], Self.options(.fingerprint64))
@@ -79,7 +79,7 @@ struct IdentityTests {
   func symmetry() throws {
     for seed in UInt64(1)...40 {
       var program = RandomProgram(seed: seed, isSymmetric: true)
-      let full = SlowSearch(program, [], stopsAtViolation: false)
+      let full = ReferenceSearch(program, [], stopsAtViolation: false)
       let orbits = Self.orbits(&program)
       var options = SearchOptions()
       (options.refusesDeadlock, options.usesSymmetry) = (false, true)
@@ -90,7 +90,7 @@ struct IdentityTests {
       guard let path = less.properties[0].path else { continue }
       var row = path.initial
       for step in path.steps {
-        #expect(SlowSearch.steps(of: row, &program).contains { $0.row == step.row })
+        #expect(ReferenceSearch.steps(of: row, &program).contains { $0.row == step.row })
         row = step.row
       }
     }
@@ -99,14 +99,14 @@ struct IdentityTests {
   /// Returns the number of distinct canonical forms of the reachable states.
   private static func orbits(_ program: inout RandomProgram) -> Int {
     var (seen, orbits): ([[UInt32]: Bool], [[UInt32]: Bool]) = ([:], [:])
-    var waiting = SlowSearch.initial(&program).map(\.row)
+    var waiting = ReferenceSearch.initial(&program).map(\.row)
     while let row = waiting.popLast() {
       if seen.updateValue(true, forKey: row) != nil { continue }
       var canonical = row
       var draft = canonical.mutableSpan
       program.canonicalise(&draft)
       orbits[canonical] = true
-      waiting += SlowSearch.steps(of: row, &program).map(\.row)
+      waiting += ReferenceSearch.steps(of: row, &program).map(\.row)
     }
     return orbits.count
   }

@@ -16,7 +16,7 @@ struct LargeModelTests {
   /// Quorums of one acceptor do not intersect.
   @Test("Finds that Paxos disagrees when one promise is enough")
   func paxosMutant() throws {
-    let result = try ModelChecker(Paxos(promisesNeeded: 1)).explore(Paxos.known)
+    let result = try ModelChecker(Paxos(promisesNeeded: 1)).explore(Paxos.checked)
     let path = try #require(result["Agreement"]?.path)
     #expect(Paxos().letter(of: path.last.span) & 1 == 0)
   }
@@ -26,7 +26,7 @@ struct LargeModelTests {
 struct LargeModelTestsSlow {
   @Test("Visits exactly the published number of states of Paxos")
   func paxos() throws {
-    let result = try ModelChecker(Paxos()).explore(Paxos.known)
+    let result = try ModelChecker(Paxos()).explore(Paxos.checked)
     #expect(result.counts.distinct == 185_369 && result.isComplete)
     #expect(result.properties.map(\.verdict) == [.holds, .holds])
   }
@@ -38,7 +38,7 @@ struct LargeModelTestsSlow {
     var options = SearchOptions()
     options.workers = TestPool(count: 2)
     let model = TwoPhaseCommit(managers: managers)
-    let result = try ModelChecker(model).explore(TwoPhaseCommit.known, options)
+    let result = try ModelChecker(model).explore(TwoPhaseCommit.checked, options)
     #expect(result.counts.distinct == states && result.isComplete)
     #expect(result.counts.depth == 3 * managers + 2)
     #expect(result.properties.allSatisfy { $0.verdict == .holds })

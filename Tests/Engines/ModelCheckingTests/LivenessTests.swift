@@ -26,18 +26,18 @@ struct LivenessTests {
   /// Stateright documents that it misses both, because it treats visited states as satisfied.
   @Test("Finds liveness violations on a cycle, and where two acyclic paths join")
   func knownMisses() throws {
-    let cycle = WrittenGraph(successors: [[1], [2], [1]], marked: [])
+    let cycle = ExplicitGraph(successors: [[1], [2], [1]], marked: [])
     let first = try #require(try Self.check("F p", on: cycle).run)
     #expect(first.stem.map(\.row) == [[1]] && first.cycle.map(\.row) == [[2], [1]])
     // A diamond: p holds on the branch through 1, but not on the branch through 2.
-    let joining = WrittenGraph(successors: [[1, 2], [3], [3], []], marked: [1])
+    let joining = ExplicitGraph(successors: [[1, 2], [3], [3], []], marked: [1])
     let second = try #require(try Self.check("F p", on: joining).run)
     #expect(second.initial == [0] && second.stem.map(\.row) == [[2], [3]])
     #expect(second.cycle.map(\.action) == [nil])
-    let fine = WrittenGraph(successors: [[1, 2], [3], [3], []], marked: [1, 2])
+    let fine = ExplicitGraph(successors: [[1, 2], [3], [3], []], marked: [1, 2])
     #expect(try Self.check("F p", on: fine).verdict == .holds)
     // A run may stay on the cycle without p, or visit p forever.
-    let two = WrittenGraph(successors: [[1, 0], [0]], marked: [1])
+    let two = ExplicitGraph(successors: [[1, 0], [0]], marked: [1])
     #expect(try Self.check("G F p", on: two).verdict == .violated)
     #expect(try Self.check("F G !p", on: two).verdict == .violated)
   }
@@ -45,7 +45,7 @@ struct LivenessTests {
   @Test("The propositions for quiescence apply only in quiescent states")
   func atRest() throws {
     func verdict(_ markedAtRest: [Int]) throws -> Verdict {
-      let graph = WrittenGraph(successors: [[1], [2], []], marked: [], markedAtRest: markedAtRest)
+      let graph = ExplicitGraph(successors: [[1], [2], []], marked: [], markedAtRest: markedAtRest)
       return try Self.check("G F p", on: graph, .everywhere).verdict
     }
     #expect(try verdict([]) == .violated)
@@ -104,7 +104,7 @@ struct LivenessTests {
     #expect(throws: ExplorationError.graph(.unknownProposition("q"))) {
       try Self.check("G q", on: Peterson())
     }
-    let stuck = WrittenGraph(successors: [[]], marked: [])
+    let stuck = ExplicitGraph(successors: [[]], marked: [])
     #expect(throws: ExplorationError.graph(.deadlock(state: 1))) {
       try Self.check("G p", on: stuck, .never)
     }

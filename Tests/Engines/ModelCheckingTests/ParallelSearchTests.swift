@@ -29,7 +29,7 @@ struct ParallelSearchTests {
 
   @Test("The result is independent of the number of workers and the round size")
   func sameOnRandomSystems() throws {
-    let properties = OtherSearchTests.properties
+    let properties = DepthFirstAndWalkTests.properties
     for seed in UInt64(1)...60 {
       let system = RandomSystem(
         seed: seed, states: 200, branching: 6, hasConstraint: seed % 2 == 0)
@@ -51,10 +51,10 @@ struct ParallelSearchTests {
     for needed in [5, 4] {
       let system = TwoPhaseCommit(managers: 5, preparedNeeded: needed)
       var options = SearchOptions()
-      let alone = try ModelChecker(system).explore(TwoPhaseCommit.known, options)
+      let alone = try ModelChecker(system).explore(TwoPhaseCommit.checked, options)
       options.workers = TestPool(count: 2)
       options.round = 512
-      let together = try ModelChecker(system).explore(TwoPhaseCommit.known, options)
+      let together = try ModelChecker(system).explore(TwoPhaseCommit.checked, options)
       #expect(Self.summary(together) == Self.summary(alone))
       #expect((alone["Consistent"]?.path == nil) == (needed == 5))
     }

@@ -26,7 +26,7 @@ struct SpillTests {
       for identity in [SearchOptions.Identity.fingerprint64, .fingerprint128] {
         var options = SearchOptions()
         options.identity = identity
-        let plain = try ModelChecker(system).explore(TwoPhaseCommit.known, options)
+        let plain = try ModelChecker(system).explore(TwoPhaseCommit.checked, options)
         for (bytes, workers, round) in [
           (0, 1, 700), (50_000, 2, 64), (120_000, 1, 64), (90_000, 2, 300),
         ] {
@@ -34,7 +34,7 @@ struct SpillTests {
           (options.round, options.batch) = (round, 16)
           let scratch = MemoryScratch()
           let spilled = try Self.explore(
-            system, TwoPhaseCommit.known, options, bytes: bytes, to: scratch)
+            system, TwoPhaseCommit.checked, options, bytes: bytes, to: scratch)
           #expect(SystemSweep.summary(spilled) == SystemSweep.summary(plain))
           // Many keys were spilled, and the reported peak covers the data still on disk.
           let key = identity == .fingerprint64 ? 8 : 16
@@ -48,10 +48,10 @@ struct SpillTests {
   @Test("Symmetry reduction works with spilling")
   func symmetry() throws {
     let system = TwoPhaseCommit(managers: 7, isSymmetric: true)
-    let plain = try ModelChecker(system).explore(TwoPhaseCommit.known)
+    let plain = try ModelChecker(system).explore(TwoPhaseCommit.checked)
     var options = SearchOptions()
     options.round = 32
-    let spilled = try Self.explore(system, TwoPhaseCommit.known, options, bytes: 0)
+    let spilled = try Self.explore(system, TwoPhaseCommit.checked, options, bytes: 0)
     #expect(SystemSweep.summary(spilled) == SystemSweep.summary(plain))
     #expect(plain.counts.distinct < 1_000)
   }
@@ -82,7 +82,7 @@ struct SpillTests {
     var options = SearchOptions()
     options.round = 32
     let all = MemoryScratch()
-    _ = try Self.explore(system, TwoPhaseCommit.known, options, bytes: 10_000, to: all)
+    _ = try Self.explore(system, TwoPhaseCommit.checked, options, bytes: 10_000, to: all)
     for room in [0, 1, 5, 20, 100] {
       let scratch = MemoryScratch()
       scratch.room = room

@@ -79,7 +79,7 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
       hasConstraint: random.below(3) == 0)
     let properties = properties(&random, propositions: 4)
     for stops in [false, true] {
-      let slow = SlowSearch(system, properties, stopsAtViolation: stops)
+      let slow = ReferenceSearch(system, properties, stopsAtViolation: stops)
       for (number, identity) in [SearchOptions.Identity.fingerprint64, .fingerprint128, .exact]
         .enumerated()
       {
@@ -101,7 +101,7 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
 
   /// Compares the counts and paths of a breadth-first search with the reference.
   private static func compare<System: TransitionSystem>(
-    _ fast: Exploration, with slow: SlowSearch<System>, _ name: String, _ tally: inout Tally
+    _ fast: Exploration, with slow: ReferenceSearch<System>, _ name: String, _ tally: inout Tally
   ) {
     let counts = fast.counts
     tally.held += fast.properties.count { $0.verdict == .holds }
@@ -132,7 +132,7 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
 
   /// Checks that depth-first search gives the reference's verdicts and counts.
   private static func depthFirst<System: TransitionSystem>(
-    _ system: System, _ properties: [LetterProperty], _ slow: SlowSearch<System>, _ name: String,
+    _ system: System, _ properties: [LetterProperty], _ slow: ReferenceSearch<System>, _ name: String,
     _ tally: inout Tally
   ) throws {
     var options = SearchOptions()
@@ -156,7 +156,7 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
   ) throws {
     var options = SearchOptions()
     options.refusesDeadlock = false
-    let slow = SlowSearch(system, [property], stopsAtViolation: false)
+    let slow = ReferenceSearch(system, [property], stopsAtViolation: false)
     let deep = try ModelChecker(system).exploreDeepening([property], options)
     tally.searches += 1
     compareVerdicts(deep, [property], slow.deciding, "\(name), deepening", &tally)
@@ -178,8 +178,8 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
     let properties =
       random.below(4) == 0
       ? properties(&random, propositions: 5) : ReductionTests.properties(&random)
-    let slow = SlowSearch(program, properties, stopsAtViolation: false)
-    let orbits = SlowSearch(Quotient(program), properties, stopsAtViolation: false)
+    let slow = ReferenceSearch(program, properties, stopsAtViolation: false)
+    let orbits = ReferenceSearch(Quotient(program), properties, stopsAtViolation: false)
     for (orders, symmetry) in [(false, false), (true, false), (false, true), (true, true)] {
       if symmetry && !isSymmetric { continue }
       let reference = symmetry ? (orbits.counts, orbits.deciding) : (slow.counts, slow.deciding)
@@ -224,7 +224,7 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
       if random.below(2) == 0 { system.keepUpperHalf() }
       system.addRandomFairness(&random)
       let stuttering: Stuttering = random.below(2) == 0 ? .whereStuck : .everywhere
-      guard let slow = SlowLiveness(system, automaton, stuttering) else { continue }
+      guard let slow = ReferenceLiveness(system, automaton, stuttering) else { continue }
       let fast = try ModelChecker(system).judge([property], stuttering: stuttering)
       compareVerdict(fast, isViolated: slow.hasRun(), "seed \(seed), \(states) states", &tally)
       return
@@ -242,7 +242,7 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
     let stuttering: Stuttering = random.below(2) == 0 ? .whereStuck : .everywhere
     let full = try ModelChecker(program).judge([property], stuttering: stuttering)
     let isViolated = full.properties[0].verdict == .violated
-    if let slow = SlowLiveness(program, automaton, stuttering) {
+    if let slow = ReferenceLiveness(program, automaton, stuttering) {
       compareVerdict(full, isViolated: slow.hasRun(), "seed \(seed), all orders", &tally)
     }
     let less = try ModelChecker(program).judge(

@@ -12,15 +12,15 @@ struct Quotient<Whole: TransitionSystem>: TransitionSystem {
   init(_ whole: Whole) { self.whole = whole }
 
   mutating func appendInitialStates(to buffer: inout SuccessorBuffer) {
-    for successor in SlowSearch.initial(&whole) { emit(successor, to: &buffer) }
+    for successor in ReferenceSearch.initial(&whole) { emit(successor, to: &buffer) }
   }
 
   mutating func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     let row = row.indices.map { row[$0] }
-    for successor in SlowSearch.steps(of: row, &whole) { emit(successor, to: &buffer) }
+    for successor in ReferenceSearch.steps(of: row, &whole) { emit(successor, to: &buffer) }
   }
 
-  private mutating func emit(_ successor: SlowSearch<Whole>.Successor, to buffer: inout SuccessorBuffer) {
+  private mutating func emit(_ successor: ReferenceSearch<Whole>.Successor, to buffer: inout SuccessorBuffer) {
     var row = successor.row
     var draft = row.mutableSpan
     whole.canonicalise(&draft)

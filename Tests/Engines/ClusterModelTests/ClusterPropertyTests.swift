@@ -9,7 +9,7 @@ import TemporalLogic
 import Testing
 
 @Suite("Properties of clusters")
-struct ClusterJudgementTests {
+struct ClusterPropertyTests {
   static func explore(_ model: ClusterSystem) throws -> Exploration {
     var options = SearchOptions()
     options.refusesDeadlock = false

@@ -2,7 +2,7 @@ import ModelChecking
 import TemporalLogic
 
 /// A naive reference for breadth-first search: one queue, dictionaries and full states.
-struct SlowSearch<System: TransitionSystem> {
+struct ReferenceSearch<System: TransitionSystem> {
   var counts: (distinct: Int, generated: Int, depth: Int, initial: Int, deadlocks: Int)
   var taken: [Int]
   var first: [Int]

@@ -8,7 +8,7 @@ import Testing
 @testable import NocturneLedger
 
 @Suite("Ledger mutants under partial-order reduction")
-struct LedgerSlipTests {
+struct LedgerMutantTests {
   // The hints do not account for these mutants, so the nodes' real steps must expose them.
   @Test(
     "The search catches mutants that the hints do not account for",

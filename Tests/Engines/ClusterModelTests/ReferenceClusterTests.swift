@@ -7,7 +7,7 @@ import ModelChecking
 import Testing
 
 @Suite("Clusters against the reference model")
-struct SlowClusterTests {
+struct ReferenceClusterTests {
   static let bounds: [ClusterBounds] = ClusterNetwork.allCases.flatMap { network in
     [(0, 0, 0, 0), (1, 0, 0, 0), (0, 1, 0, 0), (0, 0, 1, 0), (1, 1, 1, 1), (2, 0, 1, 1)].map {
       budget in
@@ -29,20 +29,20 @@ struct SlowClusterTests {
   @Test("Two-phase commit has the same state count", arguments: bounds)
   func commit(bounds: ClusterBounds) throws {
     let cluster = AtomicCommit.cluster(managers: 2)
-    let slow = try SlowCluster(cluster: cluster, bounds: bounds).count()
+    let slow = try ReferenceCluster(cluster: cluster, bounds: bounds).count()
     #expect(try Self.distinct(cluster, bounds) == slow)
     #expect(slow > 50)
   }
 }
 
 @Suite("Larger clusters against the reference model")
-struct ClusterNetworksSlow {
+struct ReferenceClusterTestsSlow {
   @Test("A three-replica slot has the same state count", arguments: ClusterNetwork.allCases)
   func slot(network: ClusterNetwork) throws {
     let cluster = ThreePhaseCase.cluster(replicas: 3, quorum: 2, payloads: 2)
     let bounds = ClusterBounds(network: network)
-    let slow = try SlowCluster(cluster: cluster, bounds: bounds).count()
-    #expect(try SlowClusterTests.distinct(cluster, bounds) == slow)
+    let slow = try ReferenceCluster(cluster: cluster, bounds: bounds).count()
+    #expect(try ReferenceClusterTests.distinct(cluster, bounds) == slow)
     #expect(slow > 500)
   }
 }

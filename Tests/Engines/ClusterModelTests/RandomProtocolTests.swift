@@ -5,7 +5,7 @@ import TemporalLogic
 import Testing
 
 @Suite("Random protocols, with and without reduction")
-struct DrawnProtocolTests {
+struct RandomProtocolTests {
   /// The totals over all compared protocols.
   struct Tally {
     var (compared, violated) = (0, 0)
@@ -22,7 +22,7 @@ struct DrawnProtocolTests {
     }
 
     mutating func compare(_ seed: UInt64) throws {
-      let model = ClusterSystem(DrawnProtocol.setting(seed: seed))
+      let model = ClusterSystem(RandomProtocol.setting(seed: seed))
       var options = Self.options
       let whole = try ModelChecker(model).explore(model.letterProperties, options)
       if whole.limit != nil { return }
@@ -55,7 +55,7 @@ struct DrawnProtocolTests {
   func wrong() throws {
     var violated = 0
     for seed in UInt64(1)...100 {
-      var setting = DrawnProtocol.setting(seed: seed)
+      var setting = RandomProtocol.setting(seed: seed)
       setting.hints = ReductionHints(
         timeliness: { _, _, _, _ in .late }, routine: { _, _, _ in .no })
       let model = ClusterSystem(setting)
@@ -76,10 +76,10 @@ struct DrawnProtocolTests {
 }
 
 @Suite("A thousand random protocols")
-struct DrawnProtocolTestsSlow {
+struct RandomProtocolTestsSlow {
   @Test("Verdicts and path lengths are equal")
   func many() throws {
-    var tally = DrawnProtocolTests.Tally()
+    var tally = RandomProtocolTests.Tally()
     for seed in UInt64(1)...1_000 { try tally.compare(seed) }
     #expect(tally.different == [])
     #expect(tally.compared >= 667)

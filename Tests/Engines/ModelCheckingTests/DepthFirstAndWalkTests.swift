@@ -6,7 +6,7 @@ import Testing
 @testable import ModelChecking
 
 @Suite("Depth-first search and random walks")
-struct OtherSearchTests {
+struct DepthFirstAndWalkTests {
   static let properties: [LetterProperty] = [
     .always("never a and b", LetterCondition(reads: 3) { $0 & 3 != 3 }),
     .sometimes("b and c", LetterCondition(all: 6)),
@@ -31,7 +31,7 @@ struct OtherSearchTests {
   @Test("Iterative deepening finds a shortest counterexample")
   func deepening() throws {
     let mutant = TwoPhaseCommit(managers: 2, preparedNeeded: 1)
-    let path = try ModelChecker(mutant).exploreDeepening(TwoPhaseCommit.known)["Consistent"]
+    let path = try ModelChecker(mutant).exploreDeepening(TwoPhaseCommit.checked)["Consistent"]
     #expect(path?.path?.steps.count == 5)
   }
 
@@ -46,13 +46,13 @@ struct OtherSearchTests {
   func walks() throws {
     let walks = RandomWalks(seed: .standard, walks: 200, steps: 30)
     let mutant = ModelChecker(TwoPhaseCommit(managers: 3, preparedNeeded: 2))
-    let first = try mutant.walk(walks, TwoPhaseCommit.known)
+    let first = try mutant.walk(walks, TwoPhaseCommit.checked)
     #expect(first["Consistent"]?.verdict == .violated)
     let path = try #require(first["Consistent"]?.path)
     #expect(mutant.system.letter(of: path.last.span) & 1 == 0)
-    let second = try mutant.walk(walks, TwoPhaseCommit.known)
+    let second = try mutant.walk(walks, TwoPhaseCommit.checked)
     #expect(first.properties == second.properties && first.counts == second.counts)
-    let fine = try ModelChecker(TwoPhaseCommit(managers: 2)).walk(walks, TwoPhaseCommit.known)
+    let fine = try ModelChecker(TwoPhaseCommit(managers: 2)).walk(walks, TwoPhaseCommit.checked)
     #expect(fine["Consistent"]?.verdict == .inconclusive)
     #expect(fine["AllCommit"]?.verdict == .holds && !fine.isComplete)
   }
@@ -64,6 +64,6 @@ struct OtherSearchTests {
     let walks = RandomWalks(seed: .standard, walks: 100, steps: 100)
     let result = try ModelChecker(model).walk(walks)
     let path = try #require(result.deadlock)
-    #expect(SlowSearch.steps(of: path.last, &model).isEmpty)
+    #expect(ReferenceSearch.steps(of: path.last, &model).isEmpty)
   }
 }

@@ -2,7 +2,7 @@ import ModelChecking
 import TemporalLogic
 
 /// A system given by adjacency lists, with one action and the initial state 0.
-struct WrittenGraph: TransitionSystem {
+struct ExplicitGraph: TransitionSystem {
   var successors: [[Int]]
   /// The states in which `p` holds.
   var marked: [Int]

@@ -7,7 +7,7 @@ import TemporalLogic
 ///
 /// It builds the product with the automaton of the negated formula. For each set of eventually
 /// disabled actions, it computes the transitive closure and looks for a fair accepting component.
-struct SlowLiveness<System: TransitionSystem> {
+struct ReferenceLiveness<System: TransitionSystem> {
   private struct Edge {
     var (source, target): (Int, Int)
     var (marks, taken): (UInt64, UInt64)
@@ -23,12 +23,12 @@ struct SlowLiveness<System: TransitionSystem> {
   /// Builds the product; nil if it has more than 64 states.
   init?(_ system: System, _ automaton: Automaton, _ stuttering: Stuttering) {
     (self.system, self.automaton) = (system, automaton)
-    let initial = SlowSearch.initial(&self.system).map(\.row)
+    let initial = ReferenceSearch.initial(&self.system).map(\.row)
     var waiting = initial
     while let row = waiting.popLast() {
       if rows.contains(row) { continue }
       rows.append(row)
-      waiting += SlowSearch.steps(of: row, &self.system).map(\.row)
+      waiting += ReferenceSearch.steps(of: row, &self.system).map(\.row)
     }
     if rows.count * automaton.stateCount > 64 { return nil }
     for row in rows { addSteps(of: row, stuttering) }
@@ -41,7 +41,7 @@ struct SlowLiveness<System: TransitionSystem> {
   }
 
   private mutating func addSteps(of row: [UInt32], _ stuttering: Stuttering) {
-    let successors = SlowSearch.steps(of: row, &system)
+    let successors = ReferenceSearch.steps(of: row, &system)
     var steps = successors.map { step in
       let taken = system.fairness.indices.reduce(0 as UInt64) {
         let isTaken = system.fairness[$1].actions.contains(step.action) && step.row != row

@@ -5,7 +5,7 @@ import Faults
 import Machine
 
 /// A naive reference model of a cluster: states are plain values, and no step is cached.
-struct SlowCluster<N: Node> {
+struct ReferenceCluster<N: Node> {
   typealias S = N.S
 
   struct State: Hashable {

@@ -7,13 +7,13 @@ import Machine
 import TemporalLogic
 
 /// Small protocols whose nodes follow a random transition table.
-enum DrawnProtocol: System {
-  typealias Message = DrawnMessage
-  typealias Timer = DrawnTimer
-  typealias Record = DrawnMessage
-  typealias Fact = DrawnFact
+enum RandomProtocol: System {
+  typealias Message = RandomMessage
+  typealias Timer = RandomTimer
+  typealias Record = RandomMessage
+  typealias Fact = RandomFact
 
-  static let properties = PropertyBook<DrawnProjection>(
+  static let properties = PropertyBook<RandomProjection>(
     SourceText(
       name: "DrawnProtocol.properties",
       text: """
@@ -25,7 +25,7 @@ enum DrawnProtocol: System {
   ).all
 
   /// Generates a cluster and its bounds.
-  static func setting(seed: UInt64) -> ClusterSetting<DrawnNode> {
+  static func setting(seed: UInt64) -> ClusterSetting<RandomNode> {
     var random = RandomStream(seed: seed, name: "protocol", index: 0)
     let nodes = 2 + Int(random.below(2))
     let networks = ClusterNetwork.allCases
@@ -37,11 +37,11 @@ enum DrawnProtocol: System {
     case 2 where bounds.network != .set: bounds.duplicates = 1
     default: break
     }
-    let cluster = Cluster<DrawnNode>(
+    let cluster = Cluster<RandomNode>(
       (0..<nodes).map { index in
         .init(
           group: "node", index: index,
-          node: DrawnNode(table: seed, nodes: UInt8(nodes)), stores: ["log"])
+          node: RandomNode(table: seed, nodes: UInt8(nodes)), stores: ["log"])
       })
     var setting = ClusterSetting(cluster, Cryptographer(mode: .ideal, seed: 0), bounds) { "\($0)" }
     setting.properties = properties
@@ -50,7 +50,7 @@ enum DrawnProtocol: System {
 }
 
 /// A message or record, of one of four kinds.
-struct DrawnMessage: Labelled {
+struct RandomMessage: Labelled {
   static let labels = ["w", "x", "y", "z"]
   let label: UInt8
 
@@ -60,7 +60,7 @@ struct DrawnMessage: Labelled {
 }
 
 /// The only timer.
-struct DrawnTimer: Labelled {
+struct RandomTimer: Labelled {
   static let labels = ["tick"]
   var label: UInt8 { 0 }
 
@@ -69,7 +69,7 @@ struct DrawnTimer: Labelled {
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) {}
 }
 
-struct DrawnFact: Labelled {
+struct RandomFact: Labelled {
   static let labels = ["a", "b", "c"]
   let label: UInt8
   let node: UInt16
@@ -87,12 +87,12 @@ struct DrawnFact: Labelled {
 }
 
 /// Maps each fact to the proposition with the same name.
-struct DrawnProjection: FactProjection {
+struct RandomProjection: FactProjection {
   static let schema = FactSchema(
-    DrawnFact.labels.map { Proposition($0, [.init("node", .number)], "A node tells \($0).") })
+    RandomFact.labels.map { Proposition($0, [.init("node", .number)], "A node tells \($0).") })
 
   mutating func tell(
-    _ fact: DrawnFact, _ change: FactChange, at moment: Moment, _ base: inout FactBase
+    _ fact: RandomFact, _ change: FactChange, at moment: Moment, _ base: inout FactBase
   ) {
     base.tell(Int(fact.label), FactValues(UInt64(fact.node)))
   }
@@ -104,8 +104,8 @@ struct DrawnProjection: FactProjection {
 ///
 /// A third of the reactions ignore the input, and a third only record it, like a vote. So some
 /// inputs commute, and others do not.
-struct DrawnNode: Node {
-  typealias S = DrawnProtocol
+struct RandomNode: Node {
+  typealias S = RandomProtocol
 
   let table: UInt64
   let nodes: UInt8
@@ -131,7 +131,7 @@ struct DrawnNode: Node {
     switch input {
     case .start(let durable):
       for record in durable { state |= 1 << record.label }
-      context.setTimer(DrawnTimer(), after: .milliseconds(1))
+      context.setTimer(RandomTimer(), after: .milliseconds(1))
       act(8, &context)
     case .received(let message, _): act(message.label, &context)
     case .timerFired: act(4, &context)
@@ -157,7 +157,7 @@ struct DrawnNode: Node {
       seed: table, name: "outcome", index: UInt64(context.me.index) << 8 | UInt64(state))
     if outputsLeft > 0, outcome.below(2) == 0 || input == 8 {
       outputsLeft -= 1
-      let message = DrawnMessage(UInt8(outcome.below(4)))
+      let message = RandomMessage(UInt8(outcome.below(4)))
       let receiver = NodeID(Int(outcome.below(UInt64(nodes))))
       if outcome.below(3) == 0 {
         context.broadcast(message, to: NodeSet(0..<Int(nodes)))
@@ -166,12 +166,12 @@ struct DrawnNode: Node {
       }
     }
     if outcome.below(3) == 0 {
-      let fact = DrawnFact(UInt8(outcome.below(3)), context.me.index)
+      let fact = RandomFact(UInt8(outcome.below(3)), context.me.index)
       context.observe(fact, outcome.below(2) == 0 ? .latch : .pulse)
     }
     if outputsLeft > 0, outcome.below(6) == 0 {
       outputsLeft -= 1
-      _ = context.write(DrawnMessage(UInt8(outcome.below(4))), to: StoreID(0))
+      _ = context.write(RandomMessage(UInt8(outcome.below(4))), to: StoreID(0))
     }
   }
 }
