@@ -75,7 +75,8 @@ extension ClusterCore {
   /// Interns a node's local state before its first start. The caller holds the lock.
   func internUnstarted(at nodeIndex: Int) -> UInt32 {
     let snapshot = NodeSnapshot<N>(
-      nodeIndex: nodeIndex, stores: nodes[nodeIndex].stores.count, timerBudgets: bounds.timerBudgets)
+      nodeIndex: nodeIndex, stores: nodes[nodeIndex].stores.count, timerBudgets: bounds.timerBudgets
+    )
     return internLocal(snapshot: intern(snapshot), inbox: internInbox([], at: nodeIndex))
   }
 
@@ -167,9 +168,12 @@ extension ClusterCore {
         !omissions.isEmpty && move.input != .max && isSenderIndependent(inputs[move.input])
       writer.put(isSenderIndependent ? .max - UInt32(move.kind.rawValue) : move.action)
       writer.put(move.store)
-      if move.input != .max { writer.put(bytes: encoding(of: inputs[move.input], without: omissions)) }
+      if move.input != .max {
+        writer.put(bytes: encoding(of: inputs[move.input], without: omissions))
+      }
       return MoveFingerprint(
-        event: Fingerprint.hash128(writer.bytes), effect: effectFingerprint(of: move, without: omissions))
+        event: Fingerprint.hash128(writer.bytes),
+        effect: effectFingerprint(of: move, without: omissions))
     }
   }
 
@@ -191,7 +195,7 @@ extension ClusterCore {
   func message(of input: UInt32) -> (bytes: [UInt8], sender: NodeID) {
     withLock {
       guard case .message(let message, let sender) = inputs[input] else {
-        preconditionFailure("a timer is no message")
+        preconditionFailure("the input is a timer")
       }
       return (message.canonicalBytes, routes.nodeID(Int(sender)))
     }

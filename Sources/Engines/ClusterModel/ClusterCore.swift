@@ -70,7 +70,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   /// Whether fairness forces each message to be delivered, and delivery consumes the message.
   let mustConsumeMessages: Bool
   var symmetry: SymmetryTables
-  /// The timeliness of messages, keyed by snapshot ID and input ID.
+  /// The relevance of messages, keyed by snapshot ID and input ID.
   var timelinessCache = LookupTable<UInt64, Timeliness>()
   /// The forged messages that have an effect, keyed by the receiver's snapshot ID.
   var forgeryCache = LookupTable<UInt64, [ForgedDelivery]>()
@@ -198,7 +198,8 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
       for grant in grants { context.grant(grant.key, of: grant.owner, to: grant.holder) }
       let nodeIndex = Int(snapshot.nodeIndex)
       context.begin(
-        as: routes.nodeID(nodeIndex), at: .zero, key: nodes[nodeIndex].key, nextTicket: snapshot.nextTicket)
+        as: routes.nodeID(nodeIndex), at: .zero, key: nodes[nodeIndex].key,
+        nextTicket: snapshot.nextTicket)
       var after = snapshot
       // A crashed node restarts from its initial state.
       var node = snapshot.node ?? nodes[nodeIndex].node
@@ -287,7 +288,9 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
 
   /// Returns the subset of `omissions` that is valid for this node in its current state.
   func validOmissions(_ omissions: Omissions, for snapshot: NodeSnapshot<N>) -> Omissions {
-    if adversary.contains(NodeID(Int(snapshot.nodeIndex))) { return omissions.intersection(.evidence) }
+    if adversary.contains(NodeID(Int(snapshot.nodeIndex))) {
+      return omissions.intersection(.evidence)
+    }
     if isByzantine(Int(snapshot.nodeIndex)) { return [] }
     return viewsLeft(for: snapshot) == 0 ? omissions : omissions.subtracting(.patience)
   }
@@ -300,11 +303,14 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   private func summary(of snapshot: NodeSnapshot<N>) -> SnapshotSummary {
     SnapshotSummary(
       nodeIndex: Int(snapshot.nodeIndex), isUp: snapshot.node != nil, mayCrash: mayCrash(snapshot),
-      timerBudgets: snapshot.timerBudgets, viewsLeft: viewsLeft(for: snapshot), receivedForgeries: snapshot.receivedForgeries,
+      timerBudgets: snapshot.timerBudgets, viewsLeft: viewsLeft(for: snapshot),
+      receivedForgeries: snapshot.receivedForgeries,
       pendingWrites: snapshot.stores.map { $0.pending.first?.ticket })
   }
 
-  func fingerprint(of snapshot: NodeSnapshot<N>) -> Fingerprint128 { Fingerprint.hash128(encoding(of: snapshot)) }
+  func fingerprint(of snapshot: NodeSnapshot<N>) -> Fingerprint128 {
+    Fingerprint.hash128(encoding(of: snapshot))
+  }
 
   func intern(_ snapshot: NodeSnapshot<N>) -> UInt32 {
     let id = snapshots.intern(bytes: encoding(of: snapshot)) { resettingOmittedFields(snapshot) }
@@ -345,55 +351,4 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   /// Returns an inbox's input IDs, in canonical order.
   func inbox(_ id: UInt32) -> [UInt32] { inboxes[id] }
 
-  // MARK: Inboxes
-
-  /// Inserts a message or timer into an inbox, preserving the canonical order.
-  func insert(_ input: UInt32, into inbox: inout [UInt32]) {
-    let isMessage = isMessage(input)
-    let staysInInbox = !isMessage || bounds.network == .set || isAdversary(sender(input))
-    if staysInInbox, inbox.contains(input) { return }
-    if isMessage, bounds.network == .fifo {
-      let sender = sender(input)
-      let position =
-        inbox.firstIndex { !self.isMessage($0) || self.sender($0) > sender } ?? inbox.count
-      return inbox.insert(input, at: position)
-    }
-    let bytes = inputEncodings[Int(input)]
-    let position =
-      inbox.firstIndex { !inputEncodings[Int($0)].lexicographicallyPrecedes(bytes) } ?? inbox.count
-    inbox.insert(input, at: position)
-  }
-
-  func isMessage(_ input: UInt32) -> Bool { inputSummaries[Int(input)].isMessage }
-
-  func sender(_ input: UInt32) -> UInt16 { inputSummaries[Int(input)].sender }
-
-  /// Whether an input is a timer that the bounds allow to fire.
-  func canFire(_ input: UInt32, at snapshot: UInt32) -> Bool {
-    let (summary, snapshot) = (inputSummaries[Int(input)], snapshotSummaries[Int(snapshot)])
-    return !summary.isMessage && !snapshot.isInLastView && bounds.canFire(summary.timerLabel, with: snapshot.timerBudgets)
-      && !exceedsViewBound(input)
-  }
-
-  func addInput(_ input: UInt32, to local: UInt32) -> UInt32 {
-    withLock {
-      var inbox = inbox(of: local)
-      insert(input, into: &inbox)
-      return replaceInbox(of: local, with: inbox)
-    }
-  }
-
-  func mergeInbox(of local: UInt32, into other: UInt32) -> UInt32 {
-    withLock {
-      var inbox = inbox(of: local)
-      for input in self.inbox(of: other) { insert(input, into: &inbox) }
-      return replaceInbox(of: other, with: inbox)
-    }
-  }
-
-  /// Returns the ID of the local state with the same snapshot and a new inbox.
-  func replaceInbox(of local: UInt32, with inbox: [UInt32]) -> UInt32 {
-    let snapshot = locals[Int(local)].snapshot
-    return internLocal(snapshot: snapshot, inbox: internInbox(inbox, at: snapshotSummaries[Int(snapshot)].nodeIndex))
-  }
 }

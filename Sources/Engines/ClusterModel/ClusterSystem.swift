@@ -92,58 +92,6 @@ public struct ClusterSystem: CompiledModel {
     fairnessByAction = conditions
   }
 
-  /// Restates a fact property in terms of its monitor's `violated` and `open` flags.
-  ///
-  /// Deadlines are dropped: "within a time" becomes "eventually".
-  private static func makeModelProperty<Fact>(_ property: Property<Fact>) -> ModelProperty {
-    guard case .formula(let formula) = property.judge else {
-      preconditionFailure("\(property.name) has no formula")
-    }
-    let safe = "!\(property.name)_violated"
-    if !formula.isLiveness {
-      return ModelProperty(property.name, .always, safe, about: property.summary, tla: property.tla)
-    }
-    return ModelProperty(
-      property.name, .temporal, "G \(safe) & G F !\(property.name)_open", about: property.summary,
-      tla: property.tla)
-  }
-
-  // Rarely called, so left unspecialised to save compile time.
-  @_semantics("optimize.sil.specialize.generic.never")
-  private static func makeFairnessConditions<N: Node>(
-    _ setting: ClusterSetting<N>, _ actionTable: ActionTable
-  ) -> [ActionFairness] {
-    let correct = actionTable.nodeNames.indices.filter { !setting.byzantineIndices.contains(NodeID($0)) }
-    func weakFairness(_ kind: ActionTable.Kind, _ node: Int, from sender: Int = 0) -> ActionFairness {
-      let action = Int(actionTable.index(kind, at: node, from: sender))
-      let name = actionTable.names[action]
-      return ActionFairness(Fairness("WF \(name)", .weak), actions: [action])
-    }
-    let isPossible = setting.isPossible
-    func senders(to receiver: Int) -> [Int] {
-      correct.filter { isPossible(.deliver, receiver, $0) }
-    }
-    var conditions: [ActionFairness] = []
-    for kind in [ActionTable.Kind.timer, .request, .stored, .start] {
-      conditions += correct.filter { isPossible(kind, $0, 0) }.map { weakFairness(kind, $0) }
-    }
-    let links = correct.flatMap { receiver in
-      senders(to: receiver).map { weakFairness(.deliver, receiver, from: $0) }
-    }
-    if conditions.count + links.count <= maxFairnessConditions { return links + conditions }
-    // There are too many links for a 64-bit set. Use one fairness condition per receiver instead.
-    return correct.map { receiver in
-      ActionFairness(
-        Fairness("WF deliver to \(actionTable.nodeNames[receiver])", .weak),
-        actions: senders(to: receiver).map {
-          Int(actionTable.index(.deliver, at: receiver, from: $0))
-        })
-    } + conditions
-  }
-
-  /// Fairness conditions must fit in a 64-bit set.
-  private static let maxFairnessConditions = 64
-
   /// Clears this worker's caches, which are invalid after the core is replaced or restricted.
   mutating func clearCaches() {
     (cache, moveCache, dropObsoleteCache) = (WorkerCache(), [], LookupTable())
@@ -177,7 +125,8 @@ public struct ClusterSystem: CompiledModel {
     }
     for row in rows {
       buffer.emit(
-        Int(actionTable.index(.start, at: 0)), condensedSteps?.condensedRow(of: row) ?? withFingerprintSum(row))
+        Int(actionTable.index(.start, at: 0)),
+        condensedSteps?.condensedRow(of: row) ?? withFingerprintSum(row))
     }
   }
 
@@ -207,7 +156,9 @@ public struct ClusterSystem: CompiledModel {
   @inline(__always)
   mutating func moves(of local: UInt32) -> IndexRange {
     let index = Int(local)
-    if index < moveCache.count, moveCache[index].count != IndexRange.unknown.count { return moveCache[index] }
+    if index < moveCache.count, moveCache[index].count != IndexRange.unknown.count {
+      return moveCache[index]
+    }
     return fetchMoves(of: local)
   }
 
@@ -243,7 +194,8 @@ public struct ClusterSystem: CompiledModel {
     if move.factBatch == 0 { return }
     let monitorState = observeFacts(move.factBatch, in: draft[monitorWord])
     addToFingerprintSum(
-      cache.monitorKeys[Int(monitorState)].low &- cache.monitorKeys[Int(draft[monitorWord])].low, &draft)
+      cache.monitorKeys[Int(monitorState)].low &- cache.monitorKeys[Int(draft[monitorWord])].low,
+      &draft)
     draft[monitorWord] = monitorState
   }
 
@@ -298,7 +250,9 @@ public struct ClusterSystem: CompiledModel {
   /// Refreshes the cache if the row contains an ID that this worker has not seen.
   @inline(__always)
   private mutating func refreshCacheIfStale(_ row: Span<UInt32>) {
-    for nodeIndex in 0..<nodeCount where row[nodeIndex] >= cache.localKeys.count { return refreshCache() }
+    for nodeIndex in 0..<nodeCount where row[nodeIndex] >= cache.localKeys.count {
+      return refreshCache()
+    }
     if row[monitorWord] >= cache.monitorKeys.count { refreshCache() }
   }
 
@@ -320,7 +274,9 @@ public struct ClusterSystem: CompiledModel {
     let letter = letter(of: row)
     let open = MonitorFlags.open << firstMonitorBit
     if !heals || letter & open == 0 { return letter }
-    let parts = condensedSteps?.splitInboxes(of: row) ?? (0..<nodeCount).map { specialised.splitInbox(row[$0]) }
+    let parts =
+      condensedSteps?.splitInboxes(of: row)
+      ?? (0..<nodeCount).map { specialised.splitInbox(row[$0]) }
     let afterGST = Int(core.runAfterGST(parts, row[monitorWord]))
     refreshCache()
     // Keep violations that happen after GST, but ignore obligations that first open after GST.

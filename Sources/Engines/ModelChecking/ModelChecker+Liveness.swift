@@ -10,8 +10,7 @@ extension ModelChecker {
   ///   - properties: The formulas.
   ///   - stuttering: The states in which a run may stutter; `everywhere` as in TLA+.
   ///   - options: The state limit also applies to the product with each formula's automaton.
-  ///     Partial-order reduction is used only if the formulas and fairness allow it; see
-  ///     ``TemporalJudgement/isReduced``.
+  ///     ``TemporalJudgement/isReduced`` reports whether partial-order reduction could be used.
   /// - Throws: ``ExplorationError/unsound(_:)`` with symmetry reduction or a state constraint.
   ///   ``ExplorationError/graph(_:)`` if a formula is too large or names an unknown proposition, or
   ///   if a deadlocked state may not stutter.
@@ -24,7 +23,7 @@ extension ModelChecker {
       throw .unsound("symmetry reduction is unsound for temporal formulas")
     }
     if system.hasConstraint {
-      throw .unsound("a constraint cuts off runs that a temporal formula speaks of")
+      throw .unsound("a state constraint is unsound for temporal formulas")
     }
     if options.usesPartialOrderReduction, system.compound != nil {
       return try checkReduced(properties, stuttering, options)

@@ -2,9 +2,10 @@ import Determinism
 import TemporalLogic
 
 // A reduced search begins with a short probe of the unreduced system. The probe finds shallow bugs
-// that a wrong hint hides, and deep bugs that lie beyond the limits of a breadth-first search.
+// that a wrong hint hides, and deep bugs beyond the limits of a breadth-first search.
 extension ModelChecker {
-  /// The probe's walks. Their budget counts successors, since a Byzantine node adds hundreds to each state.
+  /// The probe's walks. Their budget counts successors, since a Byzantine node adds hundreds to
+  /// each state.
   private static var walks: RandomWalks {
     var walks = RandomWalks(seed: .standard, walks: 200, steps: 500)
     walks.maxSuccessors = 50_000
@@ -20,9 +21,11 @@ extension ModelChecker {
     return probing
   }
 
-  /// Runs random walks, and a breadth-first search that is smaller where states have many successors.
+  /// Runs random walks, and a breadth-first search that is smaller where states have many
+  /// successors.
   ///
-  /// - Returns: The breadth-first result if it has a path, or else that of the walks; nil if neither has one.
+  /// - Returns: The breadth-first result if it has a path, or else that of the walks; nil if
+  ///   neither has one.
   private func probe(
     _ properties: [LetterProperty], _ options: SearchOptions
   ) throws(ExplorationError) -> Exploration? {

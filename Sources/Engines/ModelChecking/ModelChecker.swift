@@ -42,7 +42,7 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
     let isSymmetric = options.usesSymmetry && system.hasSymmetry
     if options.usesPartialOrderReduction, !isSymmetric, let compound = system.compound {
       if options.refusesDeadlock {
-        throw .unsound("what no compound step leaves, a single one may leave")
+        throw .unsound("partial-order reduction of this system cannot detect deadlocks")
       }
       if options.checkpoints != nil || saved != nil { throw .checkpoint(.compound) }
       return try exploreReduced(compound, properties, options)
@@ -57,7 +57,8 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
       )
       .run(from: saved)
     case .exact:
-      return try BreadthFirstSearch<System, ExactStateTable>(system, properties, options).run(from: saved)
+      return try BreadthFirstSearch<System, ExactStateTable>(system, properties, options).run(
+        from: saved)
     }
   }
 
@@ -65,12 +66,14 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
     _ options: SearchOptions, resumes: Bool
   ) throws(ExplorationError) {
     if options.spill == nil { return }
-    if options.identity == .exact { throw .spill(.unavailable("states are kept whole")) }
+    if options.identity == .exact {
+      throw .spill(.unavailable("exact state comparison keeps everything in memory"))
+    }
     if options.usesPartialOrderReduction {
       throw .spill(.unavailable("partial-order reduction is on"))
     }
     if resumes || options.checkpoints != nil {
-      throw .spill(.unavailable("the search is saved"))
+      throw .spill(.unavailable("a search with checkpoints keeps everything in memory"))
     }
   }
 
@@ -120,12 +123,12 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
   ) throws(ExplorationError) {
     let counts = [
       ("properties", properties.count), ("propositions", system.propositions.count),
-      ("demands of fairness", system.fairness.count),
+      ("fairness conditions", system.fairness.count),
     ]
     for (what, count) in counts where count > 64 { throw .tooMany(what, count: count) }
     if options.usesPartialOrderReduction && system.hasConstraint {
       throw .unsound(
-        "a constraint may cut off the one interleaving that partial-order reduction keeps")
+        "a constraint may exclude the only interleaving that partial-order reduction keeps")
     }
   }
 }

@@ -75,7 +75,9 @@ struct CompoundClusterTests {
     #expect(stopped.limit == .memory)
   }
 
-  @Test("Two-phase commit: verdicts and path lengths are equal", arguments: ReferenceClusterTests.bounds)
+  @Test(
+    "Two-phase commit: verdicts and path lengths are equal", arguments: ReferenceClusterTests.bounds
+  )
   func commit(bounds: ClusterBounds) throws {
     try Comparison(Self.commit(bounds, preparedNeeded: nil)).expectAgreement()
     // Both searches must catch a commit with one vote too few.
@@ -84,7 +86,9 @@ struct CompoundClusterTests {
     #expect(earlyCommit.single["Consistent"]?.verdict == .violated)
   }
 
-  @Test("Three-phase slot: verdicts and path lengths are equal", arguments: ReferenceClusterTests.bounds)
+  @Test(
+    "Three-phase slot: verdicts and path lengths are equal", arguments: ReferenceClusterTests.bounds
+  )
   func slot(bounds: ClusterBounds) throws {
     // Fault budgets multiply the states, so use only two replicas.
     try Comparison(Self.slot(bounds, replicas: 2, quorum: 2)).expectAgreement()
@@ -116,7 +120,7 @@ struct CompoundClusterTests {
       }
     ]
     setting.modelProperties = [
-      ModelProperty("Two", .sometimes, "two", about: "the coordinator has heard of two")
+      ModelProperty("Two", .sometimes, "two", about: "the coordinator has two votes")
     ]
     let both = try Comparison(ClusterSystem(setting))
     both.expectAgreement()

@@ -54,7 +54,7 @@ enum LedgerPipeline {
     }
     return [
       proposition("is in view 1") { $0.view == 1 },
-      proposition("has judged in view 0") { $0.view == 0 && $0.state.slot > 0 },
+      proposition("has executed in view 0") { $0.view == 0 && $0.state.slot > 0 },
       proposition("has a final slot") { $0.lastFinal > 0 },
     ]
   }
@@ -174,7 +174,9 @@ struct LedgerPipelineTests {
       var reduced = try #require(form)
       let ends = reduced.terminalMonitorStates()
       var plain = system
-      for seed in UInt64(1)...60 { #expect(ends.contains(plain.monitorStateAfterRandomRun(seed)), "seed \(seed)") }
+      for seed in UInt64(1)...60 {
+        #expect(ends.contains(plain.monitorStateAfterRandomRun(seed)), "seed \(seed)")
+      }
     }
   }
 
@@ -261,7 +263,7 @@ struct LedgerPipelineTests {
     #expect(try verdict() == .violated)
     explored.mutant = nil
     explored.timers = []
-    #expect(try verdict() == .violated, "nobody loses patience")
+    #expect(try verdict() == .violated, "no timeout fires")
   }
 }
 
@@ -294,6 +296,7 @@ struct LedgerPipelineTestsSlow {
   func progressAtOnce() throws {
     try LedgerPipelineTests.progressAtOnce(
       LedgerPipeline.Case(
-        replicas: 4, timers: [(.retry(lane: 0), 1), (.request, 1)], silent: NodeID(0)), minCount: 15)
+        replicas: 4, timers: [(.retry(lane: 0), 1), (.request, 1)], silent: NodeID(0)), minCount: 15
+    )
   }
 }

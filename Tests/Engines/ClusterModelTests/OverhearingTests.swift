@@ -59,7 +59,8 @@ struct OverhearingTests {
     _ constructions: [[SecretMessage]], schemes: ClusterSetting<SecretNode>.Schemes? = nil
   ) -> ClusterSystem {
     var setting = ClusterSetting(
-      Cluster((0..<3).map { .init(group: "node", index: $0, node: SecretNode(hasSecret: $0 == 0)) }),
+      Cluster(
+        (0..<3).map { .init(group: "node", index: $0, node: SecretNode(hasSecret: $0 == 0)) }),
       Cryptographer(mode: .ideal, seed: 0), ClusterBounds(network: .bag)
     ) { "\($0)" }
     setting.adversary = [NodeID(2)]
@@ -67,11 +68,11 @@ struct OverhearingTests {
     setting.constructions = { _ in constructions }
     setting.schemes = schemes
     setting.propositions = [
-      .init("told") { _, node in node.hasSent }, .init("deceived") { _, node in node.isDeceived },
+      .init("sent") { _, node in node.hasSent }, .init("deceived") { _, node in node.isDeceived },
     ]
     setting.modelProperties = [
-      ModelProperty("Late", .always, "deceived -> told", about: "nobody lies of what is not said"),
-      ModelProperty("Deceived", .sometimes, "deceived", about: "somebody does of what is"),
+      ModelProperty("Late", .always, "deceived -> sent", about: "no forgery precedes the secret"),
+      ModelProperty("Deceived", .sometimes, "deceived", about: "the forgery arrives"),
     ]
     return ClusterSystem(setting)
   }

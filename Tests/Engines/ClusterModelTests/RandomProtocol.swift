@@ -15,11 +15,11 @@ enum RandomProtocol: System {
 
   static let properties = PropertyBook<RandomProjection>(
     SourceText(
-      name: "DrawnProtocol.properties",
+      name: "RandomProtocol.properties",
       text: """
         /// Two facts exclude each other.
         property Apart = G !((exists n: a(n)) & (exists n: b(n)))
-        /// One fact comes before another one of the same node, if at all.
+        /// A node never emits c once it has emitted b.
         property Ordered = forall n: G (b(n) -> G !c(n))
         """)
   ).all
@@ -89,7 +89,7 @@ struct RandomFact: Labelled {
 /// Maps each fact to the proposition with the same name.
 struct RandomProjection: FactProjection {
   static let schema = FactSchema(
-    RandomFact.labels.map { Proposition($0, [.init("node", .number)], "A node tells \($0).") })
+    RandomFact.labels.map { Proposition($0, [.init("node", .number)], "A node emits \($0).") })
 
   mutating func tell(
     _ fact: RandomFact, _ change: FactChange, at moment: Moment, _ base: inout FactBase

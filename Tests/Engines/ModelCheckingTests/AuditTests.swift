@@ -41,7 +41,9 @@ struct DefectiveSystem: TransitionSystem {
     if row[0] > row[1] { row.swapAt(0, 1) }
   }
 
-  func demands(enabledIn row: Span<UInt32>, taken: UInt64) -> UInt64 { defect == .enabled ? 0 : taken }
+  func demands(enabledIn row: Span<UInt32>, taken: UInt64) -> UInt64 {
+    defect == .enabled ? 0 : taken
+  }
 }
 
 @Suite("Audits of systems")

@@ -161,7 +161,8 @@ struct CompoundSearchTests {
       let again = try ModelChecker(graph).explore(Self.properties, options)
       #expect(again.properties.map(\.verdict) == baseline.properties.map(\.verdict))
       #expect(again.counts.distinct == baseline.counts.distinct)
-      let secondOutcome = try ModelChecker(graph).judge([property], stuttering: .everywhere, options)
+      let secondOutcome = try ModelChecker(graph).judge(
+        [property], stuttering: .everywhere, options)
       #expect(secondOutcome["F a"]?.verdict == outcome["F a"]?.verdict)
     }
   }

@@ -68,10 +68,10 @@ struct PublishedFailuresTests {
   /// component. Quantified fairness conditions were also mishandled.
   static let unfairCycles: [Failure] = [
     Failure(
-      source: "fabracht/tla-rs#59, a seat that can always be given back",
+      source: "fabracht/tla-rs#59, a lock that can always be released",
       system: lock(.weak, released: [1, 2]), formulas: ["G (held -> F !held)": true]),
     Failure(
-      source: "fabracht/tla-rs#59, a seat that can be given back again and again",
+      source: "fabracht/tla-rs#59, a lock whose release is enabled intermittently",
       system: lock(.weak, released: [1]),
       formulas: ["G (held -> F !held)": false, "G F first -> G F !held": false]),
     Failure(
@@ -80,13 +80,13 @@ struct PublishedFailuresTests {
       // The lock may still be held in mode 2 forever.
       formulas: ["G (held -> F !held)": false, "G F first -> G F !held": true]),
     Failure(
-      source: "fabracht/tla-rs#59, a demand for each seat",
+      source: "fabracht/tla-rs#59, fairness for each lock",
       system: twoLocks([
         ("release0", .weak, { $0 & 1 > $1 & 1 }), ("release1", .weak, { $0 & 2 > $1 & 2 }),
       ]),
       formulas: ["G (held0 -> F !held0)": true, "G (held1 -> F !held1)": true]),
     Failure(
-      source: "fabracht/tla-rs#59, one demand for both",
+      source: "fabracht/tla-rs#59, one fairness condition for both locks",
       system: twoLocks([("release", .weak, { $0 > $1 })]),
       formulas: ["G (held0 -> F !held0)": false, "G F !(held0 & held1)": true]),
   ]

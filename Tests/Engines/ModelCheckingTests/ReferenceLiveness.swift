@@ -59,7 +59,8 @@ struct ReferenceLiveness<System: TransitionSystem> {
         for edge in leaving where takes(edge.label, letter) {
           edges.append(
             Edge(
-              source: productState(row, number), target: productState(step.row, edge.target), marks: edge.marks,
+              source: productState(row, number), target: productState(step.row, edge.target),
+              marks: edge.marks,
               taken: step.taken))
         }
       }

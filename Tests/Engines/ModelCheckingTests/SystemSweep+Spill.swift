@@ -55,7 +55,8 @@ extension SystemSweep {
         options.workers = TestPool(count: workers, isReversed: random.below(2) == 0)
         let spilled = try checker.explore(properties, options)
         tally.searches += 1
-        tally.compare(summary(spilled), summary(plain), "\(name), \(limit) bytes, \(workers) workers")
+        tally.compare(
+          summary(spilled), summary(plain), "\(name), \(limit) bytes, \(workers) workers")
       }
     }
   }

@@ -116,7 +116,7 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
     tally.compare(counts.actions.map(\.taken), slow.taken, "\(name), steps by action")
     tally.compare(counts.actions.map(\.distinct), slow.first, "\(name), states by action")
     tally.compare(fast.properties.map { $0.path?.rows }, slow.deciding, "\(name), paths")
-    tally.compare(fast.deadlock?.rows, slow.deadlock, "\(name), the way to where no step leaves")
+    tally.compare(fast.deadlock?.rows, slow.deadlock, "\(name), path to the deadlock")
   }
 
   /// A path refutes an invariant, and is a witness of reachability.
@@ -132,7 +132,8 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
 
   /// Checks that depth-first search gives the reference's verdicts and counts.
   private static func depthFirst<System: TransitionSystem>(
-    _ system: System, _ properties: [LetterProperty], _ slow: ReferenceSearch<System>, _ name: String,
+    _ system: System, _ properties: [LetterProperty], _ slow: ReferenceSearch<System>,
+    _ name: String,
     _ tally: inout Tally
   ) throws {
     var options = SearchOptions()
@@ -147,7 +148,7 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
     compareVerdicts(deep, properties, slow.deciding, "\(name), depth first", &tally)
     tally.compare(counts.actions.map(\.taken), slow.taken, "\(name), depth first, steps")
     tally.compare(deep.isComplete, true, "\(name), depth first, complete")
-    tally.compare(deep.deadlock != nil, slow.deadlock != nil, "\(name), depth first, no step")
+    tally.compare(deep.deadlock != nil, slow.deadlock != nil, "\(name), depth first, deadlock")
   }
 
   /// Checks that iterative deepening finds a shortest counterexample.
@@ -194,7 +195,7 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
         tally.violated += less.properties.count { $0.verdict == .violated }
         compareVerdicts(less, properties, slow.deciding, name, &tally)
         if less.deadlock != nil { tally.stuck += 1 }
-        tally.compare(less.deadlock != nil, slow.deadlock != nil, "\(name), no step")
+        tally.compare(less.deadlock != nil, slow.deadlock != nil, "\(name), deadlock")
         if orders {
           if less.counts.distinct * 8 < reference.0.distinct * 7 { tally.smaller += 1 }
           tally.compare(less.counts.distinct <= reference.0.distinct, true, "\(name), fewer")

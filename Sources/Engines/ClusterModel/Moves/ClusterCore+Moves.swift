@@ -63,7 +63,8 @@ extension ClusterCore {
     let number = locals[Int(local)].snapshot
     let summary = snapshotSummaries[Int(number)]
     return MoveList(
-      local: local, snapshot: number, inbox: inbox(of: local), nodeIndex: summary.nodeIndex, isUp: summary.isUp)
+      local: local, snapshot: number, inbox: inbox(of: local), nodeIndex: summary.nodeIndex,
+      isUp: summary.isUp)
   }
 
   private func storeMoves(_ found: [Move], as key: UInt64?) -> IndexRange {
@@ -111,7 +112,8 @@ extension ClusterCore {
     list.moves.append(
       Move(
         action: actionTable.index(.crash, at: list.nodeIndex), cost: .crash,
-        local: internLocal(snapshot: snapshotAfterCrash(list.snapshot), inbox: inbox), kind: .crash))
+        local: internLocal(snapshot: snapshotAfterCrash(list.snapshot), inbox: inbox), kind: .crash)
+    )
   }
 
   /// Appends one move for each result of an event.
@@ -119,7 +121,8 @@ extension ClusterCore {
   /// - Parameter position: The inbox entry that the event consumes. A `set` network keeps messages.
   private func appendMoves(_ event: Event, _ list: inout MoveList, removing position: Int? = nil) {
     let (kind, pending) = (event.kind, event.input)
-    let timing = hints != nil && kind == .deliver ? timeliness(of: pending, at: list.snapshot) : .due
+    let timing =
+      hints != nil && kind == .deliver ? timeliness(of: pending, at: list.snapshot) : .due
     if !mustExploreDelivery(pending, for: timing, in: list) { return }
     var rest = list.inbox
     if let position, kind != .deliver || bounds.network != .set { rest.remove(at: position) }
@@ -138,9 +141,11 @@ extension ClusterCore {
         inbox.removeAll { isMessage($0) && self.timeliness(of: $0, at: result.snapshot) == .late }
       }
       var move = makeMove(event, result, at: list.snapshot)
-      move.local = internLocal(snapshot: result.snapshot, inbox: internInbox(inbox, at: list.nodeIndex))
+      move.local = internLocal(
+        snapshot: result.snapshot, inbox: internInbox(inbox, at: list.nodeIndex))
       let isIdle =
-        move.local == list.local && move.sendCount == 0 && move.factBatch == 0 && move.overheard == 0
+        move.local == list.local && move.sendCount == 0 && move.factBatch == 0
+        && move.overheard == 0
       if !isIdle || event.cost != .free { list.moves.append(move) }
     }
   }

@@ -40,7 +40,9 @@ extension ClusterCore {
     return forgeries.indices.compactMap { id in
       let forgery = forgeries[id]
       let ofGroup = receivedForgeries.count { forgeries[Int($0)].group == forgery.group }
-      if countsAgainstLimit(id, given: receivedForgeries), ofGroup >= maxForgeriesPerSlot { return nil }
+      if countsAgainstLimit(id, given: receivedForgeries), ofGroup >= maxForgeriesPerSlot {
+        return nil
+      }
       let event = Event(
         kind: .deliver, cost: forgery.cost, sender: forgery.sender.index,
         input: forgery.input)
@@ -50,7 +52,9 @@ extension ClusterCore {
 
   /// Returns the forged messages that would have an effect on a node.
   func effectiveForgeries(at snapshot: UInt32) -> [ForgedDelivery] {
-    if forgeries.isEmpty || !snapshotSummaries[Int(snapshot)].isUp || isByzantine(snapshotSummaries[Int(snapshot)].nodeIndex) {
+    if forgeries.isEmpty || !snapshotSummaries[Int(snapshot)].isUp
+      || isByzantine(snapshotSummaries[Int(snapshot)].nodeIndex)
+    {
       return []
     }
     if let known = forgeryCache[UInt64(snapshot)] { return known }
@@ -67,7 +71,8 @@ extension ClusterCore {
   /// Whether an event can change a node's state or make it emit anything.
   func hasEffect(_ event: Event, at snapshot: UInt32) -> Bool {
     results[results(of: event, at: snapshot).range].contains {
-      $0.snapshot != snapshot || $0.sendCount > 0 || $0.factBatch != 0 || $0.overheard != 0 || !$0.edits.isEmpty
+      $0.snapshot != snapshot || $0.sendCount > 0 || $0.factBatch != 0 || $0.overheard != 0
+        || !$0.edits.isEmpty
     }
   }
 
@@ -116,8 +121,10 @@ extension ClusterCore {
   func makeMove(_ event: Event, _ result: StepResult, at snapshot: UInt32) -> Move {
     let nodeIndex = snapshotSummaries[Int(snapshot)].nodeIndex
     return Move(
-      action: actionTable.index(event.kind, at: nodeIndex, from: Int(event.sender)), cost: event.cost,
-      local: 0, factBatch: result.factBatch, overheard: result.overheard, firstSend: result.firstSend,
+      action: actionTable.index(event.kind, at: nodeIndex, from: Int(event.sender)),
+      cost: event.cost,
+      local: 0, factBatch: result.factBatch, overheard: result.overheard,
+      firstSend: result.firstSend,
       sendCount: result.sendCount, input: event.input, kind: event.kind, store: event.store,
       isSilent: event.cost == .free && isSilent(result, at: snapshot))
   }
@@ -172,16 +179,16 @@ extension ClusterCore {
       }
     case .stored, .storeFailed:
       guard let ticket = snapshotSummaries[Int(id)].pendingWrites[Int(event.store)] else {
-        preconditionFailure("nothing is under way")
+        preconditionFailure("no write is in flight")
       }
       return event.kind == .stored ? .stored(ticket) : .storeFailed(ticket)
     case .request:
       guard let request = requests[snapshotSummaries[Int(id)].nodeIndex] else {
-        preconditionFailure("nobody who has requests")
+        preconditionFailure("the node is not a client")
       }
       return .timerFired(request)
     case .start: return .start(durable: snapshots[id].stores.flatMap { $0.durable.map(\.record) })
-    case .drop, .crash: preconditionFailure("no step of a node")
+    case .drop, .crash: preconditionFailure("a drop or crash is not a node input")
     }
   }
 
@@ -210,7 +217,8 @@ extension ClusterCore {
 
   private func completeOldestWrite(_ store: inout NodeSnapshot<N>.Store, of snapshot: UInt32) {
     let write = store.pending.removeFirst()
-    if hints != nil, !snapshotSummaries[Int(snapshot)].mayCrash { return }  // Only recovery reads the record.
+    // Only a node that crashes will read the record.
+    if hints != nil, !snapshotSummaries[Int(snapshot)].mayCrash { return }
     if let forgotten = store.forgotten, write.ticket <= forgotten { return }
     // Hints assume that recovery ignores the order of records across slots and views, so sort them.
     func order(_ record: N.S.Record) -> (UInt64, UInt32, UInt8) {
@@ -230,7 +238,8 @@ extension ClusterCore {
     let summary = snapshotSummaries[Int(id)]
     // Early delivery to the adversary is harmless: its forgeries can still arrive at any time.
     if takesEagerMoves, adversary.contains(NodeID(summary.nodeIndex)) { return .yes }
-    guard takesEagerMoves, let hints, let node = snapshots[id].node, !isByzantine(summary.nodeIndex) else {
+    guard takesEagerMoves, let hints, let node = snapshots[id].node, !isByzantine(summary.nodeIndex)
+    else {
       return .no
     }
     var assumptions = SearchAssumptions()
@@ -247,7 +256,7 @@ extension ClusterCore {
 
   /// Applies the effects of a step, and interns the result.
   ///
-  /// - Parameter recovered: Facts recovered from the stores. They are emitted before the step's own.
+  /// - Parameter recovered: Facts recovered from the stores, emitted before the step's own.
   private func applyEffects(
     of outcome: RawStepResult, from before: UInt32, recovered: [N.S.Fact]
   ) -> StepResult {
@@ -258,7 +267,8 @@ extension ClusterCore {
     for effect in outcome.effects {
       switch effect {
       case .send(let message, let receiver): send(message, [receiver], from: nodeIndex, &result)
-      case .broadcast(let message, let receivers): send(message, receivers, from: nodeIndex, &result)
+      case .broadcast(let message, let receivers):
+        send(message, receivers, from: nodeIndex, &result)
       case .lies(let effects):
         for case .message(let message, let receivers, _, _) in effects {
           send(message, receivers, from: nodeIndex, &result)
@@ -280,11 +290,16 @@ extension ClusterCore {
       }
     }
     result.sendCount = UInt32(sentMessages.count) - result.firstSend
-    if correct.contains(NodeID(nodeIndex)) { result.factBatch = monitors.intern(facts, at: nodeIndex) }
+    if correct.contains(NodeID(nodeIndex)) {
+      result.factBatch = monitors.intern(facts, at: nodeIndex)
+    }
     let isInvisible = result.sendCount == 0 && result.factBatch == 0 && result.edits.isEmpty
     // A forged message without effect does not count against the per-slot limit.
     if isInvisible { snapshot.receivedForgeries = snapshotSummaries[Int(before)].receivedForgeries }
-    if isInvisible, isBitwiseEqual(snapshot, to: snapshots[before]) || fingerprint(of: snapshot) == snapshots.key(before) {
+    if isInvisible,
+      isBitwiseEqual(snapshot, to: snapshots[before])
+        || fingerprint(of: snapshot) == snapshots.key(before)
+    {
       result.snapshot = before
     } else {
       snapshot.receivedForgeries = outcome.snapshot.receivedForgeries

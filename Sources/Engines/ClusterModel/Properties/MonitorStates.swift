@@ -105,7 +105,9 @@ struct MonitorStates<Fact: Canonical & Sendable> {
   }
 
   /// Whether a liveness obligation is pending in a monitor state.
-  func hasPendingObligation(_ state: UInt32) -> Bool { letters[Int(state)] & MonitorFlags.open != 0 }
+  func hasPendingObligation(_ state: UInt32) -> Bool {
+    letters[Int(state)] & MonitorFlags.open != 0
+  }
 
   func orderSensitivity(of id: UInt32) -> OrderSensitivity { batches[id].order }
 

@@ -29,7 +29,8 @@ struct PostGSTRun<N: Node> {
   private static var maxStepsPerRound: Int { 10_000 }
 
   init(
-    of nodes: [(snapshot: UInt32, inputs: [UInt32])], _ monitorState: UInt32, in core: ClusterCore<N>
+    of nodes: [(snapshot: UInt32, inputs: [UInt32])], _ monitorState: UInt32,
+    in core: ClusterCore<N>
   ) {
     (self.core, self.monitorState) = (core, monitorState)
     snapshots = nodes.map { core.snapshots[$0.snapshot] }
@@ -119,7 +120,8 @@ struct PostGSTRun<N: Node> {
     for effect in outcome.effects {
       switch effect {
       case .send(let message, let receiver): broadcast(message, to: [receiver], from: nodeIndex)
-      case .broadcast(let message, let receivers): broadcast(message, to: receivers, from: nodeIndex)
+      case .broadcast(let message, let receivers):
+        broadcast(message, to: receivers, from: nodeIndex)
       case .write(_, _, let ticket): inputs.append((nodeIndex, .stored(ticket)))
       case .observe(let fact, let latch): facts.append((fact, latch))
       case .setTimer(let timer, _): setTimer(timer, at: nodeIndex)
@@ -127,7 +129,8 @@ struct PostGSTRun<N: Node> {
       case .forget, .lies, .measure: break
       }
     }
-    monitorState = core.monitors.observe(core.monitors.intern(facts, at: nodeIndex), in: monitorState)
+    monitorState = core.monitors.observe(
+      core.monitors.intern(facts, at: nodeIndex), in: monitorState)
   }
 
   private mutating func broadcast(

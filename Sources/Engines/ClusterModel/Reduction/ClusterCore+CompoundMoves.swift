@@ -38,7 +38,8 @@ extension ClusterCore {
 
   private func storeMoves(_ candidates: [Move]) -> IndexRange {
     moves += candidates
-    return IndexRange(first: UInt32(moves.count - candidates.count), count: UInt32(candidates.count))
+    return IndexRange(
+      first: UInt32(moves.count - candidates.count), count: UInt32(candidates.count))
   }
 
   /// Returns a node's visible moves, each joined with the silent moves that it needs first.
@@ -54,7 +55,9 @@ extension ClusterCore {
       for moveID in singleMoves(of: path.local).range
       where !moves[moveID].isSilent && canExtendPath(moveID, path) {
         let candidate = CandidateMove(path: index, move: UInt32(moveID), length: path.length + 1)
-        let group = groups.firstIndex { haveSameVisibleEffect(moves[Int($0[0].move)], moves[moveID]) }
+        let group = groups.firstIndex {
+          haveSameVisibleEffect(moves[Int($0[0].move)], moves[moveID])
+        }
         if let group { groups[group].append(candidate) } else { groups.append([candidate]) }
       }
     }
@@ -62,7 +65,9 @@ extension ClusterCore {
   }
 
   /// Returns the local state without its obsolete messages.
-  func droppingObsoleteMessages(_ local: UInt32) -> UInt32 { withLock { removingObsoleteMessages(local) } }
+  func droppingObsoleteMessages(_ local: UInt32) -> UInt32 {
+    withLock { removingObsoleteMessages(local) }
+  }
 
   private func removingObsoleteMessages(_ local: UInt32) -> UInt32 {
     if hints == nil { return local }
@@ -71,7 +76,7 @@ extension ClusterCore {
     return timely.count == waiting.count ? local : replaceInbox(of: local, with: timely)
   }
 
-  /// Returns the timeliness of the message that a move delivers; `.due` for other moves.
+  /// Returns the relevance of the message that a move delivers; `.actionable` for other moves.
   private func timeliness(of move: Move, at path: SilentPath) -> Timeliness {
     move.kind == .deliver ? timeliness(of: move.input, at: locals[Int(path.local)].snapshot) : .due
   }
@@ -127,7 +132,8 @@ extension ClusterCore {
       let forgeable = forgeableVoteCount(for: subject, at: list.snapshot)
       var (found, isReached) = (0, isAdversary(sender(input)))
       for other in list.inbox where isMessage(other) {
-        guard case .vote(subject, let otherKind, _) = self.timeliness(of: other, at: list.snapshot) else {
+        guard case .vote(subject, let otherKind, _) = self.timeliness(of: other, at: list.snapshot)
+        else {
           continue
         }
         if other == input { isReached = true }
@@ -146,14 +152,17 @@ extension ClusterCore {
   }
 
   func componentMoves(of candidate: Move) -> [UInt32] {
-    withLock { Array(compoundParts[Int(candidate.firstPart)..<Int(candidate.firstPart + candidate.length)]) }
+    withLock {
+      Array(compoundParts[Int(candidate.firstPart)..<Int(candidate.firstPart + candidate.length)])
+    }
   }
 
   /// Extends a path by one move. `position` is the index of the original path.
   private func extendPath(by move: UInt32, from path: SilentPath, at position: Int) -> SilentPath {
     let taken = moves[Int(move)]
     var after = SilentPath(
-      local: removingObsoleteMessages(taken.local), parent: position, move: move, length: path.length + 1)
+      local: removingObsoleteMessages(taken.local), parent: position, move: move,
+      length: path.length + 1)
     if taken.isSilent, case .vote(let subject, _, let missing) = timeliness(of: taken, at: path),
       missing > 1
     {
@@ -196,7 +205,8 @@ extension ClusterCore {
 
   /// Whether two moves look the same to other nodes and to properties.
   private func haveSameVisibleEffect(_ move: Move, _ other: Move) -> Bool {
-    if move.cost != other.cost || move.factBatch != other.factBatch || move.sendCount != other.sendCount
+    if move.cost != other.cost || move.factBatch != other.factBatch
+      || move.sendCount != other.sendCount
       || move.overheard != other.overheard
       || localLetters[Int(move.local)] != localLetters[Int(other.local)]
     {

@@ -4,7 +4,7 @@ import Machine
 // Bugs often hide in the handling of messages that the protocol calls obsolete. So the node's real
 // step overrides the hint.
 extension ClusterCore {
-  /// Checks a timeliness hint by running the node's step. Returns `.due` if the hint is wrong.
+  /// Checks a relevance hint by running the node's step. Returns `.actionable` if the hint is wrong.
   func verifyTimeliness(_ timing: Timeliness, of input: UInt32, at snapshot: UInt32) -> Timeliness {
     if timing == .due { return timing }
     let event = Event(kind: .deliver, sender: sender(input), input: input)
@@ -19,7 +19,9 @@ extension ClusterCore {
       if !isSilent(result, at: snapshot) { return false }
       // A repeated Byzantine message must have no further effect.
       return !isAdversary(event.sender)
-        || copyResults(of: event, at: result.snapshot).allSatisfy { isNoOp($0, at: result.snapshot) }
+        || copyResults(of: event, at: result.snapshot).allSatisfy {
+          isNoOp($0, at: result.snapshot)
+        }
     }
     return isOnlyBuffered ? timing : .due
   }
@@ -45,7 +47,9 @@ extension ClusterCore {
   /// Resets the node's fields that state comparison ignores, so that they cannot affect its
   /// response to repeated messages.
   func resettingOmittedFields(_ snapshot: NodeSnapshot<N>) -> NodeSnapshot<N> {
-    guard let hints, let node = snapshot.node, !mayCrash(snapshot), !isByzantine(Int(snapshot.nodeIndex)) else {
+    guard let hints, let node = snapshot.node, !mayCrash(snapshot),
+      !isByzantine(Int(snapshot.nodeIndex))
+    else {
       return snapshot
     }
     var simple = snapshot

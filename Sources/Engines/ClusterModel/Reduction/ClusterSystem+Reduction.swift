@@ -44,7 +44,9 @@ extension ClusterSystem {
     var (row, ordinals) = (row.indices.map { row[$0] }, [Int]())
     for (move, nodeIndex) in compound.moves(ofStep: ordinal, from: before) {
       let signature = compound.core.fingerprint(of: move, without: compound.core.omissions)
-      guard let ordinal = applyMatchingMove(signature, without: compound.core.omissions, at: nodeIndex, &row)
+      guard
+        let ordinal = applyMatchingMove(
+          signature, without: compound.core.omissions, at: nodeIndex, &row)
       else { return nil }
       ordinals.append(ordinal)
     }
@@ -64,7 +66,8 @@ extension ClusterSystem {
   ///
   /// - Returns: The move's index among the state's successors; nil if no move matches.
   private mutating func applyMatchingMove(
-    _ signature: MoveFingerprint, without omissions: Omissions, at nodeIndex: Int, _ row: inout [UInt32]
+    _ signature: MoveFingerprint, without omissions: Omissions, at nodeIndex: Int,
+    _ row: inout [UInt32]
   ) -> Int? {
     var (count, found) = (0, nil as (ordinal: Int, move: Move)?)
     search: for index in 0...nodeIndex {

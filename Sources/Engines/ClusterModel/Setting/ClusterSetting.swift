@@ -121,7 +121,9 @@ public struct ClusterSetting<N: Node> {
   }
 
   /// Whether the adversary may send messages of this type.
-  func adversaryMaySend(_ message: N.S.Message) -> Bool { constructedTypes?.contains(message.label) ?? true }
+  func adversaryMaySend(_ message: N.S.Message) -> Bool {
+    constructedTypes?.contains(message.label) ?? true
+  }
 
   /// The nodes' names in reports. A second copy has a prime after its name.
   var nodeNames: [String] {

@@ -52,6 +52,6 @@ enum ReductionLevel: Sendable {
   case exact
   /// Joins invisible moves. Preserves the lengths of shortest paths.
   case compound
-  /// Also takes commuting moves immediately. Paths may be longer than necessary.
+  /// Joins invisible moves, and takes commuting moves immediately. Paths may not be shortest.
   case condensed
 }

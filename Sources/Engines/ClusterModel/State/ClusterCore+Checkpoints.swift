@@ -51,7 +51,9 @@ extension ClusterCore {
   /// - Returns: Whether every local state received the ID that it had when saved.
   private func readTables(from reader: inout CanonicalReader) throws(CanonicalError) -> Bool {
     let exercised: [Bool] = try reader.decode()
-    guard exercised.count == monitors.exercised.count, try monitors.decode(&reader) else { return false }
+    guard exercised.count == monitors.exercised.count, try monitors.decode(&reader) else {
+      return false
+    }
     monitors.markExercised(exercised)
     // Inputs and snapshots may get new IDs, because saved states do not refer to them directly.
     var (inputs, snapshots): ([UInt32], [UInt32]) = ([], [])
@@ -62,7 +64,9 @@ extension ClusterCore {
     for _ in 0..<(try reader.takeCount()) {
       var bytes = CanonicalReader(try reader.takeBytes())
       let snapshot = try NodeSnapshot<N>(decoding: &bytes)
-      guard Int(snapshot.nodeIndex) < nodes.count, snapshot.timerBudgets.count == bounds.timerBudgets.count else {
+      guard Int(snapshot.nodeIndex) < nodes.count,
+        snapshot.timerBudgets.count == bounds.timerBudgets.count
+      else {
         return false
       }
       snapshots.append(intern(snapshot))
@@ -70,7 +74,9 @@ extension ClusterCore {
     for local in 0..<(try reader.takeCount()) {
       let snapshot = Int(try reader.take(UInt32.self))
       let inbox: [UInt32] = try reader.decode()
-      guard snapshot < snapshots.count, inbox.allSatisfy({ Int($0) < inputs.count }) else { return false }
+      guard snapshot < snapshots.count, inbox.allSatisfy({ Int($0) < inputs.count }) else {
+        return false
+      }
       let waiting = internInbox(
         inbox.map { inputs[Int($0)] }, at: snapshotSummaries[Int(snapshots[snapshot])].nodeIndex)
       if internLocal(snapshot: snapshots[snapshot], inbox: waiting) != local { return false }

@@ -1,11 +1,5 @@
 import Determinism
 
-/// The IDs of a node's snapshot and inbox.
-struct LocalState {
-  let snapshot: UInt32
-  let inbox: UInt32
-}
-
 /// Interns values: maps the fingerprint of each value's canonical bytes to a dense ID.
 ///
 /// Two different values collide with a probability of about 2⁻¹²⁸.

@@ -88,6 +88,12 @@ struct NodeSnapshot<N: Node>: Sendable {
   }
 }
 
+/// The IDs of a node's snapshot and inbox.
+struct LocalState {
+  let snapshot: UInt32
+  let inbox: UInt32
+}
+
 /// The frequently read attributes of a snapshot, cached to avoid copying the node.
 struct SnapshotSummary {
   let nodeIndex: Int

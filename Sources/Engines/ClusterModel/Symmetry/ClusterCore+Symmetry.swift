@@ -43,7 +43,9 @@ extension ClusterCore {
     while let transition = waiting.popLast() {
       if symmetry.verified.insert(transition.key, true) != nil { continue }
       for swapIndex in symmetry.swaps.indices {
-        guard let other = image(of: transition, by: swapIndex), pairOutcomes(transition, other, by: swapIndex) else {
+        guard let other = image(of: transition, by: swapIndex),
+          pairOutcomes(transition, other, by: swapIndex)
+        else {
           return recordAsymmetry(symmetry.swaps[swapIndex])
         }
         waiting.append(other)
@@ -70,7 +72,9 @@ extension ClusterCore {
   }
 
   /// Pairs the results of a transition and its image. Returns false if they are not symmetric.
-  private func pairOutcomes(_ transition: Transition, _ image: Transition, by swapIndex: Int) -> Bool {
+  private func pairOutcomes(_ transition: Transition, _ image: Transition, by swapIndex: Int)
+    -> Bool
+  {
     switch (transition, image) {
     case (.step(let event, let snapshot), .step(let otherEvent, let otherSnapshot)):
       let ours = computeResults(of: event, at: snapshot)
@@ -83,7 +87,8 @@ extension ClusterCore {
       return recordImage(snapshot: applyCrash(snapshot), applyCrash(other), by: swapIndex)
     case (.observe(let factBatch, let state), .observe(let otherBatch, let other)):
       return recordImage(
-        facts: monitors.observe(factBatch, in: state), monitors.observe(otherBatch, in: other), by: swapIndex)
+        facts: monitors.observe(factBatch, in: state), monitors.observe(otherBatch, in: other),
+        by: swapIndex)
     default: return false
     }
   }
@@ -104,29 +109,36 @@ extension ClusterCore {
     // Sort by receiver, since the order of sends to different nodes is irrelevant.
     func sortedMessages(_ result: StepResult, _ nodeIndex: (Int) -> Int) -> [SentMessage] {
       let all = sentMessages[Int(result.firstSend)..<Int(result.firstSend + result.sendCount)]
-      let swapped = all.map { SentMessage(receiver: UInt32(nodeIndex(Int($0.receiver))), input: $0.input) }
+      let swapped = all.map {
+        SentMessage(receiver: UInt32(nodeIndex(Int($0.receiver))), input: $0.input)
+      }
       return nodes.indices.flatMap { nodeIndex in swapped.filter { Int($0.receiver) == nodeIndex } }
     }
     let ours = sortedMessages(original, symmetry.swaps[swapIndex].swappedIndex)
     let sends = zip(ours, sortedMessages(other) { $0 }).allSatisfy { original, other in
-      original.receiver == other.receiver && recordImage(input: original.input, other.input, by: swapIndex)
+      original.receiver == other.receiver
+        && recordImage(input: original.input, other.input, by: swapIndex)
     }
-    return edits && sends && symmetry.swaps[swapIndex].factBatches.pair(original.factBatch, other.factBatch)
+    return edits && sends
+      && symmetry.swaps[swapIndex].factBatches.pair(original.factBatch, other.factBatch)
       && recordImage(snapshot: original.snapshot, other.snapshot, by: swapIndex)
   }
 
   func recordImage(input: UInt32, _ other: UInt32, by swapIndex: Int) -> Bool {
     let (original, image) = (inputSummaries[Int(input)], inputSummaries[Int(other)])
     guard original.isMessage == image.isMessage, original.timerLabel == image.timerLabel,
-      !original.isMessage || symmetry.swaps[swapIndex].swappedIndex(Int(original.sender)) == Int(image.sender)
+      !original.isMessage
+        || symmetry.swaps[swapIndex].swappedIndex(Int(original.sender)) == Int(image.sender)
     else { return false }
     return symmetry.swaps[swapIndex].inputs.pair(input, other)
   }
 
   func recordImage(snapshot: UInt32, _ other: UInt32, by swapIndex: Int) -> Bool {
     let (original, image) = (snapshotSummaries[Int(snapshot)], snapshotSummaries[Int(other)])
-    guard symmetry.swaps[swapIndex].swappedIndex(original.nodeIndex) == image.nodeIndex, original.isUp == image.isUp,
-      original.mayCrash == image.mayCrash, original.timerBudgets == image.timerBudgets, original.receivedForgeries == image.receivedForgeries,
+    guard symmetry.swaps[swapIndex].swappedIndex(original.nodeIndex) == image.nodeIndex,
+      original.isUp == image.isUp,
+      original.mayCrash == image.mayCrash, original.timerBudgets == image.timerBudgets,
+      original.receivedForgeries == image.receivedForgeries,
       original.viewsLeft == image.viewsLeft,
       original.pendingWrites.map({ $0 == nil }) == image.pendingWrites.map({ $0 == nil }),
       (requests[original.nodeIndex] == nil) == (requests[image.nodeIndex] == nil),
@@ -147,13 +159,15 @@ extension ClusterCore {
     let unstarted = localIDs.map { locals[Int($0)].snapshot }
     for swapIndex in symmetry.swaps.indices {
       var agrees =
-        symmetry.swaps[swapIndex].factBatches.pair(0, 0) && symmetry.swaps[swapIndex].monitorStates.pair(0, 0)
+        symmetry.swaps[swapIndex].factBatches.pair(0, 0)
+        && symmetry.swaps[swapIndex].monitorStates.pair(0, 0)
       for input in inputs.values.indices {
         agrees = agrees && recordImage(input: UInt32(input), UInt32(input), by: swapIndex)
       }
       for nodeIndex in nodes.indices {
         let other = symmetry.swaps[swapIndex].swappedIndex(nodeIndex)
-        agrees = agrees && recordImage(snapshot: unstarted[nodeIndex], unstarted[other], by: swapIndex)
+        agrees =
+          agrees && recordImage(snapshot: unstarted[nodeIndex], unstarted[other], by: swapIndex)
       }
       if !agrees { return recordAsymmetry(symmetry.swaps[swapIndex]) }
     }

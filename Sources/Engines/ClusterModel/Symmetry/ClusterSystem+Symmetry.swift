@@ -56,7 +56,9 @@ struct Canonicaliser: Sendable {
   /// The index of the permutation with the smallest sum.
   var minimalPermutation: Int {
     var minimal = 0
-    for permutation in sums.indices where sums[permutation] < sums[minimal] { minimal = permutation }
+    for permutation in sums.indices where sums[permutation] < sums[minimal] {
+      minimal = permutation
+    }
     return minimal
   }
 
@@ -77,7 +79,8 @@ extension ClusterSystem {
   /// Permutes interchangeable nodes to minimise the state's fingerprint sum.
   public mutating func canonicalise(_ row: inout MutableSpan<UInt32>) {
     let facts = row[monitorWord]
-    guard let first = canonicaliser.monitorStates[facts] ?? fetchImages(ofMonitorState: facts) else { return }
+    guard let first = canonicaliser.monitorStates[facts] ?? fetchImages(ofMonitorState: facts)
+    else { return }
     canonicaliser.startSums(at: first)
     for nodeIndex in 0..<nodeCount {
       let local = row[nodeIndex]
@@ -98,13 +101,15 @@ extension ClusterSystem {
   @inline(never)
   private mutating func fetchImages(of local: UInt32) -> Int? {
     let images = core.images(of: local)
-    return validateImages(images) ? canonicaliser.locals.add(images, of: local, cache.localKeys) : nil
+    return validateImages(images)
+      ? canonicaliser.locals.add(images, of: local, cache.localKeys) : nil
   }
 
   @inline(never)
   private mutating func fetchImages(ofMonitorState state: UInt32) -> Int? {
     let images = core.images(ofMonitorState: state)
-    return validateImages(images) ? canonicaliser.monitorStates.add(images, of: state, cache.monitorKeys) : nil
+    return validateImages(images)
+      ? canonicaliser.monitorStates.add(images, of: state, cache.monitorKeys) : nil
   }
 
   /// Refreshes the worker's cache. Records an asymmetry and returns false if `images` is empty.

@@ -21,7 +21,9 @@ extension ClusterSystem {
     let rows = (0..<buffer.count).map { buffer.row($0) }
     var runs = rows.indices.map { start in
       var run = ScriptedRun(row: rows[start], links: InFlightMessages(isSet: network == .set))
-      for (nodeIndex, move) in startMoves(of: start).enumerated() { recordSentMessages(move, from: nodeIndex, &run.links) }
+      for (nodeIndex, move) in startMoves(of: start).enumerated() {
+        recordSentMessages(move, from: nodeIndex, &run.links)
+      }
       return run
     }
     for (index, step) in script.enumerated() {
@@ -46,7 +48,8 @@ extension ClusterSystem {
   }
 
   /// Applies a scripted step. Returns one run for each nondeterministic choice of the node.
-  private mutating func applyScriptStep(_ step: Schedule.Step, _ run: ScriptedRun) -> [ScriptedRun] {
+  private mutating func applyScriptStep(_ step: Schedule.Step, _ run: ScriptedRun) -> [ScriptedRun]
+  {
     var runs: [ScriptedRun] = []
     for nodeIndex in 0..<nodeCount where routes.nodeID(nodeIndex) == step.action.node {
       for moveID in moves(of: run.row[nodeIndex]).range {
@@ -68,7 +71,9 @@ extension ClusterSystem {
   }
 
   /// Whether a move performs the scripted step.
-  private func matchesScriptStep(_ move: Move, _ step: Schedule.Step, _ links: InFlightMessages) -> Bool {
+  private func matchesScriptStep(_ move: Move, _ step: Schedule.Step, _ links: InFlightMessages)
+    -> Bool
+  {
     switch (step.action, move.kind) {
     case (.deliver(let label, let from, let to, let nth), let kind):
       (kind == .duplicate ? step.keeps : kind == .deliver && (!step.keeps || network == .set))

@@ -10,7 +10,9 @@ extension ClusterSystem {
   /// - Returns: Nil if the path has a failed write, which a schedule cannot express.
   public mutating func script(of path: StatePath) -> [Schedule.Step]? {
     var links = InFlightMessages(isSet: network == .set)
-    for (nodeIndex, move) in startMoves(of: path.start).enumerated() { recordSentMessages(move, from: nodeIndex, &links) }
+    for (nodeIndex, move) in startMoves(of: path.start).enumerated() {
+      recordSentMessages(move, from: nodeIndex, &links)
+    }
     var (row, steps) = (path.initial, [Schedule.Step]())
     for step in path.steps {
       guard let (move, nodeIndex) = move(ordinal: step.ordinal, from: row.span) else { return nil }
@@ -50,9 +52,12 @@ extension ClusterSystem {
 
   func recordSentMessages(_ move: Move, from nodeIndex: Int, _ links: inout InFlightMessages) {
     let sender = routes.nodeID(nodeIndex)
-    for sentMessage in cache.sentMessages[Int(move.firstSend)..<Int(move.firstSend + move.sendCount)] {
+    for sentMessage in cache.sentMessages[
+      Int(move.firstSend)..<Int(move.firstSend + move.sendCount)]
+    {
       let receiver = routes.nodeID(Int(sentMessage.receiver))
-      links.recordSend(sentMessage.input, sender, receiver, core.header(of: sentMessage.input).label)
+      links.recordSend(
+        sentMessage.input, sender, receiver, core.header(of: sentMessage.input).label)
     }
   }
 

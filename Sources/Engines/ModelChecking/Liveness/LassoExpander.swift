@@ -33,7 +33,8 @@ struct LassoExpander<System: TransitionSystem> {
     stemLength = walk.stem.dropFirst().count { !$0.isStutter }
     path = try StatePath(replaying: [], from: choices.start, on: &self.system)
     try path.appendExpandedSteps(
-      reducedPath.steps[..<stemLength], after: reducedPath.initial, in: &self.condensed, on: &self.system)
+      reducedPath.steps[..<stemLength], after: reducedPath.initial, in: &self.condensed,
+      on: &self.system)
   }
 
   /// Wraps a finite path of the original system, which then stutters in its last state.
@@ -52,18 +53,18 @@ struct LassoExpander<System: TransitionSystem> {
     do {
       first = try closeCycle()
     } catch {
-      throw .unsound("a run that goes on for ever stands for several")
+      throw .unsound("a cycle of the reduced system does not replay as a cycle")
     }
     var (walk, graph) = makeLasso(returningTo: first)
     if stuttering != .everywhere && walk.cycle.contains(where: \.isStutter) {
-      throw .unsound("a run that stays where it is has left something out")
+      throw .unsound("the replayed run stutters where stuttering is not allowed")
     }
     do {
       _ = try Lasso(
         checking: walk, against: property.formula, in: property.store, on: &graph,
         stuttering: stuttering)
     } catch {
-      throw .unsound("a run that goes on for ever stands for others")
+      throw .unsound("the replayed run is not a fair counterexample")
     }
     return try FairRun(replaying: walk, of: graph, on: system)
   }
@@ -75,7 +76,8 @@ struct LassoExpander<System: TransitionSystem> {
     let cycleStart = stemLength == 0 ? reducedPath.initial : reducedPath.steps[stemLength - 1].row
     var ends = [path.steps.count]
     for _ in 0..<Self.maxRounds {
-      try path.appendExpandedSteps(reducedPath.steps[stemLength...], after: cycleStart, in: &condensed, on: &system)
+      try path.appendExpandedSteps(
+        reducedPath.steps[stemLength...], after: cycleStart, in: &condensed, on: &system)
       try takeStarvedActions(since: ends[ends.count - 1])
       let last = path.last
       if let first = ends.first(where: { row($0) == last }) { return first }
@@ -117,14 +119,17 @@ struct LassoExpander<System: TransitionSystem> {
       }
       let taken = steps.reduce(0, |)
       fairnessMasks.append(
-        FairnessMasks(steps: steps, enabled: taken | system.demands(enabledIn: row.span, taken: taken)))
+        FairnessMasks(
+          steps: steps, enabled: taken | system.demands(enabledIn: row.span, taken: taken)))
     }
     return fairnessMasks[state].enabled
   }
 
   /// Returns the fairness conditions whose action the path takes from a state. Call `enabled(in:)`
   /// first.
-  private func taken(after state: Int) -> UInt64 { fairnessMasks[state].steps[path.steps[state].ordinal] }
+  private func taken(after state: Int) -> UInt64 {
+    fairnessMasks[state].steps[path.steps[state].ordinal]
+  }
 
   /// Closes the path into a lasso, and builds a graph of only its states.
   private mutating func makeLasso(returningTo first: Int) -> (Walk, StateGraph) {

@@ -58,7 +58,7 @@ public struct LetterCondition: Sendable {
     case .iff: operands[0] == operands[1]
     case .next, .strongNext, .weakNext, .eventually, .always, .until, .weakUntil, .release,
       .strongRelease, .previous, .weakPrevious, .once, .historically, .since, .triggered:
-      preconditionFailure("a formula without time has \(form)")
+      preconditionFailure("a Boolean formula has the operator \(form)")
     }
   }
 }

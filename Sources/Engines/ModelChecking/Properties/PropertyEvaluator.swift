@@ -11,7 +11,7 @@ struct PropertyEvaluator: Sendable {
 
   /// - Precondition: There are 64 properties at most.
   init(_ properties: [LetterProperty], pulses: UInt64) {
-    precondition(properties.count <= 64, "\(properties.count) properties where 64 are the most")
+    precondition(properties.count <= 64, "\(properties.count) properties; the limit is 64")
     self.properties = properties
     undecided = properties.isEmpty ? 0 : ~0 >> UInt64(64 - properties.count)
     stepProperties = properties.indices.reduce(0) {

@@ -15,7 +15,8 @@ extension BreadthFirstSearch {
   func restore(from store: any BlockStore) throws(CheckpointError) -> UInt64 {
     let bytes = try Self.readBlock("head", store)
     let body = Array(bytes.dropLast(8))
-    guard let hash = Self.decodeWords(Array(bytes.suffix(8)))?.first, hash == Fingerprint.hash64(body)
+    guard let hash = Self.decodeWords(Array(bytes.suffix(8)))?.first,
+      hash == Fingerprint.hash64(body)
     else { throw .damaged("head") }
     var reader = CanonicalReader(body)
     let names = Self.decodeOrNil({ () throws(CanonicalError) in
@@ -24,7 +25,8 @@ extension BreadthFirstSearch {
     guard let names, names.magic == Self.magic else { throw .damaged("head") }
     let subject = String(decoding: names.subject, as: UTF8.self)
     if subject != options.subject { throw .other(subject: subject) }
-    guard let head = Self.decodeOrNil({ () throws(CanonicalError) in try readHeader(&reader) }) else {
+    guard let head = Self.decodeOrNil({ () throws(CanonicalError) in try readHeader(&reader) })
+    else {
       throw .damaged("head")
     }
     guard let head else { throw .other(subject: subject) }
@@ -65,7 +67,9 @@ extension BreadthFirstSearch {
   }
 
   /// - Returns: Nil if the checkpoint belongs to another search.
-  private func readHeader(_ reader: inout CanonicalReader) throws(CanonicalError) -> CheckpointHeader? {
+  private func readHeader(_ reader: inout CanonicalReader) throws(CanonicalError)
+    -> CheckpointHeader?
+  {
     if try reader.take(UInt64.self) != signature { return nil }
     var head = CheckpointHeader()
     func number() throws(CanonicalError) -> Int {
@@ -102,7 +106,7 @@ extension BreadthFirstSearch {
     return head
   }
 
-  /// Whether every state ID in the checkpoint's head is in range.
+  /// Whether every state ID in the checkpoint's header is in range.
   private func hasValidStateIDs(_ head: CheckpointHeader) -> Bool {
     func isState(_ number: UInt64?) -> Bool { number.map { $0 < UInt64(head.links) } ?? true }
     func isKnown(_ link: UInt64) -> Bool {
@@ -160,7 +164,10 @@ extension BreadthFirstSearch {
       guard let words = Self.decodeWords(bytes), !words.isEmpty else { throw .damaged(name) }
       for link in words {
         // A parent's ID is always smaller than its child's.
-        guard ParentLink.parent(link) == ParentLink.root || ParentLink.parent(link) < UInt64(links.count) else {
+        guard
+          ParentLink.parent(link) == ParentLink.root
+            || ParentLink.parent(link) < UInt64(links.count)
+        else {
           throw .damaged(name)
         }
         links.append(link)

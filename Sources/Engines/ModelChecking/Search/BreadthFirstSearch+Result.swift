@@ -112,7 +112,8 @@ extension BreadthFirstSearch {
       failure: try failure.map { number throws(ExplorationError) in
         // A failure while generating initial states has no source state. Use the first initial
         // state.
-        try path(to: number == ParentLink.root ? number << ParentLink.ordinalBits : try link(of: number))
+        try path(
+          to: number == ParentLink.root ? number << ParentLink.ordinalBits : try link(of: number))
       },
       fingerprintBits: visited.fingerprintBits)
   }

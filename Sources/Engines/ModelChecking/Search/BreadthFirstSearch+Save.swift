@@ -107,7 +107,8 @@ extension BreadthFirstSearch {
     writer.put(bytes: Array(options.subject.utf8))
     writer.put(signature)
     for number in [
-      checkpointCount, frontier.count - first, next.count, links.count, counts.generated, counts.depth,
+      checkpointCount, frontier.count - first, next.count, links.count, counts.generated,
+      counts.depth,
       counts.initial, counts.deadlocks, counts.frontierBytes,
       links.count - next.count - frontier.count + first,
     ] { writer.put(UInt64(number)) }

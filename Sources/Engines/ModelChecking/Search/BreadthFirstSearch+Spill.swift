@@ -20,7 +20,8 @@ extension BreadthFirstSearch {
       var stateID = UInt64(links.count - spilled.frontier.count)
       while limit == nil, spilled.frontier.count > 0 {
         frontier = RowBlocks(width: system.width)
-        try spilled.frontier.dequeue(roundSize(from: stateID), into: frontier, from: spilled.scratch)
+        try spilled.frontier.dequeue(
+          roundSize(from: stateID), into: frontier, from: spilled.scratch)
         expandRound(0..<frontier.count, from: stateID)
         stateID += UInt64(frontier.count)
         try spillIfNeeded(spilled)

@@ -39,11 +39,13 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
   ///   - compound: The reduced system, which is searched.
   ///   - original: The original system, on which paths are replayed.
   init(
-    _ compound: System, of original: System, _ properties: [LetterProperty], _ options: SearchOptions
+    _ compound: System, of original: System, _ properties: [LetterProperty],
+    _ options: SearchOptions
   ) {
     precondition(
-      !(original.hasSymmetry && options.usesSymmetry) && !original.hasConstraint && original.pulses == 0,
-      "compound steps of a system that has more than states")
+      !(original.hasSymmetry && options.usesSymmetry) && !original.hasConstraint
+        && original.pulses == 0,
+      "a compound search supports no symmetry, constraint or step propositions")
     (system, self.original) = (compound, original)
     (self.properties, self.options) = (properties, options)
     checker = StateChecker(compound, properties)
@@ -112,7 +114,9 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
         frontier.append(row)
         links.append(states.links[index])
         if length > 0 { counts.actions[Int(states.actions[index])].distinct += 1 }
-        recordDecisions(checker.decideProperties(by: row, pulses: 0, isNew: true, in: &system), states.links[index])
+        recordDecisions(
+          checker.decideProperties(by: row, pulses: 0, isNew: true, in: &system),
+          states.links[index])
       }
     }
     return frontier

@@ -90,7 +90,8 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
     let known = isWithin ? depths[key] : nil
     let isNew = known == nil
     recordDecisions(
-      checker.decideProperties(by: row.span, pulses: buffer.pulses(index), isNew: isNew, in: &system), depth)
+      checker.decideProperties(
+        by: row.span, pulses: buffer.pulses(index), isNew: isNew, in: &system), depth)
     if !isWithin { return }
     if let known, known <= depth || options.limits.depth == .max { return }
     depths.insert(key, depth)

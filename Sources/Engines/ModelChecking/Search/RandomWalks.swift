@@ -39,7 +39,9 @@ public struct RandomWalks: Sendable {
     for walk in 0..<walks {
       var random = RandomStream(seed: seed.value, name: "walk", index: UInt64(walk))
       search.walk(steps, &random)
-      if search.isFinished || search.successorCount > maxSuccessors || search.isBeyondLimits() { break }
+      if search.isFinished || search.successorCount > maxSuccessors || search.isBeyondLimits() {
+        break
+      }
     }
     return search
   }
@@ -150,6 +152,7 @@ private struct WalkSearch<System: TransitionSystem>: ~Copyable {
     }
     return Exploration(
       counts: counts, limit: limit, coverage: .partial, properties: results,
-      deadlock: try replayPath(terminated.first), failure: try replayPath(failure), fingerprintBits: nil)
+      deadlock: try replayPath(terminated.first), failure: try replayPath(failure),
+      fingerprintBits: nil)
   }
 }

@@ -6,7 +6,7 @@
 struct RecentKeys<Key: StateKey> {
   private static var slots: Int { 1 << 14 }
 
-  /// Indexed by the low bits of the key.
+  /// The cached keys, indexed by the low bits of the key.
   private let keys: UnsafeMutablePointer<Key>
 
   init() {

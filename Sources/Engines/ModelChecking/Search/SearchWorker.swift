@@ -37,8 +37,13 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
     var row: [UInt32]
   }
 
-  init(_ system: System, _ evaluator: PropertyEvaluator, properties: Int, workerIndex: Int, of workers: Int) {
-    (self.system, self.evaluator, self.workerIndex, self.workerCount) = (system, evaluator, workerIndex, workers)
+  init(
+    _ system: System, _ evaluator: PropertyEvaluator, properties: Int, workerIndex: Int,
+    of workers: Int
+  ) {
+    (self.system, self.evaluator, self.workerIndex, self.workerCount) = (
+      system, evaluator, workerIndex, workers
+    )
     buffer = SuccessorBuffer(width: system.width)
     (isSymmetric, isConstrained) = (system.hasSymmetry, system.hasConstraint)
     found = Array(repeating: nil, count: properties)
@@ -77,7 +82,11 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
       frontier.withRow(position) { row in
         system.appendSuccessors(of: row, to: &buffer)
         if buffer.hasFailed { recordFailure(stateID) }
-        if buffer.count == before { recordDeadlock(stateID) } else { queueLookups(from: before, parent: row) }
+        if buffer.count == before {
+          recordDeadlock(stateID)
+        } else {
+          queueLookups(from: before, parent: row)
+        }
       }
     }
   }
@@ -125,8 +134,9 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
       // Skip self-loops and recent states. Use arithmetic, since a branch would be unpredictable.
       let times = (buffer.rowEquals(index, parent) ? 0 : 1) & (isKnown ? 0 : 1)
       // `lists` has `workers + 1` entries.
-      unsafe lists[isOutside || reduction != nil ? workerCount : Self.owner(of: key, workerCount)].append(
-        key, step: Int32(truncatingIfNeeded: index), times: times)
+      unsafe lists[isOutside || reduction != nil ? workerCount : Self.owner(of: key, workerCount)]
+        .append(
+          key, step: Int32(truncatingIfNeeded: index), times: times)
     }
     if let reduction { applyReduction(from: first, reduction) }
   }
@@ -171,7 +181,9 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   func checkStepProperties(from first: Int) {
     for index in first..<buffer.count {
       let letter = buffer.withRow(index) { system.letter(of: $0) }
-      recordDecisions(evaluator.decidedProperties(by: letter | buffer.pulses(index)) & evaluator.stepProperties, index)
+      recordDecisions(
+        evaluator.decidedProperties(by: letter | buffer.pulses(index)) & evaluator.stepProperties,
+        index)
     }
   }
 
@@ -272,7 +284,8 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   /// Evaluates the undecided state properties on a step's target.
   private func checkStateProperties(_ step: Int) {
     let letter = buffer.withRow(step) { system.letter(of: $0) }
-    let decided = evaluator.decidedProperties(by: letter) & evaluator.undecided & ~evaluator.stepProperties
+    let decided =
+      evaluator.decidedProperties(by: letter) & evaluator.undecided & ~evaluator.stepProperties
     if decided != 0 { recordDecisions(decided, step) }
   }
 

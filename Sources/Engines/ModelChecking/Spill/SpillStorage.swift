@@ -77,14 +77,18 @@ final class SpillStorage<Key: StateKey> {
         next.discard(base + wanted[$0].position)
       }
     }
-    for position in 0..<candidates.count { body(candidates[position], !next.isDiscarded(base + position)) }
+    for position in 0..<candidates.count {
+      body(candidates[position], !next.isDiscarded(base + position))
+    }
     candidates = WordLog(blockBytes: blockBytes)
   }
 
   /// The candidates' indices sorted by segment, and the end offset of each segment.
   private var candidatesBySegment: (order: [UInt32], ends: [Int]) {
     var ends = [Int](repeating: 0, count: Segments.count)
-    for position in 0..<candidates.count { ends[Segments.index(candidates[position].key.word)] += 1 }
+    for position in 0..<candidates.count {
+      ends[Segments.index(candidates[position].key.word)] += 1
+    }
     for number in 1..<Segments.count { ends[number] += ends[number - 1] }
     var starts = [0] + ends.dropLast()
     var order = [UInt32](repeating: 0, count: candidates.count)

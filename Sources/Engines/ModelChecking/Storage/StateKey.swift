@@ -6,7 +6,8 @@ protocol StateKey: BitwiseCopyable, Comparable, Sendable {
   /// The reserved value that marks a free slot.
   static var unused: Self { get }
   /// Returns the fingerprint of a canonical state, adjusted so that it is never ``unused``.
-  static func fingerprint<System: TransitionSystem>(_ row: Span<UInt32>, in system: inout System) -> Self
+  static func fingerprint<System: TransitionSystem>(_ row: Span<UInt32>, in system: inout System)
+    -> Self
 
   /// The 64 bits that select the key's segment and slot.
   var word: UInt64 { get }

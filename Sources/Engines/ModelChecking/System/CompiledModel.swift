@@ -69,7 +69,7 @@ public struct ModelProperty: Hashable, Sendable {
     }
     let (formula, store) = parseFormula()
     guard let condition = LetterCondition(formula, in: store, propositions: propositions) else {
-      preconditionFailure("\(name) speaks of time, or of what there is not")
+      preconditionFailure("\(name) has a temporal operator or an unknown proposition")
     }
     return LetterProperty(name, quantity, condition)
   }
@@ -85,7 +85,7 @@ public struct ModelProperty: Hashable, Sendable {
     var store = FormulaStore()
     let source = SourceText(name: name, text: formula)
     guard let formula = FormulaParser.read(source, keepsNames: true, into: &store).formula else {
-      preconditionFailure("the formula of \(name) is ours, and has a mistake")
+      preconditionFailure("the formula of \(name) does not parse")
     }
     return (formula, store)
   }

@@ -84,7 +84,7 @@ public struct SuccessorBuffer: ~Copyable {
     _ action: Int, length: Int, copying row: Span<UInt32>,
     _ change: (inout MutableSpan<UInt32>) -> Void
   ) {
-    precondition(length > 0 && lengths.count == emittedCount, "a length among steps without")
+    precondition(length > 0 && lengths.count == emittedCount, "every compound step needs a length")
     emit(action, copying: row, change)
     lengths.append(UInt32(length))
   }
@@ -117,7 +117,8 @@ public struct SuccessorBuffer: ~Copyable {
   /// Overwrites an earlier step with the row, parent link and action at `index`.
   @inline(__always)
   mutating func move(_ index: Int, to position: Int) {
-    assert(position <= index && index < emittedCount, "step \(index) to \(position) of \(emittedCount)")
+    assert(
+      position <= index && index < emittedCount, "step \(index) to \(position) of \(emittedCount)")
     // Callers pass indices below `count`.
     let (source, target) = unsafe (rows + index &* width, rows + position &* width)
     for word in 0..<width { unsafe target[word] = source[word] }

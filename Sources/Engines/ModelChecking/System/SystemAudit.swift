@@ -51,15 +51,15 @@ public struct SystemAudit: Sendable {
     let known: UInt64 =
       system.propositions.count >= 64 ? ~0 : 1 << UInt64(system.propositions.count) - 1
     expect(
-      Self.steps(of: row, &system) == steps, "the steps are others when asked again", row, &system)
-    expect(letter & system.pulses == 0, "a state has a pulse", row, &system)
-    expect(letter & ~known == 0, "a letter has a bit without a proposition", row, &system)
+      Self.steps(of: row, &system) == steps, "the successors are not deterministic", row, &system)
+    expect(letter & system.pulses == 0, "a state sets a step proposition", row, &system)
+    expect(letter & ~known == 0, "a state sets an undeclared proposition", row, &system)
     expect(
       steps.allSatisfy { $0.pulses & ~(system.pulses & known) == 0 },
-      "a step pulses what is no pulse", row, &system)
+      "a step sets an undeclared step proposition", row, &system)
     expect(
       steps.allSatisfy { system.actions.indices.contains($0.action) },
-      "a step is of no action", row, &system)
+      "a step has an undeclared action", row, &system)
   }
 
   private mutating func checkFairness<System: TransitionSystem>(
@@ -71,9 +71,9 @@ public struct SystemAudit: Sendable {
       taken |= system.demands(ofAction: step.action, from: row.span, to: step.row.span)
     }
     let enabled = system.demands(enabledIn: row.span, taken: taken)
-    expect(taken & ~enabled == 0, "a step takes what is not enabled", row, &system)
+    expect(taken & ~enabled == 0, "a step takes a disabled fair action", row, &system)
     let known: UInt64 = system.fairness.count >= 64 ? ~0 : 1 << UInt64(system.fairness.count) - 1
-    expect(enabled & ~known == 0, "what is enabled is no demand", row, &system)
+    expect(enabled & ~known == 0, "an undeclared fair action is enabled", row, &system)
   }
 
   private mutating func checkIndependence<System: TransitionSystem>(
@@ -83,7 +83,8 @@ public struct SystemAudit: Sendable {
     for first in steps {
       let changed = letter ^ system.letter(of: first.row.span) | first.pulses
       if changed & ~independence.changes[first.action] != 0 {
-        expect(false, "\(system.actions[first.action]) changes more", row, &system)
+        expect(
+          false, "\(system.actions[first.action]) changes an unlisted proposition", row, &system)
       }
       let after = Self.steps(of: first.row, &system)
       for later in after
@@ -94,7 +95,8 @@ public struct SystemAudit: Sendable {
           false, "\(system.actions[first.action]) enables \(system.actions[later.action])", row,
           &system)
       }
-      for other in Self.actions(of: steps) where !independence.dependent[first.action].contains(other) {
+      for other in Self.actions(of: steps)
+      where !independence.dependent[first.action].contains(other) {
         let ends = after.filter { $0.action == other }.map(\.row)
         if ends.isEmpty {
           expect(
@@ -127,11 +129,11 @@ public struct SystemAudit: Sendable {
   ) {
     let canonical = Self.canonical(row, &system)
     expect(
-      Self.canonical(canonical, &system) == canonical, "the canonical row has another one", row,
+      Self.canonical(canonical, &system) == canonical, "canonicalise is not idempotent", row,
       &system)
     expect(
       system.letter(of: canonical.span) == system.letter(of: row.span),
-      "the letter is not that of the canonical row", row, &system)
+      "canonicalise changes the propositions", row, &system)
     let others = Self.steps(of: canonical, &system)
     func reached(_ steps: [Step]) -> [(row: [UInt32], pulses: UInt64)] {
       steps.map { (Self.canonical($0.row, &system), $0.pulses) }
@@ -142,7 +144,7 @@ public struct SystemAudit: Sendable {
       && mine.allSatisfy { step in
         mine.count { $0 == step } == theirs.count { $0 == step }
       }
-    expect(isSame, "the canonical row has other steps", row, &system)
+    expect(isSame, "canonicalise changes the successors", row, &system)
   }
 
   private static func canonical<System: TransitionSystem>(

@@ -20,7 +20,9 @@ struct Quotient<Whole: TransitionSystem>: TransitionSystem {
     for successor in ReferenceSearch.steps(of: row, &whole) { emit(successor, to: &buffer) }
   }
 
-  private mutating func emit(_ successor: ReferenceSearch<Whole>.Successor, to buffer: inout SuccessorBuffer) {
+  private mutating func emit(
+    _ successor: ReferenceSearch<Whole>.Successor, to buffer: inout SuccessorBuffer
+  ) {
     var row = successor.row
     var draft = row.mutableSpan
     whole.canonicalise(&draft)

@@ -14,7 +14,8 @@ extension ClusterCore {
 
   /// Returns the local state with this snapshot and an empty inbox.
   private func localStateWithEmptyInbox(_ snapshot: UInt32) -> UInt32 {
-    internLocal(snapshot: snapshot, inbox: internInbox([], at: snapshotSummaries[Int(snapshot)].nodeIndex))
+    internLocal(
+      snapshot: snapshot, inbox: internInbox([], at: snapshotSummaries[Int(snapshot)].nodeIndex))
   }
 
   func traits(of input: UInt32) -> InputTraits {
@@ -23,7 +24,8 @@ extension ClusterCore {
       let group = isMessage ? UInt64(sender(input)) : 1 << 16
       let staysInInbox = isMessage && isAdversary(sender(input))
       return InputTraits(
-        isMessage: isMessage, staysInInbox: staysInInbox, rank: group << 47 | inputs.key(input).high >> 17)
+        isMessage: isMessage, staysInInbox: staysInInbox,
+        rank: group << 47 | inputs.key(input).high >> 17)
     }
   }
 
@@ -80,14 +82,16 @@ extension ClusterCore {
       let snapshot = locals[Int(local)].snapshot
       if !isMessage(input) { return snapshotMoves(Event(kind: .timer, input: input), at: snapshot) }
       let (sender, use) = (sender(input), relevance(of: computeTimeliness(of: input, at: snapshot)))
-      var moves = snapshotMoves(Event(kind: .deliver, sender: sender, input: input), at: snapshot, use)
+      var moves = snapshotMoves(
+        Event(kind: .deliver, sender: sender, input: input), at: snapshot, use)
       if isAdversary(sender) {
         for index in moves.indices { moves[index].staysInInbox = true }
         return moves
       }
       if bounds.duplicates > 0, bounds.network != .set {
         moves += snapshotMoves(
-          Event(kind: .duplicate, cost: .duplicate, sender: sender, input: input), at: snapshot, use)
+          Event(kind: .duplicate, cost: .duplicate, sender: sender, input: input), at: snapshot, use
+        )
       }
       return moves
     }
@@ -114,7 +118,8 @@ extension ClusterCore {
       let moves = localEvents(at: snapshot).flatMap { snapshotMoves($0, at: snapshot) }
       if !summary.isUp || !summary.mayCrash { return moves }
       let crash = Move(
-        action: actionTable.index(.crash, at: summary.nodeIndex), cost: .crash, local: localStateWithEmptyInbox(snapshotAfterCrash(snapshot)),
+        action: actionTable.index(.crash, at: summary.nodeIndex), cost: .crash,
+        local: localStateWithEmptyInbox(snapshotAfterCrash(snapshot)),
         kind: .crash)
       return isAllowed(crash, at: summary.nodeIndex)
         ? moves + [SnapshotMove(move: crash, isEager: false, edits: [], sentMessages: [])] : moves
@@ -138,7 +143,9 @@ extension ClusterCore {
     }
   }
 
-  private func snapshotMoves(_ event: Event, at snapshot: UInt32, _ use: InputRelevance = .due) -> [SnapshotMove] {
+  private func snapshotMoves(_ event: Event, at snapshot: UInt32, _ use: InputRelevance = .due)
+    -> [SnapshotMove]
+  {
     let (found, summary) = (results(of: event, at: snapshot), snapshotSummaries[Int(snapshot)])
     return results[found.range].compactMap { result in
       var move = makeMove(event, result, at: snapshot)
@@ -147,13 +154,16 @@ extension ClusterCore {
       // A forgery that needs an overheard message spends no budget, so it can be silent too.
       move.isSilent = event.cost.decrement == 0 && isSilent(result, at: snapshot)
       // Keep an ignored message for later: a `set` network can deliver it again after a crash.
-      let isNeededAfterCrash = event.kind == .deliver && summary.mayCrash && result.snapshot == snapshot
-      let needsByzantineMessage = setting.isFair && event.kind == .deliver && isByzantine(Int(event.sender))
+      let isNeededAfterCrash =
+        event.kind == .deliver && summary.mayCrash && result.snapshot == snapshot
+      let needsByzantineMessage =
+        setting.isFair && event.kind == .deliver && isByzantine(Int(event.sender))
       let commutes = found.count == 1 && !isNeededAfterCrash && !needsByzantineMessage
       return SnapshotMove(
         move: move, isEager: commutes && canTakeEagerly(result, event, at: snapshot),
         edits: result.edits,
-        sentMessages: Array(sentMessages[Int(move.firstSend)..<Int(move.firstSend + move.sendCount)]),
+        sentMessages: Array(
+          sentMessages[Int(move.firstSend)..<Int(move.firstSend + move.sendCount)]),
         relevance: use, needsByzantineMessage: needsByzantineMessage)
     }
   }

@@ -77,7 +77,9 @@ extension CondensedSteps {
   @inline(__always)
   mutating func classifyInbox(at state: NodeState, of node: Int) {
     let id = Int(state.local)
-    if id < classifications.count, state.inbox.isSubset(of: classifications[id].classified) { return }
+    if id < classifications.count, state.inbox.isSubset(of: classifications[id].classified) {
+      return
+    }
     classifyNewInputs(state, node)
   }
 
@@ -97,7 +99,8 @@ extension CondensedSteps {
         classification.obsolete = classification.obsolete | input
         continue
       }
-      if relevance == .ignored || core.isOrderSensitive(inputTables[node].inputs[bit], state.local) {
+      if relevance == .ignored || core.isOrderSensitive(inputTables[node].inputs[bit], state.local)
+      {
         classification.notEager = classification.notEager | input
       }
       switch relevance {
@@ -118,9 +121,13 @@ extension CondensedSteps {
     var tally = classification.firstTally
     while tally >= 0, tallies[tally].subject != subject { tally = tallies[tally].next }
     if tally < 0 {
-      let forgeries = options.hasAdversary ? forgerySteps(local, to: node) : IndexRange(first: 0, count: 0)
+      let forgeries =
+        options.hasAdversary ? forgerySteps(local, to: node) : IndexRange(first: 0, count: 0)
       let missing =
-        missing - (forgeries.range.first { steps[$0].relevance.subject == subject }.map { steps[$0].forgeableVotes } ?? 0)
+        missing
+        - (forgeries.range.first { steps[$0].relevance.subject == subject }.map {
+          steps[$0].forgeableVotes
+        } ?? 0)
       tally = tallies.count
       tallies.append(VoteTally(subject: subject, missing: missing, next: classification.firstTally))
       classification.firstTally = tally
@@ -201,7 +208,8 @@ extension CondensedSteps {
           move: move, isEager: snapshotMove.isEager, bit: bit,
           consumesInput: bit >= 0 && !snapshotMove.staysInInbox && move.kind != .duplicate
             && (!options.isSetNetwork || move.kind == .timer),
-          needsByzantineMessage: snapshotMove.needsByzantineMessage, relevance: snapshotMove.relevance, forgeableVotes: snapshotMove.forgeableVotes,
+          needsByzantineMessage: snapshotMove.needsByzantineMessage,
+          relevance: snapshotMove.relevance, forgeableVotes: snapshotMove.forgeableVotes,
           group: snapshotMove.group,
           timerChange: intern(change),
           sentMessages: IndexRange(first: UInt32(begin), count: UInt32(deliveries.count - begin))))

@@ -9,7 +9,8 @@ extension CondensedSteps {
     classifyInbox(at: state, of: node)
     pickDeliverableInputs(from: state, of: node, counting: subject)
     for index in picked.indices { pushSteps(inputSteps(picked[index].bit, state.local, of: node)) }
-    for id in forgerySteps(state.local, to: node).range where canDeliverForgery(id, state, subject) {
+    for id in forgerySteps(state.local, to: node).range where canDeliverForgery(id, state, subject)
+    {
       chosen.append(UInt32(id))
     }
     if subject != nil { return }
@@ -26,7 +27,9 @@ extension CondensedSteps {
   /// Whether a forged message may be delivered next. A vote needs an attainable quorum. While a
   /// quorum is being collected, only its votes qualify.
   private func canDeliverForgery(_ id: Int, _ state: NodeState, _ counting: UInt64?) -> Bool {
-    guard case .vote(let subject, _, let missing) = steps[id].relevance else { return counting == nil }
+    guard case .vote(let subject, _, let missing) = steps[id].relevance else {
+      return counting == nil
+    }
     if let counting, counting != subject { return false }
     var tally = classifications[Int(state.local)].firstTally
     while tally >= 0, tallies[tally].subject != subject { tally = tallies[tally].next }
@@ -91,12 +94,13 @@ extension CondensedSteps {
     return votes.first { id in
       steps[id].isEager
         && votes.allSatisfy { other in
-          steps[other].group != steps[id].group || steps[other].relevance.subject == steps[id].relevance.subject
+          steps[other].group != steps[id].group
+            || steps[other].relevance.subject == steps[id].relevance.subject
         }
     }
   }
 
-  /// Fills `picked` with the inbox entries that the node can receive, in rank order.
+  /// Fills `picked` with the inbox entries that the node can receive, in canonical order.
   ///
   /// Votes are picked only when a quorum is available, and then in sender order. The choice of
   /// voters is irrelevant, because the remaining votes become obsolete.
@@ -142,7 +146,7 @@ extension CondensedSteps {
     return count > 1
   }
 
-  /// Returns the input with the lowest rank.
+  /// Returns the input that comes first in the canonical order (see `InputTable.ranks`).
   private func lowestRanked(of bits: InputSet, for node: Int) -> Int? {
     var bits = bits
     guard var first = bits.popFirst() else { return nil }
@@ -168,7 +172,8 @@ extension CondensedSteps {
     if steps[id].consumesInput { inputTables[node].remove(steps[id].bit, from: &rest) }
     var next = NodeState(
       local: steps[id].move.local,
-      inbox: (rest - timerChanges[steps[id].timerChange].cancelled) | timerChanges[steps[id].timerChange].set)
+      inbox: (rest - timerChanges[steps[id].timerChange].cancelled)
+        | timerChanges[steps[id].timerChange].set)
     let kind = steps[id].move.kind
     if kind == .crash { next.inbox = rest & inputTables[node].messages }
     classifyInbox(at: next, of: node)

@@ -69,7 +69,9 @@ struct CondensedSteps: Sendable {
       let (local, inputs) = core.splitInbox(whole[node])
       row[node] = local
       var waiting = InputSet()
-      for input in inputs { inputTables[node].insert(inputIndex(of: input, for: node), into: &waiting) }
+      for input in inputs {
+        inputTables[node].insert(inputIndex(of: input, for: node), into: &waiting)
+      }
       row.append(intern(waiting))
     }
     return row

@@ -6,7 +6,7 @@ struct SnapshotMove: Sendable {
   let isEager: Bool
   let edits: [InboxEdit]
   let sentMessages: [SentMessage]
-  /// The relevance of the delivered message; `.due` for other moves.
+  /// The relevance of the delivered message; `.actionable` for other moves.
   var relevance = InputRelevance.due
   /// Whether the message stays in the inbox, because the adversary can resend it.
   var staysInInbox = false
