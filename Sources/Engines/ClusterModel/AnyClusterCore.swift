@@ -22,8 +22,8 @@ protocol AnyClusterCore: AnyObject, Sendable {
   /// The permutations of interchangeable nodes.
   var permutations: Permutations { get }
   /// Returns the image of a local state under each permutation; empty if the symmetry check failed.
-  func images(of local: UInt32) -> [UInt32]
-  func images(ofMonitorState state: UInt32) -> [UInt32]
+  func permutedStates(of local: UInt32) -> [UInt32]
+  func permutedStates(ofMonitorState state: UInt32) -> [UInt32]
   /// Two nodes that were declared interchangeable but behave differently.
   var asymmetry: (String, String)? { get }
 
@@ -31,7 +31,7 @@ protocol AnyClusterCore: AnyObject, Sendable {
   /// Identifies a move by its kind, node, store, sender and input header. The payload is ignored.
   func restrictionKey(of move: Move, at nodeIndex: Int) -> Fingerprint128
   /// Disables every move whose key is not in the table. The nodes' first starts stay enabled.
-  func restrict(to kinds: LookupTable<Fingerprint128, Bool>)
+  func restrictMoves(to kinds: LookupTable<Fingerprint128, Bool>)
   /// Whether a move delivers a forged message.
   func deliversForgery(_ move: Move) -> Bool
   /// Whether a node only sends forged messages, instead of running the protocol.
@@ -82,16 +82,16 @@ extension ClusterCore {
 
   func refreshCache(_ cache: inout WorkerCache) {
     // The tables only grow, so copy just the new entries.
-    func extend<Value>(_ list: inout [Value], _ all: [Value]) {
+    func appendNewEntries<Value>(_ list: inout [Value], _ all: [Value]) {
       if list.count < all.count { list += all[list.count...] }
     }
     withLock {
-      extend(&cache.localKeys, localKeys)
-      extend(&cache.localLetters, localLetters)
-      extend(&cache.monitorKeys, monitors.keys)
-      extend(&cache.monitorLetters, monitors.letters)
-      extend(&cache.moves, moves)
-      extend(&cache.sentMessages, sentMessages)
+      appendNewEntries(&cache.localKeys, localKeys)
+      appendNewEntries(&cache.localLetters, localLetters)
+      appendNewEntries(&cache.monitorKeys, monitors.keys)
+      appendNewEntries(&cache.monitorLetters, monitors.letters)
+      appendNewEntries(&cache.moves, moves)
+      appendNewEntries(&cache.sentMessages, sentMessages)
     }
   }
 
@@ -141,7 +141,7 @@ extension ClusterCore {
     return Fingerprint.hash128(writer.bytes)
   }
 
-  func restrict(to kinds: LookupTable<Fingerprint128, Bool>) {
+  func restrictMoves(to kinds: LookupTable<Fingerprint128, Bool>) {
     withLock {
       allowedMoves = kinds
       (moveCache, compoundMoveCache) = (LookupTable(), LookupTable())

@@ -71,7 +71,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   let mustConsumeMessages: Bool
   var symmetry: SymmetryTables
   /// The relevance of messages, keyed by snapshot ID and input ID.
-  var timelinessCache = LookupTable<UInt64, Timeliness>()
+  var relevanceCache = LookupTable<UInt64, Timeliness>()
   /// The forged messages that have an effect, keyed by the receiver's snapshot ID.
   var forgeryCache = LookupTable<UInt64, [ForgedDelivery]>()
 
@@ -80,7 +80,8 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
     // Hints do not apply to FIFO links, where a skipped message would block later messages.
     hints = level == .exact || setting.bounds.network == .fifo ? nil : setting.hints
     omissions =
-      hints == nil ? [] : setting.bounds.omissions(resendTimers: setting.views?.resendTimers ?? [])
+      hints == nil
+      ? [] : setting.bounds.ignorableFields(resendTimers: setting.views?.resendTimers ?? [])
     takesEagerMoves = level == .condensed
     let groups = level == .exact ? setting.interchangeable : []
     symmetry = SymmetryTables(Permutations(of: groups, among: setting.nodes.count))
@@ -213,13 +214,13 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
       after.node = node
       after.nextTicket = context.ticketAfter
       outcomes.append(RawStepResult(snapshot: after, effects: context.effects))
-      answers = Self.nextAnswers(given, context.alternatives)
+      answers = Self.nextChoiceCombination(given, context.alternatives)
     }
     return outcomes
   }
 
   /// Returns the next combination of answers in lexicographic order; nil after the last.
-  private static func nextAnswers(_ answers: [Int], _ alternatives: [Int]) -> [Int]? {
+  private static func nextChoiceCombination(_ answers: [Int], _ alternatives: [Int]) -> [Int]? {
     var all = answers + Array(repeating: 0, count: max(0, alternatives.count - answers.count))
     while let last = all.popLast() {
       if last + 1 < alternatives[all.count] { return all + [last + 1] }

@@ -17,12 +17,12 @@ struct SpecialisedCore: Sendable {
   /// Nil if the cluster does not support the condensed search.
   let condensedOptions: CondensedOptions?
   let splitInbox: @Sendable (_ local: UInt32) -> (local: UInt32, inputs: [UInt32])
-  let traits: @Sendable (_ input: UInt32) -> InputTraits
+  let inputTraits: @Sendable (_ input: UInt32) -> InputTraits
   let mayCrash: @Sendable (_ local: UInt32) -> Bool
   let relevance: @Sendable (_ input: UInt32, _ local: UInt32) -> InputRelevance
   let isOrderSensitive: @Sendable (_ input: UInt32, _ local: UInt32) -> Bool
   let inputMoves: @Sendable (_ input: UInt32, _ local: UInt32) -> [SnapshotMove]
-  let dropMoves: @Sendable (_ input: UInt32, _ local: UInt32) -> [SnapshotMove]
+  let messageLossMoves: @Sendable (_ input: UInt32, _ local: UInt32) -> [SnapshotMove]
   let localMoves: @Sendable (_ local: UInt32) -> [SnapshotMove]
   let forgeryMoves: @Sendable (_ local: UInt32) -> [SnapshotMove]
 
@@ -37,12 +37,12 @@ struct SpecialisedCore: Sendable {
     reduced = { SpecialisedCore(core.reduced(to: $0)) }
     condensedOptions = core.condensedOptions
     splitInbox = { core.splitInbox(of: $0) }
-    traits = { core.traits(of: $0) }
+    inputTraits = { core.inputTraits(of: $0) }
     mayCrash = { core.mayCrash($0) }
     relevance = { core.relevance(of: $0, for: $1) }
     isOrderSensitive = { core.isOrderSensitive($0, for: $1) }
     inputMoves = { core.inputMoves(for: $0, at: $1) }
-    dropMoves = { core.dropMoves(for: $0, at: $1) }
+    messageLossMoves = { core.messageLossMoves(for: $0, at: $1) }
     localMoves = { core.localMoves(of: $0) }
     forgeryMoves = { core.forgeryMoves(to: $0) }
   }

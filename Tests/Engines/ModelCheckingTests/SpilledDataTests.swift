@@ -55,7 +55,7 @@ struct SpilledDataTests {
       for number in 0..<UInt32(random.below(200)) {
         spool.append([UInt32](repeating: number, count: width).span)
         left.append(number)
-        if random.below(20) == 0 { try spool.writeOut(to: scratch) }
+        if random.below(20) == 0 { try spool.spillFullBlocks(to: scratch) }
         if random.below(3) == 0 {
           let index = Int(random.below(UInt64(number) + 1))
           if !spool.isDiscarded(index) {
@@ -70,7 +70,7 @@ struct SpilledDataTests {
         let rows = RowBlocks(width: width)
         try spool.dequeue(1 + Int(random.below(30)), into: rows, from: scratch)
         for index in 0..<rows.count { taken.append(rows.withRow(index) { $0[width - 1] }) }
-        if random.below(2) == 0 { try spool.writeOut(to: scratch) }
+        if random.below(2) == 0 { try spool.spillFullBlocks(to: scratch) }
       }
       #expect(taken == left, "seed \(seed)")
     }
@@ -82,7 +82,7 @@ struct SpilledDataTests {
     var log = WordLog<UInt64>(blockBytes: 64)
     for word in UInt64(0)..<100 {
       log.append(word * word)
-      if word == 30 || word == 77 { try log.writeOut(to: scratch) }
+      if word == 30 || word == 77 { try log.spillFullBlocks(to: scratch) }
     }
     #expect(scratch.bytes == 72 * 8 && log.bytes == 32 * 8)
     for index in 0..<100 { #expect(try log.word(index, from: scratch) == UInt64(index * index)) }

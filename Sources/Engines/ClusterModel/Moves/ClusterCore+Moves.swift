@@ -122,7 +122,7 @@ extension ClusterCore {
   private func appendMoves(_ event: Event, _ list: inout MoveList, removing position: Int? = nil) {
     let (kind, pending) = (event.kind, event.input)
     let timing =
-      hints != nil && kind == .deliver ? timeliness(of: pending, at: list.snapshot) : .due
+      hints != nil && kind == .deliver ? messageRelevance(of: pending, at: list.snapshot) : .due
     if !mustExploreDelivery(pending, for: timing, in: list) { return }
     var rest = list.inbox
     if let position, kind != .deliver || bounds.network != .set { rest.remove(at: position) }
@@ -138,7 +138,9 @@ extension ClusterCore {
       if timing == .early, isSilent, inbox == rest { continue }
       // Discard obsolete messages.
       if hints != nil {
-        inbox.removeAll { isMessage($0) && self.timeliness(of: $0, at: result.snapshot) == .late }
+        inbox.removeAll {
+          isMessage($0) && self.messageRelevance(of: $0, at: result.snapshot) == .late
+        }
       }
       var move = makeMove(event, result, at: list.snapshot)
       move.local = internLocal(

@@ -59,7 +59,7 @@ extension ClusterCore {
     }
     if let known = forgeryCache[UInt64(snapshot)] { return known }
     let effective = allowedForgeries(at: snapshot).compactMap { event, group -> ForgedDelivery? in
-      let use = relevance(of: computeTimeliness(of: event.input, at: snapshot))
+      let use = relevance(of: computeMessageRelevance(of: event.input, at: snapshot))
       if use == .obsolete || use == .ignored { return nil }
       return hasEffect(event, at: snapshot)
         ? ForgedDelivery(event: event, relevance: use, group: group) : nil
@@ -70,7 +70,7 @@ extension ClusterCore {
 
   /// Whether an event can change a node's state or make it emit anything.
   func hasEffect(_ event: Event, at snapshot: UInt32) -> Bool {
-    results[results(of: event, at: snapshot).range].contains {
+    results[stepResults(of: event, at: snapshot).range].contains {
       $0.snapshot != snapshot || $0.sendCount > 0 || $0.factBatch != 0 || $0.overheard != 0
         || !$0.edits.isEmpty
     }
@@ -136,7 +136,7 @@ extension ClusterCore {
   }
 
   /// Returns a step's results, one for each outcome of the node's nondeterministic choices.
-  func results(of event: Event, at id: UInt32) -> IndexRange {
+  func stepResults(of event: Event, at id: UInt32) -> IndexRange {
     verifySymmetry(.step(event, at: id))
     return computeResults(of: event, at: id)
   }
@@ -148,7 +148,7 @@ extension ClusterCore {
     let eventKey = event.kind == .stored ? .max - UInt32(event.store) : event.input
     let key = UInt64(id) << 32 | UInt64(eventKey)
     if isCacheable, let known = resultCache[key] { return known }
-    let input = input(of: event, at: id)
+    let input = nodeInput(of: event, at: id)
     var snapshot = snapshots[id]
     prepareSnapshot(&snapshot, id, for: event)
     let (order, first) = (commutativity(input, at: id), results.count)
@@ -169,7 +169,7 @@ extension ClusterCore {
   }
 
   /// Converts an event to the input that the node receives.
-  func input(of event: Event, at id: UInt32) -> Input<N.S> {
+  func nodeInput(of event: Event, at id: UInt32) -> Input<N.S> {
     switch event.kind {
     case .deliver, .duplicate, .timer:
       switch inputs[event.input] {
@@ -221,12 +221,12 @@ extension ClusterCore {
     if hints != nil, !snapshotSummaries[Int(snapshot)].mayCrash { return }
     if let forgotten = store.forgotten, write.ticket <= forgotten { return }
     // Hints assume that recovery ignores the order of records across slots and views, so sort them.
-    func order(_ record: N.S.Record) -> (UInt64, UInt32, UInt8) {
+    func sortKey(_ record: N.S.Record) -> (UInt64, UInt32, UInt8) {
       (record.slot, record.view, record.label)
     }
     let position =
       hints == nil
-      ? nil : store.durable.firstIndex { order($0.record) > order(write.record) }
+      ? nil : store.durable.firstIndex { sortKey($0.record) > sortKey(write.record) }
     store.durable.insert(write, at: position ?? store.durable.count)
   }
 
@@ -318,7 +318,7 @@ extension ClusterCore {
   }
 
   private func canReuseSignatures(of message: N.S.Message, at nodeIndex: Int) -> Bool {
-    guard let schemes = setting.schemes, schemes.members.contains(NodeID(nodeIndex)) else {
+    guard let schemes = setting.schemes, schemes.nodes.contains(NodeID(nodeIndex)) else {
       return false
     }
     return schemes.makesUse(nodes[nodeIndex].node, message)

@@ -72,30 +72,33 @@ extension ClusterCore {
   private func removingObsoleteMessages(_ local: UInt32) -> UInt32 {
     if hints == nil { return local }
     let (snapshot, waiting) = (locals[Int(local)].snapshot, inbox(of: local))
-    let timely = waiting.filter { !isMessage($0) || timeliness(of: $0, at: snapshot) != .late }
+    let timely = waiting.filter {
+      !isMessage($0) || messageRelevance(of: $0, at: snapshot) != .late
+    }
     return timely.count == waiting.count ? local : replaceInbox(of: local, with: timely)
   }
 
   /// Returns the relevance of the message that a move delivers; `.actionable` for other moves.
-  private func timeliness(of move: Move, at path: SilentPath) -> Timeliness {
-    move.kind == .deliver ? timeliness(of: move.input, at: locals[Int(path.local)].snapshot) : .due
+  private func messageRelevance(of move: Move, at path: SilentPath) -> Timeliness {
+    move.kind == .deliver
+      ? messageRelevance(of: move.input, at: locals[Int(path.local)].snapshot) : .due
   }
 
-  func timeliness(of input: UInt32, at snapshot: UInt32) -> Timeliness {
+  func messageRelevance(of input: UInt32, at snapshot: UInt32) -> Timeliness {
     let key = UInt64(snapshot) << 32 | UInt64(input)
-    if let known = timelinessCache[key] { return known }
-    let timing = computeTimeliness(of: input, at: snapshot)
-    timelinessCache.insert(key, timing)
+    if let known = relevanceCache[key] { return known }
+    let timing = computeMessageRelevance(of: input, at: snapshot)
+    relevanceCache.insert(key, timing)
     return timing
   }
 
-  func computeTimeliness(of input: UInt32, at snapshot: UInt32) -> Timeliness {
+  func computeMessageRelevance(of input: UInt32, at snapshot: UInt32) -> Timeliness {
     let summary = snapshotSummaries[Int(snapshot)]
     guard let hints, summary.isUp, !isByzantine(summary.nodeIndex),
       let node = snapshots[snapshot].node, case .message(let message, let sender) = inputs[input],
       !isByzantine(Int(sender)) || isAdversary(sender)
     else { return .due }
-    var timing = verifyTimeliness(
+    var timing = verifyRelevanceHint(
       hints.timeliness(node, message, routes.nodeID(Int(sender)), summary.isInLastView),
       of: input, at: snapshot)
     // A Byzantine vote may never arrive, so for liveness it cannot replace a correct node's vote.
@@ -132,7 +135,9 @@ extension ClusterCore {
       let forgeable = forgeableVoteCount(for: subject, at: list.snapshot)
       var (found, isReached) = (0, isAdversary(sender(input)))
       for other in list.inbox where isMessage(other) {
-        guard case .vote(subject, let otherKind, _) = self.timeliness(of: other, at: list.snapshot)
+        guard
+          case .vote(subject, let otherKind, _) = self.messageRelevance(
+            of: other, at: list.snapshot)
         else {
           continue
         }
@@ -147,7 +152,9 @@ extension ClusterCore {
   /// Whether a move may extend a path. A node that is collecting a quorum must complete it first.
   private func canExtendPath(_ moveID: Int, _ path: SilentPath) -> Bool {
     guard let subject = path.quorumSubject else { return true }
-    guard case .vote(subject, _, _) = timeliness(of: moves[moveID], at: path) else { return false }
+    guard case .vote(subject, _, _) = messageRelevance(of: moves[moveID], at: path) else {
+      return false
+    }
     return true
   }
 
@@ -163,7 +170,8 @@ extension ClusterCore {
     var after = SilentPath(
       local: removingObsoleteMessages(taken.local), parent: position, move: move,
       length: path.length + 1)
-    if taken.isSilent, case .vote(let subject, _, let missing) = timeliness(of: taken, at: path),
+    if taken.isSilent,
+      case .vote(let subject, _, let missing) = messageRelevance(of: taken, at: path),
       missing > 1
     {
       after.quorumSubject = subject

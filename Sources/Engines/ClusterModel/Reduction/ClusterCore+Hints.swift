@@ -4,8 +4,10 @@ import Machine
 // Bugs often hide in the handling of messages that the protocol calls obsolete. So the node's real
 // step overrides the hint.
 extension ClusterCore {
-  /// Checks a relevance hint by running the node's step. Returns `.actionable` if the hint is wrong.
-  func verifyTimeliness(_ timing: Timeliness, of input: UInt32, at snapshot: UInt32) -> Timeliness {
+  /// Checks a hint by running the node's step. Returns `.actionable` if the hint is wrong.
+  func verifyRelevanceHint(_ timing: Timeliness, of input: UInt32, at snapshot: UInt32)
+    -> Timeliness
+  {
     if timing == .due { return timing }
     let event = Event(kind: .deliver, sender: sender(input), input: input)
     let found = copyResults(of: event, at: snapshot)
@@ -29,7 +31,7 @@ extension ClusterCore {
   /// Returns a step's results as a new array. Holding a slice instead would make every later append
   /// copy the whole table.
   func copyResults(of event: Event, at snapshot: UInt32) -> [StepResult] {
-    Array(results[results(of: event, at: snapshot).range])
+    Array(results[stepResults(of: event, at: snapshot).range])
   }
 
   /// Whether a step leaves the node unchanged and has no visible effect.

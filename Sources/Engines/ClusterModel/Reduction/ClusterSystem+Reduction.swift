@@ -42,7 +42,7 @@ extension ClusterSystem {
     ofStep ordinal: Int, from before: Span<UInt32>, in compound: inout Self, at row: Span<UInt32>
   ) -> [Int]? {
     var (row, ordinals) = (row.indices.map { row[$0] }, [Int]())
-    for (move, nodeIndex) in compound.moves(ofStep: ordinal, from: before) {
+    for (move, nodeIndex) in compound.singleMoves(ofStep: ordinal, from: before) {
       let signature = compound.core.fingerprint(of: move, without: compound.core.omissions)
       guard
         let ordinal = applyMatchingMove(
@@ -54,11 +54,11 @@ extension ClusterSystem {
   }
 
   /// Returns the single moves of a reduced step in order, each with its node's index.
-  private mutating func moves(
+  private mutating func singleMoves(
     ofStep ordinal: Int, from row: Span<UInt32>
   ) -> [(Move, nodeIndex: Int)] {
-    if let moves = condensedSteps?.moves(ofStep: ordinal, from: row) { return moves }
-    guard let (run, nodeIndex) = move(ordinal: ordinal, from: row) else { return [] }
+    if let moves = condensedSteps?.singleMoves(ofStep: ordinal, from: row) { return moves }
+    guard let (run, nodeIndex) = findMove(ordinal: ordinal, from: row) else { return [] }
     return core.componentMoves(of: run).map { (cache.moves[Int($0)], nodeIndex) }
   }
 

@@ -70,7 +70,7 @@ extension ClusterBounds {
   }
 
   /// Returns the fields that state comparison may ignore for correct nodes that never crash.
-  func omissions(resendTimers: [UInt8]) -> Omissions {
+  func ignorableFields(resendTimers: [UInt8]) -> Omissions {
     let mayResend = resendTimers.contains { canFire($0, with: timerBudgets) }
     let always: Omissions = [.evidence, .recovery, .patience]
     return mayResend ? always : always.union(.repetition)

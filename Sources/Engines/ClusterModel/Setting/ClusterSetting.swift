@@ -29,24 +29,24 @@ public struct ClusterSetting<N: Node> {
 
   /// Describes how adversary nodes build new messages from signatures that they receive.
   public struct Schemes: Sendable {
-    let members: NodeSet
+    let nodes: NodeSet
     let makesUse: @Sendable (N, N.S.Message) -> Bool
     let overhear: @Sendable (inout N, N.S.Message, inout Context<N.S>) -> Void
     let proof: @Sendable (N.S.Message) -> UInt8?
 
     /// - Parameters:
-    ///   - members: The adversary nodes that reuse signatures.
+    ///   - nodes: The adversary nodes that reuse signatures.
     ///   - makesUse: Whether a node can reuse a message.
     ///   - overhear: Passes a reusable message to a node, which sends the messages it can now
     ///     build.
     ///   - proof: The kind of certificate in a message, if the signers are irrelevant; otherwise
     ///     nil.
     public init(
-      _ members: NodeSet, makesUse: @escaping @Sendable (N, N.S.Message) -> Bool,
+      _ nodes: NodeSet, makesUse: @escaping @Sendable (N, N.S.Message) -> Bool,
       overhear: @escaping @Sendable (inout N, N.S.Message, inout Context<N.S>) -> Void,
       proof: @escaping @Sendable (N.S.Message) -> UInt8?
     ) {
-      (self.members, self.makesUse) = (members, makesUse)
+      (self.nodes, self.makesUse) = (nodes, makesUse)
       (self.overhear, self.proof) = (overhear, proof)
     }
   }
@@ -153,19 +153,19 @@ public struct ClusterSetting<N: Node> {
   var isPossible: (ActionTable.Kind, Int, Int) -> Bool {
     let (nodes, routes) = (nodes, TwinsRouting(originalCount: cluster.members.count, twins: twins))
     let lossy = bounds.network != .set
-    let (adversary, signatureReusers) = (adversary, schemes?.members ?? NodeSet())
-    func isPassive(_ nodeIndex: Int) -> Bool { adversary.contains(NodeID(nodeIndex)) }
+    let (adversary, signatureReusers) = (adversary, schemes?.nodes ?? NodeSet())
+    func isAdversary(_ nodeIndex: Int) -> Bool { adversary.contains(NodeID(nodeIndex)) }
     return { [bounds, requests] kind, receiver, sender in
-      if kind == .deliver, signatureReusers.contains(NodeID(receiver)), !isPassive(sender) {
+      if kind == .deliver, signatureReusers.contains(NodeID(receiver)), !isAdversary(sender) {
         return routes.connects(sender, with: receiver)
       }
-      if isPassive(receiver), kind != .start || receiver > 0 { return false }
+      if isAdversary(receiver), kind != .start || receiver > 0 { return false }
       return switch kind {
       case .deliver: routes.connects(sender, with: receiver)
       case .drop:
-        !isPassive(sender) && lossy && bounds.drops > 0 && routes.connects(sender, with: receiver)
+        !isAdversary(sender) && lossy && bounds.drops > 0 && routes.connects(sender, with: receiver)
       case .duplicate:
-        !isPassive(sender) && lossy && bounds.duplicates > 0
+        !isAdversary(sender) && lossy && bounds.duplicates > 0
           && routes.connects(sender, with: receiver)
       case .timer: bounds.timerBudgets.isEmpty || bounds.timerBudgets.contains { $0 > 0 }
       case .request:

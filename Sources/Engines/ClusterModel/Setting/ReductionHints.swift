@@ -35,13 +35,13 @@ public struct ReductionHints<N: Node>: Sendable {
     _ inner: @escaping @Sendable (Outer) -> (node: N, isKnown: Bool)
   ) -> ReductionHints<Outer> where Outer.S == N.S {
     ReductionHints<Outer>(
-      timeliness: { [timeliness] outer, message, sender, isInLastView in
+      timeliness: { [classify = timeliness] outer, message, sender, isInLastView in
         let (node, isKnown) = inner(outer)
-        return isKnown ? timeliness(node, message, sender, isInLastView) : .due
+        return isKnown ? classify(node, message, sender, isInLastView) : .due
       },
-      routine: { [routine] outer, input, assumptions in
+      routine: { [classify = routine] outer, input, assumptions in
         let (node, isKnown) = inner(outer)
-        return isKnown ? routine(node, input, assumptions) : .no
+        return isKnown ? classify(node, input, assumptions) : .no
       }, isSenderIndependent: isSenderIndependent)
   }
 }

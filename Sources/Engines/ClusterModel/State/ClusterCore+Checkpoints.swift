@@ -30,7 +30,7 @@ extension ClusterCore {
   var memoryBytes: Int {
     withLock {
       let others =
-        results.count + sentMessages.count + timelinessCache.count + inboxes.count
+        results.count + sentMessages.count + relevanceCache.count + inboxes.count
         + symmetry.images.count * symmetry.permutations.all.count / 4
       return snapshots.canonicalBytes * 3 / 2 + locals.count * 256
         + moves.count * 2 * MemoryLayout<Move>.stride + others * 64
@@ -91,7 +91,7 @@ extension ClusterCore {
         for index in stride(from: 0, to: pairs.count - 1, by: 2) {
           let (first, second) = (Int(pairs[index]), Int(pairs[index + 1]))
           guard first < ids.count, second < ids.count,
-            symmetry.swaps[swap][keyPath: map].pair(ids[first], ids[second])
+            symmetry.swaps[swap][keyPath: map].insertPair(ids[first], ids[second])
           else { return false }
         }
       }

@@ -43,7 +43,7 @@ extension ClusterCore {
     while let transition = waiting.popLast() {
       if symmetry.verified.insert(transition.key, true) != nil { continue }
       for swapIndex in symmetry.swaps.indices {
-        guard let other = image(of: transition, by: swapIndex),
+        guard let other = swappedTransition(of: transition, by: swapIndex),
           pairOutcomes(transition, other, by: swapIndex)
         else {
           return recordAsymmetry(symmetry.swaps[swapIndex])
@@ -53,7 +53,7 @@ extension ClusterCore {
     }
   }
 
-  private func image(of transition: Transition, by swapIndex: Int) -> Transition? {
+  private func swappedTransition(of transition: Transition, by swapIndex: Int) -> Transition? {
     let swap = symmetry.swaps[swapIndex]
     switch transition {
     case .step(var event, let snapshot):
@@ -120,7 +120,7 @@ extension ClusterCore {
         && recordImage(input: original.input, other.input, by: swapIndex)
     }
     return edits && sends
-      && symmetry.swaps[swapIndex].factBatches.pair(original.factBatch, other.factBatch)
+      && symmetry.swaps[swapIndex].factBatches.insertPair(original.factBatch, other.factBatch)
       && recordImage(snapshot: original.snapshot, other.snapshot, by: swapIndex)
   }
 
@@ -130,7 +130,7 @@ extension ClusterCore {
       !original.isMessage
         || symmetry.swaps[swapIndex].swappedIndex(Int(original.sender)) == Int(image.sender)
     else { return false }
-    return symmetry.swaps[swapIndex].inputs.pair(input, other)
+    return symmetry.swaps[swapIndex].inputs.insertPair(input, other)
   }
 
   func recordImage(snapshot: UInt32, _ other: UInt32, by swapIndex: Int) -> Bool {
@@ -144,12 +144,12 @@ extension ClusterCore {
       (requests[original.nodeIndex] == nil) == (requests[image.nodeIndex] == nil),
       snapshotLetters[Int(snapshot)] == snapshotLetters[Int(other)]
     else { return false }
-    return symmetry.swaps[swapIndex].snapshots.pair(snapshot, other)
+    return symmetry.swaps[swapIndex].snapshots.insertPair(snapshot, other)
   }
 
   private func recordImage(facts original: UInt32, _ other: UInt32, by swapIndex: Int) -> Bool {
     monitors.letters[Int(original)] == monitors.letters[Int(other)]
-      && symmetry.swaps[swapIndex].monitorStates.pair(original, other)
+      && symmetry.swaps[swapIndex].monitorStates.insertPair(original, other)
   }
 
   /// Records the first images under each swap: unstarted nodes and the adversary's messages.
@@ -159,8 +159,8 @@ extension ClusterCore {
     let unstarted = localIDs.map { locals[Int($0)].snapshot }
     for swapIndex in symmetry.swaps.indices {
       var agrees =
-        symmetry.swaps[swapIndex].factBatches.pair(0, 0)
-        && symmetry.swaps[swapIndex].monitorStates.pair(0, 0)
+        symmetry.swaps[swapIndex].factBatches.insertPair(0, 0)
+        && symmetry.swaps[swapIndex].monitorStates.insertPair(0, 0)
       for input in inputs.values.indices {
         agrees = agrees && recordImage(input: UInt32(input), UInt32(input), by: swapIndex)
       }
@@ -184,10 +184,10 @@ extension ClusterCore {
   var asymmetry: (String, String)? { withLock { symmetry.asymmetry } }
 
   /// Returns the ID of a local state's image under each permutation.
-  func images(of local: UInt32) -> [UInt32] {
+  func permutedStates(of local: UInt32) -> [UInt32] {
     withLock {
       if let known = symmetry.images[UInt64(local)] { return known }
-      let images = images(of: local) { local, swapIndex in
+      let images = permutedStates(of: local) { local, swapIndex in
         let (swap, known) = (symmetry.swaps[swapIndex], locals[Int(local)])
         guard let snapshot = swap.snapshots[known.snapshot] else { return nil }
         var waiting: [UInt32] = []
@@ -204,12 +204,12 @@ extension ClusterCore {
   }
 
   /// Returns the ID of a monitor state's image under each permutation.
-  func images(ofMonitorState state: UInt32) -> [UInt32] {
-    withLock { images(of: state) { symmetry.swaps[$1].monitorStates[$0] } }
+  func permutedStates(ofMonitorState state: UInt32) -> [UInt32] {
+    withLock { permutedStates(of: state) { symmetry.swaps[$1].monitorStates[$0] } }
   }
 
   /// - Returns: An empty array if an image is missing because the symmetry check failed.
-  private func images(
+  private func permutedStates(
     of id: UInt32, by swap: (UInt32, Int) -> UInt32?
   ) -> [UInt32] {
     var images = [id]

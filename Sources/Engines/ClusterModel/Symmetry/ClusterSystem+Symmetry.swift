@@ -43,7 +43,7 @@ struct Canonicaliser: Sendable {
   }
 
   /// Starts each sum with the fingerprint of the permuted monitor state.
-  mutating func startSums(at first: Int) {
+  mutating func resetFingerprintSums(at first: Int) {
     for permutation in sums.indices { sums[permutation] = monitorStates.keys[first &+ permutation] }
   }
 
@@ -63,7 +63,7 @@ struct Canonicaliser: Sendable {
   }
 
   /// Returns a node's index and local state under a permutation.
-  func image(_ nodeIndex: Int, by permutation: Int) -> (nodeIndex: Int, local: UInt32) {
+  func permutedNode(_ nodeIndex: Int, by permutation: Int) -> (nodeIndex: Int, local: UInt32) {
     (permutations.all[permutation].indices[nodeIndex], locals.ids[offsets[nodeIndex] + permutation])
   }
 }
@@ -79,18 +79,21 @@ extension ClusterSystem {
   /// Permutes interchangeable nodes to minimise the state's fingerprint sum.
   public mutating func canonicalise(_ row: inout MutableSpan<UInt32>) {
     let facts = row[monitorWord]
-    guard let first = canonicaliser.monitorStates[facts] ?? fetchImages(ofMonitorState: facts)
+    guard
+      let first = canonicaliser.monitorStates[facts] ?? fetchPermutedStates(ofMonitorState: facts)
     else { return }
-    canonicaliser.startSums(at: first)
+    canonicaliser.resetFingerprintSums(at: first)
     for nodeIndex in 0..<nodeCount {
       let local = row[nodeIndex]
-      guard let first = canonicaliser.locals[local] ?? fetchImages(of: local) else { return }
+      guard let first = canonicaliser.locals[local] ?? fetchPermutedStates(of: local) else {
+        return
+      }
       canonicaliser.addNode(nodeIndex, first)
     }
     let minimal = canonicaliser.minimalPermutation
     if minimal == 0 { return }
     for nodeIndex in 0..<nodeCount {
-      let image = canonicaliser.image(nodeIndex, by: minimal)
+      let image = canonicaliser.permutedNode(nodeIndex, by: minimal)
       row[image.nodeIndex] = image.local
     }
     row[monitorWord] = canonicaliser.monitorStates.ids[first + minimal]
@@ -99,21 +102,21 @@ extension ClusterSystem {
   }
 
   @inline(never)
-  private mutating func fetchImages(of local: UInt32) -> Int? {
-    let images = core.images(of: local)
-    return validateImages(images)
+  private mutating func fetchPermutedStates(of local: UInt32) -> Int? {
+    let images = core.permutedStates(of: local)
+    return acceptPermutedStates(images)
       ? canonicaliser.locals.add(images, of: local, cache.localKeys) : nil
   }
 
   @inline(never)
-  private mutating func fetchImages(ofMonitorState state: UInt32) -> Int? {
-    let images = core.images(ofMonitorState: state)
-    return validateImages(images)
+  private mutating func fetchPermutedStates(ofMonitorState state: UInt32) -> Int? {
+    let images = core.permutedStates(ofMonitorState: state)
+    return acceptPermutedStates(images)
       ? canonicaliser.monitorStates.add(images, of: state, cache.monitorKeys) : nil
   }
 
   /// Refreshes the worker's cache. Records an asymmetry and returns false if `images` is empty.
-  private mutating func validateImages(_ images: [UInt32]) -> Bool {
+  private mutating func acceptPermutedStates(_ images: [UInt32]) -> Bool {
     refreshCache()
     canonicaliser.foundAsymmetry = canonicaliser.foundAsymmetry || images.isEmpty
     return !images.isEmpty

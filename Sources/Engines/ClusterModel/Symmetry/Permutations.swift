@@ -20,7 +20,7 @@ struct Involution: Sendable {
   /// Records that two IDs map to each other.
   ///
   /// - Returns: False if that contradicts an earlier pair.
-  mutating func pair(_ first: UInt32, _ second: UInt32) -> Bool {
+  mutating func insertPair(_ first: UInt32, _ second: UInt32) -> Bool {
     let count = Int(max(first, second)) + 1
     if images.count < count { images += repeatElement(.max, count: count - images.count) }
     if images[Int(first)] == .max, images[Int(second)] == .max {

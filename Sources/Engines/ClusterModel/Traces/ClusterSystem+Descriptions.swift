@@ -42,13 +42,13 @@ extension ClusterSystem {
   public mutating func text(
     ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> String {
-    let move = move(ofAction: action, from: row, to: next)
+    let move = findMove(ofAction: action, from: row, to: next)
     guard let text = move.flatMap({ core.describeInput(of: $0) }) else { return actions[action] }
     return "\(actions[action]): \(text)"
   }
 
   /// The first move of an action that leads from one state to another.
-  private mutating func move(
+  private mutating func findMove(
     ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> Move? {
     for nodeIndex in 0..<nodeCount {

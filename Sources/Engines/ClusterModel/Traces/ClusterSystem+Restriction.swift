@@ -33,7 +33,7 @@ extension ClusterSystem {
     }
     var kinds = LookupTable<Fingerprint128, Bool>()
     for kind in runs.flatMap(\.moveKeys) { kinds.insert(kind, true) }
-    core.restrict(to: kinds)
+    core.restrictMoves(to: kinds)
     var system = self
     system.clearCaches()
     return system

@@ -15,7 +15,9 @@ extension ClusterSystem {
     }
     var (row, steps) = (path.initial, [Schedule.Step]())
     for step in path.steps {
-      guard let (move, nodeIndex) = move(ordinal: step.ordinal, from: row.span) else { return nil }
+      guard let (move, nodeIndex) = findMove(ordinal: step.ordinal, from: row.span) else {
+        return nil
+      }
       if move.kind == .storeFailed { return nil }
       if let step = self.scheduleStep(move, at: nodeIndex, &links) { steps.append(step) }
       recordSentMessages(move, from: nodeIndex, &links)
@@ -37,7 +39,7 @@ extension ClusterSystem {
   }
 
   /// Returns the move to a state's successor with index `ordinal`, and the node that moves.
-  mutating func move(ordinal: Int, from row: Span<UInt32>) -> (Move, nodeIndex: Int)? {
+  mutating func findMove(ordinal: Int, from row: Span<UInt32>) -> (Move, nodeIndex: Int)? {
     var count = 0
     for nodeIndex in 0..<nodeCount {
       for moveID in moves(of: row[nodeIndex]).range {

@@ -96,9 +96,11 @@ struct LassoExpander<System: TransitionSystem> {
   /// Takes each fair action that was continuously enabled since `start` but never taken.
   private mutating func takeStarvedActions(since start: Int) throws(ExplorationError) {
     var starved = UInt64.max
-    for state in start..<path.steps.count { starved &= enabled(in: state) & ~taken(after: state) }
+    for state in start..<path.steps.count {
+      starved &= enabledFairActions(in: state) & ~takenFairActions(after: state)
+    }
     while true {
-      starved &= enabled(in: path.steps.count)
+      starved &= enabledFairActions(in: path.steps.count)
       let steps = fairnessMasks[path.steps.count].steps
       guard let ordinal = steps.firstIndex(where: { $0 & starved != 0 }) else { return }
       starved &= ~steps[ordinal]
@@ -106,7 +108,7 @@ struct LassoExpander<System: TransitionSystem> {
     }
   }
 
-  private mutating func enabled(in state: Int) -> UInt64 {
+  private mutating func enabledFairActions(in state: Int) -> UInt64 {
     var buffer = SuccessorBuffer(width: system.width)
     while fairnessMasks.count <= state {
       let row = row(fairnessMasks.count)
@@ -125,9 +127,10 @@ struct LassoExpander<System: TransitionSystem> {
     return fairnessMasks[state].enabled
   }
 
-  /// Returns the fairness conditions whose action the path takes from a state. Call `enabled(in:)`
-  /// first.
-  private func taken(after state: Int) -> UInt64 {
+  /// Returns the fairness conditions whose action the path takes from a state.
+  ///
+  /// - Precondition: `fairnessMasks` has an entry for the state.
+  private func takenFairActions(after state: Int) -> UInt64 {
     fairnessMasks[state].steps[path.steps[state].ordinal]
   }
 
@@ -138,14 +141,14 @@ struct LassoExpander<System: TransitionSystem> {
     graph.addStep(to: 1, pulses: 0, taken: 0, ordinal: path.start)
     graph.endSteps(of: 0, enabled: 0)
     for state in 0..<max(end, first + 1) {
-      let (enabled, row) = (enabled(in: state), row(state))
+      let (enabled, row) = (enabledFairActions(in: state), row(state))
       graph.addState(
         letter: enabled == 0 ? system.letter(atRest: row.span) : system.letter(of: row.span))
       if state < end {
         let step = path.steps[state]
         graph.addStep(
           to: state + 1 < end ? state + 2 : first + 1, pulses: step.pulses & system.pulses,
-          taken: taken(after: state), ordinal: step.ordinal)
+          taken: takenFairActions(after: state), ordinal: step.ordinal)
       }
       graph.endSteps(of: state + 1, enabled: enabled)
     }

@@ -25,7 +25,7 @@ extension SearchWorker {
       let (key, step) = undecided[index]
       if let chosen, !chosen.contains(action(step)) { continue }
       // `lists` has an entry for each worker.
-      unsafe lists[Self.owner(of: key, workerCount)].append(key, step: step)
+      unsafe lists[Self.owningWorker(of: key, workerCount)].append(key, step: step)
     }
     // `lists` has `workers + 1` entries.
     unsafe lists[workerCount].clear()

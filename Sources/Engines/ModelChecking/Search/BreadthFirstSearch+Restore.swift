@@ -72,23 +72,23 @@ extension BreadthFirstSearch {
   {
     if try reader.take(UInt64.self) != signature { return nil }
     var head = CheckpointHeader()
-    func number() throws(CanonicalError) -> Int {
+    func readCount() throws(CanonicalError) -> Int {
       let word = try reader.take(UInt64.self)
       guard word < 1 << 48 else { throw .truncated(at: reader.offset) }
       return Int(word)
     }
-    checkpointCount = try number()
-    (head.frontier, head.next, head.links) = (try number(), try number(), try number())
-    (counts.generated, counts.depth) = (try number(), try number())
-    (counts.initial, counts.deadlocks) = (try number(), try number())
-    counts.frontierBytes = try number()
-    head.number = UInt64(try number())
+    checkpointCount = try readCount()
+    (head.frontier, head.next, head.links) = (try readCount(), try readCount(), try readCount())
+    (counts.generated, counts.depth) = (try readCount(), try readCount())
+    (counts.initial, counts.deadlocks) = (try readCount(), try readCount())
+    counts.frontierBytes = try readCount()
+    head.number = UInt64(try readCount())
     let numbers = [try reader.take(UInt64.self), try reader.take(UInt64.self)]
     (deadlock, failure) = (numbers[0], numbers[1])
     if deadlock == .max { deadlock = nil }
     if failure == .max { failure = nil }
     for action in counts.actions.indices {
-      (workers[0].taken[action], workers[0].distinct[action]) = (try number(), try number())
+      (workers[0].taken[action], workers[0].distinct[action]) = (try readCount(), try readCount())
     }
     for property in properties.indices {
       let link = try reader.take(UInt64.self)
@@ -108,12 +108,12 @@ extension BreadthFirstSearch {
 
   /// Whether every state ID in the checkpoint's header is in range.
   private func hasValidStateIDs(_ head: CheckpointHeader) -> Bool {
-    func isState(_ number: UInt64?) -> Bool { number.map { $0 < UInt64(head.links) } ?? true }
-    func isKnown(_ link: UInt64) -> Bool {
-      ParentLink.parent(link) == ParentLink.root || isState(ParentLink.parent(link))
+    func isValidID(_ number: UInt64?) -> Bool { number.map { $0 < UInt64(head.links) } ?? true }
+    func hasValidParent(_ link: UInt64) -> Bool {
+      ParentLink.parent(link) == ParentLink.root || isValidID(ParentLink.parent(link))
     }
-    return isState(deadlock) && (failure == ParentLink.root || isState(failure))
-      && found.allSatisfy { $0.map { isKnown($0.link) } ?? true }
+    return isValidID(deadlock) && (failure == ParentLink.root || isValidID(failure))
+      && found.allSatisfy { $0.map { hasValidParent($0.link) } ?? true }
   }
 
   private func restoreVisited(

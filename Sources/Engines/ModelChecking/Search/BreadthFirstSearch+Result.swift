@@ -61,12 +61,12 @@ extension BreadthFirstSearch {
     var (link, ordinals) = (link, [Int]())
     while ParentLink.parent(link) != ParentLink.root {
       ordinals.append(ParentLink.ordinal(link))
-      link = try self.link(of: ParentLink.parent(link))
+      link = try self.parentLink(of: ParentLink.parent(link))
     }
     return (ParentLink.ordinal(link), ordinals.reversed())
   }
 
-  private func link(of number: UInt64) throws(ExplorationError) -> UInt64 {
+  private func parentLink(of number: UInt64) throws(ExplorationError) -> UInt64 {
     guard let spilled else { return links[Int(number)] }
     do throws(SpillError) {
       return try links.word(Int(number), from: spilled.scratch)
@@ -107,13 +107,14 @@ extension BreadthFirstSearch {
     return Exploration(
       counts: counts, limit: limit, coverage: coverage, properties: results,
       deadlock: try deadlock.map { number throws(ExplorationError) in
-        try path(to: try link(of: number))
+        try path(to: try parentLink(of: number))
       },
       failure: try failure.map { number throws(ExplorationError) in
         // A failure while generating initial states has no source state. Use the first initial
         // state.
         try path(
-          to: number == ParentLink.root ? number << ParentLink.ordinalBits : try link(of: number))
+          to: number == ParentLink.root
+            ? number << ParentLink.ordinalBits : try parentLink(of: number))
       },
       fingerprintBits: visited.fingerprintBits)
   }

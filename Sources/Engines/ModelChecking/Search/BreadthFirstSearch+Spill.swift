@@ -70,12 +70,12 @@ extension BreadthFirstSearch {
   private func spillIfNeeded(_ spilled: Spilled) throws(SpillError) {
     defer { spilled.reportDiskUse() }
     if !exceedsMemoryLimit(spilled) { return }
-    try links.writeOut(to: spilled.scratch)
-    try spilled.writeOutRows()
+    try links.spillFullBlocks(to: spilled.scratch)
+    try spilled.spillQueues()
     if !exceedsMemoryLimit(spilled) { return }
     try resolveCandidates(spilled)
     for segment in 0..<Segments.count {
-      try spilled.store(visited.keys(of: segment), of: segment)
+      try spilled.spillKeys(visited.keys(of: segment), of: segment)
     }
     visited = Visited(width: system.width)
   }

@@ -134,16 +134,18 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
       // Skip self-loops and recent states. Use arithmetic, since a branch would be unpredictable.
       let times = (buffer.rowEquals(index, parent) ? 0 : 1) & (isKnown ? 0 : 1)
       // `lists` has `workers + 1` entries.
-      unsafe lists[isOutside || reduction != nil ? workerCount : Self.owner(of: key, workerCount)]
-        .append(
-          key, step: Int32(truncatingIfNeeded: index), times: times)
+      unsafe lists[
+        isOutside || reduction != nil ? workerCount : Self.owningWorker(of: key, workerCount)
+      ]
+      .append(
+        key, step: Int32(truncatingIfNeeded: index), times: times)
     }
     if let reduction { applyReduction(from: first, reduction) }
   }
 
   /// Returns the worker that owns the key's segment of the visited table.
   @inline(__always)
-  static func owner(of key: Visited.Key, _ workers: Int) -> Int {
+  static func owningWorker(of key: Visited.Key, _ workers: Int) -> Int {
     (Segments.index(key.word) &* workers) / Segments.count
   }
 

@@ -47,7 +47,7 @@ struct DiskKeySet<Key: BitwiseCopyable & Comparable & Sendable> {
     waiting.reserveCapacity(blockKeys)
     func append(_ key: Key) throws(SpillError) {
       waiting.append(key)
-      if waiting.count == blockKeys { try merged.writeOut(&waiting, to: scratch) }
+      if waiting.count == blockKeys { try merged.flushBlock(&waiting, to: scratch) }
     }
     var position = 0
     for part in entries {
@@ -63,11 +63,11 @@ struct DiskKeySet<Key: BitwiseCopyable & Comparable & Sendable> {
       }
     }
     for key in keys[position...] { try append(key) }
-    try merged.writeOut(&waiting, to: scratch)
+    try merged.flushBlock(&waiting, to: scratch)
     self = merged
   }
 
-  private mutating func writeOut(
+  private mutating func flushBlock(
     _ keys: inout [Key], to scratch: ScratchBlocks
   ) throws(SpillError) {
     guard let first = keys.first else { return }

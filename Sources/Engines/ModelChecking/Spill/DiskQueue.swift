@@ -104,7 +104,7 @@ final class DiskQueue {
   }
 
   /// Moves the full blocks to disk.
-  func writeOut(to scratch: ScratchBlocks) throws(SpillError) {
+  func spillFullBlocks(to scratch: ScratchBlocks) throws(SpillError) {
     while unwritten < added >> shift {
       blocks[unwritten].written = try scratch.write(blocks[unwritten].words)
       blocks[unwritten].words = []

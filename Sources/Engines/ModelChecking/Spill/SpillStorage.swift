@@ -101,7 +101,7 @@ final class SpillStorage<Key: StateKey> {
   }
 
   /// Merges a segment's keys into those on disk.
-  func store(_ keys: consuming [Key], of segment: Int) throws(SpillError) {
+  func spillKeys(_ keys: consuming [Key], of segment: Int) throws(SpillError) {
     if keys.isEmpty { return }
     keys.sort()
     try diskKeys[segment].merge(
@@ -110,8 +110,8 @@ final class SpillStorage<Key: StateKey> {
   }
 
   /// Moves the full blocks of both queues to disk.
-  func writeOutRows() throws(SpillError) {
-    try frontier.writeOut(to: scratch)
-    try next.writeOut(to: scratch)
+  func spillQueues() throws(SpillError) {
+    try frontier.spillFullBlocks(to: scratch)
+    try next.spillFullBlocks(to: scratch)
   }
 }

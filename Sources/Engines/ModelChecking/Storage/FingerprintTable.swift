@@ -38,7 +38,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
     /// Returns the line at which probing for a key starts.
     @inlinable
     @inline(__always)
-    func line(of key: Key) -> Int { Segments.homePosition(key.word, lines) }
+    func homeLine(of key: Key) -> Int { Segments.homePosition(key.word, lines) }
 
     @inlinable
     @inline(__always)
@@ -110,7 +110,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
   func firstProbe(_ key: Key) -> UInt64 {
     // A segment index is always below `Segments.count`.
     let segment = unsafe segments + Segments.index(key.word)
-    return unsafe segment.pointee.matches(key, in: segment.pointee.line(of: key))
+    return unsafe segment.pointee.matches(key, in: segment.pointee.homeLine(of: key))
   }
 
   @inlinable
@@ -118,7 +118,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
   func secondProbe(_ key: Key) -> UInt64 {
     // A segment index is always below `Segments.count`.
     let segment = unsafe segments + Segments.index(key.word)
-    let line = unsafe segment.pointee.line(of: key)
+    let line = unsafe segment.pointee.homeLine(of: key)
     let next = unsafe segment.pointee.line(after: line)
     let isFull = unsafe segment.pointee.isFull(line)
     return unsafe segment.pointee.matches(key, in: isFull ? next : line)
@@ -129,7 +129,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
   func insert(_ key: Key, _ row: Span<UInt32>) -> Bool {
     // The segment index is in range, and only the owning worker inserts into the segment.
     let segment = unsafe segments + Segments.index(key.word)
-    let line = unsafe segment.pointee.line(of: key)
+    let line = unsafe segment.pointee.homeLine(of: key)
     if unsafe Self.contains(key, segment.pointee, from: line) { return false }
     unsafe segment.pointee.put(key, from: line)
     unsafe segment.pointee.used &+= 1
@@ -143,7 +143,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
   func contains(_ key: Key, _ row: Span<UInt32>) -> Bool {
     // A segment index is always below `Segments.count`.
     let segment = unsafe segments[Segments.index(key.word)]
-    return Self.contains(key, segment, from: segment.line(of: key))
+    return Self.contains(key, segment, from: segment.homeLine(of: key))
   }
 
   @inlinable
@@ -202,7 +202,7 @@ final class FingerprintTable<Key: StateKey>: VisitedStates, @unchecked Sendable 
     new.used = old.used
     for slot in 0..<old.capacity {
       let key = unsafe old.slots[slot]
-      if key != .unused { new.put(key, from: new.line(of: key)) }
+      if key != .unused { new.put(key, from: new.homeLine(of: key)) }
     }
     unsafe old.slots.deallocate()
     unsafe segment.pointee = new

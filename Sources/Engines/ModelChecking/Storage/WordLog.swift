@@ -62,7 +62,7 @@ struct WordLog<Word: BitwiseCopyable & Sendable>: Sendable {
   }
 
   /// Moves the full blocks to disk.
-  mutating func writeOut(to scratch: ScratchBlocks) throws(SpillError) {
+  mutating func spillFullBlocks(to scratch: ScratchBlocks) throws(SpillError) {
     while written.count < count >> shift {
       let block = written.count
       written.append(try scratch.write(blocks[block]))

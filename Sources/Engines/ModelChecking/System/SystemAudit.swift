@@ -135,10 +135,10 @@ public struct SystemAudit: Sendable {
       system.letter(of: canonical.span) == system.letter(of: row.span),
       "canonicalise changes the propositions", row, &system)
     let others = Self.steps(of: canonical, &system)
-    func reached(_ steps: [Step]) -> [(row: [UInt32], pulses: UInt64)] {
+    func canonicalTargets(_ steps: [Step]) -> [(row: [UInt32], pulses: UInt64)] {
       steps.map { (Self.canonical($0.row, &system), $0.pulses) }
     }
-    let (mine, theirs) = (reached(steps), reached(others))
+    let (mine, theirs) = (canonicalTargets(steps), canonicalTargets(others))
     let isSame =
       mine.count == theirs.count
       && mine.allSatisfy { step in

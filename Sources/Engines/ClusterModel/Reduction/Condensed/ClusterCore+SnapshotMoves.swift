@@ -18,7 +18,7 @@ extension ClusterCore {
       snapshot: snapshot, inbox: internInbox([], at: snapshotSummaries[Int(snapshot)].nodeIndex))
   }
 
-  func traits(of input: UInt32) -> InputTraits {
+  func inputTraits(of input: UInt32) -> InputTraits {
     withLock {
       let isMessage = isMessage(input)
       let group = isMessage ? UInt64(sender(input)) : 1 << 16
@@ -42,11 +42,13 @@ extension ClusterCore {
       if adversary.contains(NodeID(summary.nodeIndex)) {
         // The adversary never forgets, so a message that adds nothing now is obsolete.
         let event = Event(kind: .deliver, sender: sender(input), input: input)
-        return hasEffect(event, at: snapshot) ? .due : .obsolete
+        return hasEffect(event, at: snapshot) ? .actionable : .obsolete
       }
       if !summary.isUp { return .ignored }
-      if !isMessage(input) { return canFire(input, at: snapshot) ? .due : .obsolete }
-      let (use, sender) = (relevance(of: computeTimeliness(of: input, at: snapshot)), sender(input))
+      if !isMessage(input) { return canFire(input, at: snapshot) ? .actionable : .obsolete }
+      let (use, sender) = (
+        relevance(of: computeMessageRelevance(of: input, at: snapshot)), sender(input)
+      )
       if use == .obsolete || !isAdversary(sender) { return use }
       let event = Event(kind: .deliver, sender: sender, input: input)
       return hasEffect(event, at: snapshot) ? use : .ignored
@@ -58,19 +60,19 @@ extension ClusterCore {
     withLock {
       let kind = isMessage(input) ? ActionTable.Kind.deliver : .timer
       let (event, snapshot) = (Event(kind: kind, input: input), locals[Int(local)].snapshot)
-      return commutativity(self.input(of: event, at: snapshot), at: snapshot) == .no
+      return commutativity(self.nodeInput(of: event, at: snapshot), at: snapshot) == .no
     }
   }
 
   func relevance(of message: Timeliness) -> InputRelevance {
     let mayResend = !omissions.contains(.repetition)
     return switch message {
-    case .due: .due
+    case .due: .actionable
     case .late: .obsolete
     // A premature message may set a resend timer.
-    case .early: mayResend ? .early : .ignored
+    case .early: mayResend ? .buffered : .ignored
     // A discarded message equals an undelivered message, except for liveness and resending.
-    case .wasted: mustConsumeMessages || mayResend ? .due : .ignored
+    case .wasted: mustConsumeMessages || mayResend ? .actionable : .ignored
     case .vote(let subject, let kind, let missing):
       .vote(subject: subject, kind: kind, missing: missing)
     }
@@ -81,7 +83,9 @@ extension ClusterCore {
     withLock {
       let snapshot = locals[Int(local)].snapshot
       if !isMessage(input) { return snapshotMoves(Event(kind: .timer, input: input), at: snapshot) }
-      let (sender, use) = (sender(input), relevance(of: computeTimeliness(of: input, at: snapshot)))
+      let (sender, use) = (
+        sender(input), relevance(of: computeMessageRelevance(of: input, at: snapshot))
+      )
       var moves = snapshotMoves(
         Event(kind: .deliver, sender: sender, input: input), at: snapshot, use)
       if isAdversary(sender) {
@@ -98,7 +102,7 @@ extension ClusterCore {
   }
 
   /// Returns the move that drops a message, if that move is allowed.
-  func dropMoves(for input: UInt32, at local: UInt32) -> [SnapshotMove] {
+  func messageLossMoves(for input: UInt32, at local: UInt32) -> [SnapshotMove] {
     withLock {
       let nodeIndex = snapshotSummaries[Int(locals[Int(local)].snapshot)].nodeIndex
       let move = Move(
@@ -143,10 +147,12 @@ extension ClusterCore {
     }
   }
 
-  private func snapshotMoves(_ event: Event, at snapshot: UInt32, _ use: InputRelevance = .due)
+  private func snapshotMoves(
+    _ event: Event, at snapshot: UInt32, _ use: InputRelevance = .actionable
+  )
     -> [SnapshotMove]
   {
-    let (found, summary) = (results(of: event, at: snapshot), snapshotSummaries[Int(snapshot)])
+    let (found, summary) = (stepResults(of: event, at: snapshot), snapshotSummaries[Int(snapshot)])
     return results[found.range].compactMap { result in
       var move = makeMove(event, result, at: snapshot)
       if !isAllowed(move, at: summary.nodeIndex) { return nil }

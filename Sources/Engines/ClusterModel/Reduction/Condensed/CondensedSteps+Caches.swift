@@ -105,7 +105,7 @@ extension CondensedSteps {
       }
       switch relevance {
       case .obsolete, .ignored: break
-      case .due, .early: classification.due = classification.due | input
+      case .actionable, .buffered: classification.due = classification.due | input
       case .vote(let subject, let kind, let missing):
         classification.votes = classification.votes | input
         addVote(input, subject, kind, missing, to: &classification, state.local, of: node)
@@ -151,10 +151,11 @@ extension CondensedSteps {
   }
 
   /// Returns the step that drops a message, if that step is allowed.
-  mutating func dropSteps(of bit: Int, _ local: UInt32, for node: Int) -> IndexRange {
+  mutating func messageLossSteps(of bit: Int, _ local: UInt32, for node: Int) -> IndexRange {
     let key = Self.cacheKey(.drop, local, bit)
     if let known = stepCache[key] { return known }
-    return cacheSteps(core.dropMoves(inputTables[node].inputs[bit], local), as: key, of: node, bit)
+    return cacheSteps(
+      core.messageLossMoves(inputTables[node].inputs[bit], local), as: key, of: node, bit)
   }
 
   /// Returns the steps that need no inbox entry: storage events, requests, crashes and restarts.
@@ -227,6 +228,6 @@ extension CondensedSteps {
 
   /// Returns an input's index in the node's `InputTable`, and adds the input if it is new.
   mutating func inputIndex(of input: UInt32, for node: Int) -> Int {
-    inputTables[node].index(of: input) { core.traits(input) }
+    inputTables[node].index(of: input) { core.inputTraits(input) }
   }
 }

@@ -17,7 +17,9 @@ extension CondensedSteps {
     pushSteps(localSteps(state.local, of: node))
     if !options.mayDrop { return }
     var messages = state.inbox & inputTables[node].messages - inputTables[node].copies
-    while let bit = messages.popFirst() { pushSteps(dropSteps(of: bit, state.local, for: node)) }
+    while let bit = messages.popFirst() {
+      pushSteps(messageLossSteps(of: bit, state.local, for: node))
+    }
   }
 
   private mutating func pushSteps(_ steps: IndexRange) {
@@ -180,7 +182,7 @@ extension CondensedSteps {
     let obsolete = classifications[Int(next.local)].obsolete
     // Discard timers that can no longer fire.
     next.inbox = next.inbox - (obsolete - inputTables[node].messages)
-    if steps[id].relevance == .early, steps[id].move.isSilent, next.inbox == rest { return nil }
+    if steps[id].relevance == .buffered, steps[id].move.isSilent, next.inbox == rest { return nil }
     // A step that cancels a timer does not commute with the firing of that timer.
     let isEager = steps[id].isEager && rest.isSubset(of: next.inbox)
     if isEager, options.isSetNetwork, kind == .deliver, !mayCrash(state.local) {

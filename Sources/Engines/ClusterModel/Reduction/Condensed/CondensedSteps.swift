@@ -111,7 +111,8 @@ struct CondensedSteps: Sendable {
   }
 
   /// Returns the single moves of a condensed step in order, each with its node's index.
-  mutating func moves(ofStep ordinal: Int, from row: Span<UInt32>) -> [(Move, nodeIndex: Int)] {
+  mutating func singleMoves(ofStep ordinal: Int, from row: Span<UInt32>) -> [(Move, nodeIndex: Int)]
+  {
     (tracedOrdinal, tracedMoves) = (ordinal, [])
     defer { tracedOrdinal = -1 }
     var buffer = SuccessorBuffer(width: width)

@@ -7,7 +7,7 @@ struct SnapshotMove: Sendable {
   let edits: [InboxEdit]
   let sentMessages: [SentMessage]
   /// The relevance of the delivered message; `.actionable` for other moves.
-  var relevance = InputRelevance.due
+  var relevance = InputRelevance.actionable
   /// Whether the message stays in the inbox, because the adversary can resend it.
   var staysInInbox = false
   /// Whether the move needs a Byzantine message, which fairness does not guarantee.
@@ -25,9 +25,9 @@ enum InputRelevance: Hashable, Sendable {
   /// The input is not delivered in this state, but stays in the inbox.
   case ignored
   /// The input can be delivered.
-  case due
+  case actionable
   /// The message is premature, but is delivered because it may set a resend timer.
-  case early
+  case buffered
   /// A vote, delivered as part of a quorum that needs `missing` more votes, including this vote.
   /// Votes of one kind differ only in their sender.
   case vote(subject: UInt64, kind: UInt64, missing: Int)
