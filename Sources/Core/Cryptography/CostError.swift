@@ -1,13 +1,11 @@
-/// Why a text names no cost.
+/// An invalid cost name. Valid names look like `sign` or `verify.cmd`.
 public enum CostError: Error, Equatable, Sendable, CustomStringConvertible {
-  /// What stands before the dot is none of the operations.
+  /// The part before the dot is not a ``CostModel/Operation``.
   case unknownOperation(String)
-  /// What stands after the dot is not 1 to 8 printable ASCII characters.
+  /// The part after the dot is not 1 to 8 printable ASCII characters.
   case badTag(String)
-  /// The cost was named before.
   case duplicate(String)
 
-  /// The reason in words.
   public var description: String {
     switch self {
     case .unknownOperation(let name):

@@ -1,46 +1,38 @@
 public import Determinism
 
-/// What cryptography and other work cost a node in virtual time; 0 where unsaid.
+/// The virtual CPU time of cryptographic operations and other work. Costs default to 0.
 ///
-/// A cost is named by an operation, `sign`, `verify`, `hash` or `work`, alone or with a tag after
-/// a dot: `sign.a`, `verify.cmd`, `work.fanout`. The cost with the tag goes before the one of all
-/// tags.
+/// A cost is named by an operation and an optional tag: `sign`, `verify.cmd`, `work.fanout`. A
+/// tagged cost overrides the untagged cost.
 @frozen
 public struct CostModel: Hashable, Sendable {
-  /// What is paid for.
+  /// An operation that takes virtual time.
   public enum Operation: String, CaseIterable, Sendable {
-    /// One signature.
     case sign
-    /// One verification, remembered or not: memory is the simulator's, not the node's.
+    /// A signature verification. It is charged even if the simulator has cached the result.
     case verify
-    /// One hash of a body.
     case hash
-    /// What a node says it does.
+    /// Other work, which a node declares explicitly.
     case work
   }
 
-  /// One cost.
+  /// The cost of one operation, optionally for one tag only.
   @frozen
   public struct Entry: Hashable, Sendable {
-    /// What is paid for.
     public let operation: Operation
-    /// For which bodies; nil for all that have no cost of their own.
+    /// Nil for the operation's default cost.
     public let tag: Tag?
-    /// The virtual time it takes.
     public var cost: Ticks
   }
 
   /// The costs, in the order in which they were first set.
   public private(set) var entries: [Entry] = []
-  /// Whether everything costs nothing.
+  /// Whether all costs are 0.
   public private(set) var isFree = true
 
-  /// Makes a list in which all is free.
   public init() {}
 
-  /// Makes a list of named costs.
-  ///
-  /// - Throws: ``CostError`` at the first name that is no cost, or that stands twice.
+  /// - Throws: ``CostError`` for the first invalid or duplicate name.
   public init(_ prices: [(name: String, cost: Ticks)]) throws(CostError) {
     for (name, cost) in prices {
       let (operation, tag) = try Self.parse(name)
@@ -51,7 +43,7 @@ public struct CostModel: Hashable, Sendable {
     }
   }
 
-  /// Sets a cost, in place of the same one before.
+  /// Adds or replaces a cost.
   public mutating func set(_ operation: Operation, _ tag: Tag? = nil, to cost: Ticks) {
     if let index = entries.firstIndex(where: { $0.operation == operation && $0.tag == tag }) {
       entries[index].cost = cost
@@ -61,7 +53,7 @@ public struct CostModel: Hashable, Sendable {
     isFree = entries.allSatisfy { $0.cost == .zero }
   }
 
-  /// The cost of one operation.
+  /// The cost for this tag if set, or else the operation's default cost.
   @inlinable
   public func cost(of operation: Operation, _ tag: Tag) -> Ticks {
     isFree ? .zero : search(operation, tag)

@@ -1,21 +1,18 @@
-/// How much cryptography a run has done.
+/// Counts of the cryptographic operations in a run.
 @frozen
 public struct CryptoCounters: Hashable, Sendable {
-  /// Signatures made, without those that were remembered.
+  /// The number of signatures computed, excluding cache hits.
   public var signs: UInt64 = 0
-  /// Verifications made, without those that were remembered.
+  /// The number of verifications computed, excluding cache hits.
   public var verifies: UInt64 = 0
-  /// Distinct (message, signature, key) among the verifications; 0 in the ideal mode, which
-  /// remembers nothing.
-  ///
-  /// Exact while ``forgotten`` is 0; after that, one that was forgotten counts again.
+  /// The number of distinct (message, signature, key) triples verified; 0 in ideal mode. A triple
+  /// evicted from the cache may count again.
   public var distinct: UInt64 = 0
-  /// Calls answered from memory, in the memo mode.
+  /// The number of cache hits, in memo mode.
   public var hits: UInt64 = 0
-  /// Remembered answers that were given up to bound the memory.
+  /// The number of entries evicted from the caches.
   public var forgotten: UInt64 = 0
 
-  /// Nothing done.
   @inlinable
   public init() {}
 }

@@ -3,10 +3,10 @@
 /// All modes accept and reject the same signatures; they differ in cost and in the signature's
 /// bytes.
 public enum CryptoMode: String, CaseIterable, Sendable {
-  /// A keyed fingerprint under a secret of the run stands for the signature: tens of nanoseconds.
+  /// A keyed fingerprint replaces the signature. Takes tens of nanoseconds.
   case ideal
   /// Ed25519, where each distinct (message, signature, key) is verified once.
   case memo
-  /// Ed25519 at every call.
+  /// Ed25519 without caching.
   case full
 }

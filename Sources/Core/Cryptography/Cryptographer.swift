@@ -1,26 +1,19 @@
 public import Determinism
 
-/// Holds the keys of one run and signs and verifies for its nodes; the engine owns it.
+/// Holds the keys of one run, and signs and verifies for its nodes.
 ///
-/// **Ideal signatures.** The textbook ideal signature is a table of (signer, tag, chain, message)
-/// into which only the owner of a key can write, and verification looks the entry up. Here no table
-/// is kept: a signature is a 128-bit fingerprint of exactly those four under a secret of the run.
-/// The secret is derived from the seed and never leaves this object, and nodes and Byzantine nodes are values
-/// that see messages only; so the one way to come by a fingerprint that verifies is that
-/// ``sign(_:_:with:)`` was called with the owner's key, which is when the table would have got its
-/// entry. The two differ by a guess or a chance collision, about 2⁻¹²⁸ for a pair, and by
-/// this: a signature does not change when the same is signed again, as in Ed25519. A table would be
-/// part of every state of an exploration; a fingerprint is not. Where messages come from outside the run
-/// there is a table after all, in every mode: see ``keepTable()``.
+/// **Ideal signatures.** An ideal signature is a 128-bit keyed fingerprint of the signer, tag,
+/// chain and message. Its secret is derived from the seed and never leaves this object. So a node
+/// can obtain a valid signature only through ``sign(_:_:with:)`` with the owner's key, or by a
+/// guess with a probability of about 2⁻¹²⁸. Unlike the textbook table of signed messages, this adds
+/// nothing to the model checker's states. If messages are injected from outside the run, call
+/// ``keepTable()``.
 ///
-/// One run uses it from one thread, and all results are functions of the mode, the seed and the
-/// sequence of calls.
+/// Not thread-safe. Results depend only on the mode, the seed and the sequence of calls.
 public final class Cryptographer {
-  /// How signatures are made and checked.
   public let mode: CryptoMode
   /// The domain of the run's chain; the zero chain before ``bind(chain:)``.
   public private(set) var domain = Domain()
-  /// What was done so far.
   public var counters: CryptoCounters {
     var counters = counts
     counters.forgotten = signed.forgotten + verified.forgotten
@@ -41,14 +34,14 @@ public final class Cryptographer {
   var counts = CryptoCounters()
   @usableFromInline
   var keys: [KeyRecord] = []
-  /// The fingerprint of the domain under the run's secret, to which each message is added.
+  /// The keyed fingerprint state after the chain ID. Each message is hashed into a copy.
   @usableFromInline
   var base: KeyedFingerprint
 
-  /// What remembers the run's hashes; nil in the mode `full`, which does everything every time.
+  /// The run's hash cache; nil in `full` mode.
   public let hashMemo: HashMemo?
 
-  /// Every signature that was made, by its first 16 bytes; nil where nobody can have another one.
+  /// The first 16 bytes of every issued signature; nil until ``keepTable()`` is called.
   @usableFromInline
   var made: LookupTable<Fingerprint128, Bool>?
 
@@ -57,17 +50,15 @@ public final class Cryptographer {
   private var signed: MemoTable<Signature>
   private var verified: MemoTable<Bool>
 
-  /// The most signatures and the most verdicts that one generation of the memo holds.
-  ///
-  /// Two generations of each make at most about 30 MB.
+  /// The default capacity of one cache generation. All caches together then take about 30 MB.
   public static let memoLimit = 1 << 16
 
-  /// Makes the cryptographer of a run, with no keys.
+  /// Creates a signer with no keys.
   ///
   /// - Parameters:
-  ///   - mode: How it signs, for the whole run.
-  ///   - seed: The run's seed, of which keys and the secret of the ideal mode are functions.
-  ///   - memoLimit: How many answers of a kind are remembered for sure before the oldest go.
+  ///   - mode: The signature scheme.
+  ///   - seed: The run's seed, from which all keys and secrets are derived.
+  ///   - memoLimit: The capacity of one cache generation.
   public init(mode: CryptoMode, seed: UInt64, memoLimit: Int = Cryptographer.memoLimit) {
     Sodium.require()
     self.mode = mode
@@ -80,11 +71,11 @@ public final class Cryptographer {
     bind(chain: .zero)
   }
 
-  /// From now on no signature is valid that was not made here, whatever it is a signature of: somebody may have it from
-  /// another run of the same seed, in which there was more to sign.
+  /// Accepts only the signatures that this object issues from now on. This rejects signatures
+  /// copied from another run with the same seed.
   public func keepTable() { made = LookupTable() }
 
-  /// Takes note of a signature, if there is a table.
+  /// Records the signature as issued if tracking is on, and returns it.
   @inlinable
   func noted(_ signature: Signature) -> Signature {
     if made != nil { made?.insert(Self.key(of: signature), true) }
@@ -96,18 +87,17 @@ public final class Cryptographer {
     Fingerprint128(high: signature.head.word0, low: signature.head.word1)
   }
 
-  /// Names the chain that all signatures from now on are of, once the genesis is known.
+  /// Sets the chain ID for all later hashes and signatures. Call once the genesis is known.
   public func bind(chain: Digest) {
     domain = Domain(chain: chain)
     base = KeyedFingerprint(secret: secret)
     base.absorb(chain.raw)
   }
 
-  /// Makes the key of a participant.
+  /// Derives a node's key: `crypto_sign_seed_keypair(SHA-256("nct-key" ‖ u64 seed ‖ role ‖ u32
+  /// index))`.
   ///
-  /// The same seed, role and index give the same key, in all modes, so that what is ordered by keys, or by
-  /// hashes over them, has one order in all: `crypto_sign_seed_keypair(SHA-256("nct-key" ‖ u64 seed ‖
-  /// role ‖ u32 index))`. The ideal mode does without the secret half.
+  /// The key is the same in every mode, so any order that depends on keys is the same too.
   public func makeKey(role: String, index: UInt32) -> SigningKey {
     let seed = Self.derive("nct-key", seed, role: role, index: index).raw
     let record = KeyRecord(publicKey: Ed25519.publicKey(seed: seed), seed: seed)
@@ -119,8 +109,7 @@ public final class Cryptographer {
     _ label: StaticString, _ seed: UInt64, role: String, index: UInt32
   ) -> Digest {
     var writer = CanonicalWriter()
-    // The label lives as long as the program. Seed and index have fixed widths, so nothing needs a
-    // length.
+    // A static string is never freed. Seed and index have fixed widths, so no length is needed.
     label.withUTF8Buffer { unsafe writer.put(raw: UnsafeRawBufferPointer($0)) }
     writer.put(seed)
     writer.put(raw: Array(role.utf8))
@@ -128,7 +117,6 @@ public final class Cryptographer {
     return Hashing.sha256(writer)
   }
 
-  /// The name under which the key's signatures are verified.
   @inlinable
   public func publicKey(of key: SigningKey) -> PublicKey { keys[Int(key.position)].publicKey }
 
@@ -154,7 +142,7 @@ public final class Cryptographer {
     }
   }
 
-  /// Whether the signature is the key owner's over the body under the tag in the run's domain.
+  /// Whether `signature` is a valid signature by `key` of the tagged body, in the run's domain.
   @inlinable
   public func verify(
     _ signature: Signature, of body: some Canonical, _ tag: Tag, by key: PublicKey
@@ -204,7 +192,7 @@ public final class Cryptographer {
     return signature
   }
 
-  /// Whether the signature is Ed25519's over the scratch writer's bytes.
+  /// Verifies an Ed25519 signature of the bytes in `scratch`.
   @usableFromInline
   func isRealSignature(_ signature: Signature, by key: PublicKey) -> Bool {
     var fingerprint = fingerprint(by: key)

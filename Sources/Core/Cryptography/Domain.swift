@@ -1,9 +1,9 @@
 public import Determinism
 
-/// What keeps hashes and signatures of one kind and chain apart from those of any other.
+/// Domain separation: binds each hash and signature to a message type and a chain.
 ///
-/// `tagged(T, body) = "NCT1" ‖ u8 len(T) ‖ T ‖ chainId ‖ body`, `H(T, body) = SHA-256(tagged)`.
-/// The length before the tag makes the form uniquely readable: no two (tag, chain, body) share it.
+/// `tagged(T, body) = "NCT1" ‖ u8 len(T) ‖ T ‖ chainId ‖ body`, and `H(T, body)` is its SHA-256.
+/// The length prefix makes the encoding injective.
 ///
 /// - Source: Nocturne repaired protocol, canonical encoding and cryptography.
 @frozen
@@ -11,7 +11,6 @@ public struct Domain: Hashable, Sendable {
   /// The chain identifier: the digest of the genesis, or zero before there is one.
   public let chain: Digest
 
-  /// The domain of a chain.
   @inlinable
   public init(chain: Digest = .zero) { self.chain = chain }
 
@@ -19,7 +18,7 @@ public struct Domain: Hashable, Sendable {
   @usableFromInline
   static var magic: UInt32 { 0x4E43_5431 }
 
-  /// Writes everything of `tagged(T, body)` that stands before the body.
+  /// Writes the prefix that precedes a body: the magic number, the tag and the chain ID.
   @inlinable
   public func frame(_ tag: Tag, into writer: inout CanonicalWriter) {
     writer.put(Self.magic)
@@ -27,7 +26,7 @@ public struct Domain: Hashable, Sendable {
     chain.encode(into: &writer)
   }
 
-  /// `tagged(T, body)` as a new array.
+  /// The bytes that are hashed or signed: the domain prefix, then the encoded body.
   public func tagged(_ body: some Canonical, _ tag: Tag) -> [UInt8] {
     var writer = CanonicalWriter()
     frame(tag, into: &writer)
@@ -35,8 +34,7 @@ public struct Domain: Hashable, Sendable {
     return writer.bytes
   }
 
-  /// `H(T, body)`, with a writer whose content is overwritten; nothing is allocated once it is
-  /// large enough.
+  /// The domain-separated SHA-256 of `body`. Overwrites `writer` to avoid an allocation.
   @inlinable
   public func hash(
     _ body: some Canonical, _ tag: Tag, scratch writer: inout CanonicalWriter,
@@ -48,13 +46,13 @@ public struct Domain: Hashable, Sendable {
     return if let memo { memo.sha256(writer) } else { Hashing.sha256(writer) }
   }
 
-  /// `H(T, body)`; makes a writer of its own.
+  /// The domain-separated SHA-256 of `body`.
   public func hash(_ body: some Canonical, _ tag: Tag) -> Digest {
     var writer = CanonicalWriter()
     return hash(body, tag, scratch: &writer)
   }
 
-  /// `H(T, body)` of a body that is canonical bytes already, such as none.
+  /// The domain-separated SHA-256 of a body that is already encoded.
   public func hash(encoded body: [UInt8], _ tag: Tag) -> Digest {
     var writer = CanonicalWriter()
     frame(tag, into: &writer)

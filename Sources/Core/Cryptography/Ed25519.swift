@@ -1,18 +1,17 @@
 import CSodium
 
-/// Ed25519 detached signatures over raw bytes, without tags.
+/// Ed25519 detached signatures over raw bytes, without domain separation.
 ///
-/// libsodium refuses what makes signatures malleable or keys meaningless: S not below the group
-/// order, points of small order, and points that are not encoded canonically.
+/// libsodium rejects malleable signatures and weak keys: an S not below the group order, points of
+/// small order, and non-canonical point encodings.
 ///
 /// - Source: Josefsson and Liusvaara, *Edwards-Curve Digital Signature Algorithm* (RFC 8032), §5.1.
 enum Ed25519 {
-  /// The public key of the key pair that grows from a seed.
   static func publicKey(seed: Bytes32) -> PublicKey {
     Sodium.require()
     var secretKey = [UInt8](repeating: 0, count: Int(crypto_sign_SECRETKEYBYTES))
-    // 32 bytes each for the public key and the seed, 64 for the secret key, which is the seed
-    // followed by the public key and need not be kept.
+    // The buffers have the sizes that libsodium expects. The secret key is discarded: it is just
+    // the seed followed by the public key.
     return unsafe PublicKey(
       Bytes32 { publicKey in
         unsafe seed.withPointer { seed in
@@ -22,12 +21,11 @@ enum Ed25519 {
       })
   }
 
-  /// Signs a message.
   static func sign(
     _ message: UnsafeRawBufferPointer, seed: Bytes32, publicKey: PublicKey
   ) -> Signature {
     let secretKey = Signature(head: seed, tail: publicKey.raw)
-    // 64 bytes for the signature and the secret key each.
+    // Both buffers have the 64 bytes that libsodium expects.
     return unsafe Signature { signature in
       unsafe secretKey.withPointer { secretKey in
         _ = unsafe crypto_sign_detached(
@@ -37,11 +35,10 @@ enum Ed25519 {
     }
   }
 
-  /// Whether `signature` is the key owner's over the message.
   static func verify(
     _ signature: Signature, of message: UnsafeRawBufferPointer, by key: PublicKey
   ) -> Bool {
-    // 64 bytes for the signature, 32 for the key.
+    // libsodium reads 64 bytes of signature and 32 bytes of key, which are the buffers' sizes.
     unsafe signature.withPointer { signature in
       unsafe key.raw.withPointer { key in
         unsafe crypto_sign_verify_detached(
@@ -54,13 +51,13 @@ enum Ed25519 {
 }
 
 extension Signature {
-  /// Lends the 64 bytes in their order.
+  /// Calls `body` with a temporary pointer to the 64 bytes.
   func withPointer<R>(_ body: (UnsafePointer<UInt8>) -> R) -> R {
     let words = (
       head.word0.bigEndian, head.word1.bigEndian, head.word2.bigEndian, head.word3.bigEndian,
       tail.word0.bigEndian, tail.word1.bigEndian, tail.word2.bigEndian, tail.word3.bigEndian
     )
-    // Eight words without padding, alive for the call.
+    // The tuple has no padding, and outlives the call.
     return unsafe Swift.withUnsafeBytes(of: words) {
       unsafe body($0.baseAddress.unsafelyUnwrapped.assumingMemoryBound(to: UInt8.self))
     }
@@ -69,7 +66,7 @@ extension Signature {
   /// Makes a signature of the 64 bytes that `fill` writes.
   init(filledBy fill: (UnsafeMutablePointer<UInt8>) -> Void) {
     var halves = (Bytes32(0, 0, 0, 0), Bytes32(0, 0, 0, 0))
-    // Eight words without padding, alive for the call; bytes may alias any memory.
+    // The tuple has no padding and outlives the call. `UInt8` may alias any memory.
     unsafe withUnsafeMutableBytes(of: &halves) {
       unsafe fill($0.baseAddress.unsafelyUnwrapped.assumingMemoryBound(to: UInt8.self))
     }
@@ -78,7 +75,7 @@ extension Signature {
 }
 
 extension Bytes32 {
-  /// The value whose words were filled as memory and not as big-endian numbers.
+  /// Converts each word from big-endian to native byte order.
   fileprivate var byteSwappedFromMemory: Bytes32 {
     Bytes32(
       UInt64(bigEndian: word0), UInt64(bigEndian: word1), UInt64(bigEndian: word2),

@@ -1,11 +1,8 @@
 public import Determinism
 
-/// SHA-256 for the nodes of one run, which ask for the same hashes over and over: each replica hashes
-/// what its peers have hashed, and each client what was hashed for another.
+/// A SHA-256 cache shared by the nodes of one run, which often hash the same bytes.
 ///
-/// It remembers answers by a 128-bit fingerprint under the run's secret, in a table with one place for a
-/// fingerprint, where the newest answer stays. A hash is a function of its bytes, so that nothing but the
-/// time tells whether it was remembered.
+/// The cache is direct-mapped, and keyed by a 128-bit keyed fingerprint. It affects only speed.
 public final class HashMemo {
   private struct Answer {
     var high: UInt64
@@ -16,12 +13,11 @@ public final class HashMemo {
   private let base: KeyedFingerprint
   private var answers: ContiguousArray<Answer> = []
 
-  /// How many answers it holds: about 0.8 MB.
+  /// The number of entries, which take about 0.8 MB.
   private static let size = 1 << 14
 
   init(base: KeyedFingerprint) { self.base = base }
 
-  /// SHA-256 of what a writer holds.
   public func sha256(_ writer: borrowing CanonicalWriter) -> Digest {
     if answers.isEmpty {
       answers = ContiguousArray(
@@ -32,7 +28,7 @@ public final class HashMemo {
     unsafe writer.withUnsafeBytes { unsafe fingerprint.absorb($0) }
     let (high, low) = fingerprint.words
     let place = Int(truncatingIfNeeded: low) & (Self.size - 1)
-    // A place that was never written bears no fingerprint.
+    // An all-zero fingerprint marks an empty entry.
     if answers[place].high == high, answers[place].low == low, high | low != 0 {
       return answers[place].digest
     }
@@ -46,7 +42,7 @@ public final class HashMemo {
 extension HashMemo: Sendable {}
 
 extension Hashing {
-  /// SHA-256 of what a writer holds, remembered where there is a memo.
+  /// The SHA-256 of the writer's bytes, through the cache if there is one.
   static func sha256(_ writer: borrowing CanonicalWriter, _ memo: HashMemo?) -> Digest {
     if let memo { memo.sha256(writer) } else { sha256(writer) }
   }

@@ -3,7 +3,7 @@ public import Determinism
 
 /// One-shot hash functions.
 public enum Hashing {
-  /// SHA-256 of some bytes.
+  /// The SHA-256 digest of `bytes`.
   ///
   /// - Source: NIST, *Secure Hash Standard* (FIPS 180-4), §6.2.
   public static func sha256(_ bytes: [UInt8]) -> Digest {
@@ -11,9 +11,8 @@ public enum Hashing {
     unsafe bytes.withUnsafeBytes { unsafe sha256($0) }
   }
 
-  /// SHA-256 of memory that the caller owns.
   public static func sha256(_ bytes: UnsafeRawBufferPointer) -> Digest {
-    // `digest` has 32 bytes; a message of no bytes may have no address.
+    // `digest` has room for 32 bytes. libsodium accepts a null pointer for an empty message.
     unsafe Digest(
       Bytes32 { digest in
         _ = unsafe crypto_hash_sha256(
@@ -21,13 +20,12 @@ public enum Hashing {
       })
   }
 
-  /// SHA-256 of what a writer holds.
   public static func sha256(_ writer: borrowing CanonicalWriter) -> Digest {
     // The pointer does not outlive the call.
     unsafe writer.withUnsafeBytes { unsafe sha256($0) }
   }
 
-  /// BLAKE2b of some bytes, 32 bytes long and without a key.
+  /// The unkeyed BLAKE2b-256 digest of `bytes`.
   ///
   /// - Source: Saarinen and Aumasson, *The BLAKE2 Cryptographic Hash* (RFC 7693).
   public static func blake2b(_ bytes: [UInt8]) -> Digest {
@@ -35,10 +33,9 @@ public enum Hashing {
     unsafe bytes.withUnsafeBytes { unsafe blake2b($0) }
   }
 
-  /// BLAKE2b of memory that the caller owns, 32 bytes long and without a key.
   public static func blake2b(_ bytes: UnsafeRawBufferPointer) -> Digest {
     Sodium.require()
-    // `digest` has 32 bytes; a message of no bytes may have no address.
+    // `digest` has room for 32 bytes. libsodium accepts a null pointer for an empty message.
     return unsafe Digest(
       Bytes32 { digest in
         _ = unsafe crypto_generichash(
@@ -47,7 +44,6 @@ public enum Hashing {
       })
   }
 
-  /// BLAKE2b of what a writer holds, 32 bytes long and without a key.
   public static func blake2b(_ writer: borrowing CanonicalWriter) -> Digest {
     // The pointer does not outlive the call.
     unsafe writer.withUnsafeBytes { unsafe blake2b($0) }

@@ -1,9 +1,8 @@
-/// 128 bits that stand for a byte string, under a secret that nobody who picks the bytes knows.
+/// A fast, keyed, non-cryptographic 128-bit hash.
 ///
-/// Two lanes, each a chain of folded 64×64→128 bit products (the step of wyhash), keyed by the
-/// secret in both factors. It is no cryptographic hash: it is meant for a secret that the nodes of
-/// a simulated cluster have no way to read, where a chance collision of two strings has a
-/// probability of about 2⁻¹²⁸ and nobody can search for another one.
+/// Each of two lanes applies wyhash's folded multiplication, with the secret in both factors.
+/// Simulated nodes cannot read the secret, so they cannot search for collisions. Two inputs collide
+/// by chance with a probability of about 2⁻¹²⁸.
 @frozen
 @usableFromInline
 struct KeyedFingerprint: Hashable, Sendable {
@@ -16,7 +15,6 @@ struct KeyedFingerprint: Hashable, Sendable {
   @usableFromInline
   let key1: UInt64
 
-  /// Starts with no bytes.
   @inlinable
   init(secret: Bytes32) {
     high = secret.word0
@@ -25,7 +23,6 @@ struct KeyedFingerprint: Hashable, Sendable {
     key1 = secret.word3
   }
 
-  /// Takes in two words.
   @inlinable
   @inline(__always)
   mutating func absorb(_ first: UInt64, _ second: UInt64) {
@@ -35,7 +32,6 @@ struct KeyedFingerprint: Hashable, Sendable {
     low = lower.high ^ lower.low
   }
 
-  /// Takes in four words.
   @inlinable
   @inline(__always)
   mutating func absorb(_ bytes: Bytes32) {
@@ -43,7 +39,7 @@ struct KeyedFingerprint: Hashable, Sendable {
     absorb(bytes.word2, bytes.word3)
   }
 
-  /// Takes in the bytes and their number, which keeps zeros at the end apart from none.
+  /// Hashes the length and then the bytes, so that trailing zeros change the result.
   @inlinable
   @inline(__always)
   mutating func absorb(_ bytes: UnsafeRawBufferPointer) {
@@ -51,24 +47,24 @@ struct KeyedFingerprint: Hashable, Sendable {
     absorb(UInt64(count), 0)
     var offset = 0
     while count - offset >= 16 {
-      // Sixteen bytes are left.
+      // The loop condition keeps both loads in bounds.
       unsafe absorb(Self.load(bytes, offset), Self.load(bytes, offset + 8))
       offset += 16
     }
     if offset == count { return }
     if count >= 8 {
-      // The last 16 bytes, some of them again; or all of 8 to 15 bytes, in two words that overlap.
-      // The number of bytes says which.
+      // Both loads are in bounds. They may overlap earlier bytes, which is unambiguous because the
+      // length was hashed.
       unsafe absorb(Self.load(bytes, max(count - 16, 0)), Self.load(bytes, count - 8))
     } else {
       var rest: UInt64 = 0
-      // In bounds by the range.
+      // `index` is below `count`, so it is in bounds.
       for index in 0..<count { rest = unsafe rest << 8 | UInt64(bytes[index]) }
       absorb(rest, 0)
     }
   }
 
-  /// Eight bytes as a number, the same on every machine.
+  /// Loads eight bytes as a little-endian integer.
   @inlinable
   @inline(__always)
   static func load(_ bytes: UnsafeRawBufferPointer, _ offset: Int) -> UInt64 {
@@ -76,7 +72,7 @@ struct KeyedFingerprint: Hashable, Sendable {
     unsafe bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self).littleEndian
   }
 
-  /// The two words, each of which depends on both lanes.
+  /// The final hash. Each word depends on both lanes.
   @inlinable
   @inline(__always)
   var words: (UInt64, UInt64) {

@@ -1,8 +1,7 @@
-/// Remembers answers by a 128-bit fingerprint, within a bounded memory.
+/// A bounded cache with two generations, keyed by 128-bit fingerprints.
 ///
-/// Two generations: what is new goes into the young one; once that holds `limit` entries it becomes
-/// the old one, and the old one's entries are forgotten. An entry found in the old generation moves
-/// to the young one, so that what is in use stays. At most `2 · limit` entries are held.
+/// New entries go into the young generation. At `limit` entries it replaces the old generation,
+/// which is evicted. A hit in the old generation is copied into the young generation.
 struct MemoTable<Value> {
   private struct Entry {
     var high: UInt64
@@ -10,7 +9,7 @@ struct MemoTable<Value> {
     var value: Value
   }
 
-  /// An open-addressed table with linear probing, at most half full, that only grows.
+  /// An insert-only hash table with linear probing, at most half full.
   private struct Generation {
     var slots: [Entry?] = Array(repeating: nil, count: 64)
     var count = 0
@@ -43,19 +42,19 @@ struct MemoTable<Value> {
   private var young = Generation()
   private var old = Generation()
   private let limit: Int
-  /// The number of entries that were given up so far.
+  /// The number of entries evicted so far.
   private(set) var forgotten: UInt64 = 0
 
-  /// - Parameter limit: The most entries of one generation, at least 1.
+  /// - Parameter limit: The capacity of one generation, at least 1.
   init(limit: Int) {
     precondition(limit > 0, "a memo of \(limit) entries")
     self.limit = limit
   }
 
-  /// The number of entries held, counting one twice that stands in both generations.
+  /// The number of entries. An entry in both generations counts twice.
   var count: Int { young.count + old.count }
 
-  /// What was inserted under the fingerprint, unless it was forgotten.
+  /// Returns the cached value, and promotes it to the young generation.
   mutating func find(_ key: (high: UInt64, low: UInt64)) -> Value? {
     if let entry = young.slots[young.position(key.high, key.low)] { return entry.value }
     guard let entry = old.slots[old.position(key.high, key.low)] else { return nil }
@@ -63,7 +62,6 @@ struct MemoTable<Value> {
     return entry.value
   }
 
-  /// Remembers a value under a fingerprint.
   mutating func insert(_ key: (high: UInt64, low: UInt64), _ value: Value) {
     if young.count >= limit {
       forgotten += UInt64(old.count)

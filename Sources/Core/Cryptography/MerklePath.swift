@@ -1,27 +1,24 @@
 public import Determinism
 
-/// The proof that a digest stands at an index of a list of which only the Merkle root is known.
+/// A Merkle inclusion proof.
 public struct MerklePath: Hashable, Canonical {
-  /// The position in the list, from 0.
+  /// The index of the leaf.
   public let index: UInt32
-  /// The length of the list.
+  /// The number of leaves in the tree.
   public let count: UInt32
-  /// The other child at each level at which there is one, from the leaves up.
+  /// The sibling hashes, from the leaf up. Levels without a sibling are skipped.
   public let siblings: [Digest]
 
-  /// Puts a path together; whether it proves anything shows when it is verified.
   public init(index: UInt32, count: UInt32, siblings: [Digest]) {
     self.index = index
     self.count = count
     self.siblings = siblings
   }
 
-  /// Whether `digest` stands at ``index`` of the list of `count` digests with this root.
+  /// Whether `digest` is leaf ``index`` of the tree with this root and `count` leaves.
   ///
-  /// The root does not bind the length of its list: a path that goes the same turns in a tree of
-  /// another size gives the same root. The count must therefore come from something signed, and
-  /// with it everything in the path is bound. A verifier that has none and passes the path's own
-  /// ``count`` learns that the digest is in the list, but not where.
+  /// The root does not commit to the number of leaves, so take `count` from signed data. Passing
+  /// the path's own ``count`` proves membership, but not the index.
   public func verify(
     _ digest: Digest, root: Digest, count: Int, _ memo: HashMemo? = nil
   ) -> Bool {
@@ -44,7 +41,7 @@ public struct MerklePath: Hashable, Canonical {
     return rest.isEmpty && hash == root
   }
 
-  /// The number of levels at which the leaf has a partner.
+  /// The number of siblings on the path from a leaf to the root.
   private static func length(index: UInt32, count: UInt32) -> Int {
     var (position, width, length) = (index, count, 0)
     while width > 1 {
@@ -55,17 +52,13 @@ public struct MerklePath: Hashable, Canonical {
     return length
   }
 
-  /// Appends index, count and the list of siblings.
   public func encode(into writer: inout CanonicalWriter) {
     writer.put(index)
     writer.put(count)
     writer.encode(siblings)
   }
 
-  /// Reads a path.
-  ///
-  /// - Throws: `CanonicalError`, also for an index or a number of siblings that no
-  ///   list of this count has.
+  /// - Throws: `CanonicalError`, also if the index or the number of siblings does not fit `count`.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     let start = reader.offset
     index = try reader.take()

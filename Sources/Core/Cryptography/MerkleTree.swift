@@ -1,21 +1,19 @@
 public import Determinism
 
-/// The binary hash tree over a list of digests, in the order of the list.
+/// A binary Merkle tree over a list of digests.
 ///
-/// A leaf is SHA-256(0x00 ‖ h) and a node SHA-256(0x01 ‖ left ‖ right), so that neither can be taken
-/// for the other; a node without a partner moves up unchanged; the root of no leaves is
-/// H("empty", ""). All levels are kept, so that each path is read off.
+/// A leaf is SHA-256(0x00 ‖ h), and an inner node is SHA-256(0x01 ‖ left ‖ right). A node without a
+/// sibling moves up unchanged. The root of the empty tree is H("empty", "").
 ///
 /// - Source: Nocturne repaired protocol, canonical encoding and cryptography; leaf and node
 ///   prefixes as in Laurie, Langley and Kasper, *Certificate Transparency* (RFC 6962), §2.1.
 public struct MerkleTree: Hashable, Sendable {
-  /// The hash of the whole list.
   public let root: Digest
 
-  /// The leaves first, the root's level last; none for an empty list.
+  /// The hashes of each level, from the leaves to the root; empty for an empty tree.
   private let levels: [[Digest]]
 
-  /// Builds the tree over digests; the domain gives the empty tree its root.
+  /// Builds the tree. `domain` is used only for the root of an empty list.
   public init(of digests: [Digest], in domain: Domain, _ memo: HashMemo? = nil) {
     var scratch = CanonicalWriter()
     var levels: [[Digest]] = []
@@ -35,7 +33,7 @@ public struct MerkleTree: Hashable, Sendable {
   /// The number of leaves.
   public var count: Int { levels.first?.count ?? 0 }
 
-  /// The proof that a leaf stands at an index.
+  /// The inclusion proof for a leaf.
   ///
   /// - Precondition: The index is below ``count``.
   public func path(to index: Int) -> MerklePath {
@@ -49,7 +47,7 @@ public struct MerkleTree: Hashable, Sendable {
     return MerklePath(index: UInt32(index), count: UInt32(count), siblings: siblings)
   }
 
-  /// The digest of an outcome that stands in a tree: SHA-256(kind ‖ hash32).
+  /// The leaf value for a command's outcome: SHA-256(kind ‖ hash).
   public static func outcome(kind: UInt8, hash: Digest, _ memo: HashMemo? = nil) -> Digest {
     var writer = CanonicalWriter(capacity: 48)
     writer.put(kind)
@@ -57,7 +55,7 @@ public struct MerkleTree: Hashable, Sendable {
     return Hashing.sha256(writer, memo)
   }
 
-  /// The hash of a leaf.
+  /// SHA-256(0x00 ‖ digest).
   public static func leaf(
     _ digest: Digest, _ scratch: inout CanonicalWriter, _ memo: HashMemo? = nil
   ) -> Digest {
@@ -67,7 +65,7 @@ public struct MerkleTree: Hashable, Sendable {
     return Hashing.sha256(scratch, memo)
   }
 
-  /// The hash of a node over two others.
+  /// SHA-256(0x01 ‖ left ‖ right).
   public static func node(
     _ left: Digest, _ right: Digest, _ scratch: inout CanonicalWriter, _ memo: HashMemo? = nil
   ) -> Digest {

@@ -1,7 +1,7 @@
-/// The right to sign as one owner: a handle into the ``Cryptographer`` that made it.
+/// A handle to a private key, which stays inside its ``Cryptographer``.
 ///
-/// The secret itself never leaves the cryptographer. Only ``Cryptographer/makeKey(role:index:)``
-/// makes one, so that a node signs with the keys it was given and no other.
+/// Only ``Cryptographer/makeKey(role:index:)`` creates handles, so a node can sign only with the
+/// keys that it was given.
 @frozen
 public struct SigningKey: Hashable, Sendable {
   @usableFromInline

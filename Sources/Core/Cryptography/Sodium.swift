@@ -2,9 +2,9 @@ import CSodium
 
 /// libsodium, initialised once.
 enum Sodium {
-  /// 0 after the first initialisation, 1 if another library came first, negative on failure.
+  /// 0 on success, 1 if libsodium was already initialised, negative on failure.
   private static let status = sodium_init()
 
-  /// Makes sure that libsodium is ready and has chosen its fastest implementations.
+  /// Initialises libsodium on first use, and traps on failure.
   static func require() { precondition(status >= 0, "libsodium does not initialise") }
 }

@@ -1,24 +1,23 @@
 public import Determinism
 
-/// A domain-separation tag: what kind of body a hash or a signature is of, such as `pp` or `cmd`.
+/// A domain-separation tag, such as `pp` or `cmd`: names the type of a hashed or signed value.
 ///
-/// 1 to 8 printable ASCII bytes, packed into a word from its high end. Equal words are equal tags,
-/// since no tag holds a zero byte.
+/// A tag is 1 to 8 printable ASCII bytes, packed into one word.
 @frozen
 public struct Tag: Hashable, Sendable, CustomStringConvertible {
-  /// The bytes, first byte highest, zero after the last.
+  /// The bytes in big-endian order, padded with trailing zeros.
   public let word: UInt64
 
   /// The number of bytes, 1 to 8.
   @inlinable
   public var count: Int { 8 - word.trailingZeroBitCount / 8 }
 
-  /// Names a tag in source.
+  /// Creates a tag from a string literal.
   ///
   /// - Precondition: The text is 1 to 8 printable ASCII bytes, without a space.
   @inlinable
   public init(_ text: StaticString) {
-    // The text lives as long as the program.
+    // A static string is never freed.
     let packed = text.withUTF8Buffer { unsafe Self.pack($0) }
     precondition(packed != 0, "a tag is 1 to 8 printable ASCII characters")
     word = packed
@@ -30,7 +29,7 @@ public struct Tag: Hashable, Sendable, CustomStringConvertible {
     if word == 0 { return nil }
   }
 
-  /// The packed bytes, or 0 when they are no tag.
+  /// Packs the bytes into a word; returns 0 if they are not a valid tag.
   @inlinable
   static func pack(_ bytes: some Collection<UInt8>) -> UInt64 {
     var word: UInt64 = 0
@@ -43,14 +42,12 @@ public struct Tag: Hashable, Sendable, CustomStringConvertible {
     return word
   }
 
-  /// The tag as text.
   public var text: String {
     String(
       decoding: (0..<count).map { UInt8(truncatingIfNeeded: word >> UInt64(56 - 8 * $0)) },
       as: UTF8.self)
   }
 
-  /// The same as ``text``.
   public var description: String { text }
 
   /// Appends a `u8` length and the bytes.

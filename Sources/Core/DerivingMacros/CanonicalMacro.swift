@@ -2,7 +2,8 @@ import SwiftSyntax
 import SwiftSyntaxBuilder
 import SwiftSyntaxMacros
 
-/// `@Canonical`: writes the values of a struct in their order, and of an enumeration the number of the case before them.
+/// Implements `@Canonical`. A struct encodes its stored properties in order. An enum encodes the
+/// case index, then the associated values.
 struct CanonicalMacro: ExtensionMacro {
   static func expansion(
     of node: AttributeSyntax, attachedTo declaration: some DeclGroupSyntax,

@@ -1,13 +1,12 @@
 import SwiftSyntax
 
-/// The cases of an enumeration, in their order.
+/// The cases of an enum, in declaration order.
 struct Cases {
-  /// A case.
   struct Case {
     var name: String
-    /// The labels of its values; nil for one without a label.
+    /// The label of each associated value; nil if it has none.
     var labels: [String?]
-    /// The types of its values.
+    /// The type of each associated value.
     var types: [String]
   }
 

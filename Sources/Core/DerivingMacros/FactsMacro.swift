@@ -2,7 +2,7 @@ import SwiftSyntax
 import SwiftSyntaxBuilder
 import SwiftSyntaxMacros
 
-/// `@Facts`: a proposition for each case of an enumeration, with a field for each of its values.
+/// Implements `@Facts`: each enum case becomes a proposition, and each associated value a field.
 struct FactsMacro: ExtensionMacro {
   static func expansion(
     of node: AttributeSyntax, attachedTo declaration: some DeclGroupSyntax,

@@ -1,13 +1,12 @@
 import SwiftSyntax
 
-/// The stored properties of a struct, in their order.
+/// The stored properties of a struct, in declaration order.
 struct Fields {
-  /// A stored property.
   struct Field {
     var name: String
-    /// The argument of `@Omissible`, if it has that.
+    /// The argument of the property's `@Omissible` attribute, if any.
     var omission: String?
-    /// Whether it is a constant that its declaration sets, which nothing need write.
+    /// Whether the property is a `let` with an initial value. Such a property is not encoded.
     var isFixed: Bool
   }
 
@@ -31,7 +30,7 @@ struct Fields {
     }
   }
 
-  /// Whether it has a value of its own; one with observers has.
+  /// Whether the property is stored: it has no accessors, or only observers.
   private static func isStored(_ binding: PatternBindingSyntax) -> Bool {
     guard let accessors = binding.accessorBlock?.accessors else { return true }
     guard case .accessors(let list) = accessors else { return false }

@@ -2,7 +2,7 @@ import SwiftSyntax
 import SwiftSyntaxBuilder
 import SwiftSyntaxMacros
 
-/// `@Labelled`: the names of an enumeration's cases, as they are or as the attribute has them.
+/// Implements `@Labelled`: names each enum case, by its identifier or by the attribute's arguments.
 struct LabelledMacro: ExtensionMacro {
   static func expansion(
     of node: AttributeSyntax, attachedTo declaration: some DeclGroupSyntax,
@@ -44,7 +44,8 @@ struct LabelledMacro: ExtensionMacro {
     ]
   }
 
-  /// `view` or `slot` of a message or timer, from the values with that label; empty if there are none, or the author has written it.
+  /// Generates the `view` or `slot` property from the associated values with that label. Returns an
+  /// empty string if there are none, or if the enum already declares the property.
   private static func place(
     _ name: String, _ kind: String, of cases: [Cases.Case], in declaration: some DeclGroupSyntax
   ) throws -> String {

@@ -2,9 +2,10 @@
 import SwiftSyntax
 import SwiftSyntaxMacros
 
-/// What the compiler asks for the text of an attribute.
+/// The compiler plugin that provides the macros.
 ///
-/// It is built with the toolchain's own swift-syntax, which lacks the module that would write this for us.
+/// The entry point is hand-written, because the toolchain's swift-syntax lacks
+/// `SwiftCompilerPlugin`.
 @main
 struct Plugin: PluginProvider {
   func resolveMacro(moduleName: String, typeName: String) throws -> any Macro.Type {
@@ -23,14 +24,14 @@ struct Plugin: PluginProvider {
   }
 }
 
-/// Why an attribute cannot stand where it does, as the compiler says it.
+/// A misuse of a macro, which the compiler reports as an error.
 struct MacroError: Error, CustomStringConvertible {
   let description: String
 
   init(_ description: String) { self.description = description }
 }
 
-/// `@Omissible`: marks a property for `@Canonical`, and writes nothing itself.
+/// Implements `@Omissible`, a marker for `@Canonical` that generates no code.
 struct OmissibleMacro: PeerMacro {
   static func expansion(
     of node: AttributeSyntax, providingPeersOf declaration: some DeclSyntaxProtocol,
@@ -39,7 +40,8 @@ struct OmissibleMacro: PeerMacro {
 }
 
 extension DeclGroupSyntax {
-  /// What stands before members that are as visible as the type; inlined elsewhere if that is laid out for ever.
+  /// The modifiers for generated members: the type's access level, and `@inlinable` if it is
+  /// frozen.
   var access: String {
     let isFrozen = attributes.contains { $0.trimmedDescription == "@frozen" }
     let level = modifiers.first {

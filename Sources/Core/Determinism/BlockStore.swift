@@ -1,22 +1,17 @@
-/// Where an engine keeps bytes that outlive it, or that memory has no room for.
+/// Storage for named blocks of bytes, such as checkpoints or states spilled to disk.
 ///
-/// What is behind it (a folder, a disk, memory) belongs to the shell; no engine opens a file.
+/// The caller supplies the implementation, so that engines never open files.
 public protocol BlockStore: Sendable {
-  /// Keeps bytes under a name, whole or not at all, instead of what had that name.
-  ///
-  /// - Parameters:
-  ///   - bytes: What to keep.
-  ///   - name: Lower-case letters, digits and hyphens.
+  /// Atomically creates or replaces a block. Names use lower-case letters, digits and hyphens.
   func write(_ bytes: [UInt8], to name: String) throws(BlockStoreError)
 
-  /// The bytes that were last kept under a name.
   func read(_ name: String) throws(BlockStoreError) -> [UInt8]
 }
 
-/// Why bytes were not kept, or are not there.
+/// A failure to read or write a block.
 public enum BlockStoreError: Error, Hashable, Sendable {
-  /// Nothing has the name.
+  /// No block has this name.
   case missing(String)
-  /// The system refused, for the reason that it says.
+  /// The underlying storage reported an error.
   case refused(name: String, reason: String)
 }

@@ -1,10 +1,9 @@
-/// A value with exactly one byte form: NCE-1, the encoding behind hashes, signatures, fingerprints
-/// and digests.
+/// A value with exactly one binary encoding (NCE-1), used for hashes, signatures and fingerprints.
 ///
-/// Integers are fixed width and big-endian; byte strings and lists carry a `u32` count; an optional
-/// is `0x00` or `0x01` and the value; a flag is one byte. There are no floats and no maps: a map is
-/// a list of pairs, strictly ascending by key. `decode∘encode` and `encode∘decode` are identities,
-/// so a decoder must refuse whatever its encoder would not have written.
+/// Integers are fixed-width and big-endian. Byte strings and lists start with a `u32` count. An
+/// optional is `0x00`, or `0x01` and the value. A Boolean is one byte. A map is a list of pairs in
+/// strictly ascending key order. There are no floats. A decoder must reject all bytes that its
+/// encoder would not write.
 ///
 /// - Source: Nocturne repaired protocol, canonical encoding NCE-1.
 public protocol Canonical: Equatable, Sendable {
@@ -17,16 +16,13 @@ public protocol Canonical: Equatable, Sendable {
 }
 
 extension Canonical {
-  /// The value's canonical bytes as a new array.
   public var canonicalBytes: [UInt8] {
     var writer = CanonicalWriter()
     encode(into: &writer)
     return writer.bytes
   }
 
-  /// Decodes a value that fills `bytes` exactly.
-  ///
-  /// - Throws: ``CanonicalError``, also ``CanonicalError/trailingBytes(_:)`` when some are left.
+  /// Decodes a value, and throws if any bytes are left over.
   public init(canonicalBytes bytes: [UInt8]) throws(CanonicalError) {
     var reader = CanonicalReader(bytes)
     try self.init(decoding: &reader)
@@ -39,7 +35,6 @@ extension FixedWidthInteger where Self: UnsignedInteger & Sendable {
   @inlinable
   public func encode(into writer: inout CanonicalWriter) { writer.put(self) }
 
-  /// Reads an integer of this width.
   @inlinable
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     self = try reader.take()
@@ -56,7 +51,6 @@ extension Int64: Canonical {
   @inlinable
   public func encode(into writer: inout CanonicalWriter) { writer.put(UInt64(bitPattern: self)) }
 
-  /// Reads an integer of either sign.
   @inlinable
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     self.init(bitPattern: try reader.take())
@@ -68,7 +62,7 @@ extension Bool: Canonical {
   @inlinable
   public func encode(into writer: inout CanonicalWriter) { writer.put(UInt8(self ? 1 : 0)) }
 
-  /// Reads a flag; any byte but 0 and 1 is refused.
+  /// Rejects any byte other than 0 and 1.
   @inlinable
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     switch try reader.take(UInt8.self) {
@@ -87,9 +81,7 @@ extension Array: Canonical where Element: Canonical {
     for element in self { element.encode(into: &writer) }
   }
 
-  /// Reads a count and that many elements.
-  ///
-  /// Room is reserved only as elements arrive, so a forged count cannot exhaust the memory.
+  /// Does not reserve capacity, so that a forged count cannot exhaust memory.
   @inlinable
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     let count = try reader.takeCount()
@@ -106,7 +98,6 @@ extension Optional: Canonical where Wrapped: Canonical {
     if let value = self { value.encode(into: &writer) }
   }
 
-  /// Reads an optional value.
   @inlinable
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     self = try Bool(decoding: &reader) ? Wrapped(decoding: &reader) : nil
@@ -115,11 +106,10 @@ extension Optional: Canonical where Wrapped: Canonical {
 
 /// An enumeration without payloads encodes as its raw byte.
 extension Canonical where Self: RawRepresentable, RawValue == UInt8 {
-  /// Appends the raw value.
   @inlinable
   public func encode(into writer: inout CanonicalWriter) { writer.put(rawValue) }
 
-  /// Reads a raw value; one without a case is refused.
+  /// Rejects a raw value that matches no case.
   @inlinable
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     let raw = try reader.take(UInt8.self)
@@ -134,7 +124,7 @@ extension String: Canonical {
   /// Appends a `u32` count and the UTF-8 bytes.
   public func encode(into writer: inout CanonicalWriter) { writer.put(bytes: Array(utf8)) }
 
-  /// Reads a text; bytes that are not UTF-8 are refused.
+  /// Rejects invalid UTF-8.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     guard let text = String(validating: try reader.takeBytes(), as: UTF8.self) else {
       throw .notCanonical("a text that is not UTF-8", at: reader.offset)
@@ -148,7 +138,6 @@ extension Int: Canonical {
   @inlinable
   public func encode(into writer: inout CanonicalWriter) { writer.encode(Int64(self)) }
 
-  /// Reads an integer of either sign.
   @inlinable
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     self.init(try Int64(decoding: &reader))

@@ -1,15 +1,14 @@
-/// Why some bytes are not the canonical form of any value.
+/// A failure to decode canonical bytes. `at` is a byte offset.
 public enum CanonicalError: Error, Equatable, Sendable, CustomStringConvertible {
   /// The bytes end before the value does.
   case truncated(at: Int)
-  /// So many bytes are left after the value.
+  /// This number of bytes remains after the value.
   case trailingBytes(Int)
   /// A tag, flag or enumeration value that no encoder writes.
   case unknownTag(UInt64, at: Int)
-  /// A value that the encoder would have written otherwise, such as a list out of order.
+  /// The value is not in canonical form, such as a map with unsorted keys.
   case notCanonical(String, at: Int)
 
-  /// The reason in words, with the byte offset.
   public var description: String {
     switch self {
     case .truncated(let offset): "the bytes end at \(offset), in the middle of a value"

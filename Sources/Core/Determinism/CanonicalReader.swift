@@ -1,4 +1,4 @@
-/// Reads canonical bytes and refuses those that no encoder writes.
+/// A decoder for the ``Canonical`` encoding.
 @frozen
 public struct CanonicalReader: ~Copyable {
   @usableFromInline
@@ -10,7 +10,6 @@ public struct CanonicalReader: ~Copyable {
   @usableFromInline
   var position = 0
 
-  /// Starts at the first byte.
   @inlinable
   public init(_ bytes: [UInt8]) { self.bytes = bytes }
 
@@ -18,7 +17,7 @@ public struct CanonicalReader: ~Copyable {
   @inlinable
   public var remaining: Int { bytes.count - position }
 
-  /// Reads a big-endian integer of the wanted width.
+  /// Reads a big-endian integer.
   @inlinable
   public mutating func take<T: FixedWidthInteger>(_: T.Type = T.self) throws(CanonicalError) -> T {
     let size = MemoryLayout<T>.size
@@ -29,7 +28,7 @@ public struct CanonicalReader: ~Copyable {
     return value
   }
 
-  /// Reads a `u32` count that the remaining bytes could satisfy with one byte an element.
+  /// Reads a `u32` element count. Throws if it exceeds the number of remaining bytes.
   @inlinable
   public mutating func takeCount() throws(CanonicalError) -> Int {
     let count = Int(try take(UInt32.self))
@@ -37,27 +36,26 @@ public struct CanonicalReader: ~Copyable {
     return count
   }
 
-  /// Reads a canonical value of the type that the caller expects.
   @inlinable
   @inline(__always)
   public mutating func decode<C: Canonical>(_: C.Type = C.self) throws(CanonicalError) -> C {
     try C(decoding: &self)
   }
 
-  /// Reads a list of bytes as one piece.
+  /// A fast path for byte arrays.
   @inlinable
   @inline(__always)
   public mutating func decode(_: [UInt8].Type = [UInt8].self) throws(CanonicalError) -> [UInt8] {
     try takeBytes()
   }
 
-  /// Reads a counted byte string.
+  /// Reads a length-prefixed byte string.
   @inlinable
   public mutating func takeBytes() throws(CanonicalError) -> [UInt8] {
     try takeRaw(takeCount())
   }
 
-  /// Reads `count` bytes that carry no count.
+  /// Reads `count` bytes without a length prefix.
   @inlinable
   public mutating func takeRaw(_ count: Int) throws(CanonicalError) -> [UInt8] {
     guard remaining >= count else { throw .truncated(at: bytes.count) }
@@ -65,7 +63,7 @@ public struct CanonicalReader: ~Copyable {
     return Array(bytes[position..<position + count])
   }
 
-  /// Reads a counted text; only ASCII is accepted, since its NFC is the same in every Unicode version.
+  /// Reads a length-prefixed ASCII string. ASCII avoids any dependence on Unicode normalisation.
   public mutating func takeText() throws(CanonicalError) -> String {
     let start = position
     let text = try takeBytes()
@@ -75,9 +73,7 @@ public struct CanonicalReader: ~Copyable {
     return String(decoding: text, as: UTF8.self)
   }
 
-  /// Ends the reading.
-  ///
-  /// - Throws: ``CanonicalError/trailingBytes(_:)`` when bytes are left.
+  /// Throws ``CanonicalError/trailingBytes(_:)`` unless all bytes have been consumed.
   @inlinable
   public func finish() throws(CanonicalError) {
     guard remaining == 0 else { throw .trailingBytes(remaining) }

@@ -1,5 +1,5 @@
 extension CanonicalWriter {
-  /// The 64-bit fingerprint of what was written.
+  /// The 64-bit fingerprint of the written bytes.
   @inlinable
   public var fingerprint: UInt64 {
     // The pointer does not outlive the call.

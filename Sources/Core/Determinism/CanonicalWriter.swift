@@ -15,24 +15,23 @@ public struct CanonicalWriter: ~Copyable {
   var written = 0
   @usableFromInline
   var capacity: Int
-  /// What is left out: nothing, but where an explorer asks whether two states are to be told apart.
+  /// The kinds of fields to skip. Empty except when the model checker fingerprints a state.
   public var omissions: Omissions = []
 
-  /// Makes an empty writer with room for `capacity` bytes before it first grows.
   @inlinable
   public init(capacity: Int = 256) {
     self.capacity = max(capacity, 16)
-    // The only owner of this memory, which `deinit` gives back.
+    // The writer owns this memory, and frees it in `deinit`.
     unsafe base = UnsafeMutableRawPointer.allocate(byteCount: self.capacity, alignment: 16)
   }
 
   @inlinable
   deinit {
-    // The buffer is ours alone: the type cannot be copied.
+    // The type is noncopyable, so the buffer has no other owner.
     unsafe base.deallocate()
   }
 
-  /// Forgets what was written and keeps the buffer.
+  /// Empties the writer, and keeps its capacity.
   @inlinable
   public mutating func reset() { written = 0 }
 
@@ -47,7 +46,7 @@ public struct CanonicalWriter: ~Copyable {
     written += size
   }
 
-  /// Appends four integers big-endian: what most digests and keys are.
+  /// Appends four big-endian words. A fast path for digests and keys.
   @inlinable
   @inline(__always)
   public mutating func put(_ word0: UInt64, _ word1: UInt64, _ word2: UInt64, _ word3: UInt64) {
@@ -61,17 +60,16 @@ public struct CanonicalWriter: ~Copyable {
     written += 32
   }
 
-  /// Appends a canonical value.
   @inlinable
   @inline(__always)
   public mutating func encode(_ value: some Canonical) { value.encode(into: &self) }
 
-  /// Appends a list of bytes as one piece.
+  /// A fast path for byte arrays.
   @inlinable
   @inline(__always)
   public mutating func encode(_ bytes: [UInt8]) { put(bytes: bytes) }
 
-  /// Appends a canonical value, unless what it is a case of is left out.
+  /// Encodes a value, unless `omission` overlaps with ``omissions``.
   @inlinable
   public mutating func encode(_ value: some Canonical, unless omission: Omissions) {
     if omissions.isDisjoint(with: omission) { value.encode(into: &self) }
@@ -96,24 +94,24 @@ public struct CanonicalWriter: ~Copyable {
   public mutating func put(raw bytes: UnsafeRawBufferPointer) {
     guard let start = bytes.baseAddress else { return }
     if written + bytes.count > capacity { grow(by: bytes.count) }
-    // Room was made above, and the caller's memory cannot overlap a buffer that is ours alone.
+    // The capacity was checked above. The source cannot overlap the writer's private buffer.
     unsafe (base + written).copyMemory(from: start, byteCount: bytes.count)
     written += bytes.count
   }
 
-  /// Appends the UTF-8 bytes of a text, with a `u32` count.
+  /// Appends a `u32` length and the bytes of a string.
   ///
-  /// - Precondition: The text is ASCII, for which every Unicode version's NFC is the text itself.
+  /// - Precondition: The string is ASCII, which avoids any dependence on Unicode normalisation.
   @inlinable
   public mutating func put(text: String) {
     precondition(text.utf8.allSatisfy { $0 < 0x80 }, "canonical text is ASCII")
     put(bytes: Array(text.utf8))
   }
 
-  /// What was written, as a new array.
+  /// A copy of the written bytes, made while the pointer is valid.
   public var bytes: [UInt8] { unsafe withUnsafeBytes { unsafe Array($0) } }
 
-  /// Lends the written bytes.
+  /// Calls `body` with the written bytes. The pointer must not escape.
   @inlinable
   public borrowing func withUnsafeBytes<R>(_ body: (UnsafeRawBufferPointer) -> R) -> R {
     // `written` bytes from `base` are initialised.
@@ -125,7 +123,7 @@ public struct CanonicalWriter: ~Copyable {
   mutating func grow(by size: Int) {
     let larger = max(capacity * 2, written + size)
     let moved = UnsafeMutableRawPointer.allocate(byteCount: larger, alignment: 16)
-    // The written prefix moves to a larger buffer of our own, and the old one is given back.
+    // Both buffers hold at least `written` bytes. The old buffer is not used after it is freed.
     unsafe moved.copyMemory(from: base, byteCount: written)
     unsafe base.deallocate()
     unsafe base = moved

@@ -1,9 +1,8 @@
 extension EventQueue {
-  /// The memory of a queue: keys and payloads in two arrays of one block.
+  /// The heap's memory: arrays of keys and payloads in one allocation. Holds all its unsafe code.
   ///
-  /// All that is unsafe in the queue is here. The keys of four siblings (4i + 1 … 4i + 4) fill one
-  /// cache line, and the key of an unused cell is the greatest, so that siblings are compared
-  /// without asking which of them are in use.
+  /// The keys of four siblings (4i + 1 … 4i + 4) fill one cache line. Unused cells hold the maximum
+  /// key, so siblings can be compared without a bounds check.
   @frozen
   @safe
   @usableFromInline
@@ -12,18 +11,17 @@ extension EventQueue {
     @usableFromInline let keys: UnsafeMutablePointer<UInt128>
     @usableFromInline let payloads: UnsafeMutablePointer<UInt64>
 
-    /// Makes so many cells, all unused.
     @inlinable
     init(capacity: Int) {
-      // Three keys of padding put key 1 on a line; the last cell's siblings may reach three
-      // further.
+      // Three keys of padding align key 1 to a cache line. The spare keys at the end cover the
+      // siblings of the last cell.
       let keyCount = capacity + 8
       let padding = 3 * MemoryLayout<UInt128>.stride
       let keyBytes = keyCount * MemoryLayout<UInt128>.stride
       // The block holds the padding, keyCount keys and as many payloads, and `deallocate` frees it.
       unsafe block = UnsafeMutableRawPointer.allocate(
         byteCount: padding + keyBytes + keyCount * MemoryLayout<UInt64>.stride, alignment: 64)
-      // Both ranges lie in the block, apart from each other and aligned for their types.
+      // Both ranges are inside the allocation, disjoint and aligned.
       unsafe keys = (block + padding).bindMemory(to: UInt128.self, capacity: keyCount)
       unsafe payloads = (block + padding + keyBytes).bindMemory(
         to: UInt64.self, capacity: keyCount)
@@ -32,37 +30,34 @@ extension EventQueue {
       unsafe payloads.initialize(repeating: 0, count: keyCount)
     }
 
-    /// Frees the cells, which nobody may use any more.
+    /// Frees the memory. The storage must not be used afterwards.
     @inlinable
     func deallocate() {
       // The types are trivial, and the owner calls this once.
       unsafe block.deallocate()
     }
 
-    /// Copies the first cells of others, which must have been made with at least as many.
+    /// Copies the first `count` cells of `others`. Both must have at least that capacity.
     @inlinable
     func copy(_ count: Int, from others: Cells) {
       // Two blocks never overlap, and both hold `count` cells.
       unsafe keys.update(from: others.keys, count: count)
-      // As above.
       unsafe payloads.update(from: others.payloads, count: count)
     }
 
-    /// The sorting key of a cell.
     @inlinable
     @inline(__always)
     func key(_ index: Int) -> UInt128 {
-      // The heap walks from cells in use to their children, for which there is room.
+      // The heap reads only used cells and their siblings, which are all allocated.
       unsafe keys[index]
     }
 
-    /// Fills a cell with the event of another one.
+    /// Copies the event at `source` to `target`. `key` must be the key at `source`.
     @inlinable
     @inline(__always)
     func move(_ source: Int, key: UInt128, to target: Int) {
-      // Both are cells in use.
+      // Both indices refer to used cells, so they are in bounds.
       unsafe keys[target] = key
-      // As above.
       unsafe payloads[target] = payloads[source]
     }
 
@@ -70,13 +65,12 @@ extension EventQueue {
     @inline(__always)
     subscript(index: Int) -> Entry {
       get {
-        // The queue asks for cells in use only.
+        // The queue reads only used cells, so the index is in bounds.
         unsafe Entry(key: keys[index], payload: payloads[index])
       }
       nonmutating set {
-        // The queue writes below its capacity only.
+        // The queue writes only below its capacity.
         unsafe keys[index] = newValue.key
-        // As above.
         unsafe payloads[index] = newValue.payload
       }
     }
@@ -84,7 +78,7 @@ extension EventQueue {
     /// Marks a cell as unused.
     @inlinable
     func clear(_ index: Int) {
-      // The queue clears cells that were in use.
+      // The queue clears only used cells, so the index is in bounds.
       unsafe keys[index] = .max
     }
   }

@@ -1,19 +1,18 @@
 extension EventQueue {
-  /// An event as the queue holds it: when it happens, and where the rest of it is kept.
+  /// A scheduled event. The caller stores the event's content separately.
   @frozen
   public struct Entry: Hashable, Sendable {
     /// When the event happens, in microseconds of virtual time.
     public var time: UInt64
-    /// What decides between events of one time: the class in the top 8 bits, then the insertion.
+    /// The tie-breaker for equal times: an 8-bit priority class, then a 56-bit insertion number.
     public var order: UInt64
-    /// Where the caller keeps the event's content.
+    /// The index of the event's content in the caller's storage.
     public var slot: UInt32
-    /// The node that the event happens to.
+    /// The destination node.
     public var to: UInt16
-    /// The node that the event comes from.
+    /// The source node.
     public var from: UInt16
 
-    /// Describes an event; see ``order(class:insertion:)`` for the order.
     @inlinable
     @inline(__always)
     public init(time: UInt64, order: UInt64, slot: UInt32, to: UInt16, from: UInt16) {
@@ -24,23 +23,21 @@ extension EventQueue {
       self.from = from
     }
 
-    /// Returns the order of an event of a class: lower classes first, then earlier insertions.
+    /// Packs a tie-breaker: lower classes come first, then earlier insertions.
     ///
-    /// - Parameters:
-    ///   - class: The class of the event.
-    ///   - insertion: How many events the run inserted before; below 2^56, which no run reaches.
+    /// - Precondition: `insertion` is below 2^56.
     @inlinable
     @inline(__always)
     public static func order(class: UInt8, insertion: UInt64) -> UInt64 {
       UInt64(`class`) << 56 | insertion
     }
 
-    /// Time and order as one number, which is what the queue sorts by.
+    /// The sort key: `time`, then `order`.
     @inlinable
     @inline(__always)
     var key: UInt128 { UInt128(_low: order, _high: time) }
 
-    /// Slot and nodes as one number.
+    /// `slot`, `to` and `from`, packed into one word.
     @inlinable
     @inline(__always)
     var payload: UInt64 { UInt64(slot) << 32 | UInt64(to) << 16 | UInt64(from) }

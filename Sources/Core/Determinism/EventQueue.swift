@@ -1,11 +1,10 @@
-/// The pending events of a run, the least (time, order) first.
+/// A priority queue of pending events, ordered by `(time, order)`.
 ///
-/// A 4-ary heap. Popping leaves a hole at the root, which the next push fills and sinks from there:
-/// the usual step of a simulation, one event out and one or more in, costs one walk instead of two.
-/// The least of four siblings is chosen without a branch.
+/// It is a 4-ary heap. `pop` leaves a hole at the root, which the next `push` fills. So a typical
+/// simulation step, a pop followed by a push, sifts once instead of twice.
 ///
-/// Orders must be distinct among events of one time; then the order of the pops is that of the keys
-/// whatever the order of the pushes. The tests compare it with a sorted array.
+/// Events with the same time must differ in `order`. Then the order of pops does not depend on the
+/// order of pushes.
 ///
 /// - Source: Johnson, *Priority queues with update and finding minimum spanning trees* (1975) for
 ///   d-ary heaps; LaMarca and Ladner, *The influence of caches on the performance of heaps* (1996)
@@ -14,13 +13,12 @@
 @safe
 public struct EventQueue: ~Copyable {
   @usableFromInline var cells: Cells
-  /// The number of cells in use, the hole among them.
+  /// The number of used cells, including the vacant root if `hasHole`.
   @usableFromInline var used = 0
   @usableFromInline var capacity: Int
   /// Whether the root has been popped and not yet replaced.
   @usableFromInline var hasHole = false
 
-  /// Makes an empty queue with room for so many events before it first grows.
   @inlinable
   public init(capacity: Int = 64) {
     self.capacity = Swift.max(capacity, 4)
@@ -32,11 +30,9 @@ public struct EventQueue: ~Copyable {
     cells.deallocate()
   }
 
-  /// The number of pending events.
   @inlinable
   public var count: Int { used - (hasHole ? 1 : 0) }
 
-  /// Whether no event is pending.
   @inlinable
   public var isEmpty: Bool { count == 0 }
 
@@ -75,16 +71,12 @@ public struct EventQueue: ~Copyable {
     return cells[0]
   }
 
-  /// Looks at every event, in no particular order.
-  ///
-  /// - Complexity: O(count)
+  /// Calls `body` for every event, in heap order.
   public func forEach(_ body: (Entry) -> Void) {
     for index in (hasHole ? 1 : 0)..<max(used, 1) where index < used { body(cells[index]) }
   }
 
-  /// Removes every event that the predicate names; it is asked in no particular order.
-  ///
-  /// - Complexity: O(count)
+  /// Removes the matching events, in O(count) time. The predicate is called in heap order.
   public mutating func removeAll(where isRemoved: (Entry) -> Bool) {
     if hasHole { fillHole() }
     let before = used
@@ -96,13 +88,13 @@ public struct EventQueue: ~Copyable {
       used += 1
     }
     for index in used..<before { cells.clear(index) }
-    // Floyd's construction, from the last parent to the root.
+    // Restore the heap bottom-up (Floyd's method).
     for index in stride(from: (used + 2) / 4 - 1, through: 0, by: -1) {
       sink(cells[index], from: index)
     }
   }
 
-  /// Puts the last event in the place of the one that was popped.
+  /// Moves the last event into the vacant root, and sifts it down.
   @usableFromInline
   @inline(never)
   mutating func fillHole() {
@@ -113,9 +105,8 @@ public struct EventQueue: ~Copyable {
     if used > 0 { sink(last, from: 0) }
   }
 
-  /// The cell of the least of four siblings, found by arithmetic on the outcome of comparisons.
-  ///
-  /// As a conditional expression it would become a branch, mispredicted half of the time.
+  /// The index of the child with the smallest key. Branch-free, since a branch would be
+  /// mispredicted half of the time.
   @inlinable
   @inline(__always)
   func leastChild(of parent: Int, in cells: Cells) -> Int {
@@ -130,7 +121,7 @@ public struct EventQueue: ~Copyable {
     return left &+ ((right &- left) & (isRight ? -1 : 0))
   }
 
-  /// Moves lesser children up, from the cell on, until the event fits.
+  /// Stores `entry` at or below `start`, moving smaller children up.
   @inlinable
   @inline(__always)
   mutating func sink(_ entry: Entry, from start: Int) {
@@ -148,7 +139,7 @@ public struct EventQueue: ~Copyable {
     cells[index] = entry
   }
 
-  /// Moves greater ancestors down, from the last cell on, until the event fits.
+  /// Stores `entry` at or above the last cell, moving greater ancestors down.
   @inlinable
   @inline(__always)
   mutating func rise(_ entry: Entry) {

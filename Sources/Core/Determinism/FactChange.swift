@@ -1,9 +1,9 @@
-/// How long an observed fact is true. Nodes say it, and properties read it.
+/// The way in which emitting a fact changes its truth value.
 public enum FactChange: UInt8, Sendable {
-  /// For the step that observes it.
+  /// The fact is true for this step only.
   case pulse
-  /// From this step on.
+  /// The fact is true from this step on.
   case latch
-  /// No longer.
+  /// The fact is false from this step on.
   case unlatch
 }

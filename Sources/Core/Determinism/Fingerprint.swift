@@ -1,12 +1,11 @@
-/// Fast fingerprints of bytes, the same in every process and on every machine.
+/// Fast non-cryptographic hashes, identical in every process and on every machine.
 ///
-/// They tell states and messages apart where nobody chooses them to collide; anything an adversary
-/// may forge needs a cryptographic hash.
+/// Use them to identify states and messages. Use a cryptographic hash if an adversary can choose
+/// the input.
 ///
 /// - Source: Wang Yi, wyhash, final version 4 (public domain), with its published test vectors.
 public enum Fingerprint {
-  /// Returns the 64-bit fingerprint of the bytes: wyhash with the seed, 0 unless another family is
-  /// wanted.
+  /// The 64-bit wyhash of the bytes.
   @inlinable
   public static func hash64(_ bytes: RawSpan, seed: UInt64 = 0) -> UInt64 {
     hash(
@@ -16,7 +15,6 @@ public enum Fingerprint {
       ))
   }
 
-  /// Returns the 64-bit fingerprint of the bytes of an array.
   @inlinable
   public static func hash64(_ bytes: [UInt8], seed: UInt64 = 0) -> UInt64 {
     // An array of bytes has no padding to read.
@@ -31,10 +29,10 @@ public enum Fingerprint {
     unsafe hash64(bytes.bytes, seed: seed)
   }
 
-  /// Returns the 128-bit fingerprint of the bytes, whose low half is the 64-bit one.
+  /// A 128-bit fingerprint whose low half is the 64-bit fingerprint.
   ///
-  /// The high half is wyhash again with other secrets (those of its final version 3), since inputs
-  /// that a secret blinds are blind for every seed.
+  /// The high half is wyhash with the secrets of final version 3. A different seed would not
+  /// suffice: some inputs collide under every seed.
   @inlinable
   public static func hash128(_ bytes: RawSpan) -> Fingerprint128 {
     Fingerprint128(
@@ -47,7 +45,6 @@ public enum Fingerprint {
       low: hash64(bytes))
   }
 
-  /// Returns the 128-bit fingerprint of the bytes of an array.
   @inlinable
   public static func hash128(_ bytes: [UInt8]) -> Fingerprint128 {
     // An array of bytes has no padding to read.
@@ -62,7 +59,7 @@ public enum Fingerprint {
     unsafe hash128(bytes.bytes)
   }
 
-  /// The product of two words, its halves folded into one.
+  /// The XOR of the two halves of the 128-bit product.
   @inlinable
   @inline(__always)
   static func folded(_ left: UInt64, _ right: UInt64) -> UInt64 {
@@ -114,7 +111,7 @@ public enum Fingerprint {
   @inlinable
   @inline(__always)
   static func word(_ bytes: RawSpan, _ offset: Int) -> UInt64 {
-    // Any bytes make an integer; `hash` asks for words within the span only.
+    // Every bit pattern is a valid integer, and `hash` passes only offsets that are in bounds.
     UInt64(
       littleEndian: unsafe bytes.unsafeLoadUnaligned(
         fromUncheckedByteOffset: offset, as: UInt64.self))
@@ -123,7 +120,7 @@ public enum Fingerprint {
   @inlinable
   @inline(__always)
   static func word32(_ bytes: RawSpan, _ offset: Int) -> UInt64 {
-    // As above.
+    // Every bit pattern is a valid integer, and this load checks its bounds.
     let half = unsafe bytes.unsafeLoadUnaligned(fromByteOffset: offset, as: UInt32.self)
     return UInt64(UInt32(littleEndian: half))
   }
@@ -131,7 +128,7 @@ public enum Fingerprint {
   @inlinable
   @inline(__always)
   static func byte(_ bytes: RawSpan, _ offset: Int) -> UInt64 {
-    // As above.
+    // Every bit pattern is a valid byte, and this load checks its bounds.
     UInt64(unsafe bytes.unsafeLoad(fromByteOffset: offset, as: UInt8.self))
   }
 }

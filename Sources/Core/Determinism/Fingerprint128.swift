@@ -1,12 +1,9 @@
-/// A fingerprint of 128 bits: two different values have the same one about once in 2^128 pairs.
+/// A 128-bit fingerprint. Two different values collide with a probability of about 2^-128.
 @frozen
 public struct Fingerprint128: Hashable, Sendable {
-  /// The more significant half.
   public let high: UInt64
-  /// The less significant half.
   public let low: UInt64
 
-  /// Joins two halves.
   @inlinable
   public init(high: UInt64, low: UInt64) {
     self.high = high
@@ -15,7 +12,6 @@ public struct Fingerprint128: Hashable, Sendable {
 }
 
 extension Fingerprint128: Comparable {
-  /// Whether the left fingerprint is the smaller number.
   @inlinable
   public static func < (left: Self, right: Self) -> Bool {
     (left.high, left.low) < (right.high, right.low)

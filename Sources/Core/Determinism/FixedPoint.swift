@@ -1,6 +1,6 @@
-/// Functions on binary fixed-point numbers, where `Q28` says that 28 bits stand behind the point.
+/// Fixed-point functions. `Q28` means 28 fractional bits.
 ///
-/// Each is a table with linear interpolation, so every machine and build gives the same bits.
+/// Each function interpolates an integer table, so all machines and builds give the same result.
 @usableFromInline
 enum FixedPoint {
   /// Returns −log2(word / 2^64) in Q57, from 0 to 64; the word 0 counts as 1.
@@ -49,7 +49,7 @@ enum FixedPoint {
     let step = UInt64(PowerTable.entries[cell + 1]) - low
     // 2^fraction in Q63.
     let power = (low + 1 << 31) << 32 + (step * (fraction & 0xFF_FFFF)) << 8
-    // With the factor moved up to 64 bits, the high half of the product has 63 bits or 64.
+    // Normalise the factor, so that the product's high half has 63 or 64 significant bits.
     let zeros = factor.leadingZeroBitCount
     let product = (factor &<< UInt64(zeros)).multipliedFullWidth(by: power).high
     let shift = zeros - 1 - Int(exponent >> 32)

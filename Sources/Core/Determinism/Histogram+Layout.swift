@@ -1,5 +1,5 @@
 extension Histogram {
-  /// How many leading decimal digits of a value a histogram keeps.
+  /// The precision of a histogram, in significant decimal digits.
   public enum SignificantDigits: UInt8, CaseIterable, Hashable, Canonical {
     /// Values below 32 are exact, others to 10 %.
     case one = 1
@@ -12,7 +12,7 @@ extension Histogram {
     /// Values below 262,144 are exact, others to 0.001 %.
     case five
 
-    /// The bits of a value below which it is exact: 2^magnitude ≥ 2 · 10^digits.
+    /// Values below 2^magnitude are exact, where 2^magnitude ≥ 2 · 10^digits.
     @inlinable
     var magnitude: Int {
       switch self {
@@ -25,10 +25,10 @@ extension Histogram {
     }
   }
 
-  /// Which values are counted together.
+  /// Maps values to buckets.
   ///
-  /// With m bits of magnitude, values below 2^m are alone; each further power of two is cut into
-  /// 2^(m − 1) cells.
+  /// With magnitude m, each value below 2^m has its own bucket. Each higher power of two is divided
+  /// into 2^(m − 1) buckets.
   @frozen
   @usableFromInline
   struct Layout: Hashable, Sendable {
@@ -39,20 +39,20 @@ extension Histogram {
       magnitude = digits.magnitude
     }
 
-    /// The number of a value's cell.
+    /// The index of the value's bucket.
     @inlinable
     func index(of value: UInt64) -> Int {
       let width = shift(of: value)
       return width << (magnitude - 1) + Int(value >> UInt64(width))
     }
 
-    /// The binary logarithm of the number of values that share a value's cell.
+    /// The base-2 logarithm of the width of the value's bucket.
     @inlinable
     func shift(of value: UInt64) -> Int {
       64 - magnitude - (value | (1 << UInt64(magnitude) - 1)).leadingZeroBitCount
     }
 
-    /// The least value of a cell.
+    /// The lowest value in a bucket.
     @inlinable
     func lowest(at index: Int) -> UInt64 {
       let half = 1 << (magnitude - 1)
@@ -60,7 +60,7 @@ extension Histogram {
       return UInt64(index & (half - 1) + half) << UInt64(index >> (magnitude - 1) - 1)
     }
 
-    /// The greatest value that is counted together with a value.
+    /// The highest value in the same bucket as `value`.
     @inlinable
     func highestEquivalent(_ value: UInt64) -> UInt64 {
       value | (1 << UInt64(shift(of: value)) - 1)

@@ -1,17 +1,14 @@
-/// How often each value was recorded: exact counts in log-linear cells.
+/// A histogram with log-linear buckets, like HdrHistogram with a lowest discernible value of 1.
 ///
-/// Cells, percentiles and digits are those of HdrHistogram with a lowest discernible value of 1: a
-/// value keeps its leading decimal digits, whatever its size. Count, sum, least and greatest value
-/// are exact. Merging adds up, so the order of the parts does not matter. Memory is taken a page of
-/// cells at a time, where values are.
+/// The count, sum, minimum and maximum are exact. Merging is commutative and associative. Buckets
+/// are allocated on demand, a page at a time.
 ///
 /// - Source: Gil Tene, HdrHistogram (public domain), `AbstractHistogram.java`.
 public struct Histogram: Hashable, Sendable {
-  /// The greatest value that is told apart; greater ones count as it.
+  /// Larger values are clamped to this value.
   @inlinable
   public static var greatestValue: UInt64 { 1 << 63 - 1 }
 
-  /// The number of leading decimal digits that are kept.
   public let digits: SignificantDigits
   /// The number of recorded values.
   public private(set) var count: UInt64 = 0
@@ -21,40 +18,33 @@ public struct Histogram: Hashable, Sendable {
   private let layout: Layout
   private var least = UInt64.max
   private var greatest: UInt64 = 0
-  /// Cells by page; a page that holds no count is empty, and the last one is not.
+  /// The bucket counts, in pages. An unused page is an empty array. The last page is never unused.
   private var pages: [[UInt64]] = []
 
   private static let pageBits = 9
   private static let pageSize = 1 << pageBits
 
-  /// Makes an empty histogram.
   public init(digits: SignificantDigits = .three) {
     self.digits = digits
     layout = Layout(digits)
   }
 
-  /// Whether nothing was recorded.
   public var isEmpty: Bool { count == 0 }
 
-  /// The least recorded value, or nil without any.
   public var min: UInt64? { isEmpty ? nil : least }
 
-  /// The greatest recorded value, or nil without any.
   public var max: UInt64? { isEmpty ? nil : greatest }
 
-  /// The mean of the recorded values as a whole number and a remainder in parts of ``count``.
+  /// The exact mean, `whole + remainder / count`; nil if the histogram is empty.
   public var mean: (whole: UInt64, remainder: UInt64)? {
     guard !isEmpty else { return nil }
     let (whole, remainder) = sum.quotientAndRemainder(dividingBy: UInt128(count))
     return (UInt64(whole), UInt64(remainder))
   }
 
-  /// Counts a value.
+  /// Records a value `times` times, clamped to ``greatestValue``.
   ///
-  /// - Parameters:
-  ///   - value: The value; above ``greatestValue`` it counts as that.
-  ///   - times: How often it was seen.
-  /// - Precondition: Fewer than 2^64 values in all.
+  /// - Precondition: The total count stays below 2^64.
   public mutating func record(_ value: UInt64, count times: UInt64 = 1) {
     guard times > 0 else { return }
     let value = Swift.min(value, Self.greatestValue)
@@ -71,7 +61,7 @@ public struct Histogram: Hashable, Sendable {
 
   /// Adds the counts of another histogram.
   ///
-  /// - Precondition: Both keep the same digits, and hold fewer than 2^64 values in all.
+  /// - Precondition: Both have the same precision, and the total count stays below 2^64.
   public mutating func merge(_ other: Histogram) {
     precondition(digits == other.digits, "histograms of different digits do not add up")
     for (number, page) in other.pages.enumerated() where !page.isEmpty {
@@ -88,7 +78,6 @@ public struct Histogram: Hashable, Sendable {
     greatest = Swift.max(greatest, other.greatest)
   }
 
-  /// Gives a page its cells.
   private mutating func open(_ page: Int) {
     while pages.count <= page { pages.append([]) }
     pages[page] = [UInt64](repeating: 0, count: Self.pageSize)
@@ -96,12 +85,12 @@ public struct Histogram: Hashable, Sendable {
 }
 
 extension Histogram {
-  /// Returns the value that this share of the recorded values does not exceed, or nil without any.
+  /// The value at a percentile; nil if the histogram is empty.
   ///
-  /// As in HdrHistogram it is the greatest value of its cell, but never one above the greatest
-  /// recorded. For ``Percentile/p0`` it is the least recorded value.
+  /// As in HdrHistogram, this is the upper bound of a bucket, but capped at the recorded maximum.
+  /// ``Percentile/p0`` gives the exact minimum.
   ///
-  /// - Complexity: O(cells in use)
+  /// - Complexity: O(allocated buckets)
   public func value(at percentile: Percentile) -> UInt64? {
     guard !isEmpty else { return nil }
     if percentile.numerator == 0 { return least }
@@ -113,24 +102,22 @@ extension Histogram {
     return greatest
   }
 
-  /// Returns how many recorded values rank above a percentile: few make it a matter of luck.
+  /// The number of samples that rank above a percentile. With few samples, it is unreliable.
   public func samplesAbove(_ percentile: Percentile) -> UInt64 {
     isEmpty ? 0 : count - percentile.rank(among: count)
   }
 }
 
 extension Histogram: Sequence {
-  /// Values that are counted together, and how often they were recorded.
+  /// A range of values, and the number of samples in it.
   @frozen
   public struct Cell: Hashable, Sendable {
-    /// The least value of the cell.
     public let lowest: UInt64
-    /// The greatest value of the cell; the same as the least where values are exact.
+    /// The inclusive upper bound.
     public let highest: UInt64
-    /// How many recorded values lie in the cell, at least 1.
+    /// The number of samples, at least 1.
     public let count: UInt64
 
-    /// Describes a cell.
     @inlinable
     public init(lowest: UInt64, highest: UInt64, count: UInt64) {
       self.lowest = lowest
@@ -139,7 +126,7 @@ extension Histogram: Sequence {
     }
   }
 
-  /// Iterates over the cells that hold a count, in ascending order of values.
+  /// Iterates over the nonempty buckets in ascending order.
   public struct Iterator: IteratorProtocol {
     private let histogram: Histogram
     private var index = 0
@@ -148,7 +135,6 @@ extension Histogram: Sequence {
       self.histogram = histogram
     }
 
-    /// Returns the next cell that holds a count, or nil after the last.
     public mutating func next() -> Cell? {
       while index >> Histogram.pageBits < histogram.pages.count {
         let page = histogram.pages[index >> Histogram.pageBits]
@@ -168,18 +154,16 @@ extension Histogram: Sequence {
     }
   }
 
-  /// Returns an iterator over the cells that hold a count.
   public func makeIterator() -> Iterator {
     Iterator(self)
   }
 }
 
-// By hand, because only the cells in use are written.
+// Written by hand, to encode only the nonempty buckets.
 extension Histogram: Canonical {
-  /// The position in HdrHistogram's array of counts at which a value is counted.
+  /// The index of the value's bucket, as in HdrHistogram's array of counts.
   public func index(of value: UInt64) -> Int { layout.index(of: value) }
 
-  /// Appends the digits, the cells that hold a count, and the exact sum and extremes.
   public func encode(into writer: inout CanonicalWriter) {
     let cells = Array(self)
     writer.encode(digits)
@@ -191,7 +175,6 @@ extension Histogram: Canonical {
     writer.put(UInt64(sum >> 64), UInt64(truncatingIfNeeded: sum), least, greatest)
   }
 
-  /// Reads cells in ascending order.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     self.init(digits: try reader.decode())
     for _ in 0..<(try reader.takeCount()) {

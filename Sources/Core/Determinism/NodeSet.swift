@@ -1,20 +1,20 @@
-/// A set of nodes, which iterates in ascending order.
+/// A set of nodes with ascending iteration and a canonical encoding. Use it instead of `Set`.
 ///
-/// It stands in node states instead of `Set`: equal sets have equal bytes. The first 256 nodes are bits in
-/// the value itself, so small clusters never allocate. Each later member takes two bytes on the heap.
+/// Nodes 0 to 255 are stored in an inline bit set, so small clusters never allocate. Each higher
+/// node takes two bytes on the heap.
 @frozen
 public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
   CustomStringConvertible, CustomReflectable
 {
-  /// The number of distinct members it can tell apart: positions 0 to 16,383.
+  /// Node indices must be below this limit.
   public static let capacity = 16_384
-  /// Positions below this are bits.
+  /// Nodes with a lower index are stored in the inline bit set.
   @inlinable
   static var inlineCount: UInt16 { 256 }
 
   @usableFromInline
   var words: InlineWords
-  /// The other positions, ascending; nil and never empty, so that a copy counts no reference.
+  /// The indices from 256 up, sorted. Nil instead of empty, to avoid reference counting.
   @usableFromInline
   var rest: [UInt16]?
 
@@ -54,49 +54,41 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
     }
   }
 
-  /// Makes an empty set.
   @inlinable
   public init() { words = InlineWords() }
 
-  /// Makes a set of the listed members.
   @inlinable
   public init(arrayLiteral members: NodeID...) { self.init(members) }
 
-  /// Makes a set of the members of a sequence.
   @inlinable
   public init(_ members: some Sequence<NodeID>) {
     self.init()
     for member in members { insert(member) }
   }
 
-  /// Makes the set of the positions in a range.
   @inlinable
   public init(_ positions: Range<Int>) { self.init(positions.map(NodeID.init)) }
 
-  /// The number of members.
   @inlinable
   public var count: Int {
     words.word0.nonzeroBitCount + words.word1.nonzeroBitCount + words.word2.nonzeroBitCount
       + words.word3.nonzeroBitCount + (rest?.count ?? 0)
   }
 
-  /// Whether there is no member.
   @inlinable
   public var isEmpty: Bool {
     words.word0 | words.word1 | words.word2 | words.word3 == 0 && rest == nil
   }
 
-  /// Whether `member` is in the set; one past the ``capacity`` never is.
   @inlinable
   public func contains(_ member: NodeID) -> Bool {
     guard member.index < Self.inlineCount else { return search(member.index).isFound }
     return words[Int(member.index) >> 6] >> UInt64(member.index & 63) & 1 == 1
   }
 
-  /// Adds a member.
+  /// Inserts a node, and returns whether it is new.
   ///
-  /// - Returns: Whether it was not yet in the set.
-  /// - Precondition: Its position is below ``capacity``.
+  /// - Precondition: The node's index is below ``capacity``.
   @discardableResult
   @inlinable
   public mutating func insert(_ member: NodeID) -> Bool {
@@ -107,22 +99,18 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
     return isNew
   }
 
-  /// Takes a member out, if it is in.
   @inlinable
   public mutating func remove(_ member: NodeID) {
     guard member.index < Self.inlineCount else { return removeFromRest(member.index) }
     words[Int(member.index) >> 6] &= ~(1 << UInt64(member.index & 63))
   }
 
-  /// The members of both sets.
   @inlinable
   public func intersection(_ other: Self) -> Self { combined(with: other, &) }
 
-  /// The members of either set.
   @inlinable
   public func union(_ other: Self) -> Self { combined(with: other, |) }
 
-  /// The members of this set that are not in the other.
   @inlinable
   public func subtracting(_ other: Self) -> Self { combined(with: other) { $0 & ~$1 } }
 
@@ -134,7 +122,7 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
     return result
   }
 
-  /// Where a position stands in `rest`, or would stand.
+  /// Binary search in `rest`: returns the offset of the node, or its insertion point.
   @usableFromInline
   @inline(never)
   func search(_ position: UInt16) -> (place: Int, isFound: Bool) {
@@ -180,25 +168,23 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
     return merged.isEmpty ? nil : merged
   }
 
-  /// Iterates in ascending order.
   @inlinable
   public func makeIterator() -> Iterator { Iterator(words: words, rest: rest) }
 
-  /// Walks the set bits, lowest first.
+  /// Iterates over the nodes in ascending order.
   @frozen
   public struct Iterator: IteratorProtocol {
     @usableFromInline
     var words: InlineWords
     @usableFromInline
     let rest: [UInt16]?
-    /// The word that is walked; from 4 on it counts through `rest`.
+    /// Values 0 to 3 select an inline word. Higher values are 4 plus an offset into `rest`.
     @usableFromInline
     var word = 0
 
     @inlinable
     init(words: InlineWords, rest: [UInt16]?) { (self.words, self.rest) = (words, rest) }
 
-    /// The next member, or nil after the last.
     @inlinable
     public mutating func next() -> NodeID? {
       while word < 4 {
@@ -215,19 +201,19 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
     }
   }
 
-  /// The members in braces, such as `{0, 2}`.
+  /// The node indices in braces, such as `{0, 2}`.
   public var description: String { "{\(map(\.description).joined(separator: ", "))}" }
 
-  /// A leaf, so that dumps of states show the members and not the words.
+  /// Has no children, so that state dumps print `description` instead of the bit set.
   public var customMirror: Mirror { Mirror(self, children: []) }
 
-  /// Appends a `u32` count and the positions, ascending.
+  /// Appends a `u32` count and the node indices in ascending order.
   public func encode(into writer: inout CanonicalWriter) {
     writer.put(UInt32(count))
     for member in self { writer.encode(member) }
   }
 
-  /// Reads positions that are strictly ascending and below ``capacity``.
+  /// Rejects indices that are not strictly ascending, or not below ``capacity``.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     self.init()
     var next = 0

@@ -1,18 +1,14 @@
-/// A map as a sorted array of pairs: it iterates in ascending order of keys, always.
+/// A map stored as a sorted array. Use it instead of `Dictionary` for deterministic iteration.
 ///
-/// It stands where states and results need a dictionary. Finding takes a binary search, changing
-/// moves what lies behind, so it suits the dozens to thousands of entries of a state.
+/// Lookup is O(log n) and insertion is O(n), which suits up to a few thousand entries.
 @frozen
 public struct OrderedMap<Key: Comparable, Value> {
   /// A key and its value.
   @frozen
   public struct Element {
-    /// What the element is found by.
     public let key: Key
-    /// What it holds.
     public var value: Value
 
-    /// Joins a key and a value.
     @inlinable
     public init(key: Key, value: Value) {
       self.key = key
@@ -22,14 +18,10 @@ public struct OrderedMap<Key: Comparable, Value> {
 
   @usableFromInline var storage: [Element] = []
 
-  /// Makes an empty map.
   @inlinable
   public init() {}
 
-  /// Takes elements that are already sorted; returns nil unless each key is greater than the one
-  /// before.
-  ///
-  /// - Complexity: O(count)
+  /// Fails unless the keys are strictly ascending.
   @inlinable
   public init?(ascending elements: [Element]) {
     for index in elements.indices.dropFirst()
@@ -39,7 +31,7 @@ public struct OrderedMap<Key: Comparable, Value> {
     storage = elements
   }
 
-  /// The value of a key, or nil when it has none; setting nil takes the key out.
+  /// Accesses the value for a key. Assigning nil removes the key.
   ///
   /// - Complexity: O(log(count)) to read, O(count) to change
   @inlinable
@@ -54,12 +46,12 @@ public struct OrderedMap<Key: Comparable, Value> {
       case (let value?, true): storage[index].value = value
       case (let value?, false): storage.insert(Element(key: key, value: value), at: index)
       case (nil, true): storage.remove(at: index)
-      case (nil, false): break  // It has no value already.
+      case (nil, false): break
       }
     }
   }
 
-  /// The value of a key; when it has none, the standard one, which a change in place inserts.
+  /// Accesses the value for a key, with a default that is inserted on mutation.
   ///
   /// - Complexity: O(log(count)), O(count) when the key is new
   @inlinable
@@ -76,10 +68,7 @@ public struct OrderedMap<Key: Comparable, Value> {
     }
   }
 
-  /// Takes a key out.
-  ///
-  /// - Returns: The value that it had, or nil.
-  /// - Complexity: O(count)
+  /// Removes a key in O(count) time, and returns its value.
   @inlinable
   @discardableResult
   public mutating func remove(_ key: Key) -> Value? {
@@ -87,23 +76,19 @@ public struct OrderedMap<Key: Comparable, Value> {
     return holds(key, at: index) ? storage.remove(at: index).value : nil
   }
 
-  /// Takes out every element that the predicate names, asked in ascending order.
-  ///
-  /// - Complexity: O(count)
+  /// Removes the matching elements. The predicate is called in ascending key order.
   @inlinable
   public mutating func removeAll(where isRemoved: (Element) -> Bool) {
     storage.removeAll(where: isRemoved)
   }
 
-  /// Takes out every key below the bound, as when a window moves on.
-  ///
-  /// - Complexity: O(count)
+  /// Removes every key below `bound`, in O(count) time.
   @inlinable
   public mutating func removeAll(below bound: Key) {
     storage.removeFirst(position(of: bound))
   }
 
-  /// The index of the first element whose key is not below this one, or the count.
+  /// The index of the first key that is at least `key`; `count` if there is none.
   ///
   /// - Complexity: O(log(count))
   @inlinable
@@ -125,19 +110,17 @@ public struct OrderedMap<Key: Comparable, Value> {
   @inlinable
   public var elements: [Element] { storage }
 
-  /// The number of keys.
   @inlinable
   public var count: Int { storage.count }
 
-  /// Whether there is no key.
   @inlinable
   public var isEmpty: Bool { storage.isEmpty }
 
-  /// The element of the least key, or nil without any.
+  /// The element with the smallest key.
   @inlinable
   public var first: Element? { storage.first }
 
-  /// The element of the greatest key, or nil without any.
+  /// The element with the largest key.
   @inlinable
   public var last: Element? { storage.last }
 
@@ -151,7 +134,6 @@ public struct OrderedMap<Key: Comparable, Value> {
 }
 
 extension OrderedMap: Sequence {
-  /// Iterates over the elements in ascending order of keys.
   @inlinable
   public func makeIterator() -> IndexingIterator<[Element]> { storage.makeIterator() }
 }

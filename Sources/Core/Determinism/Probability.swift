@@ -3,15 +3,13 @@
 public struct Probability: Hashable, Sendable {
   /// The probability in parts per billion, 0 … 1,000,000,000.
   public let partsPerBillion: UInt32
-  /// The number of 64-bit words, out of 2^64, that count as a success; exact certainty aside.
+  /// The probability times 2^64, saturated. A random word below this value is a success.
   @usableFromInline let threshold: UInt64
 
-  /// How many parts make certainty.
+  /// Probability 1, in parts per billion.
   public static let certainty: UInt32 = 1_000_000_000
 
-  /// What never happens.
   public static let never = Probability(clamping: 0)
-  /// What always happens.
   public static let always = Probability(clamping: certainty)
 
   /// Returns nil above 1,000,000,000 parts per billion.
@@ -28,7 +26,7 @@ public struct Probability: Hashable, Sendable {
       ? divisor.dividingFullWidth((high: UInt64(parts), low: 0)).quotient : UInt64.max
   }
 
-  /// Whether the word, one of 2^64 equally likely ones, counts as a success.
+  /// Whether a uniformly random word counts as a success.
   @inlinable
   func accepts(_ word: UInt64) -> Bool {
     word < threshold || partsPerBillion == 1_000_000_000
@@ -36,7 +34,6 @@ public struct Probability: Hashable, Sendable {
 }
 
 extension Probability: Comparable {
-  /// Whether the left event is the less likely one.
   public static func < (left: Probability, right: Probability) -> Bool {
     left.partsPerBillion < right.partsPerBillion
   }

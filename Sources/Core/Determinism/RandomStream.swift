@@ -1,23 +1,20 @@
-/// A stream of random numbers that belongs to one purpose, found by its name.
+/// A named, deterministic stream of random numbers.
 ///
-/// Each purpose (a link's delays, a node's choices, the faults) draws from a stream of its own, so
-/// that a new one shifts none of the others. The stream is a value of 32 bytes: a copy repeats the
-/// same draws.
+/// Each purpose, such as a link's delays, has its own stream. So adding a stream does not change
+/// the others. A copy of a stream repeats the same numbers.
 ///
-/// The key is the SHA-256 of these bytes, in this order: the seed as a big-endian `u64`; the length
-/// of the name in bytes as a big-endian `u32`; the name in UTF-8; the index as a big-endian `u64`.
-/// The 32 bytes of the key, read as four big-endian words, are the state of a
-/// ``Xoshiro256PlusPlus``.
+/// The state of the ``Xoshiro256PlusPlus`` generator is `SHA-256(u64 seed ‖ u32 name length ‖ UTF-8
+/// name ‖ u64 index)`. All words are big-endian.
 @frozen
 public struct RandomStream: Hashable, Sendable {
   @usableFromInline var generator: Xoshiro256PlusPlus
 
-  /// Finds the stream of a name and an index in the run that the seed decides.
+  /// Derives a stream from the run's seed.
   ///
   /// - Parameters:
   ///   - seed: The seed of the run.
-  ///   - name: The purpose, as in `link.delay`. Different bytes name different streams.
-  ///   - index: Which of the streams of this name: a node, a link; 0 where there is one.
+  ///   - name: The purpose, such as `link.delay`.
+  ///   - index: Distinguishes streams with the same name, for example by node or link.
   public init(seed: UInt64, name: String, index: UInt64) {
     let bytes = Array(name.utf8)
     var hash = SHA256()
@@ -37,9 +34,9 @@ public struct RandomStream: Hashable, Sendable {
     generator.next()
   }
 
-  /// Returns a number from 0 up to, not including, the bound, each equally likely.
+  /// Returns a uniform random number in `0..<bound`.
   ///
-  /// It takes one word, and with a probability below bound / 2^64 further ones.
+  /// Consumes one random word, and more with a probability below bound / 2^64.
   ///
   /// - Precondition: The bound is not 0.
   /// - Source: Lemire, *Fast random integer generation in an interval* (ACM TOMACS 29, 2019),
@@ -57,19 +54,18 @@ public struct RandomStream: Hashable, Sendable {
     return product.high
   }
 
-  /// Returns whether something of this probability happens.
+  /// Returns true with the given probability.
   ///
-  /// It takes exactly one word whatever the probability, so that changing one shifts no later draw.
+  /// Always consumes one random word, so changing the probability does not affect later draws.
   @inlinable
   public mutating func chance(_ probability: Probability) -> Bool {
     probability.accepts(next())
   }
 
-  /// Puts the elements in random order, each order equally likely.
+  /// Shuffles the array uniformly.
   ///
   /// - Source: Knuth, *The Art of Computer Programming*, volume 2, algorithm 3.4.2P (Fisher and
   ///   Yates).
-  /// - Complexity: O(count)
   @inlinable
   public mutating func shuffle<Element>(_ array: inout [Element]) {
     var last = array.count - 1

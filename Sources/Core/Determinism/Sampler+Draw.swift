@@ -6,9 +6,7 @@ extension Sampler {
     return samples[Int(stream.below(UInt64(samples.count)))]
   }
 
-  /// Returns the time that a fraction word / 2^64 of the draws stay below.
-  ///
-  /// It rises with the word. A draw is the quantile at a random word.
+  /// The inverse distribution function at probability `word` / 2^64, in microseconds.
   @inlinable
   public func quantile(at word: UInt64) -> UInt64 {
     if samples.isEmpty { return formula.quantile(at: word) }
@@ -27,7 +25,7 @@ extension Sampler.Curve {
     }
   }
 
-  /// Returns the time that a fraction word / 2^64 of the draws stay below.
+  /// The inverse distribution function at probability `word` / 2^64, in microseconds.
   @inlinable
   func quantile(at word: UInt64) -> UInt64 {
     switch kind {
@@ -36,16 +34,16 @@ extension Sampler.Curve {
     case .uniform:
       return location + word.multipliedFullWidth(by: scale).high
     case .exponential:
-      // ln(2) in Q64 takes the logarithm from base 2 to base e.
+      // Multiply by ln(2), with 64 fractional bits, to get the natural logarithm.
       let logarithm = FixedPoint.negativeLogarithm(~word)
         .multipliedFullWidth(by: 0xB172_17F7_D1CF_79AC).high
       let product = location.multipliedFullWidth(by: logarithm)
       let time = product.high << 7 | product.low >> 57
       return Swift.min(time + (product.low >> 56) & 1, Sampler.longest)
     case .normal:
-      // Spreads the words over those that are not below the floor.
+      // Truncate the distribution at 0: map the word into the range from `floor` up.
       let kept = word + (~word).multipliedFullWidth(by: floor).high
-      // All ones above the median: one branch less to mispredict.
+      // A sign mask, all ones above the median, avoids an unpredictable branch.
       let side = Int64(bitPattern: kept) >> 63
       let size = Int64(deviation(tail: kept ^ UInt64(bitPattern: side)))
       let time = Int64(location) + size - 2 * (size & ~side)
@@ -63,7 +61,7 @@ extension Sampler.Curve {
     }
   }
 
-  /// How far from the mean a normal draw is at a tail of probability tail / 2^64, rounded.
+  /// The rounded distance from the mean at which the normal tail probability is `tail` / 2^64.
   @inlinable
   func deviation(tail: UInt64) -> UInt64 {
     let product = FixedPoint.normalQuantile(tail: tail).multipliedFullWidth(by: scale)

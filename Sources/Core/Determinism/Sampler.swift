@@ -1,13 +1,10 @@
-/// A distribution of times in whole microseconds, drawn by integer arithmetic alone.
+/// A distribution of durations in microseconds, sampled with integer arithmetic only.
 ///
-/// A draw takes one word of the stream, none for a constant, and rarely more for the uniform and
-/// the empirical distribution; it is the quantile at that word, from checked-in integer tables.
-/// Results are rounded to the nearest microsecond and at most ``longest``, so that no parameter
-/// overflows.
+/// A draw consumes one random word. A constant consumes none, and the uniform and empirical
+/// distributions rarely consume more. Results are rounded, and clamped to ``longest``.
 @frozen
 public struct Sampler: Hashable, Sendable {
-  /// A distribution that a formula gives: four words, which a loop may copy without counting
-  /// references.
+  /// A parametric distribution. It holds no references, so hot loops can copy it cheaply.
   @frozen
   public struct Curve: Hashable, Sendable {
     @usableFromInline
@@ -17,21 +14,21 @@ public struct Sampler: Hashable, Sendable {
     @usableFromInline let kind: Kind
     /// The constant, low bound, mean, median or minimum.
     @usableFromInline let location: UInt64
-    /// What the kind needs besides: see the sampler's initialisers.
+    /// The width or shape parameter. Each factory method of ``Sampler`` defines its unit.
     @usableFromInline let scale: UInt64
-    /// The least word whose normal quantile is not negative.
+    /// For a normal distribution, the smallest random word that gives a non-negative sample.
     @usableFromInline let floor: UInt64
   }
 
   @usableFromInline let formula: Curve
-  /// The samples of the empirical distribution; none for any other.
+  /// The sorted samples of an empirical distribution; otherwise empty.
   @usableFromInline let samples: [UInt64]
 
-  /// The formula that draws come from; nil for the empirical distribution, which has none.
+  /// Nil for an empirical distribution.
   @inlinable
   public var curve: Curve? { samples.isEmpty ? formula : nil }
 
-  /// The longest time that is drawn or taken as a parameter: 2^53 − 1 µs, some 285 years.
+  /// The maximum of all samples and parameters: 2^53 − 1 µs, about 285 years.
   @inlinable
   public static var longest: UInt64 { 1 << 53 - 1 }
 
@@ -45,14 +42,14 @@ public struct Sampler: Hashable, Sendable {
     self.samples = samples
   }
 
-  /// Always the same time.
+  /// A distribution that always gives `time`.
   ///
   /// - Throws: ``SamplerError/tooLong(_:)``.
   public static func constant(_ time: UInt64) throws(SamplerError) -> Sampler {
     try Sampler(.constant, time)
   }
 
-  /// Every time from the lower to the upper bound, both included, equally likely.
+  /// The uniform distribution on `low...high`.
   ///
   /// - Throws: ``SamplerError/boundsInverted(low:high:)``, ``SamplerError/tooLong(_:)``.
   public static func uniform(low: UInt64, high: UInt64) throws(SamplerError) -> Sampler {
@@ -61,20 +58,17 @@ public struct Sampler: Hashable, Sendable {
     return try Sampler(.uniform, low, scale: high - low + 1)
   }
 
-  /// The exponential distribution: what passes between events that come at a constant rate.
-  ///
-  /// The longest draw is 44 times the mean.
+  /// The exponential distribution. Samples are at most about 44 times the mean.
   ///
   /// - Throws: ``SamplerError/tooLong(_:)``.
   public static func exponential(mean: UInt64) throws(SamplerError) -> Sampler {
     try Sampler(.exponential, mean)
   }
 
-  /// The normal distribution, truncated at 0: what is drawn is distributed as the part that is not
-  /// negative.
+  /// The normal distribution, conditioned on non-negative values.
   ///
-  /// So the drawn mean is above the parameter where the standard deviation is not small beside it.
-  /// Draws stay within 7.15 standard deviations.
+  /// The truncation raises the actual mean above `mean` if the standard deviation is large. Samples
+  /// stay within 7.15 standard deviations.
   ///
   /// - Throws: ``SamplerError/tooLong(_:)``.
   public static func normal(
@@ -82,7 +76,7 @@ public struct Sampler: Hashable, Sendable {
   ) throws(SamplerError) -> Sampler {
     guard standardDeviation <= longest else { throw .tooLong(standardDeviation) }
     let whole = try Sampler(.normal, mean, scale: standardDeviation)
-    // The quantile rises with the word: find the least word that is not below 0.
+    // Binary search for the smallest random word that gives a non-negative sample.
     var (low, high) = (UInt64(0), UInt64(1) << 63)
     while low < high {
       let middle = low + (high - low) / 2
@@ -92,7 +86,7 @@ public struct Sampler: Hashable, Sendable {
     return try Sampler(.normal, mean, scale: standardDeviation, floor: low)
   }
 
-  /// The distribution whose logarithm is normal, as measured network delays often are.
+  /// The log-normal distribution, a common model of network delay.
   ///
   /// - Parameters:
   ///   - median: The median in microseconds; the mean is median · exp(sigma² / 2).
@@ -111,7 +105,7 @@ public struct Sampler: Hashable, Sendable {
     return try Sampler(.lognormal, median, scale: UInt64(scale))
   }
 
-  /// The Pareto distribution: P(time > t) = (minimum / t)^alpha, with a tail that a power bounds.
+  /// The heavy-tailed Pareto distribution: P(time > t) = (minimum / t)^alpha.
   ///
   /// - Parameters:
   ///   - minimum: The shortest time in microseconds.
@@ -129,7 +123,7 @@ public struct Sampler: Hashable, Sendable {
     return try Sampler(.pareto, minimum, scale: (1_000_000 << 32) / alphaMillionths)
   }
 
-  /// One of the samples, each equally likely; their order does not matter.
+  /// A uniform choice among `samples`. Their order does not affect the draws.
   ///
   /// - Throws: ``SamplerError/noSamples``, ``SamplerError/tooLong(_:)``.
   public static func empirical(_ samples: [UInt64]) throws(SamplerError) -> Sampler {

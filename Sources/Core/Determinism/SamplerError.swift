@@ -1,4 +1,4 @@
-/// Why a distribution cannot be sampled.
+/// An invalid parameter of a distribution.
 public enum SamplerError: Error, Hashable, Sendable {
   /// A time is longer than ``Sampler/longest``.
   case tooLong(UInt64)
@@ -13,7 +13,6 @@ public enum SamplerError: Error, Hashable, Sendable {
 }
 
 extension SamplerError: CustomStringConvertible {
-  /// The reason in words.
   public var description: String {
     switch self {
     case .tooLong(let time): "\(time) us is longer than \(Sampler.longest) us"

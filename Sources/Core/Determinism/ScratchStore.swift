@@ -1,7 +1,4 @@
-/// Where an engine keeps bytes that memory has no room for, as long as it works.
-///
-/// They need not outlive a power cut, nor the process.
+/// Temporary storage for data that does not fit in memory. It need not be durable.
 public protocol ScratchStore: BlockStore {
-  /// Forgets what was kept under a name.
   func remove(_ name: String) throws(BlockStoreError)
 }

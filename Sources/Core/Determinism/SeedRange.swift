@@ -1,21 +1,18 @@
-/// Consecutive seeds, both ends included.
+/// A nonempty, inclusive range of seeds.
 public struct SeedRange: Hashable, Sendable, CustomStringConvertible {
   /// Seeds stay below this, so that every JSON reader keeps them exact.
   public static let limit: UInt64 = Seed.maximum.value + 1
 
-  /// The first seed.
   public let first: UInt64
-  /// The last seed, at least ``first``.
   public let last: UInt64
 
-  /// The seeds from `first` to `last`.
+  /// - Precondition: `first <= last`, and `last` is below ``limit``.
   public init(_ first: UInt64, _ last: UInt64) {
     precondition(first <= last && last < Self.limit, "seeds \(first)..\(last)")
     self.first = first
     self.last = last
   }
 
-  /// How many there are.
   public var count: Int { Int(last - first) + 1 }
 
   /// `1..200`, or one number.
@@ -23,7 +20,7 @@ public struct SeedRange: Hashable, Sendable, CustomStringConvertible {
 }
 
 extension SeedRange: Canonical {
-  /// One of some nearly equal parts, counted from 0; nil if it is empty.
+  /// Splits the range into nearly equal parts, and returns part `index`; nil if that part is empty.
   public func part(_ index: Int, of parts: Int) -> SeedRange? {
     func start(_ index: Int) -> UInt64 {
       first + UInt64(UInt128(count) * UInt128(index) / UInt128(parts))
@@ -31,13 +28,11 @@ extension SeedRange: Canonical {
     return start(index) < start(index + 1) ? SeedRange(start(index), start(index + 1) - 1) : nil
   }
 
-  /// Appends both ends.
   public func encode(into writer: inout CanonicalWriter) {
     writer.put(first)
     writer.put(last)
   }
 
-  /// Reads a range; an empty one is refused.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     (first, last) = (try reader.take(), try reader.take())
     guard first <= last, last < Self.limit else {

@@ -4,10 +4,9 @@
 ///   constants as in Vigna's public-domain `splitmix64.c`.
 @frozen
 public struct SplitMix64: Hashable, Sendable {
-  /// The counter; every value is a good one.
+  /// The counter. Any value is a valid seed.
   public var state: UInt64
 
-  /// Starts the sequence that belongs to the state.
   @inlinable
   public init(state: UInt64) {
     self.state = state

@@ -10,10 +10,7 @@ public struct Xoshiro256PlusPlus: Hashable, Sendable {
   @usableFromInline var word2: UInt64
   @usableFromInline var word3: UInt64
 
-  /// Starts from four state words.
-  ///
-  /// Four zeros would make the generator return zeros for ever, so they stand for the state whose
-  /// first word is 1.
+  /// Sets the state. The all-zero state would give only zeros, so it is replaced by (1, 0, 0, 0).
   @inlinable
   public init(_ word0: UInt64, _ word1: UInt64, _ word2: UInt64, _ word3: UInt64) {
     self.word0 = (word0 | word1 | word2 | word3) == 0 ? 1 : word0

@@ -1,5 +1,5 @@
 extension Diagnostic: CustomStringConvertible {
-  /// A source line wider than this is shown in part, around the place.
+  /// Longer source lines are shortened to an excerpt of this width.
   static let shownColumns = 160
 
   /// The diagnostic as plain text: head line, source line, caret, hint.
@@ -20,13 +20,13 @@ extension Diagnostic: CustomStringConvertible {
     return text
   }
 
-  /// Text that cannot disturb a terminal: one printed column per scalar that we may not trust.
+  /// Replaces control and formatting characters, so that untrusted text is safe in a terminal.
   private static func printable(_ source: String) -> String {
     var text = String.UnicodeScalarView()
     for scalar in source.unicodeScalars {
       switch scalar.properties.generalCategory {
       case .control: text.append(scalar == "\t" ? " " : "\u{FFFD}")
-      // Bidirectional marks could make a line read as something else.
+      // Bidirectional marks could reorder the displayed line.
       case .format, .lineSeparator, .paragraphSeparator, .surrogate: text.append("\u{FFFD}")
       default: text.append(scalar)
       }

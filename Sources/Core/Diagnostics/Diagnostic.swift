@@ -1,4 +1,4 @@
-/// Something a user should know about an input: what, where, and the way out.
+/// An error, warning or note about an input, with its location and a hint.
 ///
 /// ```text
 /// scenarios/partition.yaml:7:11: error: unknown fault 'equivocates' [unknown-fault]
@@ -7,26 +7,23 @@
 ///     = hint: did you mean 'equivocate'? Known faults: crash, delay, drop, equivocate
 /// ```
 public struct Diagnostic: Hashable, Sendable {
-  /// The file, or the argument of the command line.
+  /// The name of the file or command-line argument.
   public var file: String
-  /// Where it starts.
   public var position: SourcePosition
   /// How many Unicode scalars to underline, at least 1.
   public var length: Int
-  /// The stable name of the kind of diagnostic, for `explain`.
+  /// The stable identifier that `nocturne explain` accepts, such as `unknown-fault`.
   public var code: String
-  /// How much it matters.
   public var severity: Severity
-  /// What is wrong, in one sentence without a full stop.
+  /// The problem, in one sentence without a full stop.
   public var message: String
-  /// The way out: what is allowed, or what was meant.
+  /// A suggested fix.
   public var hint: String?
-  /// The line of the text, if there is one to show; of a very long line a part.
+  /// The source line to display, or an excerpt of it if it is long.
   public var sourceLine: String?
-  /// How many columns of the line are left out before that part.
+  /// The number of columns omitted at the start of ``sourceLine``.
   public var columnsLeftOut = 0
 
-  /// Makes a diagnostic from its parts.
   public init(
     file: String, position: SourcePosition, length: Int = 1, code: some DiagnosticCode,
     severity: Severity = .error, message: String, hint: String? = nil, sourceLine: String? = nil
@@ -41,7 +38,7 @@ public struct Diagnostic: Hashable, Sendable {
     self.sourceLine = sourceLine
   }
 
-  /// Makes a diagnostic about some bytes of a text; what lies past the first line is not underlined.
+  /// Creates a diagnostic for a byte range. Only the range's first line is underlined.
   public init(
     in text: SourceText, at range: Range<Int>, code: some DiagnosticCode,
     severity: Severity = .error,
@@ -53,7 +50,7 @@ public struct Diagnostic: Hashable, Sendable {
     move(to: range, in: text)
   }
 
-  /// Says the same of some bytes of a text; what lies past the first line is not underlined.
+  /// Points the diagnostic at a byte range. Only the range's first line is underlined.
   public mutating func move(to range: Range<Int>, in text: SourceText) {
     file = text.name
     position = text.position(at: range.lowerBound)
@@ -72,7 +69,6 @@ public struct Diagnostic: Hashable, Sendable {
 }
 
 extension Sequence where Element == Diagnostic {
-  /// Whether one of the diagnostics forbids going on.
   public var hasErrors: Bool { contains { $0.severity == .error } }
 
   /// The diagnostics as text, one after the other, each ending in a newline.

@@ -1,7 +1,7 @@
-/// The kinds of diagnostic that one part of the program can make: an enumeration with string values.
+/// An enum of the diagnostic codes that one module can report.
 ///
-/// A new kind is a new case; its ``explanation`` is a `switch` without `default`, so that a case
-/// without words does not compile.
+/// Write ``explanation`` as a `switch` without `default`, so that the compiler demands an
+/// explanation for each new code.
 ///
 /// ```swift
 /// enum RecipeDiagnostic: String, DiagnosticCode {
@@ -9,27 +9,25 @@
 ///
 ///   var explanation: Explanation {
 ///     switch self {
-///     case .tooSalty:
-///       Explanation("The dish has too much salt", "Sea water has 35 g/l; …", example: "salt: 50 g")
+///     case .tooSalty: Explanation("Too much salt", "Use at most 10 g.", example: "salt: 50 g")
 ///     }
 ///   }
 /// }
 /// ```
 public protocol DiagnosticCode: CaseIterable, RawRepresentable<String>, Hashable, Sendable {
-  /// What `nocturne explain` says about it.
+  /// The text that `nocturne explain` prints for this code.
   var explanation: Explanation { get }
 }
 
-/// What there is to know about a kind of diagnostic.
+/// The documentation of a diagnostic code.
 public struct Explanation: Hashable, Sendable {
-  /// One line.
+  /// A one-line title.
   public let summary: String
-  /// A paragraph: why it is a mistake, and how to mend it.
+  /// A paragraph on the problem and how to fix it.
   public let text: String
-  /// An input that has the mistake, and perhaps its mended form.
+  /// An input that causes the diagnostic, optionally followed by a corrected version.
   public let example: String
 
-  /// Makes an explanation.
   public init(_ summary: String, _ text: String, example: String) {
     self.summary = summary
     self.text = text

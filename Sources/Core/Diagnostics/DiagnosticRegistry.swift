@@ -1,6 +1,6 @@
-/// All kinds of diagnostic of a program, for `nocturne explain CODE`.
+/// All diagnostic codes of a program, for `nocturne explain CODE`.
 public struct DiagnosticRegistry: Sendable {
-  /// Every code with its explanation, in the order of their names.
+  /// Every code with its explanation, sorted by code.
   public let entries: [(code: String, explanation: Explanation)]
 
   /// Collects the codes of several enumerations.
@@ -16,7 +16,7 @@ public struct DiagnosticRegistry: Sendable {
     self.entries = entries
   }
 
-  /// What there is to know about a code, or nil if no part of the program makes it.
+  /// Nil if the code is unknown.
   public func explanation(of code: String) -> Explanation? {
     entries.first { $0.code == code }?.explanation
   }

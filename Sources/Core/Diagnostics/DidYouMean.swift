@@ -1,15 +1,13 @@
-/// Suggestions for words that are almost right.
+/// Spelling suggestions for unknown names.
 public enum DidYouMean {
-  /// Longer words get no suggestion; their comparison would cost too much.
+  /// Longer words get no suggestion, because edit distance takes quadratic time.
   static let longestWord = 64
-  /// More names than this are not listed in a hint.
+  /// The maximum number of names listed in a hint.
   static let longestList = 40
 
-  /// The candidate nearest to a word, if one is near enough to be meant: at most a third of the
-  /// word's letters wrong, and always one.
+  /// The closest candidate within an edit distance of `max(1, length / 3)`, ignoring case.
   ///
-  /// Letters' case does not count, save between equals. Of candidates that are equally near the
-  /// earlier one is taken, so the answer does not depend on the run.
+  /// Ties are broken by case-sensitive distance, then by the order of `candidates`.
   public static func nearest(to word: String, among candidates: [String]) -> String? {
     let letters = Array(word.unicodeScalars)
     guard !letters.isEmpty, letters.count <= longestWord else { return nil }
@@ -27,28 +25,22 @@ public enum DidYouMean {
     return best?.candidate
   }
 
-  /// A hint of the form `did you mean 'x'? Known faults: a, b, x`.
-  ///
-  /// - Parameters:
-  ///   - word: What the user wrote.
-  ///   - candidates: What is allowed, in the order to list.
-  ///   - kind: What the candidates are, in the plural.
+  /// A hint such as `did you mean 'x'? Known faults: a, b, x`, where `kind` is `faults`.
   public static func hint(for word: String, among candidates: [String], kind: String) -> String {
     guard !candidates.isEmpty else { return "there are no \(kind) here" }
     let suggestion = nearest(to: word, among: candidates).map { "did you mean '\($0)'? " } ?? ""
     return suggestion + list(candidates, kind: kind)
   }
 
-  /// `Known faults: a, b, x`, cut after forty names.
+  /// A list such as `Known faults: a, b, x`, truncated after 40 names.
   public static func list(_ candidates: [String], kind: String) -> String {
     let shown = candidates.prefix(longestList).joined(separator: ", ")
     let rest = candidates.count - longestList
     return "Known \(kind): \(shown)" + (rest > 0 ? " and \(rest) more" : "")
   }
 
-  /// The Damerau–Levenshtein distance in its restricted form (optimal string alignment): how many
-  /// insertions, deletions, substitutions and swaps of neighbours turn one word into the other, no
-  /// letter being touched twice.
+  /// The restricted Damerau–Levenshtein distance (optimal string alignment). It counts insertions,
+  /// deletions, substitutions and adjacent transpositions.
   ///
   /// - Source: F. J. Damerau, *A technique for computer detection and correction of spelling
   ///   errors* (CACM 1964).
@@ -75,7 +67,7 @@ public enum DidYouMean {
     return last[right.count]
   }
 
-  /// Lower case for ASCII; other letters are compared as they are.
+  /// Lower-cases ASCII letters only.
   private static func lowercased(_ scalar: Unicode.Scalar) -> Unicode.Scalar {
     guard ("A"..."Z").contains(scalar) else { return scalar }
     return Unicode.Scalar(UInt8(scalar.value) + 32)

@@ -1,9 +1,9 @@
-/// How much a diagnostic matters.
+/// The severity of a diagnostic.
 public enum Severity: String, Sendable, CaseIterable {
   /// The input cannot be used.
   case error
-  /// The input can be used, but perhaps not as its author meant.
+  /// The input is usable, but probably contains a mistake.
   case warning
-  /// Something worth knowing.
+  /// Additional information.
   case note
 }

@@ -1,18 +1,14 @@
-/// A named text that diagnostics point into: a file, or an argument of the command line.
+/// The contents of a file or command-line argument, to which diagnostics refer.
 ///
-/// Any bytes are accepted. Invalid UTF-8 shows as U+FFFD, and each such replacement counts as one
-/// column; ``firstInvalidByte`` says where it starts, for parsers that refuse it.
+/// Any bytes are accepted. Invalid UTF-8 is displayed as U+FFFD, one column each. A parser can
+/// reject it by checking ``firstInvalidByte``.
 public struct SourceText: Sendable {
-  /// What diagnostics call the text, usually a path.
+  /// The name shown in diagnostics, typically a path.
   public let name: String
-  /// The text as it was handed in.
   public let bytes: [UInt8]
   /// The offset of each line's first byte; never empty.
   private let lineStarts: [Int]
 
-  /// Makes a text of bytes, valid UTF-8 or not.
-  ///
-  /// - Complexity: O(length).
   public init(name: String, bytes: [UInt8]) {
     self.name = name
     self.bytes = bytes
@@ -23,7 +19,6 @@ public struct SourceText: Sendable {
     lineStarts = starts
   }
 
-  /// Makes a text of a string.
   public init(name: String, text: String) {
     self.init(name: name, bytes: Array(text.utf8))
   }
@@ -31,12 +26,10 @@ public struct SourceText: Sendable {
   /// The whole text, with U+FFFD in place of invalid UTF-8.
   public var text: String { String(decoding: bytes, as: UTF8.self) }
 
-  /// How many lines there are; a text that ends in a newline has an empty last line.
+  /// The number of lines. A trailing newline adds an empty last line.
   public var lineCount: Int { lineStarts.count }
 
-  /// The bytes of a line without its line break.
-  ///
-  /// - Parameter line: From 1; a line the text does not have is empty.
+  /// The bytes of a 1-based line, without its line break. Empty if the line is out of range.
   public func lineBytes(_ line: Int) -> ArraySlice<UInt8> {
     guard line >= 1, line <= lineStarts.count else { return [] }
     let start = lineStarts[line - 1]
@@ -48,8 +41,9 @@ public struct SourceText: Sendable {
   /// The text of a line without its line break.
   public func line(_ line: Int) -> String { String(decoding: lineBytes(line), as: UTF8.self) }
 
-  /// The part of a line that is worth showing around a column, and how many columns are left out
-  /// before it; what is left out shows as `…`.
+  /// Shortens a line to `width` columns around `column`, and marks omissions with `…`.
+  ///
+  /// - Returns: The excerpt, and the number of columns omitted before it.
   func excerpt(of line: Int, around column: Int, width: Int) -> (text: String, leftOut: Int) {
     let scalars = Array(self.line(line).unicodeScalars)
     guard scalars.count > width else { return (self.line(line), 0) }
@@ -61,9 +55,8 @@ public struct SourceText: Sendable {
     return (String(text), start)
   }
 
-  /// The place of a byte.
+  /// The line and column of a byte offset. The offset is clamped to the text.
   ///
-  /// - Parameter offset: Outside the text it is taken as the nearest end.
   /// - Complexity: O(log lines + length of the line).
   public func position(at offset: Int) -> SourcePosition {
     let offset = min(max(offset, 0), bytes.count)
@@ -76,7 +69,7 @@ public struct SourceText: Sendable {
     return SourcePosition(line: low + 1, column: scalarCount(lineStarts[low]..<offset) + 1)
   }
 
-  /// The byte at a place, or the nearest one before it.
+  /// The byte offset of a position, clamped to the end of its line.
   ///
   /// - Complexity: O(length of the line).
   public func offset(of position: SourcePosition) -> Int {
@@ -91,7 +84,7 @@ public struct SourceText: Sendable {
     return min(offset, bytes.count)
   }
 
-  /// The number of Unicode scalars in a range of bytes, as columns count them.
+  /// The number of Unicode scalars in a byte range.
   public func scalarCount(_ range: Range<Int>) -> Int {
     let range = range.clamped(to: 0..<bytes.count)
     return String(decoding: bytes[range], as: UTF8.self).unicodeScalars.count

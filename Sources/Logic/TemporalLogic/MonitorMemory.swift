@@ -1,17 +1,15 @@
-/// The bytes that a monitor keeps of a run, counted alike on every machine: its tables' rows, used or not.
+/// A monitor's memory use in bytes. Computed from table sizes, so the same on every machine.
 public struct MonitorMemory: Equatable, Sendable {
-  /// Of what may still matter soon: it does not grow with the length of a run whose nodes forget too.
+  /// The bytes for recent slots. Bounded as long as the nodes garbage-collect their logs.
   public var window: Int
-  /// Of everything that ever happened, which some properties need: it grows with the run.
+  /// The bytes that are never freed, and grow with the length of the run.
   public var history: Int
 
-  /// So many bytes.
   public init(window: Int = 0, history: Int = 0) {
     self.window = window
     self.history = history
   }
 
-  /// The bytes of two together.
   static func + (left: Self, right: Self) -> Self {
     Self(window: left.window + right.window, history: left.history + right.history)
   }

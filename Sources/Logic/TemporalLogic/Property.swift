@@ -1,31 +1,29 @@
 public import Determinism
 
-/// A named formula over the facts of a system, and how to judge it on a run.
+/// A named correctness property over the facts that a system emits.
 ///
-/// This is the one contract between properties and engines: an engine makes a monitor per run, tells
-/// it every fact in order, and asks for its judgement at the end.
+/// An engine creates a monitor for each run, passes it every fact in order, and reads the result at
+/// the end.
 public struct Property<Fact: Sendable>: Sendable {
   /// The name that scenarios, reports and claims use, such as `Agreement`.
   public let name: String
-  /// What it says, in one sentence.
+  /// A one-sentence description.
   public let summary: String
-  /// The TLA+ operator that corresponds to it, such as `XavierPBFT!Agreement`.
+  /// The corresponding TLA+ operator, such as `XavierPBFT!Agreement`.
   public let tla: String?
-  /// Where the form of a paper stands that it says literally, right or wrong; nil for what must hold. Such a one is
-  /// judged where it is asked for, and not by default.
+  /// A citation, if the formula is copied verbatim from a paper and may be wrong. Such a property
+  /// is checked only on request.
   public var published: String?
-  /// How runs are judged by it.
   public let judge: Judge
 
-  /// How a property judges runs.
+  /// The way a property is checked.
   public enum Judge: Sendable {
-    /// Alone, by a monitor of its own, made for each run.
+    /// A hand-written monitor, created for each run.
     case monitor(@Sendable () -> any Monitor<Fact>)
-    /// With others, by its formula.
+    /// A formula, checked together with the system's other formulas.
     case formula(FormulaProperty<Fact>)
   }
 
-  /// A property with its monitor.
   public init(
     _ name: String, _ summary: String, tla: String? = nil,
     monitor: @escaping @Sendable () -> any Monitor<Fact>
@@ -36,7 +34,7 @@ public struct Property<Fact: Sendable>: Sendable {
     judge = .monitor(monitor)
   }
 
-  /// What judges the property alone on a new run, each fact as a step of its own.
+  /// Creates a monitor for this property alone. A formula treats each fact as a separate letter.
   public func monitor() -> any Monitor<Fact> {
     switch judge {
     case .monitor(let make): return make()
@@ -45,7 +43,6 @@ public struct Property<Fact: Sendable>: Sendable {
     }
   }
 
-  /// A property that a formula says.
   init<Projection: FactProjection>(_ text: PropertyText, _ projection: Projection.Type)
   where Projection.Fact == Fact {
     name = text.name
@@ -57,31 +54,30 @@ public struct Property<Fact: Sendable>: Sendable {
   }
 }
 
-/// A property that its formula says, over the propositions of a system.
+/// A property given as a temporal formula over a system's propositions.
 public struct FormulaProperty<Fact: Sendable>: Sendable {
   let text: PropertyText
-  /// What it speaks of.
   let schema: FactSchema
   let makeJudge: @Sendable ([PropertyText]) -> any FormulaJudge<Fact>
 
-  /// Whether something may have to come in the end, so that no beginning of a run decides it.
+  /// Whether the formula can have a pending obligation, such as an unfulfilled `F p`.
   public var isLiveness: Bool {
     guard let table = text.table else { return false }
     return (0..<table.stateCount).contains { table.verdict(UInt16($0)) == .presumablyFalse }
   }
 
-  /// Whether it speaks of the next or the previous step.
+  /// Whether the formula has a next or previous operator.
   public var countsSteps: Bool {
     text.store.usesNext(text.formula)
   }
 
-  /// Makes what judges such properties of one system together on one run; nil for none.
+  /// Creates one monitor for several properties of a system; nil if `properties` is empty.
   public static func judge(_ properties: [Self]) -> (any FormulaJudge<Fact>)? {
     properties.first.map { $0.makeJudge(properties.map(\.text)) }
   }
 }
 
-/// Judges one formula alone.
+/// Adapts a single formula to the ``Monitor`` protocol.
 struct FormulaMonitor<Fact: Sendable>: Monitor {
   private var judge: any FormulaJudge<Fact>
 
@@ -109,58 +105,50 @@ struct FormulaMonitor<Fact: Sendable>: Monitor {
   var memory: MonitorMemory { judge.memory }
 }
 
-/// What judges one property on one run, fact by fact.
+/// Checks one property on one run, fact by fact.
 public protocol Monitor<Fact> {
-  /// What the property speaks of.
   associatedtype Fact
 
-  /// Takes notice, before the first fact, of the members whose facts are told. Nothing by default.
+  /// Called before the first fact, with the set of correct nodes. Does nothing by default.
   mutating func began(correct: NodeSet)
 
-  /// Takes notice of a fact.
-  ///
-  /// - Returns: The violation that this fact completes; a monitor reports its first one only.
+  /// Processes a fact, and returns the violation that it causes. Reports only the first violation.
   mutating func observe(_ fact: Fact, _ change: FactChange, at moment: Moment) -> Violation?
 
-  /// Takes notice that a core has healed: from now on its members and the correct clients make
-  /// progress, and what is asked for must be done within a bound. Nothing by default.
+  /// Called when the network stabilises (GST). Does nothing by default.
   ///
   /// - Parameters:
-  ///   - core: The members that heal, by position in the cluster.
-  ///   - bound: In microseconds, from now or from the request, whichever is later.
-  ///   - moment: When.
+  ///   - core: The nodes that must make progress from now on.
+  ///   - bound: The deadline in microseconds, from GST or from the request, whichever is later.
+  ///   - moment: The time of GST.
   mutating func healed(core: NodeSet, within bound: UInt64, at moment: Moment)
 
-  /// Judges the run at its end. Not called once a violation was reported.
+  /// Returns the result at the end of the run. Not called after a violation.
   ///
-  /// A safety property that was kept *holds*, or is *vacuous* when nothing that it speaks of happened.
+  /// A safety property that was never exercised is vacuous.
   func judge(end moment: Moment) -> Judgement
 
-  /// What the monitor keeps of the run; nothing worth counting by default.
+  /// The monitor's memory use; zero by default.
   var memory: MonitorMemory { get }
 }
 
 extension Monitor {
-  /// Most properties look at facts only.
   public mutating func began(correct: NodeSet) {}
 
-  /// Small monitors keep next to nothing.
   public var memory: MonitorMemory { MonitorMemory() }
 
-  /// Most properties demand the same with and without faults.
   public mutating func healed(core: NodeSet, within bound: UInt64, at moment: Moment) {}
 }
 
-/// A place on a run.
+/// The step, time and node of an event in a run.
 public struct Moment: Equatable, Sendable {
   /// The number of the step, counted from 1; 0 before the first.
   public var step: UInt64
   /// Virtual time in microseconds.
   public var microseconds: UInt64
-  /// The position in the cluster of the node that observed.
+  /// The cluster index of the node that emitted the fact.
   public var node: UInt16
 
-  /// A place on a run.
   public init(step: UInt64, microseconds: UInt64, node: UInt16) {
     self.step = step
     self.microseconds = microseconds

@@ -1,37 +1,34 @@
 public import Determinism
 
-/// What is known of a property, in the same words everywhere.
+/// The verdict on a property. The simulator and the model checker share these values.
 public enum Verdict: String, CaseIterable, Sendable {
-  /// No continuation can break it: on a graph it was decided, on a run it can no longer be violated,
-  /// or it is a safety property that the whole run kept.
+  /// The property holds on the whole state graph, or on the whole simulated run.
   case holds
-  /// A finite prefix, or a lasso, refutes it.
+  /// A finite prefix or a lasso violates the property.
   case violated
-  /// The run kept it and ended with nothing open that would have to come.
+  /// The run ended with no violation and no pending obligation, but a longer run could fail.
   case presumablyHolds = "presumably-holds"
-  /// The run ended while an obligation was open.
+  /// The run ended with a pending obligation.
   case presumablyViolated = "presumably-violated"
-  /// It held only because what it speaks of never happened.
+  /// The property holds only because it was never exercised.
   case vacuous
-  /// A limit was reached first; never success.
+  /// A limit prevented a decision. This never counts as success.
   case inconclusive
   /// A search that can miss violations found none. This is not a proof.
   case notFound = "not-found"
 }
 
-/// A judgement of one property over one run, with what explains it.
+/// The verdict on one property for one run, with its evidence.
 public struct Judgement: Equatable, Sendable {
-  /// What is known at the end of the run.
   public var verdict: Verdict
-  /// Where the property was first violated, if it was.
+  /// The first violation, if any.
   public var violation: Violation?
-  /// The oldest open obligation in words, if one was open at the end.
+  /// A description of the oldest obligation still pending at the end of the run.
   public var obligation: String?
 
-  /// Since when that obligation is open, in microseconds, if that is known.
+  /// The time at which `obligation` became pending, in microseconds, if known.
   public var openSince: UInt64?
 
-  /// A judgement.
   public init(_ verdict: Verdict, violation: Violation? = nil, obligation: String? = nil) {
     self.verdict = verdict
     self.violation = violation
@@ -39,21 +36,20 @@ public struct Judgement: Equatable, Sendable {
   }
 }
 
-/// The first place at which a run breaks a property.
+/// The point at which a run first violates a property.
 public struct Violation: Equatable, Sendable {
   /// The step of the run, counted from 1.
   public var step: UInt64
   /// The virtual time of the step in microseconds.
   public var microseconds: UInt64
-  /// What was observed that may not be, in words.
   public var explanation: String
-  /// Earlier steps that contradict it, such as the first of two decisions.
+  /// The earlier steps involved, such as the first of two conflicting decisions.
   public var against: [UInt64]
 
-  /// A short sentence, where two nodes contradict each other: `replicas 1 and 3 decided different batches for slot 1`.
+  /// A summary if two nodes conflict: `replicas 1 and 3 decided different batches for slot 1`.
   public var headline: String?
 
-  /// Puts the names of nodes, given by position, in place of `node 3`.
+  /// Replaces each `node i` in the explanation and the headline by `names[i]`.
   public mutating func nameNodes(_ names: [String]) {
     func named(_ text: String) -> [String] {
       var words: [String] = []
@@ -77,12 +73,7 @@ public struct Violation: Equatable, Sendable {
     headline = words.joined(separator: " ")
   }
 
-  /// A violation at a step.
-  ///
-  /// - Parameters:
-  ///   - moment: The step.
-  ///   - explanation: What was observed that may not be, in words.
-  ///   - earlier: The steps that it contradicts; 0 stands for none.
+  /// Creates a violation that conflicts with the steps `earlier`. Ignores 0 and the current step.
   public init(at moment: Moment, _ explanation: String, against earlier: UInt64...) {
     step = moment.step
     microseconds = moment.microseconds
@@ -91,9 +82,8 @@ public struct Violation: Equatable, Sendable {
   }
 }
 
-// By hand, because the macros belong to a higher tier.
+// Written by hand, because `@Canonical` is declared in a module that this module cannot import.
 extension Judgement: Canonical {
-  /// Appends the fields.
   public func encode(into writer: inout CanonicalWriter) {
     writer.encode(verdict)
     writer.encode(violation)
@@ -101,7 +91,6 @@ extension Judgement: Canonical {
     writer.encode(openSince)
   }
 
-  /// Reads the fields.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     (verdict, violation) = (try reader.decode(), try reader.decode())
     (obligation, openSince) = (try reader.decode(), try reader.decode())
@@ -109,7 +98,6 @@ extension Judgement: Canonical {
 }
 
 extension Violation: Canonical {
-  /// Appends the fields.
   public func encode(into writer: inout CanonicalWriter) {
     writer.put(step)
     writer.put(microseconds)
@@ -118,7 +106,6 @@ extension Violation: Canonical {
     writer.encode(headline)
   }
 
-  /// Reads the fields.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     (step, microseconds) = (try reader.take(), try reader.take())
     (explanation, against, headline) = (
@@ -128,10 +115,8 @@ extension Violation: Canonical {
 }
 
 extension Verdict: Canonical {
-  /// Appends the token.
   public func encode(into writer: inout CanonicalWriter) { writer.encode(rawValue) }
 
-  /// Reads a token.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     guard let verdict = Verdict(rawValue: try reader.takeText()) else {
       throw .notCanonical("no verdict", at: reader.offset)

@@ -1,31 +1,24 @@
-/// A set of 64-bit fingerprints that only grows, in little more than their own bytes.
+/// A compact, insert-only set of 64-bit fingerprints.
 ///
-/// It is for the millions of things that a long run has seen and that may be asked for again. Open addressing
-/// with linear probing, at most seven eighths full; it grows by a quarter at a time, so that a
-/// member takes between 9.1 and 11.5 bytes. Fingerprints are taken to be scattered: the upper bits choose
-/// the place.
+/// Uses linear probing at a load of up to 7/8, and grows by 25 %. An element takes 9.1 to 11.5
+/// bytes. Fingerprints must be uniformly distributed, because their high bits select the slot.
 @frozen
 public struct FingerprintSet: Sendable {
   @usableFromInline var slots: [UInt64] = []
   @usableFromInline var used = 0
-  /// Whether 0, which marks unused slots, is a member.
+  /// Whether the set contains 0. Stored separately, because 0 marks an empty slot.
   @usableFromInline var hasZero = false
 
-  /// Makes an empty set, which takes no memory.
   @inlinable
   public init() {}
 
-  /// The number of members.
   @inlinable
   public var count: Int { used + (hasZero ? 1 : 0) }
 
-  /// The bytes of its slots, used or not.
+  /// The size of the table in bytes, including empty slots.
   @inlinable
   public var bytes: Int { slots.count * MemoryLayout<UInt64>.stride }
 
-  /// Whether a fingerprint is a member.
-  ///
-  /// - Complexity: O(1) for scattered fingerprints
   @inlinable
   public func contains(_ fingerprint: UInt64) -> Bool {
     if fingerprint == 0 { return hasZero }
@@ -33,10 +26,7 @@ public struct FingerprintSet: Sendable {
     return slots[place(of: fingerprint)] != 0
   }
 
-  /// Makes a fingerprint a member.
-  ///
-  /// - Returns: Whether it was none before.
-  /// - Complexity: O(1) for scattered fingerprints, amortised
+  /// Inserts a fingerprint, and returns whether it is new.
   @inlinable
   @discardableResult
   public mutating func insert(_ fingerprint: UInt64) -> Bool {
@@ -52,7 +42,7 @@ public struct FingerprintSet: Sendable {
     return true
   }
 
-  /// The slot that holds the fingerprint, or the unused one where it belongs.
+  /// The slot that holds the fingerprint, or the empty slot where it would be inserted.
   @inlinable
   @inline(__always)
   func place(of fingerprint: UInt64) -> Int {

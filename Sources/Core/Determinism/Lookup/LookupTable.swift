@@ -1,8 +1,7 @@
-/// A table from numbers or fingerprints to values, to ask and to change but not to walk through.
+/// A deterministic hash table with integer or fingerprint keys.
 ///
-/// It has no iteration, so that the order of its slots, which depends on its history, can reach no
-/// result. Open addressing with linear probing in a power of two of slots, at most three quarters
-/// full; removal moves later keys back, so that no markers pile up.
+/// It offers no unordered iteration, so its layout cannot affect results. Uses linear probing at a
+/// load of up to 3/4, and deletes by backward shifting.
 ///
 /// - Source: Knuth, *The Art of Computer Programming*, volume 3, algorithms 6.4L and 6.4R.
 @frozen
@@ -21,28 +20,25 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
   }
 
   @usableFromInline var slots: [Slot] = []
-  /// The number of keys in the slots.
+  /// The number of occupied slots.
   @usableFromInline var used = 0
-  /// The value of the key that marks unused slots.
+  /// The value for the sentinel key, which cannot be stored in a slot.
   @usableFromInline var vacantValue: Value?
 
-  /// Makes an empty table, which takes no memory.
   @inlinable
   public init() {}
 
-  /// The number of keys.
   @inlinable
   public var count: Int { used + (vacantValue == nil ? 0 : 1) }
 
-  /// The bytes of its slots, used or not.
+  /// The size of the table in bytes, including empty slots.
   @inlinable
   public var bytes: Int { slots.count * MemoryLayout<Slot>.stride }
 
-  /// Whether there is no key.
   @inlinable
   public var isEmpty: Bool { count == 0 }
 
-  /// The entries in the order of their keys, which does not depend on the table's history.
+  /// The entries, sorted by key.
   public func sorted() -> [(key: Key, value: Value)] where Key: Comparable {
     (slots + [Slot(key: Key.vacant, value: vacantValue)])
       .compactMap { slot in slot.value.map { (key: slot.key, value: $0) } }.sorted {
@@ -50,9 +46,6 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
       }
   }
 
-  /// The value of a key, or nil when it has none.
-  ///
-  /// - Complexity: O(1) for scattered keys
   @inlinable
   public subscript(key: Key) -> Value? {
     if key == Key.vacant { return vacantValue }
@@ -60,10 +53,7 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
     return slots[slot(of: key)].value
   }
 
-  /// Gives a key a value.
-  ///
-  /// - Returns: The value that it had before, or nil.
-  /// - Complexity: O(1) for scattered keys, amortised
+  /// Sets the key's value, and returns the previous value.
   @inlinable
   @discardableResult
   public mutating func insert(_ key: Key, _ value: Value) -> Value? {
@@ -79,9 +69,7 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
     return before
   }
 
-  /// Returns the value of a key, giving it this one when it has none.
-  ///
-  /// - Complexity: O(1) for scattered keys, amortised
+  /// Returns the key's value, after inserting `value` if the key is absent.
   @inlinable
   public mutating func intern(_ key: Key, _ value: Value) -> Value {
     if let known = self[key] { return known }
@@ -89,10 +77,7 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
     return value
   }
 
-  /// Takes a key out.
-  ///
-  /// - Returns: The value that it had, or nil.
-  /// - Complexity: O(1) for scattered keys
+  /// Removes a key, and returns its value.
   @inlinable
   @discardableResult
   public mutating func remove(_ key: Key) -> Value? {
@@ -107,7 +92,7 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
     let mask = slots.count &- 1
     var next = (hole &+ 1) & mask
     while slots[next].value != nil {
-      // A key moves back into the hole unless its search starts behind the hole.
+      // Shift a key back into the hole, unless its home slot is after the hole.
       let start = Int(truncatingIfNeeded: slots[next].key.scattered) & mask
       if (next &- start) & mask >= (next &- hole) & mask {
         slots[hole] = slots[next]
@@ -119,7 +104,7 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
     return before
   }
 
-  /// Takes every key out and keeps the memory.
+  /// Removes all entries, and keeps the capacity.
   @inlinable
   public mutating func removeAll() {
     vacantValue = nil
@@ -128,7 +113,7 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
     for index in slots.indices { slots[index] = Slot(key: Key.vacant, value: nil) }
   }
 
-  /// The slot that holds the key, or the unused one where it belongs.
+  /// The slot that holds the key, or the empty slot where it would be inserted.
   @inlinable
   @inline(__always)
   func slot(of key: Key) -> Int {

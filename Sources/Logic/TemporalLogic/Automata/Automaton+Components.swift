@@ -1,20 +1,20 @@
-/// The strongly connected components of an automaton.
+/// The strongly connected components (SCCs) of an automaton.
 struct Components: Sendable {
-  /// The component of each state; a component comes after those that it leads to. -1 where the start does not lead.
+  /// The SCC of each state, in reverse topological order; -1 for an unreachable state.
   var number: [Int]
-  /// For each component, whether a run may stay in it for ever.
+  /// For each SCC, whether it contains a cycle.
   var isCyclic: [Bool]
-  /// For each component, the marks of the edges within.
+  /// For each SCC, the union of the acceptance marks on its internal edges.
   var marks: [UInt64]
 
-  /// How many there are.
   var count: Int { marks.count }
 }
 
 extension Automaton {
-  /// The strongly connected components that the initial state leads to.
+  /// Computes the reachable strongly connected components.
   ///
-  /// - Source: Tarjan, *Depth-first search and linear graph algorithms* (SIAM J. Computing 1, 1972), without recursion.
+  /// - Source: Tarjan, *Depth-first search and linear graph algorithms* (SIAM J. Computing 1,
+  ///   1972), without recursion.
   func components() -> Components {
     var result = Components(
       number: Array(repeating: -1, count: stateCount), isCyclic: [], marks: [])
@@ -62,20 +62,19 @@ extension Automaton {
     return result
   }
 
-  /// Whether a run may be accepted within a component.
+  /// Whether the SCC has a cycle that visits every acceptance mark.
   func isAccepting(_ component: Int, of components: Components) -> Bool {
     components.isCyclic[component] && components.marks[component] == allMarks
   }
 
-  /// Whether no word is accepted.
+  /// Whether the automaton accepts no word.
   public var isEmpty: Bool { isEmpty(components()) }
 
   private func isEmpty(_ components: Components) -> Bool {
     !(0..<components.count).contains { isAccepting($0, of: components) }
   }
 
-  /// Takes out what no accepted run goes through; marks stay only where they matter, which is on edges
-  /// within accepting components.
+  /// Removes states that are on no accepting run, and marks outside accepting SCCs.
   mutating func prune() {
     var components = components()
     if isEmpty(components) { return makeEmpty() }
@@ -92,19 +91,18 @@ extension Automaton {
       }
     }
     mergeEdges()
-    // Edges that become one change no component.
+    // Merging parallel edges does not change the SCCs.
     dropMarks(components)
   }
 
-  /// Leaves one state without edges.
   mutating func makeEmpty() { (edges, initial, markCount) = ([[]], 0, 0) }
 
-  /// The states that lie on an accepted run, and the initial one.
+  /// The initial state, and every state on an accepting run.
   func usefulStates() -> [Int] { usefulStates(components()) }
 
   private func usefulStates(_ components: Components) -> [Int] {
     var isUseful = (0..<components.count).map { isAccepting($0, of: components) }
-    // Components come after those that they lead to.
+    // Visit successors first: SCCs are numbered in reverse topological order.
     let order = edges.indices.filter { components.number[$0] >= 0 }
       .sorted { (components.number[$0], $0) < (components.number[$1], $1) }
     for state in order where !isUseful[components.number[state]] {
@@ -117,7 +115,7 @@ extension Automaton {
     }
   }
 
-  /// Leaves some states, among them the initial one, and the edges between them.
+  /// Removes all states except `states`, which must include the initial state.
   mutating func keep(_ states: [Int]) {
     var place = [Int](repeating: -1, count: stateCount)
     for (new, state) in states.enumerated() { place[state] = new }
@@ -129,13 +127,13 @@ extension Automaton {
     initial = place[initial]
   }
 
-  /// Renumbers marks within each component: what is there whenever another one is need not be asked for.
+  /// Removes acceptance marks that other marks of the same SCC imply, and renumbers the rest.
   private mutating func dropMarks(_ components: Components) {
     var needed = [[Int]](repeating: [], count: components.count)
     for number in 0..<components.count where isAccepting(number, of: components) {
       needed[number] = neededMarks(number, components)
     }
-    // Where a run may stay without being accepted, a mark has to tell.
+    // Keep at least one mark if a rejecting cycle exists: without marks, every cycle accepts.
     let mayStay = (0..<components.count).contains {
       components.isCyclic[$0] && !isAccepting($0, of: components)
     }
@@ -161,9 +159,9 @@ extension Automaton {
     mergeEdges()
   }
 
-  /// The marks of an accepting component of which none is implied by another.
+  /// The marks of an accepting SCC, without the redundant marks.
   private func neededMarks(_ component: Int, _ components: Components) -> [Int] {
-    // Without[i] has the bit j if mark i is somewhere where j is not.
+    // Bit j of `without[i]` is set if some edge has mark i but not mark j.
     var without = [UInt64](repeating: 0, count: markCount)
     for state in edges.indices where components.number[state] == component {
       for edge in edges[state] where components.number[edge.target] == component {
@@ -174,11 +172,11 @@ extension Automaton {
     }
     var needed = Array(0..<markCount)
     for mark in (0..<markCount).reversed() {
-      // Where another one is that we ask for, this one is too.
+      // A mark is redundant if it is on every edge that has some other needed mark.
       let isImplied = needed.contains { $0 != mark && without[$0] >> UInt64(mark) & 1 == 0 }
       if isImplied { needed.removeAll { $0 == mark } }
     }
-    // A mark that is everywhere asks for nothing.
+    // A mark on every edge constrains nothing.
     if needed.count == 1, isEverywhere(needed[0], component, components) { needed = [] }
     return needed
   }

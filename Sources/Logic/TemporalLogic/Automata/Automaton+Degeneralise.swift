@@ -1,15 +1,14 @@
 import Determinism
 
 extension Automaton {
-  /// A Büchi automaton of the same words: one mark, on every edge that leaves an accepting state, and on no other.
+  /// Returns an equivalent state-based Büchi automaton.
   ///
-  /// A copy of a state counts how many marks were seen in turn. Marks that every edge of a state has within its
-  /// component count when the state is entered; in another component counting begins anew, at the level at which the
-  /// state is there already, if it is.
+  /// Each state is copied once per level. The level counts the marks seen so far, in `order`. Marks
+  /// common to all of a state's edges within its SCC count on entry. An edge into another SCC
+  /// reuses an existing copy of its target if possible.
   ///
-  /// - Parameter order: In which order marks are waited for.
-  /// - Source: Gastin and Oddoux, *Fast LTL to Büchi automata translation* (CAV 2001), §6; Babiak, Badie, Duret-Lutz,
-  ///   Křetínský and Strejček (SPIN 2013), §3.
+  /// - Source: Gastin and Oddoux, *Fast LTL to Büchi automata translation* (CAV 2001), §6; Babiak,
+  ///   Badie, Duret-Lutz, Křetínský and Strejček (SPIN 2013), §3.
   func degeneralised(order: [Int]) -> Automaton {
     let components = components()
     let common = commonMarks(components)
@@ -59,8 +58,8 @@ extension Automaton {
     return made
   }
 
-  /// Leads to the copy of a state that lies deepest, rather than to another one: all accept the same words, and
-  /// an edge that goes deeper is taken finitely often.
+  /// Redirects each edge to the copy of its target in the deepest SCC. This preserves the language:
+  /// all copies are equivalent, and a run changes SCC only finitely often.
   private mutating func redirect(_ originals: [Int], count: Int) {
     let components = components()
     var deepest = [Int](repeating: -1, count: count)
@@ -81,7 +80,7 @@ extension Automaton {
     initial = better(initial)
   }
 
-  /// The marks that every edge of each state has within its component.
+  /// For each state, the marks shared by all its edges that stay in its SCC.
   private func commonMarks(_ components: Components) -> [UInt64] {
     edges.indices.map { state in
       edges[state].reduce(allMarks) { marks, edge in
@@ -90,7 +89,7 @@ extension Automaton {
     }
   }
 
-  /// Merges what is alike in an automaton whose marks are those of states.
+  /// Applies simulation reduction to a state-based automaton until a fixpoint.
   mutating func reduceStateBased() {
     while true {
       let before = (stateCount, edgeCount)
@@ -102,7 +101,7 @@ extension Automaton {
     }
   }
 
-  /// Takes out what no accepted run goes through; states stay accepting, or not, as they were.
+  /// Removes states that are on no accepting run, and keeps acceptance state-based.
   mutating func pruneStateBased() {
     if isEmpty { return makeEmpty() }
     let isAccepting = edges.map { $0.first?.marks == 1 }
@@ -110,7 +109,7 @@ extension Automaton {
     keep(kept)
     let components = components()
     for (place, state) in kept.enumerated() {
-      // Without a cycle there is nothing to accept.
+      // A state on no cycle need not be accepting.
       let number = components.number[place]
       let isMarked = isAccepting[state] && number >= 0 && components.isCyclic[number]
       for edge in edges[place].indices { edges[place][edge].marks = isMarked ? 1 : 0 }

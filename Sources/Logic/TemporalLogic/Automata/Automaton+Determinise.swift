@@ -1,9 +1,9 @@
 import Determinism
 
 extension Automaton {
-  /// The deterministic automaton of the sets of states that words lead to, complete, without marks; the sets besides.
+  /// The powerset construction. The result is deterministic and complete, and has no marks.
   ///
-  /// - Parameter limit: How many sets there may be; nil is returned where there are more.
+  /// - Returns: The automaton and the subset behind each state; nil beyond `limit` states.
   mutating func subsets(limit: Int) -> (automaton: Automaton, members: [[Int]])? {
     var made = self
     made.edges = []
@@ -16,7 +16,7 @@ extension Automaton {
     while made.edges.count < members.count {
       let place = made.edges.count
       made.edges.append([])
-      // The targets of each letter, as a sum of variables.
+      // Encode the transitions as one BDD, with an extra variable for each target state.
       var function = Diagram.never
       for state in members[place] {
         for edge in edges[state] {
@@ -55,10 +55,11 @@ extension Automaton {
     return accumulator.value
   }
 
-  /// Merges the states of a complete deterministic automaton from which the same words lead to marks.
+  /// Minimises a complete deterministic automaton by partition refinement.
   ///
   /// - Precondition: All edges of a state have the same marks.
-  /// - Source: Moore, *Gedanken-experiments on sequential machines* (1956), with functions for letters.
+  /// - Source: Moore, *Gedanken-experiments on sequential machines* (1956), with functions for
+  ///   letters.
   mutating func mergeEquivalent() {
     var classOf = edges.map { $0.first?.marks == 0 ? 0 : 1 }
     var count = 0
@@ -72,7 +73,7 @@ extension Automaton {
           let target = diagrams.literal(atoms.count + 1 + classOf[edge.target])
           signature = diagrams.or(signature, diagrams.and(edge.label, target))
         }
-        // What was told apart stays so.
+        // Include the old class, so that the partition only gets finer.
         signature = diagrams.and(signature, diagrams.literal(atoms.count, classOf[state] == 0))
         let key = (UInt64(UInt32(bitPattern: signature.index)) << 32 | UInt64(classOf[state])) + 1
         next[state] = keys[key] ?? signatures.count
@@ -97,7 +98,7 @@ extension Automaton {
 }
 
 extension DecisionDiagrams {
-  /// The variables of a sum of variables, by number from the first one on.
+  /// The variables of a disjunction of positive literals, numbered relative to `first`.
   func members(of sum: Diagram, _ first: Int) -> [Int] {
     var members: [Int] = []
     var place = sum

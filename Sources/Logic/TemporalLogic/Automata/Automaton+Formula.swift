@@ -1,11 +1,7 @@
 extension Automaton {
-  /// The automata of the infinite words on which a formula holds: a generalised one, and a Büchi automaton whose marks
-  /// are those of states, as small as they are found. Nil where they would be too large.
+  /// Translates an LTL formula, with or without past operators, into automata.
   ///
-  /// - Parameters:
-  ///   - formula: The formula, which may look back.
-  ///   - store: Where it is.
-  ///   - effort: How much is done to make them small.
+  /// - Returns: A generalised and a state-based Büchi automaton; nil if they are too large.
   public static func translate(
     _ formula: FormulaID, in store: FormulaStore, effort: TranslationEffort = .full
   ) -> (generalised: Automaton, buchi: Automaton)? {
@@ -24,18 +20,18 @@ extension Automaton {
     return (smallest, best)
   }
 
-  /// The generalised automaton of ``translate(_:in:effort:)`` alone, without the work for the other one.
+  /// Like ``translate(_:in:effort:)``, but builds only the generalised automaton.
   public static func generalised(
     _ formula: FormulaID, in store: FormulaStore, effort: TranslationEffort = .full
   ) -> Automaton? {
     automata(of: formula, in: store, effort).first
   }
 
-  /// Generalised automata, the smallest first; none where they would be too large.
+  /// Candidate automata for the formula, smallest first; empty if they are too large.
   private static func automata(
     of formula: FormulaID, in store: FormulaStore, _ effort: TranslationEffort
   ) -> [Automaton] {
-    // Before anything is rebuilt of a formula that is far too large.
+    // Reject an oversized formula before the cost of rewriting it.
     if store.parts(of: formula).count(where: { store.form($0) == .atom }) > maxAtoms { return [] }
     var store = store
     let (future, histories) = store.withoutPast(formula)
@@ -62,10 +58,10 @@ extension Automaton {
     return found
   }
 
-  /// How many propositions a formula may have, those for past operators included.
+  /// The limit on atomic propositions, including the history variables of past operators.
   static var maxAtoms: Int { 1_000 }
 
-  /// Merges what is alike, looking forward and backward, until nothing changes.
+  /// Applies forward and backward simulation reduction until a fixpoint.
   mutating func reduce() {
     while true {
       let before = (stateCount, edgeCount)
@@ -77,7 +73,7 @@ extension Automaton {
     }
   }
 
-  /// The smallest Büchi automaton of the same words that is found, its marks being those of states.
+  /// Degeneralises with up to two orders of the marks, and returns the smaller result.
   func buchi() -> Automaton {
     var best: Automaton?
     var orders = [Array(0..<markCount)]

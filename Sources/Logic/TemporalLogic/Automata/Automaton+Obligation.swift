@@ -1,17 +1,19 @@
 extension Automaton {
-  /// The smallest deterministic weak automaton of the same words, if there is one: if the formula is an obligation.
+  /// Returns the minimal weak deterministic Büchi automaton (WDBA) of an obligation property.
   ///
   /// - Parameters:
-  ///   - negation: An automaton of all other words; none if it is known that the formula is an obligation.
-  ///   - limit: How many sets of states are looked at.
-  /// - Source: Dax, Eisinger and Klaedtke, *Mechanizing the powerset construction for restricted classes of
-  ///   ω-automata* (ATVA 2007), §3; Löding, *Efficient minimization of deterministic weak ω-automata* (IPL 79, 2001).
+  ///   - negation: The complement automaton; nil if the language is known to be an obligation.
+  ///   - limit: The state limit of the powerset construction.
+  /// - Returns: Nil if the language is not an obligation, or a limit is reached.
+  /// - Source: Dax, Eisinger and Klaedtke, *Mechanizing the powerset construction for restricted
+  ///   classes of ω-automata* (ATVA 2007), §3; Löding, *Efficient minimization of deterministic
+  ///   weak ω-automata* (IPL 79, 2001).
   mutating func minimisedObligation(negation: Automaton?, limit: Int) -> Automaton? {
     guard case (var weak, let members)? = subsets(limit: limit) else { return nil }
     weak.markCount = 1
     weak.colour(members, like: self)
     weak.mergeEquivalent()
-    // The construction is right if the formula is an obligation, and of other formulas it is found out here.
+    // The construction is correct only for obligations, so check language equivalence.
     if let negation {
       if weak.intersects(negation) { return nil }
       var complement = weak
@@ -24,8 +26,8 @@ extension Automaton {
     return weak
   }
 
-  /// Marks the edges of states from which, if they are visited for ever, words are accepted. A state that is visited once
-  /// at most may be marked or not: as suits those that follow.
+  /// Marks the accepting SCCs of a powerset automaton by Löding's colouring: even colours accept. A
+  /// transient state takes the lowest colour of its successors.
   private mutating func colour(_ members: [[Int]], like automaton: Automaton) {
     let components = components()
     var colours = [Int](repeating: 2 * components.count + 2, count: components.count)
@@ -58,7 +60,7 @@ extension Automaton {
     }
   }
 
-  /// Letters that lead from a state back to it.
+  /// The edge labels along a cycle through `state`.
   private func cycle(at state: Int, _ components: Components) -> [Diagram] {
     let isWithin = { (edge: Edge) in components.number[edge.target] == components.number[state] }
     guard let first = edges[state].first(where: isWithin),

@@ -1,19 +1,19 @@
 import Determinism
 
 extension Automaton {
-  /// Whether some word is accepted by both; true as well where the product is too large to tell.
+  /// Whether both automata accept some word. Conservatively true if the product is too large.
   ///
-  /// - Precondition: The other one's propositions are ours.
+  /// - Precondition: `atoms` includes the atoms of `other`.
   mutating func intersects(_ other: Automaton, limit: Int = 200_000) -> Bool {
     guard let product = product(other, limit: limit) else { return true }
     return !product.isEmpty
   }
 
-  /// The automaton of the words that both accept, or nil where it would be too large.
+  /// The synchronous product, which accepts the intersection of the languages; nil if too large.
   ///
-  /// - Precondition: The other one's propositions are ours.
-  /// - Parameter suspended: Whether the other one accepts a word if and only if it accepts what is left of it after any
-  ///   letter. It begins then where this one comes into a component in which it may be accepted.
+  /// - Precondition: `atoms` includes the atoms of `other`.
+  /// - Parameter suspended: Whether the language of `other` is prefix-independent. Then `other`
+  ///   runs only while this automaton is in an accepting SCC.
   mutating func product(_ other: Automaton, limit: Int, suspended: Bool = false) -> Automaton? {
     guard markCount + other.markCount <= 64 else { return nil }
     var labels = LookupTable<UInt64, Diagram>()
@@ -27,7 +27,7 @@ extension Automaton {
     let components = components()
     let rests = (0..<components.count).map { suspended && !isAccepting($0, of: components) }
     func place(_ one: Int, _ two: Int, from: Int? = nil) -> Int {
-      // At rest it stays where it begins, and begins anew in another component.
+      // A suspended automaton waits in rejecting SCCs, and restarts in each new SCC.
       let number = components.number[one]
       let isNew = rests[number] || suspended && from.map { components.number[$0] != number } ?? true
       let two = isNew ? other.initial : two
@@ -69,7 +69,7 @@ extension Automaton {
     return made
   }
 
-  /// A label of another automaton as one of ours.
+  /// Copies a label of `other` into this automaton's BDD store.
   mutating func copy(
     _ label: Diagram, of other: Automaton, _ labels: inout LookupTable<UInt64, Diagram>
   ) -> Diagram {
@@ -78,7 +78,7 @@ extension Automaton {
     if let known = labels[key] { return known }
     let low = copy(other.diagrams.low(label), of: other, &labels)
     let high = copy(other.diagrams.high(label), of: other, &labels)
-    // The order of atoms may be another one.
+    // The two automata may number their atoms differently.
     let name = other.atoms[other.diagrams.variable(label)]
     guard let number = atoms.firstIndex(of: name) else {
       preconditionFailure("a product with propositions that are not ours")

@@ -1,27 +1,25 @@
 import Determinism
 
 extension Automaton {
-  /// Which way simulation looks.
+  /// The direction of a simulation relation.
   enum Direction: Sendable {
-    /// A state is as good as another one if it can do whatever that one can.
+    /// Compares states by their outgoing edges.
     case forward
-    /// A state is as good as another one if it can be come to by whatever leads to that one.
+    /// Compares states by their incoming edges.
     case backward
   }
 
-  /// Makes one state of those that simulate each other, and takes out edges that others make superfluous.
+  /// Merges states that simulate each other, and removes dominated edges.
   ///
-  /// One state simulates another if whatever letter an edge of that one has, one of its own edges has it too, with the
-  /// same marks or more, and leads to a state that simulates the other's target.
+  /// State q simulates p if q can match each edge of p: with the same letter, at least the same
+  /// marks, and a target that simulates p's target.
   ///
-  /// - Source: Etessami and Holzmann, *Optimizing Büchi automata* (CONCUR 2000); for marks on edges Babiak, Badie,
-  ///   Duret-Lutz, Křetínský and Strejček, *Compositional approach to suspension and other improvements to LTL
-  ///   translation* (SPIN 2013), §5.
-  /// - Parameters:
-  ///   - direction: Which way.
-  ///   - isStateBased: Whether marks are those of states, on every edge that leaves them.
+  /// - Parameter isStateBased: Whether acceptance is on states and must remain so.
+  /// - Source: Etessami and Holzmann, *Optimizing Büchi automata* (CONCUR 2000); for marks on edges
+  ///   Babiak, Badie, Duret-Lutz, Křetínský and Strejček, *Compositional approach to suspension and
+  ///   other improvements to LTL translation* (SPIN 2013), §5.
   mutating func mergeSimilar(_ direction: Direction, isStateBased: Bool = false) {
-    // Each edge is held against each other one.
+    // The cost is quadratic in the number of edges.
     if edgeCount > Self.maxComparedEdges { return }
     var simulation = Simulation(self, direction, isStateBased: isStateBased)
     simulation.refine()
@@ -30,27 +28,27 @@ extension Automaton {
 }
 
 extension Automaton {
-  /// With more edges than this simulation would take too long.
+  /// Simulation reduction is skipped for automata with more edges.
   static var maxComparedEdges: Int { 10_000 }
 }
 
 private struct Simulation {
-  /// An edge in the direction that is looked at.
+  /// An edge of the automaton, reversed for backward simulation.
   private struct Step {
     let edge: Automaton.Edge
-    /// On which of some letters it may be taken, as bits: what these refute needs no diagrams.
+    /// Bit i is set if the label matches sample letter i. A cheap filter before BDD operations.
     let sample: UInt64
   }
 
   private var automaton: Automaton
   private let direction: Automaton.Direction
-  /// The steps of all states, those of one after the other, and where each state's begin.
+  /// All edges, grouped by state. `starts` holds the offset of each group.
   private var steps: [Step] = []
   private var starts = [0]
   private let count: Int
-  /// The words of a row.
+  /// The number of 64-bit words in a row of `above`.
   private let width: Int
-  /// Which states simulate each state, as bits, row by row.
+  /// A bit matrix: row p holds the states that simulate p.
   private var above: [UInt64]
 
   init(_ automaton: Automaton, _ direction: Automaton.Direction, isStateBased: Bool) {
@@ -71,11 +69,11 @@ private struct Simulation {
     }
   }
 
-  /// Whether nothing but the edges can keep one state from standing for another.
+  /// Whether the pair is in the initial relation, before edges are compared.
   private func mayStand(_ upper: Int, for lower: Int, _ isStateBased: Bool) -> Bool {
     if direction == .forward { return true }
     if lower == automaton.initial, upper != lower { return false }
-    // An accepting state stands for a rejecting one, and not the other way round.
+    // A rejecting state cannot simulate an accepting state.
     return !isStateBased || isAccepting(upper) || !isAccepting(lower)
   }
 
@@ -87,7 +85,7 @@ private struct Simulation {
     above[lower * width + upper / 64] >> UInt64(upper % 64) & 1 == 1
   }
 
-  /// Takes out of the relation what does not belong to it, until nothing is left to take out.
+  /// Removes pairs from the relation until it is a simulation (the greatest fixpoint).
   mutating func refine() {
     var hasChanged = true
     while hasChanged {
@@ -108,7 +106,7 @@ private struct Simulation {
     }
   }
 
-  /// Whether the one state can do what the other can, if the relation is right so far.
+  /// Whether `upper` can match every edge of `lower` under the current relation.
   private mutating func simulates(_ upper: Int, _ lower: Int) -> Bool {
     let others = starts[upper]..<starts[upper + 1]
     for place in starts[lower]..<starts[lower + 1] {
@@ -131,7 +129,7 @@ private struct Simulation {
     return true
   }
 
-  /// Whether one edge can be taken for another wherever both can be taken.
+  /// Whether `edge` has all the marks of `other`, and its target simulates that of `other`.
   private func stands(_ edge: Automaton.Edge, for other: Automaton.Edge) -> Bool {
     other.marks & ~edge.marks == 0 && isAbove(edge.target, other.target)
   }
@@ -167,8 +165,7 @@ private struct Simulation {
     return made
   }
 
-  /// Edges without the letters with which another one leads to a state that simulates the target, with the same marks
-  /// or more.
+  /// Removes from each edge the letters that a dominating edge also accepts.
   private mutating func needed(_ edges: [Automaton.Edge]) -> [Automaton.Edge] {
     edges.map { edge in
       var edge = edge
@@ -182,7 +179,7 @@ private struct Simulation {
 }
 
 extension Automaton {
-  /// The edges that lead to each state, each with where it comes from as its target.
+  /// The incoming edges of each state. Each edge's `target` holds its source state.
   fileprivate func reversedEdges() -> [[Edge]] {
     var reversed = [[Edge]](repeating: [], count: stateCount)
     for (state, leaving) in edges.enumerated() {
@@ -191,7 +188,7 @@ extension Automaton {
     return reversed
   }
 
-  /// For each label the letters that it allows, as bits, of up to 64 that are allowed by one label or another.
+  /// Picks up to 64 sample letters, and maps each label to the bit set of samples it matches.
   fileprivate func labelSamples() -> LookupTable<UInt64, UInt64> {
     let labels = edges.joined().map(\.label).sorted().reduce(into: [Diagram]()) { labels, label in
       if labels.last != label { labels.append(label) }
@@ -211,6 +208,6 @@ extension Automaton {
 }
 
 extension Diagram {
-  /// A key of lookup tables, which is not 0.
+  /// A nonzero key for lookup tables.
   fileprivate var key: UInt64 { UInt64(UInt32(bitPattern: index)) + 1 }
 }

@@ -1,5 +1,5 @@
 extension Automaton {
-  /// A word that is accepted, short where that is easy; nil if there is none.
+  /// Returns an accepted word, not always the shortest; nil if the language is empty.
   public func acceptedWord() -> Word? {
     let components = components()
     let good = (0..<components.count).map { isAccepting($0, of: components) }
@@ -8,7 +8,7 @@ extension Automaton {
     let anchor = prefix.last?.target ?? initial
     let number = components.number[anchor]
     let isWithin = { (edge: Edge) in components.number[edge.target] == number }
-    // Round the component, by an edge of each mark, and back.
+    // Build a cycle in the SCC that visits every acceptance mark.
     var (cycle, place, missing): ([Edge], Int, UInt64) = ([], anchor, allMarks)
     repeat {
       let wanted = { (edge: Edge) in edge.marks & missing != 0 || missing == 0 }
@@ -32,7 +32,7 @@ extension Automaton {
     return atoms.indices.filter { values[$0] }.map { atoms[$0] }
   }
 
-  /// The edges of a shortest path to a state that is wanted; none if the first one is.
+  /// A shortest path to a goal state: empty if `start` is a goal, nil if no goal is reachable.
   func path(
     from start: Int, to isGoal: (Int) -> Bool, through isAllowed: (Edge) -> Bool
   ) -> [Edge]? {
@@ -60,7 +60,7 @@ extension Automaton {
     return nil
   }
 
-  /// Forgets some propositions: a letter is taken if some values of them would let it be.
+  /// Removes the named atoms from all labels by existential quantification.
   mutating func forget(_ names: [String]) {
     if names.isEmpty { return }
     let numbers = names.compactMap { atoms.firstIndex(of: $0) }
@@ -71,14 +71,14 @@ extension Automaton {
         }
       }
     }
-    // The numbers of others stay.
+    // Drop only trailing atoms, so that the remaining atoms keep their indices.
     while let last = atoms.last, names.contains(last) { atoms.removeLast() }
     mergeEdges()
   }
 }
 
 extension DecisionDiagrams {
-  /// Where a function is true for one of the values of a variable.
+  /// Existentially quantifies `variable`.
   mutating func either(_ diagram: Diagram, _ variable: Int) -> Diagram {
     let first = self.variable(diagram)
     if first > variable { return diagram }

@@ -1,6 +1,6 @@
 extension Automaton {
-  /// Whether a word that goes on for ever is accepted, by the components of its product with the automaton: slow, and
-  /// plainly right.
+  /// Whether the automaton accepts an infinite word. Slow but simple: tests the product of the
+  /// automaton and the word for emptiness.
   ///
   /// - Precondition: The word has a cycle.
   public func accepts(_ word: Word) -> Bool {
@@ -9,14 +9,14 @@ extension Automaton {
     return accepts(letters, from: [initial * letters.count], loopingTo: word.prefix.count)
   }
 
-  /// Whether letters are accepted that begin anew at a position when they are through.
+  /// Whether the automaton accepts a lasso-shaped word from any of the given starts.
   ///
   /// - Parameters:
-  ///   - letters: What holds of each atom, by position.
-  ///   - starts: States times the number of letters, plus a position.
-  ///   - loop: The position after the last one.
+  ///   - letters: The truth value of each atom at each position.
+  ///   - starts: Product states, encoded as `state * letters.count + position`.
+  ///   - loop: The position that follows the last letter.
   func accepts(_ letters: [[Bool]], from starts: [Int], loopingTo loop: Int) -> Bool {
-    // The labels of the product do not matter; its last state leads to all beginnings.
+    // The product needs no labels. An extra initial state has an edge to each start.
     var product = Automaton(
       atoms: [], markCount: markCount,
       edges: Array(repeating: [], count: stateCount * letters.count + 1),
@@ -36,7 +36,7 @@ extension Automaton {
 }
 
 extension DecisionDiagrams {
-  /// A letter for which a function is true: what holds of each variable.
+  /// A satisfying assignment of the first `count` variables.
   func letter(of diagram: Diagram, count: Int) -> [Bool] {
     var letter = [Bool](repeating: false, count: count)
     var place = diagram

@@ -1,15 +1,16 @@
-/// A generalised Büchi automaton with marks on its edges: a run is accepted if it takes edges of every mark for ever.
+/// A transition-based generalised Büchi automaton (TGBA).
 ///
-/// - Source: Couvreur, *On-the-fly verification of linear temporal logic* (FM 1999); Duret-Lutz and others, *From
-///   Spot 2.0 to Spot 2.10* (CAV 2022).
+/// Edges carry acceptance marks. A run is accepting if it visits every mark infinitely often.
+///
+/// - Source: Couvreur, *On-the-fly verification of linear temporal logic* (FM 1999); Duret-Lutz and
+///   others, *From Spot 2.0 to Spot 2.10* (CAV 2022).
 public struct Automaton: Sendable {
-  /// A step of the automaton.
+  /// A transition of the automaton.
   public struct Edge: Hashable, Sendable {
-    /// The letters with which it may be taken, over the numbers of ``Automaton/atoms``.
+    /// The guard: a Boolean function whose variables are indices into ``Automaton/atoms``.
     public var label: Diagram
-    /// The marks that it has, as bits.
+    /// The acceptance marks, as a bit set.
     public var marks: UInt64
-    /// Where it leads.
     public var target: Int
 
     init(_ label: Diagram, _ marks: UInt64, to target: Int) {
@@ -17,25 +18,21 @@ public struct Automaton: Sendable {
     }
   }
 
-  /// The propositions, by the number that labels have for them.
+  /// The names of the atomic propositions, indexed by BDD variable.
   public var atoms: [String]
-  /// How many marks there are; with none, every infinite run is accepted.
+  /// The number of acceptance marks. With 0, every infinite run is accepting.
   public var markCount: Int
-  /// The edges of each state.
+  /// The outgoing edges of each state.
   public var edges: [[Edge]]
-  /// Where a run begins.
   public var initial: Int
-  /// What labels are places in.
+  /// Owns the BDDs of the edge labels.
   var diagrams: DecisionDiagrams
 
-  /// How many states there are.
   public var stateCount: Int { edges.count }
-  /// How many edges there are.
   public var edgeCount: Int { edges.reduce(0) { $0 + $1.count } }
-  /// All marks.
   var allMarks: UInt64 { markCount == 64 ? .max : 1 << UInt64(markCount) &- 1 }
 
-  /// Whether no letter has two edges of one state.
+  /// Whether each state has at most one edge for each letter.
   public mutating func isDeterministic() -> Bool {
     for leaving in edges {
       var seen = Diagram.never
@@ -47,7 +44,7 @@ public struct Automaton: Sendable {
     return true
   }
 
-  /// Puts edges of one state with the same target and marks together, in the order of targets and marks.
+  /// Merges parallel edges with equal marks, and sorts edges by target and marks.
   mutating func mergeEdges() {
     for state in edges.indices {
       edges[state].sort {

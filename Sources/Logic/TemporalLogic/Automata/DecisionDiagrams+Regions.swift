@@ -1,16 +1,13 @@
 extension DecisionDiagrams {
-  /// Where a function, of letters and of further variables, is which function of the further ones alone: the letters,
-  /// and what is left. Letters for which nothing is left are not listed.
+  /// Groups the assignments of the first `count` variables by the cofactor that they leave.
   ///
-  /// - Parameters:
-  ///   - diagram: The function.
-  ///   - count: How many variables letters have; they come first.
+  /// - Returns: Each satisfiable cofactor (`rest`), with the assignments that give it (`label`).
   mutating func regions(
     of diagram: Diagram, letters count: Int
   ) -> [(label: Diagram, rest: Diagram)] {
     var labels: [(place: Diagram, label: Diagram)] = [(diagram, .always)]
     var regions: [(label: Diagram, rest: Diagram)] = []
-    // From the smallest variable on, so that all that leads to a place was seen before it.
+    // Visit nodes in variable order, so that parents come before their children.
     while let first = labels.indices.min(by: {
       (variable(labels[$0].place), labels[$0].place) < (
         variable(labels[$1].place), labels[$1].place

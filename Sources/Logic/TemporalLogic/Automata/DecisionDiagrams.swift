@@ -1,6 +1,6 @@
 import Determinism
 
-/// A Boolean function: its place among the decision diagrams of an automaton. Two functions are equal when their places are.
+/// A handle to a binary decision diagram. Within one store, equal functions have equal handles.
 public struct Diagram: Hashable, Comparable, Sendable {
   @usableFromInline
   let index: Int32
@@ -8,18 +8,17 @@ public struct Diagram: Hashable, Comparable, Sendable {
   @inlinable
   init(_ index: Int32) { self.index = index }
 
-  /// Nowhere true.
+  /// The constant false.
   public static let never = Diagram(0)
-  /// Everywhere true.
+  /// The constant true.
   public static let always = Diagram(1)
 
-  /// In the order in which they were made.
   @inlinable
   public static func < (left: Self, right: Self) -> Bool { left.index < right.index }
 }
 
-/// Boolean functions of numbered variables, as reduced ordered binary decision diagrams that share their parts. A
-/// variable with a smaller number is tested first.
+/// A store of shared, reduced, ordered binary decision diagrams (BDDs). Lower-numbered variables
+/// are tested first.
 ///
 /// - Source: Bryant, *Graph-based algorithms for Boolean function manipulation* (IEEE TC 1986).
 struct DecisionDiagrams: Sendable {
@@ -35,44 +34,43 @@ struct DecisionDiagrams: Sendable {
   }
 
   private struct Memo: Sendable {
-    /// The operation and its operands; 0 is free.
+    /// The operation and its operands, packed; 0 marks an empty entry.
     var key: UInt64 = 0
     var result: Int32 = 0
   }
 
-  /// More nodes than this do not fit into the key of a memo.
+  /// A cache key has 30 bits for each node index.
   static let maxNodes = 1 << 30
 
-  /// How many nodes there may be. With fewer than ``maxNodes``, operations that would make more are given up.
+  /// The node limit. Exceeding a limit below ``maxNodes`` sets ``isExhausted``.
   var limit = Self.maxNodes
-  /// Whether one was given up; what was computed since then means nothing.
+  /// Whether the node limit was exceeded. All later results are invalid.
   private(set) var isExhausted = false
 
   private var nodes: [Node]
-  /// Places of nodes by hash, open addressing; -1 is free.
+  /// The unique table: node indices by hash, with open addressing; -1 marks an empty entry.
   private var table: [Int32]
-  /// Results of operations, one by hash; a later one takes its place.
+  /// A direct-mapped cache of operation results.
   private var memos: [Memo]
 
   init() {
-    // The constants come after all variables.
+    // The terminal nodes come last in the variable order.
     let constant = Node(variable: .max, low: -1, high: -1)
     nodes = [constant, constant]
     table = Array(repeating: -1, count: 1 << 10)
     memos = Array(repeating: Memo(), count: 1 << 10)
   }
 
-  /// How many nodes there are.
   var count: Int { nodes.count }
 
-  /// The variable that a function tests first; `Int.max` of a constant.
+  /// The top variable; `Int32.max` for a constant.
   func variable(_ diagram: Diagram) -> Int { Int(nodes[Int(diagram.index)].variable) }
-  /// What is left of it where its first variable is false.
+  /// The cofactor with the top variable false.
   func low(_ diagram: Diagram) -> Diagram { Diagram(nodes[Int(diagram.index)].low) }
-  /// What is left of it where its first variable is true.
+  /// The cofactor with the top variable true.
   func high(_ diagram: Diagram) -> Diagram { Diagram(nodes[Int(diagram.index)].high) }
 
-  /// The function that is a variable, or its negation.
+  /// The BDD of a variable, or of its negation.
   mutating func literal(_ variable: Int, _ isTrue: Bool = true) -> Diagram {
     isTrue
       ? Diagram(node(Int32(variable), 0, 1)) : Diagram(node(Int32(variable), 1, 0))
@@ -88,7 +86,7 @@ struct DecisionDiagrams: Sendable {
     Diagram(apply(.or, left.index, right.index))
   }
 
-  /// Where the one is true and the other is not.
+  /// Returns `left ∧ ¬right`.
   mutating func minus(_ left: Diagram, _ right: Diagram) -> Diagram {
     Diagram(apply(.minus, left.index, right.index))
   }
@@ -99,12 +97,12 @@ struct DecisionDiagrams: Sendable {
     Diagram(apply(.xor, left.index, right.index))
   }
 
-  /// Whether the one is true wherever the other is.
+  /// Whether `smaller` implies `larger`.
   mutating func contains(_ larger: Diagram, _ smaller: Diagram) -> Bool {
     smaller == larger || minus(smaller, larger) == .never
   }
 
-  /// A function with some more of a variable decided.
+  /// Returns `variable ? high : low`. The variable must precede all variables of both branches.
   mutating func make(_ variable: Int, low: Diagram, high: Diagram) -> Diagram {
     Diagram(node(Int32(variable), low.index, high.index))
   }
@@ -143,7 +141,7 @@ struct DecisionDiagrams: Sendable {
       while table[place] >= 0 { place = (place &+ 1) & (table.count &- 1) }
       table[place] = Int32(index)
     }
-    // Fewer of them than of places, so that both stay in the cache.
+    // Keep the operation cache small, so that both tables fit in the CPU cache.
     if memos.count < min(table.count / 4, 1 << 18) {
       memos = Array(repeating: Memo(), count: min(table.count / 4, 1 << 18))
     }
@@ -182,14 +180,14 @@ struct DecisionDiagrams: Sendable {
     let high = apply(
       operation, a.variable == variable ? a.high : one, b.variable == variable ? b.high : other)
     let result = node(variable, low, high)
-    // The memos may have grown since.
+    // Recompute the index: the recursive calls may have resized the cache.
     memos[hash & (memos.count &- 1)] = Memo(key: key, result: result)
     return result
   }
 
-  // MARK: Reading
+  // MARK: Evaluation
 
-  /// Whether a function is true, given its variables' values.
+  /// Evaluates a BDD under an assignment of its variables.
   func isTrue(_ diagram: Diagram, _ value: (Int) -> Bool) -> Bool {
     var index = diagram.index
     while index > 1 {

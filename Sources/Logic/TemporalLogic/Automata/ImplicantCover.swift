@@ -1,13 +1,13 @@
-/// A product of literals: the numbers of variables, each with its value, by rising number.
+/// A conjunction of literals, in ascending order of variables.
 typealias Product = [(variable: Int, isTrue: Bool)]
 
 extension DecisionDiagrams {
-  /// How many literals the products of a cover with a limit may have together.
+  /// The limit on the total number of literals, for covers with a cube limit.
   private static let maxLiterals = 1 << 24
 
-  /// What a cover has so far.
+  /// A sum of products under construction.
   private struct Cover {
-    /// How many products there may be.
+    /// The maximum number of cubes; nil for no limit.
     let limit: Int?
     var products: [Product] = []
     var path: Product = []
@@ -21,22 +21,22 @@ extension DecisionDiagrams {
     }
   }
 
-  /// Products whose sum is a function, none of which can be left out and none of which can lose a literal.
+  /// Computes an irredundant sum of products (ISOP) of a BDD.
   ///
-  /// - Parameter limit: How many there may be; nil for any number.
-  /// - Returns: Nil where there are more, or they are too long, or there are too many diagrams.
-  /// - Source: Minato, *Fast generation of irredundant sum-of-products forms from binary decision diagrams*
-  ///   (SASIMI 1992).
+  /// - Parameter limit: The maximum number of cubes; nil for no limit.
+  /// - Returns: Nil if the limit on cubes, literals or BDD nodes is exceeded.
+  /// - Source: Minato, *Fast generation of irredundant sum-of-products forms from binary decision
+  ///   diagrams* (SASIMI 1992).
   mutating func cover(_ diagram: Diagram, limit: Int? = nil) -> [Product]? {
     var cover = Cover(limit: limit)
     _ = extend(&cover, diagram, diagram)
     return cover.isGivenUp || isExhausted ? nil : cover.products
   }
 
-  /// Covers all of `must` and nothing outside of `may`; returns what is covered.
+  /// Adds cubes that cover `must` and stay within `may`. Returns their union.
   private mutating func extend(_ cover: inout Cover, _ must: Diagram, _ may: Diagram) -> Diagram {
     if must == .never { return .never }
-    // Once there are too many diagrams, `must` need not lie within `may` any more.
+    // Stop at the node limit: invalid BDDs break the invariant that `must` implies `may`.
     if cover.isGivenUp || isExhausted { return may }
     if may == .always {
       cover.takePath()
@@ -45,7 +45,7 @@ extension DecisionDiagrams {
     let variable = min(self.variable(must), self.variable(may))
     let (mustLow, mustHigh) = split(must, variable)
     let (mayLow, mayHigh) = split(may, variable)
-    // What only a product with the literal can cover.
+    // First cover the assignments that need a literal of this variable.
     cover.path.append((variable, false))
     let low = extend(&cover, minus(mustLow, mayHigh), mayLow)
     cover.path[cover.path.count - 1].isTrue = true

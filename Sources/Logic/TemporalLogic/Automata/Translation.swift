@@ -1,23 +1,25 @@
-/// Turns formulas into small automata: simplified, in parts where that helps, reduced.
+/// Translates LTL into small automata: simplifies the formula, tries several constructions, and
+/// reduces each result.
 ///
-/// - Source: Duret-Lutz and others, *From Spot 2.0 to Spot 2.10* (CAV 2022), §4; for G F p of a guarantee p Esparza,
-///   Křetínský and Sickert, *One theorem to rule them all* (LICS 2018).
+/// - Source: Duret-Lutz and others, *From Spot 2.0 to Spot 2.10* (CAV 2022), §4; for G F p of a
+///   guarantee p Esparza, Křetínský and Sickert, *One theorem to rule them all* (LICS 2018).
 struct Translation {
   private var simplifier: Simplifier
   private let atoms: [String]
 
-  /// Prepares for formulas over some propositions.
   init(_ store: FormulaStore, atoms: [String]) {
     simplifier = Simplifier(store)
     self.atoms = atoms
   }
 
-  /// Automata of a formula in negation normal form, the smallest first; none where they would be too large.
+  /// Candidate automata, smallest first; empty if they are too large.
+  ///
+  /// - Precondition: The formula is in negation normal form.
   mutating func automata(of formula: FormulaID) -> [Automaton] {
     let formula = simplifier.simplify(formula)
     var found = direct(formula)
     if let first = found.first, first.stateCount > 1 { found += composed(formula) }
-    // Of equally large ones the earlier one stays first.
+    // The offset breaks ties, so that the order is deterministic.
     return found.enumerated().sorted {
       ($0.element.stateCount, $0.element.edgeCount, $0.offset)
         < ($1.element.stateCount, $1.element.edgeCount, $1.offset)
@@ -26,10 +28,10 @@ struct Translation {
 
   private func form(_ id: FormulaID) -> Operator { simplifier.store.form(id) }
 
-  /// With more propositions than this automata are not made letter by letter.
+  /// The letter-by-letter translation is skipped for formulas with more atoms.
   private static let maxLetterAtoms = 12
 
-  // MARK: As a whole
+  // MARK: Direct translation
 
   private mutating func raw(
     _ formula: FormulaID, byLetter: Bool = false, limits: Translator.Limits = .init()
@@ -41,7 +43,7 @@ struct Translation {
     return automaton
   }
 
-  /// The formula in one piece; an obligation minimised.
+  /// Translates the whole formula at once, and minimises the result if it is an obligation.
   private mutating func direct(_ formula: FormulaID) -> [Automaton] {
     guard var first = raw(formula) else { return [] }
     if first.edgeCount > Automaton.maxComparedEdges { return [first] }
@@ -57,7 +59,8 @@ struct Translation {
     return [first, second]
   }
 
-  /// The smallest deterministic weak automaton, if the formula is an obligation and the negation is not much larger.
+  /// The minimal weak deterministic automaton; nil if the formula is not an obligation, or if
+  /// checking that is too expensive.
   private mutating func obligation(_ formula: FormulaID, _ automaton: Automaton) -> Automaton? {
     var negation: Automaton?
     if !simplifier.tendency(formula).isObligation {
@@ -77,7 +80,7 @@ struct Translation {
       negation: negation, limit: 4 * automaton.stateCount + 16)
   }
 
-  // MARK: In parts
+  // MARK: Compositional translation
 
   private mutating func composed(_ formula: FormulaID) -> [Automaton] {
     switch form(formula) {
@@ -87,7 +90,8 @@ struct Translation {
     }
   }
 
-  /// Obligations together, what is the same everywhere together, and the rest.
+  /// Translates obligations, prefix-independent conjuncts and other conjuncts as three groups, and
+  /// returns their product.
   private mutating func conjunction(_ operands: [FormulaID]) -> Automaton? {
     var (obliged, suspended, rest): ([FormulaID], [FormulaID], [FormulaID]) = ([], [], [])
     for operand in operands {
@@ -125,8 +129,8 @@ struct Translation {
     return whole
   }
 
-  /// G F p for a guarantee p: as soon as p was somewhere, all begins anew; or, if p speaks of the next few letters only, of
-  /// what was begun what is through is dropped.
+  /// Translates `G F p` for a guarantee formula p, by restarting the automaton of `F p` whenever it
+  /// accepts. If p has only Boolean operators and `X`, also tries the powerset construction.
   private mutating func repeated(_ formula: FormulaID) -> [Automaton] {
     let goal = simplifier.store.left(formula)
     guard form(goal) == .eventually, simplifier.tendency(goal).isGuarantee, let whole = raw(goal)
@@ -142,7 +146,7 @@ struct Translation {
       restarting.restartAtGoal()
       made.append(restarting)
     }
-    // Every state of a deterministic automaton accepts the same words, so that any may be the first.
+    // All states of these automata accept the same language, so any state can be initial.
     for place in made.indices { made[place].beginDeepest() }
     made.append(whole)
     made[made.count - 1].restartAtGoal()
@@ -155,14 +159,14 @@ struct Translation {
 }
 
 extension Automaton {
-  /// The state from which everything is accepted.
+  /// The state that accepts every word, if there is one.
   private var goal: Int? {
     edges.indices.first { state in
       edges[state].count == 1 && edges[state][0].label == .always && edges[state][0].target == state
     }
   }
 
-  /// Leads from where everything is accepted back to the start, with a mark.
+  /// Redirects edges from the accepting sink to the initial state, and marks only those edges.
   fileprivate mutating func restartAtGoal() {
     let goal = goal
     markCount = 1
@@ -175,7 +179,7 @@ extension Automaton {
     }
   }
 
-  /// The deterministic automaton that has a mark wherever a run comes to where everything is accepted; the run ends there.
+  /// The powerset automaton, with a mark on each edge on which some run enters the accepting sink.
   fileprivate func repeating(limit: Int) -> Automaton? {
     guard let goal else { return nil }
     var open = self

@@ -1,9 +1,7 @@
-/// How much is done for a small automaton.
+/// The trade-off between translation time and automaton size.
 public enum TranslationEffort: String, CaseIterable, Sendable {
-  /// The formula is simplified and translated in several ways, in parts where that helps, and what comes of it is
-  /// reduced.
+  /// Simplifies the formula, tries several constructions, and reduces the results.
   case full
-  /// The formula is translated once as it stands, and only what no accepted run goes through is taken out. Larger
-  /// automata, sooner.
+  /// Translates once and only removes useless states. Faster, but the automaton is larger.
   case quick
 }

@@ -1,23 +1,22 @@
 import Determinism
 
-/// Turns formulas in negation normal form into automata.
+/// Couvreur's tableau translation from LTL in negation normal form to automata.
 ///
-/// A state is what is left to be shown. What it asks of the letter now, of the next state, and what it puts off, is one
-/// Boolean function over propositions, `next` variables and promises; each product of an irredundant cover of that
-/// function is an edge. States whose functions are equal are one state. An edge has the mark of a promise that
-/// it does not make.
+/// Each state is a formula. Its expansion is a BDD over atoms, `next` variables and promises. A
+/// promise is an eventuality that is postponed. Each cube of the BDD becomes an edge, which has the
+/// acceptance marks of the promises it does not make. States with equal BDDs are merged.
 ///
-/// - Source: Couvreur, *On-the-fly verification of linear temporal logic* (FM 1999), with the improvements of
-///   Duret-Lutz, *LTL translation improvements in Spot 1.0* (IJCCBS 5, 2014).
+/// - Source: Couvreur, *On-the-fly verification of linear temporal logic* (FM 1999), with the
+///   improvements of Duret-Lutz, *LTL translation improvements in Spot 1.0* (IJCCBS 5, 2014).
 struct Translator {
-  /// What a variable stands for.
+  /// The role of a BDD variable.
   private enum Meaning {
     case atom(Int)
     case next(FormulaID)
     case promise(Int)
   }
 
-  /// The largest automaton that is made.
+  /// Translation fails if the automaton exceeds these sizes.
   struct Limits {
     var states = 100_000
     var edges = 2_000_000
@@ -26,25 +25,23 @@ struct Translator {
   private var store: FormulaStore
   private var diagrams = DecisionDiagrams()
   private let atoms: [String]
-  /// The number of each proposition of the store, as labels have it.
+  /// Maps an atom's index in the store to its index in `atoms`.
   private let numberOfAtom: [Int]
-  /// The variable of each proposition, in the order of labels; -1 as long as it has none. Those that come up together
-  /// are next to each other, for what is one of many such groups would else be exponentially large.
+  /// The BDD variable of each atom; -1 until first use. Allocating on first use keeps related
+  /// variables adjacent, which avoids exponentially large BDDs.
   private var variableOfAtom: [Int]
-  /// What each variable stands for.
   private var meanings: [Meaning] = []
   private var nextVariable = LookupTable<UInt64, Int>()
   private var promiseVariable = LookupTable<UInt64, Int>()
   private var promiseCount = 0
-  /// The conjunctions of what some `next` variables stand for, by those variables in order: many products share one.
+  /// Caches the successor formula for each set of `next` variables.
   private var conjunctions = LookupTable<Fingerprint128, FormulaID>()
-  /// The functions of formulas, by formula and whether it recurs.
+  /// Caches the expansion of each formula, with and without `recurring`.
   private var functions = LookupTable<UInt64, Diagram>()
   private let limits: Limits
-  /// Whether edges are made letter by letter, which gives fewer choices and perhaps more states.
+  /// Whether to split edges by letter. This reduces nondeterminism but may add states.
   private let byLetter: Bool
 
-  /// Prepares for formulas over some propositions.
   init(
     _ store: FormulaStore, atoms: [String], byLetter: Bool = false, limits: Limits = Limits()
   ) {
@@ -55,11 +52,11 @@ struct Translator {
     diagrams.limit = Self.maxNodes
     numberOfAtom = store.atoms.map { atoms.firstIndex(of: $0) ?? -1 }
     variableOfAtom = Array(repeating: -1, count: atoms.count)
-    // Letter by letter, those of letters come before all others.
+    // Splitting by letter needs the atoms first in the variable order.
     if byLetter { for number in atoms.indices { _ = variable(ofAtom: number) } }
   }
 
-  /// The automaton of a formula, or nil where it would be too large.
+  /// Returns nil if the automaton exceeds the limits.
   mutating func translate(_ formula: FormulaID) -> Automaton? {
     var targets = LookupTable<UInt64, Int>()
     var states: [FormulaID] = []
@@ -91,7 +88,7 @@ struct Translator {
       made += edges[place].count
       if states.count > limits.states || diagrams.isExhausted { return nil }
     }
-    // What was promised is a mark where it is not.
+    // An edge gets the acceptance mark of each eventuality that it does not postpone.
     let all: UInt64 = promiseCount == 64 ? .max : 1 << UInt64(promiseCount) &- 1
     for place in edges.indices {
       for edge in edges[place].indices { edges[place][edge].marks ^= all }
@@ -104,11 +101,10 @@ struct Translator {
     return automaton
   }
 
-  /// How large the functions of letters and next states may become together, in nodes.
+  /// The limit on BDD nodes during one translation.
   private static let maxNodes = 1 << 21
 
-  /// Products whose sum is a function: those of an irredundant cover; or, `byLetter`, for the letters for which it is the
-  /// same function of the rest, those of that one. Nil where there are more than the largest automaton may have.
+  /// Splits a state's expansion into guarded cubes, one per edge; nil beyond the edge limit.
   private mutating func products(of function: Diagram) -> [(Diagram, Product)]? {
     if !byLetter {
       return diagrams.cover(function, limit: limits.edges)?.map { (.always, $0) }
@@ -123,7 +119,7 @@ struct Translator {
     return products
   }
 
-  /// What a product says: of the letter, of the next state, and what it puts off.
+  /// Decodes a cube into an edge label, a successor formula and the postponed eventualities.
   private mutating func step(
     _ product: Product
   ) -> (label: Diagram, next: FormulaID, promises: UInt64)? {
@@ -142,13 +138,13 @@ struct Translator {
     }
     let key = accumulator.value
     if let known = conjunctions[key] { return (label, known, promises) }
-    // What others imply stays: its promises are not theirs.
+    // Keep implied conjuncts: they may have eventualities of their own.
     let conjunction = store.trivial(.and, next.reversed())
     conjunctions.insert(key, conjunction)
     return (label, conjunction, promises)
   }
 
-  // MARK: Functions
+  // MARK: Tableau expansion
 
   private mutating func function(of formula: FormulaID, recurring: Bool = false) -> Diagram {
     let key = UInt64(formula.index) * 2 + (recurring ? 1 : 0) + 1
@@ -158,8 +154,8 @@ struct Translator {
     return function
   }
 
-  /// - Parameter recurring: Whether the formula is asked for again at every position to come, so that what it puts
-  ///   off need not be passed on.
+  /// - Parameter recurring: Whether an enclosing `G` requires the formula at every later position.
+  ///   Then the successor state need not include the formula.
   private mutating func computed(_ formula: FormulaID, _ recurring: Bool) -> Diagram {
     let form = store.form(formula)
     switch form {
@@ -170,7 +166,7 @@ struct Translator {
     case .and, .or:
       var result = form == .and ? Diagram.always : .never
       for part in Array(store.operands(formula)) {
-        // Of a disjunction another part may be chosen at each position.
+        // A disjunct is not recurring: a different disjunct may hold at each position.
         let function = function(of: part, recurring: recurring && form == .and)
         result = form == .and ? diagrams.and(result, function) : diagrams.or(result, function)
       }
@@ -193,14 +189,14 @@ struct Translator {
     _ form: Operator, _ formula: FormulaID, _ recurring: Bool
   ) -> Diagram {
     let (left, right) = (store.left(formula), store.right(formula))
-    // The right side of a release is asked for whenever the whole is.
+    // `p R q` implies q, so q is recurring if the release is.
     let isRelease = form == .release || form == .strongRelease
     let one = function(of: left)
-    // Asked for again at every position, it need not ask for itself.
+    // The enclosing `G` already requires a recurring formula in the next state.
     var later = recurring ? Diagram.always : next(formula)
     if form == .until { later = diagrams.and(later, promise(right)) }
     if form == .strongRelease { later = diagrams.and(later, promise(left)) }
-    // The variables of the right side come after those that go with the left one.
+    // Expand the right operand last, so that its BDD variables come last.
     let other = function(of: right, recurring: recurring && isRelease)
     return isRelease
       ? diagrams.and(other, diagrams.or(one, later)) : diagrams.or(other, diagrams.and(one, later))
@@ -225,7 +221,7 @@ struct Translator {
     case .true: return .always
     case .false: return .never
     case .and:
-      // Conjuncts one by one, so that what states share is seen.
+      // Use one variable per conjunct, so that equivalent states get the same BDD.
       var result = Diagram.always
       for part in Array(store.operands(formula)) { result = diagrams.and(result, next(part)) }
       return result

@@ -1,21 +1,20 @@
-/// What decides where the words of an automaton stand in the hierarchy of properties. The answers are exact; nil where
-/// the automata on the way to them would be too large.
+/// Classification in the Manna–Pnueli hierarchy. Results are exact, or nil at a size limit.
 extension Automaton {
-  /// How large the automata may be that are looked at.
+  /// Size limits for the intermediate automata.
   struct ClassLimits: Sendable {
-    /// How many sets of states of one automaton, for obligations and for what is above.
+    /// The state limits of the powerset construction, in the obligation and persistence tests.
     var (obligationSets, sets) = (512, 4_096)
-    /// How many states all these sets may have together at most.
+    /// The limit on the total size of all subsets.
     var members = 400_000
-    /// How many states of a product.
+    /// The state limit of a product.
     var products = 100_000
-    /// How many edges may leave a state at the beginning: pairs of them are what takes time.
+    /// The limit on a state's outgoing edges. Products take time quadratic in this number.
     var leaving = 128
   }
 
-  /// The lowest class of the words that are accepted.
+  /// The lowest class of the hierarchy that contains the automaton's language.
   ///
-  /// - Parameter negation: An automaton of all other words, over the same propositions in the same order.
+  /// - Parameter negation: The complement automaton, with the same atoms in the same order.
   func propertyClass(negation: Automaton, limits: ClassLimits = .init()) -> PropertyClass? {
     if (edges + negation.edges).contains(where: { $0.count > limits.leaving }) { return nil }
     guard let isSafety = isSafety(negation, limits),
@@ -23,7 +22,7 @@ extension Automaton {
     else { return nil }
     if isSafety { return .safety }
     if isGuarantee { return .guarantee }
-    // If the formula is an obligation, then its negation is one, and one of the two may have few sets.
+    // Obligations are closed under negation. Try both sides: one powerset may be much smaller.
     var (automaton, opposite) = (self, negation)
     if automaton.minimisedObligation(negation: negation, limit: limits.obligationSets) != nil
       || opposite.minimisedObligation(negation: self, limit: limits.obligationSets) != nil
@@ -41,9 +40,10 @@ extension Automaton {
     }
   }
 
-  /// Whether every word of which each beginning is one of an accepted word is accepted itself.
+  /// Whether the language equals its safety closure.
   ///
-  /// - Source: Alpern and Schneider, *Recognizing safety and liveness* (Distributed Computing 2, 1987).
+  /// - Source: Alpern and Schneider, *Recognizing safety and liveness* (Distributed Computing 2,
+  ///   1987).
   private func isSafety(_ negation: Automaton, _ limits: ClassLimits) -> Bool? {
     var closure = self
     closure.prune()
@@ -55,14 +55,14 @@ extension Automaton {
     return closure.product(negation, limit: limits.products)?.isEmpty
   }
 
-  /// Whether a deterministic co-Büchi automaton accepts the same words.
+  /// Whether a deterministic co-Büchi automaton recognises the language.
   ///
-  /// Beside every run goes the set of the states that its word may have led to. If a run can return to a state and
-  /// set and see all marks on the way, then, the words being those of a co-Büchi automaton, staying there for ever
-  /// without a mark is accepted too. So the runs that stay in such components are accepted wrongly if and only if there is
-  /// no such automaton. No determinisation by trees is needed for that.
+  /// Builds the product with the powerset automaton, and accepts every run that stays in an
+  /// accepting SCC. This adds no words exactly if the language is a persistence property. Safra's
+  /// determinisation is not needed.
   ///
-  /// - Source: Boker and Kupferman, *Co-ing Büchi made tight and useful* (LICS 2009), §3, with marks for states.
+  /// - Source: Boker and Kupferman, *Co-ing Büchi made tight and useful* (LICS 2009), §3, with
+  ///   marks for states.
   private func isPersistence(_ negation: Automaton, _ limits: ClassLimits) -> Bool? {
     var automaton = self
     let most = min(limits.sets, limits.members / stateCount)

@@ -1,28 +1,26 @@
-/// Two words that differ only in how often letters are repeated in a row, of which a formula holds on one.
+/// Two stutter-equivalent words, only one of which satisfies a formula.
 public struct StutterWitness: Equatable, Sendable {
-  /// The word on which it holds.
   public let holds: Word
-  /// The word on which it does not.
   public let fails: Word
 }
 
-/// Whether repetitions of letters matter.
+/// The result of a stutter-invariance check.
 enum StutterVerdict: Sendable {
   case invariant
   case sensitive(StutterWitness)
-  /// The automata on the way would be too large.
+  /// An intermediate automaton exceeded the size limit.
   case undecided
 }
 
 extension Automaton {
-  /// Whether of two words that differ only in how often letters are repeated in a row, never for ever, both are
-  /// accepted or none.
+  /// Decides whether the language is stutter-invariant.
   ///
-  /// If it is not so, then of some word repetitions can be taken out such that the one is accepted and the other is not;
-  /// the one with repetitions may be either of the two.
+  /// It is not if removing repeated letters turns an accepted word into a rejected word, or the
+  /// reverse.
   ///
-  /// - Parameter negation: An automaton of all other words, over the same propositions in the same order.
-  /// - Source: Michaud and Duret-Lutz, *Practical stutter-invariance checks for ω-regular languages* (SPIN 2015), §4.
+  /// - Parameter negation: The complement automaton, with the same atoms in the same order.
+  /// - Source: Michaud and Duret-Lutz, *Practical stutter-invariance checks for ω-regular
+  ///   languages* (SPIN 2015), §4.
   func stuttering(negation: Automaton, limit: Int = 100_000) -> StutterVerdict {
     let isSmaller = stateCount <= negation.stateCount
     let (small, large) = isSmaller ? (self, negation) : (negation, self)
@@ -45,7 +43,7 @@ extension Automaton {
     return .invariant
   }
 
-  /// The automaton of the words that a word becomes when its letters are repeated, over the same propositions.
+  /// An automaton that accepts `word` with each letter repeated any finite number of times.
   private func stretching(_ word: Word) -> Automaton {
     let letters = word.prefix + word.cycle
     var made = self
@@ -61,15 +59,15 @@ extension Automaton {
     return made
   }
 
-  /// The automaton that accepts a word if it accepts it with letters repeated: an edge stands for a path on which all
-  /// labels share a letter, and has the marks of all of it.
+  /// Closes the language under removal of repeated letters. Each path that reads one letter
+  /// repeatedly becomes a single edge, with all the marks of the path.
   private func withoutRepetitions(limit: Int) -> Automaton? {
-    // There is a row for each state, and a place in it for each other one.
+    // The cost is at least quadratic in the number of states.
     if stateCount > 4_096 { return nil }
     var made = self
     var steps = 0
     for state in edges.indices {
-      // Where letters lead, by target: for each set of marks the letters. More marks are as good as fewer.
+      // For each target and set of marks, the letters known to reach it. More marks subsume fewer.
       var reached = [[(marks: UInt64, label: Diagram)]](repeating: [], count: stateCount)
       var pending = edges[state]
       while let edge = pending.popLast() {

@@ -1,22 +1,17 @@
-/// How the words of an automaton and those on which a formula holds differ.
+/// The result of comparing the languages of an automaton and a formula.
 public enum AutomatonComparison: Sendable {
-  /// They are the same.
   case same
-  /// The formula holds on a word that is not accepted.
+  /// The word satisfies the formula, but the automaton rejects it.
   case missing(Word)
-  /// A word is accepted on which the formula does not hold.
+  /// The automaton accepts the word, but it violates the formula.
   case extra(Word)
-  /// It would take too large automata to tell.
+  /// An intermediate automaton exceeded the size limit.
   case undecided
 }
 
 extension Automaton {
-  /// Compares the words that are accepted with those on which a formula holds. Every word that is given out was checked
-  /// with both.
-  ///
-  /// - Parameters:
-  ///   - formula: The formula.
-  ///   - store: Where it is.
+  /// Checks language equivalence with a formula. A distinguishing word is verified against both the
+  /// automaton and the formula before it is returned.
   public func compared(with formula: FormulaID, in store: FormulaStore) -> AutomatonComparison {
     var store = store
     let opposite = store.make(.not, formula)
@@ -28,7 +23,7 @@ extension Automaton {
       if !atoms.contains(name), !names.contains(name) { names.append(name) }
     }
     ours.prune()
-    // Labels that were read may be anything.
+    // Labels read from a file can make the BDDs arbitrarily large.
     ours.diagrams.limit = Self.maxNodes
     guard let extra = ours.product(fails, limit: Self.maxCompared), !extra.diagrams.isExhausted
     else { return .undecided }
@@ -45,12 +40,13 @@ extension Automaton {
     return .missing(missing)
   }
 
-  /// How many pairs of states are looked at, and how large their labels may become together.
+  /// The limits on product states and on BDD nodes.
   private static let (maxCompared, maxNodes) = (100_000, 1 << 21)
 
-  /// A word that another automaton accepts and this one does not; none, or nil where that would take too long.
+  /// Finds a word that `other` accepts and this automaton rejects.
   ///
-  /// - Precondition: The other one's propositions are ours.
+  /// - Precondition: `atoms` includes the atoms of `other`.
+  /// - Returns: `.some(nil)` if there is no such word; nil if a limit is reached.
   private func rejected(among other: Automaton) -> Word?? {
     var automaton = self
     if automaton.isDeterministic() {
@@ -65,11 +61,12 @@ extension Automaton {
     return search.run()
   }
 
-  /// The automaton of all words that this one does not accept: it follows the only run there is, and says at some time
-  /// which mark will not come again; or the run ends.
+  /// The complement automaton. It accepts if the original run blocks, or guesses a mark that the
+  /// run never visits again.
   ///
   /// - Precondition: The automaton is deterministic.
-  /// - Source: Kurshan, *Complementing deterministic Büchi automata in polynomial time* (JCSS 35, 1987), with marks.
+  /// - Source: Kurshan, *Complementing deterministic Büchi automata in polynomial time* (JCSS 35,
+  ///   1987), with marks.
   private mutating func complement(limit: Int) -> Automaton? {
     let count = stateCount
     guard count * (markCount + 1) < limit else { return nil }

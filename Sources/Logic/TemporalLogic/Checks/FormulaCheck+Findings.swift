@@ -1,13 +1,9 @@
 public import Diagnostics
 
 extension FormulaCheck {
-  /// What is probably not meant as it is written: warnings, each with what may be meant instead.
+  /// Returns warnings about likely mistakes in the formula, each with a suggestion.
   ///
-  /// - Parameters:
-  ///   - formula: The formula, as it was read.
-  ///   - store: Where it is.
-  ///   - text: What it was read from.
-  ///   - range: Where it stands there; nil for the whole text.
+  /// The warnings point at `range` in `text`, or at the whole text if `range` is nil.
   public func diagnostics(
     of formula: FormulaID, in store: FormulaStore, _ text: SourceText, at range: Range<Int>? = nil
   ) -> [Diagnostic] {
@@ -50,9 +46,9 @@ extension FormulaCheck {
     "--prefix '\(Word.text(word.prefix))' --cycle '\(Word.text(word.cycle))'"
   }
 
-  // MARK: Implications that are asked for somewhere
+  // MARK: Implications under F
 
-  /// F (p -> q), or G F (p -> q), which hold where p fails.
+  /// `F (p -> q)` or `G F (p -> q)`: likely mistakes, since a false p satisfies them.
   private struct SometimesImplication {
     let formula: FormulaID
     let premise: FormulaID
@@ -66,7 +62,7 @@ extension FormulaCheck {
         + (isRecurring ? "whenever the premise fails again and again" : "once the premise fails")
     }
 
-    /// What may be meant.
+    /// Two formulas that the author may have intended, for the hint.
     func readings(_ store: inout FormulaStore) -> String {
       let later = store.make(.eventually, conclusion)
       let response = store.make(.always, store.make(.implies, premise, later))
@@ -84,7 +80,7 @@ extension FormulaCheck {
   ) -> [SometimesImplication] {
     var found: [SometimesImplication] = []
     let parts = store.parts(of: formula)
-    // Of an F within a G, the G is told.
+    // Report `G F (p -> q)` once, not again for its inner `F`.
     var isWithin = [Bool](repeating: false, count: Int(formula.index) + 1)
     for part in parts where store.form(part) == .always {
       isWithin[Int(store.left(part).index)] = true

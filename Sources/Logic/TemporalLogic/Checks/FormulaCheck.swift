@@ -1,24 +1,21 @@
-/// What is known of a formula by itself, over infinite words.
+/// The satisfiability, validity, class and stutter invariance of a formula, over infinite words.
 public struct FormulaCheck: Sendable {
-  /// Whether it holds on some word.
   public let isSatisfiable: Bool
-  /// Whether it holds on every word.
+  /// Whether every word satisfies the formula.
   public let isValid: Bool
-  /// Its lowest class; nil where the automata that decide it would be too large.
+  /// The lowest class in the Manna–Pnueli hierarchy; nil if a size limit was reached.
   public let propertyClass: PropertyClass?
-  /// Whether it is the same for words that differ in finite repetitions of letters only; nil where the automata that
-  /// decide it would be too large.
+  /// Whether repeating letters never changes the formula's value; nil if a size limit was reached.
   public let isStutterInvariant: Bool?
-  /// If it is not, two such words that show it.
+  /// A counterexample to stutter invariance, if one was found.
   public let stutterWitness: StutterWitness?
 
-  /// Whether everything was decided.
+  /// Whether both the class and stutter invariance were decided.
   public var isComplete: Bool { propertyClass != nil && isStutterInvariant != nil }
 
-  /// Decides; nil where even the automata of the formula and its negation would be too large.
+  /// Analyses a formula. Fails if its automaton, or that of its negation, is too large.
   ///
-  /// - Complexity: Exponential in the formula, and once more in its automata where classes above obligation are told
-  ///   apart; the sizes are bounded.
+  /// - Complexity: Up to doubly exponential in the formula, but capped by size limits.
   public init?(_ formula: FormulaID, in store: FormulaStore) {
     var store = store
     let opposite = store.make(.not, formula)
@@ -40,8 +37,8 @@ public struct FormulaCheck: Sendable {
 }
 
 extension Automaton {
-  /// The automaton of a formula as it is translated, without the search for a small one; nil where it would be too
-  /// large. Its propositions are those of the formula, in their order, and perhaps some that no label asks for.
+  /// Translates without reducing the automaton; nil if it is too large. The result keeps all the
+  /// formula's atoms in order, even if no label uses them.
   static func unreduced(_ formula: FormulaID, in store: FormulaStore) -> Automaton? {
     var store = store
     let names = store.parts(of: formula).compactMap { store.atomNumber($0) }.sorted()
@@ -60,12 +57,13 @@ extension Automaton {
 }
 
 extension FormulaStore {
-  /// The class of a formula that some words satisfy and others do not, if by its shape the beginning of a word does not
-  /// matter to it, as in `G F p`.
+  /// The class of a prefix-independent formula such as `G F p`; nil if syntax does not decide it.
   ///
-  /// Such words and the others are both dense. An obligation and its negation would then each be a countable
-  /// intersection of dense open sets, and so would what both have in common, which is nothing: Baire's theorem rules
-  /// that out. So the formula is no obligation, and a recurrence or persistence formula has that class.
+  /// The language and its complement are both dense. For an obligation both would also be Gδ sets,
+  /// and would intersect by Baire's theorem. So the syntactic class, recurrence or persistence, is
+  /// the lowest.
+  ///
+  /// - Precondition: The formula is satisfiable and not valid.
   fileprivate func classWithoutBeginning(_ formula: FormulaID) -> PropertyClass? {
     var store = self
     let (future, histories) = store.withoutPast(formula)
@@ -77,8 +75,7 @@ extension FormulaStore {
     return tendency.isRecurrence ? .recurrence : tendency.isPersistence ? .persistence : nil
   }
 
-  /// Whether a formula speaks of the position right after or before, which repetitions change: without that they do not
-  /// matter to it.
+  /// Whether the formula has a next or previous operator. If not, it is stutter-invariant.
   ///
   /// - Source: Lamport, *What good is temporal logic?* (IFIP Congress 1983), §3.
   public func mayStep(_ formula: FormulaID) -> Bool {

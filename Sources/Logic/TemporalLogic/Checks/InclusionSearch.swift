@@ -1,23 +1,21 @@
 import Determinism
 
-/// Looks for a word that one automaton accepts and another one, which need not be deterministic, does not; without
-/// complementing it.
+/// A Ramsey-based language inclusion check for Büchi automata, without complementation.
 ///
-/// Of a finite word all that matters is between which states of the other automaton it leads, and whether past a mark;
-/// there are finitely many such tables. A word that is missing is a stem, which leads the one automaton to a state and
-/// the other one to a set of states, and a round, which leads the one back past a mark, and the other one round past a
-/// mark from none of that set.
+/// Searches for a lasso word that the left automaton accepts and the right automaton rejects. A
+/// finite word is summarised by its transition profile: the pairs of right states that it connects,
+/// and whether through an accepting edge. There are finitely many profiles.
 ///
-/// - Source: Büchi, *On a decision method in restricted second order arithmetic* (1962); Fogarty and Vardi, *Büchi
-///   complementation and size-change termination* (TACAS 2009).
+/// - Source: Büchi, *On a decision method in restricted second order arithmetic* (1962); Fogarty
+///   and Vardi, *Büchi complementation and size-change termination* (TACAS 2009).
 struct InclusionSearch {
-  /// Where the letters of a round may lead.
+  /// The effect of a candidate loop word on both automata.
   fileprivate struct Round {
     let state: Int
     let isMarked: Bool
-    /// By state of the other automaton, where it may be led, and where past a mark.
+    /// For each right state, the states reached, and those reached through an accepting edge.
     let (reach, marked): ([UInt64], [UInt64])
-    /// The round without its last letter, and that.
+    /// The index of the parent profile, and the letter that extends it to this profile.
     let (before, letter): (Int, Int)
   }
 
@@ -30,19 +28,18 @@ struct InclusionSearch {
   private typealias Step = (target: Int, isMarked: Bool)
 
   private let atoms: [String]
-  /// The letters that some label tells apart: one of each kind.
+  /// One representative of each class of letters that the labels distinguish.
   private var letters: [[Bool]] = []
-  /// By letter and state: the steps of the one automaton, and the rows of the other.
+  /// The transitions by letter and state: `steps` for the left automaton, `rows` for the right.
   private var steps: [[[Step]]] = []
   private var rows: [(reach: [UInt64], marked: [UInt64])] = []
   private let (first, start): (Int, Int)
 
-  /// How many kinds of letters, stems and rounds there may be.
   private static let (maxLetters, maxStems, maxRounds) = (1 << 10, 10_000, 20_000)
 
-  /// Prepares; nil where there is too much to look at.
+  /// Fails if there are too many states or letter classes.
   ///
-  /// - Precondition: The propositions of the one are those of the other.
+  /// - Precondition: Every atom of `one` is an atom of `other`.
   init?(_ one: Automaton, within other: Automaton) {
     var (one, other) = (one.degeneralised(order: Array(0..<one.markCount)), other)
     other = other.degeneralised(order: Array(0..<other.markCount))
@@ -70,7 +67,7 @@ struct InclusionSearch {
     }
   }
 
-  /// One letter of each kind that labels tell apart.
+  /// Partitions the alphabet by the labels of both automata, and picks one letter per class.
   private static func letters(_ other: inout Automaton, _ one: Automaton) -> [[Bool]]? {
     var labels = other.edges.flatMap { $0.map(\.label) }
     var known = LookupTable<UInt64, Diagram>()
@@ -91,7 +88,7 @@ struct InclusionSearch {
     return kinds.map { other.diagrams.letter(of: $0, count: other.atoms.count) }
   }
 
-  /// A word that is accepted by the one alone; none, or nil where that would take too long.
+  /// Returns a counterexample, `.some(nil)` if inclusion holds, or nil if a limit is reached.
   mutating func run() -> Word?? {
     guard let stems = stems() else { return nil }
     var isHome = [Bool](repeating: false, count: steps.first?.count ?? 0)
@@ -106,7 +103,7 @@ struct InclusionSearch {
     return .some(nil)
   }
 
-  /// Where finite words lead both, each once.
+  /// The reachable pairs of a left state and a set of right states; nil if there are too many.
   private func stems() -> [Stem]? {
     var stems = [Stem(state: first, states: 1 << UInt64(start), before: -1, letter: -1)]
     var known = LookupTable<Fingerprint128, Bool>()
@@ -139,7 +136,7 @@ struct InclusionSearch {
     return image
   }
 
-  /// The rounds from a state, until one is found that a stem goes with.
+  /// Enumerates loop profiles from a state until one forms a counterexample with a stem.
   private func rounds(
     of home: Int, _ stems: [Stem]
   ) -> (rounds: [Round], found: (stem: Stem, round: Round)?)? {
@@ -210,7 +207,7 @@ extension InclusionSearch.Round {
     return accumulator.value
   }
 
-  /// The states from which the round, repeated for ever, is accepted: it leads to one that it leads back to past a mark.
+  /// The states from which the right automaton accepts the loop word repeated forever.
   var acceptedStarts: UInt64 {
     var paths = reach
     for middle in paths.indices {
@@ -220,7 +217,7 @@ extension InclusionSearch.Round {
     }
     var starts: UInt64 = 0
     for state in paths.indices {
-      // Whether a mark is passed from here, after which the way leads back here.
+      // Check whether the state is on a cycle with an accepting edge.
       let isRound = paths.indices.contains { place in
         let isReached = place == state || paths[state] >> UInt64(place) & 1 == 1
         let targets = marked[place]

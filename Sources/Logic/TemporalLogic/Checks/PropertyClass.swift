@@ -1,19 +1,20 @@
-/// The classes of Manna and Pnueli, by what it takes to see that a property is kept or broken.
+/// A class of the Manna–Pnueli hierarchy of temporal properties.
 ///
-/// - Source: Manna and Pnueli, *A hierarchy of temporal properties* (PODC 1990); as sets of words they are those of
-///   Landweber, *Decision problems for ω-automata* (Math. Systems Theory 3, 1969).
+/// - Source: Manna and Pnueli, *A hierarchy of temporal properties* (PODC 1990); as sets of words
+///   they are those of Landweber, *Decision problems for ω-automata* (Math. Systems Theory 3,
+///   1969).
 public enum PropertyClass: String, CaseIterable, Sendable {
-  /// What is broken is so after finitely many letters. So that every formula has one lowest class, what is both a
-  /// safety and a guarantee property counts here.
+  /// Every violation has a finite bad prefix, as for `G p`. A property that is both safety and
+  /// guarantee is classified as safety.
   case safety
-  /// What is kept is so after finitely many letters.
+  /// Every satisfying word has a finite good prefix, as for `F p`. Also called co-safety.
   case guarantee
-  /// A Boolean combination of both; recurrence and persistence at once.
+  /// A Boolean combination of safety and guarantee properties.
   case obligation
-  /// Something good happens again and again: a deterministic Büchi automaton accepts it.
+  /// Recognised by a deterministic Büchi automaton, like `G F p`.
   case recurrence
-  /// From some time on all is good: a deterministic co-Büchi automaton accepts it.
+  /// Recognised by a deterministic co-Büchi automaton, like `F G p`.
   case persistence
-  /// A Boolean combination of these; every formula is one.
+  /// A Boolean combination of recurrence and persistence properties. Includes all of LTL.
   case reactivity
 }

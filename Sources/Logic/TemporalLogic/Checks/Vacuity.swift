@@ -1,54 +1,52 @@
 public import Diagnostics
 
-/// Whether all that a formula says matters where it holds.
+/// The result of vacuity detection: whether a formula holds regardless of some subformula.
 public enum Vacuity: Sendable {
-  /// The formula does not hold, so that nothing has to matter.
+  /// The formula does not hold, so vacuity does not apply.
   case fails
-  /// Every part matters; of parts below `xor` and `<->` nothing is known.
+  /// Every subformula affects the result. Operands of `xor` and `<->` are not tested.
   case matters
-  /// These parts could be anything, each the largest one in its place; the largest of all first.
+  /// The maximal subformulas that do not affect the result, longest first.
   case idle([IdlePart])
-  /// No idle part was found, but not everything was decided.
+  /// No vacuity was found, but some subformulas could not be tested.
   case undecided
 }
 
-/// A part that could be anything: where it is written, the formula would hold with any other.
+/// An occurrence of a subformula that can be replaced by anything without violating the formula.
 public struct IdlePart: Hashable, Sendable {
-  /// What that says of the formula.
+  /// The reason why the subformula does not affect the result.
   public enum Meaning: Hashable, Sendable {
-    /// There is nothing of which the formula could speak, such as no fair run.
+    /// Even `false` holds, for example because there is no fair run.
     case nothingThere
-    /// It is the conclusion of an implication, whose premise never holds where it is asked for.
+    /// The subformula is the conclusion of an implication whose premise never holds.
     case premiseNeverHolds
-    /// It is the premise of an implication, whose conclusion always holds where it is asked for.
+    /// The subformula is the premise of an implication whose conclusion always holds.
     case conclusionAlwaysHolds
-    /// It does not matter.
+    /// The subformula is not an operand of an implication.
     case doesNotMatter
   }
 
-  /// Which occurrence of the formula it is.
+  /// An index into ``LocatedFormula/occurrences``.
   public let occurrence: Int
-  /// The part, as it is written.
   public let text: String
-  /// Where it is written.
+  /// The byte range in the source text.
   public let range: Range<Int>
-  /// What that says.
   public let meaning: Meaning
 }
 
 extension LocatedFormula {
-  /// How many occurrences are asked about.
+  /// The maximum number of subformula occurrences tested for vacuity.
   public static let maxAsked = 1_000
 
-  /// Looks for parts that do not matter.
+  /// Finds subformulas that do not affect whether the formula holds.
   ///
-  /// A part could be anything if the formula holds with the constant in its place that makes it strongest: false, or
-  /// true where an odd number of negations are around it. What is within such a part does not matter either.
+  /// Replaces each occurrence by `false`, or by `true` if its polarity is negative. If this
+  /// stronger formula still holds, the occurrence is vacuous.
   ///
-  /// - Parameter holds: Whether a formula holds; nil if that cannot be told. It is asked once for each occurrence at most.
-  /// - Throws: What `holds` throws.
-  /// - Source: Beer, Ben-David, Eisner and Rodeh, *Efficient detection of vacuity in ACTL formulas* (CAV 1997);
-  ///   Kupferman and Vardi, *Vacuity detection in temporal model checking* (STTT 4, 2003), theorem 1.
+  /// - Parameter holds: Checks a formula; returns nil if undecided.
+  /// - Source: Beer, Ben-David, Eisner and Rodeh, *Efficient detection of vacuity in ACTL formulas*
+  ///   (CAV 1997); Kupferman and Vardi, *Vacuity detection in temporal model checking* (STTT 4,
+  ///   2003), theorem 1.
   public func vacuity<Failure: Error>(
     _ holds: (FormulaID, FormulaStore) throws(Failure) -> Bool?
   ) throws(Failure) -> Vacuity {
@@ -61,9 +59,9 @@ extension LocatedFormula {
     ]
     while let (number, isPositive, parent) = pending.popLast() {
       let part = occurrences[number].formula
-      // A constant was meant to be one.
+      // Do not report constants: the author wrote them on purpose.
       if part == FormulaStore.true || part == FormulaStore.false { continue }
-      // The copies in a bounded operator are one occurrence.
+      // A bounded operator expands to copies of its operand. Report the operand once.
       if idle.contains(where: { $0.occurrence == number }) { continue }
       if asked == Self.maxAsked {
         isComplete = false
@@ -82,12 +80,12 @@ extension LocatedFormula {
       }
     }
     if idle.isEmpty { return isComplete ? .matters : .undecided }
-    // Of parts that are equally long the first one.
+    // Sort longest first, then by position.
     return .idle(
       idle.sorted { ($1.range.count, $0.range.lowerBound) < ($0.range.count, $1.range.lowerBound) })
   }
 
-  /// The operands of an occurrence of which it is known whether they make it stronger or weaker.
+  /// The operands with their polarities. Empty for `xor` and `<->`, whose polarity is mixed.
   private func operands(of number: Int, _ isPositive: Bool) -> [(Int, Bool)] {
     let operands = occurrences[number].operands
     switch store.form(occurrences[number].formula) {
@@ -112,9 +110,7 @@ extension LocatedFormula {
       range: occurrences[number].range, meaning: meaning)
   }
 
-  /// Looks for parts that do not matter on the fair runs of a graph.
-  ///
-  /// - Throws: A ``GraphError``, as ``GraphChecker`` does.
+  /// Detects vacuity over the fair runs of a graph.
   public func vacuity<Graph: FairGraph>(
     on graph: inout Graph, stuttering: Stuttering, statesMax: Int = .max
   ) throws(GraphError) -> Vacuity {
@@ -129,14 +125,14 @@ extension LocatedFormula {
     }
   }
 
-  /// Looks for parts that do not matter on any of some words.
+  /// Detects vacuity over a set of words.
   public func vacuity(on words: [Word]) -> Vacuity {
     vacuity { formula, store in
       words.allSatisfy { WordEvaluator(formula, in: store, on: $0).holds }
     }
   }
 
-  /// What there is to say of an idle part, at its place.
+  /// A warning that points at the vacuous subformula.
   public func diagnostic(_ part: IdlePart) -> Diagnostic {
     let (message, hint) =
       switch part.meaning {

@@ -1,7 +1,6 @@
-/// Follows a formula that fails on a word down to what is to blame: of each part that says what it should not, the operand
-/// and the position at which that begins.
+/// Traces the failure of a formula on a word down to the subformula and position that cause it.
 struct FaultSearch {
-  /// A part that says at a position what it should not.
+  /// A subformula with the wrong truth value at a position.
   struct Fault {
     let part: FormulaID
     let position: Int
@@ -15,7 +14,7 @@ struct FaultSearch {
     (self.store, self.evaluator) = (store, evaluator)
   }
 
-  /// The faults from a formula that fails at the first position on, and what is wrong with the last one.
+  /// Returns the chain of causes, outermost first, and a description of the root cause.
   func search(_ formula: FormulaID) -> (faults: [Fault], reason: String) {
     var faults = [Fault(part: formula, position: 0, isWanted: true)]
     while true {
@@ -59,11 +58,11 @@ struct FaultSearch {
     }
   }
 
-  /// `&` of which an operand fails, or `|` of which none holds; or the other way round.
+  /// Finds the operand that gives a conjunction or disjunction the wrong value.
   private func connected(_ fault: Fault, _ operands: [FormulaID]) -> Step {
     let wrong = operands.filter { evaluator[$0, fault.position] != fault.isWanted }
     let isOneEnough = (store.form(fault.part) == .and) == fault.isWanted
-    // Of several that are wrong together the one with time in it says more.
+    // If all operands share the blame, a temporal operand is the most informative.
     let candidates = isOneEnough ? wrong : wrong.filter { !store.isBoolean($0) }
     if let first = candidates.first, isOneEnough || candidates.count == 1 {
       return .into(first, fault.position, fault.isWanted)
@@ -71,7 +70,7 @@ struct FaultSearch {
     return .end(fault.isWanted ? "none of its sides holds there" : "all of its sides hold there")
   }
 
-  /// What comes, or came, up to a place: `F`, `U`, `W`, `O`, `S`.
+  /// Explains the wrong value of `F`, `U`, `W`, `O` or `S`.
   private func sought(_ fault: Fault, _ operands: [FormulaID]) -> Step {
     let goal = operands[operands.count - 1]
     let guardian = operands.count == 2 ? operands[0] : nil
@@ -91,7 +90,7 @@ struct FaultSearch {
     return .end("\(text(goal)) holds at no position \(span(fault))")
   }
 
-  /// What holds up to a place: `G`, `R`, `M`, `H`, `T`.
+  /// Explains the wrong value of `G`, `R`, `M`, `H` or `T`.
   private func kept(_ fault: Fault, _ operands: [FormulaID]) -> Step {
     let kept = operands[operands.count - 1]
     if fault.isWanted {
@@ -119,7 +118,7 @@ struct FaultSearch {
     position + 1 < evaluator.positions ? position + 1 : evaluator.loop
   }
 
-  /// The positions that the part of a fault speaks of, each once, the nearest first.
+  /// The positions over which the temporal operator ranges, nearest first.
   private func places(from fault: Fault) -> [Int] {
     if store.form(fault.part).isPast { return (0...fault.position).reversed() }
     let beginning = Array(fault.position..<evaluator.positions)

@@ -1,17 +1,15 @@
 extension WordExplanation {
-  /// A column of the table: positions in a row at which all parts say the same; nil where some are left out.
+  /// A range of positions with identical truth values; nil for an ellipsis.
   private typealias Column = ClosedRange<Int>?
 
-  /// The explanation for a person: the verdict, a table with a row for each part and a column for each position, and
-  /// what is to blame.
+  /// Renders the verdict, a truth table of subformulas by position, and the cause of a failure.
   ///
-  /// Positions that look the same stand in one column, and where there are still too many, some in the middle are left
-  /// out, but never where something to blame is. What is repeated for ever stands between `|:` and `:|`; the fault that
-  /// is to blame is in parentheses.
+  /// Adjacent identical columns are merged. The cycle is between `|:` and `:|`. The root cause is
+  /// in parentheses, and is never elided.
   ///
   /// - Parameters:
-  ///   - width: How many characters the parts may take.
-  ///   - most: How many columns there may be.
+  ///   - width: The maximum width of a subformula, in characters.
+  ///   - most: The number of columns beyond which columns are elided.
   public func lines(width: Int = 48, most: Int = 24) -> [String] {
     var lines = [String(holds)]
     let columns = columns(most: max(most, 8))
@@ -51,7 +49,7 @@ extension WordExplanation {
     _ name: String, _ width: Int, _ cells: [String], _ headers: [String], _ columns: [Column]
   ) -> String {
     var line = name + String(repeating: " ", count: width - name.count)
-    // A parenthesis hangs over, so that marks stand below each other.
+    // A closing parenthesis extends into the next gap, so that the values stay aligned.
     var hanging = 0
     for (place, cell) in cells.enumerated() {
       if let loop, columns[place]?.lowerBound == loop { line += "  |:" }
@@ -63,7 +61,7 @@ extension WordExplanation {
     return loop == nil ? line : line + String(repeating: " ", count: 2 - hanging) + ":|"
   }
 
-  /// The columns: in order, no two of them of positions that could be one.
+  /// Merges adjacent identical positions into columns, and elides columns beyond the limit.
   private func columns(most: Int) -> [Column] {
     let faulty = (failure?.faults ?? []).map(\.position)
     var ranges: [ClosedRange<Int>] = []
@@ -78,7 +76,7 @@ extension WordExplanation {
       }
     }
     if ranges.count <= most { return ranges }
-    // The ends, where the cycle begins, what is to blame with what is beside it, and then from the beginning on.
+    // In order of priority: the causes, both ends, the cycle's start, the causes' neighbours.
     var isShown = ranges.map { _ in false }
     var count = 0
     func show(_ place: Int) {
@@ -112,7 +110,7 @@ extension WordExplanation {
 }
 
 extension WordExplanation.Failure {
-  /// The faults in words, from the whole formula to what is to blame; of many, the first and the last ones.
+  /// The chain of causes as a sentence. The middle of a long chain is elided.
   public var sentence: String {
     var told: [String] = []
     for (place, fault) in faults.enumerated() {

@@ -1,65 +1,56 @@
-/// Why a formula holds on a word or does not: what each of its parts says at each position, and which obligation fails.
+/// The truth value of each subformula at each position of a word, and the cause of a failure.
 ///
-/// Positions count from 0. Of a word that goes on for ever the cycle is written out once more than operators that look
-/// back are nested, see ``WordEvaluator``.
+/// Positions count from 0. The cycle of an infinite word is unrolled as in ``WordEvaluator``.
 public struct WordExplanation: Sendable {
-  /// What a part says.
+  /// The truth values of one subformula.
   public struct Row: Sendable {
-    /// The part, as it is written; of a very long one the beginning.
+    /// The subformula's text, truncated if it is long.
     public let text: String
-    /// How many operators are around it where it stands first.
+    /// The nesting depth of the subformula's first occurrence.
     public let depth: Int
-    /// Whether it holds, by position.
+    /// The truth value at each position.
     public let values: [Bool]
   }
 
-  /// A part that says at a position what it should not.
+  /// A subformula with the wrong truth value at a position.
   public struct Fault: Hashable, Sendable {
-    /// The row of the part; nil of one that was left out.
+    /// The subformula's index in `rows`; nil if its row was omitted.
     public let row: Int?
-    /// The part, as it is written.
     public let text: String
-    /// The position.
     public let position: Int
-    /// Whether it should hold there, and does not; otherwise the other way round.
+    /// The truth value that the subformula should have had.
     public let isWanted: Bool
   }
 
-  /// Why a formula fails: one fault follows from the next, down to the obligation that is to blame.
+  /// The reason why a formula fails.
   public struct Failure: Hashable, Sendable {
-    /// The faults, that of the whole formula first.
+    /// The chain of causes, from the whole formula to the root cause.
     public let faults: [Fault]
-    /// What is wrong with the last one, in words; empty if the fault says it.
+    /// A description of the root cause; empty for an atom or a constant.
     public let reason: String
   }
 
-  /// The parts in reading order, the whole formula first; what stands in several places is shown once. Constants are
-  /// left out.
+  /// The distinct subformulas in preorder, without constants.
   public let rows: [Row]
-  /// How many parts more there are than are shown.
+  /// The number of subformulas beyond ``maxRows``.
   public let rowsLeftOut: Int
-  /// How many positions are shown.
+  /// The length of the unrolled word.
   public let positions: Int
-  /// The position that comes after the last one; nil where the word ends.
+  /// The position that follows the last position; nil for a finite word.
   public let loop: Int?
-  /// Why the formula does not hold at the first position; nil if it does.
+  /// Nil if the formula holds.
   public let failure: Failure?
 
-  /// How many parts are shown, and how many characters of each.
+  /// The limits on the number of rows, and on the characters of each subformula.
   public static let (maxRows, longestText) = (200, 200)
 
   /// Whether the formula holds at the first position.
   public var holds: Bool { failure == nil }
 
-  /// Explains a formula on a word.
-  ///
-  /// - Parameters:
-  ///   - formula: The formula.
-  ///   - store: Where it is.
-  ///   - word: The word; not empty.
-  /// - Complexity: O(parts × positions)
+  /// - Precondition: The word is not empty.
+  /// - Complexity: O(subformulas × positions)
   public init(_ formula: FormulaID, in store: FormulaStore, on word: Word) {
-    // A chain of `&` is one operator to a reader.
+    // Flatten nested `&` and `|`, so that each chain gets one row.
     var store = store
     let formula = store.rebuilt(formula) { store, form, parts in store.make(form, parts) }
     let evaluator = WordEvaluator(formula, in: store, on: word)
@@ -87,8 +78,7 @@ public struct WordExplanation: Sendable {
 }
 
 extension FormulaStore {
-  /// The parts of a formula without constants, in the order in which they begin in its text, each with the operators
-  /// around its first place; the formula itself even if it is a constant.
+  /// The distinct subformulas in preorder, with their depths. Skips constant operands.
   fileprivate func readingOrder(of root: FormulaID) -> [(part: FormulaID, depth: Int)] {
     var isKnown = [Bool](repeating: false, count: Int(root.index) + 1)
     var order: [(FormulaID, Int)] = []

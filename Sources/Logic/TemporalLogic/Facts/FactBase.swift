@@ -1,59 +1,57 @@
 import Determinism
 
-/// What holds by now on a run, as far as its properties speak of it.
+/// The database of facts that currently hold on a run.
 ///
-/// Of each proposition only those places are kept that some formula looks at, so that what four replicas tell of one
-/// event is one row where nobody asks which replica emitted it.
+/// Each proposition is stored only as projections onto the fields that formulas use. So the same
+/// fact from four replicas takes one row, unless a formula refers to the replica.
 public struct FactBase: Sendable {
-  /// Some places of a proposition.
+  /// The projection of a proposition's tuples onto some of its fields.
   struct View: Sendable {
     let proposition: Int
     let fields: [Int]
     var table: FactTable
-    /// Whether nothing but membership is asked for, so that a fingerprint of each tuple is enough.
+    /// Whether only fingerprints of tuples are stored, which suffices for membership tests.
     var isCompact: Bool
     var members = FingerprintSet()
-    /// The later views of the proposition whose fields are among these.
+    /// The other projections of the proposition whose fields are a subset of `fields`.
     var covered: [Int] = []
   }
 
-  /// What became of a tuple.
   enum Turn: Sendable {
-    /// It began to hold, or ceased to.
+    /// The tuple became true, or false.
     case rises, falls
-    /// It was let go of: nothing that depends on it can change any more.
+    /// The tuple was garbage-collected. This must not change any verdict.
     case retires
   }
 
-  /// A tuple that began or ceased to hold, or was let go of.
+  /// The insertion, removal or release of a tuple.
   struct Change: Sendable {
     let view: Int
     let tuple: FactValues
     let turn: Turn
-    /// The slot that it belongs to; 0 for none.
+    /// The tuple's log slot; 0 if it has none.
     let slot: UInt64
   }
 
-  /// What there is to tell of.
   public let schema: FactSchema
   var views: [View]
-  /// The views of each proposition, those with more fields first.
+  /// The projections of each proposition, widest first.
   private let viewsOf: [[Int]]
-  /// What has changed since it was looked at last.
+  /// The changes since the last `takeChanges()`.
   private var changes: [Change] = []
-  /// Whether something was let go of since then.
+  /// Whether `changes` includes a released tuple.
   private var hasRetired = false
-  /// The values of the parameters; nil for those not set.
+  /// The value of each parameter; nil until it is set.
   var parameters: [UInt64?]
-  /// Whether a parameter has changed since it was looked at last.
+  /// Whether a parameter changed since the last `takeNewParameter()`.
   private var hasNewParameter = false
-  /// Propositions of which something was told that belongs to a slot that was let go of.
+  /// For each proposition, the first fact that arrived after its slot was garbage-collected.
   private(set) var late: [(proposition: Int, slot: UInt64, step: UInt64)] = []
   private var pulses: [(view: Int, tuple: FactValues)] = []
-  /// The slots below this one were let go of.
+  /// All lower slots have been garbage-collected.
   private(set) var horizon: UInt64 = 0
   private var isSkipped: [Bool]
-  /// The last rows that were taken back, with the steps that did.
+  /// The most recently revoked tuples, kept to explain violations.
   private(set) var revocations: [(view: Int, tuple: FactValues, step: UInt64)] = []
   private var names = LookupTable<UInt64, String>()
   private var origin = Origin(step: 0, node: 0)
@@ -76,10 +74,9 @@ public struct FactBase: Sendable {
     }
   }
 
-  /// Whether some formula speaks of a proposition: what nobody asks for need not be emitted.
+  /// Whether any formula uses the proposition. If not, its facts need not be inserted.
   public func isAsked(_ proposition: Int) -> Bool { !viewsOf[proposition].isEmpty }
 
-  /// The bytes that it holds.
   var memory: MonitorMemory {
     views.reduce(into: MonitorMemory()) { sum, view in
       let bytes = view.table.bytes
@@ -90,11 +87,11 @@ public struct FactBase: Sendable {
 
   // MARK: Changes
 
-  /// Whether something has changed since it was looked at last.
+  /// Whether there are changes that the monitors have not processed.
   var isDirty: Bool { !changes.isEmpty || hasNewParameter }
 
-  /// What has changed since it was asked last: first what was let go of, which is no longer looked at, whatever else
-  /// became of it.
+  /// Removes and returns the pending changes. Releases come first, so that monitors drop the
+  /// released bindings before they evaluate anything.
   mutating func takeChanges() -> [Change] {
     var taken: [Change] = []
     swap(&taken, &changes)
@@ -105,49 +102,48 @@ public struct FactBase: Sendable {
     return taken
   }
 
-  /// Takes the memory of changes that were looked at, for the next ones.
+  /// Reuses the array from `takeChanges()`, to avoid an allocation.
   mutating func reuse(_ taken: consuming [Change]) {
     if !changes.isEmpty { return }
     taken.removeAll(keepingCapacity: true)
     changes = taken
   }
 
-  /// Whether a parameter was set since it was asked last.
+  /// Returns whether a parameter changed since the last call.
   mutating func takeNewParameter() -> Bool {
     defer { hasNewParameter = false }
     return hasNewParameter
   }
 
-  // MARK: Telling
+  // MARK: Updates
 
   mutating func begin(_ moment: Moment) {
     origin = Origin(step: moment.step, node: moment.node)
   }
 
-  /// The value that stands for a text.
+  /// Returns the fingerprint that represents `text` in tuples, and keeps the text for reports.
   public mutating func name(_ text: String) -> UInt64 {
     var copy = text
-    // The bytes are read before the closure ends.
+    // The pointer does not escape the closure.
     let value = copy.withUTF8 { unsafe Fingerprint.hash64(UnsafeRawBufferPointer($0)) }
     if names[value] == nil { names.insert(value, text) }
     return value
   }
 
-  /// The value as people read it.
+  /// Formats a field value for reports.
   func text(_ value: UInt64, _ kind: ValueKind) -> String {
     kind == .name ? names[value] ?? kind.text(value) : kind.text(value)
   }
 
-  /// Sets a parameter.
   public mutating func set(parameter: Int, to value: UInt64) {
     if parameters[parameter] == value { return }
     parameters[parameter] = value
     hasNewParameter = true
   }
 
-  /// Tells that a proposition holds of some values.
+  /// Records that a proposition holds for `values`.
   ///
-  /// - Precondition: They are as many as its fields.
+  /// - Precondition: There is one value for each field.
   public mutating func tell(_ proposition: Int, _ values: FactValues) {
     let list = viewsOf[proposition]
     if list.isEmpty { return }
@@ -163,7 +159,7 @@ public struct FactBase: Sendable {
         isNew = views[view].members.insert(tuple.hash)
       } else {
         isNew = views[view].table.insert(tuple, slot: slot, origin)
-        // Of fewer places it is to be kept as long, too.
+        // The row's lifetime was extended, so narrower projections need the update too.
         if !isNew, let slot, views[view].table.keep(tuple, until: slot) { continue }
       }
       if isNew {
@@ -171,23 +167,23 @@ public struct FactBase: Sendable {
           Change(view: view, tuple: tuple, turn: .rises, slot: slot ?? 0))
         if declaration.lasting == .pulsed { pulses.append((view, tuple)) }
       } else if declaration.lasting != .revocable || views[view].fields.count == values.count {
-        // What holds of more places holds of fewer; told twice, it was told once.
+        // The tuple is a duplicate, so narrower projections already contain it.
         for other in views[view].covered { isSkipped[other] = true }
       }
     }
   }
 
-  /// Takes back that a revocable proposition holds of some values.
+  /// Records that a revocable proposition no longer holds for `values`.
   ///
-  /// - Precondition: They are as many as its fields.
+  /// - Precondition: There is one value for each field.
   public mutating func revoke(_ proposition: Int, _ values: FactValues) {
     remove(proposition, values, .falls)
   }
 
-  /// Lets go of what a revocable proposition says of some values: it will neither be taken back nor asked for, and
-  /// what was checked by it stays so.
+  /// Garbage-collects a tuple of a revocable proposition, without changing any verdict. The tuple
+  /// must not be revoked or queried afterwards.
   ///
-  /// - Precondition: They are as many as its fields.
+  /// - Precondition: There is one value for each field.
   public mutating func release(_ proposition: Int, _ values: FactValues) {
     remove(proposition, values, .retires)
   }
@@ -209,21 +205,21 @@ public struct FactBase: Sendable {
     }
   }
 
-  /// So many revocations are named.
+  /// The number of revocations kept to explain violations.
   private static let maxRevocations = 256
 
-  /// Leaves undecided what speaks of a proposition, since something that cannot be compared any more was to be told of
-  /// it.
+  /// Records that a fact arrived for a garbage-collected slot. Properties that use the proposition
+  /// become inconclusive.
   public mutating func miss(_ proposition: Int, slot: UInt64) {
     if isAsked(proposition), !late.contains(where: { $0.proposition == proposition }) {
       late.append((proposition, slot, origin.step))
     }
   }
 
-  /// Whether something was told that holds for its step only.
+  /// Whether any stored fact holds for the current step only.
   var hasPulses: Bool { !pulses.isEmpty }
 
-  /// Ends the pulses of the last step.
+  /// Removes the facts that held for the previous step only.
   mutating func endPulses() {
     for (view, tuple) in pulses where views[view].table.remove(tuple, all: true) {
       changes.append(Change(view: view, tuple: tuple, turn: .falls, slot: 0))
@@ -231,7 +227,8 @@ public struct FactBase: Sendable {
     pulses.removeAll(keepingCapacity: true)
   }
 
-  /// Lets go of what belongs to slots up to one: no correct node will speak of them again.
+  /// Garbage-collects the facts up to and including `slot`. Call this once no correct node will
+  /// emit facts about those slots.
   public mutating func forget(upTo slot: UInt64) {
     guard slot >= horizon, slot < .max else { return }
     horizon = slot + 1

@@ -1,40 +1,39 @@
 import Determinism
 
-/// Where a run emitted something first.
+/// The step and node that first emitted a fact.
 struct Origin: Equatable, Sendable {
-  /// The step.
   var step: UInt64
-  /// The position of the node that observed it.
+  /// The node's index in the cluster.
   var node: UInt16
 }
 
-/// The tuples of a relation that hold, each once, with where they were emitted first, to be found by any chosen places.
+/// A set of tuples with hash indexes on chosen columns. Each row records its origin.
 struct FactTable: Sendable {
-  /// The rows with the same values at some places, as chains, the latest first.
+  /// A hash index with chaining. Each chain starts at its newest row.
   private struct Index: Sendable {
     let places: [Int]
-    /// Whether the values of rows that were let go of are remembered.
+    /// Whether the index keeps the key hashes of garbage-collected rows.
     var remembers = false
     var heads = LookupTable<UInt64, Int32>()
     var next: [Int32] = []
     var gone = FingerprintSet()
   }
 
-  /// How many values a row has.
+  /// The number of columns.
   let width: Int
-  /// The rows' values, one row after the other.
+  /// All values, in row-major order.
   private var values: [UInt64] = []
   private var origins: [Origin] = []
-  /// How often a row was emitted and not taken back; 0 of one that does not hold.
+  /// The reference count of each row: insertions minus removals. 0 marks a free row.
   private var counts: [UInt32] = []
-  /// The greatest slot that emitted a row, where rows belong to slots.
+  /// The highest log slot for which each row was inserted. Empty if the facts have no slots.
   private var slots: [UInt64] = []
   private var free: [Int32] = []
   private var indexes: [Index]
-  /// The rows in the order of their slots, nearly.
+  /// The rows in insertion order, which is roughly slot order. Used for garbage collection.
   private var order: [(slot: UInt64, row: Int32)] = []
   private var head = 0
-  /// Whether a row was ever let go of.
+  /// Whether any row has been garbage-collected.
   private(set) var hasForgotten = false
 
   init(width: Int) {
@@ -42,7 +41,7 @@ struct FactTable: Sendable {
     indexes = [Index(places: Array(0..<width))]
   }
 
-  /// The bytes of its rows and chains, and of the memory of what is gone.
+  /// The memory used by rows and indexes (`window`), and by tombstones (`history`).
   var bytes: (window: Int, history: Int) {
     let row = 8 * width + MemoryLayout<Origin>.stride + 4 + 4 * indexes.count
     var (window, history) = (counts.count * row + 8 * slots.count + (order.count - head) * 16, 0)
@@ -53,7 +52,9 @@ struct FactTable: Sendable {
     return (window, history)
   }
 
-  /// The number of an index by some places, made now unless there is one. Only for an empty table.
+  /// Finds or creates the index on the given columns, and returns its number.
+  ///
+  /// - Precondition: The table is empty.
   mutating func index(by places: [Int], remembers: Bool = false) -> Int {
     if let known = indexes.firstIndex(where: { $0.places == places }) {
       if remembers { indexes[known].remembers = true }
@@ -63,28 +64,26 @@ struct FactTable: Sendable {
     return indexes.count - 1
   }
 
-  /// The places of an index.
+  /// The key columns of an index.
   func places(of index: Int) -> [Int] { indexes[index].places }
 
-  /// The values of a row.
   func row(_ row: Int32) -> FactValues {
     var tuple = FactValues(count: width)
     for place in 0..<width { tuple[place] = values[Int(row) * width + place] }
     return tuple
   }
-  /// How often a row was emitted and not taken back.
+  /// The row's insertions minus its removals.
   func times(of row: Int32) -> UInt32 { counts[Int(row)] }
-  /// Where a row was emitted first.
   func origin(_ row: Int32) -> Origin { origins[Int(row)] }
 
-  /// The latest row with these values at the places of an index; -1 for none.
+  /// The newest row that matches `key` in the index, or -1.
   func first(_ index: Int, _ key: FactValues) -> Int32 {
     var row = indexes[index].heads[key.hash] ?? -1
     while row >= 0, !matches(row, index, key) { row = indexes[index].next[Int(row)] }
     return row
   }
 
-  /// The next older row like one found; -1 for none.
+  /// The next older row that matches `key`, or -1.
   func next(_ index: Int, _ key: FactValues, after row: Int32) -> Int32 {
     var row = indexes[index].next[Int(row)]
     while row >= 0, !matches(row, index, key) { row = indexes[index].next[Int(row)] }
@@ -100,17 +99,15 @@ struct FactTable: Sendable {
     return true
   }
 
-  /// Whether a row with these values at the places of an index was let go of, as far as that is remembered.
+  /// Whether a row with this key was garbage-collected. False if the index keeps no tombstones.
   func isGone(_ index: Int, _ key: FactValues) -> Bool { indexes[index].gone.contains(key.hash) }
 
-  /// Every row that holds, in the order of their places.
+  /// Calls `body` for each live row, in storage order.
   func forEachRow(_ body: (Int32) -> Void) {
     for row in counts.indices where counts[row] > 0 { body(Int32(row)) }
   }
 
-  /// Takes a tuple in.
-  ///
-  /// - Returns: Whether it did not hold.
+  /// Inserts a tuple or increments its reference count. Returns whether the tuple is new.
   mutating func insert(_ tuple: FactValues, slot: UInt64?, _ origin: Origin) -> Bool {
     let known = first(0, tuple)
     if known >= 0 {
@@ -142,9 +139,7 @@ struct FactTable: Sendable {
     return true
   }
 
-  /// Keeps a row until a slot is over, if that is later than the one that emitted it before.
-  ///
-  /// - Returns: Whether it is.
+  /// Keeps a row at least until `slot` is garbage-collected. Returns whether this changed anything.
   mutating func keep(_ tuple: FactValues, until slot: UInt64) -> Bool {
     let row = first(0, tuple)
     guard row >= 0, slots[Int(row)] < slot else { return false }
@@ -153,9 +148,9 @@ struct FactTable: Sendable {
     return true
   }
 
-  /// Takes a tuple back, as often as it was emitted.
+  /// Decrements a tuple's reference count, or clears it if `all` is set.
   ///
-  /// - Returns: Whether it no longer holds.
+  /// - Returns: Whether the row was deleted.
   mutating func remove(_ tuple: FactValues, all: Bool = false) -> Bool {
     let row = first(0, tuple)
     guard row >= 0 else { return false }
@@ -186,12 +181,12 @@ struct FactTable: Sendable {
     free.append(row)
   }
 
-  /// Lets go of the rows of the slots up to one.
+  /// Garbage-collects the rows up to and including `slot`.
   mutating func forget(upTo slot: UInt64) {
     while head < order.count, order[head].slot <= slot {
       let row = order[head].row
       head += 1
-      // Another slot may have told it again, or the row may be another's by now.
+      // Skip stale queue entries: the row may have been freed, reused or kept for a later slot.
       guard counts[Int(row)] > 0, slots[Int(row)] <= slot else { continue }
       for index in indexes.indices where indexes[index].remembers {
         indexes[index].gone.insert(self.row(row).picked(indexes[index].places).hash)

@@ -1,6 +1,5 @@
 extension Automaton {
-  /// The automaton as a graph for Graphviz; ends in a newline. The numbers in braces are an edge's marks; what has to
-  /// come again and again stands below the graph.
+  /// Renders the automaton for Graphviz, with a trailing newline. Acceptance marks are in braces.
   public func dot(_ caption: Caption = Caption()) -> String {
     var automaton = self
     let note = (caption.name.isEmpty ? "" : caption.name + "\n") + "accepting: \(acceptance)"
@@ -22,7 +21,7 @@ extension Automaton {
     return (lines + ["}"]).joined(separator: "\n") + "\n"
   }
 
-  /// As Graphviz reads it: a line break within is `\n`.
+  /// Quotes a string for Graphviz, and escapes its line breaks.
   private static func dotQuoted(_ text: String) -> String {
     quoted(text).split(separator: "\n", omittingEmptySubsequences: false).joined(separator: "\\n")
   }

@@ -1,5 +1,5 @@
 extension Automaton {
-  /// The automaton in the HOA format, marks on its edges; ends in a newline. ``HOAReader`` reads it.
+  /// Renders the automaton in the HOA format, with a trailing newline. ``HOAReader`` parses it.
   ///
   /// - Source: Babiak and others, *The Hanoi Omega-Automata Format* (CAV 2015), version 1.
   public func hoa(_ caption: Caption = Caption()) -> String {

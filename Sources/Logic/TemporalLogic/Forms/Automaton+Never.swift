@@ -1,10 +1,10 @@
 extension Automaton {
-  /// A never claim of the words that are accepted; ends in a newline. SPIN reports the runs that the claim accepts,
-  /// so that it is given the claim of a formula's negation.
+  /// Renders the automaton as a SPIN never claim, with a trailing newline.
   ///
-  /// A proposition stands in it as it is: an expression of Promela, or a name that a `#define` explains.
+  /// SPIN reports accepted runs as errors, so translate the negation of the property. Atom names
+  /// are copied verbatim, and must be Promela expressions or macros.
   ///
-  /// - Precondition: A Büchi automaton whose marks are those of states, or one without marks.
+  /// - Precondition: The automaton is a state-based Büchi automaton, or has no marks.
   /// - Source: Holzmann, *The SPIN Model Checker* (2003), chapter 6; `spin -f` of SPIN 6.5.2.
   public func neverClaim(_ caption: Caption = Caption()) -> String {
     precondition(
@@ -13,7 +13,7 @@ extension Automaton {
       "its marks are not those of states")
     var automaton = self
     var lines = ["never { /* \(Self.comment(caption.name)) */"]
-    // The one that stands first is where the claim begins. Whoever comes past the last one has matched the claim.
+    // A claim starts at its first state and matches at its end, so the accepting sink goes last.
     let last = edges.indices.last { isAll($0) && ($0 != initial || stateCount == 1) }
     let order = [initial] + edges.indices.filter { $0 != initial }
     for state in order.filter({ $0 != last }) + [last].compactMap(\.self) {
@@ -40,13 +40,13 @@ extension Automaton {
     markCount == 0 || edges[state].first?.marks == 1
   }
 
-  /// Whether everything is accepted from a state.
+  /// Whether the state is accepting and only loops to itself, on every letter.
   private func isAll(_ state: Int) -> Bool {
     isAccepting(state) && edges[state].count == 1 && edges[state][0].label == .always
       && edges[state][0].target == state
   }
 
-  /// The names that SPIN gives to states. It knows accepting ones by the beginning.
+  /// The Promela label of a state. SPIN recognises accepting states by the prefix `accept`.
   private func claimName(_ state: Int, _ last: Int?) -> String {
     let isMarked = isAccepting(state) && !edges[state].isEmpty
     if state == initial { return isMarked ? "accept_init" : "T0_init" }
@@ -54,7 +54,7 @@ extension Automaton {
     return (isMarked ? "accept_S" : "T0_S") + String(state)
   }
 
-  /// A proposition in an expression: in parentheses unless it is a name.
+  /// Wraps an atom in parentheses unless it is an identifier.
   static func expression(_ name: String) -> String {
     let isName = name.utf8.allSatisfy { byte in
       byte == UInt8(ascii: "_") || UInt8(ascii: "0")...UInt8(ascii: "9") ~= byte
@@ -64,7 +64,7 @@ extension Automaton {
     return isName ? name : "(\(name))"
   }
 
-  /// What may stand in a comment: nothing that ends it.
+  /// Escapes text for use in a Promela comment.
   private static func comment(_ text: String) -> String {
     text.split(separator: "*/", omittingEmptySubsequences: false).joined(separator: "* /")
   }

@@ -1,32 +1,31 @@
-/// The forms in which an automaton is written down.
+/// An output format for automata.
 public enum AutomatonForm: String, CaseIterable, Sendable {
-  /// The exchange format of tools for automata on infinite words.
+  /// The Hanoi Omega-Automata format, which Spot and other tools read.
   ///
   /// - Source: Babiak and others, *The Hanoi Omega-Automata Format* (CAV 2015), version 1.
   case hoa
-  /// A never claim, as SPIN takes it.
+  /// A never claim for SPIN.
   ///
   /// - Source: Holzmann, *The SPIN Model Checker* (2003), chapters 4 and 6.
   case never
-  /// A graph, for Graphviz.
+  /// A Graphviz graph.
   case dot
 }
 
 extension Automaton {
-  /// What is said of an automaton besides itself.
+  /// Metadata that is printed with an automaton.
   public struct Caption: Sendable {
-    /// What it is of, such as a formula.
+    /// The title, such as the translated formula.
     public var name: String
-    /// Whether it is known that repetitions of letters do not matter to it.
+    /// Whether the language is known to be stutter-invariant.
     public var isStutterInvariant: Bool
 
-    /// A caption; nothing is known unless it is said.
     public init(name: String = "", isStutterInvariant: Bool = false) {
       (self.name, self.isStutterInvariant) = (name, isStutterInvariant)
     }
   }
 
-  /// Whether every letter has an edge of every state.
+  /// Whether every state has an edge for every letter.
   public mutating func isComplete() -> Bool {
     for leaving in edges {
       var seen = Diagram.never
@@ -36,11 +35,11 @@ extension Automaton {
     return true
   }
 
-  /// The sum of products that a label is.
+  /// Formats a label as a sum of products.
   ///
   /// - Parameters:
-  ///   - signs: How negation, product, sum and truth are written.
-  ///   - name: How a proposition is.
+  ///   - signs: The spellings of the Boolean operators.
+  ///   - name: Returns the name of an atom.
   mutating func text(
     of label: Diagram, signs: (not: String, and: String, or: String, always: String),
     name: (Int) -> String
@@ -51,17 +50,17 @@ extension Automaton {
     }.joined(separator: signs.or)
   }
 
-  /// The marks of an edge, by number.
+  /// The indices of the bits set in `marks`.
   func numbers(_ marks: UInt64) -> [Int] {
     (0..<markCount).filter { marks >> UInt64($0) & 1 == 1 }
   }
 
-  /// When a run is accepted, in the words of HOA.
+  /// The acceptance condition, in HOA syntax.
   var acceptance: String {
     markCount == 0 ? "t" : (0..<markCount).map { "Inf(\($0))" }.joined(separator: "&")
   }
 
-  /// A text between quotes; quotes and backslashes within have a backslash before them.
+  /// Wraps text in double quotes, and escapes quotes and backslashes.
   static func quoted(_ text: String) -> String {
     var quoted = "\""
     for character in text.unicodeScalars {

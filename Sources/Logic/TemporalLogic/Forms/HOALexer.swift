@@ -1,12 +1,12 @@
 import Diagnostics
 
-/// A word or sign of an automaton in the HOA format.
+/// A token of the Hanoi Omega-Automata (HOA) format.
 struct HOAToken: Sendable {
   enum Kind: Equatable, Sendable {
-    /// A word with a colon, without it.
+    /// A header name such as `States:`, without the colon.
     case header(String)
     case word(String)
-    /// `@name`, without the sign.
+    /// `@name`, without the `@`.
     case alias(String)
     case number(Int)
     case text(String)
@@ -14,7 +14,6 @@ struct HOAToken: Sendable {
     case sign(UInt8)
     case body, end, abort
     case unknown
-    /// The end of the text.
     case nothing
   }
 
@@ -22,9 +21,9 @@ struct HOAToken: Sendable {
   let range: Range<Int>
 }
 
-/// Cuts an automaton in the HOA format into tokens.
+/// Splits HOA text into tokens.
 struct HOALexer {
-  /// A larger number is taken for this one, which is more than there may be of anything.
+  /// Numbers saturate at this value, which exceeds every limit of the reader.
   static let largest = 1 << 40
 
   private let bytes: [UInt8]
@@ -57,7 +56,7 @@ struct HOALexer {
       if isHeader { place += 1 }
       kind = isHeader ? .header(name) : .word(name)
     default:
-      // The whole scalar, so that it can be shown.
+      // Consume the whole UTF-8 sequence, so that the diagnostic can print the character.
       place += 1
       while place < bytes.count, bytes[place] & 0xC0 == 0x80 { place += 1 }
       kind = .unknown
@@ -74,7 +73,7 @@ struct HOALexer {
       || UInt8(ascii: "A")...UInt8(ascii: "Z") ~= byte
   }
 
-  /// Passes spaces and comments, which may hold comments; returns the beginning of one that does not end.
+  /// Skips white space and nested comments. Returns the offset of an unterminated comment, if any.
   private mutating func skipSpace() -> Int? {
     while place < bytes.count {
       if [0x20, 0x09, 0x0A, 0x0D].contains(bytes[place]) {
@@ -118,7 +117,7 @@ struct HOALexer {
     return .number(value)
   }
 
-  /// A text between quotes, or `.unknown` if it does not end.
+  /// Scans a quoted string. Returns `.unknown` if it is unterminated.
   private mutating func text() -> HOAToken.Kind {
     var content: [UInt8] = []
     var end = place + 1
@@ -135,7 +134,7 @@ struct HOALexer {
     return .text(String(decoding: content, as: UTF8.self))
   }
 
-  /// `--BODY--` and the like.
+  /// Scans `--BODY--`, `--END--` or `--ABORT--`.
   private mutating func mark() -> HOAToken.Kind {
     let marks: [(String, HOAToken.Kind)] = [
       ("--BODY--", .body), ("--END--", .end), ("--ABORT--", .abort),

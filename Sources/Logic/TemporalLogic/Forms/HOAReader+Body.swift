@@ -1,4 +1,3 @@
-/// States and their edges.
 extension HOAReader {
   mutating func body() throws(Stop) {
     while token.kind == .header("State") {
@@ -6,11 +5,11 @@ extension HOAReader {
       try state()
     }
     if token.kind == .abort { throw unsupported("the automaton was not finished") }
-    // Without a line that says how many there are, those that are named are all.
+    // Without a `States:` header, the highest state mentioned determines the count.
     if stateCount == nil, let last = starts.map(\.state).max() { reserve(last + 1) }
   }
 
-  /// Makes room for states.
+  /// Grows the automaton to at least `count` states.
   mutating func reserve(_ count: Int) {
     while edges.count < count {
       edges.append([])
@@ -60,7 +59,7 @@ extension HOAReader {
     if unlabelled > 0 { try labelByLetter(state, unlabelled, place) }
   }
 
-  /// Edges without labels stand for the letters, in order: the first proposition is the lowest bit.
+  /// Assigns HOA's implicit labels: edge i reads letter i, with the first atom as the lowest bit.
   private mutating func labelByLetter(
     _ state: Int, _ unlabelled: Int, _ place: Range<Int>
   ) throws(Stop) {
@@ -91,7 +90,7 @@ extension HOAReader {
     return label
   }
 
-  /// The marks in braces, if there are any.
+  /// Parses an optional list of acceptance sets, such as `{0 1}`.
   private mutating func marks() throws(Stop) -> UInt64 {
     guard token.kind == .sign(UInt8(ascii: "{")) else { return 0 }
     advance()

@@ -1,6 +1,7 @@
-/// Compares what the header claims with the body. Other tools trust these claims, and would read another automaton.
+/// Checks `properties:` and `acc-name:` against the body. Other tools trust these headers, and
+/// would misread an automaton that contradicts them.
 extension HOAReader {
-  /// Where the body puts its labels and marks.
+  /// The kinds of labels and acceptance marks that the body uses.
   struct Usage {
     var (stateLabels, edgeLabels, implicitLabels) = (false, false, false)
     var (stateMarks, edgeMarks) = (false, false)
@@ -22,7 +23,8 @@ extension HOAReader {
     try check("complete", starts == 0 || automaton.isComplete())
   }
 
-  /// - Parameter sets: The mark of each acceptance set; 0 if the condition does not ask for it.
+  /// - Parameter sets: The mark bit of each acceptance set; 0 if the condition does not use the
+  ///   set.
   func checkAcceptanceName(_ sets: [UInt64]) throws(Stop) {
     guard let first = acceptanceName.first, case .word(let name) = first.kind else { return }
     let (asked, parameter) = (sets.count { $0 != 0 }, acceptanceName.last?.kind)
@@ -32,7 +34,7 @@ extension HOAReader {
       case "Buchi": asked == 1
       case "generalized-Buchi": parameter == .number(asked)
       case "Streett": parameter == .number(0) && asked == 0
-      // These need Fin or f, which were refused before.
+      // These conditions need `Fin` or `f`, which the parser has already rejected.
       case "none", "co-Buchi", "generalized-co-Buchi", "Rabin", "generalized-Rabin": false
       default: true
       }

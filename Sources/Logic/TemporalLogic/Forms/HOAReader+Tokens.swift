@@ -1,7 +1,6 @@
 import Determinism
 import Diagnostics
 
-/// Tokens, labels, and what is said of those that do not fit.
 extension HOAReader {
   mutating func advance() { token = lexer.next() }
 
@@ -27,7 +26,7 @@ extension HOAReader {
 
   // MARK: Labels
 
-  /// A sum of products; `!` binds tightest.
+  /// Parses a Boolean expression. `!` binds tightest, then `&`, then `|`.
   mutating func label(depth: Int) throws(Stop) -> Diagram {
     var sum = Diagram.never
     repeat {
@@ -78,7 +77,7 @@ extension HOAReader {
     return value
   }
 
-  // MARK: Findings
+  // MARK: Diagnostics
 
   private var shown: String { String(decoding: text.bytes[token.range], as: UTF8.self) }
 

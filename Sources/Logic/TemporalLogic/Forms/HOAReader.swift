@@ -1,22 +1,20 @@
 import Determinism
 public import Diagnostics
 
-/// Reads automata in the HOA format: those whose runs are accepted by a conjunction of `Inf`, or all of them, with
-/// marks on edges or on states and labels of any kind. Of others it says what it cannot do.
+/// Parses generalised Büchi automata in the Hanoi Omega-Automata (HOA) format.
+///
+/// Labels and marks may be on states or edges. Other acceptance conditions get a diagnostic.
 ///
 /// - Source: Babiak and others, *The Hanoi Omega-Automata Format* (CAV 2015), version 1.
 public struct HOAReader {
-  /// How long the text may be, in bytes.
   public static let longest = 1 << 26
-  /// How many states there may be, and how many edges.
   public static let (maxStates, maxEdges) = (1 << 20, 1 << 22)
-  /// How many labels may have names.
   static let maxAliases = 1 << 16
-  /// How deep parentheses may be.
+  /// The maximum nesting depth of parentheses.
   static let deepest = 256
-  /// How large the functions of letters may become together, in nodes.
+  /// The limit on BDD nodes for all labels together.
   static let maxNodes = 1 << 20
-  /// With more propositions the edges of every letter cannot be listed.
+  /// The atom limit for implicit labels, which need 2^n edges per state.
   static let maxListed = 16
 
   struct Stop: Error { let diagnostic: Diagnostic }
@@ -27,16 +25,16 @@ public struct HOAReader {
   var diagrams = DecisionDiagrams()
   var atoms: [String]?
   var aliases = OrderedMap<String, Diagram>()
-  /// The largest proposition of an alias that stood before the propositions.
+  /// The highest atom index that an alias used before the `AP:` header. Validated later.
   var unchecked: (number: Int, range: Range<Int>)?
   var stateCount: Int?
   var starts: [(state: Int, range: Range<Int>)] = []
-  /// The mark of each acceptance set, nil of one that need not be visited; nil before the line was read.
+  /// The mark bit of each acceptance set, or 0 if unused. Nil until `Acceptance:` is parsed.
   var markOfSet: [UInt64]?
   var edges: [[Automaton.Edge]] = []
   var isDeclared: [Bool] = []
   var edgeCount = 0
-  /// The headers that may stand once, and the words of `properties:` and `acc-name:`.
+  /// The non-repeatable headers seen so far.
   var headers: [String] = []
   var claims: [HOAToken] = []
   var acceptanceName: [HOAToken] = []
@@ -49,9 +47,7 @@ public struct HOAReader {
     token = lexer.next()
   }
 
-  /// Reads an automaton.
-  ///
-  /// - Returns: The automaton, or nil and what is wrong with the text, or not understood.
+  /// Returns the automaton, or nil and a diagnostic if the text is invalid or unsupported.
   public static func read(_ text: SourceText) -> (automaton: Automaton?, diagnostics: [Diagnostic])
   {
     if text.bytes.count > longest {
@@ -94,7 +90,7 @@ public struct HOAReader {
     return try made(names, markCount: markOfSet.filter { $0 != 0 }.count, end)
   }
 
-  /// The automaton of all that was read, with one initial state.
+  /// Validates the parsed states, and builds an automaton with a single initial state.
   private mutating func made(_ names: [String], markCount: Int, _ end: Range<Int>) throws(Stop)
     -> Automaton
   {
@@ -112,7 +108,7 @@ public struct HOAReader {
     }
     var initial = places.first ?? edges.count
     if places.count != 1 {
-      // One more, which begins where any of them would; without any, nowhere.
+      // Add an initial state that has the edges of all declared start states.
       initial = edges.count
       edges.append(places.flatMap { edges[$0] })
     }
@@ -161,7 +157,7 @@ public struct HOAReader {
       try acceptance()
     case "HOA": throw bad("'HOA:' stands twice", at: place)
     default:
-      // A capital says that who does not know it does not know the automaton.
+      // HOA lets a reader ignore an unknown header only if it starts in lower case.
       if let first = name.utf8.first, UInt8(ascii: "A")...UInt8(ascii: "Z") ~= first {
         throw unsupported("'\(name):' is not understood", at: place)
       }

@@ -1,8 +1,9 @@
 extension FormulaStore {
-  /// The negation normal form of a formula, and that of its negation, over infinite words: literals, `and`, `or`, `X`,
-  /// `F`, `G`, `U`, `R`, `W` and `M`.
+  /// The negation normal forms of a formula and of its negation, over infinite words.
   ///
-  /// - Precondition: The formula does not look back.
+  /// The results use only literals, `&`, `|`, `X`, `F`, `G`, `U`, `R`, `W` and `M`.
+  ///
+  /// - Precondition: The formula has no past operators.
   public mutating func normal(_ root: FormulaID) -> (formula: FormulaID, negation: FormulaID) {
     let parts = parts(of: root)
     var forms = [(FormulaID, FormulaID)](
@@ -34,7 +35,8 @@ extension FormulaStore {
     }
   }
 
-  /// Both or neither; `swapped`, the pairs are (p, ¬p) and (¬q, q): one of the two.
+  /// Builds `(a & b) | (c & d)` from `[a, b]` and `[c, d]`; if `swapped`, from `[a, c]` and `[b,
+  /// d]`.
   private mutating func same(
     _ one: [FormulaID], _ other: [FormulaID], swapped: Bool = false
   ) -> FormulaID {
@@ -44,7 +46,7 @@ extension FormulaStore {
     return trivial(.or, [left, right])
   }
 
-  /// The operator that says of negated operands what is not said of them.
+  /// The dual of a future operator under negation, as in `!F p = G !p`.
   static func dual(_ form: Operator) -> Operator {
     switch form {
     case .eventually: .always

@@ -1,6 +1,5 @@
 extension FormulaStore {
-  /// Whether a formula holds on no letters at all: no proposition does, and of the others those for which nothing has
-  /// to come, or to have been.
+  /// Evaluates a formula on the empty word, where atoms and strong operators are false.
   func holdsOnNothing(_ formula: FormulaID) -> Bool {
     var values = [Bool](repeating: false, count: Int(formula.index) + 1)
     for part in parts(of: formula) {
@@ -21,7 +20,7 @@ extension FormulaStore {
 }
 
 extension Operator {
-  /// Whether it holds where there are no letters: nothing has to come, or to have been.
+  /// Whether the operator is true on the empty word, as the weak temporal operators are.
   var holdsOnNothing: Bool {
     switch self {
     case .true, .always, .weakUntil, .release, .weakNext, .weakPrevious, .historically, .triggered:

@@ -1,10 +1,10 @@
 extension FormulaStore {
-  /// A formula that looks back as one that does not, over further propositions: each says what the past operator that it
-  /// stands for said at the position before, and the formula says how that goes on.
+  /// Eliminates past operators by adding a history variable for each of them.
   ///
-  /// - Returns: The formula, which some values of the further propositions satisfy on a word if and only if `root` holds
-  ///   there, and these propositions' names, which no formula can have otherwise.
-  /// - Source: the history variables of Abadi and Lamport, *The existence of refinement mappings* (TCS 82, 1991), §5.1.
+  /// - Returns: A future-only formula, and the names of its fresh atoms. With these atoms
+  ///   existentially quantified, the formula is equivalent to `root`.
+  /// - Source: the history variables of Abadi and Lamport, *The existence of refinement mappings*
+  ///   (TCS 82, 1991), §5.1.
   mutating func withoutPast(_ root: FormulaID) -> (formula: FormulaID, histories: [String]) {
     if !parts(of: root).contains(where: { form($0).isPast }) { return (root, []) }
     var histories: [String] = []
@@ -14,7 +14,7 @@ extension FormulaStore {
       let name = "\u{0}\(histories.count)"
       histories.append(name)
       let history = store.atom(name)
-      // What the operator says here, from what it said before, and what is to be remembered.
+      // `now` is the operator's current value; `kept` is the history variable's next value.
       let (now, kept) = store.unfolded(form, parts, history)
       let first = form.isGreatestPast ? history : store.make(.not, history)
       rules.append(first)
@@ -40,7 +40,7 @@ extension FormulaStore {
 }
 
 extension Operator {
-  /// Whether it holds at the first position for want of a position before.
+  /// Whether the operator's history variable starts as true.
   fileprivate var isGreatestPast: Bool {
     [.weakPrevious, .historically, .triggered].contains(self)
   }

@@ -1,15 +1,12 @@
 extension FormulaStore {
-  /// A formula made anew from its parts, from the innermost on; `and` within `and`, and `or` within `or`, is one
-  /// operator with all operands.
+  /// Rebuilds a formula bottom-up, and flattens nested `and` and nested `or`.
   ///
-  /// - Parameters:
-  ///   - root: The formula.
-  ///   - make: The new formula for an operator and its new operands.
+  /// Calls `make` with each operator and its rebuilt operands.
   public mutating func rebuilt(
     _ root: FormulaID, _ make: (inout FormulaStore, Operator, [FormulaID]) -> FormulaID
   ) -> FormulaID {
     let parts = parts(of: root)
-    // Which ones stand somewhere else than within their own kind of chain.
+    // Skip subformulas that are only ever flattened into their parent.
     var isNeeded = [Bool](repeating: false, count: Int(root.index) + 1)
     isNeeded[Int(root.index)] = true
     for part in parts {
@@ -26,7 +23,7 @@ extension FormulaStore {
     return made[Int(root.index)]
   }
 
-  /// A formula with one of its parts replaced, wherever it stands; trivially simplified.
+  /// Substitutes `other` for each occurrence of `part`, and applies the trivial identities.
   mutating func replacing(_ part: FormulaID, in root: FormulaID, by other: FormulaID) -> FormulaID {
     let parts = parts(of: root)
     if parts.first(where: { $0 >= part }) != part { return root }
@@ -48,7 +45,7 @@ extension FormulaStore {
     return (form == .and || form == .or) && self.form(operand) == form
   }
 
-  /// The operands of a formula; of a chain, those of all its links in order.
+  /// The operands of a formula, with nested `and` or nested `or` flattened.
   private func links(of whole: FormulaID) -> [FormulaID] {
     var links: [FormulaID] = []
     var pending = [FormulaID](operands(whole).reversed())

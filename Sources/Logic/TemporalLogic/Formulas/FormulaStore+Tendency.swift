@@ -1,23 +1,22 @@
 extension FormulaStore {
-  /// What a formula in negation normal form is by its shape, whatever its propositions mean.
+  /// The classes to which a formula in negation normal form belongs by its syntax alone.
   struct Tendency: Sendable {
-    /// Whether it holds now whenever it holds later: `F p`.
+    /// Whether the formula f is a pure eventuality: f is equivalent to `F f`.
     let isEventual: Bool
-    /// Whether it holds later whenever it holds now: `G p`.
+    /// Whether the formula f is purely universal: f is equivalent to `G f`.
     let isUniversal: Bool
-    /// Whether it is an obligation by its shape: a safety or a guarantee formula, or built of such without time.
+    /// Membership in the classes of the Manna–Pnueli hierarchy; see ``PropertyClass``.
     let isSafety: Bool, isGuarantee: Bool, isObligation: Bool
-    /// Whether it is a recurrence or a persistence formula by its shape.
     let isRecurrence: Bool, isPersistence: Bool
 
-    /// Whether it holds at one position if and only if it holds at every other: `G F p`.
+    /// Whether the formula has the same value at every position, like `G F p`.
     var isSuspendable: Bool { isEventual && isUniversal }
   }
 
-  /// The tendency of a formula, given those of its operands.
+  /// Computes the syntactic classes of a formula from those of its operands.
   ///
-  /// - Source: Etessami and Holzmann, *Optimizing Büchi automata* (CONCUR 2000), §3; Manna and Pnueli, *A hierarchy of
-  ///   temporal properties* (PODC 1990).
+  /// - Source: Etessami and Holzmann, *Optimizing Büchi automata* (CONCUR 2000), §3; Manna and
+  ///   Pnueli, *A hierarchy of temporal properties* (PODC 1990).
   func tendency(_ form: Operator, _ parts: [Tendency]) -> Tendency {
     let (eventual, universal) = (parts.allSatisfy(\.isEventual), parts.allSatisfy(\.isUniversal))
     let (safe, guaranteed) = (parts.allSatisfy(\.isSafety), parts.allSatisfy(\.isGuarantee))

@@ -1,8 +1,9 @@
 extension FormulaStore {
-  /// The formula that says something of some operands, by the identities that everybody applies unasked: constants,
-  /// double negation, equal operands; `and` and `or` are flat, sorted, and without repetitions.
+  /// Builds a formula and applies Spot's trivial identities: constants, double negation and equal
+  /// operands. Operands of `and` and `or` are flattened, sorted and deduplicated.
   ///
-  /// - Source: Duret-Lutz, *Spot's Temporal Logic Formulas* (tl.pdf, version 2.12), §2.2.2 and §2.3.3.
+  /// - Source: Duret-Lutz, *Spot's Temporal Logic Formulas* (tl.pdf, version 2.12), §2.2.2 and
+  ///   §2.3.3.
   public mutating func trivial(_ form: Operator, _ parts: [FormulaID]) -> FormulaID {
     switch form {
     case .true: return Self.true
@@ -27,7 +28,8 @@ extension FormulaStore {
     }
   }
 
-  /// One operand that is looked at elsewhere. Where a word may end, or begin, a constant may change.
+  /// Builds a unary temporal formula. `X[!] true`, `Y true` and their duals are not folded, because
+  /// their value differs at the ends of a word.
   private mutating func shifted(_ form: Operator, _ part: FormulaID) -> FormulaID {
     switch form {
     case .next where part == Self.true || part == Self.false: return part
@@ -64,7 +66,7 @@ extension FormulaStore {
     if left == right || right == Self.false && form != .weakUntil
       || right == Self.true && form != .strongRelease
     {
-      // `p W 0` is G p, and `p M 1` is F p.
+      // The condition excludes `p W 0`, which is `G p`, and `p M 1`, which is `F p`.
       return right
     }
     switch form {
@@ -97,8 +99,8 @@ extension FormulaStore {
     }
   }
 
-  /// The order of operands: constants, literals by name, other formulas without time, then those with; otherwise the
-  /// one that was made first.
+  /// The canonical operand order: constants, literals by name, other Boolean formulas, temporal
+  /// formulas. Creation order breaks ties.
   private func precedes(_ left: FormulaID, _ right: FormulaID) -> Bool {
     if left == right { return false }
     let ranks = (rank(left), rank(right))
@@ -109,7 +111,7 @@ extension FormulaStore {
     return left < right
   }
 
-  /// The number of a literal's proposition; nil of another formula.
+  /// The atom index of a literal; nil for any other formula.
   private func literal(_ id: FormulaID) -> Int? {
     atomNumber(form(id) == .not ? left(id) : id)
   }

@@ -1,85 +1,75 @@
 import Determinism
 
-/// A formula in a ``FormulaStore``: its place there. Of two formulas of one store that are equal the places are.
+/// A handle to a formula in a ``FormulaStore``. Within a store, equal formulas have equal IDs.
 public struct FormulaID: Hashable, Comparable, Sendable {
-  /// The place.
   public let index: Int32
 
   @inlinable
   init(_ index: Int) { self.index = Int32(truncatingIfNeeded: index) }
 
-  /// In the order in which they were made: a formula comes after its operands.
+  /// Compares by creation order, so a formula sorts after its operands.
   @inlinable
   public static func < (left: Self, right: Self) -> Bool { left.index < right.index }
 }
 
-/// Formulas that share their parts: every formula is there once, after its operands.
+/// A store of hash-consed LTL formulas. Each formula is stored once, after its operands.
 ///
-/// So that equality is that of places, that what is computed by formula is an array, and that nothing recurses over
-/// the depth of a formula, which is its writer's to choose.
+/// So a pass over a formula can be a loop over an array, and deep input cannot overflow the stack.
 public struct FormulaStore: Sendable {
   struct Node: Sendable {
     let form: Operator
-    /// Of an atom, its number.
+    /// The index into `atoms`; -1 if the node is not an atom.
     let atom: Int32
-    /// Where its operands are in ``operands``.
+    /// The offset of the node's first operand in ``operands``.
     let first: Int32
     let count: Int32
-    /// Whether it speaks of the letter alone.
+    /// Whether the formula has no temporal operator.
     let isBoolean: Bool
   }
 
   var nodes: [Node] = []
   private var operands: [FormulaID] = []
-  /// The nodes of each hash, as chains through ``nextAlike``.
+  /// Maps a hash to the first node of its chain, which continues in ``nextAlike``.
   private var places = LookupTable<UInt64, Int32>()
   private var nextAlike: [Int32] = []
-  /// The propositions' names, by number.
+  /// The names of the atomic propositions.
   public private(set) var atoms: [String] = []
   private var formulaOfAtom = OrderedMap<String, FormulaID>()
 
-  /// A store with the constants in it.
+  /// Creates a store that contains only `false` and `true`.
   public init() {
     _ = insert(.false, [])
     _ = insert(.true, [])
   }
 
-  /// How many formulas there are.
   public var count: Int { nodes.count }
-  /// What never holds.
   public static let `false` = FormulaID(0)
-  /// What always does.
   public static let `true` = FormulaID(1)
 
-  /// What a formula says of its operands.
+  /// The top-level operator of a formula.
   public func form(_ id: FormulaID) -> Operator { nodes[Int(id.index)].form }
 
-  /// Whether a formula speaks of the letter alone, and not of other positions.
+  /// Whether the formula has no temporal operator.
   public func isBoolean(_ id: FormulaID) -> Bool { nodes[Int(id.index)].isBoolean }
 
-  /// The operands of a formula, in order.
   public func operands(_ id: FormulaID) -> ArraySlice<FormulaID> {
     let node = nodes[Int(id.index)]
     return operands[Int(node.first)..<Int(node.first + node.count)]
   }
 
-  /// The first operand.
-  ///
-  /// - Precondition: There is one.
+  /// The first operand, which must exist.
   public func left(_ id: FormulaID) -> FormulaID { operands[Int(nodes[Int(id.index)].first)] }
 
-  /// The second operand.
-  ///
-  /// - Precondition: There is one.
+  /// The second operand, which must exist.
   public func right(_ id: FormulaID) -> FormulaID { operands[Int(nodes[Int(id.index)].first) + 1] }
 
-  /// The number of an atom's proposition, or nil of another formula.
+  /// The formula's index in ``atoms``; nil if it is not an atom.
   public func atomNumber(_ id: FormulaID) -> Int? {
     let node = nodes[Int(id.index)]
     return node.form == .atom ? Int(node.atom) : nil
   }
 
-  /// The formula that a proposition is.
+  /// Finds or creates the atomic proposition with this name.
   public mutating func atom(_ name: String) -> FormulaID {
     if let known = formulaOfAtom[name] { return known }
     let id = FormulaID(nodes.count)
@@ -93,9 +83,9 @@ public struct FormulaStore: Sendable {
     return id
   }
 
-  /// The formula that says something of some operands; nothing is simplified.
+  /// Applies an operator to operands, without simplification.
   ///
-  /// - Precondition: They are as many as the operator takes.
+  /// - Precondition: The number of operands matches the operator's arity.
   public mutating func make(_ form: Operator, _ parts: [FormulaID]) -> FormulaID {
     precondition(form != .atom)
     switch form {
@@ -105,10 +95,8 @@ public struct FormulaStore: Sendable {
     return insert(form, parts)
   }
 
-  /// The formula that says something of one operand.
   public mutating func make(_ form: Operator, _ part: FormulaID) -> FormulaID { make(form, [part]) }
 
-  /// The formula that says something of two operands.
   public mutating func make(
     _ form: Operator, _ left: FormulaID, _ right: FormulaID
   ) -> FormulaID { make(form, [left, right]) }
@@ -136,7 +124,7 @@ public struct FormulaStore: Sendable {
     return id
   }
 
-  /// The formulas that one consists of, itself last, each after its operands.
+  /// The distinct subformulas, each after its operands. The last is `root`.
   public func parts(of root: FormulaID) -> [FormulaID] {
     var isPart = [Bool](repeating: false, count: Int(root.index) + 1)
     isPart[Int(root.index)] = true
@@ -150,7 +138,7 @@ public struct FormulaStore: Sendable {
     return found
   }
 
-  /// How many operators are nested in a formula; a chain of `and`, or of `or`, counts as one.
+  /// The nesting depth of operators. A chain of `and`, or of `or`, counts as one level.
   public func depth(of root: FormulaID) -> Int {
     var depths = [Int](repeating: 0, count: Int(root.index) + 1)
     for part in parts(of: root) {

@@ -1,32 +1,31 @@
-/// What a node of a formula says about its operands, at one position of a word.
+/// An operator of linear temporal logic with past.
 ///
-/// - Source: Manna and Pnueli, *The Temporal Logic of Reactive and Concurrent Systems* (1992), chapter 3; for
-///   finite words De Giacomo and Vardi, *Linear Temporal Logic and Linear Dynamic Logic on Finite Traces*
-///   (IJCAI 2013).
+/// - Source: Manna and Pnueli, *The Temporal Logic of Reactive and Concurrent Systems* (1992),
+///   chapter 3; for finite words De Giacomo and Vardi, *Linear Temporal Logic and Linear Dynamic
+///   Logic on Finite Traces* (IJCAI 2013).
 public enum Operator: UInt8, CaseIterable, Sendable {
-  /// Holds everywhere, nowhere.
   case `true`, `false`
-  /// A proposition of the letter.
+  /// An atomic proposition.
   case atom
-  /// The Boolean operators; `and` and `or` take two operands or more, the others as many as usual.
+  /// The Boolean connectives. `and` and `or` take two or more operands.
   case not, and, or, xor, implies, iff
-  /// At the next position. Where a finite word ends, `next` means what the reader wants (see ``WordEvaluator/NextReading``),
-  /// `strongNext` fails, and `weakNext` holds.
+  /// `X`, `X[!]` and `X[?]`. At the end of a finite word, `strongNext` is false, `weakNext` is
+  /// true, and ``WordEvaluator/NextReading`` decides `next`.
   case next, strongNext, weakNext
-  /// Now or later; now and always later.
+  /// `F` and `G`. Both include the current position.
   case eventually, always
-  /// p until q: q comes, and p holds until then. p weakUntil q: that, or p for ever.
+  /// `p U q`: q eventually holds, and p holds until then. `p W q` is `(p U q) | G p`.
   case until, weakUntil
-  /// p release q: q holds up to and with the position at which p does, or for ever. p strongRelease q: p comes.
+  /// `p R q`: q holds up to and including the first p, or forever. `p M q` is `(p R q) & F p`.
   case release, strongRelease
-  /// At the position before. At the first one `previous` fails and `weakPrevious` holds.
+  /// `Y` and `Z`. At the first position, `previous` is false and `weakPrevious` is true.
   case previous, weakPrevious
-  /// Now or before; now and always before.
+  /// `O` and `H`, the past counterparts of `F` and `G`.
   case once, historically
-  /// p since q: q was, and p has held since. p triggered q: the dual, ¬(¬p since ¬q).
+  /// `p S q`: q held at some time, and p has held since. `p T q` is `!(!p S !q)`.
   case since, triggered
 
-  /// How many operands it takes; of ``and`` and ``or`` the least number.
+  /// The number of operands; for ``and`` and ``or``, the minimum.
   public var arity: Int {
     switch self {
     case .true, .false, .atom: 0
@@ -39,9 +38,8 @@ public enum Operator: UInt8, CaseIterable, Sendable {
     }
   }
 
-  /// Whether it speaks of the letter alone, given its operands.
+  /// Whether this is a constant, an atom or a Boolean connective.
   public var isBoolean: Bool { rawValue <= Operator.iff.rawValue }
 
-  /// Whether it looks back.
   public var isPast: Bool { rawValue >= Operator.previous.rawValue }
 }

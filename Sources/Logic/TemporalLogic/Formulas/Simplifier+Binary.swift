@@ -1,6 +1,6 @@
 extension Simplifier {
-  /// `U`, `W`, `R` or `M` of simplified operands. What holds of `R` and `M` is what holds of `U` and `W`, with everything
-  /// negated; the names below are those of `U` and `W`.
+  /// Simplifies `U`, `W`, `R` or `M` of simplified operands. The rules are written for `U` and `W`,
+  /// and apply to `R` and `M` by duality.
   mutating func binary(_ form: Operator, _ left: FormulaID, _ right: FormulaID) -> FormulaID {
     let isDual = form == .release || form == .strongRelease
     let isWeak = form == .weakUntil || form == .strongRelease
@@ -37,7 +37,7 @@ extension Simplifier {
     return make(form, left, right)
   }
 
-  /// Whether p implies q; of negated ones, whether q implies p.
+  /// Whether `left` implies `right`, or the converse if `isDual`.
   private mutating func follows(_ left: FormulaID, _ right: FormulaID, _ isDual: Bool) -> Bool {
     isDual ? implies(right, left) : implies(left, right)
   }
@@ -52,7 +52,7 @@ extension Simplifier {
     combined(parts, .or, always: .eventually, eventually: .always)
   }
 
-  /// A conjunction; or, with `always` F and `eventually` G, the dual.
+  /// Simplifies a conjunction. For a disjunction, swap `always` and `eventually`.
   private mutating func combined(
     _ parts: [FormulaID], _ connective: Operator, always: Operator, eventually: Operator
   ) -> FormulaID {
@@ -68,7 +68,7 @@ extension Simplifier {
     return store.trivial(connective, operands)
   }
 
-  /// Takes out what others imply; empty if two contradict each other.
+  /// Removes redundant operands. Returns an empty array if two operands are complementary.
   private mutating func withoutImplied(
     _ operands: [FormulaID], _ connective: Operator
   ) -> [FormulaID] {
@@ -78,7 +78,7 @@ extension Simplifier {
       var isImplied = false
       for (other, candidate) in operands.enumerated() where other != place {
         let does = connective == .and ? implies(candidate, operand) : implies(operand, candidate)
-        // Of two that imply each other the first one stays.
+        // Keep the first of two equivalent operands.
         if does {
           let back = connective == .and ? implies(operand, candidate) : implies(candidate, operand)
           if !back || other < place { isImplied = true }
@@ -94,7 +94,8 @@ extension Simplifier {
     return kept
   }
 
-  /// G p & G q as G (p & q), X p & X q as X (p & q); with `within`, F G p & F G q as F G (p & q); or the duals.
+  /// Factors out a shared operator: `G p & G q` becomes `G (p & q)`. With `within`, `F G p & F G q`
+  /// becomes `F G (p & q)`.
   private mutating func gathered(
     _ operands: [FormulaID], _ connective: Operator, _ outer: Operator, within: Operator? = nil
   ) -> [FormulaID] {
@@ -114,7 +115,7 @@ extension Simplifier {
     return rest + [made]
   }
 
-  /// F p | q as F (p | q) for q that are the same everywhere.
+  /// Rewrites `F p | q` to `F (p | q)` if q is prefix-independent.
   private mutating func drawnIn(_ operands: [FormulaID]) -> [FormulaID] {
     guard let place = operands.firstIndex(where: { form($0) == .eventually })
     else { return operands }
@@ -126,7 +127,7 @@ extension Simplifier {
     return rest + [make(.eventually, store.trivial(.or, inner))]
   }
 
-  /// Of q & p, with q the same everywhere, p where q is true; of q | p, p where q is false.
+  /// For a prefix-independent q, replaces q inside p: by true in `q & p`, by false in `q | p`.
   private mutating func suspendablesDecided(
     _ operands: [FormulaID], _ connective: Operator
   ) -> [FormulaID] {
@@ -141,8 +142,8 @@ extension Simplifier {
     return operands
   }
 
-  /// (p R ¬q) | (¬p U (q & e)), for e that is true whenever it is true later, as (¬p & ¬q) W (q & e | p & ¬q): of the
-  /// places where q is, the first one will do.
+  /// Rewrites `(p R !q) | (!p U (q & e))` to `(!p & !q) W (q & e | p & !q)` if e is a pure
+  /// eventuality. Only the first position with q matters.
   private mutating func paired(_ operands: [FormulaID]) -> [FormulaID] {
     for (place, operand) in operands.enumerated() {
       let (depth, core) = unshifted(operand)
@@ -186,20 +187,20 @@ extension Simplifier {
 
   // MARK: Implication
 
-  /// Whether ¬p & ¬q is plainly impossible.
+  /// Whether one formula is syntactically the negation of the other.
   func isCovered(_ left: FormulaID, _ right: FormulaID) -> Bool {
     form(left) == .not && store.left(left) == right
       || form(right) == .not && store.left(right) == left
   }
 
-  /// Whether p & q is plainly impossible.
+  /// Whether the formulas syntactically contradict each other.
   func impliesNot(_ left: FormulaID, _ right: FormulaID) -> Bool {
     isCovered(left, right)
       || form(left) == .and && store.operands(left).contains { isCovered($0, right) }
       || form(right) == .and && store.operands(right).contains { isCovered($0, left) }
   }
 
-  /// Whether one formula plainly implies another.
+  /// Syntactic implication: sound, but not complete.
   ///
   /// - Source: Somenzi and Bloem (CAV 2000), table 1.
   mutating func implies(_ left: FormulaID, _ right: FormulaID) -> Bool {
@@ -254,7 +255,8 @@ extension Simplifier {
     }
   }
 
-  /// p U q implies r U s, or r W s, if p implies r and q implies s; and the like.
+  /// Implication by monotonicity: `p U q` implies `r U s` and `r W s` if p implies r and q implies
+  /// s. The same holds for `M` and `R`.
   private mutating func isPairwise(_ left: FormulaID, _ right: FormulaID, _ depth: Int) -> Bool {
     let (one, other) = (form(left), form(right))
     let isStronger =

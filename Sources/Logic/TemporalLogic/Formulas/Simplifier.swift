@@ -1,10 +1,9 @@
 import Determinism
 
-/// Makes formulas in negation normal form smaller, or such that smaller automata come of them; the words on which they
-/// hold stay the same.
+/// Rewrites formulas in negation normal form into equivalent formulas with smaller automata.
 ///
-/// - Source: Duret-Lutz, *Spot's Temporal Logic Formulas* (tl.pdf, version 2.12), §5.4; Somenzi and Bloem, *Efficient
-///   Büchi automata from LTL formulae* (CAV 2000).
+/// - Source: Duret-Lutz, *Spot's Temporal Logic Formulas* (tl.pdf, version 2.12), §5.4; Somenzi and
+///   Bloem, *Efficient Büchi automata from LTL formulae* (CAV 2000).
 struct Simplifier {
   var store: FormulaStore
   private var simplified = LookupTable<UInt64, FormulaID>()
@@ -14,7 +13,6 @@ struct Simplifier {
 
   init(_ store: FormulaStore) { self.store = store }
 
-  /// The formula, made smaller.
   mutating func simplify(_ formula: FormulaID) -> FormulaID {
     let key = UInt64(formula.index) + 1
     if let known = simplified[key] { return known }
@@ -25,7 +23,7 @@ struct Simplifier {
     default:
       let parts = Array(store.operands(formula)).map { simplify($0) }
       let made = build(form, parts)
-      // What a rule has made may be simplified once more; a budget keeps that finite.
+      // Simplify the rewritten formula again. The step limit guarantees termination.
       steps += 1
       result = made == formula || steps > 20_000 ? made : simplify(made)
     }
@@ -44,7 +42,7 @@ struct Simplifier {
     return result
   }
 
-  // MARK: Building
+  // MARK: Rewrite rules
 
   func form(_ id: FormulaID) -> Operator { store.form(id) }
 
@@ -52,7 +50,7 @@ struct Simplifier {
     store.trivial(form, parts)
   }
 
-  /// The formula of simplified operands.
+  /// Applies the operator's rewrite rules to operands that are already simplified.
   private mutating func build(_ form: Operator, _ parts: [FormulaID]) -> FormulaID {
     switch form {
     case .and: return conjunction(parts)
@@ -71,13 +69,10 @@ struct Simplifier {
     case .until: return make(.eventually, store.right(part))
     case .strongRelease: return make(.eventually, make(.and, store.left(part), store.right(part)))
     case .or:
-      // F (p | F q) is F (p | q), and F (p | q) is F p | q if q is so anyway.
       return inside(.or, .eventually, part)
     case .and:
-      // F (p & q) is F p & q if q is the same everywhere.
       return outside(.and, .eventually, part)
     case .always:
-      // F G (p | u) is F G p | F u, and what is looked at once more does not matter: F G X p.
       return stripped(.always, .and, .eventually, .or, part)
     default: return make(.eventually, part)
     }
@@ -96,7 +91,7 @@ struct Simplifier {
     }
   }
 
-  /// F (p | F q) as F (p | q), or the dual.
+  /// Rewrites `F (p | F q)` to `F (p | q)`, and dually for `G`.
   private mutating func inside(
     _ connective: Operator, _ outer: Operator, _ part: FormulaID
   ) -> FormulaID {
@@ -107,13 +102,13 @@ struct Simplifier {
       } else if tendency(operand).isSuspendable {
         apart.append(operand)
       } else if outer == .always, tendency(operand).isEventual {
-        // Asked for at every position, it is the same everywhere.
+        // `G` of a pure eventuality is prefix-independent, so it can be split off.
         apart.append(make(.always, operand))
       } else {
         within.append(operand)
       }
     }
-    // Left within if an F outside would stand alone with it: F (G p | G F q) has one state less.
+    // Keep all disjuncts under one `F`: for `F (G p | G F q)` this saves a state.
     if outer == .eventually {
       let alone = store.trivial(.or, within)
       let inner = store.make1(outer, alone)
@@ -123,7 +118,7 @@ struct Simplifier {
     return store.trivial(connective, apart + [inner])
   }
 
-  /// F (p & q) as F p & q for q that are the same everywhere, or the dual.
+  /// Rewrites `F (p & q)` to `F p & q` if q is prefix-independent, and dually for `G`.
   private mutating func outside(
     _ connective: Operator, _ outer: Operator, _ part: FormulaID
   ) -> FormulaID {
@@ -136,7 +131,7 @@ struct Simplifier {
     return store.trivial(connective, apart + [inner])
   }
 
-  /// G (p | q & r) as G p | q & G (p | r) for q that are the same everywhere, or the dual.
+  /// Rewrites `G (p | q & r)` to `G p | q & G (p | r)` if q is prefix-independent, and dually.
   private mutating func split(
     _ connective: Operator, _ outer: Operator, _ operands: [FormulaID]
   ) -> FormulaID? {
@@ -155,9 +150,8 @@ struct Simplifier {
     return nil
   }
 
-  /// G F p, with `inner` F and `outer` G; or the dual. Of a sum within, each part may be looked at later: G F (p | X q) is
-  /// G F (p | q). Of a product, what is true whenever it is true later need only be true: G F (p & F q) is
-  /// G F p & G F q.
+  /// Simplifies under `G F`, and dually under `F G`. `G F (p | X q)` becomes `G F (p | q)`, and `G
+  /// F (p & F q)` becomes `G F p & G F q`.
   private mutating func stripped(
     _ inner: Operator, _ sum: Operator, _ outer: Operator, _ product: Operator, _ part: FormulaID
   ) -> FormulaID {
@@ -189,6 +183,6 @@ struct Simplifier {
 }
 
 extension FormulaStore {
-  /// The formula that says something of one operand, trivially simplified.
+  /// Builds a unary formula and applies the trivial identities.
   mutating func make1(_ form: Operator, _ part: FormulaID) -> FormulaID { trivial(form, [part]) }
 }

@@ -1,79 +1,67 @@
-/// A graph whose infinite runs a formula and demands of fairness speak of.
+/// A state graph with fairness constraints, on which LTL formulas are checked.
 ///
-/// States are numbers that the graph gives them, so that it may find them as it is asked. What holds, holds on steps:
-/// the letter at a position of a run is that of the step taken there. The same question has the same answer, in the
-/// same order, however often it is asked.
+/// The graph numbers its states, and may generate them on demand. Propositions label steps, not
+/// states. Repeated calls must return the same results in the same order.
 public protocol FairGraph {
-  /// The propositions, each by its bit in ``GraphStep/letter``; at most 64.
+  /// The proposition names, indexed by their bit in ``GraphStep/letter``. At most 64.
   var propositions: [String] { get }
-  /// What is demanded of runs, each by its bit in ``GraphStep/taken``; at most 64.
+  /// The fairness constraints, indexed by their bit in ``GraphStep/taken``. At most 64.
   var fairness: [Fairness] { get }
-  /// Where runs begin.
   var initialStates: [Int] { get }
 
-  /// Appends the steps that leave a state, without that of doing nothing.
-  ///
-  /// - Parameters:
-  ///   - state: The number of the state, not negative.
-  ///   - steps: What to append to.
+  /// Appends the outgoing steps, except the stuttering step. State numbers are never negative.
   mutating func appendSteps(of state: Int, to steps: inout [GraphStep])
 
-  /// The demands whose action could be taken in a state, as bits; a step takes no other.
+  /// The bit set of fair actions enabled in a state. Its steps may take only these actions.
   mutating func enabled(in state: Int) -> UInt64
 
-  /// The letter of doing nothing in a state, or nil where it cannot be stayed in.
+  /// The letter of the state's stuttering step; nil if the state cannot stutter.
   mutating func stutter(in state: Int) -> UInt64?
 }
 
-/// A step of a ``FairGraph``.
+/// A transition of a ``FairGraph``.
 public struct GraphStep: Hashable, Sendable {
-  /// The number of the state that it leads to.
   public var target: Int
-  /// The propositions that hold on it, as bits by their places in ``FairGraph/propositions``.
+  /// The propositions that hold on this step, as a bit set over ``FairGraph/propositions``.
   public var letter: UInt64
-  /// The demands of fairness whose action it takes, as bits by their places in ``FairGraph/fairness``.
+  /// The fair actions that this step takes, as a bit set over ``FairGraph/fairness``.
   public var taken: UInt64
 
-  /// A step.
   public init(to target: Int, letter: UInt64 = 0, taken: UInt64 = 0) {
     (self.target, self.letter, self.taken) = (target, letter, taken)
   }
 }
 
-/// What a run owes to an action.
+/// A fairness constraint on an action, like `WF` and `SF` in TLA+.
 ///
 /// - Source: Lamport, *The temporal logic of actions* (TOPLAS 16, 1994), §5.3 and §5.4.
 public struct Fairness: Hashable, Sendable {
-  /// How much it owes.
+  /// Weak or strong fairness.
   public enum Strength: Hashable, Sendable {
-    /// It takes the action again and again, or finds it disabled again and again.
+    /// The action is taken infinitely often, or disabled infinitely often.
     case weak
-    /// It takes the action again and again, or finds it disabled from some time on.
+    /// The action is taken infinitely often, or eventually always disabled.
     case strong
   }
 
   /// The name that reports use, such as `WF deliver 0->1`.
   public var name: String
-  /// How much is owed.
   public var strength: Strength
 
-  /// A demand of weak fairness.
   public static func weak(_ name: String) -> Fairness { Fairness(name, .weak) }
-  /// A demand of strong fairness.
   public static func strong(_ name: String) -> Fairness { Fairness(name, .strong) }
 
-  /// A demand.
   public init(_ name: String, _ strength: Strength) {
     (self.name, self.strength) = (name, strength)
   }
 }
 
-/// Where a run may do nothing for a step: a loop that takes no action.
+/// The states in which a run may take stuttering steps.
 public enum Stuttering: Hashable, Sendable {
-  /// Nowhere; a deadlock is refused.
+  /// No state stutters, and a deadlock is an error.
   case never
-  /// In deadlocks.
+  /// Only deadlocked states stutter.
   case whereStuck
-  /// In every state, as in TLA+.
+  /// Every state may stutter, as in TLA+.
   case everywhere
 }

@@ -1,23 +1,17 @@
-/// Decides whether a formula holds on every fair run of a graph.
+/// An LTL model checker: decides whether a formula holds on every fair run of a graph.
 ///
-/// Fairness is the graph's, and never a part of the formula: it costs no state. Every counterexample is checked against
-/// the formula itself before it is given out.
+/// The search handles fairness directly, so fairness adds no automaton states. Each counterexample
+/// is verified against the formula before it is returned.
 public struct GraphChecker: Sendable {
   private let formula: FormulaID
   private let store: FormulaStore
-  /// Where runs may do nothing for a step.
   public let stuttering: Stuttering
   private let statesMax: Int
-  /// Of the words on which the formula fails.
+  /// The automaton of the negated formula.
   private let automaton: Automaton
 
-  /// Prepares for a formula.
+  /// Translates the negated formula. `statesMax` limits the product states of each check.
   ///
-  /// - Parameters:
-  ///   - formula: The formula, past operators included.
-  ///   - store: Where it is.
-  ///   - stuttering: Where runs may do nothing for a step, or for ever.
-  ///   - statesMax: How many pairs of a state of the graph and one of the automaton are visited at most.
   /// - Throws: ``GraphError/formulaTooLarge``.
   public init(
     _ formula: FormulaID, in store: FormulaStore, stuttering: Stuttering, statesMax: Int = .max
@@ -32,16 +26,14 @@ public struct GraphChecker: Sendable {
     (self.stuttering, self.statesMax) = (stuttering, statesMax)
   }
 
-  /// Checks a graph.
+  /// Searches the graph for a fair run that violates the formula. The result is deterministic.
   ///
-  /// The search ends with the first counterexample, so that a deadlock is found only if it comes before. Where others with
-  /// fewer steps stay in a state for ever, the shortest of these is given out instead.
+  /// The search stops at the first counterexample, so it may miss a deadlock. It prefers a shorter
+  /// counterexample that ends in stuttering, if there is one.
   ///
-  /// Where no run is fair, every formula holds; whether one is, the formula `false` tells, which each fair run refutes.
+  /// Without a fair run, every formula holds. Check the formula `false` to detect this.
   ///
-  /// - Parameter graph: The graph.
-  /// - Returns: What is known; always the same for the same graph, in the same order of steps.
-  /// - Throws: A ``GraphError`` if the graph does not go with the formula, or has a deadlock.
+  /// - Throws: A ``GraphError`` if the graph does not fit the formula, or has a deadlock.
   public func check<Graph: FairGraph>(_ graph: inout Graph) throws(GraphError) -> GraphJudgement {
     let (propositions, fairness) = (graph.propositions, graph.fairness)
     if propositions.count > 64 { throw .tooManyPropositions(count: propositions.count) }
@@ -59,7 +51,7 @@ public struct GraphChecker: Sendable {
     case .limit: return GraphJudgement(.inconclusive, search.counts)
     case .found(let component):
       var walk = try search.walk(round: component, on: &graph).shortened()
-      // A state from which nothing goes on is no matter here: there is a counterexample.
+      // Look for a shorter counterexample. Ignore deadlock errors: the verdict is already known.
       let fewest = walk.stem.count + walk.cycle.count - 2
       if fewest >= 0, let ending = try? search.ending(within: fewest, on: &graph) { walk = ending }
       do {
@@ -73,13 +65,13 @@ public struct GraphChecker: Sendable {
   }
 }
 
-/// What is known of a formula on a graph.
+/// The result of checking a formula on a graph.
 public struct GraphJudgement: Hashable, Sendable {
-  /// `holds`, `violated`, `vacuous` if the graph has no initial state, or `inconclusive` if the limit was reached.
+  /// `holds`, `violated`, `vacuous` if the graph has no initial state, or `inconclusive` if the
+  /// limit was reached.
   public let verdict: Verdict
-  /// The run that violates it, if that is the verdict.
+  /// The counterexample, if the verdict is `violated`.
   public let lasso: Lasso?
-  /// What the search did.
   public let counts: SearchCounts
 
   init(_ verdict: Verdict, _ counts: SearchCounts, _ lasso: Lasso? = nil) {
@@ -87,17 +79,17 @@ public struct GraphJudgement: Hashable, Sendable {
   }
 }
 
-/// What a search of a product did: the same wherever it runs.
+/// Statistics of an emptiness check. They are the same on every machine.
 public struct SearchCounts: Hashable, Sendable {
-  /// The pairs of a state of the graph and one of the automaton that were visited.
+  /// The number of product states visited.
   public var states = 0
-  /// The edges between them that were followed.
+  /// The number of product edges followed.
   public var transitions = 0
-  /// The strongly connected components that were completed.
+  /// The number of strongly connected components (SCCs) completed.
   public var components = 0
-  /// How often a component was searched again without some states, for strong fairness.
+  /// The number of SCCs searched again because of strong fairness.
   public var decompositions = 0
-  /// The edges that were followed in these searches.
+  /// The number of edges followed while searching SCCs again.
   public var repeated = 0
 
   init() {}

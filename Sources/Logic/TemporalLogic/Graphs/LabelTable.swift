@@ -1,16 +1,15 @@
 import Determinism
 
-/// The edges of an automaton, for letters that are words of bits.
+/// An automaton's edges, compiled for fast matching against letters given as bit sets.
 struct LabelTable: Sendable {
-  /// An edge of the automaton.
   struct Edge: Sendable {
-    /// Where its label begins among ``nodes``; 0 is never true, 1 always.
+    /// The root of the label's BDD in ``nodes``; 0 is false and 1 is true.
     var label: Int32
     var target: Int32
     var marks: UInt64
   }
 
-  /// What to do next with a letter, by one of its bits.
+  /// A BDD node that tests one bit of the letter.
   private struct Node: Sendable {
     var bit: UInt64
     var low: Int32
@@ -19,14 +18,10 @@ struct LabelTable: Sendable {
 
   private var nodes = [Node](repeating: Node(bit: 0, low: 0, high: 0), count: 2)
   private var edges: [Edge] = []
-  /// Where the edges of each state begin, and where the last ones end.
+  /// The offset of each state's first edge, followed by the total edge count.
   private var starts = [0]
 
-  /// Prepares the labels of an automaton.
-  ///
-  /// - Parameters:
-  ///   - automaton: The automaton.
-  ///   - propositions: The names of a letter's bits; those that labels test are among them.
+  /// - Parameter propositions: The name of each bit of a letter. Must include all atoms in labels.
   init(_ automaton: Automaton, propositions: [String]) {
     let bits = automaton.atoms.map { name in propositions.firstIndex(of: name) }
     var known = LookupTable<UInt64, Int32>()
@@ -57,13 +52,12 @@ struct LabelTable: Sendable {
     return place
   }
 
-  /// The places of the edges of a state.
+  /// The indices of a state's outgoing edges.
   func edges(of state: Int32) -> Range<Int> { starts[Int(state)]..<starts[Int(state) + 1] }
 
-  /// The edge at a place.
   subscript(place: Int) -> Edge { edges[place] }
 
-  /// Whether an edge may be taken with a letter.
+  /// Whether the letter satisfies the edge's label.
   func takes(_ edge: Edge, _ letter: UInt64) -> Bool {
     var place = edge.label
     while place > 1 {

@@ -1,20 +1,14 @@
-/// A run of a graph that is fair and on which a formula does not hold. There is none that was not checked, step by step
-/// and without an automaton.
+/// A verified counterexample: a fair run of a graph that violates a formula.
+///
+/// The only initialiser checks the run step by step, independently of any automaton.
 public struct Lasso: Hashable, Sendable {
-  /// Its steps.
   public let walk: Walk
-  /// Its letters.
+  /// The propositions that hold along the run.
   public let word: Word
 
-  /// Checks a walk: that it is one of the graph, that it is fair, and that the formula fails on it.
+  /// Verifies that the walk is a run of the graph, is fair, and violates the formula.
   ///
-  /// - Parameters:
-  ///   - walk: The walk.
-  ///   - formula: The formula, past operators included.
-  ///   - store: Where it is.
-  ///   - graph: The graph.
-  ///   - stuttering: Where it may be stayed.
-  /// - Throws: The first thing that is wrong with it.
+  /// - Throws: The first check that fails.
   public init<Graph: FairGraph>(
     checking walk: Walk, against formula: FormulaID, in store: FormulaStore,
     on graph: inout Graph, stuttering: Stuttering
@@ -67,18 +61,16 @@ public struct Lasso: Hashable, Sendable {
   }
 }
 
-/// Why a walk refutes nothing. Positions count from 0, through the stem and then the cycle.
+/// The reason why a walk is not a counterexample. Positions count from 0, through stem and cycle.
 public enum LassoFlaw: Error, Hashable, Sendable {
-  /// Nothing is repeated.
   case noCycle
-  /// It begins elsewhere than runs do.
+  /// The walk does not start in an initial state.
   case notInitial(state: Int)
-  /// A step begins elsewhere than the one before ends; of the position after the last step, the cycle does not close.
+  /// A step does not start where the previous step ends, or the cycle does not close.
   case gap(position: Int)
   /// The graph does not have the step.
   case noSuchStep(position: Int)
-  /// It does not give an action its due.
+  /// The cycle violates this fairness constraint.
   case unfair(Fairness)
-  /// The formula holds on it.
   case formulaHolds
 }

@@ -1,13 +1,13 @@
 import Determinism
 
 extension ProductSearch {
-  /// How each place was come to, in one search after the other.
+  /// The parent pointers of a breadth-first search, reusable across searches.
   private struct Trail {
-    /// The last search that saw a place.
+    /// For each product state, the number of the last search that visited it.
     var seenBy: [Int32]
-    /// The place before it, or -1 where that search began.
+    /// The parent of each product state; -1 for a root.
     var source: [Int32]
-    /// Which of the edges of that place led here.
+    /// For each product state, the index of the parent's edge that reached it.
     var ordinal: [Int32]
     var search: Int32 = 0
 
@@ -16,7 +16,6 @@ extension ProductSearch {
       (source, ordinal) = (seenBy, seenBy)
     }
 
-    /// Makes room for places that are new.
     mutating func grow(to count: Int) {
       while seenBy.count < count {
         seenBy.append(0)
@@ -25,13 +24,13 @@ extension ProductSearch {
       }
     }
 
-    /// Begins another search.
+    /// Starts a new search from the given roots.
     mutating func begin(at starts: [Int32]) {
       search += 1
       for start in starts { (seenBy[Int(start)], source[Int(start)]) = (search, -1) }
     }
 
-    /// Notes by which edge of another place a place was come to; false if the search has seen it before.
+    /// Records the parent edge of a state. Returns false if this search already visited the state.
     mutating func see(_ place: Int32, from before: Int32, by number: Int32) -> Bool {
       if seenBy[Int(place)] == search { return false }
       (seenBy[Int(place)], source[Int(place)], ordinal[Int(place)]) = (search, before, number)
@@ -39,18 +38,18 @@ extension ProductSearch {
     }
   }
 
-  /// An edge of the product on a walk.
+  /// A product edge on the counterexample path.
   private struct Leg {
     var step: Walk.Step
     var marks: UInt64
     var fair: UInt64
-    /// The demands whose action is enabled where it begins.
+    /// The fair actions enabled in the source state.
     var enabled: UInt64
     var target: Int32
   }
 
-  /// A walk that leads to a component with a run and goes round in it by all that is demanded, along shortest ways
-  /// through what was seen.
+  /// Builds a counterexample: a shortest path through visited states to the accepting SCC, then a
+  /// fair accepting cycle inside it.
   mutating func walk<Graph: FairGraph>(
     round component: Component, on graph: inout Graph
   ) throws(GraphError) -> Walk {
@@ -70,7 +69,7 @@ extension ProductSearch {
       cycle: try cycle(from: legs[legs.count - 1].target, floor, &trail, on: &graph))
   }
 
-  /// From a place of a component round and back, by an edge of each mark, and giving every action its due.
+  /// Builds a cycle through `anchor` that visits every mark and satisfies all fairness constraints.
   private mutating func cycle<Graph: FairGraph>(
     from anchor: Int32, _ floor: Int32, _ trail: inout Trail, on graph: inout Graph
   ) throws(GraphError) -> [Walk.Step] {
@@ -94,14 +93,10 @@ extension ProductSearch {
     }
   }
 
-  /// A shortest path, of one edge at least, that ends with one that is wanted.
+  /// Finds a shortest nonempty path whose last edge satisfies `isWanted`.
   ///
-  /// - Precondition: There is one.
-  ///
-  /// - Parameters:
-  ///   - starts: Where it may begin.
-  ///   - floor: It leads to places only whose position is larger.
-  ///   - isWanted: Whether it may end with an edge, which leads to a place.
+  /// - Parameter floor: The path enters only states whose entry in `positions` is greater.
+  /// - Precondition: Such a path exists.
   private mutating func path<Graph: FairGraph>(
     from starts: [Int32], above floor: Int32, _ trail: inout Trail, on graph: inout Graph,
     to isWanted: (Edge, Int32) -> Bool
@@ -127,7 +122,7 @@ extension ProductSearch {
     preconditionFailure("nothing leads where the search was")
   }
 
-  /// The edges of the path that a trail shows, of which the last one is given.
+  /// Follows parent pointers to rebuild the path that ends with edge `ordinal` of `source`.
   private mutating func legs<Graph: FairGraph>(
     _ source: Int32, _ ordinal: Int32, _ trail: Trail, on graph: inout Graph
   ) throws(GraphError) -> [Leg] {
@@ -151,12 +146,11 @@ extension ProductSearch {
     return legs.reversed()
   }
 
-  // MARK: Runs that end
+  // MARK: Counterexamples that end in stuttering
 
-  /// The walk with the fewest steps to where a run may stay for ever, and is fair and accepted if it does.
+  /// Finds the shortest fair accepting run that ends by stuttering forever.
   ///
-  /// - Parameter most: The most steps before it stays.
-  /// - Returns: Nil if there is none, or more pairs would have to be visited than may be.
+  /// - Returns: Nil if none exists within `most` steps, or if the state limit is reached.
   mutating func ending<Graph: FairGraph>(
     within most: Int, on graph: inout Graph
   ) throws(GraphError) -> Walk? {
@@ -194,7 +188,7 @@ extension ProductSearch {
     return nil
   }
 
-  /// Whether the automaton accepts, from a state on, if one letter comes for ever.
+  /// Whether the automaton, started in `state`, accepts `letter` repeated forever.
   private func accepts(_ letter: UInt64, from state: Int32) -> Bool {
     reached(by: letter, from: state).contains { anchor in
       let round = reached(by: letter, from: anchor).filter {
@@ -207,7 +201,7 @@ extension ProductSearch {
     }
   }
 
-  /// The states of the automaton to which a letter leads if it comes often enough, or not at all.
+  /// The automaton states reachable by reading `letter` zero or more times.
   private func reached(by letter: UInt64, from state: Int32) -> [Int32] {
     var (reached, next) = ([state], 0)
     while next < reached.count {

@@ -1,20 +1,23 @@
 import Determinism
 
-/// The search of the product of a graph and an automaton for a fair accepted run. Nothing recurses: neither the depth
-/// of the graph nor that of decompositions is bounded by a stack.
+/// An on-the-fly emptiness check: searches the product of a graph and a Büchi automaton for a fair
+/// accepting run. It uses explicit stacks instead of recursion.
 ///
-/// Components that are not yet complete are kept with what their edges have: the automaton's marks, and a bit for every
-/// demand of fairness. An edge has the bit of a weak one if it takes the action or the action is disabled where it
-/// begins; that of a strong one if it takes the action. As soon as a component has all marks, all weak bits, and the
-/// strong bits of all that is enabled in it, it has a run. A complete one that lacks but strong bits is searched again
-/// without the states in which such an action is enabled: no fair run goes through them for ever.
+/// Each partial strongly connected component (SCC) collects the acceptance marks and fairness bits
+/// of its edges. An edge has a fairness bit if it takes the action. For weak fairness, it also has
+/// the bit if the action is disabled in its source state. An SCC is accepting once it has all
+/// marks, all weak bits, and the strong bits of all actions enabled in it.
 ///
-/// - Source: Couvreur, *On-the-fly verification of linear temporal logic* (FM 1999); Couvreur, Duret-Lutz and
-///   Poitrenaud, *On-the-fly emptiness checks for generalized Büchi automata* (SPIN 2005); for strong fairness Emerson
-///   and Lei, *Modalities for model checking* (SCP 8, 1987), and Duret-Lutz, Poitrenaud and Couvreur, *On-the-fly
-///   emptiness check of transition-based Streett automata* (ATVA 2009).
+/// A complete SCC that lacks only strong bits is searched again, without the states that enable
+/// those actions. No fair run in the SCC visits such states infinitely often.
+///
+/// - Source: Couvreur, *On-the-fly verification of linear temporal logic* (FM 1999); Couvreur,
+///   Duret-Lutz and Poitrenaud, *On-the-fly emptiness checks for generalized Büchi automata* (SPIN
+///   2005); for strong fairness Emerson and Lei, *Modalities for model checking* (SCP 8, 1987), and
+///   Duret-Lutz, Poitrenaud and Couvreur, *On-the-fly emptiness check of transition-based Streett
+///   automata* (ATVA 2009).
 struct ProductSearch: Sendable {
-  /// A pair of a state of the graph and one of the automaton.
+  /// A pair of a graph state and an automaton state.
   struct Place: Sendable {
     var state: Int
     var automaton: Int32
@@ -23,32 +26,31 @@ struct ProductSearch: Sendable {
   /// An edge of the product.
   struct Edge: Sendable {
     var target: Place
-    /// Which of the steps of the graph's state it is.
+    /// The index among the outgoing steps of the graph state.
     var step: Int32
-    /// The automaton's marks.
+    /// The acceptance marks of the automaton edge.
     var marks: UInt64
-    /// The bits of demands of fairness.
+    /// The fairness constraints that this edge satisfies, as a bit set.
     var fair: UInt64
   }
 
-  /// What is known of a component, or of a part that is connected by what was seen.
+  /// A strongly connected component, or the part of it found so far.
   struct Component: Sendable {
-    /// Where its first state is among ``live``.
+    /// The index of the SCC's root in ``live``.
     var first: Int
     var marks: UInt64 = 0
     var fair: UInt64 = 0
-    /// The demands whose action is enabled in one of its states.
+    /// The fair actions enabled in some state of the SCC.
     var enabled: UInt64
-    /// Whether an edge lies in it.
     var isCyclic = false
-    /// What the edge has that leads to it from the component before.
+    /// The marks and fairness bits of the edge by which the search entered the SCC.
     var entry: (marks: UInt64, fair: UInt64)
   }
 
-  /// A state whose edges are being followed.
+  /// A frame of the depth-first search stack.
   struct Frame: Sendable {
     var place: Int32
-    /// Where its edges begin among ``edges``, and which is next.
+    /// The offset of the state's first edge in ``edges``.
     var first: Int
     var next: Int
   }
@@ -65,29 +67,30 @@ struct ProductSearch: Sendable {
   let stateCount: UInt64
   let initial: Int32
   let allMarks: UInt64
-  /// The demands of each strength.
+  /// The bit sets of the weak and of the strong fairness constraints.
   let (weak, strong): (UInt64, UInt64)
 
   var counts = SearchCounts()
   var numbers = LookupTable<UInt64, Int32>()
   var places: [Place] = []
-  /// Of each place: 0 if it is to be entered; its position among ``live`` plus 1; -1 once its component is complete.
+  /// For each product state: 0 if unvisited, -1 if its SCC is complete, or else its index in
+  /// ``live`` plus 1.
   var positions: [Int32] = []
-  /// The places of incomplete components, in the order in which they were entered.
+  /// The states of incomplete SCCs, in the order visited (Tarjan's stack).
   var live: [Int32] = []
-  /// The incomplete components, each led to by the one before.
+  /// The stack of incomplete SCCs along the search path.
   var components: [Component] = []
   private var frames: [Frame] = []
-  /// The edges of the places of ``frames``.
+  /// The outgoing edges of all states on the search stack.
   var edges: [Edge] = []
-  /// The steps of the state that was looked at last, and whether the last one of them is that of doing nothing.
+  /// The graph steps of the last expanded state. If `hasStutter`, the last step stutters.
   var steps: [GraphStep] = []
   var hasStutter = false
-  /// What is to be entered again; for each decomposition, where its part begins, and how many frames lie below.
+  /// The states to search again for strong fairness. Each entry of `decompositions` holds an offset
+  /// into this array and the stack depth at which that search runs.
   private var starts: [Int32] = []
   private var decompositions: [(first: Int, depth: Int)] = []
 
-  /// Prepares the search of a graph.
   init(
     _ automaton: Automaton, propositions: [String], fairness: [Fairness], stuttering: Stuttering,
     statesMax: Int
@@ -107,12 +110,12 @@ struct ProductSearch: Sendable {
 
   // MARK: The product
 
-  /// What names a pair. States of the graph are not negative.
+  /// A unique key for a product state. Assumes that graph states are not negative.
   func key(_ place: Place) -> UInt64 {
     UInt64(place.state) * stateCount + UInt64(place.automaton)
   }
 
-  /// The number of a pair, a new one if it has none; nil once there are too many.
+  /// Finds or assigns the ID of a product state; nil at the state limit.
   mutating func number(_ place: Place) -> Int32? {
     let key = key(place)
     if let known = numbers[key] { return known }
@@ -124,9 +127,7 @@ struct ProductSearch: Sendable {
     return number
   }
 
-  /// Appends the edges that leave a pair.
-  ///
-  /// - Returns: The demands whose action is enabled there.
+  /// Appends the state's outgoing edges to `edges`, and returns the fair actions enabled in it.
   mutating func expand<Graph: FairGraph>(
     _ place: Place, on graph: inout Graph
   ) throws(GraphError) -> UInt64 {
@@ -161,7 +162,7 @@ struct ProductSearch: Sendable {
 
   // MARK: The search
 
-  /// Searches all that the initial states lead to, until a component with a run is found.
+  /// Searches from all initial states, and stops at the first fair accepting SCC.
   mutating func run<Graph: FairGraph>(on graph: inout Graph) throws(GraphError) -> End {
     for state in graph.initialStates {
       guard let number = number(Place(state: state, automaton: initial)) else { return .limit }
@@ -173,7 +174,7 @@ struct ProductSearch: Sendable {
     return .empty
   }
 
-  /// Follows edges until no frame is left.
+  /// Runs the depth-first search until the stack is empty or the result is known.
   private mutating func follow<Graph: FairGraph>(on graph: inout Graph) throws(GraphError) -> End {
     while true {
       if let (first, depth) = decompositions.last, depth == frames.count {
@@ -203,7 +204,7 @@ struct ProductSearch: Sendable {
     }
   }
 
-  /// Begins to follow the edges of a place, which is a component by itself for the time being.
+  /// Pushes a state onto the search stack, as a new single-state SCC.
   private mutating func enter<Graph: FairGraph>(
     _ number: Int32, entry: (UInt64, UInt64), on graph: inout Graph
   ) throws(GraphError) {
@@ -216,9 +217,9 @@ struct ProductSearch: Sendable {
     positions[Int(number)] = Int32(live.count)
   }
 
-  /// Makes one component of all those from the one that holds a position on, as an edge leads back there.
+  /// Merges the SCCs on the cycle that `edge` closes.
   ///
-  /// - Returns: The component, if a fair accepted run goes round in it.
+  /// - Returns: The merged SCC if it contains a fair accepting cycle.
   private mutating func close(_ edge: Edge, at position: Int) -> Component? {
     var (marks, fair, enabled) = (edge.marks, edge.fair, UInt64(0))
     while let last = components.last, last.first > position {
@@ -236,17 +237,17 @@ struct ProductSearch: Sendable {
     return lacksNoMark(component) && spoilers(component) == 0 ? component : nil
   }
 
-  /// Whether nothing is missing but what strong fairness demands.
+  /// Whether the SCC has all acceptance marks and satisfies weak fairness.
   private func lacksNoMark(_ component: Component) -> Bool {
     component.marks == allMarks && component.fair & weak == weak
   }
 
-  /// The demands of strong fairness whose action is enabled in a component and not taken.
+  /// The strongly fair actions that are enabled in the SCC but never taken.
   private func spoilers(_ component: Component) -> UInt64 {
     strong & component.enabled & ~component.fair
   }
 
-  /// Ends following a place; if it was the first of its component, that is complete.
+  /// Pops a state from the search stack. If it is the root of an SCC, completes that SCC.
   private mutating func leave<Graph: FairGraph>(_ frame: Frame, on graph: inout Graph) {
     frames.removeLast()
     edges.removeLast(edges.count - frame.first)

@@ -1,32 +1,26 @@
-/// Steps of a ``FairGraph``, of which the last ones are repeated for ever. Anyone can write down any; a ``Lasso`` is
-/// one that was checked.
+/// An unverified infinite path in a ``FairGraph``: a stem, then a cycle. ``Lasso`` verifies it.
 public struct Walk: Hashable, Sendable {
-  /// A step, with where it begins.
+  /// A graph step with its source state.
   public struct Step: Hashable, Sendable {
-    /// The number of the state in which it is taken.
     public var source: Int
-    /// What it does.
     public var step: GraphStep
-    /// Whether it is that of doing nothing.
     public var isStutter: Bool
 
-    /// A step that is taken in a state.
     public init(from source: Int, _ step: GraphStep, isStutter: Bool = false) {
       (self.source, self.step, self.isStutter) = (source, step, isStutter)
     }
   }
 
-  /// The steps that are taken once; there may be none.
+  /// The steps before the cycle; may be empty.
   public var stem: [Step]
-  /// The steps that are repeated.
+  /// The steps that repeat forever.
   public var cycle: [Step]
 
-  /// A walk.
   public init(stem: [Step], cycle: [Step]) {
     (self.stem, self.cycle) = (stem, cycle)
   }
 
-  /// The same run, with the fewest steps that its cycle and then its stem can be written with.
+  /// The same infinite run, written with the shortest cycle and then the shortest stem.
   func shortened() -> Walk {
     var cycle = cycle
     for period in 1..<max(1, cycle.count) where cycle.count % period == 0 {
@@ -36,7 +30,7 @@ public struct Walk: Hashable, Sendable {
       }
     }
     if cycle.isEmpty { return self }
-    // What the stem ends with may be the end of a round already.
+    // Fold the end of the stem into the cycle as far as their steps match.
     var folded = 0
     while folded < stem.count,
       stem[stem.count - 1 - folded] == cycle[cycle.count - 1 - folded % cycle.count]
@@ -47,9 +41,9 @@ public struct Walk: Hashable, Sendable {
     return Walk(stem: stem.dropLast(folded), cycle: Array(cycle[turn...] + cycle[..<turn]))
   }
 
-  /// The word of its letters.
+  /// The word that labels the walk.
   ///
-  /// - Parameter propositions: Their names, by their bits.
+  /// - Parameter propositions: The name of each bit of a letter.
   public func word(_ propositions: [String]) -> Word {
     func letter(_ step: Step) -> [String] {
       if step.step.letter == 0 { return [] }

@@ -1,8 +1,8 @@
 import Determinism
 
-/// Explores what letters lead to, and tells what cannot be distinguished.
+/// Builds and minimises the deterministic Moore machine behind a ``MonitorTable``.
 struct MonitorBuilder {
-  /// What was found after some letters.
+  /// A monitor state: the progressed formula, and the current states of both Büchi automata.
   private struct Place {
     var left: Progression.State
     var states: PrefixAutomata.States
@@ -24,11 +24,11 @@ struct MonitorBuilder {
   private let atoms: [String]
   private var places: [Place] = []
   private var numbers = LookupTable<Fingerprint128, Int>()
-  /// What is known in each place, the first one before any letter.
+  /// The verdict of each state. State 0 is initial.
   private(set) var verdicts: [RunVerdict] = []
   private var next: [Int] = []
 
-  /// Prepares for a formula; nil where a past operator contains a future one, or its automata would be too large.
+  /// Fails if a past operator contains a future operator, or if the automata are too large.
   init?(_ formula: FormulaID, in store: FormulaStore, atoms: [String]) {
     let progression = Progression(formula, in: store)
     guard !progression.isMixed, let automata = PrefixAutomata(formula, in: store)
@@ -36,14 +36,12 @@ struct MonitorBuilder {
     (self.progression, self.automata, self.atoms) = (progression, automata, atoms)
   }
 
-  /// Where letters lead from a place.
+  /// The successors of a state, indexed by letter.
   func row(_ place: Int) -> ArraySlice<Int> {
     next[place << atoms.count..<(place + 1) << atoms.count]
   }
 
-  /// Finds all places.
-  ///
-  /// - Returns: Whether they are few enough.
+  /// Enumerates the reachable states. Returns false if a size limit is exceeded.
   mutating func explore() -> Bool {
     _ = number(Place(left: progression.initial, states: automata.initial))
     var current = 0
@@ -70,7 +68,7 @@ struct MonitorBuilder {
     var place = place
     let verdict = verdict(place)
     if verdict.isFinal {
-      // What comes does not matter any more.
+      // All states with the same final verdict collapse into one sink.
       place.left = Progression.State(rest: .never, memory: [])
       (place.states.holding, place.states.failing) = verdict == .true ? ([0], []) : ([], [0])
     }
@@ -85,7 +83,7 @@ struct MonitorBuilder {
     RunVerdict(place.states.verdict, holdsSoFar: progression.holdsAtEnd(place.left))
   }
 
-  /// The class of each place: those from which the same letters lead to the same verdicts are alike.
+  /// The equivalence class of each state, by Moore's partition refinement.
   func classes() -> [Int] {
     var classOf = verdicts.map { RunVerdict.allCases.firstIndex(of: $0) ?? 0 }
     var count = 0

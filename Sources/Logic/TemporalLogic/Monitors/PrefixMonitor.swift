@@ -1,43 +1,43 @@
-/// What a finite beginning of a word says of a formula, whatever comes.
+/// The three-valued (LTL₃) verdict of a formula on a finite prefix.
 public enum PrefixVerdict: String, CaseIterable, Sendable {
-  /// It holds on every continuation.
+  /// Every continuation satisfies the formula.
   case `true`
-  /// It holds on none.
+  /// Every continuation violates the formula.
   case `false`
-  /// It depends on what comes.
+  /// Some continuations satisfy the formula, and others violate it.
   case inconclusive
 }
 
-/// Follows a word letter by letter, and knows as soon as no continuation can change the verdict.
+/// An LTL₃ monitor: gives a final verdict as soon as no continuation can change it.
 ///
-/// - Source: Bauer, Leucker and Schallhart, *Runtime verification for LTL and TLTL* (TOSEM 20, 2011), §3.
+/// - Source: Bauer, Leucker and Schallhart, *Runtime verification for LTL and TLTL* (TOSEM 20,
+///   2011), §3.
 public struct PrefixMonitor: Sendable {
   private let automata: PrefixAutomata
   private var states: PrefixAutomata.States
 
-  /// Prepares for a formula; nil where its automata would be too large.
+  /// Fails if the formula's automata are too large.
   public init?(_ formula: FormulaID, in store: FormulaStore) {
     guard let automata = PrefixAutomata(formula, in: store) else { return nil }
     (self.automata, states) = (automata, automata.initial)
   }
 
-  /// Takes the next letter: the propositions that hold.
+  /// Consumes a letter, given as the names of the true propositions.
   public mutating func take(_ letter: [String]) {
     states = automata.after(states) { letter.contains($0) }
   }
 
-  /// What is known by now.
+  /// The verdict on the letters consumed so far.
   public var verdict: PrefixVerdict { states.verdict }
 }
 
-/// The automata of a formula and of its negation, each of which a beginning of a word leads to some states: to none
-/// once no continuation is accepted.
+/// The automata of a formula and its negation, run on sets of states. A set becomes empty once its
+/// automaton accepts no continuation.
 struct PrefixAutomata: Sendable {
-  /// The states to which a beginning may have led, in ascending order.
+  /// The current states of both automata, each in ascending order.
   struct States: Sendable {
     var (holding, failing): ([Int], [Int])
 
-    /// What the beginning says.
     var verdict: PrefixVerdict {
       failing.isEmpty ? .true : holding.isEmpty ? .false : .inconclusive
     }
@@ -45,7 +45,7 @@ struct PrefixAutomata: Sendable {
 
   private let (holds, fails): (Automaton, Automaton)
 
-  /// Prepares for a formula; nil where one of them would be too large.
+  /// Fails if either automaton is too large.
   init?(_ formula: FormulaID, in store: FormulaStore) {
     var store = store
     let opposite = store.make(.not, formula)
@@ -55,15 +55,12 @@ struct PrefixAutomata: Sendable {
     (self.holds, self.fails) = (holds, fails)
   }
 
-  /// Before the first letter.
   var initial: States {
     States(
       holding: holds.isEmpty ? [] : [holds.initial], failing: fails.isEmpty ? [] : [fails.initial])
   }
 
-  /// After one more letter.
-  ///
-  /// - Parameter value: Whether a proposition holds, by its name.
+  /// Advances both automata by one letter. `value` gives the truth value of a named proposition.
   func after(_ states: States, _ value: (String) -> Bool) -> States {
     States(
       holding: holds.successors(of: states.holding) { value(holds.atoms[$0]) },
@@ -72,9 +69,7 @@ struct PrefixAutomata: Sendable {
 }
 
 extension Automaton {
-  /// The states to which a letter leads.
-  ///
-  /// - Parameter value: What holds of a proposition, by its number in ``atoms``.
+  /// The successors under one letter. `value` gives the truth value for an index into ``atoms``.
   fileprivate func successors(of states: [Int], by value: (Int) -> Bool) -> [Int] {
     var isNext = [Bool](repeating: false, count: stateCount)
     for state in states {

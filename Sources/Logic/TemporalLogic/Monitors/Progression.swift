@@ -1,37 +1,37 @@
 import Determinism
 
-/// What is left to be shown of a formula after each letter, as one Boolean function.
+/// Formula progression: after each letter, computes the condition on the rest of the word.
 ///
-/// Its variables say what holds from the next letter on, one for each temporal part of the formula. A letter turns the
-/// function into that of the rest: each variable is replaced by what its part amounts to with that letter. Each past
-/// operator keeps such a function too, which is a constant unless it contains a future operator.
+/// The condition is a BDD with one variable for each future subformula. A step replaces each
+/// variable by the subformula's one-step expansion under the letter. Each past operator also keeps
+/// a BDD, which is constant unless the operator contains a future operator.
 ///
-/// - Source: Bacchus and Kabanza, *Planning for temporally extended goals* (AMAI 22, 1998), §3, for progression;
-///   Havelund and Roșu, *Synthesizing monitors for safety properties* (TACAS 2002) for the past.
+/// - Source: Bacchus and Kabanza, *Planning for temporally extended goals* (AMAI 22, 1998), §3, for
+///   progression; Havelund and Roșu, *Synthesizing monitors for safety properties* (TACAS 2002) for
+///   the past.
 struct Progression {
-  /// What is known after some letters.
   struct State: Hashable {
-    /// What has to hold from the next letter on.
+    /// The condition that the rest of the word must satisfy.
     var rest: Diagram
-    /// For each part that looks back, what it finds at the next letter.
+    /// For each past operator, the value carried over to the next position.
     var memory: [Diagram]
   }
 
   private let store: FormulaStore
   private let parts: [FormulaID]
-  /// Of each part: the variable for what it says from the next letter on, or its slot in the memory; -1 for none.
+  /// The BDD variable of each future subformula, or -1. For past subformulas, `slot` indexes
+  /// `memory`.
   private var variable: [Int]
   private var slot: [Int]
-  /// The part of each variable; the formula itself has the last one.
+  /// The subformula of each BDD variable. One extra variable represents the whole formula.
   private var partOfVariable: [FormulaID] = []
   private var diagrams = DecisionDiagrams()
   private var memo = LookupTable<UInt64, Diagram>()
-  /// Before the first letter.
   private(set) var initial: State
   /// Whether a past operator contains a future operator.
   private(set) var isMixed = false
 
-  /// Whether the functions grew too large. States mean nothing from then on.
+  /// Whether the BDD node limit was exceeded. All later states are invalid.
   var isExhausted: Bool { diagrams.isExhausted }
 
   init(_ formula: FormulaID, in store: FormulaStore) {
@@ -59,19 +59,17 @@ struct Progression {
     initial.rest = diagrams.literal(partOfVariable.count)
   }
 
-  /// What is left after a letter.
-  ///
-  /// - Parameter holds: Whether the letter has the proposition of a name.
+  /// Progresses the state by one letter. `holds` gives the truth value of a named proposition.
   mutating func after(_ state: State, _ holds: (String) -> Bool) -> State {
     var now = [Diagram](repeating: .never, count: variable.count)
     var (next, values) = (state, [Diagram]())
     memo = LookupTable()
     for part in parts {
       let index = Int(part.index)
-      // A memory has only variables of inner parts, whose values are known by now.
+      // The stored BDD uses only variables of inner subformulas, which are already in `values`.
       let before = slot[index] >= 0 ? substituted(state.memory[slot[index]], values) : .never
       now[index] = function(of: part, holds, before, now)
-      // X and Y stand for their operand, every other operator for itself.
+      // `X` and `Y` carry over their operand's value. Other operators carry over their own.
       let kept = now[Int((isStep(part) ? store.left(part) : part).index)]
       if slot[index] >= 0 { next.memory[slot[index]] = kept }
       if variable[index] >= 0 { values.append(kept) }
@@ -81,7 +79,7 @@ struct Progression {
     return next
   }
 
-  /// Whether the formula holds if no letter comes any more; `X` fails then.
+  /// Whether the formula holds if the word ends here. `X` is false at the end.
   func holdsAtEnd(_ state: State) -> Bool {
     diagrams.isTrue(state.rest) { variable in
       variable < partOfVariable.count
@@ -97,7 +95,7 @@ struct Progression {
     }
   }
 
-  /// What a part amounts to with a letter, of variables for the next one.
+  /// The one-step expansion of a subformula under the current letter.
   private mutating func function(
     of part: FormulaID, _ holds: (String) -> Bool, _ before: Diagram, _ now: [Diagram]
   ) -> Diagram {
@@ -127,7 +125,7 @@ struct Progression {
     }
   }
 
-  /// A function with each of its variables replaced.
+  /// Replaces each variable i of a BDD by `values[i]`.
   private mutating func substituted(_ function: Diagram, _ values: [Diagram]) -> Diagram {
     if function == .always || function == .never { return function }
     let key = UInt64(UInt32(bitPattern: function.index)) + 1

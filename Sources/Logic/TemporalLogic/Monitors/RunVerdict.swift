@@ -1,22 +1,19 @@
-/// What is known of a formula after a finite beginning of a run, in four values.
+/// The four-valued (RV-LTL) verdict of a formula on a finite prefix of a run.
 ///
-/// - Source: Bauer, Leucker and Schallhart, *Comparing LTL semantics for runtime verification* (J. Logic and
-///   Computation 20, 2010): RV-LTL.
+/// - Source: Bauer, Leucker and Schallhart, *Comparing LTL semantics for runtime verification* (J.
+///   Logic and Computation 20, 2010): RV-LTL.
 public enum RunVerdict: String, CaseIterable, Sendable {
-  /// It holds on every continuation.
+  /// Every continuation satisfies the formula.
   case `true`
-  /// It holds on none.
+  /// Every continuation violates the formula.
   case `false`
-  /// It would hold if the run ended here.
+  /// Undecided, but the formula would hold if the run ended here.
   case presumablyTrue = "presumably_true"
-  /// It would fail if the run ended here: something that has to come has not come yet.
+  /// Undecided, but the formula would fail if the run ended here: an obligation is pending.
   case presumablyFalse = "presumably_false"
 
-  /// The verdict of a beginning.
-  ///
-  /// - Parameters:
-  ///   - prefix: What is known whatever comes.
-  ///   - holds: Whether the formula holds on the beginning as a finite word, with a strong next.
+  /// Refines a three-valued verdict. `holds` is the formula's value on the prefix as a finite word,
+  /// with a strong `X`.
   public init(_ prefix: PrefixVerdict, holdsSoFar holds: Bool) {
     self =
       switch prefix {
@@ -26,19 +23,18 @@ public enum RunVerdict: String, CaseIterable, Sendable {
       }
   }
 
-  /// Whether no continuation can change it.
+  /// Whether no continuation can change the verdict.
   public var isFinal: Bool { self == .true || self == .false }
 
-  /// The verdict in three values.
+  /// The corresponding three-valued verdict.
   public var prefix: PrefixVerdict {
     self == .true ? .true : self == .false ? .false : .inconclusive
   }
 
-  /// The verdict after each letter. It computes only the states of a ``MonitorTable`` that the letters visit, so it
-  /// also takes formulas that have no table.
+  /// The verdict after each letter. States are computed on demand, so this also works for formulas
+  /// that have no ``MonitorTable``.
   ///
-  /// - Returns: Nil if the formula's automata or obligations would be too large.
-  /// - Complexity: O(letters) for one formula.
+  /// - Returns: Nil if the automata or BDDs are too large.
   public static func along(
     _ letters: [[String]], of formula: FormulaID, in store: FormulaStore
   ) -> [RunVerdict]? {

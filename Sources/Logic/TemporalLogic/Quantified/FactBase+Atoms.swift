@@ -1,8 +1,7 @@
 import Determinism
 
-// What the atoms of a property ask of what holds. Tables are looked at where they are: a copy would count references.
+// Evaluation of atoms. Tables are accessed in place, because a copy costs reference counting.
 extension FactBase {
-  /// Whether an atom holds.
   func holds(_ atom: AtomPlan, _ bindings: Bindings, _ sequences: [SequenceTable]) -> Bool {
     switch atom {
     case .member(let lookup): return isMember(lookup, bindings)
@@ -13,13 +12,13 @@ extension FactBase {
     }
   }
 
-  /// Whether an atom would perhaps be checked otherwise if nothing had been let go of.
+  /// Whether garbage collection may have changed the atom's value.
   func isUnsure(_ atom: AtomPlan, _ bindings: Bindings) -> Bool {
     switch atom {
     case .member, .increasing: return false
     case .exists(let query): return !isAnswered(query, bindings) && hasLost(query, bindings)
     case .compare(let left, let relation, let right):
-      // At least one was let go of, and perhaps many: a comparison that comes out alike is certain.
+      // The number of collected rows is unknown. The result is certain if both extremes agree.
       guard let less = lost(left, bindings), let more = lost(right, bindings) else { return true }
       if less == 0, more == 0 { return false }
       let (low, high) = (value(left, bindings), value(right, bindings))
@@ -29,7 +28,7 @@ extension FactBase {
     }
   }
 
-  /// By how much a sum would change if very much had been let go of that it counts; nil where nobody knows.
+  /// A bound on how much garbage-collected rows could add to the term; nil for `min` and `max`.
   private func lost(_ term: TermPlan, _ bindings: Bindings) -> Int128? {
     var sum: Int128 = 0
     for (factor, part) in term.parts {
@@ -42,7 +41,7 @@ extension FactBase {
     return sum
   }
 
-  /// Whether a row that answers the first part of a query was let go of, or any of those for a later part.
+  /// Whether garbage collection may have removed a row that matches the query.
   private func hasLost(_ query: QueryPlan, _ bindings: Bindings) -> Bool {
     var isFirst = true
     for case .find(let lookup) in query.steps {
@@ -63,7 +62,7 @@ extension FactBase {
     return isFound
   }
 
-  /// Whether a row is there, or was let go of: what was latched holds for good.
+  /// Whether the tuple is present or was garbage-collected. Collected facts remain true.
   private func isMember(_ lookup: Lookup, _ bindings: Bindings) -> Bool {
     let (number, key) = (lookup.pattern.view, key(lookup, bindings))
     if views[number].isCompact { return views[number].members.contains(key.hash) }
@@ -71,7 +70,7 @@ extension FactBase {
       || views[number].table.isGone(lookup.index, key)
   }
 
-  /// The values of the places of a lookup that are known.
+  /// The index key for a lookup: the values of its bound columns.
   func key(_ lookup: Lookup, _ bindings: Bindings) -> FactValues {
     var key = FactValues(count: lookup.key.count)
     for number in lookup.key.indices {
@@ -80,7 +79,7 @@ extension FactBase {
     return key
   }
 
-  /// A sum; a parameter that is not set counts as 0.
+  /// Evaluates a term. An unset parameter counts as 0.
   private func value(_ term: TermPlan, _ bindings: Bindings) -> Int128 {
     var sum = Int128(term.constant)
     for place in term.parts.indices {
@@ -103,7 +102,7 @@ extension FactBase {
       count += 1
       return true
     }
-    // One that was let go of counts too.
+    // A tombstone represents at least one garbage-collected row.
     if case .find(let lookup)? = query.steps.first,
       views[lookup.pattern.view].table.isGone(lookup.index, key(lookup, bindings))
     {
@@ -128,9 +127,9 @@ extension FactBase {
     return extreme ?? 0
   }
 
-  /// Finds every answer of a query, as long as `take` wants more.
+  /// Calls `take` for each match of the query, by a nested-loop join, until it returns false.
   ///
-  /// - Returns: Whether more is wanted.
+  /// - Returns: False if `take` stopped the search.
   @discardableResult
   private func answer(
     _ query: QueryPlan, _ step: Int, _ bindings: Bindings, _ take: (Bindings) -> Bool

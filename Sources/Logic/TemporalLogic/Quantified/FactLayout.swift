@@ -1,13 +1,13 @@
 import Determinism
 
-/// Collects what the formulas of some properties look at, and makes the tables for it.
+/// Collects the tables and indexes that a set of formulas needs.
 struct FactLayout {
   let schema: FactSchema
   private(set) var views: [FactBase.View] = []
 
   init(_ schema: FactSchema) { self.schema = schema }
 
-  /// The view of some places of a proposition.
+  /// Finds or creates the projection of a proposition onto `fields`, and returns its index.
   mutating func view(of proposition: Int, _ fields: [Int]) -> Int {
     let known = views.firstIndex { $0.proposition == proposition && $0.fields == fields }
     if let known { return known }
@@ -18,22 +18,22 @@ struct FactLayout {
         isCompact: declaration.slotField == nil && declaration.lasting == .latched))
     let made = views.count - 1
     if declaration.lasting == .revocable {
-      // What is taken back has to have been told.
+      // Revocation needs the full tuple, to check that the fact currently holds.
       _ = view(of: proposition, Array(declaration.fields.indices))
     }
     return made
   }
 
-  /// The index of a view by some of its fields; all of them make every row, and none but membership, known.
+  /// Finds or creates an index. A partial key or tombstones make the table store full rows.
   mutating func index(of view: Int, by places: [Int], remembers: Bool = false) -> Int {
     if places.count < views[view].fields.count || remembers { views[view].isCompact = false }
     return views[view].table.index(by: places, remembers: remembers)
   }
 
-  /// Has the rows of a view kept.
+  /// Makes the table store full rows instead of fingerprints.
   mutating func keepRows(of view: Int) { views[view].isCompact = false }
 
-  /// A pattern, by the view that answers it.
+  /// Resolves a pattern to the projection onto its non-wildcard fields.
   mutating func pattern(_ pattern: Pattern) -> ViewPattern {
     let fields = pattern.arguments.indices.filter { pattern.arguments[$0] != .any }
     return ViewPattern(
@@ -41,12 +41,11 @@ struct FactLayout {
   }
 }
 
-/// A pattern over the fields of a view, none of which is `_`.
+/// A pattern without wildcards, over the columns of one projected table.
 struct ViewPattern: Sendable {
   let view: Int
   let arguments: [Argument]
 
-  /// The variables in it.
   var variables: [Int] {
     arguments.compactMap { argument in
       guard case .variable(let variable, _) = argument else { return nil }
@@ -55,7 +54,7 @@ struct ViewPattern: Sendable {
   }
 }
 
-/// The values of the variables of a property.
+/// A partial assignment of values to a property's variables.
 struct Bindings: Sendable {
   private var values: InlineArray<12, UInt64> = .init(repeating: 0)
   private var known: UInt16 = 0
@@ -69,7 +68,7 @@ struct Bindings: Sendable {
     known |= 1 << UInt16(variable)
   }
 
-  /// The value that an argument has, all of whose variables are known.
+  /// Evaluates an argument. Its variable must be bound.
   func value(_ argument: Argument) -> UInt64 {
     switch argument {
     case .any: 0
@@ -78,7 +77,8 @@ struct Bindings: Sendable {
     }
   }
 
-  /// Makes an argument equal to a value, by setting its variable or because it is.
+  /// Matches an argument against a value, and binds its variable if free. Returns false on a
+  /// mismatch.
   mutating func unify(_ argument: Argument, with value: UInt64) -> Bool {
     switch argument {
     case .any: return true

@@ -1,39 +1,32 @@
 public import Determinism
 
-/// How a property stands at some point of a run.
+/// The status of a property at some point in a run.
 public struct Standing: Hashable, Sendable {
-  /// Whether it is violated.
   public var isViolated = false
-  /// Whether something has to come that has not come yet.
+  /// Whether an obligation is pending.
   public var isOpen = false
-  /// Whether something happened that it speaks of.
+  /// Whether the run has triggered the property, so that it does not hold vacuously.
   public var isExercised = false
-  /// Whether it depends on what was let go of.
+  /// Whether the verdict depends on garbage-collected facts.
   public var isUnsure = false
 }
 
-// What an explorer of all runs asks for, which has one judge for each of many states.
+// Support for the model checker, which keeps a copy of the monitor in each state.
 extension FormulaBoard {
-  /// Keeps what was emitted and not its fingerprint alone. To be called before anything is emitted.
   public mutating func keepRows() { base.keepRows() }
 
-  /// Whether a fact matters to some property, whatever was emitted before.
   public func hears(_ fact: Projection.Fact) -> Bool { projection.hears(fact, base) }
 
-  /// The proposition whose pulse is all that a fact tells.
   public func pulse(of fact: Projection.Fact) -> Int? { Projection.pulse(of: fact) }
 
-  /// Whether some property speaks of a proposition.
   public func speaks(of proposition: Int) -> Bool { base.isAsked(proposition) }
 
-  /// How a property stands after all that was emitted, if nothing has to come within a time.
   public func standing(_ property: Int) -> Standing { watches[property].standing(base) }
 
-  /// Appends what the future of its properties depends on: two boards with the same bytes give the same verdicts whatever they
-  /// receive, but for times and for the words of a violation.
+  /// Encodes the monitor's state. Equal encodings give equal future verdicts, ignoring time.
   ///
-  /// - Returns: Whether the bytes say it all. They do not once something was let go of, nor if the projection keeps more
-  ///   than it can say; all that was emitted then has to stand for it.
+  /// - Returns: False after garbage collection, or if the projection cannot encode its state. The
+  ///   caller must then identify the state by the full history of facts.
   public func encodeState(into writer: inout CanonicalWriter) -> Bool {
     if base.horizon > 0 || !projection.encodeState(into: &writer) { return false }
     base.encodeState(into: &writer)
@@ -62,7 +55,7 @@ extension FactBase {
 }
 
 extension FactValues {
-  /// Whether the values come before others, the first places first.
+  /// Compares lexicographically.
   static func < (left: Self, right: Self) -> Bool {
     for place in 0..<min(left.count, right.count) where left[place] != right[place] {
       return left[place] < right[place]
@@ -76,7 +69,7 @@ extension FactValues {
 }
 
 extension FactTable {
-  /// - Parameter isCounted: Whether it matters how often a row was emitted.
+  /// - Parameter isCounted: Whether to include each row's reference count.
   func encodeState(isCounted: Bool, into writer: inout CanonicalWriter) {
     var rows: [(values: FactValues, row: Int32)] = []
     forEachRow { rows.append((row($0), $0)) }
@@ -100,7 +93,7 @@ extension PropertyWatch {
 
   func encodeState(into writer: inout CanonicalWriter) {
     writer.encode(violation != nil)
-    // Nothing is looked at any more.
+    // A violation is final, so the remaining state is irrelevant.
     if violation != nil { return }
     writer.encode(unsure != nil)
     writer.encode(armedAt != nil)

@@ -1,20 +1,20 @@
 public import Determinism
 
-/// Checks the formulas of one run together, over one table of what holds.
+/// Monitors several formulas on one run, over a shared ``FactBase``.
 public struct FormulaBoard<Projection: FactProjection>: FormulaJudge {
   var projection = Projection()
   var base: FactBase
   var watches: [PropertyWatch]
-  /// What a change of each view bears upon.
+  /// For each table, the monitors to notify when it changes.
   private let triggers: [[(watch: Int, trigger: Trigger)]]
-  /// The watches whose span counts from a view's first row on.
+  /// The monitors with an `after` clause, and the table whose first change starts their clock.
   private let arms: [(view: Int, watch: Int)]
   private let timed: [Int]
   private var moment = Moment(step: 0, microseconds: 0, node: 0)
   private var horizon: UInt64 = 0
   private var reported: [Bool]
 
-  /// - Precondition: Each can be checked by binding.
+  /// - Precondition: `PropertyPlanner` accepts each property.
   init(_ properties: [PropertyText]) {
     var layout = FactLayout(Projection.schema)
     let plans = properties.map { property in
@@ -36,14 +36,12 @@ public struct FormulaBoard<Projection: FactProjection>: FormulaJudge {
     reported = plans.map { _ in false }
   }
 
-  /// Takes notice, before the first fact, of the members whose facts are emitted.
   public mutating func began(correct: NodeSet) {
     projection.began(correct: correct, &base)
     for watch in watches.indices { watches[watch].begin(base, at: moment) }
     settle()
   }
 
-  /// Tells what a fact means.
   public mutating func observe(
     _ fact: Projection.Fact, _ change: FactChange, at moment: Moment
   ) {
@@ -51,20 +49,18 @@ public struct FormulaBoard<Projection: FactProjection>: FormulaJudge {
     projection.tell(fact, change, at: moment, &base)
   }
 
-  /// Takes notice that a core has healed.
   public mutating func healed(core: NodeSet, within bound: UInt64, at moment: Moment) {
     advance(to: moment)
     projection.healed(core: core, within: bound, at: moment, &base)
     settle()
   }
 
-  /// Begins a step, and ends the one before.
   public mutating func advance(to next: Moment) {
     if next.step != moment.step {
       settle()
       if base.hasPulses {
         base.endPulses()
-        // A step in between has a letter of its own, without them.
+        // The skipped steps form one letter, in which the single-step facts are false.
         if next.step > moment.step + 1 {
           moment.step += 1
           evaluate()
@@ -75,7 +71,6 @@ public struct FormulaBoard<Projection: FactProjection>: FormulaJudge {
     base.begin(next)
   }
 
-  /// Checks what was emitted since the last time, as one letter; what has waited too long is found in any case.
   public mutating func settle() {
     if base.isDirty { return evaluate() }
     for watch in timed { watches[watch].findLate(base, at: moment) }
@@ -107,7 +102,6 @@ public struct FormulaBoard<Projection: FactProjection>: FormulaJudge {
     }
   }
 
-  /// A violation that was not asked for yet.
   public mutating func takeViolation() -> (property: Int, violation: Violation)? {
     for watch in watches.indices where !reported[watch] {
       if let violation = watches[watch].violation {
@@ -118,51 +112,46 @@ public struct FormulaBoard<Projection: FactProjection>: FormulaJudge {
     return nil
   }
 
-  /// The judgement of a property at the end.
   public func judge(_ property: Int, end moment: Moment) -> Judgement {
     watches[property].judge(base, at: moment)
   }
 
-  /// What is kept of the run.
   public var memory: MonitorMemory {
     watches.map(\.memory).reduce(into: base.memory + projection.memory) { $0 = $0 + $1 }
   }
 }
 
-/// What checks formulas together, as engines see it.
+/// The interface through which engines check several formulas on one run.
 public protocol FormulaJudge<Fact>: Sendable {
-  /// What nodes observe.
   associatedtype Fact
 
-  /// Takes notice, before the first fact, of the members whose facts are emitted.
+  /// Called before the first fact, with the set of correct nodes.
   mutating func began(correct: NodeSet)
-  /// Takes notice of a fact.
   mutating func observe(_ fact: Fact, _ change: FactChange, at moment: Moment)
-  /// Takes notice that a core has healed.
+  /// Called when the network stabilises (GST). `bound` is the progress deadline in microseconds.
   mutating func healed(core: NodeSet, within bound: UInt64, at moment: Moment)
-  /// Takes notice that the run has come so far: what was true for a step only is so no longer.
+  /// Moves to `moment`. In a new step, the single-step facts of the previous step become false.
   mutating func advance(to moment: Moment)
-  /// Checks what was emitted since the last time, as one letter. Called after every step that emits something.
+  /// Evaluates the new facts as one letter, and checks deadlines. Call after each step with facts.
   mutating func settle()
-  /// A violation that was not asked for yet, and the number of its property.
+  /// Returns the next unreported violation, with the index of its property.
   mutating func takeViolation() -> (property: Int, violation: Violation)?
-  /// The judgement of a property at the end of the run; not for one that is violated.
+  /// The result at the end of the run, for a property with no reported violation.
   func judge(_ property: Int, end moment: Moment) -> Judgement
-  /// What is kept of the run.
   var memory: MonitorMemory { get }
 
-  /// Keeps what was emitted and not its fingerprint alone. To be called before anything is emitted.
+  /// Stores full tuples instead of fingerprints, as state encoding requires. Call before any fact.
   mutating func keepRows()
-  /// Whether a fact matters to some property, whatever was emitted before.
+  /// Whether the fact can affect any property, in any state.
   func hears(_ fact: Fact) -> Bool
-  /// The proposition whose pulse is all that a fact tells; nil for one that emits something else.
+  /// The single-step proposition to which the fact maps; nil if the fact has any other effect.
   func pulse(of fact: Fact) -> Int?
-  /// Whether some property speaks of a proposition.
+  /// Whether any formula uses the proposition.
   func speaks(of proposition: Int) -> Bool
-  /// How a property stands after all that was emitted, if nothing has to come within a time.
+  /// The property's current status, ignoring time bounds.
   func standing(_ property: Int) -> Standing
-  /// Appends what the future of its properties depends on, but for times.
+  /// Encodes the state that determines future verdicts, ignoring time.
   ///
-  /// - Returns: Whether the bytes say it all.
+  /// - Returns: Whether the encoding is complete.
   func encodeState(into writer: inout CanonicalWriter) -> Bool
 }

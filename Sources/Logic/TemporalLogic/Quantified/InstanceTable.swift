@@ -1,14 +1,14 @@
 import Determinism
 
-/// The bindings of a property of which more is known than that nothing is told of them.
+/// The monitor instances of a quantified property, keyed by variable binding.
 struct InstanceTable: Sendable {
-  /// A binding.
+  /// The monitor state for one binding of the quantified variables.
   struct Instance: Sendable {
     var values: FactValues
     var state: UInt16
-    /// Since when something has had to come that has not come yet; nil where nothing has.
+    /// The start of the pending obligation; nil if none is pending.
     var openSince: Moment?
-    /// Told apart from others that had the same place before.
+    /// A generation number, to detect stale entries in `opened`.
     var stamp: UInt64
     var isLive: Bool
   }
@@ -18,9 +18,9 @@ struct InstanceTable: Sendable {
   private var next: [Int32] = []
   private var free: [Int32] = []
   private var stamps: UInt64 = 0
-  /// How many there are.
+  /// The number of live instances.
   private(set) var count = 0
-  /// What was opened, in its order.
+  /// A FIFO of pending obligations. It may contain stale entries.
   private var opened: [(place: Int32, stamp: UInt64)] = []
   private var head = 0
 
@@ -29,7 +29,7 @@ struct InstanceTable: Sendable {
       + (opened.count - head) * 16
   }
 
-  /// The place of a binding; -1 for none.
+  /// The index of the instance with these values, or -1.
   func find(_ values: FactValues) -> Int32 {
     if count == 0 { return -1 }
     var place = heads[values.hash] ?? -1
@@ -37,7 +37,7 @@ struct InstanceTable: Sendable {
     return place
   }
 
-  /// Sets the state of a binding, and whether something has to come.
+  /// Updates the instance at `known`, or creates an instance if `known` is -1.
   mutating func set(
     _ values: FactValues, at known: Int32, state: UInt16, isOpen: Bool, _ moment: Moment
   ) {
@@ -68,7 +68,7 @@ struct InstanceTable: Sendable {
     }
   }
 
-  /// Forgets the order in which those were opened that no longer wait.
+  /// Removes queue entries whose obligation is no longer pending.
   private mutating func forgetClosed() {
     opened = opened[head...].filter { isOpen($0.place, $0.stamp) }
     head = 0
@@ -79,7 +79,6 @@ struct InstanceTable: Sendable {
     return instance.isLive && instance.stamp == stamp && instance.openSince != nil
   }
 
-  /// Lets go of a binding.
   mutating func remove(_ place: Int32) {
     let hash = instances[Int(place)].values.hash
     var link = heads[hash] ?? -1
@@ -99,7 +98,7 @@ struct InstanceTable: Sendable {
     count -= 1
   }
 
-  /// The binding that has waited longest.
+  /// The instance with the oldest pending obligation.
   mutating func oldest() -> Instance? {
     while head < opened.count {
       let (place, stamp) = opened[head]

@@ -1,76 +1,67 @@
 public import Determinism
 public import Diagnostics
 
-/// Tells the properties' propositions what a system's facts mean.
+/// Maps a system's facts to the propositions that its formulas use.
 ///
-/// One is made for each run, so that it may keep what it needs to know of it.
+/// Each run has its own instance, which may keep state.
 public protocol FactProjection<Fact>: Sendable {
-  /// What nodes observe.
   associatedtype Fact: Sendable
 
-  /// The propositions, and the parameters that a run sets.
   static var schema: FactSchema { get }
 
-  /// Before the first fact.
   init()
 
-  /// Takes notice of the members whose facts are emitted. Nothing by default.
+  /// Called before the first fact, with the set of correct nodes. Does nothing by default.
   mutating func began(correct: NodeSet, _ base: inout FactBase)
 
-  /// What it keeps of the run. Nothing by default.
+  /// The projection's memory use; zero by default.
   var memory: MonitorMemory { get }
 
-  /// Tells what a fact means.
+  /// Inserts or revokes the tuples that correspond to a fact.
   mutating func tell(
     _ fact: Fact, _ change: FactChange, at moment: Moment, _ base: inout FactBase)
 
-  /// Takes notice that a core has healed, after which progress is demanded within a bound, in microseconds. Nothing
-  /// by default.
+  /// Called when the network stabilises (GST). `bound` is the progress deadline in microseconds.
+  /// Does nothing by default.
   mutating func healed(
     core: NodeSet, within bound: UInt64, at moment: Moment, _ base: inout FactBase)
 
-  /// Whether a fact matters to what is asked of the facts, now or ever. Every fact does by default.
+  /// Whether the fact can ever affect a proposition that a formula uses. True by default.
   func hears(_ fact: Fact, _ base: FactBase) -> Bool
 
-  /// The proposition whose pulse is all that a fact tells; nil for one that emits something else. No fact is known to by
-  /// default.
+  /// The single-step proposition to which the fact maps; nil (the default) if the fact may have any
+  /// other effect.
   static func pulse(of fact: Fact) -> Int?
 
-  /// Appends what it keeps of the run. By default nothing, and that this is not all.
+  /// Encodes the projection's state for the model checker.
   ///
-  /// - Returns: Whether the bytes say all that it keeps.
+  /// - Returns: Whether the encoding is complete. The default encodes nothing and returns false.
   func encodeState(into writer: inout CanonicalWriter) -> Bool
 }
 
 extension FactProjection {
-  /// Most projections keep next to nothing.
   public var memory: MonitorMemory { MonitorMemory(window: 0) }
 
-  /// Hears every fact.
   public func hears(_ fact: Fact, _ base: FactBase) -> Bool { true }
 
-  /// None is known.
   public static func pulse(of fact: Fact) -> Int? { nil }
 
-  /// Appends nothing, and says that this is not all.
   public func encodeState(into writer: inout CanonicalWriter) -> Bool { false }
 
-  /// Most systems need not know.
   public mutating func began(correct: NodeSet, _ base: inout FactBase) {}
 
-  /// Most systems demand the same with and without faults.
   public mutating func healed(
     core: NodeSet, within bound: UInt64, at moment: Moment, _ base: inout FactBase
   ) {}
 }
 
-/// The properties of a system, read from their file and made ready for runs.
+/// The parsed and compiled contents of a `.properties` file.
 public struct PropertyBook<Projection: FactProjection>: Sendable {
   private let properties: [PropertyText]
-  /// What is wrong with the file.
+  /// The errors in the file.
   public let diagnostics: [Diagnostic]
 
-  /// Reads the properties of a file; what is wrong with some of them stands in ``diagnostics``.
+  /// Parses a file. Invalid properties are skipped and reported in ``diagnostics``.
   public init(_ text: SourceText) {
     let (read, diagnostics) = PropertyParser.read(text, Projection.schema)
     var layout = FactLayout(Projection.schema)
@@ -86,15 +77,13 @@ public struct PropertyBook<Projection: FactProjection>: Sendable {
     self.diagnostics = wrong
   }
 
-  /// What is probably not meant as it is written, in formulas that can be checked.
+  /// Warnings about likely mistakes in the accepted formulas.
   public var doubts: [Diagnostic] { properties.flatMap(\.doubts) }
 
   /// The names of the properties, in the order of the file.
   public var names: [String] { properties.map(\.name) }
 
-  /// A property of the book for the engines.
-  ///
-  /// - Precondition: There is one of that name.
+  /// - Precondition: The file has a valid property with this name.
   public func property(_ name: String) -> Property<Projection.Fact> {
     guard let text = properties.first(where: { $0.name == name }) else {
       let why = diagnostics.map(\.description).joined(separator: "\n")
@@ -103,6 +92,5 @@ public struct PropertyBook<Projection: FactProjection>: Sendable {
     return Property(text, Projection.self)
   }
 
-  /// All properties, for the engines.
   public var all: [Property<Projection.Fact>] { names.map(property) }
 }

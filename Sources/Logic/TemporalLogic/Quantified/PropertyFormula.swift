@@ -1,19 +1,14 @@
 public import Diagnostics
 
-/// A formula over a system's propositions that somebody has written beside the system's own properties.
+/// A user's formula over a system's propositions, such as an entry of a scenario's `formulas:`.
 public struct PropertyFormula: Sendable {
   let text: PropertyText
 
-  /// The name by which it is checked and expected.
   public var name: String { text.name }
 
-  /// Reads a formula.
+  /// Parses and compiles a formula such as `forall m: G (submitted(m) -> F final(m))`.
   ///
-  /// - Parameters:
-  ///   - name: What it is called.
-  ///   - text: The formula, such as `forall m: G (submitted(command: m) -> F final(command: m))`.
-  ///   - schema: What it may speak of.
-  /// - Returns: The formula, or nil and what is wrong with it; warnings come with a formula too.
+  /// - Returns: The formula and any warnings, or nil and the errors.
   public static func read(
     name: String, _ text: SourceText, _ schema: FactSchema
   ) -> (formula: PropertyFormula?, diagnostics: [Diagnostic]) {
@@ -21,14 +16,14 @@ public struct PropertyFormula: Sendable {
     guard let read = property else { return (nil, diagnostics) }
     var layout = FactLayout(schema)
     let (plan, more) = PropertyPlanner.plan(read, &layout)
-    // What is wrong with it may come of what is not meant; nothing is told twice.
+    // Add the warnings, which may explain an error. Report each code once.
     diagnostics += more + read.doubts.filter { doubt in !more.contains { $0.code == doubt.code } }
     guard let plan else { return (nil, diagnostics) }
     property?.table = plan.table
     return (property.map { PropertyFormula(text: $0) }, diagnostics)
   }
 
-  /// The property for the engines.
+  /// Combines the formula with a system's projection into a property that engines can check.
   public func property<Projection: FactProjection>(
     _ projection: Projection.Type
   ) -> Property<Projection.Fact> { Property(text, projection) }

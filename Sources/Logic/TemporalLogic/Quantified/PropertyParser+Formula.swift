@@ -1,6 +1,6 @@
 import Diagnostics
 
-// Temporal operators and what stands between them.
+// Parsing of temporal and Boolean operators.
 extension PropertyParser {
   mutating func chain(depth: Int) throws(Stop) -> FormulaID {
     let start = token.range.lowerBound
@@ -33,7 +33,7 @@ extension PropertyParser {
     return formula
   }
 
-  /// Reads `[<= 500ms]` or `[<= bound after p]` behind an `F`, or `[<= 500ms]` behind a `G`.
+  /// Parses `[<= 500ms]` after `F` or `G`, or `[<= bound after p]` after `F`.
   private mutating func takeBound(_ form: Operator, _ range: Range<Int>) throws(Stop) {
     guard form == .eventually || form == .always else {
       throw mistake(
@@ -69,7 +69,7 @@ extension PropertyParser {
     bound = TimeBound(form: form, span: span, after: after)
   }
 
-  /// What is wrong with a time that cannot be read.
+  /// The error for a malformed time bound.
   private func noTime() -> Stop {
     var stop = unexpected("a time such as 500ms, or a parameter")
     stop.diagnostic.hint =
@@ -129,7 +129,7 @@ extension PropertyParser {
     return try atom(.comparison(left, relation, right), start)
   }
 
-  /// Two terms with a sign between them.
+  /// Parses `term relation term`, such as `x + 1 <= y`.
   mutating func compared() throws(Stop) -> (Term, Relation, Term) {
     let left = try term()
     guard case .sign(let sign) = token.kind, let relation = Relation(rawValue: sign) else {
@@ -139,7 +139,7 @@ extension PropertyParser {
     return (left, relation, try term())
   }
 
-  /// The proposition of the store that stands for an atom: named by its text, each atom once.
+  /// Finds or creates the atomic proposition for `atom`, named by its source text.
   private mutating func atom(
     _ atom: StateAtom, _ start: Range<Int>
   ) throws(Stop) -> FormulaID {
@@ -150,7 +150,7 @@ extension PropertyParser {
         .formulaTooLarge)
     }
     var name = text.words(in: start.lowerBound..<tokens[place - 1].range.upperBound)
-    // The same words mean something else in another use of a definition.
+    // Keep names unique: two expansions of a definition can give different atoms the same text.
     while store.atoms.contains(name) { name += "'" }
     atoms.append(atom)
     return store.atom(name)

@@ -1,8 +1,8 @@
 import Diagnostics
 
-// What speaks of single letters: propositions with values, queries, numbers.
+// Parsing of state predicates: patterns, queries and arithmetic terms.
 extension PropertyParser {
-  /// Reads `(place: value, …)` behind the name of a proposition.
+  /// Parses the optional `(field: value, …)` after a proposition's name.
   mutating func pattern(_ name: String, at range: Range<Int>) throws(Stop) -> Pattern {
     guard let number = schema.number(of: name) else {
       let names = schema.propositions.map(\.name) + definitions.map(\.name)
@@ -48,7 +48,7 @@ extension PropertyParser {
     }
   }
 
-  /// Reads what stands in a place.
+  /// Parses a wildcard, a constant, or a variable with an optional offset.
   mutating func argument(kind: ValueKind?) throws(Stop) -> Argument {
     let start = token.range
     switch token.kind {
@@ -106,7 +106,7 @@ extension PropertyParser {
       : "the variables are \(names.joined(separator: ", "))"
   }
 
-  /// A variable stands for one kind of values.
+  /// Infers the variable's type. Throws if it conflicts with an earlier use.
   private mutating func agree(
     _ variable: Int, _ kind: ValueKind, _ range: Range<Int>
   ) throws(Stop) {
@@ -119,11 +119,11 @@ extension PropertyParser {
     variables[variable].kind = kind
   }
 
-  /// Reads `x, y: literal & literal …` behind `count`, `max`, `min` and `exists`.
+  /// Parses `x, y: (literal & literal …)` after `count`, `max`, `min` or `exists`.
   mutating func query() throws(Stop) -> Query {
     let (outside, first) = (scope.count, variables.count)
     try declare()
-    // A query within this one has variables of its own.
+    // Take the range now: nested queries append their own variables.
     let own = first..<variables.count
     let isBracketed = token.kind == .open
     if isBracketed { place += 1 }
@@ -169,7 +169,7 @@ extension PropertyParser {
     return .comparison(left, relation, right)
   }
 
-  /// Reads `x -> y: proposition` behind `increasing`.
+  /// Parses `x -> y: proposition` after `increasing`.
   mutating func increasing() throws(Stop) -> StateAtom {
     let outside = scope.count
     var pair: [Int] = []
@@ -194,7 +194,7 @@ extension PropertyParser {
     return .increasing(pair[0], pair[1], pattern)
   }
 
-  /// Reads a sum such as `2 * Q - n + 1`.
+  /// Parses a linear expression such as `2 * Q - n + 1`.
   mutating func term() throws(Stop) -> Term {
     var term = Term()
     var sign: Int64 = 1

@@ -1,6 +1,6 @@
 import Diagnostics
 
-/// Reads the properties of a system, in files such as
+/// Parses a `.properties` file, such as:
 ///
 /// ```text
 /// /// No two replicas order different batches at one slot.
@@ -10,20 +10,18 @@ import Diagnostics
 /// define settled(m) = final(command: m) | discarded(command: m)
 /// ```
 ///
-/// A formula is one of ``FormulaParser``'s, led by `forall` with its variables, and with these for propositions: what the
-/// system's facts say, `name(place: value, …)`, where `_` and places left out stand for anything; comparisons of sums, in
-/// which `count x: …`, `max x: …` and `min x: …` may stand; `exists x: …`; `increasing x -> y: name(…)`. `F[<=500ms]` bounds
-/// a wait in virtual time, `G[<=500ms]` what has to stay. `forall r in 0..3` gives the values of a variable.
+/// The grammar extends that of ``FormulaParser`` with quantifiers, fields, comparisons, aggregates
+/// and time bounds. `Guides/Formulas.md` describes them.
 struct PropertyParser {
   struct Stop: Error { var diagnostic: Diagnostic }
 
-  /// What a name means where it stands.
+  /// A name in scope: a variable, or an argument of the definition being expanded.
   enum Meaning {
     case variable(Int)
     case argument(Argument)
   }
 
-  /// A definition: its parameters, and where its body begins.
+  /// A `define` macro. `body..<end` is the token range of its body.
   struct Definition {
     let name: String
     let parameters: [String]
@@ -31,13 +29,13 @@ struct PropertyParser {
     let end: Int
   }
 
-  /// How deep definitions may use each other.
+  /// The maximum nesting depth of `define` expansions.
   static let deepest = 16
-  /// How often definitions may be put in, in one property.
+  /// The maximum number of `define` expansions in one property.
   static let maxExpansions = 4_096
-  /// How many different propositions, comparisons and queries a property may have, and how many parts a query.
+  /// The limits on distinct atoms per property, and on literals per query.
   static let (maxAtoms, maxLiterals) = (256, 64)
-  /// How many variables a property may have.
+  /// The limit on variables per property, which is the capacity of `Bindings`.
   static let maxVariables = 12
 
   let text: SourceText
@@ -46,7 +44,7 @@ struct PropertyParser {
   var place = 0
   var definitions: [Definition] = []
 
-  // Of the property that is read.
+  // The following fields are reset for each property.
   var store = FormulaStore()
   var atoms: [StateAtom] = []
   var variables: [(name: String, kind: ValueKind?)] = []
@@ -62,9 +60,7 @@ struct PropertyParser {
     tokens = lexer.tokens()
   }
 
-  /// Reads a file.
-  ///
-  /// - Returns: The properties, and all that is wrong; a property that is wrong is left out.
+  /// Parses a file. Returns the valid properties, and a diagnostic for each invalid declaration.
   static func read(
     _ text: SourceText, _ schema: FactSchema
   ) -> (properties: [PropertyText], diagnostics: [Diagnostic]) {
@@ -73,7 +69,7 @@ struct PropertyParser {
     return parser.file()
   }
 
-  /// Reads one formula, such as a scenario has, as a property.
+  /// Parses a single formula as a property.
   static func read(
     _ formula: SourceText, name: String, summary: String, _ schema: FactSchema
   ) -> (property: PropertyText?, diagnostics: [Diagnostic]) {
@@ -118,7 +114,7 @@ struct PropertyParser {
 
   private static let metadataWords = "'tla', 'claims', 'fairness' or 'published'"
 
-  /// What a declaration says of a property besides its formula.
+  /// The attributes in parentheses after a property's name.
   struct Metadata {
     var tla: String?
     var claims: [String]
@@ -146,7 +142,8 @@ struct PropertyParser {
         }
       } catch {
         diagnostics.append(error.diagnostic)
-        // A mistake within a definition that is put in leaves the place there.
+        // Rewind first: an error in an expanded definition leaves the cursor inside that
+        // definition.
         place = start
         skip()
       }
@@ -154,7 +151,7 @@ struct PropertyParser {
     return (properties, diagnostics)
   }
 
-  /// Goes on behind a mistake, with the next declaration.
+  /// Recovers from an error by skipping to the next declaration.
   private mutating func skip() {
     place += token.kind == .end ? 0 : 1
     while !isDeclaration { place += 1 }
@@ -251,10 +248,10 @@ struct PropertyParser {
       range: start..<end, body: inner..<end, text: text)
   }
 
-  /// How many bindings given values may make.
+  /// The limit on the product of the sizes of all `in a..b` ranges.
   private static let maxBindings = 4_096
 
-  /// Reads `x, y:`, or `x in 0..3, y in 1..2:`; the names are in scope from then on.
+  /// Parses `x, y:` or `x in 0..3, y in 1..2:`, and brings the variables into scope.
   mutating func declare(takesDomains: Bool = false) throws(Stop) {
     let first = variables.count
     while true {
@@ -286,7 +283,7 @@ struct PropertyParser {
     }
   }
 
-  /// Reads `in 0..3`.
+  /// Parses `in 0..3`.
   private mutating func takeDomain() throws(Stop) {
     place += 1
     let start = token.range.lowerBound
@@ -317,7 +314,7 @@ struct PropertyParser {
     return value
   }
 
-  // MARK: Findings
+  // MARK: Diagnostics
 
   func mistake(
     _ range: Range<Int>, _ message: String, _ hint: String?,

@@ -1,17 +1,17 @@
 import Determinism
 import Diagnostics
 
-/// A pattern as it is looked up, given the variables that are known by then.
+/// A pattern compiled to an index lookup.
 struct Lookup: Sendable {
   let pattern: ViewPattern
-  /// The index that the known places are.
+  /// The number of the table's index on the `key` columns.
   let index: Int
-  /// The places of the index, and the others, which give variables their values.
+  /// The columns whose values are known before the lookup. The `open` columns bind variables.
   let key: [Int]
   let open: [Int]
 }
 
-/// A query as it is answered.
+/// A query compiled to a sequence of joins and filters.
 struct QueryPlan: Sendable {
   enum Step: Sendable {
     case find(Lookup)
@@ -22,12 +22,12 @@ struct QueryPlan: Sendable {
   let steps: [Step]
 }
 
-/// A sum as it is computed.
+/// A compiled linear expression.
 struct TermPlan: Sendable {
   enum Part: Sendable {
     case variable(Int)
     case parameter(Int)
-    /// The variable is the one whose values are compared.
+    /// The `Int` is the variable over which `min` or `max` ranges.
     case aggregate(Aggregate, Int, QueryPlan)
   }
 
@@ -35,71 +35,71 @@ struct TermPlan: Sendable {
   let parts: [(factor: Int64, part: Part)]
 }
 
-/// An atom as it is checked.
+/// A compiled state predicate.
 enum AtomPlan: Sendable {
   case member(Lookup)
   case compare(TermPlan, Relation, TermPlan)
   case exists(QueryPlan)
-  /// The number of the sequence.
+  /// Holds an index into the plan's `sequences`.
   case increasing(Int)
 }
 
-/// What a change of a view means for a property.
+/// Describes which bindings to re-evaluate when a table changes.
 struct Trigger: Sendable {
   let pattern: ViewPattern
-  /// Whether it gives all quantified variables a value.
+  /// Whether the pattern binds every quantified variable.
   let isFull: Bool
-  /// Whether bindings of which nothing is kept have to be looked at again.
+  /// Whether the change can affect bindings that have no monitor instance yet.
   let isHarmful: Bool
-  /// For each pattern that binds all: the index of its view by the variables that this one gives.
+  /// The patterns and indexes that extend this pattern's partial binding to full bindings.
   let generators: [(pattern: ViewPattern, index: Int)]
-  /// The sequence that the change belongs to; -1 for none.
+  /// The index of the `increasing` constraint that the change updates, or -1.
   let sequence: Int
 }
 
-/// A property made ready to be checked on runs.
+/// A property compiled for monitoring.
 struct PropertyPlan: Sendable {
   let text: PropertyText
   let table: MonitorTable
-  /// By the table's propositions.
+  /// The compiled atoms, in the order of `table.atoms`.
   let atoms: [AtomPlan]
-  /// The names of the atoms, as they are written.
+  /// The source text of each atom.
   let atomTexts: [String]
-  /// The views that matter, with what they mean.
+  /// The tables on which the property depends, each with its trigger.
   let triggers: [(view: Int, trigger: Trigger)]
-  /// The patterns that bind all variables.
+  /// The patterns that bind every quantified variable.
   let generators: [ViewPattern]
-  /// The state of a binding of which nothing is told.
+  /// The monitor state of a binding that no fact has mentioned.
   let rest: UInt16
-  /// The letters with which the premise of an implication holds; nil where there is none.
+  /// For each letter, whether a premise p of `G (p -> q)` holds; nil for other formulas.
   let premise: [Bool]?
-  /// Where the first atoms of a letter suffice; nil where they never do.
+  /// Lets the monitor skip atoms that cannot change its state; nil if not applicable.
   let settled: SettledLetters?
-  /// The order that `increasing` demands: the pattern, the two variables, and the places of the others.
+  /// The pattern and the two variables of each `increasing` constraint.
   let sequences: [(pattern: ViewPattern, first: Int, second: Int)]
   let span: Span?
-  /// Of `G (p -> G[<=500ms] q)` the letters of p and q; nil for other formulas.
+  /// The truth tables of p and q in `G (p -> G[<=500ms] q)`; nil for other formulas.
   let keeps: KeptLetters?
-  /// From whose first instant on the span counts.
+  /// The `after` clause: the time bound starts when this pattern first holds.
   let after: ViewPattern?
-  /// The propositions that the formula speaks of.
+  /// The indices of the propositions that the formula uses.
   let propositions: [Int]
 }
 
-/// The letters of what is asked for and of what has to be kept then for a time.
+/// The truth tables of p and q in `G (p -> G[<=500ms] q)`, indexed by letter.
 struct KeptLetters: Sendable {
   let premise: [Bool]
   let goal: [Bool]
 }
 
-/// With which beginnings of a letter a state stays what it is and no premise holds, whatever the other atoms are: these
-/// need not be looked at.
+/// Lets a monitor stop evaluating atoms early: as soon as the first atoms show that its state does
+/// not change and that no premise holds.
 struct SettledLetters: Sendable {
   private let atoms: Int
-  /// For each state and beginning, which is numbered by its atoms behind a leading one.
+  /// Indexed by state and partial letter. A leading 1 bit encodes the partial letter's length.
   private let settled: [Bool]
 
-  /// Larger tables are not looked through.
+  /// Formulas with more atoms are not short-circuited.
   private static let maxAtoms = 6
 
   init?(_ table: MonitorTable, premise: [Bool]?) {
@@ -124,11 +124,7 @@ struct SettledLetters: Sendable {
     self.settled = settled
   }
 
-  /// Whether a state stays what it is.
-  ///
-  /// - Parameters:
-  ///   - letter: The first atoms.
-  ///   - count: How many they are.
+  /// Whether the remaining atoms can be skipped, given the first `count` atoms in `letter`.
   func stays(_ state: UInt16, letter: UInt64, of count: Int) -> Bool {
     settled[Int(state) << (atoms + 1) + (1 << count | Int(letter))]
   }

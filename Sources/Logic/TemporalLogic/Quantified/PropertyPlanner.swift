@@ -1,15 +1,15 @@
 import Determinism
 import Diagnostics
 
-/// Makes a property ready: which tables answer it, and what has to be looked at when they change.
+/// Compiles a parsed property into a monitor table, index lookups and triggers.
 struct PropertyPlanner {
   private let text: PropertyText
   private var views: FactLayout
   private var sequences: [(pattern: ViewPattern, first: Int, second: Int)] = []
-  /// The patterns of each atom that change it.
+  /// For each atom, the patterns on which its value depends.
   private var watched: [[(pattern: ViewPattern, sequence: Int)]] = []
   private var propositions: [Int] = []
-  /// Whether an atom depends on a parameter.
+  /// Whether any atom depends on a parameter.
   private var usesParameter = false
 
   private init(_ text: PropertyText, _ layout: FactLayout) {
@@ -17,9 +17,9 @@ struct PropertyPlanner {
     views = layout
   }
 
-  /// Makes a property ready.
+  /// Compiles a property, and adds its tables to `layout`.
   ///
-  /// - Returns: Nil and what is wrong with it, where it cannot be checked by binding.
+  /// - Returns: The plan, or nil and a diagnostic if the property cannot be monitored.
   static func plan(
     _ text: PropertyText, _ layout: inout FactLayout
   ) -> (plan: PropertyPlan?, diagnostics: [Diagnostic]) {
@@ -76,7 +76,7 @@ struct PropertyPlanner {
       rest = quiet
     }
     if usesParameter, !text.isFinite {
-      // When it is set, all bindings are looked at again.
+      // Setting a parameter re-evaluates all bindings, so their rows must be stored.
       for pattern in full { views.keepRows(of: pattern.view) }
     }
     let triggers = triggers(table, rest, full, atoms)
@@ -128,7 +128,7 @@ struct PropertyPlanner {
       guard case .variable(let variable, _) = viewed.arguments[place] else { return true }
       return known.contains(variable)
     }
-    // A slot that is over is spoken of by nobody again; of other values a second one may come yet.
+    // A key without the slot can recur after garbage collection, so its index needs tombstones.
     let declaration = views.schema.propositions[pattern.proposition]
     let fields = views.views[viewed.view].fields
     let remembers =
@@ -142,7 +142,7 @@ struct PropertyPlanner {
     var known = Array(0..<text.quantified)
     var steps: [QueryPlan.Step] = []
     var waiting = query.literals
-    // Patterns in their order; what can be decided by then comes before the next one.
+    // Join patterns in source order. Apply each filter as soon as its variables are bound.
     while !waiting.isEmpty {
       let next =
         waiting.firstIndex { literal in
@@ -201,9 +201,9 @@ struct PropertyPlanner {
       })
   }
 
-  // MARK: What nothing is told of
+  // MARK: Bindings that no fact has mentioned
 
-  /// What an atom is of a binding of which nothing is told; nil for both.
+  /// The atom's value for a binding that no fact has mentioned; nil if it can vary.
   private func unbound(_ number: Int, _ place: Int) -> Bool? {
     let isFull = !watched[place].isEmpty && watched[place].allSatisfy { bindsAll($0.pattern) }
     switch text.atoms[number] {
@@ -215,7 +215,7 @@ struct PropertyPlanner {
     }
   }
 
-  /// A sum in which nothing but what is found of nothing is not known: that is 0.
+  /// The term's value if all its aggregates are empty; nil if it has variables or parameters.
   private func constant(_ term: Term) -> Int64? {
     for (_, part) in term.parts {
       if case .aggregate = part { continue }
@@ -224,7 +224,8 @@ struct PropertyPlanner {
     return term.constant
   }
 
-  /// Where the table stays as long as nothing is told of a binding.
+  /// The state in which the monitor stays until a fact mentions the binding. Nil if there is no
+  /// single such state, or if its verdict is final.
   private func restingState(_ table: MonitorTable, _ numbers: [Int]) -> UInt16? {
     let fixed = numbers.enumerated().map { unbound($1, $0) }
     let letters = (0..<UInt64(1) << UInt64(numbers.count)).filter { letter in
@@ -239,7 +240,7 @@ struct PropertyPlanner {
     return stays && !table.verdict(rest).isFinal ? rest : nil
   }
 
-  /// Whether a binding that rests may be moved by a change of one atom.
+  /// Whether a change of this atom alone can move the monitor out of its idle state.
   private func isHarmful(
     _ atom: Int, _ plan: AtomPlan, _ table: MonitorTable, _ rest: UInt16
   ) -> Bool {
@@ -290,7 +291,7 @@ struct PropertyPlanner {
 
   // MARK: Premise
 
-  /// The letters with which a bounded G is kept, and with which it is asked for; nil where there is none.
+  /// The truth tables of p and q in `G (p -> G[<=500ms] q)`; nil for other formulas.
   private func keeps(_ table: MonitorTable) -> KeptLetters? {
     let store = text.store
     guard text.bound?.form == .always else { return nil }
@@ -302,7 +303,7 @@ struct PropertyPlanner {
       }, goal: letters.map { store.isTrue(goal, letter: $0, of: table.atoms) })
   }
 
-  /// The letters with which the premises of `G (p -> q)` hold.
+  /// For each letter, whether a premise p of `G (p -> q)` holds; nil for other formulas.
   private func premise(_ table: MonitorTable) -> [Bool]? {
     let store = text.store
     var (waiting, premises) = ([text.formula], [FormulaID]())
@@ -322,7 +323,7 @@ struct PropertyPlanner {
 }
 
 extension FormulaStore {
-  /// Whether a formula is `F q` or `G (p -> F q)`, or `G (p -> G q)`, of letters p and q.
+  /// Whether the formula is `F q`, `G (p -> F q)` or `G (p -> G q)`, with Boolean p and q.
   fileprivate func isBounded(_ formula: FormulaID, by inner: Operator) -> Bool {
     switch form(formula) {
     case .eventually: inner == .eventually && isBoolean(left(formula))
@@ -333,7 +334,7 @@ extension FormulaStore {
     }
   }
 
-  /// Whether a Boolean formula holds of a letter whose bits are some propositions.
+  /// Evaluates a Boolean formula. Bit i of `letter` is the value of `names[i]`.
   func isTrue(_ formula: FormulaID, letter: UInt64, of names: [String]) -> Bool {
     switch form(formula) {
     case .true: true

@@ -1,12 +1,11 @@
-// Whether the order in which things are told makes a difference to a property.
+// Decides whether a property depends on the order of facts, for partial-order reduction.
 //
-// What latched propositions say only grows, so that an atom that speaks of nothing else changes once at most, and in one
-// direction. If the monitor's table comes to the same state whichever atoms change first, a run is judged by all that it
-// tells in the end: that no two replicas order different batches is such a property, and that every command has an outcome
-// in the end; that what is shown was stored before is none.
+// Permanent facts only accumulate, so a monotone atom over them changes at most once. If the
+// monitor reaches the same state for every order of these changes, only the final set of facts
+// matters. Agreement is such a property. "A reply is stored before it is sent" is not.
 
 extension FormulaProperty {
-  /// Whether runs that tell the same things in different orders are checked alike.
+  /// Whether every order of the same facts gives the same verdict.
   public var ignoresOrder: Bool {
     guard let table = text.table, text.bound == nil, table.atoms.count <= Self.maxOrdered else {
       return false
@@ -21,8 +20,8 @@ extension FormulaProperty {
     return table.isConfluent(changes)
   }
 
-  /// Whether it can only be harder to keep where a pulse comes sooner, whatever else is emitted, as long as nothing is revoked:
-  /// so is it with what has to be true already at the moment of the pulse, as of an outcome that somebody is shown.
+  /// Whether emitting a single-step fact earlier preserves every violation, if no fact is revoked.
+  /// For example, this holds for `reply` in `G (reply -> stored)`.
   public func isStrictest(withPulseFirst proposition: Int) -> Bool {
     guard let table = text.table, text.bound == nil, table.atoms.count <= Self.maxOrdered else {
       return false
@@ -43,15 +42,15 @@ extension FormulaProperty {
     return table.isStrictest(with: pulses, before: changes)
   }
 
-  /// Of more atoms there are too many orders.
+  /// The order analysis is exponential, so it is skipped for formulas with more atoms.
   private static var maxOrdered: Int { 6 }
 }
 
-/// How an atom may change while more and more is emitted.
+/// The direction in which an atom can change as facts accumulate.
 enum AtomChange { case never, toTrue, toFalse }
 
 extension StateAtom {
-  /// How the atom may change; nil if it may change back.
+  /// Nil if the atom may not be monotone.
   fileprivate func change(_ schema: FactSchema) -> AtomChange? {
     switch self {
     case .pattern(let pattern): return schema.lasts(pattern) ? .toTrue : nil
@@ -76,7 +75,7 @@ extension Term {
 }
 
 extension FactSchema {
-  /// The same where nothing is taken back.
+  /// The schema with every revocable proposition treated as permanent.
   fileprivate var withoutRevocations: FactSchema {
     FactSchema(
       propositions.map { known in
@@ -90,7 +89,7 @@ extension FactSchema {
     propositions[pattern.proposition].lasting == .latched
   }
 
-  /// Whether a query finds all that it has found before.
+  /// Whether new facts can only add matches to the query.
   fileprivate func grows(_ query: Query) -> Bool {
     query.literals.allSatisfy { literal in
       switch literal {
@@ -101,7 +100,7 @@ extension FactSchema {
     }
   }
 
-  /// Whether a sum never becomes less.
+  /// Whether new facts can only increase the term.
   fileprivate func grows(_ term: Term) -> Bool {
     term.parts.allSatisfy { factor, part in
       guard case .aggregate(let aggregate, let query) = part else { return true }
@@ -111,14 +110,14 @@ extension FactSchema {
 }
 
 extension MonitorTable {
-  /// Whether of any two steps in which atoms change either may come first.
+  /// Whether any two steps that change atoms commute, in every reachable state.
   fileprivate func isConfluent(_ changes: [AtomChange]) -> Bool {
     let all = UInt64(1) << UInt64(changes.count) - 1
     func bits(_ change: AtomChange) -> UInt64 {
       changes.indices.reduce(0) { changes[$1] == change ? $0 | 1 << UInt64($1) : $0 }
     }
     let (never, falling) = (bits(.never), bits(.toFalse))
-    /// The atoms that have changed tell the letter, given those that never do.
+    /// Checks one assignment of the constant atoms.
     func isConfluent(_ constant: UInt64) -> Bool {
       func step(_ state: UInt16, _ changed: UInt64) -> UInt16 {
         after(state, (changed & ~never) ^ falling | constant)
@@ -147,8 +146,8 @@ extension MonitorTable {
     return (0...all).allSatisfy { $0 & ~never != 0 || isConfluent($0) }
   }
 
-  /// Whether a pulse of some atoms leads to the same state before any step in which others change as after it, or to a
-  /// violation.
+  /// Whether moving the single-step atoms `pulses` before a change of other atoms always gives the
+  /// same state or a violation.
   fileprivate func isStrictest(with pulses: UInt64, before changes: [AtomChange]) -> Bool {
     let all = UInt64(1) << UInt64(changes.count) - 1
     func bits(_ change: AtomChange) -> UInt64 {

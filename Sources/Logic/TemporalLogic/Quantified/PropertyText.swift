@@ -1,26 +1,25 @@
 import Diagnostics
 
-/// What stands in one place of a proposition.
+/// An argument of a proposition in a formula.
 enum Argument: Equatable, Sendable {
-  /// `_`, or nothing.
+  /// The wildcard `_`, or an omitted field.
   case any
-  /// A variable, with what is added to it.
+  /// A variable with a constant offset, such as `k + 1`.
   case variable(Int, plus: Int64)
   case constant(UInt64)
 }
 
-/// A proposition with what stands in its places.
+/// A proposition with arguments, such as `ordered(slot: k, batch: _)`.
 struct Pattern: Equatable, Sendable {
   let proposition: Int
   let arguments: [Argument]
 }
 
-/// A sum of multiples.
+/// A linear expression, such as `2 * Q - n + 1`.
 struct Term: Equatable, Sendable {
   enum Part: Equatable, Sendable {
     case variable(Int)
     case parameter(Int)
-    /// What is made of the values that a query finds for its own variables.
     case aggregate(Aggregate, Query)
   }
 
@@ -33,15 +32,14 @@ struct Term: Equatable, Sendable {
   }
 }
 
-/// What a sum takes of the answers of a query.
+/// An aggregate function over the matches of a query.
 enum Aggregate: String, Sendable, CaseIterable {
-  /// How many there are.
   case count
-  /// The greatest value of the first variable, and the least; 0 where nothing is found.
+  /// The extreme values of the query's first variable; 0 if nothing matches.
   case max, min
 }
 
-/// How two terms compare.
+/// A comparison operator.
 enum Relation: String, Sendable {
   case equal = "=", different = "!=", less = "<", atMost = "<=", greater = ">", atLeast = ">="
 
@@ -57,7 +55,7 @@ enum Relation: String, Sendable {
   }
 }
 
-/// Values of some variables for which all of these hold.
+/// A conjunctive query: the values of `variables` that satisfy all `literals`.
 struct Query: Equatable, Sendable {
   indirect enum Literal: Equatable, Sendable {
     case pattern(Pattern)
@@ -69,31 +67,31 @@ struct Query: Equatable, Sendable {
   let literals: [Literal]
 }
 
-/// What a letter says of one binding: the propositions of the temporal formula.
+/// A state predicate, which the temporal formula treats as an atomic proposition.
 enum StateAtom: Equatable, Sendable {
   case pattern(Pattern)
   case comparison(Term, Relation, Term)
   case exists(Query)
-  /// Of any two pairs of values the one with the greater first has the greater second, for each value of the others.
+  /// `increasing x -> y: pattern`: with the other variables fixed, a greater x has a greater y.
   case increasing(Int, Int, Pattern)
 }
 
-/// A limit in time to what an `F` waits for, or to what a `G` keeps.
+/// The time bound in `F[<=500ms]` or `G[<=500ms]`.
 struct TimeBound: Sendable {
   /// `F` or `G`.
   let form: Operator
   let span: Span
-  /// The proposition from whose first instant on it counts.
+  /// The `after` clause: the time bound starts when this pattern first holds.
   let after: Pattern?
 }
 
-/// How long something may take.
+/// The duration of a time bound: a constant, or a parameter of the run.
 enum Span: Equatable, Sendable {
   case microseconds(UInt64)
   case parameter(Int)
 }
 
-/// A property as it was read: a temporal formula over atoms that speak of bindings.
+/// A parsed property: a quantified temporal formula over state predicates.
 struct PropertyText: Sendable {
   let name: String
   let summary: String
@@ -101,34 +99,33 @@ struct PropertyText: Sendable {
   let claims: [String]
   let fairness: String?
   let published: String?
-  /// The quantified variables, followed by those of its queries.
+  /// The `forall` variables, followed by the local variables of queries.
   let variables: [(name: String, kind: ValueKind)]
-  /// How many of the variables are quantified.
+  /// The number of `forall` variables.
   let quantified: Int
   let formula: FormulaID
   let store: FormulaStore
-  /// The atom that each proposition of the store stands for.
+  /// The state predicate behind each atom of `store`.
   let atoms: [StateAtom]
-  /// The values of the quantified variables where they are given; empty where they are those seen on the run.
+  /// The `in a..b` range of each `forall` variable; empty if they range over emitted values.
   let domains: [ClosedRange<UInt64>]
-  /// The one bound in time.
   let bound: TimeBound?
-  /// Where the formula stands, and what its quantifier leads.
+  /// The formula's byte range in `text`. `body` excludes the `forall` prefix.
   let range: Range<Int>
   let body: Range<Int>
   let text: SourceText
-  /// The formula's table, once it was made and the formula checked.
+  /// The cached monitor table, set once the property is compiled.
   var table: MonitorTable?
 
-  /// Whether there are as many bindings as the formula says, whatever is told.
+  /// Whether the bindings are known in advance: every `forall` variable has an explicit range.
   var isFinite: Bool { quantified == domains.count }
 
-  /// The formula as it was written, in one line, without its quantifier.
+  /// The formula's source text on one line, without the `forall` prefix.
   var bodyText: String { text.words(in: body) }
 }
 
 extension SourceText {
-  /// What stands in a part of the text, in one line.
+  /// The text in `range`, with each run of white space replaced by one space.
   func words(in range: Range<Int>) -> String {
     let words = bytes[range].split { $0 <= 0x20 }
     return words.map { String(decoding: $0, as: UTF8.self) }.joined(separator: " ")
@@ -136,8 +133,7 @@ extension SourceText {
 }
 
 extension PropertyText {
-  /// What is probably not meant as it is written: warnings about the formula as a whole, its atoms taken for
-  /// propositions that have nothing to do with each other.
+  /// Warnings about likely mistakes. The analysis treats the atoms as independent.
   var doubts: [Diagnostic] {
     guard let check = FormulaCheck(formula, in: store) else { return [] }
     return check.diagnostics(of: formula, in: store, text, at: range)

@@ -1,21 +1,22 @@
 import Determinism
 
-/// Checks one property on one run, binding by binding.
+/// Monitors one quantified property by trace slicing: one monitor instance per variable binding.
 ///
-/// A binding is looked at when something is told that names it. Its table takes the letter that then holds; one that
-/// rests where it would if nothing had been told is not kept.
+/// An instance takes a step when a fact that matches its binding changes. Instances in the idle
+/// state are not stored.
 ///
-/// - Source: Roșu and Chen, *Semantics and algorithms for parametric monitoring* (LMCS 8, 2012), for slices of a run.
+/// - Source: Roșu and Chen, *Semantics and algorithms for parametric monitoring* (LMCS 8, 2012),
+///   for slices of a run.
 struct PropertyWatch: Sendable {
   let plan: PropertyPlan
   private(set) var instances = InstanceTable()
   private(set) var sequences: [SequenceTable]
   private(set) var violation: Violation?
-  /// Whether something happened that the property speaks of.
+  /// Whether the run has triggered the property, so that it does not hold vacuously.
   private(set) var isExercised = false
-  /// The step at which a verdict would have depended on what was let go of.
+  /// The first step whose evaluation depended on garbage-collected facts.
   private(set) var unsure: UInt64?
-  /// Since when the span counts.
+  /// The time from which the time bound applies, in microseconds; nil until `after` holds.
   private(set) var armedAt: UInt64?
 
   init(_ plan: PropertyPlan) {
@@ -28,9 +29,9 @@ struct PropertyWatch: Sendable {
     MonitorMemory(window: instances.bytes + sequences.reduce(0) { $0 + $1.bytes })
   }
 
-  // MARK: Following
+  // MARK: Processing facts
 
-  /// Looks at a binding before the first fact where the formula speaks of none.
+  /// Creates all instances before the first fact, if the bindings are known in advance.
   mutating func begin(_ base: FactBase, at moment: Moment) {
     guard plan.text.isFinite else { return }
     var all = [Bindings()]
@@ -46,12 +47,12 @@ struct PropertyWatch: Sendable {
     for bindings in all { look(at: bindings, base, moment) }
   }
 
-  /// Whether the values that are given hold those of a binding.
+  /// Whether each variable is within its `in a..b` range.
   private func isMeant(_ bindings: Bindings) -> Bool {
     plan.text.domains.enumerated().allSatisfy { $1.contains(bindings[$0]) }
   }
 
-  /// Takes a change in before anything is looked at.
+  /// Adds a new tuple to its `increasing` constraint. Must be called before atoms are evaluated.
   mutating func note(_ change: FactBase.Change, _ trigger: Trigger, _ moment: Moment) {
     guard trigger.sequence >= 0, change.turn == .rises else { return }
     if sequences[trigger.sequence].insert(change.tuple, slot: change.slot, moment.step) {
@@ -60,7 +61,7 @@ struct PropertyWatch: Sendable {
     if sequences[trigger.sequence].isUnsure { unsure = unsure ?? moment.step }
   }
 
-  /// Looks at what a change bears upon.
+  /// Steps every instance that the change can affect.
   mutating func take(
     _ change: FactBase.Change, _ trigger: Trigger, _ base: FactBase, _ moment: Moment
   ) {
@@ -94,7 +95,7 @@ struct PropertyWatch: Sendable {
     }
   }
 
-  /// Gives the quantified variables of a pattern the values of a tuple, if it fits.
+  /// Matches a tuple against a pattern, and binds only the `forall` variables.
   private func unify(
     _ pattern: ViewPattern, with tuple: FactValues, _ bindings: inout Bindings
   ) -> Bool {
@@ -106,7 +107,7 @@ struct PropertyWatch: Sendable {
     return true
   }
 
-  /// Looks at every binding that is kept and has these values.
+  /// Steps every stored instance that agrees with a partial binding.
   private mutating func lookAtAll(like some: Bindings, _ base: FactBase, _ moment: Moment) {
     if instances.count == 0 { return }
     for instance in instances.instances where instance.isLive {
@@ -117,7 +118,7 @@ struct PropertyWatch: Sendable {
     }
   }
 
-  /// Looks at everything again, as when a parameter is set.
+  /// Re-evaluates all bindings after a parameter changed.
   mutating func takeParameters(_ base: FactBase, _ moment: Moment) {
     lookAtAll(like: Bindings(), base, moment)
     for pattern in plan.generators where !plan.text.isFinite && !base.views[pattern.view].isCompact
@@ -131,7 +132,7 @@ struct PropertyWatch: Sendable {
     }
   }
 
-  /// Lets go of a binding about which nothing will be told any more.
+  /// Removes the instance of a binding that no later fact will mention.
   private mutating func retire(_ bindings: Bindings) {
     let place = instances.find(values(bindings))
     if place >= 0 { instances.remove(place) }
@@ -184,8 +185,7 @@ struct PropertyWatch: Sendable {
     }
   }
 
-  /// Looks at what has to be kept for a time: the premise holds, in state 1, or has held until some instant, in
-  /// state 2.
+  /// Steps `G (p -> G[<=t] q)`. In state 1, p holds. In state 2, p became false at most t ago.
   private mutating func keep(
     _ bindings: Bindings, _ letter: UInt64, _ letters: KeptLetters, _ base: FactBase,
     _ moment: Moment
@@ -195,7 +195,7 @@ struct PropertyWatch: Sendable {
     let isAsked = letters.premise[Int(letter)]
     isExercised = isExercised || isAsked
     if place >= 0, instances.instances[Int(place)].state == 1, !isAsked {
-      // It held until now.
+      // The premise just became false, so the time bound starts now.
       instances.set(values, at: place, state: 2, isOpen: true, moment)
     }
     if place >= 0, let since = instances.instances[Int(place)].openSince,
@@ -212,21 +212,22 @@ struct PropertyWatch: Sendable {
     }
   }
 
-  /// Lets go of what belongs to slots up to one.
+  /// Garbage-collects the state up to and including `slot`.
   mutating func forget(upTo slot: UInt64) {
     for number in sequences.indices { sequences[number].forget(upTo: slot) }
   }
 
-  // MARK: Time
+  // MARK: Time bounds
 
-  /// Takes notice that the proposition holds from whose first instant on the span counts.
+  /// Starts the time bound. Called when the pattern of the `after` clause holds.
   mutating func arm(at moment: Moment) {
     if armedAt != nil { return }
     armedAt = moment.microseconds
     if instances.oldest() != nil { isExercised = true }
   }
 
-  /// Finds a wait that has taken too long. Looked at before a change is: what comes late is late.
+  /// Records a violation if the oldest obligation has missed its deadline. Call before applying new
+  /// facts, so that a late fact does not fulfil the obligation.
   mutating func findLate(_ base: FactBase, at moment: Moment) {
     if plan.keeps != nil { return letExpire(base, moment) }
     guard violation == nil, let span = plan.span, let armedAt, let limit = limit(span, base),
@@ -237,7 +238,7 @@ struct PropertyWatch: Sendable {
     violation = words.late(bindings(oldest.values), since: since, limit: limit, at: moment)
   }
 
-  /// Lets go of what has been kept for long enough.
+  /// Removes the instances of `G[<=t]` whose time bound has passed.
   private mutating func letExpire(_ base: FactBase, _ moment: Moment) {
     guard let span = plan.span, let limit = limit(span, base) else { return }
     while let oldest = instances.oldest(), let since = oldest.openSince,
@@ -254,9 +255,9 @@ struct PropertyWatch: Sendable {
     }
   }
 
-  // MARK: End
+  // MARK: Result
 
-  /// The judgement at the end of a run.
+  /// The property's result at the end of a run.
   func judge(_ base: FactBase, at moment: Moment) -> Judgement {
     var end = self
     end.findLate(base, at: moment)

@@ -1,19 +1,19 @@
 import Determinism
 
-/// Says what broke a property, or what is still to come.
+/// Describes violations and pending obligations for reports.
 struct PropertyWords {
   private let plan: PropertyPlan
   private let base: FactBase
   private let sequences: [SequenceTable]
 
-  /// How many facts are named for one atom.
+  /// The maximum number of facts listed for one lookup.
   private static let most = 6
 
   init(_ plan: PropertyPlan, _ base: FactBase, _ sequences: [SequenceTable]) {
     (self.plan, self.base, self.sequences) = (plan, base, sequences)
   }
 
-  /// What a letter did that may not be.
+  /// Describes a safety violation: each atom's value, with the facts behind it.
   func violation(
     _ bindings: Bindings, _ letter: UInt64, at moment: Moment
   ) -> Violation {
@@ -32,7 +32,7 @@ struct PropertyWords {
     return violation
   }
 
-  /// Of a property that is one bound on a count, `count d: p(…) <= 1`: which nodes disagree, and on what.
+  /// The headline for a property `count d: p(…) <= 1`: which nodes disagree, and about what.
   private func disagreement(_ bindings: Bindings) -> String? {
     guard plan.atoms.count == 1, case .compare(let left, .atMost, let right) = plan.atoms[0],
       right.parts.isEmpty, right.constant == 1, left.constant == 0, left.parts.count == 1,
@@ -59,14 +59,14 @@ struct PropertyWords {
     noun + (["s", "x", "ch", "sh"].contains(where: noun.hasSuffix) ? "es" : "s")
   }
 
-  /// What has not come in its time.
+  /// Describes a missed deadline.
   func late(_ bindings: Bindings, since: Moment, limit: UInt64, at moment: Moment) -> Violation {
     Violation(
       at: moment, "\(waiting(bindings, since, moment)); the bound is \(Ticks(limit))",
       against: since.step)
   }
 
-  /// What is open, and for how long.
+  /// Describes a pending obligation and its age.
   func obligation(_ bindings: Bindings, since: Moment, at moment: Moment) -> String {
     waiting(bindings, since, moment)
   }
@@ -93,7 +93,7 @@ struct PropertyWords {
 
   // MARK: Facts
 
-  /// The facts that an atom rests upon, and their steps.
+  /// The facts that determine an atom's value, and the steps that emitted them.
   private func facts(of atom: AtomPlan, _ bindings: Bindings) -> ([String], [UInt64]) {
     switch atom {
     case .member(let lookup): return facts(of: lookup, bindings)
@@ -137,12 +137,12 @@ struct PropertyWords {
       steps.append(origin.step)
       row = view.table.next(lookup.index, key, after: row)
     }
-    // What was taken back of the binding is missing now.
+    // Include the steps that revoked matching facts: they explain why a fact is missing.
     for (number, tuple, step) in base.revocations
     where !lookup.key.isEmpty && number == lookup.pattern.view && tuple.picked(lookup.key) == key {
       steps.append(step)
     }
-    // The latest one stands first in the table.
+    // The index lists the newest row first. Report the oldest first.
     return (facts.reversed(), steps)
   }
 

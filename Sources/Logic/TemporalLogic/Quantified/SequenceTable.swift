@@ -1,15 +1,15 @@
 import Determinism
 
-/// What `increasing x -> y` demands: for each value of the other variables, pairs of numbers in one order.
+/// Checks `increasing x -> y`: with the other variables fixed, a greater x must have a greater y.
 struct SequenceTable: Sendable {
-  /// Two numbers that belong together, and the step that told it.
+  /// An (x, y) pair, and the step that emitted it.
   struct Pair: Sendable {
     let first: UInt64
     let second: UInt64
     let step: UInt64
   }
 
-  /// The least and the greatest second number that belong to a first one, and the slot that told it last.
+  /// The lowest and highest y for one x, and the highest log slot that emitted this x.
   private struct Span: Sendable {
     var low: Pair
     var high: Pair
@@ -17,23 +17,23 @@ struct SequenceTable: Sendable {
   }
 
   private struct Group: Sendable {
-    /// The values that its pairs share.
+    /// The hash of the values of the other variables.
     let key: UInt64
     var spans = OrderedMap<UInt64, Span>()
-    /// Whether pairs before the first one were let go of.
+    /// Whether older pairs have been garbage-collected.
     var isCut = false
-    /// Two pairs that are in different orders.
+    /// The first two pairs found out of order.
     var broken: (one: Pair, other: Pair)?
   }
 
-  /// The places of the first number, the second and all others.
+  /// The columns of x, of y, and of the other arguments.
   private let first: Int
   private let second: Int
   private let others: [Int]
   private let arguments: [Argument]
   private var numbers = LookupTable<UInt64, Int>()
   private var groups: [Group] = []
-  /// Whether a pair came that belongs before what was let go of.
+  /// Whether a pair could not be checked, because its predecessors were garbage-collected.
   private(set) var isUnsure = false
 
   init(_ pattern: ViewPattern, _ first: Int, _ second: Int) {
@@ -50,9 +50,7 @@ struct SequenceTable: Sendable {
     }
   }
 
-  /// Takes a pair in.
-  ///
-  /// - Returns: Whether its group has two pairs now.
+  /// Inserts a pair. Returns whether its group has seen more than one x.
   mutating func insert(_ tuple: FactValues, slot: UInt64, _ step: UInt64) -> Bool {
     let key = tuple.picked(others).hash
     let number = numbers.intern(key, groups.count)
@@ -63,7 +61,7 @@ struct SequenceTable: Sendable {
     if span.high.second < pair.second { span.high = pair }
     span.slot = max(span.slot, slot)
     groups[number].spans[pair.first] = span
-    // The neighbours suffice: those beyond were compared with these.
+    // By transitivity, comparing with the two neighbours suffices.
     let spans = groups[number].spans
     let place = spans.position(of: pair.first)
     let before = place > 0 ? spans.elements[place - 1].value.high : nil
@@ -76,7 +74,8 @@ struct SequenceTable: Sendable {
     return spans.count > 1 || groups[number].isCut
   }
 
-  /// Lets go of the pairs of slots up to one, but for the last one of each group, with which later ones are compared.
+  /// Garbage-collects pairs up to `slot`. Keeps the last of each group, to compare with later
+  /// pairs.
   mutating func forget(upTo slot: UInt64) {
     for number in groups.indices {
       let elements = groups[number].spans.elements
@@ -98,13 +97,13 @@ struct SequenceTable: Sendable {
     return numbers[key.hash].map { groups[$0] }
   }
 
-  /// Whether all pairs of a group are in one order.
+  /// Whether no pairs are out of order for this binding.
   func isKept(_ bindings: Bindings) -> Bool { group(bindings)?.broken == nil }
 
-  /// The pairs that are not, each with its step.
+  /// Two pairs that are out of order for this binding, if any.
   func broken(_ bindings: Bindings) -> (one: Pair, other: Pair)? { group(bindings)?.broken }
 
-  /// Appends the pairs, of which nothing was let go of.
+  /// - Precondition: No pair has been garbage-collected.
   func encodeState(into writer: inout CanonicalWriter) {
     for group in groups.sorted(by: { $0.key < $1.key }) {
       writer.put(group.key)

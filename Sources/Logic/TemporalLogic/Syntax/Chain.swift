@@ -1,4 +1,4 @@
-/// Operands with operators between them, and how dialects group them.
+/// A flat sequence of operands and infix operators, before precedence is applied.
 struct Chain {
   private var operands: [FormulaID]
   private var forms: [Operator] = []
@@ -10,12 +10,11 @@ struct Chain {
     operands.append(operand)
   }
 
-  /// Whether SPIN and Spot, each in its own way, make different formulas of it. Operators that SPIN has not make
-  /// no difference that anybody could meet.
+  /// Whether SPIN and Spot group the chain differently. False if SPIN lacks one of its operators.
   func isReadTwoWays() -> Bool {
     if forms.count < 2 || !forms.allSatisfy(Self.isKnownToSpin) { return false }
     if forms.allSatisfy({ $0 == forms[0] }), Self.isAssociative(forms[0]) { return false }
-    // The grouping alone matters, so that operands stand for themselves.
+    // Only the grouping matters, so replace the operands by distinct atoms.
     var store = FormulaStore()
     var chain = self
     chain.operands = operands.indices.map { store.atom(String($0)) }
@@ -23,12 +22,12 @@ struct Chain {
       != Self.flattened(chain.grouped(as: .spin, &store), &store)
   }
 
-  /// The formula that a dialect reads.
+  /// Builds the formula by the dialect's precedence rules.
   func grouped(as dialect: Dialect, _ store: inout FormulaStore) -> FormulaID {
     grouped(operands, as: dialect) { store.make($0, $1, $2) }
   }
 
-  /// What a dialect makes of values that stand for the operands.
+  /// Folds `values`, one per operand, by the dialect's precedence rules.
   func grouped<Value>(
     _ values: [Value], as dialect: Dialect, _ make: (Operator, Value, Value) -> Value
   ) -> Value {
@@ -60,7 +59,7 @@ struct Chain {
 
   private static func spinLevel(_ form: Operator) -> Int { spotLevel(form) == 4 ? 1 : 0 }
 
-  /// Groups by precedence, from the left, with two stacks.
+  /// Applies precedence and associativity with the shunting-yard algorithm.
   ///
   /// - Source: Dijkstra's shunting yard (Mathematisch Centrum, report MR 35, 1961).
   private func grouped<Value>(
@@ -88,7 +87,7 @@ struct Chain {
     return values[0]
   }
 
-  /// The formula with chains of `&`, and of `|`, as one operator each: they group alike.
+  /// Flattens nested `&` and `|`, so that associativity does not count as a difference.
   private static func flattened(_ root: FormulaID, _ store: inout FormulaStore) -> FormulaID {
     store.rebuilt(root) { store, form, parts in store.make(form, parts) }
   }

@@ -1,15 +1,14 @@
 public import Diagnostics
 
-/// Reads formulas.
+/// A parser for propositional LTL formulas.
 ///
-/// What stands between two parentheses is a chain: operands, each with its prefix operators, which bind tightest, and
-/// the operators between them. How a chain groups is the dialect's to say, see ``Dialect``.
+/// Prefix operators bind tightest. The ``Dialect`` sets the precedence of infix operators.
 public struct FormulaParser {
-  /// How long a formula may be, in bytes.
+  /// The maximum length of a formula, in bytes.
   public static let longest = 1 << 20
-  /// How deep its parentheses may be.
+  /// The maximum nesting depth of parentheses.
   public static let deepest = 256
-  /// How many operators may be nested; a chain of `&` or of `|` counts as one.
+  /// The maximum nesting depth of operators. A chain of `&`, or of `|`, counts as one level.
   public static let maxNested = 1_000
 
   private let text: SourceText
@@ -18,17 +17,17 @@ public struct FormulaParser {
   private let tokens: [Token]
   private var place = 0
   private var store: FormulaStore
-  /// How many operators and propositions were read, with bounded operators written out.
+  /// The number of operators and atoms parsed so far, with bounded operators expanded.
   private var size = 0
-  /// Where parts stand, if that is asked for.
+  /// The source ranges of subformulas. Recorded only if `isLocated`.
   private var occurrences: [LocatedFormula.Occurrence] = []
   private let isLocated: Bool
-  /// The grouping of chains that has to be told, if one has.
+  /// The error for the first expression that SPIN and Spot group differently.
   private var ambiguous: Diagnostic?
 
   private struct Stop: Error { let diagnostic: Diagnostic }
 
-  /// A part as it is read: with all of its text, and the number of its occurrence.
+  /// A parsed subformula, with its source range and its index in `occurrences`.
   private struct Piece {
     var formula: FormulaID
     var range: Range<Int>
@@ -46,15 +45,15 @@ public struct FormulaParser {
     tokens = lexer.tokens()
   }
 
-  /// Reads a formula into a store.
+  /// Parses a formula into a store.
   ///
   /// - Parameters:
-  ///   - text: The formula.
-  ///   - dialect: How it is spelled.
-  ///   - isLenient: Whether a mix of operators that Spot and SPIN read differently is read as Spot does, and not refused.
-  ///   - keepsNames: Whether `Final` is a name, and not `F inal`: for callers that refuse unknown names.
-  ///   - store: Where it goes.
-  /// - Returns: The formula with its warnings, or nil and what is wrong with the text.
+  ///   - text: The source text.
+  ///   - dialect: The syntax of the text.
+  ///   - isLenient: Whether to follow Spot, instead of failing, where Spot and SPIN disagree.
+  ///   - keepsNames: Whether to read `Final` as a name instead of `F inal`.
+  ///   - store: Receives the formula.
+  /// - Returns: The formula and any warnings, or nil and an error.
   public static func read(
     _ text: SourceText, dialect: Dialect = .nocturne, isLenient: Bool = false,
     keepsNames: Bool = false, into store: inout FormulaStore
@@ -71,10 +70,8 @@ public struct FormulaParser {
     }
   }
 
-  /// Reads a formula with the places of its parts; Spot's identities are not applied to it.
-  ///
-  /// - Parameters: Those of ``read(_:dialect:isLenient:keepsNames:into:)``.
-  /// - Returns: The formula, or nil and what is wrong with the text.
+  /// Like ``read(_:dialect:isLenient:keepsNames:into:)``, but records the source range of each
+  /// subformula, and does not apply Spot's trivial identities.
   public static func readLocated(
     _ text: SourceText, dialect: Dialect = .nocturne, isLenient: Bool = false
   ) -> (formula: LocatedFormula?, diagnostics: [Diagnostic]) {
@@ -129,7 +126,7 @@ public struct FormulaParser {
     }
   }
 
-  /// A part with all of its text; an occurrence, if these are asked for.
+  /// Counts a parsed subformula, and records its source range if `isLocated`.
   private mutating func piece(
     _ formula: FormulaID, _ range: Range<Int>, _ operands: [Int] = []
   ) -> Piece {
@@ -188,7 +185,7 @@ public struct FormulaParser {
       parts.map(\.occurrence))
   }
 
-  /// Writes a bounded operator out with `X`.
+  /// Expands a bounded operator into nested `X` operators.
   private mutating func expanded(
     _ bound: StepBound, at sign: Range<Int>, _ operand: Piece, size operandSize: Int
   ) throws(Stop) -> Piece {
@@ -218,7 +215,7 @@ public struct FormulaParser {
     return made
   }
 
-  /// `p=1` and `p=0`, in one piece, as Spot has them.
+  /// Parses Spot's optional `=1` or `=0` after an atom.
   private mutating func equality() -> Bool? {
     guard dialect != .spin, case .unknown = token.kind,
       text.bytes[token.range] == [UInt8(ascii: "=")], place + 1 < tokens.count,
@@ -231,7 +228,7 @@ public struct FormulaParser {
 
   // MARK: Diagnostics
 
-  /// Words such as `Final`, which look like a name and begin with an operator.
+  /// Warnings for words such as `Final`, which look like a name but parse as `F inal`.
   private var warnings: [Diagnostic] {
     let words: [Range<Int>] = zip(tokens, tokens.dropFirst()).compactMap { first, second in
       let range = first.range.lowerBound..<second.range.upperBound
@@ -274,7 +271,7 @@ public struct FormulaParser {
         message: "expected \(expected), found \(found)", hint: hint))
   }
 
-  /// Whether a formula over facts is meant, with quantifiers, values, or bounds in time.
+  /// Whether the unexpected token suggests property syntax: quantifiers, fields or time bounds.
   private var isOfFacts: Bool {
     guard dialect == .nocturne, place > 0 else { return false }
     let sign = text.bytes[token.range]

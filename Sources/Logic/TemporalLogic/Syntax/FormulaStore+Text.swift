@@ -1,28 +1,22 @@
 import Diagnostics
 
 extension FormulaStore {
-  /// How much a printed formula shows of its grouping.
+  /// The use of parentheses in a printed formula.
   public enum TextStyle: Sendable {
-    /// As few parentheses as every dialect of ours needs: an operand in parentheses unless it is an atom or has a
-    /// prefix operator.
+    /// Parentheses only around nested binary operators, so that all dialects group alike.
     case readable
-    /// As Spot prints with `-p`: every operand in parentheses, atoms and constants bare after a prefix operator.
+    /// Parentheses around every operand, like Spot's `-p` option.
     case full
-    /// As SPIN's reading is noted: `p | (q U r)`, `(F p) U q`.
+    /// Parentheses around every operand except literals, as in `(F p) U q`.
     case spin
   }
 
-  /// A formula in words.
-  ///
-  /// - Parameters:
-  ///   - root: The formula.
-  ///   - style: How operators are spelt.
-  ///   - longest: After how many characters the rest is left out.
+  /// Prints a formula, truncated after about `longest` characters.
   public func text(
     _ root: FormulaID, _ style: TextStyle = .readable, longest: Int = .max
   ) -> String {
     var text = ""
-    // What is still to be printed, last first.
+    // An explicit stack avoids recursion on deep formulas.
     var pending: [Piece] = [.formula(root)]
     while let piece = pending.popLast() {
       if longest < .max, text.count > longest { return String(text.prefix(longest)) + "…" }
@@ -72,7 +66,7 @@ extension FormulaStore {
     return isBare ? [.formula(part)] : [.words("("), .formula(part), .words(")")]
   }
 
-  /// A proposition's name, in quotes if it would not be read as one.
+  /// Quotes a proposition's name unless it would parse as a plain name.
   private static func quoted(_ name: String) -> String {
     var lexer = Lexer(.init(name: "", text: name), .nocturne)
     let tokens = lexer.tokens()

@@ -1,13 +1,13 @@
 import Diagnostics
 
-// What stands in declarations of properties and in no other formula.
+// Tokens that occur only in property declarations.
 extension Lexer {
-  /// The signs that no formula without values has, the longer ones first.
+  /// The additional punctuation, longest first.
   static let propertySigns = [
     "<=", ">=", "!=", "..", "<", ">", "=", ",", ":", "+", "-", "*", "[", "]",
   ]
 
-  /// A token of such a kind, if one is here. Comments are skipped.
+  /// Skips `#` comments, then scans a doc comment, `!=`, a string or a number, if one is next.
   mutating func propertyToken() -> Token? {
     while place < text.bytes.count, text.bytes[place] == UInt8(ascii: "#") {
       place = lineEnd
@@ -38,10 +38,10 @@ extension Lexer {
     String(line.drop { $0 == " " }.reversed().drop { $0 == " " }.reversed())
   }
 
-  /// A number below 2^53, with a unit of time or without.
+  /// Scans an integer with an optional time unit. The value must be below 2^53.
   private mutating func number() -> Token {
     let start = place
-    // Two dots lead from one number to another.
+    // Stop at a dot, so that `0..3` is a range.
     while place < text.bytes.count, Self.isWord(text.bytes[place]),
       text.bytes[place] != UInt8(ascii: ".")
     {

@@ -1,18 +1,16 @@
 import Diagnostics
 
-/// A word or sign of a formula.
+/// A token of a formula.
 struct Token: Sendable {
   enum Kind: Equatable, Sendable {
     case open, close
     case name(String)
-    /// An operator before its operand, or between its two.
     case prefix(Operator)
     case infix(Operator)
     /// `X[2]`, `F[1..3]` or `G[1..3]`.
     case bounded(StepBound)
     case constant(Bool)
-    /// Only where properties are declared: other signs, numbers with what they count, texts in quotes, and lines
-    /// that say what a property means.
+    /// The next four kinds occur only in property declarations.
     case sign(String)
     case number(UInt64, ValueKind)
     case text(String)
@@ -25,11 +23,11 @@ struct Token: Sendable {
   let range: Range<Int>
 }
 
-/// Cuts a formula into tokens, as its dialect spells them.
+/// Splits a formula into the tokens of a dialect.
 struct Lexer {
   private typealias Spelling = (text: String, kind: Token.Kind, dialects: [Dialect])
 
-  /// The signs; a longer one stands before one that it begins with.
+  /// The symbolic tokens. The first match wins, so `&&` must precede `&`.
   private static let signs: [Spelling] = {
     let (every, wide): ([Dialect], [Dialect]) = ([.nocturne, .spot, .spin], [.nocturne, .spot])
     return [
@@ -51,7 +49,7 @@ struct Lexer {
     ]
   }()
 
-  /// The signs of each dialect, made once.
+  /// The symbolic tokens of each dialect, as bytes.
   private static let signsOfDialect = Dialect.allCases.map { dialect in
     signs.filter { $0.dialects.contains(dialect) }.map {
       (bytes: Array($0.text.utf8), kind: $0.kind)
@@ -60,12 +58,12 @@ struct Lexer {
 
   let text: SourceText
   let dialect: Dialect
-  /// Whether properties are declared, with quantifiers, values and times.
+  /// Whether to accept property syntax: quantifiers, fields and time bounds.
   let isProperty: Bool
-  /// Whether `Final` is a name, and not `F inal`. It is where all names are declared.
+  /// Whether to read `Final` as a name instead of `F inal`.
   private let keepsNames: Bool
   var place = 0
-  /// Where a run of operators in one word ends.
+  /// The end offset of the current run of operator letters, such as `GF` in `GFp`.
   private var runEnd = 0
   private let signs: [(bytes: [UInt8], kind: Token.Kind)]
 
@@ -78,7 +76,7 @@ struct Lexer {
       ? common + Self.propertySigns.map { (Array($0.utf8), .sign($0)) } : common
   }
 
-  /// The tokens in order; the last one is the end.
+  /// Scans the whole text. The last token is `.end`.
   mutating func tokens() -> [Token] {
     var tokens: [Token] = []
     while true {
@@ -110,12 +108,12 @@ struct Lexer {
     } else if dialect != .spin, let name = Self.quoted(in: text.bytes, at: &place) {
       kind = .name(name)
     } else {
-      // After a quote that is not closed, each escaped one would search the same text again.
+      // Skip the line after an unclosed quote. Rescanning at each escaped quote would be quadratic.
       if byte == UInt8(ascii: "\"") {
         place = text.bytes[start...].firstIndex { $0 < 0x20 } ?? text.bytes.count
         return Token(kind: .unknown, range: start..<start + 1)
       }
-      // The whole scalar, so that it can be shown.
+      // Consume the whole UTF-8 sequence, so that the diagnostic can print the character.
       place += 1
       while place < text.bytes.count, text.bytes[place] & 0xC0 == 0x80 { place += 1 }
       kind = .unknown
@@ -123,7 +121,7 @@ struct Lexer {
     return Token(kind: kind, range: start..<place)
   }
 
-  /// Takes a name in quotes, in which `\"` is a quote and `\\` a backslash. It has no control characters.
+  /// Scans a quoted name with the escapes `\"` and `\\`. Control characters are not allowed.
   static func quoted(in bytes: [UInt8], at place: inout Int) -> String? {
     let (quote, escape) = (UInt8(ascii: "\""), UInt8(ascii: "\\"))
     guard bytes[place...].first == quote else { return nil }
@@ -158,7 +156,7 @@ struct Lexer {
   private mutating func word() -> Token.Kind {
     let start = place
     if dialect != .spin, let value = constant() { return .constant(value) }
-    // To Spot a word is what follows the operators F, G and X, unless a digit does.
+    // As in Spot, a leading F, G or X is an operator unless a digit follows.
     if dialect != .spin, let prefix = Self.glued(text.bytes[place]),
       place + 1 == text.bytes.count || !Self.isDigit(text.bytes[place + 1]),
       !keepsNames || isRunOfOperators()
@@ -176,7 +174,7 @@ struct Lexer {
     }
   }
 
-  /// Takes `true` or `false`, in any case.
+  /// Scans `true` or `false`, ignoring case.
   private mutating func constant() -> Bool? {
     let word = text.bytes[place...].prefix(6).prefix(while: Self.isWord)
     for value in [true, false]
@@ -196,14 +194,14 @@ struct Lexer {
     }
   }
 
-  /// Whether the word here is made of the letters of prefix operators, and perhaps ends in a name in small letters:
-  /// `GF`, `GFp`, but not `Final`, which is a name.
+  /// Whether the next word starts with prefix operators: true for `GF` and `GFp`, false for
+  /// `Final`.
   private mutating func isRunOfOperators() -> Bool {
     if place < runEnd { return true }
     var end = place
     while end < text.bytes.count, Self.glued(text.bytes[end]) != nil { end += 1 }
     if end == text.bytes.count || !Self.isWord(text.bytes[end]) { return true }
-    // One capital before small letters begins a name.
+    // A single capital before lower-case letters starts a name.
     guard end - place > 1, UInt8(ascii: "a")...UInt8(ascii: "z") ~= text.bytes[end] else {
       return false
     }
@@ -211,7 +209,7 @@ struct Lexer {
     return true
   }
 
-  /// `X[!]` and `X[?]`: the next position must be there, or need not.
+  /// Scans the optional `[!]` (strong) or `[?]` (weak) after `X`.
   private mutating func takeMark(after form: Operator) -> Operator {
     guard form == .next else { return form }
     if text.bytes[place...].starts(with: Array("[!]".utf8)) {

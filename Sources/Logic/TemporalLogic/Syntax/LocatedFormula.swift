@@ -1,21 +1,17 @@
 public import Diagnostics
 
-/// A formula with the place of each of its parts in the text that it was read from. What is written twice stands there
-/// twice.
+/// A parsed formula with the source range of each occurrence of a subformula.
 public struct LocatedFormula: Sendable {
-  /// A part where it is written.
+  /// One occurrence of a subformula in the source text.
   public struct Occurrence: Sendable {
-    /// The part.
     public let formula: FormulaID
-    /// The bytes that it is written with; of what stands in parentheses those within.
+    /// The byte range, without enclosing parentheses.
     public let range: Range<Int>
-    /// The occurrences that are its operands, by number.
+    /// The indices of the operands in ``LocatedFormula/occurrences``.
     public let operands: [Int]
   }
 
-  /// What it was read from.
   public let text: SourceText
-  /// Where the formulas are.
   public let store: FormulaStore
   /// The occurrences, each after its operands, the whole formula last.
   public let occurrences: [Occurrence]
@@ -27,12 +23,7 @@ public struct LocatedFormula: Sendable {
     (self.text, self.store, self.occurrences) = (text, store, occurrences)
   }
 
-  /// The formula with something else in one place of it.
-  ///
-  /// - Parameters:
-  ///   - number: The occurrence.
-  ///   - other: What stands in its place.
-  ///   - store: Where the formulas are, and where the new one goes.
+  /// Builds the formula with occurrence `number` replaced by `other`.
   public func replacing(
     _ number: Int, by other: FormulaID, in store: inout FormulaStore
   ) -> FormulaID {

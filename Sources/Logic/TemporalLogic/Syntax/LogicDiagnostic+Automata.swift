@@ -1,6 +1,6 @@
 import Diagnostics
 
-/// What there is to know about automata that cannot be read.
+/// Explanations of the errors in HOA files.
 extension LogicDiagnostic {
   static let aboutBadAutomaton = Explanation(
     "This is not an automaton in the HOA format",

@@ -1,6 +1,6 @@
 import Diagnostics
 
-/// What there is to know about formulas that are hardly meant as they are written.
+/// Explanations of the warnings about suspicious formulas.
 extension LogicDiagnostic {
   static let aboutEventualImplication = Explanation(
     "F (p -> q) holds once p fails",

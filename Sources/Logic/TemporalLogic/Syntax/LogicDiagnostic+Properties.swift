@@ -1,6 +1,6 @@
 import Diagnostics
 
-// What can be wrong with the declaration of a property.
+// Explanations of the errors in property declarations.
 extension LogicDiagnostic {
   static var aboutBadProperty: Explanation {
     Explanation(

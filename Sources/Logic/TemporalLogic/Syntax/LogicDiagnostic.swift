@@ -1,42 +1,25 @@
 public import Diagnostics
 
-/// What can be wrong with a formula.
+/// The diagnostic codes for formulas, properties and automata. ``explanation`` describes each code.
 public enum LogicDiagnostic: String, DiagnosticCode {
-  /// Something else was expected.
   case badFormula = "bad-formula"
-  /// Two readings.
   case ambiguousFormula = "ambiguous-formula"
-  /// A table without what is asked of it.
   case badTable = "bad-table"
-  /// More nesting, or more text, than is read.
   case formulaTooLarge = "formula-too-large"
-  /// F (p -> q).
   case eventualImplication = "eventual-implication"
-  /// G F (p -> q).
   case recurringImplication = "recurring-implication"
-  /// It holds everywhere.
   case validFormula = "valid-formula"
-  /// It holds nowhere.
   case unsatisfiableFormula = "unsatisfiable-formula"
-  /// Repetitions of letters matter.
   case stutterSensitive = "stutter-sensitive"
-  /// A part that could be anything.
   case idlePart = "idle-part"
-  /// An automaton that cannot be read.
   case badAutomaton = "bad-automaton"
-  /// An automaton of a kind that is not understood.
   case unsupportedAutomaton = "unsupported-automaton"
-  /// More of something than is read.
   case automatonTooLarge = "automaton-too-large"
 
-  /// A declaration of a property that makes no sense.
   case badProperty = "bad-property"
-  /// A proposition that the system has not.
   case unknownProposition = "unknown-proposition"
-  /// A formula that constrains values that were never emitted.
   case unboundFormula = "unbound-formula"
 
-  /// What `nocturne explain` says about it.
   public var explanation: Explanation {
     switch self {
     case .badFormula:

@@ -2,19 +2,20 @@ import Diagnostics
 
 /// An operator that is bounded in steps: `F[2..3] p` stands for `X X (p | X p)`.
 ///
-/// - Source: Duret-Lutz, *Spot's Temporal Logic Formulas* (tl.pdf, version 2.12), on syntactic sugar.
+/// - Source: Duret-Lutz, *Spot's Temporal Logic Formulas* (tl.pdf, version 2.12), on syntactic
+///   sugar.
 struct StepBound: Equatable, Sendable {
   /// `X`, `F` or `G`.
   let form: Operator
   let first: Int
   /// Nil for no upper bound.
   let last: Int?
-  /// The next operator that it expands to; the strong one after a `!`.
+  /// The next operator used in the expansion: `X`, or `X[!]` if the bound ends in `!`.
   let step: Operator
 }
 
 extension Lexer {
-  /// Takes `[n]`, `[n..m]`, `[n:m]`, `[n..]` or `[..m]`, perhaps with a `!` before the closing bracket.
+  /// Scans `[n]`, `[n..m]`, `[n:m]`, `[n..]` or `[..m]`, with an optional `!` before the `]`.
   mutating func stepBound(after form: Operator) -> StepBound? {
     guard text.bytes[place...].first == UInt8(ascii: "[") else { return nil }
     var rest = text.bytes[(place + 1)...]

@@ -1,29 +1,27 @@
-/// A word over sets of propositions: a finite one, or, with a cycle, one that goes on for ever.
+/// A finite or lasso-shaped sequence of letters. A letter lists the propositions true at one step.
 public struct Word: Hashable, Sendable {
-  /// What holds at each position of the prefix: the propositions' names.
+  /// The letters before the cycle.
   public var prefix: [[String]]
-  /// What holds at each position of the part that is repeated for ever; empty if the word is finite.
+  /// The letters that repeat forever; empty for a finite word.
   public var cycle: [[String]]
 
-  /// A word, finite if nothing is repeated.
   public init(prefix: [[String]], cycle: [[String]] = []) {
     (self.prefix, self.cycle) = (prefix, cycle)
   }
 
-  /// How many letters it is written with.
   public var count: Int { prefix.count + cycle.count }
 
-  /// Reads letters, joined by `.`. A letter is propositions, joined by `+`, or `-` where none holds. A name that is no
-  /// identifier stands in quotes, so that other notations such as `a&!b` are refused and not taken for names.
+  /// Parses letters such as `p+q.-.r`: `.` separates letters, `+` joins propositions, and `-` is
+  /// the empty letter. A name that is not an identifier needs quotes.
   ///
   /// - Parameters:
-  ///   - text: The letters.
-  ///   - names: The propositions of a formula. One such as `proc.cs` is refused without quotes, and not split.
-  /// - Returns: The letters, or nil if the text is not of that form.
+  ///   - text: The text to parse.
+  ///   - names: The formula's atoms. An unquoted atom such as `proc.cs` is rejected, not split.
+  /// - Returns: Nil if the text is malformed.
   public static func letters(_ text: String, among names: [String] = []) -> [[String]]? {
     if text.isEmpty { return [] }
     let (dot, plus) = (UInt8(ascii: "."), UInt8(ascii: "+"))
-    // With one more dot, a separator follows every name.
+    // Append a dot, so that a separator follows every name.
     let bytes = Array(text.utf8) + [dot]
     let split = names.filter { $0.contains(".") || $0.contains("+") }.flatMap {
       [$0 + ".", $0 + "+"]
@@ -54,13 +52,13 @@ public struct Word: Hashable, Sendable {
     return letters
   }
 
-  /// Whether a name needs no quotes: an identifier that is no constant.
+  /// Whether a name needs no quotes: any identifier except `true` and `false`.
   private static func isPlain(_ name: String) -> Bool {
     name.utf8.first.map(Lexer.isLetter) == true && Bool(name.lowercased()) == nil
       && name.utf8.allSatisfy { Lexer.isLetter($0) || Lexer.isDigit($0) }
   }
 
-  /// Letters as ``letters(_:among:)`` reads them.
+  /// Formats letters in the syntax of ``letters(_:among:)``.
   public static func text(_ letters: [[String]]) -> String {
     letters.map { $0.isEmpty ? "-" : $0.map(shown).joined(separator: "+") }.joined(separator: ".")
   }

@@ -1,40 +1,33 @@
 import Determinism
 
-/// Whether a formula holds at the positions of a word: exactly, past and future.
+/// Evaluates every subformula at every position of a word, without automata.
 ///
-/// Every part of the formula is evaluated at every position, the innermost first. A word that repeats its cycle for
-/// ever is written out with the cycle once more than past operators are nested: from then on every part has the same
-/// values in each repetition, so that the last one leads back to itself.
+/// The cycle is unrolled d + 1 times, where d is the nesting depth of past operators. After that
+/// all values are periodic, so the last copy of the cycle can loop to itself.
 ///
-/// - Complexity: O(parts × positions)
+/// - Complexity: O(subformulas × positions)
 /// - Source: Markey and Schnoebelen, *Model checking a path* (CONCUR 2003), §4.
 public struct WordEvaluator: Sendable {
-  /// What `X p` means at the last position of a finite word.
+  /// The semantics of `X p` at the last position of a finite word.
   public enum NextReading: Sendable {
-    /// It fails, as there is no next position.
+    /// `X p` is false at the last position.
     case strong
-    /// It holds.
+    /// `X p` is true at the last position.
     case weak
   }
 
-  /// The parts of the formula, itself last.
+  /// The subformulas, each after its operands.
   public let parts: [FormulaID]
-  /// How many positions are evaluated; of a cycle several repetitions.
+  /// The length of the unrolled word.
   public let positions: Int
-  /// The position that comes after the last one, or nil in a finite word.
+  /// The position that follows the last position; nil for a finite word.
   public let loop: Int?
   private let reading: NextReading
-  /// Where the values of each part begin, by place in the store.
+  /// The offset of each subformula's row in `values`, indexed by formula ID.
   private var rows: [Int32]
   private var values: [Bool]
 
-  /// Evaluates a formula.
-  ///
-  /// - Parameters:
-  ///   - formula: The formula.
-  ///   - store: Where it is.
-  ///   - word: The word; not empty.
-  ///   - reading: What `X` means at the end of a finite word.
+  /// - Precondition: The word is not empty.
   public init(
     _ formula: FormulaID, in store: FormulaStore, on word: Word, next reading: NextReading = .strong
   ) {
@@ -59,7 +52,7 @@ public struct WordEvaluator: Sendable {
     }
   }
 
-  /// Where each proposition of the formula holds, by its number in the store; others are left out.
+  /// The truth values by atom and position. Atoms outside the formula get an empty row.
   private static func places(
     of parts: [FormulaID], _ store: FormulaStore, _ letters: [[String]]
   ) -> [[Bool]] {
@@ -78,7 +71,7 @@ public struct WordEvaluator: Sendable {
     return places
   }
 
-  /// How many values an evaluation computes: for each part of the formula one at every position.
+  /// The number of truth values that an evaluation computes: subformulas × positions.
   public static func size(of formula: FormulaID, in store: FormulaStore, on word: Word) -> Int {
     let parts = store.parts(of: formula)
     return parts.count * (word.prefix.count + word.cycle.count * (pastDepth(parts, store) + 1))
@@ -87,12 +80,12 @@ public struct WordEvaluator: Sendable {
   /// Whether the whole formula holds at the first position.
   public var holds: Bool { self[parts[parts.count - 1], 0] }
 
-  /// Whether a part holds at a position.
+  /// Whether a subformula holds at a position.
   public subscript(part: FormulaID, position: Int) -> Bool {
     values[Int(rows[Int(part.index)]) + position]
   }
 
-  /// How deep past operators are nested.
+  /// The nesting depth of past operators.
   private static func pastDepth(_ parts: [FormulaID], _ store: FormulaStore) -> Int {
     var depths = [Int](repeating: 0, count: Int(parts[parts.count - 1].index) + 1)
     for part in parts {
@@ -151,7 +144,7 @@ public struct WordEvaluator: Sendable {
 
   private func row(_ value: (Int) -> Bool) -> [Bool] { (0..<positions).map(value) }
 
-  /// What a position says, given what the one after it, or before it, does.
+  /// The operator's expansion law. `beyond` is its value at the next, or previous, position.
   private static func unfolded(
     _ form: Operator, _ left: Bool, _ right: Bool, _ beyond: Bool
   ) -> Bool {
@@ -163,13 +156,12 @@ public struct WordEvaluator: Sendable {
     }
   }
 
-  /// Whether the operator holds for ever where nothing decides it.
+  /// Whether the operator is the greatest fixpoint of its expansion law, rather than the least.
   private static func isGreatest(_ form: Operator) -> Bool {
     [.always, .weakUntil, .release, .historically, .triggered].contains(form)
   }
 
-  /// The least solution of `now = right ∨ left ∧ next`, or the greatest of the dual: the second round along the cycle
-  /// gives it.
+  /// Evaluates a future operator from right to left. On a cycle, two passes reach the fixpoint.
   private func forward(_ form: Operator, _ left: Int, _ right: Int) -> [Bool] {
     var row = [Bool](repeating: Self.isGreatest(form), count: positions)
     for _ in 0..<(loop == nil ? 1 : 2) {
