@@ -2,9 +2,9 @@ import Cryptography
 import Determinism
 import Testing
 
-@Suite("Prices")
+@Suite("Cost model")
 struct CostModelTests {
-  @Test("A tag's own price goes before the price of all tags, in either order")
+  @Test("A tagged cost overrides the default cost, in either order")
   func precedence() throws {
     for prices in [
       [("verify", Ticks(10)), ("verify.cmd", Ticks(70)), ("sign.a", Ticks(64))],
@@ -20,14 +20,14 @@ struct CostModelTests {
     }
   }
 
-  @Test("A tag may be free where the others are not")
+  @Test("A tag can override the default cost with 0")
   func freeTag() throws {
     let list = try CostModel([("work", Ticks(5)), ("work.fanout", .zero)])
     #expect(list.cost(of: .work, Tag("fanout")) == .zero)
     #expect(list.cost(of: .work, Tag("judge")) == Ticks(5))
   }
 
-  @Test("A list is free while all its prices are 0")
+  @Test("A model is free exactly if all its costs are 0")
   func freedom() throws {
     var list = try CostModel([("sign", .zero), ("work.fanout", .zero)])
     #expect(list.isFree)
@@ -41,7 +41,7 @@ struct CostModelTests {
   }
 
   @Test(
-    "A name that is no price is refused, with the reason",
+    "An invalid cost name is rejected",
     arguments: [
       ("", CostError.unknownOperation("")), (".a", .unknownOperation(".a")),
       ("signs", .unknownOperation("signs")), ("Sign", .unknownOperation("Sign")),
@@ -52,7 +52,7 @@ struct CostModelTests {
     #expect(throws: error) { try CostModel([(name, Ticks(1))]) }
   }
 
-  @Test("A price that stands twice is refused")
+  @Test("A duplicate cost is rejected")
   func duplicates() {
     #expect(throws: CostError.duplicate("sign.a")) {
       try CostModel([("sign.a", Ticks(1)), ("sign.b", Ticks(1)), ("sign.a", Ticks(1))])
@@ -62,7 +62,7 @@ struct CostModelTests {
     }
   }
 
-  @Test("An error names what is allowed")
+  @Test("The error lists the valid operations")
   func errorText() {
     #expect(
       CostError.unknownOperation("sing.a").description

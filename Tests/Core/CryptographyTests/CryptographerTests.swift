@@ -5,7 +5,7 @@ import Testing
 @Suite("Signatures in every mode")
 struct CryptographerTests {
   @Test(
-    "With a table no signature is valid that was made elsewhere", arguments: CryptoMode.allCases)
+    "Tracking rejects signatures from another run", arguments: CryptoMode.allCases)
   func table(mode: CryptoMode) {
     let (here, elsewhere) = (
       Cryptographer(mode: mode, seed: 3), Cryptographer(mode: mode, seed: 3)
@@ -28,7 +28,7 @@ struct CryptographerTests {
     return crypto
   }
 
-  @Test("An honest signature is accepted, again and again", arguments: CryptoMode.allCases)
+  @Test("A valid signature verifies repeatedly", arguments: CryptoMode.allCases)
   func honest(mode: CryptoMode) {
     let crypto = Self.make(mode)
     for index in UInt32(0)..<3 {
@@ -100,7 +100,7 @@ struct CryptographerTests {
     }
   }
 
-  @Test("A signature made up or another's is refused", arguments: CryptoMode.allCases)
+  @Test("A forged or foreign signature is rejected", arguments: CryptoMode.allCases)
   func forged(mode: CryptoMode) {
     let crypto = Self.make(mode)
     let alice = crypto.makeKey(role: "replica", index: 0)
@@ -130,7 +130,7 @@ struct CryptographerTests {
   }
 
   @Test(
-    "A signature is refused on another chain, and fits again on its own",
+    "A signature is valid only on its own chain",
     arguments: CryptoMode.allCases)
   func otherChain(mode: CryptoMode) {
     let crypto = Self.make(mode)
@@ -148,7 +148,7 @@ struct CryptographerTests {
   }
 
   @Test(
-    "Bytes moved between tag, chain and body are another message", arguments: CryptoMode.allCases)
+    "Moving bytes between tag, chain and body invalidates a signature", arguments: CryptoMode.allCases)
   func movedBytes(mode: CryptoMode) {
     let crypto = Self.make(mode)
     let key = crypto.makeKey(role: "replica", index: 0)
@@ -164,7 +164,7 @@ struct CryptographerTests {
     }
   }
 
-  @Test("The key, tag, chain and body all show in the signature", arguments: CryptoMode.allCases)
+  @Test("A signature depends on key, tag, chain and body", arguments: CryptoMode.allCases)
   func distinctSignatures(mode: CryptoMode) {
     let crypto = Self.make(mode)
     let alice = crypto.makeKey(role: "replica", index: 0)
@@ -237,7 +237,7 @@ struct CryptographerTests {
         == "210fc341a63499cd13f168c74ad65851" + String(repeating: "0", count: 96))
   }
 
-  @Test("Hashes are the domain's in every mode", arguments: CryptoMode.allCases)
+  @Test("Hashes are the same in every mode", arguments: CryptoMode.allCases)
   func hashes(mode: CryptoMode) {
     #expect(
       Self.make(mode).hash(Vote(), Tag("pp")).hex

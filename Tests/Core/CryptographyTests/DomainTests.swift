@@ -7,7 +7,7 @@ struct DomainTests {
   let domain = Domain(chain: .ascending)
 
   /// Written out by hand from the definition: "NCT1", 2, "pp", the chain, slot, digest, replica.
-  @Test("The tagged bytes are the definition's")
+  @Test("The tagged bytes match the specification")
   func goldenBytes() {
     #expect(
       hexText(domain.tagged(Vote(), Tag("pp")))
@@ -58,7 +58,7 @@ struct DomainTests {
   }
 }
 
-/// A (tag, chain, body) whose bytes, put end to end, equal another's.
+/// Two (tag, chain, body) triples whose plain concatenations are equal.
 struct Collision {
   struct Side {
     let tag: Tag
@@ -75,7 +75,7 @@ struct Collision {
     Collision($0.0, $0.1)
   }
 
-  /// A pair for a short tag and a longer one that it begins.
+  /// `short` must be a prefix of `long`.
   init?(_ short: String, _ long: String) {
     guard let shortTag = Tag(parsing: short), let longTag = Tag(parsing: long) else { return nil }
     let stream = Array(long.utf8) + (0..<48).map { UInt8($0 + 100) }

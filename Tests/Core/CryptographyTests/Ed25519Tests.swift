@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Ed25519 over libsodium")
 struct Ed25519Tests {
-  @Test("Keys, signatures and verdicts are RFC 8032's", arguments: EdDSAVector.published)
+  @Test("Matches the test vectors of RFC 8032", arguments: EdDSAVector.published)
   func published(vector: EdDSAVector) throws {
     let seed = try #require(Bytes32(hex: vector.seed))
     let message = bytes(hex: vector.message)
@@ -20,7 +20,7 @@ struct Ed25519Tests {
     }
   }
 
-  /// R and S + L is an equation that holds just as well; RFC 8032 §5.1.7 demands S < L.
+  /// (R, S + L) also satisfies the verification equation, so RFC 8032 §5.1.7 requires S < L.
   @Test("A signature whose S is not reduced is refused", arguments: EdDSAVector.published)
   func malleability(vector: EdDSAVector) throws {
     let message = bytes(hex: vector.message)
@@ -41,7 +41,7 @@ struct Ed25519Tests {
     #expect(!accepted)
   }
 
-  /// Under a point of small order, such as the neutral one, many signatures fit every message.
+  /// With a small-order key, such as the identity, one signature could verify for any message.
   @Test("A key of small order accepts nothing", arguments: [UInt8(0), 1])
   func smallOrder(first: UInt8) {
     var point = [UInt8](repeating: 0, count: 32)

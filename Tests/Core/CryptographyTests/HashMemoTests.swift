@@ -2,9 +2,9 @@ import Cryptography
 import Determinism
 import Testing
 
-@Suite("Remembered hashes")
+@Suite("Hash cache")
 struct HashMemoTests {
-  @Test("Are those of SHA-256, asked once or often, few or more than are remembered")
+  @Test("Agrees with SHA-256 on hits, misses and evictions")
   func equal() throws {
     let cryptographer = Cryptographer(mode: .ideal, seed: 7)
     let memo = try #require(cryptographer.hashMemo)
@@ -21,7 +21,7 @@ struct HashMemoTests {
     #expect(memo.sha256(writer) == Hashing.sha256([]))
   }
 
-  @Test("Stand behind trees, paths and tagged hashes, but not in the mode that does all every time")
+  @Test("Does not change Merkle trees or tagged hashes, and is off in full mode")
   func modes() {
     let cryptographers = [CryptoMode.ideal, .memo, .full].map { Cryptographer(mode: $0, seed: 1) }
     #expect(cryptographers.map { $0.hashMemo != nil } == [true, true, false])

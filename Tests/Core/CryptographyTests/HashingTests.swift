@@ -58,7 +58,7 @@ struct HashingTests {
   }
 
   @Test(
-    "A stream gives the digest of the whole, however it is cut and looked at", arguments: 1...40)
+    "Chunking and snapshots do not change a stream's digest", arguments: 1...40)
   func streaming(seed: UInt64) {
     var generator = ScriptGenerator(state: seed)
     var stream = BLAKE2bStream()
@@ -75,7 +75,7 @@ struct HashingTests {
     #expect(stream.finish() == Hashing.blake2b(whole))
   }
 
-  @Test("A stream of nothing has the digest of nothing")
+  @Test("An empty stream has the digest of the empty input")
   func emptyStream() {
     let stream = BLAKE2bStream()
     #expect(stream.finish().hex == Self.blake2b[0].1)

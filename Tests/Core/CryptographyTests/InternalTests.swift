@@ -19,7 +19,7 @@ struct KeyedFingerprintTests {
     return Pair(high: fingerprint.words.0, low: fingerprint.words.1)
   }
 
-  @Test("Zeros at the end are not nothing")
+  @Test("Trailing zeros change the fingerprint")
   func zeros() {
     let prints = (0..<70).map { Self.fingerprint([UInt8](repeating: 0, count: $0)) }
     #expect(Set(prints).count == prints.count)
@@ -50,7 +50,7 @@ struct KeyedFingerprintTests {
     }
   }
 
-  @Test("Regular messages do not collide, not even in half of the bits")
+  @Test("Structured messages do not collide in either half")
   func regular() {
     var (whole, high, low) = (Set<Pair>(), Set<UInt64>(), Set<UInt64>())
     let count = 20_000
@@ -70,10 +70,10 @@ struct KeyedFingerprintTests {
   }
 }
 
-@Suite("The memo's table")
+@Suite("Two-generation cache")
 struct MemoTableTests {
   @Test(
-    "What is found was inserted, and the latest are always found", arguments: [1, 2, 30, 1_000])
+    "Returns the inserted values, and keeps recent entries", arguments: [1, 2, 30, 1_000])
   func againstList(limit: Int) {
     var generator = ScriptGenerator(state: UInt64(limit))
     var table = MemoTable<Int>(limit: limit)
@@ -95,7 +95,7 @@ struct MemoTableTests {
     #expect(limit > 1_000 || table.forgotten > 0)
   }
 
-  @Test("The table knows zero fingerprints")
+  @Test("The all-zero fingerprint is a valid key")
   func zero() {
     var table = MemoTable<Bool>(limit: 4)
     #expect(table.find((0, 0)) == nil)

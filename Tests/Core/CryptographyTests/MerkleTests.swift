@@ -121,8 +121,7 @@ struct MerkleTests {
     }
   }
 
-  /// Why ``MerklePath/verify(_:root:count:)`` wants the count from elsewhere: leaf 2 of 3 goes the
-  /// same turn as leaf 1 of 2, so the path alone could claim either.
+  /// Leaf 2 of 3 and leaf 1 of 2 have paths of the same shape. So a verifier needs a trusted count.
   @Test("The root alone does not bind the length of the list")
   func unboundCount() {
     let digests = Self.digests(3)
@@ -132,7 +131,7 @@ struct MerkleTests {
     #expect(!claim.verify(digests[2], root: tree.root, count: 3))
   }
 
-  @Test("Neither an inner node nor a leaf can be taken for the other")
+  @Test("An inner node does not verify as a leaf")
   func innerNodes() {
     let digests = Self.digests(4)
     let tree = MerkleTree(of: digests, in: Self.domain)
@@ -142,7 +141,7 @@ struct MerkleTests {
     #expect(!claim.verify(left, root: tree.root, count: 2))
   }
 
-  @Test("A path survives its canonical bytes", arguments: 1...17)
+  @Test("A path round-trips through its encoding", arguments: 1...17)
   func canonicalRoundTrip(count: Int) throws {
     let tree = MerkleTree(of: Self.digests(count), in: Self.domain)
     for index in 0..<count {
@@ -153,7 +152,7 @@ struct MerkleTests {
     }
   }
 
-  @Test("Bytes of a path that no tree has are refused")
+  @Test("Decoding rejects an impossible path")
   func noSuchPath() {
     let digest = Digest.ascending
     let paths = [
@@ -170,7 +169,7 @@ struct MerkleTests {
     }
   }
 
-  @Test("A growing list has the root of its tree at every length")
+  @Test("The accumulator has the tree's root at every length")
   func accumulator() throws {
     var list = MerkleAccumulator()
     let digests = Self.digests(70)

@@ -2,7 +2,7 @@ import Cryptography
 import Determinism
 import Testing
 
-/// One operation of a random script; a signature is named by when it was made.
+/// One operation of a random script. Signatures are numbered in creation order.
 enum Operation {
   case bind(chain: Int)
   case sign(key: Int, tag: Int, body: Int)
@@ -34,9 +34,9 @@ enum Operation {
   }
 }
 
-@Suite("The modes agree")
+@Suite("Equivalence of the signature modes")
 struct ScriptTests {
-  /// The textbook's table: what was signed, by whom, under which tag and chain.
+  /// An entry of the ideal signature table that serves as the oracle.
   struct Entry: Equatable {
     var key: Int
     var tag: Int
@@ -90,7 +90,7 @@ struct ScriptTests {
     #expect(Self.run(script, Cryptographer(mode: mode, seed: seed)) == expected)
   }
 
-  @Test("A memo too small for the script changes no verdict", arguments: [1, 2, 7])
+  @Test("Cache evictions change no result", arguments: [1, 2, 7])
   func smallMemo(limit: Int) {
     let script = Operation.script(seed: 9, length: 1_500)
     let crypto = Cryptographer(mode: .memo, seed: 9, memoLimit: limit)
@@ -107,7 +107,7 @@ struct ScriptTests {
     #expect(first.counters == second.counters)
   }
 
-  /// The oracle of the counters: the distinct ones in a plain list.
+  /// The oracle counts the distinct operations in plain arrays.
   @Test("Memo verifies each distinct (message, signature, key) once", arguments: [UInt64(1), 2, 3])
   func distinctOnce(seed: UInt64) {
     let script = Operation.script(seed: seed, length: 1_500)
@@ -148,7 +148,7 @@ struct ScriptTests {
     #expect(full.counters.hits == 0)
   }
 
-  @Test("The ideal mode counts calls and remembers nothing")
+  @Test("The ideal mode counts calls and caches nothing")
   func idealCounters() {
     let crypto = CryptographerTests.make(.ideal)
     let key = crypto.makeKey(role: "replica", index: 0)

@@ -73,5 +73,5 @@ func hexText(_ bytes: [UInt8]) -> String {
   bytes.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
 }
 
-/// Not the trait of swift-testing that has the same name.
+/// Resolves the name clash with swift-testing's `Tag`.
 typealias Tag = Cryptography.Tag

@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Digests, keys, signatures and tags as values")
 struct ValueTests {
-  @Test("Bytes survive, in their order")
+  @Test("Bytes and hexadecimal text round-trip")
   func bytesRoundTrip() {
     let bytes32 = (0..<32).map { UInt8($0 * 7 + 1) }
     let bytes64 = (0..<64).map { UInt8($0 * 3 + 2) }
@@ -19,7 +19,7 @@ struct ValueTests {
   }
 
   @Test(
-    "A text that is not 64 hexadecimal digits is no digest",
+    "Malformed hexadecimal text is rejected",
     arguments: [
       "", "00", String(repeating: "g", count: 64), String(repeating: "0", count: 63),
       String(repeating: "0", count: 65), String(repeating: "é", count: 32),
@@ -69,26 +69,26 @@ struct ValueTests {
     #expect(tag.count == text.utf8.count)
   }
 
-  @Test("A tag in source is the tag of the same text")
+  @Test("A literal tag equals the parsed tag")
   func tagInSource() {
     #expect(Tag("receipt") == Tag(parsing: "receipt"))
     #expect(Tag("p") != Tag("pp"))
   }
 
   @Test(
-    "What is not 1 to 8 printable ASCII characters is no tag",
+    "A tag must be 1 to 8 printable ASCII characters",
     arguments: ["", "abcdefghi", "a b", "\u{0}", "a\u{0}", "é", "\u{7F}", "a\n"])
   func noTag(text: String) {
     #expect(Tag(parsing: text) == nil)
   }
 
-  @Test("A tag in source that is none ends the program")
+  @Test("An invalid literal tag traps")
   func badTagInSource() async {
     await #expect(processExitsWith: .failure) { _ = Tag("ninechars") }
     await #expect(processExitsWith: .failure) { _ = Tag("") }
   }
 
-  @Test("A wrong number of bytes ends the program")
+  @Test("A wrong number of bytes traps")
   func badLength() async {
     await #expect(processExitsWith: .failure) { _ = Digest(bytes: [1, 2, 3]) }
     await #expect(processExitsWith: .failure) {

@@ -1,8 +1,8 @@
 import Determinism
 import Testing
 
-/// Random and mutated bytes: a decoder either refuses, or has read exactly what it would write.
-@Suite("Canonical encoding of anything")
+/// A decoder must reject its input, or produce a value that encodes to exactly that input.
+@Suite("Fuzzing the canonical encoding")
 struct CanonicalFuzzTests {
   static func random(_ stream: inout RandomStream) -> Everything {
     let nodes = (0..<stream.below(6)).map { _ in NodeID(Int(stream.below(256))) }
@@ -33,7 +33,7 @@ struct CanonicalFuzzTests {
     return bytes
   }
 
-  @Test("Values come back from their bytes, and different values have different bytes")
+  @Test("Encoding round-trips and is injective")
   func roundTrip() throws {
     var stream = RandomStream(seed: 3, name: "canonical", index: 0)
     var seen: [[UInt8]: Everything] = [:]
@@ -71,7 +71,7 @@ struct CanonicalFuzzTests {
     }
     var stream = RandomStream(seed: 5, name: "canonical", index: 2)
     for _ in 0..<20_000 {
-      // Small bytes make counts that are met now and then.
+      // Favour small bytes, so that some length prefixes are valid.
       let bytes = (0..<stream.below(16)).map { _ in
         UInt8(stream.below(stream.below(2) == 0 ? 4 : 256))
       }
@@ -83,7 +83,7 @@ struct CanonicalFuzzTests {
     }
   }
 
-  @Test("A writer that grows, or is used again, writes what a new one writes")
+  @Test("Growing or reusing a writer does not change its output")
   func writer() {
     var stream = RandomStream(seed: 6, name: "canonical", index: 3)
     var reused = CanonicalWriter(capacity: 0)

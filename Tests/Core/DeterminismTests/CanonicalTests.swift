@@ -3,7 +3,7 @@ import Testing
 
 @Suite("Canonical encoding")
 struct CanonicalTests {
-  /// Expects a value to have these bytes, and the bytes this value.
+  /// Checks both encoding and decoding.
   static func expect<C: Canonical>(_ value: C, _ bytes: [UInt8], line: Int = #line) {
     let place = SourceLocation(
       fileID: #fileID, filePath: #filePath, line: line, column: 1)
@@ -40,7 +40,7 @@ struct CanonicalTests {
     Self.expect([UInt8?(5), nil], [0, 0, 0, 2, 1, 5, 0])
   }
 
-  @Test("Participants, sets of them and times")
+  @Test("Node IDs, node sets and times")
   func basics() {
     Self.expect(NodeID(0x0102), [1, 2])
     Self.expect(Ticks(0x0102), [0, 0, 0, 0, 0, 0, 1, 2])
@@ -66,7 +66,7 @@ struct CanonicalTests {
     }
   }
 
-  @Test("What ends too early is refused, wherever it ends")
+  @Test("Truncated input is rejected at every length")
   func truncated() throws {
     let whole = Everything.example.canonicalBytes
     for count in 0..<whole.count {
@@ -79,7 +79,7 @@ struct CanonicalTests {
     #expect(throws: CanonicalError.truncated(at: 1)) { try UInt8?(canonicalBytes: [1]) }
   }
 
-  @Test("What goes on after the value is refused")
+  @Test("Trailing bytes are rejected")
   func trailing() {
     for extra in 1...3 {
       let bytes = Everything.example.canonicalBytes + [UInt8](repeating: 0, count: extra)
@@ -88,7 +88,7 @@ struct CanonicalTests {
     #expect(throws: CanonicalError.trailingBytes(1)) { try UInt8?(canonicalBytes: [0, 0]) }
   }
 
-  @Test("Flags other than 0 and 1 are refused, with their place", arguments: [UInt8(2), 127, 255])
+  @Test("Flags other than 0 and 1 are rejected, with the offset", arguments: [UInt8(2), 127, 255])
   func wrongFlags(byte: UInt8) {
     #expect(throws: CanonicalError.unknownTag(UInt64(byte), at: 0)) {
       try Bool(canonicalBytes: [byte])
@@ -101,7 +101,7 @@ struct CanonicalTests {
     }
   }
 
-  @Test("A forged count is refused before anything is made room for")
+  @Test("A forged count is rejected before allocation")
   func forgedCounts() {
     let forged: [[UInt8]] = [
       [255, 255, 255, 255], [127, 255, 255, 255, 1], [0, 0, 0, 2, 9], [0, 0, 1, 0, 1, 2, 3],
@@ -155,7 +155,7 @@ struct CanonicalTests {
     }
   }
 
-  @Test("Reasons have words")
+  @Test("Errors have descriptions")
   func words() {
     let errors: [CanonicalError] = [
       .truncated(at: 4), .trailingBytes(2), .unknownTag(9, at: 1), .notCanonical("order", at: 3),

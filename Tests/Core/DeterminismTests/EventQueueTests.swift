@@ -1,7 +1,7 @@
 import Determinism
 import Testing
 
-/// A queue that the expectation macros can hold, since they copy what they look at.
+/// Wraps the noncopyable queue, because `#expect` copies its operands.
 private final class Queue {
   private var queue: EventQueue
 
@@ -48,7 +48,7 @@ struct EventQueueTests {
     #expect(queue.isEmpty)
   }
 
-  @Test("An empty queue has nothing to give, before and after use")
+  @Test("An empty queue returns nil, before and after use")
   func empty() {
     let queue = Queue(capacity: 0)
     #expect(queue.peek == nil)
@@ -68,7 +68,7 @@ struct EventQueueTests {
 
   /// Few distinct times make many ties; the two queues must agree after every operation.
   @Test(
-    "Does what the plain array does, through any operations",
+    "Agrees with a sorted array under random operations",
     arguments: 0..<12 as Range<UInt64>, [1, 4, 40, 1_000_000] as [UInt64])
   func differential(seed: UInt64, times: UInt64) {
     var stream = RandomStream(seed: seed, name: "queue", index: times)
@@ -109,7 +109,7 @@ struct EventQueueTests {
     #expect(oracle.isEmpty)
   }
 
-  @Test("Sorts many events, however they come in", arguments: [5, 341, 342, 2_000])
+  @Test("Pops in sorted order for any push order", arguments: [5, 341, 342, 2_000])
   func sorting(count: Int) {
     let sorted = (0..<count).map { Self.entry(UInt64($0 / 3), UInt64($0)) }
     var shuffled = sorted

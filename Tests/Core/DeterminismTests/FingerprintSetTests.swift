@@ -3,7 +3,7 @@ import Testing
 
 @Suite("Fingerprint set")
 struct FingerprintSetTests {
-  /// Fingerprints of which many belong in the same place, at the end of the table too, and 0 among them.
+  /// Generates fingerprints that often collide, also in the last slot, and that include 0.
   static func fingerprint(_ stream: inout RandomStream) -> UInt64 {
     switch stream.below(4) {
     case 0: stream.below(8)
@@ -13,7 +13,7 @@ struct FingerprintSetTests {
     }
   }
 
-  @Test("Has what was inserted, and nothing else", arguments: 0..<UInt64(8))
+  @Test("Agrees with Set under random operations", arguments: 0..<UInt64(8))
   func differential(seed: UInt64) {
     var stream = RandomStream(seed: seed, name: "fingerprints", index: 0)
     var members = FingerprintSet()
@@ -30,7 +30,7 @@ struct FingerprintSetTests {
     for member in oracle { #expect(members.contains(member)) }
   }
 
-  @Test("Takes the bytes that it says it takes")
+  @Test("Takes 9 to 11.5 bytes per element")
   func bytes() {
     var members = FingerprintSet()
     #expect(members.bytes == 0)

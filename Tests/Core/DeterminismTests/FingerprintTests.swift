@@ -97,7 +97,7 @@ struct FingerprintTests {
     #expect(counts.allSatisfy { abs(Double($0) - trials / 2) < 3 * trials.squareRoot() })
   }
 
-  @Test("The accumulator mixes as well")
+  @Test("The accumulator also has the avalanche property")
   func accumulatorAvalanche() {
     let counts = Self.flips(inputBits: 192, samples: 24) { sample, flipped in
       var words = (0..<3).map { UInt64(sample * 3 + $0) }
@@ -126,8 +126,8 @@ struct FingerprintTests {
     #expect(Self.accumulated(words).description == fingerprint)
   }
 
-  /// Counters and pairs of bits: what states look like. Of n inputs, n² / 2^33 pairs are expected
-  /// to share any 32 bits: a sixth of a pair here, so that 8 would be absurd.
+  /// The inputs resemble encoded states. Among n inputs, n² / 2^33 pairs are expected to collide in
+  /// 32 bits. That is 1/6 here, far below the limit of 8.
   @Test("Structured inputs do not collide, and hardly in any 32 bits of the fingerprint")
   func collisions() {
     var fingerprints: [Fingerprint128] = []
@@ -145,7 +145,7 @@ struct FingerprintTests {
           bytes[bit >> 3] |= 1 << UInt8(bit & 7)
           words[bit >> 6] |= 1 << UInt64(bit & 63)
         }
-        // Counters below 20,000 have had pairs of the 15 lowest bits.
+        // The counters already cover the pairs among the lowest 15 bits.
         if first >= 15 {
           fingerprints.append(Fingerprint.hash128(bytes))
           accumulated.append(Self.accumulated(words))

@@ -34,7 +34,7 @@ struct GeneratorTests {
     #expect(Xoshiro256PlusPlus(0, 0, 0, 0) == Xoshiro256PlusPlus(1, 0, 0, 0))
   }
 
-  @Test("Mixing keeps words apart, and one bit of input moves half the output")
+  @Test("mix64 has no collisions, and one input bit flips half the output")
   func mixing() {
     let words = (0..<4_096).map { UInt64($0) << 20 }
     #expect(Set(words.map(mix64)).count == words.count)

@@ -21,7 +21,7 @@ struct HistogramTests {
   }
 
   @Test(
-    "Agrees with the sorted values, to the digits that it keeps",
+    "Agrees with a sorted array, within its precision",
     arguments: Histogram.SignificantDigits.allCases)
   func sortedOracle(digits: Histogram.SignificantDigits) {
     var stream = RandomStream(seed: 1, name: "histogram", index: UInt64(digits.rawValue))
@@ -38,7 +38,7 @@ struct HistogramTests {
       var tolerance: UInt64 = 1
       for _ in 0..<digits.rawValue { tolerance *= 10 }
       for percentile in Self.percentiles {
-        // The least number of samples that makes at least the share, and at least one.
+        // The nearest rank, computed from its definition.
         let rank = (1...count).first {
           UInt128($0) * UInt128(percentile.denominator)
             >= UInt128(count) * UInt128(percentile.numerator)
@@ -53,7 +53,7 @@ struct HistogramTests {
 
   /// The values of HdrHistogram's own tests (HistogramTest.java), which keep three digits.
   @Test(
-    "Cells are those of HdrHistogram",
+    "Buckets match HdrHistogram's",
     arguments: [
       (1, 1), (2_047, 2_047), (2_500, 2_501), (8_180, 8_183), (8_191, 8_191), (8_193, 8_199),
       (9_995, 9_999), (10_007, 10_007), (10_008, 10_015),
@@ -64,7 +64,7 @@ struct HistogramTests {
     #expect(histogram.map(\.highest) == [highest])
   }
 
-  @Test("A percentile is the greatest value of its cell, clipped to the greatest recorded")
+  @Test("A percentile is its bucket's upper bound, capped at the maximum")
   func clipped() {
     var histogram = Histogram(digits: .three)
     histogram.record(10_007)
@@ -94,7 +94,7 @@ struct HistogramTests {
     }
   }
 
-  @Test("Cells tile the numbers: each ends where the next one starts")
+  @Test("Buckets have no gaps or overlaps")
   func tiling() {
     for digits in Histogram.SignificantDigits.allCases {
       var value: UInt64 = 0
@@ -133,7 +133,7 @@ struct HistogramTests {
     #expect(parts[4].isEmpty, "an empty part is among them")
   }
 
-  @Test("The mean is whole and remainder, and sums beyond 64 bits are exact")
+  @Test("The mean is exact, even if the sum exceeds 64 bits")
   func means() throws {
     var histogram = Histogram()
     #expect(histogram.mean == nil)
@@ -151,7 +151,7 @@ struct HistogramTests {
     #expect(third == (Histogram.greatestValue, 0))
   }
 
-  @Test("An empty histogram has no values, and one value is all of its percentiles")
+  @Test("Handles zero samples and a single sample")
   func fewValues() {
     var histogram = Histogram()
     #expect(histogram.isEmpty)
@@ -166,7 +166,7 @@ struct HistogramTests {
     }
   }
 
-  @Test("Fractions above 1 and without a denominator are no percentiles")
+  @Test("Invalid fractions are rejected, and ranks round up")
   func percentileRefusals() {
     #expect(Percentile(2, of: 1) == nil)
     #expect(Percentile(0, of: 0) == nil)

@@ -3,7 +3,7 @@ import Testing
 
 @Suite("Lookup table")
 struct LookupTableTests {
-  /// Keys of which many meet in a slot: few, close together, and 0 among them.
+  /// Generates keys that often collide, including 0.
   static func key64(_ stream: inout RandomStream) -> UInt64 {
     switch stream.below(3) {
     case 0: stream.below(64)
@@ -12,7 +12,7 @@ struct LookupTableTests {
     }
   }
 
-  /// Fingerprints whose low halves are equal, so that only comparing whole keys tells them apart.
+  /// Generates fingerprints that often have the same hash but different high halves.
   static func key128(_ stream: inout RandomStream) -> Fingerprint128 {
     Fingerprint128(high: stream.below(24), low: stream.below(4) * 7)
   }
@@ -40,7 +40,7 @@ struct LookupTableTests {
       case 13 where stream.below(100) == 0:
         table.removeAll()
         oracle.removeAll()
-      default: break  // Only the questions below.
+      default: break  // This step only reads.
       }
       #expect(table[key] == oracle[key], "seed \(seed), step \(step)")
       #expect(table.count == oracle.count, "seed \(seed), step \(step)")
@@ -49,17 +49,17 @@ struct LookupTableTests {
     #expect(table.isEmpty == oracle.isEmpty)
   }
 
-  @Test("Does what a dictionary does, with numbers", arguments: 0..<6 as Range<UInt64>)
+  @Test("Agrees with Dictionary for integer keys", arguments: 0..<6 as Range<UInt64>)
   func numbers(seed: UInt64) {
     Self.differential(seed: seed, key: Self.key64)
   }
 
-  @Test("Does what a dictionary does, with fingerprints", arguments: 0..<6 as Range<UInt64>)
+  @Test("Agrees with Dictionary for fingerprint keys", arguments: 0..<6 as Range<UInt64>)
   func fingerprints(seed: UInt64) {
     Self.differential(seed: seed, key: Self.key128)
   }
 
-  @Test("Keeps many keys apart while it grows, and empties again")
+  @Test("Keeps all entries as it grows, and can be emptied")
   func growth() {
     var table = LookupTable<UInt64, UInt64>()
     let keys = (0..<5_000 as Range<UInt64>).map { $0 % 2 == 0 ? $0 : mix64($0) }
@@ -72,10 +72,9 @@ struct LookupTableTests {
     #expect(keys.allSatisfy { table[$0] == nil })
   }
 
-  @Test("Removing a key leaves those findable that its slot had displaced")
+  @Test("Removal keeps colliding keys reachable")
   func displacement() {
-    // All start at the slot of their common low half, so that they fill one run, with its end
-    // wrapped around.
+    // All keys hash to one slot, and their probe sequence wraps around the end of the table.
     let keys = (1...5 as ClosedRange<UInt64>).map { Fingerprint128(high: $0, low: 6) }
     for removed in keys {
       var table = LookupTable<Fingerprint128, UInt64>()
@@ -85,7 +84,7 @@ struct LookupTableTests {
     }
   }
 
-  @Test("A copy goes its own way")
+  @Test("Has value semantics")
   func copies() {
     var first = LookupTable<UInt64, UInt64>()
     first.insert(1, 10)

@@ -1,7 +1,6 @@
 import Determinism
 import Testing
 
-/// Each operation beside `Set`.
 @Suite("Node sets")
 struct NodeSetTests {
   static func random(_ stream: inout RandomStream) -> Set<Int> {
@@ -11,7 +10,7 @@ struct NodeSetTests {
 
   static func nodes(_ positions: Set<Int>) -> NodeSet { NodeSet(positions.map { NodeID($0) }) }
 
-  @Test("Sets agree with an obvious one")
+  @Test("Every operation agrees with Set")
   func oracle() {
     var stream = RandomStream(seed: 1, name: "sets", index: 0)
     for _ in 0..<300 {
@@ -36,7 +35,7 @@ struct NodeSetTests {
     }
   }
 
-  @Test("A range of positions")
+  @Test("Can be created from a range or a literal")
   func range() {
     #expect(NodeSet(0..<16_384).count == NodeSet.capacity)
     #expect(NodeSet(5..<5).isEmpty)

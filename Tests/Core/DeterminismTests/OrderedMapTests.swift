@@ -3,7 +3,7 @@ import Testing
 
 @Suite("Ordered map")
 struct OrderedMapTests {
-  @Test("Does what a dictionary does, in ascending order", arguments: 0..<4 as Range<UInt64>)
+  @Test("Agrees with Dictionary, and stays sorted", arguments: 0..<4 as Range<UInt64>)
   func differential(seed: UInt64) {
     var stream = RandomStream(seed: seed, name: "map", index: 0)
     var map = OrderedMap<UInt16, UInt64>()
@@ -29,7 +29,7 @@ struct OrderedMapTests {
       case 9 where stream.below(10) == 0:
         map.removeAll { $0.value % 3 == 0 }
         oracle = oracle.filter { $0.value % 3 != 0 }
-      default: break  // Only the questions below.
+      default: break  // This step only reads.
       }
       #expect(map[key] == oracle[key])
       #expect(map[key, default: 7] == oracle[key, default: 7])
@@ -40,7 +40,7 @@ struct OrderedMapTests {
     }
   }
 
-  @Test("Whole numbers as keys are keys, not positions")
+  @Test("An integer subscript is a key, not an index")
   func integerKeys() {
     var map = OrderedMap<Int, String>()
     map[10] = "ten"
@@ -51,7 +51,7 @@ struct OrderedMapTests {
     #expect(map.position(of: 5) == 1)
   }
 
-  @Test("Equal contents are equal, whatever the history")
+  @Test("Equality does not depend on insertion order")
   func history() {
     var first = OrderedMap<UInt16, UInt16>()
     var second = first

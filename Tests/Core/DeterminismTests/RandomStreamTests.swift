@@ -40,7 +40,7 @@ struct RandomStreamTests {
     #expect((0..<4).map { _ in stream.next() } == golden.words)
   }
 
-  @Test("The length before the name keeps neighbours apart")
+  @Test("Similar seeds, names and indices give different streams")
   func unambiguous() {
     // Without a length, a name that ends on zero bytes would run into the index.
     let streams = [
@@ -123,7 +123,7 @@ struct RandomStreamTests {
     #expect(stream == before)
   }
 
-  @Test("Chances come as often as they say", arguments: [1, 250_000_000, 500_000_000, 999_999_999])
+  @Test("Frequencies match probabilities", arguments: [1, 250_000_000, 500_000_000, 999_999_999])
   func chances(parts: UInt64) throws {
     let probability = try #require(Probability(partsPerBillion: parts))
     var stream = RandomStream(seed: 17, name: "chance", index: parts)

@@ -65,7 +65,7 @@ struct SamplerDistributionTests {
     }
   }
 
-  @Test("The tails of many draws are as heavy as the formula says")
+  @Test("Sampled tail quantiles match the distribution function")
   func sampledTails() throws {
     for item in try Self.cases() {
       var stream = RandomStream(seed: 6, name: item.name, index: 0)
@@ -128,7 +128,7 @@ struct SamplerDistributionTests {
     #expect(sampler.quantile(at: 0) <= 1, "nothing is below 0 and nothing near it is left out")
   }
 
-  @Test("Times of a microsecond or less are rounded, not cut off")
+  @Test("Short times are rounded, not truncated")
   func roundingOfShortTimes() throws {
     let sampler = try Sampler.exponential(mean: 1)
     var stream = RandomStream(seed: 9, name: "short", index: 0)

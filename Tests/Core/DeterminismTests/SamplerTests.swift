@@ -42,7 +42,7 @@ struct SamplerTests {
     }
   }
 
-  /// Parameters as large, as small and as odd as a user may type.
+  /// Samplers with extreme parameters.
   static func absurd() throws -> [Sampler] {
     let longest = Sampler.longest
     var samplers: [Sampler] = [
@@ -67,7 +67,7 @@ struct SamplerTests {
     return samplers
   }
 
-  @Test("No parameter overflows: quantiles rise with the word and stay within the longest time")
+  @Test("Quantiles are monotone and bounded for extreme parameters")
   func saturation() throws {
     var words: [UInt64] = [0, 1, .max, .max - 1]
     for bit in 0..<64 {
@@ -87,7 +87,7 @@ struct SamplerTests {
     }
   }
 
-  @Test("Absurd parameters reach the bounds that they should")
+  @Test("Extreme parameters saturate at the expected bounds")
   func bounds() throws {
     #expect(
       try Sampler.lognormal(median: 1, sigmaMillionths: 1_000_000_000).quantile(at: .max)

@@ -1,11 +1,11 @@
 import Diagnostics
 import Testing
 
-@Suite("What explain says")
+@Suite("Diagnostic registry")
 struct DiagnosticRegistryTests {
   let registry = DiagnosticRegistry([Kitchen.self])
 
-  @Test("Every case is there, by name")
+  @Test("Lists every code, sorted by name")
   func complete() {
     #expect(registry.entries.map(\.code) == ["too-salty", "unknown-fault"])
     #expect(registry.explanation(of: "too-sweet") == nil)
@@ -28,7 +28,7 @@ struct DiagnosticRegistryTests {
         """)
   }
 
-  @Test("Two kinds of one name are a mistake of ours")
+  @Test("A duplicate code traps")
   func duplicate() async {
     await #expect(processExitsWith: .failure) {
       _ = DiagnosticRegistry([Kitchen.self, Kitchen.self])

@@ -1,7 +1,7 @@
 import Diagnostics
 import Testing
 
-@Suite("A finding shows the place and the way out")
+@Suite("Rendering diagnostics")
 struct DiagnosticTests {
   static let yaml = """
     name: partition
@@ -42,7 +42,7 @@ struct DiagnosticTests {
     #expect(lines[1].firstIndex(of: "x") == lines[2].firstIndex(of: "^"))
   }
 
-  @Test("An underline ends with its line, and a finding past the end shows one caret")
+  @Test("An underline stops at the end of the line or text")
   func underline() {
     let text = SourceText(name: "t", text: "one\ntwo")
     let long = Diagnostic(in: text, at: 1..<7, code: Kitchen.tooSalty, message: "m")
@@ -52,7 +52,7 @@ struct DiagnosticTests {
     #expect(past.description.hasSuffix("|    ^"))
   }
 
-  @Test("A line of a million columns is shown around the place only")
+  @Test("A very long line is shortened to an excerpt")
   func longLine() {
     let text = SourceText(name: "t", text: String(repeating: "a", count: 1_000_000))
     let diagnostic = Diagnostic(
@@ -71,7 +71,7 @@ struct DiagnosticTests {
     #expect(!diagnostic.description.unicodeScalars.contains("\u{202E}"))
   }
 
-  @Test("Findings together are errors if one of them is")
+  @Test("hasErrors ignores warnings")
   func errors() {
     let position = SourcePosition(line: 1, column: 1)
     let warning = Diagnostic(

@@ -4,7 +4,7 @@ import Testing
 @Suite("Suggestions")
 struct DidYouMeanTests {
   @Test(
-    "Distances of the literature and of each kind of slip",
+    "Edit distances match known values",
     arguments: [
       ("kitten", "sitting", 3), ("ca", "ac", 1), ("ca", "abc", 3), ("", "abc", 3), ("a", "a", 0),
       ("equivocates", "equivocate", 1), ("delya", "delay", 1),
@@ -14,7 +14,7 @@ struct DidYouMeanTests {
     #expect(DidYouMean.distance(right, left) == expected)
   }
 
-  @Test("Suggests what is near, nothing that is far")
+  @Test("Suggests only close names")
   func nearest() {
     let names = ["clients", "clocks", "cores", "costs", "crashes"]
     #expect(DidYouMean.nearest(to: "client", among: names) == "clients")
@@ -26,14 +26,14 @@ struct DidYouMeanTests {
     #expect(DidYouMean.nearest(to: String(repeating: "a", count: 9_999), among: names) == nil)
   }
 
-  @Test("Of equally near names the first is taken, and the right case before the wrong one")
+  @Test("Ties are broken by case, then by order")
   func ties() {
     #expect(DidYouMean.nearest(to: "cores", among: ["coreS", "cores"]) == "cores")
     #expect(DidYouMean.nearest(to: "cosed", among: ["cores", "costs", "closed"]) == "closed")
     #expect(DidYouMean.nearest(to: "abcx", among: ["abcd", "abce"]) == "abcd")
   }
 
-  @Test("A long list is cut and says so")
+  @Test("A long list is truncated, with a count of the rest")
   func longList() {
     let names = (1...45).map { "name\($0)" }
     #expect(DidYouMean.list(names, kind: "names").hasSuffix("name40 and 5 more"))

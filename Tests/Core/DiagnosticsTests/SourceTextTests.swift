@@ -21,7 +21,7 @@ struct SourceTextTests {
     return SourcePosition(line: line, column: column)
   }
 
-  @Test("The fast search agrees with walking")
+  @Test("Binary search agrees with a linear scan")
   func agrees() {
     for text in ["", "\n", "a\nbé\n\nc", "é\r\nx", "abc"] { agrees(text) }
   }
@@ -38,7 +38,7 @@ struct SourceTextTests {
     #expect(source.position(at: offset) == slowPosition(text, at: offset))
   }
 
-  @Test("Lines come without their breaks, whichever kind")
+  @Test("Lines exclude LF and CRLF")
   func lines() {
     let source = SourceText(name: "t", text: "one\r\ntwo\n\nlast")
     #expect((1...5).map(source.line) == ["one", "two", "", "last", ""])
@@ -46,7 +46,7 @@ struct SourceTextTests {
     #expect(source.line(0) == "")
   }
 
-  @Test("Says where UTF-8 breaks: a surrogate, an overlong form, a cut sequence")
+  @Test("Locates invalid UTF-8: surrogate, overlong and truncated sequences")
   func firstInvalidByte() {
     let good = Array("aé".utf8)
     #expect(SourceText(name: "t", bytes: good).firstInvalidByte == nil)

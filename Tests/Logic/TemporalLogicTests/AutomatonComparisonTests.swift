@@ -2,13 +2,13 @@ import Testing
 
 @testable import TemporalLogic
 
-@Suite("Automata beside formulas")
+@Suite("Comparing automata with formulas")
 struct AutomatonComparisonTests {
   private struct Tally {
     var (same, missing, extra, undecided, searched) = (0, 0, 0, 0, 0)
   }
 
-  /// Compares as the emptiness of the two differences does.
+  /// Checks the comparison against the emptiness of both language differences.
   private static func compare(
     _ formula: FormulaID, _ other: FormulaID, _ store: FormulaStore, _ effort: TranslationEffort,
     _ tally: inout Tally
@@ -38,13 +38,13 @@ struct AutomatonComparisonTests {
     }
   }
 
-  @Test("What the automata of the differences say", arguments: TranslationEffort.allCases)
+  @Test("Agrees with emptiness checks on random formulas", arguments: TranslationEffort.allCases)
   func random(effort: TranslationEffort) throws {
     var tally = Tally()
     for seed in UInt64(1)...150 {
       var random = RandomFormulas(seed: seed)
       let formula = random.formula(size: 6, past: seed % 4 == 0)
-      // The same, a weaker one, or any.
+      // Pick an equivalent, a stronger or an unrelated formula.
       let more = random.formula(size: 4)
       let other =
         switch seed % 3 {
@@ -58,7 +58,7 @@ struct AutomatonComparisonTests {
     #expect(tally.undecided < 8 && tally.searched > 5, "\(tally)")
   }
 
-  @Test("Automata that cannot be made deterministic, and ones of which nothing is accepted")
+  @Test("Handles nondeterministic and empty automata")
   func few() throws {
     var store = FormulaStore()
     let persistent = try Vectors.formula("F G a", into: &store)
@@ -91,7 +91,7 @@ struct AutomatonComparisonTests {
     }
   }
 
-  @Test("What is too large is not decided")
+  @Test("An oversized comparison is undecided")
   func large() throws {
     var store = FormulaStore()
     let formula = try Vectors.formula("G F a", into: &store)

@@ -3,7 +3,7 @@ import Testing
 
 @testable import TemporalLogic
 
-@Suite("Automata written down")
+@Suite("Output formats of automata")
 struct AutomatonFormTests {
   static func read(_ text: String) throws -> Automaton {
     let (automaton, diagnostics) = HOAReader.read(SourceText(name: "a.hoa", text: text))
@@ -11,7 +11,7 @@ struct AutomatonFormTests {
     return try #require(automaton)
   }
 
-  /// Of formulas from elsewhere, and of random ones.
+  /// A sample of the reference formulas, plus random formulas.
   private static func formulas() throws -> [(random: RandomFormulas, formula: FormulaID)] {
     var formulas: [(RandomFormulas, FormulaID)] = []
     for (number, row) in try TranslationTests.quickRows().enumerated() where number % 3 == 0 {
@@ -28,7 +28,7 @@ struct AutomatonFormTests {
   }
 
   @Test(
-    "In the HOA format: read again they are the same, and accept the words on which the formula holds"
+    "HOA output round-trips and preserves the language"
   )
   func hoa() throws {
     for (random, formula) in try Self.formulas() {
@@ -48,7 +48,7 @@ struct AutomatonFormTests {
     }
   }
 
-  @Test("As never claims: a reader of our own finds in them the words on which the formula holds")
+  @Test("A never claim preserves the language")
   func neverClaims() throws {
     for (random, formula) in try Self.formulas() {
       var random = random
@@ -69,7 +69,7 @@ struct AutomatonFormTests {
     return try #require(Automaton.translate(formula, in: store))
   }
 
-  @Test("What is said of an automaton in the HOA format is so")
+  @Test("HOA headers describe the automaton correctly")
   func properties() throws {
     let response = try Self.translation("G (a -> F b)").0
     #expect(
@@ -103,7 +103,7 @@ struct AutomatonFormTests {
     #expect(try Self.translation("G (a -> O b)").0.hoa().contains("AP: 2 \"a\" \"b\"\n"))
   }
 
-  @Test("A claim that everything matches stands last, and a name that is none in parentheses")
+  @Test("A never claim ends in the accepting sink, and parenthesises expressions")
   func claims() throws {
     #expect(
       try Self.translation("F \"x > 0\"").1.neverClaim(.init(name: "F */")) == """
@@ -120,7 +120,7 @@ struct AutomatonFormTests {
         """)
     #expect(try Self.translation("1").1.neverClaim().contains("accept_init:\n  skip\n"))
     #expect(try Self.translation("0").1.neverClaim().contains("T0_init:\n  false;\n"))
-    // Two states of which everything is accepted: only one can stand last.
+    // Of two accepting sinks, only one can come last.
     let twice = try Self.read(
       """
       HOA: v1 States: 3 Start: 0 AP: 1 "a" Acceptance: 0 t --BODY--
@@ -131,7 +131,7 @@ struct AutomatonFormTests {
         "accept_S1:\n  do\n  :: (1) -> goto accept_S1\n  od;\naccept_all:\n  skip\n}\n"))
   }
 
-  @Test("As a graph")
+  @Test("Graphviz output")
   func dot() throws {
     #expect(
       try Self.translation("F \"a\\b\"").0.dot(.init(name: "F p")) == """
@@ -180,7 +180,7 @@ enum NeverClaim {
 }
 
 extension Automaton {
-  /// The label that an expression is, over our propositions.
+  /// Parses a Boolean expression into an edge label.
   fileprivate mutating func label(_ text: String) throws -> Diagram {
     var store = FormulaStore()
     let formula = try Vectors.formula(text, into: &store)

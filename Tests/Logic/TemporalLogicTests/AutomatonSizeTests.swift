@@ -2,7 +2,7 @@ import Testing
 
 @testable import TemporalLogic
 
-@Suite("Small automata, fast")
+@Suite("Sizes of automata")
 struct AutomatonSizeTests {
   private static func joined(_ count: Int, _ part: (Int) -> String) -> String {
     (1...count).map(part).joined(separator: " & ")
@@ -19,7 +19,7 @@ struct AutomatonSizeTests {
   }
 
   @Test(
-    "Wide formulas, of which a careless order of variables is exponentially large",
+    "Translates formulas that explode under a bad BDD variable order",
     arguments: [
       (right(40, "U"), 40, 820), (left(40, "R"), 40, 820),
       ("(" + joined(24) { "G F p\($0)" } + ") -> G F z", 26, 52),
@@ -35,7 +35,7 @@ struct AutomatonSizeTests {
     #expect(general.edgeCount == edges)
   }
 
-  @Test("Simulation merges what a search letter by letter finds to be alike")
+  @Test("Simulation reduction agrees with a naive implementation")
   func simulation() throws {
     var merged = 0
     for seed in UInt64(1)...150 {
@@ -59,7 +59,7 @@ struct AutomatonSizeTests {
     #expect(merged > 10)
   }
 
-  /// How many classes of states there are that simulate each other, by the definition.
+  /// Counts the simulation equivalence classes directly from the definition.
   private static func alike(_ automaton: Automaton) -> Int {
     let states = automaton.edges.indices
     let letters = (0..<1 << automaton.atoms.count).map { bits in

@@ -3,7 +3,7 @@ import Testing
 
 @testable import TemporalLogic
 
-@Suite("What is known of a formula by itself")
+@Suite("Formula analysis")
 struct FormulaCheckTests {
   static func check(_ text: String) throws -> FormulaCheck {
     var store = FormulaStore()
@@ -13,7 +13,7 @@ struct FormulaCheckTests {
 
   // The automata of such conjunctions have an edge for each set of operands.
   @Test(
-    "A class is told by the shape, or left undecided, where automata have very many edges",
+    "With very many edges, the class is decided syntactically or not at all",
     arguments: [
       ((1...11).map { "G F a\($0)" }.joined(separator: " & "), PropertyClass.recurrence),
       ((1...11).map { "F G a\($0)" }.joined(separator: " | "), .persistence),
@@ -26,7 +26,7 @@ struct FormulaCheckTests {
   }
 
   @Test(
-    "Formulas of every class, as the textbook has them",
+    "Classifies textbook formulas",
     arguments: [
       ("p", PropertyClass.safety), ("1", .safety), ("0", .safety), ("X p", .safety),
       ("G p", .safety), ("p W q", .safety), ("H p -> G (p -> O q)", .safety),
@@ -41,8 +41,7 @@ struct FormulaCheckTests {
     #expect(try Self.check(text).propertyClass == expected)
   }
 
-  /// What a formula says is of the class that its negation mirrors, and no higher than its shape.
-  @Test("Classes of random formulas fit their negations and their shapes")
+  @Test("A formula's class is dual to its negation's, and at most its syntactic class")
   func duals() throws {
     var seen: [PropertyClass] = []
     for seed in UInt64(1)...150 {
@@ -75,10 +74,10 @@ struct FormulaCheckTests {
   }
 
   @Test(
-    "Whether repetitions matter",
+    "Decides stutter invariance",
     arguments: [
       ("G F p", true), ("p U q", true), ("X p", false), ("G (p -> X q)", false),
-      // With X, and yet the same for all.
+      // Some formulas with X are still stutter-invariant.
       ("F (p & X !p)", true), ("G (p & X !p -> X q)", true), ("G (p -> X (p | q))", true),
       ("X F p", false),
       ("p | X F p", true), ("X p <-> X p", true), ("G (p -> q & X q)", true),
@@ -90,7 +89,7 @@ struct FormulaCheckTests {
     #expect((check.stutterWitness == nil) == expected)
   }
 
-  /// A word with some letters said again.
+  /// Repeats random letters of a word.
   private static func stretched(_ word: Word, _ random: inout RandomFormulas) -> Word {
     func stretched(_ letters: [[String]]) -> [[String]] {
       letters.flatMap { letter in Array(repeating: letter, count: 1 + random.below(3)) }
@@ -107,7 +106,7 @@ struct FormulaCheckTests {
     return letters
   }
 
-  @Test("Of random formulas repeated letters are told from their words, or two words tell them")
+  @Test("Stutter invariance of random formulas agrees with evaluation on words")
   func stretching() throws {
     var sensitive = 0
     for seed in UInt64(1)...150 {
@@ -121,7 +120,7 @@ struct FormulaCheckTests {
       if let witness = check.stutterWitness {
         sensitive += 1
         #expect(holds(witness.holds) && !holds(witness.fails), "\(text)")
-        // The shorter one may have taken several rounds of the cycle to repeat.
+        // The unrolled words may differ in length, so compare their common prefix.
         let (one, other) = (Self.shortened(witness.holds), Self.shortened(witness.fails))
         let length = min(one.count, other.count)
         #expect(one.prefix(length) == other.prefix(length), "\(text): \(witness)")
@@ -136,7 +135,7 @@ struct FormulaCheckTests {
     #expect(sensitive > 20)
   }
 
-  @Test("Letters that take very large functions are given up")
+  @Test("The analysis fails at the BDD node limit")
   func largeLetters() throws {
     var store = FormulaStore()
     let all = (0..<40).map { "a\($0)" }.joined(separator: " | ")
@@ -145,7 +144,7 @@ struct FormulaCheckTests {
     #expect(FormulaCheck(formula, in: store) == nil)
   }
 
-  @Test("Where the automata would be too large nothing is claimed")
+  @Test("Results are undecided at the size limits")
   func limits() throws {
     var store = FormulaStore()
     let formula = try Vectors.formula("G F a & F G b", into: &store)

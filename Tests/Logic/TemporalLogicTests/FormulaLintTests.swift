@@ -2,7 +2,7 @@ import Diagnostics
 import TemporalLogic
 import Testing
 
-@Suite("Formulas that are hardly meant")
+@Suite("Warnings about suspicious formulas")
 struct FormulaLintTests {
   private func diagnostics(_ text: String) throws -> [Diagnostic] {
     var store = FormulaStore()
@@ -12,7 +12,7 @@ struct FormulaLintTests {
   }
 
   @Test(
-    "Each is told, once, and nothing else is",
+    "Each mistake gets exactly its own warnings",
     arguments: [
       ("G F (a -> b)", ["recurring-implication"]), ("[]<>(a -> b)", ["recurring-implication"]),
       ("F (a -> b)", ["eventual-implication"]),
@@ -39,7 +39,7 @@ struct FormulaLintTests {
   }
 
   @Test(
-    "What is almost that is left alone",
+    "Similar correct formulas get no warning",
     arguments: [
       "G (a -> F b)", "G F a -> G F b", "G F (!a | b)", "F (!a | b)", "F (a & b)", "F G (a -> b)",
       "G (a -> b)", "F a -> F b", "F (a & X !a)", "a & !b", "1", "0", "G (a -> O b)",
@@ -47,7 +47,7 @@ struct FormulaLintTests {
     ])
   func leftAlone(text: String) throws { #expect(try diagnostics(text).isEmpty) }
 
-  @Test("Another reading is shown")
+  @Test("The hint suggests alternatives")
   func readings() throws {
     let recurring = try #require(try diagnostics("G F (sent -> final)").first)
     #expect(

@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Syntax of formulas")
 struct FormulaSyntaxTests {
-  @Test("Every row of Spot's and SPIN's readings is read alike, or refused alike")
+  @Test("Parses and rejects the same inputs as Spot and SPIN")
   func vectors() throws {
     let rows = try Vectors.rows("syntax")
     #expect(rows.count == 58)
@@ -20,7 +20,7 @@ struct FormulaSyntaxTests {
     }
   }
 
-  /// What our own dialect makes of a text: the formula in full, or the code of the finding and its place.
+  /// The fully parenthesised formula, or the code and location of the diagnostic.
   static func reading(_ text: String) -> String {
     var store = FormulaStore()
     let (formula, diagnostics) = FormulaParser.read(SourceText(name: "f", text: text), into: &store)
@@ -30,7 +30,7 @@ struct FormulaSyntaxTests {
   }
 
   @Test(
-    "Our own dialect knows all spellings, and the past",
+    "The default dialect accepts all spellings and past operators",
     arguments: [
       ("GFp", "G(F(p))"), ("GF p", "G(F(p))"), ("Gp", "G(p)"), ("XGa", "X(G(a))"),
       ("Fready", "F(ready)"), ("\"Final\"", "\"Final\""),
@@ -49,7 +49,7 @@ struct FormulaSyntaxTests {
   func own(text: String, full: String) { #expect(Self.reading(text) == full) }
 
   @Test(
-    "What Spot and SPIN read differently is refused",
+    "Rejects formulas that Spot and SPIN group differently",
     arguments: [
       ("a || b && c", 11), ("a -> b -> c", 11), ("a U b U c", 9), ("a -> b & c", 10),
       ("a <-> b -> c", 12),
@@ -70,7 +70,7 @@ struct FormulaSyntaxTests {
   }
 
   @Test(
-    "A mistake is pointed at",
+    "A syntax error has the right location",
     arguments: [
       ("", "bad-formula at 1, 1 long"), ("p U", "bad-formula at 4, 1 long"),
       ("p q", "bad-formula at 3, 1 long"), ("(p", "bad-formula at 3, 1 long"),
@@ -92,7 +92,7 @@ struct FormulaSyntaxTests {
     ("GF[0,1]!p", "G (!p | X !p)"), ("X[]p", "X G p"),
   ]
 
-  @Test("Bounded operators are written out", arguments: bounds, [Dialect.nocturne, .spot])
+  @Test("Bounded operators expand to X", arguments: bounds, [Dialect.nocturne, .spot])
   func bounded(pair: (String, String), dialect: Dialect) throws {
     var store = FormulaStore()
     let short = try Vectors.formula(pair.0, dialect, into: &store)

@@ -2,10 +2,9 @@ import Testing
 
 @testable import TemporalLogic
 
-/// All 241 formulas.
-@Suite("The whole table of formulas")
+@Suite("All 241 reference formulas")
 struct FormulaTableTests {
-  @Test("Satisfiable, valid, class, and whether repetitions matter: every row is right")
+  @Test("Satisfiability, validity, class and stutter invariance match the reference")
   func checks() throws {
     let rows = try Vectors.rows("formulas")
     #expect(rows.count == 241)
@@ -18,7 +17,7 @@ struct FormulaTableTests {
       #expect(check.propertyClass?.rawValue == row["mp_class"], "\(row)")
       let isInvariant = check.isStutterInvariant.map { $0 ? "1" : "0" }
       if row["stutter_invariant"] == "?" {
-        // Spot gave up; two words decide it.
+        // Spot has no result for this row. The witness, if any, is verified below.
         #expect(isInvariant != nil, "\(row)")
       } else {
         #expect(isInvariant == row["stutter_invariant"], "\(row)")
@@ -30,7 +29,7 @@ struct FormulaTableTests {
   }
 
   /// Spot 2.12.1 with `--high` has 944 and 1,068 states in all.
-  @Test("In all, automata have no more states than those of Spot")
+  @Test("The total number of states does not exceed Spot's")
   func sizes() throws {
     var (states, spot) = ((0, 0), (0, 0))
     for row in try Vectors.rows("formulas") {

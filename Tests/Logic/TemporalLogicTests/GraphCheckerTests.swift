@@ -4,7 +4,6 @@ import Testing
 
 @Suite("Formulas on graphs")
 struct GraphCheckerTests {
-  /// Judges a graph.
   static func judge(
     _ text: String, on graph: SmallGraph, _ stuttering: Stuttering = .never
   ) throws -> GraphJudgement {
@@ -14,8 +13,8 @@ struct GraphCheckerTests {
     return try GraphChecker(formula, in: store, stuttering: stuttering).check(&graph)
   }
 
-  /// In state 0 `a` holds; the action leads from there to state 1, where it is disabled, and back; a step without an
-  /// action leads from 0 through 2 back to 0, and in 2 the action is disabled.
+  /// A graph with two cycles. The cycle 0, 1 takes the fair action and emits `b`. The cycle 0, 2
+  /// does not. The action is enabled only in state 0.
   static func evasive(_ strength: Fairness.Strength) -> SmallGraph {
     SmallGraph(
       [
@@ -24,7 +23,7 @@ struct GraphCheckerTests {
       ], fairness: [Fairness("act", strength)])
   }
 
-  @Test("Strong fairness takes an action that is enabled again and again, weak fairness need not")
+  @Test("Only strong fairness forces an intermittently enabled action")
   func strengths() throws {
     let weak = try Self.judge("G F b", on: Self.evasive(.weak))
     #expect(weak.verdict == .violated)
@@ -35,7 +34,7 @@ struct GraphCheckerTests {
     #expect(strong.counts.decompositions == 1)
   }
 
-  @Test("Doing nothing for ever is fair only where no demand is enabled")
+  @Test("Stuttering forever is fair only if no fair action is enabled")
   func stuttering() throws {
     let step = GraphStep(to: 1, letter: 1, taken: 1)
     var graph = SmallGraph([[step], []], fairness: [])
@@ -50,7 +49,7 @@ struct GraphCheckerTests {
     #expect(late.lasso?.walk.cycle == [.init(from: 1, GraphStep(to: 1), isStutter: true)])
   }
 
-  @Test("A state that no step leaves is refused, or stayed in")
+  @Test("A deadlock is an error unless the state may stutter")
   func deadlocks() throws {
     var graph = SmallGraph([[GraphStep(to: 1)], []])
     graph.stutters[1] = 1
@@ -67,7 +66,7 @@ struct GraphCheckerTests {
     }
   }
 
-  /// Formula `0` fails on every run, so that it tells whether there is a fair one.
+  /// Every run violates `0`, so this formula holds exactly if no fair run exists.
   @Test("Where no run is fair, everything holds, and the formula 0 shows it")
   func noFairRun() throws {
     for strength in [Fairness.Strength.weak, .strong] {
@@ -93,7 +92,7 @@ struct GraphCheckerTests {
     #expect(try Self.judge("G !a", on: graph).lasso?.walk.cycle.map(\.source) == [3])
   }
 
-  @Test("A graph whose step takes what is not enabled is broken")
+  @Test("A step that takes a disabled action traps")
   func takesWhatIsDisabled() async {
     await #expect(processExitsWith: .failure) {
       var graph = SmallGraph([[GraphStep(to: 0, taken: 1)]], fairness: [.weak("act")])
@@ -102,7 +101,7 @@ struct GraphCheckerTests {
     }
   }
 
-  @Test("A graph without a run says nothing")
+  @Test("A graph without initial states is vacuous")
   func emptyGraph() throws {
     var graph = SmallGraph([])
     graph.initialStates = []
@@ -110,7 +109,7 @@ struct GraphCheckerTests {
     #expect(try Self.judge("G a", on: graph).counts == SearchCounts())
   }
 
-  @Test("What does not go together is refused")
+  @Test("Rejects unknown propositions, and more than 64 propositions or constraints")
   func refusals() throws {
     var graph = SmallGraph([[GraphStep(to: 0)]])
     #expect(throws: GraphError.unknownProposition("d")) { try Self.judge("G d", on: graph) }
@@ -123,7 +122,7 @@ struct GraphCheckerTests {
     #expect(throws: GraphError.tooManyPropositions(count: 65)) { try Self.judge("1", on: graph) }
   }
 
-  @Test("Reaching the limit is no success, and a state less than needed reaches it")
+  @Test("Any state limit below the product's size gives an inconclusive result")
   func limits() throws {
     var store = FormulaStore()
     let formula = try Vectors.formula("G F b", into: &store)
@@ -139,7 +138,7 @@ struct GraphCheckerTests {
     }
   }
 
-  @Test("What is demanded is seen on every edge of a cycle", arguments: 0..<4)
+  @Test("Marks and fairness count on any edge of a cycle", arguments: 0..<4)
   func anyEdge(place: Int) throws {
     for other in 0..<4 {
       for strength in [Fairness.Strength.weak, .strong] {
@@ -164,9 +163,9 @@ struct GraphCheckerTests {
     }
   }
 
-  @Test("What looks back is judged, and checked on the counterexample")
+  @Test("Checks formulas with past operators")
   func past() throws {
-    // Every b had an a before it, but for the run that goes to state 2 at once.
+    // An a precedes every b, except on the run that goes directly to state 2.
     let graph = SmallGraph([
       [GraphStep(to: 1, letter: 1), GraphStep(to: 2)], [GraphStep(to: 1, letter: 2)],
       [GraphStep(to: 2, letter: 2)],
@@ -176,9 +175,10 @@ struct GraphCheckerTests {
     #expect(try Self.judge("G (b -> Y (O (a | H !a)))", on: graph).verdict == .holds)
   }
 
-  /// From each state i of a line one gets to i + 1, and by the action i back to i - 1; the action 0 is never taken. Without
-  /// state 0 the action 1 is never taken, and so on, so that only the last state is left.
-  @Test("Decompositions nest as deep as there are demands", arguments: [1, 2, 10, 64])
+  /// From each state i of a line one gets to i + 1, and by the action i back to i - 1; the action 0
+  /// is never taken. Without state 0 the action 1 is never taken, and so on, so that only the last
+  /// state is left.
+  @Test("Strong fairness decomposes an SCC once per constraint", arguments: [1, 2, 10, 64])
   func cascade(demands: Int) throws {
     func graph(endless: Bool) -> SmallGraph {
       var steps = (0..<demands).map { state in

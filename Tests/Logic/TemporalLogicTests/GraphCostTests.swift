@@ -1,7 +1,7 @@
 import TemporalLogic
 import Testing
 
-/// Counters modulo 4, each with an action that counts it up; the propositions say which of them are 0.
+/// Counters modulo 4, each with a weakly fair increment. `zeroN` holds if counter N is 0.
 struct Counters: FairGraph {
   let count: Int
   var propositions: [String] { (0..<count).map { "zero\($0)" } }
@@ -30,8 +30,8 @@ struct Counters: FairGraph {
   func stutter(in state: Int) -> UInt64? { letter(state) }
 }
 
-/// A ring of stations, two states each. In the first state of a station its action is enabled, and
-/// leads to the second one; a step that serves nobody leads on from everywhere.
+/// A ring of stations with two states each. A strongly fair `serve` leads from a station's first
+/// state to its second. A weakly fair `pass` advances from every state.
 struct Ring: FairGraph {
   let stations: Int
   let propositions = ["first", "last"]
@@ -73,7 +73,7 @@ struct Line: FairGraph {
   func stutter(in state: Int) -> UInt64? { nil }
 }
 
-@Suite("The cost of judging graphs")
+@Suite("The cost of checking graphs")
 struct GraphCostTests {
   static func judge<Graph: FairGraph>(
     _ text: String, on graph: Graph, _ stuttering: Stuttering = .never
@@ -84,9 +84,8 @@ struct GraphCostTests {
     return try GraphChecker(formula, in: store, stuttering: stuttering).check(&graph)
   }
 
-  /// The automaton of F G !zero0 has two states. One loops with every letter, one with those in
-  /// which the counter is not 0, and these lead from the one to the other: of 4^7 × 7 steps all,
-  /// three quarters, and three quarters. Every state of the graph is met with both: 2 × 4^7.
+  /// The automaton of `F G !zero0` has two states, so the product has 2 × 4^7. Of the 4^7 × 7 graph
+  /// steps, one automaton edge matches all, and two match three quarters each.
   @Test("Weak fairness costs no state: seven counters modulo 4")
   func counters() throws {
     let judgement = try Self.judge("G F zero0", on: Counters(count: 7))
@@ -96,7 +95,7 @@ struct GraphCostTests {
     #expect(judgement.counts.decompositions == 0 && judgement.counts.repeated == 0)
   }
 
-  @Test("A step of doing nothing in each state costs no state either")
+  @Test("Stuttering adds no product states")
   func stutteringCounters() throws {
     let judgement = try Self.judge("G F zero0", on: Counters(count: 4), .everywhere)
     #expect(judgement.verdict == .holds)
@@ -104,12 +103,10 @@ struct GraphCostTests {
     #expect(judgement.counts.transitions == 256 * 5 * 5 / 2)
   }
 
-  /// From the first station one comes to be served at the last one, which only strong fairness
-  /// grants. With the two states of the automaton there are 4n states. Steps are 5n: two from the
-  /// first state of a station, one from the second one, and doing nothing in both. All are followed
-  /// by the automaton that waits for the first station, 5 there lead it on, and it then takes all
-  /// but the last service. Without the state that offers this, 5n - 3 are left to search again.
-  @Test("Twenty actions with strong fairness cost no more than twice what ten do")
+  /// The property needs strong fairness. The product has 4n states, and the graph has 5n steps with
+  /// stuttering. The automaton's first state follows all 5n, and 5 lead to its second state. That
+  /// follows all but the last `serve`. The repeated search omits one state, and so has 5n - 3.
+  @Test("The cost is linear in the number of strongly fair actions")
   func ring() throws {
     func cost(_ stations: Int) throws -> Int {
       let judgement = try Self.judge(
@@ -133,9 +130,9 @@ struct GraphCostTests {
   }
 }
 
-@Suite("The cost of judging deep graphs")
+@Suite("The cost of checking deep graphs")
 struct GraphCostTestsSlow {
-  /// A search that recursed would need more stack than there is.
+  /// A recursive search would overflow the stack.
   @Test("A million states in a line are searched to their end")
   func deep() throws {
     let line = Line(count: 1_000_000)

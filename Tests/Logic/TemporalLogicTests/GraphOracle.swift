@@ -2,9 +2,8 @@ import TemporalLogic
 
 @testable import struct TemporalLogic.Automaton
 
-/// Whether a fair run of a small graph is accepted: slow, and plainly right. The whole product is written down; for each
-/// choice of the actions that are disabled from some time on, the others being taken again and again, paths are closed
-/// transitively, and whatever reaches itself is asked for all that is demanded.
+/// A naive emptiness check for small graphs. It builds the whole product. For each set of
+/// eventually disabled actions, it finds the SCCs by transitive closure and tests each of them.
 struct GraphOracle {
   private struct Edge {
     var (source, target): (Int, Int)
@@ -16,7 +15,7 @@ struct GraphOracle {
   private var edges: [Edge] = []
   private var count: Int { graph.steps.count * automaton.stateCount }
 
-  /// Writes down the product; nil if it has more than 64 states.
+  /// Builds the product; fails if it has more than 64 states.
   init?(_ graph: SmallGraph, _ automaton: Automaton, _ stuttering: Stuttering) {
     (self.graph, self.automaton) = (graph, automaton)
     if count > 64 { return nil }
@@ -49,7 +48,7 @@ struct GraphOracle {
 
   private func enabled(_ place: Int) -> UInt64 { graph.enabled[place / automaton.stateCount] }
 
-  /// For each state the ones to which a path of one edge or more leads, as bits.
+  /// The transitive closure, as one bit set per state.
   private func closure(_ edges: [Edge]) -> [UInt64] {
     var reached = [UInt64](repeating: 0, count: count)
     for edge in edges { reached[edge.source] |= 1 << UInt64(edge.target) }
@@ -74,7 +73,8 @@ struct GraphOracle {
     }
   }
 
-  /// Whether there is one on which some strong demands are met since their actions are never enabled in the end.
+  /// Whether a fair accepting run exists on which the actions in `disabled` eventually stay
+  /// disabled.
   private func hasRun(in reachable: UInt64, disabled: UInt64) -> Bool {
     let kept = edges.filter {
       reachable >> UInt64($0.source) & 1 == 1 && enabled($0.source) & disabled == 0

@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Reading automata")
 struct HOAReaderTests {
-  /// G F a in every way that the format has for it.
+  /// `G F a` in each notation that HOA offers.
   private static let everyWay: [String] = [
     """
     HOA: v1
@@ -15,7 +15,7 @@ struct HOAReaderTests {
     properties: trans-acc --BODY--
     State: 0 [0] 0 {0} [!0] 0 --END--
     """,
-    // Marks of states, without a line that says how many there are.
+    // State-based acceptance, and no `States:` header.
     """
     HOA: v1 name: "G F a" Start: 0 Acceptance: 1 Inf(0) AP: 1 "a" --BODY--
     State: 0 "waits" [!0] 0 [0] 1
@@ -26,7 +26,7 @@ struct HOAReaderTests {
     HOA: v1 States: 2 Start: 0 Start: 1 Start: 0 AP: 1 "a" Acceptance: 1 Inf(0) --BODY--
     State: [0] 0 {0} 0 1 State: [!0] 1 0 1 --END--
     """,
-    // Labels by letter: the first edge is that of the empty letter.
+    // Implicit labels: the first edge reads the empty letter.
     """
     HOA: v1 States: 1 Start: 0 AP: 1 "a" Acceptance: 1 Inf(0) --BODY--
     State: 0 0 0 {0} --END--
@@ -37,14 +37,14 @@ struct HOAReaderTests {
     Acceptance: 3 (Inf(2) & t) --BODY--
     State: 0 [@no & (t | 0)] 0 {0} [@yes] 0 {2 0} --END--
     """,
-    // A header that may be passed over.
+    // Unknown headers that may be ignored.
     """
     HOA: v1 spot-highlight: 1 2 x-note: "text" word States: 1 Start: 0 AP: 1 "a"
     Acceptance: 1 Inf(0) --BODY-- State: 0 [0] 0 {0} [!0] 0 --END--
     """,
   ]
 
-  @Test("One language in every way that the format has for it", arguments: everyWay)
+  @Test("All notations give the same language", arguments: everyWay)
   func ways(text: String) throws {
     let automaton = try AutomatonFormTests.read(text)
     var random = RandomFormulas(seed: 1)
@@ -57,7 +57,7 @@ struct HOAReaderTests {
     }
   }
 
-  @Test("Two sets have both to be visited, and without an initial state nothing is accepted")
+  @Test("Handles two acceptance sets, and a missing initial state")
   func few() throws {
     let both = try AutomatonFormTests.read(
       """
@@ -73,7 +73,7 @@ struct HOAReaderTests {
   }
 
   @Test(
-    "What is wrong is told with its place",
+    "Header errors have the right location",
     arguments: [
       ("", "1:1: bad-automaton: expected 'HOA: v1', found the end"),
       ("HOA: v2", "1:6: unsupported-automaton: only version 1"),
@@ -103,7 +103,7 @@ struct HOAReaderTests {
   func header(text: String, expected: String) { expect(text, expected) }
 
   @Test(
-    "In the body, too",
+    "Body errors have the right location",
     arguments: [
       ("State: 0 State: 0", "3:17: bad-automaton: the state 0 stands twice"),
       ("State: 2", "3:8: bad-automaton: a state cannot be 2"),
@@ -154,7 +154,7 @@ struct HOAReaderTests {
     #expect(diagnostics.map(\.message).joined().hasSuffix(row[2]))
   }
 
-  @Test("However deep it is, it is refused and not run into")
+  @Test("Deep nesting is rejected without a stack overflow")
   func deep() {
     let parentheses = String(repeating: "(", count: 100_000)
     expect("HOA: v1 AP: 1 \"a\" Alias: @a " + parentheses, "1:285: automaton-too-large")
@@ -164,7 +164,7 @@ struct HOAReaderTests {
   }
 
   @Test(
-    "Labels that become too large are given up, in one label, by aliases, or when edges are merged")
+    "Oversized BDDs are rejected in labels, aliases and merged edges")
   func labels() {
     let atoms =
       "HOA: v1 States: 1 Start: 0 Acceptance: 0 t AP: 80 "
@@ -174,7 +174,7 @@ struct HOAReaderTests {
     expect("\(atoms) --BODY-- State: 0 [\(sum)] 0 --END--", "1:")
     let edges = pairs.map { "[\($0)] 0" }.joined(separator: " ")
     expect("\(atoms) --BODY-- State: 0 \(edges) --END--", "1:")
-    // Either is small enough, and both together are not.
+    // Each alias is within the limit, but their conjunction is not.
     let one = (0..<16).map { "\($0)&\($0 + 40)" }.joined(separator: "|")
     let other = (0..<16).map { "\($0 + 20)&\($0 + 60)" }.joined(separator: "|")
     let aliases = "Alias: @a \(one) Alias: @b \(other)"
@@ -188,7 +188,7 @@ struct HOAReaderTests {
     #expect(automaton == nil && told.hasPrefix(expected), "\(told)")
   }
 
-  @Test("No text makes the reader trap, and what it reads it would read again")
+  @Test("Mutated input never traps, and accepted input round-trips")
   func mutations() throws {
     var random = RandomStream(seed: 1, name: "mutations", index: 0)
     func below(_ count: Int) -> Int { Int(random.below(UInt64(count))) }

@@ -2,20 +2,20 @@ import Testing
 
 @testable import TemporalLogic
 
-@Suite("What is kept of bindings")
+@Suite("Monitor instances")
 struct InstanceTableTests {
   private static func moment(_ step: Int) -> Moment {
     Moment(step: UInt64(step), microseconds: UInt64(step), node: 0)
   }
 
-  @Test("What is open a while takes no memory afterwards, though nobody asks for the oldest")
+  @Test("Fulfilled obligations free their memory, even if the oldest is never queried")
   func closed() {
     var table = InstanceTable()
     var most = 0
     for number in 0..<20_000 {
       let values = FactValues(UInt64(number))
       table.set(values, at: -1, state: 1, isOpen: true, Self.moment(number))
-      // Ten wait at any time.
+      // Ten obligations are pending at any time.
       let old = number - 10
       if old >= 0 { table.remove(table.find(FactValues(UInt64(old)))) }
       most = max(most, table.bytes)
@@ -25,7 +25,7 @@ struct InstanceTableTests {
     #expect(table.oldest()?.values == FactValues(19_990))
   }
 
-  @Test("The oldest is the one that has waited longest, whatever was closed in between")
+  @Test("The oldest pending obligation survives removals and compaction")
   func oldest() {
     var table = InstanceTable()
     for number in 0..<1_000 {

@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Counterexamples on graphs")
 struct LassoTests {
-  /// What is wrong with a walk as a counterexample of a formula on a graph; nil if nothing is.
+  /// The reason why a walk is not a counterexample; nil if it is valid.
   static func flaw(
     _ walk: Walk, of text: String, on graph: SmallGraph, _ stuttering: Stuttering = .never
   ) throws -> LassoFlaw? {
@@ -30,14 +30,14 @@ struct LassoTests {
     return Walk(stem: Array(steps.prefix(stem.count)), cycle: Array(steps.dropFirst(stem.count)))
   }
 
-  @Test("A walk that refutes the formula is one")
+  @Test("A valid counterexample is accepted")
   func right() throws {
     let graph = GraphCheckerTests.evasive(.weak)
     #expect(try Self.flaw(Self.walk([], [0, 2]), of: "G F b", on: graph) == nil)
     #expect(try Self.flaw(Self.walk([0, 1], [0, 2]), of: "G F b", on: graph) == nil)
   }
 
-  @Test("Any other is refused, with the reason")
+  @Test("An invalid walk is rejected, with the reason")
   func wrong() throws {
     let graph = GraphCheckerTests.evasive(.weak)
     func flaw(_ walk: Walk, _ text: String = "G F b") throws -> LassoFlaw? {
@@ -66,7 +66,7 @@ struct LassoTests {
     #expect(try flaw(Self.walk([0, 1], [0, 2]), "O b | F b") == .formulaHolds)
   }
 
-  @Test("An unfair one is refused, by each strength in its way")
+  @Test("A walk that violates weak or strong fairness is rejected")
   func unfair() throws {
     let strong = GraphCheckerTests.evasive(.strong)
     #expect(
@@ -78,7 +78,7 @@ struct LassoTests {
     #expect(try Self.flaw(Self.walk([0, 1], [0, 2, 0, 1]), of: "G F a", on: strong) == nil)
   }
 
-  @Test("Doing nothing is a step only where it may be")
+  @Test("Stuttering steps are accepted only where allowed")
   func stutters() throws {
     var graph = SmallGraph([[GraphStep(to: 1)], []])
     graph.stutters = [2, nil]
@@ -99,7 +99,7 @@ struct LassoTests {
     #expect(try Self.flaw(walk, of: "F a", on: graph, .whereStuck) == nil)
   }
 
-  @Test("The same run is written with the fewest steps")
+  @Test("Shortening minimises the cycle and the stem")
   func shortened() {
     #expect(Self.walk([0, 2, 0], [2, 0, 2, 0]).shortened() == Self.walk([], [0, 2]))
     #expect(Self.walk([0, 1, 0, 2], [0, 1, 0, 2]).shortened() == Self.walk([], [0, 1, 0, 2]))

@@ -3,33 +3,28 @@ import Testing
 
 @testable import TemporalLogic
 
-/// Laws that formulas obey, each tried on formulas and words that are drawn.
+/// Laws of LTL, tested on random formulas and words.
 enum LogicSweep: String, CaseIterable, CustomTestStringConvertible {
-  /// Of a formula and its negation one holds on every word, past included, on words that end and on others.
+  /// Exactly one of a formula and its negation holds on any finite or infinite word.
   case negation
-  /// What is printed is read again as the same formula.
+  /// Printing and parsing round-trip.
   case printing
-  /// After each letter monitors with and without a table say what the definitions say.
+  /// Monitors with and without a table agree with the evaluator after each letter.
   case monitors
   /// Both automata of both efforts accept a word if and only if the formula holds on it.
   case automata
 
   var testDescription: String { rawValue }
 
-  /// What a law was tried on: formulas, and cases, which are words or readings.
+  /// The number of formulas and cases tested, and the mismatches.
   struct Tally {
     var (formulas, cases) = (0, 0)
     var different: [String] = []
-    /// What tables have answered.
+    /// The verdicts that monitor tables produced.
     var verdicts: Set<RunVerdict> = []
   }
 
-  /// Tries the law on one formula after the other.
-  ///
-  /// - Parameters:
-  ///   - cases: So many at least.
-  ///   - seed: That of the first formula.
-  ///   - seconds: When to end before that, in seconds of wall-clock time; nil for never.
+  /// Tests formulas from `seed` on, until `cases` cases are done or `seconds` have passed.
   func tally(cases: Int, seed: UInt64, seconds: Int? = nil) throws -> Tally {
     let deadline = seconds.map { ContinuousClock.now + .seconds($0) }
     var (tally, seed) = (Tally(), seed)
@@ -87,7 +82,7 @@ enum LogicSweep: String, CaseIterable, CustomTestStringConvertible {
         tally.verdicts.formUnion(looked)
       }
       for (last, verdict) in verdicts.enumerated() {
-        // A final verdict holds however the word goes on; another one if it ends here.
+        // Check a final verdict on a random continuation, and any other on the finite prefix.
         let word = Word(
           prefix: Array(letters[...last]), cycle: verdict.isFinal ? random.letters(2) : [])
         let holds = WordEvaluator(formula, in: store, on: word).holds
@@ -120,7 +115,7 @@ enum LogicSweep: String, CaseIterable, CustomTestStringConvertible {
 
 @Suite("Laws of formulas")
 struct LogicSweepTests {
-  @Test("They hold on what is drawn", arguments: LogicSweep.allCases)
+  @Test("The law holds for random formulas", arguments: LogicSweep.allCases)
   func laws(law: LogicSweep) throws {
     let tally = try law.tally(cases: law == .monitors ? 6_000 : 900, seed: 1)
     #expect(tally.different == [])
@@ -129,9 +124,9 @@ struct LogicSweepTests {
 }
 
 /// For `.ci/long logic`, which may set how many seconds each may take.
-@Suite("Laws of formulas, very often")
+@Suite("Laws of formulas, long run")
 struct LogicSweepTestsSlow {
-  @Test("They hold on what is drawn", arguments: LogicSweep.allCases)
+  @Test("The law holds for random formulas", arguments: LogicSweep.allCases)
   func laws(law: LogicSweep) throws {
     let seconds = ProcessInfo.processInfo.environment["NOCTURNE_LOGIC_SECONDS"].flatMap(Int.init)
     let tally = try law.tally(cases: 100_000, seed: 1_000_000, seconds: seconds)

@@ -14,10 +14,10 @@ extension MonitorTable {
   }
 }
 
-@Suite("Monitors by tables")
+@Suite("Monitor tables")
 struct MonitorTableTests {
 
-  @Test("Every finite row of the table has its verdict in four values")
+  @Test("Verdicts match the RV-LTL and LTL3 reference vectors")
   func vectors() throws {
     for row in try Vectors.rows("finite") {
       var store = FormulaStore()
@@ -32,7 +32,7 @@ struct MonitorTableTests {
   }
 
   @Test(
-    "The table is as small as it can be",
+    "The table is minimal",
     arguments: [
       ("G p", 2), ("F p", 2), ("G (p -> F q)", 2), ("p U q", 3), ("G (p -> X q)", 3), ("X X p", 5),
       ("true", 1), ("false", 1), ("G F p", 2), ("G (p -> O q)", 3), ("G !(p & Y p)", 3),
@@ -43,7 +43,7 @@ struct MonitorTableTests {
     #expect(try #require(MonitorTable(id, in: store)).stateCount == states)
   }
 
-  @Test("A formula without a table is still followed along one word")
+  @Test("A formula without a table can still be monitored")
   func limits() throws {
     var store = FormulaStore()
     let mixed = try Vectors.formula("O F p", into: &store)

@@ -4,7 +4,7 @@ import Testing
 
 @testable import TemporalLogic
 
-@Suite("Files of properties")
+@Suite("Parsing property files")
 struct PropertyParserTests {
   private static let file = """
     # What a toy promises.
@@ -26,7 +26,7 @@ struct PropertyParserTests {
       SourceText(name: "toy.properties", bytes: Array(text.utf8)), ToyProjection.schema)
   }
 
-  @Test("Have names, sentences, claims, operators of TLA+, and definitions that are put in")
+  @Test("Parses names, summaries, attributes and definitions")
   func reads() throws {
     let (properties, diagnostics) = Self.read(
       Self.file.replacing("define one(a) = exists z: both_(a, z)", with: ""))
@@ -42,7 +42,7 @@ struct PropertyParserTests {
     #expect(book.diagnostics == [] && book.all.map(\.name) == ["A"])
   }
 
-  @Test("What is written over several lines is quoted in one")
+  @Test("A multi-line formula is quoted on one line")
   func lines() throws {
     let (properties, diagnostics) = Self.read(
       "property A = forall x: G (exists y: (p(x, y)\n  & u(y)))\n")
@@ -51,7 +51,7 @@ struct PropertyParserTests {
     #expect(property.store.atoms == ["exists y: (p(x, y) & u(y))"])
   }
 
-  @Test("All mistakes come at once, each in its place, and leave the rest standing")
+  @Test("Reports all errors with their locations, and keeps the valid properties")
   func mistakes() {
     let text = """
       property A = forall x: G (u(x) -> q(x))
@@ -78,7 +78,7 @@ struct PropertyParserTests {
   }
 
   @Test(
-    "What is meant is guessed",
+    "Errors come with hints",
     arguments: [
       ("forall x, x: G (q(x) -> F r(x))", "1:11 'x' is a variable already", "choose another"),
       ("G (q(k) -> F go)", "1:6 'k' is no variable here", "'forall k:'"),
@@ -96,7 +96,7 @@ struct PropertyParserTests {
     #expect(diagnostic.hint?.contains(hint) == true, "\(diagnostic)")
   }
 
-  @Test("A mistake is not told once more as a doubt")
+  @Test("An error is not repeated as a warning")
   func onceOnly() {
     let source = SourceText(name: "formula", text: "forall x: G (q(x) -> X u(x))")
     let (_, diagnostics) = PropertyFormula.read(name: "P", source, ToyProjection.schema)
@@ -104,7 +104,7 @@ struct PropertyParserTests {
     #expect(diagnostics.map(\.severity) == [.error])
   }
 
-  @Test("Definitions that double each other are not put in for ever")
+  @Test("Exponential expansion of definitions is rejected")
   func doubling() {
     var text = "define d0(a) = q(a)\n"
     for number in 1..<16 {
@@ -115,7 +115,7 @@ struct PropertyParserTests {
     #expect(properties.isEmpty && diagnostics.map(\.code) == ["formula-too-large"])
   }
 
-  @Test("Nor are very many propositions, or queries of very many parts, made ready")
+  @Test("Too many atoms or query literals are rejected")
   func wide() {
     let atoms = (0..<20_000).map { "q(\($0))" }.joined(separator: " | ")
     let parts = Array(repeating: "p(x, y)", count: 3_000).joined(separator: " & ")
@@ -126,7 +126,7 @@ struct PropertyParserTests {
     }
   }
 
-  @Test("More text than is read is refused in a formula, too")
+  @Test("An overlong formula is rejected")
   func tooLong() {
     let source = SourceText(
       name: "formula", bytes: Array(repeating: 0x20, count: FormulaParser.longest + 1))
@@ -134,7 +134,7 @@ struct PropertyParserTests {
     #expect(diagnostics.map(\.code) == ["formula-too-large"])
   }
 
-  @Test("Mutations of a file end as properties or as findings", arguments: UInt64(0)..<2)
+  @Test("A mutated file gives properties or diagnostics", arguments: UInt64(0)..<2)
   func mutations(seed: UInt64) {
     var random = RandomStream(seed: seed, name: "mutations", index: 0)
     let pieces = [

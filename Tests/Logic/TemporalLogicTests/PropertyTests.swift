@@ -4,7 +4,7 @@ import Testing
 
 @Suite("The property contract")
 struct PropertyTests {
-  /// Counts pulses; the third is one too many.
+  /// Reports a violation at the third fact.
   private struct AtMostTwo: Monitor {
     var count = 0
 
@@ -40,7 +40,7 @@ struct PropertyTests {
   }
 
   /// The tokens are the same in reports, scenario files and on the command line.
-  @Test("Verdicts have the words of the interface")
+  @Test("Verdict names are stable")
   func words() {
     #expect(
       Verdict.allCases.map(\.rawValue) == [

@@ -4,8 +4,7 @@ import Testing
 
 @testable import TemporalLogic
 
-/// Runs made of a few facts, judged by formulas over what they say.
-@Suite("Formulas with values, on runs")
+@Suite("Monitoring quantified formulas")
 struct PropertyWatchTests {
   static func read(_ formula: String) throws -> PropertyText {
     let text = SourceText(name: "test", bytes: Array(formula.utf8))
@@ -20,7 +19,7 @@ struct PropertyWatchTests {
     return read
   }
 
-  /// What is found on a run: the step of the violation, and the judgement at its end.
+  /// Monitors a run, and returns the first violation and the final result.
   static func judge(
     _ formula: String, _ steps: [[ToyFact]], every microseconds: UInt64 = 10
   ) throws -> (violation: Violation?, judgement: Judgement) {
@@ -87,7 +86,7 @@ struct PropertyWatchTests {
     "forall x in 0..2: G !u(x) | F (exists y: p(x, y))",
   ]
 
-  /// A fact of which the formula may speak.
+  /// A random fact of a proposition that the formula uses.
   private static func drawn(_ formula: String, _ random: inout RandomStream) -> ToyFact {
     let schema = ToyProjection.schema
     let isSpokenOf = schema.propositions.map { proposition in
@@ -107,10 +106,10 @@ struct PropertyWatchTests {
     }
   }
 
-  @Test("Are judged as by the definition, binding by binding", arguments: formulas)
+  @Test("Agrees with the reference monitor on random runs", arguments: formulas)
   func random(formula: String) throws { try Self.compare(formula, seeds: 0..<15) }
 
-  /// Compares the verdicts on random runs with those of the slow reading.
+  /// Compares the verdicts on random runs with those of `SlowWatch`.
   static func compare(_ formula: String, seeds: Range<UInt64>) throws {
     let text = try Self.read(formula)
     var (violated, open, kept) = (0, 0, 0)
@@ -134,7 +133,7 @@ struct PropertyWatchTests {
   }
 
   @Test(
-    "What cannot be judged by binding, or makes no sense, is a finding at its place",
+    "An invalid or unmonitorable formula gets a located diagnostic",
     arguments: [
       ("forall x, y: G (q(x) -> F r(y))", "unbound-formula", 1),
       ("forall x: G (q(x) -> X u(x))", "stutter-sensitive", 1),
@@ -178,7 +177,7 @@ struct PropertyWatchTests {
     #expect(diagnostic.code == code && diagnostic.position.column == column, "\(diagnostic)")
   }
 
-  @Test("A violation names the binding, what holds, and the steps that told it")
+  @Test("A violation names the binding, the facts and their steps")
   func words() throws {
     let (violation, _) = try Self.judge(
       "forall x: G (count y: p(x, y) <= 1)",
@@ -191,11 +190,11 @@ struct PropertyWatchTests {
         + "node 0")
   }
 
-  @Test("What was let go of is late when it is told again, and counts where it was asked for")
+  @Test("Garbage collection gives the right verdict, or an inconclusive result")
   func forgetting() throws {
     let formula = "forall x: G (count y: w(x: x, y: y) <= 1)"
     let first = [ToyFact("w", 1, 7, 1)], over = [ToyFact("over", 1)]
-    // Another value in a later slot is the second one, though the first is gone.
+    // A second value is a violation, even though the first was garbage-collected.
     let (violation, _) = try Self.judge(formula, [first, over, [ToyFact("w", 2, 7, 2)]])
     #expect(violation?.step == 3)
     #expect(
@@ -203,7 +202,7 @@ struct PropertyWatchTests {
     let late = try Self.judge(formula, [first, over, [ToyFact("w", 1, 7, 2)]]).judgement
     #expect(late.verdict == .inconclusive)
     #expect(late.obligation == "step 3 speaks of slot 1, which had been let go of")
-    // Of more than one the number is not known; told again in a later slot, it stays as long.
+    // The number of collected rows is unknown. A row emitted again for a later slot is kept.
     let two = "forall x: G (count y: w(x: x, y: y) <= 2)"
     let third = [ToyFact("w", 2, 7, 2), ToyFact("w", 3, 7, 3)]
     #expect(try Self.judge(two, [first, over, third]).violation?.step == 3)
@@ -213,7 +212,7 @@ struct PropertyWatchTests {
     let again = first + [ToyFact("w", 2, 7, 1)]
     #expect(
       try Self.judge(formula, [again, over, [ToyFact("w", 3, 7, 1)]]).judgement.verdict == .holds)
-    // What was latched holds for good; what a query would have to find is not known.
+    // A collected fact still holds, but a query over its values is inconclusive.
     let member = "forall x: G (q(x) -> w(x: x))"
     #expect(try Self.judge(member, [first, over, [ToyFact("q", 7)]]).judgement.verdict == .holds)
     #expect(try Self.judge(member, [first, over, [ToyFact("q", 8)]]).violation?.step == 3)
@@ -227,7 +226,7 @@ struct PropertyWatchTests {
       try Self.judge(order, three + [[ToyFact("w", 4, 7, 5)]]).judgement.verdict != .holds)
   }
 
-  @Test("What is open is told with its age, the oldest of all")
+  @Test("Reports the oldest pending obligation and its age")
   func obligation() throws {
     let (_, judgement) = try Self.judge(
       "forall x, y: G (p(x, y) -> F q(x))",
@@ -241,7 +240,7 @@ struct PropertyWatchTests {
   }
 
   @Test(
-    "A wait may take so long and no longer",
+    "F[<=t] is violated only after the deadline",
     arguments: [
       (2, Verdict.holds), (3, .holds), (4, .violated), (9, .violated),
     ])
@@ -255,7 +254,7 @@ struct PropertyWatchTests {
     #expect(violation.map { $0.step == UInt64(step) } ?? true)
   }
 
-  /// A run on which v(1, 0) holds from one step to another, and v(0, 0) all but one step.
+  /// A run on which v(1, 0) holds in steps `first..<end`, and v(0, 0) in every step except `gap`.
   private static func kept(from first: Int, until end: Int, without gap: Int) -> [[ToyFact]] {
     var steps = [[ToyFact]](repeating: [], count: 12)
     steps[0] = [ToyFact("v", 0, 0)]
@@ -266,8 +265,8 @@ struct PropertyWatchTests {
     return steps
   }
 
-  /// 25 us hold two whole steps of 10 us after the instant at which the premise ended.
-  @Test("What has to stay for a time may end right after it", arguments: 2...12)
+  /// The bound of 25 us covers two steps of 10 us after the premise ends.
+  @Test("G[<=t] constrains exactly the bounded interval", arguments: 2...12)
   func stays(gap: Int) throws {
     let formula = "forall x: G (v(1, x) -> G[<=25us] v(0, x))"
     let (violation, judgement) = try Self.judge(formula, Self.kept(from: 4, until: 6, without: gap))
@@ -275,7 +274,7 @@ struct PropertyWatchTests {
     if violation == nil { #expect(judgement.verdict == .holds) }
   }
 
-  @Test("What nothing asks for need not stay, and is vacuous")
+  @Test("G[<=t] is vacuous if its premise never holds")
   func nothingStays() throws {
     let formula = "forall x: G (v(1, x) -> G[<=25us] v(0, x))"
     let judgement = try Self.judge(formula, [[ToyFact("v", 0, 0)], []]).judgement
@@ -283,7 +282,7 @@ struct PropertyWatchTests {
   }
 
   @Test(
-    "What is probably not meant is told, of a formula that can be judged or not",
+    "Warnings are reported for both accepted and rejected formulas",
     arguments: [
       ("forall x: G F (u(x) -> q(x))", ["recurring-implication"]),
       ("forall x: G (u(x) -> (q(x) | !q(x)))", ["unbound-formula", "valid-formula"]),
@@ -296,14 +295,14 @@ struct PropertyWatchTests {
     #expect((read == nil) == diagnostics.contains { $0.severity == .error })
   }
 
-  @Test("A parameter that is set late bears upon what was told before")
+  @Test("Changing a parameter re-evaluates earlier facts")
   func parameters() throws {
     let formula = "forall x: G (q(x) -> x <= limit)"
     let steps = [[ToyFact("set", 5)], [ToyFact("q", 4)], [ToyFact("set", 3)]]
     #expect(try Self.judge(formula, steps).violation?.step == 3)
   }
 
-  @Test("A wait that counts from an instant on is vacuous without it")
+  @Test("A deadline with 'after' starts at that fact, and is vacuous without it")
   func boundAfter() throws {
     let formula = "forall x: G (q(x) -> F[<=limit after go] p(x, _))"
     let open = [ToyFact("q", 1), ToyFact("set", 30)]
@@ -319,7 +318,7 @@ struct PropertyWatchTests {
   }
 
   @Test(
-    "It is vacuous where its premise was never met, or nothing was told that it speaks of",
+    "A property that is never exercised is vacuous",
     arguments: [
       ("forall x, y: G (p(x, y) & q(x) -> F r(y))", Verdict.vacuous),
       ("forall x: G (count y: v(x, y) <= 1)", .vacuous),
@@ -332,9 +331,9 @@ struct PropertyWatchTests {
   }
 }
 
-@Suite("Formulas with values, on many runs")
+@Suite("Monitoring quantified formulas, long run")
 struct PropertyWatchTestsSlow {
-  @Test("Are judged as by the definition", arguments: PropertyWatchTests.formulas)
+  @Test("Agrees with the reference monitor", arguments: PropertyWatchTests.formulas)
   func random(formula: String) throws {
     try PropertyWatchTests.compare(formula, seeds: 1_000..<1_300)
   }

@@ -2,9 +2,9 @@ import Testing
 
 @testable import TemporalLogic
 
-@Suite("Automata made quickly")
+@Suite("Quick translation")
 struct QuickTranslationTests {
-  /// What both efforts make of a formula and of its negation.
+  /// The quick and full automata of a formula, and the quick automaton of its negation.
   struct Pair {
     let (quick, full): (Automaton, Automaton)
     let (opposite, quickBuchi): (Automaton, Automaton)
@@ -18,7 +18,7 @@ struct QuickTranslationTests {
         Automaton.generalised(store.make(.not, formula), in: store, effort: .quick))
     }
 
-    /// Both accept the same words if neither has one that the other one's negation accepts.
+    /// Checks equivalence: neither automaton intersects the complement of the other.
     ///
     /// - Parameter negation: The full automaton of the negation.
     func isSame(_ negation: Automaton) -> Bool {
@@ -27,7 +27,7 @@ struct QuickTranslationTests {
     }
   }
 
-  @Test("Of all formulas of the table they accept the same words as the small ones")
+  @Test("Is equivalent to the full translation on all reference formulas")
   func table() throws {
     var states = (quick: 0, full: 0)
     for (number, row) in try Vectors.rows("formulas").enumerated() {
@@ -37,7 +37,7 @@ struct QuickTranslationTests {
       #expect(pair.quick.isEmpty == (row["satisfiable"] == "0"), "\(row)")
       #expect(pair.opposite.isEmpty == (row["valid"] == "1"), "\(row)")
       states = (states.quick + pair.quick.stateCount, states.full + pair.full.stateCount)
-      // The two largest ones have products that take long without optimisation; words are tried on them.
+      // The two largest products are too slow in debug builds. Only sample words for them.
       if pair.quick.edgeCount * pair.opposite.edgeCount < 20_000 {
         let negation = try #require(
           Automaton.generalised(random.store.make(.not, formula), in: random.store))
@@ -50,11 +50,11 @@ struct QuickTranslationTests {
         #expect(pair.quickBuchi.accepts(word) == holds, "\(row) on \(word)")
       }
     }
-    // It is other work: nothing was made smaller.
+    // Guards against comparing the full translation with itself.
     #expect(states.quick > 5 * states.full / 4, "\(states)")
   }
 
-  @Test("So they do of random formulas, past included")
+  @Test("Is equivalent to the full translation on random formulas, with past")
   func random() throws {
     var larger = 0
     for seed in UInt64(1)...120 {
@@ -72,7 +72,7 @@ struct QuickTranslationTests {
     #expect(larger > 20, "\(larger) larger ones")
   }
 
-  @Test("A formula that simplification makes small has more states")
+  @Test("Does not simplify the formula")
   func larger() throws {
     var store = FormulaStore()
     let formula = try Vectors.formula("F G p & F G q", into: &store)

@@ -11,7 +11,7 @@ struct RandomFormulas {
 
   mutating func below(_ count: Int) -> Int { Int(random.below(UInt64(count))) }
 
-  /// A formula of some operators at most.
+  /// A random formula with at most `size` operators.
   mutating func formula(size: Int, past: Bool = false) -> FormulaID {
     if size <= 1 {
       let pick = below(names.count + 1)

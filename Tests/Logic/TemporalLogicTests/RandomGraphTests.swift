@@ -2,15 +2,14 @@ import Testing
 
 @testable import TemporalLogic
 
-/// Compares with ``GraphOracle`` on graphs, formulas and demands that are drawn.
+/// Compares the checker with ``GraphOracle`` on random graphs, formulas and fairness constraints.
 enum RandomGraphs {
-  /// What a comparison came to.
   struct Tally {
     var (holds, violated, decomposed, tooLarge, walks, ends) = (0, 0, 0, 0, 0, 0)
     var different: [String] = []
   }
 
-  /// Judges some graphs with one formula, as both do.
+  /// Checks one random formula on several graphs, with both the checker and the oracle.
   static func compare(seed: UInt64, graphs: Int, past: Bool, _ tally: inout Tally) throws {
     var random = RandomFormulas(seed: seed)
     let formula = formula(past: past, &random)
@@ -56,8 +55,7 @@ enum RandomGraphs {
     }
   }
 
-  /// One of two is any formula; the other one fails where two things, small formulas, recur, so that
-  /// its automaton has marks to wait for.
+  /// A random formula. Half are `!(G F p & G F q)`, so that the automaton has acceptance marks.
   private static func formula(past: Bool, _ random: inout RandomFormulas) -> FormulaID {
     if random.below(2) == 0 { return random.formula(size: 6, past: past) }
     let recurring = (0..<2).map { _ in
@@ -67,7 +65,7 @@ enum RandomGraphs {
     return random.store.make(.not, random.store.make(.and, recurring))
   }
 
-  /// Any walk of at most five steps that stays where it ends, has fewer steps than another one, and refutes the same.
+  /// Finds a counterexample that is shorter than `walk`, and stutters forever within five steps.
   private static func ending(
     before walk: Walk, on graph: SmallGraph, _ stuttering: Stuttering, refutes: (Walk) -> Bool
   ) -> Walk? {
@@ -86,7 +84,7 @@ enum RandomGraphs {
     return nil
   }
 
-  /// Walks at random until it closes.
+  /// Walks at random until the path closes a cycle.
   private static func walk(
     _ graph: SmallGraph, _ stuttering: Stuttering, _ random: inout RandomFormulas
   ) -> Walk? {
@@ -96,7 +94,7 @@ enum RandomGraphs {
       let (step, isStutter) = steps[place][random.below(steps[place].count)]
       path.append(Walk.Step(from: place, step, isStutter: isStutter))
       place = step.target
-      // Half of the time the cycle goes round some more.
+      // Continue half of the time, to get longer cycles.
       guard let first = path.firstIndex(where: { $0.source == place }), random.below(2) == 0
       else { continue }
       return Walk(stem: Array(path[..<first]), cycle: Array(path[first...]))
@@ -107,7 +105,7 @@ enum RandomGraphs {
 
 @Suite("Formulas on random graphs")
 struct RandomGraphTests {
-  @Test("A slow and obvious search finds the same", arguments: [false, true])
+  @Test("Agrees with a naive emptiness check", arguments: [false, true])
   func same(past: Bool) throws {
     var tally = RandomGraphs.Tally()
     for seed in UInt64(1)...20 {
@@ -121,7 +119,7 @@ struct RandomGraphTests {
 
 @Suite("Formulas on many random graphs")
 struct RandomGraphTestsSlow {
-  @Test("A slow and obvious search finds the same", arguments: [false, true])
+  @Test("Agrees with a naive emptiness check", arguments: [false, true])
   func same(past: Bool) throws {
     var tally = RandomGraphs.Tally()
     for seed in UInt64(1_000)..<1_300 {

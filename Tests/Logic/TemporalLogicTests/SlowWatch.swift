@@ -2,11 +2,10 @@ import Diagnostics
 
 @testable import TemporalLogic
 
-/// Judges a property by its definition: for every binding of the values that were ever told, the word of its letters,
-/// judged as a finite word.
+/// A naive monitor: builds the whole word for each binding, and evaluates the formula on it.
 struct SlowWatch {
   let text: PropertyText
-  /// What holds after each step.
+  /// The facts that hold after each step.
   private(set) var states: [[ToyFact]] = []
   private var holding: [ToyFact] = []
   private var limit: UInt64 = 0
@@ -30,7 +29,7 @@ struct SlowWatch {
     limits.append(limit)
   }
 
-  /// The bindings of which some proposition that names all variables was ever told.
+  /// All bindings: from the explicit ranges, or from facts that bind every variable.
   private var bindings: [[UInt64]] {
     if text.isFinite {
       return text.domains.reduce([[]]) { all, domain in
@@ -99,7 +98,7 @@ struct SlowWatch {
     }
   }
 
-  /// Every set of values that satisfies all of these, found by trying each fact for each pattern.
+  /// All assignments that satisfy the literals, by trying each fact for each pattern.
   private func answers(
     _ literals: [Query.Literal], _ values: [UInt64?], _ step: Int
   ) -> [[UInt64?]] {
@@ -156,7 +155,7 @@ struct SlowWatch {
 
   // MARK: Verdicts
 
-  /// The verdict of a binding after so many steps, by the slow reading of finite words.
+  /// The verdict for a binding after `count` steps.
   private func known(_ binding: [UInt64], after count: Int) -> RunVerdict? {
     var values: [UInt64?] = binding
     while values.count < text.variables.count { values.append(nil) }
@@ -177,6 +176,6 @@ struct SlowWatch {
     }
   }
 
-  /// Whether some binding waits for something at the end.
+  /// Whether any binding has a pending obligation at the end.
   var isOpen: Bool { bindings.contains { known($0, after: states.count) == .presumablyFalse } }
 }

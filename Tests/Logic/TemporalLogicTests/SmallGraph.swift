@@ -1,19 +1,19 @@
 import Determinism
 import TemporalLogic
 
-/// A graph that is written down.
+/// An explicit graph.
 struct SmallGraph: FairGraph {
   var propositions = ["a", "b", "c"]
   var fairness: [Fairness] = []
   var initialStates = [0]
   /// The steps of each state.
   var steps: [[GraphStep]]
-  /// The demands whose action is enabled in each state.
+  /// The fair actions enabled in each state.
   var enabled: [UInt64]
-  /// The letter of doing nothing in each state.
+  /// The letter of each state's stuttering step.
   var stutters: [UInt64?]
 
-  /// A graph in which a state enables what its steps take, and may be stayed in without a letter.
+  /// Each state enables exactly the actions of its steps, and stutters with the empty letter.
   init(_ steps: [[GraphStep]], fairness: [Fairness] = []) {
     (self.steps, self.fairness) = (steps, fairness)
     enabled = steps.map { $0.reduce(0) { $0 | $1.taken } }
@@ -29,7 +29,7 @@ struct SmallGraph: FairGraph {
 }
 
 extension SmallGraph {
-  /// A graph of at most 8 states and 3 demands, all of it drawn.
+  /// A random graph with at most 8 states and 3 fairness constraints.
   static func random(_ random: inout RandomFormulas) -> SmallGraph {
     let count = 1 + random.below(8)
     let demands = random.below(4)
@@ -54,7 +54,7 @@ extension SmallGraph {
     return graph
   }
 
-  /// The steps that may be taken in each state, that of doing nothing among them.
+  /// The steps of each state, including stuttering steps.
   func allSteps(_ stuttering: Stuttering) -> [[(step: GraphStep, isStutter: Bool)]] {
     steps.indices.map { state in
       var all = steps[state].map { ($0, false) }
@@ -67,7 +67,7 @@ extension SmallGraph {
     }
   }
 
-  /// Whether the search may come to a state that no step leaves.
+  /// Whether some state has no step, not even a stuttering step.
   func hasDeadlock(_ stuttering: Stuttering) -> Bool {
     allSteps(stuttering).contains { $0.isEmpty }
   }

@@ -2,14 +2,14 @@ import Determinism
 
 @testable import TemporalLogic
 
-/// A fact of a system without nodes: a proposition of some values that begins or ceases to hold.
+/// A test fact: inserts or revokes one tuple.
 struct ToyFact: Sendable {
   let proposition: Int
   let values: [UInt64]
   var ceases = false
 }
 
-/// The propositions of that system.
+/// Maps test facts to their propositions.
 struct ToyProjection: FactProjection {
   static let schema = FactSchema(
     [

@@ -2,9 +2,9 @@ import Testing
 
 @testable import TemporalLogic
 
-@Suite("Automata of formulas")
+@Suite("Translation from LTL to automata")
 struct TranslationTests {
-  /// The smaller formulas, which many words can be tried on without optimisation too.
+  /// The reference formulas that are small enough for debug builds.
   static func quickRows() throws -> [[String: String]] {
     let rows = try Vectors.rows("formulas")
     #expect(rows.count == 241)
@@ -13,7 +13,7 @@ struct TranslationTests {
     }
   }
 
-  @Test("Of formulas from elsewhere they are right, and in all no larger than Spot's")
+  @Test("Automata of reference formulas match Spot's emptiness, and are no larger")
   func vectors() throws {
     let rows = try Self.quickRows()
     #expect(rows.count > 150)
@@ -49,7 +49,7 @@ struct TranslationTests {
     return Word(prefix: letters(random.below(4)), cycle: letters(1 + random.below(4)))
   }
 
-  @Test("They accept the words on which the formula holds, and no other")
+  @Test("An automaton accepts exactly the words that satisfy its formula")
   func words() throws {
     for (number, row) in try Self.quickRows().enumerated() {
       var random = RandomFormulas(seed: UInt64(number))
@@ -65,7 +65,7 @@ struct TranslationTests {
     }
   }
 
-  @Test("What looks back is translated too")
+  @Test("Translates past operators")
   func past() throws {
     for row in try Vectors.rows("lasso") where row["past"] == "1" {
       var store = FormulaStore()
@@ -79,7 +79,7 @@ struct TranslationTests {
     }
   }
 
-  @Test("A word that is said to be accepted is one on which the formula holds")
+  @Test("A witness word satisfies the formula")
   func witnesses() throws {
     var found = 0
     for seed in UInt64(1)...100 {
@@ -95,7 +95,7 @@ struct TranslationTests {
     #expect(found > 50)
   }
 
-  @Test("A wrong automaton would be found out")
+  @Test("Random words detect a wrong automaton")
   func wrong() throws {
     var store = FormulaStore()
     let formula = try Vectors.formula("G (a -> F b)", into: &store)
@@ -113,12 +113,12 @@ struct TranslationTests {
     #expect(!agrees)
   }
 
-  @Test("What is far too large is given up, and takes neither the memory nor the process")
+  @Test("An oversized translation returns nil")
   func tooLarge() throws {
     let formulas = [
-      // Too many diagrams while edges are listed.
+      // Exceeds the BDD node limit.
       (0..<8).map { "(G F p\($0))" }.joined(separator: " <-> "),
-      // Too many products, each of them long.
+      // Exceeds the limit on cubes and literals.
       (0..<70).map { "G F p\($0)" }.joined(separator: " & "),
     ]
     for text in formulas {
@@ -128,10 +128,10 @@ struct TranslationTests {
     }
   }
 
-  @Test("A cover that would be too large is none")
+  @Test("A cover beyond its limit is nil")
   func covers() {
     var diagrams = DecisionDiagrams()
-    // Of twelve variables, an even number: no two of the 2,048 products can be made one.
+    // The parity of twelve variables needs 2,048 cubes.
     let even = (1..<12).reduce(diagrams.literal(0, false)) {
       diagrams.xor($0, diagrams.literal($1))
     }
@@ -140,7 +140,7 @@ struct TranslationTests {
     #expect(diagrams.cover(even, limit: 2_047) == nil)
   }
 
-  @Test("A simplified formula means the same")
+  @Test("Simplification preserves the language")
   func simplified() {
     for seed in UInt64(1)...800 {
       var random = RandomFormulas(seed: seed)

@@ -3,7 +3,7 @@ import Testing
 
 @testable import TemporalLogic
 
-@Suite("Parts of formulas that do not matter")
+@Suite("Vacuity detection")
 struct VacuityTests {
   private static func read(_ text: String, _ dialect: Dialect = .nocturne) throws -> LocatedFormula
   {
@@ -14,7 +14,7 @@ struct VacuityTests {
     return try #require(located)
   }
 
-  @Test("Each part has its place, as often as it is written")
+  @Test("Each occurrence of a subformula has its source range")
   func places() throws {
     let located = try Self.read("G ((a & b) -> F a) | !(p=1)")
     let texts = located.occurrences.map {
@@ -60,7 +60,7 @@ struct VacuityTests {
     }
   }
 
-  @Test("A premise that never holds, and other things that are not meant")
+  @Test("Finds vacuous premises, conclusions and disjuncts")
   func caught() throws {
     let quiet = Self.ring(0, 4)
     #expect(try Self.idle("G (p -> F q)", quiet) == ["8 F q premiseNeverHolds"])
@@ -76,7 +76,7 @@ struct VacuityTests {
       try Self.idle("(p U r) | G F r", Self.ring(4)) == [
         "1 p U r doesNotMatter", "10 G F r doesNotMatter",
       ])
-    // The same part twice, of which one matters.
+    // `F r` occurs twice, and only one occurrence is vacuous.
     #expect(
       try Self.idle("G (p -> F r) & G F r", quiet) == [
         "8 F r premiseNeverHolds", "3 p conclusionAlwaysHolds",
@@ -92,7 +92,7 @@ struct VacuityTests {
     )
   }
 
-  @Test("Where everything matters, nothing is said; nor where the formula fails")
+  @Test("Distinguishes non-vacuous, failing, run-less and undecided cases")
   func interesting() throws {
     // p, then q, then nothing for ever.
     var once = Self.ring(1, 2, 0)
@@ -125,7 +125,7 @@ struct VacuityTests {
     return GraphOracle(graph, automaton, .everywhere).map { !$0.hasRun() }
   }
 
-  @Test("A part is idle if and only if neither constant in its place makes a difference")
+  @Test("A subformula is vacuous exactly if both constants can replace it")
   func random() throws {
     var (idle, interesting) = (0, 0)
     for seed in UInt64(1)...120 {

@@ -2,7 +2,7 @@ import Diagnostics
 import FoundationEssentials
 import TemporalLogic
 
-/// Formulas and words whose truth is known from elsewhere: Spot 2.12.1, SPIN 6.5.2, ltl3ba and ltl2ba.
+/// Reference results from Spot 2.12.1, SPIN 6.5.2, ltl3ba and ltl2ba.
 enum Vectors {
   /// The rows of a table, each field by the name of its column.
   static func rows(_ name: String) throws -> [[String: String]] {
@@ -16,7 +16,7 @@ enum Vectors {
     return lines.dropFirst().map { Dictionary(uniqueKeysWithValues: zip(lines[0], $0)) }
   }
 
-  /// Reads a formula that is known to be right.
+  /// Parses a formula, and throws on a syntax error.
   static func formula(
     _ text: String, _ dialect: Dialect = .nocturne, into store: inout FormulaStore
   ) throws -> FormulaID {

@@ -3,7 +3,7 @@ import Testing
 
 @Suite("Formulas on words")
 struct WordEvaluatorTests {
-  @Test("On words that go on for ever, past included, every row of the table is right")
+  @Test("Matches the reference vectors for infinite words, with past")
   func lassos() throws {
     let rows = try Vectors.rows("lasso")
     #expect(rows.count == 1338)
@@ -18,7 +18,7 @@ struct WordEvaluatorTests {
     }
   }
 
-  @Test("On finite words, with both meanings of X at the end, every row is right")
+  @Test("Matches the reference vectors for finite words, with strong and weak X")
   func finite() throws {
     let rows = try Vectors.rows("finite")
     #expect(rows.count == 721)
@@ -33,7 +33,7 @@ struct WordEvaluatorTests {
   }
 
   @Test(
-    "A name with a sign of words in it stands between quotes",
+    "A name that contains a separator is quoted",
     arguments: [
       ("\"p.q\"", [["p.q"]]), ("a+\"x+y\".-", [["a", "x+y"], []]), ("\"-\".p", [["-"], ["p"]]),
     ])
@@ -43,11 +43,11 @@ struct WordEvaluatorTests {
   }
 
   @Test(
-    "What is no word",
+    "Malformed words are rejected",
     arguments: ["\"", "\"p", "\"\"", "\"p\"q", ".", "p.", "+p", "p+-", "-+p", "p..q"])
   func noWord(text: String) { #expect(Word.letters(text) == nil) }
 
-  @Test("A letter of very many propositions is read once")
+  @Test("Handles a letter with 20,000 propositions")
   func wideLetter() throws {
     var store = FormulaStore()
     let parts = (0..<20_000).map { store.atom("q\($0)") }
@@ -56,7 +56,7 @@ struct WordEvaluatorTests {
     #expect(WordEvaluator(formula, in: store, on: word).holds)
   }
 
-  /// The meaning of a formula at a position, word for word as it is defined; `end` positions are enough to decide.
+  /// Evaluates a formula directly from the semantics. Future operators look only as far as `end`.
   private static func holds(
     _ formula: FormulaID, at position: Int, _ store: FormulaStore, _ letter: (Int) -> [String],
     end: Int
@@ -111,7 +111,7 @@ struct WordEvaluatorTests {
       var random = RandomFormulas(seed: seed)
       let formula = random.formula(size: 5, past: true)
       let word = random.word()
-      // Long enough for everything that these few operators can tell apart.
+      // Six copies of the cycle suffice for five operators.
       let end = word.prefix.count + 6 * word.cycle.count
       let expected = Self.holds(
         formula, at: 0, random.store,
@@ -124,7 +124,7 @@ struct WordEvaluatorTests {
     }
   }
 
-  @Test("Words are read and written alike")
+  @Test("Words round-trip through their text")
   func letters() {
     for text in ["", "-", "p", "p+q.-.r", "-.-", #""a&b"+"\"x\\"."true""#] {
       #expect(Word.letters(text).map(Word.text) == text)

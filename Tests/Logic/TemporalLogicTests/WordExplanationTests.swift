@@ -14,7 +14,7 @@ struct WordExplanationTests {
     try #require(Word.letters(text))
   }
 
-  @Test("Rows are parts in reading order, and the fault is in parentheses")
+  @Test("Lists subformulas in preorder, with the root cause in parentheses")
   func table() throws {
     let told = try Self.explain(
       "G (a -> F b)", Word(prefix: Self.letters("-.b"), cycle: Self.letters("-.a")))
@@ -34,7 +34,7 @@ struct WordExplanationTests {
   }
 
   @Test(
-    "What is to blame is said in words",
+    "Describes the chain of causes",
     arguments: [
       ("p & q", "p", "p & q fails at 0, as q fails at 0"),
       (
@@ -66,7 +66,7 @@ struct WordExplanationTests {
     #expect(told.failure?.sentence == sentence)
   }
 
-  @Test("Each fault says what it should not, and values are those of the evaluator")
+  @Test("Each cause has the wrong truth value, and the verdict is the evaluator's")
   func random() throws {
     var failures = 0
     for seed in UInt64(1)...400 {
@@ -92,7 +92,7 @@ struct WordExplanationTests {
     #expect(failures > 100)
   }
 
-  @Test("Of a long word what looks the same stands together, and what is to blame stays")
+  @Test("Columns of a long word are merged or elided, but the cause stays visible")
   func long() throws {
     let quiet = Array(repeating: [String](), count: 500)
     let told = try Self.explain(
@@ -109,7 +109,7 @@ struct WordExplanationTests {
     #expect(many[1].count < 120 && many.contains { $0.contains("(.)") })
   }
 
-  @Test("A huge formula is told in part")
+  @Test("The explanation of a huge formula is truncated")
   func huge() throws {
     let wide = (1...5_000).map { "p\($0)" }.joined(separator: " & ")
     let told = try Self.explain("G (\(wide))", Word(prefix: [["p1"]]))
