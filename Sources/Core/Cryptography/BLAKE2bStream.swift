@@ -11,7 +11,7 @@ public struct BLAKE2bStream: ~Copyable {
   private let stateSize: Int
 
   public init() {
-    Sodium.require()
+    Sodium.ensureInitialised()
     // Round up to the alignment, so that the second state is aligned too.
     stateSize = (crypto_generichash_statebytes() + 63) & ~63
     // The type is noncopyable, so `deinit` frees this memory exactly once.
@@ -47,15 +47,15 @@ public struct BLAKE2bStream: ~Copyable {
     // Finalising destroys a state, so finalise a copy. Both states are within the allocation.
     let copy = unsafe state + stateSize
     unsafe copy.copyMemory(from: state, byteCount: stateSize)
-    return unsafe Self.end(copy)
+    return unsafe Self.finalise(copy)
   }
 
   public consuming func finish() -> Digest {
     // The state is not used again.
-    unsafe Self.end(state)
+    unsafe Self.finalise(state)
   }
 
-  private static func end(_ state: UnsafeMutableRawPointer) -> Digest {
+  private static func finalise(_ state: UnsafeMutableRawPointer) -> Digest {
     // `digest` has room for 32 bytes, the output length set in `init`.
     unsafe Digest(
       Bytes32 { digest in

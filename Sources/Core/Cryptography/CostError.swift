@@ -9,9 +9,9 @@ public enum CostError: Error, Equatable, Sendable, CustomStringConvertible {
   public var description: String {
     switch self {
     case .unknownOperation(let name):
-      "'\(name)' prices no operation; known are \(Self.operations)"
+      "'\(name)' names no operation; the operations are \(Self.operations)"
     case .badTag(let name): "the tag in '\(name)' is not 1 to 8 printable ASCII characters"
-    case .duplicate(let name): "'\(name)' is priced twice"
+    case .duplicate(let name): "'\(name)' is set twice"
     }
   }
 

@@ -33,8 +33,8 @@ public struct CostModel: Hashable, Sendable {
   public init() {}
 
   /// - Throws: ``CostError`` for the first invalid or duplicate name.
-  public init(_ prices: [(name: String, cost: Ticks)]) throws(CostError) {
-    for (name, cost) in prices {
+  public init(_ costs: [(name: String, cost: Ticks)]) throws(CostError) {
+    for (name, cost) in costs {
       let (operation, tag) = try Self.parse(name)
       if entries.contains(where: { $0.operation == operation && $0.tag == tag }) {
         throw .duplicate(name)
@@ -56,11 +56,11 @@ public struct CostModel: Hashable, Sendable {
   /// The cost for this tag if set, or else the operation's default cost.
   @inlinable
   public func cost(of operation: Operation, _ tag: Tag) -> Ticks {
-    isFree ? .zero : search(operation, tag)
+    isFree ? .zero : lookUpCost(operation, tag)
   }
 
   @usableFromInline
-  func search(_ operation: Operation, _ tag: Tag) -> Ticks {
+  func lookUpCost(_ operation: Operation, _ tag: Tag) -> Ticks {
     var general = Ticks.zero
     for entry in entries where entry.operation == operation {
       if entry.tag == tag { return entry.cost }

@@ -16,7 +16,7 @@ public final class Cryptographer {
   public private(set) var domain = Domain()
   public var counters: CryptoCounters {
     var counters = counts
-    counters.forgotten = signed.forgotten + verified.forgotten
+    counters.forgotten = signatureCache.evictions + verificationCache.evictions
     return counters
   }
 
@@ -43,12 +43,12 @@ public final class Cryptographer {
 
   /// The first 16 bytes of every issued signature; nil until ``keepTable()`` is called.
   @usableFromInline
-  var made: LookupTable<Fingerprint128, Bool>?
+  var issuedSignatures: LookupTable<Fingerprint128, Bool>?
 
   private let seed: UInt64
   private let secret: Bytes32
-  private var signed: MemoTable<Signature>
-  private var verified: MemoTable<Bool>
+  private var signatureCache: TwoGenerationCache<Signature>
+  private var verificationCache: TwoGenerationCache<Bool>
 
   /// The default capacity of one cache generation. All caches together then take about 30 MB.
   public static let memoLimit = 1 << 16
@@ -60,30 +60,30 @@ public final class Cryptographer {
   ///   - seed: The run's seed, from which all keys and secrets are derived.
   ///   - memoLimit: The capacity of one cache generation.
   public init(mode: CryptoMode, seed: UInt64, memoLimit: Int = Cryptographer.memoLimit) {
-    Sodium.require()
+    Sodium.ensureInitialised()
     self.mode = mode
     self.seed = seed
-    secret = Self.derive("nct-secret", seed, role: "", index: 0).raw
+    secret = Self.deriveSecret("nct-secret", seed, role: "", index: 0).raw
     base = KeyedFingerprint(secret: secret)
     hashMemo = mode == .full ? nil : HashMemo(base: base)
-    signed = MemoTable(limit: memoLimit)
-    verified = MemoTable(limit: memoLimit)
+    signatureCache = TwoGenerationCache(limit: memoLimit)
+    verificationCache = TwoGenerationCache(limit: memoLimit)
     bind(chain: .zero)
   }
 
   /// Accepts only the signatures that this object issues from now on. This rejects signatures
   /// copied from another run with the same seed.
-  public func keepTable() { made = LookupTable() }
+  public func keepTable() { issuedSignatures = LookupTable() }
 
   /// Records the signature as issued if tracking is on, and returns it.
   @inlinable
-  func noted(_ signature: Signature) -> Signature {
-    if made != nil { made?.insert(Self.key(of: signature), true) }
+  func recordIssued(_ signature: Signature) -> Signature {
+    if issuedSignatures != nil { issuedSignatures?.insert(Self.trackingKey(of: signature), true) }
     return signature
   }
 
   @inlinable
-  static func key(of signature: Signature) -> Fingerprint128 {
+  static func trackingKey(of signature: Signature) -> Fingerprint128 {
     Fingerprint128(high: signature.head.word0, low: signature.head.word1)
   }
 
@@ -99,13 +99,13 @@ public final class Cryptographer {
   ///
   /// The key is the same in every mode, so any order that depends on keys is the same too.
   public func makeKey(role: String, index: UInt32) -> SigningKey {
-    let seed = Self.derive("nct-key", seed, role: role, index: index).raw
+    let seed = Self.deriveSecret("nct-key", seed, role: role, index: index).raw
     let record = KeyRecord(publicKey: Ed25519.publicKey(seed: seed), seed: seed)
     keys.append(record)
     return SigningKey(position: keys.count - 1)
   }
 
-  private static func derive(
+  private static func deriveSecret(
     _ label: StaticString, _ seed: UInt64, role: String, index: UInt32
   ) -> Digest {
     var writer = CanonicalWriter()
@@ -134,11 +134,11 @@ public final class Cryptographer {
     case .ideal:
       body.encode(into: &scratch)
       counts.signs += 1
-      return noted(idealSignature(tag, of: publicKey(of: key)))
+      return recordIssued(idealSignature(tag, of: publicKey(of: key)))
     case .memo, .full:
       domain.frame(tag, into: &scratch)
       body.encode(into: &scratch)
-      return noted(realSignature(with: key))
+      return recordIssued(signEd25519(with: key))
     }
   }
 
@@ -147,7 +147,9 @@ public final class Cryptographer {
   public func verify(
     _ signature: Signature, of body: some Canonical, _ tag: Tag, by key: PublicKey
   ) -> Bool {
-    if made != nil, made?[Self.key(of: signature)] == nil { return false }
+    if issuedSignatures != nil, issuedSignatures?[Self.trackingKey(of: signature)] == nil {
+      return false
+    }
     scratch.reset()
     switch mode {
     case .ideal:
@@ -157,7 +159,7 @@ public final class Cryptographer {
     case .memo, .full:
       domain.frame(tag, into: &scratch)
       body.encode(into: &scratch)
-      return isRealSignature(signature, by: key)
+      return verifyEd25519(signature, by: key)
     }
   }
 
@@ -176,10 +178,10 @@ public final class Cryptographer {
 
   /// The Ed25519 signature of the scratch writer's bytes.
   @usableFromInline
-  func realSignature(with key: SigningKey) -> Signature {
+  func signEd25519(with key: SigningKey) -> Signature {
     let record = keys[Int(key.position)]
     let fingerprint = fingerprint(by: record.publicKey).words
-    if mode == .memo, let signature = signed.find(fingerprint) {
+    if mode == .memo, let signature = signatureCache.find(fingerprint) {
       counts.hits += 1
       return signature
     }
@@ -188,18 +190,18 @@ public final class Cryptographer {
       unsafe Ed25519.sign($0, seed: record.seed, publicKey: record.publicKey)
     }
     counts.signs += 1
-    if mode == .memo { signed.insert(fingerprint, signature) }
+    if mode == .memo { signatureCache.insert(fingerprint, signature) }
     return signature
   }
 
   /// Verifies an Ed25519 signature of the bytes in `scratch`.
   @usableFromInline
-  func isRealSignature(_ signature: Signature, by key: PublicKey) -> Bool {
+  func verifyEd25519(_ signature: Signature, by key: PublicKey) -> Bool {
     var fingerprint = fingerprint(by: key)
     fingerprint.absorb(signature.head)
     fingerprint.absorb(signature.tail)
     let words = fingerprint.words
-    let known = verified.find(words)
+    let known = verificationCache.find(words)
     if mode == .memo, let known {
       counts.hits += 1
       return known
@@ -211,7 +213,7 @@ public final class Cryptographer {
     counts.verifies += 1
     if known == nil {
       counts.distinct += 1
-      verified.insert(words, isValid)
+      verificationCache.insert(words, isValid)
     }
     return isValid
   }

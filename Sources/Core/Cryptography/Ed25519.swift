@@ -8,7 +8,7 @@ import CSodium
 /// - Source: Josefsson and Liusvaara, *Edwards-Curve Digital Signature Algorithm* (RFC 8032), §5.1.
 enum Ed25519 {
   static func publicKey(seed: Bytes32) -> PublicKey {
-    Sodium.require()
+    Sodium.ensureInitialised()
     var secretKey = [UInt8](repeating: 0, count: Int(crypto_sign_SECRETKEYBYTES))
     // The buffers have the sizes that libsodium expects. The secret key is discarded: it is just
     // the seed followed by the public key.

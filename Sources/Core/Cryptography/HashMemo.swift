@@ -4,14 +4,14 @@ public import Determinism
 ///
 /// The cache is direct-mapped, and keyed by a 128-bit keyed fingerprint. It affects only speed.
 public final class HashMemo {
-  private struct Answer {
+  private struct CacheEntry {
     var high: UInt64
     var low: UInt64
     var digest: Digest
   }
 
   private let base: KeyedFingerprint
-  private var answers: ContiguousArray<Answer> = []
+  private var entries: ContiguousArray<CacheEntry> = []
 
   /// The number of entries, which take about 0.8 MB.
   private static let size = 1 << 14
@@ -19,21 +19,21 @@ public final class HashMemo {
   init(base: KeyedFingerprint) { self.base = base }
 
   public func sha256(_ writer: borrowing CanonicalWriter) -> Digest {
-    if answers.isEmpty {
-      answers = ContiguousArray(
-        repeating: Answer(high: 0, low: 0, digest: .zero), count: Self.size)
+    if entries.isEmpty {
+      entries = ContiguousArray(
+        repeating: CacheEntry(high: 0, low: 0, digest: .zero), count: Self.size)
     }
     var fingerprint = base
     // The bytes are read during the call only.
     unsafe writer.withUnsafeBytes { unsafe fingerprint.absorb($0) }
     let (high, low) = fingerprint.words
-    let place = Int(truncatingIfNeeded: low) & (Self.size - 1)
+    let slot = Int(truncatingIfNeeded: low) & (Self.size - 1)
     // An all-zero fingerprint marks an empty entry.
-    if answers[place].high == high, answers[place].low == low, high | low != 0 {
-      return answers[place].digest
+    if entries[slot].high == high, entries[slot].low == low, high | low != 0 {
+      return entries[slot].digest
     }
     let digest = Hashing.sha256(writer)
-    answers[place] = Answer(high: high, low: low, digest: digest)
+    entries[slot] = CacheEntry(high: high, low: low, digest: digest)
     return digest
   }
 }

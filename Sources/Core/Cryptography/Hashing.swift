@@ -34,7 +34,7 @@ public enum Hashing {
   }
 
   public static func blake2b(_ bytes: UnsafeRawBufferPointer) -> Digest {
-    Sodium.require()
+    Sodium.ensureInitialised()
     // `digest` has room for 32 bytes. libsodium accepts a null pointer for an empty message.
     return unsafe Digest(
       Bytes32 { digest in

@@ -42,7 +42,7 @@ public struct MerklePath: Hashable, Canonical {
   }
 
   /// The number of siblings on the path from a leaf to the root.
-  private static func length(index: UInt32, count: UInt32) -> Int {
+  private static func siblingCount(index: UInt32, count: UInt32) -> Int {
     var (position, width, length) = (index, count, 0)
     while width > 1 {
       if position ^ 1 < width { length += 1 }
@@ -64,7 +64,7 @@ public struct MerklePath: Hashable, Canonical {
     index = try reader.take()
     count = try reader.take()
     siblings = try reader.decode()
-    guard index < count, siblings.count == Self.length(index: index, count: count) else {
+    guard index < count, siblings.count == Self.siblingCount(index: index, count: count) else {
       throw .notCanonical("no such path in a tree of \(count) leaves", at: start)
     }
   }

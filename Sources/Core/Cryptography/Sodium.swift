@@ -6,5 +6,5 @@ enum Sodium {
   private static let status = sodium_init()
 
   /// Initialises libsodium on first use, and traps on failure.
-  static func require() { precondition(status >= 0, "libsodium does not initialise") }
+  static func ensureInitialised() { precondition(status >= 0, "libsodium does not initialise") }
 }

@@ -14,11 +14,11 @@ struct Cases {
 
   init(of members: MemberBlockItemListSyntax) {
     all = members.compactMap { $0.decl.as(EnumCaseDeclSyntax.self) }.flatMap(\.elements).map {
-      one in
+      enumCase in
       Case(
-        name: one.name.text,
-        labels: one.parameterClause?.parameters.map { $0.firstName?.text } ?? [],
-        types: one.parameterClause?.parameters.map(\.type.trimmedDescription) ?? [])
+        name: enumCase.name.text,
+        labels: enumCase.parameterClause?.parameters.map { $0.firstName?.text } ?? [],
+        types: enumCase.parameterClause?.parameters.map(\.type.trimmedDescription) ?? [])
     }
   }
 }

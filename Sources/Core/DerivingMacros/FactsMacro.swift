@@ -15,14 +15,17 @@ struct FactsMacro: ExtensionMacro {
       throw MacroError(
         "'\(bad.name)' may have up to 8 values, each with a label for formulas to use")
     }
-    let fields = cases.map { one in
-      let fields = zip(one.labels, one.types).map { ".init(\"\($0 ?? "")\", \($1).factKind)" }
+    let fields = cases.map { enumCase in
+      let fields = zip(enumCase.labels, enumCase.types).map {
+        ".init(\"\($0 ?? "")\", \($1).factKind)"
+      }
       return "[\(fields.joined(separator: ", "))]"
     }
-    let values = cases.map { one in
-      let names = one.labels.indices.map { "value\($0)" }
+    let values = cases.map { enumCase in
+      let names = enumCase.labels.indices.map { "value\($0)" }
       let pattern =
-        names.isEmpty ? ".\(one.name)" : "let .\(one.name)(\(names.joined(separator: ", ")))"
+        names.isEmpty
+        ? ".\(enumCase.name)" : "let .\(enumCase.name)(\(names.joined(separator: ", ")))"
       return
         "case \(pattern): FactValues(\(names.map { $0 + ".factValue" }.joined(separator: ", ")))"
     }

@@ -23,10 +23,10 @@ struct LabelledMacro: ExtensionMacro {
     let numbers = cases.enumerated().map { "case .\($1.name): \($0)" }
     let access = declaration.access
     let typeName = declaration.as(EnumDeclSyntax.self)?.name.text
-    var places = ""
+    var extraProperties = ""
     for (name, kind) in [("view", "UInt32"), ("slot", "UInt64")]
     where typeName == "Message" || typeName == "Timer" && name == "view" {
-      places += try place(name, kind, of: cases, in: declaration)
+      extraProperties += try labelledValueProperty(name, kind, of: cases, in: declaration)
     }
     return [
       try ExtensionDeclSyntax(
@@ -38,7 +38,7 @@ struct LabelledMacro: ExtensionMacro {
             \(raw: numbers.joined(separator: "\n"))
             }
           }
-          \(raw: places)
+          \(raw: extraProperties)
         }
         """)
     ]
@@ -46,7 +46,7 @@ struct LabelledMacro: ExtensionMacro {
 
   /// Generates the `view` or `slot` property from the associated values with that label. Returns an
   /// empty string if there are none, or if the enum already declares the property.
-  private static func place(
+  private static func labelledValueProperty(
     _ name: String, _ kind: String, of cases: [Cases.Case], in declaration: some DeclGroupSyntax
   ) throws -> String {
     let variables = declaration.memberBlock.members.compactMap {
@@ -59,10 +59,10 @@ struct LabelledMacro: ExtensionMacro {
       throw MacroError("'\(name)' must be a \(kind); the engines would not see one of another type")
     }
     guard cases.contains(where: { $0.labels.contains(name) }) else { return "" }
-    let lines = cases.map { one in
-      guard one.labels.contains(name) else { return "case .\(one.name): 0" }
-      let pattern = one.labels.map { $0 == name ? "let value" : "_" }.joined(separator: ", ")
-      return "case .\(one.name)(\(pattern)): \(kind)(clamping: value)"
+    let lines = cases.map { enumCase in
+      guard enumCase.labels.contains(name) else { return "case .\(enumCase.name): 0" }
+      let pattern = enumCase.labels.map { $0 == name ? "let value" : "_" }.joined(separator: ", ")
+      return "case .\(enumCase.name)(\(pattern)): \(kind)(clamping: value)"
     }
     return
       "\(declaration.access)var \(name): \(kind) {\nswitch self {\n\(lines.joined(separator: "\n"))\n}\n}\n"

@@ -12,7 +12,7 @@
 @frozen
 @safe
 public struct EventQueue: ~Copyable {
-  @usableFromInline var cells: Cells
+  @usableFromInline var cells: HeapStorage
   /// The number of used cells, including the vacant root if `hasHole`.
   @usableFromInline var used = 0
   @usableFromInline var capacity: Int
@@ -22,7 +22,7 @@ public struct EventQueue: ~Copyable {
   @inlinable
   public init(capacity: Int = 64) {
     self.capacity = Swift.max(capacity, 4)
-    cells = Cells(capacity: self.capacity)
+    cells = HeapStorage(capacity: self.capacity)
   }
 
   @inlinable
@@ -40,7 +40,7 @@ public struct EventQueue: ~Copyable {
   @inlinable
   public var peek: Entry? {
     if !hasHole { return used > 0 ? cells[0] : nil }
-    return used > 1 ? cells[leastChild(of: 0, in: cells)] : nil
+    return used > 1 ? cells[smallestChild(of: 0, in: cells)] : nil
   }
 
   /// Adds an event.
@@ -51,11 +51,11 @@ public struct EventQueue: ~Copyable {
   public mutating func push(_ entry: Entry) {
     if hasHole {
       hasHole = false
-      sink(entry, from: 0)
+      siftDown(entry, from: 0)
     } else {
       if used == capacity { grow() }
       used += 1
-      rise(entry)
+      siftUp(entry)
     }
   }
 
@@ -65,7 +65,7 @@ public struct EventQueue: ~Copyable {
   @inlinable
   @inline(__always)
   public mutating func pop() -> Entry? {
-    if hasHole { fillHole() }
+    if hasHole { refillRoot() }
     guard used > 0 else { return nil }
     hasHole = true
     return cells[0]
@@ -78,7 +78,7 @@ public struct EventQueue: ~Copyable {
 
   /// Removes the matching events, in O(count) time. The predicate is called in heap order.
   public mutating func removeAll(where isRemoved: (Entry) -> Bool) {
-    if hasHole { fillHole() }
+    if hasHole { refillRoot() }
     let before = used
     used = 0
     for index in 0..<before {
@@ -90,26 +90,26 @@ public struct EventQueue: ~Copyable {
     for index in used..<before { cells.clear(index) }
     // Restore the heap bottom-up (Floyd's method).
     for index in stride(from: (used + 2) / 4 - 1, through: 0, by: -1) {
-      sink(cells[index], from: index)
+      siftDown(cells[index], from: index)
     }
   }
 
   /// Moves the last event into the vacant root, and sifts it down.
   @usableFromInline
   @inline(never)
-  mutating func fillHole() {
+  mutating func refillRoot() {
     hasHole = false
     used -= 1
     let last = cells[used]
     cells.clear(used)
-    if used > 0 { sink(last, from: 0) }
+    if used > 0 { siftDown(last, from: 0) }
   }
 
   /// The index of the child with the smallest key. Branch-free, since a branch would be
   /// mispredicted half of the time.
   @inlinable
   @inline(__always)
-  func leastChild(of parent: Int, in cells: Cells) -> Int {
+  func smallestChild(of parent: Int, in cells: HeapStorage) -> Int {
     let first = 4 &* parent &+ 1
     let key0 = cells.key(first)
     let key1 = cells.key(first &+ 1)
@@ -124,13 +124,13 @@ public struct EventQueue: ~Copyable {
   /// Stores `entry` at or below `start`, moving smaller children up.
   @inlinable
   @inline(__always)
-  mutating func sink(_ entry: Entry, from start: Int) {
+  mutating func siftDown(_ entry: Entry, from start: Int) {
     let cells = self.cells
     let used = self.used
     let key = entry.key
     var index = start
     while 4 &* index &+ 1 < used {
-      let child = leastChild(of: index, in: cells)
+      let child = smallestChild(of: index, in: cells)
       let childKey = cells.key(child)
       if childKey >= key { break }
       cells.move(child, key: childKey, to: index)
@@ -142,7 +142,7 @@ public struct EventQueue: ~Copyable {
   /// Stores `entry` at or above the last cell, moving greater ancestors down.
   @inlinable
   @inline(__always)
-  mutating func rise(_ entry: Entry) {
+  mutating func siftUp(_ entry: Entry) {
     let cells = self.cells
     let key = entry.key
     var index = used &- 1
@@ -159,7 +159,7 @@ public struct EventQueue: ~Copyable {
   @usableFromInline
   @inline(never)
   mutating func grow() {
-    let larger = Cells(capacity: 2 * capacity)
+    let larger = HeapStorage(capacity: 2 * capacity)
     larger.copy(used, from: cells)
     cells.deallocate()
     cells = larger

@@ -8,7 +8,7 @@ public enum Fingerprint {
   /// The 64-bit wyhash of the bytes.
   @inlinable
   public static func hash64(_ bytes: RawSpan, seed: UInt64 = 0) -> UInt64 {
-    hash(
+    wyhash(
       bytes, seed: seed,
       secrets: (
         0x2d35_8dcc_aa6c_78a5, 0x8bb8_4b93_962e_acc9, 0x4b33_a62e_d433_d4a3, 0x4d5a_2da5_1de1_aa47
@@ -36,7 +36,7 @@ public enum Fingerprint {
   @inlinable
   public static func hash128(_ bytes: RawSpan) -> Fingerprint128 {
     Fingerprint128(
-      high: hash(
+      high: wyhash(
         bytes, seed: 0,
         secrets: (
           0xa076_1d64_78bd_642f, 0xe703_7ed1_a0b4_28db, 0x8ebc_6af0_9c88_c6e3,
@@ -62,7 +62,7 @@ public enum Fingerprint {
   /// The XOR of the two halves of the 128-bit product.
   @inlinable
   @inline(__always)
-  static func folded(_ left: UInt64, _ right: UInt64) -> UInt64 {
+  static func foldedMultiply(_ left: UInt64, _ right: UInt64) -> UInt64 {
     let product = left.multipliedFullWidth(by: right)
     return product.high ^ product.low
   }
@@ -71,47 +71,50 @@ public enum Fingerprint {
 
   @inlinable
   @inline(__always)
-  static func hash(_ bytes: RawSpan, seed: UInt64, secrets: Secrets) -> UInt64 {
+  static func wyhash(_ bytes: RawSpan, seed: UInt64, secrets: Secrets) -> UInt64 {
     let count = bytes.byteCount
-    var state = seed ^ folded(seed ^ secrets.0, secrets.1)
+    var state = seed ^ foldedMultiply(seed ^ secrets.0, secrets.1)
     var first: UInt64 = 0
     var second: UInt64 = 0
     if count <= 16 {
       if count >= 4 {
         let middle = (count >> 3) << 2
-        first = word32(bytes, 0) << 32 | word32(bytes, middle)
-        second = word32(bytes, count - 4) << 32 | word32(bytes, count - 4 - middle)
+        first = load32(bytes, 0) << 32 | load32(bytes, middle)
+        second = load32(bytes, count - 4) << 32 | load32(bytes, count - 4 - middle)
       } else if count > 0 {
         first =
-          byte(bytes, 0) << 16 | byte(bytes, count >> 1) << 8 | byte(bytes, count - 1)
+          load8(bytes, 0) << 16 | load8(bytes, count >> 1) << 8 | load8(bytes, count - 1)
       }
     } else {
       var offset = 0
       if count >= 48 {
         var (state1, state2) = (state, state)
         repeat {
-          state = folded(word(bytes, offset) ^ secrets.1, word(bytes, offset + 8) ^ state)
-          state1 = folded(word(bytes, offset + 16) ^ secrets.2, word(bytes, offset + 24) ^ state1)
-          state2 = folded(word(bytes, offset + 32) ^ secrets.3, word(bytes, offset + 40) ^ state2)
+          state = foldedMultiply(
+            load64(bytes, offset) ^ secrets.1, load64(bytes, offset + 8) ^ state)
+          state1 = foldedMultiply(
+            load64(bytes, offset + 16) ^ secrets.2, load64(bytes, offset + 24) ^ state1)
+          state2 = foldedMultiply(
+            load64(bytes, offset + 32) ^ secrets.3, load64(bytes, offset + 40) ^ state2)
           offset += 48
         } while count - offset >= 48
         state ^= state1 ^ state2
       }
       while count - offset > 16 {
-        state = folded(word(bytes, offset) ^ secrets.1, word(bytes, offset + 8) ^ state)
+        state = foldedMultiply(load64(bytes, offset) ^ secrets.1, load64(bytes, offset + 8) ^ state)
         offset += 16
       }
-      first = word(bytes, count - 16)
-      second = word(bytes, count - 8)
+      first = load64(bytes, count - 16)
+      second = load64(bytes, count - 8)
     }
     let product = (first ^ secrets.1).multipliedFullWidth(by: second ^ state)
-    return folded(product.low ^ secrets.0 ^ UInt64(count), product.high ^ secrets.1)
+    return foldedMultiply(product.low ^ secrets.0 ^ UInt64(count), product.high ^ secrets.1)
   }
 
   @inlinable
   @inline(__always)
-  static func word(_ bytes: RawSpan, _ offset: Int) -> UInt64 {
-    // Every bit pattern is a valid integer, and `hash` passes only offsets that are in bounds.
+  static func load64(_ bytes: RawSpan, _ offset: Int) -> UInt64 {
+    // Every bit pattern is a valid integer, and `wyhash` passes only offsets that are in bounds.
     UInt64(
       littleEndian: unsafe bytes.unsafeLoadUnaligned(
         fromUncheckedByteOffset: offset, as: UInt64.self))
@@ -119,7 +122,7 @@ public enum Fingerprint {
 
   @inlinable
   @inline(__always)
-  static func word32(_ bytes: RawSpan, _ offset: Int) -> UInt64 {
+  static func load32(_ bytes: RawSpan, _ offset: Int) -> UInt64 {
     // Every bit pattern is a valid integer, and this load checks its bounds.
     let half = unsafe bytes.unsafeLoadUnaligned(fromByteOffset: offset, as: UInt32.self)
     return UInt64(UInt32(littleEndian: half))
@@ -127,7 +130,7 @@ public enum Fingerprint {
 
   @inlinable
   @inline(__always)
-  static func byte(_ bytes: RawSpan, _ offset: Int) -> UInt64 {
+  static func load8(_ bytes: RawSpan, _ offset: Int) -> UInt64 {
     // Every bit pattern is a valid byte, and this load checks its bounds.
     UInt64(unsafe bytes.unsafeLoad(fromByteOffset: offset, as: UInt8.self))
   }

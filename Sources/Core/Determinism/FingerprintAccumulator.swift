@@ -15,8 +15,8 @@ public struct FingerprintAccumulator: Hashable, Sendable {
   @inlinable
   @inline(__always)
   public mutating func absorb(_ word: UInt64) {
-    lane0 = Fingerprint.folded(lane0 ^ word, 0x9E37_79B9_7F4A_7C15)
-    lane1 = Fingerprint.folded(lane1 ^ (word << 32 | word >> 32), 0xD134_2543_DE82_EF95)
+    lane0 = Fingerprint.foldedMultiply(lane0 ^ word, 0x9E37_79B9_7F4A_7C15)
+    lane1 = Fingerprint.foldedMultiply(lane1 ^ (word << 32 | word >> 32), 0xD134_2543_DE82_EF95)
     count &+= 1
   }
 

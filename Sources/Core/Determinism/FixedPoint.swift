@@ -42,7 +42,7 @@ enum FixedPoint {
   ///   - factor: From 1 to ``Sampler/longest``.
   ///   - exponent: In Q32.
   @inlinable
-  static func scaled(_ factor: UInt64, exponent: Int64) -> UInt64 {
+  static func multiplyByPowerOfTwo(_ factor: UInt64, exponent: Int64) -> UInt64 {
     let fraction = UInt64(truncatingIfNeeded: exponent) & 0xFFFF_FFFF
     let cell = Int(fraction >> 24)
     let low = UInt64(PowerTable.entries[cell])

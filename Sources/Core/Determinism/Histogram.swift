@@ -15,9 +15,9 @@ public struct Histogram: Hashable, Sendable {
   /// The exact sum of the recorded values.
   public private(set) var sum: UInt128 = 0
 
-  private let layout: Layout
-  private var least = UInt64.max
-  private var greatest: UInt64 = 0
+  private let layout: BucketLayout
+  private var minRecorded = UInt64.max
+  private var maxRecorded: UInt64 = 0
   /// The bucket counts, in pages. An unused page is an empty array. The last page is never unused.
   private var pages: [[UInt64]] = []
 
@@ -26,14 +26,14 @@ public struct Histogram: Hashable, Sendable {
 
   public init(digits: SignificantDigits = .three) {
     self.digits = digits
-    layout = Layout(digits)
+    layout = BucketLayout(digits)
   }
 
   public var isEmpty: Bool { count == 0 }
 
-  public var min: UInt64? { isEmpty ? nil : least }
+  public var min: UInt64? { isEmpty ? nil : minRecorded }
 
-  public var max: UInt64? { isEmpty ? nil : greatest }
+  public var max: UInt64? { isEmpty ? nil : maxRecorded }
 
   /// The exact mean, `whole + remainder / count`; nil if the histogram is empty.
   public var mean: (whole: UInt64, remainder: UInt64)? {
@@ -50,13 +50,13 @@ public struct Histogram: Hashable, Sendable {
     let value = Swift.min(value, Self.greatestValue)
     let index = layout.index(of: value)
     let page = index >> Self.pageBits
-    if page >= pages.count || pages[page].isEmpty { open(page) }
+    if page >= pages.count || pages[page].isEmpty { allocatePage(page) }
     pages[page][index & (Self.pageSize - 1)] += times
     count += times
     let product = value.multipliedFullWidth(by: times)
     sum += UInt128(_low: product.low, _high: product.high)
-    least = Swift.min(least, value)
-    greatest = Swift.max(greatest, value)
+    minRecorded = Swift.min(minRecorded, value)
+    maxRecorded = Swift.max(maxRecorded, value)
   }
 
   /// Adds the counts of another histogram.
@@ -66,19 +66,19 @@ public struct Histogram: Hashable, Sendable {
     precondition(digits == other.digits, "histograms of different digits do not add up")
     for (number, page) in other.pages.enumerated() where !page.isEmpty {
       if number >= pages.count || pages[number].isEmpty {
-        open(number)
+        allocatePage(number)
         pages[number] = page
       } else {
-        for cell in page.indices { pages[number][cell] += page[cell] }
+        for bucket in page.indices { pages[number][bucket] += page[bucket] }
       }
     }
     count += other.count
     sum += other.sum
-    least = Swift.min(least, other.least)
-    greatest = Swift.max(greatest, other.greatest)
+    minRecorded = Swift.min(minRecorded, other.minRecorded)
+    maxRecorded = Swift.max(maxRecorded, other.maxRecorded)
   }
 
-  private mutating func open(_ page: Int) {
+  private mutating func allocatePage(_ page: Int) {
     while pages.count <= page { pages.append([]) }
     pages[page] = [UInt64](repeating: 0, count: Self.pageSize)
   }
@@ -93,13 +93,13 @@ extension Histogram {
   /// - Complexity: O(allocated buckets)
   public func value(at percentile: Percentile) -> UInt64? {
     guard !isEmpty else { return nil }
-    if percentile.numerator == 0 { return least }
+    if percentile.numerator == 0 { return minRecorded }
     var missing = percentile.rank(among: count)
-    for cell in self {
-      if cell.count >= missing { return Swift.min(cell.highest, greatest) }
-      missing -= cell.count
+    for bucket in self {
+      if bucket.count >= missing { return Swift.min(bucket.highest, maxRecorded) }
+      missing -= bucket.count
     }
-    return greatest
+    return maxRecorded
   }
 
   /// The number of samples that rank above a percentile. With few samples, it is unreliable.
@@ -145,7 +145,7 @@ extension Histogram: Sequence {
         let count = page[index & (Histogram.pageSize - 1)]
         defer { index += 1 }
         if count > 0 {
-          let lowest = histogram.layout.lowest(at: index)
+          let lowest = histogram.layout.lowerBound(at: index)
           let highest = histogram.layout.highestEquivalent(lowest)
           return Cell(lowest: lowest, highest: highest, count: count)
         }
@@ -165,27 +165,27 @@ extension Histogram: Canonical {
   public func index(of value: UInt64) -> Int { layout.index(of: value) }
 
   public func encode(into writer: inout CanonicalWriter) {
-    let cells = Array(self)
+    let buckets = Array(self)
     writer.encode(digits)
-    writer.put(UInt32(cells.count))
-    for cell in cells {
-      writer.put(cell.lowest)
-      writer.put(cell.count)
+    writer.put(UInt32(buckets.count))
+    for bucket in buckets {
+      writer.put(bucket.lowest)
+      writer.put(bucket.count)
     }
-    writer.put(UInt64(sum >> 64), UInt64(truncatingIfNeeded: sum), least, greatest)
+    writer.put(UInt64(sum >> 64), UInt64(truncatingIfNeeded: sum), minRecorded, maxRecorded)
   }
 
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     self.init(digits: try reader.decode())
     for _ in 0..<(try reader.takeCount()) {
       let (value, times): (UInt64, UInt64) = (try reader.take(), try reader.take())
-      guard isEmpty || value > greatest, value <= Self.greatestValue, times > 0,
+      guard isEmpty || value > maxRecorded, value <= Self.greatestValue, times > 0,
         times <= .max - count,
-        layout.lowest(at: index(of: value)) == value
-      else { throw .notCanonical("no cell of a histogram", at: reader.offset - 16) }
+        layout.lowerBound(at: index(of: value)) == value
+      else { throw .notCanonical("invalid histogram bucket", at: reader.offset - 16) }
       record(value, count: times)
     }
     sum = UInt128(try reader.take(UInt64.self)) << 64 | UInt128(try reader.take(UInt64.self))
-    (least, greatest) = (try reader.take(), try reader.take())
+    (minRecorded, maxRecorded) = (try reader.take(), try reader.take())
   }
 }

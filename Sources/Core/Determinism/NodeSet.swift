@@ -13,14 +13,14 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
   static var inlineCount: UInt16 { 256 }
 
   @usableFromInline
-  var words: InlineWords
+  var words: InlineBitSet
   /// The indices from 256 up, sorted. Nil instead of empty, to avoid reference counting.
   @usableFromInline
-  var rest: [UInt16]?
+  var overflow: [UInt16]?
 
   @frozen
   @usableFromInline
-  struct InlineWords: Hashable, Sendable {
+  struct InlineBitSet: Hashable, Sendable {
     @usableFromInline
     var word0: UInt64 = 0
     @usableFromInline
@@ -55,15 +55,15 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
   }
 
   @inlinable
-  public init() { words = InlineWords() }
+  public init() { words = InlineBitSet() }
 
   @inlinable
-  public init(arrayLiteral members: NodeID...) { self.init(members) }
+  public init(arrayLiteral nodes: NodeID...) { self.init(nodes) }
 
   @inlinable
-  public init(_ members: some Sequence<NodeID>) {
+  public init(_ nodes: some Sequence<NodeID>) {
     self.init()
-    for member in members { insert(member) }
+    for node in nodes { insert(node) }
   }
 
   @inlinable
@@ -72,18 +72,18 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
   @inlinable
   public var count: Int {
     words.word0.nonzeroBitCount + words.word1.nonzeroBitCount + words.word2.nonzeroBitCount
-      + words.word3.nonzeroBitCount + (rest?.count ?? 0)
+      + words.word3.nonzeroBitCount + (overflow?.count ?? 0)
   }
 
   @inlinable
   public var isEmpty: Bool {
-    words.word0 | words.word1 | words.word2 | words.word3 == 0 && rest == nil
+    words.word0 | words.word1 | words.word2 | words.word3 == 0 && overflow == nil
   }
 
   @inlinable
-  public func contains(_ member: NodeID) -> Bool {
-    guard member.index < Self.inlineCount else { return search(member.index).isFound }
-    return words[Int(member.index) >> 6] >> UInt64(member.index & 63) & 1 == 1
+  public func contains(_ node: NodeID) -> Bool {
+    guard node.index < Self.inlineCount else { return searchOverflow(node.index).isFound }
+    return words[Int(node.index) >> 6] >> UInt64(node.index & 63) & 1 == 1
   }
 
   /// Inserts a node, and returns whether it is new.
@@ -91,18 +91,18 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
   /// - Precondition: The node's index is below ``capacity``.
   @discardableResult
   @inlinable
-  public mutating func insert(_ member: NodeID) -> Bool {
-    guard member.index < Self.inlineCount else { return insertInRest(member.index) }
-    let bit: UInt64 = 1 << UInt64(member.index & 63)
-    let isNew = words[Int(member.index) >> 6] & bit == 0
-    words[Int(member.index) >> 6] |= bit
+  public mutating func insert(_ node: NodeID) -> Bool {
+    guard node.index < Self.inlineCount else { return insertIntoOverflow(node.index) }
+    let bit: UInt64 = 1 << UInt64(node.index & 63)
+    let isNew = words[Int(node.index) >> 6] & bit == 0
+    words[Int(node.index) >> 6] |= bit
     return isNew
   }
 
   @inlinable
-  public mutating func remove(_ member: NodeID) {
-    guard member.index < Self.inlineCount else { return removeFromRest(member.index) }
-    words[Int(member.index) >> 6] &= ~(1 << UInt64(member.index & 63))
+  public mutating func remove(_ node: NodeID) {
+    guard node.index < Self.inlineCount else { return removeFromOverflow(node.index) }
+    words[Int(node.index) >> 6] &= ~(1 << UInt64(node.index & 63))
   }
 
   @inlinable
@@ -118,45 +118,47 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
   func combined(with other: Self, _ operation: (UInt64, UInt64) -> UInt64) -> Self {
     var result = Self()
     for index in 0..<4 { result.words[index] = operation(words[index], other.words[index]) }
-    if rest != nil || other.rest != nil { result.rest = combinedRest(with: other, operation) }
+    if overflow != nil || other.overflow != nil {
+      result.overflow = mergeOverflowNodes(with: other, operation)
+    }
     return result
   }
 
-  /// Binary search in `rest`: returns the offset of the node, or its insertion point.
+  /// Binary search in `overflow`: returns the offset of the node, or its insertion point.
   @usableFromInline
   @inline(never)
-  func search(_ position: UInt16) -> (place: Int, isFound: Bool) {
-    guard let rest else { return (0, false) }
-    var (low, high) = (0, rest.count)
+  func searchOverflow(_ position: UInt16) -> (offset: Int, isFound: Bool) {
+    guard let overflow else { return (0, false) }
+    var (low, high) = (0, overflow.count)
     while low < high {
       let middle = (low + high) / 2
-      if rest[middle] < position { low = middle + 1 } else { high = middle }
+      if overflow[middle] < position { low = middle + 1 } else { high = middle }
     }
-    return (low, low < rest.count && rest[low] == position)
+    return (low, low < overflow.count && overflow[low] == position)
   }
 
   @usableFromInline
   @inline(never)
-  mutating func insertInRest(_ position: UInt16) -> Bool {
+  mutating func insertIntoOverflow(_ position: UInt16) -> Bool {
     precondition(position < Self.capacity, "node \(position) does not fit a NodeSet")
-    let (place, isFound) = search(position)
+    let (offset, isFound) = searchOverflow(position)
     if isFound { return false }
-    if rest == nil { rest = [position] } else { rest?.insert(position, at: place) }
+    if overflow == nil { overflow = [position] } else { overflow?.insert(position, at: offset) }
     return true
   }
 
   @usableFromInline
   @inline(never)
-  mutating func removeFromRest(_ position: UInt16) {
-    let (place, isFound) = search(position)
+  mutating func removeFromOverflow(_ position: UInt16) {
+    let (offset, isFound) = searchOverflow(position)
     guard isFound else { return }
-    if rest?.count == 1 { rest = nil } else { rest?.remove(at: place) }
+    if overflow?.count == 1 { overflow = nil } else { overflow?.remove(at: offset) }
   }
 
   @usableFromInline
   @inline(never)
-  func combinedRest(with other: Self, _ operation: (UInt64, UInt64) -> UInt64) -> [UInt16]? {
-    var (left, right) = ((rest ?? [])[...], (other.rest ?? [])[...])
+  func mergeOverflowNodes(with other: Self, _ operation: (UInt64, UInt64) -> UInt64) -> [UInt16]? {
+    var (left, right) = ((overflow ?? [])[...], (other.overflow ?? [])[...])
     var merged: [UInt16] = []
     while !left.isEmpty || !right.isEmpty {
       let next = Swift.min(left.first ?? .max, right.first ?? .max)
@@ -169,21 +171,23 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
   }
 
   @inlinable
-  public func makeIterator() -> Iterator { Iterator(words: words, rest: rest) }
+  public func makeIterator() -> Iterator { Iterator(words: words, overflow: overflow) }
 
   /// Iterates over the nodes in ascending order.
   @frozen
   public struct Iterator: IteratorProtocol {
     @usableFromInline
-    var words: InlineWords
+    var words: InlineBitSet
     @usableFromInline
-    let rest: [UInt16]?
-    /// Values 0 to 3 select an inline word. Higher values are 4 plus an offset into `rest`.
+    let overflow: [UInt16]?
+    /// Values 0 to 3 select an inline word. Higher values are 4 plus an offset into `overflow`.
     @usableFromInline
     var word = 0
 
     @inlinable
-    init(words: InlineWords, rest: [UInt16]?) { (self.words, self.rest) = (words, rest) }
+    init(words: InlineBitSet, overflow: [UInt16]?) {
+      (self.words, self.overflow) = (words, overflow)
+    }
 
     @inlinable
     public mutating func next() -> NodeID? {
@@ -195,9 +199,9 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
         }
         word += 1
       }
-      guard let rest, word - 4 < rest.count else { return nil }
+      guard let overflow, word - 4 < overflow.count else { return nil }
       word += 1
-      return NodeID(Int(rest[word - 5]))
+      return NodeID(Int(overflow[word - 5]))
     }
   }
 
@@ -210,7 +214,7 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
   /// Appends a `u32` count and the node indices in ascending order.
   public func encode(into writer: inout CanonicalWriter) {
     writer.put(UInt32(count))
-    for member in self { writer.encode(member) }
+    for node in self { writer.encode(node) }
   }
 
   /// Rejects indices that are not strictly ascending, or not below ``capacity``.
@@ -218,12 +222,12 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
     self.init()
     var next = 0
     for _ in 0..<(try reader.takeCount()) {
-      let member = try NodeID(decoding: &reader)
-      guard member.index >= next, member.index < Self.capacity else {
+      let node = try NodeID(decoding: &reader)
+      guard node.index >= next, node.index < Self.capacity else {
         throw .notCanonical("node positions out of order", at: reader.offset - 2)
       }
-      insert(member)
-      next = Int(member.index) + 1
+      insert(node)
+      next = Int(node.index) + 1
     }
   }
 }

@@ -38,11 +38,11 @@ public struct OrderedMap<Key: Comparable, Value> {
   public subscript(key: Key) -> Value? {
     get {
       let index = position(of: key)
-      return holds(key, at: index) ? storage[index].value : nil
+      return hasKey(key, at: index) ? storage[index].value : nil
     }
     set {
       let index = position(of: key)
-      switch (newValue, holds(key, at: index)) {
+      switch (newValue, hasKey(key, at: index)) {
       case (let value?, true): storage[index].value = value
       case (let value?, false): storage.insert(Element(key: key, value: value), at: index)
       case (nil, true): storage.remove(at: index)
@@ -55,14 +55,14 @@ public struct OrderedMap<Key: Comparable, Value> {
   ///
   /// - Complexity: O(log(count)), O(count) when the key is new
   @inlinable
-  public subscript(key: Key, default standard: @autoclosure () -> Value) -> Value {
+  public subscript(key: Key, default defaultValue: @autoclosure () -> Value) -> Value {
     get {
-      self[key] ?? standard()
+      self[key] ?? defaultValue()
     }
     _modify {
       let index = position(of: key)
-      if !holds(key, at: index) {
-        storage.insert(Element(key: key, value: standard()), at: index)
+      if !hasKey(key, at: index) {
+        storage.insert(Element(key: key, value: defaultValue()), at: index)
       }
       yield &storage[index].value
     }
@@ -73,7 +73,7 @@ public struct OrderedMap<Key: Comparable, Value> {
   @discardableResult
   public mutating func remove(_ key: Key) -> Value? {
     let index = position(of: key)
-    return holds(key, at: index) ? storage.remove(at: index).value : nil
+    return hasKey(key, at: index) ? storage.remove(at: index).value : nil
   }
 
   /// Removes the matching elements. The predicate is called in ascending key order.
@@ -102,7 +102,7 @@ public struct OrderedMap<Key: Comparable, Value> {
   }
 
   @inlinable
-  func holds(_ key: Key, at index: Int) -> Bool {
+  func hasKey(_ key: Key, at index: Int) -> Bool {
     index < storage.count && storage[index].key == key
   }
 

@@ -28,7 +28,7 @@ public struct Probability: Hashable, Sendable {
 
   /// Whether a uniformly random word counts as a success.
   @inlinable
-  func accepts(_ word: UInt64) -> Bool {
+  func isSuccess(_ word: UInt64) -> Bool {
     word < threshold || partsPerBillion == 1_000_000_000
   }
 }

@@ -43,7 +43,7 @@ public struct RandomStream: Hashable, Sendable {
   ///   algorithm 5.
   @inlinable
   public mutating func below(_ bound: UInt64) -> UInt64 {
-    precondition(bound != 0, "no number is below 0")
+    precondition(bound != 0, "the bound must be positive")
     var product = next().multipliedFullWidth(by: bound)
     if product.low < bound {
       let uneven = (0 &- bound) % bound
@@ -59,7 +59,7 @@ public struct RandomStream: Hashable, Sendable {
   /// Always consumes one random word, so changing the probability does not affect later draws.
   @inlinable
   public mutating func chance(_ probability: Probability) -> Bool {
-    probability.accepts(next())
+    probability.isSuccess(next())
   }
 
   /// Shuffles the array uniformly.

@@ -45,7 +45,7 @@ extension Sampler.Curve {
       let kept = word + (~word).multipliedFullWidth(by: floor).high
       // A sign mask, all ones above the median, avoids an unpredictable branch.
       let side = Int64(bitPattern: kept) >> 63
-      let size = Int64(deviation(tail: kept ^ UInt64(bitPattern: side)))
+      let size = Int64(normalDeviation(tail: kept ^ UInt64(bitPattern: side)))
       let time = Int64(location) + size - 2 * (size & ~side)
       return Swift.min(UInt64(Swift.max(time, 0)), Sampler.longest)
     case .lognormal:
@@ -53,17 +53,17 @@ extension Sampler.Curve {
       let product = FixedPoint.normalQuantile(tail: word ^ UInt64(bitPattern: side))
         .multipliedFullWidth(by: scale)
       let size = Int64(truncatingIfNeeded: product.high << 36 | product.low >> 28)
-      return FixedPoint.scaled(location, exponent: size - 2 * (size & ~side))
+      return FixedPoint.multiplyByPowerOfTwo(location, exponent: size - 2 * (size & ~side))
     case .pareto:
       let product = FixedPoint.negativeLogarithm(~word).multipliedFullWidth(by: scale)
       let exponent = Int64(truncatingIfNeeded: product.high << 7 | product.low >> 57)
-      return FixedPoint.scaled(location, exponent: exponent)
+      return FixedPoint.multiplyByPowerOfTwo(location, exponent: exponent)
     }
   }
 
   /// The rounded distance from the mean at which the normal tail probability is `tail` / 2^64.
   @inlinable
-  func deviation(tail: UInt64) -> UInt64 {
+  func normalDeviation(tail: UInt64) -> UInt64 {
     let product = FixedPoint.normalQuantile(tail: tail).multipliedFullWidth(by: scale)
     return product.high << 36 + product.low >> 28 + (product.low >> 27) & 1
   }

@@ -36,7 +36,7 @@ extension SeedRange: Canonical {
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     (first, last) = (try reader.take(), try reader.take())
     guard first <= last, last < Self.limit else {
-      throw .notCanonical("no range of seeds", at: reader.offset - 16)
+      throw .notCanonical("invalid seed range", at: reader.offset - 16)
     }
   }
 }

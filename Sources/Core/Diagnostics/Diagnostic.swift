@@ -58,7 +58,7 @@ public struct Diagnostic: Hashable, Sendable {
     let end = min(range.upperBound, line.endIndex)
     length = end > range.lowerBound ? text.scalarCount(range.lowerBound..<end) : 1
     let excerpt = text.excerpt(
-      of: position.line, around: position.column, width: Self.shownColumns)
+      of: position.line, around: position.column, width: Self.maxExcerptWidth)
     (sourceLine, columnsLeftOut) = (excerpt.text, excerpt.leftOut)
   }
 

@@ -1,21 +1,21 @@
 /// Spelling suggestions for unknown names.
 public enum DidYouMean {
   /// Longer words get no suggestion, because edit distance takes quadratic time.
-  static let longestWord = 64
+  static let maxWordLength = 64
   /// The maximum number of names listed in a hint.
-  static let longestList = 40
+  static let maxListedNames = 40
 
   /// The closest candidate within an edit distance of `max(1, length / 3)`, ignoring case.
   ///
   /// Ties are broken by case-sensitive distance, then by the order of `candidates`.
   public static func nearest(to word: String, among candidates: [String]) -> String? {
     let letters = Array(word.unicodeScalars)
-    guard !letters.isEmpty, letters.count <= longestWord else { return nil }
+    guard !letters.isEmpty, letters.count <= maxWordLength else { return nil }
     let lowered = letters.map(lowercased)
     var best: (candidate: String, distance: Int, exact: Int)?
     for candidate in candidates {
       let other = Array(candidate.unicodeScalars)
-      guard other.count <= longestWord else { continue }
+      guard other.count <= maxWordLength else { continue }
       let distance = Self.distance(lowered, other.map(lowercased))
       guard distance <= max(1, letters.count / 3), distance < other.count else { continue }
       let exact = Self.distance(letters, other)
@@ -34,8 +34,8 @@ public enum DidYouMean {
 
   /// A list such as `Known faults: a, b, x`, truncated after 40 names.
   public static func list(_ candidates: [String], kind: String) -> String {
-    let shown = candidates.prefix(longestList).joined(separator: ", ")
-    let rest = candidates.count - longestList
+    let shown = candidates.prefix(maxListedNames).joined(separator: ", ")
+    let rest = candidates.count - maxListedNames
     return "Known \(kind): \(shown)" + (rest > 0 ? " and \(rest) more" : "")
   }
 

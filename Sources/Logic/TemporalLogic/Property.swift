@@ -39,26 +39,26 @@ public struct Property<Fact: Sendable>: Sendable {
     switch judge {
     case .monitor(let make): return make()
     case .formula(let formula):
-      return FormulaMonitor(judge: formula.makeJudge([formula.text]))
+      return SingleFormulaMonitor(monitor: formula.monitorFactory([formula.text]))
     }
   }
 
-  init<Projection: FactProjection>(_ text: PropertyText, _ projection: Projection.Type)
+  init<Projection: FactProjection>(_ text: ParsedProperty, _ projection: Projection.Type)
   where Projection.Fact == Fact {
     name = text.name
     summary = text.summary
     tla = text.tla
     published = text.published
     judge = .formula(
-      FormulaProperty(text: text, schema: Projection.schema) { FormulaBoard<Projection>($0) })
+      FormulaProperty(text: text, schema: Projection.schema) { FormulaSetMonitor<Projection>($0) })
   }
 }
 
 /// A property given as a temporal formula over a system's propositions.
 public struct FormulaProperty<Fact: Sendable>: Sendable {
-  let text: PropertyText
+  let text: ParsedProperty
   let schema: FactSchema
-  let makeJudge: @Sendable ([PropertyText]) -> any FormulaJudge<Fact>
+  let monitorFactory: @Sendable ([ParsedProperty]) -> any FormulaJudge<Fact>
 
   /// Whether the formula can have a pending obligation, such as an unfulfilled `F p`.
   public var isLiveness: Bool {
@@ -73,36 +73,36 @@ public struct FormulaProperty<Fact: Sendable>: Sendable {
 
   /// Creates one monitor for several properties of a system; nil if `properties` is empty.
   public static func judge(_ properties: [Self]) -> (any FormulaJudge<Fact>)? {
-    properties.first.map { $0.makeJudge(properties.map(\.text)) }
+    properties.first.map { $0.monitorFactory(properties.map(\.text)) }
   }
 }
 
 /// Adapts a single formula to the ``Monitor`` protocol.
-struct FormulaMonitor<Fact: Sendable>: Monitor {
-  private var judge: any FormulaJudge<Fact>
+struct SingleFormulaMonitor<Fact: Sendable>: Monitor {
+  private var monitor: any FormulaJudge<Fact>
 
-  init(judge: any FormulaJudge<Fact>) { self.judge = judge }
+  init(monitor: any FormulaJudge<Fact>) { self.monitor = monitor }
 
-  mutating func began(correct: NodeSet) { judge.began(correct: correct) }
+  mutating func began(correct: NodeSet) { monitor.began(correct: correct) }
 
   mutating func observe(_ fact: Fact, _ change: FactChange, at moment: Moment) -> Violation? {
-    judge.observe(fact, change, at: moment)
-    judge.settle()
-    return judge.takeViolation()?.violation
+    monitor.observe(fact, change, at: moment)
+    monitor.settle()
+    return monitor.takeViolation()?.violation
   }
 
   mutating func healed(core: NodeSet, within bound: UInt64, at moment: Moment) {
-    judge.healed(core: core, within: bound, at: moment)
+    monitor.healed(core: core, within: bound, at: moment)
   }
 
   func judge(end moment: Moment) -> Judgement {
-    var judge = judge
-    judge.advance(to: moment)
-    judge.settle()
-    return judge.judge(0, end: moment)
+    var monitor = monitor
+    monitor.advance(to: moment)
+    monitor.settle()
+    return monitor.judge(0, end: moment)
   }
 
-  var memory: MonitorMemory { judge.memory }
+  var memory: MonitorMemory { monitor.memory }
 }
 
 /// Checks one property on one run, fact by fact.

@@ -51,7 +51,7 @@ public struct Violation: Equatable, Sendable {
 
   /// Replaces each `node i` in the explanation and the headline by `names[i]`.
   public mutating func nameNodes(_ names: [String]) {
-    func named(_ text: String) -> [String] {
+    func wordsWithNodeNames(_ text: String) -> [String] {
       var words: [String] = []
       for word in text.split(separator: " ") {
         let digits = word.prefix { $0.isNumber }
@@ -65,10 +65,10 @@ public struct Violation: Equatable, Sendable {
       }
       return words
     }
-    explanation = named(explanation).joined(separator: " ")
-    guard var words = headline.map(named) else { return }
+    explanation = wordsWithNodeNames(explanation).joined(separator: " ")
+    guard var words = headline.map(wordsWithNodeNames) else { return }
     if words.count > 4, words[2] == "and", words[0] == words[3] {
-      words[0] = PropertyWords.plural(words.remove(at: 3))
+      words[0] = ViolationFormatter.plural(words.remove(at: 3))
     }
     headline = words.joined(separator: " ")
   }

@@ -6,15 +6,15 @@ import Testing
 struct CostModelTests {
   @Test("A tagged cost overrides the default cost, in either order")
   func precedence() throws {
-    for prices in [
+    for costs in [
       [("verify", Ticks(10)), ("verify.cmd", Ticks(70)), ("sign.a", Ticks(64))],
       [("verify.cmd", Ticks(70)), ("sign.a", Ticks(64)), ("verify", Ticks(10))],
     ] {
-      let list = try CostModel(prices)
+      let list = try CostModel(costs)
       #expect(list.cost(of: .verify, Tag("cmd")) == Ticks(70))
       #expect(list.cost(of: .verify, Tag("pp")) == Ticks(10))
       #expect(list.cost(of: .sign, Tag("a")) == Ticks(64))
-      #expect(list.cost(of: .sign, Tag("cmd")) == .zero, "unsaid is free")
+      #expect(list.cost(of: .sign, Tag("cmd")) == .zero, "the default is 0")
       #expect(list.cost(of: .hash, Tag("cmd")) == .zero)
       #expect(!list.isFree)
     }
@@ -24,7 +24,7 @@ struct CostModelTests {
   func freeTag() throws {
     let list = try CostModel([("work", Ticks(5)), ("work.fanout", .zero)])
     #expect(list.cost(of: .work, Tag("fanout")) == .zero)
-    #expect(list.cost(of: .work, Tag("judge")) == Ticks(5))
+    #expect(list.cost(of: .work, Tag("execute")) == Ticks(5))
   }
 
   @Test("A model is free exactly if all its costs are 0")
@@ -37,7 +37,7 @@ struct CostModelTests {
     #expect(list.cost(of: .sign, Tag("a")) == Ticks(1))
     list.set(.sign, to: .zero)
     #expect(list.isFree)
-    #expect(list.entries.count == 2, "setting a price again replaces it")
+    #expect(list.entries.count == 2, "setting a cost again replaces it")
   }
 
   @Test(
@@ -66,6 +66,6 @@ struct CostModelTests {
   func errorText() {
     #expect(
       CostError.unknownOperation("sing.a").description
-        == "'sing.a' prices no operation; known are sign, verify, hash, work")
+        == "'sing.a' names no operation; the operations are sign, verify, hash, work")
   }
 }

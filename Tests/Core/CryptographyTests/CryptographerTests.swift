@@ -148,7 +148,8 @@ struct CryptographerTests {
   }
 
   @Test(
-    "Moving bytes between tag, chain and body invalidates a signature", arguments: CryptoMode.allCases)
+    "Moving bytes between tag, chain and body invalidates a signature",
+    arguments: CryptoMode.allCases)
   func movedBytes(mode: CryptoMode) {
     let crypto = Self.make(mode)
     let key = crypto.makeKey(role: "replica", index: 0)

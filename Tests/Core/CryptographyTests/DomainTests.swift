@@ -79,13 +79,13 @@ struct Collision {
   init?(_ short: String, _ long: String) {
     guard let shortTag = Tag(parsing: short), let longTag = Tag(parsing: long) else { return nil }
     let stream = Array(long.utf8) + (0..<48).map { UInt8($0 + 100) }
-    func cut(_ tag: Tag) -> Side {
+    func split(_ tag: Tag) -> Side {
       let start = tag.count
       return Side(
         tag: tag, chain: Digest(bytes: Array(stream[start..<start + 32])),
         body: Array(stream[(start + 32)...]))
     }
-    left = cut(shortTag)
-    right = cut(longTag)
+    left = split(shortTag)
+    right = split(longTag)
   }
 }

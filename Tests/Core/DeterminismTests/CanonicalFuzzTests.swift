@@ -4,12 +4,12 @@ import Testing
 /// A decoder must reject its input, or produce a value that encodes to exactly that input.
 @Suite("Fuzzing the canonical encoding")
 struct CanonicalFuzzTests {
-  static func random(_ stream: inout RandomStream) -> Everything {
+  static func random(_ stream: inout RandomStream) -> AllFieldKinds {
     let nodes = (0..<stream.below(6)).map { _ in NodeID(Int(stream.below(256))) }
     let lists = (0..<stream.below(5)).map { _ in
       (0..<stream.below(5)).map { _ in UInt16(stream.below(65_536)) }
     }
-    return Everything(
+    return AllFieldKinds(
       number: stream.next() >> stream.below(64), small: UInt8(stream.below(256)),
       flag: stream.below(2) == 0, maybe: stream.below(2) == 0 ? nil : UInt32(stream.below(1 << 32)),
       nodes: NodeSet(nodes), lists: lists,
@@ -21,13 +21,13 @@ struct CanonicalFuzzTests {
   static func mutate(_ bytes: [UInt8], _ stream: inout RandomStream) -> [UInt8] {
     var bytes = bytes
     for _ in 0...stream.below(3) {
-      let place = bytes.isEmpty ? 0 : Int(stream.below(UInt64(bytes.count)))
+      let offset = bytes.isEmpty ? 0 : Int(stream.below(UInt64(bytes.count)))
       switch stream.below(5) {
-      case 0 where !bytes.isEmpty: bytes[place] ^= 1 << UInt8(stream.below(8))
-      case 1 where !bytes.isEmpty: bytes[place] = UInt8(stream.below(256))
-      case 2 where !bytes.isEmpty: bytes.remove(at: place)
-      case 3: bytes.insert(UInt8(stream.below(3)), at: place)
-      default: bytes = Array(bytes.prefix(place)) + Array(bytes.suffix(bytes.count - place / 2))
+      case 0 where !bytes.isEmpty: bytes[offset] ^= 1 << UInt8(stream.below(8))
+      case 1 where !bytes.isEmpty: bytes[offset] = UInt8(stream.below(256))
+      case 2 where !bytes.isEmpty: bytes.remove(at: offset)
+      case 3: bytes.insert(UInt8(stream.below(3)), at: offset)
+      default: bytes = Array(bytes.prefix(offset)) + Array(bytes.suffix(bytes.count - offset / 2))
       }
     }
     return bytes
@@ -36,11 +36,11 @@ struct CanonicalFuzzTests {
   @Test("Encoding round-trips and is injective")
   func roundTrip() throws {
     var stream = RandomStream(seed: 3, name: "canonical", index: 0)
-    var seen: [[UInt8]: Everything] = [:]
+    var seen: [[UInt8]: AllFieldKinds] = [:]
     for _ in 0..<2_000 {
       let value = Self.random(&stream)
       let bytes = value.canonicalBytes
-      #expect(try Everything(canonicalBytes: bytes) == value)
+      #expect(try AllFieldKinds(canonicalBytes: bytes) == value)
       #expect(seen.updateValue(value, forKey: bytes).map { $0 == value } ?? true)
     }
   }
@@ -51,7 +51,7 @@ struct CanonicalFuzzTests {
     var (accepted, refused) = (0, 0)
     for _ in 0..<20_000 {
       let bytes = Self.mutate(Self.random(&stream).canonicalBytes, &stream)
-      if let value = try? Everything(canonicalBytes: bytes) {
+      if let value = try? AllFieldKinds(canonicalBytes: bytes) {
         accepted += 1
         if value.canonicalBytes != bytes {
           Issue.record("\(bytes) was read, but would be written otherwise")

@@ -5,10 +5,10 @@ import Testing
 struct CanonicalTests {
   /// Checks both encoding and decoding.
   static func expect<C: Canonical>(_ value: C, _ bytes: [UInt8], line: Int = #line) {
-    let place = SourceLocation(
+    let context = SourceLocation(
       fileID: #fileID, filePath: #filePath, line: line, column: 1)
-    #expect(value.canonicalBytes == bytes, sourceLocation: place)
-    #expect((try? C(canonicalBytes: bytes)) == .some(value), sourceLocation: place)
+    #expect(value.canonicalBytes == bytes, sourceLocation: context)
+    #expect((try? C(canonicalBytes: bytes)) == .some(value), sourceLocation: context)
   }
 
   @Test("Integers are big-endian in their full width")
@@ -68,10 +68,10 @@ struct CanonicalTests {
 
   @Test("Truncated input is rejected at every length")
   func truncated() throws {
-    let whole = Everything.example.canonicalBytes
+    let whole = AllFieldKinds.example.canonicalBytes
     for count in 0..<whole.count {
       #expect(throws: CanonicalError.self, "\(count) bytes of \(whole.count)") {
-        try Everything(canonicalBytes: Array(whole.prefix(count)))
+        try AllFieldKinds(canonicalBytes: Array(whole.prefix(count)))
       }
     }
     #expect(throws: CanonicalError.truncated(at: 3)) { try UInt32(canonicalBytes: [1, 2, 3]) }
@@ -82,8 +82,10 @@ struct CanonicalTests {
   @Test("Trailing bytes are rejected")
   func trailing() {
     for extra in 1...3 {
-      let bytes = Everything.example.canonicalBytes + [UInt8](repeating: 0, count: extra)
-      #expect(throws: CanonicalError.trailingBytes(extra)) { try Everything(canonicalBytes: bytes) }
+      let bytes = AllFieldKinds.example.canonicalBytes + [UInt8](repeating: 0, count: extra)
+      #expect(throws: CanonicalError.trailingBytes(extra)) {
+        try AllFieldKinds(canonicalBytes: bytes)
+      }
     }
     #expect(throws: CanonicalError.trailingBytes(1)) { try UInt8?(canonicalBytes: [0, 0]) }
   }
@@ -169,7 +171,7 @@ struct CanonicalTests {
 }
 
 /// A value with a field of each kind.
-struct Everything: Canonical {
+struct AllFieldKinds: Canonical {
   var number: UInt64
   var small: UInt8
   var flag: Bool
@@ -179,7 +181,7 @@ struct Everything: Canonical {
   var bytes: [UInt8]
   var suit: CanonicalTests.Suit
 
-  static let example = Everything(
+  static let example = AllFieldKinds(
     number: 1 << 40, small: 9, flag: true, maybe: 77, nodes: NodeSet(3..<6),
     lists: [[1, 2, 3], [], [65_535]], bytes: [1, 2, 3, 4, 5], suit: .spades)
 

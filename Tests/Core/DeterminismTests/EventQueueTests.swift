@@ -85,8 +85,8 @@ struct EventQueueTests {
           let entry = Self.entry(
             stream.below(times), insertion, class: UInt8(stream.below(3)))
           queue.push(entry)
-          let place = oracle.firstIndex { ($0.time, $0.order) < (entry.time, entry.order) }
-          oracle.insert(entry, at: place ?? oracle.count)
+          let offset = oracle.firstIndex { ($0.time, $0.order) < (entry.time, entry.order) }
+          oracle.insert(entry, at: offset ?? oracle.count)
           insertion += 1
         }
       case 9 where stream.below(8) == 0:

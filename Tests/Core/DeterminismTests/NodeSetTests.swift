@@ -25,13 +25,13 @@ struct NodeSetTests {
       #expect((0..<300).allSatisfy { one.contains(NodeID($0)) == left.contains($0) })
       var changed = one
       #expect((try? NodeSet(canonicalBytes: one.canonicalBytes)) == one)
-      let place = Int(stream.below(400))
-      #expect(changed.insert(NodeID(place)) == !left.contains(place))
-      #expect(changed.contains(NodeID(place)))
-      changed.remove(NodeID(place))
-      #expect(changed == Self.nodes(left.subtracting([place])))
+      let offset = Int(stream.below(400))
+      #expect(changed.insert(NodeID(offset)) == !left.contains(offset))
+      #expect(changed.contains(NodeID(offset)))
+      changed.remove(NodeID(offset))
+      #expect(changed == Self.nodes(left.subtracting([offset])))
       changed.remove(NodeID(60_000))
-      #expect(changed == Self.nodes(left.subtracting([place])))
+      #expect(changed == Self.nodes(left.subtracting([offset])))
     }
   }
 

@@ -43,7 +43,7 @@ struct SamplerTests {
   }
 
   /// Samplers with extreme parameters.
-  static func absurd() throws -> [Sampler] {
+  static func extremeSamplers() throws -> [Sampler] {
     let longest = Sampler.longest
     var samplers: [Sampler] = [
       try .constant(0), try .constant(longest),
@@ -75,7 +75,7 @@ struct SamplerTests {
       words += [power, power - 1, power + 1, ~power, 0 &- power]
     }
     words.sort()
-    for sampler in try Self.absurd() {
+    for sampler in try Self.extremeSamplers() {
       var last: UInt64 = 0
       for word in words {
         let quantile = sampler.quantile(at: word)

@@ -3,7 +3,7 @@ import Testing
 
 @Suite("Diagnostic registry")
 struct DiagnosticRegistryTests {
-  let registry = DiagnosticRegistry([Kitchen.self])
+  let registry = DiagnosticRegistry([SampleDiagnostic.self])
 
   @Test("Lists every code, sorted by name")
   func complete() {
@@ -31,7 +31,7 @@ struct DiagnosticRegistryTests {
   @Test("A duplicate code traps")
   func duplicate() async {
     await #expect(processExitsWith: .failure) {
-      _ = DiagnosticRegistry([Kitchen.self, Kitchen.self])
+      _ = DiagnosticRegistry([SampleDiagnostic.self, SampleDiagnostic.self])
     }
   }
 }

@@ -20,7 +20,7 @@ struct DiagnosticTests {
     let start = Self.yaml.utf8.count - word.utf8.count
     let known = ["crash", "delay", "drop", "equivocate"]
     let diagnostic = Diagnostic(
-      in: text, at: start..<start + word.utf8.count, code: Kitchen.unknownFault,
+      in: text, at: start..<start + word.utf8.count, code: SampleDiagnostic.unknownFault,
       message: "unknown fault '\(word)'",
       hint: DidYouMean.hint(for: word, among: known, kind: "faults"))
     #expect(
@@ -36,7 +36,7 @@ struct DiagnosticTests {
   func caretColumn() {
     let bytes = Array("\té".utf8) + [0xFF] + Array("x: 1".utf8)
     let text = SourceText(name: "t", bytes: bytes)
-    let diagnostic = Diagnostic(in: text, at: 4..<5, code: Kitchen.tooSalty, message: "m")
+    let diagnostic = Diagnostic(in: text, at: 4..<5, code: SampleDiagnostic.tooSalty, message: "m")
     #expect(diagnostic.column == 4)
     let lines = diagnostic.description.split(separator: "\n").map { Array($0.unicodeScalars) }
     #expect(lines[1].firstIndex(of: "x") == lines[2].firstIndex(of: "^"))
@@ -45,9 +45,9 @@ struct DiagnosticTests {
   @Test("An underline stops at the end of the line or text")
   func underline() {
     let text = SourceText(name: "t", text: "one\ntwo")
-    let long = Diagnostic(in: text, at: 1..<7, code: Kitchen.tooSalty, message: "m")
+    let long = Diagnostic(in: text, at: 1..<7, code: SampleDiagnostic.tooSalty, message: "m")
     #expect(long.length == 2)
-    let past = Diagnostic(in: text, at: 99..<100, code: Kitchen.tooSalty, message: "m")
+    let past = Diagnostic(in: text, at: 99..<100, code: SampleDiagnostic.tooSalty, message: "m")
     #expect(past.position == SourcePosition(line: 2, column: 4))
     #expect(past.description.hasSuffix("|    ^"))
   }
@@ -56,7 +56,7 @@ struct DiagnosticTests {
   func longLine() {
     let text = SourceText(name: "t", text: String(repeating: "a", count: 1_000_000))
     let diagnostic = Diagnostic(
-      in: text, at: 500_000..<900_000, code: Kitchen.tooSalty, message: "m")
+      in: text, at: 500_000..<900_000, code: SampleDiagnostic.tooSalty, message: "m")
     #expect(diagnostic.description.unicodeScalars.count < 600)
     let lines = diagnostic.description.split(separator: "\n")
     #expect(lines[1].hasSuffix("…"))
@@ -66,7 +66,8 @@ struct DiagnosticTests {
   @Test("Control characters and direction marks do not reach the terminal")
   func terminalSafety() {
     let text = SourceText(name: "t", text: "a\u{1B}[2Jb\u{202E}c\r")
-    let diagnostic = Diagnostic(in: text, at: 0..<1, code: Kitchen.tooSalty, message: "esc \u{1B}")
+    let diagnostic = Diagnostic(
+      in: text, at: 0..<1, code: SampleDiagnostic.tooSalty, message: "esc \u{1B}")
     #expect(!diagnostic.description.unicodeScalars.contains("\u{1B}"))
     #expect(!diagnostic.description.unicodeScalars.contains("\u{202E}"))
   }
@@ -75,8 +76,10 @@ struct DiagnosticTests {
   func errors() {
     let position = SourcePosition(line: 1, column: 1)
     let warning = Diagnostic(
-      file: "f", position: position, code: Kitchen.tooSalty, severity: .warning, message: "w")
-    let error = Diagnostic(file: "f", position: position, code: Kitchen.tooSalty, message: "e")
+      file: "f", position: position, code: SampleDiagnostic.tooSalty, severity: .warning,
+      message: "w")
+    let error = Diagnostic(
+      file: "f", position: position, code: SampleDiagnostic.tooSalty, message: "e")
     #expect([warning].hasErrors == false)
     #expect([warning, error].hasErrors)
     #expect([warning, error].rendered.hasSuffix("error: e [too-salty]\n"))

@@ -16,7 +16,7 @@ struct AutomatonComparisonTests {
     var store = store
     var automaton = try #require(Automaton.generalised(other, in: store, effort: effort))
     if !automaton.isDeterministic() { tally.searched += 1 }
-    let place = "\(store.text(formula)) and \(store.text(other))"
+    let context = "\(store.text(formula)) and \(store.text(other))"
     func isPossible(_ one: FormulaID, _ other: FormulaID) throws -> Bool {
       let difference = store.make(.and, one, store.make(.not, other))
       return try #require(Automaton.generalised(difference, in: store)).isEmpty == false
@@ -25,14 +25,14 @@ struct AutomatonComparisonTests {
     switch automaton.compared(with: formula, in: store) {
     case .same:
       tally.same += 1
-      #expect(!missing && !extra, "\(place)")
+      #expect(!missing && !extra, "\(context)")
     case .missing(let word):
       tally.missing += 1
-      #expect(missing && !extra, "\(place): \(word)")
+      #expect(missing && !extra, "\(context): \(word)")
       #expect(WordEvaluator(formula, in: store, on: word).holds && !automaton.accepts(word))
     case .extra(let word):
       tally.extra += 1
-      #expect(extra, "\(place): \(word)")
+      #expect(extra, "\(context): \(word)")
       #expect(!WordEvaluator(formula, in: store, on: word).holds && automaton.accepts(word))
     case .undecided: tally.undecided += 1
     }
@@ -66,7 +66,7 @@ struct AutomatonComparisonTests {
       HOA: v1 States: 2 Start: 0 AP: 1 "a" Acceptance: 1 Inf(0) --BODY--
       State: 0 [t] 0 [0] 1 State: 1 [0] 1 {0} --END--
       """
-    let automaton = try AutomatonFormTests.read(text)
+    let automaton = try AutomatonFormatTests.read(text)
     guard case .same = automaton.compared(with: persistent, in: store) else {
       Issue.record("F G a is what it accepts")
       return
@@ -77,7 +77,7 @@ struct AutomatonComparisonTests {
       return
     }
     #expect(WordEvaluator(again, in: store, on: word).holds && !automaton.accepts(word))
-    let none = try AutomatonFormTests.read("HOA: v1 Acceptance: 0 t --BODY-- --END--")
+    let none = try AutomatonFormatTests.read("HOA: v1 Acceptance: 0 t --BODY-- --END--")
     guard case .same = none.compared(with: FormulaStore.false, in: store) else {
       Issue.record("nothing is accepted")
       return
@@ -98,7 +98,7 @@ struct AutomatonComparisonTests {
     let states = (0..<70).map {
       "State: \($0) [t] \($0) [0] \(($0 + 1) % 70) {0} [0] \(($0 * 7 + 3) % 70)"
     }
-    let automaton = try AutomatonFormTests.read(
+    let automaton = try AutomatonFormatTests.read(
       "HOA: v1 States: 70 Start: 0 AP: 1 \"a\" Acceptance: 1 Inf(0) --BODY-- \(states.joined(separator: " ")) --END--"
     )
     guard case .undecided = automaton.compared(with: formula, in: store) else {

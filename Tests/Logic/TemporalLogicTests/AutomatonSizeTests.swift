@@ -41,16 +41,16 @@ struct AutomatonSizeTests {
     for seed in UInt64(1)...150 {
       var random = RandomFormulas(seed: seed)
       let formula = random.formula(size: 8)
-      let normal = random.store.normal(formula).formula
-      var translator = Translator(random.store, atoms: random.store.atoms)
+      let normal = random.store.negationNormalForm(formula).formula
+      var translator = TableauTranslator(random.store, atoms: random.store.atoms)
       let made = translator.translate(normal)
       var automaton = try #require(made)
-      automaton.prune()
-      let alike = Self.alike(automaton)
+      automaton.removeUselessStates()
+      let simulationClassCount = Self.simulationClassCount(automaton)
       let before = automaton
-      automaton.mergeSimilar(.forward)
-      #expect(automaton.stateCount == alike, "\(random.store.text(formula))")
-      merged += before.stateCount - alike
+      automaton.mergeBySimulation(.forward)
+      #expect(automaton.stateCount == simulationClassCount, "\(random.store.text(formula))")
+      merged += before.stateCount - simulationClassCount
       for _ in 0..<6 {
         let word = random.word()
         #expect(automaton.accepts(word) == before.accepts(word))
@@ -60,7 +60,7 @@ struct AutomatonSizeTests {
   }
 
   /// Counts the simulation equivalence classes directly from the definition.
-  private static func alike(_ automaton: Automaton) -> Int {
+  private static func simulationClassCount(_ automaton: Automaton) -> Int {
     let states = automaton.edges.indices
     let letters = (0..<1 << automaton.atoms.count).map { bits in
       automaton.atoms.indices.map { bits >> $0 & 1 == 1 }

@@ -32,7 +32,7 @@ struct FormulaLintTests {
       ("G a & F !a", ["unsatisfiable-formula"]), ("G (a -> X b)", ["stutter-sensitive"]),
       ("F (a & Y Y b)", ["stutter-sensitive"]),
     ])
-  func told(text: String, codes: [String]) throws {
+  func warnings(text: String, codes: [String]) throws {
     let diagnostics = try diagnostics(text)
     #expect(diagnostics.map(\.code) == codes)
     #expect(diagnostics.allSatisfy { $0.severity == .warning && $0.hint != nil })

@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Formulas on graphs")
 struct GraphCheckerTests {
-  static func judge(
+  static func check(
     _ text: String, on graph: SmallGraph, _ stuttering: Stuttering = .never
   ) throws -> GraphJudgement {
     var store = FormulaStore()
@@ -15,7 +15,7 @@ struct GraphCheckerTests {
 
   /// A graph with two cycles. The cycle 0, 1 takes the fair action and emits `b`. The cycle 0, 2
   /// does not. The action is enabled only in state 0.
-  static func evasive(_ strength: Fairness.Strength) -> SmallGraph {
+  static func intermittentlyEnabled(_ strength: Fairness.Strength) -> SmallGraph {
     SmallGraph(
       [
         [GraphStep(to: 1, letter: 2, taken: 1), GraphStep(to: 2)], [GraphStep(to: 0)],
@@ -25,11 +25,11 @@ struct GraphCheckerTests {
 
   @Test("Only strong fairness forces an intermittently enabled action")
   func strengths() throws {
-    let weak = try Self.judge("G F b", on: Self.evasive(.weak))
+    let weak = try Self.check("G F b", on: Self.intermittentlyEnabled(.weak))
     #expect(weak.verdict == .violated)
     #expect(weak.lasso?.walk.cycle.map(\.source) == [0, 2])
     #expect(weak.lasso?.walk.stem == [])
-    let strong = try Self.judge("G F b", on: Self.evasive(.strong))
+    let strong = try Self.check("G F b", on: Self.intermittentlyEnabled(.strong))
     #expect(strong.verdict == .holds && strong.lasso == nil)
     #expect(strong.counts.decompositions == 1)
   }
@@ -40,12 +40,12 @@ struct GraphCheckerTests {
     var graph = SmallGraph([[step], []], fairness: [])
     graph.enabled = [0, 0]
     graph.steps[0][0].taken = 0
-    let lazy = try Self.judge("F a", on: graph, .everywhere)
+    let lazy = try Self.check("F a", on: graph, .everywhere)
     #expect(lazy.lasso?.walk.cycle == [.init(from: 0, GraphStep(to: 0), isStutter: true)])
-    #expect(try Self.judge("F a", on: graph, .whereStuck).verdict == .holds)
+    #expect(try Self.check("F a", on: graph, .whereStuck).verdict == .holds)
     graph = SmallGraph([[step], []], fairness: [.weak("step")])
-    #expect(try Self.judge("F a", on: graph, .everywhere).verdict == .holds)
-    let late = try Self.judge("G F a", on: graph, .everywhere)
+    #expect(try Self.check("F a", on: graph, .everywhere).verdict == .holds)
+    let late = try Self.check("G F a", on: graph, .everywhere)
     #expect(late.lasso?.walk.cycle == [.init(from: 1, GraphStep(to: 1), isStutter: true)])
   }
 
@@ -53,15 +53,15 @@ struct GraphCheckerTests {
   func deadlocks() throws {
     var graph = SmallGraph([[GraphStep(to: 1)], []])
     graph.stutters[1] = 1
-    #expect(throws: GraphError.deadlock(state: 1)) { try Self.judge("G !a", on: graph) }
-    let stuck = try Self.judge("G !a", on: graph, .whereStuck)
+    #expect(throws: GraphError.deadlock(state: 1)) { try Self.check("G !a", on: graph) }
+    let stuck = try Self.check("G !a", on: graph, .whereStuck)
     #expect(stuck.lasso?.walk.stem.map(\.source) == [0])
     #expect(stuck.lasso?.walk.cycle.map(\.source) == [1])
-    #expect(try Self.judge("G !a", on: graph, .everywhere).verdict == .violated)
+    #expect(try Self.check("G !a", on: graph, .everywhere).verdict == .violated)
     graph.stutters[1] = nil
     for stuttering in [Stuttering.whereStuck, .everywhere] {
       #expect(throws: GraphError.deadlock(state: 1)) {
-        try Self.judge("G !a", on: graph, stuttering)
+        try Self.check("G !a", on: graph, stuttering)
       }
     }
   }
@@ -71,10 +71,10 @@ struct GraphCheckerTests {
   func noFairRun() throws {
     for strength in [Fairness.Strength.weak, .strong] {
       var graph = SmallGraph([[GraphStep(to: 0)]], fairness: [Fairness("never taken", strength)])
-      #expect(try Self.judge("0", on: graph).verdict == .violated)
+      #expect(try Self.check("0", on: graph).verdict == .violated)
       graph.enabled[0] = 1
-      #expect(try Self.judge("0", on: graph).verdict == .holds)
-      #expect(try Self.judge("G F a", on: graph, .everywhere).verdict == .holds)
+      #expect(try Self.check("0", on: graph).verdict == .holds)
+      #expect(try Self.check("G F a", on: graph, .everywhere).verdict == .holds)
     }
   }
 
@@ -84,12 +84,12 @@ struct GraphCheckerTests {
       [GraphStep(to: 1)], [GraphStep(to: 1)], [GraphStep(to: 0)], [GraphStep(to: 3, letter: 1)],
     ])
     graph.initialStates = [0, 1, 2, 0]
-    let judgement = try Self.judge("G !a", on: graph)
-    #expect(judgement.verdict == .holds)
-    let counts = judgement.counts
+    let result = try Self.check("G !a", on: graph)
+    #expect(result.verdict == .holds)
+    let counts = result.counts
     #expect((counts.states, counts.transitions, counts.components) == (3, 3, 3))
     graph.initialStates.append(3)
-    #expect(try Self.judge("G !a", on: graph).lasso?.walk.cycle.map(\.source) == [3])
+    #expect(try Self.check("G !a", on: graph).lasso?.walk.cycle.map(\.source) == [3])
   }
 
   @Test("A step that takes a disabled action traps")
@@ -97,7 +97,7 @@ struct GraphCheckerTests {
     await #expect(processExitsWith: .failure) {
       var graph = SmallGraph([[GraphStep(to: 0, taken: 1)]], fairness: [.weak("act")])
       graph.enabled = [0]
-      _ = try GraphCheckerTests.judge("G a", on: graph)
+      _ = try GraphCheckerTests.check("G a", on: graph)
     }
   }
 
@@ -105,59 +105,59 @@ struct GraphCheckerTests {
   func emptyGraph() throws {
     var graph = SmallGraph([])
     graph.initialStates = []
-    #expect(try Self.judge("G a", on: graph).verdict == .vacuous)
-    #expect(try Self.judge("G a", on: graph).counts == SearchCounts())
+    #expect(try Self.check("G a", on: graph).verdict == .vacuous)
+    #expect(try Self.check("G a", on: graph).counts == SearchCounts())
   }
 
   @Test("Rejects unknown propositions, and more than 64 propositions or constraints")
   func refusals() throws {
     var graph = SmallGraph([[GraphStep(to: 0)]])
-    #expect(throws: GraphError.unknownProposition("d")) { try Self.judge("G d", on: graph) }
+    #expect(throws: GraphError.unknownProposition("d")) { try Self.check("G d", on: graph) }
     graph.fairness = (0..<64).map { .strong("\($0)") }
-    #expect(try Self.judge("G !a", on: graph).verdict == .holds)
+    #expect(try Self.check("G !a", on: graph).verdict == .holds)
     graph.fairness.append(.weak("64"))
-    #expect(throws: GraphError.tooManyDemands(count: 65)) { try Self.judge("G a", on: graph) }
+    #expect(throws: GraphError.tooManyDemands(count: 65)) { try Self.check("G a", on: graph) }
     graph.fairness = []
     graph.propositions = (0..<65).map { "p\($0)" }
-    #expect(throws: GraphError.tooManyPropositions(count: 65)) { try Self.judge("1", on: graph) }
+    #expect(throws: GraphError.tooManyPropositions(count: 65)) { try Self.check("1", on: graph) }
   }
 
   @Test("Any state limit below the product's size gives an inconclusive result")
   func limits() throws {
     var store = FormulaStore()
     let formula = try Vectors.formula("G F b", into: &store)
-    var graph = Self.evasive(.strong)
+    var graph = Self.intermittentlyEnabled(.strong)
     let whole = try GraphChecker(formula, in: store, stuttering: .never).check(&graph)
     for statesMax in 0...whole.counts.states {
       let checker = try GraphChecker(
         formula, in: store, stuttering: .never, statesMax: statesMax)
-      let judgement = try checker.check(&graph)
+      let result = try checker.check(&graph)
       let isWhole = statesMax == whole.counts.states
-      #expect(judgement.verdict == (isWhole ? .holds : .inconclusive))
-      #expect(isWhole || judgement.counts.states == statesMax)
+      #expect(result.verdict == (isWhole ? .holds : .inconclusive))
+      #expect(isWhole || result.counts.states == statesMax)
     }
   }
 
   @Test("Marks and fairness count on any edge of a cycle", arguments: 0..<4)
-  func anyEdge(place: Int) throws {
+  func anyEdge(index: Int) throws {
     for other in 0..<4 {
       for strength in [Fairness.Strength.weak, .strong] {
         var graph = SmallGraph(
           (0..<4).map { [GraphStep(to: ($0 + 1) % 4)] },
           fairness: [Fairness("act", strength), .weak("act here")])
-        graph.steps[place][0].letter = 1
+        graph.steps[index][0].letter = 1
         graph.steps[other][0].taken = 3
         graph.enabled = [0, 0, 0, 0]
         graph.enabled[other] = 3
-        let judgement = try Self.judge("F G !a", on: graph)
-        #expect(judgement.lasso?.walk.stem == [] && judgement.lasso?.walk.cycle.count == 4)
-        #expect(judgement.counts.states == 4 && judgement.counts.transitions == 4)
-        graph.steps[place][0].letter = 0
-        #expect(try Self.judge("F G !a", on: graph).verdict == .holds)
-        graph.enabled[place] = 3
-        graph.enabled[(place + 1) % 4] = 3
+        let result = try Self.check("F G !a", on: graph)
+        #expect(result.lasso?.walk.stem == [] && result.lasso?.walk.cycle.count == 4)
+        #expect(result.counts.states == 4 && result.counts.transitions == 4)
+        graph.steps[index][0].letter = 0
+        #expect(try Self.check("F G !a", on: graph).verdict == .holds)
+        graph.enabled[index] = 3
+        graph.enabled[(index + 1) % 4] = 3
         graph.steps[other][0].taken = 0
-        let isFair = try Self.judge("0", on: graph).verdict == .violated
+        let isFair = try Self.check("0", on: graph).verdict == .violated
         #expect(isFair == (strength == .weak))
       }
     }
@@ -170,30 +170,30 @@ struct GraphCheckerTests {
       [GraphStep(to: 1, letter: 1), GraphStep(to: 2)], [GraphStep(to: 1, letter: 2)],
       [GraphStep(to: 2, letter: 2)],
     ])
-    let judgement = try Self.judge("G (b -> O a)", on: graph)
-    #expect(judgement.lasso?.word == Word(prefix: [[]], cycle: [["b"]]))
-    #expect(try Self.judge("G (b -> Y (O (a | H !a)))", on: graph).verdict == .holds)
+    let result = try Self.check("G (b -> O a)", on: graph)
+    #expect(result.lasso?.word == Word(prefix: [[]], cycle: [["b"]]))
+    #expect(try Self.check("G (b -> Y (O (a | H !a)))", on: graph).verdict == .holds)
   }
 
   /// From each state i of a line one gets to i + 1, and by the action i back to i - 1; the action 0
   /// is never taken. Without state 0 the action 1 is never taken, and so on, so that only the last
   /// state is left.
   @Test("Strong fairness decomposes an SCC once per constraint", arguments: [1, 2, 10, 64])
-  func cascade(demands: Int) throws {
+  func cascade(constraints: Int) throws {
     func graph(endless: Bool) -> SmallGraph {
-      var steps = (0..<demands).map { state in
+      var steps = (0..<constraints).map { state in
         [GraphStep(to: state + 1)]
           + (state == 0 ? [] : [GraphStep(to: state - 1, taken: 1 << UInt64(state))])
       }
-      steps.append([GraphStep(to: demands - 1)] + (endless ? [GraphStep(to: demands)] : []))
-      var graph = SmallGraph(steps, fairness: (0..<demands).map { .strong("\($0)") })
+      steps.append([GraphStep(to: constraints - 1)] + (endless ? [GraphStep(to: constraints)] : []))
+      var graph = SmallGraph(steps, fairness: (0..<constraints).map { .strong("\($0)") })
       graph.enabled[0] = 1
       return graph
     }
-    let judgement = try Self.judge("F a", on: graph(endless: true))
-    #expect(judgement.lasso?.walk.stem.count == demands)
-    #expect(judgement.lasso?.walk.cycle.map(\.source) == [demands])
-    #expect(judgement.counts.decompositions == demands)
-    #expect(try Self.judge("F a", on: graph(endless: false)).verdict == .holds)
+    let result = try Self.check("F a", on: graph(endless: true))
+    #expect(result.lasso?.walk.stem.count == constraints)
+    #expect(result.lasso?.walk.cycle.map(\.source) == [constraints])
+    #expect(result.counts.decompositions == constraints)
+    #expect(try Self.check("F a", on: graph(endless: false)).verdict == .holds)
   }
 }

@@ -75,7 +75,7 @@ struct Line: FairGraph {
 
 @Suite("The cost of checking graphs")
 struct GraphCostTests {
-  static func judge<Graph: FairGraph>(
+  static func check<Graph: FairGraph>(
     _ text: String, on graph: Graph, _ stuttering: Stuttering = .never
   ) throws -> GraphJudgement {
     var store = FormulaStore()
@@ -88,19 +88,19 @@ struct GraphCostTests {
   /// steps, one automaton edge matches all, and two match three quarters each.
   @Test("Weak fairness costs no state: seven counters modulo 4")
   func counters() throws {
-    let judgement = try Self.judge("G F zero0", on: Counters(count: 7))
-    #expect(judgement.verdict == .holds)
-    #expect(judgement.counts.states == 32_768)
-    #expect(judgement.counts.transitions == 286_720)
-    #expect(judgement.counts.decompositions == 0 && judgement.counts.repeated == 0)
+    let result = try Self.check("G F zero0", on: Counters(count: 7))
+    #expect(result.verdict == .holds)
+    #expect(result.counts.states == 32_768)
+    #expect(result.counts.transitions == 286_720)
+    #expect(result.counts.decompositions == 0 && result.counts.repeated == 0)
   }
 
   @Test("Stuttering adds no product states")
   func stutteringCounters() throws {
-    let judgement = try Self.judge("G F zero0", on: Counters(count: 4), .everywhere)
-    #expect(judgement.verdict == .holds)
-    #expect(judgement.counts.states == 2 * 256)
-    #expect(judgement.counts.transitions == 256 * 5 * 5 / 2)
+    let result = try Self.check("G F zero0", on: Counters(count: 4), .everywhere)
+    #expect(result.verdict == .holds)
+    #expect(result.counts.states == 2 * 256)
+    #expect(result.counts.transitions == 256 * 5 * 5 / 2)
   }
 
   /// The property needs strong fairness. The product has 4n states, and the graph has 5n steps with
@@ -109,10 +109,10 @@ struct GraphCostTests {
   @Test("The cost is linear in the number of strongly fair actions")
   func ring() throws {
     func cost(_ stations: Int) throws -> Int {
-      let judgement = try Self.judge(
+      let result = try Self.check(
         "G (first -> F last)", on: Ring(stations: stations), .everywhere)
-      let counts = judgement.counts
-      #expect(judgement.verdict == .holds)
+      let counts = result.counts
+      #expect(result.verdict == .holds)
       #expect(counts.states == 4 * stations)
       #expect(counts.transitions == 10 * stations + 4)
       #expect(counts.decompositions == 1 && counts.repeated == 5 * stations - 3)
@@ -120,13 +120,13 @@ struct GraphCostTests {
     }
     let (ten, twenty) = (try cost(10), try cost(20))
     #expect(twenty <= 2 * ten, "\(ten) and \(twenty) steps")
-    let unserved = try Self.judge("G (first -> F (last & first))", on: Ring(stations: 20))
+    let unserved = try Self.check("G (first -> F (last & first))", on: Ring(stations: 20))
     #expect(unserved.verdict == .violated && unserved.counts.decompositions == 0)
   }
 
   @Test("A line is searched to its end")
   func line() throws {
-    #expect(try Self.judge("F end", on: Line(count: 1_000)).counts.states == 1_000)
+    #expect(try Self.check("F end", on: Line(count: 1_000)).counts.states == 1_000)
   }
 }
 
@@ -136,9 +136,9 @@ struct GraphCostTestsSlow {
   @Test("A million states in a line are searched to their end")
   func deep() throws {
     let line = Line(count: 1_000_000)
-    let holds = try GraphCostTests.judge("F G end", on: line)
+    let holds = try GraphCostTests.check("F G end", on: line)
     #expect(holds.verdict == .holds)
-    let violated = try GraphCostTests.judge("G !end", on: line)
+    let violated = try GraphCostTests.check("G !end", on: line)
     #expect(violated.lasso?.walk.stem.count == 999_999)
     #expect(violated.lasso?.walk.cycle.count == 1)
   }

@@ -25,7 +25,7 @@ struct GraphOracle {
           for edge in leaving where takes(edge.label, step.letter) {
             edges.append(
               Edge(
-                source: place(state, number), target: place(step.target, edge.target),
+                source: productState(state, number), target: productState(step.target, edge.target),
                 marks: edge.marks, taken: step.taken))
           }
         }
@@ -42,11 +42,13 @@ struct GraphOracle {
     }
   }
 
-  private func place(_ state: Int, _ automaton: Int) -> Int {
+  private func productState(_ state: Int, _ automaton: Int) -> Int {
     state * self.automaton.stateCount + automaton
   }
 
-  private func enabled(_ place: Int) -> UInt64 { graph.enabled[place / automaton.stateCount] }
+  private func enabled(_ productState: Int) -> UInt64 {
+    graph.enabled[productState / automaton.stateCount]
+  }
 
   /// The transitive closure, as one bit set per state.
   private func closure(_ edges: [Edge]) -> [UInt64] {
@@ -65,7 +67,7 @@ struct GraphOracle {
     let all = closure(edges)
     var reachable: UInt64 = 0
     for state in graph.initialStates {
-      let start = place(state, automaton.initial)
+      let start = productState(state, automaton.initial)
       reachable |= all[start] | 1 << UInt64(start)
     }
     return (0..<UInt64(1) << UInt64(graph.fairness.count)).contains { disabled in

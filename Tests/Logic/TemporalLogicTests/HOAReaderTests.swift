@@ -46,7 +46,7 @@ struct HOAReaderTests {
 
   @Test("All notations give the same language", arguments: everyWay)
   func ways(text: String) throws {
-    let automaton = try AutomatonFormTests.read(text)
+    let automaton = try AutomatonFormatTests.read(text)
     var random = RandomFormulas(seed: 1)
     let formula = try Vectors.formula("G F a", into: &random.store)
     for _ in 0..<40 {
@@ -59,7 +59,7 @@ struct HOAReaderTests {
 
   @Test("Handles two acceptance sets, and a missing initial state")
   func few() throws {
-    let both = try AutomatonFormTests.read(
+    let both = try AutomatonFormatTests.read(
       """
       HOA: v1 States: 1 Start: 0 AP: 2 "a" "b" Acceptance: 2 Inf(0)&Inf(1) --BODY--
       State: 0 [0&1] 0 {0 1} [0&!1] 0 {0} [!0&1] 0 {1} [!0&!1] 0 --END--
@@ -67,7 +67,7 @@ struct HOAReaderTests {
     #expect(both.accepts(Word(prefix: [], cycle: [["a"], ["b"]])))
     #expect(!both.accepts(Word(prefix: [["b"]], cycle: [["a"]])))
     for text in ["States: 1 --BODY-- State: 0", "States: 0 --BODY--", "--BODY--"] {
-      let none = try AutomatonFormTests.read("HOA: v1 Acceptance: 0 t \(text) --END--")
+      let none = try AutomatonFormatTests.read("HOA: v1 Acceptance: 0 t \(text) --END--")
       #expect(none.isEmpty && none.stateCount >= 1)
     }
   }
@@ -77,7 +77,7 @@ struct HOAReaderTests {
     arguments: [
       ("", "1:1: bad-automaton: expected 'HOA: v1', found the end"),
       ("HOA: v2", "1:6: unsupported-automaton: only version 1"),
-      ("HOA: v1\nStates: 1\nStates: 2", "3:1: bad-automaton: 'States:' stands twice"),
+      ("HOA: v1\nStates: 1\nStates: 2", "3:1: bad-automaton: 'States:' appears twice"),
       ("HOA: v1 States: 4000000000", "1:17: bad-automaton: the number of states cannot be"),
       ("HOA: v1 AP: 2 \"a\"", "1:9: bad-automaton: there are 1 names for 2"),
       ("HOA: v1 AP: 2 \"a\" \"a\"", "1:19: bad-automaton: two propositions are called 'a'"),
@@ -90,7 +90,7 @@ struct HOAReaderTests {
       ("HOA: v1 Acceptance: 1 Inf(1)", "1:27: bad-automaton: an acceptance set cannot be 1"),
       ("HOA: v1 Acceptance: 65 t", "1:21: bad-automaton: the number of acceptance sets"),
       ("HOA: v1 Weights: 1", "1:9: unsupported-automaton: 'Weights:' is not understood"),
-      ("HOA: v1 Start: 0&1", "1:17: unsupported-automaton: to be in several states"),
+      ("HOA: v1 Start: 0&1", "1:17: unsupported-automaton: alternating automata"),
       ("HOA: v1 /* open", "1:9: bad-automaton: expected a header"),
       ("HOA: v1 Alias: @a 3 Acceptance: 0 t AP: 1 \"a\" --BODY--", "1:19: bad-automaton"),
       ("HOA: v1 Start: 3 States: 1 Acceptance: 0 t --BODY-- --END--", "1:16: bad-automaton"),
@@ -105,12 +105,12 @@ struct HOAReaderTests {
   @Test(
     "Body errors have the right location",
     arguments: [
-      ("State: 0 State: 0", "3:17: bad-automaton: the state 0 stands twice"),
+      ("State: 0 State: 0", "3:17: bad-automaton: the state 0 appears twice"),
       ("State: 2", "3:8: bad-automaton: a state cannot be 2"),
       ("State: 0 [2] 0", "3:11: bad-automaton: a proposition cannot be 2"),
       ("State: 0 [0] 7", "3:14: bad-automaton: a state cannot be 7"),
       ("State: 0 [0] 0 {1}", "3:17: bad-automaton: an acceptance set cannot be 1"),
-      ("State: 0 [0] 0&1", "3:15: unsupported-automaton: to be in several states"),
+      ("State: 0 [0] 0&1", "3:15: unsupported-automaton: alternating automata"),
       ("State: 0 [0 0", "3:13: bad-automaton: expected ']', found '0'"),
       ("State: 0 [0] --END--", "3:14: bad-automaton: expected a state"),
       ("State: 0 0 1 0", "3:8: bad-automaton: the state 0 has 3 edges without labels"),
@@ -129,8 +129,8 @@ struct HOAReaderTests {
     ["States: 2", "State: 0 [0] 1", "state 1 has no definition"],
     ["States: 2", "State: 0 [0] 0", "state 1 has no definition"],
     ["", "State: 0 [0] 1", "state 1 has no definition"], ["", "", "state 0 has no definition"],
-    ["Alias: @a 0 Alias: @a !0", "State: 0", "'@a' stands twice"],
-    ["acc-name: Buchi acc-name: Buchi", "State: 0", "stands twice"],
+    ["Alias: @a 0 Alias: @a !0", "State: 0", "'@a' appears twice"],
+    ["acc-name: Buchi acc-name: Buchi", "State: 0", "appears twice"],
     ["", "State: 0 [| 0] 0", "found '|'"], ["", "State: 0 [0 | & 0] 0", "found '&'"],
     ["acc-name: all", "State: 0", "'all'"], ["acc-name: co-Buchi", "State: 0", "'co-Buchi'"],
     ["acc-name: generalized-Buchi 2", "State: 0", "'generalized-Buchi'"],
@@ -184,8 +184,8 @@ struct HOAReaderTests {
 
   private func expect(_ text: String, _ expected: String) {
     let (automaton, diagnostics) = HOAReader.read(SourceText(name: "a.hoa", text: text))
-    let told = diagnostics.map { "\($0.position): \($0.code): \($0.message)" }.joined()
-    #expect(automaton == nil && told.hasPrefix(expected), "\(told)")
+    let reported = diagnostics.map { "\($0.position): \($0.code): \($0.message)" }.joined()
+    #expect(automaton == nil && reported.hasPrefix(expected), "\(reported)")
   }
 
   @Test("Mutated input never traps, and accepted input round-trips")
@@ -205,12 +205,12 @@ struct HOAReaderTests {
     for _ in 0..<3_000 {
       var bytes = seeds[below(seeds.count)]
       for _ in 0...below(3) {
-        let place = below(bytes.count)
+        let offset = below(bytes.count)
         switch below(4) {
-        case 0: bytes.remove(at: place)
-        case 1: bytes[place] = UInt8(below(256))
-        case 2: bytes.insert(contentsOf: pieces[below(pieces.count)], at: place)
-        default: bytes.removeSubrange(place..<min(bytes.count, place + below(30)))
+        case 0: bytes.remove(at: offset)
+        case 1: bytes[offset] = UInt8(below(256))
+        case 2: bytes.insert(contentsOf: pieces[below(pieces.count)], at: offset)
+        default: bytes.removeSubrange(offset..<min(bytes.count, offset + below(30)))
         }
         if bytes.isEmpty { bytes = [0] }
       }
@@ -219,7 +219,7 @@ struct HOAReaderTests {
       guard let automaton else { continue }
       readable += 1
       let written = automaton.hoa()
-      let again = try AutomatonFormTests.read(written)
+      let again = try AutomatonFormatTests.read(written)
       #expect(again.hoa() == written, "\(String(decoding: bytes, as: UTF8.self))")
     }
     #expect(readable > 100)

@@ -7,11 +7,11 @@ struct LassoTests {
   /// The reason why a walk is not a counterexample; nil if it is valid.
   static func flaw(
     _ walk: Walk, of text: String, on graph: SmallGraph, _ stuttering: Stuttering = .never
-  ) throws -> LassoFlaw? {
+  ) throws -> LassoError? {
     var store = FormulaStore()
     let formula = try Vectors.formula(text, into: &store)
     var graph = graph
-    do throws(LassoFlaw) {
+    do throws(LassoError) {
       let lasso = try Lasso(
         checking: walk, against: formula, in: store, on: &graph, stuttering: stuttering)
       #expect(lasso.walk == walk)
@@ -19,9 +19,9 @@ struct LassoTests {
     } catch { return error }
   }
 
-  /// The walk through states of ``GraphCheckerTests/evasive(_:)``.
+  /// The walk through states of ``GraphCheckerTests/intermittentlyEnabled(_:)``.
   static func walk(_ stem: [Int], _ cycle: [Int]) -> Walk {
-    let graph = GraphCheckerTests.evasive(.weak)
+    let graph = GraphCheckerTests.intermittentlyEnabled(.weak)
     let states = stem + cycle + cycle.prefix(1)
     let steps = zip(states, states.dropFirst()).map { source, target in
       Walk.Step(
@@ -32,15 +32,15 @@ struct LassoTests {
 
   @Test("A valid counterexample is accepted")
   func right() throws {
-    let graph = GraphCheckerTests.evasive(.weak)
+    let graph = GraphCheckerTests.intermittentlyEnabled(.weak)
     #expect(try Self.flaw(Self.walk([], [0, 2]), of: "G F b", on: graph) == nil)
     #expect(try Self.flaw(Self.walk([0, 1], [0, 2]), of: "G F b", on: graph) == nil)
   }
 
   @Test("An invalid walk is rejected, with the reason")
   func wrong() throws {
-    let graph = GraphCheckerTests.evasive(.weak)
-    func flaw(_ walk: Walk, _ text: String = "G F b") throws -> LassoFlaw? {
+    let graph = GraphCheckerTests.intermittentlyEnabled(.weak)
+    func flaw(_ walk: Walk, _ text: String = "G F b") throws -> LassoError? {
       try Self.flaw(walk, of: text, on: graph)
     }
     #expect(try flaw(Walk(stem: [], cycle: [])) == .noCycle)
@@ -68,11 +68,11 @@ struct LassoTests {
 
   @Test("A walk that violates weak or strong fairness is rejected")
   func unfair() throws {
-    let strong = GraphCheckerTests.evasive(.strong)
+    let strong = GraphCheckerTests.intermittentlyEnabled(.strong)
     #expect(
       try Self.flaw(Self.walk([], [0, 2]), of: "G F b", on: strong) == .unfair(.strong("act")))
     // With the action enabled in state 2 too, weak fairness is enough.
-    var weak = GraphCheckerTests.evasive(.weak)
+    var weak = GraphCheckerTests.intermittentlyEnabled(.weak)
     weak.enabled[2] = 1
     #expect(try Self.flaw(Self.walk([], [0, 2]), of: "G F b", on: weak) == .unfair(.weak("act")))
     #expect(try Self.flaw(Self.walk([0, 1], [0, 2, 0, 1]), of: "G F a", on: strong) == nil)

@@ -21,7 +21,7 @@ struct PropertyParserTests {
 
   private static func read(
     _ text: String
-  ) -> (properties: [PropertyText], diagnostics: [Diagnostic]) {
+  ) -> (properties: [ParsedProperty], diagnostics: [Diagnostic]) {
     PropertyParser.read(
       SourceText(name: "toy.properties", bytes: Array(text.utf8)), ToyProjection.schema)
   }
@@ -81,11 +81,11 @@ struct PropertyParserTests {
     "Errors come with hints",
     arguments: [
       ("forall x, x: G (q(x) -> F r(x))", "1:11 'x' is a variable already", "choose another"),
-      ("G (q(k) -> F go)", "1:6 'k' is no variable here", "'forall k:'"),
+      ("G (q(k) -> F go)", "1:6 'k' is not a variable in scope", "'forall k:'"),
       ("forall x: G (q(x) -> F[<=5 ms] go)", "1:26 expected a time", "one word, with its unit"),
       ("forall x: G (q(x) -> F[<=99999999999s] go)", "1:26 expected a time", "below 2^53"),
       ("forall x: G (q(x) -> F[<=soon] go)", "1:26 there is no parameter", "limit"),
-      ("forall x: G (q(\"n\") -> F r(x))", "1:16 a number stands here, and no name", "variable"),
+      ("forall x: G (q(\"n\") -> F r(x))", "1:16 expected a number, found a name", "variable"),
     ])
   func hints(formula: String, message: String, hint: String) throws {
     let source = SourceText(name: "formula", text: formula)
@@ -146,11 +146,12 @@ struct PropertyParserTests {
     for _ in 0..<500 {
       var bytes = Array(Self.file.utf8)
       for _ in 0...random.below(3) {
-        let place = Int(random.below(UInt64(bytes.count)))
+        let offset = Int(random.below(UInt64(bytes.count)))
         switch random.below(3) {
-        case 0: bytes.removeSubrange(place..<min(bytes.count, place + Int(random.below(9)) + 1))
-        case 1: bytes.insert(contentsOf: pieces[Int(random.below(UInt64(pieces.count)))], at: place)
-        default: bytes[place] = UInt8(truncatingIfNeeded: random.next())
+        case 0: bytes.removeSubrange(offset..<min(bytes.count, offset + Int(random.below(9)) + 1))
+        case 1:
+          bytes.insert(contentsOf: pieces[Int(random.below(UInt64(pieces.count)))], at: offset)
+        default: bytes[offset] = UInt8(truncatingIfNeeded: random.next())
         }
       }
       let book = PropertyBook<ToyProjection>(SourceText(name: "toy", bytes: bytes))

@@ -30,27 +30,27 @@ enum RandomGraphs {
         tally.tooLarge += 1
         continue
       }
-      let judgement = try checker.check(&graph)
-      let isViolated = judgement.verdict == .violated
-      let place = "seed \(seed), graph \(number), \(random.store.text(formula))"
-      if isViolated != oracle.hasRun() { tally.different.append(place) }
+      let result = try checker.check(&graph)
+      let isViolated = result.verdict == .violated
+      let index = "seed \(seed), graph \(number), \(random.store.text(formula))"
+      if isViolated != oracle.hasRun() { tally.different.append(index) }
       if isViolated { tally.violated += 1 } else { tally.holds += 1 }
-      if judgement.counts.decompositions > 0 { tally.decomposed += 1 }
-      if let walk = judgement.lasso?.walk {
+      if result.counts.decompositions > 0 { tally.decomposed += 1 }
+      if let walk = result.lasso?.walk {
         if walk.cycle[0].isStutter { tally.ends += 1 }
         let sooner = ending(before: walk, on: graph, stuttering) { walk in
           let lasso = try? Lasso(
             checking: walk, against: formula, in: random.store, on: &graph, stuttering: stuttering)
           return lasso != nil
         }
-        if let sooner { tally.different.append("\(place): \(sooner)") }
+        if let sooner { tally.different.append("\(index): \(sooner)") }
       }
       for _ in 0..<4 {
         guard let walk = walk(graph, stuttering, &random) else { continue }
         tally.walks += 1
         let lasso = try? Lasso(
           checking: walk, against: formula, in: random.store, on: &graph, stuttering: stuttering)
-        if lasso != nil, !isViolated { tally.different.append("\(place): \(walk)") }
+        if lasso != nil, !isViolated { tally.different.append("\(index): \(walk)") }
       }
     }
   }
@@ -89,13 +89,13 @@ enum RandomGraphs {
     _ graph: SmallGraph, _ stuttering: Stuttering, _ random: inout RandomFormulas
   ) -> Walk? {
     let steps = graph.allSteps(stuttering)
-    var (path, place): ([Walk.Step], Int) = ([], graph.initialStates[0])
+    var (path, index): ([Walk.Step], Int) = ([], graph.initialStates[0])
     for _ in 0..<12 {
-      let (step, isStutter) = steps[place][random.below(steps[place].count)]
-      path.append(Walk.Step(from: place, step, isStutter: isStutter))
-      place = step.target
+      let (step, isStutter) = steps[index][random.below(steps[index].count)]
+      path.append(Walk.Step(from: index, step, isStutter: isStutter))
+      index = step.target
       // Continue half of the time, to get longer cycles.
-      guard let first = path.firstIndex(where: { $0.source == place }), random.below(2) == 0
+      guard let first = path.firstIndex(where: { $0.source == index }), random.below(2) == 0
       else { continue }
       return Walk(stem: Array(path[..<first]), cycle: Array(path[first...]))
     }

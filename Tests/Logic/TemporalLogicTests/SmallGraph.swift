@@ -32,7 +32,7 @@ extension SmallGraph {
   /// A random graph with at most 8 states and 3 fairness constraints.
   static func random(_ random: inout RandomFormulas) -> SmallGraph {
     let count = 1 + random.below(8)
-    let demands = random.below(4)
+    let constraints = random.below(4)
     func bits(_ count: Int, oneIn odds: Int, _ random: inout RandomFormulas) -> UInt64 {
       (0..<count).reduce(0) { $0 | (random.below(odds) == 0 ? 1 << UInt64($1) : 0) }
     }
@@ -40,14 +40,14 @@ extension SmallGraph {
       (0..<random.below(4)).map { _ in
         GraphStep(
           to: random.below(count), letter: bits(3, oneIn: 2, &random),
-          taken: bits(demands, oneIn: 3, &random))
+          taken: bits(constraints, oneIn: 3, &random))
       }
     }
     var graph = SmallGraph(
       steps,
-      fairness: (0..<demands).map { Fairness("\($0)", random.below(3) == 0 ? .weak : .strong) })
+      fairness: (0..<constraints).map { Fairness("\($0)", random.below(3) == 0 ? .weak : .strong) })
     for state in 0..<count {
-      graph.enabled[state] |= bits(demands, oneIn: 4, &random)
+      graph.enabled[state] |= bits(constraints, oneIn: 4, &random)
       graph.stutters[state] = random.below(5) == 0 ? nil : bits(3, oneIn: 2, &random)
     }
     if random.below(3) == 0 { graph.initialStates.append(random.below(count)) }

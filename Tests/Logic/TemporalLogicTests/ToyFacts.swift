@@ -6,7 +6,7 @@ import Determinism
 struct ToyFact: Sendable {
   let proposition: Int
   let values: [UInt64]
-  var ceases = false
+  var isRevoked = false
 }
 
 /// Maps test facts to their propositions.
@@ -23,7 +23,7 @@ struct ToyProjection: FactProjection {
       Proposition(
         "w", [.init("slot", .number), .init("x", .number), .init("y", .number)], "Of a slot.",
         slot: 0),
-      Proposition("over", [.init("slot", .number)], "Slots up to this one are let go of."),
+      Proposition("over", [.init("slot", .number)], "Garbage-collects up to this slot."),
       Proposition("set", [.init("value", .number)], "Sets the parameter."),
     ], parameters: ["limit"])
 
@@ -35,8 +35,8 @@ struct ToyProjection: FactProjection {
     case "set": base.set(parameter: 0, to: fact.values[0])
     default:
       var values = FactValues(count: fact.values.count)
-      for (place, value) in fact.values.enumerated() { values[place] = value }
-      if fact.ceases {
+      for (index, value) in fact.values.enumerated() { values[index] = value }
+      if fact.isRevoked {
         base.revoke(fact.proposition, values)
       } else {
         base.tell(fact.proposition, values)
@@ -47,8 +47,9 @@ struct ToyProjection: FactProjection {
 
 extension ToyFact {
   /// A fact by the name of its proposition.
-  init(_ name: String, _ values: UInt64..., ceases: Bool = false) {
+  init(_ name: String, _ values: UInt64..., isRevoked: Bool = false) {
     self.init(
-      proposition: ToyProjection.schema.number(of: name) ?? -1, values: values, ceases: ceases)
+      proposition: ToyProjection.schema.number(of: name) ?? -1, values: values, isRevoked: isRevoked
+    )
   }
 }

@@ -130,14 +130,14 @@ struct TranslationTests {
 
   @Test("A cover beyond its limit is nil")
   func covers() {
-    var diagrams = DecisionDiagrams()
+    var diagrams = BDDStore()
     // The parity of twelve variables needs 2,048 cubes.
     let even = (1..<12).reduce(diagrams.literal(0, false)) {
       diagrams.xor($0, diagrams.literal($1))
     }
-    #expect(diagrams.cover(even)?.count == 2_048)
-    #expect(diagrams.cover(even, limit: 2_048)?.count == 2_048)
-    #expect(diagrams.cover(even, limit: 2_047) == nil)
+    #expect(diagrams.irredundantCover(even)?.count == 2_048)
+    #expect(diagrams.irredundantCover(even, limit: 2_048)?.count == 2_048)
+    #expect(diagrams.irredundantCover(even, limit: 2_047) == nil)
   }
 
   @Test("Simplification preserves the language")
@@ -145,7 +145,7 @@ struct TranslationTests {
     for seed in UInt64(1)...800 {
       var random = RandomFormulas(seed: seed)
       let formula = random.formula(size: 10)
-      let normal = random.store.normal(formula)
+      let normal = random.store.negationNormalForm(formula)
       var simplifier = Simplifier(random.store)
       let simple = simplifier.simplify(normal.formula)
       for _ in 0..<6 {

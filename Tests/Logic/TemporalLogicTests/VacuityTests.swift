@@ -88,7 +88,7 @@ struct VacuityTests {
     }
     let diagnostic = located.diagnostic(parts[0])
     #expect(
-      diagnostic.description.hasPrefix("formula:1:9: warning: 'F q' is never asked for [idle-part]")
+      diagnostic.description.hasPrefix("formula:1:9: warning: 'F q' is never required [idle-part]")
     )
   }
 
@@ -105,7 +105,7 @@ struct VacuityTests {
     var none = Self.ring(1)
     none.fairness = [.strong("never taken")]
     none.enabled = [1]
-    #expect(try Self.idle("F q", none) == ["0 F q nothingThere"])
+    #expect(try Self.idle("F q", none) == ["0 F q noRuns"])
     var limited = Self.ring(1, 2, 0, 4)
     guard
       case .undecided = try Self.read("F q").vacuity(on: &limited, stuttering: .never, statesMax: 1)
@@ -138,7 +138,7 @@ struct VacuityTests {
         guard try Self.holds(located.formula, located.store, graph) == true else { continue }
         var parts: [Int] = []
         let found = try located.vacuity(on: &graph, stuttering: .everywhere)
-        if case .idle(let told) = found { parts = told.map(\.occurrence) }
+        if case .idle(let reported) = found { parts = reported.map(\.occurrence) }
         var expected: [Int] = []
         var pending = [located.occurrences.count - 1]
         while let number = pending.popLast() {

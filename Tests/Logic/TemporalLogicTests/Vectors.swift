@@ -12,7 +12,7 @@ enum Vectors {
     let lines = String(decoding: bytes, as: UTF8.self).split(separator: "\n").map {
       $0.split(separator: ",", omittingEmptySubsequences: false).map(String.init)
     }
-    if lines.isEmpty { throw Broken(diagnostics: "cannot read \(path)") }
+    if lines.isEmpty { throw InvalidVector(diagnostics: "cannot read \(path)") }
     return lines.dropFirst().map { Dictionary(uniqueKeysWithValues: zip(lines[0], $0)) }
   }
 
@@ -23,9 +23,9 @@ enum Vectors {
     let source = SourceText(name: "formula", text: text)
     let (formula, diagnostics) = FormulaParser.read(
       source, dialect: dialect, isLenient: true, into: &store)
-    guard let formula else { throw Broken(diagnostics: diagnostics.rendered) }
+    guard let formula else { throw InvalidVector(diagnostics: diagnostics.rendered) }
     return formula
   }
 
-  struct Broken: Error { let diagnostics: String }
+  struct InvalidVector: Error { let diagnostics: String }
 }

@@ -61,8 +61,8 @@ struct WordEvaluatorTests {
     _ formula: FormulaID, at position: Int, _ store: FormulaStore, _ letter: (Int) -> [String],
     end: Int
   ) -> Bool {
-    func holds(_ part: FormulaID, _ place: Int) -> Bool {
-      Self.holds(part, at: place, store, letter, end: end)
+    func holds(_ part: FormulaID, _ index: Int) -> Bool {
+      Self.holds(part, at: index, store, letter, end: end)
     }
     let parts = Array(store.operands(formula))
     let later = position..<max(end, position + 1)
@@ -81,13 +81,13 @@ struct WordEvaluatorTests {
     case .eventually: return later.contains { holds(parts[0], $0) }
     case .always: return later.allSatisfy { holds(parts[0], $0) }
     case .until, .weakUntil:
-      let until = later.contains { place in
-        holds(parts[1], place) && (position..<place).allSatisfy { holds(parts[0], $0) }
+      let until = later.contains { index in
+        holds(parts[1], index) && (position..<index).allSatisfy { holds(parts[0], $0) }
       }
       return until || store.form(formula) == .weakUntil && later.allSatisfy { holds(parts[0], $0) }
     case .release, .strongRelease:
-      let released = later.contains { place in
-        holds(parts[0], place) && (position...place).allSatisfy { holds(parts[1], $0) }
+      let released = later.contains { index in
+        holds(parts[0], index) && (position...index).allSatisfy { holds(parts[1], $0) }
       }
       return released || store.form(formula) == .release && later.allSatisfy { holds(parts[1], $0) }
     case .previous: return position > 0 && holds(parts[0], position - 1)
@@ -95,12 +95,12 @@ struct WordEvaluatorTests {
     case .once: return before.contains { holds(parts[0], $0) }
     case .historically: return before.allSatisfy { holds(parts[0], $0) }
     case .since:
-      return before.contains { place in
-        holds(parts[1], place) && (place..<position).allSatisfy { holds(parts[0], $0 + 1) }
+      return before.contains { index in
+        holds(parts[1], index) && (index..<position).allSatisfy { holds(parts[0], $0 + 1) }
       }
     case .triggered:
-      return !before.contains { place in
-        !holds(parts[1], place) && (place..<position).allSatisfy { !holds(parts[0], $0 + 1) }
+      return !before.contains { index in
+        !holds(parts[1], index) && (index..<position).allSatisfy { !holds(parts[0], $0 + 1) }
       }
     }
   }
@@ -115,9 +115,9 @@ struct WordEvaluatorTests {
       let end = word.prefix.count + 6 * word.cycle.count
       let expected = Self.holds(
         formula, at: 0, random.store,
-        { place in
-          place < word.prefix.count
-            ? word.prefix[place] : word.cycle[(place - word.prefix.count) % word.cycle.count]
+        { index in
+          index < word.prefix.count
+            ? word.prefix[index] : word.cycle[(index - word.prefix.count) % word.cycle.count]
         }, end: end)
       let holds = WordEvaluator(formula, in: random.store, on: word).holds
       #expect(holds == expected, "\(random.store.text(formula)) on \(word)")

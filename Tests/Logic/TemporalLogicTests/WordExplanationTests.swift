@@ -16,10 +16,10 @@ struct WordExplanationTests {
 
   @Test("Lists subformulas in preorder, with the root cause in parentheses")
   func table() throws {
-    let told = try Self.explain(
+    let explanation = try Self.explain(
       "G (a -> F b)", Word(prefix: Self.letters("-.b"), cycle: Self.letters("-.a")))
     #expect(
-      told.lines()
+      explanation.lines()
         == [
           "false",
           "               0   1  |:   2   3  :|",
@@ -30,7 +30,7 @@ struct WordExplanationTests {
           "      b        .   1  |:   .   .  :|",
           "positions 2 to 3 repeat for ever",
           "G (a -> F b) fails at 0, as a -> F b fails at 3, as F b fails at 3: b holds at no position from 3 on",
-        ], "\(told.lines().joined(separator: "\n"))")
+        ], "\(explanation.lines().joined(separator: "\n"))")
   }
 
   @Test(
@@ -49,7 +49,7 @@ struct WordExplanationTests {
       ("p M q", "q.q", "p M q fails at 0: p holds at no position from 0 on"),
       ("!G p", "p.p", "!G p fails at 0, as G p holds at 0: p holds at every position from 0 on"),
       ("X X p", "p.p", "X X p fails at 0, as X p fails at 1: the word ends there"),
-      ("Y p", "p", "Y p fails at 0: nothing was before"),
+      ("Y p", "p", "Y p fails at 0: there is no previous position"),
       ("F (q & O p)", "q.q", "F (q & O p) fails at 0: q & O p holds at no position from 0 on"),
       (
         "G (q -> p S r)", "r.p.q",
@@ -62,8 +62,8 @@ struct WordExplanationTests {
       ("0", "p", "0 fails at 0"),
     ])
   func reasons(formula: String, word: String, sentence: String) throws {
-    let told = try Self.explain(formula, Word(prefix: Self.letters(word)))
-    #expect(told.failure?.sentence == sentence)
+    let explanation = try Self.explain(formula, Word(prefix: Self.letters(word)))
+    #expect(explanation.failure?.sentence == sentence)
   }
 
   @Test("Each cause has the wrong truth value, and the verdict is the evaluator's")
@@ -74,17 +74,19 @@ struct WordExplanationTests {
       let formula = random.formula(size: 9, past: true)
       let word = random.word(isFinite: seed % 3 == 0)
       let evaluator = WordEvaluator(formula, in: random.store, on: word)
-      let told = WordExplanation(formula, in: random.store, on: word)
-      #expect(told.holds == evaluator.holds && told.positions == evaluator.positions)
-      #expect(told.rows.first?.values.first == told.holds)
-      #expect(told.lines().allSatisfy { !$0.isEmpty })
-      guard let failure = told.failure else { continue }
+      let explanation = WordExplanation(formula, in: random.store, on: word)
+      #expect(explanation.holds == evaluator.holds && explanation.positions == evaluator.positions)
+      #expect(explanation.rows.first?.values.first == explanation.holds)
+      #expect(explanation.lines().allSatisfy { !$0.isEmpty })
+      guard let failure = explanation.failure else { continue }
       failures += 1
-      #expect(failure.faults.first?.position == 0 && failure.faults.first?.isWanted == true)
+      #expect(failure.faults.first?.position == 0 && failure.faults.first?.expectedValue == true)
       for fault in failure.faults {
         guard let row = fault.row else { continue }
-        #expect(told.rows[row].text == fault.text)
-        #expect(told.rows[row].values[fault.position] != fault.isWanted, "\(failure.sentence)")
+        #expect(explanation.rows[row].text == fault.text)
+        #expect(
+          explanation.rows[row].values[fault.position] != fault.expectedValue, "\(failure.sentence)"
+        )
       }
       let isPlain = failure.faults.last.map { $0.text.allSatisfy { $0 != " " } } ?? false
       #expect(isPlain || !failure.reason.isEmpty, "\(failure.sentence)")
@@ -95,10 +97,10 @@ struct WordExplanationTests {
   @Test("Columns of a long word are merged or elided, but the cause stays visible")
   func long() throws {
     let quiet = Array(repeating: [String](), count: 500)
-    let told = try Self.explain(
+    let explanation = try Self.explain(
       "G (p -> X q)", Word(prefix: quiet + [["p"], ["q"], ["p"]] + quiet))
     #expect(
-      told.lines()[1].split(separator: " ") == [
+      explanation.lines()[1].split(separator: " ") == [
         "0", "1-499", "500", "501", "502", "503", "504-1002",
       ])
     let restless = (0..<400).map { $0 % 2 == 0 ? ["p"] : ["q"] } + [["p"], [], ["q"]]
@@ -112,10 +114,10 @@ struct WordExplanationTests {
   @Test("The explanation of a huge formula is truncated")
   func huge() throws {
     let wide = (1...5_000).map { "p\($0)" }.joined(separator: " & ")
-    let told = try Self.explain("G (\(wide))", Word(prefix: [["p1"]]))
-    #expect(told.rows.count == WordExplanation.maxRows && told.rowsLeftOut > 4_000)
-    #expect(told.rows.allSatisfy { $0.text.count <= WordExplanation.longestText + 1 })
-    #expect(told.lines().count < 220)
+    let explanation = try Self.explain("G (\(wide))", Word(prefix: [["p1"]]))
+    #expect(explanation.rows.count == WordExplanation.maxRows && explanation.rowsLeftOut > 4_000)
+    #expect(explanation.rows.allSatisfy { $0.text.count <= WordExplanation.maxTextLength + 1 })
+    #expect(explanation.lines().count < 220)
     let deep = String(repeating: "X ", count: 900) + "p"
     let nested = try Self.explain(deep, Word(prefix: Array(repeating: ["p"], count: 20)))
     #expect(nested.failure?.sentence.contains("…") == true)

@@ -49,7 +49,7 @@ struct LogicTests {
     let unasked = run(["explain", "G (a -> F c)", "--cycle", "b"])
     #expect(unasked.exit == .met)
     #expect(
-      unasked.errors.hasPrefix("formula:1:9: warning: 'F c' is never asked for [idle-part]"),
+      unasked.errors.hasPrefix("formula:1:9: warning: 'F c' is never required [idle-part]"),
       "\(unasked.errors)")
     let broken = run(["explain", "G (a -> F b)", "--finite", "b.a", "--json"])
     #expect(broken.exit == .unmet)

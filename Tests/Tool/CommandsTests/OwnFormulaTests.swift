@@ -63,7 +63,7 @@ struct OwnFormulaTests {
       ("F[<=500ms] outcome", "F[<=500ms] outcom", "own.yaml:7:60: error: there is no proposition"),
       (
         "G (submitted(command: m) -> F[<=5ms]", "G (submitted(command: n) -> F[<=5ms]",
-        "own.yaml:8:46: error: 'n' is no variable here"
+        "own.yaml:8:46: error: 'n' is not a variable in scope"
       ),
       (
         "-> O submitted", "-> O sub",

@@ -23,7 +23,7 @@ public struct FingerprintSet: Sendable {
   public func contains(_ fingerprint: UInt64) -> Bool {
     if fingerprint == 0 { return hasZero }
     if slots.isEmpty { return false }
-    return slots[place(of: fingerprint)] != 0
+    return slots[findSlot(of: fingerprint)] != 0
   }
 
   /// Inserts a fingerprint, and returns whether it is new.
@@ -35,9 +35,9 @@ public struct FingerprintSet: Sendable {
       return !hasZero
     }
     if 8 &* (used &+ 1) > 7 &* slots.count { grow() }
-    let place = place(of: fingerprint)
-    if slots[place] != 0 { return false }
-    slots[place] = fingerprint
+    let slot = findSlot(of: fingerprint)
+    if slots[slot] != 0 { return false }
+    slots[slot] = fingerprint
     used += 1
     return true
   }
@@ -45,13 +45,13 @@ public struct FingerprintSet: Sendable {
   /// The slot that holds the fingerprint, or the empty slot where it would be inserted.
   @inlinable
   @inline(__always)
-  func place(of fingerprint: UInt64) -> Int {
-    var place = Int(fingerprint.multipliedFullWidth(by: UInt64(slots.count)).high)
-    while slots[place] != fingerprint && slots[place] != 0 {
-      place += 1
-      if place == slots.count { place = 0 }
+  func findSlot(of fingerprint: UInt64) -> Int {
+    var slot = Int(fingerprint.multipliedFullWidth(by: UInt64(slots.count)).high)
+    while slots[slot] != fingerprint && slots[slot] != 0 {
+      slot += 1
+      if slot == slots.count { slot = 0 }
     }
-    return place
+    return slot
   }
 
   @usableFromInline
@@ -59,6 +59,8 @@ public struct FingerprintSet: Sendable {
   mutating func grow() {
     let before = slots
     slots = [UInt64](repeating: 0, count: Swift.max(64, before.count + before.count / 4))
-    for fingerprint in before where fingerprint != 0 { slots[place(of: fingerprint)] = fingerprint }
+    for fingerprint in before where fingerprint != 0 {
+      slots[findSlot(of: fingerprint)] = fingerprint
+    }
   }
 }

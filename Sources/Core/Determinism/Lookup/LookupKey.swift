@@ -12,7 +12,7 @@ extension UInt64: LookupKey {
 
   @inlinable
   @inline(__always)
-  public var scattered: UInt64 { Fingerprint.folded(self, 0x9E37_79B9_7F4A_7C15) }
+  public var scattered: UInt64 { Fingerprint.foldedMultiply(self, 0x9E37_79B9_7F4A_7C15) }
 }
 
 extension Fingerprint128: LookupKey {

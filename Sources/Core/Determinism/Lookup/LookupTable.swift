@@ -50,7 +50,7 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
   public subscript(key: Key) -> Value? {
     if key == Key.vacant { return vacantValue }
     if slots.isEmpty { return nil }
-    return slots[slot(of: key)].value
+    return slots[findSlot(of: key)].value
   }
 
   /// Sets the key's value, and returns the previous value.
@@ -62,7 +62,7 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
       return vacantValue
     }
     if 4 &* (used &+ 1) > 3 &* slots.count { grow() }
-    let index = slot(of: key)
+    let index = findSlot(of: key)
     let before = slots[index].value
     if before == nil { used += 1 }
     slots[index] = Slot(key: key, value: value)
@@ -86,7 +86,7 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
       return vacantValue
     }
     if slots.isEmpty { return nil }
-    var hole = slot(of: key)
+    var hole = findSlot(of: key)
     guard let before = slots[hole].value else { return nil }
     used -= 1
     let mask = slots.count &- 1
@@ -116,7 +116,7 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
   /// The slot that holds the key, or the empty slot where it would be inserted.
   @inlinable
   @inline(__always)
-  func slot(of key: Key) -> Int {
+  func findSlot(of key: Key) -> Int {
     let mask = slots.count &- 1
     var index = Int(truncatingIfNeeded: key.scattered) & mask
     while slots[index].key != key && slots[index].key != Key.vacant {
@@ -132,7 +132,7 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
     let vacant = Slot(key: Key.vacant, value: nil)
     slots = [Slot](repeating: vacant, count: Swift.max(8, 2 * before.count))
     for entry in before where entry.value != nil {
-      slots[slot(of: entry.key)] = entry
+      slots[findSlot(of: entry.key)] = entry
     }
   }
 }

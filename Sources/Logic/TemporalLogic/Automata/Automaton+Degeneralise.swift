@@ -12,79 +12,84 @@ extension Automaton {
   func degeneralised(order: [Int]) -> Automaton {
     let components = components()
     let common = commonMarks(components)
-    var made = self
-    (made.edges, made.markCount) = ([], 1)
-    var places = LookupTable<UInt64, Int>()
+    var result = self
+    (result.edges, result.markCount) = ([], 1)
+    var stateIDs = LookupTable<UInt64, Int>()
     var copies: [(state: Int, level: Int)] = []
     var entry = [Int](repeating: -1, count: stateCount)
-    func advanced(_ level: Int, _ marks: UInt64) -> Int {
+    func nextLevel(_ level: Int, _ marks: UInt64) -> Int {
       var level = level == order.count ? 0 : level
       while level < order.count, marks >> UInt64(order[level]) & 1 == 1 { level += 1 }
       return level
     }
-    func place(_ state: Int, _ level: Int) -> Int {
+    func internState(_ state: Int, _ level: Int) -> Int {
       if entry[state] < 0 { entry[state] = level }
       let key = UInt64(state) << 8 | UInt64(level) + 1
-      if let known = places[key] { return known }
-      places.insert(key, copies.count)
+      if let known = stateIDs[key] { return known }
+      stateIDs.insert(key, copies.count)
       copies.append((state, level))
       return copies.count - 1
     }
-    func enter(_ state: Int) -> Int {
-      if !isAccepting(components.number[state], of: components) { return place(state, 0) }
-      return place(state, entry[state] >= 0 ? entry[state] : advanced(0, common[state]))
+    func enterComponent(_ state: Int) -> Int {
+      if !isAccepting(components.componentOf[state], of: components) {
+        return internState(state, 0)
+      }
+      return internState(state, entry[state] >= 0 ? entry[state] : nextLevel(0, common[state]))
     }
-    made.initial = enter(initial)
-    while made.edges.count < copies.count {
-      let (state, level) = copies[made.edges.count]
+    result.initial = enterComponent(initial)
+    while result.edges.count < copies.count {
+      let (state, level) = copies[result.edges.count]
       let isAcceptingState =
-        level == order.count && isAccepting(components.number[state], of: components)
-      made.edges.append([])
+        level == order.count && isAccepting(components.componentOf[state], of: components)
+      result.edges.append([])
       for edge in edges[state] {
         var target: Int
-        if components.number[edge.target] == components.number[state],
-          isAccepting(components.number[state], of: components)
+        if components.componentOf[edge.target] == components.componentOf[state],
+          isAccepting(components.componentOf[state], of: components)
         {
-          target = place(edge.target, advanced(level, edge.marks | common[edge.target]))
+          target = internState(edge.target, nextLevel(level, edge.marks | common[edge.target]))
         } else {
-          target = enter(edge.target)
+          target = enterComponent(edge.target)
         }
-        made.edges[made.edges.count - 1].append(
+        result.edges[result.edges.count - 1].append(
           .init(edge.label, isAcceptingState ? 1 : 0, to: target))
       }
     }
-    made.redirect(copies.map(\.state), count: stateCount)
-    made.mergeEdges()
-    return made
+    result.redirectToDeepestCopies(copies.map(\.state), count: stateCount)
+    result.mergeParallelEdges()
+    return result
   }
 
   /// Redirects each edge to the copy of its target in the deepest SCC. This preserves the language:
   /// all copies are equivalent, and a run changes SCC only finitely often.
-  private mutating func redirect(_ originals: [Int], count: Int) {
+  private mutating func redirectToDeepestCopies(_ originals: [Int], count: Int) {
     let components = components()
     var deepest = [Int](repeating: -1, count: count)
-    for (copy, state) in originals.enumerated() where components.number[copy] >= 0 {
-      if deepest[state] < 0 || components.number[copy] < components.number[deepest[state]] {
+    for (copy, state) in originals.enumerated() where components.componentOf[copy] >= 0 {
+      if deepest[state] < 0 || components.componentOf[copy] < components.componentOf[deepest[state]]
+      {
         deepest[state] = copy
       }
     }
-    func better(_ copy: Int) -> Int {
+    func deepestCopy(_ copy: Int) -> Int {
       let other = deepest[originals[copy]]
-      return other >= 0 && components.number[other] < components.number[copy] ? other : copy
+      return other >= 0 && components.componentOf[other] < components.componentOf[copy]
+        ? other : copy
     }
     for state in edges.indices {
       for edge in edges[state].indices {
-        edges[state][edge].target = better(edges[state][edge].target)
+        edges[state][edge].target = deepestCopy(edges[state][edge].target)
       }
     }
-    initial = better(initial)
+    initial = deepestCopy(initial)
   }
 
   /// For each state, the marks shared by all its edges that stay in its SCC.
-  private func commonMarks(_ components: Components) -> [UInt64] {
+  private func commonMarks(_ components: SCCDecomposition) -> [UInt64] {
     edges.indices.map { state in
       edges[state].reduce(allMarks) { marks, edge in
-        components.number[edge.target] == components.number[state] ? marks & edge.marks : marks
+        components.componentOf[edge.target] == components.componentOf[state]
+          ? marks & edge.marks : marks
       }
     }
   }
@@ -93,27 +98,27 @@ extension Automaton {
   mutating func reduceStateBased() {
     while true {
       let before = (stateCount, edgeCount)
-      for direction in [Direction.forward, .backward] {
-        mergeSimilar(direction, isStateBased: true)
-        pruneStateBased()
+      for direction in [SimulationDirection.forward, .backward] {
+        mergeBySimulation(direction, isStateBased: true)
+        removeUselessStatesKeepingAcceptance()
       }
       if (stateCount, edgeCount) == before { return }
     }
   }
 
   /// Removes states that are on no accepting run, and keeps acceptance state-based.
-  mutating func pruneStateBased() {
+  mutating func removeUselessStatesKeepingAcceptance() {
     if isEmpty { return makeEmpty() }
     let isAccepting = edges.map { $0.first?.marks == 1 }
     let kept = usefulStates()
-    keep(kept)
+    restrictToStates(kept)
     let components = components()
-    for (place, state) in kept.enumerated() {
+    for (index, state) in kept.enumerated() {
       // A state on no cycle need not be accepting.
-      let number = components.number[place]
+      let number = components.componentOf[index]
       let isMarked = isAccepting[state] && number >= 0 && components.isCyclic[number]
-      for edge in edges[place].indices { edges[place][edge].marks = isMarked ? 1 : 0 }
+      for edge in edges[index].indices { edges[index][edge].marks = isMarked ? 1 : 0 }
     }
-    mergeEdges()
+    mergeParallelEdges()
   }
 }

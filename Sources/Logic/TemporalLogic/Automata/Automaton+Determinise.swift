@@ -4,47 +4,49 @@ extension Automaton {
   /// The powerset construction. The result is deterministic and complete, and has no marks.
   ///
   /// - Returns: The automaton and the subset behind each state; nil beyond `limit` states.
-  mutating func subsets(limit: Int) -> (automaton: Automaton, members: [[Int]])? {
-    var made = self
-    made.edges = []
-    made.initial = 0
-    made.markCount = 0
+  mutating func powersetAutomaton(limit: Int) -> (automaton: Automaton, members: [[Int]])? {
+    var result = self
+    result.edges = []
+    result.initial = 0
+    result.markCount = 0
     var members: [[Int]] = [[initial]]
-    var places = LookupTable<Fingerprint128, Int>()
-    places.insert(Self.fingerprint(members[0]), 0)
+    var stateIDs = LookupTable<Fingerprint128, Int>()
+    stateIDs.insert(Self.fingerprint(members[0]), 0)
     let first = atoms.count
-    while made.edges.count < members.count {
-      let place = made.edges.count
-      made.edges.append([])
+    while result.edges.count < members.count {
+      let index = result.edges.count
+      result.edges.append([])
       // Encode the transitions as one BDD, with an extra variable for each target state.
       var function = Diagram.never
-      for state in members[place] {
+      for state in members[index] {
         for edge in edges[state] {
-          let target = made.diagrams.literal(first + edge.target)
-          function = made.diagrams.or(function, made.diagrams.and(edge.label, target))
+          let target = result.diagrams.literal(first + edge.target)
+          function = result.diagrams.or(function, result.diagrams.and(edge.label, target))
         }
       }
       var rest = Diagram.always
-      for (label, targets) in made.diagrams.regions(of: function, letters: first) {
-        rest = made.diagrams.minus(rest, label)
-        made.edges[place].append(
+      for (label, targets) in result.diagrams.partitionByCofactor(of: function, letters: first) {
+        rest = result.diagrams.andNot(rest, label)
+        result.edges[index].append(
           .init(
-            label, 0, to: Self.place(made.diagrams.members(of: targets, first), &members, &places)))
+            label, 0,
+            to: Self.internSubset(
+              result.diagrams.disjunctVariables(of: targets, first), &members, &stateIDs)))
       }
       if rest != .never {
-        made.edges[place].append(.init(rest, 0, to: Self.place([], &members, &places)))
+        result.edges[index].append(.init(rest, 0, to: Self.internSubset([], &members, &stateIDs)))
       }
       if members.count > limit { return nil }
     }
-    return (made, members)
+    return (result, members)
   }
 
-  private static func place(
-    _ set: [Int], _ members: inout [[Int]], _ places: inout LookupTable<Fingerprint128, Int>
+  private static func internSubset(
+    _ set: [Int], _ members: inout [[Int]], _ stateIDs: inout LookupTable<Fingerprint128, Int>
   ) -> Int {
     let key = fingerprint(set)
-    if let known = places[key] { return known }
-    places.insert(key, members.count)
+    if let known = stateIDs[key] { return known }
+    stateIDs.insert(key, members.count)
     members.append(set)
     return members.count - 1
   }
@@ -60,7 +62,7 @@ extension Automaton {
   /// - Precondition: All edges of a state have the same marks.
   /// - Source: Moore, *Gedanken-experiments on sequential machines* (1956), with functions for
   ///   letters.
-  mutating func mergeEquivalent() {
+  mutating func minimiseDeterministic() {
     var classOf = edges.map { $0.first?.marks == 0 ? 0 : 1 }
     var count = 0
     while true {
@@ -93,18 +95,18 @@ extension Automaton {
       }
     }
     (edges, initial) = (merged, classOf[initial])
-    mergeEdges()
+    mergeParallelEdges()
   }
 }
 
-extension DecisionDiagrams {
+extension BDDStore {
   /// The variables of a disjunction of positive literals, numbered relative to `first`.
-  func members(of sum: Diagram, _ first: Int) -> [Int] {
+  func disjunctVariables(of sum: Diagram, _ first: Int) -> [Int] {
     var members: [Int] = []
-    var place = sum
-    while place != .never, place != .always {
-      members.append(variable(place) - first)
-      place = low(place)
+    var index = sum
+    while index != .never, index != .always {
+      members.append(variable(index) - first)
+      index = low(index)
     }
     return members
   }

@@ -5,16 +5,16 @@ extension Automaton {
   public static func translate(
     _ formula: FormulaID, in store: FormulaStore, effort: TranslationEffort = .full
   ) -> (generalised: Automaton, buchi: Automaton)? {
-    let found = automata(of: formula, in: store, effort)
+    let found = candidateAutomata(of: formula, in: store, effort)
     guard let smallest = found.first else { return nil }
     if effort == .quick {
       var buchi = smallest.degeneralised(order: Array(0..<smallest.markCount))
-      buchi.pruneStateBased()
+      buchi.removeUselessStatesKeepingAcceptance()
       return (smallest, buchi)
     }
-    var best = smallest.buchi()
+    var best = smallest.stateBasedBuchi()
     for other in found.dropFirst() where other.stateCount <= 2 * smallest.stateCount {
-      let candidate = other.buchi()
+      let candidate = other.stateBasedBuchi()
       if candidate.stateCount < best.stateCount { best = candidate }
     }
     return (smallest, best)
@@ -24,36 +24,36 @@ extension Automaton {
   public static func generalised(
     _ formula: FormulaID, in store: FormulaStore, effort: TranslationEffort = .full
   ) -> Automaton? {
-    automata(of: formula, in: store, effort).first
+    candidateAutomata(of: formula, in: store, effort).first
   }
 
   /// Candidate automata for the formula, smallest first; empty if they are too large.
-  private static func automata(
+  private static func candidateAutomata(
     of formula: FormulaID, in store: FormulaStore, _ effort: TranslationEffort
   ) -> [Automaton] {
     // Reject an oversized formula before the cost of rewriting it.
     if store.parts(of: formula).count(where: { store.form($0) == .atom }) > maxAtoms { return [] }
     var store = store
-    let (future, histories) = store.withoutPast(formula)
-    let normal = store.normal(future).formula
+    let (future, histories) = store.eliminatePastOperators(formula)
+    let normal = store.negationNormalForm(future).formula
     let numbers = store.parts(of: normal).compactMap { store.atomNumber($0) }.sorted()
     if numbers.count > maxAtoms { return [] }
     let atoms = numbers.map { store.atoms[$0] }
     var found: [Automaton]
     switch effort {
     case .full:
-      var translation = Translation(store, atoms: atoms)
-      found = translation.automata(of: normal)
+      var translation = OptimisingTranslator(store, atoms: atoms)
+      found = translation.candidateAutomata(of: normal)
     case .quick:
-      var translator = Translator(store, atoms: atoms)
+      var translator = TableauTranslator(store, atoms: atoms)
       guard var automaton = translator.translate(normal) else { return [] }
-      automaton.prune()
+      automaton.removeUselessStates()
       found = [automaton]
     }
-    for place in found.indices where !histories.isEmpty {
-      found[place].forget(histories)
-      found[place].prune()
-      if effort == .full { found[place].reduce() }
+    for index in found.indices where !histories.isEmpty {
+      found[index].eliminateAtoms(histories)
+      found[index].removeUselessStates()
+      if effort == .full { found[index].reduceBySimulation() }
     }
     return found
   }
@@ -62,25 +62,25 @@ extension Automaton {
   static var maxAtoms: Int { 1_000 }
 
   /// Applies forward and backward simulation reduction until a fixpoint.
-  mutating func reduce() {
+  mutating func reduceBySimulation() {
     while true {
       let before = (stateCount, edgeCount)
-      mergeSimilar(.forward)
-      prune()
-      mergeSimilar(.backward)
-      prune()
+      mergeBySimulation(.forward)
+      removeUselessStates()
+      mergeBySimulation(.backward)
+      removeUselessStates()
       if (stateCount, edgeCount) == before { return }
     }
   }
 
   /// Degeneralises with up to two orders of the marks, and returns the smaller result.
-  func buchi() -> Automaton {
+  func stateBasedBuchi() -> Automaton {
     var best: Automaton?
     var orders = [Array(0..<markCount)]
     if markCount > 1, stateCount <= 40 { orders.append((0..<markCount).reversed()) }
     for order in orders {
       var candidate = degeneralised(order: order)
-      candidate.pruneStateBased()
+      candidate.removeUselessStatesKeepingAcceptance()
       candidate.reduceStateBased()
       if candidate.stateCount < best?.stateCount ?? .max { best = candidate }
     }

@@ -8,11 +8,11 @@ extension Automaton {
   /// - Source: Dax, Eisinger and Klaedtke, *Mechanizing the powerset construction for restricted
   ///   classes of ω-automata* (ATVA 2007), §3; Löding, *Efficient minimization of deterministic
   ///   weak ω-automata* (IPL 79, 2001).
-  mutating func minimisedObligation(negation: Automaton?, limit: Int) -> Automaton? {
-    guard case (var weak, let members)? = subsets(limit: limit) else { return nil }
+  mutating func minimalWeakAutomaton(negation: Automaton?, limit: Int) -> Automaton? {
+    guard case (var weak, let members)? = powersetAutomaton(limit: limit) else { return nil }
     weak.markCount = 1
-    weak.colour(members, like: self)
-    weak.mergeEquivalent()
+    weak.markAcceptingSCCs(members, like: self)
+    weak.minimiseDeterministic()
     // The construction is correct only for obligations, so check language equivalence.
     if let negation {
       if weak.intersects(negation) { return nil }
@@ -22,31 +22,31 @@ extension Automaton {
       }
       if complement.intersects(self) { return nil }
     }
-    weak.prune()
+    weak.removeUselessStates()
     return weak
   }
 
   /// Marks the accepting SCCs of a powerset automaton by Löding's colouring: even colours accept. A
   /// transient state takes the lowest colour of its successors.
-  private mutating func colour(_ members: [[Int]], like automaton: Automaton) {
+  private mutating func markAcceptingSCCs(_ members: [[Int]], like automaton: Automaton) {
     let components = components()
     var colours = [Int](repeating: 2 * components.count + 2, count: components.count)
     let order = edges.indices.sorted {
-      (components.number[$0], $0) < (components.number[$1], $1)
+      (components.componentOf[$0], $0) < (components.componentOf[$1], $1)
     }
     var done = -1
-    for (place, state) in order.enumerated() where components.number[state] != done {
-      let number = components.number[state]
+    for (index, state) in order.enumerated() where components.componentOf[state] != done {
+      let number = components.componentOf[state]
       done = number
       var colour = colours[number]
-      for member in order[place...].prefix(while: { components.number[$0] == number }) {
-        for edge in edges[member] where components.number[edge.target] != number {
-          colour = min(colour, colours[components.number[edge.target]])
+      for member in order[index...].prefix(while: { components.componentOf[$0] == number }) {
+        for edge in edges[member] where components.componentOf[edge.target] != number {
+          colour = min(colour, colours[components.componentOf[edge.target]])
         }
       }
       if components.isCyclic[number] {
-        let letters = cycle(at: state, components).map {
-          diagrams.letter(of: $0, count: atoms.count)
+        let letters = cycleLabels(at: state, components).map {
+          diagrams.satisfyingAssignment(of: $0, count: atoms.count)
         }
         let isAccepted = automaton.accepts(
           letters, from: members[state].map { $0 * letters.count }, loopingTo: 0)
@@ -55,16 +55,18 @@ extension Automaton {
       colours[number] = colour
     }
     for state in edges.indices {
-      let isMarked = colours[components.number[state]] % 2 == 0
+      let isMarked = colours[components.componentOf[state]] % 2 == 0
       for edge in edges[state].indices { edges[state][edge].marks = isMarked ? 1 : 0 }
     }
   }
 
   /// The edge labels along a cycle through `state`.
-  private func cycle(at state: Int, _ components: Components) -> [Diagram] {
-    let isWithin = { (edge: Edge) in components.number[edge.target] == components.number[state] }
+  private func cycleLabels(at state: Int, _ components: SCCDecomposition) -> [Diagram] {
+    let isWithin = { (edge: Edge) in
+      components.componentOf[edge.target] == components.componentOf[state]
+    }
     guard let first = edges[state].first(where: isWithin),
-      let back = path(from: first.target, to: { $0 == state }, through: isWithin)
+      let back = shortestPath(from: first.target, to: { $0 == state }, through: isWithin)
     else { return [] }
     return ([first] + back).map(\.label)
   }

@@ -17,74 +17,75 @@ extension Automaton {
   mutating func product(_ other: Automaton, limit: Int, suspended: Bool = false) -> Automaton? {
     guard markCount + other.markCount <= 64 else { return nil }
     var labels = LookupTable<UInt64, Diagram>()
-    let others = other.edges.map { leaving in
-      leaving.map { Edge(copy($0.label, of: other, &labels), $0.marks, to: $0.target) }
+    let others = other.edges.map { outgoing in
+      outgoing.map { Edge(importLabel($0.label, of: other, &labels), $0.marks, to: $0.target) }
     }
-    var places = LookupTable<UInt64, Int>()
+    var stateIDs = LookupTable<UInt64, Int>()
     var pairs: [(Int, Int)] = []
-    var made = self
-    (made.edges, made.initial, made.markCount) = ([], 0, markCount + other.markCount)
+    var built = self
+    (built.edges, built.initial, built.markCount) = ([], 0, markCount + other.markCount)
     let components = components()
-    let rests = (0..<components.count).map { suspended && !isAccepting($0, of: components) }
-    func place(_ one: Int, _ two: Int, from: Int? = nil) -> Int {
+    let isWaiting = (0..<components.count).map { suspended && !isAccepting($0, of: components) }
+    func internState(_ leftState: Int, _ rightState: Int, from: Int? = nil) -> Int {
       // A suspended automaton waits in rejecting SCCs, and restarts in each new SCC.
-      let number = components.number[one]
-      let isNew = rests[number] || suspended && from.map { components.number[$0] != number } ?? true
-      let two = isNew ? other.initial : two
-      let key = UInt64(one) << 32 | UInt64(two) + 1
-      if let known = places[key] { return known }
-      places.insert(key, pairs.count)
-      pairs.append((one, two))
+      let number = components.componentOf[leftState]
+      let isNew =
+        isWaiting[number] || suspended && from.map { components.componentOf[$0] != number } ?? true
+      let rightState = isNew ? other.initial : rightState
+      let key = UInt64(leftState) << 32 | UInt64(rightState) + 1
+      if let known = stateIDs[key] { return known }
+      stateIDs.insert(key, pairs.count)
+      pairs.append((leftState, rightState))
       return pairs.count - 1
     }
-    _ = place(initial, other.initial)
-    while made.edges.count < pairs.count {
-      let (one, two) = pairs[made.edges.count]
-      var leaving: [Edge] = []
-      for left in edges[one]
+    _ = internState(initial, other.initial)
+    while built.edges.count < pairs.count {
+      let (leftState, rightState) = pairs[built.edges.count]
+      var outgoing: [Edge] = []
+      for left in edges[leftState]
       where suspended
-        && (rests[components.number[one]]
-          || components.number[left.target] != components.number[one])
+        && (isWaiting[components.componentOf[leftState]]
+          || components.componentOf[left.target] != components.componentOf[leftState])
       {
-        leaving.append(.init(left.label, 0, to: place(left.target, 0, from: one)))
+        outgoing.append(.init(left.label, 0, to: internState(left.target, 0, from: leftState)))
       }
-      for left in edges[one]
+      for left in edges[leftState]
       where !suspended
-        || !rests[components.number[one]]
-          && components.number[left.target] == components.number[one]
+        || !isWaiting[components.componentOf[leftState]]
+          && components.componentOf[left.target] == components.componentOf[leftState]
       {
-        for right in others[two] {
+        for right in others[rightState] {
           let label = diagrams.and(left.label, right.label)
           if label == .never { continue }
-          leaving.append(
+          outgoing.append(
             .init(
               label, left.marks | right.marks << UInt64(markCount),
-              to: place(left.target, right.target, from: one)))
+              to: internState(left.target, right.target, from: leftState)))
         }
       }
-      made.edges.append(leaving)
+      built.edges.append(outgoing)
       if pairs.count > limit { return nil }
     }
-    made.diagrams = diagrams
-    return made
+    built.diagrams = diagrams
+    return built
   }
 
   /// Copies a label of `other` into this automaton's BDD store.
-  mutating func copy(
+  mutating func importLabel(
     _ label: Diagram, of other: Automaton, _ labels: inout LookupTable<UInt64, Diagram>
   ) -> Diagram {
     if label == .never || label == .always { return label }
     let key = UInt64(UInt32(bitPattern: label.index))
     if let known = labels[key] { return known }
-    let low = copy(other.diagrams.low(label), of: other, &labels)
-    let high = copy(other.diagrams.high(label), of: other, &labels)
+    let low = importLabel(other.diagrams.low(label), of: other, &labels)
+    let high = importLabel(other.diagrams.high(label), of: other, &labels)
     // The two automata may number their atoms differently.
     let name = other.atoms[other.diagrams.variable(label)]
     guard let number = atoms.firstIndex(of: name) else {
-      preconditionFailure("a product with propositions that are not ours")
+      preconditionFailure("the other automaton has an unknown atom")
     }
     let test = diagrams.literal(number)
-    let result = diagrams.or(diagrams.and(test, high), diagrams.minus(low, test))
+    let result = diagrams.or(diagrams.and(test, high), diagrams.andNot(low, test))
     labels.insert(key, result)
     return result
   }

@@ -2,7 +2,7 @@ import Determinism
 
 extension Automaton {
   /// The direction of a simulation relation.
-  enum Direction: Sendable {
+  enum SimulationDirection: Sendable {
     /// Compares states by their outgoing edges.
     case forward
     /// Compares states by their incoming edges.
@@ -18,10 +18,10 @@ extension Automaton {
   /// - Source: Etessami and Holzmann, *Optimizing Büchi automata* (CONCUR 2000); for marks on edges
   ///   Babiak, Badie, Duret-Lutz, Křetínský and Strejček, *Compositional approach to suspension and
   ///   other improvements to LTL translation* (SPIN 2013), §5.
-  mutating func mergeSimilar(_ direction: Direction, isStateBased: Bool = false) {
+  mutating func mergeBySimulation(_ direction: SimulationDirection, isStateBased: Bool = false) {
     // The cost is quadratic in the number of edges.
     if edgeCount > Self.maxComparedEdges { return }
-    var simulation = Simulation(self, direction, isStateBased: isStateBased)
+    var simulation = SimulationRelation(self, direction, isStateBased: isStateBased)
     simulation.refine()
     self = simulation.quotient()
   }
@@ -32,45 +32,45 @@ extension Automaton {
   static var maxComparedEdges: Int { 10_000 }
 }
 
-private struct Simulation {
+private struct SimulationRelation {
   /// An edge of the automaton, reversed for backward simulation.
-  private struct Step {
+  private struct SampledEdge {
     let edge: Automaton.Edge
     /// Bit i is set if the label matches sample letter i. A cheap filter before BDD operations.
     let sample: UInt64
   }
 
   private var automaton: Automaton
-  private let direction: Automaton.Direction
+  private let direction: Automaton.SimulationDirection
   /// All edges, grouped by state. `starts` holds the offset of each group.
-  private var steps: [Step] = []
+  private var steps: [SampledEdge] = []
   private var starts = [0]
   private let count: Int
-  /// The number of 64-bit words in a row of `above`.
+  /// The number of 64-bit words in a row of `simulatedBy`.
   private let width: Int
   /// A bit matrix: row p holds the states that simulate p.
-  private var above: [UInt64]
+  private var simulatedBy: [UInt64]
 
-  init(_ automaton: Automaton, _ direction: Automaton.Direction, isStateBased: Bool) {
+  init(_ automaton: Automaton, _ direction: Automaton.SimulationDirection, isStateBased: Bool) {
     self.automaton = automaton
     self.direction = direction
     count = automaton.stateCount
     width = (count + 63) / 64
-    above = Array(repeating: 0, count: width * count)
+    simulatedBy = Array(repeating: 0, count: width * count)
     let samples = automaton.labelSamples()
     for edges in direction == .forward ? automaton.edges : automaton.reversedEdges() {
-      steps += edges.map { Step(edge: $0, sample: samples[$0.label.key] ?? 0) }
+      steps += edges.map { SampledEdge(edge: $0, sample: samples[$0.label.key] ?? 0) }
       starts.append(steps.count)
     }
     for lower in 0..<count {
-      for upper in 0..<count where mayStand(upper, for: lower, isStateBased) {
-        above[lower * width + upper / 64] |= 1 << UInt64(upper % 64)
+      for upper in 0..<count where maySimulate(upper, lower, isStateBased) {
+        simulatedBy[lower * width + upper / 64] |= 1 << UInt64(upper % 64)
       }
     }
   }
 
   /// Whether the pair is in the initial relation, before edges are compared.
-  private func mayStand(_ upper: Int, for lower: Int, _ isStateBased: Bool) -> Bool {
+  private func maySimulate(_ upper: Int, _ lower: Int, _ isStateBased: Bool) -> Bool {
     if direction == .forward { return true }
     if lower == automaton.initial, upper != lower { return false }
     // A rejecting state cannot simulate an accepting state.
@@ -81,8 +81,8 @@ private struct Simulation {
     automaton.edges[state].first.map { $0.marks == automaton.allMarks } ?? true
   }
 
-  private func isAbove(_ upper: Int, _ lower: Int) -> Bool {
-    above[lower * width + upper / 64] >> UInt64(upper % 64) & 1 == 1
+  private func isInRelation(_ upper: Int, _ lower: Int) -> Bool {
+    simulatedBy[lower * width + upper / 64] >> UInt64(upper % 64) & 1 == 1
   }
 
   /// Removes pairs from the relation until it is a simulation (the greatest fixpoint).
@@ -92,13 +92,13 @@ private struct Simulation {
       hasChanged = false
       for lower in 0..<count {
         for word in 0..<width {
-          var candidates = above[lower * width + word]
+          var candidates = simulatedBy[lower * width + word]
           while candidates != 0 {
             let bit = candidates.trailingZeroBitCount
             candidates &= candidates - 1
             let upper = word * 64 + bit
             if upper == lower || simulates(upper, lower) { continue }
-            above[lower * width + word] &= ~(1 << UInt64(bit))
+            simulatedBy[lower * width + word] &= ~(1 << UInt64(bit))
             hasChanged = true
           }
         }
@@ -109,19 +109,19 @@ private struct Simulation {
   /// Whether `upper` can match every edge of `lower` under the current relation.
   private mutating func simulates(_ upper: Int, _ lower: Int) -> Bool {
     let others = starts[upper]..<starts[upper + 1]
-    for place in starts[lower]..<starts[lower + 1] {
-      let step = steps[place]
+    for offset in starts[lower]..<starts[lower + 1] {
+      let step = steps[offset]
       var missing = step.sample
       for other in others where missing & steps[other].sample != 0 {
-        if stands(steps[other].edge, for: step.edge) { missing &= ~steps[other].sample }
+        if dominates(steps[other].edge, step.edge) { missing &= ~steps[other].sample }
       }
       if missing != 0 { return false }
     }
-    for place in starts[lower]..<starts[lower + 1] {
-      let edge = steps[place].edge
+    for offset in starts[lower]..<starts[lower + 1] {
+      let edge = steps[offset].edge
       var left = edge.label
-      for other in others where stands(steps[other].edge, for: edge) {
-        left = automaton.diagrams.minus(left, steps[other].edge.label)
+      for other in others where dominates(steps[other].edge, edge) {
+        left = automaton.diagrams.andNot(left, steps[other].edge.label)
         if left == .never { break }
       }
       if left != .never { return false }
@@ -130,8 +130,8 @@ private struct Simulation {
   }
 
   /// Whether `edge` has all the marks of `other`, and its target simulates that of `other`.
-  private func stands(_ edge: Automaton.Edge, for other: Automaton.Edge) -> Bool {
-    other.marks & ~edge.marks == 0 && isAbove(edge.target, other.target)
+  private func dominates(_ edge: Automaton.Edge, _ other: Automaton.Edge) -> Bool {
+    other.marks & ~edge.marks == 0 && isInRelation(edge.target, other.target)
   }
 
   /// The automaton with a state for each class of states that simulate each other.
@@ -139,7 +139,7 @@ private struct Simulation {
     var classOf = [Int](repeating: -1, count: count)
     var representatives: [Int] = []
     for state in 0..<count where classOf[state] < 0 {
-      for other in state..<count where isAbove(other, state) && isAbove(state, other) {
+      for other in state..<count where isInRelation(other, state) && isInRelation(state, other) {
         classOf[other] = representatives.count
       }
       representatives.append(state)
@@ -150,7 +150,7 @@ private struct Simulation {
         Automaton.Edge(
           step.edge.label, step.edge.marks, to: representatives[classOf[step.edge.target]])
       }
-      for edge in needed(merged) {
+      for edge in removingDominatedLetters(merged) {
         let other = classOf[edge.target]
         switch direction {
         case .forward: edges[number].append(.init(edge.label, edge.marks, to: other))
@@ -158,20 +158,20 @@ private struct Simulation {
         }
       }
     }
-    var made = automaton
-    made.edges = edges
-    made.initial = classOf[automaton.initial]
-    made.mergeEdges()
-    return made
+    var result = automaton
+    result.edges = edges
+    result.initial = classOf[automaton.initial]
+    result.mergeParallelEdges()
+    return result
   }
 
   /// Removes from each edge the letters that a dominating edge also accepts.
-  private mutating func needed(_ edges: [Automaton.Edge]) -> [Automaton.Edge] {
+  private mutating func removingDominatedLetters(_ edges: [Automaton.Edge]) -> [Automaton.Edge] {
     edges.map { edge in
       var edge = edge
-      for other in edges where stands(other, for: edge) {
+      for other in edges where dominates(other, edge) {
         if other.target == edge.target, other.marks == edge.marks { continue }
-        edge.label = automaton.diagrams.minus(edge.label, other.label)
+        edge.label = automaton.diagrams.andNot(edge.label, other.label)
       }
       return edge
     }
@@ -182,8 +182,10 @@ extension Automaton {
   /// The incoming edges of each state. Each edge's `target` holds its source state.
   fileprivate func reversedEdges() -> [[Edge]] {
     var reversed = [[Edge]](repeating: [], count: stateCount)
-    for (state, leaving) in edges.enumerated() {
-      for edge in leaving { reversed[edge.target].append(.init(edge.label, edge.marks, to: state)) }
+    for (state, outgoing) in edges.enumerated() {
+      for edge in outgoing {
+        reversed[edge.target].append(.init(edge.label, edge.marks, to: state))
+      }
     }
     return reversed
   }
@@ -196,9 +198,9 @@ extension Automaton {
     var samples = [UInt64](repeating: 0, count: labels.count)
     for bit in 0..<min(labels.count, 64) {
       let witness = labels[bit * labels.count / min(labels.count, 64)]
-      let letter = diagrams.letter(of: witness, count: atoms.count)
-      for (place, label) in labels.enumerated() where diagrams.isTrue(label, { letter[$0] }) {
-        samples[place] |= 1 << UInt64(bit)
+      let letter = diagrams.satisfyingAssignment(of: witness, count: atoms.count)
+      for (offset, label) in labels.enumerated() where diagrams.isTrue(label, { letter[$0] }) {
+        samples[offset] |= 1 << UInt64(bit)
       }
     }
     var table = LookupTable<UInt64, UInt64>()

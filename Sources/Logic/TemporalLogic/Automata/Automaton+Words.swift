@@ -20,7 +20,7 @@ extension Automaton {
     var product = Automaton(
       atoms: [], markCount: markCount,
       edges: Array(repeating: [], count: stateCount * letters.count + 1),
-      initial: stateCount * letters.count, diagrams: DecisionDiagrams())
+      initial: stateCount * letters.count, diagrams: BDDStore())
     product.edges[product.initial] = starts.map { .init(.always, 0, to: $0) }
     for state in edges.indices {
       for (position, letter) in letters.enumerated() {
@@ -35,15 +35,15 @@ extension Automaton {
   }
 }
 
-extension DecisionDiagrams {
+extension BDDStore {
   /// A satisfying assignment of the first `count` variables.
-  func letter(of diagram: Diagram, count: Int) -> [Bool] {
+  func satisfyingAssignment(of diagram: Diagram, count: Int) -> [Bool] {
     var letter = [Bool](repeating: false, count: count)
-    var place = diagram
-    while place != .always, place != .never {
-      let goesHigh = low(place) == .never
-      letter[variable(place)] = goesHigh
-      place = goesHigh ? high(place) : low(place)
+    var node = diagram
+    while node != .always, node != .never {
+      let goesHigh = low(node) == .never
+      letter[variable(node)] = goesHigh
+      node = goesHigh ? high(node) : low(node)
     }
     return letter
   }

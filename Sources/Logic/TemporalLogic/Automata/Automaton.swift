@@ -26,7 +26,7 @@ public struct Automaton: Sendable {
   public var edges: [[Edge]]
   public var initial: Int
   /// Owns the BDDs of the edge labels.
-  var diagrams: DecisionDiagrams
+  var diagrams: BDDStore
 
   public var stateCount: Int { edges.count }
   public var edgeCount: Int { edges.reduce(0) { $0 + $1.count } }
@@ -34,9 +34,9 @@ public struct Automaton: Sendable {
 
   /// Whether each state has at most one edge for each letter.
   public mutating func isDeterministic() -> Bool {
-    for leaving in edges {
+    for outgoing in edges {
       var seen = Diagram.never
-      for edge in leaving {
+      for edge in outgoing {
         if diagrams.and(seen, edge.label) != .never { return false }
         seen = diagrams.or(seen, edge.label)
       }
@@ -45,7 +45,7 @@ public struct Automaton: Sendable {
   }
 
   /// Merges parallel edges with equal marks, and sorts edges by target and marks.
-  mutating func mergeEdges() {
+  mutating func mergeParallelEdges() {
     for state in edges.indices {
       edges[state].sort {
         ($0.target, $0.marks, $0.label.index) < ($1.target, $1.marks, $1.label.index)

@@ -21,20 +21,20 @@ extension Automaton {
   /// - Parameter negation: The complement automaton, with the same atoms in the same order.
   /// - Source: Michaud and Duret-Lutz, *Practical stutter-invariance checks for ω-regular
   ///   languages* (SPIN 2015), §4.
-  func stuttering(negation: Automaton, limit: Int = 100_000) -> StutterVerdict {
+  func checkStutterInvariance(negation: Automaton, limit: Int = 100_000) -> StutterVerdict {
     let isSmaller = stateCount <= negation.stateCount
     let (small, large) = isSmaller ? (self, negation) : (negation, self)
-    for (one, other, holdsOnLonger) in [(small, large, isSmaller), (large, small, !isSmaller)] {
-      guard var shortened = one.withoutRepetitions(limit: 10 * limit),
+    for (first, other, holdsOnLonger) in [(small, large, isSmaller), (large, small, !isSmaller)] {
+      guard var shortened = first.destutteringClosure(limit: 10 * limit),
         let both = shortened.product(other, limit: limit)
       else { return .undecided }
       guard let short = both.acceptedWord() else { continue }
-      var repeated = one
-      guard let longer = repeated.product(one.stretching(short), limit: limit) else {
+      var repeated = first
+      guard let longer = repeated.product(first.stutteringAutomaton(short), limit: limit) else {
         return .undecided
       }
       guard let long = longer.acceptedWord() else {
-        preconditionFailure("a word that was shortened was longer before")
+        preconditionFailure("a destuttered word has no accepted original")
       }
       return .sensitive(
         holdsOnLonger
@@ -44,27 +44,27 @@ extension Automaton {
   }
 
   /// An automaton that accepts `word` with each letter repeated any finite number of times.
-  private func stretching(_ word: Word) -> Automaton {
+  private func stutteringAutomaton(_ word: Word) -> Automaton {
     let letters = word.prefix + word.cycle
-    var made = self
-    (made.edges, made.initial, made.markCount) = ([], 0, 1)
+    var result = self
+    (result.edges, result.initial, result.markCount) = ([], 0, 1)
     for (position, letter) in letters.enumerated() {
       var label = Diagram.always
       for (number, atom) in atoms.enumerated() {
-        label = made.diagrams.and(label, made.diagrams.literal(number, letter.contains(atom)))
+        label = result.diagrams.and(label, result.diagrams.literal(number, letter.contains(atom)))
       }
       let next = position + 1 < letters.count ? position + 1 : word.prefix.count
-      made.edges.append([.init(label, 0, to: position), .init(label, 1, to: next)])
+      result.edges.append([.init(label, 0, to: position), .init(label, 1, to: next)])
     }
-    return made
+    return result
   }
 
   /// Closes the language under removal of repeated letters. Each path that reads one letter
   /// repeatedly becomes a single edge, with all the marks of the path.
-  private func withoutRepetitions(limit: Int) -> Automaton? {
+  private func destutteringClosure(limit: Int) -> Automaton? {
     // The cost is at least quadratic in the number of states.
     if stateCount > 4_096 { return nil }
-    var made = self
+    var result = self
     var steps = 0
     for state in edges.indices {
       // For each target and set of marks, the letters known to reach it. More marks subsume fewer.
@@ -75,26 +75,26 @@ extension Automaton {
         if steps > limit { return nil }
         var label = edge.label
         for known in reached[edge.target] where known.marks & edge.marks == edge.marks {
-          label = made.diagrams.minus(label, known.label)
+          label = result.diagrams.andNot(label, known.label)
         }
         if label == .never { continue }
-        if let place = reached[edge.target].firstIndex(where: { $0.marks == edge.marks }) {
-          let known = reached[edge.target][place].label
-          reached[edge.target][place].label = made.diagrams.or(known, label)
+        if let index = reached[edge.target].firstIndex(where: { $0.marks == edge.marks }) {
+          let known = reached[edge.target][index].label
+          reached[edge.target][index].label = result.diagrams.or(known, label)
         } else {
           reached[edge.target].append((edge.marks, label))
         }
         for next in edges[edge.target] {
-          let both = made.diagrams.and(label, next.label)
+          let both = result.diagrams.and(label, next.label)
           if both != .never {
             pending.append(.init(both, edge.marks | next.marks, to: next.target))
           }
         }
       }
-      made.edges[state] = reached.enumerated().flatMap { target, labels in
+      result.edges[state] = reached.enumerated().flatMap { target, labels in
         labels.map { Edge($0.label, $0.marks, to: target) }
       }
     }
-    return made
+    return result
   }
 }

@@ -14,51 +14,51 @@ extension Automaton {
   /// automaton and the formula before it is returned.
   public func compared(with formula: FormulaID, in store: FormulaStore) -> AutomatonComparison {
     var store = store
-    let opposite = store.make(.not, formula)
+    let negated = store.make(.not, formula)
     guard let holds = Self.generalised(formula, in: store),
-      let fails = Self.generalised(opposite, in: store)
+      let fails = Self.generalised(negated, in: store)
     else { return .undecided }
     var ours = self
     ours.atoms += (holds.atoms + fails.atoms).reduce(into: []) { names, name in
       if !atoms.contains(name), !names.contains(name) { names.append(name) }
     }
-    ours.prune()
+    ours.removeUselessStates()
     // Labels read from a file can make the BDDs arbitrarily large.
     ours.diagrams.limit = Self.maxNodes
-    guard let extra = ours.product(fails, limit: Self.maxCompared), !extra.diagrams.isExhausted
+    guard let extra = ours.product(fails, limit: Self.maxProductStates), !extra.diagrams.isExhausted
     else { return .undecided }
     if let word = extra.acceptedWord() {
       precondition(
-        accepts(word) && !WordEvaluator(formula, in: store, on: word).holds, "not a word too many")
+        accepts(word) && !WordEvaluator(formula, in: store, on: word).holds, "wrong witness")
       return .extra(word)
     }
-    guard case .some(let missing) = ours.rejected(among: holds) else { return .undecided }
+    guard case .some(let missing) = ours.findRejectedWord(among: holds) else { return .undecided }
     guard let missing else { return .same }
     precondition(
       !accepts(missing) && WordEvaluator(formula, in: store, on: missing).holds,
-      "no word is missing")
+      "wrong witness")
     return .missing(missing)
   }
 
   /// The limits on product states and on BDD nodes.
-  private static let (maxCompared, maxNodes) = (100_000, 1 << 21)
+  private static let (maxProductStates, maxNodes) = (100_000, 1 << 21)
 
   /// Finds a word that `other` accepts and this automaton rejects.
   ///
   /// - Precondition: `atoms` includes the atoms of `other`.
   /// - Returns: `.some(nil)` if there is no such word; nil if a limit is reached.
-  private func rejected(among other: Automaton) -> Word?? {
+  private func findRejectedWord(among other: Automaton) -> Word?? {
     var automaton = self
     if automaton.isDeterministic() {
-      guard var complement = automaton.complement(limit: Self.maxCompared),
-        let missing = complement.product(other, limit: Self.maxCompared),
+      guard var complement = automaton.complement(limit: Self.maxProductStates),
+        let missing = complement.product(other, limit: Self.maxProductStates),
         !missing.diagrams.isExhausted
       else { return nil }
       return .some(missing.acceptedWord())
     }
     if automaton.diagrams.isExhausted { return nil }
-    guard var search = InclusionSearch(other, within: automaton) else { return nil }
-    return search.run()
+    guard var search = LanguageInclusionCheck(other, within: automaton) else { return nil }
+    return search.findCounterexample()
   }
 
   /// The complement automaton. It accepts if the original run blocks, or guesses a mark that the
@@ -71,23 +71,23 @@ extension Automaton {
     let count = stateCount
     guard count * (markCount + 1) < limit else { return nil }
     let end = count * (markCount + 1)
-    var made = self
-    made.markCount = 1
-    made.edges = Array(repeating: [], count: end + 1)
-    made.edges[end] = [.init(.always, 1, to: end)]
+    var result = self
+    result.markCount = 1
+    result.edges = Array(repeating: [], count: end + 1)
+    result.edges[end] = [.init(.always, 1, to: end)]
     for state in edges.indices {
       var rest = Diagram.always
       for edge in edges[state] {
-        rest = made.diagrams.minus(rest, edge.label)
-        made.edges[state].append(.init(edge.label, 0, to: edge.target))
+        rest = result.diagrams.andNot(rest, edge.label)
+        result.edges[state].append(.init(edge.label, 0, to: edge.target))
         for mark in 0..<markCount where edge.marks >> UInt64(mark) & 1 == 0 {
           let target = (mark + 1) * count + edge.target
-          made.edges[state].append(.init(edge.label, 0, to: target))
-          made.edges[(mark + 1) * count + state].append(.init(edge.label, 1, to: target))
+          result.edges[state].append(.init(edge.label, 0, to: target))
+          result.edges[(mark + 1) * count + state].append(.init(edge.label, 1, to: target))
         }
       }
-      if rest != .never { made.edges[state].append(.init(rest, 0, to: end)) }
+      if rest != .never { result.edges[state].append(.init(rest, 0, to: end)) }
     }
-    return made
+    return result
   }
 }

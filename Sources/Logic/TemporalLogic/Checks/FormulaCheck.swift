@@ -18,17 +18,17 @@ public struct FormulaCheck: Sendable {
   /// - Complexity: Up to doubly exponential in the formula, but capped by size limits.
   public init?(_ formula: FormulaID, in store: FormulaStore) {
     var store = store
-    let opposite = store.make(.not, formula)
-    guard let holds = Automaton.unreduced(formula, in: store),
-      let fails = Automaton.unreduced(opposite, in: store)
+    let negated = store.make(.not, formula)
+    guard let holds = Automaton.translateUnreduced(formula, in: store),
+      let fails = Automaton.translateUnreduced(negated, in: store)
     else { return nil }
     (isSatisfiable, isValid) = (!holds.isEmpty, fails.isEmpty)
     if holds.isEmpty || fails.isEmpty {
       (propertyClass, isStutterInvariant, stutterWitness) = (.safety, true, nil)
       return
     }
-    propertyClass = store.classWithoutBeginning(formula) ?? holds.propertyClass(negation: fails)
-    switch store.mayStep(formula) ? holds.stuttering(negation: fails) : .invariant {
+    propertyClass = store.classIfPrefixIndependent(formula) ?? holds.propertyClass(negation: fails)
+    switch store.mayStep(formula) ? holds.checkStutterInvariance(negation: fails) : .invariant {
     case .invariant: (isStutterInvariant, stutterWitness) = (true, nil)
     case .sensitive(let witness): (isStutterInvariant, stutterWitness) = (false, witness)
     case .undecided: (isStutterInvariant, stutterWitness) = (nil, nil)
@@ -39,19 +39,19 @@ public struct FormulaCheck: Sendable {
 extension Automaton {
   /// Translates without reducing the automaton; nil if it is too large. The result keeps all the
   /// formula's atoms in order, even if no label uses them.
-  static func unreduced(_ formula: FormulaID, in store: FormulaStore) -> Automaton? {
+  static func translateUnreduced(_ formula: FormulaID, in store: FormulaStore) -> Automaton? {
     var store = store
     let names = store.parts(of: formula).compactMap { store.atomNumber($0) }.sorted()
       .map { store.atoms[$0] }
-    let (future, histories) = store.withoutPast(formula)
+    let (future, histories) = store.eliminatePastOperators(formula)
     if names.count + histories.count > maxAtoms { return nil }
-    let normal = store.normal(future).formula
+    let normal = store.negationNormalForm(future).formula
     var simplifier = Simplifier(store)
     let simple = simplifier.simplify(normal)
-    var translator = Translator(simplifier.store, atoms: names + histories)
+    var translator = TableauTranslator(simplifier.store, atoms: names + histories)
     guard var automaton = translator.translate(simple) else { return nil }
-    automaton.forget(histories)
-    automaton.prune()
+    automaton.eliminateAtoms(histories)
+    automaton.removeUselessStates()
     return automaton
   }
 }
@@ -64,15 +64,15 @@ extension FormulaStore {
   /// the lowest.
   ///
   /// - Precondition: The formula is satisfiable and not valid.
-  fileprivate func classWithoutBeginning(_ formula: FormulaID) -> PropertyClass? {
+  fileprivate func classIfPrefixIndependent(_ formula: FormulaID) -> PropertyClass? {
     var store = self
-    let (future, histories) = store.withoutPast(formula)
+    let (future, histories) = store.eliminatePastOperators(formula)
     guard histories.isEmpty else { return nil }
-    let normal = store.normal(future).formula
+    let normal = store.negationNormalForm(future).formula
     var simplifier = Simplifier(store)
-    let tendency = simplifier.tendency(simplifier.simplify(normal))
-    guard tendency.isSuspendable else { return nil }
-    return tendency.isRecurrence ? .recurrence : tendency.isPersistence ? .persistence : nil
+    let classes = simplifier.syntacticClasses(simplifier.simplify(normal))
+    guard classes.isPrefixIndependent else { return nil }
+    return classes.isRecurrence ? .recurrence : classes.isPersistence ? .persistence : nil
   }
 
   /// Whether the formula has a next or previous operator. If not, it is stutter-invariant.

@@ -17,7 +17,7 @@ public struct IdlePart: Hashable, Sendable {
   /// The reason why the subformula does not affect the result.
   public enum Meaning: Hashable, Sendable {
     /// Even `false` holds, for example because there is no fair run.
-    case nothingThere
+    case noRuns
     /// The subformula is the conclusion of an implication whose premise never holds.
     case premiseNeverHolds
     /// The subformula is the premise of an implication whose conclusion always holds.
@@ -36,7 +36,7 @@ public struct IdlePart: Hashable, Sendable {
 
 extension LocatedFormula {
   /// The maximum number of subformula occurrences tested for vacuity.
-  public static let maxAsked = 1_000
+  public static let maxTestedOccurrences = 1_000
 
   /// Finds subformulas that do not affect whether the formula holds.
   ///
@@ -50,10 +50,10 @@ extension LocatedFormula {
   public func vacuity<Failure: Error>(
     _ holds: (FormulaID, FormulaStore) throws(Failure) -> Bool?
   ) throws(Failure) -> Vacuity {
-    guard let isKept = try holds(formula, store) else { return .undecided }
-    if !isKept { return .fails }
+    guard let formulaHolds = try holds(formula, store) else { return .undecided }
+    if !formulaHolds { return .fails }
     var idle: [IdlePart] = []
-    var (asked, isComplete) = (0, true)
+    var (tested, isComplete) = (0, true)
     var pending: [(occurrence: Int, isPositive: Bool, parent: Int?)] = [
       (occurrences.count - 1, true, nil)
     ]
@@ -63,20 +63,20 @@ extension LocatedFormula {
       if part == FormulaStore.true || part == FormulaStore.false { continue }
       // A bounded operator expands to copies of its operand. Report the operand once.
       if idle.contains(where: { $0.occurrence == number }) { continue }
-      if asked == Self.maxAsked {
+      if tested == Self.maxTestedOccurrences {
         isComplete = false
         break
       }
-      asked += 1
+      tested += 1
       var changed = store
       let strongest = isPositive ? FormulaStore.false : FormulaStore.true
       let stronger = replacing(number, by: strongest, in: &changed)
       let answer = try holds(stronger, changed)
       if answer == nil { isComplete = false }
       if answer == true {
-        idle.append(idlePart(number, parent))
+        idle.append(vacuousSubformula(number, parent))
       } else {
-        pending += operands(of: number, isPositive).reversed().map { ($0, $1, number) }
+        pending += operandsWithPolarity(of: number, isPositive).reversed().map { ($0, $1, number) }
       }
     }
     if idle.isEmpty { return isComplete ? .matters : .undecided }
@@ -86,7 +86,7 @@ extension LocatedFormula {
   }
 
   /// The operands with their polarities. Empty for `xor` and `<->`, whose polarity is mixed.
-  private func operands(of number: Int, _ isPositive: Bool) -> [(Int, Bool)] {
+  private func operandsWithPolarity(of number: Int, _ isPositive: Bool) -> [(Int, Bool)] {
     let operands = occurrences[number].operands
     switch store.form(occurrences[number].formula) {
     case .xor, .iff: return []
@@ -96,17 +96,17 @@ extension LocatedFormula {
     }
   }
 
-  private func idlePart(_ number: Int, _ parent: Int?) -> IdlePart {
+  private func vacuousSubformula(_ number: Int, _ parent: Int?) -> IdlePart {
     var meaning = IdlePart.Meaning.doesNotMatter
     if let parent, store.form(occurrences[parent].formula) == .implies {
       meaning =
         occurrences[parent].operands[1] == number ? .premiseNeverHolds : .conclusionAlwaysHolds
     } else if parent == nil {
-      meaning = .nothingThere
+      meaning = .noRuns
     }
     return IdlePart(
       occurrence: number,
-      text: store.text(occurrences[number].formula, longest: WordExplanation.longestText),
+      text: store.text(occurrences[number].formula, longest: WordExplanation.maxTextLength),
       range: occurrences[number].range, meaning: meaning)
   }
 
@@ -136,17 +136,17 @@ extension LocatedFormula {
   public func diagnostic(_ part: IdlePart) -> Diagnostic {
     let (message, hint) =
       switch part.meaning {
-      case .nothingThere:
-        ("nothing is there of which the formula speaks", "false holds as well: there is no run")
+      case .noRuns:
+        ("the formula holds vacuously", "false holds as well: there is no run")
       case .premiseNeverHolds:
-        ("'\(part.text)' is never asked for", "the premise of its implication never holds there")
+        ("'\(part.text)' is never required", "the premise of its implication never holds there")
       case .conclusionAlwaysHolds:
         (
           "'\(part.text)' does not matter",
           "the conclusion of its implication holds with and without it"
         )
       case .doesNotMatter:
-        ("'\(part.text)' does not matter", "the formula holds whatever stands in its place")
+        ("'\(part.text)' does not matter", "the formula holds with anything in its place")
       }
     return Diagnostic(
       in: text, at: part.range, code: LogicDiagnostic.idlePart, severity: .warning,

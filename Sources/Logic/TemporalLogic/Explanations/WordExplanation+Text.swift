@@ -14,14 +14,14 @@ extension WordExplanation {
     var lines = [String(holds)]
     let columns = columns(most: max(most, 8))
     let names = rows.map { row in
-      Self.clipped(String(repeating: "  ", count: min(row.depth, 8)) + row.text, width)
+      Self.truncated(String(repeating: "  ", count: min(row.depth, 8)) + row.text, width)
     }
     let longest = names.map(\.count).max() ?? 0
-    let headers = columns.map(header)
-    lines.append(line("", longest, headers, headers, columns))
+    let headers = columns.map(columnHeader)
+    lines.append(formatRow("", longest, headers, headers, columns))
     for (number, row) in rows.enumerated() {
-      let cells = columns.map { column in column.map { cell(number, row, $0) } ?? "…" }
-      lines.append(line(names[number], longest, cells, headers, columns))
+      let cells = columns.map { column in column.map { cellText(number, row, $0) } ?? "…" }
+      lines.append(formatRow(names[number], longest, cells, headers, columns))
     }
     if rowsLeftOut > 0 { lines.append("and \(rowsLeftOut) parts more") }
     if let loop {
@@ -33,28 +33,28 @@ extension WordExplanation {
     return lines + (failure.map { [$0.sentence] } ?? [])
   }
 
-  private func header(_ column: Column) -> String {
+  private func columnHeader(_ column: Column) -> String {
     guard let column else { return "…" }
     return column.count == 1 ? "\(column.lowerBound)" : "\(column.lowerBound)-\(column.upperBound)"
   }
 
-  private func cell(_ number: Int, _ row: Row, _ column: ClosedRange<Int>) -> String {
+  private func cellText(_ number: Int, _ row: Row, _ column: ClosedRange<Int>) -> String {
     let mark = row.values[column.lowerBound] ? "1" : "."
     let isToBlame =
       failure?.faults.last.map { $0.row == number && column == $0.position...$0.position } ?? false
     return isToBlame ? "(\(mark))" : mark
   }
 
-  private func line(
+  private func formatRow(
     _ name: String, _ width: Int, _ cells: [String], _ headers: [String], _ columns: [Column]
   ) -> String {
     var line = name + String(repeating: " ", count: width - name.count)
     // A closing parenthesis extends into the next gap, so that the values stay aligned.
     var hanging = 0
-    for (place, cell) in cells.enumerated() {
-      if let loop, columns[place]?.lowerBound == loop { line += "  |:" }
+    for (index, cell) in cells.enumerated() {
+      if let loop, columns[index]?.lowerBound == loop { line += "  |:" }
       let isMarked = cell.hasSuffix(")")
-      let gap = max(headers[place].count + 1, 4) - cell.count + (isMarked ? 1 : 0) - hanging
+      let gap = max(headers[index].count + 1, 4) - cell.count + (isMarked ? 1 : 0) - hanging
       line += String(repeating: " ", count: gap) + cell
       hanging = isMarked ? 1 : 0
     }
@@ -79,32 +79,32 @@ extension WordExplanation {
     // In order of priority: the causes, both ends, the cycle's start, the causes' neighbours.
     var isShown = ranges.map { _ in false }
     var count = 0
-    func show(_ place: Int) {
-      guard isShown.indices.contains(place), !isShown[place], count < most else { return }
-      isShown[place] = true
+    func showColumn(_ index: Int) {
+      guard isShown.indices.contains(index), !isShown[index], count < most else { return }
+      isShown[index] = true
       count += 1
     }
     let blamed = faulty.suffix(2).compactMap { position in
       ranges.firstIndex { $0.contains(position) }
     }
-    for place in blamed.reversed() { show(place) }
-    show(0)
-    show(ranges.count - 1)
-    if let loop, let place = ranges.firstIndex(where: { $0.contains(loop) }) { show(place) }
-    for place in blamed { for near in [place - 1, place + 1] { show(near) } }
-    for place in ranges.indices { show(place) }
+    for index in blamed.reversed() { showColumn(index) }
+    showColumn(0)
+    showColumn(ranges.count - 1)
+    if let loop, let index = ranges.firstIndex(where: { $0.contains(loop) }) { showColumn(index) }
+    for index in blamed { for near in [index - 1, index + 1] { showColumn(near) } }
+    for index in ranges.indices { showColumn(index) }
     var columns: [Column] = []
-    for place in ranges.indices {
-      if isShown[place] {
-        columns.append(ranges[place])
-      } else if place > 0, isShown[place - 1] {
+    for index in ranges.indices {
+      if isShown[index] {
+        columns.append(ranges[index])
+      } else if index > 0, isShown[index - 1] {
         columns.append(nil)
       }
     }
     return columns
   }
 
-  static func clipped(_ text: String, _ width: Int) -> String {
+  static func truncated(_ text: String, _ width: Int) -> String {
     text.count <= width ? text : String(text.prefix(width - 1)) + "…"
   }
 }
@@ -112,13 +112,13 @@ extension WordExplanation {
 extension WordExplanation.Failure {
   /// The chain of causes as a sentence. The middle of a long chain is elided.
   public var sentence: String {
-    var told: [String] = []
-    for (place, fault) in faults.enumerated() {
-      if faults.count > 4, place == 1 { told.append("…") }
-      if faults.count > 4, place > 0, place < faults.count - 2 { continue }
-      let text = WordExplanation.clipped(fault.text, 60)
-      told.append("\(text) \(fault.isWanted ? "fails" : "holds") at \(fault.position)")
+    var clauses: [String] = []
+    for (index, cause) in faults.enumerated() {
+      if faults.count > 4, index == 1 { clauses.append("…") }
+      if faults.count > 4, index > 0, index < faults.count - 2 { continue }
+      let text = WordExplanation.truncated(cause.text, 60)
+      clauses.append("\(text) \(cause.expectedValue ? "fails" : "holds") at \(cause.position)")
     }
-    return told.joined(separator: ", as ") + (reason.isEmpty ? "" : ": " + reason)
+    return clauses.joined(separator: ", as ") + (reason.isEmpty ? "" : ": " + reason)
   }
 }

@@ -19,7 +19,7 @@ public struct WordExplanation: Sendable {
     public let text: String
     public let position: Int
     /// The truth value that the subformula should have had.
-    public let isWanted: Bool
+    public let expectedValue: Bool
   }
 
   /// The reason why a formula fails.
@@ -42,7 +42,7 @@ public struct WordExplanation: Sendable {
   public let failure: Failure?
 
   /// The limits on the number of rows, and on the characters of each subformula.
-  public static let (maxRows, longestText) = (200, 200)
+  public static let (maxRows, maxTextLength) = (200, 200)
 
   /// Whether the formula holds at the first position.
   public var holds: Bool { failure == nil }
@@ -52,12 +52,12 @@ public struct WordExplanation: Sendable {
   public init(_ formula: FormulaID, in store: FormulaStore, on word: Word) {
     // Flatten nested `&` and `|`, so that each chain gets one row.
     var store = store
-    let formula = store.rebuilt(formula) { store, form, parts in store.make(form, parts) }
+    let formula = store.rebuilt(formula) { store, op, parts in store.make(op, parts) }
     let evaluator = WordEvaluator(formula, in: store, on: word)
-    let order = store.readingOrder(of: formula)
+    let order = store.subformulasInPreorder(of: formula)
     rows = order.prefix(Self.maxRows).map { part, depth in
       Row(
-        text: store.text(part, longest: Self.longestText), depth: depth,
+        text: store.text(part, longest: Self.maxTextLength), depth: depth,
         values: (0..<evaluator.positions).map { evaluator[part, $0] })
     }
     rowsLeftOut = max(0, order.count - Self.maxRows)
@@ -66,12 +66,12 @@ public struct WordExplanation: Sendable {
       failure = nil
       return
     }
-    let (found, reason) = FaultSearch(store, evaluator).search(formula)
-    let faults = found.map { fault in
+    let (found, reason) = RootCauseSearch(store, evaluator).findCauses(formula)
+    let faults = found.map { cause in
       Fault(
-        row: order.prefix(Self.maxRows).firstIndex { $0.part == fault.part },
-        text: store.text(fault.part, longest: Self.longestText), position: fault.position,
-        isWanted: fault.isWanted)
+        row: order.prefix(Self.maxRows).firstIndex { $0.part == cause.part },
+        text: store.text(cause.part, longest: Self.maxTextLength), position: cause.position,
+        expectedValue: cause.expectedValue)
     }
     failure = Failure(faults: faults, reason: reason)
   }
@@ -79,7 +79,7 @@ public struct WordExplanation: Sendable {
 
 extension FormulaStore {
   /// The distinct subformulas in preorder, with their depths. Skips constant operands.
-  fileprivate func readingOrder(of root: FormulaID) -> [(part: FormulaID, depth: Int)] {
+  fileprivate func subformulasInPreorder(of root: FormulaID) -> [(part: FormulaID, depth: Int)] {
     var isKnown = [Bool](repeating: false, count: Int(root.index) + 1)
     var order: [(FormulaID, Int)] = []
     var pending = [(root, 0)]

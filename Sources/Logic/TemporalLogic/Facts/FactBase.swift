@@ -6,47 +6,47 @@ import Determinism
 /// fact from four replicas takes one row, unless a formula refers to the replica.
 public struct FactBase: Sendable {
   /// The projection of a proposition's tuples onto some of its fields.
-  struct View: Sendable {
+  struct ProjectedTable: Sendable {
     let proposition: Int
     let fields: [Int]
     var table: FactTable
     /// Whether only fingerprints of tuples are stored, which suffices for membership tests.
-    var isCompact: Bool
-    var members = FingerprintSet()
+    var storesOnlyFingerprints: Bool
+    var fingerprints = FingerprintSet()
     /// The other projections of the proposition whose fields are a subset of `fields`.
-    var covered: [Int] = []
+    var narrowerViews: [Int] = []
   }
 
-  enum Turn: Sendable {
+  enum ChangeKind: Sendable {
     /// The tuple became true, or false.
-    case rises, falls
+    case inserted, removed
     /// The tuple was garbage-collected. This must not change any verdict.
-    case retires
+    case released
   }
 
   /// The insertion, removal or release of a tuple.
-  struct Change: Sendable {
+  struct TupleChange: Sendable {
     let view: Int
     let tuple: FactValues
-    let turn: Turn
+    let kind: ChangeKind
     /// The tuple's log slot; 0 if it has none.
     let slot: UInt64
   }
 
   public let schema: FactSchema
-  var views: [View]
+  var views: [ProjectedTable]
   /// The projections of each proposition, widest first.
   private let viewsOf: [[Int]]
   /// The changes since the last `takeChanges()`.
-  private var changes: [Change] = []
+  private var changes: [TupleChange] = []
   /// Whether `changes` includes a released tuple.
-  private var hasRetired = false
+  private var hasReleases = false
   /// The value of each parameter; nil until it is set.
   var parameters: [UInt64?]
-  /// Whether a parameter changed since the last `takeNewParameter()`.
+  /// Whether a parameter changed since the last `consumeParameterChange()`.
   private var hasNewParameter = false
   /// For each proposition, the first fact that arrived after its slot was garbage-collected.
-  private(set) var late: [(proposition: Int, slot: UInt64, step: UInt64)] = []
+  private(set) var lateFacts: [(proposition: Int, slot: UInt64, step: UInt64)] = []
   private var pulses: [(view: Int, tuple: FactValues)] = []
   /// All lower slots have been garbage-collected.
   private(set) var horizon: UInt64 = 0
@@ -54,9 +54,9 @@ public struct FactBase: Sendable {
   /// The most recently revoked tuples, kept to explain violations.
   private(set) var revocations: [(view: Int, tuple: FactValues, step: UInt64)] = []
   private var names = LookupTable<UInt64, String>()
-  private var origin = Origin(step: 0, node: 0)
+  private var origin = FactOrigin(step: 0, node: 0)
 
-  init(_ schema: FactSchema, views: [View]) {
+  init(_ schema: FactSchema, views: [ProjectedTable]) {
     self.schema = schema
     self.views = views
     isSkipped = Array(repeating: false, count: views.count)
@@ -66,8 +66,8 @@ public struct FactBase: Sendable {
         .sorted { (views[$1].fields.count, $0) < (views[$0].fields.count, $1) }
     }
     for list in viewsOf {
-      for (place, view) in list.enumerated() {
-        self.views[view].covered = list[(place + 1)...].filter { other in
+      for (index, view) in list.enumerated() {
+        self.views[view].narrowerViews = list[(index + 1)...].filter { other in
           views[other].fields.allSatisfy(views[view].fields.contains)
         }
       }
@@ -81,7 +81,7 @@ public struct FactBase: Sendable {
     views.reduce(into: MonitorMemory()) { sum, view in
       let bytes = view.table.bytes
       sum.window += bytes.window
-      sum.history += bytes.history + view.members.bytes
+      sum.history += bytes.history + view.fingerprints.bytes
     }
   }
 
@@ -92,33 +92,33 @@ public struct FactBase: Sendable {
 
   /// Removes and returns the pending changes. Releases come first, so that monitors drop the
   /// released bindings before they evaluate anything.
-  mutating func takeChanges() -> [Change] {
-    var taken: [Change] = []
+  mutating func takeChanges() -> [TupleChange] {
+    var taken: [TupleChange] = []
     swap(&taken, &changes)
-    if hasRetired {
-      taken = taken.filter { $0.turn == .retires } + taken.filter { $0.turn != .retires }
-      hasRetired = false
+    if hasReleases {
+      taken = taken.filter { $0.kind == .released } + taken.filter { $0.kind != .released }
+      hasReleases = false
     }
     return taken
   }
 
   /// Reuses the array from `takeChanges()`, to avoid an allocation.
-  mutating func reuse(_ taken: consuming [Change]) {
+  mutating func recycleBuffer(_ taken: consuming [TupleChange]) {
     if !changes.isEmpty { return }
     taken.removeAll(keepingCapacity: true)
     changes = taken
   }
 
   /// Returns whether a parameter changed since the last call.
-  mutating func takeNewParameter() -> Bool {
+  mutating func consumeParameterChange() -> Bool {
     defer { hasNewParameter = false }
     return hasNewParameter
   }
 
   // MARK: Updates
 
-  mutating func begin(_ moment: Moment) {
-    origin = Origin(step: moment.step, node: moment.node)
+  mutating func beginStep(_ moment: Moment) {
+    origin = FactOrigin(step: moment.step, node: moment.node)
   }
 
   /// Returns the fingerprint that represents `text` in tuples, and keeps the text for reports.
@@ -131,8 +131,8 @@ public struct FactBase: Sendable {
   }
 
   /// Formats a field value for reports.
-  func text(_ value: UInt64, _ kind: ValueKind) -> String {
-    kind == .name ? names[value] ?? kind.text(value) : kind.text(value)
+  func formatValue(_ value: UInt64, _ kind: ValueKind) -> String {
+    kind == .name ? names[value] ?? kind.format(value) : kind.format(value)
   }
 
   public mutating func set(parameter: Int, to value: UInt64) {
@@ -153,22 +153,22 @@ public struct FactBase: Sendable {
     if let slot, slot < horizon { return miss(proposition, slot: slot) }
     for view in list { isSkipped[view] = false }
     for view in list where !isSkipped[view] {
-      let tuple = values.picked(views[view].fields)
+      let tuple = values.projected(views[view].fields)
       let isNew: Bool
-      if views[view].isCompact {
-        isNew = views[view].members.insert(tuple.hash)
+      if views[view].storesOnlyFingerprints {
+        isNew = views[view].fingerprints.insert(tuple.hash)
       } else {
         isNew = views[view].table.insert(tuple, slot: slot, origin)
         // The row's lifetime was extended, so narrower projections need the update too.
-        if !isNew, let slot, views[view].table.keep(tuple, until: slot) { continue }
+        if !isNew, let slot, views[view].table.extendLifetime(tuple, until: slot) { continue }
       }
       if isNew {
         changes.append(
-          Change(view: view, tuple: tuple, turn: .rises, slot: slot ?? 0))
+          TupleChange(view: view, tuple: tuple, kind: .inserted, slot: slot ?? 0))
         if declaration.lasting == .pulsed { pulses.append((view, tuple)) }
       } else if declaration.lasting != .revocable || views[view].fields.count == values.count {
         // The tuple is a duplicate, so narrower projections already contain it.
-        for other in views[view].covered { isSkipped[other] = true }
+        for other in views[view].narrowerViews { isSkipped[other] = true }
       }
     }
   }
@@ -177,7 +177,7 @@ public struct FactBase: Sendable {
   ///
   /// - Precondition: There is one value for each field.
   public mutating func revoke(_ proposition: Int, _ values: FactValues) {
-    remove(proposition, values, .falls)
+    remove(proposition, values, .removed)
   }
 
   /// Garbage-collects a tuple of a revocable proposition, without changing any verdict. The tuple
@@ -185,19 +185,19 @@ public struct FactBase: Sendable {
   ///
   /// - Precondition: There is one value for each field.
   public mutating func release(_ proposition: Int, _ values: FactValues) {
-    remove(proposition, values, .retires)
+    remove(proposition, values, .released)
   }
 
-  private mutating func remove(_ proposition: Int, _ values: FactValues, _ turn: Turn) {
+  private mutating func remove(_ proposition: Int, _ values: FactValues, _ changeKind: ChangeKind) {
     let list = viewsOf[proposition]
     precondition(schema.propositions[proposition].lasting == .revocable)
-    guard let widest = list.first, views[widest].table.first(0, values) >= 0 else { return }
+    guard let widest = list.first, views[widest].table.firstMatch(0, values) >= 0 else { return }
     for view in list {
-      let tuple = values.picked(views[view].fields)
+      let tuple = values.projected(views[view].fields)
       guard views[view].table.remove(tuple, all: view == widest) else { continue }
-      changes.append(Change(view: view, tuple: tuple, turn: turn, slot: 0))
-      if turn == .retires {
-        hasRetired = true
+      changes.append(TupleChange(view: view, tuple: tuple, kind: changeKind, slot: 0))
+      if changeKind == .released {
+        hasReleases = true
       } else {
         if revocations.count == Self.maxRevocations { revocations.removeFirst() }
         revocations.append((view, tuple, origin.step))
@@ -211,18 +211,18 @@ public struct FactBase: Sendable {
   /// Records that a fact arrived for a garbage-collected slot. Properties that use the proposition
   /// become inconclusive.
   public mutating func miss(_ proposition: Int, slot: UInt64) {
-    if isAsked(proposition), !late.contains(where: { $0.proposition == proposition }) {
-      late.append((proposition, slot, origin.step))
+    if isAsked(proposition), !lateFacts.contains(where: { $0.proposition == proposition }) {
+      lateFacts.append((proposition, slot, origin.step))
     }
   }
 
   /// Whether any stored fact holds for the current step only.
-  var hasPulses: Bool { !pulses.isEmpty }
+  var hasSingleStepFacts: Bool { !pulses.isEmpty }
 
   /// Removes the facts that held for the previous step only.
-  mutating func endPulses() {
+  mutating func expireSingleStepFacts() {
     for (view, tuple) in pulses where views[view].table.remove(tuple, all: true) {
-      changes.append(Change(view: view, tuple: tuple, turn: .falls, slot: 0))
+      changes.append(TupleChange(view: view, tuple: tuple, kind: .removed, slot: 0))
     }
     pulses.removeAll(keepingCapacity: true)
   }
@@ -233,7 +233,7 @@ public struct FactBase: Sendable {
     guard slot >= horizon, slot < .max else { return }
     horizon = slot + 1
     for view in views.indices where schema.propositions[views[view].proposition].slotField != nil {
-      views[view].table.forget(upTo: slot)
+      views[view].table.collectGarbage(upTo: slot)
     }
   }
 }

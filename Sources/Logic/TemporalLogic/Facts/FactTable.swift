@@ -1,7 +1,7 @@
 import Determinism
 
 /// The step and node that first emitted a fact.
-struct Origin: Equatable, Sendable {
+struct FactOrigin: Equatable, Sendable {
   var step: UInt64
   /// The node's index in the cluster.
   var node: UInt16
@@ -10,44 +10,44 @@ struct Origin: Equatable, Sendable {
 /// A set of tuples with hash indexes on chosen columns. Each row records its origin.
 struct FactTable: Sendable {
   /// A hash index with chaining. Each chain starts at its newest row.
-  private struct Index: Sendable {
-    let places: [Int]
+  private struct HashIndex: Sendable {
+    let columns: [Int]
     /// Whether the index keeps the key hashes of garbage-collected rows.
-    var remembers = false
+    var keepsTombstones = false
     var heads = LookupTable<UInt64, Int32>()
     var next: [Int32] = []
-    var gone = FingerprintSet()
+    var tombstones = FingerprintSet()
   }
 
   /// The number of columns.
   let width: Int
   /// All values, in row-major order.
   private var values: [UInt64] = []
-  private var origins: [Origin] = []
+  private var origins: [FactOrigin] = []
   /// The reference count of each row: insertions minus removals. 0 marks a free row.
   private var counts: [UInt32] = []
   /// The highest log slot for which each row was inserted. Empty if the facts have no slots.
   private var slots: [UInt64] = []
   private var free: [Int32] = []
-  private var indexes: [Index]
+  private var indexes: [HashIndex]
   /// The rows in insertion order, which is roughly slot order. Used for garbage collection.
   private var order: [(slot: UInt64, row: Int32)] = []
   private var head = 0
   /// Whether any row has been garbage-collected.
-  private(set) var hasForgotten = false
+  private(set) var hasCollectedRows = false
 
   init(width: Int) {
     self.width = width
-    indexes = [Index(places: Array(0..<width))]
+    indexes = [HashIndex(columns: Array(0..<width))]
   }
 
   /// The memory used by rows and indexes (`window`), and by tombstones (`history`).
   var bytes: (window: Int, history: Int) {
-    let row = 8 * width + MemoryLayout<Origin>.stride + 4 + 4 * indexes.count
+    let row = 8 * width + MemoryLayout<FactOrigin>.stride + 4 + 4 * indexes.count
     var (window, history) = (counts.count * row + 8 * slots.count + (order.count - head) * 16, 0)
     for index in indexes {
       window += index.heads.bytes
-      history += index.gone.bytes
+      history += index.tombstones.bytes
     }
     return (window, history)
   }
@@ -55,36 +55,36 @@ struct FactTable: Sendable {
   /// Finds or creates the index on the given columns, and returns its number.
   ///
   /// - Precondition: The table is empty.
-  mutating func index(by places: [Int], remembers: Bool = false) -> Int {
-    if let known = indexes.firstIndex(where: { $0.places == places }) {
-      if remembers { indexes[known].remembers = true }
+  mutating func ensureIndex(by columns: [Int], keepsTombstones: Bool = false) -> Int {
+    if let known = indexes.firstIndex(where: { $0.columns == columns }) {
+      if keepsTombstones { indexes[known].keepsTombstones = true }
       return known
     }
-    indexes.append(Index(places: places, remembers: remembers))
+    indexes.append(HashIndex(columns: columns, keepsTombstones: keepsTombstones))
     return indexes.count - 1
   }
 
   /// The key columns of an index.
-  func places(of index: Int) -> [Int] { indexes[index].places }
+  func keyColumns(of index: Int) -> [Int] { indexes[index].columns }
 
   func row(_ row: Int32) -> FactValues {
     var tuple = FactValues(count: width)
-    for place in 0..<width { tuple[place] = values[Int(row) * width + place] }
+    for column in 0..<width { tuple[column] = values[Int(row) * width + column] }
     return tuple
   }
   /// The row's insertions minus its removals.
-  func times(of row: Int32) -> UInt32 { counts[Int(row)] }
-  func origin(_ row: Int32) -> Origin { origins[Int(row)] }
+  func referenceCount(of row: Int32) -> UInt32 { counts[Int(row)] }
+  func origin(_ row: Int32) -> FactOrigin { origins[Int(row)] }
 
   /// The newest row that matches `key` in the index, or -1.
-  func first(_ index: Int, _ key: FactValues) -> Int32 {
+  func firstMatch(_ index: Int, _ key: FactValues) -> Int32 {
     var row = indexes[index].heads[key.hash] ?? -1
     while row >= 0, !matches(row, index, key) { row = indexes[index].next[Int(row)] }
     return row
   }
 
   /// The next older row that matches `key`, or -1.
-  func next(_ index: Int, _ key: FactValues, after row: Int32) -> Int32 {
+  func nextMatch(_ index: Int, _ key: FactValues, after row: Int32) -> Int32 {
     var row = indexes[index].next[Int(row)]
     while row >= 0, !matches(row, index, key) { row = indexes[index].next[Int(row)] }
     return row
@@ -92,15 +92,17 @@ struct FactTable: Sendable {
 
   private func matches(_ row: Int32, _ index: Int, _ key: FactValues) -> Bool {
     let start = Int(row) * width
-    for place in indexes[index].places.indices
-    where values[start + indexes[index].places[place]] != key[place] {
+    for column in indexes[index].columns.indices
+    where values[start + indexes[index].columns[column]] != key[column] {
       return false
     }
     return true
   }
 
   /// Whether a row with this key was garbage-collected. False if the index keeps no tombstones.
-  func isGone(_ index: Int, _ key: FactValues) -> Bool { indexes[index].gone.contains(key.hash) }
+  func wasCollected(_ index: Int, _ key: FactValues) -> Bool {
+    indexes[index].tombstones.contains(key.hash)
+  }
 
   /// Calls `body` for each live row, in storage order.
   func forEachRow(_ body: (Int32) -> Void) {
@@ -108,8 +110,8 @@ struct FactTable: Sendable {
   }
 
   /// Inserts a tuple or increments its reference count. Returns whether the tuple is new.
-  mutating func insert(_ tuple: FactValues, slot: UInt64?, _ origin: Origin) -> Bool {
-    let known = first(0, tuple)
+  mutating func insert(_ tuple: FactValues, slot: UInt64?, _ origin: FactOrigin) -> Bool {
+    let known = firstMatch(0, tuple)
     if known >= 0 {
       counts[Int(known)] += 1
       return false
@@ -117,18 +119,18 @@ struct FactTable: Sendable {
     let row: Int32
     if let unused = free.popLast() {
       row = unused
-      for place in 0..<width { values[Int(row) * width + place] = tuple[place] }
+      for column in 0..<width { values[Int(row) * width + column] = tuple[column] }
       origins[Int(row)] = origin
       counts[Int(row)] = 1
     } else {
       row = Int32(counts.count)
-      for place in 0..<width { values.append(tuple[place]) }
+      for column in 0..<width { values.append(tuple[column]) }
       origins.append(origin)
       counts.append(1)
       for index in indexes.indices { indexes[index].next.append(-1) }
     }
     for index in indexes.indices {
-      let key = tuple.picked(indexes[index].places).hash
+      let key = tuple.projected(indexes[index].columns).hash
       indexes[index].next[Int(row)] = indexes[index].heads.insert(key, row) ?? -1
     }
     if let slot {
@@ -140,8 +142,8 @@ struct FactTable: Sendable {
   }
 
   /// Keeps a row at least until `slot` is garbage-collected. Returns whether this changed anything.
-  mutating func keep(_ tuple: FactValues, until slot: UInt64) -> Bool {
-    let row = first(0, tuple)
+  mutating func extendLifetime(_ tuple: FactValues, until slot: UInt64) -> Bool {
+    let row = firstMatch(0, tuple)
     guard row >= 0, slots[Int(row)] < slot else { return false }
     slots[Int(row)] = slot
     order.append((slot, row))
@@ -152,18 +154,18 @@ struct FactTable: Sendable {
   ///
   /// - Returns: Whether the row was deleted.
   mutating func remove(_ tuple: FactValues, all: Bool = false) -> Bool {
-    let row = first(0, tuple)
+    let row = firstMatch(0, tuple)
     guard row >= 0 else { return false }
     counts[Int(row)] -= 1
     guard all || counts[Int(row)] == 0 else { return false }
-    take(row)
+    deleteRow(row)
     return true
   }
 
-  private mutating func take(_ row: Int32) {
+  private mutating func deleteRow(_ row: Int32) {
     let tuple = self.row(row)
     for index in indexes.indices {
-      let key = tuple.picked(indexes[index].places).hash
+      let key = tuple.projected(indexes[index].columns).hash
       let after = indexes[index].next[Int(row)]
       var link = indexes[index].heads[key] ?? -1
       if link == row {
@@ -182,17 +184,17 @@ struct FactTable: Sendable {
   }
 
   /// Garbage-collects the rows up to and including `slot`.
-  mutating func forget(upTo slot: UInt64) {
+  mutating func collectGarbage(upTo slot: UInt64) {
     while head < order.count, order[head].slot <= slot {
       let row = order[head].row
       head += 1
       // Skip stale queue entries: the row may have been freed, reused or kept for a later slot.
       guard counts[Int(row)] > 0, slots[Int(row)] <= slot else { continue }
-      for index in indexes.indices where indexes[index].remembers {
-        indexes[index].gone.insert(self.row(row).picked(indexes[index].places).hash)
+      for index in indexes.indices where indexes[index].keepsTombstones {
+        indexes[index].tombstones.insert(self.row(row).projected(indexes[index].columns).hash)
       }
-      take(row)
-      hasForgotten = true
+      deleteRow(row)
+      hasCollectedRows = true
     }
     if head > 256, head * 2 > order.count {
       order.removeFirst(head)

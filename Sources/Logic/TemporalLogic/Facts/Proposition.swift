@@ -62,7 +62,7 @@ public enum ValueKind: String, Sendable {
   case name
 
   /// Formats a value for reports.
-  func text(_ value: UInt64) -> String {
+  func format(_ value: UInt64) -> String {
     switch self {
     case .number: return String(value)
     case .time: return "\(value) us"
@@ -102,34 +102,36 @@ public struct FactValues: Equatable, Sendable {
   /// - Precondition: There are at most ``most`` values.
   public init(_ values: UInt64...) {
     count = values.count
-    for (place, value) in values.enumerated() { storage[place] = value }
+    for (column, value) in values.enumerated() { storage[column] = value }
   }
 
   /// Creates a tuple of zeros.
   init(count: Int) { self.count = count }
 
   @inlinable
-  public subscript(place: Int) -> UInt64 {
-    get { storage[place] }
-    set { storage[place] = newValue }
+  public subscript(column: Int) -> UInt64 {
+    get { storage[column] }
+    set { storage[column] = newValue }
   }
 
   /// The projection of the tuple onto the given columns.
-  func picked(_ places: [Int]) -> FactValues {
-    var picked = FactValues(count: places.count)
-    for index in places.indices { picked[index] = storage[places[index]] }
+  func projected(_ columns: [Int]) -> FactValues {
+    var picked = FactValues(count: columns.count)
+    for index in columns.indices { picked[index] = storage[columns[index]] }
     return picked
   }
 
   var hash: UInt64 {
     var hash: UInt64 = 0x9E37_79B9_7F4A_7C15
-    for place in 0..<count { hash = (hash ^ storage[place]).scattered }
+    for column in 0..<count { hash = (hash ^ storage[column]).scattered }
     return hash
   }
 
   public static func == (left: Self, right: Self) -> Bool {
     guard left.count == right.count else { return false }
-    for place in 0..<left.count where left.storage[place] != right.storage[place] { return false }
+    for column in 0..<left.count where left.storage[column] != right.storage[column] {
+      return false
+    }
     return true
   }
 }

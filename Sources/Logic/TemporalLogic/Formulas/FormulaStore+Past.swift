@@ -5,18 +5,20 @@ extension FormulaStore {
   ///   existentially quantified, the formula is equivalent to `root`.
   /// - Source: the history variables of Abadi and Lamport, *The existence of refinement mappings*
   ///   (TCS 82, 1991), §5.1.
-  mutating func withoutPast(_ root: FormulaID) -> (formula: FormulaID, histories: [String]) {
+  mutating func eliminatePastOperators(_ root: FormulaID) -> (
+    formula: FormulaID, histories: [String]
+  ) {
     if !parts(of: root).contains(where: { form($0).isPast }) { return (root, []) }
     var histories: [String] = []
     var rules: [FormulaID] = []
-    let main = rebuilt(root) { store, form, parts in
-      guard form.isPast else { return store.make(form, parts) }
+    let main = rebuilt(root) { store, op, parts in
+      guard op.isPast else { return store.make(op, parts) }
       let name = "\u{0}\(histories.count)"
       histories.append(name)
       let history = store.atom(name)
       // `now` is the operator's current value; `kept` is the history variable's next value.
-      let (now, kept) = store.unfolded(form, parts, history)
-      let first = form.isGreatestPast ? history : store.make(.not, history)
+      let (now, kept) = store.expandPastOperator(op, parts, history)
+      let first = op.isWeakPast ? history : store.make(.not, history)
       rules.append(first)
       rules.append(store.make(.always, store.make(.iff, store.make(.next, history), kept)))
       return now
@@ -24,11 +26,11 @@ extension FormulaStore {
     return (rules.isEmpty ? main : make(.and, [main] + rules), histories)
   }
 
-  private mutating func unfolded(
-    _ form: Operator, _ parts: [FormulaID], _ history: FormulaID
+  private mutating func expandPastOperator(
+    _ op: Operator, _ parts: [FormulaID], _ history: FormulaID
   ) -> (now: FormulaID, kept: FormulaID) {
     let now: FormulaID
-    switch form {
+    switch op {
     case .once: now = make(.or, parts[0], history)
     case .historically: now = make(.and, parts[0], history)
     case .since: now = make(.or, parts[1], make(.and, parts[0], history))
@@ -41,7 +43,7 @@ extension FormulaStore {
 
 extension Operator {
   /// Whether the operator's history variable starts as true.
-  fileprivate var isGreatestPast: Bool {
+  fileprivate var isWeakPast: Bool {
     [.weakPrevious, .historically, .triggered].contains(self)
   }
 }

@@ -10,47 +10,49 @@ extension FormulaStore {
     var isNeeded = [Bool](repeating: false, count: Int(root.index) + 1)
     isNeeded[Int(root.index)] = true
     for part in parts {
-      for operand in operands(part) where !isLink(operand, of: part) {
+      for operand in operands(part) where !isSameConnective(operand, of: part) {
         isNeeded[Int(operand.index)] = true
       }
     }
-    var made = [FormulaID](repeating: root, count: Int(root.index) + 1)
+    var result = [FormulaID](repeating: root, count: Int(root.index) + 1)
     for part in parts where isNeeded[Int(part.index)] {
-      let form = form(part)
-      made[Int(part.index)] =
-        form.arity == 0 ? part : make(&self, form, links(of: part).map { made[Int($0.index)] })
+      let op = form(part)
+      result[Int(part.index)] =
+        op.arity == 0
+        ? part : make(&self, op, flattenedOperands(of: part).map { result[Int($0.index)] })
     }
-    return made[Int(root.index)]
+    return result[Int(root.index)]
   }
 
   /// Substitutes `other` for each occurrence of `part`, and applies the trivial identities.
   mutating func replacing(_ part: FormulaID, in root: FormulaID, by other: FormulaID) -> FormulaID {
     let parts = parts(of: root)
     if parts.first(where: { $0 >= part }) != part { return root }
-    var made = [FormulaID](repeating: root, count: Int(root.index) + 1)
+    var result = [FormulaID](repeating: root, count: Int(root.index) + 1)
     for piece in parts {
       if piece == part {
-        made[Int(piece.index)] = other
+        result[Int(piece.index)] = other
       } else {
         let operands = operands(piece)
-        made[Int(piece.index)] =
-          operands.isEmpty ? piece : trivial(form(piece), operands.map { made[Int($0.index)] })
+        result[Int(piece.index)] =
+          operands.isEmpty
+          ? piece : makeSimplified(form(piece), operands.map { result[Int($0.index)] })
       }
     }
-    return made[Int(root.index)]
+    return result[Int(root.index)]
   }
 
-  private func isLink(_ operand: FormulaID, of whole: FormulaID) -> Bool {
-    let form = form(whole)
-    return (form == .and || form == .or) && self.form(operand) == form
+  private func isSameConnective(_ operand: FormulaID, of whole: FormulaID) -> Bool {
+    let op = form(whole)
+    return (op == .and || op == .or) && self.form(operand) == op
   }
 
   /// The operands of a formula, with nested `and` or nested `or` flattened.
-  private func links(of whole: FormulaID) -> [FormulaID] {
+  private func flattenedOperands(of whole: FormulaID) -> [FormulaID] {
     var links: [FormulaID] = []
     var pending = [FormulaID](operands(whole).reversed())
     while let next = pending.popLast() {
-      if isLink(next, of: whole) {
+      if isSameConnective(next, of: whole) {
         pending += operands(next).reversed()
       } else {
         links.append(next)

@@ -17,7 +17,7 @@ public struct FormulaID: Hashable, Comparable, Sendable {
 /// So a pass over a formula can be a loop over an array, and deep input cannot overflow the stack.
 public struct FormulaStore: Sendable {
   struct Node: Sendable {
-    let form: Operator
+    let op: Operator
     /// The index into `atoms`; -1 if the node is not an atom.
     let atom: Int32
     /// The offset of the node's first operand in ``operands``.
@@ -29,17 +29,17 @@ public struct FormulaStore: Sendable {
 
   var nodes: [Node] = []
   private var operands: [FormulaID] = []
-  /// Maps a hash to the first node of its chain, which continues in ``nextAlike``.
-  private var places = LookupTable<UInt64, Int32>()
-  private var nextAlike: [Int32] = []
+  /// Maps a hash to the first node of its chain, which continues in ``nextInChain``.
+  private var chainHeads = LookupTable<UInt64, Int32>()
+  private var nextInChain: [Int32] = []
   /// The names of the atomic propositions.
   public private(set) var atoms: [String] = []
   private var formulaOfAtom = OrderedMap<String, FormulaID>()
 
   /// Creates a store that contains only `false` and `true`.
   public init() {
-    _ = insert(.false, [])
-    _ = insert(.true, [])
+    _ = intern(.false, [])
+    _ = intern(.true, [])
   }
 
   public var count: Int { nodes.count }
@@ -47,7 +47,7 @@ public struct FormulaStore: Sendable {
   public static let `true` = FormulaID(1)
 
   /// The top-level operator of a formula.
-  public func form(_ id: FormulaID) -> Operator { nodes[Int(id.index)].form }
+  public func form(_ id: FormulaID) -> Operator { nodes[Int(id.index)].op }
 
   /// Whether the formula has no temporal operator.
   public func isBoolean(_ id: FormulaID) -> Bool { nodes[Int(id.index)].isBoolean }
@@ -66,7 +66,7 @@ public struct FormulaStore: Sendable {
   /// The formula's index in ``atoms``; nil if it is not an atom.
   public func atomNumber(_ id: FormulaID) -> Int? {
     let node = nodes[Int(id.index)]
-    return node.form == .atom ? Int(node.atom) : nil
+    return node.op == .atom ? Int(node.atom) : nil
   }
 
   /// Finds or creates the atomic proposition with this name.
@@ -75,9 +75,9 @@ public struct FormulaStore: Sendable {
     let id = FormulaID(nodes.count)
     nodes.append(
       Node(
-        form: .atom, atom: Int32(atoms.count), first: Int32(operands.count), count: 0,
+        op: .atom, atom: Int32(atoms.count), first: Int32(operands.count), count: 0,
         isBoolean: true))
-    nextAlike.append(-1)
+    nextInChain.append(-1)
     atoms.append(name)
     formulaOfAtom[name] = id
     return id
@@ -86,41 +86,41 @@ public struct FormulaStore: Sendable {
   /// Applies an operator to operands, without simplification.
   ///
   /// - Precondition: The number of operands matches the operator's arity.
-  public mutating func make(_ form: Operator, _ parts: [FormulaID]) -> FormulaID {
-    precondition(form != .atom)
-    switch form {
+  public mutating func make(_ op: Operator, _ parts: [FormulaID]) -> FormulaID {
+    precondition(op != .atom)
+    switch op {
     case .and, .or: precondition(parts.count >= 2)
-    default: precondition(parts.count == form.arity)
+    default: precondition(parts.count == op.arity)
     }
-    return insert(form, parts)
+    return intern(op, parts)
   }
 
-  public mutating func make(_ form: Operator, _ part: FormulaID) -> FormulaID { make(form, [part]) }
+  public mutating func make(_ op: Operator, _ part: FormulaID) -> FormulaID { make(op, [part]) }
 
   public mutating func make(
-    _ form: Operator, _ left: FormulaID, _ right: FormulaID
-  ) -> FormulaID { make(form, [left, right]) }
+    _ op: Operator, _ left: FormulaID, _ right: FormulaID
+  ) -> FormulaID { make(op, [left, right]) }
 
-  private mutating func insert(_ form: Operator, _ parts: [FormulaID]) -> FormulaID {
+  private mutating func intern(_ op: Operator, _ parts: [FormulaID]) -> FormulaID {
     var accumulator = FingerprintAccumulator()
-    accumulator.absorb(UInt64(form.rawValue))
+    accumulator.absorb(UInt64(op.rawValue))
     for part in parts { accumulator.absorb(UInt64(part.index)) }
     let hash = accumulator.value.low
-    let head = places[hash] ?? -1
-    var place = head
-    while place >= 0 {
-      let id = FormulaID(Int(place))
-      if self.form(id) == form, operands(id).elementsEqual(parts) { return id }
-      place = nextAlike[Int(place)]
+    let head = chainHeads[hash] ?? -1
+    var offset = head
+    while offset >= 0 {
+      let id = FormulaID(Int(offset))
+      if self.form(id) == op, operands(id).elementsEqual(parts) { return id }
+      offset = nextInChain[Int(offset)]
     }
     let id = FormulaID(nodes.count)
     nodes.append(
       Node(
-        form: form, atom: -1, first: Int32(operands.count), count: Int32(parts.count),
-        isBoolean: form.isBoolean && parts.allSatisfy { isBoolean($0) }))
+        op: op, atom: -1, first: Int32(operands.count), count: Int32(parts.count),
+        isBoolean: op.isBoolean && parts.allSatisfy { isBoolean($0) }))
     operands += parts
-    nextAlike.append(head)
-    places.insert(hash, id.index)
+    nextInChain.append(head)
+    chainHeads.insert(hash, id.index)
     return id
   }
 
@@ -142,9 +142,9 @@ public struct FormulaStore: Sendable {
   public func depth(of root: FormulaID) -> Int {
     var depths = [Int](repeating: 0, count: Int(root.index) + 1)
     for part in parts(of: root) {
-      let form = form(part)
+      let op = form(part)
       for operand in operands(part) {
-        let isLink = form == self.form(operand) && (form == .and || form == .or)
+        let isLink = op == self.form(operand) && (op == .and || op == .or)
         depths[Int(part.index)] = max(
           depths[Int(part.index)], depths[Int(operand.index)] + (isLink ? 0 : 1))
       }

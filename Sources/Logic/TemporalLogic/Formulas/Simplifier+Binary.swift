@@ -1,9 +1,11 @@
 extension Simplifier {
   /// Simplifies `U`, `W`, `R` or `M` of simplified operands. The rules are written for `U` and `W`,
   /// and apply to `R` and `M` by duality.
-  mutating func binary(_ form: Operator, _ left: FormulaID, _ right: FormulaID) -> FormulaID {
-    let isDual = form == .release || form == .strongRelease
-    let isWeak = form == .weakUntil || form == .strongRelease
+  mutating func simplifyBinaryTemporal(_ op: Operator, _ left: FormulaID, _ right: FormulaID)
+    -> FormulaID
+  {
+    let isDual = op == .release || op == .strongRelease
+    let isWeak = op == .weakUntil || op == .strongRelease
     let (or, and): (Operator, Operator) = isDual ? (.and, .or) : (.or, .and)
     let (eventually, always): (Operator, Operator) =
       isDual ? (.always, .eventually) : (.eventually, .always)
@@ -11,81 +13,87 @@ extension Simplifier {
       isDual ? (FormulaStore.false, FormulaStore.true) : (FormulaStore.true, FormulaStore.false)
     if !isWeak, left == yes { return make(eventually, right) }
     if isWeak, right == no { return make(always, left) }
-    let (one, other) = (tendency(left), tendency(right))
-    let isUniversal = isDual ? one.isEventual : one.isUniversal
+    let (first, other) = (syntacticClasses(left), syntacticClasses(right))
+    let isUniversal = isDual ? first.isEventual : first.isUniversal
     let isEventual = isDual ? other.isUniversal : other.isEventual
-    let isCovered = isDual ? impliesNot(left, right) : isCovered(left, right)
+    let isCovered = isDual ? areContradictory(left, right) : areComplementary(left, right)
     if isWeak {
       if isUniversal { return make(or, left, right) }
       if isEventual { return make(or, make(always, left), right) }
-      if follows(left, right, isDual) { return right }
+      if impliesUpToDuality(left, right, isDual) { return right }
       if isCovered { return yes }
-      if self.form(right) == form, follows(left, store.left(right), isDual) { return right }
+      if self.topOperator(right) == op, impliesUpToDuality(left, store.left(right), isDual) {
+        return right
+      }
     } else {
-      if isEventual || follows(left, right, isDual) { return right }
+      if isEventual || impliesUpToDuality(left, right, isDual) { return right }
       if isCovered { return make(eventually, right) }
       if isUniversal { return make(or, right, make(and, left, make(eventually, right))) }
-      if self.form(right) == form || self.form(right) == (isDual ? .strongRelease : .weakUntil),
-        follows(left, store.left(right), isDual)
+      if self.topOperator(right) == op
+        || self.topOperator(right) == (isDual ? .strongRelease : .weakUntil),
+        impliesUpToDuality(left, store.left(right), isDual)
       {
         return right
       }
     }
-    if self.form(left) == .next, self.form(right) == .next {
-      return make(.next, make(form, store.left(left), store.left(right)))
+    if self.topOperator(left) == .next, self.topOperator(right) == .next {
+      return make(.next, make(op, store.left(left), store.left(right)))
     }
-    return make(form, left, right)
+    return make(op, left, right)
   }
 
   /// Whether `left` implies `right`, or the converse if `isDual`.
-  private mutating func follows(_ left: FormulaID, _ right: FormulaID, _ isDual: Bool) -> Bool {
+  private mutating func impliesUpToDuality(_ left: FormulaID, _ right: FormulaID, _ isDual: Bool)
+    -> Bool
+  {
     isDual ? implies(right, left) : implies(left, right)
   }
 
   // MARK: And, or
 
-  mutating func conjunction(_ parts: [FormulaID]) -> FormulaID {
-    combined(parts, .and, always: .always, eventually: .eventually)
+  mutating func simplifyConjunction(_ parts: [FormulaID]) -> FormulaID {
+    simplifyConnective(parts, .and, always: .always, eventually: .eventually)
   }
 
-  mutating func disjunction(_ parts: [FormulaID]) -> FormulaID {
-    combined(parts, .or, always: .eventually, eventually: .always)
+  mutating func simplifyDisjunction(_ parts: [FormulaID]) -> FormulaID {
+    simplifyConnective(parts, .or, always: .eventually, eventually: .always)
   }
 
   /// Simplifies a conjunction. For a disjunction, swap `always` and `eventually`.
-  private mutating func combined(
+  private mutating func simplifyConnective(
     _ parts: [FormulaID], _ connective: Operator, always: Operator, eventually: Operator
   ) -> FormulaID {
-    let flat = store.trivial(connective, parts)
-    guard form(flat) == connective else { return flat }
-    var operands = withoutImplied(Array(store.operands(flat)), connective)
+    let flat = store.makeSimplified(connective, parts)
+    guard topOperator(flat) == connective else { return flat }
+    var operands = removeRedundantOperands(Array(store.operands(flat)), connective)
     if operands.isEmpty { return connective == .and ? FormulaStore.false : FormulaStore.true }
-    if connective == .and { operands = gathered(operands, connective, .next) }
-    operands = gathered(operands, connective, always)
-    operands = gathered(operands, connective, always, within: eventually)
-    operands = suspendablesDecided(operands, connective)
-    if connective == .or { operands = drawnIn(paired(operands)) }
-    return store.trivial(connective, operands)
+    if connective == .and { operands = factorOutOperator(operands, connective, .next) }
+    operands = factorOutOperator(operands, connective, always)
+    operands = factorOutOperator(operands, connective, always, within: eventually)
+    operands = substitutePrefixIndependent(operands, connective)
+    if connective == .or { operands = moveDisjunctsUnderEventually(mergeReleaseAndUntil(operands)) }
+    return store.makeSimplified(connective, operands)
   }
 
   /// Removes redundant operands. Returns an empty array if two operands are complementary.
-  private mutating func withoutImplied(
+  private mutating func removeRedundantOperands(
     _ operands: [FormulaID], _ connective: Operator
   ) -> [FormulaID] {
     if operands.count > 40 { return operands }
     var kept: [FormulaID] = []
-    for (place, operand) in operands.enumerated() {
+    for (index, operand) in operands.enumerated() {
       var isImplied = false
-      for (other, candidate) in operands.enumerated() where other != place {
+      for (other, candidate) in operands.enumerated() where other != index {
         let does = connective == .and ? implies(candidate, operand) : implies(operand, candidate)
         // Keep the first of two equivalent operands.
         if does {
           let back = connective == .and ? implies(operand, candidate) : implies(candidate, operand)
-          if !back || other < place { isImplied = true }
+          if !back || other < index { isImplied = true }
         }
-        if other > place {
+        if other > index {
           let clash =
-            connective == .and ? impliesNot(operand, candidate) : isCovered(operand, candidate)
+            connective == .and
+            ? areContradictory(operand, candidate) : areComplementary(operand, candidate)
           if clash { return [] }
         }
       }
@@ -96,46 +104,52 @@ extension Simplifier {
 
   /// Factors out a shared operator: `G p & G q` becomes `G (p & q)`. With `within`, `F G p & F G q`
   /// becomes `F G (p & q)`.
-  private mutating func gathered(
+  private mutating func factorOutOperator(
     _ operands: [FormulaID], _ connective: Operator, _ outer: Operator, within: Operator? = nil
   ) -> [FormulaID] {
     var (inner, rest): ([FormulaID], [FormulaID]) = ([], [])
     for operand in operands {
-      if let within, form(operand) == within, form(store.left(operand)) == outer {
+      if let within, topOperator(operand) == within, topOperator(store.left(operand)) == outer {
         inner.append(store.left(store.left(operand)))
-      } else if within == nil, form(operand) == outer, !tendency(operand).isSuspendable {
+      } else if within == nil, topOperator(operand) == outer,
+        !syntacticClasses(operand).isPrefixIndependent
+      {
         inner.append(store.left(operand))
       } else {
         rest.append(operand)
       }
     }
     if inner.count < 2 { return operands }
-    var made = make(outer, store.trivial(connective, inner))
-    if let within { made = make(within, made) }
-    return rest + [made]
+    var result = make(outer, store.makeSimplified(connective, inner))
+    if let within { result = make(within, result) }
+    return rest + [result]
   }
 
   /// Rewrites `F p | q` to `F (p | q)` if q is prefix-independent.
-  private mutating func drawnIn(_ operands: [FormulaID]) -> [FormulaID] {
-    guard let place = operands.firstIndex(where: { form($0) == .eventually })
+  private mutating func moveDisjunctsUnderEventually(_ operands: [FormulaID]) -> [FormulaID] {
+    guard let index = operands.firstIndex(where: { topOperator($0) == .eventually })
     else { return operands }
-    var (inner, rest): ([FormulaID], [FormulaID]) = ([store.left(operands[place])], [])
-    for (other, operand) in operands.enumerated() where other != place {
-      if tendency(operand).isSuspendable { inner.append(operand) } else { rest.append(operand) }
+    var (inner, rest): ([FormulaID], [FormulaID]) = ([store.left(operands[index])], [])
+    for (other, operand) in operands.enumerated() where other != index {
+      if syntacticClasses(operand).isPrefixIndependent {
+        inner.append(operand)
+      } else {
+        rest.append(operand)
+      }
     }
     if inner.count == 1 { return operands }
-    return rest + [make(.eventually, store.trivial(.or, inner))]
+    return rest + [make(.eventually, store.makeSimplified(.or, inner))]
   }
 
   /// For a prefix-independent q, replaces q inside p: by true in `q & p`, by false in `q | p`.
-  private mutating func suspendablesDecided(
+  private mutating func substitutePrefixIndependent(
     _ operands: [FormulaID], _ connective: Operator
   ) -> [FormulaID] {
     var operands = operands
     let value = connective == .and ? FormulaStore.true : FormulaStore.false
-    for place in operands.indices where tendency(operands[place]).isSuspendable {
-      let known = operands[place]
-      for other in operands.indices where other != place && operands[other] > known {
+    for index in operands.indices where syntacticClasses(operands[index]).isPrefixIndependent {
+      let known = operands[index]
+      for other in operands.indices where other != index && operands[other] > known {
         operands[other] = store.replacing(known, in: operands[other], by: value)
       }
     }
@@ -144,30 +158,31 @@ extension Simplifier {
 
   /// Rewrites `(p R !q) | (!p U (q & e))` to `(!p & !q) W (q & e | p & !q)` if e is a pure
   /// eventuality. Only the first position with q matters.
-  private mutating func paired(_ operands: [FormulaID]) -> [FormulaID] {
-    for (place, operand) in operands.enumerated() {
-      let (depth, core) = unshifted(operand)
-      guard form(core) == .release || form(core) == .always else { continue }
-      let isAlways = form(core) == .always
+  private mutating func mergeReleaseAndUntil(_ operands: [FormulaID]) -> [FormulaID] {
+    for (index, operand) in operands.enumerated() {
+      let (depth, core) = stripNextOperators(operand)
+      guard topOperator(core) == .release || topOperator(core) == .always else { continue }
+      let isAlways = topOperator(core) == .always
       let bound = isAlways ? FormulaStore.false : store.left(core)
       let absent = isAlways ? store.left(core) : store.right(core)
       guard store.isBoolean(bound), store.isBoolean(absent) else { continue }
-      for (other, candidate) in operands.enumerated() where other != place {
-        let (otherDepth, goal) = unshifted(candidate)
-        guard depth == otherDepth, form(goal) == .until || form(goal) == .eventually else {
+      for (other, candidate) in operands.enumerated() where other != index {
+        let (otherDepth, goal) = stripNextOperators(candidate)
+        guard depth == otherDepth, topOperator(goal) == .until || topOperator(goal) == .eventually
+        else {
           continue
         }
-        let free = form(goal) == .until ? store.left(goal) : FormulaStore.true
-        let target = form(goal) == .until ? store.right(goal) : store.left(goal)
-        let parts = form(target) == .and ? Array(store.operands(target)) : [target]
-        let now = store.trivial(.and, parts.filter { store.isBoolean($0) })
-        guard parts.allSatisfy({ store.isBoolean($0) || tendency($0).isEventual }),
+        let free = topOperator(goal) == .until ? store.left(goal) : FormulaStore.true
+        let target = topOperator(goal) == .until ? store.right(goal) : store.left(goal)
+        let parts = topOperator(target) == .and ? Array(store.operands(target)) : [target]
+        let now = store.makeSimplified(.and, parts.filter { store.isBoolean($0) })
+        guard parts.allSatisfy({ store.isBoolean($0) || syntacticClasses($0).isEventual }),
           free == negation(bound), now == negation(absent)
         else { continue }
         let end = make(.or, target, make(.and, bound, absent))
         var merged = make(.weakUntil, make(.and, absent, free), end)
         for _ in 0..<depth { merged = make(.next, merged) }
-        return operands.enumerated().filter { $0.offset != place && $0.offset != other }.map(
+        return operands.enumerated().filter { $0.offset != index && $0.offset != other }.map(
           \.element)
           + [merged]
       }
@@ -175,29 +190,29 @@ extension Simplifier {
     return operands
   }
 
-  private func unshifted(_ formula: FormulaID) -> (depth: Int, core: FormulaID) {
+  private func stripNextOperators(_ formula: FormulaID) -> (depth: Int, core: FormulaID) {
     var (depth, core) = (0, formula)
-    while form(core) == .next { (depth, core) = (depth + 1, store.left(core)) }
+    while topOperator(core) == .next { (depth, core) = (depth + 1, store.left(core)) }
     return (depth, core)
   }
 
   private mutating func negation(_ formula: FormulaID) -> FormulaID {
-    simplify(store.normal(formula).negation)
+    simplify(store.negationNormalForm(formula).negation)
   }
 
   // MARK: Implication
 
   /// Whether one formula is syntactically the negation of the other.
-  func isCovered(_ left: FormulaID, _ right: FormulaID) -> Bool {
-    form(left) == .not && store.left(left) == right
-      || form(right) == .not && store.left(right) == left
+  func areComplementary(_ left: FormulaID, _ right: FormulaID) -> Bool {
+    topOperator(left) == .not && store.left(left) == right
+      || topOperator(right) == .not && store.left(right) == left
   }
 
   /// Whether the formulas syntactically contradict each other.
-  func impliesNot(_ left: FormulaID, _ right: FormulaID) -> Bool {
-    isCovered(left, right)
-      || form(left) == .and && store.operands(left).contains { isCovered($0, right) }
-      || form(right) == .and && store.operands(right).contains { isCovered($0, left) }
+  func areContradictory(_ left: FormulaID, _ right: FormulaID) -> Bool {
+    areComplementary(left, right)
+      || topOperator(left) == .and && store.operands(left).contains { areComplementary($0, right) }
+      || topOperator(right) == .and && store.operands(right).contains { areComplementary($0, left) }
   }
 
   /// Syntactic implication: sound, but not complete.
@@ -210,15 +225,15 @@ extension Simplifier {
   private mutating func implies(_ left: FormulaID, _ right: FormulaID, depth: Int) -> Bool {
     if left == right || left == FormulaStore.false || right == FormulaStore.true { return true }
     if depth == 0 { return false }
-    let (one, other) = (form(left), form(right))
+    let (first, other) = (topOperator(left), topOperator(right))
     let deeper = depth - 1
     if other == .and {
       return Array(store.operands(right)).allSatisfy { implies(left, $0, depth: deeper) }
     }
-    if one == .or {
+    if first == .or {
       return Array(store.operands(left)).allSatisfy { implies($0, right, depth: deeper) }
     }
-    if one == .and,
+    if first == .and,
       Array(store.operands(left)).contains(where: { implies($0, right, depth: deeper) })
     {
       return true
@@ -228,50 +243,57 @@ extension Simplifier {
     {
       return true
     }
-    return impliesByLeft(left, right, deeper) || impliesByRight(left, right, deeper)
+    return impliesByLeftOperator(left, right, deeper) || impliesByRightOperator(left, right, deeper)
   }
 
-  private mutating func impliesByLeft(_ left: FormulaID, _ right: FormulaID, _ depth: Int) -> Bool {
-    switch form(left) {
+  private mutating func impliesByLeftOperator(_ left: FormulaID, _ right: FormulaID, _ depth: Int)
+    -> Bool
+  {
+    switch topOperator(left) {
     case .always: return implies(store.left(left), right, depth: depth)
     case .next:
-      return form(right) == .next && implies(store.left(left), store.left(right), depth: depth)
+      return topOperator(right) == .next
+        && implies(store.left(left), store.left(right), depth: depth)
     case .eventually:
-      return form(right) == .eventually && implies(store.left(left), right, depth: depth)
-        || tendency(right).isEventual && implies(store.left(left), right, depth: depth)
+      return topOperator(right) == .eventually && implies(store.left(left), right, depth: depth)
+        || syntacticClasses(right).isEventual && implies(store.left(left), right, depth: depth)
     case .until, .weakUntil:
       return implies(store.left(left), right, depth: depth)
         && implies(store.right(left), right, depth: depth)
-        || form(left) == .until && tendency(right).isEventual
+        || topOperator(left) == .until && syntacticClasses(right).isEventual
           && implies(store.right(left), right, depth: depth)
-        || isPairwise(left, right, depth)
+        || impliesByMonotonicity(left, right, depth)
     case .release:
-      return implies(store.right(left), right, depth: depth) || isPairwise(left, right, depth)
+      return implies(store.right(left), right, depth: depth)
+        || impliesByMonotonicity(left, right, depth)
     case .strongRelease:
       return implies(store.right(left), right, depth: depth)
-        || tendency(right).isEventual && implies(store.left(left), right, depth: depth)
-        || isPairwise(left, right, depth)
+        || syntacticClasses(right).isEventual && implies(store.left(left), right, depth: depth)
+        || impliesByMonotonicity(left, right, depth)
     default: return false
     }
   }
 
   /// Implication by monotonicity: `p U q` implies `r U s` and `r W s` if p implies r and q implies
   /// s. The same holds for `M` and `R`.
-  private mutating func isPairwise(_ left: FormulaID, _ right: FormulaID, _ depth: Int) -> Bool {
-    let (one, other) = (form(left), form(right))
+  private mutating func impliesByMonotonicity(_ left: FormulaID, _ right: FormulaID, _ depth: Int)
+    -> Bool
+  {
+    let (first, other) = (topOperator(left), topOperator(right))
     let isStronger =
-      one == other || one == .until && other == .weakUntil
-      || one == .strongRelease && other == .release
+      first == other || first == .until && other == .weakUntil
+      || first == .strongRelease && other == .release
     return isStronger && implies(store.left(left), store.left(right), depth: depth)
       && implies(store.right(left), store.right(right), depth: depth)
   }
 
-  private mutating func impliesByRight(_ left: FormulaID, _ right: FormulaID, _ depth: Int) -> Bool
+  private mutating func impliesByRightOperator(_ left: FormulaID, _ right: FormulaID, _ depth: Int)
+    -> Bool
   {
-    switch form(right) {
+    switch topOperator(right) {
     case .eventually: return implies(left, store.left(right), depth: depth)
     case .always:
-      return tendency(left).isUniversal && implies(left, store.left(right), depth: depth)
+      return syntacticClasses(left).isUniversal && implies(left, store.left(right), depth: depth)
     case .until, .weakUntil: return implies(left, store.right(right), depth: depth)
     case .release, .strongRelease:
       return implies(left, store.left(right), depth: depth)

@@ -17,8 +17,8 @@ public struct GraphChecker: Sendable {
     _ formula: FormulaID, in store: FormulaStore, stuttering: Stuttering, statesMax: Int = .max
   ) throws(GraphError) {
     var opposites = store
-    let opposite = opposites.make(.not, formula)
-    guard let (automaton, _) = Automaton.translate(opposite, in: opposites) else {
+    let negated = opposites.make(.not, formula)
+    guard let (automaton, _) = Automaton.translate(negated, in: opposites) else {
       throw .formulaTooLarge
     }
     self.automaton = automaton
@@ -50,16 +50,18 @@ public struct GraphChecker: Sendable {
     case .empty: return GraphJudgement(.holds, search.counts)
     case .limit: return GraphJudgement(.inconclusive, search.counts)
     case .found(let component):
-      var walk = try search.walk(round: component, on: &graph).shortened()
+      var walk = try search.buildCounterexample(through: component, on: &graph).shortened()
       // Look for a shorter counterexample. Ignore deadlock errors: the verdict is already known.
       let fewest = walk.stem.count + walk.cycle.count - 2
-      if fewest >= 0, let ending = try? search.ending(within: fewest, on: &graph) { walk = ending }
+      if fewest >= 0, let ending = try? search.shortestStutteringRun(within: fewest, on: &graph) {
+        walk = ending
+      }
       do {
         let lasso = try Lasso(
           checking: walk, against: formula, in: store, on: &graph, stuttering: stuttering)
         return GraphJudgement(.violated, search.counts, lasso)
       } catch {
-        preconditionFailure("what was found refutes nothing: \(error)")
+        preconditionFailure("the counterexample is invalid: \(error)")
       }
     }
   }

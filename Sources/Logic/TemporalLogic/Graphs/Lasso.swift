@@ -12,7 +12,7 @@ public struct Lasso: Hashable, Sendable {
   public init<Graph: FairGraph>(
     checking walk: Walk, against formula: FormulaID, in store: FormulaStore,
     on graph: inout Graph, stuttering: Stuttering
-  ) throws(LassoFlaw) {
+  ) throws(LassoError) {
     try Self.checkSteps(of: walk, on: &graph, stuttering)
     try Self.checkFairness(of: walk.cycle, on: &graph)
     (self.walk, word) = (walk, walk.word(graph.propositions))
@@ -21,48 +21,48 @@ public struct Lasso: Hashable, Sendable {
 
   private static func checkSteps<Graph: FairGraph>(
     of walk: Walk, on graph: inout Graph, _ stuttering: Stuttering
-  ) throws(LassoFlaw) {
+  ) throws(LassoError) {
     guard let back = walk.cycle.first, let last = walk.cycle.last else { throw .noCycle }
     let first = walk.stem.first ?? back
     if !graph.initialStates.contains(first.source) { throw .notInitial(state: first.source) }
-    var place = first.source
+    var current = first.source
     var steps: [GraphStep] = []
     for (position, taken) in (walk.stem + walk.cycle).enumerated() {
-      if taken.source != place { throw .gap(position: position) }
+      if taken.source != current { throw .gap(position: position) }
       steps.removeAll(keepingCapacity: true)
-      graph.appendSteps(of: place, to: &steps)
+      graph.appendSteps(of: current, to: &steps)
       if taken.isStutter {
         let isAllowed = stuttering == .everywhere || stuttering == .whereStuck && steps.isEmpty
         steps.removeAll(keepingCapacity: true)
-        if isAllowed, let letter = graph.stutter(in: place) {
-          steps.append(GraphStep(to: place, letter: letter))
+        if isAllowed, let letter = graph.stutter(in: current) {
+          steps.append(GraphStep(to: current, letter: letter))
         }
       }
       if !steps.contains(taken.step) { throw .noSuchStep(position: position) }
-      place = taken.step.target
+      current = taken.step.target
     }
     if last.step.target != back.source { throw .gap(position: walk.stem.count + walk.cycle.count) }
   }
 
   private static func checkFairness<Graph: FairGraph>(
     of cycle: [Walk.Step], on graph: inout Graph
-  ) throws(LassoFlaw) {
+  ) throws(LassoError) {
     let enabled = cycle.map { graph.enabled(in: $0.source) }
-    for (number, demand) in graph.fairness.enumerated() {
+    for (number, constraint) in graph.fairness.enumerated() {
       let bit: UInt64 = 1 << UInt64(number)
       if cycle.contains(where: { $0.step.taken & bit != 0 }) { continue }
       let isEnough =
-        switch demand.strength {
+        switch constraint.strength {
         case .weak: enabled.contains { $0 & bit == 0 }
         case .strong: enabled.allSatisfy { $0 & bit == 0 }
         }
-      if !isEnough { throw .unfair(demand) }
+      if !isEnough { throw .unfair(constraint) }
     }
   }
 }
 
 /// The reason why a walk is not a counterexample. Positions count from 0, through stem and cycle.
-public enum LassoFlaw: Error, Hashable, Sendable {
+public enum LassoError: Error, Hashable, Sendable {
   case noCycle
   /// The walk does not start in an initial state.
   case notInitial(state: Int)

@@ -18,14 +18,14 @@ import Determinism
 ///   automata* (ATVA 2009).
 struct ProductSearch: Sendable {
   /// A pair of a graph state and an automaton state.
-  struct Place: Sendable {
+  struct ProductState: Sendable {
     var state: Int
     var automaton: Int32
   }
 
   /// An edge of the product.
   struct Edge: Sendable {
-    var target: Place
+    var target: ProductState
     /// The index among the outgoing steps of the graph state.
     var step: Int32
     /// The acceptance marks of the automaton edge.
@@ -35,7 +35,7 @@ struct ProductSearch: Sendable {
   }
 
   /// A strongly connected component, or the part of it found so far.
-  struct Component: Sendable {
+  struct PartialSCC: Sendable {
     /// The index of the SCC's root in ``live``.
     var first: Int
     var marks: UInt64 = 0
@@ -48,22 +48,22 @@ struct ProductSearch: Sendable {
   }
 
   /// A frame of the depth-first search stack.
-  struct Frame: Sendable {
-    var place: Int32
+  struct StackFrame: Sendable {
+    var productState: Int32
     /// The offset of the state's first edge in ``edges``.
     var first: Int
     var next: Int
   }
 
-  enum End: Sendable {
+  enum SearchResult: Sendable {
     case empty
-    case found(Component)
+    case found(PartialSCC)
     case limit
   }
 
   let stuttering: Stuttering
   let statesMax: Int
-  let labels: LabelTable
+  let labels: CompiledEdgeTable
   let stateCount: UInt64
   let initial: Int32
   let allMarks: UInt64
@@ -71,16 +71,16 @@ struct ProductSearch: Sendable {
   let (weak, strong): (UInt64, UInt64)
 
   var counts = SearchCounts()
-  var numbers = LookupTable<UInt64, Int32>()
-  var places: [Place] = []
+  var stateIDs = LookupTable<UInt64, Int32>()
+  var productStates: [ProductState] = []
   /// For each product state: 0 if unvisited, -1 if its SCC is complete, or else its index in
   /// ``live`` plus 1.
   var positions: [Int32] = []
   /// The states of incomplete SCCs, in the order visited (Tarjan's stack).
   var live: [Int32] = []
   /// The stack of incomplete SCCs along the search path.
-  var components: [Component] = []
-  private var frames: [Frame] = []
+  var components: [PartialSCC] = []
+  private var frames: [StackFrame] = []
   /// The outgoing edges of all states on the search stack.
   var edges: [Edge] = []
   /// The graph steps of the last expanded state. If `hasStutter`, the last step stutters.
@@ -95,15 +95,15 @@ struct ProductSearch: Sendable {
     _ automaton: Automaton, propositions: [String], fairness: [Fairness], stuttering: Stuttering,
     statesMax: Int
   ) {
-    labels = LabelTable(automaton, propositions: propositions)
+    labels = CompiledEdgeTable(automaton, propositions: propositions)
     (stateCount, initial) = (UInt64(automaton.stateCount), Int32(automaton.initial))
     allMarks = automaton.allMarks
-    func bits(_ strength: Fairness.Strength) -> UInt64 {
+    func fairnessMask(_ strength: Fairness.Strength) -> UInt64 {
       fairness.indices.reduce(0) {
         $0 | (fairness[$1].strength == strength ? 1 << UInt64($1) : 0)
       }
     }
-    (weak, strong) = (bits(.weak), bits(.strong))
+    (weak, strong) = (fairnessMask(.weak), fairnessMask(.strong))
     self.stuttering = stuttering
     self.statesMax = min(statesMax, Int(Int32.max) - 1)
   }
@@ -111,49 +111,49 @@ struct ProductSearch: Sendable {
   // MARK: The product
 
   /// A unique key for a product state. Assumes that graph states are not negative.
-  func key(_ place: Place) -> UInt64 {
-    UInt64(place.state) * stateCount + UInt64(place.automaton)
+  func hashKey(_ productState: ProductState) -> UInt64 {
+    UInt64(productState.state) * stateCount + UInt64(productState.automaton)
   }
 
   /// Finds or assigns the ID of a product state; nil at the state limit.
-  mutating func number(_ place: Place) -> Int32? {
-    let key = key(place)
-    if let known = numbers[key] { return known }
-    if places.count >= statesMax { return nil }
-    let number = Int32(places.count)
-    numbers.insert(key, number)
-    places.append(place)
+  mutating func internState(_ productState: ProductState) -> Int32? {
+    let key = hashKey(productState)
+    if let known = stateIDs[key] { return known }
+    if productStates.count >= statesMax { return nil }
+    let number = Int32(productStates.count)
+    stateIDs.insert(key, number)
+    productStates.append(productState)
     positions.append(0)
     return number
   }
 
   /// Appends the state's outgoing edges to `edges`, and returns the fair actions enabled in it.
   mutating func expand<Graph: FairGraph>(
-    _ place: Place, on graph: inout Graph
+    _ productState: ProductState, on graph: inout Graph
   ) throws(GraphError) -> UInt64 {
     steps.removeAll(keepingCapacity: true)
-    graph.appendSteps(of: place.state, to: &steps)
+    graph.appendSteps(of: productState.state, to: &steps)
     hasStutter = false
     if stuttering == .everywhere || stuttering == .whereStuck && steps.isEmpty,
-      let letter = graph.stutter(in: place.state)
+      let letter = graph.stutter(in: productState.state)
     {
-      steps.append(GraphStep(to: place.state, letter: letter))
+      steps.append(GraphStep(to: productState.state, letter: letter))
       hasStutter = true
     }
-    if steps.isEmpty { throw .deadlock(state: place.state) }
-    let enabled = graph.enabled(in: place.state)
+    if steps.isEmpty { throw .deadlock(state: productState.state) }
+    let enabled = graph.enabled(in: productState.state)
     let disabled = weak & ~enabled
-    let leaving = labels.edges(of: place.automaton)
+    let outgoing = labels.edges(of: productState.automaton)
     for number in steps.indices {
       let step = steps[number]
       precondition(
-        step.taken & ~enabled == 0, "a step of state \(place.state) takes what is not enabled")
-      for index in leaving {
+        step.taken & ~enabled == 0, "a step of state \(productState.state) takes a disabled action")
+      for index in outgoing {
         let edge = labels[index]
-        guard labels.takes(edge, step.letter) else { continue }
+        guard labels.matches(edge, step.letter) else { continue }
         edges.append(
           Edge(
-            target: Place(state: step.target, automaton: edge.target), step: Int32(number),
+            target: ProductState(state: step.target, automaton: edge.target), step: Int32(number),
             marks: edge.marks, fair: step.taken | disabled))
       }
     }
@@ -163,19 +163,23 @@ struct ProductSearch: Sendable {
   // MARK: The search
 
   /// Searches from all initial states, and stops at the first fair accepting SCC.
-  mutating func run<Graph: FairGraph>(on graph: inout Graph) throws(GraphError) -> End {
+  mutating func run<Graph: FairGraph>(on graph: inout Graph) throws(GraphError) -> SearchResult {
     for state in graph.initialStates {
-      guard let number = number(Place(state: state, automaton: initial)) else { return .limit }
+      guard let number = internState(ProductState(state: state, automaton: initial)) else {
+        return .limit
+      }
       if positions[Int(number)] != 0 { continue }
-      try enter(number, entry: (0, 0), on: &graph)
-      let end = try follow(on: &graph)
+      try pushState(number, entry: (0, 0), on: &graph)
+      let end = try searchDepthFirst(on: &graph)
       guard case .empty = end else { return end }
     }
     return .empty
   }
 
   /// Runs the depth-first search until the stack is empty or the result is known.
-  private mutating func follow<Graph: FairGraph>(on graph: inout Graph) throws(GraphError) -> End {
+  private mutating func searchDepthFirst<Graph: FairGraph>(on graph: inout Graph) throws(GraphError)
+    -> SearchResult
+  {
     while true {
       if let (first, depth) = decompositions.last, depth == frames.count {
         if starts.count == first {
@@ -183,36 +187,36 @@ struct ProductSearch: Sendable {
           continue
         }
         let start = starts.removeLast()
-        if positions[Int(start)] == 0 { try enter(start, entry: (0, 0), on: &graph) }
+        if positions[Int(start)] == 0 { try pushState(start, entry: (0, 0), on: &graph) }
         continue
       }
       guard let frame = frames.last else { return .empty }
       if frame.next == edges.count {
-        leave(frame, on: &graph)
+        popState(frame, on: &graph)
         continue
       }
       let edge = edges[frame.next]
       frames[frames.count - 1].next += 1
       if decompositions.isEmpty { counts.transitions += 1 } else { counts.repeated += 1 }
-      guard let target = number(edge.target) else { return .limit }
+      guard let target = internState(edge.target) else { return .limit }
       let position = Int(positions[Int(target)])
       if position == 0 {
-        try enter(target, entry: (edge.marks, edge.fair), on: &graph)
-      } else if position > 0, let found = close(edge, at: position - 1) {
+        try pushState(target, entry: (edge.marks, edge.fair), on: &graph)
+      } else if position > 0, let found = mergeComponents(edge, at: position - 1) {
         return .found(found)
       }
     }
   }
 
   /// Pushes a state onto the search stack, as a new single-state SCC.
-  private mutating func enter<Graph: FairGraph>(
+  private mutating func pushState<Graph: FairGraph>(
     _ number: Int32, entry: (UInt64, UInt64), on graph: inout Graph
   ) throws(GraphError) {
     if decompositions.isEmpty { counts.states += 1 }
     let first = edges.count
-    let enabled = try expand(places[Int(number)], on: &graph)
-    frames.append(Frame(place: number, first: first, next: first))
-    components.append(Component(first: live.count, enabled: enabled, entry: entry))
+    let enabled = try expand(productStates[Int(number)], on: &graph)
+    frames.append(StackFrame(productState: number, first: first, next: first))
+    components.append(PartialSCC(first: live.count, enabled: enabled, entry: entry))
     live.append(number)
     positions[Int(number)] = Int32(live.count)
   }
@@ -220,7 +224,7 @@ struct ProductSearch: Sendable {
   /// Merges the SCCs on the cycle that `edge` closes.
   ///
   /// - Returns: The merged SCC if it contains a fair accepting cycle.
-  private mutating func close(_ edge: Edge, at position: Int) -> Component? {
+  private mutating func mergeComponents(_ edge: Edge, at position: Int) -> PartialSCC? {
     var (marks, fair, enabled) = (edge.marks, edge.fair, UInt64(0))
     while let last = components.last, last.first > position {
       marks |= last.marks | last.entry.marks
@@ -234,39 +238,40 @@ struct ProductSearch: Sendable {
     components[last].enabled |= enabled
     components[last].isCyclic = true
     let component = components[last]
-    return lacksNoMark(component) && spoilers(component) == 0 ? component : nil
+    return isAcceptingAndWeaklyFair(component) && unmetStrongFairness(component) == 0
+      ? component : nil
   }
 
   /// Whether the SCC has all acceptance marks and satisfies weak fairness.
-  private func lacksNoMark(_ component: Component) -> Bool {
+  private func isAcceptingAndWeaklyFair(_ component: PartialSCC) -> Bool {
     component.marks == allMarks && component.fair & weak == weak
   }
 
   /// The strongly fair actions that are enabled in the SCC but never taken.
-  private func spoilers(_ component: Component) -> UInt64 {
+  private func unmetStrongFairness(_ component: PartialSCC) -> UInt64 {
     strong & component.enabled & ~component.fair
   }
 
   /// Pops a state from the search stack. If it is the root of an SCC, completes that SCC.
-  private mutating func leave<Graph: FairGraph>(_ frame: Frame, on graph: inout Graph) {
+  private mutating func popState<Graph: FairGraph>(_ frame: StackFrame, on graph: inout Graph) {
     frames.removeLast()
     edges.removeLast(edges.count - frame.first)
     guard let component = components.last,
-      component.first == Int(positions[Int(frame.place)]) - 1
+      component.first == Int(positions[Int(frame.productState)]) - 1
     else { return }
     components.removeLast()
-    let spoilers = spoilers(component)
-    let isHopeful = component.isCyclic && lacksNoMark(component)
+    let unmet = unmetStrongFairness(component)
+    let needsDecomposition = component.isCyclic && isAcceptingAndWeaklyFair(component)
     if decompositions.isEmpty { counts.components += 1 }
-    if isHopeful {
-      precondition(spoilers != 0, "a component with a run was left")
+    if needsDecomposition {
+      precondition(unmet != 0, "the search missed an accepting component")
       counts.decompositions += 1
     }
     let start = starts.count
     while live.count > component.first, let member = live.popLast() {
       positions[Int(member)] = -1
-      guard isHopeful else { continue }
-      if graph.enabled(in: places[Int(member)].state) & spoilers == 0 {
+      guard needsDecomposition else { continue }
+      if graph.enabled(in: productStates[Int(member)].state) & unmet == 0 {
         positions[Int(member)] = 0
         starts.append(member)
       }

@@ -41,7 +41,7 @@ public struct MonitorTable: Sendable {
     }
     guard builder.explore() else { return nil }
     self.atoms = atoms
-    let classes = builder.classes()
+    let classes = builder.equivalenceClasses()
     initial = UInt16(classes[0])
     let count = (classes.max() ?? 0) + 1
     var (next, verdicts) = ([UInt16](), [RunVerdict]())
@@ -49,7 +49,7 @@ public struct MonitorTable: Sendable {
       // No class is empty, so the fallback is never used.
       let member = classes.firstIndex(of: number) ?? 0
       verdicts.append(builder.verdicts[member])
-      next += builder.row(member).map { UInt16(classes[$0]) }
+      next += builder.successors(member).map { UInt16(classes[$0]) }
     }
     (self.next, self.verdicts) = (next, verdicts)
   }

@@ -14,7 +14,7 @@ public enum PrefixVerdict: String, CaseIterable, Sendable {
 ///   2011), §3.
 public struct PrefixMonitor: Sendable {
   private let automata: PrefixAutomata
-  private var states: PrefixAutomata.States
+  private var states: PrefixAutomata.StateSets
 
   /// Fails if the formula's automata are too large.
   public init?(_ formula: FormulaID, in store: FormulaStore) {
@@ -24,7 +24,7 @@ public struct PrefixMonitor: Sendable {
 
   /// Consumes a letter, given as the names of the true propositions.
   public mutating func take(_ letter: [String]) {
-    states = automata.after(states) { letter.contains($0) }
+    states = automata.successor(states) { letter.contains($0) }
   }
 
   /// The verdict on the letters consumed so far.
@@ -35,7 +35,7 @@ public struct PrefixMonitor: Sendable {
 /// automaton accepts no continuation.
 struct PrefixAutomata: Sendable {
   /// The current states of both automata, each in ascending order.
-  struct States: Sendable {
+  struct StateSets: Sendable {
     var (holding, failing): ([Int], [Int])
 
     var verdict: PrefixVerdict {
@@ -48,21 +48,21 @@ struct PrefixAutomata: Sendable {
   /// Fails if either automaton is too large.
   init?(_ formula: FormulaID, in store: FormulaStore) {
     var store = store
-    let opposite = store.make(.not, formula)
+    let negated = store.make(.not, formula)
     guard let holds = Automaton.generalised(formula, in: store),
-      let fails = Automaton.generalised(opposite, in: store)
+      let fails = Automaton.generalised(negated, in: store)
     else { return nil }
     (self.holds, self.fails) = (holds, fails)
   }
 
-  var initial: States {
-    States(
+  var initial: StateSets {
+    StateSets(
       holding: holds.isEmpty ? [] : [holds.initial], failing: fails.isEmpty ? [] : [fails.initial])
   }
 
   /// Advances both automata by one letter. `value` gives the truth value of a named proposition.
-  func after(_ states: States, _ value: (String) -> Bool) -> States {
-    States(
+  func successor(_ states: StateSets, _ value: (String) -> Bool) -> StateSets {
+    StateSets(
       holding: holds.successors(of: states.holding) { value(holds.atoms[$0]) },
       failing: fails.successors(of: states.failing) { value(fails.atoms[$0]) })
   }

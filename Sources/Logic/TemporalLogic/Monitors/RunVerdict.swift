@@ -39,12 +39,12 @@ public enum RunVerdict: String, CaseIterable, Sendable {
     _ letters: [[String]], of formula: FormulaID, in store: FormulaStore
   ) -> [RunVerdict]? {
     guard var prefix = PrefixMonitor(formula, in: store) else { return nil }
-    var progression = Progression(formula, in: store)
+    var progression = FormulaProgression(formula, in: store)
     var state = progression.initial
     let verdicts = letters.map { letter in
       prefix.take(letter)
       if prefix.verdict == .inconclusive {
-        state = progression.after(state) { letter.contains($0) }
+        state = progression.successor(state) { letter.contains($0) }
       }
       return RunVerdict(prefix.verdict, holdsSoFar: progression.holdsAtEnd(state))
     }

@@ -2,26 +2,29 @@ import Determinism
 
 // Evaluation of atoms. Tables are accessed in place, because a copy costs reference counting.
 extension FactBase {
-  func holds(_ atom: AtomPlan, _ bindings: Bindings, _ sequences: [SequenceTable]) -> Bool {
+  func holds(_ atom: AtomPlan, _ bindings: Bindings, _ sequences: [MonotonicityChecker]) -> Bool {
     switch atom {
-    case .member(let lookup): return isMember(lookup, bindings)
+    case .member(let lookup): return containsTuple(lookup, bindings)
     case .compare(let left, let relation, let right):
-      return relation.holds(value(left, bindings), value(right, bindings))
-    case .exists(let query): return isAnswered(query, bindings)
-    case .increasing(let number): return sequences[number].isKept(bindings)
+      return relation.holds(evaluate(left, bindings), evaluate(right, bindings))
+    case .exists(let query): return hasMatch(query, bindings)
+    case .increasing(let number): return sequences[number].isIncreasing(bindings)
     }
   }
 
   /// Whether garbage collection may have changed the atom's value.
-  func isUnsure(_ atom: AtomPlan, _ bindings: Bindings) -> Bool {
+  func dependsOnCollectedFacts(_ atom: AtomPlan, _ bindings: Bindings) -> Bool {
     switch atom {
     case .member, .increasing: return false
-    case .exists(let query): return !isAnswered(query, bindings) && hasLost(query, bindings)
+    case .exists(let query):
+      return !hasMatch(query, bindings) && mayMatchCollectedRows(query, bindings)
     case .compare(let left, let relation, let right):
       // The number of collected rows is unknown. The result is certain if both extremes agree.
-      guard let less = lost(left, bindings), let more = lost(right, bindings) else { return true }
+      guard let less = maxCollectedContribution(left, bindings),
+        let more = maxCollectedContribution(right, bindings)
+      else { return true }
       if less == 0, more == 0 { return false }
-      let (low, high) = (value(left, bindings), value(right, bindings))
+      let (low, high) = (evaluate(left, bindings), evaluate(right, bindings))
       let least = relation.holds(low, high)
       return relation.holds(low + less, high + more) != least
         || relation.holds(low + less, high) != least || relation.holds(low, high + more) != least
@@ -29,10 +32,12 @@ extension FactBase {
   }
 
   /// A bound on how much garbage-collected rows could add to the term; nil for `min` and `max`.
-  private func lost(_ term: TermPlan, _ bindings: Bindings) -> Int128? {
+  private func maxCollectedContribution(_ term: ExpressionPlan, _ bindings: Bindings) -> Int128? {
     var sum: Int128 = 0
     for (factor, part) in term.parts {
-      guard case .aggregate(let aggregate, _, let query) = part, hasLost(query, bindings) else {
+      guard case .aggregate(let aggregate, _, let query) = part,
+        mayMatchCollectedRows(query, bindings)
+      else {
         continue
       }
       if aggregate != .count { return nil }
@@ -42,20 +47,22 @@ extension FactBase {
   }
 
   /// Whether garbage collection may have removed a row that matches the query.
-  private func hasLost(_ query: QueryPlan, _ bindings: Bindings) -> Bool {
+  private func mayMatchCollectedRows(_ query: QueryPlan, _ bindings: Bindings) -> Bool {
     var isFirst = true
     for case .find(let lookup) in query.steps {
       let number = lookup.pattern.view
-      if isFirst, views[number].table.isGone(lookup.index, key(lookup, bindings)) { return true }
-      if !isFirst, views[number].table.hasForgotten { return true }
+      if isFirst, views[number].table.wasCollected(lookup.index, indexKey(lookup, bindings)) {
+        return true
+      }
+      if !isFirst, views[number].table.hasCollectedRows { return true }
       isFirst = false
     }
     return false
   }
 
-  private func isAnswered(_ query: QueryPlan, _ bindings: Bindings) -> Bool {
+  private func hasMatch(_ query: QueryPlan, _ bindings: Bindings) -> Bool {
     var isFound = false
-    answer(query, 0, bindings) { _ in
+    forEachMatch(query, 0, bindings) { _ in
       isFound = true
       return false
     }
@@ -63,15 +70,15 @@ extension FactBase {
   }
 
   /// Whether the tuple is present or was garbage-collected. Collected facts remain true.
-  private func isMember(_ lookup: Lookup, _ bindings: Bindings) -> Bool {
-    let (number, key) = (lookup.pattern.view, key(lookup, bindings))
-    if views[number].isCompact { return views[number].members.contains(key.hash) }
-    return views[number].table.first(lookup.index, key) >= 0
-      || views[number].table.isGone(lookup.index, key)
+  private func containsTuple(_ lookup: IndexLookup, _ bindings: Bindings) -> Bool {
+    let (number, key) = (lookup.pattern.view, indexKey(lookup, bindings))
+    if views[number].storesOnlyFingerprints { return views[number].fingerprints.contains(key.hash) }
+    return views[number].table.firstMatch(lookup.index, key) >= 0
+      || views[number].table.wasCollected(lookup.index, key)
   }
 
   /// The index key for a lookup: the values of its bound columns.
-  func key(_ lookup: Lookup, _ bindings: Bindings) -> FactValues {
+  func indexKey(_ lookup: IndexLookup, _ bindings: Bindings) -> FactValues {
     var key = FactValues(count: lookup.key.count)
     for number in lookup.key.indices {
       key[number] = bindings.value(lookup.pattern.arguments[lookup.key[number]])
@@ -80,42 +87,42 @@ extension FactBase {
   }
 
   /// Evaluates a term. An unset parameter counts as 0.
-  private func value(_ term: TermPlan, _ bindings: Bindings) -> Int128 {
+  private func evaluate(_ term: ExpressionPlan, _ bindings: Bindings) -> Int128 {
     var sum = Int128(term.constant)
-    for place in term.parts.indices {
+    for index in term.parts.indices {
       let value: Int128
-      switch term.parts[place].part {
+      switch term.parts[index].part {
       case .variable(let variable): value = Int128(bindings[variable])
       case .parameter(let parameter): value = Int128(parameters[parameter] ?? 0)
-      case .aggregate(.count, _, let query): value = Int128(count(query, bindings))
+      case .aggregate(.count, _, let query): value = Int128(countMatches(query, bindings))
       case .aggregate(let end, let variable, let query):
-        value = Int128(extreme(end, of: variable, query, bindings))
+        value = Int128(minOrMax(end, of: variable, query, bindings))
       }
-      sum += Int128(term.parts[place].factor) * value
+      sum += Int128(term.parts[index].factor) * value
     }
     return sum
   }
 
-  private func count(_ query: QueryPlan, _ bindings: Bindings) -> Int {
+  private func countMatches(_ query: QueryPlan, _ bindings: Bindings) -> Int {
     var count = 0
-    answer(query, 0, bindings) { _ in
+    forEachMatch(query, 0, bindings) { _ in
       count += 1
       return true
     }
     // A tombstone represents at least one garbage-collected row.
     if case .find(let lookup)? = query.steps.first,
-      views[lookup.pattern.view].table.isGone(lookup.index, key(lookup, bindings))
+      views[lookup.pattern.view].table.wasCollected(lookup.index, indexKey(lookup, bindings))
     {
       count += 1
     }
     return count
   }
 
-  private func extreme(
+  private func minOrMax(
     _ end: Aggregate, of variable: Int, _ query: QueryPlan, _ bindings: Bindings
   ) -> UInt64 {
     var extreme: UInt64?
-    answer(query, 0, bindings) { found in
+    forEachMatch(query, 0, bindings) { found in
       let value = found[variable]
       guard let known = extreme else {
         extreme = value
@@ -131,34 +138,35 @@ extension FactBase {
   ///
   /// - Returns: False if `take` stopped the search.
   @discardableResult
-  private func answer(
+  private func forEachMatch(
     _ query: QueryPlan, _ step: Int, _ bindings: Bindings, _ take: (Bindings) -> Bool
   ) -> Bool {
     guard step < query.steps.count else { return take(bindings) }
     switch query.steps[step] {
     case .compare(let left, let relation, let right):
-      guard relation.holds(value(left, bindings), value(right, bindings)) else { return true }
-      return answer(query, step + 1, bindings, take)
+      guard relation.holds(evaluate(left, bindings), evaluate(right, bindings)) else { return true }
+      return forEachMatch(query, step + 1, bindings, take)
     case .absent(let lookup):
       let isThere =
         lookup.open.isEmpty
-        ? isMember(lookup, bindings)
-        : views[lookup.pattern.view].table.first(lookup.index, key(lookup, bindings)) >= 0
-      return isThere ? true : answer(query, step + 1, bindings, take)
+        ? containsTuple(lookup, bindings)
+        : views[lookup.pattern.view].table.firstMatch(lookup.index, indexKey(lookup, bindings)) >= 0
+      return isThere ? true : forEachMatch(query, step + 1, bindings, take)
     case .find(let lookup):
       if lookup.open.isEmpty {
-        return isMember(lookup, bindings) ? answer(query, step + 1, bindings, take) : true
+        return containsTuple(lookup, bindings)
+          ? forEachMatch(query, step + 1, bindings, take) : true
       }
-      let (number, key) = (lookup.pattern.view, key(lookup, bindings))
-      var row = views[number].table.first(lookup.index, key)
+      let (number, key) = (lookup.pattern.view, indexKey(lookup, bindings))
+      var row = views[number].table.firstMatch(lookup.index, key)
       while row >= 0 {
         var found = bindings
         let tuple = views[number].table.row(row)
         let fits = lookup.open.allSatisfy {
           found.unify(lookup.pattern.arguments[$0], with: tuple[$0])
         }
-        if fits, !answer(query, step + 1, found, take) { return false }
-        row = views[number].table.next(lookup.index, key, after: row)
+        if fits, !forEachMatch(query, step + 1, found, take) { return false }
+        row = views[number].table.nextMatch(lookup.index, key, after: row)
       }
       return true
     }

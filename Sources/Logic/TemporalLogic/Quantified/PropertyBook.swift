@@ -57,15 +57,15 @@ extension FactProjection {
 
 /// The parsed and compiled contents of a `.properties` file.
 public struct PropertyBook<Projection: FactProjection>: Sendable {
-  private let properties: [PropertyText]
+  private let properties: [ParsedProperty]
   /// The errors in the file.
   public let diagnostics: [Diagnostic]
 
   /// Parses a file. Invalid properties are skipped and reported in ``diagnostics``.
   public init(_ text: SourceText) {
     let (read, diagnostics) = PropertyParser.read(text, Projection.schema)
-    var layout = FactLayout(Projection.schema)
-    var (kept, wrong): ([PropertyText], [Diagnostic]) = ([], diagnostics)
+    var layout = FactTableLayout(Projection.schema)
+    var (kept, wrong): ([ParsedProperty], [Diagnostic]) = ([], diagnostics)
     for var property in read {
       let (plan, more) = PropertyPlanner.plan(property, &layout)
       wrong += more
@@ -78,7 +78,7 @@ public struct PropertyBook<Projection: FactProjection>: Sendable {
   }
 
   /// Warnings about likely mistakes in the accepted formulas.
-  public var doubts: [Diagnostic] { properties.flatMap(\.doubts) }
+  public var doubts: [Diagnostic] { properties.flatMap(\.warnings) }
 
   /// The names of the properties, in the order of the file.
   public var names: [String] { properties.map(\.name) }

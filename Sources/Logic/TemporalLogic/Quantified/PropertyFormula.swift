@@ -2,7 +2,7 @@ public import Diagnostics
 
 /// A user's formula over a system's propositions, such as an entry of a scenario's `formulas:`.
 public struct PropertyFormula: Sendable {
-  let text: PropertyText
+  let text: ParsedProperty
 
   public var name: String { text.name }
 
@@ -14,10 +14,11 @@ public struct PropertyFormula: Sendable {
   ) -> (formula: PropertyFormula?, diagnostics: [Diagnostic]) {
     var (property, diagnostics) = PropertyParser.read(text, name: name, summary: "", schema)
     guard let read = property else { return (nil, diagnostics) }
-    var layout = FactLayout(schema)
+    var layout = FactTableLayout(schema)
     let (plan, more) = PropertyPlanner.plan(read, &layout)
     // Add the warnings, which may explain an error. Report each code once.
-    diagnostics += more + read.doubts.filter { doubt in !more.contains { $0.code == doubt.code } }
+    diagnostics +=
+      more + read.warnings.filter { warning in !more.contains { $0.code == warning.code } }
     guard let plan else { return (nil, diagnostics) }
     property?.table = plan.table
     return (property.map { PropertyFormula(text: $0) }, diagnostics)

@@ -2,8 +2,8 @@ import Determinism
 import Diagnostics
 
 /// A pattern compiled to an index lookup.
-struct Lookup: Sendable {
-  let pattern: ViewPattern
+struct IndexLookup: Sendable {
+  let pattern: ProjectedPattern
   /// The number of the table's index on the `key` columns.
   let index: Int
   /// The columns whose values are known before the lookup. The `open` columns bind variables.
@@ -14,17 +14,17 @@ struct Lookup: Sendable {
 /// A query compiled to a sequence of joins and filters.
 struct QueryPlan: Sendable {
   enum Step: Sendable {
-    case find(Lookup)
-    case absent(Lookup)
-    case compare(TermPlan, Relation, TermPlan)
+    case find(IndexLookup)
+    case absent(IndexLookup)
+    case compare(ExpressionPlan, ComparisonOperator, ExpressionPlan)
   }
 
   let steps: [Step]
 }
 
 /// A compiled linear expression.
-struct TermPlan: Sendable {
-  enum Part: Sendable {
+struct ExpressionPlan: Sendable {
+  enum Operand: Sendable {
     case variable(Int)
     case parameter(Int)
     /// The `Int` is the variable over which `min` or `max` ranges.
@@ -32,69 +32,69 @@ struct TermPlan: Sendable {
   }
 
   let constant: Int64
-  let parts: [(factor: Int64, part: Part)]
+  let parts: [(factor: Int64, part: Operand)]
 }
 
 /// A compiled state predicate.
 enum AtomPlan: Sendable {
-  case member(Lookup)
-  case compare(TermPlan, Relation, TermPlan)
+  case member(IndexLookup)
+  case compare(ExpressionPlan, ComparisonOperator, ExpressionPlan)
   case exists(QueryPlan)
   /// Holds an index into the plan's `sequences`.
   case increasing(Int)
 }
 
 /// Describes which bindings to re-evaluate when a table changes.
-struct Trigger: Sendable {
-  let pattern: ViewPattern
+struct ChangeTrigger: Sendable {
+  let pattern: ProjectedPattern
   /// Whether the pattern binds every quantified variable.
-  let isFull: Bool
+  let bindsAllVariables: Bool
   /// Whether the change can affect bindings that have no monitor instance yet.
-  let isHarmful: Bool
+  let affectsIdleBindings: Bool
   /// The patterns and indexes that extend this pattern's partial binding to full bindings.
-  let generators: [(pattern: ViewPattern, index: Int)]
+  let generators: [(pattern: ProjectedPattern, index: Int)]
   /// The index of the `increasing` constraint that the change updates, or -1.
   let sequence: Int
 }
 
 /// A property compiled for monitoring.
 struct PropertyPlan: Sendable {
-  let text: PropertyText
+  let property: ParsedProperty
   let table: MonitorTable
   /// The compiled atoms, in the order of `table.atoms`.
   let atoms: [AtomPlan]
   /// The source text of each atom.
   let atomTexts: [String]
   /// The tables on which the property depends, each with its trigger.
-  let triggers: [(view: Int, trigger: Trigger)]
+  let triggers: [(view: Int, trigger: ChangeTrigger)]
   /// The patterns that bind every quantified variable.
-  let generators: [ViewPattern]
+  let generators: [ProjectedPattern]
   /// The monitor state of a binding that no fact has mentioned.
-  let rest: UInt16
+  let idleState: UInt16
   /// For each letter, whether a premise p of `G (p -> q)` holds; nil for other formulas.
   let premise: [Bool]?
   /// Lets the monitor skip atoms that cannot change its state; nil if not applicable.
-  let settled: SettledLetters?
+  let shortCircuit: ShortCircuitTable?
   /// The pattern and the two variables of each `increasing` constraint.
-  let sequences: [(pattern: ViewPattern, first: Int, second: Int)]
-  let span: Span?
+  let sequences: [(pattern: ProjectedPattern, first: Int, second: Int)]
+  let span: BoundDuration?
   /// The truth tables of p and q in `G (p -> G[<=500ms] q)`; nil for other formulas.
-  let keeps: KeptLetters?
+  let boundedAlways: BoundedAlwaysTables?
   /// The `after` clause: the time bound starts when this pattern first holds.
-  let after: ViewPattern?
+  let after: ProjectedPattern?
   /// The indices of the propositions that the formula uses.
   let propositions: [Int]
 }
 
 /// The truth tables of p and q in `G (p -> G[<=500ms] q)`, indexed by letter.
-struct KeptLetters: Sendable {
+struct BoundedAlwaysTables: Sendable {
   let premise: [Bool]
   let goal: [Bool]
 }
 
 /// Lets a monitor stop evaluating atoms early: as soon as the first atoms show that its state does
 /// not change and that no premise holds.
-struct SettledLetters: Sendable {
+struct ShortCircuitTable: Sendable {
   private let atoms: Int
   /// Indexed by state and partial letter. A leading 1 bit encodes the partial letter's length.
   private let settled: [Bool]
@@ -125,7 +125,7 @@ struct SettledLetters: Sendable {
   }
 
   /// Whether the remaining atoms can be skipped, given the first `count` atoms in `letter`.
-  func stays(_ state: UInt16, letter: UInt64, of count: Int) -> Bool {
+  func canSkipRemainingAtoms(_ state: UInt16, letter: UInt64, of count: Int) -> Bool {
     settled[Int(state) << (atoms + 1) + (1 << count | Int(letter))]
   }
 }

@@ -3,143 +3,147 @@ import Diagnostics
 
 /// Compiles a parsed property into a monitor table, index lookups and triggers.
 struct PropertyPlanner {
-  private let text: PropertyText
-  private var views: FactLayout
-  private var sequences: [(pattern: ViewPattern, first: Int, second: Int)] = []
+  private let text: ParsedProperty
+  private var tableLayout: FactTableLayout
+  private var sequences: [(pattern: ProjectedPattern, first: Int, second: Int)] = []
   /// For each atom, the patterns on which its value depends.
-  private var watched: [[(pattern: ViewPattern, sequence: Int)]] = []
+  private var watched: [[(pattern: ProjectedPattern, sequence: Int)]] = []
   private var propositions: [Int] = []
   /// Whether any atom depends on a parameter.
   private var usesParameter = false
 
-  private init(_ text: PropertyText, _ layout: FactLayout) {
+  private init(_ text: ParsedProperty, _ layout: FactTableLayout) {
     self.text = text
-    views = layout
+    tableLayout = layout
   }
 
   /// Compiles a property, and adds its tables to `layout`.
   ///
   /// - Returns: The plan, or nil and a diagnostic if the property cannot be monitored.
   static func plan(
-    _ text: PropertyText, _ layout: inout FactLayout
+    _ text: ParsedProperty, _ layout: inout FactTableLayout
   ) -> (plan: PropertyPlan?, diagnostics: [Diagnostic]) {
     var planner = PropertyPlanner(text, layout)
-    let result = planner.plan()
-    if result.plan != nil { layout = planner.views }
+    let result = planner.compileProperty()
+    if result.plan != nil { layout = planner.tableLayout }
     return result
   }
 
-  private func diagnostic(
+  private func failure(
     _ code: LogicDiagnostic, _ message: String, _ hint: String? = nil
   ) -> (plan: PropertyPlan?, diagnostics: [Diagnostic]) {
     (nil, [Diagnostic(in: text.text, at: text.range, code: code, message: message, hint: hint)])
   }
 
-  private mutating func plan() -> (plan: PropertyPlan?, diagnostics: [Diagnostic]) {
+  private mutating func compileProperty() -> (plan: PropertyPlan?, diagnostics: [Diagnostic]) {
     guard let table = text.table ?? MonitorTable(text.formula, in: text.store) else {
-      return diagnostic(
-        .formulaTooLarge, "the formula is too large for a table, or looks forward within the past",
+      return failure(
+        .formulaTooLarge,
+        "the formula is too large to monitor, or has a future operator inside a past operator",
         "a monitor takes at most 12 propositions; split the property")
     }
     if text.table == nil, let check = FormulaCheck(text.formula, in: text.store),
       check.isStutterInvariant == false
     {
-      return diagnostic(
-        .stutterSensitive, "the formula counts steps, which happen elsewhere too",
-        "leave out X, or say with U, F and past operators what comes in which order")
+      return failure(
+        .stutterSensitive, "the formula counts steps, but unrelated nodes also take steps",
+        "remove X and Y, and express order with U, F, O or S")
     }
-    if let bound = text.bound, !text.store.isBounded(text.formula, by: bound.form) {
-      return diagnostic(
-        .badProperty, "what has a bound in time stands by itself, with a premise or without",
+    if let bound = text.bound, !text.store.supportsTimeBound(text.formula, by: bound.op) {
+      return failure(
+        .badProperty, "a time bound is not supported in a formula of this shape",
         "write G (p -> F[<=500ms] q) or G (p -> G[<=500ms] q), and anything else in another property"
       )
     }
     let numbers = table.atoms.compactMap { text.store.atoms.firstIndex(of: $0) }
-    let atoms = numbers.map { atom(text.atoms[$0]) }
+    let atoms = numbers.map { compileAtom(text.atoms[$0]) }
     let after = text.bound?.after.map { pattern in
       propositions.append(pattern.proposition)
-      return views.pattern(pattern)
+      return tableLayout.resolvePattern(pattern)
     }
-    let full = watched.joined().map(\.pattern).filter(bindsAll)
+    let full = watched.joined().map(\.pattern).filter(bindsAllVariables)
     let rest: UInt16
-    if text.isFinite {
+    if text.hasFixedBindings {
       rest = table.initial
     } else {
       if full.isEmpty {
-        return diagnostic(.unboundFormula, "no proposition names all variables", hint)
+        return failure(.unboundFormula, "no proposition names all variables", hint)
       }
-      guard let quiet = restingState(table, numbers) else {
-        return diagnostic(
+      guard let quiet = findIdleState(table, numbers) else {
+        return failure(
           .unboundFormula, "the formula constrains values that were never emitted",
           "begin with G, and let a proposition that names all variables be the premise")
       }
       rest = quiet
     }
-    if usesParameter, !text.isFinite {
+    if usesParameter, !text.hasFixedBindings {
       // Setting a parameter re-evaluates all bindings, so their rows must be stored.
-      for pattern in full { views.keepRows(of: pattern.view) }
+      for pattern in full { tableLayout.storeFullTuples(of: pattern.view) }
     }
-    let triggers = triggers(table, rest, full, atoms)
-    let premise = premise(table)
+    let triggers = makeTriggers(table, rest, full, atoms)
+    let premise = premiseTruthTable(table)
     return (
       PropertyPlan(
-        text: text, table: table, atoms: atoms, atomTexts: table.atoms, triggers: triggers,
-        generators: full, rest: rest, premise: premise,
-        settled: text.bound?.form == .always ? nil : SettledLetters(table, premise: premise),
+        property: text, table: table, atoms: atoms, atomTexts: table.atoms, triggers: triggers,
+        generators: full, idleState: rest, premise: premise,
+        shortCircuit: text.bound?.op == .always ? nil : ShortCircuitTable(table, premise: premise),
         sequences: sequences,
-        span: text.bound?.span, keeps: keeps(table), after: after, propositions: propositions), []
+        span: text.bound?.span, boundedAlways: boundedAlwaysTables(table), after: after,
+        propositions: propositions), []
     )
   }
 
   private var hint: String {
-    let names = text.variables[..<text.quantified].map(\.name).joined(separator: ", ")
-    return "one has to name \(names); a variable of one part only belongs into a count or an exists"
+    let names = text.variables[..<text.quantifiedCount].map(\.name).joined(separator: ", ")
+    return "one proposition must use \(names); bind other variables with 'count' or 'exists'"
   }
 
-  private func bindsAll(_ pattern: ViewPattern) -> Bool {
-    (0..<text.quantified).allSatisfy(pattern.variables.contains)
+  private func bindsAllVariables(_ pattern: ProjectedPattern) -> Bool {
+    (0..<text.quantifiedCount).allSatisfy(pattern.variables.contains)
   }
 
   // MARK: Atoms
 
-  private mutating func atom(_ atom: StateAtom) -> AtomPlan {
+  private mutating func compileAtom(_ atom: StatePredicate) -> AtomPlan {
     watched.append([])
     switch atom {
     case .pattern(let pattern):
-      return .member(lookup(pattern, known: Array(0..<text.quantified)))
+      return .member(compileLookup(pattern, known: Array(0..<text.quantifiedCount)))
     case .comparison(let left, let relation, let right):
-      return .compare(term(left), relation, term(right))
-    case .exists(let query): return .exists(plan(query))
+      return .compare(compileExpression(left), relation, compileExpression(right))
+    case .exists(let query): return .exists(compileQuery(query))
     case .increasing(let first, let second, let pattern):
       propositions.append(pattern.proposition)
-      let viewed = views.pattern(pattern)
-      views.keepRows(of: viewed.view)
+      let viewed = tableLayout.resolvePattern(pattern)
+      tableLayout.storeFullTuples(of: viewed.view)
       watched[watched.count - 1].append((viewed, sequences.count))
       sequences.append((viewed, first, second))
       return .increasing(sequences.count - 1)
     }
   }
 
-  private mutating func lookup(_ pattern: Pattern, known: [Int]) -> Lookup {
+  private mutating func compileLookup(_ pattern: FactPattern, known: [Int]) -> IndexLookup {
     propositions.append(pattern.proposition)
-    let viewed = views.pattern(pattern)
+    let viewed = tableLayout.resolvePattern(pattern)
     watched[watched.count - 1].append((viewed, -1))
-    let key = viewed.arguments.indices.filter { place in
-      guard case .variable(let variable, _) = viewed.arguments[place] else { return true }
+    let key = viewed.arguments.indices.filter { offset in
+      guard case .variable(let variable, _) = viewed.arguments[offset] else { return true }
       return known.contains(variable)
     }
     // A key without the slot can recur after garbage collection, so its index needs tombstones.
-    let declaration = views.schema.propositions[pattern.proposition]
-    let fields = views.views[viewed.view].fields
-    let remembers =
+    let declaration = tableLayout.schema.propositions[pattern.proposition]
+    let fields = tableLayout.views[viewed.view].fields
+    let keepsTombstones =
       declaration.slotField.map { slot in !key.contains { fields[$0] == slot } } ?? false
-    return Lookup(
-      pattern: viewed, index: views.index(of: viewed.view, by: key, remembers: remembers), key: key,
+    return IndexLookup(
+      pattern: viewed,
+      index: tableLayout.ensureIndex(of: viewed.view, by: key, keepsTombstones: keepsTombstones),
+      key: key,
       open: viewed.arguments.indices.filter { !key.contains($0) })
   }
 
-  private mutating func plan(_ query: Query) -> QueryPlan {
-    var known = Array(0..<text.quantified)
+  private mutating func compileQuery(_ query: Query) -> QueryPlan {
+    var known = Array(0..<text.quantifiedCount)
     var steps: [QueryPlan.Step] = []
     var waiting = query.literals
     // Join patterns in source order. Apply each filter as soon as its variables are bound.
@@ -152,13 +156,13 @@ struct PropertyPlanner {
       let literal = waiting.remove(at: next)
       switch literal {
       case .pattern(let pattern):
-        let found = lookup(pattern, known: known)
+        let found = compileLookup(pattern, known: known)
         known += found.pattern.variables
         steps.append(.find(found))
       case .absent(let pattern):
-        steps.append(.absent(lookup(pattern, known: known)))
+        steps.append(.absent(compileLookup(pattern, known: known)))
       case .comparison(let left, let relation, let right):
-        steps.append(.compare(term(left), relation, term(right)))
+        steps.append(.compare(compileExpression(left), relation, compileExpression(right)))
       }
     }
     return QueryPlan(steps: steps)
@@ -175,7 +179,7 @@ struct PropertyPlanner {
     }
   }
 
-  private func variables(of term: Term) -> [Int] {
+  private func variables(of term: LinearExpression) -> [Int] {
     term.parts.flatMap { part -> [Int] in
       switch part.part {
       case .variable(let variable): [variable]
@@ -186,8 +190,8 @@ struct PropertyPlanner {
     }
   }
 
-  private mutating func term(_ term: Term) -> TermPlan {
-    TermPlan(
+  private mutating func compileExpression(_ term: LinearExpression) -> ExpressionPlan {
+    ExpressionPlan(
       constant: term.constant,
       parts: term.parts.map { factor, part in
         switch part {
@@ -196,7 +200,7 @@ struct PropertyPlanner {
           usesParameter = true
           return (factor, .parameter(parameter))
         case .aggregate(let aggregate, let query):
-          return (factor, .aggregate(aggregate, query.variables[0], plan(query)))
+          return (factor, .aggregate(aggregate, query.variables[0], compileQuery(query)))
         }
       })
   }
@@ -204,19 +208,21 @@ struct PropertyPlanner {
   // MARK: Bindings that no fact has mentioned
 
   /// The atom's value for a binding that no fact has mentioned; nil if it can vary.
-  private func unbound(_ number: Int, _ place: Int) -> Bool? {
-    let isFull = !watched[place].isEmpty && watched[place].allSatisfy { bindsAll($0.pattern) }
+  private func valueWithoutFacts(_ number: Int, _ offset: Int) -> Bool? {
+    let isFull =
+      !watched[offset].isEmpty && watched[offset].allSatisfy { bindsAllVariables($0.pattern) }
     switch text.atoms[number] {
     case .pattern, .exists: return isFull ? false : nil
     case .increasing: return true
     case .comparison(let left, let relation, let right):
-      guard isFull, let low = constant(left), let high = constant(right) else { return nil }
+      guard isFull, let low = constantWithoutFacts(left), let high = constantWithoutFacts(right)
+      else { return nil }
       return relation.holds(Int128(low), Int128(high))
     }
   }
 
   /// The term's value if all its aggregates are empty; nil if it has variables or parameters.
-  private func constant(_ term: Term) -> Int64? {
+  private func constantWithoutFacts(_ term: LinearExpression) -> Int64? {
     for (_, part) in term.parts {
       if case .aggregate = part { continue }
       return nil
@@ -226,11 +232,11 @@ struct PropertyPlanner {
 
   /// The state in which the monitor stays until a fact mentions the binding. Nil if there is no
   /// single such state, or if its verdict is final.
-  private func restingState(_ table: MonitorTable, _ numbers: [Int]) -> UInt16? {
-    let fixed = numbers.enumerated().map { unbound($1, $0) }
+  private func findIdleState(_ table: MonitorTable, _ numbers: [Int]) -> UInt16? {
+    let fixed = numbers.enumerated().map { valueWithoutFacts($1, $0) }
     let letters = (0..<UInt64(1) << UInt64(numbers.count)).filter { letter in
-      fixed.enumerated().allSatisfy { place, value in
-        value.map { (letter >> UInt64(place) & 1 == 1) == $0 } ?? true
+      fixed.enumerated().allSatisfy { offset, value in
+        value.map { (letter >> UInt64(offset) & 1 == 1) == $0 } ?? true
       }
     }
     let rest = table.after(table.initial, letters[0])
@@ -241,14 +247,14 @@ struct PropertyPlanner {
   }
 
   /// Whether a change of this atom alone can move the monitor out of its idle state.
-  private func isHarmful(
+  private func canLeaveIdleState(
     _ atom: Int, _ plan: AtomPlan, _ table: MonitorTable, _ rest: UInt16
   ) -> Bool {
     let bit = UInt64(1) << UInt64(atom)
     var isRisingOnly = false
     if case .member(let lookup) = plan {
-      let proposition = views.views[lookup.pattern.view].proposition
-      isRisingOnly = views.schema.propositions[proposition].lasting == .latched
+      let proposition = tableLayout.views[lookup.pattern.view].proposition
+      isRisingOnly = tableLayout.schema.propositions[proposition].lasting == .latched
     }
     return (0..<UInt64(1) << UInt64(table.atoms.count)).contains { letter in
       if isRisingOnly, letter & bit != 0 { return false }
@@ -256,32 +262,34 @@ struct PropertyPlanner {
     }
   }
 
-  private mutating func triggers(
-    _ table: MonitorTable, _ rest: UInt16, _ full: [ViewPattern], _ plans: [AtomPlan]
-  ) -> [(view: Int, trigger: Trigger)] {
-    var triggers: [(view: Int, trigger: Trigger)] = []
+  private mutating func makeTriggers(
+    _ table: MonitorTable, _ rest: UInt16, _ full: [ProjectedPattern], _ plans: [AtomPlan]
+  ) -> [(view: Int, trigger: ChangeTrigger)] {
+    var triggers: [(view: Int, trigger: ChangeTrigger)] = []
     for atom in watched.indices {
       for (pattern, sequence) in watched[atom] {
-        let isFull = bindsAll(pattern)
-        let isHarmful = !isFull && !text.isFinite && isHarmful(atom, plans[atom], table, rest)
-        var generators: [(pattern: ViewPattern, index: Int)] = []
-        if isHarmful {
+        let isFull = bindsAllVariables(pattern)
+        let affectsIdle =
+          !isFull && !text.hasFixedBindings && canLeaveIdleState(atom, plans[atom], table, rest)
+        var generators: [(pattern: ProjectedPattern, index: Int)] = []
+        if affectsIdle {
           for generator in full {
-            let places = generator.arguments.indices.filter { place in
-              guard case .variable(let variable, _) = generator.arguments[place] else {
+            let columns = generator.arguments.indices.filter { offset in
+              guard case .variable(let variable, _) = generator.arguments[offset] else {
                 return true
               }
               return pattern.variables.contains(variable)
             }
-            views.keepRows(of: generator.view)
-            generators.append((generator, views.index(of: generator.view, by: places)))
+            tableLayout.storeFullTuples(of: generator.view)
+            generators.append((generator, tableLayout.ensureIndex(of: generator.view, by: columns)))
           }
         }
         triggers.append(
           (
             pattern.view,
-            Trigger(
-              pattern: pattern, isFull: isFull, isHarmful: isHarmful, generators: generators,
+            ChangeTrigger(
+              pattern: pattern, bindsAllVariables: isFull, affectsIdleBindings: affectsIdle,
+              generators: generators,
               sequence: sequence)
           ))
       }
@@ -292,19 +300,19 @@ struct PropertyPlanner {
   // MARK: Premise
 
   /// The truth tables of p and q in `G (p -> G[<=500ms] q)`; nil for other formulas.
-  private func keeps(_ table: MonitorTable) -> KeptLetters? {
+  private func boundedAlwaysTables(_ table: MonitorTable) -> BoundedAlwaysTables? {
     let store = text.store
-    guard text.bound?.form == .always else { return nil }
+    guard text.bound?.op == .always else { return nil }
     let goal = store.left(store.right(store.left(text.formula)))
     let letters = 0..<UInt64(1) << UInt64(table.atoms.count)
-    return KeptLetters(
+    return BoundedAlwaysTables(
       premise: letters.map {
         store.isTrue(store.left(store.left(text.formula)), letter: $0, of: table.atoms)
       }, goal: letters.map { store.isTrue(goal, letter: $0, of: table.atoms) })
   }
 
   /// For each letter, whether a premise p of `G (p -> q)` holds; nil for other formulas.
-  private func premise(_ table: MonitorTable) -> [Bool]? {
+  private func premiseTruthTable(_ table: MonitorTable) -> [Bool]? {
     let store = text.store
     var (waiting, premises) = ([text.formula], [FormulaID]())
     while let formula = waiting.popLast() {
@@ -324,7 +332,7 @@ struct PropertyPlanner {
 
 extension FormulaStore {
   /// Whether the formula is `F q`, `G (p -> F q)` or `G (p -> G q)`, with Boolean p and q.
-  fileprivate func isBounded(_ formula: FormulaID, by inner: Operator) -> Bool {
+  fileprivate func supportsTimeBound(_ formula: FormulaID, by inner: Operator) -> Bool {
     switch form(formula) {
     case .eventually: inner == .eventually && isBoolean(left(formula))
     case .always:

@@ -15,7 +15,7 @@ public struct FormulaParser {
   private let dialect: Dialect
   private let isLenient: Bool
   private let tokens: [Token]
-  private var place = 0
+  private var cursor = 0
   private var store: FormulaStore
   /// The number of operators and atoms parsed so far, with bounded operators expanded.
   private var size = 0
@@ -25,10 +25,10 @@ public struct FormulaParser {
   /// The error for the first expression that SPIN and Spot group differently.
   private var ambiguous: Diagnostic?
 
-  private struct Stop: Error { let diagnostic: Diagnostic }
+  private struct ParseError: Error { let diagnostic: Diagnostic }
 
   /// A parsed subformula, with its source range and its index in `occurrences`.
-  private struct Piece {
+  private struct ParsedSubformula {
     var formula: FormulaID
     var range: Range<Int>
     var occurrence = -1
@@ -42,7 +42,7 @@ public struct FormulaParser {
     self.isLocated = isLocated
     (self.text, self.dialect, self.isLenient, self.store) = (text, dialect, isLenient, store)
     var lexer = Lexer(text, dialect, keepsNames: keepsNames)
-    tokens = lexer.tokens()
+    tokens = lexer.tokenise()
   }
 
   /// Parses a formula into a store.
@@ -58,11 +58,11 @@ public struct FormulaParser {
     _ text: SourceText, dialect: Dialect = .nocturne, isLenient: Bool = false,
     keepsNames: Bool = false, into store: inout FormulaStore
   ) -> (formula: FormulaID?, diagnostics: [Diagnostic]) {
-    if let diagnostic = tooLong(text) { return (nil, [diagnostic]) }
+    if let diagnostic = checkLength(text) { return (nil, [diagnostic]) }
     var parser = FormulaParser(text, dialect, isLenient: isLenient, keepsNames: keepsNames, store)
-    do throws(Stop) {
-      var formula = try parser.whole()
-      if dialect == .spot { formula = parser.store.rebuilt(formula) { $0.trivial($1, $2) } }
+    do throws(ParseError) {
+      var formula = try parser.parseFormula()
+      if dialect == .spot { formula = parser.store.rebuilt(formula) { $0.makeSimplified($1, $2) } }
       store = parser.store
       return (formula, parser.warnings)
     } catch {
@@ -75,154 +75,158 @@ public struct FormulaParser {
   public static func readLocated(
     _ text: SourceText, dialect: Dialect = .nocturne, isLenient: Bool = false
   ) -> (formula: LocatedFormula?, diagnostics: [Diagnostic]) {
-    if let diagnostic = tooLong(text) { return (nil, [diagnostic]) }
+    if let diagnostic = checkLength(text) { return (nil, [diagnostic]) }
     var parser = FormulaParser(
       text, dialect, isLenient: isLenient, isLocated: true, FormulaStore())
-    do throws(Stop) {
-      _ = try parser.whole()
+    do throws(ParseError) {
+      _ = try parser.parseFormula()
       return (LocatedFormula(text, parser.store, parser.occurrences), [])
     } catch {
       return (nil, [error.diagnostic])
     }
   }
 
-  private static func tooLong(_ text: SourceText) -> Diagnostic? {
+  private static func checkLength(_ text: SourceText) -> Diagnostic? {
     if text.bytes.count <= longest { return nil }
     return Diagnostic(
       in: text, at: 0..<1, code: LogicDiagnostic.formulaTooLarge,
       message: "the formula has \(text.bytes.count) bytes", hint: "at most \(longest) are read")
   }
 
-  private mutating func whole() throws(Stop) -> FormulaID {
-    let formula = try chain(depth: 0).formula
-    if token.kind != .end { throw unexpected("an operator or the end") }
-    if let ambiguous { throw Stop(diagnostic: ambiguous) }
+  private mutating func parseFormula() throws(ParseError) -> FormulaID {
+    let formula = try parseInfixChain(depth: 0).formula
+    if token.kind != .end { throw unexpectedTokenError("an operator or the end") }
+    if let ambiguous { throw ParseError(diagnostic: ambiguous) }
     if store.depth(of: formula) > Self.maxNested {
-      throw tooDeep(0..<1, "operators", Self.maxNested)
+      throw tooDeepError(0..<1, "operators", Self.maxNested)
     }
     return formula
   }
 
-  private var token: Token { tokens[place] }
+  private var token: Token { tokens[cursor] }
 
   // MARK: Grammar
 
-  private mutating func chain(depth: Int) throws(Stop) -> Piece {
+  private mutating func parseInfixChain(depth: Int) throws(ParseError) -> ParsedSubformula {
     let start = token.range.lowerBound
-    let first = try operand(depth: depth)
-    var (chain, pieces) = (Chain(first: first.formula), [first])
-    while case .infix(let form) = token.kind {
-      place += 1
-      pieces.append(try operand(depth: depth))
-      chain.append(form, pieces[pieces.count - 1].formula)
+    let first = try parseOperand(depth: depth)
+    var (chain, pieces) = (InfixChain(first: first.formula), [first])
+    while case .infix(let op) = token.kind {
+      cursor += 1
+      pieces.append(try parseOperand(depth: depth))
+      chain.append(op, pieces[pieces.count - 1].formula)
     }
-    if dialect == .nocturne, !isLenient, ambiguous == nil, chain.isReadTwoWays() {
-      ambiguous = diagnostic(of: chain, start..<tokens[place - 1].range.upperBound)
+    if dialect == .nocturne, !isLenient, ambiguous == nil, chain.isAmbiguous() {
+      ambiguous = ambiguityDiagnostic(of: chain, start..<tokens[cursor - 1].range.upperBound)
     }
-    return chain.grouped(pieces, as: dialect) { form, left, right in
-      piece(
-        store.make(form, left.formula, right.formula),
+    return chain.applyPrecedence(pieces, as: dialect) { op, left, right in
+      recordSubformula(
+        store.make(op, left.formula, right.formula),
         left.range.lowerBound..<right.range.upperBound, [left.occurrence, right.occurrence])
     }
   }
 
   /// Counts a parsed subformula, and records its source range if `isLocated`.
-  private mutating func piece(
+  private mutating func recordSubformula(
     _ formula: FormulaID, _ range: Range<Int>, _ operands: [Int] = []
-  ) -> Piece {
+  ) -> ParsedSubformula {
     size += 1
     if isLocated { occurrences.append(.init(formula: formula, range: range, operands: operands)) }
-    return Piece(formula: formula, range: range, occurrence: occurrences.count - 1)
+    return ParsedSubformula(formula: formula, range: range, occurrence: occurrences.count - 1)
   }
 
-  private mutating func operand(depth: Int) throws(Stop) -> Piece {
-    let (start, sizeBefore) = (place, size)
+  private mutating func parseOperand(depth: Int) throws(ParseError) -> ParsedSubformula {
+    let (start, sizeBefore) = (cursor, size)
     skipping: while true {
       switch token.kind {
-      case .prefix, .bounded: place += 1
+      case .prefix, .bounded: cursor += 1
       default: break skipping
       }
     }
-    let prefixes = tokens[start..<place]
+    let prefixes = tokens[start..<cursor]
     let range = token.range
-    var made: Piece
+    var result: ParsedSubformula
     switch token.kind {
     case .name(let name):
-      place += 1
+      cursor += 1
       let atom = store.atom(name)
-      let isSet = equality()
-      let whole = range.lowerBound..<tokens[place - 1].range.upperBound
-      made = piece(atom, isSet == false ? range : whole)
-      if isSet == false { made = piece(store.make(.not, atom), whole, [made.occurrence]) }
+      let isSet = parseEqualsSuffix()
+      let whole = range.lowerBound..<tokens[cursor - 1].range.upperBound
+      result = recordSubformula(atom, isSet == false ? range : whole)
+      if isSet == false {
+        result = recordSubformula(store.make(.not, atom), whole, [result.occurrence])
+      }
     case .constant(let value):
-      place += 1
-      made = piece(value ? FormulaStore.true : FormulaStore.false, range)
+      cursor += 1
+      result = recordSubformula(value ? FormulaStore.true : FormulaStore.false, range)
     case .open:
       guard depth < Self.deepest else {
-        throw tooDeep(token.range, "parentheses", Self.deepest)
+        throw tooDeepError(token.range, "parentheses", Self.deepest)
       }
-      place += 1
-      made = try chain(depth: depth + 1)
-      guard token.kind == .close else { throw unexpected("an operator or ')'") }
-      made.range = range.lowerBound..<token.range.upperBound
-      place += 1
+      cursor += 1
+      result = try parseInfixChain(depth: depth + 1)
+      guard token.kind == .close else { throw unexpectedTokenError("an operator or ')'") }
+      result.range = range.lowerBound..<token.range.upperBound
+      cursor += 1
     case .prefix, .bounded, .infix, .close, .sign, .number, .text, .doc, .unknown, .end:
-      throw unexpected("a proposition or an operator before one")
+      throw unexpectedTokenError("a proposition or an operator before one")
     }
     for prefix in prefixes.reversed() {
-      if case .prefix(let form) = prefix.kind {
-        made = applied(form, at: prefix.range, to: [made])
+      if case .prefix(let op) = prefix.kind {
+        result = applyOperator(op, at: prefix.range, to: [result])
       } else if case .bounded(let bound) = prefix.kind {
-        made = try expanded(bound, at: prefix.range, made, size: size - sizeBefore)
+        result = try expandBoundedOperator(bound, at: prefix.range, result, size: size - sizeBefore)
       }
     }
-    return made
+    return result
   }
 
-  private mutating func applied(_ form: Operator, at sign: Range<Int>, to parts: [Piece]) -> Piece {
-    piece(
-      store.make(form, parts.map(\.formula)), sign.lowerBound..<parts[0].range.upperBound,
+  private mutating func applyOperator(
+    _ op: Operator, at sign: Range<Int>, to parts: [ParsedSubformula]
+  ) -> ParsedSubformula {
+    recordSubformula(
+      store.make(op, parts.map(\.formula)), sign.lowerBound..<parts[0].range.upperBound,
       parts.map(\.occurrence))
   }
 
   /// Expands a bounded operator into nested `X` operators.
-  private mutating func expanded(
-    _ bound: StepBound, at sign: Range<Int>, _ operand: Piece, size operandSize: Int
-  ) throws(Stop) -> Piece {
+  private mutating func expandBoundedOperator(
+    _ bound: StepBound, at sign: Range<Int>, _ operand: ParsedSubformula, size operandSize: Int
+  ) throws(ParseError) -> ParsedSubformula {
     let last = bound.last ?? bound.first
     if last < bound.first {
-      throw Stop(
+      throw ParseError(
         diagnostic: Diagnostic(
           in: text, at: sign, code: LogicDiagnostic.badFormula,
           message: "the range ends before it begins"))
     }
-    if last > Self.maxNested { throw tooDeep(sign, "operators", Self.maxNested) }
+    if last > Self.maxNested { throw tooDeepError(sign, "operators", Self.maxNested) }
     // The store shares the copies, but nested bounds multiply the printed text.
     size += operandSize * (last - bound.first)
     if size > Self.longest {
-      throw Stop(
+      throw ParseError(
         diagnostic: Diagnostic(
           in: text, at: sign, code: LogicDiagnostic.formulaTooLarge,
           message: "the bounds expand to more than \(Self.longest) operators"))
     }
-    var made = bound.last == nil ? applied(bound.form, at: sign, to: [operand]) : operand
+    var result = bound.last == nil ? applyOperator(bound.op, at: sign, to: [operand]) : operand
     for position in (0..<last).reversed() {
-      made = applied(bound.step, at: sign, to: [made])
+      result = applyOperator(bound.step, at: sign, to: [result])
       if position >= bound.first {
-        made = applied(bound.form == .always ? .and : .or, at: sign, to: [operand, made])
+        result = applyOperator(bound.op == .always ? .and : .or, at: sign, to: [operand, result])
       }
     }
-    return made
+    return result
   }
 
   /// Parses Spot's optional `=1` or `=0` after an atom.
-  private mutating func equality() -> Bool? {
+  private mutating func parseEqualsSuffix() -> Bool? {
     guard dialect != .spin, case .unknown = token.kind,
-      text.bytes[token.range] == [UInt8(ascii: "=")], place + 1 < tokens.count,
-      case .constant(let value) = tokens[place + 1].kind,
-      tokens[place + 1].range.lowerBound == token.range.upperBound
+      text.bytes[token.range] == [UInt8(ascii: "=")], cursor + 1 < tokens.count,
+      case .constant(let value) = tokens[cursor + 1].kind,
+      tokens[cursor + 1].range.lowerBound == token.range.upperBound
     else { return nil }
-    place += 2
+    cursor += 2
     return value
   }
 
@@ -247,35 +251,35 @@ public struct FormulaParser {
     }
   }
 
-  private func tooDeep(_ range: Range<Int>, _ what: String, _ limit: Int) -> Stop {
-    Stop(
+  private func tooDeepError(_ range: Range<Int>, _ what: String, _ limit: Int) -> ParseError {
+    ParseError(
       diagnostic: Diagnostic(
         in: text, at: range, code: LogicDiagnostic.formulaTooLarge,
         message: "the \(what) are nested more than \(limit) deep"))
   }
 
-  private func unexpected(_ expected: String) -> Stop {
+  private func unexpectedTokenError(_ expected: String) -> ParseError {
     let found =
       token.kind == .end
       ? "the end" : "'\(String(decoding: text.bytes[token.range], as: UTF8.self))'"
-    var hint = isOfFacts ? Self.factsHint : nil
+    var hint = looksLikePropertySyntax ? Self.factsHint : nil
     if text.bytes[token.range].elementsEqual("[".utf8) {
       hint = "bounds in steps are X[2], F[1..3] and G[1..3]" + (hint.map { "; " + $0 } ?? "")
     }
     if dialect == .spin, token.kind == .unknown {
       hint = "SPIN knows [] <> X U V ! && || -> <-> and names that begin with a small letter"
     }
-    return Stop(
+    return ParseError(
       diagnostic: Diagnostic(
         in: text, at: token.range, code: LogicDiagnostic.badFormula,
         message: "expected \(expected), found \(found)", hint: hint))
   }
 
   /// Whether the unexpected token suggests property syntax: quantifiers, fields or time bounds.
-  private var isOfFacts: Bool {
-    guard dialect == .nocturne, place > 0 else { return false }
+  private var looksLikePropertySyntax: Bool {
+    guard dialect == .nocturne, cursor > 0 else { return false }
     let sign = text.bytes[token.range]
-    return switch tokens[place - 1].kind {
+    return switch tokens[cursor - 1].kind {
     case .name(let word): ["forall", "exists", "count"].contains(word) || token.kind == .open
     case .prefix: sign.elementsEqual("[".utf8)
     default: false
@@ -285,8 +289,11 @@ public struct FormulaParser {
   private static let factsHint =
     "'forall', values and bounds in time are for formulas on runs: 'formulas:' in a scenario"
 
-  private mutating func diagnostic(of chain: Chain, _ range: Range<Int>) -> Diagnostic {
-    let (spot, spin) = (chain.grouped(as: .spot, &store), chain.grouped(as: .spin, &store))
+  private mutating func ambiguityDiagnostic(of chain: InfixChain, _ range: Range<Int>) -> Diagnostic
+  {
+    let (spot, spin) = (
+      chain.applyPrecedence(as: .spot, &store), chain.applyPrecedence(as: .spin, &store)
+    )
     return Diagnostic(
       in: text, at: range, code: LogicDiagnostic.ambiguousFormula,
       message: "SPIN and Spot read this differently",

@@ -17,51 +17,52 @@ extension FormulaStore {
   ) -> String {
     var text = ""
     // An explicit stack avoids recursion on deep formulas.
-    var pending: [Piece] = [.formula(root)]
+    var pending: [PrintItem] = [.formula(root)]
     while let piece = pending.popLast() {
       if longest < .max, text.count > longest { return String(text.prefix(longest)) + "…" }
       switch piece {
       case .words(let words): text += words
-      case .formula(let id): pending += pieces(of: id, style).reversed()
+      case .formula(let id): pending += printItems(of: id, style).reversed()
       }
     }
     return text
   }
 
-  private enum Piece {
+  private enum PrintItem {
     case words(String)
     case formula(FormulaID)
   }
 
-  private func pieces(of id: FormulaID, _ style: TextStyle) -> [Piece] {
-    let form = form(id)
+  private func printItems(of id: FormulaID, _ style: TextStyle) -> [PrintItem] {
+    let op = form(id)
     if let number = atomNumber(id) { return [.words(Self.quoted(atoms[number]))] }
-    if form.arity == 0 { return [.words(form == .true ? "1" : "0")] }
-    let sign = Self.sign(form)
-    if form.arity == 1 {
+    if op.arity == 0 { return [.words(op == .true ? "1" : "0")] }
+    let sign = Self.operatorSymbol(op)
+    if op.arity == 1 {
       let part = left(id)
       switch style {
       case .full: return [.words(sign + "("), .formula(part), .words(")")]
       case .spin, .readable:
-        let space = form == .not ? "" : " "
-        return [.words(sign + space)] + wrapped(part, style)
+        let space = op == .not ? "" : " "
+        return [.words(sign + space)] + parenthesisedIfNeeded(part, style)
       }
     }
-    var pieces: [Piece] = []
+    var pieces: [PrintItem] = []
     for part in operands(id) {
       if !pieces.isEmpty { pieces.append(.words(" \(sign) ")) }
       pieces +=
-        style == .full ? [.words("("), .formula(part), .words(")")] : wrapped(part, style)
+        style == .full
+        ? [.words("("), .formula(part), .words(")")] : parenthesisedIfNeeded(part, style)
     }
     return pieces
   }
 
-  private func wrapped(_ part: FormulaID, _ style: TextStyle) -> [Piece] {
-    let form = form(part)
+  private func parenthesisedIfNeeded(_ part: FormulaID, _ style: TextStyle) -> [PrintItem] {
+    let op = form(part)
     let isBare =
       switch style {
-      case .readable: form.arity <= 1
-      case .spin, .full: form.arity == 0 || form == .not && self.form(left(part)).arity == 0
+      case .readable: op.arity <= 1
+      case .spin, .full: op.arity == 0 || op == .not && self.form(left(part)).arity == 0
       }
     return isBare ? [.formula(part)] : [.words("("), .formula(part), .words(")")]
   }
@@ -69,14 +70,14 @@ extension FormulaStore {
   /// Quotes a proposition's name unless it would parse as a plain name.
   private static func quoted(_ name: String) -> String {
     var lexer = Lexer(.init(name: "", text: name), .nocturne)
-    let tokens = lexer.tokens()
+    let tokens = lexer.tokenise()
     return tokens.count == 2 && tokens[0].kind == .name(name)
       && name.utf8.first != UInt8(ascii: "\"")
       ? name : Automaton.quoted(name)
   }
 
-  static func sign(_ form: Operator) -> String {
-    switch form {
+  static func operatorSymbol(_ op: Operator) -> String {
+    switch op {
     case .true: "1"
     case .false: "0"
     case .atom: ""

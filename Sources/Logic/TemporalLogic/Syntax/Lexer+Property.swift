@@ -8,30 +8,30 @@ extension Lexer {
   ]
 
   /// Skips `#` comments, then scans a doc comment, `!=`, a string or a number, if one is next.
-  mutating func propertyToken() -> Token? {
-    while place < text.bytes.count, text.bytes[place] == UInt8(ascii: "#") {
-      place = lineEnd
-      while place < text.bytes.count, text.bytes[place] <= 0x20 { place += 1 }
+  mutating func scanPropertyToken() -> Token? {
+    while cursor < text.bytes.count, text.bytes[cursor] == UInt8(ascii: "#") {
+      cursor = lineEnd
+      while cursor < text.bytes.count, text.bytes[cursor] <= 0x20 { cursor += 1 }
     }
-    let start = place
+    let start = cursor
     guard start < text.bytes.count else { return nil }
     if text.bytes[start...].starts(with: Array("///".utf8)) {
-      place = lineEnd
-      let line = String(decoding: text.bytes[start + 3..<place], as: UTF8.self)
-      return Token(kind: .doc(Self.trimmed(line)), range: start..<place)
+      cursor = lineEnd
+      let line = String(decoding: text.bytes[start + 3..<cursor], as: UTF8.self)
+      return Token(kind: .doc(Self.trimmed(line)), range: start..<cursor)
     }
     if text.bytes[start...].starts(with: Array("!=".utf8)) {
-      place += 2
-      return Token(kind: .sign("!="), range: start..<place)
+      cursor += 2
+      return Token(kind: .sign("!="), range: start..<cursor)
     }
-    if let content = Self.quoted(in: text.bytes, at: &place) {
-      return Token(kind: .text(content), range: start..<place)
+    if let content = Self.scanQuotedName(in: text.bytes, at: &cursor) {
+      return Token(kind: .text(content), range: start..<cursor)
     }
-    return Self.isDigit(text.bytes[start]) ? number() : nil
+    return Self.isDigit(text.bytes[start]) ? scanNumber() : nil
   }
 
   private var lineEnd: Int {
-    text.bytes[place...].firstIndex { $0 == 0x0A || $0 == 0x0D } ?? text.bytes.count
+    text.bytes[cursor...].firstIndex { $0 == 0x0A || $0 == 0x0D } ?? text.bytes.count
   }
 
   private static func trimmed(_ line: String) -> String {
@@ -39,15 +39,15 @@ extension Lexer {
   }
 
   /// Scans an integer with an optional time unit. The value must be below 2^53.
-  private mutating func number() -> Token {
-    let start = place
+  private mutating func scanNumber() -> Token {
+    let start = cursor
     // Stop at a dot, so that `0..3` is a range.
-    while place < text.bytes.count, Self.isWord(text.bytes[place]),
-      text.bytes[place] != UInt8(ascii: ".")
+    while cursor < text.bytes.count, Self.isIdentifierByte(text.bytes[cursor]),
+      text.bytes[cursor] != UInt8(ascii: ".")
     {
-      place += 1
+      cursor += 1
     }
-    let range = start..<place
+    let range = start..<cursor
     let word = text.bytes[range]
     let digits = word.prefix { Self.isDigit($0) }
     let unit = String(decoding: word.dropFirst(digits.count), as: UTF8.self)

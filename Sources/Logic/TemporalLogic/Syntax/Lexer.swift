@@ -62,7 +62,7 @@ struct Lexer {
   let isProperty: Bool
   /// Whether to read `Final` as a name instead of `F inal`.
   private let keepsNames: Bool
-  var place = 0
+  var cursor = 0
   /// The end offset of the current run of operator letters, such as `GF` in `GFp`.
   private var runEnd = 0
   private let signs: [(bytes: [UInt8], kind: Token.Kind)]
@@ -77,7 +77,7 @@ struct Lexer {
   }
 
   /// Scans the whole text. The last token is `.end`.
-  mutating func tokens() -> [Token] {
+  mutating func tokenise() -> [Token] {
     var tokens: [Token] = []
     while true {
       let token = next()
@@ -87,49 +87,49 @@ struct Lexer {
   }
 
   private mutating func next() -> Token {
-    while place < text.bytes.count, [0x20, 0x09, 0x0A, 0x0D].contains(text.bytes[place]) {
-      place += 1
+    while cursor < text.bytes.count, [0x20, 0x09, 0x0A, 0x0D].contains(text.bytes[cursor]) {
+      cursor += 1
     }
-    if isProperty, let token = propertyToken() { return token }
-    let start = place
+    if isProperty, let token = scanPropertyToken() { return token }
+    let start = cursor
     guard start < text.bytes.count else { return Token(kind: .end, range: start..<start) }
     let byte = text.bytes[start]
     let kind: Token.Kind
     if let sign = signs.first(where: { text.bytes[start...].starts(with: $0.bytes) }) {
-      place += sign.bytes.count
+      cursor += sign.bytes.count
       kind = sign.kind
     } else if Self.isLetter(byte) {
-      kind = word()
+      kind = scanWord()
     } else if byte == UInt8(ascii: "0") || byte == UInt8(ascii: "1") {
-      place += 1
+      cursor += 1
       kind =
-        dialect == .spin || place < text.bytes.count && Self.isWord(text.bytes[place])
+        dialect == .spin || cursor < text.bytes.count && Self.isIdentifierByte(text.bytes[cursor])
         ? .unknown : .constant(byte == UInt8(ascii: "1"))
-    } else if dialect != .spin, let name = Self.quoted(in: text.bytes, at: &place) {
+    } else if dialect != .spin, let name = Self.scanQuotedName(in: text.bytes, at: &cursor) {
       kind = .name(name)
     } else {
       // Skip the line after an unclosed quote. Rescanning at each escaped quote would be quadratic.
       if byte == UInt8(ascii: "\"") {
-        place = text.bytes[start...].firstIndex { $0 < 0x20 } ?? text.bytes.count
+        cursor = text.bytes[start...].firstIndex { $0 < 0x20 } ?? text.bytes.count
         return Token(kind: .unknown, range: start..<start + 1)
       }
       // Consume the whole UTF-8 sequence, so that the diagnostic can print the character.
-      place += 1
-      while place < text.bytes.count, text.bytes[place] & 0xC0 == 0x80 { place += 1 }
+      cursor += 1
+      while cursor < text.bytes.count, text.bytes[cursor] & 0xC0 == 0x80 { cursor += 1 }
       kind = .unknown
     }
-    return Token(kind: kind, range: start..<place)
+    return Token(kind: kind, range: start..<cursor)
   }
 
   /// Scans a quoted name with the escapes `\"` and `\\`. Control characters are not allowed.
-  static func quoted(in bytes: [UInt8], at place: inout Int) -> String? {
+  static func scanQuotedName(in bytes: [UInt8], at cursor: inout Int) -> String? {
     let (quote, escape) = (UInt8(ascii: "\""), UInt8(ascii: "\\"))
-    guard bytes[place...].first == quote else { return nil }
-    var (name, rest) = ([UInt8](), bytes[(place + 1)...])
+    guard bytes[cursor...].first == quote else { return nil }
+    var (name, rest) = ([UInt8](), bytes[(cursor + 1)...])
     while let byte = rest.popFirst(), byte >= 0x20 {
       if byte == quote {
         if name.isEmpty { return nil }
-        place = rest.startIndex
+        cursor = rest.startIndex
         return String(decoding: name, as: UTF8.self)
       }
       let isEscape = byte == escape && (rest.first == quote || rest.first == escape)
@@ -147,45 +147,45 @@ struct Lexer {
     UInt8(ascii: "0")...UInt8(ascii: "9") ~= byte
   }
 
-  static func isWord(_ byte: UInt8) -> Bool {
+  static func isIdentifierByte(_ byte: UInt8) -> Bool {
     isLetter(byte) || isDigit(byte) || byte == UInt8(ascii: ".")
   }
 
   // MARK: Words
 
-  private mutating func word() -> Token.Kind {
-    let start = place
-    if dialect != .spin, let value = constant() { return .constant(value) }
+  private mutating func scanWord() -> Token.Kind {
+    let start = cursor
+    if dialect != .spin, let value = scanBooleanConstant() { return .constant(value) }
     // As in Spot, a leading F, G or X is an operator unless a digit follows.
-    if dialect != .spin, let prefix = Self.glued(text.bytes[place]),
-      place + 1 == text.bytes.count || !Self.isDigit(text.bytes[place + 1]),
+    if dialect != .spin, let prefix = Self.prefixOperator(text.bytes[cursor]),
+      cursor + 1 == text.bytes.count || !Self.isDigit(text.bytes[cursor + 1]),
       !keepsNames || isRunOfOperators()
     {
-      place += 1
-      if !isProperty, let bound = stepBound(after: prefix) { return .bounded(bound) }
-      return .prefix(takeMark(after: prefix))
+      cursor += 1
+      if !isProperty, let bound = scanStepBound(after: prefix) { return .bounded(bound) }
+      return .prefix(scanNextSuffix(after: prefix))
     }
-    while place < text.bytes.count, Self.isWord(text.bytes[place]) { place += 1 }
-    let name = String(decoding: text.bytes[start..<place], as: UTF8.self)
+    while cursor < text.bytes.count, Self.isIdentifierByte(text.bytes[cursor]) { cursor += 1 }
+    let name = String(decoding: text.bytes[start..<cursor], as: UTF8.self)
     switch dialect {
-    case .spin: return spinWord(name)
-    case .spot: return spotWord(name)
-    case .nocturne: return ownWord(name)
+    case .spin: return classifySpinWord(name)
+    case .spot: return classifySpotWord(name)
+    case .nocturne: return classifyNocturneWord(name)
     }
   }
 
   /// Scans `true` or `false`, ignoring case.
-  private mutating func constant() -> Bool? {
-    let word = text.bytes[place...].prefix(6).prefix(while: Self.isWord)
+  private mutating func scanBooleanConstant() -> Bool? {
+    let word = text.bytes[cursor...].prefix(6).prefix(while: Self.isIdentifierByte)
     for value in [true, false]
     where word.elementsEqual(value.description.utf8, by: { $0 | 0x20 == $1 }) {
-      place += word.count
+      cursor += word.count
       return value
     }
     return nil
   }
 
-  private static func glued(_ byte: UInt8) -> Operator? {
+  private static func prefixOperator(_ byte: UInt8) -> Operator? {
     switch byte {
     case UInt8(ascii: "F"): .eventually
     case UInt8(ascii: "G"): .always
@@ -197,12 +197,12 @@ struct Lexer {
   /// Whether the next word starts with prefix operators: true for `GF` and `GFp`, false for
   /// `Final`.
   private mutating func isRunOfOperators() -> Bool {
-    if place < runEnd { return true }
-    var end = place
-    while end < text.bytes.count, Self.glued(text.bytes[end]) != nil { end += 1 }
-    if end == text.bytes.count || !Self.isWord(text.bytes[end]) { return true }
+    if cursor < runEnd { return true }
+    var end = cursor
+    while end < text.bytes.count, Self.prefixOperator(text.bytes[end]) != nil { end += 1 }
+    if end == text.bytes.count || !Self.isIdentifierByte(text.bytes[end]) { return true }
     // A single capital before lower-case letters starts a name.
-    guard end - place > 1, UInt8(ascii: "a")...UInt8(ascii: "z") ~= text.bytes[end] else {
+    guard end - cursor > 1, UInt8(ascii: "a")...UInt8(ascii: "z") ~= text.bytes[end] else {
       return false
     }
     runEnd = end
@@ -210,20 +210,20 @@ struct Lexer {
   }
 
   /// Scans the optional `[!]` (strong) or `[?]` (weak) after `X`.
-  private mutating func takeMark(after form: Operator) -> Operator {
-    guard form == .next else { return form }
-    if text.bytes[place...].starts(with: Array("[!]".utf8)) {
-      place += 3
+  private mutating func scanNextSuffix(after op: Operator) -> Operator {
+    guard op == .next else { return op }
+    if text.bytes[cursor...].starts(with: Array("[!]".utf8)) {
+      cursor += 3
       return .strongNext
     }
-    if dialect == .nocturne, text.bytes[place...].starts(with: Array("[?]".utf8)) {
-      place += 3
+    if dialect == .nocturne, text.bytes[cursor...].starts(with: Array("[?]".utf8)) {
+      cursor += 3
       return .weakNext
     }
     return .next
   }
 
-  private func spinWord(_ name: String) -> Token.Kind {
+  private func classifySpinWord(_ name: String) -> Token.Kind {
     switch name {
     case "true": .constant(true)
     case "false": .constant(false)
@@ -231,12 +231,12 @@ struct Lexer {
     case "U": .infix(.until)
     case "V": .infix(.release)
     default:
-      text.bytes[place - name.utf8.count] >= UInt8(ascii: "_") && !name.contains(".")
+      text.bytes[cursor - name.utf8.count] >= UInt8(ascii: "_") && !name.contains(".")
         ? .name(name) : .unknown
     }
   }
 
-  private mutating func spotWord(_ name: String) -> Token.Kind {
+  private mutating func classifySpotWord(_ name: String) -> Token.Kind {
     switch name {
     case "U": return .infix(.until)
     case "R", "V": return .infix(.release)
@@ -248,7 +248,7 @@ struct Lexer {
     return .name(name)
   }
 
-  private mutating func ownWord(_ name: String) -> Token.Kind {
+  private mutating func classifyNocturneWord(_ name: String) -> Token.Kind {
     switch name {
     case "Y": .prefix(.previous)
     case "Z": .prefix(.weakPrevious)
@@ -259,7 +259,7 @@ struct Lexer {
     case "not": .prefix(.not)
     case "and": .infix(.and)
     case "or": .infix(.or)
-    default: spotWord(name)
+    default: classifySpotWord(name)
     }
   }
 }

@@ -27,15 +27,15 @@ public struct LocatedFormula: Sendable {
   public func replacing(
     _ number: Int, by other: FormulaID, in store: inout FormulaStore
   ) -> FormulaID {
-    var made: [FormulaID] = []
-    for (place, occurrence) in occurrences.enumerated() {
-      let operands = occurrence.operands.map { made[$0] }
-      made.append(
-        place == number
+    var result: [FormulaID] = []
+    for (index, occurrence) in occurrences.enumerated() {
+      let operands = occurrence.operands.map { result[$0] }
+      result.append(
+        index == number
           ? other
           : operands.isEmpty
             ? occurrence.formula : store.make(store.form(occurrence.formula), operands))
     }
-    return made[made.count - 1]
+    return result[result.count - 1]
   }
 }

@@ -13,7 +13,7 @@ extension LogicDiagnostic {
   )
 
   static let aboutUnsupportedAutomaton = Explanation(
-    "The automaton is of a kind that is not understood",
+    "This kind of automaton is not supported",
     """
     Nocturne reads generalised Büchi automata: 'Acceptance:' is 't' or a conjunction of 'Inf'. It does not read Fin, \
     disjunctions, alternation, unknown headers with a capital letter, or several automata in one file. Spot's \

@@ -12,7 +12,7 @@ extension LogicDiagnostic {
     example: "F (request -> reply)\n\n# perhaps\nG (request -> F reply)\nF (request & reply)")
 
   static let aboutRecurringImplication = Explanation(
-    "G F (p -> q) holds if p fails again and again",
+    "G F (p -> q) holds if p fails infinitely often",
     """
     An implication holds where its premise is false. So G F (p -> q) is G F (!p | q). If p is a brief event, the \
     formula holds even if q never happens. You probably mean that a q follows every p, or that q holds infinitely \

@@ -4,13 +4,13 @@ import Diagnostics
 extension LogicDiagnostic {
   static var aboutBadProperty: Explanation {
     Explanation(
-      "This declaration of a property makes no sense",
+      "The property declaration is invalid",
       """
       A property is `property Name = forall x, y: formula`. Its propositions are the system's, \
-      `ordered(slot: k, batch: d)`, where `_` and places left out stand for anything; comparisons such as \
+      `ordered(slot: k, batch: d)`, where `_` and omitted fields match anything; comparisons such as \
       `2 * Q - n >= f + 1`; `count d: ordered(slot: k, batch: d) <= 1`; \
       `exists r: (durable(r, e) & up(r))`; and `increasing q -> t: bound(session: s, sequence: q, time: t)`. \
-      `G (p -> F[<=500ms] q)` bounds a wait in virtual time, and `G (p -> G[<=500ms] q)` what has to stay. \
+      `G (p -> F[<=500ms] q)` sets a deadline in virtual time, and `G (p -> G[<=500ms] q)` a minimum duration. \
       `forall r in 0..3` gives the values of a variable.
       """, example: "property Agreement = forall k: G (count d: ordered(slot: k, batch: q) <= 1)")
   }

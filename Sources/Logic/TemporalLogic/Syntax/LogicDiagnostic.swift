@@ -28,7 +28,7 @@ public enum LogicDiagnostic: String, DiagnosticCode {
         """
         A formula is a proposition, or an operator with its operands. Boolean: `!` `&` `|` `->` `<->` `xor`. Future: `X` \
         `F` `G` `U` `R` `W` `M`, and bounded in steps `X[2]` `F[1..3]` `G[1..3]`. Past: `Y` `Z` `O` `H` `S` `T`. The \
-        usual other spellings work too: `[]` `<>` `&&` `||` `~` `=>`, and □ ◇ ○ ¬ ∧ ∨ → ↔. The dialect `spin` knows only \
+        other common spellings work too: `[]` `<>` `&&` `||` `~` `=>`, and □ ◇ ○ ¬ ∧ ∨ → ↔. The dialect `spin` knows only \
         what SPIN does.
         """, example: "G (sent -> F)")
     case .ambiguousFormula:
@@ -42,7 +42,7 @@ public enum LogicDiagnostic: String, DiagnosticCode {
         """, example: "a || b && c\n# Spot: a || (b && c)    SPIN: (a || b) && c")
     case .badTable:
       Explanation(
-        "The table does not have what the task reads",
+        "The table does not fit the task",
         """
         The first line of the table names its columns; each task of 'ltl batch' reads some of them: 'eval' formula, \
         prefix and cycle, 'finite' formula and trace, 'equivalent' formula and other, 'check' and 'translate' formula, \

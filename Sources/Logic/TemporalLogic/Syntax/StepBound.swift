@@ -6,7 +6,7 @@ import Diagnostics
 ///   sugar.
 struct StepBound: Equatable, Sendable {
   /// `X`, `F` or `G`.
-  let form: Operator
+  let op: Operator
   let first: Int
   /// Nil for no upper bound.
   let last: Int?
@@ -16,30 +16,30 @@ struct StepBound: Equatable, Sendable {
 
 extension Lexer {
   /// Scans `[n]`, `[n..m]`, `[n:m]`, `[n..]` or `[..m]`, with an optional `!` before the `]`.
-  mutating func stepBound(after form: Operator) -> StepBound? {
-    guard text.bytes[place...].first == UInt8(ascii: "[") else { return nil }
-    var rest = text.bytes[(place + 1)...]
-    func take(_ sign: String) -> Bool {
+  mutating func scanStepBound(after op: Operator) -> StepBound? {
+    guard text.bytes[cursor...].first == UInt8(ascii: "[") else { return nil }
+    var rest = text.bytes[(cursor + 1)...]
+    func consume(_ sign: String) -> Bool {
       rest = rest.drop { $0 == UInt8(ascii: " ") }
       guard rest.starts(with: sign.utf8) else { return false }
       rest = rest.dropFirst(sign.utf8.count)
       return true
     }
-    func number() -> Int? {
+    func scanBound() -> Int? {
       let digits = rest.drop { $0 == UInt8(ascii: " ") }.prefix(while: Self.isDigit)
       rest = rest[digits.endIndex...]
       return digits.isEmpty ? nil : Int(String(decoding: digits, as: UTF8.self)) ?? .max
     }
-    let first = number()
+    let first = scanBound()
     var last = first
-    if form != .next, ["..", ":", ",", "to"].contains(where: take) {
-      last = ["$", "inf"].contains(where: take) ? nil : number()
+    if op != .next, ["..", ":", ",", "to"].contains(where: consume) {
+      last = ["$", "inf"].contains(where: consume) ? nil : scanBound()
     } else if first == nil {
       return nil
     }
-    let step: Operator = take("!") ? .strongNext : .next
-    guard take("]") else { return nil }
-    place = rest.startIndex
-    return StepBound(form: form, first: first ?? 0, last: last, step: step)
+    let step: Operator = consume("!") ? .strongNext : .next
+    guard consume("]") else { return nil }
+    cursor = rest.startIndex
+    return StepBound(op: op, first: first ?? 0, last: last, step: step)
   }
 }

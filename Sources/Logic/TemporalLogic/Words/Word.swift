@@ -26,44 +26,45 @@ public struct Word: Hashable, Sendable {
     let split = names.filter { $0.contains(".") || $0.contains("+") }.flatMap {
       [$0 + ".", $0 + "+"]
     }
-    var (letters, letter, place) = ([[String]](), [String](), 0)
-    while place < bytes.count {
-      if let name = Lexer.quoted(in: bytes, at: &place) {
+    var (letters, letter, cursor) = ([[String]](), [String](), 0)
+    while cursor < bytes.count {
+      if let name = Lexer.scanQuotedName(in: bytes, at: &cursor) {
         letter.append(name)
-      } else if letter.isEmpty, bytes[place...].starts(with: "-.".utf8) {
-        place += 1
+      } else if letter.isEmpty, bytes[cursor...].starts(with: "-.".utf8) {
+        cursor += 1
       } else {
-        let rest = bytes[place...]
+        let rest = bytes[cursor...]
         let name = String(decoding: rest.prefix { $0 != dot && $0 != plus }, as: UTF8.self)
-        guard isPlain(name), !split.contains(where: { rest.starts(with: $0.utf8) }) else {
+        guard isIdentifier(name), !split.contains(where: { rest.starts(with: $0.utf8) }) else {
           return nil
         }
         letter.append(name)
-        place += name.utf8.count
+        cursor += name.utf8.count
       }
-      if bytes[place] == dot {
+      if bytes[cursor] == dot {
         letters.append(letter)
         letter = []
-      } else if bytes[place] != plus {
+      } else if bytes[cursor] != plus {
         return nil
       }
-      place += 1
+      cursor += 1
     }
     return letters
   }
 
   /// Whether a name needs no quotes: any identifier except `true` and `false`.
-  private static func isPlain(_ name: String) -> Bool {
+  private static func isIdentifier(_ name: String) -> Bool {
     name.utf8.first.map(Lexer.isLetter) == true && Bool(name.lowercased()) == nil
       && name.utf8.allSatisfy { Lexer.isLetter($0) || Lexer.isDigit($0) }
   }
 
   /// Formats letters in the syntax of ``letters(_:among:)``.
   public static func text(_ letters: [[String]]) -> String {
-    letters.map { $0.isEmpty ? "-" : $0.map(shown).joined(separator: "+") }.joined(separator: ".")
+    letters.map { $0.isEmpty ? "-" : $0.map(quotedIfNeeded).joined(separator: "+") }.joined(
+      separator: ".")
   }
 
-  private static func shown(_ name: String) -> String {
-    isPlain(name) ? name : Automaton.quoted(name)
+  private static func quotedIfNeeded(_ name: String) -> String {
+    isIdentifier(name) ? name : Automaton.quoted(name)
   }
 }

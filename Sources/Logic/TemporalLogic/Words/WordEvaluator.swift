@@ -45,30 +45,30 @@ public struct WordEvaluator: Sendable {
     positions = letters.count
     values = []
     values.reserveCapacity(parts.count * positions)
-    let places = Self.places(of: parts, store, letters)
+    let atomValues = Self.atomTruthTable(of: parts, store, letters)
     for part in parts {
       rows[Int(part.index)] = Int32(values.count)
-      values += row(of: part, store, places)
+      values += truthValues(of: part, store, atomValues)
     }
   }
 
   /// The truth values by atom and position. Atoms outside the formula get an empty row.
-  private static func places(
+  private static func atomTruthTable(
     of parts: [FormulaID], _ store: FormulaStore, _ letters: [[String]]
   ) -> [[Bool]] {
-    var places = [[Bool]](repeating: [], count: store.atoms.count)
+    var atomValues = [[Bool]](repeating: [], count: store.atoms.count)
     var numbers = OrderedMap<String, Int>()
     for part in parts {
       guard let number = store.atomNumber(part) else { continue }
       numbers[store.atoms[number]] = number
-      places[number] = Array(repeating: false, count: letters.count)
+      atomValues[number] = Array(repeating: false, count: letters.count)
     }
     for (position, letter) in letters.enumerated() {
       for name in letter {
-        if let number = numbers[name] { places[number][position] = true }
+        if let number = numbers[name] { atomValues[number][position] = true }
       }
     }
-    return places
+    return atomValues
   }
 
   /// The number of truth values that an evaluation computes: subformulas × positions.
@@ -95,60 +95,62 @@ public struct WordEvaluator: Sendable {
     return depths[depths.count - 1]
   }
 
-  private func row(
-    of part: FormulaID, _ store: FormulaStore, _ places: [[Bool]]
+  private func truthValues(
+    of part: FormulaID, _ store: FormulaStore, _ atomValues: [[Bool]]
   ) -> [Bool] {
-    let form = store.form(part)
-    switch form {
-    case .true, .false: return row { _ in form == .true }
+    let op = store.form(part)
+    switch op {
+    case .true, .false: return tabulate { _ in op == .true }
     case .atom:
-      return places[store.atomNumber(part) ?? 0]
+      return atomValues[store.atomNumber(part) ?? 0]
     case .not:
-      let operand = row(store.left(part))
-      return row { !values[operand + $0] }
+      let operand = rowOffset(store.left(part))
+      return tabulate { !values[operand + $0] }
     case .and, .or:
-      let operands = store.operands(part).map(row)
-      return row { position in
-        form == .and
+      let operands = store.operands(part).map(rowOffset)
+      return tabulate { position in
+        op == .and
           ? operands.allSatisfy { values[$0 + position] }
           : operands.contains { values[$0 + position] }
       }
     case .xor, .implies, .iff:
-      let (left, right) = (row(store.left(part)), row(store.right(part)))
-      return row { position in
-        let (one, other) = (values[left + position], values[right + position])
-        return form == .implies ? !one || other : (one == other) == (form == .iff)
+      let (left, right) = (rowOffset(store.left(part)), rowOffset(store.right(part)))
+      return tabulate { position in
+        let (lhs, rhs) = (values[left + position], values[right + position])
+        return op == .implies ? !lhs || rhs : (lhs == rhs) == (op == .iff)
       }
     case .next, .strongNext, .weakNext:
-      let operand = row(store.left(part))
-      return row { after($0).map { values[operand + $0] } ?? isLastNext(form) }
+      let operand = rowOffset(store.left(part))
+      return tabulate { nextPosition($0).map { values[operand + $0] } ?? nextHoldsAtEnd(op) }
     case .previous, .weakPrevious:
-      let operand = row(store.left(part))
-      return row { $0 == 0 ? form == .weakPrevious : values[operand + $0 - 1] }
+      let operand = rowOffset(store.left(part))
+      return tabulate { $0 == 0 ? op == .weakPrevious : values[operand + $0 - 1] }
     case .eventually, .always, .until, .weakUntil, .release, .strongRelease:
       let right = store.operands(part).count == 2 ? store.right(part) : store.left(part)
-      return forward(form, row(store.left(part)), row(right))
+      return evaluateFuture(op, rowOffset(store.left(part)), rowOffset(right))
     case .once, .historically, .since, .triggered:
       let right = store.operands(part).count == 2 ? store.right(part) : store.left(part)
-      return backward(form, row(store.left(part)), row(right))
+      return evaluatePast(op, rowOffset(store.left(part)), rowOffset(right))
     }
   }
 
-  private func row(_ part: FormulaID) -> Int { Int(rows[Int(part.index)]) }
+  private func rowOffset(_ part: FormulaID) -> Int { Int(rows[Int(part.index)]) }
 
-  private func after(_ position: Int) -> Int? { position + 1 < positions ? position + 1 : loop }
-
-  private func isLastNext(_ form: Operator) -> Bool {
-    form == .weakNext || form == .next && reading == .weak
+  private func nextPosition(_ position: Int) -> Int? {
+    position + 1 < positions ? position + 1 : loop
   }
 
-  private func row(_ value: (Int) -> Bool) -> [Bool] { (0..<positions).map(value) }
+  private func nextHoldsAtEnd(_ op: Operator) -> Bool {
+    op == .weakNext || op == .next && reading == .weak
+  }
+
+  private func tabulate(_ value: (Int) -> Bool) -> [Bool] { (0..<positions).map(value) }
 
   /// The operator's expansion law. `beyond` is its value at the next, or previous, position.
-  private static func unfolded(
-    _ form: Operator, _ left: Bool, _ right: Bool, _ beyond: Bool
+  private static func applyExpansionLaw(
+    _ op: Operator, _ left: Bool, _ right: Bool, _ beyond: Bool
   ) -> Bool {
-    switch form {
+    switch op {
     case .eventually, .once: right || beyond
     case .always, .historically: right && beyond
     case .until, .weakUntil, .since: right || left && beyond
@@ -157,29 +159,29 @@ public struct WordEvaluator: Sendable {
   }
 
   /// Whether the operator is the greatest fixpoint of its expansion law, rather than the least.
-  private static func isGreatest(_ form: Operator) -> Bool {
-    [.always, .weakUntil, .release, .historically, .triggered].contains(form)
+  private static func isGreatestFixpoint(_ op: Operator) -> Bool {
+    [.always, .weakUntil, .release, .historically, .triggered].contains(op)
   }
 
   /// Evaluates a future operator from right to left. On a cycle, two passes reach the fixpoint.
-  private func forward(_ form: Operator, _ left: Int, _ right: Int) -> [Bool] {
-    var row = [Bool](repeating: Self.isGreatest(form), count: positions)
+  private func evaluateFuture(_ op: Operator, _ left: Int, _ right: Int) -> [Bool] {
+    var row = [Bool](repeating: Self.isGreatestFixpoint(op), count: positions)
     for _ in 0..<(loop == nil ? 1 : 2) {
       for position in stride(from: positions - 1, through: 0, by: -1) {
-        let beyond = after(position).map { row[$0] } ?? Self.isGreatest(form)
-        row[position] = Self.unfolded(
-          form, values[left + position], values[right + position], beyond)
+        let beyond = nextPosition(position).map { row[$0] } ?? Self.isGreatestFixpoint(op)
+        row[position] = Self.applyExpansionLaw(
+          op, values[left + position], values[right + position], beyond)
       }
     }
     return row
   }
 
-  private func backward(_ form: Operator, _ left: Int, _ right: Int) -> [Bool] {
-    var before = Self.isGreatest(form)
+  private func evaluatePast(_ op: Operator, _ left: Int, _ right: Int) -> [Bool] {
+    var before = Self.isGreatestFixpoint(op)
     var row: [Bool] = []
     row.reserveCapacity(positions)
     for position in 0..<positions {
-      before = Self.unfolded(form, values[left + position], values[right + position], before)
+      before = Self.applyExpansionLaw(op, values[left + position], values[right + position], before)
       row.append(before)
     }
     return row

@@ -1,0 +1,34 @@
+extension BDDStore {
+  /// Groups the assignments of the first `count` variables by the cofactor that they leave.
+  ///
+  /// - Returns: Each satisfiable cofactor (`rest`), with the assignments that give it (`label`).
+  mutating func partitionByCofactor(
+    of diagram: Diagram, letters count: Int
+  ) -> [(label: Diagram, rest: Diagram)] {
+    var labels: [(node: Diagram, label: Diagram)] = [(diagram, .always)]
+    var regions: [(label: Diagram, rest: Diagram)] = []
+    // Visit nodes in variable order, so that parents come before their children.
+    while let first = labels.indices.min(by: {
+      (variable(labels[$0].node), labels[$0].node) < (
+        variable(labels[$1].node), labels[$1].node
+      )
+    }) {
+      let (node, label) = labels.remove(at: first)
+      let variable = variable(node)
+      if node == .never { continue }
+      if variable >= count {
+        regions.append((label, node))
+        continue
+      }
+      let test = literal(variable)
+      for (next, part) in [(low(node), andNot(label, test)), (high(node), and(label, test))] {
+        if let known = labels.firstIndex(where: { $0.node == next }) {
+          labels[known].label = or(labels[known].label, part)
+        } else {
+          labels.append((next, part))
+        }
+      }
+    }
+    return regions
+  }
+}

@@ -1,0 +1,65 @@
+/// A conjunction of literals, in ascending order of variables.
+typealias Cube = [(variable: Int, isTrue: Bool)]
+
+extension BDDStore {
+  /// The limit on the total number of literals, for covers with a cube limit.
+  private static let maxLiterals = 1 << 24
+
+  /// A sum of products under construction.
+  private struct CoverBuilder {
+    /// The maximum number of cubes; nil for no limit.
+    let limit: Int?
+    var cubes: [Cube] = []
+    var path: Cube = []
+    var literals = 0
+    var exceedsLimit = false
+
+    mutating func appendCurrentCube() {
+      literals += path.count
+      cubes.append(path)
+      if let limit { exceedsLimit = cubes.count > limit || literals > maxLiterals }
+    }
+  }
+
+  /// Computes an irredundant sum of products (ISOP) of a BDD.
+  ///
+  /// - Parameter limit: The maximum number of cubes; nil for no limit.
+  /// - Returns: Nil if the limit on cubes, literals or BDD nodes is exceeded.
+  /// - Source: Minato, *Fast generation of irredundant sum-of-products forms from binary decision
+  ///   diagrams* (SASIMI 1992).
+  mutating func irredundantCover(_ diagram: Diagram, limit: Int? = nil) -> [Cube]? {
+    var cover = CoverBuilder(limit: limit)
+    _ = extendCover(&cover, diagram, diagram)
+    return cover.exceedsLimit || isExhausted ? nil : cover.cubes
+  }
+
+  /// Adds cubes that cover `must` and stay within `may`. Returns their union.
+  private mutating func extendCover(_ cover: inout CoverBuilder, _ must: Diagram, _ may: Diagram)
+    -> Diagram
+  {
+    if must == .never { return .never }
+    // Stop at the node limit: invalid BDDs break the invariant that `must` implies `may`.
+    if cover.exceedsLimit || isExhausted { return may }
+    if may == .always {
+      cover.appendCurrentCube()
+      return .always
+    }
+    let variable = min(self.variable(must), self.variable(may))
+    let (mustLow, mustHigh) = cofactors(must, variable)
+    let (mayLow, mayHigh) = cofactors(may, variable)
+    // First cover the assignments that need a literal of this variable.
+    cover.path.append((variable, false))
+    let low = extendCover(&cover, andNot(mustLow, mayHigh), mayLow)
+    cover.path[cover.path.count - 1].isTrue = true
+    let high = extendCover(&cover, andNot(mustHigh, mayLow), mayHigh)
+    cover.path.removeLast()
+    let rest = or(andNot(mustLow, low), andNot(mustHigh, high))
+    let both = extendCover(&cover, rest, and(mayLow, mayHigh))
+    let (whole0, whole1) = (or(low, both), or(high, both))
+    return makeNode(variable, low: whole0, high: whole1)
+  }
+
+  private func cofactors(_ diagram: Diagram, _ variable: Int) -> (low: Diagram, high: Diagram) {
+    self.variable(diagram) == variable ? (low(diagram), high(diagram)) : (diagram, diagram)
+  }
+}

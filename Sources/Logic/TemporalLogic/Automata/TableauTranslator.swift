@@ -1,0 +1,247 @@
+import Determinism
+
+/// Couvreur's tableau translation from LTL in negation normal form to automata.
+///
+/// Each state is a formula. Its expansion is a BDD over atoms, `next` variables and promises. A
+/// promise is an eventuality that is postponed. Each cube of the BDD becomes an edge, which has the
+/// acceptance marks of the promises it does not make. States with equal BDDs are merged.
+///
+/// - Source: Couvreur, *On-the-fly verification of linear temporal logic* (FM 1999), with the
+///   improvements of Duret-Lutz, *LTL translation improvements in Spot 1.0* (IJCCBS 5, 2014).
+struct TableauTranslator {
+  /// The role of a BDD variable.
+  private enum VariableRole {
+    case atom(Int)
+    case next(FormulaID)
+    case promise(Int)
+  }
+
+  /// Translation fails if the automaton exceeds these sizes.
+  struct Limits {
+    var states = 100_000
+    var edges = 2_000_000
+  }
+
+  private var store: FormulaStore
+  private var diagrams = BDDStore()
+  private let atoms: [String]
+  /// Maps an atom's index in the store to its index in `atoms`.
+  private let numberOfAtom: [Int]
+  /// The BDD variable of each atom; -1 until first use. Allocating on first use keeps related
+  /// variables adjacent, which avoids exponentially large BDDs.
+  private var variableOfAtom: [Int]
+  private var variableRoles: [VariableRole] = []
+  private var nextVariable = LookupTable<UInt64, Int>()
+  private var promiseVariable = LookupTable<UInt64, Int>()
+  private var promiseCount = 0
+  /// Caches the successor formula for each set of `next` variables.
+  private var conjunctions = LookupTable<Fingerprint128, FormulaID>()
+  /// Caches the expansion of each formula, with and without `recurring`.
+  private var expansionCache = LookupTable<UInt64, Diagram>()
+  private let limits: Limits
+  /// Whether to split edges by letter. This reduces nondeterminism but may add states.
+  private let byLetter: Bool
+
+  init(
+    _ store: FormulaStore, atoms: [String], byLetter: Bool = false, limits: Limits = Limits()
+  ) {
+    self.byLetter = byLetter
+    self.store = store
+    self.atoms = atoms
+    self.limits = limits
+    diagrams.limit = Self.maxNodes
+    numberOfAtom = store.atoms.map { atoms.firstIndex(of: $0) ?? -1 }
+    variableOfAtom = Array(repeating: -1, count: atoms.count)
+    // Splitting by letter needs the atoms first in the variable order.
+    if byLetter { for number in atoms.indices { _ = variable(ofAtom: number) } }
+  }
+
+  /// Returns nil if the automaton exceeds the limits.
+  mutating func translate(_ formula: FormulaID) -> Automaton? {
+    var targets = LookupTable<UInt64, Int>()
+    var states: [FormulaID] = []
+    var edges: [[Automaton.Edge]] = []
+    var built = 0
+    func internState(_ formula: FormulaID, _ function: Diagram) -> Int {
+      let key = UInt64(UInt32(bitPattern: function.index)) + 1
+      if let known = targets[key] { return known }
+      targets.insert(key, states.count)
+      states.append(formula)
+      return states.count - 1
+    }
+    let initial = internState(formula, cachedExpansion(of: formula))
+    while edges.count < states.count {
+      let index = edges.count
+      edges.append([])
+      let function = cachedExpansion(of: states[index])
+      guard let products = guardedCubes(of: function), built + products.count <= limits.edges else {
+        return nil
+      }
+      for (label, product) in products {
+        guard var step = decodeEdge(product) else { return nil }
+        step.label = diagrams.and(step.label, label)
+        let target = self.cachedExpansion(of: step.next)
+        if target == .never { continue }
+        edges[index].append(
+          .init(step.label, step.promises, to: internState(step.next, target)))
+      }
+      built += edges[index].count
+      if states.count > limits.states || diagrams.isExhausted { return nil }
+    }
+    // An edge gets the acceptance mark of each eventuality that it does not postpone.
+    let all: UInt64 = promiseCount == 64 ? .max : 1 << UInt64(promiseCount) &- 1
+    for index in edges.indices {
+      for edge in edges[index].indices { edges[index][edge].marks ^= all }
+    }
+    var automaton = Automaton(
+      atoms: atoms, markCount: promiseCount, edges: edges, initial: initial, diagrams: diagrams)
+    automaton.mergeParallelEdges()
+    if automaton.diagrams.isExhausted { return nil }
+    automaton.diagrams.limit = BDDStore.maxNodes
+    return automaton
+  }
+
+  /// The limit on BDD nodes during one translation.
+  private static let maxNodes = 1 << 21
+
+  /// Splits a state's expansion into guarded cubes, one per edge; nil beyond the edge limit.
+  private mutating func guardedCubes(of function: Diagram) -> [(Diagram, Cube)]? {
+    if !byLetter {
+      return diagrams.irredundantCover(function, limit: limits.edges)?.map { (.always, $0) }
+    }
+    var products: [(Diagram, Cube)] = []
+    for (label, rest) in diagrams.partitionByCofactor(of: function, letters: atoms.count) {
+      guard products.count <= limits.edges,
+        let cover = diagrams.irredundantCover(rest, limit: limits.edges)
+      else { return nil }
+      for product in cover { products.append((label, product)) }
+    }
+    return products
+  }
+
+  /// Decodes a cube into an edge label, a successor formula and the postponed eventualities.
+  private mutating func decodeEdge(
+    _ product: Cube
+  ) -> (label: Diagram, next: FormulaID, promises: UInt64)? {
+    var (label, promises, next) = (Diagram.always, UInt64(0), [FormulaID]())
+    var accumulator = FingerprintAccumulator()
+    for literal in product.reversed() {
+      switch variableRoles[literal.variable] {
+      case .atom(let number): label = diagrams.and(label, diagrams.literal(number, literal.isTrue))
+      case .next(let formula):
+        next.append(formula)
+        accumulator.absorb(UInt64(literal.variable))
+      case .promise(let number):
+        guard number < 64 else { return nil }
+        promises |= 1 << UInt64(number)
+      }
+    }
+    let key = accumulator.value
+    if let known = conjunctions[key] { return (label, known, promises) }
+    // Keep implied conjuncts: they may have eventualities of their own.
+    let conjunction = store.makeSimplified(.and, next.reversed())
+    conjunctions.insert(key, conjunction)
+    return (label, conjunction, promises)
+  }
+
+  // MARK: Tableau expansion
+
+  private mutating func cachedExpansion(of formula: FormulaID, recurring: Bool = false) -> Diagram {
+    let key = UInt64(formula.index) * 2 + (recurring ? 1 : 0) + 1
+    if let known = expansionCache[key] { return known }
+    let function = expandFormula(formula, recurring)
+    expansionCache.insert(key, function)
+    return function
+  }
+
+  /// - Parameter recurring: Whether an enclosing `G` requires the formula at every later position.
+  ///   Then the successor state need not include the formula.
+  private mutating func expandFormula(_ formula: FormulaID, _ recurring: Bool) -> Diagram {
+    let op = store.form(formula)
+    switch op {
+    case .true: return .always
+    case .false: return .never
+    case .atom: return literal(formula, true)
+    case .not: return literal(store.left(formula), false)
+    case .and, .or:
+      var result = op == .and ? Diagram.always : .never
+      for part in Array(store.operands(formula)) {
+        // A disjunct is not recurring: a different disjunct may hold at each position.
+        let function = cachedExpansion(of: part, recurring: recurring && op == .and)
+        result = op == .and ? diagrams.and(result, function) : diagrams.or(result, function)
+      }
+      return result
+    case .next: return nextStateCondition(store.left(formula))
+    case .eventually:
+      let goal = store.left(formula)
+      let now = cachedExpansion(of: goal)
+      let later = promiseLiteral(goal)
+      return diagrams.or(now, recurring ? later : diagrams.and(later, nextStateCondition(formula)))
+    case .always:
+      let now = cachedExpansion(of: store.left(formula), recurring: true)
+      return recurring ? now : diagrams.and(now, nextStateCondition(formula))
+    case .until, .weakUntil, .release, .strongRelease: return expandBinary(op, formula, recurring)
+    default: preconditionFailure("not in negation normal form")
+    }
+  }
+
+  private mutating func expandBinary(
+    _ op: Operator, _ formula: FormulaID, _ recurring: Bool
+  ) -> Diagram {
+    let (left, right) = (store.left(formula), store.right(formula))
+    // `p R q` implies q, so q is recurring if the release is.
+    let isRelease = op == .release || op == .strongRelease
+    let lhs = cachedExpansion(of: left)
+    // The enclosing `G` already requires a recurring formula in the next state.
+    var later = recurring ? Diagram.always : nextStateCondition(formula)
+    if op == .until { later = diagrams.and(later, promiseLiteral(right)) }
+    if op == .strongRelease { later = diagrams.and(later, promiseLiteral(left)) }
+    // Expand the right operand last, so that its BDD variables come last.
+    let rhs = cachedExpansion(of: right, recurring: recurring && isRelease)
+    return isRelease
+      ? diagrams.and(rhs, diagrams.or(lhs, later)) : diagrams.or(rhs, diagrams.and(lhs, later))
+  }
+
+  private mutating func literal(_ atom: FormulaID, _ isTrue: Bool) -> Diagram {
+    diagrams.literal(variable(ofAtom: numberOfAtom[store.atomNumber(atom) ?? 0]), isTrue)
+  }
+
+  private mutating func variable(ofAtom number: Int) -> Int {
+    if variableOfAtom[number] < 0 { variableOfAtom[number] = allocateVariable(for: .atom(number)) }
+    return variableOfAtom[number]
+  }
+
+  private mutating func allocateVariable(for meaning: VariableRole) -> Int {
+    variableRoles.append(meaning)
+    return variableRoles.count - 1
+  }
+
+  private mutating func nextStateCondition(_ formula: FormulaID) -> Diagram {
+    switch store.form(formula) {
+    case .true: return .always
+    case .false: return .never
+    case .and:
+      // Use one variable per conjunct, so that equivalent states get the same BDD.
+      var result = Diagram.always
+      for part in Array(store.operands(formula)) {
+        result = diagrams.and(result, nextStateCondition(part))
+      }
+      return result
+    default: break
+    }
+    let key = UInt64(formula.index) + 1
+    if let known = nextVariable[key] { return diagrams.literal(known) }
+    let variable = allocateVariable(for: .next(formula))
+    nextVariable.insert(key, variable)
+    return diagrams.literal(variable)
+  }
+
+  private mutating func promiseLiteral(_ goal: FormulaID) -> Diagram {
+    let key = UInt64(goal.index) + 1
+    if let known = promiseVariable[key] { return diagrams.literal(known) }
+    let variable = allocateVariable(for: .promise(promiseCount))
+    promiseCount += 1
+    promiseVariable.insert(key, variable)
+    return diagrams.literal(variable)
+  }
+}

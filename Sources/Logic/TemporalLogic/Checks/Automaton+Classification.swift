@@ -1,0 +1,85 @@
+/// Classification in the Manna–Pnueli hierarchy. Results are exact, or nil at a size limit.
+extension Automaton {
+  /// Size limits for the intermediate automata.
+  struct ClassificationLimits: Sendable {
+    /// The state limits of the powerset construction, in the obligation and persistence tests.
+    var (obligationSets, sets) = (512, 4_096)
+    /// The limit on the total size of all subsets.
+    var totalSubsetSize = 400_000
+    /// The state limit of a product.
+    var products = 100_000
+    /// The limit on a state's outgoing edges. Products take time quadratic in this number.
+    var outDegree = 128
+  }
+
+  /// The lowest class of the hierarchy that contains the automaton's language.
+  ///
+  /// - Parameter negation: The complement automaton, with the same atoms in the same order.
+  func propertyClass(negation: Automaton, limits: ClassificationLimits = .init()) -> PropertyClass?
+  {
+    if (edges + negation.edges).contains(where: { $0.count > limits.outDegree }) { return nil }
+    guard let isSafety = isSafety(negation, limits),
+      let isGuarantee = negation.isSafety(self, limits)
+    else { return nil }
+    if isSafety { return .safety }
+    if isGuarantee { return .guarantee }
+    // Obligations are closed under negation. Try both sides: one powerset may be much smaller.
+    var (automaton, negated) = (self, negation)
+    if automaton.minimalWeakAutomaton(negation: negation, limit: limits.obligationSets) != nil
+      || negated.minimalWeakAutomaton(negation: self, limit: limits.obligationSets) != nil
+    {
+      return .obligation
+    }
+    guard let isPersistence = isPersistence(negation, limits),
+      let isRecurrence = negation.isPersistence(self, limits)
+    else { return nil }
+    switch (isRecurrence, isPersistence) {
+    case (true, true): return .obligation
+    case (true, false): return .recurrence
+    case (false, true): return .persistence
+    case (false, false): return .reactivity
+    }
+  }
+
+  /// Whether the language equals its safety closure.
+  ///
+  /// - Source: Alpern and Schneider, *Recognizing safety and liveness* (Distributed Computing 2,
+  ///   1987).
+  private func isSafety(_ negation: Automaton, _ limits: ClassificationLimits) -> Bool? {
+    var closure = self
+    closure.removeUselessStates()
+    if closure.isEmpty { return true }
+    closure.markCount = 0
+    for state in closure.edges.indices {
+      for index in closure.edges[state].indices { closure.edges[state][index].marks = 0 }
+    }
+    return closure.product(negation, limit: limits.products)?.isEmpty
+  }
+
+  /// Whether a deterministic co-Büchi automaton recognises the language.
+  ///
+  /// Builds the product with the powerset automaton, and accepts every run that stays in an
+  /// accepting SCC. This adds no words exactly if the language is a persistence property. Safra's
+  /// determinisation is not needed.
+  ///
+  /// - Source: Boker and Kupferman, *Co-ing Büchi made tight and useful* (LICS 2009), §3, with
+  ///   marks for states.
+  private func isPersistence(_ negation: Automaton, _ limits: ClassificationLimits) -> Bool? {
+    var automaton = self
+    let subsetLimit = min(limits.sets, limits.totalSubsetSize / stateCount)
+    guard let (sets, _) = automaton.powersetAutomaton(limit: subsetLimit),
+      var augmented = automaton.product(sets, limit: limits.products)
+    else { return nil }
+    let components = augmented.components()
+    let accepts = (0..<components.count).map { augmented.isAccepting($0, of: components) }
+    augmented.markCount = 1
+    for state in augmented.edges.indices {
+      let number = components.componentOf[state]
+      for index in augmented.edges[state].indices {
+        let isWithin = components.componentOf[augmented.edges[state][index].target] == number
+        augmented.edges[state][index].marks = isWithin && accepts[number] ? 1 : 0
+      }
+    }
+    return augmented.product(negation, limit: limits.products)?.isEmpty
+  }
+}

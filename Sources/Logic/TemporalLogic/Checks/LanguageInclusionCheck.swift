@@ -1,0 +1,247 @@
+import Determinism
+
+/// A Ramsey-based language inclusion check for Büchi automata, without complementation.
+///
+/// Searches for a lasso word that the left automaton accepts and the right automaton rejects. A
+/// finite word is summarised by its transition profile: the pairs of right states that it connects,
+/// and whether through an accepting edge. There are finitely many profiles.
+///
+/// - Source: Büchi, *On a decision method in restricted second order arithmetic* (1962); Fogarty
+///   and Vardi, *Büchi complementation and size-change termination* (TACAS 2009).
+struct LanguageInclusionCheck {
+  /// The effect of a candidate loop word on both automata.
+  fileprivate struct LoopProfile {
+    let state: Int
+    let isMarked: Bool
+    /// For each right state, the states reached, and those reached through an accepting edge.
+    let (reach, marked): ([UInt64], [UInt64])
+    /// The index of the parent profile, and the letter that extends it to this profile.
+    let (parent, letter): (Int, Int)
+  }
+
+  private struct StemState {
+    let state: Int
+    let states: UInt64
+    let (parent, letter): (Int, Int)
+  }
+
+  private typealias Step = (target: Int, isMarked: Bool)
+
+  private let atoms: [String]
+  /// One representative of each class of letters that the labels distinguish.
+  private var letters: [[Bool]] = []
+  /// The transitions by letter and state: `steps` for the left automaton, `rows` for the right.
+  private var steps: [[[Step]]] = []
+  private var rows: [(reach: [UInt64], marked: [UInt64])] = []
+  private let (leftInitial, rightInitial): (Int, Int)
+
+  private static let (maxLetters, maxStems, maxLoopProfiles) = (1 << 10, 10_000, 20_000)
+
+  /// Fails if there are too many states or letter classes.
+  ///
+  /// - Precondition: Every atom of `left` is an atom of `right`.
+  init?(_ left: Automaton, within right: Automaton) {
+    var (left, right) = (left.degeneralised(order: Array(0..<left.markCount)), right)
+    right = right.degeneralised(order: Array(0..<right.markCount))
+    left.removeUselessStatesKeepingAcceptance()
+    right.removeUselessStatesKeepingAcceptance()
+    guard right.stateCount <= 64 else { return nil }
+    atoms = right.atoms
+    (leftInitial, rightInitial) = (left.initial, right.initial)
+    guard let letters = Self.representativeLetters(&right, left) else { return nil }
+    self.letters = letters
+    let numbers = left.atoms.map { name in atoms.firstIndex(of: name) ?? 0 }
+    for letter in letters {
+      steps.append(
+        left.edges.map { outgoing in
+          outgoing.filter { left.diagrams.isTrue($0.label) { letter[numbers[$0]] } }
+            .map { ($0.target, $0.marks == 1) }
+        })
+      var row = (reach: [UInt64](), marked: [UInt64]())
+      for outgoing in right.edges {
+        let taken = outgoing.filter { right.diagrams.isTrue($0.label) { letter[$0] } }
+        row.reach.append(taken.reduce(0) { $0 | 1 << UInt64($1.target) })
+        row.marked.append(taken.reduce(0) { $0 | ($1.marks == 1 ? 1 << UInt64($1.target) : 0) })
+      }
+      rows.append(row)
+    }
+  }
+
+  /// Partitions the alphabet by the labels of both automata, and picks one letter per class.
+  private static func representativeLetters(_ right: inout Automaton, _ left: Automaton)
+    -> [[Bool]]?
+  {
+    var labels = right.edges.flatMap { $0.map(\.label) }
+    var known = LookupTable<UInt64, Diagram>()
+    labels += left.edges.flatMap { outgoing in
+      outgoing.map { right.importLabel($0.label, of: left, &known) }
+    }
+    var kinds = [Diagram.always]
+    var isDone = LookupTable<UInt64, Bool>()
+    for label in labels {
+      let key = UInt64(UInt32(bitPattern: label.index))
+      if isDone[key] != nil { continue }
+      isDone.insert(key, true)
+      kinds = kinds.flatMap { kind in
+        [right.diagrams.and(kind, label), right.diagrams.andNot(kind, label)].filter {
+          $0 != .never
+        }
+      }
+      if kinds.count > maxLetters || right.diagrams.isExhausted { return nil }
+    }
+    return kinds.map { right.diagrams.satisfyingAssignment(of: $0, count: right.atoms.count) }
+  }
+
+  /// Returns a counterexample, `.some(nil)` if inclusion holds, or nil if a limit is reached.
+  mutating func findCounterexample() -> Word?? {
+    guard let stems = reachableStems() else { return nil }
+    var isLoopStart = [Bool](repeating: false, count: steps.first?.count ?? 0)
+    for stem in stems { isLoopStart[stem.state] = true }
+    for loopStart in isLoopStart.indices where isLoopStart[loopStart] {
+      guard
+        let (profiles, found) = searchLoops(of: loopStart, stems.filter { $0.state == loopStart })
+      else {
+        return nil
+      }
+      guard let (stem, profile) = found else { continue }
+      return .some(
+        Word(prefix: reconstructWord(stems, stem), cycle: reconstructWord(profiles, profile)))
+    }
+    return .some(nil)
+  }
+
+  /// The reachable pairs of a left state and a set of right states; nil if there are too many.
+  private func reachableStems() -> [StemState]? {
+    var stems = [
+      StemState(state: leftInitial, states: 1 << UInt64(rightInitial), parent: -1, letter: -1)
+    ]
+    var known = LookupTable<Fingerprint128, Bool>()
+    var next = 0
+    while next < stems.count {
+      let stem = stems[next]
+      for letter in letters.indices {
+        let states = Self.successorSet(stem.states, rows[letter].reach)
+        for step in steps[letter][stem.state] {
+          var key = FingerprintAccumulator()
+          key.absorb(UInt64(step.target))
+          key.absorb(states)
+          if known[key.value] != nil { continue }
+          known.insert(key.value, true)
+          stems.append(StemState(state: step.target, states: states, parent: next, letter: letter))
+          if stems.count > Self.maxStems { return nil }
+        }
+      }
+      next += 1
+    }
+    return stems
+  }
+
+  private static func successorSet(_ states: UInt64, _ rows: [UInt64]) -> UInt64 {
+    var (rest, image): (UInt64, UInt64) = (states, 0)
+    while rest != 0 {
+      image |= rows[rest.trailingZeroBitCount]
+      rest &= rest &- 1
+    }
+    return image
+  }
+
+  /// Enumerates loop profiles from a state until one forms a counterexample with a stem.
+  private func searchLoops(
+    of loopStart: Int, _ stems: [StemState]
+  ) -> (profiles: [LoopProfile], found: (stem: StemState, profile: LoopProfile)?)? {
+    var profiles: [LoopProfile] = []
+    var known = LookupTable<Fingerprint128, Bool>()
+    let identity = rows[0].reach.indices.map { 1 << UInt64($0) as UInt64 }
+    let empty = LoopProfile(
+      state: loopStart, isMarked: false, reach: identity, marked: identity.map { _ in 0 },
+      parent: -1,
+      letter: -1)
+    var next = -1
+    while next < profiles.count {
+      let profile = next < 0 ? empty : profiles[next]
+      for letter in letters.indices {
+        let (reach, marked) = (rows[letter].reach, rows[letter].marked)
+        let longer = profile.reach.map { Self.successorSet($0, reach) }
+        let past = profile.reach.indices.map {
+          Self.successorSet(profile.reach[$0], marked)
+            | Self.successorSet(profile.marked[$0], reach)
+        }
+        for step in steps[letter][profile.state] {
+          let result = LoopProfile(
+            state: step.target, isMarked: profile.isMarked || step.isMarked, reach: longer,
+            marked: past, parent: next, letter: letter)
+          if known[result.key] != nil { continue }
+          known.insert(result.key, true)
+          profiles.append(result)
+          if profiles.count > Self.maxLoopProfiles { return nil }
+          guard result.state == loopStart, result.isMarked else { continue }
+          let accepted = result.acceptedStarts
+          if let stem = stems.first(where: { $0.states & accepted == 0 }) {
+            return (profiles, (stem, result))
+          }
+        }
+      }
+      next += 1
+    }
+    return (profiles, nil)
+  }
+
+  private func trueAtoms(_ letter: Int) -> [String] {
+    atoms.indices.filter { letters[letter][$0] }.map { atoms[$0] }
+  }
+
+  private func reconstructWord(_ stems: [StemState], _ last: StemState) -> [[String]] {
+    var (letters, stem): ([[String]], StemState) = ([], last)
+    while stem.letter >= 0 {
+      letters.append(trueAtoms(stem.letter))
+      stem = stems[stem.parent]
+    }
+    return letters.reversed()
+  }
+
+  private func reconstructWord(_ profiles: [LoopProfile], _ last: LoopProfile) -> [[String]] {
+    var letters = [trueAtoms(last.letter)]
+    var parent = last.parent
+    while parent >= 0 {
+      letters.append(trueAtoms(profiles[parent].letter))
+      parent = profiles[parent].parent
+    }
+    return letters.reversed()
+  }
+}
+
+extension LanguageInclusionCheck.LoopProfile {
+  var key: Fingerprint128 {
+    var accumulator = FingerprintAccumulator()
+    accumulator.absorb(UInt64(state) << 1 | (isMarked ? 1 : 0))
+    for row in reach + marked { accumulator.absorb(row) }
+    return accumulator.value
+  }
+
+  /// The states from which the right automaton accepts the loop word repeated forever.
+  var acceptedStarts: UInt64 {
+    var paths = reach
+    for middle in paths.indices {
+      for state in paths.indices where paths[state] >> UInt64(middle) & 1 == 1 {
+        paths[state] |= paths[middle]
+      }
+    }
+    var starts: UInt64 = 0
+    for state in paths.indices {
+      // Check whether the state is on a cycle with an accepting edge.
+      let isOnAcceptingCycle = paths.indices.contains { index in
+        let isReached = index == state || paths[state] >> UInt64(index) & 1 == 1
+        let targets = marked[index]
+        return isReached
+          && paths.indices.contains { target in
+            targets >> UInt64(target) & 1 == 1
+              && (target == state || paths[target] >> UInt64(state) & 1 == 1)
+          }
+      }
+      if isOnAcceptingCycle { starts |= 1 << UInt64(state) }
+    }
+    let profiles = starts
+    for state in paths.indices where paths[state] & profiles != 0 { starts |= 1 << UInt64(state) }
+    return starts
+  }
+}

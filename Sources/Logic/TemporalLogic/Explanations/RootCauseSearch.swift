@@ -1,0 +1,131 @@
+/// Traces the failure of a formula on a word down to the subformula and position that cause it.
+struct RootCauseSearch {
+  /// A subformula with the wrong truth value at a position.
+  struct FailureCause {
+    let part: FormulaID
+    let position: Int
+    let expectedValue: Bool
+  }
+
+  private let store: FormulaStore
+  private let evaluator: WordEvaluator
+
+  init(_ store: FormulaStore, _ evaluator: WordEvaluator) {
+    (self.store, self.evaluator) = (store, evaluator)
+  }
+
+  /// Returns the chain of causes, outermost first, and a description of the root cause.
+  func findCauses(_ formula: FormulaID) -> (faults: [FailureCause], reason: String) {
+    var faults = [FailureCause(part: formula, position: 0, expectedValue: true)]
+    while true {
+      switch nextCause(faults[faults.count - 1]) {
+      case .into(let part, let position, let expectedValue):
+        faults.append(FailureCause(part: part, position: position, expectedValue: expectedValue))
+      case .end(let reason): return (faults, reason)
+      }
+    }
+  }
+
+  private enum SearchStep {
+    case into(FormulaID, Int, Bool)
+    case end(String)
+  }
+
+  private func nextCause(_ cause: FailureCause) -> SearchStep {
+    let (part, position, expectedValue) = (cause.part, cause.position, cause.expectedValue)
+    let operands = Array(store.operands(part))
+    let op = store.form(part)
+    switch op {
+    case .true, .false, .atom: return .end("")
+    case .not: return .into(operands[0], position, !expectedValue)
+    case .and, .or: return explainConnective(cause, operands)
+    case .implies:
+      if expectedValue || !evaluator[operands[0], position] {
+        return .into(operands[expectedValue ? 1 : 0], position, true)
+      }
+      return .into(operands[1], position, false)
+    case .xor, .iff:
+      let isSame = evaluator[operands[0], position] == evaluator[operands[1], position]
+      return .end("its two sides " + (isSame ? "agree" : "differ") + " there")
+    case .next, .strongNext, .weakNext:
+      guard let next = nextPosition(position) else { return .end("the word ends there") }
+      return .into(operands[0], next, expectedValue)
+    case .previous, .weakPrevious:
+      if position == 0 { return .end("there is no previous position") }
+      return .into(operands[0], position - 1, expectedValue)
+    case .eventually, .until, .weakUntil, .once, .since: return explainUntilOrSince(cause, operands)
+    case .always, .release, .strongRelease, .historically, .triggered:
+      return explainAlwaysOrRelease(cause, operands)
+    }
+  }
+
+  /// Finds the operand that gives a conjunction or disjunction the wrong value.
+  private func explainConnective(_ cause: FailureCause, _ operands: [FormulaID]) -> SearchStep {
+    let wrong = operands.filter { evaluator[$0, cause.position] != cause.expectedValue }
+    let isOneEnough = (store.form(cause.part) == .and) == cause.expectedValue
+    // If all operands share the blame, a temporal operand is the most informative.
+    let candidates = isOneEnough ? wrong : wrong.filter { !store.isBoolean($0) }
+    if let first = candidates.first, isOneEnough || candidates.count == 1 {
+      return .into(first, cause.position, cause.expectedValue)
+    }
+    return .end(
+      cause.expectedValue ? "none of its sides holds there" : "all of its sides hold there")
+  }
+
+  /// Explains the wrong value of `F`, `U`, `W`, `O` or `S`.
+  private func explainUntilOrSince(_ cause: FailureCause, _ operands: [FormulaID]) -> SearchStep {
+    let goal = operands[operands.count - 1]
+    let invariant = operands.count == 2 ? operands[0] : nil
+    let scope = positionsInScope(from: cause)
+    if let candidate = scope.first(where: { evaluator[goal, $0] }), !cause.expectedValue {
+      return .into(goal, candidate, false)
+    }
+    let broken = scope.first { candidate in
+      invariant.map { !evaluator[$0, candidate] } ?? false && !evaluator[goal, candidate]
+    }
+    if let invariant, let broken, cause.expectedValue {
+      return .end("neither \(text(invariant)) nor \(text(goal)) holds at \(broken)")
+    }
+    if !cause.expectedValue {
+      return .end("\(text(invariant ?? goal)) holds at every position \(describeRange(cause))")
+    }
+    return .end("\(text(goal)) holds at no position \(describeRange(cause))")
+  }
+
+  /// Explains the wrong value of `G`, `R`, `M`, `H` or `T`.
+  private func explainAlwaysOrRelease(_ cause: FailureCause, _ operands: [FormulaID]) -> SearchStep
+  {
+    let kept = operands[operands.count - 1]
+    if cause.expectedValue {
+      if let candidate = positionsInScope(from: cause).first(where: { !evaluator[kept, $0] }) {
+        return .into(kept, candidate, true)
+      }
+      return .end("\(text(operands[0])) holds at no position \(describeRange(cause))")
+    }
+    if operands.count == 2,
+      let candidate = positionsInScope(from: cause).first(where: { evaluator[operands[0], $0] })
+    {
+      return .end("\(text(kept)) holds up to \(candidate), where \(text(operands[0])) does")
+    }
+    return .end("\(text(kept)) holds at every position \(describeRange(cause))")
+  }
+
+  private func text(_ part: FormulaID) -> String { store.text(part, longest: 60) }
+
+  private func describeRange(_ cause: FailureCause) -> String {
+    store.form(cause.part).isPast
+      ? "up to \(cause.position)" : "from \(cause.position) on"
+  }
+
+  private func nextPosition(_ position: Int) -> Int? {
+    position + 1 < evaluator.positions ? position + 1 : evaluator.loop
+  }
+
+  /// The positions over which the temporal operator ranges, nearest first.
+  private func positionsInScope(from cause: FailureCause) -> [Int] {
+    if store.form(cause.part).isPast { return (0...cause.position).reversed() }
+    let beginning = Array(cause.position..<evaluator.positions)
+    guard let loop = evaluator.loop, loop < cause.position else { return beginning }
+    return beginning + Array(loop..<cause.position)
+  }
+}

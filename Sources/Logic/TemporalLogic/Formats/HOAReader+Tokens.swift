@@ -1,0 +1,112 @@
+import Determinism
+import Diagnostics
+
+extension HOAReader {
+  mutating func advance() { token = lexer.next() }
+
+  mutating func expect(_ sign: Unicode.Scalar) throws(ParseError) {
+    guard consume(sign) else { throw unexpectedTokenError("'\(sign)'") }
+  }
+
+  private mutating func consume(_ sign: Unicode.Scalar) -> Bool {
+    guard token.kind == .sign(UInt8(ascii: sign)) else { return false }
+    advance()
+    return true
+  }
+
+  mutating func parseNumber(_ what: String, below limit: Int) throws(ParseError) -> Int {
+    guard case .number(let value) = token.kind else { throw unexpectedTokenError(what) }
+    if value >= limit {
+      let allowed = limit > 0 ? "but at most \(limit - 1)" : "as there is none"
+      throw malformedError("\(what) cannot be \(tokenText), \(allowed)", at: token.range)
+    }
+    advance()
+    return value
+  }
+
+  // MARK: Labels
+
+  /// Parses a Boolean expression. `!` binds tightest, then `&`, then `|`.
+  mutating func parseLabel(depth: Int) throws(ParseError) -> Diagram {
+    var sum = Diagram.never
+    repeat {
+      var product = Diagram.always
+      repeat {
+        product = diagrams.and(product, try parseFactor(depth: depth))
+      } while consume("&")
+      sum = diagrams.or(sum, product)
+      if diagrams.isExhausted { throw labelsTooLargeError() }
+    } while consume("|")
+    return sum
+  }
+
+  private mutating func parseFactor(depth: Int) throws(ParseError) -> Diagram {
+    var isNegated = false
+    while token.kind == .sign(UInt8(ascii: "!")) {
+      isNegated.toggle()
+      advance()
+    }
+    var value: Diagram
+    switch token.kind {
+    case .word("t"), .word("f"):
+      value = token.kind == .word("t") ? .always : .never
+      advance()
+    case .number(let number):
+      if let atoms {
+        value = diagrams.literal(try self.parseNumber("a proposition", below: atoms.count))
+      } else {
+        if number >= unchecked?.number ?? 0 { unchecked = (number, token.range) }
+        value = diagrams.literal(try self.parseNumber("a proposition", below: Automaton.maxAtoms))
+      }
+    case .alias(let name):
+      guard let known = aliases[name] else {
+        throw malformedError("there is no alias '@\(name)'", at: token.range)
+      }
+      value = known
+      advance()
+    case .sign(UInt8(ascii: "(")):
+      guard depth < Self.maxParenthesisDepth else {
+        throw tooLargeError("parentheses are nested more than \(Self.maxParenthesisDepth) deep")
+      }
+      advance()
+      value = try parseLabel(depth: depth + 1)
+      try expect(")")
+    default: throw unexpectedTokenError("a proposition's number, 't', 'f', '!', '@' or '('")
+    }
+    if isNegated { value = diagrams.not(value) }
+    return value
+  }
+
+  // MARK: Diagnostics
+
+  private var tokenText: String { String(decoding: text.bytes[token.range], as: UTF8.self) }
+
+  func malformedError(_ message: String, at range: Range<Int>, hint: String? = nil) -> ParseError {
+    ParseError(
+      diagnostic: Diagnostic(
+        in: text, at: range, code: LogicDiagnostic.badAutomaton, message: message, hint: hint))
+  }
+
+  func unexpectedTokenError(_ expected: String) -> ParseError {
+    malformedError(
+      "expected \(expected), found " + (token.kind == .endOfInput ? "the end" : "'\(tokenText)'"),
+      at: token.range)
+  }
+
+  func unsupportedError(_ message: String, at range: Range<Int>? = nil, hint: String? = nil)
+    -> ParseError
+  {
+    ParseError(
+      diagnostic: Diagnostic(
+        in: text, at: range ?? token.range, code: LogicDiagnostic.unsupportedAutomaton,
+        message: message, hint: hint))
+  }
+
+  func labelsTooLargeError() -> ParseError { tooLargeError("the labels are too large to be read") }
+
+  func tooLargeError(_ message: String) -> ParseError {
+    ParseError(
+      diagnostic: Diagnostic(
+        in: text, at: token.range, code: LogicDiagnostic.automatonTooLarge, message: message))
+  }
+}

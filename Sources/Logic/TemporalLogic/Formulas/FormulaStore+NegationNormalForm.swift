@@ -1,0 +1,73 @@
+extension FormulaStore {
+  /// The negation normal forms of a formula and of its negation, over infinite words.
+  ///
+  /// The results use only literals, `&`, `|`, `X`, `F`, `G`, `U`, `R`, `W` and `M`.
+  ///
+  /// - Precondition: The formula has no past operators.
+  public mutating func negationNormalForm(_ root: FormulaID) -> (
+    formula: FormulaID, negation: FormulaID
+  ) {
+    let parts = parts(of: root)
+    var forms = [(FormulaID, FormulaID)](
+      repeating: (root, root), count: Int(root.index) + 1)
+    for part in parts {
+      let operands = operands(part).map { forms[Int($0.index)] }
+      forms[Int(part.index)] = negationNormalForm(form(part), part, operands)
+    }
+    return forms[Int(root.index)]
+  }
+
+  private mutating func negationNormalForm(
+    _ op: Operator, _ part: FormulaID, _ operands: [(FormulaID, FormulaID)]
+  ) -> (FormulaID, FormulaID) {
+    let (yes, no) = (operands.map(\.0), operands.map(\.1))
+    switch op {
+    case .true, .false: return (part, makeSimplified(.not, [part]))
+    case .atom: return (part, make(.not, part))
+    case .not: return (no[0], yes[0])
+    case .and, .or: return (makeSimplified(op, yes), makeSimplified(op == .and ? .or : .and, no))
+    case .implies:
+      return (makeSimplified(.or, [no[0], yes[1]]), makeSimplified(.and, [yes[0], no[1]]))
+    case .iff:
+      return (
+        disjunctionOfConjunctions(yes, no),
+        disjunctionOfConjunctions([yes[0], no[0]], [no[1], yes[1]], swapped: true)
+      )
+    case .xor:
+      return (
+        disjunctionOfConjunctions([yes[0], no[0]], [no[1], yes[1]], swapped: true),
+        disjunctionOfConjunctions(yes, no)
+      )
+    case .next, .strongNext, .weakNext:
+      return (makeSimplified(.next, yes), makeSimplified(.next, no))
+    case .eventually, .always, .until, .release, .weakUntil, .strongRelease:
+      return (makeSimplified(op, yes), makeSimplified(Self.dual(op), no))
+    case .previous, .weakPrevious, .once, .historically, .since, .triggered:
+      preconditionFailure("past operators are replaced first")
+    }
+  }
+
+  /// Builds `(a & b) | (c & d)` from `[a, b]` and `[c, d]`; if `swapped`, from `[a, c]` and `[b,
+  /// d]`.
+  private mutating func disjunctionOfConjunctions(
+    _ lhs: [FormulaID], _ rhs: [FormulaID], swapped: Bool = false
+  ) -> FormulaID {
+    let first = swapped ? [lhs[0], rhs[0]] : lhs
+    let second = swapped ? [lhs[1], rhs[1]] : rhs
+    let (left, right) = (makeSimplified(.and, first), makeSimplified(.and, second))
+    return makeSimplified(.or, [left, right])
+  }
+
+  /// The dual of a future operator under negation, as in `!F p = G !p`.
+  static func dual(_ op: Operator) -> Operator {
+    switch op {
+    case .eventually: .always
+    case .always: .eventually
+    case .until: .release
+    case .release: .until
+    case .weakUntil: .strongRelease
+    case .strongRelease: .weakUntil
+    default: op
+    }
+  }
+}

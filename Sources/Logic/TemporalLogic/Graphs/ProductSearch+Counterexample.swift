@@ -1,0 +1,232 @@
+import Determinism
+
+extension ProductSearch {
+  /// The parent pointers of a breadth-first search, reusable across searches.
+  private struct ParentPointers {
+    /// For each product state, the number of the last search that visited it.
+    var seenBy: [Int32]
+    /// The parent of each product state; -1 for a root.
+    var source: [Int32]
+    /// For each product state, the index of the parent's edge that reached it.
+    var ordinal: [Int32]
+    var search: Int32 = 0
+
+    init(count: Int) {
+      seenBy = Array(repeating: 0, count: count)
+      (source, ordinal) = (seenBy, seenBy)
+    }
+
+    mutating func grow(to count: Int) {
+      while seenBy.count < count {
+        seenBy.append(0)
+        source.append(0)
+        ordinal.append(0)
+      }
+    }
+
+    /// Starts a new search from the given roots.
+    mutating func beginSearch(at starts: [Int32]) {
+      search += 1
+      for start in starts { (seenBy[Int(start)], source[Int(start)]) = (search, -1) }
+    }
+
+    /// Records the parent edge of a state. Returns false if this search already visited the state.
+    mutating func visit(_ productState: Int32, from before: Int32, by number: Int32) -> Bool {
+      if seenBy[Int(productState)] == search { return false }
+      (seenBy[Int(productState)], source[Int(productState)], ordinal[Int(productState)]) = (
+        search, before, number
+      )
+      return true
+    }
+  }
+
+  /// A product edge on the counterexample path.
+  private struct PathEdge {
+    var step: Walk.Step
+    var marks: UInt64
+    var fair: UInt64
+    /// The fair actions enabled in the source state.
+    var enabled: UInt64
+    var target: Int32
+  }
+
+  /// Builds a counterexample: a shortest path through visited states to the accepting SCC, then a
+  /// fair accepting cycle inside it.
+  mutating func buildCounterexample<Graph: FairGraph>(
+    through component: PartialSCC, on graph: inout Graph
+  ) throws(GraphError) -> Walk {
+    var parents = ParentPointers(count: productStates.count)
+    let (floor, positions) = (Int32(component.first), positions)
+    let starts = graph.initialStates.compactMap {
+      stateIDs[hashKey(ProductState(state: $0, automaton: initial))]
+    }
+    if let anchor = starts.first(where: { positions[Int($0)] > floor }) {
+      return Walk(stem: [], cycle: try buildFairCycle(from: anchor, floor, &parents, on: &graph))
+    }
+    let pathEdges = try shortestPath(from: starts, above: .min, &parents, on: &graph) { _, target in
+      positions[Int(target)] > floor
+    }
+    return Walk(
+      stem: pathEdges.map(\.step),
+      cycle: try buildFairCycle(
+        from: pathEdges[pathEdges.count - 1].target, floor, &parents, on: &graph))
+  }
+
+  /// Builds a cycle through `anchor` that visits every mark and satisfies all fairness constraints.
+  private mutating func buildFairCycle<Graph: FairGraph>(
+    from anchor: Int32, _ floor: Int32, _ parents: inout ParentPointers, on graph: inout Graph
+  ) throws(GraphError) -> [Walk.Step] {
+    var (cycle, productState): ([Walk.Step], Int32) = ([], anchor)
+    var (marks, fair, enabled): (UInt64, UInt64, UInt64) = (0, 0, 0)
+    while true {
+      let missing = (marks: allMarks & ~marks, fair: (weak | strong & enabled) & ~fair)
+      let isDue = missing != (0, 0)
+      if !isDue, productState == anchor, !cycle.isEmpty { return cycle }
+      let pathEdges = try shortestPath(from: [productState], above: floor, &parents, on: &graph) {
+        edge, target in
+        isDue
+          ? edge.marks & missing.marks != 0 || edge.fair & missing.fair != 0 : target == anchor
+      }
+      for pathEdge in pathEdges {
+        cycle.append(pathEdge.step)
+        marks |= pathEdge.marks
+        fair |= pathEdge.fair
+        enabled |= pathEdge.enabled
+        productState = pathEdge.target
+      }
+    }
+  }
+
+  /// Finds a shortest nonempty path whose last edge satisfies `isWanted`.
+  ///
+  /// - Parameter floor: The path enters only states whose entry in `positions` is greater.
+  /// - Precondition: Such a path exists.
+  private mutating func shortestPath<Graph: FairGraph>(
+    from starts: [Int32], above floor: Int32, _ parents: inout ParentPointers,
+    on graph: inout Graph,
+    to isWanted: (Edge, Int32) -> Bool
+  ) throws(GraphError) -> [PathEdge] {
+    parents.beginSearch(at: starts)
+    var (queue, head) = (starts, 0)
+    while head < queue.count {
+      let source = queue[head]
+      head += 1
+      let first = edges.count
+      defer { edges.removeLast(edges.count - first) }
+      _ = try expand(productStates[Int(source)], on: &graph)
+      for index in first..<edges.count {
+        let edge = edges[index]
+        guard let target = stateIDs[hashKey(edge.target)], positions[Int(target)] > floor else {
+          continue
+        }
+        let ordinal = Int32(index - first)
+        if isWanted(edge, target) {
+          return try reconstructPath(source, ordinal, parents, on: &graph)
+        }
+        if parents.visit(target, from: source, by: ordinal) { queue.append(target) }
+      }
+    }
+    preconditionFailure("no path to a state that the search visited")
+  }
+
+  /// Follows parent pointers to rebuild the path that ends with edge `ordinal` of `source`.
+  private mutating func reconstructPath<Graph: FairGraph>(
+    _ source: Int32, _ ordinal: Int32, _ parents: ParentPointers, on graph: inout Graph
+  ) throws(GraphError) -> [PathEdge] {
+    var pathEdges: [PathEdge] = []
+    var (source, ordinal) = (source, ordinal)
+    while source >= 0 {
+      let first = edges.count
+      let productState = productStates[Int(source)]
+      let enabled = try expand(productState, on: &graph)
+      let edge = edges[first + Int(ordinal)]
+      edges.removeLast(edges.count - first)
+      guard let target = stateIDs[hashKey(edge.target)] else {
+        preconditionFailure("unknown state")
+      }
+      let step = Walk.Step(
+        from: productState.state, steps[Int(edge.step)],
+        isStutter: hasStutter && Int(edge.step) == steps.count - 1)
+      pathEdges.append(
+        PathEdge(step: step, marks: edge.marks, fair: edge.fair, enabled: enabled, target: target))
+      ordinal = parents.ordinal[Int(source)]
+      source = parents.source[Int(source)]
+    }
+    return pathEdges.reversed()
+  }
+
+  // MARK: Counterexamples that end in stuttering
+
+  /// Finds the shortest fair accepting run that ends by stuttering forever.
+  ///
+  /// - Returns: Nil if none exists within `maxSteps` steps, or if the state limit is reached.
+  mutating func shortestStutteringRun<Graph: FairGraph>(
+    within maxSteps: Int, on graph: inout Graph
+  ) throws(GraphError) -> Walk? {
+    var queue: [Int32] = []
+    for state in graph.initialStates {
+      guard let start = internState(ProductState(state: state, automaton: initial)) else {
+        return nil
+      }
+      if !queue.contains(start) { queue.append(start) }
+    }
+    var parents = ParentPointers(count: productStates.count)
+    parents.beginSearch(at: queue)
+    var (head, depth, end) = (0, 0, queue.count)
+    while head < queue.count {
+      if head == end { (depth, end) = (depth + 1, queue.count) }
+      if depth > maxSteps { return nil }
+      let (source, first) = (queue[head], edges.count)
+      head += 1
+      defer { edges.removeLast(edges.count - first) }
+      let productState = productStates[Int(source)]
+      let enabled = try expand(productState, on: &graph)
+      if hasStutter, enabled == 0, let stay = steps.last,
+        acceptsRepeatedLetter(stay.letter, from: productState.automaton)
+      {
+        let before = parents.source[Int(source)]
+        let pathEdges =
+          before < 0
+          ? [] : try reconstructPath(before, parents.ordinal[Int(source)], parents, on: &graph)
+        return Walk(
+          stem: pathEdges.map(\.step),
+          cycle: [Walk.Step(from: productState.state, stay, isStutter: true)])
+      }
+      for index in first..<edges.count {
+        guard let target = internState(edges[index].target) else { return nil }
+        parents.grow(to: productStates.count)
+        if parents.visit(target, from: source, by: Int32(index - first)) { queue.append(target) }
+      }
+    }
+    return nil
+  }
+
+  /// Whether the automaton, started in `state`, accepts `letter` repeated forever.
+  private func acceptsRepeatedLetter(_ letter: UInt64, from state: Int32) -> Bool {
+    reachableStates(by: letter, from: state).contains { anchor in
+      let round = reachableStates(by: letter, from: anchor).filter {
+        reachableStates(by: letter, from: $0).contains(anchor)
+      }
+      let within = round.flatMap { edges(by: letter, from: $0) }.filter {
+        round.contains($0.target)
+      }
+      return !within.isEmpty && within.reduce(0) { $0 | $1.marks } == allMarks
+    }
+  }
+
+  /// The automaton states reachable by reading `letter` zero or more times.
+  private func reachableStates(by letter: UInt64, from state: Int32) -> [Int32] {
+    var (reached, next) = ([state], 0)
+    while next < reached.count {
+      for edge in edges(by: letter, from: reached[next]) where !reached.contains(edge.target) {
+        reached.append(edge.target)
+      }
+      next += 1
+    }
+    return reached
+  }
+
+  private func edges(by letter: UInt64, from state: Int32) -> [CompiledEdgeTable.Edge] {
+    labels.edges(of: state).map { labels[$0] }.filter { labels.matches($0, letter) }
+  }
+}

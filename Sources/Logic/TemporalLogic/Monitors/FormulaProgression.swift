@@ -1,0 +1,140 @@
+import Determinism
+
+/// Formula progression: after each letter, computes the condition on the rest of the word.
+///
+/// The condition is a BDD with one variable for each future subformula. A step replaces each
+/// variable by the subformula's one-step expansion under the letter. Each past operator also keeps
+/// a BDD, which is constant unless the operator contains a future operator.
+///
+/// - Source: Bacchus and Kabanza, *Planning for temporally extended goals* (AMAI 22, 1998), §3, for
+///   progression; Havelund and Roșu, *Synthesizing monitors for safety properties* (TACAS 2002) for
+///   the past.
+struct FormulaProgression {
+  struct State: Hashable {
+    /// The condition that the rest of the word must satisfy.
+    var rest: Diagram
+    /// For each past operator, the value carried over to the next position.
+    var memory: [Diagram]
+  }
+
+  private let store: FormulaStore
+  private let parts: [FormulaID]
+  /// The BDD variable of each future subformula, or -1. For past subformulas, `slot` indexes
+  /// `memory`.
+  private var variable: [Int]
+  private var slot: [Int]
+  /// The subformula of each BDD variable. One extra variable represents the whole formula.
+  private var partOfVariable: [FormulaID] = []
+  private var diagrams = BDDStore()
+  private var memo = LookupTable<UInt64, Diagram>()
+  private(set) var initial: State
+  /// Whether a past operator contains a future operator.
+  private(set) var hasFutureInsidePast = false
+
+  /// Whether the BDD node limit was exceeded. All later states are invalid.
+  var isExhausted: Bool { diagrams.isExhausted }
+
+  init(_ formula: FormulaID, in store: FormulaStore) {
+    self.store = store
+    parts = store.parts(of: formula)
+    variable = Array(repeating: -1, count: Int(formula.index) + 1)
+    slot = variable
+    initial = State(rest: .never, memory: [])
+    diagrams.limit = 1 << 22
+    var isForward = [Bool](repeating: false, count: Int(formula.index) + 1)
+    for part in parts {
+      let op = store.form(part)
+      let index = Int(part.index)
+      isForward[index] = store.operands(part).contains { isForward[Int($0.index)] }
+      if op.isPast {
+        if isForward[index] { hasFutureInsidePast = true }
+        slot[index] = initial.memory.count
+        initial.memory.append(op.holdsOnEmptyWord ? .always : .never)
+      } else if !op.isBoolean {
+        isForward[index] = true
+        variable[index] = partOfVariable.count
+        partOfVariable.append(part)
+      }
+    }
+    initial.rest = diagrams.literal(partOfVariable.count)
+  }
+
+  /// Progresses the state by one letter. `holds` gives the truth value of a named proposition.
+  mutating func successor(_ state: State, _ holds: (String) -> Bool) -> State {
+    var now = [Diagram](repeating: .never, count: variable.count)
+    var (next, values) = (state, [Diagram]())
+    memo = LookupTable()
+    for part in parts {
+      let index = Int(part.index)
+      // The stored BDD uses only variables of inner subformulas, which are already in `values`.
+      let before = slot[index] >= 0 ? substituted(state.memory[slot[index]], values) : .never
+      now[index] = expansion(of: part, holds, before, now)
+      // `X` and `Y` carry over their operand's value. Other operators carry over their own.
+      let kept = now[Int((isNextOrPrevious(part) ? store.left(part) : part).index)]
+      if slot[index] >= 0 { next.memory[slot[index]] = kept }
+      if variable[index] >= 0 { values.append(kept) }
+    }
+    values.append(now[now.count - 1])
+    next.rest = substituted(state.rest, values)
+    return next
+  }
+
+  /// Whether the formula holds if the word ends here. `X` is false at the end.
+  func holdsAtEnd(_ state: State) -> Bool {
+    diagrams.isTrue(state.rest) { variable in
+      variable < partOfVariable.count
+        ? store.form(partOfVariable[variable]).holdsOnEmptyWord
+        : store.holdsOnEmptyWord(parts[parts.count - 1])
+    }
+  }
+
+  private func isNextOrPrevious(_ part: FormulaID) -> Bool {
+    switch store.form(part) {
+    case .next, .strongNext, .weakNext, .previous, .weakPrevious: true
+    default: false
+    }
+  }
+
+  /// The one-step expansion of a subformula under the current letter.
+  private mutating func expansion(
+    of part: FormulaID, _ holds: (String) -> Bool, _ before: Diagram, _ now: [Diagram]
+  ) -> Diagram {
+    let op = store.form(part)
+    let operands = store.operands(part).map { now[Int($0.index)] }
+    func constant(_ value: Bool) -> Diagram { value ? .always : .never }
+    switch op {
+    case .true, .false: return constant(op == .true)
+    case .atom: return constant(holds(store.atoms[store.atomNumber(part) ?? 0]))
+    case .not: return diagrams.not(operands[0])
+    case .and: return operands.reduce(.always) { diagrams.and($0, $1) }
+    case .or: return operands.reduce(.never) { diagrams.or($0, $1) }
+    case .xor: return diagrams.xor(operands[0], operands[1])
+    case .iff: return diagrams.not(diagrams.xor(operands[0], operands[1]))
+    case .implies: return diagrams.not(diagrams.andNot(operands[0], operands[1]))
+    case .next, .strongNext, .weakNext: return diagrams.literal(variable[Int(part.index)])
+    case .previous, .weakPrevious: return before
+    default: break
+    }
+    let beyond = op.isPast ? before : diagrams.literal(variable[Int(part.index)])
+    let (lhs, rhs) = (operands[0], operands[operands.count - 1])
+    switch op {
+    case .eventually, .once: return diagrams.or(lhs, beyond)
+    case .always, .historically: return diagrams.and(lhs, beyond)
+    case .until, .weakUntil, .since: return diagrams.or(rhs, diagrams.and(lhs, beyond))
+    default: return diagrams.and(rhs, diagrams.or(lhs, beyond))
+    }
+  }
+
+  /// Replaces each variable i of a BDD by `values[i]`.
+  private mutating func substituted(_ function: Diagram, _ values: [Diagram]) -> Diagram {
+    if function == .always || function == .never { return function }
+    let key = UInt64(UInt32(bitPattern: function.index)) + 1
+    if let known = memo[key] { return known }
+    let value = values[diagrams.variable(function)]
+    let low = substituted(diagrams.low(function), values)
+    let high = substituted(diagrams.high(function), values)
+    let result = diagrams.or(diagrams.and(value, high), diagrams.andNot(low, value))
+    memo.insert(key, result)
+    return result
+  }
+}

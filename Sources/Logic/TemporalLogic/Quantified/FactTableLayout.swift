@@ -1,0 +1,96 @@
+import Determinism
+
+/// Collects the tables and indexes that a set of formulas needs.
+struct FactTableLayout {
+  let schema: FactSchema
+  private(set) var views: [FactBase.ProjectedTable] = []
+
+  init(_ schema: FactSchema) { self.schema = schema }
+
+  /// Finds or creates the projection of a proposition onto `fields`, and returns its index.
+  mutating func ensureProjection(of proposition: Int, _ fields: [Int]) -> Int {
+    let known = views.firstIndex { $0.proposition == proposition && $0.fields == fields }
+    if let known { return known }
+    let declaration = schema.propositions[proposition]
+    views.append(
+      FactBase.ProjectedTable(
+        proposition: proposition, fields: fields, table: FactTable(width: fields.count),
+        storesOnlyFingerprints: declaration.slotField == nil && declaration.lasting == .latched))
+    let result = views.count - 1
+    if declaration.lasting == .revocable {
+      // Revocation needs the full tuple, to check that the fact currently holds.
+      _ = ensureProjection(of: proposition, Array(declaration.fields.indices))
+    }
+    return result
+  }
+
+  /// Finds or creates an index. A partial key or tombstones make the table store full rows.
+  mutating func ensureIndex(of view: Int, by columns: [Int], keepsTombstones: Bool = false) -> Int {
+    if columns.count < views[view].fields.count || keepsTombstones {
+      views[view].storesOnlyFingerprints = false
+    }
+    return views[view].table.ensureIndex(by: columns, keepsTombstones: keepsTombstones)
+  }
+
+  /// Makes the table store full rows instead of fingerprints.
+  mutating func storeFullTuples(of view: Int) { views[view].storesOnlyFingerprints = false }
+
+  /// Resolves a pattern to the projection onto its non-wildcard fields.
+  mutating func resolvePattern(_ pattern: FactPattern) -> ProjectedPattern {
+    let fields = pattern.arguments.indices.filter { pattern.arguments[$0] != .any }
+    return ProjectedPattern(
+      view: ensureProjection(of: pattern.proposition, fields),
+      arguments: fields.map { pattern.arguments[$0] })
+  }
+}
+
+/// A pattern without wildcards, over the columns of one projected table.
+struct ProjectedPattern: Sendable {
+  let view: Int
+  let arguments: [PatternArgument]
+
+  var variables: [Int] {
+    arguments.compactMap { argument in
+      guard case .variable(let variable, _) = argument else { return nil }
+      return variable
+    }
+  }
+}
+
+/// A partial assignment of values to a property's variables.
+struct Bindings: Sendable {
+  private var values: InlineArray<12, UInt64> = .init(repeating: 0)
+  private var known: UInt16 = 0
+
+  subscript(variable: Int) -> UInt64 { values[variable] }
+
+  func isBound(_ variable: Int) -> Bool { known >> UInt16(variable) & 1 == 1 }
+
+  mutating func set(_ variable: Int, _ value: UInt64) {
+    values[variable] = value
+    known |= 1 << UInt16(variable)
+  }
+
+  /// Evaluates an argument. Its variable must be bound.
+  func value(_ argument: PatternArgument) -> UInt64 {
+    switch argument {
+    case .any: 0
+    case .constant(let value): value
+    case .variable(let variable, let plus): values[variable] &+ UInt64(bitPattern: plus)
+    }
+  }
+
+  /// Matches an argument against a value, and binds its variable if free. Returns false on a
+  /// mismatch.
+  mutating func unify(_ argument: PatternArgument, with value: UInt64) -> Bool {
+    switch argument {
+    case .any: return true
+    case .constant(let constant): return constant == value
+    case .variable(let variable, let plus):
+      let wanted = value &- UInt64(bitPattern: plus)
+      if isBound(variable) { return values[variable] == wanted }
+      set(variable, wanted)
+      return true
+    }
+  }
+}

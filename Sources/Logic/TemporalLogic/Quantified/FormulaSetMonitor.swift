@@ -1,0 +1,160 @@
+public import Determinism
+
+/// Monitors several formulas on one run, over a shared ``FactBase``.
+public struct FormulaSetMonitor<Projection: FactProjection>: FormulaJudge {
+  var projection = Projection()
+  var base: FactBase
+  var monitors: [ParametricMonitor]
+  /// For each table, the monitors to notify when it changes.
+  private let triggers: [[(monitor: Int, trigger: ChangeTrigger)]]
+  /// The monitors with an `after` clause, and the table whose first change starts their clock.
+  private let clockStarters: [(view: Int, monitor: Int)]
+  private let timedMonitors: [Int]
+  private var moment = Moment(step: 0, microseconds: 0, node: 0)
+  private var horizon: UInt64 = 0
+  private var reported: [Bool]
+
+  /// - Precondition: `PropertyPlanner` accepts each property.
+  init(_ properties: [ParsedProperty]) {
+    var layout = FactTableLayout(Projection.schema)
+    let plans = properties.map { property in
+      guard let plan = PropertyPlanner.plan(property, &layout).plan else {
+        preconditionFailure("the property '\(property.name)' was refused")
+      }
+      return plan
+    }
+    base = FactBase(Projection.schema, views: layout.views)
+    monitors = plans.map { ParametricMonitor($0) }
+    var triggers = [[(monitor: Int, trigger: ChangeTrigger)]](
+      repeating: [], count: layout.views.count)
+    var arms: [(view: Int, monitor: Int)] = []
+    for (number, plan) in plans.enumerated() {
+      for (view, trigger) in plan.triggers { triggers[view].append((number, trigger)) }
+      if let after = plan.after { arms.append((after.view, number)) }
+    }
+    (self.triggers, self.clockStarters) = (triggers, arms)
+    timedMonitors = plans.indices.filter { plans[$0].span != nil }
+    reported = plans.map { _ in false }
+  }
+
+  public mutating func began(correct: NodeSet) {
+    projection.began(correct: correct, &base)
+    for monitor in monitors.indices { monitors[monitor].createFixedInstances(base, at: moment) }
+    settle()
+  }
+
+  public mutating func observe(
+    _ fact: Projection.Fact, _ change: FactChange, at moment: Moment
+  ) {
+    advance(to: moment)
+    projection.tell(fact, change, at: moment, &base)
+  }
+
+  public mutating func healed(core: NodeSet, within bound: UInt64, at moment: Moment) {
+    advance(to: moment)
+    projection.healed(core: core, within: bound, at: moment, &base)
+    settle()
+  }
+
+  public mutating func advance(to next: Moment) {
+    if next.step != moment.step {
+      settle()
+      if base.hasSingleStepFacts {
+        base.expireSingleStepFacts()
+        // The skipped steps form one letter, in which the single-step facts are false.
+        if next.step > moment.step + 1 {
+          moment.step += 1
+          processChanges()
+        }
+      }
+    }
+    moment = next
+    base.beginStep(next)
+  }
+
+  public mutating func settle() {
+    if base.isDirty { return processChanges() }
+    for monitor in timedMonitors { monitors[monitor].checkDeadline(base, at: moment) }
+  }
+
+  private mutating func processChanges() {
+    for monitor in timedMonitors { monitors[monitor].checkDeadline(base, at: moment) }
+    let changes = base.takeChanges()
+    for change in changes {
+      let list = triggers[change.view]
+      for index in list.indices where list[index].trigger.sequence >= 0 {
+        monitors[list[index].monitor].updateMonotonicity(change, list[index].trigger, moment)
+      }
+      for arm in clockStarters where arm.view == change.view {
+        monitors[arm.monitor].startDeadlineClock(at: moment)
+      }
+    }
+    if base.consumeParameterChange() {
+      for monitor in monitors.indices { monitors[monitor].reevaluateAllBindings(base, moment) }
+    }
+    for change in changes {
+      let list = triggers[change.view]
+      for index in list.indices {
+        monitors[list[index].monitor].applyChange(change, list[index].trigger, base, moment)
+      }
+    }
+    base.recycleBuffer(changes)
+    if base.horizon > horizon {
+      horizon = base.horizon
+      for monitor in monitors.indices { monitors[monitor].collectGarbage(upTo: horizon - 1) }
+    }
+  }
+
+  public mutating func takeViolation() -> (property: Int, violation: Violation)? {
+    for monitor in monitors.indices where !reported[monitor] {
+      if let violation = monitors[monitor].violation {
+        reported[monitor] = true
+        return (monitor, violation)
+      }
+    }
+    return nil
+  }
+
+  public func judge(_ property: Int, end moment: Moment) -> Judgement {
+    monitors[property].finalResult(base, at: moment)
+  }
+
+  public var memory: MonitorMemory {
+    monitors.map(\.memory).reduce(into: base.memory + projection.memory) { $0 = $0 + $1 }
+  }
+}
+
+/// The interface through which engines check several formulas on one run.
+public protocol FormulaJudge<Fact>: Sendable {
+  associatedtype Fact
+
+  /// Called before the first fact, with the set of correct nodes.
+  mutating func began(correct: NodeSet)
+  mutating func observe(_ fact: Fact, _ change: FactChange, at moment: Moment)
+  /// Called when the network stabilises (GST). `bound` is the progress deadline in microseconds.
+  mutating func healed(core: NodeSet, within bound: UInt64, at moment: Moment)
+  /// Moves to `moment`. In a new step, the single-step facts of the previous step become false.
+  mutating func advance(to moment: Moment)
+  /// Evaluates the new facts as one letter, and checks deadlines. Call after each step with facts.
+  mutating func settle()
+  /// Returns the next unreported violation, with the index of its property.
+  mutating func takeViolation() -> (property: Int, violation: Violation)?
+  /// The result at the end of the run, for a property with no reported violation.
+  func judge(_ property: Int, end moment: Moment) -> Judgement
+  var memory: MonitorMemory { get }
+
+  /// Stores full tuples instead of fingerprints, as state encoding requires. Call before any fact.
+  mutating func keepRows()
+  /// Whether the fact can affect any property, in any state.
+  func hears(_ fact: Fact) -> Bool
+  /// The single-step proposition to which the fact maps; nil if the fact has any other effect.
+  func pulse(of fact: Fact) -> Int?
+  /// Whether any formula uses the proposition.
+  func speaks(of proposition: Int) -> Bool
+  /// The property's current status, ignoring time bounds.
+  func standing(_ property: Int) -> Standing
+  /// Encodes the state that determines future verdicts, ignoring time.
+  ///
+  /// - Returns: Whether the encoding is complete.
+  func encodeState(into writer: inout CanonicalWriter) -> Bool
+}

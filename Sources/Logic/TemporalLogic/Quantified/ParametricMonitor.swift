@@ -1,0 +1,299 @@
+import Determinism
+
+/// Monitors one quantified property by trace slicing: one monitor instance per variable binding.
+///
+/// An instance takes a step when a fact that matches its binding changes. Instances in the idle
+/// state are not stored.
+///
+/// - Source: Roșu and Chen, *Semantics and algorithms for parametric monitoring* (LMCS 8, 2012),
+///   for slices of a run.
+struct ParametricMonitor: Sendable {
+  let plan: PropertyPlan
+  private(set) var instances = MonitorInstanceTable()
+  private(set) var sequences: [MonotonicityChecker]
+  private(set) var violation: Violation?
+  /// Whether the run has triggered the property, so that it does not hold vacuously.
+  private(set) var isExercised = false
+  /// The first step whose evaluation depended on garbage-collected facts.
+  private(set) var unsure: UInt64?
+  /// The time from which the time bound applies, in microseconds; nil until `after` holds.
+  private(set) var armedAt: UInt64?
+
+  init(_ plan: PropertyPlan) {
+    self.plan = plan
+    sequences = plan.sequences.map { MonotonicityChecker($0.pattern, $0.first, $0.second) }
+    if plan.after == nil { armedAt = 0 }
+  }
+
+  var memory: MonitorMemory {
+    MonitorMemory(window: instances.bytes + sequences.reduce(0) { $0 + $1.bytes })
+  }
+
+  // MARK: Processing facts
+
+  /// Creates all instances before the first fact, if the bindings are known in advance.
+  mutating func createFixedInstances(_ base: FactBase, at moment: Moment) {
+    guard plan.property.hasFixedBindings else { return }
+    var all = [Bindings()]
+    for (variable, domain) in plan.property.domains.enumerated() {
+      all = all.flatMap { bindings in
+        domain.map { value in
+          var bindings = bindings
+          bindings.set(variable, value)
+          return bindings
+        }
+      }
+    }
+    for bindings in all { stepInstance(for: bindings, base, moment) }
+  }
+
+  /// Whether each variable is within its `in a..b` range.
+  private func isWithinDomains(_ bindings: Bindings) -> Bool {
+    plan.property.domains.enumerated().allSatisfy { $1.contains(bindings[$0]) }
+  }
+
+  /// Adds a new tuple to its `increasing` constraint. Must be called before atoms are evaluated.
+  mutating func updateMonotonicity(
+    _ change: FactBase.TupleChange, _ trigger: ChangeTrigger, _ moment: Moment
+  ) {
+    guard trigger.sequence >= 0, change.kind == .inserted else { return }
+    if sequences[trigger.sequence].insert(change.tuple, slot: change.slot, moment.step) {
+      isExercised = true
+    }
+    if sequences[trigger.sequence].dependsOnCollectedFacts { unsure = unsure ?? moment.step }
+  }
+
+  /// Steps every instance that the change can affect.
+  mutating func applyChange(
+    _ change: FactBase.TupleChange, _ trigger: ChangeTrigger, _ base: FactBase, _ moment: Moment
+  ) {
+    var bindings = Bindings()
+    guard unify(trigger.pattern, with: change.tuple, &bindings) else { return }
+    if change.kind == .released {
+      if trigger.bindsAllVariables { removeInstance(bindings) }
+      return
+    }
+    if trigger.bindsAllVariables {
+      guard isWithinDomains(bindings) else { return }
+      if plan.premise == nil, plan.sequences.isEmpty { isExercised = true }
+      return stepInstance(for: bindings, base, moment)
+    }
+    stepInstances(matching: bindings, base, moment)
+    guard trigger.affectsIdleBindings else { return }
+    for (pattern, index) in trigger.generators {
+      let columns = base.views[pattern.view].table.keyColumns(of: index)
+      var key = FactValues(count: columns.count)
+      for (number, offset) in columns.enumerated() {
+        key[number] = bindings.value(pattern.arguments[offset])
+      }
+      var row = base.views[pattern.view].table.firstMatch(index, key)
+      while row >= 0 {
+        var found = bindings
+        if unify(pattern, with: base.views[pattern.view].table.row(row), &found) {
+          stepInstance(for: found, base, moment)
+        }
+        row = base.views[pattern.view].table.nextMatch(index, key, after: row)
+      }
+    }
+  }
+
+  /// Matches a tuple against a pattern, and binds only the `forall` variables.
+  private func unify(
+    _ pattern: ProjectedPattern, with tuple: FactValues, _ bindings: inout Bindings
+  ) -> Bool {
+    for offset in pattern.arguments.indices {
+      let argument = pattern.arguments[offset]
+      if case .variable(let variable, _) = argument, variable >= plan.property.quantifiedCount {
+        continue
+      }
+      if !bindings.unify(argument, with: tuple[offset]) { return false }
+    }
+    return true
+  }
+
+  /// Steps every stored instance that agrees with a partial binding.
+  private mutating func stepInstances(matching some: Bindings, _ base: FactBase, _ moment: Moment) {
+    if instances.count == 0 { return }
+    for instance in instances.instances where instance.isLive {
+      let isLike = (0..<plan.property.quantifiedCount).allSatisfy {
+        !some.isBound($0) || some[$0] == instance.values[$0]
+      }
+      if isLike { stepInstance(for: self.bindings(instance.values), base, moment) }
+    }
+  }
+
+  /// Re-evaluates all bindings after a parameter changed.
+  mutating func reevaluateAllBindings(_ base: FactBase, _ moment: Moment) {
+    stepInstances(matching: Bindings(), base, moment)
+    for pattern in plan.generators
+    where !plan.property.hasFixedBindings && !base.views[pattern.view].storesOnlyFingerprints {
+      base.views[pattern.view].table.forEachRow { row in
+        var found = Bindings()
+        if unify(pattern, with: base.views[pattern.view].table.row(row), &found) {
+          stepInstance(for: found, base, moment)
+        }
+      }
+    }
+  }
+
+  /// Removes the instance of a binding that no later fact will mention.
+  private mutating func removeInstance(_ bindings: Bindings) {
+    let offset = instances.find(tuple(bindings))
+    if offset >= 0 { instances.remove(offset) }
+  }
+
+  private func bindings(_ values: FactValues) -> Bindings {
+    var bindings = Bindings()
+    for offset in 0..<plan.property.quantifiedCount { bindings.set(offset, values[offset]) }
+    return bindings
+  }
+
+  private func tuple(_ bindings: Bindings) -> FactValues {
+    var values = FactValues(count: plan.property.quantifiedCount)
+    for offset in 0..<plan.property.quantifiedCount { values[offset] = bindings[offset] }
+    return values
+  }
+
+  private mutating func stepInstance(for bindings: Bindings, _ base: FactBase, _ moment: Moment) {
+    if violation != nil { return }
+    let values = tuple(bindings)
+    let offset = instances.find(values)
+    let before = offset < 0 ? plan.idleState : instances.instances[Int(offset)].state
+    var letter: UInt64 = 0
+    var (evaluated, isSettled) = (0, false)
+    while evaluated < plan.atoms.count, !isSettled {
+      if base.holds(plan.atoms[evaluated], bindings, sequences) { letter |= 1 << UInt64(evaluated) }
+      evaluated += 1
+      isSettled =
+        plan.shortCircuit?.canSkipRemainingAtoms(before, letter: letter, of: evaluated) ?? false
+    }
+    if base.horizon > 0,
+      plan.atoms[..<evaluated].contains(where: { base.dependsOnCollectedFacts($0, bindings) })
+    {
+      unsure = unsure ?? moment.step
+      return
+    }
+    if let keeps = plan.boundedAlways {
+      return stepBoundedAlways(bindings, letter, keeps, base, moment)
+    }
+    let after = plan.table.after(before, letter)
+    if let premise = plan.premise, !isExercised, premise[Int(letter)] {
+      isExercised = plan.after == nil || armedAt != nil
+    }
+    let verdict = plan.table.verdict(after)
+    if verdict == .false {
+      let formatter = ViolationFormatter(plan, base, sequences)
+      violation = formatter.safetyViolation(bindings, letter, at: moment)
+    } else if after != plan.idleState || plan.property.hasFixedBindings {
+      instances.upsert(
+        values, at: offset, state: after, isOpen: verdict == .presumablyFalse, moment)
+    } else if offset >= 0 {
+      instances.remove(offset)
+    }
+  }
+
+  /// Steps `G (p -> G[<=t] q)`. In state 1, p holds. In state 2, p became false at most t ago.
+  private mutating func stepBoundedAlways(
+    _ bindings: Bindings, _ letter: UInt64, _ letters: BoundedAlwaysTables, _ base: FactBase,
+    _ moment: Moment
+  ) {
+    let values = tuple(bindings)
+    var offset = instances.find(values)
+    let premiseHolds = letters.premise[Int(letter)]
+    isExercised = isExercised || premiseHolds
+    if offset >= 0, instances.instances[Int(offset)].state == 1, !premiseHolds {
+      // The premise just became false, so the time bound starts now.
+      instances.upsert(values, at: offset, state: 2, isOpen: true, moment)
+    }
+    if offset >= 0, let since = instances.instances[Int(offset)].openSince,
+      let span = plan.span, let limit = boundInMicroseconds(span, base),
+      moment.microseconds > since.microseconds + limit
+    {
+      instances.remove(offset)
+      offset = -1
+    }
+    if !letters.goal[Int(letter)], premiseHolds || offset >= 0 {
+      violation = ViolationFormatter(plan, base, sequences).safetyViolation(
+        bindings, letter, at: moment)
+    } else if premiseHolds {
+      instances.upsert(values, at: offset, state: 1, isOpen: false, moment)
+    }
+  }
+
+  /// Garbage-collects the state up to and including `slot`.
+  mutating func collectGarbage(upTo slot: UInt64) {
+    for number in sequences.indices { sequences[number].collectGarbage(upTo: slot) }
+  }
+
+  // MARK: Time bounds
+
+  /// Starts the time bound. Called when the pattern of the `after` clause holds.
+  mutating func startDeadlineClock(at moment: Moment) {
+    if armedAt != nil { return }
+    armedAt = moment.microseconds
+    if instances.oldestPending() != nil { isExercised = true }
+  }
+
+  /// Records a violation if the oldest obligation has missed its deadline. Call before applying new
+  /// facts, so that a late fact does not fulfil the obligation.
+  mutating func checkDeadline(_ base: FactBase, at moment: Moment) {
+    if plan.boundedAlways != nil { return removeExpiredInstances(base, moment) }
+    guard violation == nil, let span = plan.span, let armedAt,
+      let limit = boundInMicroseconds(span, base),
+      let oldest = instances.oldestPending(), let since = oldest.openSince,
+      moment.microseconds > max(since.microseconds, armedAt) + limit
+    else { return }
+    let formatter = ViolationFormatter(plan, base, sequences)
+    violation = formatter.deadlineViolation(
+      bindings(oldest.values), since: since, limit: limit, at: moment)
+  }
+
+  /// Removes the instances of `G[<=t]` whose time bound has passed.
+  private mutating func removeExpiredInstances(_ base: FactBase, _ moment: Moment) {
+    guard let span = plan.span, let limit = boundInMicroseconds(span, base) else { return }
+    while let oldest = instances.oldestPending(), let since = oldest.openSince,
+      moment.microseconds > since.microseconds + limit
+    {
+      instances.remove(instances.find(oldest.values))
+    }
+  }
+
+  private func boundInMicroseconds(_ span: BoundDuration, _ base: FactBase) -> UInt64? {
+    switch span {
+    case .microseconds(let value): value
+    case .parameter(let parameter): base.parameters[parameter]
+    }
+  }
+
+  // MARK: Result
+
+  /// The property's result at the end of a run.
+  func finalResult(_ base: FactBase, at moment: Moment) -> Judgement {
+    var end = self
+    end.checkDeadline(base, at: moment)
+    if let violation = end.violation { return Judgement(.violated, violation: violation) }
+    if let unsure {
+      return Judgement(
+        .inconclusive, obligation: "step \(unsure) depends on garbage-collected facts")
+    }
+    if let late = base.lateFacts.first(where: { plan.propositions.contains($0.proposition) }) {
+      return Judgement(
+        .inconclusive,
+        obligation: "step \(late.step) refers to slot \(late.slot), which was garbage-collected")
+    }
+    if plan.after != nil, armedAt == nil { return Judgement(.vacuous) }
+    if plan.boundedAlways == nil, let oldest = end.instances.oldestPending(),
+      let since = oldest.openSince
+    {
+      let formatter = ViolationFormatter(plan, base, sequences)
+      var result = Judgement(
+        .presumablyViolated,
+        obligation: formatter.describeObligation(bindings(oldest.values), since: since, at: moment))
+      result.openSince = since.microseconds
+      return result
+    }
+    let isUnconditional =
+      plan.property.hasFixedBindings && plan.premise == nil && plan.sequences.isEmpty
+    return Judgement(isExercised || isUnconditional ? .holds : .vacuous)
+  }
+}

@@ -1,0 +1,141 @@
+import Diagnostics
+
+/// An argument of a proposition in a formula.
+enum PatternArgument: Equatable, Sendable {
+  /// The wildcard `_`, or an omitted field.
+  case any
+  /// A variable with a constant offset, such as `k + 1`.
+  case variable(Int, plus: Int64)
+  case constant(UInt64)
+}
+
+/// A proposition with arguments, such as `ordered(slot: k, batch: _)`.
+struct FactPattern: Equatable, Sendable {
+  let proposition: Int
+  let arguments: [PatternArgument]
+}
+
+/// A linear expression, such as `2 * Q - n + 1`.
+struct LinearExpression: Equatable, Sendable {
+  enum Operand: Equatable, Sendable {
+    case variable(Int)
+    case parameter(Int)
+    case aggregate(Aggregate, Query)
+  }
+
+  var constant: Int64 = 0
+  var parts: [(factor: Int64, part: Operand)] = []
+
+  static func == (left: Self, right: Self) -> Bool {
+    left.constant == right.constant
+      && left.parts.elementsEqual(right.parts) { $0.factor == $1.factor && $0.part == $1.part }
+  }
+}
+
+/// An aggregate function over the matches of a query.
+enum Aggregate: String, Sendable, CaseIterable {
+  case count
+  /// The extreme values of the query's first variable; 0 if nothing matches.
+  case max, min
+}
+
+/// A comparison operator.
+enum ComparisonOperator: String, Sendable {
+  case equal = "=", different = "!=", less = "<", atMost = "<=", greater = ">", atLeast = ">="
+
+  func holds(_ left: Int128, _ right: Int128) -> Bool {
+    switch self {
+    case .equal: left == right
+    case .different: left != right
+    case .less: left < right
+    case .atMost: left <= right
+    case .greater: left > right
+    case .atLeast: left >= right
+    }
+  }
+}
+
+/// A conjunctive query: the values of `variables` that satisfy all `literals`.
+struct Query: Equatable, Sendable {
+  indirect enum Literal: Equatable, Sendable {
+    case pattern(FactPattern)
+    case absent(FactPattern)
+    case comparison(LinearExpression, ComparisonOperator, LinearExpression)
+  }
+
+  let variables: [Int]
+  let literals: [Literal]
+}
+
+/// A state predicate, which the temporal formula treats as an atomic proposition.
+enum StatePredicate: Equatable, Sendable {
+  case pattern(FactPattern)
+  case comparison(LinearExpression, ComparisonOperator, LinearExpression)
+  case exists(Query)
+  /// `increasing x -> y: pattern`: with the other variables fixed, a greater x has a greater y.
+  case increasing(Int, Int, FactPattern)
+}
+
+/// The time bound in `F[<=500ms]` or `G[<=500ms]`.
+struct TimeBound: Sendable {
+  /// `F` or `G`.
+  let op: Operator
+  let span: BoundDuration
+  /// The `after` clause: the time bound starts when this pattern first holds.
+  let after: FactPattern?
+}
+
+/// The duration of a time bound: a constant, or a parameter of the run.
+enum BoundDuration: Equatable, Sendable {
+  case microseconds(UInt64)
+  case parameter(Int)
+}
+
+/// A parsed property: a quantified temporal formula over state predicates.
+struct ParsedProperty: Sendable {
+  let name: String
+  let summary: String
+  let tla: String?
+  let claims: [String]
+  let fairness: String?
+  let published: String?
+  /// The `forall` variables, followed by the local variables of queries.
+  let variables: [(name: String, kind: ValueKind)]
+  /// The number of `forall` variables.
+  let quantifiedCount: Int
+  let formula: FormulaID
+  let store: FormulaStore
+  /// The state predicate behind each atom of `store`.
+  let atoms: [StatePredicate]
+  /// The `in a..b` range of each `forall` variable; empty if they range over emitted values.
+  let domains: [ClosedRange<UInt64>]
+  let bound: TimeBound?
+  /// The formula's byte range in `text`. `body` excludes the `forall` prefix.
+  let range: Range<Int>
+  let body: Range<Int>
+  let text: SourceText
+  /// The cached monitor table, set once the property is compiled.
+  var table: MonitorTable?
+
+  /// Whether the bindings are known in advance: every `forall` variable has an explicit range.
+  var hasFixedBindings: Bool { quantifiedCount == domains.count }
+
+  /// The formula's source text on one line, without the `forall` prefix.
+  var bodyText: String { text.singleLineText(in: body) }
+}
+
+extension SourceText {
+  /// The text in `range`, with each run of white space replaced by one space.
+  func singleLineText(in range: Range<Int>) -> String {
+    let words = bytes[range].split { $0 <= 0x20 }
+    return words.map { String(decoding: $0, as: UTF8.self) }.joined(separator: " ")
+  }
+}
+
+extension ParsedProperty {
+  /// Warnings about likely mistakes. The analysis treats the atoms as independent.
+  var warnings: [Diagnostic] {
+    guard let check = FormulaCheck(formula, in: store) else { return [] }
+    return check.diagnostics(of: formula, in: store, text, at: range)
+  }
+}

@@ -1,0 +1,162 @@
+import Determinism
+
+/// Describes violations and pending obligations for reports.
+struct ViolationFormatter {
+  private let plan: PropertyPlan
+  private let base: FactBase
+  private let sequences: [MonotonicityChecker]
+
+  /// The maximum number of facts listed for one lookup.
+  private static let maxListedFacts = 6
+
+  init(_ plan: PropertyPlan, _ base: FactBase, _ sequences: [MonotonicityChecker]) {
+    (self.plan, self.base, self.sequences) = (plan, base, sequences)
+  }
+
+  /// Describes a safety violation: each atom's value, with the facts behind it.
+  func safetyViolation(
+    _ bindings: Bindings, _ letter: UInt64, at moment: Moment
+  ) -> Violation {
+    var steps: [UInt64] = []
+    let parts = plan.atoms.indices.map { index -> String in
+      let (facts, factSteps) = supportingFacts(of: plan.atoms[index], bindings)
+      steps += factSteps
+      let holds = letter >> UInt64(index) & 1 == 1
+      let head = "\(plan.atomTexts[index]) \(holds ? "holds" : "fails")"
+      return facts.isEmpty ? head : "\(head), by \(facts.joined(separator: " and "))"
+    }
+    var violation = Violation(
+      at: moment, describeBindings(bindings) + parts.joined(separator: "; "))
+    violation.against = sortedUniqueSteps(steps).filter { $0 != moment.step }
+    violation.headline = disagreementHeadline(bindings)
+    return violation
+  }
+
+  /// The headline for a property `count d: p(…) <= 1`: which nodes disagree, and about what.
+  private func disagreementHeadline(_ bindings: Bindings) -> String? {
+    guard plan.atoms.count == 1, case .compare(let left, .atMost, let right) = plan.atoms[0],
+      right.parts.isEmpty, right.constant == 1, left.constant == 0, left.parts.count == 1,
+      case .aggregate(.count, _, let query) = left.parts[0].part, query.steps.count == 1,
+      case .find(let lookup) = query.steps[0], lookup.open.count == 1
+    else { return nil }
+    let (view, key) = (base.views[lookup.pattern.view], base.indexKey(lookup, bindings))
+    let lhs = view.storesOnlyFingerprints ? -1 : view.table.firstMatch(lookup.index, key)
+    let other = lhs < 0 ? -1 : view.table.nextMatch(lookup.index, key, after: lhs)
+    if other < 0 { return nil }
+    let proposition = base.schema.propositions[view.proposition]
+    let nodes = [lhs, other].map { view.table.origin($0).node }.sorted()
+    let who = "node \(nodes[0])" + (nodes[0] == nodes[1] ? "" : " and node \(nodes[1])")
+    let what = Self.plural(proposition.fields[view.fields[lookup.open[0]]].name)
+    let keyFields = lookup.key.map { index in
+      let field = proposition.fields[view.fields[index]]
+      return "\(field.name) \(base.formatValue(view.table.row(lhs)[index], field.kind))"
+    }
+    return "\(who) \(proposition.verb) different \(what)"
+      + (keyFields.isEmpty ? "" : " for " + keyFields.joined(separator: ", "))
+  }
+
+  static func plural(_ noun: String) -> String {
+    noun + (["s", "x", "ch", "sh"].contains(where: noun.hasSuffix) ? "es" : "s")
+  }
+
+  /// Describes a missed deadline.
+  func deadlineViolation(_ bindings: Bindings, since: Moment, limit: UInt64, at moment: Moment)
+    -> Violation
+  {
+    Violation(
+      at: moment, "\(describePending(bindings, since, moment)); the bound is \(Ticks(limit))",
+      against: since.step)
+  }
+
+  /// Describes a pending obligation and its age.
+  func describeObligation(_ bindings: Bindings, since: Moment, at moment: Moment) -> String {
+    describePending(bindings, since, moment)
+  }
+
+  private func describePending(_ bindings: Bindings, _ since: Moment, _ moment: Moment) -> String {
+    let age = moment.microseconds - min(since.microseconds, moment.microseconds)
+    return
+      "\(describeBindings(bindings))\(plan.property.bodyText) is open since step \(since.step) at "
+      + "\(Ticks(since.microseconds)), for \(Ticks(age))"
+  }
+
+  private func sortedUniqueSteps(_ steps: [UInt64]) -> [UInt64] {
+    var found: [UInt64] = []
+    for step in steps.sorted() where step > 0 && found.last != step { found.append(step) }
+    return found
+  }
+
+  private func describeBindings(_ bindings: Bindings) -> String {
+    let parts = (0..<plan.property.quantifiedCount).map { variable in
+      let (name, kind) = plan.property.variables[variable]
+      return "\(name) = \(base.formatValue(bindings[variable], kind))"
+    }
+    return parts.isEmpty ? "" : parts.joined(separator: ", ") + ": "
+  }
+
+  // MARK: Facts
+
+  /// The facts that determine an atom's value, and the steps that emitted them.
+  private func supportingFacts(of atom: AtomPlan, _ bindings: Bindings) -> ([String], [UInt64]) {
+    switch atom {
+    case .member(let lookup): return supportingFacts(of: lookup, bindings)
+    case .exists(let query): return supportingFacts(of: query, bindings)
+    case .compare(let left, _, let right):
+      var (facts, steps): ([String], [UInt64]) = ([], [])
+      for case .aggregate(_, _, let query) in (left.parts + right.parts).map(\.part) {
+        let found = self.supportingFacts(of: query, bindings)
+        facts += found.0.filter { !facts.contains($0) }
+        steps += found.1
+      }
+      return (facts, steps)
+    case .increasing(let number):
+      guard let (lhs, other) = sequences[number].outOfOrderPairs(bindings) else { return ([], []) }
+      let (_, first, second) = plan.sequences[number]
+      let text = { (pair: MonotonicityChecker.Pair) in
+        let kinds = plan.property.variables
+        return "\(kinds[first].name) = \(base.formatValue(pair.first, kinds[first].kind)) with "
+          + "\(kinds[second].name) = \(base.formatValue(pair.second, kinds[second].kind))"
+      }
+      return ([text(lhs), text(other)], [lhs.step, other.step])
+    }
+  }
+
+  private func supportingFacts(of query: QueryPlan, _ bindings: Bindings) -> ([String], [UInt64]) {
+    guard case .find(let lookup)? = query.steps.first else { return ([], []) }
+    return supportingFacts(of: lookup, bindings)
+  }
+
+  private func supportingFacts(of lookup: IndexLookup, _ bindings: Bindings) -> ([String], [UInt64])
+  {
+    let view = base.views[lookup.pattern.view]
+    if view.storesOnlyFingerprints { return ([], []) }
+    let key = base.indexKey(lookup, bindings)
+    var (facts, steps): ([String], [UInt64]) = ([], [])
+    var row = view.table.firstMatch(lookup.index, key)
+    while row >= 0 {
+      let origin = view.table.origin(row)
+      if facts.count < Self.maxListedFacts {
+        facts.append("\(describeFact(view.table.row(row), view)) at node \(origin.node)")
+      }
+      steps.append(origin.step)
+      row = view.table.nextMatch(lookup.index, key, after: row)
+    }
+    // Include the steps that revoked matching facts: they explain why a fact is missing.
+    for (number, tuple, step) in base.revocations
+    where !lookup.key.isEmpty && number == lookup.pattern.view && tuple.projected(lookup.key) == key
+    {
+      steps.append(step)
+    }
+    // The index lists the newest row first. Report the oldest first.
+    return (facts.reversed(), steps)
+  }
+
+  private func describeFact(_ tuple: FactValues, _ view: FactBase.ProjectedTable) -> String {
+    let proposition = base.schema.propositions[view.proposition]
+    let parts = view.fields.enumerated().map { index, field in
+      let field = proposition.fields[field]
+      return "\(field.name): \(base.formatValue(tuple[index], field.kind))"
+    }
+    return "\(proposition.name)(\(parts.joined(separator: ", ")))"
+  }
+}
