@@ -51,7 +51,7 @@ public struct BLAKE2bStream: ~Copyable {
   }
 
   public consuming func finish() -> Digest {
-    // The state is not used again.
+    // This method consumes the stream, so the finalised state is never used again.
     unsafe Self.finalise(state)
   }
 

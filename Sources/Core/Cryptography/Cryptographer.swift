@@ -120,13 +120,13 @@ public final class Cryptographer {
   @inlinable
   public func publicKey(of key: SigningKey) -> PublicKey { keys[Int(key.position)].publicKey }
 
-  /// `H(T, body)` in the run's domain; SHA-256 in every mode.
+  /// The domain-separated SHA-256 of `body`, in every mode.
   @inlinable
   public func hash(_ body: some Canonical, _ tag: Tag) -> Digest {
     domain.hash(body, tag, scratch: &scratch, hashMemo)
   }
 
-  /// `Sig_k(T, body)`: signs the body under a tag in the run's domain.
+  /// Signs the body under a tag in the run's domain.
   @inlinable
   public func sign(_ body: some Canonical, _ tag: Tag, with key: SigningKey) -> Signature {
     scratch.reset()
@@ -169,7 +169,7 @@ public final class Cryptographer {
     var fingerprint = base
     fingerprint.absorb(tag.word, 0)
     fingerprint.absorb(key.raw)
-    // The bytes are read during the call only.
+    // The pointer does not outlive the call.
     unsafe scratch.withUnsafeBytes { unsafe fingerprint.absorb($0) }
     let words = fingerprint.words
     return Signature(
@@ -185,7 +185,7 @@ public final class Cryptographer {
       counts.hits += 1
       return signature
     }
-    // The bytes are read during the call only.
+    // The pointer does not outlive the call.
     let signature = unsafe scratch.withUnsafeBytes {
       unsafe Ed25519.sign($0, seed: record.seed, publicKey: record.publicKey)
     }
@@ -206,7 +206,7 @@ public final class Cryptographer {
       counts.hits += 1
       return known
     }
-    // The bytes are read during the call only.
+    // The pointer does not outlive the call.
     let isValid = unsafe scratch.withUnsafeBytes {
       unsafe Ed25519.verify(signature, of: $0, by: key)
     }
@@ -222,7 +222,7 @@ public final class Cryptographer {
   private func fingerprint(by key: PublicKey) -> KeyedFingerprint {
     var fingerprint = base
     fingerprint.absorb(key.raw)
-    // The bytes are read during the call only.
+    // The pointer does not outlive the call.
     unsafe scratch.withUnsafeBytes { unsafe fingerprint.absorb($0) }
     return fingerprint
   }

@@ -24,7 +24,7 @@ public final class HashMemo {
         repeating: CacheEntry(high: 0, low: 0, digest: .zero), count: Self.size)
     }
     var fingerprint = base
-    // The bytes are read during the call only.
+    // The pointer does not outlive the call.
     unsafe writer.withUnsafeBytes { unsafe fingerprint.absorb($0) }
     let (high, low) = fingerprint.words
     let slot = Int(truncatingIfNeeded: low) & (Self.size - 1)

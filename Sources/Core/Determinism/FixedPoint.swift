@@ -1,9 +1,9 @@
-/// Fixed-point functions. `Q28` means 28 fractional bits.
+/// Logarithms, powers and normal quantiles in binary fixed-point arithmetic.
 ///
 /// Each function interpolates an integer table, so all machines and builds give the same result.
 @usableFromInline
 enum FixedPoint {
-  /// Returns −log2(word / 2^64) in Q57, from 0 to 64; the word 0 counts as 1.
+  /// Returns −log2(word / 2^64) with 57 fractional bits. The word 0 counts as 1.
   ///
   /// The error is at most 2.8e-6.
   @inlinable
@@ -17,7 +17,7 @@ enum FixedPoint {
     return UInt64(zeros + 1) << 57 - (low << 26 + (step * fraction) >> 6)
   }
 
-  /// Returns in Q28 the z that a standard normal variable exceeds with probability tail / 2^64.
+  /// The z with P(Z > z) = tail / 2^64 for a standard normal Z, with 28 fractional bits.
   ///
   /// The error is at most 1.3e-5. Tails below 2^-41 count as 2^-41, hence z ≤ 7.15.
   ///
@@ -40,14 +40,14 @@ enum FixedPoint {
   ///
   /// - Parameters:
   ///   - factor: From 1 to ``Sampler/longest``.
-  ///   - exponent: In Q32.
+  ///   - exponent: A fixed-point number with 32 fractional bits.
   @inlinable
   static func multiplyByPowerOfTwo(_ factor: UInt64, exponent: Int64) -> UInt64 {
     let fraction = UInt64(truncatingIfNeeded: exponent) & 0xFFFF_FFFF
     let cell = Int(fraction >> 24)
     let low = UInt64(PowerTable.entries[cell])
     let step = UInt64(PowerTable.entries[cell + 1]) - low
-    // 2^fraction in Q63.
+    // 2^fraction, with 63 fractional bits.
     let power = (low + 1 << 31) << 32 + (step * (fraction & 0xFF_FFFF)) << 8
     // Normalise the factor, so that the product's high half has 63 or 64 significant bits.
     let zeros = factor.leadingZeroBitCount

@@ -106,16 +106,16 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
   }
 
   @inlinable
-  public func intersection(_ other: Self) -> Self { combined(with: other, &) }
+  public func intersection(_ other: Self) -> Self { applyingBitwise(with: other, &) }
 
   @inlinable
-  public func union(_ other: Self) -> Self { combined(with: other, |) }
+  public func union(_ other: Self) -> Self { applyingBitwise(with: other, |) }
 
   @inlinable
-  public func subtracting(_ other: Self) -> Self { combined(with: other) { $0 & ~$1 } }
+  public func subtracting(_ other: Self) -> Self { applyingBitwise(with: other) { $0 & ~$1 } }
 
   @inlinable
-  func combined(with other: Self, _ operation: (UInt64, UInt64) -> UInt64) -> Self {
+  func applyingBitwise(with other: Self, _ operation: (UInt64, UInt64) -> UInt64) -> Self {
     var result = Self()
     for index in 0..<4 { result.words[index] = operation(words[index], other.words[index]) }
     if overflow != nil || other.overflow != nil {

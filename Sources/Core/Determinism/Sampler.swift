@@ -99,7 +99,7 @@ public struct Sampler: Hashable, Sendable {
       throw .sigmaTooLarge(millionths: sigmaMillionths)
     }
     guard median > 0 else { return try .constant(0) }
-    // log2(e) in Q62, so that the scale is sigma · log2(e) in Q32.
+    // log2(e) with 62 fractional bits. The scale is sigma · log2(e), with 32 fractional bits.
     let logarithmOfE: UInt128 = 0x5C55_1D94_AE0B_F85E
     let scale = (UInt128(sigmaMillionths) * logarithmOfE / 1_000_000) >> 30
     return try Sampler(.lognormal, median, scale: UInt64(scale))
@@ -119,7 +119,7 @@ public struct Sampler: Hashable, Sendable {
       throw .alphaOutOfRange(millionths: alphaMillionths)
     }
     guard minimum > 0 else { return try .constant(0) }
-    // 1 / alpha in Q32.
+    // The scale is 1 / alpha, with 32 fractional bits.
     return try Sampler(.pareto, minimum, scale: (1_000_000 << 32) / alphaMillionths)
   }
 

@@ -18,15 +18,15 @@ extension SamplerError: CustomStringConvertible {
     case .tooLong(let time): "\(time) us is longer than \(Sampler.longest) us"
     case .boundsInverted(let low, let high): "the lower bound \(low) us is above \(high) us"
     case .sigmaTooLarge(let millionths):
-      "sigma \(Self.decimal(millionths)) is above 1000"
+      "sigma \(Self.formatMillionths(millionths)) is above 1000"
     case .alphaOutOfRange(let millionths):
-      "alpha \(Self.decimal(millionths)) is not above 0 and at most 1000000"
+      "alpha \(Self.formatMillionths(millionths)) is not above 0 and at most 1000000"
     case .noSamples: "an empirical distribution needs a sample"
     }
   }
 
   /// Millionths as a decimal number without trailing zeros.
-  private static func decimal(_ millionths: UInt64) -> String {
+  private static func formatMillionths(_ millionths: UInt64) -> String {
     let (whole, rest) = millionths.quotientAndRemainder(dividingBy: 1_000_000)
     guard rest != 0 else { return String(whole) }
     var digits = String(rest)

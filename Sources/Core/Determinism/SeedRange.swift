@@ -15,17 +15,18 @@ public struct SeedRange: Hashable, Sendable, CustomStringConvertible {
 
   public var count: Int { Int(last - first) + 1 }
 
-  /// `1..200`, or one number.
+  /// A range such as `1..200`, or a single seed.
   public var description: String { first == last ? "\(first)" : "\(first)..\(last)" }
 }
 
 extension SeedRange: Canonical {
   /// Splits the range into nearly equal parts, and returns part `index`; nil if that part is empty.
   public func part(_ index: Int, of parts: Int) -> SeedRange? {
-    func start(_ index: Int) -> UInt64 {
+    func firstSeedOfPart(_ index: Int) -> UInt64 {
       first + UInt64(UInt128(count) * UInt128(index) / UInt128(parts))
     }
-    return start(index) < start(index + 1) ? SeedRange(start(index), start(index + 1) - 1) : nil
+    return firstSeedOfPart(index) < firstSeedOfPart(index + 1)
+      ? SeedRange(firstSeedOfPart(index), firstSeedOfPart(index + 1) - 1) : nil
   }
 
   public func encode(into writer: inout CanonicalWriter) {

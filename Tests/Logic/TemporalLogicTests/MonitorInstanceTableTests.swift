@@ -11,16 +11,16 @@ struct MonitorInstanceTableTests {
   @Test("Fulfilled obligations free their memory, even if the oldest is never queried")
   func closed() {
     var table = MonitorInstanceTable()
-    var most = 0
+    var peakBytes = 0
     for number in 0..<20_000 {
       let values = FactValues(UInt64(number))
       table.upsert(values, at: -1, state: 1, isOpen: true, Self.moment(number))
       // Ten obligations are pending at any time.
       let old = number - 10
       if old >= 0 { table.remove(table.find(FactValues(UInt64(old)))) }
-      most = max(most, table.bytes)
+      peakBytes = max(peakBytes, table.bytes)
     }
-    #expect(most < 16_384)
+    #expect(peakBytes < 16_384)
     #expect(table.count == 10)
     #expect(table.oldestPending()?.values == FactValues(19_990))
   }

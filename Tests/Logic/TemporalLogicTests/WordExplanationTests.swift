@@ -104,7 +104,7 @@ struct WordExplanationTests {
         "0", "1-499", "500", "501", "502", "503", "504-1002",
       ])
     let restless = (0..<400).map { $0 % 2 == 0 ? ["p"] : ["q"] } + [["p"], [], ["q"]]
-    let many = try Self.explain("G (p -> X q)", Word(prefix: restless)).lines(most: 12)
+    let many = try Self.explain("G (p -> X q)", Word(prefix: restless)).lines(maxColumns: 12)
     #expect(
       many[1].split(separator: " ").suffix(7) == ["7", "…", "399", "400", "401", "…", "402"]
         || many[1].contains("401"), "\(many[1])")

@@ -10,9 +10,9 @@ extension WordExplanation {
   /// - Parameters:
   ///   - width: The maximum width of a subformula, in characters.
   ///   - most: The number of columns beyond which columns are elided.
-  public func lines(width: Int = 48, most: Int = 24) -> [String] {
+  public func lines(width: Int = 48, maxColumns: Int = 24) -> [String] {
     var lines = [String(holds)]
-    let columns = columns(most: max(most, 8))
+    let columns = columns(maxColumns: max(maxColumns, 8))
     let names = rows.map { row in
       Self.truncated(String(repeating: "  ", count: min(row.depth, 8)) + row.text, width)
     }
@@ -62,7 +62,7 @@ extension WordExplanation {
   }
 
   /// Merges adjacent identical positions into columns, and elides columns beyond the limit.
-  private func columns(most: Int) -> [Column] {
+  private func columns(maxColumns: Int) -> [Column] {
     let faulty = (failure?.faults ?? []).map(\.position)
     var ranges: [ClosedRange<Int>] = []
     for position in 0..<positions {
@@ -75,12 +75,12 @@ extension WordExplanation {
         ranges.append(position...position)
       }
     }
-    if ranges.count <= most { return ranges }
+    if ranges.count <= maxColumns { return ranges }
     // In order of priority: the causes, both ends, the cycle's start, the causes' neighbours.
     var isShown = ranges.map { _ in false }
     var count = 0
     func showColumn(_ index: Int) {
-      guard isShown.indices.contains(index), !isShown[index], count < most else { return }
+      guard isShown.indices.contains(index), !isShown[index], count < maxColumns else { return }
       isShown[index] = true
       count += 1
     }

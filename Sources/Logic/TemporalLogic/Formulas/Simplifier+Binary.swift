@@ -84,11 +84,13 @@ extension Simplifier {
     for (index, operand) in operands.enumerated() {
       var isImplied = false
       for (other, candidate) in operands.enumerated() where other != index {
-        let does = connective == .and ? implies(candidate, operand) : implies(operand, candidate)
+        let isSubsumed =
+          connective == .and ? implies(candidate, operand) : implies(operand, candidate)
         // Keep the first of two equivalent operands.
-        if does {
-          let back = connective == .and ? implies(operand, candidate) : implies(candidate, operand)
-          if !back || other < index { isImplied = true }
+        if isSubsumed {
+          let isMutual =
+            connective == .and ? implies(operand, candidate) : implies(candidate, operand)
+          if !isMutual || other < index { isImplied = true }
         }
         if other > index {
           let clash =

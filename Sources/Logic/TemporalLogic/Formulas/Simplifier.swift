@@ -96,15 +96,15 @@ struct Simplifier {
   private mutating func absorbNestedOperator(
     _ connective: Operator, _ outer: Operator, _ part: FormulaID
   ) -> FormulaID {
-    var (within, apart): ([FormulaID], [FormulaID]) = ([], [])
+    var (within, hoisted): ([FormulaID], [FormulaID]) = ([], [])
     for operand in Array(store.operands(part)) {
       if topOperator(operand) == outer {
         within.append(store.left(operand))
       } else if syntacticClasses(operand).isPrefixIndependent {
-        apart.append(operand)
+        hoisted.append(operand)
       } else if outer == .always, syntacticClasses(operand).isEventual {
         // `G` of a pure eventuality is prefix-independent, so it can be split off.
-        apart.append(make(.always, operand))
+        hoisted.append(make(.always, operand))
       } else {
         within.append(operand)
       }
@@ -113,29 +113,29 @@ struct Simplifier {
     if outer == .eventually {
       let alone = store.makeSimplified(.or, within)
       let inner = store.makeSimplifiedUnary(outer, alone)
-      (within, apart) = ([alone] + apart.filter { !implies($0, inner) }, [])
+      (within, hoisted) = ([alone] + hoisted.filter { !implies($0, inner) }, [])
     }
     let inner = store.makeSimplifiedUnary(outer, store.makeSimplified(connective, within))
-    return store.makeSimplified(connective, apart + [inner])
+    return store.makeSimplified(connective, hoisted + [inner])
   }
 
   /// Rewrites `F (p & q)` to `F p & q` if q is prefix-independent, and dually for `G`.
   private mutating func hoistPrefixIndependent(
     _ connective: Operator, _ outer: Operator, _ part: FormulaID
   ) -> FormulaID {
-    var (within, apart): ([FormulaID], [FormulaID]) = ([], [])
+    var (within, hoisted): ([FormulaID], [FormulaID]) = ([], [])
     for operand in Array(store.operands(part)) {
       if syntacticClasses(operand).isPrefixIndependent {
-        apart.append(operand)
+        hoisted.append(operand)
       } else {
         within.append(operand)
       }
     }
-    if apart.isEmpty {
+    if hoisted.isEmpty {
       return splitOnPrefixIndependent(connective, outer, within) ?? make(outer, part)
     }
     let inner = store.makeSimplifiedUnary(outer, store.makeSimplified(connective, within))
-    return store.makeSimplified(connective, apart + [inner])
+    return store.makeSimplified(connective, hoisted + [inner])
   }
 
   /// Rewrites `G (p | q & r)` to `G p | q & G (p | r)` if q is prefix-independent, and dually.
@@ -145,16 +145,16 @@ struct Simplifier {
     let other: Operator = connective == .or ? .and : .or
     for (index, operand) in operands.enumerated() where topOperator(operand) == other {
       let parts = Array(store.operands(operand))
-      let apart = parts.filter { syntacticClasses($0).isPrefixIndependent }
-      if apart.isEmpty { continue }
+      let hoisted = parts.filter { syntacticClasses($0).isPrefixIndependent }
+      if hoisted.isEmpty { continue }
       var rest = operands
       rest.remove(at: index)
-      let without = store.makeSimplified(other, parts.filter { !apart.contains($0) })
+      let without = store.makeSimplified(other, parts.filter { !hoisted.contains($0) })
       let whole = store.makeSimplifiedUnary(
         outer, store.makeSimplified(connective, rest + [without]))
       let alone = store.makeSimplifiedUnary(outer, store.makeSimplified(connective, rest))
       return store.makeSimplified(
-        connective, [alone, store.makeSimplified(other, apart + [whole])])
+        connective, [alone, store.makeSimplified(other, hoisted + [whole])])
     }
     return nil
   }
@@ -173,18 +173,18 @@ struct Simplifier {
     }
     if topOperator(core) == .next { return make(outer, make(inner, store.left(core))) }
     if topOperator(core) == product {
-      var (within, apart): ([FormulaID], [FormulaID]) = ([], [])
+      var (within, hoisted): ([FormulaID], [FormulaID]) = ([], [])
       for operand in Array(store.operands(core)) {
         let classes = syntacticClasses(operand)
         if inner == .eventually ? classes.isEventual : classes.isUniversal {
-          apart.append(make(outer, operand))
+          hoisted.append(make(outer, operand))
         } else {
           within.append(operand)
         }
       }
-      if !apart.isEmpty {
+      if !hoisted.isEmpty {
         let rest = store.makeSimplified(product, within)
-        return store.makeSimplified(product, apart + [make(outer, make(inner, rest))])
+        return store.makeSimplified(product, hoisted + [make(outer, make(inner, rest))])
       }
     }
     return make(outer, part)

@@ -1,4 +1,4 @@
-/// Why a graph cannot be checked.
+/// An error that prevents checking a formula on a graph.
 public enum GraphError: Error, Hashable, Sendable {
   /// The automaton of the negated formula would be too large.
   case formulaTooLarge

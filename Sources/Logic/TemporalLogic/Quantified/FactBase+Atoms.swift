@@ -20,14 +20,15 @@ extension FactBase {
       return !hasMatch(query, bindings) && mayMatchCollectedRows(query, bindings)
     case .compare(let left, let relation, let right):
       // The number of collected rows is unknown. The result is certain if both extremes agree.
-      guard let less = maxCollectedContribution(left, bindings),
-        let more = maxCollectedContribution(right, bindings)
+      guard let leftExtra = maxCollectedContribution(left, bindings),
+        let rightExtra = maxCollectedContribution(right, bindings)
       else { return true }
-      if less == 0, more == 0 { return false }
+      if leftExtra == 0, rightExtra == 0 { return false }
       let (low, high) = (evaluate(left, bindings), evaluate(right, bindings))
-      let least = relation.holds(low, high)
-      return relation.holds(low + less, high + more) != least
-        || relation.holds(low + less, high) != least || relation.holds(low, high + more) != least
+      let baseline = relation.holds(low, high)
+      return relation.holds(low + leftExtra, high + rightExtra) != baseline
+        || relation.holds(low + leftExtra, high) != baseline
+        || relation.holds(low, high + rightExtra) != baseline
     }
   }
 

@@ -23,7 +23,7 @@ struct MonotonicityChecker: Sendable {
     /// Whether older pairs have been garbage-collected.
     var hasCollectedPairs = false
     /// The first two pairs found out of order.
-    var outOfOrderPairs: (one: Pair, other: Pair)?
+    var outOfOrderPairs: (existing: Pair, other: Pair)?
   }
 
   /// The columns of x, of y, and of the other arguments.
@@ -40,8 +40,8 @@ struct MonotonicityChecker: Sendable {
     arguments = pattern.arguments
     self.first = arguments.firstIndex(of: .variable(first, plus: 0)) ?? 0
     self.second = arguments.firstIndex(of: .variable(second, plus: 0)) ?? 0
-    let (one, other) = (self.first, self.second)
-    others = arguments.indices.filter { $0 != one && $0 != other }
+    let (xColumn, yColumn) = (self.first, self.second)
+    others = arguments.indices.filter { $0 != xColumn && $0 != yColumn }
   }
 
   var bytes: Int {
@@ -103,7 +103,7 @@ struct MonotonicityChecker: Sendable {
   func isIncreasing(_ bindings: Bindings) -> Bool { group(bindings)?.outOfOrderPairs == nil }
 
   /// Two pairs that are out of order for this binding, if any.
-  func outOfOrderPairs(_ bindings: Bindings) -> (one: Pair, other: Pair)? {
+  func outOfOrderPairs(_ bindings: Bindings) -> (existing: Pair, other: Pair)? {
     group(bindings)?.outOfOrderPairs
   }
 

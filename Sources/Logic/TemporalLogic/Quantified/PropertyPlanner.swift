@@ -297,7 +297,7 @@ struct PropertyPlanner {
     return triggers
   }
 
-  // MARK: Premise
+  // MARK: Truth tables
 
   /// The truth tables of p and q in `G (p -> G[<=500ms] q)`; nil for other formulas.
   private func boundedAlwaysTables(_ table: MonitorTable) -> BoundedAlwaysTables? {

@@ -40,7 +40,7 @@ extension LogicDiagnostic {
     """
     A formula with X may hold on a run and fail on the same run with one letter repeated. The warning shows two such \
     words. Steps of other nodes, refinement and reductions all change how often a letter repeats. Formulas without X \
-    are stutter-invariant. Use U to say what comes next: 'p holds until q does' is p U q.
+    are stutter-invariant. Use U to state what comes next: 'p holds until q does' is p U q.
     """, example: "G (request -> X grant)\n\n# perhaps\nG (request -> (request U grant))")
 
   static let aboutIdlePart = Explanation(
