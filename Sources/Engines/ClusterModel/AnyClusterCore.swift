@@ -16,10 +16,8 @@ protocol AnyClusterCore: AnyObject, Sendable {
   func mergeInbox(of local: UInt32, into other: UInt32) -> UInt32
   /// Continues a run after GST, and returns the ID of the final monitor state.
   func runAfterGST(_ nodes: [(local: UInt32, inputs: [UInt32])], _ monitorState: UInt32) -> UInt32
-  /// Returns a node's local state before its first start.
   func unstartedState(_ nodeIndex: Int) -> UInt32
 
-  /// The permutations of interchangeable nodes.
   var permutations: Permutations { get }
   /// Returns the image of a local state under each permutation; empty if the symmetry check failed.
   func permutedStates(of local: UInt32) -> [UInt32]
@@ -32,22 +30,18 @@ protocol AnyClusterCore: AnyObject, Sendable {
   func restrictionKey(of move: Move, at nodeIndex: Int) -> Fingerprint128
   /// Disables every move whose key is not in the table. The nodes' first starts stay enabled.
   func restrictMoves(to kinds: LookupTable<Fingerprint128, Bool>)
-  /// Whether a move delivers a forged message.
   func deliversForgery(_ move: Move) -> Bool
   /// Whether a node only sends forged messages, instead of running the protocol.
   func isAdversary(_ nodeIndex: UInt16) -> Bool
   /// The canonical bytes of a message, and its sender.
   func message(of input: UInt32) -> (bytes: [UInt8], sender: NodeID)
-  /// Describes a move's message or timer; nil if it has neither.
   func describeInput(of move: Move) -> String?
   /// Describes a node's state and inbox for traces.
   func describe(local: UInt32) -> (snapshot: String, inbox: String)
   /// Lists the node's fields that differ; nil if the node is down or the system cannot compare
   /// them.
   func differences(from local: UInt32, to other: UInt32) -> [ModelVariable]?
-  /// Describes the inputs that are in the inbox of `other` but not of `local`.
   func describeNewInputs(from local: UInt32, to other: UInt32) -> [String]
-  /// Encodes the interning tables for a checkpoint.
   func encodeTables() -> [UInt8]
   func restoreTables(_ bytes: [UInt8]) -> Bool
   /// The approximate size of all tables.

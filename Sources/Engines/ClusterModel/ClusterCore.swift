@@ -26,7 +26,6 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   let letterOfNode: @Sendable (Int, N) -> UInt64
   let describeNode: @Sendable (N) -> String
 
-  /// The messages that the adversary can forge.
   private(set) var forgeries: [Forgery] = []
   let maxForgeriesPerSlot: Int
   /// The IDs of the messages that enable more forgeries once the adversary overhears them.
@@ -49,7 +48,6 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   var moves: [Move] = []
   var sentMessages: [SentMessage] = []
   var moveCache = LookupTable<UInt64, IndexRange>()
-  /// The cached compound moves of each local state.
   var compoundMoveCache = LookupTable<UInt64, IndexRange>()
   var compoundParts: [UInt32] = []
   /// The keys of the moves that the search is restricted to; nil for no restriction.
@@ -322,7 +320,6 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
     return id
   }
 
-  /// Returns the ID of the local state with this snapshot and inbox.
   func internLocal(snapshot: UInt32, inbox: UInt32) -> UInt32 {
     let key = UInt64(snapshot) << 32 | UInt64(inbox)
     if let known = localIDs[key] { return known }

@@ -26,7 +26,6 @@ public struct ClusterSystem: CompiledModel {
   /// The primary of the last view; nil if views are unbounded or have no primary.
   public let lastPrimary: LastPrimary?
 
-  /// The names of the fact properties.
   private let factProperties: [String]
   var specialised: SpecialisedCore
   var core: any AnyClusterCore { specialised.erased }
@@ -171,7 +170,6 @@ public struct ClusterSystem: CompiledModel {
     return moveIDs
   }
 
-  /// Applies a node's move to a state.
   @inline(__always)
   mutating func applyMove(
     _ move: Move, at nodeIndex: Int, _ draft: inout MutableSpan<UInt32>, isInitial: Bool = false

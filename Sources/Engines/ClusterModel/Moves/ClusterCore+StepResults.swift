@@ -168,7 +168,6 @@ extension ClusterCore {
     return range
   }
 
-  /// Converts an event to the input that the node receives.
   func nodeInput(of event: Event, at id: UInt32) -> Input<N.S> {
     switch event.kind {
     case .deliver, .duplicate, .timer:

@@ -104,7 +104,6 @@ struct MonitorStates<Fact: Canonical & Sendable> {
     }.max() ?? .insensitive
   }
 
-  /// Whether a liveness obligation is pending in a monitor state.
   func hasPendingObligation(_ state: UInt32) -> Bool {
     letters[Int(state)] & MonitorFlags.open != 0
   }

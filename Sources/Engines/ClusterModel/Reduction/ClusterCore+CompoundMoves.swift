@@ -64,7 +64,6 @@ extension ClusterCore {
     return groups.flatMap(removingRedundantMoves).map { makeCompoundMove($0, paths) }
   }
 
-  /// Returns the local state without its obsolete messages.
   func droppingObsoleteMessages(_ local: UInt32) -> UInt32 {
     withLock { removingObsoleteMessages(local) }
   }
@@ -248,7 +247,6 @@ extension ClusterCore {
     return kept
   }
 
-  /// Creates the compound move for a candidate.
   private func makeCompoundMove(_ candidate: CandidateMove, _ paths: [SilentPath]) -> Move {
     var (parts, path) = ([candidate.move], candidate.path)
     while paths[path].parent >= 0 {
@@ -258,7 +256,6 @@ extension ClusterCore {
     return makeCompoundMove(parts.reversed())
   }
 
-  /// Creates a compound move from a sequence of move IDs.
   private func makeCompoundMove(_ parts: [UInt32]) -> Move {
     var move = moves[Int(parts[parts.count - 1])]
     (move.firstPart, move.length) = (UInt32(compoundParts.count), UInt32(parts.count))

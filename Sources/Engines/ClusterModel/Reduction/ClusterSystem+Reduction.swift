@@ -24,7 +24,6 @@ extension ClusterSystem {
     return system
   }
 
-  /// Removes the obsolete messages from a node's inbox.
   mutating func dropObsoleteMessages(_ nodeIndex: Int, _ draft: inout MutableSpan<UInt32>) {
     let local = draft[nodeIndex]
     let after: UInt32

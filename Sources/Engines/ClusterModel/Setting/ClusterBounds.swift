@@ -112,7 +112,6 @@ struct Budgets {
     }
   }
 
-  /// The largest value that fits in five bits.
   static let maxBudget = 31
 
   static func pack(_ bounds: ClusterBounds) -> UInt32 {
@@ -127,7 +126,6 @@ struct Budgets {
     }
   }
 
-  /// Returns the number of messages that the adversary has overheard.
   static func overheardCount(_ word: UInt32) -> Int { (word >> 30).nonzeroBitCount }
 
   /// Describes the remaining budgets, with the names used in scenario files.

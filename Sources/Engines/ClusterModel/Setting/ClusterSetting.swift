@@ -120,7 +120,6 @@ public struct ClusterSetting<N: Node> {
     cluster.members + twins.map { cluster.members[Int($0.node.index)] }
   }
 
-  /// Whether the adversary may send messages of this type.
   func adversaryMaySend(_ message: N.S.Message) -> Bool {
     constructedTypes?.contains(message.label) ?? true
   }

@@ -46,7 +46,6 @@ extension ClusterCore {
     }
   }
 
-  /// Returns the ID of the local state with the same snapshot and a new inbox.
   func replaceInbox(of local: UInt32, with inbox: [UInt32]) -> UInt32 {
     let snapshot = locals[Int(local)].snapshot
     return internLocal(

@@ -7,7 +7,6 @@ struct Interner<Value> {
   private(set) var values: [Value] = []
   private(set) var keys: [Fingerprint128] = []
   private var ids = LookupTable<Fingerprint128, UInt32>()
-  /// The total encoded size of the values.
   private(set) var canonicalBytes = 0
 
   var count: Int { values.count }

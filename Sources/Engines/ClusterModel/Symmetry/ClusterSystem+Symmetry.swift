@@ -30,7 +30,6 @@ struct Canonicaliser: Sendable {
   let permutations: Permutations
   var locals = PermutationCache()
   var monitorStates = PermutationCache()
-  /// Whether the symmetry check has failed.
   var foundAsymmetry = false
   /// The current state's fingerprint sum under each permutation.
   private(set) var sums: [UInt64]
@@ -62,7 +61,6 @@ struct Canonicaliser: Sendable {
     return minimal
   }
 
-  /// Returns a node's index and local state under a permutation.
   func permutedNode(_ nodeIndex: Int, by permutation: Int) -> (nodeIndex: Int, local: UInt32) {
     (permutations.all[permutation].indices[nodeIndex], locals.ids[offsets[nodeIndex] + permutation])
   }

@@ -41,7 +41,6 @@ struct NodeSwap: Sendable {
 
   init(_ first: Int, _ second: Int) { (self.first, self.second) = (first, second) }
 
-  /// Returns a node's index after the swap.
   func swappedIndex(_ nodeIndex: Int) -> Int {
     nodeIndex == first ? second : nodeIndex == second ? first : nodeIndex
   }

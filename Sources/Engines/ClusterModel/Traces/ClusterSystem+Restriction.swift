@@ -43,7 +43,6 @@ extension ClusterSystem {
   private struct ScriptedRun {
     var row: [UInt32]
     var links: InFlightMessages
-    /// The keys of the moves taken so far.
     var moveKeys: [Fingerprint128] = []
   }
 

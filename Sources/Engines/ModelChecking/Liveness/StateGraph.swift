@@ -38,7 +38,6 @@ struct StateGraph: FairGraph, Sendable {
       + targets.count * 4 + (pulses.count + taken.count) * 8 + ordinals.count * 4
   }
 
-  /// Adds a state, without its steps.
   mutating func addState(letter: UInt64) {
     letters.append(letter)
     enabled.append(0)

@@ -11,7 +11,6 @@ public struct LetterProperty: Sendable {
     case sometimes
   }
 
-  /// The name that reports use.
   public let name: String
   public let quantity: Quantity
   public let condition: LetterCondition

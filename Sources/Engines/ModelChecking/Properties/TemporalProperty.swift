@@ -5,7 +5,6 @@ public import TemporalLogic
 /// The first position of a run has the propositions of the initial state. Each later position has
 /// those of a step and its target state.
 public struct TemporalProperty: Sendable {
-  /// The name that reports use.
   public let name: String
   /// The formula, evaluated at the first position. It may use past operators.
   public let formula: FormulaID

@@ -106,7 +106,6 @@ extension BreadthFirstSearch {
     return head
   }
 
-  /// Whether every state ID in the checkpoint's header is in range.
   private func hasValidStateIDs(_ head: CheckpointHeader) -> Bool {
     func isValidID(_ number: UInt64?) -> Bool { number.map { $0 < UInt64(head.links) } ?? true }
     func hasValidParent(_ link: UInt64) -> Bool {

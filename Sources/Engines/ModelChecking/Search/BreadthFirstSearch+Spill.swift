@@ -13,7 +13,6 @@
 extension BreadthFirstSearch {
   typealias Spilled = SpillStorage<Visited.Key>
 
-  /// Explores until the frontier is empty, or a limit or violation ends the search.
   func exploreRemainingDepths(_ spilled: Spilled) throws(SpillError) {
     while limit == nil, spilled.next.count > 0, advanceDepth() {
       spilled.advanceDepth()
@@ -66,7 +65,6 @@ extension BreadthFirstSearch {
     }
   }
 
-  /// Writes data to disk if the search exceeds the memory limit.
   private func spillIfNeeded(_ spilled: Spilled) throws(SpillError) {
     defer { spilled.reportDiskUse() }
     if !exceedsMemoryLimit(spilled) { return }

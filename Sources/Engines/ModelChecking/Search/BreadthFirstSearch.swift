@@ -117,10 +117,8 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
     return !mustStopAtViolation
   }
 
-  /// The number of states queued for the next depth.
   var queuedCount: Int { spilled?.next.count ?? next.count }
 
-  /// Whether a violation ends the search before the next depth.
   private var mustStopAtViolation: Bool {
     guard options.stopsAtViolation else { return false }
     if failure != nil || options.refusesDeadlock && deadlock != nil { return true }

@@ -32,7 +32,6 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
   private var found: [UInt64?]
   private var failure: UInt64?
   private var limit: SearchLimits.Reason?
-  /// Whether a violation ended the search with states still unexplored.
   private var stoppedEarly = false
 
   /// - Parameters:

@@ -21,7 +21,6 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
   private var checker: StateChecker<System>
   /// The smallest known depth of each visited state, by fingerprint.
   private var depths = LookupTable<Fingerprint128, Int>()
-  /// The deadlocks: states without a next step.
   private var deadlocks = LookupTable<Fingerprint128, Bool>()
   private var frames: [Frame] = []
   /// The successors of all states on the current path.
@@ -135,7 +134,6 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
     return system.fingerprint128(of: row.span)
   }
 
-  /// Returns the path to the state visited last.
   private func currentPath() -> PathIndices {
     PathIndices(
       start: frames[0].next - 1, ordinals: frames.dropFirst().map { $0.next - 1 - $0.first })

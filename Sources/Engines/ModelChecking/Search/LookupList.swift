@@ -85,7 +85,6 @@ struct LookupList<Key: BitwiseCopyable> {
     for word in 0..<newBitWords { unsafe newBits[word] = 0 }
   }
 
-  /// Records that a step reaches a new state.
   @inline(__always)
   func markNew(_ step: Int) {
     assert(step < 64 * newBitWords)

@@ -123,7 +123,6 @@ private struct WalkSearch<System: TransitionSystem>: ~Copyable {
     return limit != nil && limit != .depth
   }
 
-  /// Whether all properties are decided, or a violation ends the search.
   var isFinished: Bool {
     if checker.undecided == 0, !properties.isEmpty { return true }
     guard options.stopsAtViolation else { return false }

@@ -91,7 +91,6 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
     }
   }
 
-  /// Generates the initial states, and queues their lookups.
   func generateInitialStates() {
     clear()
     buffer.setParent(ParentLink.root)
@@ -283,7 +282,6 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
       Span(_unsafeStart: canonical + index * buffer.width, count: buffer.width))
   }
 
-  /// Evaluates the undecided state properties on a step's target.
   private func checkStateProperties(_ step: Int) {
     let letter = buffer.withRow(step) { system.letter(of: $0) }
     let decided =

@@ -103,7 +103,6 @@ final class DiskQueue {
     unwritten = block + 1
   }
 
-  /// Moves the full blocks to disk.
   func spillFullBlocks(to scratch: ScratchBlocks) throws(SpillError) {
     while unwritten < added >> shift {
       blocks[unwritten].written = try scratch.write(blocks[unwritten].words)

@@ -22,7 +22,6 @@ final class SpillStorage<Key: StateKey> {
   private(set) var next: DiskQueue
   /// The visited keys on disk, by segment.
   private(set) var diskKeys: [DiskKeySet<Key>]
-  /// Whether any visited keys are on disk.
   private(set) var hasKeysOnDisk = false
   private(set) var candidates: WordLog<Candidate>
 
@@ -41,7 +40,6 @@ final class SpillStorage<Key: StateKey> {
   /// A new, empty log for parent links, with this search's block size.
   var links: WordLog<UInt64> { WordLog(blockBytes: blockBytes) }
 
-  /// The memory used by queued states.
   var rowBytes: Int { frontier.bytes + next.bytes }
   /// The memory used by the candidates and by the indices of the keys on disk.
   var tableBytes: Int { candidates.bytes + diskKeys.reduce(0) { $0 + $1.bytes } }
@@ -109,7 +107,6 @@ final class SpillStorage<Key: StateKey> {
     hasKeysOnDisk = true
   }
 
-  /// Moves the full blocks of both queues to disk.
   func spillQueues() throws(SpillError) {
     try frontier.spillFullBlocks(to: scratch)
     try next.spillFullBlocks(to: scratch)

@@ -14,7 +14,6 @@ final class ExactStateTable: VisitedStates, @unchecked Sendable {
     var slots: UnsafeMutablePointer<UInt64>
     var capacity: UInt64
     let rows: RowBlocks
-    /// The fingerprints of the rows.
     var keys: [UInt64] = []
 
     init(capacity: UInt64, rows: RowBlocks) {

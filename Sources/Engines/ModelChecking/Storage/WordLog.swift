@@ -15,7 +15,6 @@ struct WordLog<Word: BitwiseCopyable & Sendable>: Sendable {
     self.shift = shift
   }
 
-  /// The number of words in a full block.
   var blockWords: Int { 1 << shift }
 
   /// The size of the blocks in memory.
@@ -42,7 +41,6 @@ struct WordLog<Word: BitwiseCopyable & Sendable>: Sendable {
     }
   }
 
-  /// The number of free entries in the last block.
   private var freeCount: Int { -count & (1 << shift - 1) }
 
   /// The number of blocks. Only the last can be partly filled.
@@ -61,7 +59,6 @@ struct WordLog<Word: BitwiseCopyable & Sendable>: Sendable {
     return try scratch.read(written[block], as: Word.self)[index & (1 << shift - 1)]
   }
 
-  /// Moves the full blocks to disk.
   mutating func spillFullBlocks(to scratch: ScratchBlocks) throws(SpillError) {
     while written.count < count >> shift {
       let block = written.count

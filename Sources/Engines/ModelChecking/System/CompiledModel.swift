@@ -40,7 +40,6 @@ public struct ModelProperty: Hashable, Sendable {
     case temporal
   }
 
-  /// The name that reports use.
   public let name: String
   public let kind: Kind
   /// The formula, in the syntax of `Dialect.nocturne`.

@@ -108,7 +108,6 @@ public struct SuccessorBuffer: ~Copyable {
     hasFailed = false
   }
 
-  /// Keeps only the first `count` steps.
   mutating func truncate(to count: Int) {
     precondition(count <= emittedCount, "\(count) of \(emittedCount) steps")
     emittedCount = count
@@ -134,7 +133,6 @@ public struct SuccessorBuffer: ~Copyable {
     linkBase = (stateID << ParentLink.ordinalBits) &- UInt64(truncatingIfNeeded: count)
   }
 
-  /// Calls `body` with a step's target state.
   @inlinable
   @inline(__always)
   func withRow<R>(_ index: Int, _ body: (Span<UInt32>) -> R) -> R {
@@ -149,7 +147,6 @@ public struct SuccessorBuffer: ~Copyable {
     unsafe body(Span(_unsafeStart: rows, count: count * width))
   }
 
-  /// Calls `body` with the parent links of all steps.
   func withLinks<R>(_ body: (Span<UInt64>) -> R) -> R {
     // The first `count` links are initialised, and the span does not outlive the call.
     unsafe body(Span(_unsafeStart: links, count: count))
@@ -174,7 +171,6 @@ public struct SuccessorBuffer: ~Copyable {
     return unsafe pulses[index]
   }
 
-  /// Whether a step's target state equals `other`.
   @inline(__always)
   func rowEquals(_ index: Int, _ other: Span<UInt32>) -> Bool {
     if other.count != width { return false }

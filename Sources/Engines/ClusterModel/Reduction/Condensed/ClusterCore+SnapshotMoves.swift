@@ -12,7 +12,6 @@ extension ClusterCore {
     }
   }
 
-  /// Returns the local state with this snapshot and an empty inbox.
   private func localStateWithEmptyInbox(_ snapshot: UInt32) -> UInt32 {
     internLocal(
       snapshot: snapshot, inbox: internInbox([], at: snapshotSummaries[Int(snapshot)].nodeIndex))
@@ -101,7 +100,6 @@ extension ClusterCore {
     }
   }
 
-  /// Returns the move that drops a message, if that move is allowed.
   func messageLossMoves(for input: UInt32, at local: UInt32) -> [SnapshotMove] {
     withLock {
       let nodeIndex = snapshotSummaries[Int(locals[Int(local)].snapshot)].nodeIndex

@@ -9,7 +9,6 @@ extension CondensedSteps {
     var notEager = InputSet()
     /// The first commuting step that needs no inbox entry; -1 for none, -2 if not yet computed.
     var eagerStep = -2
-    /// The inputs classified so far.
     var classified = InputSet()
     /// The inputs that can be discarded.
     var obsolete = InputSet()
@@ -150,7 +149,6 @@ extension CondensedSteps {
     return cacheSteps(core.inputMoves(inputTables[node].inputs[bit], local), as: key, of: node, bit)
   }
 
-  /// Returns the step that drops a message, if that step is allowed.
   mutating func messageLossSteps(of bit: Int, _ local: UInt32, for node: Int) -> IndexRange {
     let key = Self.cacheKey(.drop, local, bit)
     if let known = stepCache[key] { return known }
@@ -164,7 +162,6 @@ extension CondensedSteps {
     return stepCache[key] ?? cacheSteps(core.localMoves(local), as: key, of: node)
   }
 
-  /// Returns the steps that deliver a forged message to a node.
   mutating func forgerySteps(_ local: UInt32, to node: Int) -> IndexRange {
     let key = Self.cacheKey(.forgery, local)
     return stepCache[key] ?? cacheSteps(core.forgeryMoves(local), as: key, of: node)

@@ -230,8 +230,6 @@ struct CondensedSteps: Sendable {
 struct CondensedOptions: Sendable {
   /// Whether the network is a `set`, which can deliver a message any number of times.
   let isSetNetwork: Bool
-  /// Whether an adversary can forge votes.
   let hasAdversary: Bool
-  /// Whether messages may be lost.
   let mayDrop: Bool
 }

@@ -44,7 +44,6 @@ struct InputSet: LookupKey {
     Self(left.low - right.low, left.high - right.high)
   }
 
-  /// Removes and returns the smallest element.
   mutating func popFirst() -> Int? { low.popFirst() ?? high.popFirst().map { 256 + $0 } }
 }
 
