@@ -1,43 +1,39 @@
 public import Determinism
 
-/// SHA-256 for the nodes of one run, which ask for the same hashes over and over: each replica hashes
-/// what its peers have hashed, and each client what was hashed for another.
+/// A SHA-256 cache shared by the nodes of one run, which often hash the same bytes.
 ///
-/// It remembers answers by a 128-bit fingerprint under the run's secret, in a table with one place for a
-/// fingerprint, where the newest answer stays. A hash is a function of its bytes, so that nothing but the
-/// time tells whether it was remembered.
+/// The cache is direct-mapped, and keyed by a 128-bit keyed fingerprint. It affects only speed.
 public final class HashMemo {
-  private struct Answer {
+  private struct CacheEntry {
     var high: UInt64
     var low: UInt64
     var digest: Digest
   }
 
   private let base: KeyedFingerprint
-  private var answers: ContiguousArray<Answer> = []
+  private var entries: ContiguousArray<CacheEntry> = []
 
-  /// How many answers it holds: about 0.8 MB.
+  /// The number of entries, which take about 0.8 MB.
   private static let size = 1 << 14
 
   init(base: KeyedFingerprint) { self.base = base }
 
-  /// SHA-256 of what a writer holds.
   public func sha256(_ writer: borrowing CanonicalWriter) -> Digest {
-    if answers.isEmpty {
-      answers = ContiguousArray(
-        repeating: Answer(high: 0, low: 0, digest: .zero), count: Self.size)
+    if entries.isEmpty {
+      entries = ContiguousArray(
+        repeating: CacheEntry(high: 0, low: 0, digest: .zero), count: Self.size)
     }
     var fingerprint = base
-    // The bytes are read during the call only.
+    // The pointer does not outlive the call.
     unsafe writer.withUnsafeBytes { unsafe fingerprint.absorb($0) }
     let (high, low) = fingerprint.words
-    let place = Int(truncatingIfNeeded: low) & (Self.size - 1)
-    // A place that was never written bears no fingerprint.
-    if answers[place].high == high, answers[place].low == low, high | low != 0 {
-      return answers[place].digest
+    let slot = Int(truncatingIfNeeded: low) & (Self.size - 1)
+    // An all-zero fingerprint marks an empty entry.
+    if entries[slot].high == high, entries[slot].low == low, high | low != 0 {
+      return entries[slot].digest
     }
     let digest = Hashing.sha256(writer)
-    answers[place] = Answer(high: high, low: low, digest: digest)
+    entries[slot] = CacheEntry(high: high, low: low, digest: digest)
     return digest
   }
 }
@@ -46,7 +42,7 @@ public final class HashMemo {
 extension HashMemo: Sendable {}
 
 extension Hashing {
-  /// SHA-256 of what a writer holds, remembered where there is a memo.
+  /// The SHA-256 of the writer's bytes, through the cache if there is one.
   static func sha256(_ writer: borrowing CanonicalWriter, _ memo: HashMemo?) -> Digest {
     if let memo { memo.sha256(writer) } else { sha256(writer) }
   }

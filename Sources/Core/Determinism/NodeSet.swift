@@ -1,26 +1,26 @@
-/// A set of nodes, which iterates in ascending order.
+/// A set of nodes with ascending iteration and a canonical encoding. Use it instead of `Set`.
 ///
-/// It stands in node states instead of `Set`: equal sets have equal bytes. The first 256 nodes are bits in
-/// the value itself, so small clusters never allocate. Each later member takes two bytes on the heap.
+/// Nodes 0 to 255 are stored in an inline bit set, so small clusters never allocate. Each higher
+/// node takes two bytes on the heap.
 @frozen
 public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
   CustomStringConvertible, CustomReflectable
 {
-  /// The number of distinct members it can tell apart: positions 0 to 16,383.
+  /// Node indices must be below this limit.
   public static let capacity = 16_384
-  /// Positions below this are bits.
+  /// Nodes with a lower index are stored in the inline bit set.
   @inlinable
   static var inlineCount: UInt16 { 256 }
 
   @usableFromInline
-  var words: InlineWords
-  /// The other positions, ascending; nil and never empty, so that a copy counts no reference.
+  var words: InlineBitSet
+  /// The indices from 256 up, sorted. Nil instead of empty, to avoid reference counting.
   @usableFromInline
-  var rest: [UInt16]?
+  var overflow: [UInt16]?
 
   @frozen
   @usableFromInline
-  struct InlineWords: Hashable, Sendable {
+  struct InlineBitSet: Hashable, Sendable {
     @usableFromInline
     var word0: UInt64 = 0
     @usableFromInline
@@ -54,121 +54,111 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
     }
   }
 
-  /// Makes an empty set.
   @inlinable
-  public init() { words = InlineWords() }
+  public init() { words = InlineBitSet() }
 
-  /// Makes a set of the listed members.
   @inlinable
-  public init(arrayLiteral members: NodeID...) { self.init(members) }
+  public init(arrayLiteral nodes: NodeID...) { self.init(nodes) }
 
-  /// Makes a set of the members of a sequence.
   @inlinable
-  public init(_ members: some Sequence<NodeID>) {
+  public init(_ nodes: some Sequence<NodeID>) {
     self.init()
-    for member in members { insert(member) }
+    for node in nodes { insert(node) }
   }
 
-  /// Makes the set of the positions in a range.
   @inlinable
   public init(_ positions: Range<Int>) { self.init(positions.map(NodeID.init)) }
 
-  /// The number of members.
   @inlinable
   public var count: Int {
     words.word0.nonzeroBitCount + words.word1.nonzeroBitCount + words.word2.nonzeroBitCount
-      + words.word3.nonzeroBitCount + (rest?.count ?? 0)
+      + words.word3.nonzeroBitCount + (overflow?.count ?? 0)
   }
 
-  /// Whether there is no member.
   @inlinable
   public var isEmpty: Bool {
-    words.word0 | words.word1 | words.word2 | words.word3 == 0 && rest == nil
+    words.word0 | words.word1 | words.word2 | words.word3 == 0 && overflow == nil
   }
 
-  /// Whether `member` is in the set; one past the ``capacity`` never is.
   @inlinable
-  public func contains(_ member: NodeID) -> Bool {
-    guard member.index < Self.inlineCount else { return search(member.index).isFound }
-    return words[Int(member.index) >> 6] >> UInt64(member.index & 63) & 1 == 1
+  public func contains(_ node: NodeID) -> Bool {
+    guard node.index < Self.inlineCount else { return searchOverflow(node.index).isFound }
+    return words[Int(node.index) >> 6] >> UInt64(node.index & 63) & 1 == 1
   }
 
-  /// Adds a member.
+  /// Inserts a node, and returns whether it is new.
   ///
-  /// - Returns: Whether it was not yet in the set.
-  /// - Precondition: Its position is below ``capacity``.
+  /// - Precondition: The node's index is below ``capacity``.
   @discardableResult
   @inlinable
-  public mutating func insert(_ member: NodeID) -> Bool {
-    guard member.index < Self.inlineCount else { return insertInRest(member.index) }
-    let bit: UInt64 = 1 << UInt64(member.index & 63)
-    let isNew = words[Int(member.index) >> 6] & bit == 0
-    words[Int(member.index) >> 6] |= bit
+  public mutating func insert(_ node: NodeID) -> Bool {
+    guard node.index < Self.inlineCount else { return insertIntoOverflow(node.index) }
+    let bit: UInt64 = 1 << UInt64(node.index & 63)
+    let isNew = words[Int(node.index) >> 6] & bit == 0
+    words[Int(node.index) >> 6] |= bit
     return isNew
   }
 
-  /// Takes a member out, if it is in.
   @inlinable
-  public mutating func remove(_ member: NodeID) {
-    guard member.index < Self.inlineCount else { return removeFromRest(member.index) }
-    words[Int(member.index) >> 6] &= ~(1 << UInt64(member.index & 63))
+  public mutating func remove(_ node: NodeID) {
+    guard node.index < Self.inlineCount else { return removeFromOverflow(node.index) }
+    words[Int(node.index) >> 6] &= ~(1 << UInt64(node.index & 63))
   }
 
-  /// The members of both sets.
   @inlinable
-  public func intersection(_ other: Self) -> Self { combined(with: other, &) }
-
-  /// The members of either set.
-  @inlinable
-  public func union(_ other: Self) -> Self { combined(with: other, |) }
-
-  /// The members of this set that are not in the other.
-  @inlinable
-  public func subtracting(_ other: Self) -> Self { combined(with: other) { $0 & ~$1 } }
+  public func intersection(_ other: Self) -> Self { applyingBitwise(with: other, &) }
 
   @inlinable
-  func combined(with other: Self, _ operation: (UInt64, UInt64) -> UInt64) -> Self {
+  public func union(_ other: Self) -> Self { applyingBitwise(with: other, |) }
+
+  @inlinable
+  public func subtracting(_ other: Self) -> Self { applyingBitwise(with: other) { $0 & ~$1 } }
+
+  @inlinable
+  func applyingBitwise(with other: Self, _ operation: (UInt64, UInt64) -> UInt64) -> Self {
     var result = Self()
     for index in 0..<4 { result.words[index] = operation(words[index], other.words[index]) }
-    if rest != nil || other.rest != nil { result.rest = combinedRest(with: other, operation) }
+    if overflow != nil || other.overflow != nil {
+      result.overflow = mergeOverflowNodes(with: other, operation)
+    }
     return result
   }
 
-  /// Where a position stands in `rest`, or would stand.
+  /// Binary search in `overflow`: returns the offset of the node, or its insertion point.
   @usableFromInline
   @inline(never)
-  func search(_ position: UInt16) -> (place: Int, isFound: Bool) {
-    guard let rest else { return (0, false) }
-    var (low, high) = (0, rest.count)
+  func searchOverflow(_ position: UInt16) -> (offset: Int, isFound: Bool) {
+    guard let overflow else { return (0, false) }
+    var (low, high) = (0, overflow.count)
     while low < high {
       let middle = (low + high) / 2
-      if rest[middle] < position { low = middle + 1 } else { high = middle }
+      if overflow[middle] < position { low = middle + 1 } else { high = middle }
     }
-    return (low, low < rest.count && rest[low] == position)
+    return (low, low < overflow.count && overflow[low] == position)
   }
 
   @usableFromInline
   @inline(never)
-  mutating func insertInRest(_ position: UInt16) -> Bool {
+  mutating func insertIntoOverflow(_ position: UInt16) -> Bool {
     precondition(position < Self.capacity, "node \(position) does not fit a NodeSet")
-    let (place, isFound) = search(position)
+    let (offset, isFound) = searchOverflow(position)
     if isFound { return false }
-    if rest == nil { rest = [position] } else { rest?.insert(position, at: place) }
+    if overflow == nil { overflow = [position] } else { overflow?.insert(position, at: offset) }
     return true
   }
 
   @usableFromInline
   @inline(never)
-  mutating func removeFromRest(_ position: UInt16) {
-    let (place, isFound) = search(position)
+  mutating func removeFromOverflow(_ position: UInt16) {
+    let (offset, isFound) = searchOverflow(position)
     guard isFound else { return }
-    if rest?.count == 1 { rest = nil } else { rest?.remove(at: place) }
+    if overflow?.count == 1 { overflow = nil } else { overflow?.remove(at: offset) }
   }
 
   @usableFromInline
   @inline(never)
-  func combinedRest(with other: Self, _ operation: (UInt64, UInt64) -> UInt64) -> [UInt16]? {
-    var (left, right) = ((rest ?? [])[...], (other.rest ?? [])[...])
+  func mergeOverflowNodes(with other: Self, _ operation: (UInt64, UInt64) -> UInt64) -> [UInt16]? {
+    var (left, right) = ((overflow ?? [])[...], (other.overflow ?? [])[...])
     var merged: [UInt16] = []
     while !left.isEmpty || !right.isEmpty {
       let next = Swift.min(left.first ?? .max, right.first ?? .max)
@@ -180,25 +170,25 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
     return merged.isEmpty ? nil : merged
   }
 
-  /// Iterates in ascending order.
   @inlinable
-  public func makeIterator() -> Iterator { Iterator(words: words, rest: rest) }
+  public func makeIterator() -> Iterator { Iterator(words: words, overflow: overflow) }
 
-  /// Walks the set bits, lowest first.
+  /// Iterates over the nodes in ascending order.
   @frozen
   public struct Iterator: IteratorProtocol {
     @usableFromInline
-    var words: InlineWords
+    var words: InlineBitSet
     @usableFromInline
-    let rest: [UInt16]?
-    /// The word that is walked; from 4 on it counts through `rest`.
+    let overflow: [UInt16]?
+    /// Values 0 to 3 select an inline word. Higher values are 4 plus an offset into `overflow`.
     @usableFromInline
     var word = 0
 
     @inlinable
-    init(words: InlineWords, rest: [UInt16]?) { (self.words, self.rest) = (words, rest) }
+    init(words: InlineBitSet, overflow: [UInt16]?) {
+      (self.words, self.overflow) = (words, overflow)
+    }
 
-    /// The next member, or nil after the last.
     @inlinable
     public mutating func next() -> NodeID? {
       while word < 4 {
@@ -209,35 +199,35 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
         }
         word += 1
       }
-      guard let rest, word - 4 < rest.count else { return nil }
+      guard let overflow, word - 4 < overflow.count else { return nil }
       word += 1
-      return NodeID(Int(rest[word - 5]))
+      return NodeID(Int(overflow[word - 5]))
     }
   }
 
-  /// The members in braces, such as `{0, 2}`.
+  /// The node indices in braces, such as `{0, 2}`.
   public var description: String { "{\(map(\.description).joined(separator: ", "))}" }
 
-  /// A leaf, so that dumps of states show the members and not the words.
+  /// Has no children, so that state dumps print `description` instead of the bit set.
   public var customMirror: Mirror { Mirror(self, children: []) }
 
-  /// Appends a `u32` count and the positions, ascending.
+  /// Appends a `u32` count and the node indices in ascending order.
   public func encode(into writer: inout CanonicalWriter) {
     writer.put(UInt32(count))
-    for member in self { writer.encode(member) }
+    for node in self { writer.encode(node) }
   }
 
-  /// Reads positions that are strictly ascending and below ``capacity``.
+  /// Rejects indices that are not strictly ascending, or not below ``capacity``.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     self.init()
     var next = 0
     for _ in 0..<(try reader.takeCount()) {
-      let member = try NodeID(decoding: &reader)
-      guard member.index >= next, member.index < Self.capacity else {
+      let node = try NodeID(decoding: &reader)
+      guard node.index >= next, node.index < Self.capacity else {
         throw .notCanonical("node positions out of order", at: reader.offset - 2)
       }
-      insert(member)
-      next = Int(member.index) + 1
+      insert(node)
+      next = Int(node.index) + 1
     }
   }
 }

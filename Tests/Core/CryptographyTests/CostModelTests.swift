@@ -2,32 +2,32 @@ import Cryptography
 import Determinism
 import Testing
 
-@Suite("Prices")
+@Suite("Cost model")
 struct CostModelTests {
-  @Test("A tag's own price goes before the price of all tags, in either order")
+  @Test("A tagged cost overrides the default cost, in either order")
   func precedence() throws {
-    for prices in [
+    for costs in [
       [("verify", Ticks(10)), ("verify.cmd", Ticks(70)), ("sign.a", Ticks(64))],
       [("verify.cmd", Ticks(70)), ("sign.a", Ticks(64)), ("verify", Ticks(10))],
     ] {
-      let list = try CostModel(prices)
+      let list = try CostModel(costs)
       #expect(list.cost(of: .verify, Tag("cmd")) == Ticks(70))
       #expect(list.cost(of: .verify, Tag("pp")) == Ticks(10))
       #expect(list.cost(of: .sign, Tag("a")) == Ticks(64))
-      #expect(list.cost(of: .sign, Tag("cmd")) == .zero, "unsaid is free")
+      #expect(list.cost(of: .sign, Tag("cmd")) == .zero, "the default is 0")
       #expect(list.cost(of: .hash, Tag("cmd")) == .zero)
       #expect(!list.isFree)
     }
   }
 
-  @Test("A tag may be free where the others are not")
+  @Test("A tag can override the default cost with 0")
   func freeTag() throws {
     let list = try CostModel([("work", Ticks(5)), ("work.fanout", .zero)])
     #expect(list.cost(of: .work, Tag("fanout")) == .zero)
-    #expect(list.cost(of: .work, Tag("judge")) == Ticks(5))
+    #expect(list.cost(of: .work, Tag("execute")) == Ticks(5))
   }
 
-  @Test("A list is free while all its prices are 0")
+  @Test("A model is free exactly if all its costs are 0")
   func freedom() throws {
     var list = try CostModel([("sign", .zero), ("work.fanout", .zero)])
     #expect(list.isFree)
@@ -37,11 +37,11 @@ struct CostModelTests {
     #expect(list.cost(of: .sign, Tag("a")) == Ticks(1))
     list.set(.sign, to: .zero)
     #expect(list.isFree)
-    #expect(list.entries.count == 2, "setting a price again replaces it")
+    #expect(list.entries.count == 2, "setting a cost again replaces it")
   }
 
   @Test(
-    "A name that is no price is refused, with the reason",
+    "An invalid cost name is rejected",
     arguments: [
       ("", CostError.unknownOperation("")), (".a", .unknownOperation(".a")),
       ("signs", .unknownOperation("signs")), ("Sign", .unknownOperation("Sign")),
@@ -52,7 +52,7 @@ struct CostModelTests {
     #expect(throws: error) { try CostModel([(name, Ticks(1))]) }
   }
 
-  @Test("A price that stands twice is refused")
+  @Test("A duplicate cost is rejected")
   func duplicates() {
     #expect(throws: CostError.duplicate("sign.a")) {
       try CostModel([("sign.a", Ticks(1)), ("sign.b", Ticks(1)), ("sign.a", Ticks(1))])
@@ -62,10 +62,10 @@ struct CostModelTests {
     }
   }
 
-  @Test("An error names what is allowed")
+  @Test("The error lists the valid operations")
   func errorText() {
     #expect(
       CostError.unknownOperation("sing.a").description
-        == "'sing.a' prices no operation; known are sign, verify, hash, work")
+        == "'sing.a' names no operation; the operations are sign, verify, hash, work")
   }
 }

@@ -9,7 +9,7 @@ import Testing
 /// Keeps blocks in memory.
 final class MemoryBlocks: BlockStore {
   let blocks = Mutex<[String: [UInt8]]>([:])
-  /// How many more blocks it takes.
+  /// The number of writes that will still succeed.
   let room = Mutex(Int.max)
 
   func write(_ bytes: [UInt8], to name: String) throws(BlockStoreError) {
@@ -31,14 +31,14 @@ final class MemoryBlocks: BlockStore {
 
 @Suite("Checkpoints")
 struct CheckpointTests {
-  /// Everything that a search finds out, but how much memory waiting states took.
-  static func facts(_ exploration: Exploration) -> String {
+  /// Describes a result for comparison, without the frontier's memory use.
+  static func summary(_ exploration: Exploration) -> String {
     var counts = exploration.counts
     counts.frontierBytes = 0
     return "\(counts) \(exploration.properties) \(String(describing: exploration.deadlock?.rows))"
   }
 
-  /// Explores with an interruption after so many states, again and again.
+  /// Explores, stopping and resuming after every `pause` states.
   static func explore<System: TransitionSystem>(
     _ system: System, _ properties: [LetterProperty], _ options: SearchOptions, pause: Int
   ) throws -> (exploration: Exploration, pauses: Int) {
@@ -58,7 +58,7 @@ struct CheckpointTests {
     return (result, pauses)
   }
 
-  @Test("An interrupted search finds the same as one that was not")
+  @Test("A resumed search gives the same result as an uninterrupted search")
   func same() throws {
     for (number, identity) in [SearchOptions.Identity.fingerprint64, .fingerprint128, .exact]
       .enumerated()
@@ -67,28 +67,28 @@ struct CheckpointTests {
       (options.identity, options.round, options.batch) = (identity, 256, 32)
       for needed in [5, 4] {
         let system = TwoPhaseCommit(managers: 5, preparedNeeded: needed)
-        let plain = try ModelChecker(system).explore(TwoPhaseCommit.known, options)
+        let plain = try ModelChecker(system).explore(TwoPhaseCommit.checked, options)
         let (resumed, pauses) = try Self.explore(
-          system, TwoPhaseCommit.known, options, pause: 1_500 + number)
-        #expect(Self.facts(resumed) == Self.facts(plain) && pauses > 2)
+          system, TwoPhaseCommit.checked, options, pause: 1_500 + number)
+        #expect(Self.summary(resumed) == Self.summary(plain) && pauses > 2)
       }
     }
   }
 
-  @Test("With reductions too")
+  @Test("Resuming also preserves the result under reductions")
   func reduced() throws {
     for seed in UInt64(1)...30 {
       let program = RandomProgram(seed: seed, processes: 4, isSymmetric: seed % 2 == 0)
       var options = ReductionTests.options(orders: true, symmetry: true)
       (options.round, options.batch) = (4, 2)
-      let properties = OtherSearchTests.properties
+      let properties = DepthFirstAndWalkTests.properties
       let plain = try ModelChecker(program).explore(properties, options)
       let (resumed, _) = try Self.explore(program, properties, options, pause: 7)
-      #expect(Self.facts(resumed) == Self.facts(plain), "seed \(seed)")
+      #expect(Self.summary(resumed) == Self.summary(plain), "seed \(seed)")
     }
   }
 
-  @Test("A search that a depth ended goes on deeper")
+  @Test("A search stopped by the depth limit resumes with a higher limit")
   func depth() throws {
     let store = MemoryBlocks()
     let checker = ModelChecker(Philosophers(seats: 6))
@@ -97,14 +97,14 @@ struct CheckpointTests {
     options.checkpoints = Checkpoints(store)
     for depth in 1...4 {
       options.limits.depth = depth
-      let cut =
+      let bounded =
         try depth == 1 ? checker.explore([], options) : checker.resume(from: store, [], options)
-      #expect(cut.limit == .depth && cut.counts.depth == depth)
+      #expect(bounded.limit == .depth && bounded.counts.depth == depth)
     }
-    #expect(Self.facts(try checker.resume(from: store)) == Self.facts(plain))
+    #expect(Self.summary(try checker.resume(from: store)) == Self.summary(plain))
   }
 
-  @Test("Nothing that is damaged is gone on with, nor what is of another search")
+  @Test("Damaged checkpoints and checkpoints of other searches are rejected")
   func damage() throws {
     let store = MemoryBlocks()
     let checker = ModelChecker(TwoPhaseCommit(managers: 4))
@@ -112,18 +112,18 @@ struct CheckpointTests {
     options.checkpoints = Checkpoints(store)
     options.limits.states = 500
     options.round = 64
-    let properties = TwoPhaseCommit.known
+    let properties = TwoPhaseCommit.checked
     _ = try checker.explore(properties, options)
     options.limits.states = .max
     options.checkpoints = nil
     for name in store.names {
       let whole = try store.read(name)
       if whole.isEmpty { continue }  // A segment without states.
-      for place in stride(from: 0, to: whole.count, by: max(1, whole.count / 5)) {
-        var spoiled = whole
-        spoiled[place] ^= 0x40
-        try store.write(spoiled, to: name)
-        #expect(throws: ExplorationError.self, "\(name), byte \(place)") {
+      for index in stride(from: 0, to: whole.count, by: max(1, whole.count / 5)) {
+        var corrupted = whole
+        corrupted[index] ^= 0x40
+        try store.write(corrupted, to: name)
+        #expect(throws: ExplorationError.self, "\(name), byte \(index)") {
           try checker.resume(from: store, properties, options)
         }
       }
@@ -152,7 +152,7 @@ struct CheckpointTests {
       try checker.resume(from: store, properties, options)
     }
     options.subject = ""
-    // The same names, and another rule: what was saved is not what this system does.
+    // This system has the same action names but different steps.
     #expect(throws: ExplorationError.checkpoint(.other(subject: ""))) {
       try ModelChecker(TwoPhaseCommit(managers: 4, preparedNeeded: 0))
         .resume(from: store, properties, options)
@@ -160,7 +160,7 @@ struct CheckpointTests {
     #expect(try checker.resume(from: store, properties, options).isComplete)
   }
 
-  @Test("A store that is full ends the search, and what was saved before is whole")
+  @Test("A full store ends the search, and leaves the previous checkpoint intact")
   func full() throws {
     let store = MemoryBlocks()
     let checker = ModelChecker(TwoPhaseCommit(managers: 5))
@@ -171,29 +171,29 @@ struct CheckpointTests {
     #expect(throws: ExplorationError.self) { try checker.explore([], options) }
     options.checkpoints = nil
     #expect(
-      Self.facts(try checker.resume(from: store, [], options))
-        == Self.facts(try checker.explore([], options)))
+      Self.summary(try checker.resume(from: store, [], options))
+        == Self.summary(try checker.explore([], options)))
   }
 
-  /// As a process that is killed: what it wrote until then is there, and nothing else.
-  @Test("Whatever block is the last that is written, the search before it can be gone on with")
+  /// A store that refuses further writes simulates a killed process.
+  @Test("A search can be resumed after being killed at any point of a save")
   func killed() throws {
     for identity in [SearchOptions.Identity.fingerprint64, .exact] {
       let checker = ModelChecker(TwoPhaseCommit(managers: 4))
       var options = SearchOptions()
       (options.identity, options.round) = (identity, 64)
-      let plain = Self.facts(try checker.explore(TwoPhaseCommit.known, options))
+      let plain = Self.summary(try checker.explore(TwoPhaseCommit.checked, options))
       var resumed = 0
       for blocks in stride(from: 60, to: 380, by: 7) {
         let store = MemoryBlocks()
         options.checkpoints = Checkpoints(store, every: 300)
         store.room.withLock { $0 = blocks }
-        _ = try? checker.explore(TwoPhaseCommit.known, options)
+        _ = try? checker.explore(TwoPhaseCommit.checked, options)
         store.room.withLock { $0 = .max }
         guard store.names.contains("head") else { continue }
         resumed += 1
-        let result = try checker.resume(from: store, TwoPhaseCommit.known, options)
-        #expect(Self.facts(result) == plain, "\(blocks) blocks")
+        let result = try checker.resume(from: store, TwoPhaseCommit.checked, options)
+        #expect(Self.summary(result) == plain, "\(blocks) blocks")
       }
       #expect(resumed > 30)
     }

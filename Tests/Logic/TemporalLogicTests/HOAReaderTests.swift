@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Reading automata")
 struct HOAReaderTests {
-  /// G F a in every way that the format has for it.
+  /// `G F a` in each notation that HOA offers.
   private static let everyWay: [String] = [
     """
     HOA: v1
@@ -15,7 +15,7 @@ struct HOAReaderTests {
     properties: trans-acc --BODY--
     State: 0 [0] 0 {0} [!0] 0 --END--
     """,
-    // Marks of states, without a line that says how many there are.
+    // State-based acceptance, and no `States:` header.
     """
     HOA: v1 name: "G F a" Start: 0 Acceptance: 1 Inf(0) AP: 1 "a" --BODY--
     State: 0 "waits" [!0] 0 [0] 1
@@ -26,7 +26,7 @@ struct HOAReaderTests {
     HOA: v1 States: 2 Start: 0 Start: 1 Start: 0 AP: 1 "a" Acceptance: 1 Inf(0) --BODY--
     State: [0] 0 {0} 0 1 State: [!0] 1 0 1 --END--
     """,
-    // Labels by letter: the first edge is that of the empty letter.
+    // Implicit labels: the first edge reads the empty letter.
     """
     HOA: v1 States: 1 Start: 0 AP: 1 "a" Acceptance: 1 Inf(0) --BODY--
     State: 0 0 0 {0} --END--
@@ -37,16 +37,16 @@ struct HOAReaderTests {
     Acceptance: 3 (Inf(2) & t) --BODY--
     State: 0 [@no & (t | 0)] 0 {0} [@yes] 0 {2 0} --END--
     """,
-    // A header that may be passed over.
+    // Unknown headers that may be ignored.
     """
     HOA: v1 spot-highlight: 1 2 x-note: "text" word States: 1 Start: 0 AP: 1 "a"
     Acceptance: 1 Inf(0) --BODY-- State: 0 [0] 0 {0} [!0] 0 --END--
     """,
   ]
 
-  @Test("One language in every way that the format has for it", arguments: everyWay)
+  @Test("All notations give the same language", arguments: everyWay)
   func ways(text: String) throws {
-    let automaton = try AutomatonFormTests.read(text)
+    let automaton = try AutomatonFormatTests.read(text)
     var random = RandomFormulas(seed: 1)
     let formula = try Vectors.formula("G F a", into: &random.store)
     for _ in 0..<40 {
@@ -57,9 +57,9 @@ struct HOAReaderTests {
     }
   }
 
-  @Test("Two sets have both to be visited, and without an initial state nothing is accepted")
+  @Test("Handles two acceptance sets, and a missing initial state")
   func few() throws {
-    let both = try AutomatonFormTests.read(
+    let both = try AutomatonFormatTests.read(
       """
       HOA: v1 States: 1 Start: 0 AP: 2 "a" "b" Acceptance: 2 Inf(0)&Inf(1) --BODY--
       State: 0 [0&1] 0 {0 1} [0&!1] 0 {0} [!0&1] 0 {1} [!0&!1] 0 --END--
@@ -67,17 +67,17 @@ struct HOAReaderTests {
     #expect(both.accepts(Word(prefix: [], cycle: [["a"], ["b"]])))
     #expect(!both.accepts(Word(prefix: [["b"]], cycle: [["a"]])))
     for text in ["States: 1 --BODY-- State: 0", "States: 0 --BODY--", "--BODY--"] {
-      let none = try AutomatonFormTests.read("HOA: v1 Acceptance: 0 t \(text) --END--")
+      let none = try AutomatonFormatTests.read("HOA: v1 Acceptance: 0 t \(text) --END--")
       #expect(none.isEmpty && none.stateCount >= 1)
     }
   }
 
   @Test(
-    "What is wrong is told with its place",
+    "Header errors have the right location",
     arguments: [
       ("", "1:1: bad-automaton: expected 'HOA: v1', found the end"),
       ("HOA: v2", "1:6: unsupported-automaton: only version 1"),
-      ("HOA: v1\nStates: 1\nStates: 2", "3:1: bad-automaton: 'States:' stands twice"),
+      ("HOA: v1\nStates: 1\nStates: 2", "3:1: bad-automaton: 'States:' appears twice"),
       ("HOA: v1 States: 4000000000", "1:17: bad-automaton: the number of states cannot be"),
       ("HOA: v1 AP: 2 \"a\"", "1:9: bad-automaton: there are 1 names for 2"),
       ("HOA: v1 AP: 2 \"a\" \"a\"", "1:19: bad-automaton: two propositions are called 'a'"),
@@ -90,7 +90,7 @@ struct HOAReaderTests {
       ("HOA: v1 Acceptance: 1 Inf(1)", "1:27: bad-automaton: an acceptance set cannot be 1"),
       ("HOA: v1 Acceptance: 65 t", "1:21: bad-automaton: the number of acceptance sets"),
       ("HOA: v1 Weights: 1", "1:9: unsupported-automaton: 'Weights:' is not understood"),
-      ("HOA: v1 Start: 0&1", "1:17: unsupported-automaton: to be in several states"),
+      ("HOA: v1 Start: 0&1", "1:17: unsupported-automaton: alternating automata"),
       ("HOA: v1 /* open", "1:9: bad-automaton: expected a header"),
       ("HOA: v1 Alias: @a 3 Acceptance: 0 t AP: 1 \"a\" --BODY--", "1:19: bad-automaton"),
       ("HOA: v1 Start: 3 States: 1 Acceptance: 0 t --BODY-- --END--", "1:16: bad-automaton"),
@@ -103,14 +103,14 @@ struct HOAReaderTests {
   func header(text: String, expected: String) { expect(text, expected) }
 
   @Test(
-    "In the body, too",
+    "Body errors have the right location",
     arguments: [
-      ("State: 0 State: 0", "3:17: bad-automaton: the state 0 stands twice"),
+      ("State: 0 State: 0", "3:17: bad-automaton: the state 0 appears twice"),
       ("State: 2", "3:8: bad-automaton: a state cannot be 2"),
       ("State: 0 [2] 0", "3:11: bad-automaton: a proposition cannot be 2"),
       ("State: 0 [0] 7", "3:14: bad-automaton: a state cannot be 7"),
       ("State: 0 [0] 0 {1}", "3:17: bad-automaton: an acceptance set cannot be 1"),
-      ("State: 0 [0] 0&1", "3:15: unsupported-automaton: to be in several states"),
+      ("State: 0 [0] 0&1", "3:15: unsupported-automaton: alternating automata"),
       ("State: 0 [0 0", "3:13: bad-automaton: expected ']', found '0'"),
       ("State: 0 [0] --END--", "3:14: bad-automaton: expected a state"),
       ("State: 0 0 1 0", "3:8: bad-automaton: the state 0 has 3 edges without labels"),
@@ -129,8 +129,8 @@ struct HOAReaderTests {
     ["States: 2", "State: 0 [0] 1", "state 1 has no definition"],
     ["States: 2", "State: 0 [0] 0", "state 1 has no definition"],
     ["", "State: 0 [0] 1", "state 1 has no definition"], ["", "", "state 0 has no definition"],
-    ["Alias: @a 0 Alias: @a !0", "State: 0", "'@a' stands twice"],
-    ["acc-name: Buchi acc-name: Buchi", "State: 0", "stands twice"],
+    ["Alias: @a 0 Alias: @a !0", "State: 0", "'@a' appears twice"],
+    ["acc-name: Buchi acc-name: Buchi", "State: 0", "appears twice"],
     ["", "State: 0 [| 0] 0", "found '|'"], ["", "State: 0 [0 | & 0] 0", "found '&'"],
     ["acc-name: all", "State: 0", "'all'"], ["acc-name: co-Buchi", "State: 0", "'co-Buchi'"],
     ["acc-name: generalized-Buchi 2", "State: 0", "'generalized-Buchi'"],
@@ -154,7 +154,7 @@ struct HOAReaderTests {
     #expect(diagnostics.map(\.message).joined().hasSuffix(row[2]))
   }
 
-  @Test("However deep it is, it is refused and not run into")
+  @Test("Deep nesting is rejected without a stack overflow")
   func deep() {
     let parentheses = String(repeating: "(", count: 100_000)
     expect("HOA: v1 AP: 1 \"a\" Alias: @a " + parentheses, "1:285: automaton-too-large")
@@ -164,7 +164,7 @@ struct HOAReaderTests {
   }
 
   @Test(
-    "Labels that become too large are given up, in one label, by aliases, or when edges are merged")
+    "Oversized BDDs are rejected in labels, aliases and merged edges")
   func labels() {
     let atoms =
       "HOA: v1 States: 1 Start: 0 Acceptance: 0 t AP: 80 "
@@ -174,7 +174,7 @@ struct HOAReaderTests {
     expect("\(atoms) --BODY-- State: 0 [\(sum)] 0 --END--", "1:")
     let edges = pairs.map { "[\($0)] 0" }.joined(separator: " ")
     expect("\(atoms) --BODY-- State: 0 \(edges) --END--", "1:")
-    // Either is small enough, and both together are not.
+    // Each alias is within the limit, but their conjunction is not.
     let one = (0..<16).map { "\($0)&\($0 + 40)" }.joined(separator: "|")
     let other = (0..<16).map { "\($0 + 20)&\($0 + 60)" }.joined(separator: "|")
     let aliases = "Alias: @a \(one) Alias: @b \(other)"
@@ -184,11 +184,11 @@ struct HOAReaderTests {
 
   private func expect(_ text: String, _ expected: String) {
     let (automaton, diagnostics) = HOAReader.read(SourceText(name: "a.hoa", text: text))
-    let told = diagnostics.map { "\($0.position): \($0.code): \($0.message)" }.joined()
-    #expect(automaton == nil && told.hasPrefix(expected), "\(told)")
+    let reported = diagnostics.map { "\($0.position): \($0.code): \($0.message)" }.joined()
+    #expect(automaton == nil && reported.hasPrefix(expected), "\(reported)")
   }
 
-  @Test("No text makes the reader trap, and what it reads it would read again")
+  @Test("Mutated input never traps, and accepted input round-trips")
   func mutations() throws {
     var random = RandomStream(seed: 1, name: "mutations", index: 0)
     func below(_ count: Int) -> Int { Int(random.below(UInt64(count))) }
@@ -205,12 +205,12 @@ struct HOAReaderTests {
     for _ in 0..<3_000 {
       var bytes = seeds[below(seeds.count)]
       for _ in 0...below(3) {
-        let place = below(bytes.count)
+        let offset = below(bytes.count)
         switch below(4) {
-        case 0: bytes.remove(at: place)
-        case 1: bytes[place] = UInt8(below(256))
-        case 2: bytes.insert(contentsOf: pieces[below(pieces.count)], at: place)
-        default: bytes.removeSubrange(place..<min(bytes.count, place + below(30)))
+        case 0: bytes.remove(at: offset)
+        case 1: bytes[offset] = UInt8(below(256))
+        case 2: bytes.insert(contentsOf: pieces[below(pieces.count)], at: offset)
+        default: bytes.removeSubrange(offset..<min(bytes.count, offset + below(30)))
         }
         if bytes.isEmpty { bytes = [0] }
       }
@@ -219,7 +219,7 @@ struct HOAReaderTests {
       guard let automaton else { continue }
       readable += 1
       let written = automaton.hoa()
-      let again = try AutomatonFormTests.read(written)
+      let again = try AutomatonFormatTests.read(written)
       #expect(again.hoa() == written, "\(String(decoding: bytes, as: UTF8.self))")
     }
     #expect(readable > 100)

@@ -1,32 +1,24 @@
 public import TemporalLogic
 
-/// A question about one letter, without time: a Boolean formula over propositions.
+/// A Boolean formula over propositions, without temporal operators.
 public struct LetterCondition: Sendable {
-  /// Whether it is so in a letter, of which the bits are propositions by their places.
+  /// Evaluates the condition on the bit set of true propositions.
   public let isMet: @Sendable (UInt64) -> Bool
-  /// The propositions that it asks about, as bits.
+  /// The propositions that the condition depends on, as a bit set.
   public let reads: UInt64
 
-  /// A question that a function answers.
-  ///
-  /// - Parameters:
-  ///   - reads: The propositions that the function asks about, as bits.
-  ///   - isMet: Whether it is so in a letter; depends on nothing but these bits.
+  /// Creates a condition from a closure, which must depend only on the bits in `reads`.
   public init(reads: UInt64, _ isMet: @escaping @Sendable (UInt64) -> Bool) {
     (self.reads, self.isMet) = (reads, isMet)
   }
 
-  /// Whether all propositions of some hold, and none of some others.
+  /// Requires every proposition in `all` to be true, and every proposition in `none` to be false.
   public init(all: UInt64, none: UInt64 = 0) {
     self.init(reads: all | none) { $0 & all == all && $0 & none == 0 }
   }
 
-  /// What a formula says, or nil if it speaks of time.
-  ///
-  /// - Parameters:
-  ///   - formula: The formula.
-  ///   - store: Where it is.
-  ///   - propositions: The names of a letter's bits, all of the formula's among them.
+  /// Compiles a formula, given the proposition names in bit order. Returns nil if the formula has a
+  /// temporal operator or an unknown proposition.
   public init?(_ formula: FormulaID, in store: FormulaStore, propositions: [String]) {
     guard store.isBoolean(formula) else { return nil }
     let parts = store.parts(of: formula)
@@ -35,8 +27,8 @@ public struct LetterCondition: Sendable {
     for part in parts {
       var bit: UInt64 = 0
       if let atom = store.atomNumber(part) {
-        guard let place = propositions.firstIndex(of: store.atoms[atom]) else { return nil }
-        bit = 1 << UInt64(place)
+        guard let position = propositions.firstIndex(of: store.atoms[atom]) else { return nil }
+        bit = 1 << UInt64(position)
         reads |= bit
       }
       let operands = store.operands(part).compactMap { parts.firstIndex(of: $0) }
@@ -47,13 +39,13 @@ public struct LetterCondition: Sendable {
       var values: [Bool] = []
       for step in program {
         let operands = step.operands.map { values[$0] }
-        values.append(Self.value(step.form, operands, letter & step.bit != 0))
+        values.append(Self.evaluate(step.form, operands, letter & step.bit != 0))
       }
       return values[values.count - 1]
     }
   }
 
-  private static func value(_ form: Operator, _ operands: [Bool], _ atom: Bool) -> Bool {
+  private static func evaluate(_ form: Operator, _ operands: [Bool], _ atom: Bool) -> Bool {
     switch form {
     case .true: true
     case .false: false
@@ -66,7 +58,7 @@ public struct LetterCondition: Sendable {
     case .iff: operands[0] == operands[1]
     case .next, .strongNext, .weakNext, .eventually, .always, .until, .weakUntil, .release,
       .strongRelease, .previous, .weakPrevious, .once, .historically, .since, .triggered:
-      preconditionFailure("a formula without time has \(form)")
+      preconditionFailure("a Boolean formula has the operator \(form)")
     }
   }
 }

@@ -1,42 +1,40 @@
-/// Two words that differ only in how often letters are repeated in a row, of which a formula holds on one.
+/// Two stutter-equivalent words, only one of which satisfies a formula.
 public struct StutterWitness: Equatable, Sendable {
-  /// The word on which it holds.
   public let holds: Word
-  /// The word on which it does not.
   public let fails: Word
 }
 
-/// Whether repetitions of letters matter.
+/// The result of a stutter-invariance check.
 enum StutterVerdict: Sendable {
   case invariant
   case sensitive(StutterWitness)
-  /// The automata on the way would be too large.
+  /// An intermediate automaton exceeded the size limit.
   case undecided
 }
 
 extension Automaton {
-  /// Whether of two words that differ only in how often letters are repeated in a row, never for ever, both are
-  /// accepted or none.
+  /// Decides whether the language is stutter-invariant.
   ///
-  /// If it is not so, then of some word repetitions can be taken out such that the one is accepted and the other is not;
-  /// the one with repetitions may be either of the two.
+  /// It is not if removing repeated letters turns an accepted word into a rejected word, or the
+  /// reverse.
   ///
-  /// - Parameter negation: An automaton of all other words, over the same propositions in the same order.
-  /// - Source: Michaud and Duret-Lutz, *Practical stutter-invariance checks for ω-regular languages* (SPIN 2015), §4.
-  func stuttering(negation: Automaton, limit: Int = 100_000) -> StutterVerdict {
+  /// - Parameter negation: The complement automaton, with the same atoms in the same order.
+  /// - Source: Michaud and Duret-Lutz, *Practical stutter-invariance checks for ω-regular
+  ///   languages* (SPIN 2015), §4.
+  func checkStutterInvariance(negation: Automaton, limit: Int = 100_000) -> StutterVerdict {
     let isSmaller = stateCount <= negation.stateCount
     let (small, large) = isSmaller ? (self, negation) : (negation, self)
-    for (one, other, holdsOnLonger) in [(small, large, isSmaller), (large, small, !isSmaller)] {
-      guard var shortened = one.withoutRepetitions(limit: 10 * limit),
+    for (first, other, holdsOnLonger) in [(small, large, isSmaller), (large, small, !isSmaller)] {
+      guard var shortened = first.destutteringClosure(limit: 10 * limit),
         let both = shortened.product(other, limit: limit)
       else { return .undecided }
       guard let short = both.acceptedWord() else { continue }
-      var repeated = one
-      guard let longer = repeated.product(one.stretching(short), limit: limit) else {
+      var repeated = first
+      guard let longer = repeated.product(first.stutteringAutomaton(short), limit: limit) else {
         return .undecided
       }
       guard let long = longer.acceptedWord() else {
-        preconditionFailure("a word that was shortened was longer before")
+        preconditionFailure("a destuttered word has no accepted original")
       }
       return .sensitive(
         holdsOnLonger
@@ -45,31 +43,31 @@ extension Automaton {
     return .invariant
   }
 
-  /// The automaton of the words that a word becomes when its letters are repeated, over the same propositions.
-  private func stretching(_ word: Word) -> Automaton {
+  /// An automaton that accepts `word` with each letter repeated any finite number of times.
+  private func stutteringAutomaton(_ word: Word) -> Automaton {
     let letters = word.prefix + word.cycle
-    var made = self
-    (made.edges, made.initial, made.markCount) = ([], 0, 1)
+    var result = self
+    (result.edges, result.initial, result.markCount) = ([], 0, 1)
     for (position, letter) in letters.enumerated() {
       var label = Diagram.always
       for (number, atom) in atoms.enumerated() {
-        label = made.diagrams.and(label, made.diagrams.literal(number, letter.contains(atom)))
+        label = result.diagrams.and(label, result.diagrams.literal(number, letter.contains(atom)))
       }
       let next = position + 1 < letters.count ? position + 1 : word.prefix.count
-      made.edges.append([.init(label, 0, to: position), .init(label, 1, to: next)])
+      result.edges.append([.init(label, 0, to: position), .init(label, 1, to: next)])
     }
-    return made
+    return result
   }
 
-  /// The automaton that accepts a word if it accepts it with letters repeated: an edge stands for a path on which all
-  /// labels share a letter, and has the marks of all of it.
-  private func withoutRepetitions(limit: Int) -> Automaton? {
-    // There is a row for each state, and a place in it for each other one.
+  /// Closes the language under removal of repeated letters. Each path that reads one letter
+  /// repeatedly becomes a single edge, with all the marks of the path.
+  private func destutteringClosure(limit: Int) -> Automaton? {
+    // The cost is at least quadratic in the number of states.
     if stateCount > 4_096 { return nil }
-    var made = self
+    var result = self
     var steps = 0
     for state in edges.indices {
-      // Where letters lead, by target: for each set of marks the letters. More marks are as good as fewer.
+      // For each target and set of marks, the letters known to reach it. More marks subsume fewer.
       var reached = [[(marks: UInt64, label: Diagram)]](repeating: [], count: stateCount)
       var pending = edges[state]
       while let edge = pending.popLast() {
@@ -77,26 +75,26 @@ extension Automaton {
         if steps > limit { return nil }
         var label = edge.label
         for known in reached[edge.target] where known.marks & edge.marks == edge.marks {
-          label = made.diagrams.minus(label, known.label)
+          label = result.diagrams.andNot(label, known.label)
         }
         if label == .never { continue }
-        if let place = reached[edge.target].firstIndex(where: { $0.marks == edge.marks }) {
-          let known = reached[edge.target][place].label
-          reached[edge.target][place].label = made.diagrams.or(known, label)
+        if let index = reached[edge.target].firstIndex(where: { $0.marks == edge.marks }) {
+          let known = reached[edge.target][index].label
+          reached[edge.target][index].label = result.diagrams.or(known, label)
         } else {
           reached[edge.target].append((edge.marks, label))
         }
         for next in edges[edge.target] {
-          let both = made.diagrams.and(label, next.label)
+          let both = result.diagrams.and(label, next.label)
           if both != .never {
             pending.append(.init(both, edge.marks | next.marks, to: next.target))
           }
         }
       }
-      made.edges[state] = reached.enumerated().flatMap { target, labels in
+      result.edges[state] = reached.enumerated().flatMap { target, labels in
         labels.map { Edge($0.label, $0.marks, to: target) }
       }
     }
-    return made
+    return result
   }
 }

@@ -1,0 +1,192 @@
+import Determinism
+import Faults
+import Machine
+
+// The moves of a node apart from its inbox. `CondensedSteps` tracks the inboxes itself.
+extension ClusterCore {
+  /// Splits a local state into the same state with an empty inbox, and the inbox's inputs.
+  func splitInbox(of local: UInt32) -> (local: UInt32, inputs: [UInt32]) {
+    withLock {
+      let (snapshot, waiting) = (locals[Int(local)].snapshot, inbox(of: local))
+      return (localStateWithEmptyInbox(snapshot), waiting)
+    }
+  }
+
+  private func localStateWithEmptyInbox(_ snapshot: UInt32) -> UInt32 {
+    internLocal(
+      snapshot: snapshot, inbox: internInbox([], at: snapshotSummaries[Int(snapshot)].nodeIndex))
+  }
+
+  func inputTraits(of input: UInt32) -> InputTraits {
+    withLock {
+      let isMessage = isMessage(input)
+      let group = isMessage ? UInt64(sender(input)) : 1 << 16
+      let staysInInbox = isMessage && isAdversary(sender(input))
+      return InputTraits(
+        isMessage: isMessage, staysInInbox: staysInInbox,
+        rank: group << 47 | inputs.key(input).high >> 17)
+    }
+  }
+
+  /// Whether the node may still crash.
+  func mayCrash(_ local: UInt32) -> Bool {
+    withLock { snapshotSummaries[Int(locals[Int(local)].snapshot)].mayCrash }
+  }
+
+  /// Classifies an input in a node's inbox.
+  func relevance(of input: UInt32, for local: UInt32) -> InputRelevance {
+    withLock {
+      let snapshot = locals[Int(local)].snapshot
+      let summary = snapshotSummaries[Int(snapshot)]
+      if adversary.contains(NodeID(summary.nodeIndex)) {
+        // The adversary never forgets, so a message that adds nothing now is obsolete.
+        let event = Event(kind: .deliver, sender: sender(input), input: input)
+        return hasEffect(event, at: snapshot) ? .actionable : .obsolete
+      }
+      if !summary.isUp { return .ignored }
+      if !isMessage(input) { return canFire(input, at: snapshot) ? .actionable : .obsolete }
+      let (use, sender) = (
+        relevance(of: computeMessageRelevance(of: input, at: snapshot)), sender(input)
+      )
+      if use == .obsolete || !isAdversary(sender) { return use }
+      let event = Event(kind: .deliver, sender: sender, input: input)
+      return hasEffect(event, at: snapshot) ? use : .ignored
+    }
+  }
+
+  /// Whether the timing of an input matters, whatever facts the step emits.
+  func isOrderSensitive(_ input: UInt32, for local: UInt32) -> Bool {
+    withLock {
+      let kind = isMessage(input) ? ActionTable.Kind.deliver : .timer
+      let (event, snapshot) = (Event(kind: kind, input: input), locals[Int(local)].snapshot)
+      return commutativity(self.nodeInput(of: event, at: snapshot), at: snapshot) == .no
+    }
+  }
+
+  func relevance(of message: Timeliness) -> InputRelevance {
+    let mayResend = !omissions.contains(.repetition)
+    return switch message {
+    case .due: .actionable
+    case .late: .obsolete
+    // A premature message may set a resend timer.
+    case .early: mayResend ? .buffered : .ignored
+    // A discarded message equals an undelivered message, except for liveness and resending.
+    case .wasted: mustConsumeMessages || mayResend ? .actionable : .ignored
+    case .vote(let subject, let kind, let missing):
+      .vote(subject: subject, kind: kind, missing: missing)
+    }
+  }
+
+  /// Returns the moves that deliver a message or fire a timer.
+  func inputMoves(for input: UInt32, at local: UInt32) -> [SnapshotMove] {
+    withLock {
+      let snapshot = locals[Int(local)].snapshot
+      if !isMessage(input) { return snapshotMoves(Event(kind: .timer, input: input), at: snapshot) }
+      let (sender, use) = (
+        sender(input), relevance(of: computeMessageRelevance(of: input, at: snapshot))
+      )
+      var moves = snapshotMoves(
+        Event(kind: .deliver, sender: sender, input: input), at: snapshot, use)
+      if isAdversary(sender) {
+        for index in moves.indices { moves[index].staysInInbox = true }
+        return moves
+      }
+      if bounds.duplicates > 0, bounds.network != .set {
+        moves += snapshotMoves(
+          Event(kind: .duplicate, cost: .duplicate, sender: sender, input: input), at: snapshot, use
+        )
+      }
+      return moves
+    }
+  }
+
+  func messageLossMoves(for input: UInt32, at local: UInt32) -> [SnapshotMove] {
+    withLock {
+      let nodeIndex = snapshotSummaries[Int(locals[Int(local)].snapshot)].nodeIndex
+      let move = Move(
+        action: actionTable.index(.drop, at: nodeIndex, from: Int(sender(input))), cost: .drop,
+        local: local, input: input, kind: .drop)
+      return isAllowed(move, at: nodeIndex)
+        ? [SnapshotMove(move: move, isEager: false, edits: [], sentMessages: [])] : []
+    }
+  }
+
+  /// Returns the moves that need no inbox entry: storage events, requests, crashes and restarts.
+  func localMoves(of local: UInt32) -> [SnapshotMove] {
+    withLock {
+      let snapshot = locals[Int(local)].snapshot
+      let summary = snapshotSummaries[Int(snapshot)]
+      if adversary.contains(NodeID(summary.nodeIndex)) { return [] }
+      let moves = localEvents(at: snapshot).flatMap { snapshotMoves($0, at: snapshot) }
+      if !summary.isUp || !summary.mayCrash { return moves }
+      let crash = Move(
+        action: actionTable.index(.crash, at: summary.nodeIndex), cost: .crash,
+        local: localStateWithEmptyInbox(snapshotAfterCrash(snapshot)),
+        kind: .crash)
+      return isAllowed(crash, at: summary.nodeIndex)
+        ? moves + [SnapshotMove(move: crash, isEager: false, edits: [], sentMessages: [])] : moves
+    }
+  }
+
+  /// Returns the deliveries of forged messages that have an effect on a node.
+  func forgeryMoves(to local: UInt32) -> [SnapshotMove] {
+    withLock {
+      let snapshot = locals[Int(local)].snapshot
+      return effectiveForgeries(at: snapshot).flatMap { forgery in
+        var moves = snapshotMoves(forgery.event, at: snapshot, forgery.relevance)
+        if let subject = forgery.relevance.subject {
+          for index in moves.indices {
+            moves[index].forgeableVotes = forgeableVoteCount(for: subject, at: snapshot)
+            moves[index].group = forgery.group
+          }
+        }
+        return moves
+      }
+    }
+  }
+
+  private func snapshotMoves(
+    _ event: Event, at snapshot: UInt32, _ use: InputRelevance = .actionable
+  )
+    -> [SnapshotMove]
+  {
+    let (found, summary) = (stepResults(of: event, at: snapshot), snapshotSummaries[Int(snapshot)])
+    return results[found.range].compactMap { result in
+      var move = makeMove(event, result, at: snapshot)
+      if !isAllowed(move, at: summary.nodeIndex) { return nil }
+      move.local = localStateWithEmptyInbox(result.snapshot)
+      // A forgery that needs an overheard message spends no budget, so it can be silent too.
+      move.isSilent = event.cost.decrement == 0 && isSilent(result, at: snapshot)
+      // Keep an ignored message for later: a `set` network can deliver it again after a crash.
+      let isNeededAfterCrash =
+        event.kind == .deliver && summary.mayCrash && result.snapshot == snapshot
+      let needsByzantineMessage =
+        setting.isFair && event.kind == .deliver && isByzantine(Int(event.sender))
+      let commutes = found.count == 1 && !isNeededAfterCrash && !needsByzantineMessage
+      return SnapshotMove(
+        move: move, isEager: commutes && canTakeEagerly(result, event, at: snapshot),
+        edits: result.edits,
+        sentMessages: Array(
+          sentMessages[Int(move.firstSend)..<Int(move.firstSend + move.sendCount)]),
+        relevance: use, needsByzantineMessage: needsByzantineMessage)
+    }
+  }
+
+  /// Whether a step commutes with all others, so that the search may take it immediately. A restart
+  /// qualifies only if the budget allows a restart for every crash.
+  private func canTakeEagerly(_ result: StepResult, _ event: Event, at snapshot: UInt32) -> Bool {
+    let order: Commutativity =
+      event.kind == .start
+      ? bounds.restarts >= bounds.crashes ? .unlessObserved : .no
+      : event.cost.decrement == 0 ? result.commutativity : .no
+    let commutes =
+      switch order {
+      case .no: false
+      case .unlessObserved: monitors.orderSensitivity(of: result.factBatch) == .insensitive
+      case .unlessHarderLater: monitors.orderSensitivity(of: result.factBatch) != .sensitive
+      case .yes: true
+      }
+    return commutes
+      && snapshotLetters[Int(result.snapshot)] == snapshotLetters[Int(snapshot)]
+  }
+}

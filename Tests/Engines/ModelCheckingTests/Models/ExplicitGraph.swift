@@ -1,0 +1,31 @@
+import ModelChecking
+import TemporalLogic
+
+/// A system given by adjacency lists, with one action and the initial state 0.
+struct ExplicitGraph: TransitionSystem {
+  var successors: [[Int]]
+  /// The states in which `p` holds.
+  var marked: [Int]
+  /// The states in which `p` also holds if they are quiescent; nil for a system without fairness.
+  var markedAtRest: [Int]?
+
+  var width: Int { 1 }
+  var actions: [String] { ["step"] }
+  var propositions: [String] { ["p"] }
+
+  func appendInitialStates(to buffer: inout SuccessorBuffer) { buffer.emit(0, [0]) }
+
+  func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
+    for state in successors[Int(row[0])] { buffer.emit(0, [UInt32(state)]) }
+  }
+
+  func letter(of row: Span<UInt32>) -> UInt64 { marked.contains(Int(row[0])) ? 1 : 0 }
+
+  func letter(atRest row: Span<UInt32>) -> UInt64 {
+    markedAtRest?.contains(Int(row[0])) ?? false ? 1 : letter(of: row)
+  }
+
+  var fairness: [ActionFairness] {
+    markedAtRest == nil ? [] : [ActionFairness(Fairness("WF step", .weak), actions: [0])]
+  }
+}
