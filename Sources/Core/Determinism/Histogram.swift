@@ -1,136 +1,123 @@
-/// How often each value was recorded: exact counts in log-linear cells.
+/// A histogram with log-linear buckets, like HdrHistogram with a lowest discernible value of 1.
 ///
-/// Cells, percentiles and digits are those of HdrHistogram with a lowest discernible value of 1: a
-/// value keeps its leading decimal digits, whatever its size. Count, sum, least and greatest value
-/// are exact. Merging adds up, so the order of the parts does not matter. Memory is taken a page of
-/// cells at a time, where values are.
+/// The count, sum, minimum and maximum are exact. Merging is commutative and associative. Buckets
+/// are allocated on demand, a page at a time.
 ///
 /// - Source: Gil Tene, HdrHistogram (public domain), `AbstractHistogram.java`.
 public struct Histogram: Hashable, Sendable {
-  /// The greatest value that is told apart; greater ones count as it.
+  /// Larger values are clamped to this value.
   @inlinable
   public static var greatestValue: UInt64 { 1 << 63 - 1 }
 
-  /// The number of leading decimal digits that are kept.
   public let digits: SignificantDigits
   /// The number of recorded values.
   public private(set) var count: UInt64 = 0
   /// The exact sum of the recorded values.
   public private(set) var sum: UInt128 = 0
 
-  private let layout: Layout
-  private var least = UInt64.max
-  private var greatest: UInt64 = 0
-  /// Cells by page; a page that holds no count is empty, and the last one is not.
+  private let layout: BucketLayout
+  private var minRecorded = UInt64.max
+  private var maxRecorded: UInt64 = 0
+  /// The bucket counts, in pages. An unused page is an empty array. The last page is never unused.
   private var pages: [[UInt64]] = []
 
   private static let pageBits = 9
   private static let pageSize = 1 << pageBits
 
-  /// Makes an empty histogram.
   public init(digits: SignificantDigits = .three) {
     self.digits = digits
-    layout = Layout(digits)
+    layout = BucketLayout(digits)
   }
 
-  /// Whether nothing was recorded.
   public var isEmpty: Bool { count == 0 }
 
-  /// The least recorded value, or nil without any.
-  public var min: UInt64? { isEmpty ? nil : least }
+  public var min: UInt64? { isEmpty ? nil : minRecorded }
 
-  /// The greatest recorded value, or nil without any.
-  public var max: UInt64? { isEmpty ? nil : greatest }
+  public var max: UInt64? { isEmpty ? nil : maxRecorded }
 
-  /// The mean of the recorded values as a whole number and a remainder in parts of ``count``.
+  /// The exact mean, `whole + remainder / count`; nil if the histogram is empty.
   public var mean: (whole: UInt64, remainder: UInt64)? {
     guard !isEmpty else { return nil }
     let (whole, remainder) = sum.quotientAndRemainder(dividingBy: UInt128(count))
     return (UInt64(whole), UInt64(remainder))
   }
 
-  /// Counts a value.
+  /// Records a value `times` times, clamped to ``greatestValue``.
   ///
-  /// - Parameters:
-  ///   - value: The value; above ``greatestValue`` it counts as that.
-  ///   - times: How often it was seen.
-  /// - Precondition: Fewer than 2^64 values in all.
+  /// - Precondition: The total count stays below 2^64.
   public mutating func record(_ value: UInt64, count times: UInt64 = 1) {
     guard times > 0 else { return }
     let value = Swift.min(value, Self.greatestValue)
     let index = layout.index(of: value)
     let page = index >> Self.pageBits
-    if page >= pages.count || pages[page].isEmpty { open(page) }
+    if page >= pages.count || pages[page].isEmpty { allocatePage(page) }
     pages[page][index & (Self.pageSize - 1)] += times
     count += times
     let product = value.multipliedFullWidth(by: times)
     sum += UInt128(_low: product.low, _high: product.high)
-    least = Swift.min(least, value)
-    greatest = Swift.max(greatest, value)
+    minRecorded = Swift.min(minRecorded, value)
+    maxRecorded = Swift.max(maxRecorded, value)
   }
 
   /// Adds the counts of another histogram.
   ///
-  /// - Precondition: Both keep the same digits, and hold fewer than 2^64 values in all.
+  /// - Precondition: Both have the same precision, and the total count stays below 2^64.
   public mutating func merge(_ other: Histogram) {
     precondition(digits == other.digits, "histograms of different digits do not add up")
     for (number, page) in other.pages.enumerated() where !page.isEmpty {
       if number >= pages.count || pages[number].isEmpty {
-        open(number)
+        allocatePage(number)
         pages[number] = page
       } else {
-        for cell in page.indices { pages[number][cell] += page[cell] }
+        for bucket in page.indices { pages[number][bucket] += page[bucket] }
       }
     }
     count += other.count
     sum += other.sum
-    least = Swift.min(least, other.least)
-    greatest = Swift.max(greatest, other.greatest)
+    minRecorded = Swift.min(minRecorded, other.minRecorded)
+    maxRecorded = Swift.max(maxRecorded, other.maxRecorded)
   }
 
-  /// Gives a page its cells.
-  private mutating func open(_ page: Int) {
+  private mutating func allocatePage(_ page: Int) {
     while pages.count <= page { pages.append([]) }
     pages[page] = [UInt64](repeating: 0, count: Self.pageSize)
   }
 }
 
 extension Histogram {
-  /// Returns the value that this share of the recorded values does not exceed, or nil without any.
+  /// The value at a percentile; nil if the histogram is empty.
   ///
-  /// As in HdrHistogram it is the greatest value of its cell, but never one above the greatest
-  /// recorded. For ``Percentile/p0`` it is the least recorded value.
+  /// As in HdrHistogram, this is the upper bound of a bucket, but capped at the recorded maximum.
+  /// ``Percentile/p0`` gives the exact minimum.
   ///
-  /// - Complexity: O(cells in use)
+  /// - Complexity: O(allocated buckets)
   public func value(at percentile: Percentile) -> UInt64? {
     guard !isEmpty else { return nil }
-    if percentile.numerator == 0 { return least }
+    if percentile.numerator == 0 { return minRecorded }
     var missing = percentile.rank(among: count)
-    for cell in self {
-      if cell.count >= missing { return Swift.min(cell.highest, greatest) }
-      missing -= cell.count
+    for bucket in self {
+      if bucket.count >= missing { return Swift.min(bucket.highest, maxRecorded) }
+      missing -= bucket.count
     }
-    return greatest
+    return maxRecorded
   }
 
-  /// Returns how many recorded values rank above a percentile: few make it a matter of luck.
+  /// The number of samples that rank above a percentile. With few samples, it is unreliable.
   public func samplesAbove(_ percentile: Percentile) -> UInt64 {
     isEmpty ? 0 : count - percentile.rank(among: count)
   }
 }
 
 extension Histogram: Sequence {
-  /// Values that are counted together, and how often they were recorded.
+  /// A range of values, and the number of samples in it.
   @frozen
   public struct Cell: Hashable, Sendable {
-    /// The least value of the cell.
     public let lowest: UInt64
-    /// The greatest value of the cell; the same as the least where values are exact.
+    /// The inclusive upper bound.
     public let highest: UInt64
-    /// How many recorded values lie in the cell, at least 1.
+    /// The number of samples, at least 1.
     public let count: UInt64
 
-    /// Describes a cell.
     @inlinable
     public init(lowest: UInt64, highest: UInt64, count: UInt64) {
       self.lowest = lowest
@@ -139,7 +126,7 @@ extension Histogram: Sequence {
     }
   }
 
-  /// Iterates over the cells that hold a count, in ascending order of values.
+  /// Iterates over the nonempty buckets in ascending order.
   public struct Iterator: IteratorProtocol {
     private let histogram: Histogram
     private var index = 0
@@ -148,7 +135,6 @@ extension Histogram: Sequence {
       self.histogram = histogram
     }
 
-    /// Returns the next cell that holds a count, or nil after the last.
     public mutating func next() -> Cell? {
       while index >> Histogram.pageBits < histogram.pages.count {
         let page = histogram.pages[index >> Histogram.pageBits]
@@ -159,7 +145,7 @@ extension Histogram: Sequence {
         let count = page[index & (Histogram.pageSize - 1)]
         defer { index += 1 }
         if count > 0 {
-          let lowest = histogram.layout.lowest(at: index)
+          let lowest = histogram.layout.lowerBound(at: index)
           let highest = histogram.layout.highestEquivalent(lowest)
           return Cell(lowest: lowest, highest: highest, count: count)
         }
@@ -168,41 +154,38 @@ extension Histogram: Sequence {
     }
   }
 
-  /// Returns an iterator over the cells that hold a count.
   public func makeIterator() -> Iterator {
     Iterator(self)
   }
 }
 
-// By hand, because only the cells in use are written.
+// Written by hand, to encode only the nonempty buckets.
 extension Histogram: Canonical {
-  /// The position in HdrHistogram's array of counts at which a value is counted.
+  /// The index of the value's bucket, as in HdrHistogram's array of counts.
   public func index(of value: UInt64) -> Int { layout.index(of: value) }
 
-  /// Appends the digits, the cells that hold a count, and the exact sum and extremes.
   public func encode(into writer: inout CanonicalWriter) {
-    let cells = Array(self)
+    let buckets = Array(self)
     writer.encode(digits)
-    writer.put(UInt32(cells.count))
-    for cell in cells {
-      writer.put(cell.lowest)
-      writer.put(cell.count)
+    writer.put(UInt32(buckets.count))
+    for bucket in buckets {
+      writer.put(bucket.lowest)
+      writer.put(bucket.count)
     }
-    writer.put(UInt64(sum >> 64), UInt64(truncatingIfNeeded: sum), least, greatest)
+    writer.put(UInt64(sum >> 64), UInt64(truncatingIfNeeded: sum), minRecorded, maxRecorded)
   }
 
-  /// Reads cells in ascending order.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     self.init(digits: try reader.decode())
     for _ in 0..<(try reader.takeCount()) {
       let (value, times): (UInt64, UInt64) = (try reader.take(), try reader.take())
-      guard isEmpty || value > greatest, value <= Self.greatestValue, times > 0,
+      guard isEmpty || value > maxRecorded, value <= Self.greatestValue, times > 0,
         times <= .max - count,
-        layout.lowest(at: index(of: value)) == value
-      else { throw .notCanonical("no cell of a histogram", at: reader.offset - 16) }
+        layout.lowerBound(at: index(of: value)) == value
+      else { throw .notCanonical("invalid histogram bucket", at: reader.offset - 16) }
       record(value, count: times)
     }
     sum = UInt128(try reader.take(UInt64.self)) << 64 | UInt128(try reader.take(UInt64.self))
-    (least, greatest) = (try reader.take(), try reader.take())
+    (minRecorded, maxRecorded) = (try reader.take(), try reader.take())
   }
 }

@@ -1,10 +1,10 @@
 public import Cryptography
 public import Determinism
 
-/// What a node may use during one step.
+/// A node's interface to the world during one step: network, timers, stores and cryptography.
 ///
-/// The engine owns it and reuses its storage, so that a step allocates nothing; a node only calls
-/// its methods. Effects keep their order.
+/// The context collects the step's effects in order. The engine reuses its storage, so a step
+/// allocates nothing.
 @frozen
 @safe
 public struct Context<S: System>: ~Copyable {
@@ -19,22 +19,22 @@ public struct Context<S: System>: ~Copyable {
   @inlinable
   public var now: Ticks { clock }
 
-  /// The virtual time of work that the step has charged so far.
+  /// The virtual CPU time that the step has used so far.
   @inlinable
-  public var cost: Ticks { spent }
+  public var cost: Ticks { accumulatedCost }
 
   @usableFromInline
   var node = NodeID(0)
   @usableFromInline
   var clock = Ticks.zero
   @usableFromInline
-  var spent = Ticks.zero
+  var accumulatedCost = Ticks.zero
   @usableFromInline
-  var used = 0
+  var effectCount = 0
   @usableFromInline
   var key: SigningKey?
   @usableFromInline
-  var grants: [Grant] = []
+  var grants: [KeyGrant] = []
   @usableFromInline
   var nextTicket: UInt32 = 0
   @usableFromInline
@@ -49,43 +49,38 @@ public struct Context<S: System>: ~Copyable {
   var capacity: Int
   /// Whether ``measure(_:)`` has an effect; the simulator turns it on.
   public var takesMetrics = false
-  /// The number of effects so far: a mark that ``rewrite(since:_:)`` takes.
+  /// The number of effects that the step has produced so far.
   @inlinable
-  public var count: Int { used }
+  public var count: Int { effectCount }
 
-  /// Makes the context of a run or an exploration.
-  ///
-  /// - Parameters:
-  ///   - cryptographer: The keys, the verification memo and the counters of the run.
-  ///   - prices: What each cryptographic operation and each named piece of work costs.
-  ///   - choices: Where the answers of ``choose(_:)`` come from.
+  /// Creates the context of a simulation or a model check.
   @inlinable
   public init(cryptographer: Cryptographer, prices: CostModel, choices: Choices) {
     self.cryptographer = cryptographer
     self.prices = prices
     self.choices = choices
     capacity = 64
-    // The only owner of this memory, which `deinit` gives back.
+    // The context owns this memory, and `deinit` frees it.
     unsafe buffer = UnsafeMutablePointer<Effect<S>>.allocate(capacity: 64)
   }
 
   @inlinable
   deinit {
-    // `count` effects from the start are initialised.
-    unsafe buffer.deinitialize(count: used)
+    // The first `count` effects are initialised.
+    unsafe buffer.deinitialize(count: effectCount)
     unsafe buffer.deallocate()
   }
 
   // MARK: For nodes
 
-  /// Sends a message to one node; to itself it arrives like any other.
+  /// Sends a message. A message to the node itself is delivered like any other.
   @inlinable
   @inline(__always)
   public mutating func send(_ message: consuming S.Message, to receiver: NodeID) {
     append(.send(message, to: receiver))
   }
 
-  /// Sends one shared message to each of some nodes, in ascending order.
+  /// Sends a message to each receiver, in ascending order of node ID.
   @inlinable
   @inline(__always)
   public mutating func broadcast(_ message: consuming S.Message, to receivers: NodeSet) {
@@ -133,21 +128,21 @@ public struct Context<S: System>: ~Copyable {
     append(.observe(fact, latch))
   }
 
-  /// Reports something for the figures of a run. Outside the simulator it does nothing.
+  /// Reports a performance metric. Does nothing outside the simulator.
   @inlinable
   public mutating func measure(_ metric: @autoclosure () -> Metric) {
     if takesMetrics { append(.measure(metric())) }
   }
 
-  /// A number from 0 up to, not including, `count`.
+  /// Chooses a number in `0..<count` nondeterministically.
   ///
-  /// In a run it is drawn from the node's own stream; in exploration the step is run again for every answer.
+  /// The simulator picks at random. The model checker explores every value.
   ///
   /// - Precondition: `count` is positive.
   @inlinable
   public mutating func choose(_ count: Int) -> Int {
     precondition(count > 0, "a choice among \(count)")
-    return choices.answer(for: me, among: count)
+    return choices.nextChoice(for: me, among: count)
   }
 
   /// Returns an index into `weights`, with a probability proportional to its weight. The model
@@ -167,29 +162,29 @@ public struct Context<S: System>: ~Copyable {
     return index
   }
 
-  /// Charges a time of work to the step.
+  /// Adds virtual CPU time to the cost of the step.
   @inlinable
-  public mutating func work(_ time: Ticks) { spent = spent + time }
+  public mutating func work(_ time: Ticks) { accumulatedCost = accumulatedCost + time }
 
-  /// Charges the cost of a named piece of work.
+  /// Adds the cost of a named operation, from the cost model, to the cost of the step.
   @inlinable
   public mutating func work(_ operation: Tag) { charge(.work, operation) }
 
   /// The effects of the step so far, in order; for wrappers and tests.
   public var effects: [Effect<S>] {
-    // `count` effects from the start are initialised.
-    (0..<used).map { unsafe buffer[$0] }
+    // The first `count` effects are initialised.
+    (0..<effectCount).map { unsafe buffer[$0] }
   }
 
-  /// Edits what a wrapped node did since a mark; for wrappers around nodes.
+  /// Edits the effects of a wrapped node in place.
   ///
   /// - Parameters:
-  ///   - mark: The ``count`` of effects when the wrapped node began.
-  ///   - edit: Changes the effect in place; the effect stays when it returns true.
+  ///   - mark: The value of ``count`` before the wrapped node's step.
+  ///   - edit: Changes an effect. Returns false to remove it.
   @inlinable
   public mutating func rewrite(since mark: Int, _ edit: (inout Effect<S>) -> Bool) {
     var kept = mark
-    for index in mark..<used {
+    for index in mark..<effectCount {
       // Both positions are below `count`, hence initialised.
       if unsafe edit(&buffer[index]) {
         if kept != index { unsafe swap(&buffer[kept], &buffer[index]) }
@@ -197,38 +192,37 @@ public struct Context<S: System>: ~Copyable {
       }
     }
     // The effects from `kept` on were dropped, and are initialised.
-    unsafe (buffer + kept).deinitialize(count: used - kept)
-    used = kept
+    unsafe (buffer + kept).deinitialize(count: effectCount - kept)
+    effectCount = kept
   }
 
-  /// Removes and returns a wrapped node's effects since a mark. Pass those to keep to
-  /// ``perform(_:)``.
+  /// Removes and returns the effects from index `mark` on. ``perform(_:)`` puts an effect back.
   public mutating func withdraw(since mark: Int) -> [Effect<S>] {
     // Positions from the mark up to `count` are initialised; all of them move out.
-    let withdrawn = (mark..<used).map { unsafe (buffer + $0).move() }
-    used = mark
+    let withdrawn = (mark..<effectCount).map { unsafe (buffer + $0).move() }
+    effectCount = mark
     return withdrawn
   }
 
-  /// Does what an effect says; for wrappers around nodes.
+  /// Appends an effect to the step; for wrappers around nodes.
   @inlinable
   public mutating func perform(_ effect: consuming Effect<S>) { append(effect) }
 
   @inlinable
   @inline(__always)
   mutating func append(_ effect: consuming Effect<S>) {
-    if used == capacity { grow() }
-    // There is room for one more, not yet initialised.
-    unsafe (buffer + used).initialize(to: effect)
-    used += 1
+    if effectCount == capacity { grow() }
+    // `effectCount` is below the capacity, and that element is uninitialised.
+    unsafe (buffer + effectCount).initialize(to: effect)
+    effectCount += 1
   }
 
   @usableFromInline
   @inline(never)
   mutating func grow() {
     let larger = UnsafeMutablePointer<Effect<S>>.allocate(capacity: capacity * 2)
-    // The effects move; the old memory is left uninitialised and given back.
-    unsafe larger.moveInitialize(from: buffer, count: used)
+    // The move leaves the old buffer uninitialised, so it can be freed.
+    unsafe larger.moveInitialize(from: buffer, count: effectCount)
     unsafe buffer.deallocate()
     unsafe buffer = larger
     capacity *= 2

@@ -9,30 +9,28 @@ extension Simulator {
   mutating func beginMeasuring() {
     context.takesMetrics = true
     meter.plan = plan.measurement
-    meter.recoveries = plan.windows.map(Recovery.init)
+    meter.recoveries = plan.windows.map(RecoveryTracker.init)
     meter.regions = plan.regions.map {
       ($0.clients, LatencyRecord(stage: $0.name, histogram: Histogram(digits: .four)))
     }
   }
 
-  /// What the run was.
+  /// Returns the verdicts, digests and measurements of a run that has ended.
   ///
-  /// The states in which the nodes end are digested too, so that a difference which no message told is seen.
-  ///
-  /// - Parameter ending: Why it ended.
+  /// The digest includes the final node states, to detect differences that no message revealed.
   public mutating func finish(_ ending: RunRecord.Ending) -> RunRecord {
     digestStates()
-    tally[.clock].effective = UInt64(clocks.count { $0?.isFelt ?? false })
-    endWatch()
+    tally[.clock].effective = UInt64(clocks.count { $0?.hadEffect ?? false })
+    recordStateChanges()
     var record = RunRecord(seed: plan.seed)
-    // Every seat is initialised.
-    let members = (0..<seatCount).map {
-      (name(ofSeat: $0), unsafe Int(seats[$0].cores), unsafe seats[$0].isCorrect)
+    // `init` has initialised every host and node.
+    let members = (0..<hostCount).map {
+      (name(ofHost: $0), unsafe Int(seats[$0].cores), unsafe seats[$0].isCorrect)
     }
-    meter.busiestLink = bandwidth.busiest(at: .init(Ticks(now)), names: members.map(\.0))
-    // Where nothing is left to happen, nothing happens until the duration is over.
-    let isOver = ending == .quiet && plan.duration != .never
-    let end = isOver ? max(now, plan.duration.microseconds) : now
+    meter.busiestLink = bandwidth.busiestQueue(at: .init(Ticks(now)), names: members.map(\.0))
+    // A quiescent system stays idle for the rest of the planned duration.
+    let isIdleUntilEnd = ending == .quiet && plan.duration != .never
+    let end = isIdleUntilEnd ? max(now, plan.duration.microseconds) : now
     record.measured = meter.finish(
       at: meter.load.offered > 0 || meter.hasUnsentCommands ? end : now, seats: members)
     record.measured.virtualUs = now
@@ -42,8 +40,8 @@ extension Simulator {
     )
     recorder.finish(into: &record)
     record.ending = ending
-    record.properties = board.judge(
-      end: Moment(step: recorder.events, microseconds: end, node: 0), isCut: ending.isCut)
+    record.properties = monitors.verdicts(
+      end: Moment(step: recorder.events, microseconds: end, node: 0), reachedLimit: ending.isCut)
     for index in record.properties.indices {
       record.properties[index].judgement.violation?.nameNodes(members.map(\.0))
     }
@@ -53,7 +51,7 @@ extension Simulator {
         kind: kind.name, requested: count.requested, injected: count.injected,
         effective: count.effective)
     }
-    record.measured.faults += zip(plan.behaviours, tally.lies).compactMap { name, count in
+    record.measured.faults += zip(plan.behaviours, tally.byBehaviour).compactMap { name, count in
       guard count != FaultCount() else { return nil }
       return FaultRecord(
         kind: name, requested: count.requested, injected: count.injected,
@@ -72,32 +70,33 @@ extension Simulator {
     record.measured.crypto.signs = counters.signs
     record.measured.crypto.verifies = counters.verifies
     record.measured.crypto.distinct = counters.distinct
-    nextStateLook = 0
+    nextStateMeasurement = 0
     _ = countMemory()
     record.measured.memory = memory
     return record
   }
 
-  /// Runs to the end, by the plan's schedule if it has one, and says what the run was.
+  /// Runs to the end, following the plan's schedule if there is one, and returns the results.
   ///
-  /// - Throws: `ScheduleError` for a schedule that cannot be followed.
+  /// - Throws: `ScheduleError` if a step of the schedule cannot be performed.
   public mutating func record() throws(ScheduleError) -> RunRecord {
     if let schedule = plan.schedule {
       return finish(try run(schedule))
     }
     var record = finish(run())
-    if record.ending == .duration, plan.isLoadEndless { awaitOpenObligations(of: &record) }
+    if record.ending == .duration, plan.isLoadEndless { extendRunForLiveness(of: &record) }
     return record
   }
 
-  /// Under a load that never stops, the last requests are always unfinished. So the run goes on, unmeasured and at most
-  /// as long again. A property whose obligations of before the end are all met then is pending, not violated.
-  private mutating func awaitOpenObligations(of record: inout RunRecord) {
+  /// Extends the run, unmeasured, to at most twice its duration, because endless load always leaves
+  /// requests unfinished. If all obligations from before the original end are then met, a liveness
+  /// property is reported as pending instead of violated.
+  private mutating func extendRunForLiveness(of record: inout RunRecord) {
     let end = Ticks(now)
     recorder.isOn = false
     plan.progress = nil
     if plan.witness == nil { plan.captured = 0..<0 }
-    awaitLastAnswers(of: &record, end: end)
+    extendRunForLatencies(of: &record, end: end)
     for shift in (0...6).reversed() {
       let open = record.properties.indices.filter {
         record.properties[$0].judgement.openSince != nil
@@ -105,8 +104,8 @@ extension Simulator {
       if open.isEmpty { return }
       plan.duration = end + Ticks(end.microseconds >> shift)
       if run().isCut { return }
-      let later = board.judge(
-        end: Moment(step: recorder.events, microseconds: now, node: 0), isCut: false)
+      let later = monitors.verdicts(
+        end: Moment(step: recorder.events, microseconds: now, node: 0), reachedLimit: false)
       for index in open {
         let judgement = later[index].judgement
         guard judgement.verdict == .holds || judgement.openSince ?? 0 > end.microseconds else {
@@ -117,9 +116,9 @@ extension Simulator {
     }
   }
 
-  /// Learns the latencies of the requests in flight at the end. The run continues for at most twice the longest latency so far.
+  /// Extends the run to measure the requests still in flight, by at most twice the maximum latency.
   @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func awaitLastAnswers(of record: inout RunRecord, end: Ticks) {
+  private mutating func extendRunForLatencies(of record: inout RunRecord, end: Ticks) {
     let longest = min(Ticks(record.measured.clientLatency?.histogram.max ?? 0) * 2, end)
     for shift in [6, 3, 1, 0] where record.measured.clientLatency?.unfinished.isEmpty == false {
       plan.duration = end + Ticks(longest.microseconds >> shift)
@@ -133,9 +132,9 @@ extension Simulator {
   private mutating func digestStates() {
     guard recorder.isOn, !isFinished else { return }
     isFinished = true
-    for seat in 0..<seatCount {
+    for seat in 0..<hostCount {
       scratch.reset()
-      // Every seat is initialised.
+      // `init` has initialised every host and node.
       unsafe digestState(nodes[seat], &scratch)
       recorder.appendState(scratch.fingerprint, seat: seat)
     }

@@ -1,7 +1,6 @@
 import Determinism
 import Testing
 
-/// Each operation beside `Set`.
 @Suite("Node sets")
 struct NodeSetTests {
   static func random(_ stream: inout RandomStream) -> Set<Int> {
@@ -11,7 +10,7 @@ struct NodeSetTests {
 
   static func nodes(_ positions: Set<Int>) -> NodeSet { NodeSet(positions.map { NodeID($0) }) }
 
-  @Test("Sets agree with an obvious one")
+  @Test("Every operation agrees with Set")
   func oracle() {
     var stream = RandomStream(seed: 1, name: "sets", index: 0)
     for _ in 0..<300 {
@@ -26,17 +25,17 @@ struct NodeSetTests {
       #expect((0..<300).allSatisfy { one.contains(NodeID($0)) == left.contains($0) })
       var changed = one
       #expect((try? NodeSet(canonicalBytes: one.canonicalBytes)) == one)
-      let place = Int(stream.below(400))
-      #expect(changed.insert(NodeID(place)) == !left.contains(place))
-      #expect(changed.contains(NodeID(place)))
-      changed.remove(NodeID(place))
-      #expect(changed == Self.nodes(left.subtracting([place])))
+      let offset = Int(stream.below(400))
+      #expect(changed.insert(NodeID(offset)) == !left.contains(offset))
+      #expect(changed.contains(NodeID(offset)))
+      changed.remove(NodeID(offset))
+      #expect(changed == Self.nodes(left.subtracting([offset])))
       changed.remove(NodeID(60_000))
-      #expect(changed == Self.nodes(left.subtracting([place])))
+      #expect(changed == Self.nodes(left.subtracting([offset])))
     }
   }
 
-  @Test("A range of positions")
+  @Test("Can be created from a range or a literal")
   func range() {
     #expect(NodeSet(0..<16_384).count == NodeSet.capacity)
     #expect(NodeSet(5..<5).isEmpty)

@@ -6,7 +6,7 @@ import Machine
 import ModelChecking
 import Testing
 
-/// A node that writes a line, and tosses a coin when it finds one as it boots.
+/// A node writes a record, and tosses a coin if it finds the record after a restart.
 private enum Toss: System {
   typealias Message = Unused
   typealias Timer = Unused
@@ -43,10 +43,10 @@ private struct Tosser: Node {
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) { side = try reader.take() }
 }
 
-@Suite("Choices of nodes that have crashed")
+@Suite("Nondeterministic choices after a crash")
 struct ChoiceAfterCrashTests {
   @Test(
-    "A run that is found in compound steps is told with the choice that it takes", arguments: 1...2)
+    "A path found in compound steps replays with the same choice", arguments: 1...2)
   func choice(side: UInt8) throws {
     var bounds = ClusterBounds(network: .bag)
     (bounds.crashes, bounds.restarts) = (1, 1)
@@ -59,8 +59,8 @@ struct ChoiceAfterCrashTests {
     setting.hints = ReductionHints(
       timeliness: { _, _, _, _ in .due }, routine: { _, _, _ in .no })
     var model = ClusterSystem(setting)
-    let both = try CompoundClusterTests.Both(model)
-    both.agree()
+    let both = try CompoundClusterTests.Comparison(model)
+    both.expectAgreement()
     let last = try #require(both.compound["Shown"]?.path?.steps.last)
     #expect(model.letter(of: last.row.span) & 1 == 1)
   }

@@ -10,7 +10,7 @@ import Testing
 @testable import ClusterModel
 @testable import NocturneLedger
 
-/// The event ledger, explored with what it can say of its nodes.
+/// Builds small models of the ledger, with its reduction hints.
 enum LedgerPipeline {
   struct Case: Sendable, CustomStringConvertible {
     var replicas = 2
@@ -44,18 +44,18 @@ enum LedgerPipeline {
     }
   }
 
-  /// How far each replica has come.
+  /// Propositions for each replica's progress.
   static let progress = (0..<4).flatMap { index in
     func proposition(_ name: String, _ holds: @escaping @Sendable (Replica) -> Bool) -> Proposition
     {
-      Proposition("replica \(index) \(name)") { place, node in
-        guard place == index, case .replica(let replica) = node else { return false }
+      Proposition("replica \(index) \(name)") { nodeIndex, node in
+        guard nodeIndex == index, case .replica(let replica) = node else { return false }
         return holds(replica)
       }
     }
     return [
       proposition("is in view 1") { $0.xavier.view == 1 },
-      proposition("has judged in view 0") { $0.xavier.view == 0 && $0.xavier.log.lastExecuted > 0 },
+      proposition("has executed in view 0") { $0.xavier.view == 0 && $0.xavier.log.lastExecuted > 0 },
       proposition("has a final slot") { $0.xavier.log.lastFinal > 0 },
     ]
   }
@@ -116,22 +116,22 @@ enum LedgerPipeline {
 @Suite("The ledger's pipeline")
 struct LedgerPipelineTests {
   @Test(
-    "What the ledger says of its nodes changes neither verdicts nor lengths",
+    "The ledger's hints change neither verdicts nor path lengths",
     arguments: [
       LedgerPipeline.commands(2), LedgerPipeline.retried(), LedgerPipeline.crashed(0),
       LedgerPipeline.crashed(1), LedgerPipeline.retried().on(.set),
       LedgerPipeline.crashed(1).on(.set),
     ])
   func holds(explored: LedgerPipeline.Case) throws {
-    let both = try CompoundClusterTests.Both(
+    let both = try CompoundClusterTests.Comparison(
       LedgerPipeline.system(explored, LedgerPipeline.safety))
-    both.agree()
+    both.expectAgreement()
     #expect(both.single.properties.allSatisfy { $0.verdict == .holds })
     #expect(both.compound.counts.distinct * 10 < both.single.counts.distinct)
   }
 
   @Test(
-    "Nor where something is wrong",
+    "The hints preserve the counterexamples of mutants",
     arguments: [
       (LedgerPipeline.retried(mutant: "showBeforeDurable"), "S2"),
       (LedgerPipeline.retried(mutant: "finalAtOneAnchor"), "S2f"),
@@ -144,14 +144,14 @@ struct LedgerPipelineTests {
       (LedgerPipeline.askedAgain, "Integrity"),
     ])
   func violated(explored: LedgerPipeline.Case, property: String?) throws {
-    let both = try CompoundClusterTests.Both(
+    let both = try CompoundClusterTests.Comparison(
       LedgerPipeline.system(explored, LedgerPipeline.safety))
-    both.agree()
+    both.expectAgreement()
     if let property { #expect(both.single[property]?.verdict == .violated) }
   }
 
   @Test(
-    "Every run at random ends as one of those that are left",
+    "Every random run ends in a monitor state that the reduced search also reaches",
     arguments: [
       LedgerPipeline.Case(
         replicas: 4, timers: [(.retry(lane: 0), 1), (.request, 1)], silent: NodeID(0)),
@@ -168,26 +168,28 @@ struct LedgerPipelineTests {
   ) throws {
     for form in forms {
       var reduced = try #require(form)
-      let ends = reduced.ends()
+      let ends = reduced.terminalMonitorStates()
       var plain = system
-      for seed in UInt64(1)...60 { #expect(ends.contains(plain.randomEnd(seed)), "seed \(seed)") }
+      for seed in UInt64(1)...60 {
+        #expect(ends.contains(plain.monitorStateAfterRandomRun(seed)), "seed \(seed)")
+      }
     }
   }
 
   @Test(
-    "How far replicas can have come at once is the same in compound steps",
+    "Reduction preserves the reachable combinations of replica progress",
     arguments: [
       LedgerPipeline.retried(), LedgerPipeline.crashed(0), LedgerPipeline.crashed(1),
       LedgerPipeline.retried().on(.set), LedgerPipeline.crashed(1).on(.set),
     ])
   func progressAtOnce(explored: LedgerPipeline.Case) throws {
-    try Self.progressAtOnce(explored, least: 5)
+    try Self.progressAtOnce(explored, minCount: 5)
   }
 
-  static func progressAtOnce(_ explored: LedgerPipeline.Case, least: Int) throws {
+  static func progressAtOnce(_ explored: LedgerPipeline.Case, minCount: Int) throws {
     var system = try LedgerPipeline.system(explored, ["S2f"], LedgerPipeline.progress)
     let letters = system.letters()
-    #expect(letters.count >= least)
+    #expect(letters.count >= minCount)
     for form in [system.compound, system.condensed] {
       var reduced = try #require(form)
       #expect(reduced.letters() == letters)
@@ -195,15 +197,15 @@ struct LedgerPipelineTests {
   }
 
   @Test(
-    "What is violated is so where routine happens at once, too",
+    "The compound and condensed forms violate the same properties",
     arguments: [
       (nil, ""), ("finalAtOneAnchor", "S2f Durability"), ("showBeforeDurable", "S2 S2f Durability"),
     ])
-  func routine(mutant: String?, violated: String) throws {
-    try Self.routine(mutant, silent: NodeID(0), violated: violated)
+  func sameViolations(mutant: String?, violated: String) throws {
+    try Self.sameViolations(mutant, silent: NodeID(0), violated: violated)
   }
 
-  static func routine(_ mutant: String?, silent: NodeID, violated: String) throws {
+  static func sameViolations(_ mutant: String?, silent: NodeID, violated: String) throws {
     let explored = LedgerPipeline.Case(
       replicas: 4, timers: [(.retry(lane: 0), 1), (.request, 1)], silent: silent, mutant: mutant)
     let system = try LedgerPipeline.system(explored, LedgerPipeline.safety)
@@ -217,7 +219,7 @@ struct LedgerPipelineTests {
     }
   }
 
-  @Test("What bounds the timers of a kind bounds them in a row: each command is asked for again")
+  @Test("A timer bound limits consecutive firings, so each command can be retried")
   func timersInARow() throws {
     let explored = LedgerPipeline.Case(commands: 2, timers: [(.retry(lane: 0), 1)])
     var system = try #require(LedgerPipeline.system(explored, ["S2f"]).compound)
@@ -225,7 +227,7 @@ struct LedgerPipelineTests {
   }
 
   @Test(
-    "What is found where routine happens at once is repeated in single steps, after a crash too")
+    "A counterexample of the condensed form replays in single steps, even with crashes")
   func repeated() throws {
     var explored = LedgerPipeline.Case(
       replicas: 2, timers: [(.request, 1)], crashing: NodeID(1), mutant: "showBeforeDurable",
@@ -239,7 +241,7 @@ struct LedgerPipelineTests {
     #expect(try #require(found?.path).steps.count > 0)
   }
 
-  @Test("A silent primary is left, and every command is final in the end")
+  @Test("A silent primary is replaced, and every command eventually becomes final")
   func progress() throws {
     var explored = LedgerPipeline.Case(
       replicas: 4, timers: [(.retry(lane: 0), 1), (.request, 1)], silent: NodeID(0))
@@ -247,32 +249,32 @@ struct LedgerPipelineTests {
       let system = try LedgerPipeline.system(explored, ["L1"])
       var options = SearchOptions()
       options.usesPartialOrderReduction = true
-      let judged = try ModelChecker(system).judge(
+      let outcome = try ModelChecker(system).judge(
         system.properties.compactMap(\.ofRuns), stuttering: .everywhere, options)
-      #expect(judged.isReduced)
-      return judged["L1"]?.verdict
+      #expect(outcome.isReduced)
+      return outcome["L1"]?.verdict
     }
     #expect(try verdict() == .notFound)
     explored.mutant = "neverViewChange"
     #expect(try verdict() == .violated)
     explored.mutant = nil
     explored.timers = []
-    #expect(try verdict() == .violated, "nobody loses patience")
+    #expect(try verdict() == .violated, "no timeout fires")
   }
 }
 
 @Suite("The ledger's pipeline with four replicas, state by state")
 struct LedgerPipelineTestsSlow {
   @Test(
-    "What is violated is so where routine happens at once, too",
+    "The compound and condensed forms violate the same properties",
     arguments: [
       (nil, ""), ("finalAtOneAnchor", "S2f Durability"), ("showBeforeDurable", "S2 S2f Durability"),
     ])
-  func routine(mutant: String?, violated: String) throws {
-    try LedgerPipelineTests.routine(mutant, silent: NodeID(1), violated: violated)
+  func sameViolations(mutant: String?, violated: String) throws {
+    try LedgerPipelineTests.sameViolations(mutant, silent: NodeID(1), violated: violated)
   }
 
-  @Test("What was decided in a view that is over may come to be known late")
+  @Test("A replica can learn a decision after its view has ended")
   func decidedLate() throws {
     let explored = LedgerPipeline.Case(
       replicas: 4, clients: 2, timers: [(.request, 1)], silent: NodeID(3),
@@ -286,10 +288,11 @@ struct LedgerPipelineTestsSlow {
     #expect(system.letters().contains { $0 & violated != 0 })
   }
 
-  @Test("How far replicas can have come at once is the same in compound steps")
+  @Test("Reduction preserves the reachable combinations of replica progress")
   func progressAtOnce() throws {
     try LedgerPipelineTests.progressAtOnce(
       LedgerPipeline.Case(
-        replicas: 4, timers: [(.retry(lane: 0), 1), (.request, 1)], silent: NodeID(0)), least: 15)
+        replicas: 4, timers: [(.retry(lane: 0), 1), (.request, 1)], silent: NodeID(0)), minCount: 15
+    )
   }
 }

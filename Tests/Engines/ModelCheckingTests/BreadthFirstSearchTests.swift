@@ -11,7 +11,7 @@ struct BreadthFirstSearchTests {
   @Test("Visits exactly the published number of states", arguments: [(3, 288, 11), (5, 8_832, 17)])
   func twoPhaseCommit(managers: Int, states: Int, depth: Int) throws {
     let model = TwoPhaseCommit(managers: managers)
-    let result = try ModelChecker(model).explore(TwoPhaseCommit.known)
+    let result = try ModelChecker(model).explore(TwoPhaseCommit.checked)
     #expect(result.counts.distinct == states && result.counts.depth == depth)
     #expect(result.isComplete && result.limit == nil && result.counts.initial == 1)
     #expect(result.properties.map(\.verdict) == [.holds, .holds, .holds])
@@ -21,13 +21,13 @@ struct BreadthFirstSearchTests {
     #expect(result.counts.actions.reduce(0) { $0 + $1.taken } == result.counts.generated - 1)
   }
 
-  /// Both counts are known from a second program.
-  @Test("Messages that are taken out make more states", arguments: [(3, 584), (5, 33_824)])
+  /// An independent program gave both counts.
+  @Test("A bag network has more states than a set", arguments: [(3, 584), (5, 33_824)])
   func bag(managers: Int, states: Int) throws {
     var options = SearchOptions()
     options.refusesDeadlock = false
     let result = try ModelChecker(TwoPhaseCommitBag(managers: managers)).explore(
-      TwoPhaseCommit.known, options)
+      TwoPhaseCommit.checked, options)
     #expect(result.counts.distinct == states && result.counts.deadlocks > 0)
     #expect(result.properties.map(\.verdict) == [.holds, .holds, .holds])
   }
@@ -36,7 +36,7 @@ struct BreadthFirstSearchTests {
   @Test("Finds the shortest inconsistency when one vote is skipped")
   func skippedVoteIsCaught() throws {
     let mutant = TwoPhaseCommit(managers: 2, preparedNeeded: 1)
-    let result = try ModelChecker(mutant).explore(TwoPhaseCommit.known)
+    let result = try ModelChecker(mutant).explore(TwoPhaseCommit.checked)
     let path = try #require(result["Consistent"]?.path)
     #expect(path.steps.count == 5)
     #expect(mutant.letter(of: path.last.span) & 1 == 0)
@@ -44,7 +44,7 @@ struct BreadthFirstSearchTests {
     #expect(!result.isComplete && result.limit == nil)
   }
 
-  @Test("Philosophers are stuck only if all of them are right-handed", arguments: [3, 10])
+  @Test("Philosophers deadlock only if all are right-handed", arguments: [3, 10])
   func philosophers(seats: Int) throws {
     var model = Philosophers(seats: seats)
     let fine = try ModelChecker(model).explore()
@@ -56,12 +56,12 @@ struct BreadthFirstSearchTests {
     #expect(stuck.counts.deadlocks == 1)
   }
 
-  @Test("A limit is no success")
+  @Test("A search that reaches a limit is inconclusive")
   func limits() throws {
     var options = SearchOptions()
     options.limits = SearchLimits(states: 100)
     let few = try ModelChecker(TwoPhaseCommit(managers: 5)).explore(
-      TwoPhaseCommit.known, options)
+      TwoPhaseCommit.checked, options)
     #expect(few.limit == .states && !few.isComplete)
     #expect(few["Consistent"]?.verdict == .inconclusive)
     options.limits = SearchLimits(depth: 4)
@@ -75,7 +75,7 @@ struct BreadthFirstSearchTests {
     #expect(full.limit == .memory)
   }
 
-  @Test("A system that tells something else when it is asked again is refused")
+  @Test("Replaying a step that does not exist throws")
   func unrepeatable() {
     var model = Philosophers(seats: 3)
     model.isLastLeftHanded = false
@@ -86,7 +86,7 @@ struct BreadthFirstSearchTests {
     }
   }
 
-  @Test("How probable collisions are is said in two digits")
+  @Test("The collision probability has two significant digits")
   func collisions() {
     func text(_ states: Int, _ bits: Int) -> String {
       CollisionProbability(states: states, bits: bits).description

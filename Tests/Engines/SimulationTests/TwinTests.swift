@@ -5,16 +5,16 @@ import Outcomes
 import Simulation
 import Testing
 
-@Suite("Doubled nodes")
+@Suite("Twins")
 struct TwinTests {
   @Test(
-    "Peers on the side reach the second copy only, all others the first, and each hears its own")
+    "Peers in `side` reach only the second copy, others only the first, and each copy itself")
   func routes() {
     let peer = ToyNode([.start: [.send(1, to: 0)]])
-    let doubled = ToyNode([
+    let duplicated = ToyNode([
       .start: [.set(1, after: 100)], .timer(1): [.broadcast(2, to: [0, 1, 2, 3])],
     ])
-    let outcome = simulate([doubled, peer, peer, peer]) { plan in
+    let outcome = simulate([duplicated, peer, peer, peer]) { plan in
       plan.faults.twins = [Twin(NodeID(0), side: NodeSet(2, 3))]
     }
     #expect(outcome.log(0) == ["0: start", "10: 1 from 1", "100: timer 1", "110: 2 from 0"])
@@ -24,14 +24,14 @@ struct TwinTests {
         "100 0′: timer tick 1", "110 0′: deliver EVEN 2 from 0",
       ])
     for position in 1...3 { #expect(outcome.nodes[position].received == [2]) }
-    // Each copy told four nodes, and reached itself and its own peers.
+    // Each copy sent to four nodes, and reached itself and its own peers.
     #expect(outcome.record.messages.sent == 3 + 8)
     #expect(outcome.record.messages.dropped == 3)
     #expect(outcome.fault(.twin) == FaultCount(1, 1, 1))
   }
 
   @Test(
-    "Two doubled nodes meet copy by copy, in whatever order the plan lists them",
+    "Routing between two Twins nodes does not depend on their order in the plan",
     arguments: [false, true])
   func pairs(isReversed: Bool) {
     let node = ToyNode([.start: [.set(1, after: 5)], .timer(1): [.broadcast(4, to: [0, 1, 2])]])
@@ -40,19 +40,19 @@ struct TwinTests {
       plan.faults.twins = isReversed ? twins.reversed() : twins
     }
     // 0 talks with 2, 0′ with 1′; 1 with nobody, 1′ with 0′ and 2.
-    let heard = { (name: String) in
+    let received = { (name: String) in
       outcome.entries.filter { $0.node == "node \(name)" && $0.action == "deliver" }
         .compactMap { $0.from?.last }
     }
-    #expect(heard("0") == ["0", "2"])
-    #expect(heard("0′").sorted() == ["0", "1"])
-    #expect(heard("1") == ["1"])
-    #expect(heard("1′").sorted() == ["0", "1", "2"])
-    #expect(heard("2").sorted() == ["0", "1", "2"])
+    #expect(received("0") == ["0", "2"])
+    #expect(received("0′").sorted() == ["0", "1"])
+    #expect(received("1") == ["1"])
+    #expect(received("1′").sorted() == ["0", "1", "2"])
+    #expect(received("2").sorted() == ["0", "1", "2"])
     #expect(outcome.fault(.twin) == FaultCount(2, 2, 2))
   }
 
-  @Test("The copies have stores and timers of their own, and their facts are not judged")
+  @Test("Each copy has its own stores and timers, and its facts are not checked")
   func state() {
     let log = FactLog()
     let outcome = simulate(
@@ -72,7 +72,7 @@ struct TwinTests {
     #expect(log.entries.map(\.fact) == [.note(2)])
   }
 
-  @Test("A crash by plan stops the first copy; the second is named after the members")
+  @Test("A node's ID crashes the first copy; the second copy has an ID after the cluster's")
   func crash() {
     let outcome = simulate([ToyNode(), .beacon(at: [100], to: 0), .beacon(at: [100], to: 0)]) {
       plan in
@@ -88,7 +88,7 @@ struct TwinTests {
       ])
   }
 
-  @Test("A copy that talks with nobody is not effective")
+  @Test("A copy that exchanges no message is not effective")
   func idle() {
     let outcome = simulate([ToyNode([.start: [.send(1, to: 0)]]), ToyNode()]) { plan in
       plan.faults.twins = [Twin(NodeID(0), side: NodeSet(1))]

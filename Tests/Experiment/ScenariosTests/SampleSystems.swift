@@ -1,11 +1,11 @@
 import Outcomes
 import Scenarios
 
-/// Systems to test with; the names are those of the ledger, the numbers are ours.
+/// Schemas for tests, modelled on the ledger's.
 enum SampleSystems {
   static let all = [ledger, counter]
 
-  /// A system with something of everything.
+  /// A system that uses every part of the schema.
   static let ledger: SystemSchema = {
     var system = SystemSchema(name: "ledger", about: "A replicated event ledger.")
     system.variants = ["repaired"]
@@ -43,7 +43,7 @@ enum SampleSystems {
     system.properties = ["S1", "S2", "Agreement", "L1"]
     system.behaviours = [
       .init("silent"),
-      .init("twins", options: [.init("side", .nodes, nil, about: "Who hears the second copy.")]),
+      .init("twins", options: [.init("side", .nodes, nil, about: "The peers of the second copy.")]),
       .init("equivocatePrePrepare", isAvailable: false),
       .init(
         "delayTo",
@@ -53,7 +53,7 @@ enum SampleSystems {
           .init("last", .count(1...9), "1", about: "How many."),
         ]),
       .init("reorderBatch", groups: ["replica"]),
-      .init("falseHalt", isAvailable: false, obstacle: "there is no HALT to lie about"),
+      .init("falseHalt", isAvailable: false, obstacle: "there is no HALT to forge"),
     ]
     system.mutants = [.init("rawBatchTime", breaks: "L2")]
     system.stages = ["visible", "final"]
@@ -74,7 +74,7 @@ enum SampleSystems {
     return system
   }()
 
-  /// A system with almost nothing, and few things that can be executed.
+  /// A minimal system that supports few features.
   static let counter: SystemSchema = {
     var system = SystemSchema(name: "counter", about: "Counts.")
     system.groups = [.init("node", "nodes", count: .replicas)]

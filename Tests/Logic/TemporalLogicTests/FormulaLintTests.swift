@@ -2,7 +2,7 @@ import Diagnostics
 import TemporalLogic
 import Testing
 
-@Suite("Formulas that are hardly meant")
+@Suite("Warnings about suspicious formulas")
 struct FormulaLintTests {
   private func diagnostics(_ text: String) throws -> [Diagnostic] {
     var store = FormulaStore()
@@ -12,7 +12,7 @@ struct FormulaLintTests {
   }
 
   @Test(
-    "Each is told, once, and nothing else is",
+    "Each mistake gets exactly its own warnings",
     arguments: [
       ("G F (a -> b)", ["recurring-implication"]), ("[]<>(a -> b)", ["recurring-implication"]),
       ("F (a -> b)", ["eventual-implication"]),
@@ -32,14 +32,14 @@ struct FormulaLintTests {
       ("G a & F !a", ["unsatisfiable-formula"]), ("G (a -> X b)", ["stutter-sensitive"]),
       ("F (a & Y Y b)", ["stutter-sensitive"]),
     ])
-  func told(text: String, codes: [String]) throws {
+  func warnings(text: String, codes: [String]) throws {
     let diagnostics = try diagnostics(text)
     #expect(diagnostics.map(\.code) == codes)
     #expect(diagnostics.allSatisfy { $0.severity == .warning && $0.hint != nil })
   }
 
   @Test(
-    "What is almost that is left alone",
+    "Similar correct formulas get no warning",
     arguments: [
       "G (a -> F b)", "G F a -> G F b", "G F (!a | b)", "F (!a | b)", "F (a & b)", "F G (a -> b)",
       "G (a -> b)", "F a -> F b", "F (a & X !a)", "a & !b", "1", "0", "G (a -> O b)",
@@ -47,7 +47,7 @@ struct FormulaLintTests {
     ])
   func leftAlone(text: String) throws { #expect(try diagnostics(text).isEmpty) }
 
-  @Test("Another reading is shown")
+  @Test("The hint suggests alternatives")
   func readings() throws {
     let recurring = try #require(try diagnostics("G F (sent -> final)").first)
     #expect(

@@ -3,7 +3,7 @@ import Testing
 
 @Suite("Formulas on words")
 struct WordEvaluatorTests {
-  @Test("On words that go on for ever, past included, every row of the table is right")
+  @Test("Matches the reference vectors for infinite words, with past")
   func lassos() throws {
     let rows = try Vectors.rows("lasso")
     #expect(rows.count == 1338)
@@ -18,7 +18,7 @@ struct WordEvaluatorTests {
     }
   }
 
-  @Test("On finite words, with both meanings of X at the end, every row is right")
+  @Test("Matches the reference vectors for finite words, with strong and weak X")
   func finite() throws {
     let rows = try Vectors.rows("finite")
     #expect(rows.count == 721)
@@ -33,7 +33,7 @@ struct WordEvaluatorTests {
   }
 
   @Test(
-    "A name with a sign of words in it stands between quotes",
+    "A name that contains a separator is quoted",
     arguments: [
       ("\"p.q\"", [["p.q"]]), ("a+\"x+y\".-", [["a", "x+y"], []]), ("\"-\".p", [["-"], ["p"]]),
     ])
@@ -43,11 +43,11 @@ struct WordEvaluatorTests {
   }
 
   @Test(
-    "What is no word",
+    "Malformed words are rejected",
     arguments: ["\"", "\"p", "\"\"", "\"p\"q", ".", "p.", "+p", "p+-", "-+p", "p..q"])
   func noWord(text: String) { #expect(Word.letters(text) == nil) }
 
-  @Test("A letter of very many propositions is read once")
+  @Test("Handles a letter with 20,000 propositions")
   func wideLetter() throws {
     var store = FormulaStore()
     let parts = (0..<20_000).map { store.atom("q\($0)") }
@@ -56,13 +56,13 @@ struct WordEvaluatorTests {
     #expect(WordEvaluator(formula, in: store, on: word).holds)
   }
 
-  /// The meaning of a formula at a position, word for word as it is defined; `end` positions are enough to decide.
+  /// Evaluates a formula directly from the semantics. Future operators look only as far as `end`.
   private static func holds(
     _ formula: FormulaID, at position: Int, _ store: FormulaStore, _ letter: (Int) -> [String],
     end: Int
   ) -> Bool {
-    func holds(_ part: FormulaID, _ place: Int) -> Bool {
-      Self.holds(part, at: place, store, letter, end: end)
+    func holds(_ part: FormulaID, _ index: Int) -> Bool {
+      Self.holds(part, at: index, store, letter, end: end)
     }
     let parts = Array(store.operands(formula))
     let later = position..<max(end, position + 1)
@@ -81,13 +81,13 @@ struct WordEvaluatorTests {
     case .eventually: return later.contains { holds(parts[0], $0) }
     case .always: return later.allSatisfy { holds(parts[0], $0) }
     case .until, .weakUntil:
-      let until = later.contains { place in
-        holds(parts[1], place) && (position..<place).allSatisfy { holds(parts[0], $0) }
+      let until = later.contains { index in
+        holds(parts[1], index) && (position..<index).allSatisfy { holds(parts[0], $0) }
       }
       return until || store.form(formula) == .weakUntil && later.allSatisfy { holds(parts[0], $0) }
     case .release, .strongRelease:
-      let released = later.contains { place in
-        holds(parts[0], place) && (position...place).allSatisfy { holds(parts[1], $0) }
+      let released = later.contains { index in
+        holds(parts[0], index) && (position...index).allSatisfy { holds(parts[1], $0) }
       }
       return released || store.form(formula) == .release && later.allSatisfy { holds(parts[1], $0) }
     case .previous: return position > 0 && holds(parts[0], position - 1)
@@ -95,12 +95,12 @@ struct WordEvaluatorTests {
     case .once: return before.contains { holds(parts[0], $0) }
     case .historically: return before.allSatisfy { holds(parts[0], $0) }
     case .since:
-      return before.contains { place in
-        holds(parts[1], place) && (place..<position).allSatisfy { holds(parts[0], $0 + 1) }
+      return before.contains { index in
+        holds(parts[1], index) && (index..<position).allSatisfy { holds(parts[0], $0 + 1) }
       }
     case .triggered:
-      return !before.contains { place in
-        !holds(parts[1], place) && (place..<position).allSatisfy { !holds(parts[0], $0 + 1) }
+      return !before.contains { index in
+        !holds(parts[1], index) && (index..<position).allSatisfy { !holds(parts[0], $0 + 1) }
       }
     }
   }
@@ -111,20 +111,20 @@ struct WordEvaluatorTests {
       var random = RandomFormulas(seed: seed)
       let formula = random.formula(size: 5, past: true)
       let word = random.word()
-      // Long enough for everything that these few operators can tell apart.
+      // Six copies of the cycle suffice for five operators.
       let end = word.prefix.count + 6 * word.cycle.count
       let expected = Self.holds(
         formula, at: 0, random.store,
-        { place in
-          place < word.prefix.count
-            ? word.prefix[place] : word.cycle[(place - word.prefix.count) % word.cycle.count]
+        { index in
+          index < word.prefix.count
+            ? word.prefix[index] : word.cycle[(index - word.prefix.count) % word.cycle.count]
         }, end: end)
       let holds = WordEvaluator(formula, in: random.store, on: word).holds
       #expect(holds == expected, "\(random.store.text(formula)) on \(word)")
     }
   }
 
-  @Test("Words are read and written alike")
+  @Test("Words round-trip through their text")
   func letters() {
     for text in ["", "-", "p", "p+q.-.r", "-.-", #""a&b"+"\"x\\"."true""#] {
       #expect(Word.letters(text).map(Word.text) == text)

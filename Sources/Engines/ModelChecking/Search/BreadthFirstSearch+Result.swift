@@ -1,15 +1,15 @@
 import Determinism
 
 extension BreadthFirstSearch {
-  /// Takes over what a worker found.
-  func take(from worker: SearchWorker<System, Visited>) {
-    if let spilled { return take(from: worker, spilled) }
+  /// Appends a worker's new states to the next frontier.
+  func collectNewStates(from worker: SearchWorker<System, Visited>) {
+    if let spilled { return collectNewStates(from: worker, spilled) }
     worker.buffer.withRows { next.append($0) }
     worker.buffer.withLinks { links.append($0) }
   }
 
-  /// Puts together what the workers found since the last time.
-  func gather() {
+  /// Merges the workers' counterexamples, witnesses and statistics since the last call.
+  func mergeWorkerResults() {
     for worker in workers {
       counts.deadlocks += worker.deadlocks
       worker.deadlocks = 0
@@ -21,12 +21,12 @@ extension BreadthFirstSearch {
         found[property] = discovery
       }
     }
-    // What has been decided is no longer asked; what one worker found, the others need not find.
+    // No worker needs to evaluate a decided property again.
     let open = properties.indices.reduce(0 as UInt64) {
       $0 | (found[$1] == nil ? 1 << UInt64($1) : 0)
     }
     for worker in workers {
-      worker.judge.open = open
+      worker.evaluator.undecided = open
       (worker.deadlock, worker.failure) = (nil, nil)
       for property in properties.indices { worker.found[property] = nil }
     }
@@ -38,7 +38,7 @@ extension BreadthFirstSearch {
     }
   }
 
-  /// Whether a limit is reached, which is then noted.
+  /// Whether a limit is reached. Also sets `limit` and reports progress.
   var isBeyondLimits: Bool {
     counts.distinct = links.count
     options.limits.tell(counts.distinct)
@@ -54,19 +54,19 @@ extension BreadthFirstSearch {
     return limit != nil
   }
 
-  /// The choices that lead to a state.
-  func choices(
+  /// Follows parent links to the root. Returns the initial state's index and each successor index.
+  func successorIndices(
     to link: UInt64
   ) throws(ExplorationError) -> (start: Int, ordinals: [Int]) {
     var (link, ordinals) = (link, [Int]())
-    while Link.parent(link) != Link.root {
-      ordinals.append(Link.ordinal(link))
-      link = try self.link(of: Link.parent(link))
+    while ParentLink.parent(link) != ParentLink.root {
+      ordinals.append(ParentLink.ordinal(link))
+      link = try self.parentLink(of: ParentLink.parent(link))
     }
-    return (Link.ordinal(link), ordinals.reversed())
+    return (ParentLink.ordinal(link), ordinals.reversed())
   }
 
-  private func link(of number: UInt64) throws(ExplorationError) -> UInt64 {
+  private func parentLink(of number: UInt64) throws(ExplorationError) -> UInt64 {
     guard let spilled else { return links[Int(number)] }
     do throws(SpillError) {
       return try links.word(Int(number), from: spilled.scratch)
@@ -77,22 +77,22 @@ extension BreadthFirstSearch {
 
   private func path(to link: UInt64) throws(ExplorationError) -> StatePath {
     var replayed = system
-    let (start, ordinals) = try choices(to: link)
+    let (start, ordinals) = try successorIndices(to: link)
     return try StatePath(replaying: ordinals, from: start, on: &replayed)
   }
 
-  // Seldom called: one copy serves all models, which saves compiling others.
+  // Rarely called, so left unspecialised to save compile time.
   @_semantics("optimize.sil.specialize.generic.never")
   func result() throws(ExplorationError) -> Exploration {
     counts.distinct = links.count
-    counts.spilledBytes = spilled?.scratch.most ?? 0
+    counts.spilledBytes = spilled?.scratch.peakBytes ?? 0
     for worker in workers {
       for action in counts.actions.indices {
         counts.actions[action].taken += worker.taken[action]
         counts.actions[action].distinct += worker.distinct[action]
       }
     }
-    let coverage: Coverage = limit == nil && waiting == 0 ? .complete : .partial
+    let coverage: Coverage = limit == nil && queuedCount == 0 ? .complete : .partial
     var results: [PropertyResult] = []
     for (number, property) in properties.enumerated() {
       let discovery = found[number]
@@ -107,12 +107,15 @@ extension BreadthFirstSearch {
     return Exploration(
       counts: counts, limit: limit, coverage: coverage, properties: results,
       deadlock: try deadlock.map { number throws(ExplorationError) in
-        try path(to: try link(of: number))
+        try path(to: try parentLink(of: number))
       },
       failure: try failure.map { number throws(ExplorationError) in
-        // The initial states are told by no state.
-        try path(to: number == Link.root ? number << Link.ordinalBits : try link(of: number))
+        // A failure while generating initial states has no source state. Use the first initial
+        // state.
+        try path(
+          to: number == ParentLink.root
+            ? number << ParentLink.ordinalBits : try parentLink(of: number))
       },
-      fingerprintBits: visited.collisionBits)
+      fingerprintBits: visited.fingerprintBits)
   }
 }

@@ -1,54 +1,50 @@
 import Diagnostics
 
-/// A named set of other values.
+/// An entry of `cases:`: a named set of overrides.
 struct CaseSpec: Sendable {
-  /// The name.
   var name: String
-  /// Values by field path, with the places of the paths.
-  var values: [PathValue]
-  /// Expectations besides the scenario's own.
+  var values: [FieldOverride]
+  /// Expectations that extend or replace the scenario's expectations.
   var expectations: YAMLNode?
 }
 
-/// A value that goes to a field path.
-struct PathValue: Sendable {
-  /// As the author wrote the path.
+/// An override of one field, from a case, a sweep, a draw or `--set`.
+struct FieldOverride: Sendable {
+  /// The field path as written.
   var key: String
-  /// The path in components, names of `let:` resolved.
+  /// The path components. A variable `x` becomes `["let", "x"]`.
   var path: [String]
-  /// Where the path is written.
-  var place: Place
-  /// The value.
+  /// The source location of the path.
+  var place: SourceRange
   var value: YAMLNode
 }
 
-/// A field that runs through several values.
+/// An entry of `sweep:`: a field and the values to try for it.
 struct SweepAxis: Sendable {
-  /// As the author wrote the path.
+  /// The field path as written.
   var key: String
-  /// The path in components, names of `let:` resolved.
+  /// The path components. A variable `x` becomes `["let", "x"]`.
   var path: [String]
-  /// Where the path is written.
-  var place: Place
-  /// The values.
+  /// The source location of the path.
+  var place: SourceRange
   var values: [YAMLNode]
 }
 
-/// The fields of `cases:` and `sweep:`.
+/// Declares and parses the fields of `cases:` and `sweep:`.
 enum CaseFields {
   private static let name = Field(
-    "name", Kind<String>.name, absent: .required(standIn: ""), "What the case is called.")
+    "name", Kind<String>.name, absent: .required(placeholder: ""), "The name of the case.")
   private static let values = Field(
-    "set", Kind<[PathValue]>.pathMap, "{}", "Values for some fields, by path.")
+    "set", Kind<[FieldOverride]>.pathMap, "{}", "Overrides by field path.")
   private static let expect = Field.optional(
-    "expect", Kind<YAMLNode>.any("expectations, as in 'expect:'"), saying: "the scenario's",
+    "expect", Kind<YAMLNode>.anyValue("expectations, as in 'expect:'"), saying: "the scenario's",
     "Expectations that replace the scenario's own of the same name.")
 
-  private static let one = Kind<CaseSpec>.object("a case", [name, values, expect]) {
+  private static let caseEntry = Kind<CaseSpec>.object("a case", [name, values, expect]) {
     CaseSpec(name: $0[name], values: $0[values], expectations: $0[expect])
   }
 
-  private static let list = Kind<[CaseSpec]>.list(of: one)
+  private static let list = Kind<[CaseSpec]>.list(of: caseEntry)
 
   static let cases = Kind<[CaseSpec]>(
     shape: list.shape,
@@ -67,14 +63,14 @@ enum CaseFields {
     },
     write: { _ in nil })
 
-  /// More fields than this cannot run through values.
+  /// The maximum number of swept fields.
   private static let maxAxes = 100
-  private static let axisValues = Kind<[YAMLNode]>.list(of: .any("a value of the field"))
+  private static let axisValues = Kind<[YAMLNode]>.list(of: .anyValue("a value of the field"))
 
   static let sweep = Kind<[SweepAxis]>(
     shape: .map(key: "field paths", value: axisValues.shape),
     read: { node, reading in
-      guard let entries = reading.mapping(node) else { return nil }
+      guard let entries = reading.requireMapping(node) else { return nil }
       guard entries.count <= maxAxes else {
         reading.report(
           .tooLarge, node.place, "\(entries.count) fields, more than \(maxAxes)",
@@ -91,23 +87,23 @@ enum CaseFields {
           return nil
         }
         return SweepAxis(
-          key: entry.key, path: reading.components(entry.key), place: entry.place,
+          key: entry.key, path: reading.pathComponents(entry.key), place: entry.place,
           values: values)
       }
     },
     write: { _ in nil })
 }
 
-extension Kind where Value == [PathValue] {
+extension Kind where Value == [FieldOverride] {
   /// A mapping from field paths to values.
   static var pathMap: Kind {
     Kind(
       shape: .map(key: "field paths", value: .anything("a value of the field")),
       read: { node, reading in
-        reading.mapping(node)?.compactMap { entry in
+        reading.requireMapping(node)?.compactMap { entry in
           guard reading.checkCasePath(entry) else { return nil }
-          let path = reading.components(entry.key)
-          return PathValue(key: entry.key, path: path, place: entry.place, value: entry.value)
+          let path = reading.pathComponents(entry.key)
+          return FieldOverride(key: entry.key, path: path, place: entry.place, value: entry.value)
         }
       },
       write: { _ in nil })
@@ -115,25 +111,27 @@ extension Kind where Value == [PathValue] {
 }
 
 extension Kind where Value == YAMLNode {
-  /// Anything, as it stands.
-  static func any(_ noun: String) -> Kind {
+  /// Accepts any YAML value, unparsed.
+  static func anyValue(_ noun: String) -> Kind {
     Kind(shape: .anything(noun), read: { node, _ in node }, write: { _ in nil })
   }
 }
 
 extension Reading {
-  /// Whether a key is a path whose value may differ between cases; reports it if not.
+  /// Returns whether a case may override this path. Reports an error if not.
   fileprivate func checkCasePath(_ entry: YAMLEntry) -> Bool {
     guard checkPath(entry) else { return false }
-    guard let field = field(among: TopFields.ofFile, changedBy: entry.key) else { return true }
+    guard let field = field(among: TopFields.sharedByAllCases, changedBy: entry.key) else {
+      return true
+    }
     report(
       .badPath, entry.place, "a case cannot change '\(field)'",
       hint: "write it at the top of the file")
     return false
   }
 
-  /// The entries of a mapping; nil after a diagnostic if it is something else.
-  func mapping(_ node: YAMLNode) -> [YAMLEntry]? {
+  /// Returns the entries of a mapping. Reports an error and returns nil for other nodes.
+  func requireMapping(_ node: YAMLNode) -> [YAMLEntry]? {
     if case .mapping(let entries) = node.content { return entries }
     report(
       .wrongShape, node.place, "expected a mapping from field paths, found \(node.noun)",
@@ -141,8 +139,8 @@ extension Reading {
     return nil
   }
 
-  /// The components of a valid path; a name of `let:` means that value.
-  func components(_ path: String) -> [String] {
+  /// Splits a valid path into components. A variable `x` becomes `["let", "x"]`.
+  func pathComponents(_ path: String) -> [String] {
     let parts = FieldPath.components(path) ?? [path]
     let isField = TopFields.all.contains { $0.name == parts[0] }
     return isField ? parts : ["let"] + parts

@@ -1,16 +1,14 @@
 /// An exact decimal number: `coefficient / 10^scale`.
 ///
-/// Arithmetic is on integers and says when it overflows; nothing is ever rounded.
+/// Arithmetic reports overflow and never rounds.
 struct Decimal: Hashable, Sendable {
-  /// More digits than this are refused; with them no product below can overflow unseen.
-  static let longest = 18
+  /// The maximum number of digits in a literal. The product of two literals fits in `Int128`.
+  static let maxDigits = 18
 
-  /// The digits as a whole number.
   var coefficient: Int128
-  /// How many of the digits stand behind the point.
+  /// The number of digits after the decimal point.
   var scale: Int
 
-  /// A whole number.
   init(_ number: Int128) {
     coefficient = number
     scale = 0
@@ -21,10 +19,10 @@ struct Decimal: Hashable, Sendable {
     self.scale = scale
   }
 
-  /// Reads the digits at the start of a text: `13.3`, `4`, `1_000`; no sign, no exponent.
+  /// Parses a leading number such as `13.3` or `1_000`, without sign or exponent.
   ///
-  /// - Returns: The number and what follows it; nil if the text does not start with a number.
-  static func prefix(of text: Substring) -> (number: Decimal, rest: Substring)? {
+  /// - Returns: The number and the remaining text; nil if there is no number or it is too long.
+  static func parsePrefix(of text: Substring) -> (number: Decimal, rest: Substring)? {
     var number = Decimal(0)
     var digits = 0
     var rest = text
@@ -32,12 +30,12 @@ struct Decimal: Hashable, Sendable {
     while let character = rest.unicodeScalars.first {
       if let digit = Int128(digit: character) {
         digits += 1
-        guard digits <= longest else { return nil }
+        guard digits <= maxDigits else { return nil }
         number.coefficient = number.coefficient * 10 + digit
         if inFraction { number.scale += 1 }
-      } else if character == "_", digits > 0, !inFraction, isDigit(second(of: rest)) {
-        // A separator of thousands.
-      } else if character == ".", digits > 0, !inFraction, isDigit(second(of: rest)) {
+      } else if character == "_", digits > 0, !inFraction, isDigit(secondScalar(of: rest)) {
+        // Skip the digit separator.
+      } else if character == ".", digits > 0, !inFraction, isDigit(secondScalar(of: rest)) {
         inFraction = true
       } else {
         break
@@ -47,7 +45,7 @@ struct Decimal: Hashable, Sendable {
     return digits > 0 ? (number, rest) : nil
   }
 
-  private static func second(of text: Substring) -> Unicode.Scalar? {
+  private static func secondScalar(of text: Substring) -> Unicode.Scalar? {
     text.unicodeScalars.dropFirst().first
   }
 
@@ -69,34 +67,33 @@ struct Decimal: Hashable, Sendable {
     return overflow ? nil : Decimal(coefficient: sum, scale: wanted)
   }
 
-  /// The same number with the other sign.
   var negated: Decimal { Decimal(coefficient: -coefficient, scale: scale) }
 
-  /// The number times a fraction, if that is whole and fits.
-  func whole(times numerator: Int128, over denominator: Int128) -> WholeNumber {
+  /// Multiplies by a fraction and converts the result to an integer, without rounding.
+  func exactInteger(times numerator: Int128, over denominator: Int128) -> IntegerConversion {
     let (top, overflow) = coefficient.multipliedReportingOverflow(by: numerator)
-    guard !overflow, let power = Self.power(scale) else { return .tooLarge }
+    guard !overflow, let power = Self.powerOfTen(scale) else { return .tooLarge }
     let (bottom, overflowBelow) = power.multipliedReportingOverflow(by: denominator)
     guard !overflowBelow else { return .tooLarge }
     guard top % bottom == 0 else { return .fraction }
-    return Int64(exactly: top / bottom).map(WholeNumber.number) ?? .tooLarge
+    return Int64(exactly: top / bottom).map(IntegerConversion.number) ?? .tooLarge
   }
 
   private func scaled(to wanted: Int) -> Int128? {
-    guard let power = Self.power(wanted - scale) else { return nil }
+    guard let power = Self.powerOfTen(wanted - scale) else { return nil }
     let (product, overflow) = coefficient.multipliedReportingOverflow(by: power)
     return overflow ? nil : product
   }
 
-  /// 10^exponent, nil where it does not fit.
-  static func power(_ exponent: Int) -> Int128? {
+  /// Returns 10^exponent; nil if it is out of range.
+  static func powerOfTen(_ exponent: Int) -> Int128? {
     guard (0...37).contains(exponent) else { return nil }
     return (0..<exponent).reduce(1) { power, _ in power * 10 }
   }
 }
 
-/// What becomes of a decimal number that has to be whole.
-enum WholeNumber: Hashable, Sendable {
+/// The result of converting a decimal number to an integer exactly.
+enum IntegerConversion: Hashable, Sendable {
   case number(Int64)
   case fraction
   case tooLarge

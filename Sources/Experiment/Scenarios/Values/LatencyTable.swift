@@ -1,12 +1,12 @@
 import CData
 import Determinism
 
-/// A table of measured round trips: one row for each pair of regions, or a matrix.
+/// Measured round-trip times between regions, parsed from CSV: one row per pair, or a matrix.
 ///
-/// A scenario can name any file as its table. So no error quotes the text.
+/// A scenario can name any file as its table, so errors never quote the file's contents.
 struct LatencyTable: Sendable {
-  /// A mistake, with the index of its line.
-  struct Mistake: Error {
+  /// A parse error, with its line index from 0.
+  struct ParseError: Error {
     let line: Int
     let message: String
 
@@ -21,22 +21,22 @@ struct LatencyTable: Sendable {
   private var trips: [[String]: RoundTrip] = [:]
   /// The regions, sorted.
   private(set) var regions: [String] = []
-  /// Whether a header shows that the text is meant as a table.
+  /// Whether the file has a header row.
   private(set) var hasHeader = true
   /// The names of the columns that are not read.
-  private(set) var unused: [String] = []
+  private(set) var unusedColumns: [String] = []
 
-  /// The table that ships with the program.
+  /// The built-in measurements between AWS regions.
   static let aws: LatencyTable? = {
-    // The text is static, and ends in a zero.
+    // The C string is static and null-terminated.
     let text = unsafe String(cString: nocturne_aws_round_trips())
     return try? LatencyTable(text.split(separator: "\n").map(String.init))
   }()
 
-  /// The round trip from one region to another, or else the one in the other direction.
+  /// The round-trip time between two regions. Falls back to the opposite direction.
   subscript(from: String, to: String) -> RoundTrip? { trips[[from, to]] ?? trips[[to, from]] }
 
-  init(_ lines: [String]) throws(Mistake) {
+  init(_ lines: [String]) throws(ParseError) {
     let used = lines.enumerated().filter {
       !$1.hasPrefix("#") && $1.utf8.contains(where: Self.isWordByte)
     }
@@ -45,35 +45,37 @@ struct LatencyTable: Sendable {
     var rows = used.map { (line: $0.offset, cells: Self.cells(of: $0.element, separator)) }
     var header = Self.cells(of: first, separator)
     if let row = rows.first(where: { $0.cells.count != header.count }) {
-      throw Mistake(
+      throw ParseError(
         line: row.line,
         message: "this line has \(row.cells.count) cells, the first has \(header.count)")
     }
-    if (3...4).contains(header.count), Column("").microseconds(header[2]) != nil {
+    if (3...4).contains(header.count), LatencyColumn("").microseconds(header[2]) != nil {
       (header, hasHeader) = (Array(["from", "to", "p50", "p90"].prefix(header.count)), false)
     } else {
       rows = Array(rows.dropFirst())
     }
-    let columns = header.map(Column.init)
-    func find(_ role: Column.Role) throws(Mistake) -> Int? {
+    let columns = header.map(LatencyColumn.init)
+    func find(_ role: LatencyColumn.Role) throws(ParseError) -> Int? {
       let found = columns.indices.filter { columns[$0].role == role }
       if found.count > 1 {
-        throw Mistake(
+        throw ParseError(
           line: top, message: "columns \(found[0] + 1) and \(found[1] + 1) mean the same")
       }
       return found.first
     }
     if let from = try find(.from), let to = try find(.to) {
       guard let p50 = try find(columns.contains { $0.role == .p50 } ? .p50 : .typical) else {
-        throw Mistake(line: top, message: "no column holds the median")
+        throw ParseError(line: top, message: "no column holds the median")
       }
       let p90 = try find(.p90)
-      if let p90, !columns[p50].agrees(with: columns[p90]) {
-        throw Mistake(
+      if let p90, !columns[p50].hasCompatibleUnit(with: columns[p90]) {
+        throw ParseError(
           line: top,
           message: "only one of columns \(p50 + 1) and \(p90 + 1) names a unit or 'one way'")
       }
-      unused = header.indices.filter { ![from, to, p50, p90].contains($0) }.map { header[$0] }
+      unusedColumns = header.indices.filter { ![from, to, p50, p90].contains($0) }.map {
+        header[$0]
+      }
       for (line, cells) in rows {
         try add(cells[from], cells[to], [p50, p90 ?? p50].map { (cells[$0], columns[$0]) }, line)
       }
@@ -86,33 +88,38 @@ struct LatencyTable: Sendable {
         }
       }
     }
-    if trips.isEmpty { throw Mistake(line: top, message: "this is not a table of round trips") }
+    if trips.isEmpty { throw ParseError(line: top, message: "this is not a table of round trips") }
     regions = Set(trips.keys.joined()).sorted()
   }
 
-  /// Adds a pair from its cells: the median, and perhaps the 90th percentile.
-  private mutating func add(_ from: String, _ to: String, _ cells: [(String, Column)], _ line: Int)
-    throws(Mistake)
+  /// Adds the round trip between two regions. `cells` holds the median and, optionally, the p90.
+  private mutating func add(
+    _ from: String, _ to: String, _ cells: [(String, LatencyColumn)], _ line: Int
+  )
+    throws(ParseError)
   {
     var times: [UInt64] = []
     for (cell, column) in cells.prefix(while: {
       !["", "-", "—", "na", "n/a", "nan"].contains($0.0.lowercased())
     }) {
       guard let time = column.microseconds(cell) else {
-        throw Mistake(line: line, message: "a cell of this line is not a time between 0 and 1 h")
+        throw ParseError(line: line, message: "a cell of this line is not a time between 0 and 1 h")
       }
       times.append(time)
     }
     guard let p50 = times.first, let p90 = times.last else { return }
-    if p90 < p50 { throw Mistake(line: line, message: "the 90th percentile is below the median") }
-    if let old = trips.updateValue((p50, p90), forKey: [from, to].map(Self.name)), old != (p50, p90)
+    if p90 < p50 {
+      throw ParseError(line: line, message: "the 90th percentile is below the median")
+    }
+    if let old = trips.updateValue((p50, p90), forKey: [from, to].map(Self.normalisedName)),
+      old != (p50, p90)
     {
-      throw Mistake(line: line, message: "a pair of regions comes again with another time")
+      throw ParseError(line: line, message: "a pair of regions comes again with another time")
     }
   }
 
-  /// A region's name as reports and expectations have it: "New York" is `New-York`.
-  static func name(_ text: String) -> String {
+  /// Normalises a region's name: "New York" becomes `New-York`.
+  static func normalisedName(_ text: String) -> String {
     let words = text.utf8.split { !isWordByte($0) && $0 != UInt8(ascii: "_") }
     return String(decoding: Array(words.joined(separator: "-".utf8)), as: UTF8.self)
   }
@@ -121,7 +128,7 @@ struct LatencyTable: Sendable {
     (0x30...0x39).contains(byte) || (0x61...0x7A).contains(byte | 0x20)
   }
 
-  /// The cells of a line, without quotes and outer spaces. If semicolons separate them, a comma is a decimal point.
+  /// Splits a CSV line into trimmed, unquoted cells. With `;` as separator, `,` is a decimal point.
   private static func cells(of line: String, _ separator: UInt8) -> [String] {
     var (cells, isQuoted) = ([[UInt8]()], false)
     for byte in line.utf8 {
@@ -139,8 +146,8 @@ struct LatencyTable: Sendable {
   }
 }
 
-/// The meaning and unit of a column, read from the words of its name.
-private struct Column {
+/// The meaning and unit of a CSV column, inferred from its header.
+private struct LatencyColumn {
   enum Role { case from, to, p50, p90, typical }
 
   private static let roles: [(role: Role, names: [String])] = [
@@ -168,7 +175,7 @@ private struct Column {
 
   init(_ name: String) {
     let words = name.lowercased().split { !$0.isLetter && !$0.isNumber }.flatMap(Self.splitUnit)
-    // The smallest, because "micro seconds" has two.
+    // Take the smallest unit: "micro seconds" matches both "micro" and "seconds".
     let unit = words.compactMap { Self.units[$0] }.min()
     let rest = words.filter {
       Self.units[$0] == nil && !(Self.measures + Self.fillers).contains($0)
@@ -179,7 +186,7 @@ private struct Column {
     isOneWay = words.contains("owd") || words.joined().contains("oneway")
   }
 
-  /// Splits a word such as `rttus` before its unit. A final `s` alone is a plural.
+  /// Splits off a unit suffix, as in `rttus`. A lone final `s` is a plural, not seconds.
   private static func splitUnit(_ word: Substring) -> [String] {
     let stems = measures + fillers + roles.flatMap(\.names) + ["delay"]
     for length in 2...12 where units[String(word.suffix(length))] != nil {
@@ -191,13 +198,13 @@ private struct Column {
     return [String(word)]
   }
 
-  /// Whether the scale of both columns is clear. Beside `p50_us`, a plain `p90` could be in either unit.
-  func agrees(with other: Column) -> Bool {
+  /// Whether both columns have unambiguous units. Next to `p50_us`, a plain `p90` is ambiguous.
+  func hasCompatibleUnit(with other: LatencyColumn) -> Bool {
     let named = [exponent, other.exponent].compactMap(\.self)
     return isOneWay == other.isOneWay && (named.count != 1 || named == [3])
   }
 
-  /// The round trip in a cell such as `100.1234`, `1e2` or `0.1 s`, rounded; nil if it is not a time, or exceeds an hour.
+  /// Parses a cell such as `1e2` or `0.1 s` as a round-trip time; nil if invalid or above one hour.
   func microseconds(_ cell: String) -> UInt64? {
     let text = cell.lowercased()
     let unit = String(text.reversed().prefix(while: \.isLetter).reversed())

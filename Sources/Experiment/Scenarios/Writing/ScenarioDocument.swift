@@ -1,53 +1,51 @@
-/// What a scenario file says of one case, as data: to be changed, and written as a file again.
+/// The editable YAML of one case, which can be saved as a scenario file.
 ///
-/// It has the author's own words, without what defaults fill in; values of `let:` stand where they are
-/// used, and the values of the case in their places.
+/// Overrides are applied and `let:` variables are substituted. Defaults are not filled in.
 public struct ScenarioDocument: Sendable {
   private var tree: YAMLNode
 
-  /// The document of a case's tree; references to values of `let:` are looked up in the reading.
   init(_ tree: YAMLNode, reading: Reading) {
-    self.tree = Self.resolved(tree.withoutAbsent(), reading)
+    self.tree = Self.substitutingVariables(tree.removingDisabledFields(), reading)
     remove("let")
   }
 
-  private static func resolved(_ node: YAMLNode, _ reading: Reading) -> YAMLNode {
-    var node = reading.resolved(node) ?? node
+  private static func substitutingVariables(_ node: YAMLNode, _ reading: Reading) -> YAMLNode {
+    var node = reading.resolveReference(node) ?? node
     switch node.content {
     case .scalar: break
-    case .sequence(let items): node.content = .sequence(items.map { resolved($0, reading) })
+    case .sequence(let items):
+      node.content = .sequence(items.map { substitutingVariables($0, reading) })
     case .mapping(let entries):
       node.content = .mapping(
         entries.map { entry in
-          YAMLEntry(key: entry.key, place: entry.place, value: resolved(entry.value, reading))
+          YAMLEntry(
+            key: entry.key, place: entry.place, value: substitutingVariables(entry.value, reading))
         })
     }
     return node
   }
 
-  /// Puts a value, as it would be written in a file, at the path of a field.
-  ///
-  /// - Returns: Whether there is such a place.
+  /// Sets the field at `path` to a value in YAML syntax. Returns false if either is invalid.
   @discardableResult
   public mutating func set(_ path: String, _ value: String) -> Bool {
-    guard let components = FieldPath.components(path), let node = YAMLNode(standard: value) else {
+    guard let components = FieldPath.components(path), let node = YAMLNode(parsing: value) else {
       return false
     }
     do {
-      try tree.put(node, at: components[...], keyPlace: Reading.nowhere)
+      try tree.setValue(node, at: components[...], keyPlace: Reading.noLocation)
       return true
     } catch {
       return false
     }
   }
 
-  /// Takes out what stands at the path of a field, if anything.
+  /// Removes the field at `path`, if it exists.
   public mutating func remove(_ path: String) {
     guard let components = FieldPath.components(path) else { return }
     tree.remove(at: components[...])
   }
 
-  /// Takes out the fields of the top that hold an empty list or mapping.
+  /// Removes the top-level fields that hold an empty list or mapping.
   public mutating func removeEmpty() {
     for entry in tree.entries {
       switch entry.value.content {
@@ -58,24 +56,24 @@ public struct ScenarioDocument: Sendable {
     }
   }
 
-  /// The text of a scalar.
+  /// Returns the scalar at `path`, if there is one.
   public func text(_ path: String) -> String? {
     FieldPath.components(path).flatMap { tree.at($0[...]) }?.text
   }
 
-  /// Where a step of the schedule stands, counted from 0.
-  func place(ofStep step: Int) -> Place? {
+  /// Returns the source location of the schedule step with an index, from 0.
+  func place(ofStep step: Int) -> SourceRange? {
     guard case .sequence(let items)? = tree["schedule"]?.content else { return nil }
     let steps = items.filter { $0["then"] == nil }
     return steps.indices.contains(step) ? steps[step].place : nil
   }
 
-  /// Where the value of a field stands, or the nearest one around it.
-  func place(of path: [String]) -> Place? {
+  /// Returns the source location of a field, or of its nearest ancestor.
+  func place(of path: [String]) -> SourceRange? {
     path.indices.reversed().lazy.compactMap { tree.at(path[...$0])?.place }.first
   }
 
-  /// How many items a list has, 0 for what is no list.
+  /// Returns the length of the list at `path`; 0 if there is no list.
   public func itemCount(_ path: String) -> Int {
     guard let node = FieldPath.components(path).flatMap({ tree.at($0[...]) }),
       case .sequence(let items) = node.content
@@ -83,20 +81,20 @@ public struct ScenarioDocument: Sendable {
     return items.count
   }
 
-  /// The keys of a mapping in order, none for what is no mapping.
+  /// Returns the keys of the mapping at `path`; empty if there is no mapping.
   public func keys(_ path: String) -> [String] {
     guard !path.isEmpty else { return tree.entries.map(\.key) }
     return FieldPath.components(path).flatMap { tree.at($0[...]) }?.entries.map(\.key) ?? []
   }
 
-  /// The document as a file: a field of the top a line where it fits, else a block.
+  /// The document as YAML. A field uses flow style if it fits on a line, and block style otherwise.
   public var yaml: String {
     var lines: [String] = []
     for entry in tree.entries { Self.write(entry, margin: "", to: &lines) }
     return lines.map { $0 + "\n" }.joined()
   }
 
-  /// Lines longer than this are broken where the tree lets them.
+  /// The preferred maximum line length.
   private static let width = 100
 
   private static func write(_ entry: YAMLEntry, margin: String, to lines: inout [String]) {
@@ -117,7 +115,7 @@ public struct ScenarioDocument: Sendable {
 }
 
 extension YAMLNode {
-  /// Takes out what stands at a path, if anything.
+  /// Removes the descendant at `path`, if it exists.
   mutating func remove(at path: ArraySlice<String>) {
     guard let component = path.first else { return }
     let rest = path.dropFirst()
@@ -128,7 +126,9 @@ extension YAMLNode {
       if rest.isEmpty { entries.remove(at: place) } else { entries[place].value.remove(at: rest) }
       content = .mapping(entries)
     case .sequence(var items):
-      guard let index = FieldPath.index(component), items.indices.contains(index) else { return }
+      guard let index = FieldPath.listIndex(component), items.indices.contains(index) else {
+        return
+      }
       if rest.isEmpty { items.remove(at: index) } else { items[index].remove(at: rest) }
       content = .sequence(items)
     }

@@ -1,158 +1,159 @@
 import Determinism
 
-/// The search of the product of a graph and an automaton for a fair accepted run. Nothing recurses: neither the depth
-/// of the graph nor that of decompositions is bounded by a stack.
+/// An on-the-fly emptiness check: searches the product of a graph and a Büchi automaton for a fair
+/// accepting run. It uses explicit stacks instead of recursion.
 ///
-/// Components that are not yet complete are kept with what their edges have: the automaton's marks, and a bit for every
-/// demand of fairness. An edge has the bit of a weak one if it takes the action or the action is disabled where it
-/// begins; that of a strong one if it takes the action. As soon as a component has all marks, all weak bits, and the
-/// strong bits of all that is enabled in it, it has a run. A complete one that lacks but strong bits is searched again
-/// without the states in which such an action is enabled: no fair run goes through them for ever.
+/// Each partial strongly connected component (SCC) collects the acceptance marks and fairness bits
+/// of its edges. An edge has a fairness bit if it takes the action. For weak fairness, it also has
+/// the bit if the action is disabled in its source state. An SCC is accepting once it has all
+/// marks, all weak bits, and the strong bits of all actions enabled in it.
 ///
-/// - Source: Couvreur, *On-the-fly verification of linear temporal logic* (FM 1999); Couvreur, Duret-Lutz and
-///   Poitrenaud, *On-the-fly emptiness checks for generalized Büchi automata* (SPIN 2005); for strong fairness Emerson
-///   and Lei, *Modalities for model checking* (SCP 8, 1987), and Duret-Lutz, Poitrenaud and Couvreur, *On-the-fly
-///   emptiness check of transition-based Streett automata* (ATVA 2009).
+/// A complete SCC that lacks only strong bits is searched again, without the states that enable
+/// those actions. No fair run in the SCC visits such states infinitely often.
+///
+/// - Source: Couvreur, *On-the-fly verification of linear temporal logic* (FM 1999); Couvreur,
+///   Duret-Lutz and Poitrenaud, *On-the-fly emptiness checks for generalized Büchi automata* (SPIN
+///   2005); for strong fairness Emerson and Lei, *Modalities for model checking* (SCP 8, 1987), and
+///   Duret-Lutz, Poitrenaud and Couvreur, *On-the-fly emptiness check of transition-based Streett
+///   automata* (ATVA 2009).
 struct ProductSearch: Sendable {
-  /// A pair of a state of the graph and one of the automaton.
-  struct Place: Sendable {
+  /// A pair of a graph state and an automaton state.
+  struct ProductState: Sendable {
     var state: Int
     var automaton: Int32
   }
 
   /// An edge of the product.
   struct Edge: Sendable {
-    var target: Place
-    /// Which of the steps of the graph's state it is.
+    var target: ProductState
+    /// The index among the outgoing steps of the graph state.
     var step: Int32
-    /// The automaton's marks.
+    /// The acceptance marks of the automaton edge.
     var marks: UInt64
-    /// The bits of demands of fairness.
+    /// The fairness constraints that this edge satisfies, as a bit set.
     var fair: UInt64
   }
 
-  /// What is known of a component, or of a part that is connected by what was seen.
-  struct Component: Sendable {
-    /// Where its first state is among ``live``.
+  /// A strongly connected component, or the part of it found so far.
+  struct PartialSCC: Sendable {
+    /// The index of the SCC's root in ``live``.
     var first: Int
     var marks: UInt64 = 0
     var fair: UInt64 = 0
-    /// The demands whose action is enabled in one of its states.
+    /// The fair actions enabled in some state of the SCC.
     var enabled: UInt64
-    /// Whether an edge lies in it.
     var isCyclic = false
-    /// What the edge has that leads to it from the component before.
+    /// The marks and fairness bits of the edge by which the search entered the SCC.
     var entry: (marks: UInt64, fair: UInt64)
   }
 
-  /// A state whose edges are being followed.
-  struct Frame: Sendable {
-    var place: Int32
-    /// Where its edges begin among ``edges``, and which is next.
+  /// A frame of the depth-first search stack.
+  struct StackFrame: Sendable {
+    var productState: Int32
+    /// The offset of the state's first edge in ``edges``.
     var first: Int
     var next: Int
   }
 
-  enum End: Sendable {
+  enum SearchResult: Sendable {
     case empty
-    case found(Component)
+    case found(PartialSCC)
     case limit
   }
 
   let stuttering: Stuttering
   let statesMax: Int
-  let labels: LabelTable
+  let labels: CompiledEdgeTable
   let stateCount: UInt64
   let initial: Int32
   let allMarks: UInt64
-  /// The demands of each strength.
+  /// The bit sets of the weak and of the strong fairness constraints.
   let (weak, strong): (UInt64, UInt64)
 
   var counts = SearchCounts()
-  var numbers = LookupTable<UInt64, Int32>()
-  var places: [Place] = []
-  /// Of each place: 0 if it is to be entered; its position among ``live`` plus 1; -1 once its component is complete.
+  var stateIDs = LookupTable<UInt64, Int32>()
+  var productStates: [ProductState] = []
+  /// For each product state: 0 if unvisited, -1 if its SCC is complete, or else its index in
+  /// ``live`` plus 1.
   var positions: [Int32] = []
-  /// The places of incomplete components, in the order in which they were entered.
+  /// The states of incomplete SCCs, in the order visited (Tarjan's stack).
   var live: [Int32] = []
-  /// The incomplete components, each led to by the one before.
-  var components: [Component] = []
-  private var frames: [Frame] = []
-  /// The edges of the places of ``frames``.
+  /// The stack of incomplete SCCs along the search path.
+  var components: [PartialSCC] = []
+  private var frames: [StackFrame] = []
+  /// The outgoing edges of all states on the search stack.
   var edges: [Edge] = []
-  /// The steps of the state that was looked at last, and whether the last one of them is that of doing nothing.
+  /// The graph steps of the last expanded state. If `hasStutter`, the last step stutters.
   var steps: [GraphStep] = []
   var hasStutter = false
-  /// What is to be entered again; for each decomposition, where its part begins, and how many frames lie below.
+  /// The states to search again for strong fairness. Each entry of `decompositions` holds an offset
+  /// into this array and the stack depth at which that search runs.
   private var starts: [Int32] = []
   private var decompositions: [(first: Int, depth: Int)] = []
 
-  /// Prepares the search of a graph.
   init(
     _ automaton: Automaton, propositions: [String], fairness: [Fairness], stuttering: Stuttering,
     statesMax: Int
   ) {
-    labels = LabelTable(automaton, propositions: propositions)
+    labels = CompiledEdgeTable(automaton, propositions: propositions)
     (stateCount, initial) = (UInt64(automaton.stateCount), Int32(automaton.initial))
     allMarks = automaton.allMarks
-    func bits(_ strength: Fairness.Strength) -> UInt64 {
+    func fairnessMask(_ strength: Fairness.Strength) -> UInt64 {
       fairness.indices.reduce(0) {
         $0 | (fairness[$1].strength == strength ? 1 << UInt64($1) : 0)
       }
     }
-    (weak, strong) = (bits(.weak), bits(.strong))
+    (weak, strong) = (fairnessMask(.weak), fairnessMask(.strong))
     self.stuttering = stuttering
     self.statesMax = min(statesMax, Int(Int32.max) - 1)
   }
 
   // MARK: The product
 
-  /// What names a pair. States of the graph are not negative.
-  func key(_ place: Place) -> UInt64 {
-    UInt64(place.state) * stateCount + UInt64(place.automaton)
+  /// A unique key for a product state. Assumes that graph states are not negative.
+  func hashKey(_ productState: ProductState) -> UInt64 {
+    UInt64(productState.state) * stateCount + UInt64(productState.automaton)
   }
 
-  /// The number of a pair, a new one if it has none; nil once there are too many.
-  mutating func number(_ place: Place) -> Int32? {
-    let key = key(place)
-    if let known = numbers[key] { return known }
-    if places.count >= statesMax { return nil }
-    let number = Int32(places.count)
-    numbers.insert(key, number)
-    places.append(place)
+  /// Finds or assigns the ID of a product state; nil at the state limit.
+  mutating func internState(_ productState: ProductState) -> Int32? {
+    let key = hashKey(productState)
+    if let known = stateIDs[key] { return known }
+    if productStates.count >= statesMax { return nil }
+    let number = Int32(productStates.count)
+    stateIDs.insert(key, number)
+    productStates.append(productState)
     positions.append(0)
     return number
   }
 
-  /// Appends the edges that leave a pair.
-  ///
-  /// - Returns: The demands whose action is enabled there.
+  /// Appends the state's outgoing edges to `edges`, and returns the fair actions enabled in it.
   mutating func expand<Graph: FairGraph>(
-    _ place: Place, on graph: inout Graph
+    _ productState: ProductState, on graph: inout Graph
   ) throws(GraphError) -> UInt64 {
     steps.removeAll(keepingCapacity: true)
-    graph.appendSteps(of: place.state, to: &steps)
+    graph.appendSteps(of: productState.state, to: &steps)
     hasStutter = false
     if stuttering == .everywhere || stuttering == .whereStuck && steps.isEmpty,
-      let letter = graph.stutter(in: place.state)
+      let letter = graph.stutter(in: productState.state)
     {
-      steps.append(GraphStep(to: place.state, letter: letter))
+      steps.append(GraphStep(to: productState.state, letter: letter))
       hasStutter = true
     }
-    if steps.isEmpty { throw .deadlock(state: place.state) }
-    let enabled = graph.enabled(in: place.state)
+    if steps.isEmpty { throw .deadlock(state: productState.state) }
+    let enabled = graph.enabled(in: productState.state)
     let disabled = weak & ~enabled
-    let leaving = labels.edges(of: place.automaton)
+    let outgoing = labels.edges(of: productState.automaton)
     for number in steps.indices {
       let step = steps[number]
       precondition(
-        step.taken & ~enabled == 0, "a step of state \(place.state) takes what is not enabled")
-      for index in leaving {
+        step.taken & ~enabled == 0, "a step of state \(productState.state) takes a disabled action")
+      for index in outgoing {
         let edge = labels[index]
-        guard labels.takes(edge, step.letter) else { continue }
+        guard labels.matches(edge, step.letter) else { continue }
         edges.append(
           Edge(
-            target: Place(state: step.target, automaton: edge.target), step: Int32(number),
+            target: ProductState(state: step.target, automaton: edge.target), step: Int32(number),
             marks: edge.marks, fair: step.taken | disabled))
       }
     }
@@ -161,20 +162,24 @@ struct ProductSearch: Sendable {
 
   // MARK: The search
 
-  /// Searches all that the initial states lead to, until a component with a run is found.
-  mutating func run<Graph: FairGraph>(on graph: inout Graph) throws(GraphError) -> End {
+  /// Searches from all initial states, and stops at the first fair accepting SCC.
+  mutating func run<Graph: FairGraph>(on graph: inout Graph) throws(GraphError) -> SearchResult {
     for state in graph.initialStates {
-      guard let number = number(Place(state: state, automaton: initial)) else { return .limit }
+      guard let number = internState(ProductState(state: state, automaton: initial)) else {
+        return .limit
+      }
       if positions[Int(number)] != 0 { continue }
-      try enter(number, entry: (0, 0), on: &graph)
-      let end = try follow(on: &graph)
+      try pushState(number, entry: (0, 0), on: &graph)
+      let end = try searchDepthFirst(on: &graph)
       guard case .empty = end else { return end }
     }
     return .empty
   }
 
-  /// Follows edges until no frame is left.
-  private mutating func follow<Graph: FairGraph>(on graph: inout Graph) throws(GraphError) -> End {
+  /// Runs the depth-first search until the stack is empty or the result is known.
+  private mutating func searchDepthFirst<Graph: FairGraph>(on graph: inout Graph) throws(GraphError)
+    -> SearchResult
+  {
     while true {
       if let (first, depth) = decompositions.last, depth == frames.count {
         if starts.count == first {
@@ -182,44 +187,44 @@ struct ProductSearch: Sendable {
           continue
         }
         let start = starts.removeLast()
-        if positions[Int(start)] == 0 { try enter(start, entry: (0, 0), on: &graph) }
+        if positions[Int(start)] == 0 { try pushState(start, entry: (0, 0), on: &graph) }
         continue
       }
       guard let frame = frames.last else { return .empty }
       if frame.next == edges.count {
-        leave(frame, on: &graph)
+        popState(frame, on: &graph)
         continue
       }
       let edge = edges[frame.next]
       frames[frames.count - 1].next += 1
       if decompositions.isEmpty { counts.transitions += 1 } else { counts.repeated += 1 }
-      guard let target = number(edge.target) else { return .limit }
+      guard let target = internState(edge.target) else { return .limit }
       let position = Int(positions[Int(target)])
       if position == 0 {
-        try enter(target, entry: (edge.marks, edge.fair), on: &graph)
-      } else if position > 0, let found = close(edge, at: position - 1) {
+        try pushState(target, entry: (edge.marks, edge.fair), on: &graph)
+      } else if position > 0, let found = mergeComponents(edge, at: position - 1) {
         return .found(found)
       }
     }
   }
 
-  /// Begins to follow the edges of a place, which is a component by itself for the time being.
-  private mutating func enter<Graph: FairGraph>(
+  /// Pushes a state onto the search stack, as a new single-state SCC.
+  private mutating func pushState<Graph: FairGraph>(
     _ number: Int32, entry: (UInt64, UInt64), on graph: inout Graph
   ) throws(GraphError) {
     if decompositions.isEmpty { counts.states += 1 }
     let first = edges.count
-    let enabled = try expand(places[Int(number)], on: &graph)
-    frames.append(Frame(place: number, first: first, next: first))
-    components.append(Component(first: live.count, enabled: enabled, entry: entry))
+    let enabled = try expand(productStates[Int(number)], on: &graph)
+    frames.append(StackFrame(productState: number, first: first, next: first))
+    components.append(PartialSCC(first: live.count, enabled: enabled, entry: entry))
     live.append(number)
     positions[Int(number)] = Int32(live.count)
   }
 
-  /// Makes one component of all those from the one that holds a position on, as an edge leads back there.
+  /// Merges the SCCs on the cycle that `edge` closes.
   ///
-  /// - Returns: The component, if a fair accepted run goes round in it.
-  private mutating func close(_ edge: Edge, at position: Int) -> Component? {
+  /// - Returns: The merged SCC if it contains a fair accepting cycle.
+  private mutating func mergeComponents(_ edge: Edge, at position: Int) -> PartialSCC? {
     var (marks, fair, enabled) = (edge.marks, edge.fair, UInt64(0))
     while let last = components.last, last.first > position {
       marks |= last.marks | last.entry.marks
@@ -233,39 +238,40 @@ struct ProductSearch: Sendable {
     components[last].enabled |= enabled
     components[last].isCyclic = true
     let component = components[last]
-    return lacksNoMark(component) && spoilers(component) == 0 ? component : nil
+    return isAcceptingAndWeaklyFair(component) && unmetStrongFairness(component) == 0
+      ? component : nil
   }
 
-  /// Whether nothing is missing but what strong fairness demands.
-  private func lacksNoMark(_ component: Component) -> Bool {
+  /// Whether the SCC has all acceptance marks and satisfies weak fairness.
+  private func isAcceptingAndWeaklyFair(_ component: PartialSCC) -> Bool {
     component.marks == allMarks && component.fair & weak == weak
   }
 
-  /// The demands of strong fairness whose action is enabled in a component and not taken.
-  private func spoilers(_ component: Component) -> UInt64 {
+  /// The strongly fair actions that are enabled in the SCC but never taken.
+  private func unmetStrongFairness(_ component: PartialSCC) -> UInt64 {
     strong & component.enabled & ~component.fair
   }
 
-  /// Ends following a place; if it was the first of its component, that is complete.
-  private mutating func leave<Graph: FairGraph>(_ frame: Frame, on graph: inout Graph) {
+  /// Pops a state from the search stack. If it is the root of an SCC, completes that SCC.
+  private mutating func popState<Graph: FairGraph>(_ frame: StackFrame, on graph: inout Graph) {
     frames.removeLast()
     edges.removeLast(edges.count - frame.first)
     guard let component = components.last,
-      component.first == Int(positions[Int(frame.place)]) - 1
+      component.first == Int(positions[Int(frame.productState)]) - 1
     else { return }
     components.removeLast()
-    let spoilers = spoilers(component)
-    let isHopeful = component.isCyclic && lacksNoMark(component)
+    let unmet = unmetStrongFairness(component)
+    let needsDecomposition = component.isCyclic && isAcceptingAndWeaklyFair(component)
     if decompositions.isEmpty { counts.components += 1 }
-    if isHopeful {
-      precondition(spoilers != 0, "a component with a run was left")
+    if needsDecomposition {
+      precondition(unmet != 0, "the search missed an accepting component")
       counts.decompositions += 1
     }
     let start = starts.count
     while live.count > component.first, let member = live.popLast() {
       positions[Int(member)] = -1
-      guard isHopeful else { continue }
-      if graph.enabled(in: places[Int(member)].state) & spoilers == 0 {
+      guard needsDecomposition else { continue }
+      if graph.enabled(in: productStates[Int(member)].state) & unmet == 0 {
         positions[Int(member)] = 0
         starts.append(member)
       }

@@ -1,6 +1,6 @@
 import Diagnostics
 
-/// What there is to know about formulas that are hardly meant as they are written.
+/// Explanations of the warnings about suspicious formulas.
 extension LogicDiagnostic {
   static let aboutEventualImplication = Explanation(
     "F (p -> q) holds once p fails",
@@ -12,7 +12,7 @@ extension LogicDiagnostic {
     example: "F (request -> reply)\n\n# perhaps\nG (request -> F reply)\nF (request & reply)")
 
   static let aboutRecurringImplication = Explanation(
-    "G F (p -> q) holds if p fails again and again",
+    "G F (p -> q) holds if p fails infinitely often",
     """
     An implication holds where its premise is false. So G F (p -> q) is G F (!p | q). If p is a brief event, the \
     formula holds even if q never happens. You probably mean that a q follows every p, or that q holds infinitely \
@@ -40,7 +40,7 @@ extension LogicDiagnostic {
     """
     A formula with X may hold on a run and fail on the same run with one letter repeated. The warning shows two such \
     words. Steps of other nodes, refinement and reductions all change how often a letter repeats. Formulas without X \
-    are stutter-invariant. Use U to say what comes next: 'p holds until q does' is p U q.
+    are stutter-invariant. Use U to state what comes next: 'p holds until q does' is p U q.
     """, example: "G (request -> X grant)\n\n# perhaps\nG (request -> (request U grant))")
 
   static let aboutIdlePart = Explanation(

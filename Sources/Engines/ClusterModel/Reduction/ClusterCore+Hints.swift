@@ -1,0 +1,61 @@
+import Determinism
+import Machine
+
+// Bugs often hide in the handling of messages that the protocol calls obsolete. So the node's real
+// step overrides the hint.
+extension ClusterCore {
+  /// Checks a hint by running the node's step. Returns `.actionable` if the hint is wrong.
+  func verifyRelevanceHint(_ timing: Timeliness, of input: UInt32, at snapshot: UInt32)
+    -> Timeliness
+  {
+    if timing == .due { return timing }
+    let event = Event(kind: .deliver, sender: sender(input), input: input)
+    let found = copyResults(of: event, at: snapshot)
+    if found.allSatisfy({ isNoOp($0, at: snapshot) }) { return timing == .late ? timing : .wasted }
+    switch timing {
+    case .due, .late, .wasted: return .due
+    case .vote(_, _, let missing) where missing <= 1: return timing
+    case .early, .vote: break
+    }
+    let isOnlyBuffered = found.allSatisfy { result in
+      if !isSilent(result, at: snapshot) { return false }
+      // A repeated Byzantine message must have no further effect.
+      return !isAdversary(event.sender)
+        || copyResults(of: event, at: result.snapshot).allSatisfy {
+          isNoOp($0, at: result.snapshot)
+        }
+    }
+    return isOnlyBuffered ? timing : .due
+  }
+
+  /// Returns a step's results as a new array. Holding a slice instead would make every later append
+  /// copy the whole table.
+  func copyResults(of event: Event, at snapshot: UInt32) -> [StepResult] {
+    Array(results[stepResults(of: event, at: snapshot).range])
+  }
+
+  /// Whether a step leaves the node unchanged and has no visible effect.
+  private func isNoOp(_ result: StepResult, at snapshot: UInt32) -> Bool {
+    if !isSilent(result, at: snapshot) { return false }
+    let changesInbox = result.edits.contains { edit in
+      switch edit {
+      case .insert(let input): isMessage(input) || canFire(input, at: snapshot)
+      case .remove(let input): canFire(input, at: snapshot)
+      }
+    }
+    return !changesInbox && result.snapshot == snapshot
+  }
+
+  /// Resets the node's fields that state comparison ignores, so that they cannot affect its
+  /// response to repeated messages.
+  func resettingOmittedFields(_ snapshot: NodeSnapshot<N>) -> NodeSnapshot<N> {
+    guard let hints, let node = snapshot.node, !mayCrash(snapshot),
+      !isByzantine(Int(snapshot.nodeIndex))
+    else {
+      return snapshot
+    }
+    var simple = snapshot
+    simple.node = hints.simplified(node, validOmissions(omissions, for: snapshot))
+    return simple
+  }
+}

@@ -1,0 +1,57 @@
+public import Determinism
+public import Machine
+
+/// A system's claims about which inputs and fields make no difference to its nodes.
+///
+/// Hints shrink a search by orders of magnitude, but a wrong hint can hide a bug. So a search with
+/// hints finds violations and never proves a property. It also assumes that a node recovers the
+/// same state from its records in any order.
+public struct ReductionHints<N: Node>: Sendable {
+  /// Classifies a message from a sender, given the receiver's state. The search overrides the
+  /// answer if the node's real step contradicts it.
+  public let timeliness: @Sendable (N, N.S.Message, NodeID, _ isInLastView: Bool) -> Timeliness
+  /// Whether an input commutes with other steps, so that the search may deliver it immediately.
+  ///
+  /// For a node that may crash, the search asks only about redeliverable messages and local inputs.
+  /// A write lost in a crash is equivalent to a write that never began.
+  public let routine: @Sendable (N, Input<N.S>, SearchAssumptions) -> Commutativity
+  /// Whether a message's meaning is independent of its sender.
+  public let isSenderIndependent: @Sendable (N.S.Message) -> Bool
+  /// Returns the node with the omitted fields reset.
+  public let simplified: @Sendable (N, Omissions) -> N
+
+  public init(
+    timeliness: @escaping @Sendable (N, N.S.Message, NodeID, _ isInLastView: Bool) -> Timeliness,
+    routine: @escaping @Sendable (N, Input<N.S>, SearchAssumptions) -> Commutativity,
+    isSenderIndependent: @escaping @Sendable (N.S.Message) -> Bool = { _ in false },
+    simplified: @escaping @Sendable (N, Omissions) -> N = { node, _ in node }
+  ) {
+    (self.timeliness, self.routine) = (timeliness, routine)
+    (self.isSenderIndependent, self.simplified) = (isSenderIndependent, simplified)
+  }
+
+  /// Adapts the hints to a node type that wraps `N`. They apply only if `isKnown` is true.
+  public func inside<Outer: Node>(
+    _ inner: @escaping @Sendable (Outer) -> (node: N, isKnown: Bool)
+  ) -> ReductionHints<Outer> where Outer.S == N.S {
+    ReductionHints<Outer>(
+      timeliness: { [classify = timeliness] outer, message, sender, isInLastView in
+        let (node, isKnown) = inner(outer)
+        return isKnown ? classify(node, message, sender, isInLastView) : .due
+      },
+      routine: { [classify = routine] outer, input, assumptions in
+        let (node, isKnown) = inner(outer)
+        return isKnown ? classify(node, input, assumptions) : .no
+      }, isSenderIndependent: isSenderIndependent)
+  }
+}
+
+/// The state-space reduction that a search uses.
+enum ReductionLevel: Sendable {
+  /// No partial-order reduction: states are compared exactly.
+  case exact
+  /// Joins invisible moves. Preserves the lengths of shortest paths.
+  case compound
+  /// Joins invisible moves, and takes commuting moves immediately. Paths may not be shortest.
+  case condensed
+}
