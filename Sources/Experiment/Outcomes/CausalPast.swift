@@ -42,7 +42,7 @@ public struct CausalPast: Canonical {
     for entry in entries.reversed() {
       let isNeeded =
         violating.contains(entry.step) || !entry.facts.isEmpty || !entry.changes.isEmpty
-        || entry.action == "crash" || needed.contains(entry.step)
+        || !entry.log.isEmpty || entry.action == "crash" || needed.contains(entry.step)
       guard isNeeded else {
         leftOut += 1
         continue

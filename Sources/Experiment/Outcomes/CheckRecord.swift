@@ -14,7 +14,9 @@ public struct CheckRecord: Sendable {
 
   public var model: String
   public var variant: String
-  /// The scenario's case and overrides, such as `case silent-backup` or `mutant=skipWAL`.
+  /// Nil for a model, and for a scenario with a single case.
+public var caseName: String?
+/// A model's variant or a scenario's overrides: `variant hasty`, `mutant=skipWAL`.
   public var settings: [String] = []
   public var engine = Engine.compiled
   /// The search strategy: `bfs`, `dfs`, `iddfs` or `random`.
@@ -40,6 +42,8 @@ public struct CheckRecord: Sendable {
   public var isComplete: Bool
   /// The limit that stopped the search: `states`, `memory`, `time`, `depth` or `interrupt`.
   public var limit: String?
+/// Whether an error or an interrupt prevented the search.
+public var isSkipped = false
   public var counts: Counts
   /// An upper bound on the probability that a fingerprint collision hid a state, such as `1.2e-9`.
   public var collisionProbability: String
@@ -93,7 +97,7 @@ public struct CheckRecord: Sendable {
   }
 
   /// The result for one property.
-  public struct Property: Hashable, Sendable {
+  public struct Property: Equatable, Sendable {
     public var name: String
     /// The meaning of the property, as a sentence without a full stop.
     public var about: String
@@ -126,10 +130,13 @@ public struct CheckRecord: Sendable {
 
     /// Whether the property was neither proved nor refuted.
     public var isUndecided: Bool { verdict == .inconclusive || verdict == .notFound }
+
+/// Whether the verdict contradicts the expectation. Without an expectation, a violation does.
+public var isRefuted: Bool { !isUndecided && !(isMet ?? (verdict != .violated)) }
   }
 
   /// A counterexample or a witness: a finite path or a lasso.
-  public struct Example: Hashable, Sendable {
+  public struct Example: Equatable, Sendable {
     /// A state variable with its printed value.
     public struct Variable: Hashable, Sendable {
       public var name: String
@@ -157,6 +164,8 @@ public struct CheckRecord: Sendable {
     public var stem: Int?
     /// One entry for each fairness constraint that the lasso satisfies.
     public var fairness: [Fairness] = []
+/// The same run as events at nodes; nil if the model is not a cluster.
+public var cluster: ClusterTrace?
 
     public init(initial: [Variable], steps: [Step]) {
       (self.initial, self.steps) = (initial, steps)
@@ -189,15 +198,12 @@ extension CheckRecord {
     properties.contains {
       $0.isUndecided && !($0.isMet ?? (acceptsNotFound && $0.verdict == .notFound))
     }
-      || figures.contains { $0.value == nil }
+      || figures.contains { $0.value == nil } || isSkipped
   }
 
   /// Whether a verdict or a figure contradicts its expectation.
   public var isRefuted: Bool {
-    properties.contains { property in
-      if property.isUndecided { return false }
-      return !(property.isMet ?? (property.verdict != .violated))
-    } || figures.contains { $0.value != nil && !$0.isMet }
+    properties.contains(where: \.isRefuted) || figures.contains { $0.value != nil && !$0.isMet }
   }
 
   /// The overall result, which decides the exit code.

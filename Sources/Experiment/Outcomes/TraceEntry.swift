@@ -35,6 +35,10 @@ public struct TraceEntry: Canonical {
 
   /// The message's fields as text, each in the form ` label value`.
   public var values = ""
+  /// The digest that ``values`` names, if any.
+  public var namedDigest: NamedDigest?
+  /// The lines that the step wrote with `context.log`.
+  public var log: [String] = []
   /// Whether a partition was active.
   public var isPartitioned = false
   /// Whether a bit of the message flipped in transit. Recorded only together with ``causes``.
@@ -61,7 +65,8 @@ public struct TraceEntry: Canonical {
     let viewAndSlot = view == 0 && slot == 0 ? "" : " view \(view) slot \(slot)"
     return switch action {
     case "deliver": "\(label)\(viewAndSlot)\(values) from \(from ?? "")"
-    case "timer": "timer \(label)\(viewAndSlot) fires"
+    case "drop": "\(label)\(viewAndSlot)\(values) from \(from ?? "") is lost"
+case "timer": "timer \(label)\(viewAndSlot) fires"
     case "stored": "write to \(label) is durable"
     case "failed": "write to \(label) fails"
     case "client": "a request is due"

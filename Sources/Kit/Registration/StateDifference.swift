@@ -1,3 +1,4 @@
+import Determinism
 public import Outcomes
 
 /// Finds the fields that differ between two states of a node, by reflection.
@@ -33,7 +34,10 @@ struct StateDifference {
     if let old = StateText.scalarText(before), let new = StateText.scalarText(after), old == new {
       return
     }
-    let (old, new) = (Mirror(reflecting: before), Mirror(reflecting: after))
+    if let old = before as? any KeyedEntries, let new = after as? any KeyedEntries {
+return compareEntries(old.entries, new.entries, at: path, depth)
+}
+let (old, new) = (Mirror(reflecting: before), Mirror(reflecting: after))
     guard depth < Self.maxDepth, old.displayStyle == new.displayStyle,
       StateText.scalarText(before) == nil, StateText.scalarText(after) == nil
     else { return add(path, before, after) }
@@ -46,8 +50,9 @@ struct StateDifference {
     case .enum where old.children.first?.label != new.children.first?.label || new.children.isEmpty:
       add(path, before, after)
     default:
-      // A role's enum case and its only field add nothing to a path.
-      compareFields(old, new, at: path, depth, isNamed: depth > 0 || new.children.count > 1)
+      // A role's enum case, or a wrapper's only field, adds nothing to a path.
+let isWrapper = new.children.count == 1 && (depth == 0 || new.displayStyle == .struct && !path.isEmpty)
+compareFields(old, new, at: path, depth, isNamed: !isWrapper)
     }
   }
 
@@ -62,7 +67,20 @@ struct StateDifference {
     }
   }
 
-  /// Compares two lists. An added element is named by its new index, a removed one by its old
+  /// Compares two maps key by key.
+private mutating func compareEntries(
+_ old: [(key: String, value: Any)], _ new: [(key: String, value: Any)], at path: String, _ depth: Int
+) {
+var removed = OrderedMap<String, Any>()
+for (key, value) in old { removed[key] = value }
+for (key, value) in new {
+if let before = removed[key] { compare(before, value, at: "\(path)[\(key)]", depth: depth + 1) } else { add("\(path)[\(key)]", nil, value) }
+removed[key] = nil
+}
+for entry in removed { add("\(path)[\(entry.key)]", entry.value, nil) }
+}
+
+/// Compares two lists. An added element is named by its new index, a removed one by its old
   /// index.
   private mutating func compareElements(
     _ old: [Any], _ new: [Any], at path: String, _ depth: Int
@@ -87,11 +105,11 @@ struct StateDifference {
     if old.count != new.count { add(Self.join(path, "count"), old.count, new.count) }
     if before.count == after.count {
       for (first, second) in zip(before, after) {
-        compare(old[first], new[second], at: Self.join(path, "\(second)"), depth: depth + 1)
+        compare(old[first], new[second], at: "\(path)[\(second)]", depth: depth + 1)
       }
     } else {
-      for index in before { add(Self.join(path, "\(index)"), old[index], nil) }
-      for index in after { add(Self.join(path, "\(index)"), nil, new[index]) }
+      for index in before { add("\(path)[\(index)]", old[index], nil) }
+      for index in after { add("\(path)[\(index)]", nil, new[index]) }
     }
   }
 

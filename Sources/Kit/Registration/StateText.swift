@@ -1,3 +1,14 @@
+import Determinism
+
+/// A map, whose entries are printed by key and not by their position in its storage.
+protocol KeyedEntries {
+  var entries: [(key: String, value: Any)] { get }
+}
+
+extension OrderedMap: KeyedEntries {
+  var entries: [(key: String, value: Any)] { map { (StateText.line(of: $0.key), $0.value) } }
+}
+
 /// Prints a node's state field by field, by reflection. Bytes are printed in hexadecimal.
 @usableFromInline
 enum StateText {
@@ -16,7 +27,7 @@ enum StateText {
     let margin = String(repeating: "  ", count: depth + 1)
     let head = margin + (name.map { $0 + ": " } ?? "")
     if let text = scalarText(value) { return lines.append(head + text) }
-    let mirror = Mirror(reflecting: value)
+    let mirror = reflect(value)
     if mirror.displayStyle == .optional {
       guard let wrapped = mirror.children.first?.value else { return lines.append(head + "nil") }
       return add(wrapped, named: name, depth: depth, to: &lines)
@@ -25,7 +36,7 @@ enum StateText {
     if depth >= maxDepth { return lines.append(head + "…") }
     lines.append(margin + (name ?? "\(mirror.subjectType)") + ":")
     for (index, child) in mirror.children.enumerated() {
-      if index == maxElements {
+      if index == maxElements, mirror.displayStyle != .struct {
         lines.append(margin + "  … and \(mirror.children.count - maxElements) more")
         return
       }
@@ -44,7 +55,7 @@ enum StateText {
 
   private static func addLine(_ value: Any, depth: Int, to text: inout String) {
     if let word = scalarText(value) { return text.append(word) }
-    let mirror = Mirror(reflecting: value)
+    let mirror = reflect(value)
     if mirror.displayStyle == .optional {
       guard let wrapped = mirror.children.first?.value else { return text.append("nil") }
       return addLine(wrapped, depth: depth, to: &text)
@@ -64,7 +75,12 @@ enum StateText {
     text.append(isList ? "]" : "}")
   }
 
-  /// A field's label, or its index if it has no label.
+  private static func reflect(_ value: Any) -> Mirror {
+guard let map = value as? any KeyedEntries else { return Mirror(reflecting: value) }
+return Mirror(value, children: map.entries.map { (label: $0.key, value: $0.value) as Mirror.Child }, displayStyle: .dictionary)
+}
+
+/// A field's label, or its index if it has no label.
   static func name(of child: Mirror.Child, at index: Int) -> String {
     child.label.map { $0.hasPrefix(".") ? String($0.dropFirst()) : $0 } ?? "\(index)"
   }

@@ -31,10 +31,10 @@ public enum TraceText {
       [0, 1].reduce(2) { sum, column in
         sum + TextTable.gap + (table.rows.map { Text.columns($0[column]) }.max() ?? 0)
       })
-    for (entry, line) in zip(entries, table.lines(indent: 0)) {
+    for (entry, line) in zip(entries.withDigestsNamed(), table.lines(indent: 0)) {
       text += line + "\n"
       if let forged = entry.forged { text += indent + Text.printable("forged by \(forged)") + "\n" }
-      for fact in entry.facts { text += indent + Text.short(fact) + "\n" }
+      for detail in entry.logLines + entry.facts { text += indent + Text.short(detail) + "\n" }
       for lost in entry.dropped {
         text +=
           indent + Text.printable("\(lost.label) to \(lost.to) is dropped: \(lost.reason)") + "\n"
@@ -61,6 +61,7 @@ public enum TraceText {
         json.member("payload", hexadecimal(entry.payload))
         if let forged = entry.forged { json.member("forged", forged) }
         json.array("facts", of: entry.facts)
+if !entry.log.isEmpty { json.array("log", of: entry.log) }
       }
       text += json.text + "\n"
     }

@@ -112,7 +112,7 @@ public struct TraceWriter: Sendable {
     var text =
       node < known
       ? "" : event("M", node, 0, "thread_name", #""args":{"name":\#(Self.quoted(entry.node))}"#)
-    let facts = Self.quoted(entry.facts.joined(separator: "; "))
+    let facts = Self.quoted((entry.logLines + entry.facts).joined(separator: "; "))
     text += event(
       "X", node, entry.microseconds, entry.input,
       #""dur":1,"args":{"step":\#(entry.step),"facts":\#(facts)}"#)
@@ -133,7 +133,7 @@ public struct TraceWriter: Sendable {
     (clocks[node], past[past.count - 1].clock) = (clock, clock)
     let times = zip(nodes, clock).filter { $1 > 0 }.map { "\(Self.quoted(hostName($0))):\($1)" }
     return "\(hostName(entry.node)) {\(times.joined(separator: ","))}\n"
-      + Text.short(([entry.input] + entry.facts).joined(separator: "; ")) + "\n"
+      + Text.short(([entry.input] + entry.logLines + entry.facts).joined(separator: "; ")) + "\n"
   }
 
   private static func renderITF(_ entry: TraceEntry) -> String {

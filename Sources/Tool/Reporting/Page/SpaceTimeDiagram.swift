@@ -31,7 +31,7 @@ public struct SpaceTimeDiagram {
   /// `violating` are highlighted.
   public init(_ entries: [TraceEntry], violating: [UInt64] = [], caption: String) {
     // Hide a node's first start, unless it sends a message that the diagram shows.
-    let entries = entries.filter { one in
+    let entries = entries.withDigestsNamed().filter { one in
       one.action != "start" || one.causes?.previous != 0 || violating.contains(one.step)
         || entries.contains { $0.from != nil && $0.causes?.origin == one.step }
     }
@@ -123,6 +123,7 @@ public struct SpaceTimeDiagram {
   private func fate(_ row: Int) -> Fate? {
     let entry = entries[row]
     guard entry.from != nil else { return nil }
+    if entry.action == "drop" { return .dropped }
     if entry.isCorrupted { return .corrupted }
     if entry.isLiars || entry.forged != nil { return .byzantine }
     let origin = entry.causes?.origin ?? 0
@@ -179,7 +180,7 @@ public struct SpaceTimeDiagram {
     let isViolation = violating.contains(entry.step)
     let facts = entry.facts.map { Text.short(String($0.trimmingPrefix("+"))) }
     let drops = entry.dropped.map { "\($0.label) to \($0.to) dropped by \($0.reason)" }
-    let details = facts + drops + entry.changes.map(TextReport.words)
+    let details = facts + entry.logLines.map(Text.short) + drops + entry.changes.map(\.text)
     var svg: Markup =
       "<g><title>\((["step \(entry.step)"] + details.prefix(12)).joined(separator: "; "))</title>"
     if entries.last?.microseconds != 0,

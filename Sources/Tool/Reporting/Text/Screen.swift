@@ -134,14 +134,14 @@ public struct Screen: Sendable {
     return lines + [Text.printable("More: --verbose, or report.txt under \(folder)")]
   }
 
-  private static func row(_ title: String, _ text: String) -> [String] {
+  static func row(_ title: String, _ text: String) -> [String] {
     var lines = lines(text, indent: 12, hanging: 12)
     lines[0] = title + lines[0].dropFirst(title.count)
     return lines
   }
 
   /// Wraps `text`, and truncates it to three lines.
-  private static func lines(_ text: String, indent: Int = 0, hanging: Int) -> [String] {
+  static func lines(_ text: String, indent: Int = 0, hanging: Int) -> [String] {
     let lines = Text.wrapped(Text.short(text), indent: indent, hanging: hanging)
     return lines.count <= 3 ? lines : [lines[0], lines[1], lines[2].prefix(Text.width - 1) + "…"]
   }

@@ -46,19 +46,29 @@ enum Text {
 
   /// Makes `text` printable, and shortens hashes (24 or more hexadecimal digits) to 12 digits.
   static func short(_ text: String) -> String {
-    var result = ""
-    var digits = ""
-    for scalar in printable(text).unicodeScalars {
-      let isDigit = ("0"..."9").contains(scalar) || ("a"..."f").contains(scalar)
-      if isDigit { digits.unicodeScalars.append(scalar) } else { result += flushDigits(&digits) }
-      if !isDigit { result.unicodeScalars.append(scalar) }
-    }
-    return result + flushDigits(&digits)
+    replacingHashes(in: printable(text)) { hash, _ in String(hash.prefix(12)) }
   }
 
-  private static func flushDigits(_ digits: inout String) -> String {
-    defer { digits = "" }
-    return digits.utf8.count < 24 ? digits : String(digits.prefix(12))
+  /// Replaces each run of 24 or more hexadecimal digits. `prefix` is the result so far.
+  static func replacingHashes(
+    in text: String, with replacement: (_ hash: String, _ prefix: String) -> String
+  ) -> String {
+    var (result, digits) = ("", "")
+    func flushDigits() {
+      let word = digits.utf8.count < 24 ? digits : replacement(digits, result)
+      result += word
+      digits = ""
+    }
+    for scalar in text.unicodeScalars {
+      if ("0"..."9").contains(scalar) || ("a"..."f").contains(scalar) {
+        digits.unicodeScalars.append(scalar)
+      } else {
+        flushDigits()
+        result.unicodeScalars.append(scalar)
+      }
+    }
+    flushDigits()
+    return result
   }
 
   static func spaces(_ count: Int) -> String { String(repeating: " ", count: max(count, 0)) }

@@ -23,6 +23,18 @@ extension TextReport {
     }
   }
 
+  private mutating func add(_ past: CausalPast) {
+    let whole = UInt64(past.steps.count) + past.leftOut + past.cut
+    var head =
+      "causal history: \(Quantity.count(whole)) of the \(Quantity.count(past.events)) events until then"
+    let hidden = [(past.leftOut, "that changed nothing"), (past.cut, "that came earlier")]
+      .filter { $0.0 > 0 }.map { "\(Quantity.count($0.0)) \($0.1)" }
+    if !hidden.isEmpty { head += "; not shown: " + hidden.joined(separator: ", ") }
+    add(Text.wrapped(head, indent: 4, hanging: 6))
+let list = EventList(past.steps, violating: past.violating, hasTimes: true, indent: 4)
+for event in list.events { add([list.heading(event)] + list.details(event)) }
+}
+
   private static func describeExpectation(_ property: PropertySummary) -> String {
     var text = "expected \(words(property.expectation)): "
     text += property.isExpected ? "met" : "NOT MET"

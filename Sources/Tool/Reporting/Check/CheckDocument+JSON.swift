@@ -1,49 +1,41 @@
 public import Diagnostics
-public import Outcomes
+import Outcomes
 import TemporalLogic
 
-/// What `check` says of its work, as JSON and in words.
-public struct CheckDocument: Sendable {
-  /// What was found out.
-  public var record: CheckRecord
-  /// The command that checks one property again.
-  public var replay: @Sendable (_ property: String) -> String
-  /// The property whose counterexample was saved, and where; nil if none was.
-  public var saved: (property: String, path: String)?
-  /// CPU time of the check in microseconds.
-  public var cpuUs: UInt64
-  /// The most bytes that the process had.
-  public var peakBytes: UInt64
-
-  /// A document.
-  public init(
-    _ record: CheckRecord, replay: @escaping @Sendable (_ property: String) -> String,
-    saved: (property: String, path: String)? = nil, cpuUs: UInt64, peakBytes: UInt64
-  ) {
-    (self.record, self.replay, self.saved) = (record, replay, saved)
-    (self.cpuUs, self.peakBytes) = (cpuUs, peakBytes)
-  }
-
-  /// The document of a check that was not made.
-  public static func refusal(exit: Int, diagnostics: [Diagnostic]) -> String {
+extension CheckDocument {
+  /// The output of `--json` for a model or a single case.
+  public func json(exit: Int, diagnostics: [Diagnostic] = []) -> String {
     var json = JSONWriter()
-    json.envelope(command: "check", exit: exit, diagnostics: diagnostics)
+    json.envelope(command: "check", exit: exit, diagnostics: diagnostics, writeFields)
     return json.text
   }
 
-  /// The document.
-  public func json(exit: Int, diagnostics: [Diagnostic] = []) -> String {
+  /// The output of `--json`. Several cases stand under `cases`, each with the fields of one check.
+  public static func json(_ cases: [Self], exit: Int, diagnostics: [Diagnostic]) -> String {
+    if cases.count == 1 { return cases[0].json(exit: exit, diagnostics: diagnostics) }
     var json = JSONWriter()
     json.envelope(command: "check", exit: exit, diagnostics: diagnostics) { json in
-      json.members(of: record)
+      guard let first = cases.first else { return }
+      json.member("model", first.record.model)
+      json.member("complete", cases.allSatisfy(\.record.isComplete))
+      json.array("cases") { json in
+        for document in cases { json.object(document.writeFields) }
+      }
+    }
+    return json.text
+  }
+
+  private func writeFields(to json: inout JSONWriter) {
+    json.members(of: record)
       json.array("properties") { json in
         for property in record.properties {
           json.object { json in
             json.members(of: property)
             json.member("saved", saved?.property == property.name ? saved?.path : nil)
-            json.member("replay", property.verdict == .holds ? nil : replay(property.name))
+            json.member("replay", property.verdict == .holds ? nil : replayCommand(for: property))
             json.members(of: property.example)
-            json.member("premise", property.premise)
+            json.member("explanation", property.example?.cluster?.explanation)
+json.member("premise", property.premise)
             json.member("tla", property.tla)
           }
         }
@@ -68,8 +60,8 @@ public struct CheckDocument: Sendable {
         for figure in record.figures { json.object { $0.members(of: figure) } }
       }
       json.array("unchecked", of: record.unchecked)
-    }
-    return json.text
+json.member("case", record.caseName)
+json.member("met", record.outcome == .met)
   }
 }
 
@@ -113,7 +105,7 @@ extension JSONWriter {
     array("fairness", of: property.example?.fairness.map(\.demand) ?? [])
   }
 
-  /// The run itself: the state that it begins in, and what each step changes.
+  /// Writes the initial state, and the changes of each step.
   fileprivate mutating func members(of example: CheckRecord.Example?) {
     guard let example else {
       null("initial")
@@ -124,12 +116,15 @@ extension JSONWriter {
       for variable in example.initial { json.member(variable.name, variable.value) }
     }
     array("trace") { json in
-      for step in example.steps {
+      for (number, step) in zip(UInt64(1)..., example.steps) {
         json.object { json in
           json.member("action", step.action)
           json.object("changes") { json in
             for variable in step.changes { json.member(variable.name, variable.value) }
           }
+guard let event = example.cluster?.events.first(where: { $0.step == number }) else { return }
+json.array("facts", of: event.facts)
+json.array("log", of: event.log)
         }
       }
     }

@@ -1,0 +1,137 @@
+public import Outcomes
+import TemporalLogic
+
+/// The report of one model-checking search, as text, JSON or HTML.
+public struct CheckDocument: Sendable {
+  public var record: CheckRecord
+  /// The command that repeats the search, without `--property`.
+  public var command: String
+  /// The counterexample that `--save` wrote, if any.
+  public var saved: (property: String, path: String)?
+  /// The CPU time of the search, in microseconds.
+  public var cpuUs: UInt64 = 0
+  /// The peak memory of the process.
+  public var peakBytes: UInt64 = 0
+
+  public init(_ record: CheckRecord, command: String) {
+    (self.record, self.command) = (record, command)
+  }
+
+  /// The first line of a report: the subject, and whether its expectations are met.
+  public var headline: String {
+    let subject = [record.model] + (record.caseName.map { ["case \($0)"] } ?? []) + record.settings
+    return Text.printable(subject.joined(separator: ", ") + ": " + conclusion)
+  }
+
+  var conclusion: String {
+    switch record.outcome {
+    case .met: "all expectations are met"
+    case .unmet: "NOT as expected"
+    case .inconclusive: "UNDECIDED, because " + reasonForNoDecision
+    }
+  }
+
+  private var reasonForNoDecision: String {
+    if record.isSkipped { return "the search did not finish" }
+    if record.limit == "interrupt" { return "the search was interrupted" }
+    if let limit = record.limit { return "the limit of \(limit) came first" }
+    if !violations.isEmpty, !record.isComplete { return "the search ended at a violation" }
+    return record.isComplete ? "the bounds leave a property open" : "this search proves nothing"
+  }
+
+  /// The properties that contradict their expectations, then the expected violations.
+  var notableProperties: [CheckRecord.Property] {
+    record.properties.filter(\.isRefuted)
+      + record.properties.filter { !$0.isRefuted && $0.verdict == .violated }
+  }
+
+  var violations: [CheckRecord.Property] { notableProperties.filter { $0.verdict == .violated } }
+
+  /// One sentence for each missed figure and notable property, with the command that shows it.
+  var notableResults: [(sentence: String, replay: String)] {
+    let figures = record.figures.filter { !$0.isMet }.map { figure in
+      let value = figure.value.map { Quantity.count($0) } ?? "not known"
+      return ("\(figure.name) is \(value), but \(TextReport.limit(figure)) is expected.", command)
+    }
+    return figures + notableProperties.map { ($0.verdictSentence, replayCommand(for: $0)) }
+  }
+
+  /// The answer if there are no notable results.
+  var noViolationSentence: String {
+    if record.properties.allSatisfy({ $0.verdict == .vacuous }) {
+      return "No property was exercised."
+    }
+    return record.properties.contains(where: \.isUndecided)
+      ? "No violation was found, but this is no proof."
+      : "No checked property is violated in any run within the bounds."
+  }
+
+  func replayCommand(for property: CheckRecord.Property) -> String {
+    "\(command) --property \(ShellWord.quoted(property.name))"
+  }
+
+  /// `1 violated, 11 proved, 5 not exercised`.
+  var verdictCounts: String {
+    let labels: [(Verdict, String)] = [
+      (.violated, "violated"), (.inconclusive, "undecided"), (.notFound, "not found"),
+      (.holds, "proved"), (.vacuous, "not exercised"),
+    ]
+    let parts = labels.compactMap { verdict, label in
+      let count = record.properties.count { $0.verdict == verdict }
+      return count == 0 ? nil : "\(count) \(label)"
+    }
+    return parts.isEmpty ? "none are checked" : parts.joined(separator: ", ")
+  }
+
+  /// The table under the answer: the scope of the search, and its size.
+  var summaryRows: [(title: String, text: String)] {
+    let counts = record.counts
+    let bounds = record.bounds.map { "\($0.name)=\($0.value)" } + (record.network.map { ["network \($0)"] } ?? [])
+    var rows = [("properties", verdictCounts)]
+    if !record.unchecked.isEmpty {
+      rows.append(("NOT checked", record.unchecked.joined(separator: ", ") + "; see --property"))
+    }
+    if !bounds.isEmpty { rows.append(("bounds", bounds.joined(separator: ", "))) }
+    rows.append(("search", searchText))
+    // Random walks store no states.
+    if record.search == "random" { return rows + [("steps", Quantity.count(counts.generated))] }
+    let states =
+      "\(Quantity.count(counts.distinct)) distinct, \(Quantity.count(counts.generated)) generated, "
+      + "\(Quantity.count(counts.initial)) initial, depth \(Quantity.count(counts.depth))"
+    return rows + [("states", states)]
+  }
+
+  private var searchText: String {
+    var text = record.search
+    if !record.reductions.isEmpty {
+      text += ", reduced by " + record.reductions.joined(separator: ", ")
+    }
+    text += record.isComplete ? ", complete" : ", partial"
+    if let around = record.around {
+      text += ": around a run of " + Quantity.of(around, "step", "steps")
+    }
+    if let limit = record.limit {
+      text += limit == "interrupt" ? ": interrupted" : ": it ended at its limit of \(limit)"
+    } else if record.usesHints {
+      text += ": hints can hide a violation, so this is no proof"
+    }
+    return text
+  }
+}
+
+extension CheckRecord.Property {
+  /// `Agreement is violated, as expected: replicas 1 and 3 decided different batches for slot 1.`
+  var verdictSentence: String {
+    var text =
+      name + (verdict == .violated ? " is violated" : verdict == .holds ? " holds" : " was not exercised")
+    if let expected {
+      text += isMet == true ? ", as expected" : ", but '\(expected.rawValue)' is expected"
+    }
+    if let explanation = example?.cluster?.explanation { return "\(text): \(explanation)." }
+    if verdict == .violated, example == nil { text += ": no such state is reachable" }
+    return about.isEmpty ? text + "." : "\(text). It requires: \(about)\(about.hasSuffix(".") ? "" : ".")"
+  }
+
+  /// The line that scripts search for.
+  var verdictLine: String { "verdict: \(Text.printable(name)) \(verdict.rawValue)" }
+}

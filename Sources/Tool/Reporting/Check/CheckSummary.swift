@@ -1,0 +1,129 @@
+import Outcomes
+import TemporalLogic
+
+/// The default output of `check`: the answer, a counterexample, and the scope of the search.
+///
+/// It fits on one screen, unless that would hide a case that failed or did not finish.
+public struct CheckSummary: Sendable {
+  private static let (maxSentences, minTraceLines) = (3, 12)
+
+  private let cases: [CheckDocument]
+  private let folder: String?
+
+  /// - Parameter folder: The folder of the full reports; nil if none were written.
+  /// - Precondition: There is at least one case.
+  public init(_ cases: [CheckDocument], folder: String? = nil) {
+    (self.cases, self.folder) = (cases, folder)
+  }
+
+  /// Ends in a newline.
+  public var text: String {
+    let head = [headline, ""] + answerLines
+    let footer = folder.map { ["More: --verbose, or report.html under \($0)"] } ?? []
+    let height = Screen.height - head.count - footer.count - 1
+    let tableHeight = height - counterexampleLines(height: Self.minTraceLines).count
+    let table = cases.count == 1 ? scopeLines(height: tableHeight) : caseLines(height: tableHeight)
+    let trace = counterexampleLines(height: max(height - table.count, Self.minTraceLines))
+    return [head, trace, [""], table, footer].joined().map { Text.printable($0) + "\n" }.joined()
+  }
+
+  /// The indices of the failed cases, then of the undecided cases, then of the others.
+  private var worstFirst: [Int] {
+    [Conclusion.unmet, .inconclusive, .met].flatMap { outcome in
+      cases.indices.filter { cases[$0].record.outcome == outcome }
+    }
+  }
+
+  private var headline: String {
+    let worst = cases[worstFirst[0]]
+    if cases.count == 1 { return worst.headline }
+    let subject = [worst.record.model] + worst.record.settings + ["\(cases.count) cases"]
+    return subject.joined(separator: ", ") + ": " + worst.conclusion
+  }
+
+  private var answerLines: [String] {
+    let results = cases.count == 1 ? cases[0].notableResults : worstFirst.compactMap(mainResult)
+    if results.isEmpty {
+      let sentences = cases.map(\.noViolationSentence)
+      return [sentences.allSatisfy { $0 == sentences[0] } ? sentences[0] : "No violation was found."]
+        + (cases[0].record.outcome == .met ? [] : ["replay: " + cases[0].command])
+    }
+    var lines = results.prefix(Self.maxSentences).flatMap {
+      Screen.lines($0.sentence, hanging: 2) + ["replay: " + $0.replay]
+    }
+    if results.count > Self.maxSentences {
+      lines.append("… and \(results.count - Self.maxSentences) more.")
+    }
+    return lines + cases.compactMap(\.savedLine)
+  }
+
+  private func mainResult(ofCase index: Int) -> (sentence: String, replay: String)? {
+    let (document, name) = (cases[index], cases[index].record.caseName ?? "")
+    if document.record.outcome == .inconclusive {
+      return ("Case \(name) is \(document.conclusion).", document.command)
+    }
+    return document.notableResults.first.map { ("In case \(name), \($0.sentence)", $0.replay) }
+  }
+
+  /// The most important counterexample, if there is one.
+  private func counterexampleLines(height: Int) -> [String] {
+    for document in worstFirst.map({ cases[$0] }) {
+      for property in document.violations {
+        guard let run = property.example else { continue }
+        let text = CounterexampleText(run, of: document.record, indent: 2)
+        let caseText = cases.count == 1 ? "" : " in case \(document.record.caseName ?? "")"
+        let title = Text.wrapped("\(property.name) fails\(caseText) on \(text.title)", hanging: 2)
+        return [""] + title + text.lines(fitting: height - title.count - 1)
+      }
+    }
+    return []
+  }
+
+  /// The summary rows, premises and verdicts of a single case.
+  private func scopeLines(height: Int) -> [String] {
+    let document = cases[0]
+    var rows = document.summaryRows
+    var others = document.record.properties.filter { !$0.isRefuted && $0.verdict != .violated }
+    for property in document.record.properties where property.verdict != .vacuous {
+      if let premise = property.premise { rows.append(("premise", "\(property.name): \(premise)")) }
+    }
+    let undecided = others.filter { $0.verdict == .inconclusive }
+    if !document.violations.isEmpty, !undecided.isEmpty {
+      rows.append(("undecided", undecided.map(\.name).joined(separator: ", ")))
+      others.removeAll { $0.verdict == .inconclusive }
+    }
+    let lines = rows.flatMap(Screen.row) + [""] + document.notableProperties.map(\.verdictLine)
+    if lines.count + others.count > height { others.removeAll { !$0.isUndecided } }
+    return lines + others.map(\.verdictLine)
+  }
+
+  /// One row for each case. Only cases that passed are omitted for lack of room.
+  private func caseLines(height: Int) -> [String] {
+    var unchecked: [String] = []
+    for name in cases.flatMap(\.record.unchecked) where !unchecked.contains(name) {
+      unchecked.append(name)
+    }
+    let notes = Text.wrapped(
+      unchecked.isEmpty ? "" : "NOT checked in some or all cases: " + unchecked.joined(separator: ", "), hanging: 2)
+    let rowCount = max(height - notes.count - 4, cases.count { $0.record.outcome != .met })
+    var table = TextTable([
+      .left("case"), .left("met"), .right("states"), .left("search"), .left("properties"),
+    ])
+    table.rows = worstFirst.prefix(rowCount).sorted().map { Self.row(of: cases[$0]) }
+    let omitted = cases.count - table.rows.count
+    let rest = omitted == 0 ? [] : ["  … and \(omitted) more, whose expectations are met"]
+    return ["Cases"] + table.lines() + rest + [""] + notes
+  }
+
+  private static func row(of document: CheckDocument) -> [String] {
+    let record = document.record
+    let coverage = record.isComplete ? "complete" : record.usesHints ? "hints" : "partial"
+    return [
+      record.caseName ?? "",
+      record.outcome == .met ? "yes" : record.outcome == .unmet ? "NO" : "UNDECIDED",
+      Quantity.count(record.counts.distinct),
+      record.isSkipped ? "not searched" : record.limit.map { "stopped: \($0)" } ?? coverage,
+      document.verdictCounts,
+    ]
+  }
+}

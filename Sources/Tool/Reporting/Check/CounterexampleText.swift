@@ -1,0 +1,95 @@
+import Outcomes
+
+/// Prints a counterexample: events for a cluster, and changed variables for other models.
+struct CounterexampleText {
+  private let run: CheckRecord.Example
+  private let record: CheckRecord
+  private let indent: Int
+
+  init(_ run: CheckRecord.Example, of record: CheckRecord, indent: Int) {
+    (self.run, self.record, self.indent) = (run, record, indent)
+  }
+
+  /// `a run of 8 steps; none is shorter`.
+  var title: String {
+    let length = "a run of " + Quantity.of(run.steps.count, "step", "steps")
+    if let stem = run.stem {
+      let cycle = run.steps.count - stem
+      let last = cycle == 1 ? "one is" : "\(Quantity.count(cycle)) are"
+      return "\(length), of which the last \(last) repeated for ever"
+    }
+    if !record.givesShortest { return length + "; others may be shorter" }
+    return length + (record.around == nil ? "; none is shorter" : "; none around it is shorter")
+  }
+
+  /// Every step with its details, and the reasons why a loop is fair.
+  var allLines: [String] { linesByStep(isBrief: false).flatMap(\.self) + fairnessLines }
+
+  /// The last steps that fit in `height` lines.
+  func lines(fitting height: Int) -> [String] {
+    var steps = linesByStep(isBrief: true)[...]
+    var count = steps.joined().count
+    if count <= height { return Array(steps.joined()) }
+    while count >= height, steps.count > 1 { count -= steps.removeFirst().count }
+    return wrap("… --verbose shows the steps before #\(steps.startIndex)") + steps.joined().prefix(height - 1)
+  }
+
+  /// Element 0 describes the initial state.
+  private func linesByStep(isBrief: Bool) -> [[String]] {
+    let steps = [.init(action: "begins", changes: run.initial)] + run.steps
+    let width = "\(run.steps.count)".count
+    var lines = steps.enumerated().map { number, step in
+      let margin = Text.spaces(indent + width - "\(number)".count) + "#\(number)  "
+      let text = step.actionText + (step.changes.isEmpty ? "" : ": " + step.changesText)
+      var lines = Text.wrapped(text, indent: margin.count, hanging: margin.count + 2)
+      if let first = lines.first { lines[0] = margin + first.dropFirst(margin.count) }
+      return lines
+    }
+    if let trace = run.cluster {
+      let list = EventList(trace.events, violating: trace.violatingSteps, hasTimes: false, indent: indent)
+      lines[0] = []
+      for event in list.events {
+        let details = isBrief ? list.briefDetails(event) : list.details(event)
+        if event.step > 0 {
+          lines[Int(event.step)] = [list.heading(event)] + details
+        } else if !details.isEmpty {
+          lines[0] += [list.heading(event)] + details
+        }
+      }
+    }
+    if let stem = run.stem {
+      lines[stem + 1].insert(contentsOf: wrap("loop starts here"), at: 0)
+      lines[run.steps.count] += wrap("returns to step \(stem)")
+    }
+    return lines
+  }
+
+  private var fairnessLines: [String] {
+    if run.stem == nil { return [] }
+    if run.fairness.isEmpty { return wrap("fair: no fairness is required") }
+    var (lines, neverEnabled) = ([String](), [String]())
+    for constraint in run.fairness {
+      switch constraint.reason {
+      case .taken(let step):
+        lines += wrap("fair: \(constraint.demand): taken by step \(step) of each round")
+      case .disabled(let step):
+        lines += wrap("fair: \(constraint.demand): disabled before step \(step), in each round")
+      case .neverEnabled: neverEnabled.append(constraint.demand)
+      }
+    }
+    if neverEnabled.isEmpty { return lines }
+    if lines.isEmpty {
+      return wrap("fair: none of \(neverEnabled.count) fair actions is enabled in the loop")
+    }
+    return lines + wrap("fair: never enabled in the loop: " + neverEnabled.joined(separator: ", "))
+  }
+
+  private func wrap(_ text: String) -> [String] {
+    Text.wrapped(text, indent: indent, hanging: indent + 2)
+  }
+}
+
+extension CheckRecord.Example.Step {
+  var actionText: String { action ?? "nothing happens" }
+  var changesText: String { changes.map { "\($0.name) = \($0.value)" }.joined(separator: "; ") }
+}

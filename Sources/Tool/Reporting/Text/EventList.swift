@@ -1,0 +1,96 @@
+import Outcomes
+
+/// Prints the events that lead to a violation, for both `run` and `check`.
+struct EventList {
+  private static let (maxFacts, maxChanges) = (4, 3)
+
+  let events: [TraceEntry]
+  private let violating: [UInt64]
+  /// The columns of the step number with its indentation, and of the time.
+  private let numberWidth, timeWidth: Int
+
+  init(_ events: [TraceEntry], violating: [UInt64], hasTimes: Bool, indent: Int) {
+    (self.events, self.violating) = (events.withDigestsNamed(), violating)
+    numberWidth = indent + "#\(events.last?.step ?? 0)".count
+    timeWidth = hasTimes ? 2 + Quantity.milliseconds(events.last?.microseconds ?? 0).count : 0
+  }
+
+  /// An event and its cause: `#15  replica 1: PREPARE view 0 slot 1 batch A from replica 2 (#14)`.
+  func heading(_ event: TraceEntry) -> String {
+    let origin = event.causes?.origin ?? 0
+    var event = event
+    // Under Twins, only the send event identifies which copy of the node was the sender.
+    if event.from != nil, origin > 0 {
+      event.from = events.first { $0.step == origin }?.node ?? event.from
+    }
+    let number = "#\(event.step)"
+    let time = timeWidth == 0 ? "" : Quantity.milliseconds(event.microseconds)
+    var line = Text.spaces(numberWidth - number.count) + number
+    line += Text.spaces(timeWidth - time.count) + "\(time)  \(event.node): \(event.input)"
+    if event.isLiars || event.forged != nil { line += ", Byzantine" }
+    if let behaviours = event.forged { line += ", forged by \(behaviours)" }
+    let ending = (origin > 0 ? " (#\(origin))" : "") + (isViolating(event) ? "  ← here" : "")
+    return Text.cut(Text.printable(line), to: Text.width - ending.count) + ending
+  }
+
+  /// The event's log lines, facts and state changes.
+  func details(_ event: TraceEntry) -> [String] {
+    var lines = event.logLines + event.facts.prefix(Self.maxFacts)
+    if event.facts.count > Self.maxFacts {
+      lines.append("… and \(Quantity.of(event.facts.count - Self.maxFacts, "fact", "facts")) more")
+    }
+    // Modified fields are more informative than new fields, so they come first.
+    let changes = event.changes.filter { $0.before != nil } + event.changes.filter { $0.before == nil }
+    var text = changes.prefix(Self.maxChanges).map(\.text).joined(separator: "; ")
+    if changes.count > Self.maxChanges { text += "; … \(changes.count - Self.maxChanges) more" }
+    return indented(lines) + Text.wrapped(text, indent: detailIndent, hanging: detailIndent + 2)
+  }
+
+  /// The event's log lines, and its first fact if it is part of the violation.
+  func briefDetails(_ event: TraceEntry) -> [String] {
+    indented(event.logLines + event.facts.prefix(isViolating(event) ? 1 : 0))
+  }
+
+  private var detailIndent: Int { numberWidth + timeWidth + 4 }
+
+  private func isViolating(_ event: TraceEntry) -> Bool { violating.contains(event.step) }
+
+  private func indented(_ lines: [String]) -> [String] {
+    lines.map { Text.cut(Text.spaces(detailIndent) + Text.short($0), to: Text.width) }
+  }
+}
+
+extension StateChange {
+  /// `votes[1]: {0} → {0, 3}`.
+  var text: String {
+    let values = [before, after].compactMap { $0.map { Text.cut(Text.short($0), to: 20) } }
+    return Text.short(path) + ": " + (after == nil ? "gone" : values.joined(separator: " → "))
+  }
+}
+
+extension TraceEntry {
+  var logLines: [String] { log.map { "log: " + $0 } }
+}
+
+extension [TraceEntry] {
+  /// Replaces digests in facts, logs and state changes with the names that the messages use.
+  func withDigestsNamed() -> Self {
+    let names = Dictionary(compactMap(\.namedDigest).map { ($0.hex, $0) }) { first, _ in first }
+    if names.isEmpty { return self }
+    func substitute(_ text: String) -> String {
+      Text.replacingHashes(in: text) { hex, prefix in
+        guard let name = names[hex] else { return hex }
+        let hasNoun = prefix.hasSuffix(name.noun + ": ") || prefix.hasSuffix(name.noun + " ")
+        return hasNoun ? name.symbol : "\(name.noun) \(name.symbol)"
+      }
+    }
+    return map { event in
+      var event = event
+      (event.facts, event.log) = (event.facts.map(substitute), event.log.map(substitute))
+      event.changes = event.changes.map {
+        StateChange(substitute($0.path), before: $0.before.map(substitute), after: $0.after.map(substitute))
+      }
+      return event
+    }
+  }
+}
