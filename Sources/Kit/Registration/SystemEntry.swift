@@ -24,7 +24,7 @@ public struct SystemEntry: Sendable {
   /// Starts an interactive walk through a scenario's states, with the named properties monitored.
   public let walk: @Sendable (Scenario, Check, [String]) throws(CheckFailure) -> any ModelWalk
   /// Classifies a scenario's named property. Only a formula can be model checked.
-  public let explorable: @Sendable (Scenario, String) -> (isFormula: Bool, isLiveness: Bool)
+  public let classifyProperty: @Sendable (Scenario, String) -> (isFormula: Bool, isLiveness: Bool)
 
   /// Whether the system has hints for `--reduce hints`.
   public let hasHints: Bool
@@ -63,6 +63,6 @@ public struct SystemEntry: Sendable {
     walk = { scenario, check, properties throws(CheckFailure) in
       ModelWalker(try blueprint.clusterSystem(scenario, check.withoutSymmetry, properties))
     }
-    explorable = { scenario, name in blueprint.classifyProperty(scenario, name) }
+    classifyProperty = { scenario, name in blueprint.classifyProperty(scenario, name) }
   }
 }

@@ -21,6 +21,10 @@ public enum RunFailure: Error {
   case trap(Trap)
   /// The run that should be shrunk violates no property.
   case nothingToShrink(Diagnostic)
+/// A checkpoint or spill file of `check` could not be read or written.
+case storage([Diagnostic])
+/// The model checker found a model inconsistent.
+case internalFault([Diagnostic])
 
   /// Why a seed of a case could not be run.
   package static func seed(_ one: ScenarioCase, path: String, _ failure: SeedFailure) -> RunFailure

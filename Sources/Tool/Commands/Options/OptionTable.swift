@@ -9,7 +9,7 @@ public enum OptionTable {
   /// In the order of the help.
   public static let all: [Option] = [
     .seed, .seeds, .jobs, .failFast, .variant, .case, .set, .crypto, .verify, .each, .explain,
-    .until, .trace, .property, .budget, .out, .emit, .peers, .rounds,
+    .until, .only, .trace, .property, .budget, .out, .emit, .peers, .rounds,
     .bounds, .search, .reduce, .workers, .walks, .steps, .states, .memory, .time, .depth,
     .spill, .checkpoint, .resume, .checkpointEvery, .noExpect, .graph, .save, .explore, .around,
     .scenarios, .systems, .models, .mutants, .propositions,
@@ -76,6 +76,8 @@ extension Option {
   /// Where to stop.
   public static let until = value(
     "until", "STEP", .integer(0...(1 << 53)), [.replay], "Stop after this step and show the state")
+public static let only = repeated("only", "NODE", .text, [.replay],
+"With --until: show the state of this node only, such as 'replica 1'")
   /// A trace besides the results.
   public static let trace = value(
     "trace", "FORM", .word(TraceForm.allCases.map(\.rawValue)), [.run, .replay],
@@ -140,7 +142,7 @@ extension Option {
   /// What may be left out.
   public static let reduce = value(
     "reduce", "WHAT", .words(["none", "por", "hints", "symmetry"]), [.check],
-    "Explore fewer states; 'hints' finds bugs fastest, but proves nothing (default: none)")
+    "Explore fewer states; 'hints' finds bugs fastest, but proves nothing (default: check.reduce, or none)")
   /// Threads of a search.
   public static let workers = value(
     "workers", "N", .integer(1...256), [.check],
@@ -276,7 +278,7 @@ extension Option {
     "quiet", [.run, .merge], excludes: ["verbose"], "Only verdicts, digests and replay lines")
   /// The whole report.
   public static let verbose = flag(
-    "verbose", [.run, .merge], excludes: ["quiet"], "Print the whole report instead of one screen")
+    "verbose", [.run, .merge, .check], excludes: ["quiet"], "Print the whole report instead of one screen")
   /// Help.
   public static let help = flag("help", Command.allCases, "Show this text")
 }

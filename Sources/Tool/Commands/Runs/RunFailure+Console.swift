@@ -32,7 +32,13 @@ extension RunFailure {
     case .usage(let diagnostics):
       console.writeError(diagnostics.rendered)
       return (.usage, diagnostics)
-    case .nothingToShrink(let diagnostic):
+    case .storage(let diagnostics):
+console.writeError(diagnostics.rendered)
+return (.inputOutput, diagnostics)
+case .internalFault(let diagnostics):
+console.writeError(diagnostics.rendered)
+return (.internalFault, diagnostics)
+case .nothingToShrink(let diagnostic):
       console.writeError([diagnostic].rendered)
       return (.unmet, [diagnostic])
     case .file(let error): return (Command.report(error, console), [error.diagnostic])

@@ -16,7 +16,8 @@ extension Subcommand {
       Give a scenario or a folder of results. A folder holds its scenario, so it replays anywhere. The run is \
       compared with the recorded one. For a seed sweep, the first failing seed is taken. \
       --trace text prints every event; --trace jsonl prints them as JSON, with nothing else on \
-      standard output. --until STEP stops after that event and shows the nodes' states. Each \
+      standard output. --until STEP stops after that event and shows the nodes' states; \
+      --only NODE selects nodes. Traces include the lines of 'context.log'. Each \
       violation comes with its causal history.
       """,
     operands: Operands("SCENARIO-OR-RESULT", count: 1...1, kind: .scenario),
@@ -60,7 +61,8 @@ private struct Replay {
       (request.captured, request.isJournalled) = (1..<UInt64.max, form != .jsonl)
       request.stream = { [console] entries in console.write(writer.withLock { $0.add(entries) }) }
     }
-    let outcome = try input.run(one, request)
+    var outcome = try input.run(one, request)
+outcome.states = try selectNodes(outcome.states)
     var fold = CaseFold(one, input.system, keepsEverySeed: true)
     fold.add(outcome.record)
     var item = fold.report { seed in
@@ -93,7 +95,18 @@ private struct Replay {
     return exit
   }
 
-  /// Shows a run to people. A trace for programs has standard output for itself.
+  /// Applies `--only`.
+private func selectNodes(_ states: [(node: String, text: String)]) throws(RunFailure) -> [(node: String, text: String)] {
+let (chosen, known) = (arguments.texts(.only), states.map(\.node))
+if let name = chosen.first(where: { !known.contains($0) }) {
+let line = CommandLineText(["replay", input.reference, "--only", name])
+throw .diagnostics([line.diagnostic(ScenarioDiagnostic.unknownNode, at: 3, "there is no node '\(name)'",
+hint: DidYouMean.hint(for: name, among: known, kind: "nodes"))])
+}
+return states.filter { chosen.isEmpty || chosen.contains($0.node) }
+}
+
+/// Shows a run to people. A trace for programs has standard output for itself.
   private func show(_ outcome: RunOutcome, _ report: RunReport, _ form: TraceForm?) {
     var text = ""
     if arguments.has(.until) {

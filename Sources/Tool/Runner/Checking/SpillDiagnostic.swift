@@ -1,20 +1,15 @@
 public import Diagnostics
 
-/// What can be wrong with a check that goes on on disk.
+/// The codes for errors of `check --spill`.
 public enum SpillDiagnostic: String, DiagnosticCode {
-  /// The search is of a kind that keeps all in memory.
-  case notSpilled = "not-spilled"
-  /// Another process uses the folder.
-  case takenSpill = "taken-spill-folder"
-  /// Something could not be written, read or removed.
-  case unwrittenSpill = "unwritten-spill"
-  /// Something is not as it was written.
-  case damagedSpill = "damaged-spill"
+  case unsupportedSearch = "not-spilled"
+  case folderInUse = "taken-spill-folder"
+  case writeFailed = "unwritten-spill"
+  case damaged = "damaged-spill"
 
-  /// What `nocturne explain` says about it.
   public var explanation: Explanation {
     switch self {
-    case .notSpilled:
+    case .unsupportedSearch:
       Explanation(
         "This kind of search cannot spill to disk",
         """
@@ -22,12 +17,12 @@ public enum SpillDiagnostic: String, DiagnosticCode {
         depth-first searches, '--reduce por' and the graph for temporal formulas must fit in \
         memory.
         """, example: "nocturne check philosophers --search dfs --spill /tmp/spill")
-    case .takenSpill:
+    case .folderInUse:
       Explanation(
         "Another process uses the folder of '--spill'",
         "Each check needs its own folder. If a check is killed, the next one in that folder removes its files.",
         example: "nocturne check two-phase-commit --spill /tmp/spill")
-    case .unwrittenSpill:
+    case .writeFailed:
       Explanation(
         "The search could not spill to disk",
         """
@@ -37,7 +32,7 @@ public enum SpillDiagnostic: String, DiagnosticCode {
         example:
           "nocturne check two-phase-commit --bounds managers=9 --memory '64 MiB' --spill /full/spill"
       )
-    case .damagedSpill:
+    case .damaged:
       Explanation(
         "A spilled file is damaged",
         "Each file has a checksum in memory. Somebody else has changed one, or the disk is not sound.",

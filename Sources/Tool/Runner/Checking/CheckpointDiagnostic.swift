@@ -1,24 +1,17 @@
 public import Diagnostics
 
-/// What can be wrong with a checkpoint of a check.
+/// The codes for errors of `check --checkpoint` and `check --resume`.
 public enum CheckpointDiagnostic: String, DiagnosticCode {
-  /// The search is of a kind that is not saved.
-  case notCheckpointed = "not-checkpointed"
-  /// There is no checkpoint in the folder.
+  case unsupportedSearch = "not-checkpointed"
   case noCheckpoint = "no-checkpoint"
-  /// Another process saves to the folder.
-  case takenCheckpoint = "taken-checkpoint"
-  /// A checkpoint is not as it was written.
-  case damagedCheckpoint = "damaged-checkpoint"
-  /// A checkpoint is of another search.
-  case otherCheckpoint = "other-checkpoint"
-  /// A checkpoint could not be written.
-  case unwrittenCheckpoint = "unwritten-checkpoint"
+  case folderInUse = "taken-checkpoint"
+  case damaged = "damaged-checkpoint"
+  case fromAnotherSearch = "other-checkpoint"
+  case writeFailed = "unwritten-checkpoint"
 
-  /// What `nocturne explain` says about it.
   public var explanation: Explanation {
     switch self {
-    case .notCheckpointed:
+    case .unsupportedSearch:
       Explanation(
         "This kind of search cannot be saved",
         """
@@ -30,19 +23,19 @@ public enum CheckpointDiagnostic: String, DiagnosticCode {
         "There is no checkpoint in the folder",
         """
         '--checkpoint DIR' begins a search and saves it there, the first time after '--checkpoint-every'; \
-        '--resume DIR' goes on with it.
+        '--resume DIR' continues it.
         """, example: "nocturne check two-phase-commit --resume saved")
-    case .takenCheckpoint:
+    case .folderInUse:
       Explanation(
         "Another process saves to the folder of '--checkpoint'",
         "Each search needs a folder of its own. A process that was killed does not keep it.",
         example: "nocturne check two-phase-commit --checkpoint saved")
-    case .damagedCheckpoint:
+    case .damaged:
       Explanation(
         "A checkpoint is damaged",
         "Each of its files has a checksum, and one was truncated or changed. Start again.",
         example: "nocturne check two-phase-commit --resume saved")
-    case .otherCheckpoint:
+    case .fromAnotherSearch:
       Explanation(
         "A checkpoint belongs to another search",
         """
@@ -50,7 +43,7 @@ public enum CheckpointDiagnostic: String, DiagnosticCode {
         reductions must be those that the search began with. Limits and the number of workers may \
         differ.
         """, example: "nocturne check two-phase-commit --bounds managers=4 --resume saved")
-    case .unwrittenCheckpoint:
+    case .writeFailed:
       Explanation(
         "A checkpoint could not be written",
         """

@@ -5,15 +5,15 @@ import Registration
 import Reporting
 import Runner
 
-/// Walks through the states of a model by hand: shows what can happen, and lets it happen.
-struct CheckExplorer {
+/// `check --explore`: lists the enabled steps of a state, and takes the step that the user chooses.
+struct InteractiveExplorer {
   private let walk: any ModelWalk
-  /// The scenario that repeats a path, given what it violates; nil of what is no scenario.
+  /// Converts a path to the text of a scenario; nil when exploring a compiled model.
   private let save: ((_ steps: [Schedule.Step], _ violated: [String]) -> String?)?
   private let console: any Console
-  /// The states of the path, and the number of the step to each; of the first one that of the initial state.
+  /// The visited states, each with the menu number that chose it.
   private var path: [(row: [UInt32], number: Int)] = []
-  /// What was gone back over, the latest last.
+  /// The redo stack.
   private var undone: [(row: [UInt32], number: Int)] = []
 
   private static let help = """
@@ -34,8 +34,8 @@ struct CheckExplorer {
     (self.walk, self.save, self.console) = (walk, save, console)
   }
 
-  /// Goes on until the input ends or somebody has had enough.
-  mutating func perform() -> ExitCode {
+  /// Reads commands until `q` or the end of the input.
+  mutating func run() -> ExitCode {
     console.write("Walk through the states: a number takes a step, 'q' ends, '?' shows help.\n\n")
     let initial = walk.initial
     if initial.count == 1 {
@@ -45,7 +45,7 @@ struct CheckExplorer {
         "\(initial.count) initial states: choose one by number; each shows how it differs from the first"
       )
     }
-    show()
+    printState()
     var exit = ExitCode.met
     while let line = console.readLine(prompt: "> ") {
       let words = line.split(separator: " ").map(String.init)
@@ -60,16 +60,16 @@ struct CheckExplorer {
           continue
         }
         path.append(next)
-        show()
+        printState()
       case "p": console.writeLine(numbers)
       case "w":
         guard words.count == 2 else {
           console.writeLine("'w' takes the name of a file")
           continue
         }
-        // What was walked is not lost with a disk that is full.
+        // Continue after a failed write, so that the path is not lost.
         if let failure = write(to: words[1]) { exit = failure }
-      default: take(word)
+      default: takeStep(word)
       }
     }
     return exit
@@ -77,21 +77,21 @@ struct CheckExplorer {
 
   private var numbers: String { path.map { "\($0.number)" }.joined(separator: " ") }
 
-  /// The choices: the initial states, or the steps that leave the last state.
+  /// The menu: the initial states, or the steps that leave the last state.
   private var choices: [(text: String, row: [UInt32])] {
     guard let last = path.last else {
       let initial = walk.initial
-      return initial.map { (Self.text("begins", walk.changes(from: initial[0], to: $0)), $0) }
+      return initial.map { (Self.menuText("begins", walk.changes(from: initial[0], to: $0)), $0) }
     }
-    return walk.steps(from: last.row).map { (Self.text($0.text, $0.changes), $0.row) }
+    return walk.steps(from: last.row).map { (Self.menuText($0.text, $0.changes), $0.row) }
   }
 
-  private static func text(_ step: String, _ changes: [ModelVariable]) -> String {
+  private static func menuText(_ step: String, _ changes: [ModelVariable]) -> String {
     let changes = changes.map { "\($0.name) = \($0.value)" }.joined(separator: "; ")
     return changes.isEmpty ? step : "\(step): \(changes)"
   }
 
-  private func show() {
+  private func printState() {
     if let last = path.last {
       console.writeLine("after \(path.count - 1) \(path.count == 2 ? "step" : "steps"):")
       for variable in walk.variables(of: last.row) {
@@ -102,17 +102,17 @@ struct CheckExplorer {
     }
     let choices = choices
     if choices.isEmpty { console.writeLine("no step leaves this state") }
-    for (place, choice) in choices.enumerated() {
-      // What Byzantine nodes can send is much of the same to a node.
-      func isAlike(_ other: (text: String, row: [UInt32])) -> Bool { other == choice }
-      if choices[..<place].contains(where: isAlike) { continue }
-      let others = choices[(place + 1)...].count(where: isAlike)
+    for (index, choice) in choices.enumerated() {
+      // Many forged messages have the same text and effect. List only the first of them.
+      func isDuplicate(_ other: (text: String, row: [UInt32])) -> Bool { other == choice }
+      if choices[..<index].contains(where: isDuplicate) { continue }
+      let others = choices[(index + 1)...].count(where: isDuplicate)
       console.writeLine(
-        "  \(place + 1). \(choice.text)" + (others > 0 ? " (and \(others) steps like it)" : ""))
+        "  \(index + 1). \(choice.text)" + (others > 0 ? " (and \(others) steps like it)" : ""))
     }
   }
 
-  private mutating func take(_ word: String) {
+  private mutating func takeStep(_ word: String) {
     let choices = choices
     guard let number = Int(word), choices.indices.contains(number - 1) else {
       console.writeLine(
@@ -123,7 +123,7 @@ struct CheckExplorer {
     }
     undone = []
     path.append((choices[number - 1].row, number))
-    show()
+    printState()
   }
 
   private mutating func goBack() {
@@ -133,23 +133,23 @@ struct CheckExplorer {
       path.append(undone.removeLast())
       return console.writeLine("this is the beginning")
     }
-    show()
+    printState()
   }
 
   private func write(to file: String) -> ExitCode? {
-    // The beginning is not chosen where there is only one.
+    // A single initial state needs no choice.
     let chosen = walk.initial.count == 1 ? path.dropFirst() : path[...]
     var text = chosen.map { "\($0.number)\n" }.joined()
     var written = "\(chosen.count) steps"
     let isScenario = file.hasSuffix(".yaml")
-    // Numbers alone have no room for a seal: what was written there before stays, whoever wrote it.
+    // A file of numbers has no checksum line that marks it as ours, so it is never replaced.
     if isScenario ? OwnFile.isForeign(file) : FileSystem.kind(of: file) != nil {
       console.writeLine(
         "'\(file)' exists, and 'check' has not written it, or somebody has changed it")
       return nil
     }
     if isScenario {
-      guard let scenario = scenario(for: file) else { return nil }
+      guard let scenario = scenarioText() else { return nil }
       (text, written) = (scenario, "\(file), for 'nocturne run' and 'nocturne replay'")
     }
     do throws(FileError) {
@@ -161,8 +161,8 @@ struct CheckExplorer {
     return nil
   }
 
-  /// The path as a scenario; nil, and told why, if it is none.
-  private func scenario(for file: String) -> String? {
+  /// Converts the path to a scenario. On failure, prints the reason and returns nil.
+  private func scenarioText() -> String? {
     guard let save else {
       console.writeLine(
         "a model's run cannot be saved as a scenario: use another file name to save the step numbers"
@@ -170,7 +170,7 @@ struct CheckExplorer {
       return nil
     }
     guard let first = path.first, let last = path.last else {
-      console.writeLine("nothing has begun")
+      console.writeLine("choose an initial state first")
       return nil
     }
     let ordinals = path.dropFirst().map { $0.number - 1 }

@@ -1,36 +1,31 @@
 import Determinism
 import ModelChecking
-import Registration
+package import Registration
 
-/// The states of a model as a graph in the DOT language of Graphviz, breadth first from the initial ones.
-struct CheckGraph {
-  private static let mark = "// States that 'nocturne check' has drawn."
-
-  /// A graph with more states is of no use to the eye.
-  static let usualStates = 1_000
+/// Writes a model's state graph in Graphviz's DOT language, breadth first.
+package struct StateGraphWriter {
+  private static let header = "// States that 'nocturne check' has drawn."
 
   private let walk: any ModelWalk
   private let limit: Int
   private var rows: [[UInt32]] = []
-  private var numbers = LookupTable<Fingerprint128, Int>()
-  /// Whether no state was left out.
-  private(set) var isWhole = true
+  private var ids = LookupTable<Fingerprint128, Int>()
+  /// False if the limit excluded some states.
+  package private(set) var isComplete = true
 
-  /// How many states it has.
-  var count: Int { rows.count }
+  package var stateCount: Int { rows.count }
 
-  init(_ walk: any ModelWalk, limit: Int) { (self.walk, self.limit) = (walk, limit) }
+  package init(_ walk: any ModelWalk, limit: Int) { (self.walk, self.limit) = (walk, limit) }
 
-  /// The text.
-  mutating func text(name: String) -> String {
-    var lines = [Self.mark, "digraph \(Self.quoted(name)) {", "  node [shape=box, fontsize=10];"]
-    for row in walk.initial { _ = number(row) }
-    let begins = rows.count
+  package mutating func render(name: String) -> String {
+    var lines = [Self.header, "digraph \(Self.quoted(name)) {", "  node [shape=box, fontsize=10];"]
+    for row in walk.initial { _ = intern(row) }
+    let initialCount = rows.count
     var next = 0
     while next < rows.count {
       let row = rows[next]
       let steps = walk.steps(from: row)
-      var style = next < begins ? ", peripheries=2" : ""
+      var style = next < initialCount ? ", peripheries=2" : ""
       if steps.isEmpty { style += ", style=filled, fillcolor=lightgrey" }
       let label = walk.variables(of: row).map { "\($0.name) = \($0.value)" }
       let holds = walk.propositions(of: row)
@@ -38,7 +33,7 @@ struct CheckGraph {
       lines.append(
         "  s\(next) [label=\(Self.quoted(label.joined(separator: "\n")))\(tip)\(style)];")
       for step in steps {
-        guard let target = number(step.row) else { continue }
+        guard let target = intern(step.row) else { continue }
         lines.append("  s\(next) -> s\(target) [label=\(Self.quoted(step.text))];")
       }
       next += 1
@@ -46,16 +41,16 @@ struct CheckGraph {
     return (lines + ["}"]).joined(separator: "\n") + "\n"
   }
 
-  /// The number of a state; nil of one that there is no room for.
-  private mutating func number(_ row: [UInt32]) -> Int? {
-    // Two rows with one fingerprint of 128 bits are taken for one.
+  /// Returns the ID of a state; nil for a new state beyond the limit.
+  private mutating func intern(_ row: [UInt32]) -> Int? {
+    // Safe: an array of `UInt32` has no padding bytes.
     let key = unsafe Fingerprint.hash128(row.span.bytes)
-    if let known = numbers[key] { return known }
+    if let known = ids[key] { return known }
     guard rows.count < limit else {
-      isWhole = false
+      isComplete = false
       return nil
     }
-    numbers.insert(key, rows.count)
+    ids.insert(key, rows.count)
     rows.append(row)
     return rows.count - 1
   }

@@ -1,0 +1,76 @@
+import Determinism
+import Diagnostics
+import Host
+import ModelChecking
+import Registration
+import Runner
+import Scenarios
+
+extension Subcommand {
+  static let check = Subcommand(
+    summary: "Explore every run of a model or scenario within bounds, and check its properties",
+    details: """
+      MODEL is a name from 'nocturne list --models'. A scenario's cases are all checked, unless \
+      --case names one; limits apply to each case. Its 'check:' section bounds \
+      the search; --bounds overrides it, as in 'timers=1,crash=1'. Safety is checked in every \
+      state, and liveness on every fair run. A scenario's liveness properties are checked only if \
+      'check: expect:' or --property names them. A model's search continues after a violation. Each \
+      variant declares what it violates, and the exit code is 0 if exactly that is violated. With \
+      --no-expect any violation gives 1. So does a model's deadlock (NoDeadlock), even if its runs \
+      may end. The exit code is 2 if a limit or Ctrl-C came first. It is also 2 if \
+      '--reduce hints' finds nothing, unless the scenario expects 'not-found'. --checkpoint saves a \
+      breadth-first search periodically, at its end, and on a limit, Ctrl-C or SIGTERM. --resume \
+      continues it and gives the same report; limits and workers may differ. The graph for \
+      temporal formulas is not saved, nor is a scenario's search with '--reduce por'. If a \
+      checkpoint cannot be written, the exit code is 74 and the previous one is kept. A damaged \
+      checkpoint, or one from another search, gives 65. --spill continues a breadth-first search \
+      on disk when --memory is full, and gives the same report. Its files are removed at the end, \
+      and --checkpoint does not save them. It does not apply to '--reduce por' or to temporal \
+      formulas.
+      """,
+    operands: Operands(
+      "MODEL-OR-SCENARIO", count: 1...1, kind: .modelOrScenario),
+    action: runCheck)
+}
+
+private func runCheck(
+  _ arguments: ParsedArguments, _ console: any Console, _ program: Program
+) -> ExitCode {
+  Interrupt.catchFirst()
+  do throws(RunFailure) {
+    let jobs = try ScenarioRunner(systems: program.systems, models: program.models).planCheck(
+      arguments.operands[0], caseName: arguments.text(.case), overrides: arguments.settings,
+      CheckOptions(arguments),
+      singleCaseOption: [Option.explore, .graph, .save].first(where: arguments.has)?.name)
+    return try CheckCommand(jobs: jobs, arguments: arguments, console: console, systems: program.systems).run()
+  } catch {
+    return error.refuse(arguments, console)
+  }
+}
+
+extension CheckOptions {
+  fileprivate init(_ arguments: ParsedArguments) {
+    func list(_ option: Option) -> [String]? {
+      arguments.text(option)?.split(separator: ",", omittingEmptySubsequences: false).map(String.init)
+    }
+    self.init(properties: arguments.texts(.property), variant: arguments.text(.variant))
+    bounds = (list(.bounds) ?? []).map { text in
+      let key = text.prefix { $0 != "=" }
+      return Setting(key: String(key), value: String(text.dropFirst(key.count + 1)))
+    }
+    reductions = list(.reduce)?.compactMap(Check.Reduction.init)
+    search = arguments.text(.search).flatMap(ModelRequest.Search.init) ?? search
+    walks = RandomWalks(
+      seed: arguments.number(.seed).flatMap { try? Seed($0) } ?? walks.seed,
+      walks: arguments.count(.walks) ?? walks.walks, steps: arguments.count(.steps) ?? walks.steps)
+    workers = arguments.count(.workers) ?? workers
+    (isAroundSchedule, ignoresExpectations) = (arguments.has(.around), arguments.has(.noExpect))
+    (maxStates, maxDepth) = (arguments.count(.states), arguments.count(.depth))
+    (maxBytes, maxMilliseconds) = (arguments.number(.memory), arguments.number(.time))
+    spillFolder = arguments.text(.spill)
+    checkpoint = (arguments.text(.checkpoint) ?? arguments.text(.resume)).map {
+      CheckpointFolder($0, resumes: arguments.has(.resume))
+    }
+    if let interval = arguments.number(.checkpointEvery) { checkpoint?.intervalMilliseconds = interval }
+  }
+}

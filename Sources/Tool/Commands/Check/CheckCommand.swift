@@ -1,0 +1,152 @@
+import Diagnostics
+import Host
+import Outcomes
+import Registration
+import Reporting
+import Runner
+import Scenarios
+
+/// Runs the searches of `nocturne check`, writes their results, and prints the report.
+struct CheckCommand {
+  let jobs: [CheckJob]
+  let arguments: ParsedArguments
+  let console: any Console
+  let systems: [SystemEntry]
+
+  func run() throws(RunFailure) -> ExitCode {
+    printWarnings()
+    if arguments.has(.explore) { return try explore(jobs[0]) }
+    if let path = arguments.text(.graph) { return try writeGraph(of: jobs[0], to: path) }
+    if let path = arguments.text(.save) {
+      guard scenarioWriter != nil else {
+        throw .usage(.atCheck(arguments.operands + ["--save"], CheckDiagnostic.cannotSave,
+          "a model's run cannot be saved as a scenario",
+          hint: "check a scenario, or a model's counterexample with '--explore'"))
+      }
+      if OwnFile.isForeign(path) { throw occupiedFailure(.save, path) }
+    }
+    return try searchAllCases()
+  }
+
+  private func printWarnings() {
+    var warnings: [Diagnostic] = []
+    for warning in jobs.flatMap(\.subject.warnings) where !warnings.contains(warning) {
+      warnings.append(warning)
+    }
+    console.writeError(warnings.rendered)
+    for reduction in jobs[0].options.reductions ?? [] where !jobs[0].subject.reductions.contains(reduction) {
+      console.writeErrorLine(
+        "warning: '--reduce \(reduction)' is left out: it cannot be combined with the other reduction here")
+    }
+  }
+
+  private func searchAllCases() throws(RunFailure) -> ExitCode {
+    let writers = jobs.map { CheckResultWriter(starting: $0, below: arguments.resultsFolder) }
+    var documents = jobs.map(\.unfinishedDocument)
+    var failures: [RunFailure] = []
+    for (index, job) in jobs.enumerated() where index == 0 || !Interrupt.isRequested {
+      let counterexamples: [CheckedScript]
+      do { (documents[index], counterexamples) = try search(job) } catch {
+        if jobs.count == 1 {
+          writers[0].cancel()
+          throw error
+        }
+        failures.append(error)
+        continue
+      }
+      // The verdict is printed even if a file cannot be written.
+      do { try save(counterexamples.first, of: &documents[index]) } catch { failures.append(.file(error)) }
+      do { try writers[index].finish(documents[index]) } catch { failures.append(.file(error)) }
+    }
+    return report(documents, failures)
+  }
+
+  private func search(_ job: CheckJob) throws(RunFailure) -> (CheckDocument, [CheckedScript]) {
+    let progress = ProgressBar(on: console, total: 0, unit: "states")
+    defer { progress.finish() }
+    let label = job.unfinishedDocument.record.caseName.map { "  case \($0)" } ?? ""
+    progress.add(label)
+    return try job.search {
+      progress.reach(UInt64($0))
+    } onSpill: { bytes in
+      progress.add(label + (bytes == 0 ? "" : "  \(ProgressBar.grouped(UInt64(bytes))) bytes on disk"))
+    }
+  }
+
+  private func report(_ documents: [CheckDocument], _ failures: [RunFailure]) -> ExitCode {
+    let errors = failures.map { $0.tell(console) }
+    let exit = (documents.map { ExitCode($0.record.outcome) } + errors.map(\.exit)).reduce(ExitCode.met) { $0.combined(with: $1) }
+    if arguments.has(.json) {
+      let cases = exit == .usage || exit == .badInput ? [] : documents
+      console.writeLine(CheckDocument.json(cases, exit: Int(exit.rawValue), diagnostics: errors.flatMap(\.diagnostics)))
+    } else if arguments.has(.verbose) {
+      let overview = documents.count > 1 ? [CheckSummary(documents).text] : []
+      console.write((overview + documents.map(\.text)).joined(separator: "\n"))
+      if console.isTerminal { documents.filter { $0.cpuUs > 0 }.forEach(printResourceUse) }
+    } else {
+      let folder = Path.join(arguments.resultsFolder, FileName.of(documents[0].record.model))
+      console.write(CheckSummary(documents, folder: folder).text)
+    }
+    if Interrupt.isRequested { console.writeErrorLine("interrupted before the end") }
+    return exit
+  }
+
+  private func printResourceUse(_ document: CheckDocument) {
+    let counts = document.record.counts
+    let figures = [
+      (counts.distinct * 1_000_000 / Int(document.cpuUs), "distinct states per CPU second"),
+      (counts.tableBytes + counts.frontierBytes, "bytes of tables"),
+      (Int(document.peakBytes), "bytes of peak memory"), (counts.spilledBytes, "bytes on disk"),
+    ]
+    console.writeErrorLine(figures.map { "\(ProgressBar.grouped(UInt64($0))) \($1)" }.joined(separator: ", "))
+  }
+
+  // MARK: Options for a single case
+
+  /// Converts paths to scenario files; nil for a compiled model.
+  private var scenarioWriter: CheckedScenario? {
+    (jobs[0].subject as? ScenarioSubject).map {
+      CheckedScenario(input: $0.input, one: $0.input.cases[0], systems: systems)
+    }
+  }
+
+  private func save(_ counterexample: CheckedScript?, of document: inout CheckDocument) throws(FileError) {
+    guard let path = arguments.text(.save), let scenarioWriter else { return }
+    guard let counterexample else {
+      return console.writeErrorLine("nothing was saved: no property is violated by a finite run")
+    }
+    let command = "\(document.command) --property \(ShellWord.quoted(counterexample.property))"
+    guard let text = scenarioWriter.text(counterexample, command: command, isShortest: document.record.givesShortest) else {
+      return console.writeErrorLine(
+        "nothing was saved: no simulation of \(CheckedScenario.maxSeeds) seeds repeats the path")
+    }
+    try OwnFile.write(text, to: path)
+    document.saved = (counterexample.property, path)
+  }
+
+  private func explore(_ job: CheckJob) throws(RunFailure) -> ExitCode {
+    let command = ShellWord.line(["nocturne", "check"] + job.subject.arguments + ["--explore"])
+    let save = scenarioWriter.map { writer in
+      { writer.text(walked: $0, violating: $1, of: job.subject.properties, command: command) }
+    }
+    var explorer = InteractiveExplorer(try job.startWalk(), save: save, console)
+    return explorer.run()
+  }
+
+  private func writeGraph(of job: CheckJob, to path: String) throws(RunFailure) -> ExitCode {
+    if OwnFile.isForeign(path, comment: "//") { throw occupiedFailure(.graph, path) }
+    var graph = StateGraphWriter(try job.startWalk(), limit: job.options.maxStates ?? 1_000)
+    let text = graph.render(name: arguments.operands[0])
+    do { try OwnFile.write(text, to: path, comment: "//") } catch { throw .file(error) }
+    console.writeLine(
+      "written: \(path), \(graph.stateCount) states"
+        + (graph.isComplete ? "" : ", and more are left out; '--states' sets the limit"))
+    return graph.isComplete ? .met : .inconclusive
+  }
+
+  private func occupiedFailure(_ option: Option, _ path: String) -> RunFailure {
+    .option(option, arguments, UsageDiagnostic.occupied,
+      "'\(path)' exists, and 'check' has not written it, or somebody has changed it since",
+      hint: "name another file, or remove this one first")
+  }
+}

@@ -1,0 +1,53 @@
+import Host
+import Outcomes
+import Reporting
+import Runner
+
+/// Writes the result folder of one search.
+///
+/// An undecided result marks the search until it ends. Otherwise a killed search would leave an
+/// earlier pass as the latest result.
+struct CheckResultWriter {
+  private let job: CheckJob
+  private let root: String
+  private var wasAlreadyMarked = false
+
+  init(starting job: CheckJob, below root: String) {
+    (self.job, self.root) = (job, root)
+    wasAlreadyMarked = FileSystem.kind(of: markerPath) != nil
+    // If this write fails, the final write fails too and reports the error.
+    if !wasAlreadyMarked { try? folder(for: job.unfinishedDocument).write(below: root) }
+  }
+
+  /// Removes the marker of a search that was refused.
+  func cancel() {
+    if !wasAlreadyMarked { try? FileSystem.remove(markerPath) }
+  }
+
+  func finish(_ document: CheckDocument) throws(FileError) {
+    try folder(for: document).write(below: root)
+    if document.record.limit != "interrupt", (try? StandingResult.refuseForeign(markerPath)) != nil {
+      try? FileSystem.remove(markerPath)
+    }
+  }
+
+  private var markerPath: String { Path.join(root, folder(for: job.unfinishedDocument).path) }
+
+  private func folder(for document: CheckDocument) -> ResultFolder {
+    var words = job.arguments + job.options.properties.flatMap { ["--property", $0] }
+    if let time = job.options.maxMilliseconds { words += ["--time", "\(time) ms"] }
+    if let bytes = job.options.maxBytes { words += ["--memory", "\(bytes) B"] }
+    if job.options.ignoresExpectations { words.append("--no-expect") }
+    // The folder of `--case a --reduce por` is `a,reduce=por`, as `run` would name it.
+    let changes = words.indices.dropFirst().compactMap { index -> String? in
+      guard words[index].hasPrefix("--"), words[index] != "--variant" else { return nil }
+      let name = String(words[index].dropFirst(2))
+      guard index + 1 < words.count, !words[index + 1].hasPrefix("--") else { return name }
+      return (["case", "set", "bounds"].contains(name) ? "" : name + "=") + words[index + 1]
+    }
+    let bounds = document.record.bounds.map { ($0.name, "\($0.value)") }
+    return ResultFolder(
+      document, exit: Int(ExitCode(document.record.outcome).rawValue), changes: changes,
+      settings: RunSettings(command: ["nocturne", "check"] + words, settings: bounds))
+  }
+}

@@ -1,0 +1,136 @@
+import Determinism
+import Diagnostics
+import Host
+import ModelChecking
+import Outcomes
+package import Registration
+package import Reporting
+import Scenarios
+import TemporalLogic
+
+/// The search of one model or one case of a scenario.
+package struct CheckJob {
+  package let subject: any CheckSubject
+  package let options: CheckOptions
+
+  init(_ subject: some CheckSubject, _ options: CheckOptions) throws(RunFailure) {
+    (self.subject, self.options) = (subject, options)
+    if usesPartialOrderReduction, options.search != .bfs {
+      throw .usage(.atCheck([name, "--reduce", subject.reductions.argument], CheckDiagnostic.unsupportedReduction,
+        "a search '\(options.search.rawValue)' cannot use partial-order reduction",
+        hint: "use '--reduce none', or leave '--search' out"))
+    }
+  }
+
+  private var name: String { subject.arguments[0] }
+  private var usesPartialOrderReduction: Bool { subject.reductions.contains { $0 != .symmetry } }
+
+  /// The arguments after `nocturne check` that repeat the search.
+  package var arguments: [String] { subject.arguments + options.searchArguments }
+
+  /// Runs the search, and compares its verdicts with the expectations.
+  ///
+  /// - Parameter onStates: Called periodically with the number of states found.
+  /// - Parameter onSpill: Called with the number of bytes on disk.
+  package func search(
+    onStates: @escaping @Sendable (Int) -> Void, onSpill: @escaping @Sendable (Int) -> Void = { _ in }
+  ) throws(RunFailure) -> (document: CheckDocument, counterexamples: [CheckedScript]) {
+    var request = makeRequest()
+    request.options.limits.tell = onStates
+    let lock = try options.checkpoint?.attach(to: &request, subject: name)
+    defer { lock?.letGo() }
+    let scratch = try spillFolder?.open(for: request)
+    defer { scratch?.close() }
+    request.options.spill = scratch.map { Spill($0) { onSpill($0) } }
+
+    let start = ProcessClock.cpuMicroseconds
+    let outcome: CheckOutcome
+    do { outcome = try subject.search(request) } catch { throw failure(for: error) }
+    var document = makeDocument(outcome.record)
+    if Interrupt.isRequested, document.record.limit == "time" { document.record.limit = "interrupt" }
+    if !options.ignoresExpectations { subject.addExpectations(to: &document.record) }
+    document.cpuUs = max(ProcessClock.cpuMicroseconds - start, 1)
+    document.peakBytes = ProcessClock.peakBytes
+    return (document, outcome.scripts)
+  }
+
+  package func startWalk() throws(RunFailure) -> any ModelWalk {
+    do { return try subject.startWalk() } catch { throw failure(for: error) }
+  }
+
+  /// The result of a search that has not finished: every property is undecided.
+  package var unfinishedDocument: CheckDocument {
+    var record = CheckRecord(
+      model: name, variant: "", search: options.search.rawValue, workers: 1, isComplete: false,
+      limit: "interrupt", counts: .init(), collisionProbability: "0")
+    record.isSkipped = true
+    if subject is ScenarioSubject { record.engine = .cluster }
+    record.properties = subject.properties.map {
+      .init(name: $0, about: "", verdict: .inconclusive, expected: nil, example: nil)
+    }
+    return makeDocument(record)
+  }
+
+  private func makeDocument(_ record: CheckRecord) -> CheckDocument {
+    var document = CheckDocument(record, command: ShellWord.line([CommandLineText.program, "check"] + arguments))
+    subject.label(&document.record)
+    return document
+  }
+
+  private func makeRequest() -> ModelRequest {
+    var request = ModelRequest(variant: "", bounds: [], properties: subject.properties, walks: options.walks)
+    (request.search, request.isAround) = (options.search, options.isAroundSchedule)
+    request.usesHints = subject.reductions.contains(.hints)
+    request.options.usesPartialOrderReduction = usesPartialOrderReduction
+    request.options.usesSymmetry = subject.reductions.contains(.symmetry) && !request.isAround
+    request.options.workers = ThreadPool(count: options.workers)
+    let start = ProcessClock.elapsedMicroseconds
+    request.options.limits = SearchLimits(depth: options.maxDepth ?? .max) { [options] in
+      let milliseconds = (ProcessClock.elapsedMicroseconds - start) / 1_000
+      return Interrupt.isRequested || milliseconds >= options.maxMilliseconds ?? .max
+    }
+    // Identifies a checkpoint. Every search records deadlocks, so a resumed one may add NoDeadlock.
+    let properties = subject.properties.filter { $0 != ModelProperty.noDeadlock.name }
+    request.options.subject = ShellWord.line(
+      ["nocturne", ProductVersion.text, "check"] + subject.arguments + properties.flatMap { ["--property", $0] })
+    subject.configure(&request)
+    if let states = options.maxStates { request.options.limits.states = states }
+    if let bytes = options.maxBytes { request.options.limits.bytes = Int(clamping: bytes) }
+    return request
+  }
+
+  private var spillFolder: SpillFolder? {
+    options.spillFolder.map { SpillFolder(path: $0, subject: name) }
+  }
+
+  private func failure(for error: CheckFailure) -> RunFailure {
+    func diagnose(_ reason: String, hint: String? = nil) -> [Diagnostic] {
+      .atCheck([name], CheckDiagnostic.engineFailure, "'\(name)' cannot be checked: \(reason)", hint: hint)
+    }
+    return switch error {
+    case .obstacle(let obstacle): .diagnostics(diagnostics(for: obstacle))
+    case .engine(.checkpoint(let error)):
+      options.checkpoint?.failure(for: error, subject: name) ?? .internalFault(diagnose("the search cannot be saved"))
+    case .engine(.spill(let error)):
+      spillFolder?.failure(for: error) ?? .internalFault(diagnose("the search cannot spill"))
+    case .engine(.tooMany(let kind, let count)):
+      .diagnostics(diagnose("it has \(count) \(kind), and the maximum is 64",
+        hint: "make it smaller, or check fewer properties with '--property'"))
+    case .engine(.notRepeatable): .internalFault(diagnose("it gives different steps for the same state"))
+    case .engine(.failed): .internalFault(diagnose("it reported an error in some state"))
+    case .engine(.unsound(let reason)): .internalFault(diagnose(reason))
+    case .engine(.graph(let reason)): .internalFault(diagnose("a formula cannot be checked: \(reason)"))
+    }
+  }
+
+  private func diagnostics(for obstacle: CheckObstacle) -> [Diagnostic] {
+    var diagnostics = [Diagnostic].atCheck(
+      [name], CheckDiagnostic.unsupportedField, "'\(name)' cannot be explored: \(obstacle.reason)",
+      hint: "see the field '\(obstacle.field)'")
+    let path = obstacle.field.split(separator: ".").map(String.init)
+    if let source = (subject as? ScenarioSubject)?.input.cases[0].place(of: path) {
+      diagnostics[0].move(to: source.range, in: source.text)
+    }
+    return diagnostics
+  }
+}

@@ -1,0 +1,66 @@
+import Determinism
+import Host
+public import ModelChecking
+public import Registration
+public import Scenarios
+
+/// The options of a call to `check`. They correspond to the options of `nocturne check`.
+public struct CheckOptions: Sendable {
+  /// The names of the properties to check; empty for the model's or the scenario's defaults.
+  public var properties: [String]
+  /// Overrides of a model's size parameters, or of a scenario's budgets.
+  public var bounds: [Setting]
+  public var variant: String?
+  /// Nil uses the scenario's `check.reduce`.
+  public var reductions: [Check.Reduction]?
+  public var search = ModelRequest.Search.bfs
+  /// Applies only to a random search.
+  public var walks = RandomWalks(seed: .standard, walks: 1_000, steps: 100)
+  public var workers = processorCount
+  /// Whether the search only reorders and skips the steps of the scenario's schedule.
+  public var isAroundSchedule = false
+  /// If true, every violation is a failure, even an expected one.
+  public var ignoresExpectations = false
+
+  // Each limit applies to each case.
+  public var maxStates: Int?
+  public var maxBytes: UInt64?
+  public var maxMilliseconds: UInt64?
+  public var maxDepth: Int?
+
+  public var checkpoint: CheckpointFolder?
+  /// The folder in which a search continues when its memory is full.
+  public var spillFolder: String?
+
+  public init(
+    properties: [String] = [], bounds: KeyValuePairs<String, Int> = [:], variant: String? = nil,
+    reductions: [Check.Reduction]? = nil, maxStates: Int? = nil
+  ) {
+    (self.properties, self.variant) = (properties, variant)
+    self.bounds = bounds.map { Setting(key: $0, value: "\($1)") }
+    (self.reductions, self.maxStates) = (reductions, maxStates)
+  }
+
+  /// The arguments that choose the same search on a command line.
+  var searchArguments: [String] {
+    var words = search == .bfs ? [] : ["--search", search.rawValue]
+    if search == .random {
+      words += ["--seed", "\(walks.seed.value)", "--walks", "\(walks.walks)"]
+      words += ["--steps", "\(walks.steps)"]
+    }
+    if let reductions { words += ["--reduce", reductions.argument] }
+    if let maxDepth { words += ["--depth", "\(maxDepth)"] }
+    if let maxStates { words += ["--states", "\(maxStates)"] }
+    return words
+  }
+
+  var boundsArgument: String { bounds.map(\.words).joined(separator: ",") }
+}
+
+extension [Check.Reduction] {
+  /// The value of `--reduce`.
+  var argument: String { isEmpty ? "none" : map(\.rawValue).joined(separator: ",") }
+
+  /// A cluster supports one reduction at a time. This keeps the most effective one.
+  var strongest: Self { contains(.hints) ? [.hints] : contains(.por) ? [.por] : self }
+}

@@ -1,0 +1,38 @@
+package import Diagnostics
+package import Outcomes
+package import Registration
+package import Scenarios
+
+/// A compiled model or one case of a scenario, validated and ready for the model checker.
+package protocol CheckSubject {
+  /// The arguments after `nocturne check` that select the subject. The first is its name or path.
+  var arguments: [String] { get }
+  /// The names of the properties to check.
+  var properties: [String] { get }
+  var reductions: [Check.Reduction] { get }
+  var warnings: [Diagnostic] { get }
+
+  /// Sets the subject's variant, bounds and default limits.
+  func configure(_ request: inout ModelRequest)
+  func search(_ request: ModelRequest) throws(CheckFailure) -> CheckOutcome
+  func startWalk() throws(CheckFailure) -> any ModelWalk
+  /// Writes the subject's name and settings to a record.
+  func label(_ record: inout CheckRecord)
+  func addExpectations(to record: inout CheckRecord)
+}
+
+extension [Diagnostic] {
+  /// An error that points to the last of the arguments after `nocturne check`.
+  package static func atCheck(
+    _ arguments: [String], _ code: some DiagnosticCode, _ message: String, hint: String?
+  ) -> Self {
+    let line = CommandLineText(["check"] + arguments)
+    return [line.diagnostic(code, at: arguments.count, message, hint: hint)]
+  }
+
+  /// An error about a whole file.
+  static func inFile(_ path: String, _ code: some DiagnosticCode, _ message: String, hint: String) -> Self {
+    let start = SourcePosition(line: 1, column: 1)
+    return [Diagnostic(file: path, position: start, code: code, message: message, hint: hint)]
+  }
+}

@@ -1,0 +1,91 @@
+import Determinism
+import Diagnostics
+import Host
+import ModelChecking
+import Registration
+import Synchronization
+
+/// The folder in which a breadth-first search is saved, so that it can be resumed.
+public struct CheckpointFolder: Sendable {
+  public let path: String
+  /// Whether the search continues from the checkpoint in the folder.
+  public let resumes: Bool
+  /// The search time between two checkpoints.
+  public var intervalMilliseconds: UInt64 = 600_000
+
+  public init(_ path: String, resumes: Bool = false) { (self.path, self.resumes) = (path, resumes) }
+
+  var optionName: String { resumes ? "resume" : "checkpoint" }
+
+  /// The file `head` is written last, so it marks a complete checkpoint.
+  private var hasCheckpoint: Bool { FileSystem.kind(of: Path.join(path, "head")) != nil }
+
+  /// Validates and locks the folder, and makes the request use it. The caller releases the lock.
+  func attach(to request: inout ModelRequest, subject: String) throws(RunFailure) -> FolderBlocks.Hold {
+    let (store, words) = (FolderBlocks(folder: path), [subject, "--\(optionName)", path])
+    if request.search != .bfs {
+      throw unsupported(subject, "a search '\(request.search.rawValue)' is not saved", hint: "use '--search bfs'")
+    }
+    if !resumes, hasCheckpoint {
+      throw .usage(.atCheck(words, UsageDiagnostic.occupied, "'\(path)' holds a checkpoint",
+        hint: "continue with '--resume \(path)', or remove it first"))
+    }
+    if resumes, !hasCheckpoint {
+      throw .diagnostics(.atCheck(words, CheckpointDiagnostic.noCheckpoint, "'\(path)' holds no checkpoint",
+        hint: "begin with '--checkpoint \(path)'"))
+    }
+    if !resumes, let name = store.foreign {
+      throw .usage(.atCheck(words, UsageDiagnostic.occupied,
+        "'\(path)' holds '\(name)', which 'check --checkpoint' has not written", hint: "name an empty or new folder"))
+    }
+    let lock: FolderBlocks.Hold?
+    do throws(FileError) {
+      lock = try store.take()
+      try AtomicFile.check(folder: path)
+    } catch { throw .file(error) }
+    guard let lock else {
+      throw .usage(.atCheck(words, CheckpointDiagnostic.folderInUse, "another process saves to '\(path)'",
+        hint: "name another folder, or wait until it has ended"))
+    }
+    let interval = 1_000 * intervalMilliseconds
+    let next = Mutex(ProcessClock.elapsedMicroseconds + interval)
+    request.options.checkpoints = Checkpoints(
+      store, isDue: { _ in next.withLock { ProcessClock.elapsedMicroseconds >= $0 } },
+      tell: { next.withLock { $0 = ProcessClock.elapsedMicroseconds + interval } })
+    request.resumes = resumes
+    return lock
+  }
+
+  func failure(for error: CheckpointError, subject: String) -> RunFailure {
+    func diagnose(_ file: String, _ code: CheckpointDiagnostic, _ message: String, hint: String) -> [Diagnostic] {
+      .inFile(Path.join(path, file), code, message, hint: hint)
+    }
+    let restart = "start again in another folder"
+    let makeRoom = hasCheckpoint
+      ? "the previous checkpoint is intact: make room, and continue with '--resume \(path)'"
+      : "make room, or name a folder on another disk, and start again"
+    return switch error {
+    case .unsaved(.missing(let file)): .storage(diagnose(file, .writeFailed, "it is missing", hint: makeRoom))
+    case .unsaved(.refused(let file, let reason)): .storage(diagnose(file, .writeFailed, reason, hint: makeRoom))
+    case .store(.refused(let file, let reason)):
+      .storage(diagnose(file, .damaged, reason, hint: "check the file's permissions"))
+    case .store(.missing(let file)):
+      .diagnostics(diagnose(file, .damaged, "this part of the checkpoint is missing", hint: restart))
+    case .damaged(let file):
+      .diagnostics(diagnose(file, .damaged, "this part of the checkpoint is damaged", hint: restart))
+    case .other(let owner):
+      .diagnostics(diagnose("head", .fromAnotherSearch, "the checkpoint belongs to another search",
+        hint: "it belongs to: \(owner.isEmpty ? "an unknown search" : owner)"))
+    case .compound:
+      unsupported(subject, "a scenario's search with partial-order reduction cannot be saved",
+        hint: "use '--reduce none', or leave '--\(optionName)' out")
+    case .formulas:
+      unsupported(subject, "only temporal formulas are checked, and their graph is not saved",
+        hint: "check a state property too, or leave '--\(optionName)' out")
+    }
+  }
+
+  private func unsupported(_ subject: String, _ message: String, hint: String) -> RunFailure {
+    .usage(.atCheck([subject, "--\(optionName)"], CheckpointDiagnostic.unsupportedSearch, message, hint: hint))
+  }
+}

@@ -1,0 +1,73 @@
+import Determinism
+import Diagnostics
+import Faults
+import Registration
+import Scenarios
+
+extension RunInput {
+  /// Loads one case again, with the overrides of its `check.with` and of `--bounds`.
+  func loadForCheck(
+    _ scenarioCase: ScenarioCase, _ options: CheckOptions, _ systems: [SystemEntry]
+  ) throws(RunFailure) -> RunInput {
+    let scenario = scenarioCase.scenario
+    let bounds = try boundSettings(options)
+    let fileOverrides = (scenario.check?.with ?? []).map { Setting(key: $0.name, value: $0.value) }
+    var overrides = settings
+    if scenario.check == nil { overrides.append(Setting(key: "check", value: "{}")) }
+    if !fileOverrides.isEmpty {
+      // The caller's overrides win over `check.with`, so they are applied again.
+      overrides += [Setting(key: "check.with", value: "{}")] + fileOverrides
+      overrides += settings.filter { !$0.key.hasPrefix("check") }
+    }
+    // A search has no clock, and a client's think time would use up the timer budget.
+    if scenario.clients.load.think.sampler != .instant, scenario.schedule == nil,
+      !fileOverrides.contains(where: { "clients.load.model".hasPrefix($0.key) })
+    {
+      overrides.append(Setting(key: "clients.load.think", value: "0 ms"))
+    }
+    if cases.count == 1, overrides + bounds == settings { return self }
+    let selection = ScenarioSelection(
+      reference, caseName: isSingle ? nil : scenarioCase.name, settings: overrides + bounds)
+    do throws(RunFailure) {
+      let input = try RunInput(selection, systems, command: "check")
+      _ = try input.onlyCase("check")
+      return input
+    } catch {
+      guard case .diagnostics(var diagnostics) = error else { throw error }
+      // The user did not write these as `--set`, so point to their real source.
+      for (index, diagnostic) in diagnostics.enumerated() {
+        func isCause(_ setting: Setting) -> Bool { diagnostic.file == "--set \(setting.words)" }
+        if bounds.contains(where: isCause) {
+          throw badBound(options, diagnostic.message, hint: diagnostic.hint)
+        }
+        if let setting = fileOverrides.first(where: isCause),
+          let source = scenarioCase.place(of: ["check", "with", setting.key])
+        {
+          diagnostics[index].move(to: source.range, in: source.text)
+        }
+      }
+      throw .diagnostics(diagnostics)
+    }
+  }
+
+  /// Converts `--bounds` to overrides of the fields under `check:`.
+  private func boundSettings(_ options: CheckOptions) throws(RunFailure) -> [Setting] {
+    let budgets = ["drop", "duplicate", "crash", "restart", "store"]
+    let known = ["commands", "timers", "views"] + budgets
+    let hint = "bounds: \(known.joined(separator: ", ")), each a count"
+    return try options.bounds.map { bound throws(RunFailure) in
+      guard known.contains(bound.key), UInt(bound.value) != nil else {
+        throw badBound(options, "'\(bound.words)' is not a bound of a scenario", hint: hint)
+      }
+      if options.bounds.count(where: { $0.key == bound.key }) > 1 {
+        throw badBound(options, "'\(bound.key)' is given twice", hint: hint)
+      }
+      let section = budgets.contains(bound.key) ? "check.budgets" : "check"
+      return Setting(key: "\(section).\(bound.key)", value: bound.value)
+    }
+  }
+
+  private func badBound(_ options: CheckOptions, _ message: String, hint: String?) -> RunFailure {
+    .usage(.atCheck([reference, "--bounds", options.boundsArgument], CheckDiagnostic.badBound, message, hint: hint))
+  }
+}

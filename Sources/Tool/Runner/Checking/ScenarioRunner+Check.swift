@@ -1,0 +1,67 @@
+import Diagnostics
+public import Outcomes
+import Registration
+import Reporting
+import Scenarios
+
+/// The error of a check whose expectations are unmet or undecided.
+public struct UnmetCheck: Error, CustomStringConvertible {
+  /// One record for each case, including those that passed.
+  public let records: [CheckRecord]
+  /// The verdicts, a counterexample, and the command that reproduces it.
+  public let description: String
+}
+
+extension ScenarioRunner {
+  /// Model checks a model or a scenario, as `nocturne check` does. It writes no results.
+  ///
+  /// Without a case, all cases of the scenario are checked.
+  ///
+  /// - Returns: One record for each case.
+  /// - Throws: ``UnmetCheck`` unless every expectation is met; ``RunFailure`` for bad input.
+  @discardableResult
+  public func check(
+    _ modelOrScenario: String, case caseName: String? = nil,
+    set overrides: KeyValuePairs<String, String> = [:], options: CheckOptions = .init()
+  ) throws -> [CheckRecord] {
+    let jobs = try planCheck(
+      modelOrScenario, caseName: caseName, overrides: overrides.map { Setting(key: $0, value: $1) }, options)
+    let documents = try jobs.map { try $0.search(onStates: { progress?(UInt64($0), 0) }).document }
+    let records = documents.map(\.record)
+    if records.allSatisfy({ $0.outcome == .met }) { return records }
+    throw UnmetCheck(records: records, description: CheckSummary(documents).text)
+  }
+
+  /// Loads and validates every case, so that bad input is refused before the first search.
+  ///
+  /// - Parameter singleCaseOption: The name of a given option that applies to one case only.
+  package func planCheck(
+    _ name: String, caseName: String?, overrides: [Setting], _ options: CheckOptions,
+    singleCaseOption: String? = nil
+  ) throws(RunFailure) -> [CheckJob] {
+    if let model = models.first(where: { $0.name == name }) {
+      guard caseName == nil, overrides.isEmpty else {
+        throw .usage(.atCheck([name], RunDiagnostic.unknownCase, "a model has no fields or cases",
+          hint: "choose its bounds or its variant"))
+      }
+      return [try CheckJob(ModelSubject(model, options), options)]
+    }
+    guard ScenarioLocator.find(name) != nil else {
+      let known = models.map(\.name) + ScenarioLocator.names
+      throw .diagnostics(.atCheck([name], CheckDiagnostic.unknownSubject, "there is no model and no scenario '\(name)'",
+        hint: DidYouMean.hint(for: name, among: known, kind: "models and scenarios")))
+    }
+    let variant = options.variant.map { [Setting(key: "variant", value: $0)] } ?? []
+    let input = try RunInput(
+      ScenarioSelection(name, caseName: caseName, settings: overrides + variant), systems, command: "check")
+    if input.cases.count > 1, let option = singleCaseOption ?? options.checkpoint?.optionName {
+      throw .usage(.atCheck([name, "--\(option)"], RunDiagnostic.manyCases,
+        "'--\(option)' needs a single case, but '\(name)' has \(input.cases.count)",
+        hint: "choose one with --case: " + input.cases.map(\.name).joined(separator: ", ")))
+    }
+    return try input.cases.map { scenarioCase throws(RunFailure) in
+      let loaded = try input.loadForCheck(scenarioCase, options, systems)
+      return try CheckJob(ScenarioSubject(loaded, overrides: overrides, options), options)
+    }
+  }
+}

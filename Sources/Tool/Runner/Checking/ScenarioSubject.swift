@@ -1,0 +1,156 @@
+import Cryptography
+import Determinism
+package import Diagnostics
+import Faults
+import ModelChecking
+package import Outcomes
+package import Registration
+package import Scenarios
+import TemporalLogic
+
+/// One case of a scenario, with the overrides of its `check:` section applied.
+package struct ScenarioSubject: CheckSubject {
+  package let input: RunInput
+  package let arguments: [String]
+  package private(set) var properties: [String] = []
+  package let reductions: [Check.Reduction]
+  package let warnings: [Diagnostic]
+  private let check: Check
+  private let settings: [String]
+  /// The scenario's properties that are not checked by default.
+  private var unchecked: [String] = []
+
+  private var scenario: Scenario { input.cases[0].scenario }
+
+  /// - Parameter input: The case, from `RunInput.loadForCheck`.
+  /// - Parameter overrides: The caller's own overrides, which `input` already includes.
+  init(_ input: RunInput, overrides: [Setting], _ options: CheckOptions) throws(RunFailure) {
+    let scenarioCase = input.cases[0]
+    guard var check = scenarioCase.scenario.check else {
+      preconditionFailure("loadForCheck adds a 'check:' section")
+    }
+    var arguments = [input.reference] + (input.isSingle ? [] : ["--case", scenarioCase.name])
+    if !options.bounds.isEmpty { arguments += ["--bounds", options.boundsArgument] }
+    arguments += overrides.flatMap { ["--set", $0.words] }
+    if let variant = options.variant { arguments += ["--variant", variant] }
+    if options.isAroundSchedule {
+      arguments.append("--around")
+      guard let schedule = scenarioCase.scenario.schedule else {
+        throw .usage(.atCheck(arguments, CheckDiagnostic.noSchedule,
+          "'\(input.reference)' has no schedule to look around",
+          hint: "write a 'schedule:', or get one from 'check --save' or 'shrink'"))
+      }
+      check = check.covering(schedule)
+    }
+    let ignored = scenarioCase.fieldsIgnored(by: check, overrides: overrides)
+    if ignored.hasErrors { throw .diagnostics(ignored) }
+    (self.input, self.check, self.arguments) = (input, check, arguments)
+    warnings = input.warnings + ignored
+    settings = overrides.map(\.words) + (options.variant.map { ["variant \($0)"] } ?? [])
+    reductions = options.reductions?.strongest ?? check.reduction.map { [$0] } ?? []
+    try validateReductions()
+    let chosen = try chooseProperties(options)
+    properties = chosen
+    if options.properties.isEmpty { unchecked = scenario.properties.filter { !chosen.contains($0) } }
+  }
+
+  private func validateReductions() throws(RunFailure) {
+    let words = [input.reference, "--reduce", reductions.argument]
+    if reductions == [.hints], !input.system.hasHints {
+      throw .usage(.atCheck(words, CheckDiagnostic.unsupportedReduction,
+        "the system '\(scenario.system)' has no hints", hint: "'--reduce por' needs none"))
+    }
+    if reductions == [.symmetry], check.symmetry.isEmpty {
+      throw .usage(.atCheck(words, CheckDiagnostic.unsupportedReduction,
+        "'\(input.reference)' lists no interchangeable nodes",
+        hint: "list them under 'check:', as in 'symmetry: [replicas 1..3]'"))
+    }
+  }
+
+  /// The default is all safety properties, and the liveness properties with an expectation.
+  private func chooseProperties(_ options: CheckOptions) throws(RunFailure) -> [String] {
+    for name in options.properties {
+      let words = arguments + ["--property", name]
+      if !scenario.properties.contains(name) {
+        throw .diagnostics(.atCheck(words, RunDiagnostic.unknownProperty,
+          "'\(input.reference)' checks no property '\(name)'",
+          hint: DidYouMean.hint(for: name, among: scenario.properties, kind: "properties")))
+      }
+      if options.isAroundSchedule, input.system.classifyProperty(scenario, name).isLiveness {
+        throw .usage(.atCheck(words, CheckDiagnostic.engineFailure,
+          "'\(name)' is a liveness property, which '--around' cannot check",
+          hint: "leave out '--around' to search all runs"))
+      }
+    }
+    if !options.properties.isEmpty { return options.properties }
+    let expected = options.isAroundSchedule ? [] : check.expectations.map(\.subject)
+    return scenario.properties.filter { name in
+      let (isFormula, isLiveness) = input.system.classifyProperty(scenario, name)
+      let timed = input.system.schema.timed.first { $0.property == name }
+      return isFormula && (!isLiveness || expected.contains(name))
+        && timed.map { check.timers.allow($0.timer) } ?? true
+    }
+  }
+
+  package func configure(_ request: inout ModelRequest) {
+    request.variant = scenario.variant.base.rawValue
+    request.options.limits.states = Int(clamping: check.limits.states)
+    request.options.limits.bytes = Int(clamping: check.limits.memory)
+    request.options.subject += " (\(input.digest.hex))"
+    // An expected state count needs the whole state space.
+    request.options.stopsAtViolation = !check.expectations.contains {
+      if case .figure = $0.content { true } else { false }
+    }
+  }
+
+  package func search(_ request: ModelRequest) throws(CheckFailure) -> CheckOutcome {
+    try input.system.explore(scenario, check, request)
+  }
+
+  package func startWalk() throws(CheckFailure) -> any ModelWalk {
+    try input.system.walk(scenario, check, properties)
+  }
+
+  package func label(_ record: inout CheckRecord) {
+    (record.model, record.variant) = (scenario.name, scenario.variant.base.rawValue)
+    record.caseName = input.isSingle ? nil : input.cases[0].name
+    (record.settings, record.unchecked) = (settings, unchecked)
+  }
+
+  /// State counts are compared only without reductions, and lengths only for shortest runs.
+  package func addExpectations(to record: inout CheckRecord) {
+    for index in record.properties.indices
+    where record.properties[index].verdict == .vacuous && check.timers == .all(0) {
+      record.properties[index].premise = "no timer was allowed to fire; see '--bounds timers=1'"
+    }
+    for expectation in check.expectations {
+      switch expectation.content {
+      case .verdict(let verdicts, let steps):
+        if verdicts.contains(.notFound) { record.acceptsNotFound = true }
+        guard
+          let index = record.properties.firstIndex(where: { $0.name == expectation.subject })
+        else { continue }
+        let verdict = record.properties[index].verdict
+        record.properties[index].expected = verdicts.contains(verdict) ? verdict : verdicts.first
+        if let steps, let example = record.properties[index].example, record.givesShortest {
+          record.expect(
+            "\(expectation.subject).steps", steps, of: example.steps.count)
+        }
+      case .figure(_, let bound):
+        if !record.reductions.isEmpty || expectation.subject == "depth" && !record.givesShortest {
+          continue
+        }
+        let counts = record.counts
+        let value =
+          switch expectation.subject {
+          case "distinct": counts.distinct
+          case "generated": counts.generated
+          case "depth": counts.depth
+          default: counts.deadlocks
+          }
+        record.expect(
+          expectation.subject, bound, of: record.isComplete ? value : nil)
+      }
+    }
+  }
+}
