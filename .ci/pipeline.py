@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""pipeline.py NOCTURNE SECONDS: checks every case of noc-pipeline, and the mutants that its cases can catch.
+"""pipeline.py NOCTURNE SECONDS: checks every case of noc-pipeline and noc-pipeline-large, and the mutants that they can catch.
 
 A case that expects 'holds' must be proved. The others are searched with hints, and must show no violation. Each mutant
 must be found, and a simulation must repeat its run. SECONDS limits each search. With 0 the limit is a minute, and
@@ -20,16 +20,16 @@ MUTANTS = [
     ("crashed-backup-1", "ViewMonotone", "skipWAL forgetsViewOnRestart changeBeforeLog"),
     ("equivocation", "Agreement", "acceptsTwoDigests"),
     ("forged-outcomes", "S2", "skipHeaderChain"),
-    ("lying-backup", "S4", "staleCheckpointAccepted"),
-    ("lying-backup-1", "L1", "neverFetches"),
-    ("lying-primary", "Agreement", "quorumOffByOne preparedUnproved slotsUncertified skipVoteSignature"),
-    ("lying-primary", "S2", "believeOneWord countWordsTwice skipWordSignature skipProofSignatures skipOutcomePath"),
-    ("lying-primary", "S2f", "finalAtOneAnchor"),
-    ("lying-primary", "S4", "skipBatchDigest"),
-    ("lying-primary", "SummaryRate", "summaryPerRequest"),
-    ("lying-primary", "Validity", "skipSignatureCheck"),
-    ("lying-primary-1", "Agreement", "noPreparedCarry hidesPrepared newViewBelowQuorum commitWithoutPrepared votesInOldView countEveryCommit"),
-    ("lying-successor", "Agreement", "newViewUnchecked viewChangeUnsigned"),
+    ("forging-backup", "S4", "staleCheckpointAccepted"),
+    ("forging-backup-1", "L1", "neverFetches"),
+    ("forging-primary", "Agreement", "quorumOffByOne preparedUnproved slotsUncertified skipVoteSignature"),
+    ("forging-primary", "S2", "believeOneWord countWordsTwice skipWordSignature skipProofSignatures skipOutcomePath"),
+    ("forging-primary", "S2f", "finalAtOneAnchor"),
+    ("forging-primary", "S4", "skipBatchDigest"),
+    ("forging-primary", "SummaryRate", "summaryPerRequest"),
+    ("forging-primary", "Validity", "skipSignatureCheck"),
+    ("forging-primary-1", "Agreement", "noPreparedCarry hidesPrepared newViewBelowQuorum commitWithoutPrepared votesInOldView countEveryCommit"),
+    ("forging-successor", "Agreement", "newViewUnchecked viewChangeUnsigned"),
     ("refusals", "L1", "neverViewChange obeyRefusals"),
     ("silent-backup", "L1", "noJoin forgetEarlyPrepares forgetEarlyCommits lateChangeStopsView"),
     ("silent-primary", "L1", "neverRetry"),
@@ -40,7 +40,7 @@ MUTANTS = [
 
 
 def check(case, reduction, *words):
-    command = [nocturne, "check", "noc-pipeline", "--case", case, "--reduce", reduction, "--workers", "1", "--json"]
+    command = [nocturne, "check", scenario_of[case], "--case", case, "--reduce", reduction, "--workers", "1", "--json"]
     run = subprocess.run([*command, "--time", f"{seconds or 60} s", *words], capture_output=True, text=True)
     if run.returncode not in (0, 1, 2):
         sys.exit(f"{' '.join(run.args)}\n{run.stderr}")
@@ -48,13 +48,13 @@ def check(case, reduction, *words):
 
 
 def case_row(case, expected):
-    is_proof = expected == "holds"
+    is_proof = expected != "not-found"
     found = check(case, "por" if is_proof else "hints")
     if found["exit"] == 0:
-        result = "**proved**" if is_proof else "searched: not found"
+        result = {"holds": "**proved**", "violated": "violated, as expected", "not-found": "searched: not found"}[expected]
     else:
         result = "searched in part" if found["exit"] == 2 and found["limit"] and not is_proof else "FAILED"
-    return f"| {case} | {result} | {found['distinct']:,} | {found['cpuUs'] / 1e6:.1f} |\n"
+    return f"| {scenario_of[case]} | {case} | {result} | {found['distinct']:,} | {found['cpuUs'] / 1e6:.1f} |\n"
 
 
 def mutant_row(case, name, mutant):
@@ -65,8 +65,12 @@ def mutant_row(case, name, mutant):
     return f"| {mutant} | {name} | {case} | {found['properties'][0]['steps'] if is_repeated else 'FAILED'} |\n"
 
 
-with open("scenarios/ledger/noc-pipeline.yaml") as file:
-    cases = re.findall(r"- name: (\S+).*?check.expect: \{\w+: ([\w-]+)", file.read(), re.S)
+cases, scenario_of = [], {}
+for scenario in ("noc-pipeline", "noc-pipeline-large"):
+    with open(f"scenarios/ledger/{scenario}.yaml") as file:
+        for case, expected in re.findall(r"- name: (\S+).*?check.expect: \{\w+: ([\w-]+)", file.read(), re.S):
+            cases.append((case, expected))
+            scenario_of[case] = scenario
 with ThreadPoolExecutor(2) as pool:
     case_rows = [pool.submit(case_row, *case) for case in cases]
     mutant_rows = [pool.submit(mutant_row, case, name, mutant) for case, name, names in MUTANTS for mutant in names.split()]
@@ -74,13 +78,13 @@ text = f"""# The pipeline: what is proved, and what is only searched
 
 Made by `.ci/long pipeline`, with one worker and a minute for each search.
 
-- **Proved**: `nocturne check noc-pipeline --case CASE --reduce por` covers every run within the case's bounds.
+- **Proved**: `nocturne check SCENARIO --case CASE --reduce por` covers every run within the case's bounds.
 - Searched: `--reduce hints` found no violation. Hints can hide one, so this is no proof. "In part" means that a limit came first.
 
 Liveness has a separate search. The states are those of the safety search.
 
-| case | result | states | CPU s |
-|---|---|---:|---:|
+| scenario | case | result | states | CPU s |
+|---|---|---|---:|---:|
 {"".join(row.result() for row in case_rows)}
 ## Mutants
 

@@ -57,7 +57,7 @@ struct StateDifferenceTests {
     }
     #expect(
       Self.lines(changes) == [
-        "round: 0 → 4", "pair.1: 0 → 7", "inner.due: nil → 3", "slots.2.number: 2 → 9",
+        "round: 0 → 4", "pair.1: 0 → 7", "inner.due: nil → 3", "slots[2].number: 2 → 9",
       ])
   }
 
@@ -68,7 +68,7 @@ struct StateDifferenceTests {
         == ["inner.mood: calm → {busy: {with: 1, since: 2}}"])
     #expect(
       Self.lines(Self.changes { $0.slots.append(Inner(number: 8)) })
-        == ["slots.count: 5 → 6", "slots.5: - → {number: 8, mood: calm, due: nil}"])
+        == ["slots.count: 5 → 6", "slots[5]: - → {number: 8, mood: calm, due: nil}"])
     #expect(
       Self.lines(StateDifference.between(Role.client(1), Role.replica(State()))).first?
         .hasPrefix(": {client: 1} → {replica: {round: 0, ") == true)
@@ -82,9 +82,9 @@ struct StateDifferenceTests {
     }
     #expect(
       Self.lines(changes) == [
-        "slots.count: 5 → 4", "slots.0: {number: 0, mood: calm, due: nil} → -",
-        "slots.1: {number: 1, mood: calm, due: nil} → -",
-        "slots.1: - → {number: 9, mood: calm, due: nil}",
+        "slots.count: 5 → 4", "slots[0]: {number: 0, mood: calm, due: nil} → -",
+        "slots[1]: {number: 1, mood: calm, due: nil} → -",
+        "slots[1]: - → {number: 9, mood: calm, due: nil}",
       ])
     #expect(Self.lines(Self.changes { $0.slots.swapAt(1, 3) }) == [])
   }
@@ -93,12 +93,23 @@ struct StateDifferenceTests {
   func cut() {
     let after = (0..<1_000).map { Inner(number: $0) }
     let changes = StateDifference.between([after[0]], after)
-    #expect(changes.map(\.path) == ["count"] + (1..<64).map { "\($0)" })
+    #expect(changes.map(\.path) == ["count"] + (1..<64).map { "[\($0)]" })
     #expect(
       Self.lines(StateDifference.between([Inner](), [after[0]])).first?.hasPrefix(": none → [{")
         == true)
     #expect(StateText.line(of: after).utf8.count < 200)
     #expect(StateText.line(of: after).hasSuffix(", …]"))
+  }
+
+  @Test("A map's entries are named by key, without the fields of its storage")
+  func maps() {
+    var before = (round: 0, votes: OrderedMap<UInt64, Inner>())
+    (before.votes[5], before.votes[7]) = (Inner(), Inner())
+    var after = before
+    (after.votes[5], after.votes[7], after.votes[9]) = (nil, Inner(number: 1), Inner())
+    let changes = StateDifference.between(before, after)
+    #expect(changes.map(\.path) == ["votes[7].number", "votes[9]", "votes[5]"])
+    #expect(StateText.line(of: after.votes).hasPrefix("{7: {number: 1,"))
   }
 
   // MARK: Against every leaf, compared one by one
@@ -107,7 +118,7 @@ struct StateDifferenceTests {
   private static func leaves(_ state: State) -> [(path: String, text: String)] {
     var leaves = [("round", "\(state.round)"), ("pair.0", "\(state.pair.0)")]
     leaves.append(("pair.1", "\(state.pair.1)"))
-    let inners = [("inner", state.inner)] + state.slots.enumerated().map { ("slots.\($0)", $1) }
+    let inners = [("inner", state.inner)] + state.slots.enumerated().map { ("slots[\($0)]", $1) }
     for (path, inner) in inners {
       leaves.append((path + ".number", "\(inner.number)"))
       leaves.append((path + ".due", inner.due.map { "\($0)" } ?? "nil"))

@@ -7,7 +7,7 @@ import Testing
 struct CheckAroundTests {
   private static func check(_ words: String...) -> Answer { nocturne(["check"] + words) }
 
-  /// The scripted fork has 48 steps, of which one is the third replica's loss of patience: it joins the two others.
+  /// The scripted fork has 48 steps. The third replica's timeout is not needed.
   static let fork = [
     "check", "noc-viewchange-no-carry", "--case", "noPreparedCarry", "--around", "--property",
     "Agreement", "--no-expect",
@@ -36,12 +36,12 @@ struct CheckAroundTests {
     #expect(json.output.contains("\"steps\":47"))
   }
 
-  @Test("What a liar has said on a run it may say sooner, or not at all")
-  func liars() throws {
+  @Test("An injected message may come earlier or be skipped")
+  func byzantineNodes() throws {
     let folder = try TemporaryFolder()
     let (saved, shorter) = (folder.path + "/saved.yaml", folder.path + "/shorter.yaml")
     let found = Self.check(
-      "noc-pipeline", "--case", "lying-primary", "--reduce", "hints", "--set",
+      "noc-pipeline-large", "--case", "forging-primary", "--reduce", "hints", "--set",
       "mutant=quorumOffByOne", "--set", "clients.count=1", "--set",
       "check.byzantine.closure.types=[PREPREPARE, PREPARE, COMMIT]", "--property", "Agreement",
       "--states", "200", "--save", saved)
@@ -54,7 +54,7 @@ struct CheckAroundTests {
     #expect(run.output.contains("verdict: Agreement violated"), "\(run.errors)")
   }
 
-  @Test("What nobody has signed is worth nothing, though another run has the signatures")
+  @Test("A signature from another run cannot be reused")
   func borrowed() throws {
     let path = Path.join(
       ReferenceTests.root, "Tests/Fixtures/ScenarioFiles/Runs/borrowed-proof.yaml")
@@ -66,7 +66,7 @@ struct CheckAroundTests {
     #expect(around.exit == .badInput && around.errors.contains("reuses signatures"))
   }
 
-  @Test("What holds around one run is not decided")
+  @Test("A search around one run proves nothing")
   func undecided() {
     let (exit, output, _) = Self.check(
       "noc-viewchange-no-carry", "--case", "repaired", "--around", "--reduce", "por",
@@ -74,7 +74,7 @@ struct CheckAroundTests {
     #expect(exit == .inconclusive && output.contains("verdict: Agreement inconclusive"))
   }
 
-  @Test("What has to come in the end is not looked for where little can happen")
+  @Test("Liveness is not checked around a run")
   func ofTheEnd() {
     let (exit, _, errors) = Self.check(
       "noc-viewchange-no-carry", "--case", "noPreparedCarry", "--around", "--property", "L1")
@@ -106,8 +106,8 @@ struct CheckAroundTests {
   }
 }
 
-@Suite("Checks around a run in single steps")
+@Suite("Checks around a run, without reduction")
 struct CheckAroundTestsSlow {
-  @Test("The run that is found is as short as with steps left out")
+  @Test("The counterexample is as short as with reduction")
   func shorter() { CheckAroundTests.expectShortest([]) }
 }

@@ -4,17 +4,17 @@ import Testing
 @testable import Commands
 @testable import Host
 
-@Suite("Checks that are saved")
+@Suite("Checkpoints of searches")
 struct CheckCheckpointTests {
   private static func check(_ words: [String]) -> Answer { nocturne(["check"] + words) }
 
-  /// The document but for what is measured.
+  /// The JSON document without its timings and memory figures.
   private static func document(_ words: [String]) -> String {
     check(words + ["--json"]).output
       .replacing(/"(cpuUs|peakBytes|frontierBytes|workers)":[0-9]+/) { "\"\($0.1)\":0" }
   }
 
-  /// Does something with the name of a folder that is not there yet, and is removed afterwards.
+  /// Calls `body` with the path of a new folder, and removes the folder afterwards.
   private static func withFolder(_ body: (String) throws -> Void) throws {
     let folder = Path.join(
       FileManager.default.temporaryDirectory.path, "nocturne-saved-\(UUID().uuidString)")
@@ -25,7 +25,7 @@ struct CheckCheckpointTests {
   private static let commit = ["two-phase-commit", "--bounds", "managers=5", "--property"]
 
   @Test(
-    "What goes on where a limit ended it comes to the document of an undisturbed check",
+    "A resumed search gives the same document as an uninterrupted search",
     arguments: [
       (commit + ["Consistent", "--property", "AllCommit"], ["500", "3000"], []),
       (["two-phase-commit", "--bounds", "managers=4"], ["100"], []),
@@ -33,7 +33,7 @@ struct CheckCheckpointTests {
       (["projection", "--variant", "published"], ["2"], []),
       (["three-phase-forks", "--case", "two-of-four"], ["200", "3000"], ["--states", "5000"]),
       (
-        ["noc-pipeline", "--case", "crashed-backup-1", "--property", "S1"], ["200", "3000"],
+        ["noc-pipeline-large", "--case", "crashed-backup-1", "--reduce", "none", "--property", "S1"], ["200", "3000"],
         ["--states", "5000"]
       ),
     ])
@@ -48,12 +48,12 @@ struct CheckCheckpointTests {
         #expect(exit == .inconclusive || exit == .unmet, "\(errors)")
       }
       #expect(Self.document(words + end + ["--resume", folder]) == plain)
-      // Once more from the end.
+      // Resume a search that has already finished.
       #expect(Self.document(words + end + ["--resume", folder, "--workers", "1"]) == plain)
     }
   }
 
-  @Test("What cannot be gone on with is a finding, and nothing is explored")
+  @Test("A checkpoint that cannot be resumed gets a diagnostic")
   func refusals() throws {
     try Self.withFolder { folder in
       func expect(_ words: [String], _ exit: ExitCode, _ code: String) {
@@ -77,7 +77,7 @@ struct CheckCheckpointTests {
       ] {
         expect(other + ["--resume", folder], .badInput, "other-checkpoint")
       }
-      // Of the 64 segments one of those that have states is enough.
+      // Damage one non-empty segment of the 64.
       for name in try FileSystem.names(in: folder)
       where !name.hasPrefix("visited") || name.hasSuffix("-7") {
         let path = Path.join(folder, name)
@@ -99,14 +99,14 @@ struct CheckCheckpointTests {
     }
   }
 
-  @Test("Where a checkpoint cannot be written the check ends, and the one before it is kept")
+  @Test("A failed write ends the search, and keeps the previous checkpoint")
   func unwritten() throws {
     try Self.withFolder { folder in
       let words = Self.commit + ["Consistent"]
       let plain = Self.document(words)
       #expect(
         Self.check(words + ["--checkpoint", folder, "--states", "900"]).exit == .inconclusive)
-      // A folder in the way of a file of the next checkpoint, as root may write what is write-protected.
+      // Block the next checkpoint's file with a folder. Permissions would not stop root.
       let obstacle = Path.join(folder, "visited-0-7")
       try FileSystem.makeFolders(Path.join(obstacle, "inner"))
       let stopped = Self.check(words + ["--resume", folder, "--json"])

@@ -3,7 +3,7 @@ import Testing
 @testable import Commands
 @testable import Host
 
-@Suite("What is wrong with a check")
+@Suite("Diagnostics of check")
 struct CheckMistakeTests {
   private static func check(_ words: [String]) -> Answer { nocturne(["check"] + words) }
 
@@ -29,7 +29,7 @@ struct CheckMistakeTests {
   }
 
   @Test(
-    "A wrong value is said where somebody has written it",
+    "A bad value is reported at its source",
     arguments: [
       ("check: {with: {n: 3}}", "small.yaml:8:19: error: ", "too-few-replicas"),
       ("check: {budgets: {crash: 32}}", "small.yaml:8:26: error: ", "out-of-range"),
@@ -52,8 +52,8 @@ struct CheckMistakeTests {
     #expect(!found.errors.contains("--set"))
   }
 
-  @Test("More liars than the bound are explored where somebody wants to study them")
-  func liars() throws {
+  @Test("More than f Byzantine nodes need 'unsafe'")
+  func byzantineNodes() throws {
     let line = "check: {byzantine: {nodes: [replica 0, replica 1]}}"
     #expect(try Self.check(line, ["--set", "unsafe=true", "--states", "1k"]).exit != .badInput)
     let other = "check: {with: {unsafe: true}, byzantine: {nodes: [replica 0, replica 1]}}"
@@ -62,7 +62,7 @@ struct CheckMistakeTests {
     #expect(try Self.check(few, ["--states", "1k"]).errors.contains("[too-many-liars]"))
   }
 
-  @Test("What is wrong with bounds is said of them")
+  @Test("A bad bound is reported at --bounds")
   func bounds() throws {
     for text in ["views=0", "timers=99", "timers=1,timers=2", "crash=-1", "timers"] {
       let found = try Self.check("check: {}", ["--bounds", text])
@@ -73,7 +73,7 @@ struct CheckMistakeTests {
     #expect(model.exit == .usage && model.errors.contains("'seats' stands twice"))
   }
 
-  @Test("Counts and steps other than expected are shown; steps where the fewest were looked for")
+  @Test("Unexpected counts and counterexample lengths are shown")
   func figures() throws {
     func alone(_ line: String, _ words: String...) throws -> Answer {
       try Self.check(line, ["--set", "n=1", "--set", "f=0"] + words)
@@ -95,7 +95,7 @@ struct CheckMistakeTests {
   }
 
   @Test(
-    "An option that would say nothing is refused",
+    "An option without effect is refused",
     arguments: [
       ["philosophers", "--set", "n=4"], ["philosophers", "--case", "x"],
       ["philosophers", "--walks", "5"], ["philosophers", "--steps", "5"],
@@ -108,7 +108,7 @@ struct CheckMistakeTests {
     #expect(found.exit == .usage && found.errors.contains("[idle-option]"), "\(found.errors)")
   }
 
-  @Test("Nobody else's file is written over, and what is no file is none")
+  @Test("Foreign files and folders are not overwritten")
   func foreign() throws {
     let folder = try TemporaryFolder()
     let (own, other) = (folder.path + "/graph.dot", folder.path + "/notes.txt")
@@ -131,9 +131,9 @@ struct CheckMistakeTests {
   }
 
   #if os(Linux)
-    @Test("A scenario that cannot be read is said to be one")
+    @Test("An unreadable scenario is reported as an I/O error")
     func unreadable() {
-      // The file is there, and its first page is not.
+      // The file exists, but reading its first page fails.
       let found = Self.check(["/proc/self/mem"])
       #expect(found.exit == .inputOutput && found.errors.contains("/proc/self/mem"))
     }

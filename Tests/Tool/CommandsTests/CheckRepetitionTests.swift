@@ -2,10 +2,9 @@ import Testing
 
 @testable import Commands
 
-/// Checks that are made again and again, by one thread and by two: one document, byte for byte.
+/// Repeats checks with one and two threads, and compares the documents byte for byte.
 enum CheckRepetition {
-  /// Small models and scenarios, as command lines name them; most have more states at a depth than one thread takes at
-  /// a time.
+  /// Small models and scenarios. Most have enough states per level to occupy both threads.
   static let subjects: [[String]] = [
     ["two-phase-commit", "--bounds", "managers=5"],
     ["two-phase-commit", "--bounds", "managers=5", "--variant", "hasty"],
@@ -20,7 +19,7 @@ enum CheckRepetition {
     ["three-phase-forks", "--case", "two-of-four", "--states", "4000"],
   ]
 
-  /// The document but for what is measured, and for the number of threads.
+  /// The JSON document without timings, memory figures and the number of threads.
   static func document(_ words: [String], workers: Int) -> String {
     let console = CapturedConsole()
     _ = Command.main(["check"] + words + ["--json", "--workers", "\(workers)"], console: console)
@@ -29,9 +28,7 @@ enum CheckRepetition {
       .replacing(/"(cpuUs|peakBytes|workers)":[0-9]+/) { match in "\"\(match.1)\":0" }
   }
 
-  /// Compares so many documents of each number of threads.
-  ///
-  /// - Returns: How many there were, and what differs from the first.
+  /// Repeats each check with each number of threads. Returns the total and the differences.
   static func compare(_ words: [String], times: Int) -> (documents: Int, different: [String]) {
     let first = document(words, workers: 1)
     var different: [String] = []
@@ -44,7 +41,7 @@ enum CheckRepetition {
   }
 }
 
-@Suite("Checks made again")
+@Suite("Repeated checks")
 struct CheckRepetitionTests {
   @Test("The document is the same each time, by one thread and by two")
   func same() {
@@ -56,7 +53,7 @@ struct CheckRepetitionTests {
 }
 
 /// For `.ci/long systems`.
-@Suite("Checks made again, a hundred times")
+@Suite("Repeated checks, a hundred times")
 struct CheckRepetitionTestsSlow {
   @Test("The document is the same each time, by one thread and by two")
   func same() {

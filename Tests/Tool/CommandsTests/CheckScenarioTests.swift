@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Checks of scenarios")
 struct CheckScenarioTests {
-  /// One slot of three replicas with quorums of two, and what else a scenario says.
+  /// A scenario with one slot, three replicas and quorums of two, followed by `more`.
   private static func scenario(_ more: String) -> String {
     """
     name: small
@@ -34,10 +34,10 @@ struct CheckScenarioTests {
     "byzantine: [{nodes: replica 0, behaviours: [{kind: twins, side: [replica 2]}]}]"
 
   @Test(
-    "The ledger's pipeline is explored to the end, and a mutant refuted by a run that a simulation repeats"
+    "The ledger passes a search with hints, and its mutants' counterexamples replay"
   )
   func pipeline() throws {
-    let words = ["check", "noc-pipeline", "--case", "silent-primary", "--reduce", "hints"]
+    let words = ["check", "noc-pipeline-large", "--case", "silent-primary", "--reduce", "hints"]
     let one = words + ["--set", "clients.count=1"]
     let held = nocturne(one)
     #expect(held.exit == .met, "\(held.errors)")
@@ -53,9 +53,9 @@ struct CheckScenarioTests {
       found.exit == .unmet && found.output.contains("others may be shorter"), "\(found.errors)")
     let repeated = nocturne(["run", saved, "--quiet", "--out", folder.path + "/results"])
     #expect(repeated.exit == .met && repeated.output.contains("S2f violated"), "\(repeated.errors)")
-    // What its primary says holds requests that clients have signed.
+    // The primary's forgeries contain requests that clients have signed.
     let forked = nocturne([
-      "check", "noc-pipeline", "--case", "lying-primary", "--reduce", "hints", "--set",
+      "check", "noc-pipeline-large", "--case", "forging-primary", "--reduce", "hints", "--set",
       "mutant=quorumOffByOne", "--set", "clients.count=1", "--property", "Agreement", "--save",
       saved,
     ])
@@ -64,16 +64,16 @@ struct CheckScenarioTests {
     #expect(fork.exit == .met && fork.output.contains("Agreement violated"), "\(fork.errors)")
     let unsigned = nocturne(["run", saved, "--seed", "1"])
     #expect(unsigned.exit == .badInput && unsigned.errors.contains("cannot forge"))
-    // What is found first, in the fewest states, may be longer than it has to be.
+    // With a tight limit, the counterexample may not be the shortest.
     let longer = nocturne([
-      "check", "noc-pipeline", "--case", "lying-primary", "--reduce", "hints", "--set",
+      "check", "noc-pipeline-large", "--case", "forging-primary", "--reduce", "hints", "--set",
       "mutant=quorumOffByOne", "--set", "clients.count=1", "--property", "Agreement", "--states",
       "400",
     ])
     #expect(longer.exit == .unmet && longer.output.contains("steps; others may be shorter"))
-    // A liar may vote for what a correct primary proposes and vouch for what comes of it, and no time passes in a search.
+    // A Byzantine backup may vote for a correct proposal and sign its outcome.
     let voted = nocturne([
-      "check", "noc-pipeline", "--case", "lying-backup", "--reduce", "hints", "--set",
+      "check", "noc-pipeline-large", "--case", "forging-backup", "--reduce", "hints", "--set",
       "mutant=showBeforeDurable", "--property", "S2", "--save", saved,
     ])
     #expect(voted.output.contains("a run of 13 steps"), "\(voted.errors)")
@@ -83,14 +83,14 @@ struct CheckScenarioTests {
     #expect(mistaken.exit == .badInput && mistaken.errors.contains("did you mean 'retry'"))
   }
 
-  @Test("A liar that lies as it goes is explored with steps left out, and its lie repeated")
+  @Test("A Byzantine behaviour is explored with hints, and its counterexample replays")
   func forgedReceipt() throws {
     let folder = try TemporaryFolder()
     let saved = folder.path + "/saved.yaml"
-    let liar = "byzantine=[{nodes: replica 3, behaviours: [forgeReceipt]}]"
+    let attacker = "byzantine=[{nodes: replica 3, behaviours: [forgeReceipt]}]"
     let found = nocturne([
-      "check", "noc-pipeline", "--case", "silent-backup", "--reduce", "hints", "--set",
-      "check.byzantine={}", "--set", liar, "--bounds", "views=1,timers=0", "--property", "S2",
+      "check", "noc-pipeline-large", "--case", "silent-backup", "--reduce", "hints", "--set",
+      "check.byzantine={}", "--set", attacker, "--bounds", "views=1,timers=0", "--property", "S2",
       "--set", "mutant=believeOneWord", "--save", saved,
     ])
     #expect(found.output.contains("a run of 17 steps"), "\(found.errors)")
@@ -98,12 +98,12 @@ struct CheckScenarioTests {
     #expect(run.exit == .met && run.output.contains("S2 violated"), "\(run.errors)")
   }
 
-  @Test("What has not come in the end is open where a simulation repeats it, too")
+  @Test("A saved liveness counterexample is presumably violated in simulation")
   func ended() throws {
     let folder = try TemporaryFolder()
     let saved = folder.path + "/saved.yaml"
     let found = nocturne([
-      "check", "noc-pipeline", "--case", "silent-primary", "--reduce", "hints", "--set",
+      "check", "noc-pipeline-large", "--case", "silent-primary", "--reduce", "hints", "--set",
       "mutant=neverViewChange", "--property", "L1", "--save", saved,
     ])
     #expect(found.exit == .unmet && found.output.contains("nothing happens"), "\(found.errors)")
@@ -111,9 +111,9 @@ struct CheckScenarioTests {
     #expect(run.exit == .met && run.output.contains("L1 presumably-violated"), "\(run.errors)")
   }
 
-  /// A replica sends its COMMIT before its PREPARE, which then has to wait for that in the order of its link.
+  /// A replica sends its COMMIT before its PREPARE, so FIFO links need two more steps.
   @Test(
-    "What is found is saved, and a simulation repeats it",
+    "A saved counterexample replays in simulation",
     arguments: [("set", 6), ("bag", 6), ("fifo", 8)])
   func saved(network: String, steps: Int) throws {
     let folder = try TemporaryFolder()
@@ -134,7 +134,7 @@ struct CheckScenarioTests {
     #expect(run.output.contains("verdict: Agreement violated"))
     let text = String(decoding: try FileSystem.content(of: saved), as: UTF8.self)
     #expect(text.contains("none has fewer steps"))
-    // The same file may be written again, and no other; what was not looked for is not said.
+    // `check` overwrites only its own file. A depth-first run is not called the shortest.
     #expect(nocturne(words + ["--search", "dfs"]).exit != .usage)
     let other = String(decoding: try FileSystem.content(of: saved), as: UTF8.self)
     #expect(other.contains("others may have fewer steps"))
@@ -142,14 +142,14 @@ struct CheckScenarioTests {
     #expect(nocturne(["check", "peterson", "--save", saved]).exit == .usage)
   }
 
-  @Test("With steps left out, the path is as short, and a simulation repeats it")
+  @Test("Partial-order reduction keeps the shortest counterexample, which replays")
   func reduced() throws {
     let folder = try TemporaryFolder()
     let (path, saved) = (folder.path + "/fork.yaml", folder.path + "/saved.yaml")
-    // What is said of counts is said of all states.
+    // The expected count applies only to a search without reduction.
     try AtomicFile.write(
       Self.scenario("\(Self.twins)\ncheck: {expect: {Agreement: violated, distinct: 5}}"), to: path)
-    let found = nocturne(["check", path, "--reduce", "por", "--save", saved])
+    let found = nocturne(["check", path, "--reduce", "por", "--save", saved, "--verbose"])
     #expect(found.exit == .met, "\(found.errors)")
     #expect(found.output.contains("a run of 6 steps; none is shorter"))
     #expect(found.output.contains("reduced by por") && !found.output.contains("never taken"))
@@ -169,19 +169,19 @@ struct CheckScenarioTests {
     #expect(try Self.check("check: {limits: {states: 10}}").exit == .inconclusive)
   }
 
-  @Test("A liar that says what it can construct needs no more than one version a node")
+  @Test("A forging node needs only one version of a message per receiver to fork")
   func adversary() throws {
     let one = try Self.check("check: {byzantine: {nodes: replica 0}}")
     #expect(one.exit == .unmet && one.output.contains("a run of 4 steps; none is shorter"))
-    // Where all have to vote, one who does not lie votes once.
+    // A quorum of all replicas includes a correct replica, which votes once.
     let none = try Self.check(
       "check: {byzantine: {nodes: replica 0}}", "--set", "quorum=3")
     #expect(none.exit == .met && none.output.contains("verdict: Agreement holds"))
   }
 
-  /// Whether it is signed with real keys or ideal ones, the liars say it in their own names.
-  @Test("What liars construct is saved too, and a simulation repeats it")
-  func savedLies() throws {
+  /// The forgeries use only Byzantine keys, so they replay in every signature mode.
+  @Test("Forged messages are saved, and they replay in simulation")
+  func savedForgeries() throws {
     let folder = try TemporaryFolder()
     let (saved, small) = (folder.path + "/fork.yaml", folder.path + "/small.yaml")
     let found = nocturne(
@@ -204,7 +204,7 @@ struct CheckScenarioTests {
   }
 
   @Test(
-    "What one liar of three constructs is saved, with steps left out or not",
+    "A forged counterexample is saved with and without reduction",
     arguments: [[], ["por"]])
   func savedAdversary(reductions: [String]) throws {
     let folder = try TemporaryFolder()
@@ -219,8 +219,8 @@ struct CheckScenarioTests {
     #expect(run.exit == .met && run.output.contains("verdict: Agreement violated"))
   }
 
-  @Test("What a liar cannot say is told at its place")
-  func unsayable() throws {
+  @Test("An undecodable injected message gets a diagnostic at its position")
+  func undecodableInjection() throws {
     let folder = try TemporaryFolder()
     let path = folder.path + "/lie.yaml"
     let step = "{type: COMMIT, from: replica 0, to: replica 1, message: 02}"
@@ -234,7 +234,7 @@ struct CheckScenarioTests {
     #expect(undecodable.errors.contains("[bad-value]") && undecodable.errors.contains("^~"))
   }
 
-  @Test("What holds because nothing happens that it speaks of is vacuous")
+  @Test("A property whose events never happen is vacuous")
   func vacuous() throws {
     let scenario = """
       name: small
@@ -256,14 +256,14 @@ struct CheckScenarioTests {
   @Test("The document does not depend on the number of workers")
   func workers() throws {
     let documents = try ["1", "2"].map { count in
-      let output = try Self.check("check: {budgets: {drop: 1}}", "--workers", count).output
+      let output = try Self.check("check: {budgets: {drop: 1}}", "--workers", count, "--verbose").output
       return output.split(separator: "\n").filter { !$0.contains("workers") }
     }
     #expect(documents[0] == documents[1] && documents[0].count > 10)
   }
 
   @Test(
-    "What cannot be explored is told",
+    "An unsupported scenario gets a diagnostic",
     arguments: [
       ("check: {time: {ticks: 3}}", "not-explored"),
       ("check: {symmetry: [replica 4]}", "unknown-node"),
@@ -276,11 +276,11 @@ struct CheckScenarioTests {
     #expect(exit == .badInput && errors.contains("[\(code)]"), "\(errors)")
   }
 
-  @Test("What stays open in a last view without a correct primary is not violated")
+  @Test("Liveness is inconclusive if the last view's primary is faulty")
   func lastPrimary() throws {
     func answer(_ more: String...) -> Answer {
       nocturne(
-        ["check", "noc-pipeline", "--case", "silent-primary", "--reduce", "hints", "--no-expect"]
+        ["check", "noc-pipeline-large", "--case", "silent-primary", "--reduce", "hints", "--no-expect"]
           + ["--set", "clients.count=1", "--property", "L1"] + more)
     }
     let second = answer()
@@ -290,22 +290,22 @@ struct CheckScenarioTests {
     let first = answer("--set", "check.views=1")
     #expect(first.exit == .inconclusive && first.output.contains("L1 inconclusive"))
     #expect(first.output.contains("replica 0, is not correct"))
-    // What no other view could mend is violated all the same.
+    // A safety violation stands, because no further view could repair it.
     let broken = nocturne([
-      "check", "noc-pipeline", "--case", "silent-primary", "--reduce", "hints", "--no-expect",
+      "check", "noc-pipeline-large", "--case", "silent-primary", "--reduce", "hints", "--no-expect",
       "--set",
       "clients.count=1", "--set", "check.views=1", "--property", "Silence", "--set",
       "formulas.Silence='G !(exists c: submitted(command: c)) & F healed'",
     ])
     #expect(broken.exit == .unmet && broken.output.contains("Silence violated"), "\(broken)")
-    // Nor where it may crash for good.
+    // A primary that may stay down is faulty too.
     let crashed = answer(
       "--set", "check.byzantine={}", "--set", "check.budgets.crash=1", "--set", "check.views=1",
       "--set", "check.crashing=replica 0")
     #expect(crashed.exit == .inconclusive && crashed.output.contains("replica 0, is not correct"))
   }
 
-  @Test("Of symmetric states one is explored, if nodes are as interchangeable as the file says")
+  @Test("Symmetry reduction explores fewer states, and refuses nodes that differ")
   func symmetry() throws {
     func states(_ words: String...) throws -> String {
       let all = ["--no-expect", "--json"] + words
@@ -322,13 +322,13 @@ struct CheckScenarioTests {
     #expect(try few == states("--reduce", "symmetry", "--workers", "1"))
     let both = try Self.check("check: {symmetry: [replicas 1..2]}", "--reduce", "por,symmetry")
     #expect(both.exit == .met && both.output.contains("reduced by por,"), "\(both.errors)")
-    // One of them leads.
+    // Replica 0 is the leader.
     let wrong = try Self.check("check: {symmetry: [replicas]}", "--reduce", "symmetry")
     #expect(wrong.exit == .badInput && wrong.errors.contains("small.yaml:8:"), "\(wrong.errors)")
     #expect(wrong.errors.contains("replica 0 and replica 1 are not interchangeable"))
   }
 
-  @Test("Wrong words are findings at their place")
+  @Test("Bad arguments get diagnostics")
   func usage() throws {
     for (words, code) in [
       (["--bounds", "timer=1"], "bad-bound"), (["--bounds", "timers=x"], "bad-bound"),
@@ -340,7 +340,7 @@ struct CheckScenarioTests {
       let path = folder.path + "/small.yaml"
       try AtomicFile.write(Self.scenario(""), to: path)
       let (exit, _, errors) = nocturne(["check", path] + words)
-      // The name is unknown to the file, and not to the command line.
+      // An unknown property is bad input, not a usage error.
       #expect(exit == (code == "no-such-property" ? .badInput : .usage))
       #expect(errors.contains("[\(code)]"), "\(errors)")
     }

@@ -7,19 +7,20 @@ import Testing
 
 @testable import Commands
 @testable import Host
+@testable import Runner
 
-@Suite("Checks that go on on disk")
+@Suite("Searches that spill to disk")
 struct CheckSpillTests {
   private static func check(_ words: [String]) -> Answer { nocturne(["check"] + words) }
 
-  /// The document but for what is measured.
+  /// The JSON document without its timings and memory figures.
   private static func document(_ words: [String]) -> String {
     check(words + ["--json"]).output.replacing(
       /"(cpuUs|tableBytes|frontierBytes|peakBytes|spilledBytes|workers)":[0-9]+/
     ) { "\"\($0.1)\":0" }
   }
 
-  /// Does something with the name of a folder that is not there yet, and is removed afterwards.
+  /// Calls `body` with the path of a new folder, and removes the folder afterwards.
   private static func withFolder(_ body: (String) throws -> Void) throws {
     let folder = Path.join(
       FileManager.default.temporaryDirectory.path, "nocturne-spill-\(UUID().uuidString)")
@@ -33,7 +34,7 @@ struct CheckSpillTests {
   ]
 
   @Test(
-    "What memory has no room for comes to the document of a check in memory",
+    "A spilled search gives the same document as a search in memory",
     arguments: [
       (commit, "100 KiB"), (commit + ["--states", "5000"], "100 KiB"),
       (commit + ["--variant", "hasty"], "64 KiB"), (commit + ["--reduce", "symmetry"], "16 KiB"),
@@ -54,13 +55,13 @@ struct CheckSpillTests {
         let spill: [String] = limited + ["--spill", Path.join(folder, "inner")]
         #expect(Self.document(spill) == plain)
         #expect(Self.check(spill + ["--json"]).output.contains(/"spilledBytes":[1-9]/))
-        // What was made is gone.
+        // The spill folder is removed.
         #expect(FileSystem.kind(of: folder) == nil)
       }
     }
   }
 
-  @Test("What does not go on on disk is a finding, and nothing is explored")
+  @Test("A search that cannot spill gets a diagnostic")
   func refusals() throws {
     try Self.withFolder { folder in
       func expect(_ words: [String], _ exit: ExitCode, _ code: String) {
@@ -85,26 +86,26 @@ struct CheckSpillTests {
     }
   }
 
-  @Test("What becomes of the disk ends with 74")
-  func disk() throws {
-    let arguments = try ArgumentParser.parse(["check"] + Self.commit + ["--spill", "folder"])
+  @Test("A disk error gives the exit code 74")
+  func disk() {
+let folder = SpillFolder(path: "folder", subject: "two-phase-commit")
     for (error, code) in [
-      (BlockStoreError.refused(name: "block-3", reason: "full"), SpillDiagnostic.unwrittenSpill),
-      (.missing("block-3"), .damagedSpill),
+      (BlockStoreError.refused(name: "block-3", reason: "full"), SpillDiagnostic.writeFailed),
+      (.missing("block-3"), .damaged),
     ] {
-      let refusal = CheckRefusal("two-phase-commit", .spill(.store(error)), arguments)
+      let refusal = folder.failure(for: .store(error)).tell(CapturedConsole())
       #expect(refusal.exit == .inputOutput)
       #expect(refusal.diagnostics.map(\.file) == ["folder/block-3"])
       #expect(refusal.diagnostics.rendered.contains("[\(code.rawValue)]"))
     }
-    let damaged = CheckRefusal("two-phase-commit", .spill(.damaged("block-3")), arguments)
+    let damaged = folder.failure(for: .damaged("block-3")).tell(CapturedConsole())
     #expect(damaged.exit == .inputOutput)
   }
 }
 
-@Suite("Blocks in a folder for a while")
+@Suite("Scratch folders")
 struct FolderScratchTests {
-  @Test("What a killed process left is removed, and what is written is gone at the end")
+  @Test("Files of a killed process and of this process are removed")
   func keep() throws {
     let folder = Path.join(
       FileManager.default.temporaryDirectory.path, "nocturne-scratch-\(UUID().uuidString)")

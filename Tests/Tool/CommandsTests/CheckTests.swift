@@ -69,9 +69,9 @@ struct CheckTests {
     let again = Self.check(
       "two-phase-commit-bag", "--bounds", "managers=2", "--property", "NoDeadlock")
     #expect(again.exit == .unmet)
-    let usual = Self.check("two-phase-commit-bag", "--bounds", "managers=2")
-    #expect(usual.exit == .met)
-    #expect(!usual.output.contains("deadlock"))
+    let byDefault = Self.check("two-phase-commit-bag", "--verbose", "--bounds", "managers=2")
+    #expect(byDefault.exit == .met)
+    #expect(!byDefault.output.contains("deadlock"))
     // Found before the limit, so the limit does not matter.
     let found = Self.check(
       "two-phase-commit", "--variant", "hasty", "--depth", "8", "--property", "Consistent")
@@ -82,8 +82,8 @@ struct CheckTests {
 
   @Test("The report does not depend on the number of workers, nor on when it is made")
   func reports() {
-    let one = Self.check("two-phase-commit", "--bounds", "managers=5", "--workers", "1")
-    let four = Self.check("two-phase-commit", "--bounds", "managers=5", "--workers", "4")
+    let one = Self.check("two-phase-commit", "--bounds", "managers=5", "--workers", "1", "--verbose")
+    let four = Self.check("two-phase-commit", "--bounds", "managers=5", "--workers", "4", "--verbose")
     #expect(one.output == four.output && one.exit == four.exit)
     #expect(one.output.contains("8,832 distinct"))
   }

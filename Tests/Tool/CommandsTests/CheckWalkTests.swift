@@ -12,7 +12,7 @@ struct CheckWalkTests {
     return console.output
   }
 
-  @Test("A step is taken, gone back over, and taken again")
+  @Test("A step can be undone and redone")
   func steps() throws {
     let output = Self.explore(
       "peterson", "1", "b", "f", "p", "7", "b", "b", "f", "f", "f", "q", "1")
@@ -26,7 +26,7 @@ struct CheckWalkTests {
     #expect(output.hasSuffix("> q\n"))
   }
 
-  @Test("A path that was written is taken again from the file")
+  @Test("A written path can be replayed from its file")
   func path() throws {
     let folder = try TemporaryFolder()
     let file = folder.path + "/path.txt"
@@ -34,7 +34,7 @@ struct CheckWalkTests {
     #expect(walked.contains("written: 3 steps"))
     let lines = String(decoding: try FileSystem.content(of: file), as: UTF8.self)
     #expect(lines == "1\n2\n1\n")
-    // What stands before the word that writes is what the same numbers show again.
+    // The replay prints the same text as the walk before its `w` command.
     let again = Self.explore("atomic-commit", "1", "2", "1")
     #expect(again.contains("after 3 steps:") && walked.hasPrefix(again))
   }
@@ -46,14 +46,14 @@ struct CheckWalkTests {
     #expect(output.contains("'w' takes the name of a file") && output.contains("take step N"))
   }
 
-  @Test("A path of a scenario becomes one that a simulation repeats, and that says what it shows")
+  @Test("A walked path is saved as a scenario with the verdicts that it shows")
   func scenario() throws {
     let folder = try TemporaryFolder()
     let (fork, calm, own) = (
       folder.path + "/a.yaml", folder.path + "/b.yaml", folder.path + "/c.yaml"
     )
     try AtomicFile.write("name: own\n", to: own)
-    // The two copies of the leader propose different payloads in the second beginning, and each has its side decide.
+    // In the second initial state the leader's twins propose different payloads.
     let walks = [
       "2", "1", "w \(calm)", "1", "2", "4", "6", "6", "w \(fork)", "w \(own)", "w \(own)/x.yaml",
     ]
@@ -89,7 +89,7 @@ struct CheckWalkTests {
     let lines = text.split(separator: "\n")
     #expect(lines[1] == "digraph \"philosophers\" {" && lines[lines.count - 2] == "}")
     #expect(lines.last?.hasPrefix("// seal ") == true)
-    // What 'check' counts: 23 are told, of which one is the beginning.
+    // `check` generates 23 states, of which one is initial.
     #expect(lines.count { $0.contains(" -> ") } == 22)
     #expect(lines.count { $0.contains("label=\"philosopher 0 = ") } == 12)
     #expect(lines.count { $0.contains("peripheries=2") } == 1)

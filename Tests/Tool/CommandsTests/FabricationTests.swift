@@ -25,19 +25,19 @@ struct FabricationTests {
       ("skipOutcomePath", "backup", "S2f", 18),
       ("summaryPerRequest", "backup", "SummaryRate", 1),
     ])
-  func isBelieved(mutant: String, liar: String, breaks: String, steps: Int) throws {
-    try Self.expectBelief(mutant, liar, breaks, steps)
+  func acceptsForgery(mutant: String, attacker: String, breaks: String, steps: Int) throws {
+    try Self.expectForgeryAccepted(mutant, attacker, breaks, steps)
   }
 
   /// Expects `check` to find a violation of `steps` steps, and `run` to reproduce it.
-  static func expectBelief(
-    _ mutant: String, _ liar: String, _ breaks: String, _ steps: Int?
+  static func expectForgeryAccepted(
+    _ mutant: String, _ attacker: String, _ breaks: String, _ steps: Int?
   ) throws {
     let folder = try TemporaryFolder()
     let saved = folder.path + "/saved.yaml"
     let found = Self.nocturne(
       [
-        "check", "noc-pipeline", "--case", "lying-\(liar)", "--reduce", "hints", "--set",
+        "check", "noc-pipeline-large", "--case", "forging-\(attacker)", "--reduce", "hints", "--set",
         "mutant=\(mutant)", "--property", breaks, "--save", saved,
       ])
     let length = "a run of " + (steps.map { "\($0) step" } ?? "")
@@ -56,7 +56,7 @@ struct FabricationTests {
 
   @Test("A client retries despite a Byzantine refusal; the mutant gives up")
   func refusals() {
-    let words = ["check", "noc-pipeline", "--case", "refusals", "--reduce", "hints", "--no-expect"]
+    let words = ["check", "noc-pipeline-large", "--case", "refusals", "--reduce", "hints", "--no-expect"]
     #expect(Self.nocturne(words + ["--property", "L1"]).output.contains("verdict: L1 not-found"))
     let obeyed = Self.nocturne(words + ["--property", "L1", "--set", "mutant=obeyRefusals"])
     #expect(obeyed.output.contains("a run of 2 steps"), "\(obeyed.output)")
@@ -67,7 +67,7 @@ struct FabricationTests {
     func states(_ output: String) -> Substring? {
       output.split(separator: "\n").first { $0.hasPrefix("  states") }
     }
-    let words = ["check", "noc-pipeline", "--case", "refusals", "--reduce", "hints", "--property"]
+    let words = ["check", "noc-pipeline-large", "--case", "refusals", "--reduce", "hints", "--property"]
     let alone = Self.nocturne(words + ["Agreement"]).output
     let mutant = ["--set", "mutant=neverViewChange"]
     let both = Self.nocturne(words + ["L1", "--property", "Agreement"]).output
@@ -84,7 +84,7 @@ struct FabricationTestsSlow {
   @Test("Correct nodes reject forgeries, and lagging nodes catch up after GST")
   func isNot() {
     let words = [
-      "check", "noc-pipeline", "--case", "lying-backup", "--reduce", "hints",
+      "check", "noc-pipeline-large", "--case", "forging-backup", "--reduce", "hints",
     ]
     let held = FabricationTests.nocturne(words)
     #expect(held.exit == .met && !held.output.contains("violated"), "\(held.output)")
@@ -126,24 +126,24 @@ struct FabricationTestsSlow {
 struct SchemeTestsSlow {
   @Test(
     "A Byzantine NEWVIEW does not harm replicas that verify it",
-    arguments: ["lying-successor"])
+    arguments: ["forging-successor"])
   func holds(name: String) {
     let console = CapturedConsole()
-    let words = ["check", "noc-pipeline", "--case", name, "--reduce", "hints"]
+    let words = ["check", "noc-pipeline-large", "--case", name, "--reduce", "hints"]
     #expect(Command.main(words, console: console) == .met, "\(console.output)")
   }
 
   @Test(
     "A mutant accepts a forged NEWVIEW, and the counterexample replays",
     arguments: ["newViewBelowQuorum", "viewChangeUnsigned"])
-  func isBelieved(mutant: String) throws {
-    try FabricationTests.expectBelief(mutant, "successor", "Agreement", nil)
+  func acceptsForgery(mutant: String) throws {
+    try FabricationTests.expectForgeryAccepted(mutant, "successor", "Agreement", nil)
   }
 
   @Test("Two Byzantine nodes have two votes")
-  func twoLiars() {
+  func twoByzantineNodes() {
     let found = FabricationTests.nocturne([
-      "check", "noc-pipeline", "--case", "lying-backup", "--reduce", "hints", "--set",
+      "check", "noc-pipeline-large", "--case", "forging-backup", "--reduce", "hints", "--set",
       "check.byzantine={nodes: [replica 0, replica 3], closure: {perTypeViewSlot: 2}}",
       "--set", "unsafe=true", "--property", "Agreement",
     ])
@@ -153,12 +153,12 @@ struct SchemeTestsSlow {
   @Test(
     "A lagging replica catches up after GST, unless it never fetches",
     arguments: [
-      ["lying-backup-1"],
-      ["lying-to-all", "--set", "check.byzantine={nodes: replica 3, closure: {types: [COMMIT]}}"],
+      ["forging-backup-1"],
+      ["forging-all-versions", "--set", "check.byzantine={nodes: replica 3, closure: {types: [COMMIT]}}"],
     ])
   func comesAfter(words: [String]) {
     func found(_ more: String...) -> String {
-      let check = ["check", "noc-pipeline", "--reduce", "hints", "--property", "L1", "--case"]
+      let check = ["check", "noc-pipeline-large", "--reduce", "hints", "--property", "L1", "--case"]
       return FabricationTests.nocturne(check + words + more).output
     }
     #expect(found().contains("verdict: L1 not-found"))

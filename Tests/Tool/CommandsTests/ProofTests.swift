@@ -7,7 +7,8 @@ import Testing
 @Suite("'holds' is a proof within the bounds")
 struct ProofTests {
   private func check(_ name: String, _ more: String...) -> Answer {
-    nocturne(["check", "noc-pipeline", "--case", name] + more)
+    let isLarge = ["crashed-backup", "usurper"].contains(name)
+return nocturne(["check", isLarge ? "noc-pipeline-large" : "noc-pipeline", "--case", name] + more)
   }
 
   @Test("A bug that the ledger's hints hide is found", arguments: ["none", "por", "hints"])
@@ -33,7 +34,7 @@ struct ProofTests {
     #expect(
       check("one-view", "--reduce", "hints", "--set", expectation, "--states", "2").exit
         == .inconclusive)
-    // No view changes, so the search says nothing about this property.
+    // No view changes, so the search never exercises this property.
     #expect(
       check("one-view", "--reduce", "hints", "--set", "check.expect={ViewMonotone: not-found}").exit
         == .inconclusive)
@@ -149,7 +150,7 @@ struct ProofTestsSlow {
     "The case is proved, and its bounds are wide enough to show a mutant",
     arguments: [("byzantine-primary", "quorumOffByOne"), ("view-change", "neverViewChange")])
   func proved(name: String, mutant: String) {
-    let words = ["check", "noc-pipeline", "--case", name, "--reduce", "por"]
+    let words = ["check", "noc-pipeline-large", "--case", name, "--reduce", "por"]
     #expect(nocturne(words).exit == .met)
     #expect(nocturne(words + ["--set", "mutant=\(mutant)"]).exit == .unmet)
   }

@@ -34,7 +34,8 @@ struct TranscriptTests {
   private static func run(_ words: [String]) -> String {
     let console = CapturedConsole()
     let code = Command.main(words, console: console)
-    var text = console.output
+    // The folder of results depends on the environment.
+var text = console.output.replacing(/html under .*\//, with: "html under results/")
     for line in console.errors.split(separator: "\n") { text += "! \(line)\n" }
     return text + "= \(code.rawValue)\n"
   }

@@ -11,6 +11,15 @@ public struct Check: Hashable, Sendable {
     case ticks(Int)
   }
 
+/// A way to explore fewer states.
+public enum Reduction: String, CaseIterable, Sendable {
+/// Partial-order reduction.
+case por
+/// Partial-order reduction that trusts the system's hints, and so proves nothing.
+case hints
+case symmetry
+}
+
   /// How often timers may fire at each node.
   public enum Timers: Hashable, Sendable {
     /// All timers together.
@@ -100,6 +109,8 @@ public struct Check: Hashable, Sendable {
   public internal(set) var heals: Bool
   /// Nodes that are said to be interchangeable, group by group.
   public internal(set) var symmetry: [NodeSet]
+/// The reduction to use unless `--reduce` is given.
+public internal(set) var reduction: Reduction?
   /// What cuts it short.
   public internal(set) var limits: Limits
   /// What it should find.

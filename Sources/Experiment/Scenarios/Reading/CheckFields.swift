@@ -36,7 +36,9 @@ enum CheckFields {
   private static let symmetry = Field(
     "symmetry", Kind.list(of: Kind<NodeSet>.nodes), "[]",
     "Nodes that are interchangeable, group by group, for searches with `--reduce symmetry`.")
-  private static let limits = Field(
+  private static let reduce = Field.optional(
+"reduce", Kind<Check.Reduction>.word("reduction"), saying: "none", "The default of `--reduce`.")
+private static let limits = Field(
     "limits", CheckLimitFields.kind, "{}", "What cuts the exploration short.")
   private static let expect = Field(
     "expect", ExpectationKinds.ofChecks, "{}",
@@ -46,13 +48,13 @@ enum CheckFields {
     "an exploration",
     [
       with, network, time, commands, timers, views, budgets, crashing, byzantine, heals, symmetry,
-      limits, expect,
+      reduce, limits, expect,
     ]
   ) {
     Check(
       with: $0[with], network: $0[network], time: $0[time], commands: $0[commands],
       timers: $0[timers], views: $0[views], budgets: $0[budgets], crashing: $0[crashing],
-      byzantine: $0[byzantine], heals: $0[heals], symmetry: $0[symmetry], limits: $0[limits],
+      byzantine: $0[byzantine], heals: $0[heals], symmetry: $0[symmetry], reduction: $0[reduce], limits: $0[limits],
       expectations: $0[expect]
     )
   }

@@ -20,11 +20,12 @@ extension RunInput {
       overrides += settings.filter { !$0.key.hasPrefix("check") }
     }
     // A search has no clock, and a client's think time would use up the timer budget.
-    if scenario.clients.load.think.sampler != .instant, scenario.schedule == nil,
-      !fileOverrides.contains(where: { "clients.load.model".hasPrefix($0.key) })
-    {
-      overrides.append(Setting(key: "clients.load.think", value: "0 ms"))
-    }
+    for group in scenario.clientGroups where scenario.schedule == nil {
+let keepsLoadModel = !fileOverrides.contains { "\(group.path).load.model".hasPrefix($0.key) }
+if keepsLoadModel, group.load.think.sampler != .instant {
+overrides.append(Setting(key: "\(group.path).load.think", value: "0 ms"))
+}
+}
     if cases.count == 1, overrides + bounds == settings { return self }
     let selection = ScenarioSelection(
       reference, caseName: isSingle ? nil : scenarioCase.name, settings: overrides + bounds)
