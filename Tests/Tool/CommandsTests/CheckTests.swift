@@ -11,7 +11,6 @@ struct CheckTests {
     return (exit, console.output)
   }
 
-  /// The keys of the interface, in its order; what was added comes after what is named there.
   @Test("The document has the keys of the contract, in their order")
   func keys() {
     let (exit, output) = Self.check(
@@ -36,25 +35,25 @@ struct CheckTests {
     #expect(output.contains(#""engine":"compiled""#) && output.contains(#""network":null"#))
   }
 
-  @Test("Drawn runs are counted, and leave open what has to come in the end")
+  @Test("Random walks leave liveness inconclusive")
   func drawn() {
     let (exit, output) = Self.check(
       "two-phase-commit", "--search", "random", "--walks", "10", "--property", "Settled")
     #expect(exit == .inconclusive && output.contains("verdict: Settled inconclusive"))
   }
 
-  @Test("A property comes with the operator of the module that says the same")
+  @Test("A property names its TLA+ operator")
   func operators() {
     let (exit, output) = Self.check(
       "projection", "--variant", "published", "--property", "RYFW", "--json")
     #expect(exit == .met)
-    // The last key of a property; what comes after it are the actions.
+    // `tla` is the last key of a property.
     #expect(output.contains(#","tla":"Projection!RYFW"}],"actions":["#))
     let classic = Self.check("peterson", "--property", "Exclusion", "--json").output
     #expect(classic.contains(#","tla":null}],"actions":["#))
   }
 
-  @Test("What the variant says decides the exit code, unless nothing is expected")
+  @Test("The variant's expectations decide the exit code, except with --no-expect")
   func exits() {
     #expect(Self.check("peterson", "--variant", "impatient").exit == .met)
     #expect(Self.check("peterson", "--variant", "impatient", "--no-expect").exit == .unmet)
@@ -102,7 +101,7 @@ struct CheckTests {
     "Every search names the limit that came first", arguments: ["bfs", "dfs", "iddfs", "random"],
     ["states", "depth", "memory"])
   func partial(search: String, limit: String) {
-    // Walks of a model keep nothing.
+    // Random walks store no states.
     if search == "random", limit == "memory" { return }
     let value = limit == "memory" ? "1B" : "3"
     for property in ["Exclusion", "Served"] {
@@ -131,7 +130,7 @@ struct CheckTests {
     #expect(again.output.contains("verdict: Stabilises violated"))
   }
 
-  @Test("Amounts have units, and say what is allowed")
+  @Test("Amounts are parsed with their units")
   func amounts() {
     func value(_ amount: Amount, _ text: String) -> UInt64? { try? amount.read(text).get() }
     #expect(value(.memory, "4 GiB") == 4 << 30 && value(.memory, "2MB") == 2_000_000)

@@ -2,6 +2,7 @@ package import Diagnostics
 package import Host
 public import Registration
 import Reporting
+import Runner
 
 extension Command {
   /// Performs a command line in this process. `words` follow the program's name.

@@ -1,7 +1,6 @@
 import Determinism
 import Diagnostics
 import Faults
-import Runner
 import Scenarios
 
 extension ScenarioCase {
