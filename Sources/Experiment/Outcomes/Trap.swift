@@ -13,7 +13,7 @@ public struct Trap: CustomStringConvertible, Canonical {
   public init(seed: UInt64, event: TraceEntry?) { (self.seed, self.event) = (seed, event) }
 
   public var description: String {
-    guard let event else { return "seed \(seed) trapped before its first step" }
+    guard let event else { return "seed \(seed) trapped at an unknown step" }
     return
       "\(event.node) trapped at step \(event.step) of seed \(seed), on the input: \(event.input)"
   }
