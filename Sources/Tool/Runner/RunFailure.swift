@@ -29,7 +29,7 @@ case internalFault([Diagnostic])
   /// The error as the command line prints it.
   public var description: String {
     switch self {
-    case .diagnostics, .usage, .step, .nothingToShrink: return diagnostics.rendered
+    case .diagnostics, .usage, .step, .nothingToShrink, .storage, .internalFault: return diagnostics.rendered
     case .file(let error): return "error: \(error)\n"
     case .child(let output): return "error: the second process failed: \(output) [internal]\n"
     case .trap(let trap):
@@ -44,7 +44,7 @@ case internalFault([Diagnostic])
   /// The errors that have a position in the scenario or the command line.
   public var diagnostics: [Diagnostic] {
     switch self {
-    case .diagnostics(let diagnostics), .usage(let diagnostics): diagnostics
+    case .diagnostics(let diagnostics), .usage(let diagnostics), .storage(let diagnostics), .internalFault(let diagnostics): diagnostics
     case .step(let one, let path, let error): [Self.diagnostic(one, path, error)]
     case .nothingToShrink(let diagnostic): [diagnostic]
     case .file, .child, .trap: []
