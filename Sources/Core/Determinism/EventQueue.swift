@@ -1,11 +1,10 @@
-/// The pending events of a run, the least (time, order) first.
+/// A priority queue of pending events, ordered by `(time, order)`.
 ///
-/// A 4-ary heap. Popping leaves a hole at the root, which the next push fills and sinks from there:
-/// the usual step of a simulation, one event out and one or more in, costs one walk instead of two.
-/// The least of four siblings is chosen without a branch.
+/// It is a 4-ary heap. `pop` leaves a hole at the root, which the next `push` fills. So a typical
+/// simulation step, a pop followed by a push, sifts once instead of twice.
 ///
-/// Orders must be distinct among events of one time; then the order of the pops is that of the keys
-/// whatever the order of the pushes. The tests compare it with a sorted array.
+/// Events with the same time must differ in `order`. Then the order of pops does not depend on the
+/// order of pushes.
 ///
 /// - Source: Johnson, *Priority queues with update and finding minimum spanning trees* (1975) for
 ///   d-ary heaps; LaMarca and Ladner, *The influence of caches on the performance of heaps* (1996)
@@ -13,18 +12,17 @@
 @frozen
 @safe
 public struct EventQueue: ~Copyable {
-  @usableFromInline var cells: Cells
-  /// The number of cells in use, the hole among them.
+  @usableFromInline var cells: HeapStorage
+  /// The number of used cells, including the vacant root if `hasHole`.
   @usableFromInline var used = 0
   @usableFromInline var capacity: Int
   /// Whether the root has been popped and not yet replaced.
   @usableFromInline var hasHole = false
 
-  /// Makes an empty queue with room for so many events before it first grows.
   @inlinable
   public init(capacity: Int = 64) {
     self.capacity = Swift.max(capacity, 4)
-    cells = Cells(capacity: self.capacity)
+    cells = HeapStorage(capacity: self.capacity)
   }
 
   @inlinable
@@ -32,11 +30,9 @@ public struct EventQueue: ~Copyable {
     cells.deallocate()
   }
 
-  /// The number of pending events.
   @inlinable
   public var count: Int { used - (hasHole ? 1 : 0) }
 
-  /// Whether no event is pending.
   @inlinable
   public var isEmpty: Bool { count == 0 }
 
@@ -44,7 +40,7 @@ public struct EventQueue: ~Copyable {
   @inlinable
   public var peek: Entry? {
     if !hasHole { return used > 0 ? cells[0] : nil }
-    return used > 1 ? cells[leastChild(of: 0, in: cells)] : nil
+    return used > 1 ? cells[smallestChild(of: 0, in: cells)] : nil
   }
 
   /// Adds an event.
@@ -55,11 +51,11 @@ public struct EventQueue: ~Copyable {
   public mutating func push(_ entry: Entry) {
     if hasHole {
       hasHole = false
-      sink(entry, from: 0)
+      siftDown(entry, from: 0)
     } else {
       if used == capacity { grow() }
       used += 1
-      rise(entry)
+      siftUp(entry)
     }
   }
 
@@ -69,24 +65,20 @@ public struct EventQueue: ~Copyable {
   @inlinable
   @inline(__always)
   public mutating func pop() -> Entry? {
-    if hasHole { fillHole() }
+    if hasHole { refillRoot() }
     guard used > 0 else { return nil }
     hasHole = true
     return cells[0]
   }
 
-  /// Looks at every event, in no particular order.
-  ///
-  /// - Complexity: O(count)
+  /// Calls `body` for every event, in heap order.
   public func forEach(_ body: (Entry) -> Void) {
     for index in (hasHole ? 1 : 0)..<max(used, 1) where index < used { body(cells[index]) }
   }
 
-  /// Removes every event that the predicate names; it is asked in no particular order.
-  ///
-  /// - Complexity: O(count)
+  /// Removes the matching events, in O(count) time. The predicate is called in heap order.
   public mutating func removeAll(where isRemoved: (Entry) -> Bool) {
-    if hasHole { fillHole() }
+    if hasHole { refillRoot() }
     let before = used
     used = 0
     for index in 0..<before {
@@ -96,29 +88,28 @@ public struct EventQueue: ~Copyable {
       used += 1
     }
     for index in used..<before { cells.clear(index) }
-    // Floyd's construction, from the last parent to the root.
+    // Restore the heap bottom-up (Floyd's method).
     for index in stride(from: (used + 2) / 4 - 1, through: 0, by: -1) {
-      sink(cells[index], from: index)
+      siftDown(cells[index], from: index)
     }
   }
 
-  /// Puts the last event in the place of the one that was popped.
+  /// Moves the last event into the vacant root, and sifts it down.
   @usableFromInline
   @inline(never)
-  mutating func fillHole() {
+  mutating func refillRoot() {
     hasHole = false
     used -= 1
     let last = cells[used]
     cells.clear(used)
-    if used > 0 { sink(last, from: 0) }
+    if used > 0 { siftDown(last, from: 0) }
   }
 
-  /// The cell of the least of four siblings, found by arithmetic on the outcome of comparisons.
-  ///
-  /// As a conditional expression it would become a branch, mispredicted half of the time.
+  /// The index of the child with the smallest key. Branch-free, since a branch would be
+  /// mispredicted half of the time.
   @inlinable
   @inline(__always)
-  func leastChild(of parent: Int, in cells: Cells) -> Int {
+  func smallestChild(of parent: Int, in cells: HeapStorage) -> Int {
     let first = 4 &* parent &+ 1
     let key0 = cells.key(first)
     let key1 = cells.key(first &+ 1)
@@ -130,16 +121,16 @@ public struct EventQueue: ~Copyable {
     return left &+ ((right &- left) & (isRight ? -1 : 0))
   }
 
-  /// Moves lesser children up, from the cell on, until the event fits.
+  /// Stores `entry` at or below `start`, moving smaller children up.
   @inlinable
   @inline(__always)
-  mutating func sink(_ entry: Entry, from start: Int) {
+  mutating func siftDown(_ entry: Entry, from start: Int) {
     let cells = self.cells
     let used = self.used
     let key = entry.key
     var index = start
     while 4 &* index &+ 1 < used {
-      let child = leastChild(of: index, in: cells)
+      let child = smallestChild(of: index, in: cells)
       let childKey = cells.key(child)
       if childKey >= key { break }
       cells.move(child, key: childKey, to: index)
@@ -148,10 +139,10 @@ public struct EventQueue: ~Copyable {
     cells[index] = entry
   }
 
-  /// Moves greater ancestors down, from the last cell on, until the event fits.
+  /// Stores `entry` at or above the last cell, moving greater ancestors down.
   @inlinable
   @inline(__always)
-  mutating func rise(_ entry: Entry) {
+  mutating func siftUp(_ entry: Entry) {
     let cells = self.cells
     let key = entry.key
     var index = used &- 1
@@ -168,7 +159,7 @@ public struct EventQueue: ~Copyable {
   @usableFromInline
   @inline(never)
   mutating func grow() {
-    let larger = Cells(capacity: 2 * capacity)
+    let larger = HeapStorage(capacity: 2 * capacity)
     larger.copy(used, from: cells)
     cells.deallocate()
     cells = larger

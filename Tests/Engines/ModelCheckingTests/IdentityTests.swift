@@ -4,10 +4,10 @@ import Testing
 
 @testable import ModelChecking
 
-/// A system with fingerprints that a test spoils.
-struct Spoiled: TransitionSystem {
+/// Wraps a system so that its fingerprints collide.
+struct CollidingSystem: TransitionSystem {
   var base: RandomSystem
-  /// How many different fingerprints there are.
+  /// The number of distinct fingerprints.
   let fingerprints: UInt64
 
   var width: Int { base.width }
@@ -29,7 +29,7 @@ struct Spoiled: TransitionSystem {
   }
 }
 
-@Suite("Telling states apart")
+@Suite("State identity")
 struct IdentityTests {
   static func options(_ identity: SearchOptions.Identity) -> SearchOptions {
     var options = SearchOptions()
@@ -37,10 +37,10 @@ struct IdentityTests {
     return options
   }
 
-  @Test("Where fingerprints collide states are lost, but not if all of a state is compared")
+  @Test("Fingerprint collisions lose states, but exact comparison does not")
   func collisions() throws {
     for fingerprints: UInt64 in [1, 3, 7] {
-      let system = Spoiled(
+      let system = CollidingSystem(
         base: RandomSystem(seed: 8, states: 500, branching: 6), fingerprints: fingerprints)
       let right = try ModelChecker(system.base).explore([], Self.options(.fingerprint64)).counts
       let lossy = try ModelChecker(system).explore([], Self.options(.fingerprint64))
@@ -52,11 +52,11 @@ struct IdentityTests {
     }
   }
 
-  @Test("Tables keep what was put in, however often they grow")
+  @Test("Visited tables keep their entries as they grow")
   func tables() {
     let narrow = FingerprintTable<UInt64>(width: 1)
     let wide = FingerprintTable<Fingerprint128>(width: 1)
-    let rows = RowTable(width: 1)
+    let rows = ExactStateTable(width: 1)
     for round in 0..<2 {
       for number in UInt32(0)..<20_000 {
         let row = [number]
@@ -75,11 +75,11 @@ struct IdentityTests {
     #expect(narrow.bytes <= 15 * 20_000 && wide.bytes <= 30 * 20_000)
   }
 
-  @Test("Of symmetric states one is explored, and a path has the steps of the system")
+  @Test("Symmetry reduction explores one state per orbit, and reports real paths")
   func symmetry() throws {
     for seed in UInt64(1)...40 {
       var program = RandomProgram(seed: seed, isSymmetric: true)
-      let full = SlowSearch(program, [], stopsAtViolation: false)
+      let full = ReferenceSearch(program, [], stopsAtViolation: false)
       let orbits = Self.orbits(&program)
       var options = SearchOptions()
       (options.refusesDeadlock, options.usesSymmetry) = (false, true)
@@ -90,23 +90,23 @@ struct IdentityTests {
       guard let path = less.properties[0].path else { continue }
       var row = path.initial
       for step in path.steps {
-        #expect(SlowSearch.steps(of: row, &program).contains { $0.row == step.row })
+        #expect(ReferenceSearch.steps(of: row, &program).contains { $0.row == step.row })
         row = step.row
       }
     }
   }
 
-  /// How many canonical rows there are among all that can be reached.
+  /// Returns the number of distinct canonical forms of the reachable states.
   private static func orbits(_ program: inout RandomProgram) -> Int {
     var (seen, orbits): ([[UInt32]: Bool], [[UInt32]: Bool]) = ([:], [:])
-    var waiting = SlowSearch.initial(&program).map(\.row)
+    var waiting = ReferenceSearch.initial(&program).map(\.row)
     while let row = waiting.popLast() {
       if seen.updateValue(true, forKey: row) != nil { continue }
       var canonical = row
       var draft = canonical.mutableSpan
       program.canonicalise(&draft)
       orbits[canonical] = true
-      waiting += SlowSearch.steps(of: row, &program).map(\.row)
+      waiting += ReferenceSearch.steps(of: row, &program).map(\.row)
     }
     return orbits.count
   }

@@ -6,7 +6,7 @@ import Testing
 
 @testable import ModelChecking
 
-/// Real threads, or one that does the parts in an unusual order.
+/// Runs the workers on real threads, or sequentially in reverse order.
 struct TestPool: WorkerPool {
   let count: Int
   var isReversed = false
@@ -22,45 +22,45 @@ struct TestPool: WorkerPool {
 
 @Suite("Search with several workers")
 struct ParallelSearchTests {
-  /// Everything that a search finds out, to compare.
-  static func facts(_ exploration: Exploration) -> String {
+  /// Describes a result for comparison.
+  static func summary(_ exploration: Exploration) -> String {
     "\(exploration.counts) \(exploration.properties) \(String(describing: exploration.deadlock))"
   }
 
-  @Test("Finds the same with any number of workers, in rounds of any size")
+  @Test("The result is independent of the number of workers and the round size")
   func sameOnRandomSystems() throws {
-    let properties = OtherSearchTests.properties
+    let properties = DepthFirstAndWalkTests.properties
     for seed in UInt64(1)...60 {
       let system = RandomSystem(
         seed: seed, states: 200, branching: 6, hasConstraint: seed % 2 == 0)
       var options = SearchOptions()
       options.stopsAtViolation = seed % 3 == 0
       options.identity = [.fingerprint64, .fingerprint128, .exact][Int(seed % 3)]
-      let alone = Self.facts(try ModelChecker(system).explore(properties, options))
+      let alone = Self.summary(try ModelChecker(system).explore(properties, options))
       for workers in [2, 3, 7] {
         options.workers = TestPool(count: workers, isReversed: workers == 3)
         (options.round, options.batch) = (8, 3)
-        let together = Self.facts(try ModelChecker(system).explore(properties, options))
+        let together = Self.summary(try ModelChecker(system).explore(properties, options))
         #expect(together == alone, "seed \(seed), \(workers) workers")
       }
     }
   }
 
-  @Test("Finds the same in a larger system, and the same way to what is wrong")
+  @Test("Two workers give the same counts and counterexample for two-phase commit")
   func sameOnTwoPhaseCommit() throws {
     for needed in [5, 4] {
       let system = TwoPhaseCommit(managers: 5, preparedNeeded: needed)
       var options = SearchOptions()
-      let alone = try ModelChecker(system).explore(TwoPhaseCommit.known, options)
+      let alone = try ModelChecker(system).explore(TwoPhaseCommit.checked, options)
       options.workers = TestPool(count: 2)
       options.round = 512
-      let together = try ModelChecker(system).explore(TwoPhaseCommit.known, options)
-      #expect(Self.facts(together) == Self.facts(alone))
+      let together = try ModelChecker(system).explore(TwoPhaseCommit.checked, options)
+      #expect(Self.summary(together) == Self.summary(alone))
       #expect((alone["Consistent"]?.path == nil) == (needed == 5))
     }
   }
 
-  @Test("States are limited at the same place, whatever the number of workers")
+  @Test("The state limit stops at the same state with any number of workers")
   func sameLimit() throws {
     var options = SearchOptions()
     options.limits = SearchLimits(states: 5_000)
@@ -68,6 +68,6 @@ struct ParallelSearchTests {
     let alone = try ModelChecker(system).explore([], options)
     options.workers = TestPool(count: 2)
     let together = try ModelChecker(system).explore([], options)
-    #expect(alone.limit == .states && Self.facts(together) == Self.facts(alone))
+    #expect(alone.limit == .states && Self.summary(together) == Self.summary(alone))
   }
 }

@@ -6,9 +6,9 @@ import Testing
 
 @testable import ModelChecking
 
-@Suite("Searches that memory has no room for")
+@Suite("Spilling to disk")
 struct SpillTests {
-  /// Explores with so much memory.
+  /// Explores with a memory limit of `bytes`.
   static func explore<System: TransitionSystem>(
     _ system: System, _ properties: [LetterProperty], _ options: SearchOptions, bytes: Int,
     to scratch: MemoryScratch = MemoryScratch()
@@ -19,14 +19,14 @@ struct SpillTests {
     return try ModelChecker(system).explore(properties, options)
   }
 
-  @Test("What is found is the same, to the last count, however little memory there is")
+  @Test("The result is the same under any memory limit")
   func same() throws {
     for needed in [5, 4] {
       let system = TwoPhaseCommit(managers: 5, preparedNeeded: needed)
       for identity in [SearchOptions.Identity.fingerprint64, .fingerprint128] {
         var options = SearchOptions()
         options.identity = identity
-        let plain = try ModelChecker(system).explore(TwoPhaseCommit.known, options)
+        let plain = try ModelChecker(system).explore(TwoPhaseCommit.checked, options)
         for (bytes, workers, round) in [
           (0, 1, 700), (50_000, 2, 64), (120_000, 1, 64), (90_000, 2, 300),
         ] {
@@ -34,9 +34,9 @@ struct SpillTests {
           (options.round, options.batch) = (round, 16)
           let scratch = MemoryScratch()
           let spilled = try Self.explore(
-            system, TwoPhaseCommit.known, options, bytes: bytes, to: scratch)
-          #expect(SystemSweep.facts(spilled) == SystemSweep.facts(plain))
-          // Not all states are in memory at the end, and what is on disk is not forgotten.
+            system, TwoPhaseCommit.checked, options, bytes: bytes, to: scratch)
+          #expect(SystemSweep.summary(spilled) == SystemSweep.summary(plain))
+          // Many keys were spilled, and the reported peak covers the data still on disk.
           let key = identity == .fingerprint64 ? 8 : 16
           #expect(spilled.counts.spilledBytes > key * spilled.counts.distinct / 2)
           #expect(scratch.bytes <= spilled.counts.spilledBytes)
@@ -45,14 +45,14 @@ struct SpillTests {
     }
   }
 
-  @Test("Symmetric states are one, on disk too")
+  @Test("Symmetry reduction works with spilling")
   func symmetry() throws {
     let system = TwoPhaseCommit(managers: 7, isSymmetric: true)
-    let plain = try ModelChecker(system).explore(TwoPhaseCommit.known)
+    let plain = try ModelChecker(system).explore(TwoPhaseCommit.checked)
     var options = SearchOptions()
     options.round = 32
-    let spilled = try Self.explore(system, TwoPhaseCommit.known, options, bytes: 0)
-    #expect(SystemSweep.facts(spilled) == SystemSweep.facts(plain))
+    let spilled = try Self.explore(system, TwoPhaseCommit.checked, options, bytes: 0)
+    #expect(SystemSweep.summary(spilled) == SystemSweep.summary(plain))
     #expect(plain.counts.distinct < 1_000)
   }
 
@@ -64,25 +64,25 @@ struct SpillTests {
     #expect(result.isComplete && result.counts.spilledBytes == 0 && scratch.names.isEmpty)
   }
 
-  @Test("How much is on disk is told")
-  func told() throws {
-    let told = Mutex(0)
+  @Test("Disk use is reported during the search")
+  func diskUse() throws {
+    let reported = Mutex(0)
     var options = SearchOptions()
     options.limits.bytes = 100_000
     options.round = 64
-    options.spill = Spill(MemoryScratch()) { bytes in told.withLock { $0 = max($0, bytes) } }
+    options.spill = Spill(MemoryScratch()) { bytes in reported.withLock { $0 = max($0, bytes) } }
     let result = try ModelChecker(TwoPhaseCommit(managers: 5)).explore([], options)
-    let most = told.withLock { $0 }
-    #expect(most > 8 * result.counts.distinct / 2 && most <= result.counts.spilledBytes)
+    let peak = reported.withLock { $0 }
+    #expect(peak > 8 * result.counts.distinct / 2 && peak <= result.counts.spilledBytes)
   }
 
-  @Test("A store that is full, or loses or changes what it was given, ends the search")
+  @Test("A full store, a lost block or a corrupt block ends the search")
   func failing() throws {
     let system = TwoPhaseCommit(managers: 4)
     var options = SearchOptions()
     options.round = 32
     let all = MemoryScratch()
-    _ = try Self.explore(system, TwoPhaseCommit.known, options, bytes: 10_000, to: all)
+    _ = try Self.explore(system, TwoPhaseCommit.checked, options, bytes: 10_000, to: all)
     for room in [0, 1, 5, 20, 100] {
       let scratch = MemoryScratch()
       scratch.room = room
@@ -90,7 +90,7 @@ struct SpillTests {
         try Self.explore(system, [], options, bytes: 10_000, to: scratch)
       }
     }
-    let spoils: [@Sendable ([UInt8]) -> [UInt8]?] = [
+    let corruptions: [@Sendable ([UInt8]) -> [UInt8]?] = [
       { _ in nil }, { _ in [] }, { $0.dropLast() }, { $0 + [0] },
       { bytes in
         var bytes = bytes
@@ -98,10 +98,10 @@ struct SpillTests {
         return bytes
       },
     ]
-    for (number, spoil) in spoils.enumerated() {
+    for (number, corrupt) in corruptions.enumerated() {
       for whole in [0, 1, 7, 50, 200] {
-        let scratch = MemoryScratch(spoil: spoil)
-        scratch.whole = whole
+        let scratch = MemoryScratch(corrupt: corrupt)
+        scratch.intactReads = whole
         #expect(throws: ExplorationError.self, "spoil \(number) after \(whole) blocks") {
           try Self.explore(system, [], options, bytes: 10_000, to: scratch)
         }
@@ -109,7 +109,7 @@ struct SpillTests {
     }
   }
 
-  @Test("What is not there for searches that spill is refused")
+  @Test("Options that do not support spilling are rejected")
   func refused() {
     for change: (inout SearchOptions) -> Void in [
       { $0.identity = .exact }, { $0.usesPartialOrderReduction = true },

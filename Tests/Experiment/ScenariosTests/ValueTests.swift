@@ -18,14 +18,14 @@ struct ValueTests {
   }
 
   @Test(
-    "What is not a duration",
+    "Invalid durations",
     arguments: [
       "", " ", "ms", "25", "25 m", "25 MS", "1e3 ms", "+5 ms", "- 5 ms", "5 ms ", "5. ms",
       "1__0 ms",
       "0x10 ms", "½ ms", "２５ ms", "1.0000001 s", "25 ms 3", "1,5 ms", "NaN ms", "_1 ms", "1_ ms",
     ])
   func notDurations(text: String) {
-    #expect(throws: Malformed.self) { try Dimension.duration.parse(text) }
+    #expect(throws: ValueError.self) { try Dimension.duration.parse(text) }
   }
 
   @Test("The longest duration fits, one more does not, and nothing overflows on the way")
@@ -66,9 +66,9 @@ struct ValueTests {
   }
 
   @Test(
-    "What is not a probability", arguments: ["1/2/3", "/2", "1/", "-1/2", "0.5/1", "50", "1 /"])
+    "Invalid probabilities", arguments: ["1/2/3", "/2", "1/", "-1/2", "0.5/1", "50", "1 /"])
   func notProbabilities(text: String) {
-    #expect(throws: Malformed.self) { try Probability(parsing: text) }
+    #expect(throws: ValueError.self) { try Probability(parsing: text) }
   }
 
   @Test(
@@ -84,9 +84,9 @@ struct ValueTests {
     #expect(try Rate(parsing: rate.description) == rate)
   }
 
-  @Test("What is not a rate", arguments: ["0/s", "1/0 s", "1 per 0 s", "200", "/s", "1/x", "1/"])
+  @Test("Invalid rates", arguments: ["0/s", "1/0 s", "1 per 0 s", "200", "/s", "1/x", "1/"])
   func notRates(text: String) {
-    #expect(throws: Malformed.self) { try Rate(parsing: text) }
+    #expect(throws: ValueError.self) { try Rate(parsing: text) }
   }
 
   @Test(
@@ -102,13 +102,13 @@ struct ValueTests {
     #expect(bandwidthText(2_500_000) == "20 Mbit/s")
   }
 
-  @Test("Counts know thousands, millions and milliards")
+  @Test("Counts accept the suffixes k, M and G")
   func counts() throws {
     let count = Dimension.count(0...(1 << 53 - 1))
     #expect(try count.parse("50M") == 50_000_000)
     #expect(try count.parse("1.5k") == 1_500)
     #expect(try count.parse("2 G") == 2_000_000_000)
-    #expect(throws: Malformed.self) { try count.parse("1.5") }
+    #expect(throws: ValueError.self) { try count.parse("1.5") }
   }
 
   @Test(
@@ -122,34 +122,39 @@ struct ValueTests {
       "160.064 ms + 6 * half * $replicaDelay",
     ] {
       #expect(
-        try Expression.value(of: text, in: .duration, names: names) == expected, "\(text)")
+        try ExpressionEvaluator.evaluate(of: text, in: .duration, names: names) == expected,
+        "\(text)")
     }
   }
 
   @Test("Expressions of counts, rates and sizes")
   func otherExpressions() throws {
     let names = [Named("n", "7"), Named("rate", "200/s"), Named("body", "500 B")]
-    #expect(try Expression.value(of: "2 * n - 1", in: .count(0...100), names: names) == 13)
-    #expect(try Expression.value(of: "n * $rate", in: .throughput, names: names) == 1_400_000)
-    #expect(try Expression.value(of: "$body * n + 1 KiB", in: .size, names: names) == 4_524)
-    #expect(try Expression.value(of: "1k", in: .count(0...9_999), names: names) == 1_000)
-    #expect(try Expression.value(of: "-5 ms", in: .duration, names: names) == -5_000)
+    #expect(
+      try ExpressionEvaluator.evaluate(of: "2 * n - 1", in: .count(0...100), names: names) == 13)
+    #expect(
+      try ExpressionEvaluator.evaluate(of: "n * $rate", in: .throughput, names: names) == 1_400_000)
+    #expect(
+      try ExpressionEvaluator.evaluate(of: "$body * n + 1 KiB", in: .size, names: names) == 4_524)
+    #expect(
+      try ExpressionEvaluator.evaluate(of: "1k", in: .count(0...9_999), names: names) == 1_000)
+    #expect(try ExpressionEvaluator.evaluate(of: "-5 ms", in: .duration, names: names) == -5_000)
   }
 
   @Test(
-    "What is not an expression",
+    "Invalid expressions",
     arguments: [
       "", "+", "1 ms +", "1 ms 2 ms", "ms", "3", "1 ms * 1 ms", "$", "$x", "(1 ms)", "1 ms / 2",
       "999999999999999999 * 999999999999999999 * 999999999999999999 * 1 ms", "0.1 us",
       String(repeating: "1 * ", count: 200) + "1 ms",
     ])
   func notExpressions(text: String) {
-    #expect(throws: Malformed.self) {
-      try Expression.value(of: text, in: .duration, names: [Named("n", "4")])
+    #expect(throws: ValueError.self) {
+      try ExpressionEvaluator.evaluate(of: text, in: .duration, names: [Named("n", "4")])
     }
   }
 
-  @Test("A bound is met on its side of the edge only")
+  @Test("Bounds are exact at their boundary")
   func bounds() {
     #expect(FigureLimit.equal(100, tolerance: 2).isMet(by: 98))
     #expect(!FigureLimit.equal(100, tolerance: 2).isMet(by: 97))

@@ -3,7 +3,7 @@ import Testing
 
 @testable import TemporalLogic
 
-@Suite("Parts of formulas that do not matter")
+@Suite("Vacuity detection")
 struct VacuityTests {
   private static func read(_ text: String, _ dialect: Dialect = .nocturne) throws -> LocatedFormula
   {
@@ -14,7 +14,7 @@ struct VacuityTests {
     return try #require(located)
   }
 
-  @Test("Each part has its place, as often as it is written")
+  @Test("Each occurrence of a subformula has its source range")
   func places() throws {
     let located = try Self.read("G ((a & b) -> F a) | !(p=1)")
     let texts = located.occurrences.map {
@@ -60,7 +60,7 @@ struct VacuityTests {
     }
   }
 
-  @Test("A premise that never holds, and other things that are not meant")
+  @Test("Finds vacuous premises, conclusions and disjuncts")
   func caught() throws {
     let quiet = Self.ring(0, 4)
     #expect(try Self.idle("G (p -> F q)", quiet) == ["8 F q premiseNeverHolds"])
@@ -76,7 +76,7 @@ struct VacuityTests {
       try Self.idle("(p U r) | G F r", Self.ring(4)) == [
         "1 p U r doesNotMatter", "10 G F r doesNotMatter",
       ])
-    // The same part twice, of which one matters.
+    // `F r` occurs twice, and only one occurrence is vacuous.
     #expect(
       try Self.idle("G (p -> F r) & G F r", quiet) == [
         "8 F r premiseNeverHolds", "3 p conclusionAlwaysHolds",
@@ -88,11 +88,11 @@ struct VacuityTests {
     }
     let diagnostic = located.diagnostic(parts[0])
     #expect(
-      diagnostic.description.hasPrefix("formula:1:9: warning: 'F q' is never asked for [idle-part]")
+      diagnostic.description.hasPrefix("formula:1:9: warning: 'F q' is never required [idle-part]")
     )
   }
 
-  @Test("Where everything matters, nothing is said; nor where the formula fails")
+  @Test("Distinguishes non-vacuous, failing, run-less and undecided cases")
   func interesting() throws {
     // p, then q, then nothing for ever.
     var once = Self.ring(1, 2, 0)
@@ -105,7 +105,7 @@ struct VacuityTests {
     var none = Self.ring(1)
     none.fairness = [.strong("never taken")]
     none.enabled = [1]
-    #expect(try Self.idle("F q", none) == ["0 F q nothingThere"])
+    #expect(try Self.idle("F q", none) == ["0 F q noRuns"])
     var limited = Self.ring(1, 2, 0, 4)
     guard
       case .undecided = try Self.read("F q").vacuity(on: &limited, stuttering: .never, statesMax: 1)
@@ -125,7 +125,7 @@ struct VacuityTests {
     return GraphOracle(graph, automaton, .everywhere).map { !$0.hasRun() }
   }
 
-  @Test("A part is idle if and only if neither constant in its place makes a difference")
+  @Test("A subformula is vacuous exactly if both constants can replace it")
   func random() throws {
     var (idle, interesting) = (0, 0)
     for seed in UInt64(1)...120 {
@@ -138,7 +138,7 @@ struct VacuityTests {
         guard try Self.holds(located.formula, located.store, graph) == true else { continue }
         var parts: [Int] = []
         let found = try located.vacuity(on: &graph, stuttering: .everywhere)
-        if case .idle(let told) = found { parts = told.map(\.occurrence) }
+        if case .idle(let reported) = found { parts = reported.map(\.occurrence) }
         var expected: [Int] = []
         var pending = [located.occurrences.count - 1]
         while let number = pending.popLast() {

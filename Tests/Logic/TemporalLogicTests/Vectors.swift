@@ -2,7 +2,7 @@ import Diagnostics
 import FoundationEssentials
 import TemporalLogic
 
-/// Formulas and words whose truth is known from elsewhere: Spot 2.12.1, SPIN 6.5.2, ltl3ba and ltl2ba.
+/// Reference results from Spot 2.12.1, SPIN 6.5.2, ltl3ba and ltl2ba.
 enum Vectors {
   /// The rows of a table, each field by the name of its column.
   static func rows(_ name: String) throws -> [[String: String]] {
@@ -12,20 +12,20 @@ enum Vectors {
     let lines = String(decoding: bytes, as: UTF8.self).split(separator: "\n").map {
       $0.split(separator: ",", omittingEmptySubsequences: false).map(String.init)
     }
-    if lines.isEmpty { throw Broken(diagnostics: "cannot read \(path)") }
+    if lines.isEmpty { throw InvalidVector(diagnostics: "cannot read \(path)") }
     return lines.dropFirst().map { Dictionary(uniqueKeysWithValues: zip(lines[0], $0)) }
   }
 
-  /// Reads a formula that is known to be right.
+  /// Parses a formula, and throws on a syntax error.
   static func formula(
     _ text: String, _ dialect: Dialect = .nocturne, into store: inout FormulaStore
   ) throws -> FormulaID {
     let source = SourceText(name: "formula", text: text)
     let (formula, diagnostics) = FormulaParser.read(
       source, dialect: dialect, isLenient: true, into: &store)
-    guard let formula else { throw Broken(diagnostics: diagnostics.rendered) }
+    guard let formula else { throw InvalidVector(diagnostics: diagnostics.rendered) }
     return formula
   }
 
-  struct Broken: Error { let diagnostics: String }
+  struct InvalidVector: Error { let diagnostics: String }
 }

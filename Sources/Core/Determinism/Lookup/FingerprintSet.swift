@@ -1,42 +1,32 @@
-/// A set of 64-bit fingerprints that only grows, in little more than their own bytes.
+/// A compact, insert-only set of 64-bit fingerprints.
 ///
-/// It is for the millions of things that a long run has seen and that may be asked for again. Open addressing
-/// with linear probing, at most seven eighths full; it grows by a quarter at a time, so that a
-/// member takes between 9.1 and 11.5 bytes. Fingerprints are taken to be scattered: the upper bits choose
-/// the place.
+/// Uses linear probing at a load of up to 7/8, and grows by 25 %. An element takes 9.1 to 11.5
+/// bytes. Fingerprints must be uniformly distributed, because their high bits select the slot.
 @frozen
 public struct FingerprintSet: Sendable {
   @usableFromInline var slots: [UInt64] = []
   @usableFromInline var used = 0
-  /// Whether 0, which marks unused slots, is a member.
+  /// Whether the set contains 0. Stored separately, because 0 marks an empty slot.
   @usableFromInline var hasZero = false
 
-  /// Makes an empty set, which takes no memory.
   @inlinable
   public init() {}
 
-  /// The number of members.
   @inlinable
   public var count: Int { used + (hasZero ? 1 : 0) }
 
-  /// The bytes of its slots, used or not.
+  /// The size of the table in bytes, including empty slots.
   @inlinable
   public var bytes: Int { slots.count * MemoryLayout<UInt64>.stride }
 
-  /// Whether a fingerprint is a member.
-  ///
-  /// - Complexity: O(1) for scattered fingerprints
   @inlinable
   public func contains(_ fingerprint: UInt64) -> Bool {
     if fingerprint == 0 { return hasZero }
     if slots.isEmpty { return false }
-    return slots[place(of: fingerprint)] != 0
+    return slots[findSlot(of: fingerprint)] != 0
   }
 
-  /// Makes a fingerprint a member.
-  ///
-  /// - Returns: Whether it was none before.
-  /// - Complexity: O(1) for scattered fingerprints, amortised
+  /// Inserts a fingerprint, and returns whether it is new.
   @inlinable
   @discardableResult
   public mutating func insert(_ fingerprint: UInt64) -> Bool {
@@ -45,23 +35,23 @@ public struct FingerprintSet: Sendable {
       return !hasZero
     }
     if 8 &* (used &+ 1) > 7 &* slots.count { grow() }
-    let place = place(of: fingerprint)
-    if slots[place] != 0 { return false }
-    slots[place] = fingerprint
+    let slot = findSlot(of: fingerprint)
+    if slots[slot] != 0 { return false }
+    slots[slot] = fingerprint
     used += 1
     return true
   }
 
-  /// The slot that holds the fingerprint, or the unused one where it belongs.
+  /// The slot that holds the fingerprint, or the empty slot where it would be inserted.
   @inlinable
   @inline(__always)
-  func place(of fingerprint: UInt64) -> Int {
-    var place = Int(fingerprint.multipliedFullWidth(by: UInt64(slots.count)).high)
-    while slots[place] != fingerprint && slots[place] != 0 {
-      place += 1
-      if place == slots.count { place = 0 }
+  func findSlot(of fingerprint: UInt64) -> Int {
+    var slot = Int(fingerprint.multipliedFullWidth(by: UInt64(slots.count)).high)
+    while slots[slot] != fingerprint && slots[slot] != 0 {
+      slot += 1
+      if slot == slots.count { slot = 0 }
     }
-    return place
+    return slot
   }
 
   @usableFromInline
@@ -69,6 +59,8 @@ public struct FingerprintSet: Sendable {
   mutating func grow() {
     let before = slots
     slots = [UInt64](repeating: 0, count: Swift.max(64, before.count + before.count / 4))
-    for fingerprint in before where fingerprint != 0 { slots[place(of: fingerprint)] = fingerprint }
+    for fingerprint in before where fingerprint != 0 {
+      slots[findSlot(of: fingerprint)] = fingerprint
+    }
   }
 }

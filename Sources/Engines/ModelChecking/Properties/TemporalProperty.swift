@@ -1,36 +1,32 @@
 public import TemporalLogic
 
-/// A formula that every fair run is to satisfy.
+/// An LTL formula that every fair run must satisfy.
 ///
-/// The letter at the first position of a run is that of its initial state, and at every later one that of the state that
-/// a step leads to with what the step pulses.
+/// The first position of a run has the propositions of the initial state. Each later position has
+/// those of a step and its target state.
 public struct TemporalProperty: Sendable {
-  /// The name that reports use.
   public let name: String
-  /// What is to hold at the first position, past operators included.
+  /// The formula, evaluated at the first position. It may use past operators.
   public let formula: FormulaID
-  /// Where the formula is.
+  /// The store that owns `formula`.
   public let store: FormulaStore
 
-  /// A property.
   public init(_ name: String, _ formula: FormulaID, in store: FormulaStore) {
     (self.name, self.formula, self.store) = (name, formula, store)
   }
 
-  /// Whether doing nothing for a step, or one step more, may matter to it by the way that it is written.
-  var speaksOfSteps: Bool {
+  /// Whether the formula has an operator, such as next, that can detect stuttering.
+  var usesNext: Bool {
     store.usesNext(formula)
   }
 
-  /// The propositions that it speaks of, as bits.
-  ///
-  /// - Parameter propositions: Their names.
-  func reads(_ propositions: [String]) -> UInt64 {
+  /// Returns the formula's propositions as a bit set, given all names in bit order.
+  func propositionMask(_ propositions: [String]) -> UInt64 {
     store.parts(of: formula).reduce(0) { bits, part in
       guard let atom = store.atomNumber(part),
-        let place = propositions.firstIndex(of: store.atoms[atom])
+        let position = propositions.firstIndex(of: store.atoms[atom])
       else { return bits }
-      return bits | 1 << UInt64(place)
+      return bits | 1 << UInt64(position)
     }
   }
 }

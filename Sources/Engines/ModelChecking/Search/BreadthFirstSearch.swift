@@ -1,42 +1,45 @@
 import Determinism
 import TemporalLogic
 
-/// Explores a system depth by depth, so that every path that it gives is a shortest one.
+/// A parallel breadth-first search whose result does not depend on the number of workers.
 ///
-/// States are numbered in the order of the textbook's queue: by the number of the state before, and then in the order in
-/// which the system tells steps; a state's parent is the first that finds it. Workers keep that order, whatever their
-/// number: in rounds of some thousand states they first expand parts of the frontier, each into a buffer of its own; then
-/// each looks up, in order, what falls into its segments of the table; and then what is new is appended in order. So no two
-/// threads ever use a slot at once, nothing has to be locked or compared again, and counts, depths and paths are the same.
+/// States get the IDs that a sequential queue would give: by parent, then by successor index. Each
+/// round handles a few thousand states in three phases:
+///
+/// 1. Each worker expands a part of the frontier into its own buffer.
+/// 2. Each worker looks up, in order, the successors in its segments of the visited table.
+/// 3. The new states are appended in order.
+///
+/// No two threads write to the same segment, so the search needs no locks.
 final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates> {
   let system: System
   let properties: [LetterProperty]
   let options: SearchOptions
   var visited: Visited
   let workers: [SearchWorker<System, Visited>]
-  /// What tells which steps may be left out, if some may.
-  private let sets: StubbornSets?
+  /// Nil without partial-order reduction.
+  private let stubbornSets: StubbornSets?
   var frontier: RowBlocks
   var next: RowBlocks
-  /// The links of all states, by number.
+  /// The parent link of each state, by state ID.
   var links: WordLog<UInt64>
   var counts: ExplorationCounts
   var found: [SearchWorker<System, Visited>.Discovery?]
   var deadlock: UInt64?
   var failure: UInt64?
   var limit: SearchLimits.Reason?
-  /// How often the search was saved, with how many states the last time, and the blocks of links that stay as they are.
-  var (saves, savedStates) = (0, 0)
+  /// The number of checkpoints written, and the number of states in the latest checkpoint.
+  var (checkpointCount, savedStates) = (0, 0)
   var savedLinks: [BlockList.Block] = []
-  /// What is on disk; nil if all is kept in memory.
-  let spilled: SpilledSearch<Visited.Key>?
+  /// The data on disk; nil if spilling is off.
+  let spilled: SpillStorage<Visited.Key>?
 
   init(_ system: System, _ properties: [LetterProperty], _ options: SearchOptions) {
     (self.system, self.properties, self.options) = (system, properties, options)
     let width = system.width
     visited = Visited(width: width)
     spilled = options.spill.map {
-      SpilledSearch($0, width: width, limit: options.limits.bytes)
+      SpillStorage($0, width: width, limit: options.limits.bytes)
     }
     links = spilled?.links ?? WordLog()
     (frontier, next) = (RowBlocks(width: width), RowBlocks(width: width))
@@ -44,54 +47,54 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
     found = Array(repeating: nil, count: properties.count)
     let reads = properties.reduce(0 as UInt64) { $0 | $1.condition.reads }
     let independence = options.usesPartialOrderReduction ? system.independence : nil
-    sets = independence.map { StubbornSets($0, reads: reads) }
-    let judge = LetterJudge(properties, pulses: system.pulses)
+    stubbornSets = independence.map { StubbornSets($0, reads: reads) }
+    let evaluator = PropertyEvaluator(properties, pulses: system.pulses)
     let count = max(1, min(options.workers.count, Segments.count))
     workers = (0..<count).map {
-      SearchWorker(system, judge, properties: properties.count, number: $0, of: count)
+      SearchWorker(system, evaluator, properties: properties.count, workerIndex: $0, of: count)
     }
     for worker in workers { worker.isSymmetric = worker.isSymmetric && options.usesSymmetry }
   }
 
   // MARK: The search
 
-  /// Explores until nothing is left, or something ends it.
+  /// Explores until the frontier is empty, or a limit or violation ends the search.
   ///
-  /// - Parameter saved: Where a search was saved that is to be gone on with; nil to begin.
+  /// - Parameter saved: The checkpoint to resume from; nil to start a new search.
   func run(from saved: (any BlockStore)? = nil) throws(ExplorationError) -> Exploration {
     if let spilled {
-      begin()
-      do throws(SpillError) { try goOn(spilled) } catch { throw .spill(error) }
+      addInitialStates()
+      do throws(SpillError) { try exploreRemainingDepths(spilled) } catch { throw .spill(error) }
       return try result()
     }
     do throws(CheckpointError) {
       if let saved {
-        let number = try restore(from: saved)
-        // What was found may be too much already.
-        if !isBeyondLimits { try expandFrontier(from: number) }
+        let stateID = try restore(from: saved)
+        // The restored search may already exceed the new limits.
+        if !isBeyondLimits { try expandFrontier(from: stateID) }
       } else {
-        begin()
+        addInitialStates()
       }
-      try goOn()
+      try exploreRemainingDepths()
     } catch {
       throw .checkpoint(error)
     }
     return try result()
   }
 
-  private func begin() {
-    workers[0].begin()
+  private func addInitialStates() {
+    workers[0].generateInitialStates()
     counts.generated = workers[0].generated
-    settleAlone()
-    counts.initial = waiting
-    // No action leads to where runs begin.
-    workers[0].forgetActions()
-    gather()
+    deduplicateSequentially()
+    counts.initial = queuedCount
+    // Initial states do not count towards any action.
+    workers[0].resetActionCounts()
+    mergeWorkerResults()
   }
 
-  private func goOn() throws(CheckpointError) {
+  private func exploreRemainingDepths() throws(CheckpointError) {
     while limit == nil, next.count > 0 {
-      guard descends() else {
+      guard advanceDepth() else {
         if limit == nil { return }
         try saveIfDue(from: frontier.count, isLast: true)
         break
@@ -104,21 +107,19 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
     if limit == nil { try saveIfDue(from: frontier.count, isLast: true) }
   }
 
-  /// Goes one deeper, unless a limit or what was found ends the search before.
-  func descends() -> Bool {
-    if !isOver && counts.depth + 1 >= options.limits.depth {
+  /// Advances to the next depth. Returns false if the depth limit or a violation ends the search.
+  func advanceDepth() -> Bool {
+    if !mustStopAtViolation && counts.depth + 1 >= options.limits.depth {
       limit = .depth
       return false
     }
     counts.depth += 1
-    return !isOver
+    return !mustStopAtViolation
   }
 
-  /// How many states of the next depth were found.
-  var waiting: Int { spilled?.next.count ?? next.count }
+  var queuedCount: Int { spilled?.next.count ?? next.count }
 
-  /// Whether what was found ends the search before the next depth.
-  private var isOver: Bool {
+  private var mustStopAtViolation: Bool {
     guard options.stopsAtViolation else { return false }
     if failure != nil || options.refusesDeadlock && deadlock != nil { return true }
     return properties.indices.contains {
@@ -126,20 +127,18 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
     }
   }
 
-  /// Expands what is in the frontier.
-  ///
-  /// - Parameter number: The number of its first state.
-  private func expandFrontier(from number: UInt64) throws(CheckpointError) {
-    if let sets {
-      let reduction = Reduction(
-        sets: sets, visited: visited, fresh: Visited(width: system.width))
+  /// - Parameter stateID: The ID of the frontier's first state.
+  private func expandFrontier(from stateID: UInt64) throws(CheckpointError) {
+    if let stubbornSets {
+      let reduction = ReductionContext(
+        sets: stubbornSets, visited: visited, fresh: Visited(width: system.width))
       for worker in workers { worker.reduction = reduction }
       workers[0].insert(next, into: reduction.fresh)
     }
     var first = 0
     while first < frontier.count {
-      let end = min(first + round(from: number + UInt64(first)), frontier.count)
-      expandRound(first..<end, from: number)
+      let end = min(first + roundSize(from: stateID + UInt64(first)), frontier.count)
+      expandRound(first..<end, from: stateID)
       first = end
       frontier.release(before: first)
       if isBeyondLimits { return try saveIfDue(from: first, isLast: true) }
@@ -147,66 +146,63 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
     }
   }
 
-  /// Expands some of what is in the frontier, and puts together what was found.
+  /// Expands a range of the frontier, and merges the workers' results.
   ///
-  /// - Parameters:
-  ///   - range: A round, by the places in the frontier.
-  ///   - number: The number of the frontier's first state.
-  func expandRound(_ range: Range<Int>, from number: UInt64) {
+  /// - Parameter stateID: The ID of the frontier's first state.
+  func expandRound(_ range: Range<Int>, from stateID: UInt64) {
     if workers.count > 1 && range.count >= 4 * options.batch {
-      let share = share * workers.count
+      let share = statesPerWorker * workers.count
       for start in stride(from: range.lowerBound, to: range.upperBound, by: share) {
-        expandTogether(start..<min(start + share, range.upperBound), number)
+        expandInParallel(start..<min(start + share, range.upperBound), stateID)
       }
     } else {
       for start in stride(from: range.lowerBound, to: range.upperBound, by: options.batch) {
         let stop = min(start + options.batch, range.upperBound)
-        workers[0].expand(start..<stop, of: frontier, from: number)
+        workers[0].expand(start..<stop, of: frontier, from: stateID)
         counts.generated += workers[0].generated
-        settleAlone()
+        deduplicateSequentially()
       }
     }
-    gather()
+    mergeWorkerResults()
   }
 
-  private func settleAlone() {
-    for worker in workers { worker.settle(workers[0], visited) }
-    workers[0].keepNew()
-    take(from: workers[0])
+  private func deduplicateSequentially() {
+    for worker in workers { worker.performLookups(workers[0], visited) }
+    workers[0].keepNewStates()
+    collectNewStates(from: workers[0])
   }
 
-  /// How many states there are between two looks at the limits: more where there have been many, as work is handed over
-  /// twice and more in each round.
+  /// Returns the number of states to expand between two checks of the limits.
   ///
-  /// - Parameter number: The number of the first one, which alone decides, so that limits end every search at the same
-  ///   state.
-  func round(from number: UInt64) -> Int {
-    min(max(options.round, Int(number / 64)), 4 * options.round)
+  /// Rounds grow with the search, to amortise synchronisation. The size depends only on the first
+  /// state's ID, so a limit stops the search at the same state with any number of workers.
+  func roundSize(from stateID: UInt64) -> Int {
+    min(max(options.round, Int(stateID / 64)), 4 * options.round)
   }
 
-  /// How many states each worker expands at a time: fewer than there are if they have very many steps, which have to wait.
-  private var share: Int {
+  /// The number of states that a worker expands at once, chosen to buffer about 2²⁰ successors.
+  private var statesPerWorker: Int {
     let steps = counts.generated / max(1, links.count - next.count) + 1
     return max(options.batch, (1 << 20) / steps)
   }
 
-  private func expandTogether(_ range: Range<Int>, _ number: UInt64) {
+  private func expandInParallel(_ range: Range<Int>, _ stateID: UInt64) {
     let (workers, visited, frontier) = (workers, visited, frontier)
     let share = (range.count + workers.count - 1) / workers.count
     options.workers.run { index in
       guard index < workers.count else { return }
       let first = min(range.lowerBound + index * share, range.upperBound)
       let end = min(first + share, range.upperBound)
-      workers[index].expand(first..<end, of: frontier, from: number)
+      workers[index].expand(first..<end, of: frontier, from: stateID)
     }
     options.workers.run { index in
       guard index < workers.count else { return }
-      for other in workers { workers[index].settle(other, visited) }
+      for other in workers { workers[index].performLookups(other, visited) }
     }
     for worker in workers { counts.generated += worker.generated }
     options.workers.run { index in
-      if index < workers.count { workers[index].keepNew() }
+      if index < workers.count { workers[index].keepNewStates() }
     }
-    for worker in workers { take(from: worker) }
+    for worker in workers { collectNewStates(from: worker) }
   }
 }

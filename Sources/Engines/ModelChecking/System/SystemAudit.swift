@@ -1,11 +1,11 @@
 import Determinism
 
-/// Compares what a ``TransitionSystem`` promises with what it does, in every state of a small one: for the tests of
-/// whoever writes a system. Auditing its ``Independence`` takes time with the square of a state's steps.
+/// Tests a small ``TransitionSystem`` for determinism, and verifies its declared fairness, symmetry
+/// and ``Independence``. The independence test is quadratic in the number of a state's steps.
 public struct SystemAudit: Sendable {
-  /// What was promised, and is not so; at most ten of it, and none if the promises are kept.
+  /// Descriptions of up to ten violations; empty if the audit passed.
   public private(set) var broken: [String] = []
-  /// How many states were looked at.
+  /// The number of states audited.
   public private(set) var states = 0
 
   private struct Step: Equatable {
@@ -14,18 +14,14 @@ public struct SystemAudit: Sendable {
     var pulses: UInt64
   }
 
-  /// Looks at the states of a system.
-  ///
-  /// - Parameters:
-  ///   - system: The system.
-  ///   - limit: The most states to look at.
+  /// Audits up to `limit` reachable states.
   public init<System: TransitionSystem>(_ system: System, limit: Int = 10_000) {
     var system = system
     var buffer = SuccessorBuffer(width: system.width)
     system.appendInitialStates(to: &buffer)
     var waiting = (0..<buffer.count).map { buffer.row($0) }
-    let promise = system.independence
-    let seen = RowTable(width: system.width)
+    let independence = system.independence
+    let seen = ExactStateTable(width: system.width)
     while let row = waiting.popLast(), states < limit, broken.count < 10 {
       guard seen.insert(system.fingerprint(of: row.span), row.span) else { continue }
       states += 1
@@ -34,7 +30,7 @@ public struct SystemAudit: Sendable {
       checkState(row, steps, &system)
       checkFairness(row, steps, &system)
       if system.hasSymmetry { checkSymmetry(row, steps, &system) }
-      if let promise { checkIndependence(row, steps, promise, &system) }
+      if let independence { checkIndependence(row, steps, independence, &system) }
     }
   }
 
@@ -55,15 +51,15 @@ public struct SystemAudit: Sendable {
     let known: UInt64 =
       system.propositions.count >= 64 ? ~0 : 1 << UInt64(system.propositions.count) - 1
     expect(
-      Self.steps(of: row, &system) == steps, "the steps are others when asked again", row, &system)
-    expect(letter & system.pulses == 0, "a state has a pulse", row, &system)
-    expect(letter & ~known == 0, "a letter has a bit without a proposition", row, &system)
+      Self.steps(of: row, &system) == steps, "the successors are not deterministic", row, &system)
+    expect(letter & system.pulses == 0, "a state sets a step proposition", row, &system)
+    expect(letter & ~known == 0, "a state sets an undeclared proposition", row, &system)
     expect(
       steps.allSatisfy { $0.pulses & ~(system.pulses & known) == 0 },
-      "a step pulses what is no pulse", row, &system)
+      "a step sets an undeclared step proposition", row, &system)
     expect(
       steps.allSatisfy { system.actions.indices.contains($0.action) },
-      "a step is of no action", row, &system)
+      "a step has an undeclared action", row, &system)
   }
 
   private mutating func checkFairness<System: TransitionSystem>(
@@ -75,37 +71,39 @@ public struct SystemAudit: Sendable {
       taken |= system.demands(ofAction: step.action, from: row.span, to: step.row.span)
     }
     let enabled = system.demands(enabledIn: row.span, taken: taken)
-    expect(taken & ~enabled == 0, "a step takes what is not enabled", row, &system)
+    expect(taken & ~enabled == 0, "a step takes a disabled fair action", row, &system)
     let known: UInt64 = system.fairness.count >= 64 ? ~0 : 1 << UInt64(system.fairness.count) - 1
-    expect(enabled & ~known == 0, "what is enabled is no demand", row, &system)
+    expect(enabled & ~known == 0, "an undeclared fair action is enabled", row, &system)
   }
 
   private mutating func checkIndependence<System: TransitionSystem>(
-    _ row: [UInt32], _ steps: [Step], _ promise: Independence, _ system: inout System
+    _ row: [UInt32], _ steps: [Step], _ independence: Independence, _ system: inout System
   ) {
     let letter = system.letter(of: row.span)
     for first in steps {
       let changed = letter ^ system.letter(of: first.row.span) | first.pulses
-      if changed & ~promise.changes[first.action] != 0 {
-        expect(false, "\(system.actions[first.action]) changes more", row, &system)
+      if changed & ~independence.changes[first.action] != 0 {
+        expect(
+          false, "\(system.actions[first.action]) changes an unlisted proposition", row, &system)
       }
       let after = Self.steps(of: first.row, &system)
       for later in after
       where !steps.contains(where: { $0.action == later.action })
-        && !promise.enablers[later.action].contains(first.action)
+        && !independence.enablers[later.action].contains(first.action)
       {
         expect(
           false, "\(system.actions[first.action]) enables \(system.actions[later.action])", row,
           &system)
       }
-      for other in Self.actions(of: steps) where !promise.dependent[first.action].contains(other) {
+      for other in Self.actions(of: steps)
+      where !independence.dependent[first.action].contains(other) {
         let ends = after.filter { $0.action == other }.map(\.row)
         if ends.isEmpty {
           expect(
             false, "\(system.actions[first.action]) disables \(system.actions[other])", row, &system
           )
         }
-        // Whatever they do in this order, they can do in the other one.
+        // Independent actions must reach the same states in the opposite order.
         let others = steps.filter { $0.action == other }.flatMap { second in
           Self.steps(of: second.row, &system).filter { $0.action == first.action }.map(\.row)
         }
@@ -125,28 +123,28 @@ public struct SystemAudit: Sendable {
     return actions
   }
 
-  /// Compares a state with the one that stands for it.
+  /// Checks that a state and its canonical form have the same propositions and successors.
   private mutating func checkSymmetry<System: TransitionSystem>(
     _ row: [UInt32], _ steps: [Step], _ system: inout System
   ) {
     let canonical = Self.canonical(row, &system)
     expect(
-      Self.canonical(canonical, &system) == canonical, "the canonical row has another one", row,
+      Self.canonical(canonical, &system) == canonical, "canonicalise is not idempotent", row,
       &system)
     expect(
       system.letter(of: canonical.span) == system.letter(of: row.span),
-      "the letter is not that of the canonical row", row, &system)
+      "canonicalise changes the propositions", row, &system)
     let others = Self.steps(of: canonical, &system)
-    func reached(_ steps: [Step]) -> [(row: [UInt32], pulses: UInt64)] {
+    func canonicalTargets(_ steps: [Step]) -> [(row: [UInt32], pulses: UInt64)] {
       steps.map { (Self.canonical($0.row, &system), $0.pulses) }
     }
-    let (mine, theirs) = (reached(steps), reached(others))
+    let (mine, theirs) = (canonicalTargets(steps), canonicalTargets(others))
     let isSame =
       mine.count == theirs.count
       && mine.allSatisfy { step in
         mine.count { $0 == step } == theirs.count { $0 == step }
       }
-    expect(isSame, "the canonical row has other steps", row, &system)
+    expect(isSame, "canonicalise changes the successors", row, &system)
   }
 
   private static func canonical<System: TransitionSystem>(
@@ -159,8 +157,8 @@ public struct SystemAudit: Sendable {
   }
 
   private mutating func expect<System: TransitionSystem>(
-    _ isSo: Bool, _ text: String, _ row: [UInt32], _ system: inout System
+    _ condition: Bool, _ text: String, _ row: [UInt32], _ system: inout System
   ) {
-    if !isSo, broken.count < 10 { broken.append("\(text) in \(system.describe(row.span))") }
+    if !condition, broken.count < 10 { broken.append("\(text) in \(system.describe(row.span))") }
   }
 }

@@ -1,37 +1,36 @@
 /// A dotted path to a field, such as `links.replicas-to-replicas.delay` or `crashes.0.at`.
 enum FieldPath {
-  /// The longest name.
-  static let longestName = 64
-  /// What a name looks like, for editors.
+  static let maxNameLength = 64
+  /// The regular expression for names in the JSON Schema.
   static let namePattern = "^[A-Za-z][A-Za-z0-9_-]{0,63}$"
 
-  /// Whether a text can be a component that an author names.
+  /// Whether `text` is valid as a user-defined name.
   static func isName(_ text: String) -> Bool {
     guard let first = text.utf8.first else { return false }
     return isLetter(first) && isComponent(text)
   }
 
-  /// Whether a text can be a component of a path; names that systems give may begin with a digit.
+  /// Whether `text` is a valid path component. Unlike a name, it may begin with a digit.
   private static func isComponent(_ text: String) -> Bool {
-    !text.isEmpty && text.utf8.count <= longestName
+    !text.isEmpty && text.utf8.count <= maxNameLength
       && text.utf8.allSatisfy {
         isLetter($0) || (0x30...0x39).contains($0) || $0 == UInt8(ascii: "-")
           || $0 == UInt8(ascii: "_")
       }
   }
 
-  /// The components of a path, nil if it is not one.
+  /// Splits a path into components; nil if it is malformed.
   static func components(_ path: String) -> [String]? {
     let parts = path.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
     let isPath = parts.count <= 16 && parts.allSatisfy(isComponent)
-    return isPath ? joined(parts) : nil
+    return isPath ? rejoinDottedKeys(parts) : nil
   }
 
-  /// The fields of a draw, which may follow the path that is drawn.
+  /// The options of a `draw:` entry, such as the last component of `draw.gst.chance`.
   private static let drawFields = ["chance", "oneOf", "between", "some", "count", "split"]
 
-  /// Figures, operations and field paths are keys that hold dots themselves.
-  private static func joined(_ parts: [String]) -> [String] {
+  /// Rejoins keys that contain dots, such as `visible.p50` in `expect.visible.p50`.
+  private static func rejoinDottedKeys(_ parts: [String]) -> [String] {
     var outer = 1
     var inner = parts.count
     switch parts[0] {
@@ -46,8 +45,8 @@ enum FieldPath {
     return parts[..<outer] + [parts[outer..<inner].joined(separator: ".")] + parts[inner...]
   }
 
-  /// The position in a list that a component means.
-  static func index(_ component: String) -> Int? {
+  /// Parses a path component as a list index.
+  static func listIndex(_ component: String) -> Int? {
     guard !component.isEmpty, component.utf8.count <= 5,
       component.utf8.allSatisfy({ (0x30...0x39).contains($0) })
     else { return nil }
@@ -60,18 +59,16 @@ enum FieldPath {
 }
 
 extension YAMLNode {
-  /// Why a value could not be put at a path.
-  enum PathProblem: Error {
-    /// The component at this position names nothing in what stands there.
-    case noSuchPlace(position: Int, found: String)
+  /// The reason why a value cannot be set at a path.
+  enum PathError: Error {
+    /// The path component at `position` does not exist. `found` describes its parent.
+    case missingComponent(position: Int, found: String)
   }
 
-  /// Puts a value at a path; mappings on the way are made where they are missing.
-  ///
-  /// - Parameter keyPlace: Where the path is written; new keys get this place.
-  mutating func put(
-    _ value: YAMLNode, at path: ArraySlice<String>, keyPlace: Place
-  ) throws(PathProblem) {
+  /// Sets the value at a path, creating missing mappings. New keys get the location `keyPlace`.
+  mutating func setValue(
+    _ value: YAMLNode, at path: ArraySlice<String>, keyPlace: SourceRange
+  ) throws(PathError) {
     guard let component = path.first else {
       self = value
       return
@@ -80,38 +77,38 @@ extension YAMLNode {
     switch content {
     case .mapping(var entries):
       if let position = entries.firstIndex(where: { $0.key == component }) {
-        try entries[position].value.put(value, at: rest, keyPlace: keyPlace)
+        try entries[position].value.setValue(value, at: rest, keyPlace: keyPlace)
         entries[position].place = rest.isEmpty ? keyPlace : entries[position].place
       } else {
-        if let next = rest.first, FieldPath.index(next) != nil {
-          throw .noSuchPlace(position: rest.startIndex, found: "a list with 0 items")
+        if let next = rest.first, FieldPath.listIndex(next) != nil {
+          throw .missingComponent(position: rest.startIndex, found: "a list with 0 items")
         }
         var child = YAMLNode(content: .mapping([]), place: keyPlace)
-        try child.put(value, at: rest, keyPlace: keyPlace)
+        try child.setValue(value, at: rest, keyPlace: keyPlace)
         entries.append(YAMLEntry(key: component, place: keyPlace, value: child))
       }
       content = .mapping(entries)
     case .sequence(var items):
-      guard let index = FieldPath.index(component), items.indices.contains(index) else {
-        throw .noSuchPlace(
+      guard let index = FieldPath.listIndex(component), items.indices.contains(index) else {
+        throw .missingComponent(
           position: path.startIndex, found: "a list with \(items.count) items")
       }
-      try items[index].put(value, at: rest, keyPlace: keyPlace)
+      try items[index].setValue(value, at: rest, keyPlace: keyPlace)
       content = .sequence(items)
     case .scalar:
-      guard isNull else { throw .noSuchPlace(position: path.startIndex, found: noun) }
+      guard isNull else { throw .missingComponent(position: path.startIndex, found: noun) }
       content = .mapping([])
-      try put(value, at: path, keyPlace: keyPlace)
+      try setValue(value, at: path, keyPlace: keyPlace)
     }
   }
 
-  /// The node at a path.
+  /// Returns the descendant at a path, if it exists.
   func at(_ path: ArraySlice<String>) -> YAMLNode? {
     guard let component = path.first else { return self }
     switch content {
     case .mapping: return self[component]?.at(path.dropFirst())
     case .sequence(let items):
-      guard let index = FieldPath.index(component), items.indices.contains(index) else {
+      guard let index = FieldPath.listIndex(component), items.indices.contains(index) else {
         return nil
       }
       return items[index].at(path.dropFirst())

@@ -2,7 +2,7 @@ import Determinism
 import Diagnostics
 import Faults
 
-/// What single fields cannot tell: whether they fit together.
+/// Validates the constraints between the fields of a scenario.
 struct CrossChecks {
   let reader: ObjectReader
   let scenario: Scenario
@@ -14,14 +14,14 @@ struct CrossChecks {
     checkSizes()
     checkClientGroupNames()
     checkWarmup()
-    checkLiars()
+    checkByzantineCount()
     checkTwins()
     checkLiveness()
-    checkHealing()
-    checkSaying()
+    checkLivenessStart()
+    checkInjectedMessages()
     checkExpectations()
     checkFeatures()
-    checkEffects()
+    reportIneffectiveFields()
     if !reading.diagnostics.hasErrors, !reading.system.isStandIn { runSystemCheck() }
   }
 
@@ -67,7 +67,7 @@ struct CrossChecks {
         .tooFewReplicas, reader.place(of: TopFields.replicas),
         "\(size.replicas) replicas cannot tolerate f = \(size.faults): "
           + "n must be at least \(model.replicasPerFault)f + 1",
-        hint: "take \(boundedSize(size)), or say 'unsafe: true' to study less")
+        hint: "take \(suggestedClusterSize(size)), or set 'unsafe: true' to allow this")
     } else if 2 * size.quorum - size.replicas <= maxByzantine {
       let common = max(0, 2 * size.quorum - size.replicas)
       reading.report(
@@ -76,19 +76,18 @@ struct CrossChecks {
           + "\(common) of the replicas, and \(maxByzantine) may be Byzantine",
         hint: "take quorum: "
           + "\(model.quorum(replicas: size.replicas, faults: size.faults)), "
-          + "or say 'unsafe: true' to study less")
+          + "or set 'unsafe: true' to allow this")
     }
   }
 
-  /// The nearest size that can bear its faults: more replicas where there may be so many, else fewer
-  /// faults.
-  private func boundedSize(_ size: ClusterSize) -> String {
+  /// Suggests how to satisfy n ≥ 3f + 1: a larger n if within the limit, otherwise a smaller f.
+  private func suggestedClusterSize(_ size: ClusterSize) -> String {
     let needed = model.minReplicas(faults: size.faults)
     return needed <= ClusterSize.maxReplicas
       ? "n: \(needed)" : "f: \(model.maxFaults(replicas: size.replicas)) or less"
   }
 
-  private func checkLiars() {
+  private func checkByzantineCount() {
     guard let replicas = reading.groups.first(where: { $0.role == .replicas }),
       !scenario.cluster.isUnsafe
     else { return }
@@ -96,14 +95,14 @@ struct CrossChecks {
     let reason =
       model == .crash ? "but the system tolerates only crashes" : "more than f = \(limit)"
     if let check = scenario.check, check.with.isEmpty {
-      // With other values in exploration it is checked there.
+      // With `check.with`, this is validated later, after its overrides are applied.
       let liars = check.byzantine.nodes.intersection(replicas.nodes).count
       if liars > limit {
         reading.report(
           .tooManyLiars,
           reader.node.at(["check", "byzantine"])?.place ?? reader.place(of: TopFields.check),
           "\(liars) \(replicas.plural) are Byzantine, \(reason)",
-          hint: "say 'unsafe: true' to study it")
+          hint: "set 'unsafe: true' to allow this")
       }
     }
     let stores = scenario.faultPlan.lyingStores
@@ -113,24 +112,24 @@ struct CrossChecks {
     reading.report(
       .tooManyLiars,
       isOfStores ? reader.place(of: TopFields.stores) : reader.place(of: TopFields.byzantine),
-      "\(liars) \(replicas.plural) are Byzantine\(stores.isEmpty ? "" : " or have lying stores"), "
+      "\(liars) \(replicas.plural) are Byzantine\(stores.isEmpty ? "" : " or have Byzantine stores"), "
         + reason,
-      hint: "say 'unsafe: true' to study it")
+      hint: "set 'unsafe: true' to allow this")
   }
 
-  /// A node has one second copy at most.
+  /// Checks that no node has the Twins behaviour twice.
   private func checkTwins() {
-    var doubled = NodeSet()
-    for twin in scenario.faultPlan.twins where !doubled.insert(twin.node) {
+    var duplicated = NodeSet()
+    for twin in scenario.faultPlan.twins where !duplicated.insert(twin.node) {
       reading.report(
         .overlappingFaults, reader.place(of: TopFields.byzantine),
         "\(reading.groups.name(of: twin.node)) has twins twice",
-        hint: "a node exists twice at most; give its second copy one side")
+        hint: "a node has at most two copies; keep one 'twins' behaviour")
       return
     }
   }
 
-  /// The core must be able to decide, and have the time to.
+  /// Checks that the stable replicas form a quorum, and that the run lasts until the deadline.
   private func checkLiveness() {
     guard let phase = scenario.liveness, !reading.system.isStandIn else { return }
     let quorum = scenario.cluster.quorum
@@ -143,15 +142,15 @@ struct CrossChecks {
     if let after = phase.after, after + phase.within > scenario.duration {
       reading.report(
         .outOfRange, reader.place(of: TopFields.liveness),
-        "the run ends at \(durationText(scenario.duration)), before what is demanded within "
+        "the run ends at \(durationText(scenario.duration)), before the progress required within "
           + "\(durationText(phase.within)) after \(durationText(after)) is due",
         hint: "let the duration be \(durationText(after + phase.within)) at least")
     }
   }
 
-  /// Of a property that is not checked nothing can be expected.
+  /// Rejects expectations about properties that are not checked.
   private func checkExpectations() {
-    for entry in reader.node["expect"].flatMap(reading.resolved)?.entries ?? []
+    for entry in reader.node["expect"].flatMap(reading.resolveReference)?.entries ?? []
     where reading.system.properties.contains(entry.key)
       && !scenario.properties.contains(entry.key)
     {
@@ -199,7 +198,7 @@ struct CrossChecks {
       for length in path.indices {
         if let node = reader.node.at(path[...length]) { place = node.place }
       }
-      if place == reader.node.place { place = Reading.nowhere }
+      if place == reader.node.place { place = Reading.noLocation }
       reading.report(.systemCheck, place, complaint.message, hint: complaint.hint)
     }
   }

@@ -1,40 +1,33 @@
 import Determinism
 
-/// Whether a formula holds at the positions of a word: exactly, past and future.
+/// Evaluates every subformula at every position of a word, without automata.
 ///
-/// Every part of the formula is evaluated at every position, the innermost first. A word that repeats its cycle for
-/// ever is written out with the cycle once more than past operators are nested: from then on every part has the same
-/// values in each repetition, so that the last one leads back to itself.
+/// The cycle is unrolled d + 1 times, where d is the nesting depth of past operators. After that
+/// all values are periodic, so the last copy of the cycle can loop to itself.
 ///
-/// - Complexity: O(parts × positions)
+/// - Complexity: O(subformulas × positions)
 /// - Source: Markey and Schnoebelen, *Model checking a path* (CONCUR 2003), §4.
 public struct WordEvaluator: Sendable {
-  /// What `X p` means at the last position of a finite word.
+  /// The semantics of `X p` at the last position of a finite word.
   public enum NextReading: Sendable {
-    /// It fails, as there is no next position.
+    /// `X p` is false at the last position.
     case strong
-    /// It holds.
+    /// `X p` is true at the last position.
     case weak
   }
 
-  /// The parts of the formula, itself last.
+  /// The subformulas, each after its operands.
   public let parts: [FormulaID]
-  /// How many positions are evaluated; of a cycle several repetitions.
+  /// The length of the unrolled word.
   public let positions: Int
-  /// The position that comes after the last one, or nil in a finite word.
+  /// The position that follows the last position; nil for a finite word.
   public let loop: Int?
   private let reading: NextReading
-  /// Where the values of each part begin, by place in the store.
+  /// The offset of each subformula's row in `values`, indexed by formula ID.
   private var rows: [Int32]
   private var values: [Bool]
 
-  /// Evaluates a formula.
-  ///
-  /// - Parameters:
-  ///   - formula: The formula.
-  ///   - store: Where it is.
-  ///   - word: The word; not empty.
-  ///   - reading: What `X` means at the end of a finite word.
+  /// - Precondition: The word is not empty.
   public init(
     _ formula: FormulaID, in store: FormulaStore, on word: Word, next reading: NextReading = .strong
   ) {
@@ -52,33 +45,33 @@ public struct WordEvaluator: Sendable {
     positions = letters.count
     values = []
     values.reserveCapacity(parts.count * positions)
-    let places = Self.places(of: parts, store, letters)
+    let atomValues = Self.atomTruthTable(of: parts, store, letters)
     for part in parts {
       rows[Int(part.index)] = Int32(values.count)
-      values += row(of: part, store, places)
+      values += truthValues(of: part, store, atomValues)
     }
   }
 
-  /// Where each proposition of the formula holds, by its number in the store; others are left out.
-  private static func places(
+  /// The truth values by atom and position. Atoms outside the formula get an empty row.
+  private static func atomTruthTable(
     of parts: [FormulaID], _ store: FormulaStore, _ letters: [[String]]
   ) -> [[Bool]] {
-    var places = [[Bool]](repeating: [], count: store.atoms.count)
+    var atomValues = [[Bool]](repeating: [], count: store.atoms.count)
     var numbers = OrderedMap<String, Int>()
     for part in parts {
       guard let number = store.atomNumber(part) else { continue }
       numbers[store.atoms[number]] = number
-      places[number] = Array(repeating: false, count: letters.count)
+      atomValues[number] = Array(repeating: false, count: letters.count)
     }
     for (position, letter) in letters.enumerated() {
       for name in letter {
-        if let number = numbers[name] { places[number][position] = true }
+        if let number = numbers[name] { atomValues[number][position] = true }
       }
     }
-    return places
+    return atomValues
   }
 
-  /// How many values an evaluation computes: for each part of the formula one at every position.
+  /// The number of truth values that an evaluation computes: subformulas × positions.
   public static func size(of formula: FormulaID, in store: FormulaStore, on word: Word) -> Int {
     let parts = store.parts(of: formula)
     return parts.count * (word.prefix.count + word.cycle.count * (pastDepth(parts, store) + 1))
@@ -87,12 +80,12 @@ public struct WordEvaluator: Sendable {
   /// Whether the whole formula holds at the first position.
   public var holds: Bool { self[parts[parts.count - 1], 0] }
 
-  /// Whether a part holds at a position.
+  /// Whether a subformula holds at a position.
   public subscript(part: FormulaID, position: Int) -> Bool {
     values[Int(rows[Int(part.index)]) + position]
   }
 
-  /// How deep past operators are nested.
+  /// The nesting depth of past operators.
   private static func pastDepth(_ parts: [FormulaID], _ store: FormulaStore) -> Int {
     var depths = [Int](repeating: 0, count: Int(parts[parts.count - 1].index) + 1)
     for part in parts {
@@ -102,60 +95,62 @@ public struct WordEvaluator: Sendable {
     return depths[depths.count - 1]
   }
 
-  private func row(
-    of part: FormulaID, _ store: FormulaStore, _ places: [[Bool]]
+  private func truthValues(
+    of part: FormulaID, _ store: FormulaStore, _ atomValues: [[Bool]]
   ) -> [Bool] {
-    let form = store.form(part)
-    switch form {
-    case .true, .false: return row { _ in form == .true }
+    let op = store.form(part)
+    switch op {
+    case .true, .false: return tabulate { _ in op == .true }
     case .atom:
-      return places[store.atomNumber(part) ?? 0]
+      return atomValues[store.atomNumber(part) ?? 0]
     case .not:
-      let operand = row(store.left(part))
-      return row { !values[operand + $0] }
+      let operand = rowOffset(store.left(part))
+      return tabulate { !values[operand + $0] }
     case .and, .or:
-      let operands = store.operands(part).map(row)
-      return row { position in
-        form == .and
+      let operands = store.operands(part).map(rowOffset)
+      return tabulate { position in
+        op == .and
           ? operands.allSatisfy { values[$0 + position] }
           : operands.contains { values[$0 + position] }
       }
     case .xor, .implies, .iff:
-      let (left, right) = (row(store.left(part)), row(store.right(part)))
-      return row { position in
-        let (one, other) = (values[left + position], values[right + position])
-        return form == .implies ? !one || other : (one == other) == (form == .iff)
+      let (left, right) = (rowOffset(store.left(part)), rowOffset(store.right(part)))
+      return tabulate { position in
+        let (lhs, rhs) = (values[left + position], values[right + position])
+        return op == .implies ? !lhs || rhs : (lhs == rhs) == (op == .iff)
       }
     case .next, .strongNext, .weakNext:
-      let operand = row(store.left(part))
-      return row { after($0).map { values[operand + $0] } ?? isLastNext(form) }
+      let operand = rowOffset(store.left(part))
+      return tabulate { nextPosition($0).map { values[operand + $0] } ?? nextHoldsAtEnd(op) }
     case .previous, .weakPrevious:
-      let operand = row(store.left(part))
-      return row { $0 == 0 ? form == .weakPrevious : values[operand + $0 - 1] }
+      let operand = rowOffset(store.left(part))
+      return tabulate { $0 == 0 ? op == .weakPrevious : values[operand + $0 - 1] }
     case .eventually, .always, .until, .weakUntil, .release, .strongRelease:
       let right = store.operands(part).count == 2 ? store.right(part) : store.left(part)
-      return forward(form, row(store.left(part)), row(right))
+      return evaluateFuture(op, rowOffset(store.left(part)), rowOffset(right))
     case .once, .historically, .since, .triggered:
       let right = store.operands(part).count == 2 ? store.right(part) : store.left(part)
-      return backward(form, row(store.left(part)), row(right))
+      return evaluatePast(op, rowOffset(store.left(part)), rowOffset(right))
     }
   }
 
-  private func row(_ part: FormulaID) -> Int { Int(rows[Int(part.index)]) }
+  private func rowOffset(_ part: FormulaID) -> Int { Int(rows[Int(part.index)]) }
 
-  private func after(_ position: Int) -> Int? { position + 1 < positions ? position + 1 : loop }
-
-  private func isLastNext(_ form: Operator) -> Bool {
-    form == .weakNext || form == .next && reading == .weak
+  private func nextPosition(_ position: Int) -> Int? {
+    position + 1 < positions ? position + 1 : loop
   }
 
-  private func row(_ value: (Int) -> Bool) -> [Bool] { (0..<positions).map(value) }
+  private func nextHoldsAtEnd(_ op: Operator) -> Bool {
+    op == .weakNext || op == .next && reading == .weak
+  }
 
-  /// What a position says, given what the one after it, or before it, does.
-  private static func unfolded(
-    _ form: Operator, _ left: Bool, _ right: Bool, _ beyond: Bool
+  private func tabulate(_ value: (Int) -> Bool) -> [Bool] { (0..<positions).map(value) }
+
+  /// The operator's expansion law. `beyond` is its value at the next, or previous, position.
+  private static func applyExpansionLaw(
+    _ op: Operator, _ left: Bool, _ right: Bool, _ beyond: Bool
   ) -> Bool {
-    switch form {
+    switch op {
     case .eventually, .once: right || beyond
     case .always, .historically: right && beyond
     case .until, .weakUntil, .since: right || left && beyond
@@ -163,31 +158,30 @@ public struct WordEvaluator: Sendable {
     }
   }
 
-  /// Whether the operator holds for ever where nothing decides it.
-  private static func isGreatest(_ form: Operator) -> Bool {
-    [.always, .weakUntil, .release, .historically, .triggered].contains(form)
+  /// Whether the operator is the greatest fixpoint of its expansion law, rather than the least.
+  private static func isGreatestFixpoint(_ op: Operator) -> Bool {
+    [.always, .weakUntil, .release, .historically, .triggered].contains(op)
   }
 
-  /// The least solution of `now = right ∨ left ∧ next`, or the greatest of the dual: the second round along the cycle
-  /// gives it.
-  private func forward(_ form: Operator, _ left: Int, _ right: Int) -> [Bool] {
-    var row = [Bool](repeating: Self.isGreatest(form), count: positions)
+  /// Evaluates a future operator from right to left. On a cycle, two passes reach the fixpoint.
+  private func evaluateFuture(_ op: Operator, _ left: Int, _ right: Int) -> [Bool] {
+    var row = [Bool](repeating: Self.isGreatestFixpoint(op), count: positions)
     for _ in 0..<(loop == nil ? 1 : 2) {
       for position in stride(from: positions - 1, through: 0, by: -1) {
-        let beyond = after(position).map { row[$0] } ?? Self.isGreatest(form)
-        row[position] = Self.unfolded(
-          form, values[left + position], values[right + position], beyond)
+        let beyond = nextPosition(position).map { row[$0] } ?? Self.isGreatestFixpoint(op)
+        row[position] = Self.applyExpansionLaw(
+          op, values[left + position], values[right + position], beyond)
       }
     }
     return row
   }
 
-  private func backward(_ form: Operator, _ left: Int, _ right: Int) -> [Bool] {
-    var before = Self.isGreatest(form)
+  private func evaluatePast(_ op: Operator, _ left: Int, _ right: Int) -> [Bool] {
+    var before = Self.isGreatestFixpoint(op)
     var row: [Bool] = []
     row.reserveCapacity(positions)
     for position in 0..<positions {
-      before = Self.unfolded(form, values[left + position], values[right + position], before)
+      before = Self.applyExpansionLaw(op, values[left + position], values[right + position], before)
       row.append(before)
     }
     return row

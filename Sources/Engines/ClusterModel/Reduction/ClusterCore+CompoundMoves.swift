@@ -1,0 +1,265 @@
+import Determinism
+import Faults
+import Machine
+
+// Partial-order reduction by compound moves: a node's silent moves, followed by one visible move.
+//
+// A silent move changes only its own node, so it commutes with later moves of other nodes (a right
+// mover, in Lipton's terms). It can be postponed until the node's next visible move, or omitted if
+// there is none. If the visible move does not need it, it can be postponed further.
+extension ClusterCore {
+  /// A path of silent moves, identified by the local state at its end.
+  private struct SilentPath {
+    let local: UInt32
+    /// The index of the path that this path extends by `move`; -1 for the empty path.
+    let parent: Int
+    let move: UInt32
+    let length: UInt32
+    /// The subject of a partly collected quorum. Only votes for this subject may follow.
+    var quorumSubject: UInt64?
+    var key: UInt64 { UInt64(local) }
+  }
+
+  /// A candidate compound move: a path of silent moves, and one final move.
+  private struct CandidateMove {
+    let path: Int
+    let move: UInt32
+    let length: UInt32
+  }
+
+  func compoundMoves(of local: UInt32) -> IndexRange {
+    withLock {
+      if let known = compoundMoveCache[UInt64(local)] { return known }
+      let moveIDs = storeMoves(computeCompoundMoves(from: local))
+      compoundMoveCache.insert(UInt64(local), moveIDs)
+      return moveIDs
+    }
+  }
+
+  private func storeMoves(_ candidates: [Move]) -> IndexRange {
+    moves += candidates
+    return IndexRange(
+      first: UInt32(moves.count - candidates.count), count: UInt32(candidates.count))
+  }
+
+  /// Returns a node's visible moves, each joined with the silent moves that it needs first.
+  private func computeCompoundMoves(from local: UInt32) -> [Move] {
+    let (paths, expanded) = silentPaths(from: local, within: .max)
+    var groups: [[CandidateMove]] = []
+    // Paths beyond the search limit become moves of their own, so that no behaviour is lost.
+    let ended = paths[expanded...].map {
+      CandidateMove(path: $0.parent, move: $0.move, length: $0.length)
+    }
+    if !ended.isEmpty { groups.append(ended) }
+    for (index, path) in paths[..<expanded].enumerated() {
+      for moveID in singleMoves(of: path.local).range
+      where !moves[moveID].isSilent && canExtendPath(moveID, path) {
+        let candidate = CandidateMove(path: index, move: UInt32(moveID), length: path.length + 1)
+        let group = groups.firstIndex {
+          haveSameVisibleEffect(moves[Int($0[0].move)], moves[moveID])
+        }
+        if let group { groups[group].append(candidate) } else { groups.append([candidate]) }
+      }
+    }
+    return groups.flatMap(removingRedundantMoves).map { makeCompoundMove($0, paths) }
+  }
+
+  func droppingObsoleteMessages(_ local: UInt32) -> UInt32 {
+    withLock { removingObsoleteMessages(local) }
+  }
+
+  private func removingObsoleteMessages(_ local: UInt32) -> UInt32 {
+    if hints == nil { return local }
+    let (snapshot, waiting) = (locals[Int(local)].snapshot, inbox(of: local))
+    let timely = waiting.filter {
+      !isMessage($0) || messageRelevance(of: $0, at: snapshot) != .late
+    }
+    return timely.count == waiting.count ? local : replaceInbox(of: local, with: timely)
+  }
+
+  /// Returns the relevance of the message that a move delivers; `.actionable` for other moves.
+  private func messageRelevance(of move: Move, at path: SilentPath) -> Timeliness {
+    move.kind == .deliver
+      ? messageRelevance(of: move.input, at: locals[Int(path.local)].snapshot) : .due
+  }
+
+  func messageRelevance(of input: UInt32, at snapshot: UInt32) -> Timeliness {
+    let key = UInt64(snapshot) << 32 | UInt64(input)
+    if let known = relevanceCache[key] { return known }
+    let timing = computeMessageRelevance(of: input, at: snapshot)
+    relevanceCache.insert(key, timing)
+    return timing
+  }
+
+  func computeMessageRelevance(of input: UInt32, at snapshot: UInt32) -> Timeliness {
+    let summary = snapshotSummaries[Int(snapshot)]
+    guard let hints, summary.isUp, !isByzantine(summary.nodeIndex),
+      let node = snapshots[snapshot].node, case .message(let message, let sender) = inputs[input],
+      !isByzantine(Int(sender)) || isAdversary(sender)
+    else { return .due }
+    var timing = verifyRelevanceHint(
+      hints.timeliness(node, message, routes.nodeID(Int(sender)), summary.isInLastView),
+      of: input, at: snapshot)
+    // A Byzantine vote may never arrive, so for liveness it cannot replace a correct node's vote.
+    if setting.isFair, isByzantine(Int(sender)), case .vote(let subject, _, let missing) = timing {
+      timing = .vote(matter: subject, kind: UInt64(input), missing: missing)
+    }
+    if !summary.mayCrash { return timing }
+    // A crash can lose a consumed message and so violate liveness. Explore every delivery.
+    if mustConsumeMessages { return .due }
+    return switch timing {
+    case .early, .wasted, .late: .wasted
+    case .due: .due
+    // After a crash it matters whose votes are still in flight. A `set` network keeps all votes.
+    case .vote where bounds.network == .set: timing
+    case .vote(let subject, _, let missing):
+      .vote(matter: subject, kind: UInt64(input), missing: missing)
+    }
+  }
+
+  /// Whether the search must explore the delivery of a message.
+  ///
+  /// Votes are delivered only when a quorum is available, and then in sender order. The choice of
+  /// voters is irrelevant, because the remaining votes become obsolete.
+  func mustExploreDelivery(_ input: UInt32, for timing: Timeliness, in list: MoveList) -> Bool {
+    switch timing {
+    case .due: return true
+    case .late: return false
+    // A premature message may set a resend timer.
+    case .early: return !omissions.contains(.repetition)
+    // A discarded message equals an undelivered message, except for liveness and resending.
+    case .wasted: return mustConsumeMessages || !omissions.contains(.repetition)
+    case .vote(let subject, let kind, let missing):
+      // The adversary can add its votes at any time.
+      let forgeable = forgeableVoteCount(for: subject, at: list.snapshot)
+      var (found, isReached) = (0, isAdversary(sender(input)))
+      for other in list.inbox where isMessage(other) {
+        guard
+          case .vote(subject, let otherKind, _) = self.messageRelevance(
+            of: other, at: list.snapshot)
+        else {
+          continue
+        }
+        if other == input { isReached = true }
+        if !isReached, otherKind == kind { return false }
+        found += 1
+      }
+      return found + forgeable >= missing
+    }
+  }
+
+  /// Whether a move may extend a path. A node that is collecting a quorum must complete it first.
+  private func canExtendPath(_ moveID: Int, _ path: SilentPath) -> Bool {
+    guard let subject = path.quorumSubject else { return true }
+    guard case .vote(subject, _, _) = messageRelevance(of: moves[moveID], at: path) else {
+      return false
+    }
+    return true
+  }
+
+  func componentMoves(of candidate: Move) -> [UInt32] {
+    withLock {
+      Array(compoundParts[Int(candidate.firstPart)..<Int(candidate.firstPart + candidate.length)])
+    }
+  }
+
+  /// Extends a path by one move. `position` is the index of the original path.
+  private func extendPath(by move: UInt32, from path: SilentPath, at position: Int) -> SilentPath {
+    let taken = moves[Int(move)]
+    var after = SilentPath(
+      local: removingObsoleteMessages(taken.local), parent: position, move: move,
+      length: path.length + 1)
+    if taken.isSilent,
+      case .vote(let subject, _, let missing) = messageRelevance(of: taken, at: path),
+      missing > 1
+    {
+      after.quorumSubject = subject
+    }
+    return after
+  }
+
+  /// Limits the search of silent moves, which grows exponentially with the size of the inbox.
+  private static var maxSilentPaths: Int { 4_096 }
+
+  /// Finds a shortest silent path to each reachable local state, breadth first.
+  ///
+  /// - Returns: The paths, and how many of them were expanded before the limit was reached.
+  private func silentPaths(
+    from local: UInt32, within length: UInt32
+  ) -> (paths: [SilentPath], expanded: Int) {
+    var paths = [SilentPath(local: local, parent: -1, move: 0, length: 0)]
+    var known = LookupTable<UInt64, Bool>()
+    known.insert(paths[0].key, true)
+    var next = 0
+    while next < paths.count, paths.count < Self.maxSilentPaths {
+      let path = paths[next]
+      if path.length < length {
+        for moveID in singleMoves(of: path.local).range
+        where moves[moveID].isSilent && canExtendPath(moveID, path) {
+          let after = self.extendPath(by: UInt32(moveID), from: path, at: next)
+          let isComplete = after.quorumSubject == nil
+          let before = known[after.key]
+          if before == nil || isComplete && before == false {
+            known.insert(after.key, isComplete)
+            paths.append(after)
+          }
+        }
+      }
+      next += 1
+    }
+    return (paths, next)
+  }
+
+  /// Whether two moves look the same to other nodes and to properties.
+  private func haveSameVisibleEffect(_ move: Move, _ other: Move) -> Bool {
+    if move.cost != other.cost || move.factBatch != other.factBatch
+      || move.sendCount != other.sendCount
+      || move.overheard != other.overheard
+      || localLetters[Int(move.local)] != localLetters[Int(other.local)]
+    {
+      return false
+    }
+    return (0..<Int(move.sendCount)).allSatisfy {
+      let (sent, otherSent) = (
+        sentMessages[Int(move.firstSend) + $0], sentMessages[Int(other.firstSend) + $0]
+      )
+      return sent.receiver == otherSent.receiver && sent.input == otherSent.input
+    }
+  }
+
+  /// Filters candidates with the same visible effect. A candidate is redundant if another, followed
+  /// by silent moves, reaches the same local state in no more moves.
+  private func removingRedundantMoves(_ candidates: [CandidateMove]) -> [CandidateMove] {
+    if candidates.count == 1 { return candidates }
+    var (kept, known) = ([CandidateMove](), LookupTable<UInt64, UInt32>())
+    let longest = candidates[candidates.count - 1].length
+    // The candidates are sorted by length.
+    for candidate in candidates {
+      let move = moves[Int(candidate.move)]
+      if let length = known[UInt64(move.local)], length <= candidate.length { continue }
+      kept.append(candidate)
+      let paths = silentPaths(from: move.local, within: longest - candidate.length)
+      for path in paths.paths {
+        let length = candidate.length + path.length
+        if known[path.key].map({ $0 > length }) ?? true { known.insert(path.key, length) }
+      }
+    }
+    return kept
+  }
+
+  private func makeCompoundMove(_ candidate: CandidateMove, _ paths: [SilentPath]) -> Move {
+    var (parts, path) = ([candidate.move], candidate.path)
+    while paths[path].parent >= 0 {
+      parts.append(paths[path].move)
+      path = paths[path].parent
+    }
+    return makeCompoundMove(parts.reversed())
+  }
+
+  private func makeCompoundMove(_ parts: [UInt32]) -> Move {
+    var move = moves[Int(parts[parts.count - 1])]
+    (move.firstPart, move.length) = (UInt32(compoundParts.count), UInt32(parts.count))
+    compoundParts += parts
+    return move
+  }
+}

@@ -1,0 +1,144 @@
+import Determinism
+public import Faults
+import Machine
+public import ModelChecking
+
+extension ClusterSystem {
+  /// Converts a path to a schedule that the simulator can replay. A dropped message needs no step:
+  /// the schedule never delivers it.
+  ///
+  /// - Returns: Nil if the path has a failed write, which a schedule cannot express.
+  public mutating func script(of path: StatePath) -> [Schedule.Step]? {
+    var links = InFlightMessages(isSet: network == .set)
+    for (nodeIndex, move) in startMoves(of: path.start).enumerated() {
+      recordSentMessages(move, from: nodeIndex, &links)
+    }
+    var (row, steps) = (path.initial, [Schedule.Step]())
+    for step in path.steps {
+      guard let (move, nodeIndex) = findMove(ordinal: step.ordinal, from: row.span) else {
+        return nil
+      }
+      if move.kind == .storeFailed { return nil }
+      if let step = self.scheduleStep(move, at: nodeIndex, &links) { steps.append(step) }
+      recordSentMessages(move, from: nodeIndex, &links)
+      row = step.row
+    }
+    return steps
+  }
+
+  /// Returns each node's start move for the initial state with this index.
+  mutating func startMoves(of start: Int) -> [Move] {
+    let parts = (0..<nodeCount).map { core.startMoves(of: $0) }
+    refreshCache()
+    var (rest, moves) = (start, [Move]())
+    for moveIDs in parts.reversed() {
+      moves.append(cache.moves[Int(moveIDs.first) + rest % Int(moveIDs.count)])
+      rest /= Int(moveIDs.count)
+    }
+    return moves.reversed()
+  }
+
+  /// Returns the move to a state's successor with index `ordinal`, and the node that moves.
+  mutating func findMove(ordinal: Int, from row: Span<UInt32>) -> (Move, nodeIndex: Int)? {
+    var count = 0
+    for nodeIndex in 0..<nodeCount {
+      for moveID in moves(of: row[nodeIndex]).range {
+        let move = cache.moves[moveID]
+        if move.cost.mask != 0, row[budgetWord] & move.cost.mask == 0 { continue }
+        if count == ordinal { return (move, nodeIndex) }
+        count += 1
+      }
+    }
+    return nil
+  }
+
+  func recordSentMessages(_ move: Move, from nodeIndex: Int, _ links: inout InFlightMessages) {
+    let sender = routes.nodeID(nodeIndex)
+    for sentMessage in cache.sentMessages[
+      Int(move.firstSend)..<Int(move.firstSend + move.sendCount)]
+    {
+      let receiver = routes.nodeID(Int(sentMessage.receiver))
+      links.recordSend(
+        sentMessage.input, sender, receiver, core.header(of: sentMessage.input).label)
+    }
+  }
+
+  private func scheduleStep(
+    _ move: Move, at nodeIndex: Int, _ links: inout InFlightMessages
+  ) -> Schedule.Step? {
+    let node = routes.nodeID(nodeIndex)
+    let label = move.input == .max ? 0 : core.header(of: move.input).label
+    // The simulator does not deliver messages to adversary nodes.
+    if core.isAdversary(UInt16(nodeIndex)) { return nil }
+    if core.deliversForgery(move) {
+      let (message, sender) = core.message(of: move.input)
+      return .init(.say(label: label, from: sender, to: node, message: message))
+    }
+    switch move.kind {
+    case .deliver, .duplicate:
+      let keeps = move.kind == .duplicate || network == .set
+      let (sender, nth) = links.recordDelivery(move.input, at: node, label, keeps: keeps)
+      var step = Schedule.Step(
+        .deliver(label: label, from: sender ?? node, to: node, nth: nth), keeps: keeps)
+      if sender == nil {
+        // A node's messages to itself are not tracked, so identify this message by its content.
+        let (header, bytes) = (core.header(of: move.input), core.message(of: move.input).bytes)
+        step.mark = .init(
+          view: header.view, slot: header.slot, payload: Fingerprint.hash64(bytes),
+          seat: UInt16(nodeIndex))
+      }
+      return step
+    case .timer: return .init(.timer(label: label, node: node, nth: 1))
+    case .request: return .init(.client(node: node))
+    case .stored: return .init(.stored(node: node, store: StoreID(move.store)))
+    case .crash: return .init(.crash(node))
+    case .start: return .init(.restart(node))
+    case .drop, .storeFailed: return nil
+    }
+  }
+}
+
+/// The messages in flight, in the order of sending.
+struct InFlightMessages {
+  struct Entry {
+    let input: UInt32
+    let sender: NodeID
+    let receiver: NodeID
+    let label: UInt8
+  }
+
+  let isSet: Bool
+  private var entries: [Entry] = []
+
+  init(isSet: Bool) { self.isSet = isSet }
+
+  mutating func recordSend(_ input: UInt32, _ sender: NodeID, _ receiver: NodeID, _ label: UInt8) {
+    entries.append(Entry(input: input, sender: sender, receiver: receiver, label: label))
+  }
+
+  /// Returns the ID of the nth message with this label on a link, counting from 1.
+  func input(_ label: UInt8, from sender: NodeID, to receiver: NodeID, nth: Int) -> UInt32? {
+    let alike = entries.filter {
+      $0.sender == sender && $0.receiver == receiver && $0.label == label
+    }
+    return alike.indices.contains(nth - 1) ? alike[nth - 1].input : nil
+  }
+
+  /// Records a delivery.
+  ///
+  /// - Returns: The sender, and the message's position among those with its label on its link. The
+  ///   sender is nil for a node's message to itself.
+  mutating func recordDelivery(
+    _ input: UInt32, at receiver: NodeID, _ label: UInt8, keeps: Bool
+  ) -> (sender: NodeID?, nth: Int) {
+    guard
+      let position = entries.firstIndex(where: { $0.input == input && $0.receiver == receiver })
+    else { return (nil, 1) }
+    let entry = entries[position]
+    let nth = entries[...position].count {
+      $0.sender == entry.sender && $0.receiver == receiver && $0.label == label
+    }
+    if !keeps { entries.remove(at: position) }
+    return (entry.sender, nth)
+  }
+}

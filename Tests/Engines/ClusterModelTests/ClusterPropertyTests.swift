@@ -1,0 +1,79 @@
+import Classics
+import ClusterModel
+import Cryptography
+import Determinism
+import Faults
+import Machine
+import ModelChecking
+import TemporalLogic
+import Testing
+
+@Suite("Properties of clusters")
+struct ClusterPropertyTests {
+  static func explore(_ model: ClusterSystem) throws -> Exploration {
+    var options = SearchOptions()
+    options.refusesDeadlock = false
+    return try ModelChecker(model).explore(model.letterProperties, options)
+  }
+
+  /// Explores one slot of the three-phase protocol, with two copies of the leader (Twins).
+  static func forked(replicas: Int, quorum: Int, side: NodeSet) throws -> Exploration {
+    let cryptographer = Cryptographer(mode: .ideal, seed: 0)
+    var setting = ClusterSetting(
+      ThreePhaseCase.cluster(replicas: replicas, quorum: quorum, payloads: 2, cryptographer),
+      cryptographer, ClusterBounds(network: .bag)
+    ) { "\($0)" }
+    setting.twins = [Twin(NodeID(0), side: side)]
+    setting.properties = ThreePhase.formulas
+    return try explore(ClusterSystem(setting))
+  }
+
+  @Test("A fact property catches a commit that is one vote early, and adds no states")
+  func earlyCommit() throws {
+    let mutant = try Self.explore(
+      AtomicCommitTests.model(managers: 3, .set, preparedNeeded: 2, facts: true))
+    // Two managers prepare, and both votes arrive. The coordinator commits, one manager receives
+    // the decision, and the third aborts.
+    #expect(mutant["Consistent"]?.verdict == .violated)
+    #expect(mutant["Consistent"]?.path?.steps.count == 7)
+    let correct = try Self.explore(AtomicCommitTests.model(managers: 3, .set, facts: true))
+    #expect(correct["Consistent"]?.verdict == .holds && correct.isComplete)
+    // The facts are a function of the nodes' states, so they add no states.
+    #expect(correct.counts.distinct == 288)
+  }
+
+  @Test("Two-phase commit terminates only under fairness")
+  func settled() throws {
+    for isFair in [true, false] {
+      let model = AtomicCommitTests.model(managers: 2, .bag, facts: true, isFair: isFair)
+      let outcome = try ModelChecker(model).judge(
+        model.temporalProperties, stuttering: .everywhere)
+      #expect(outcome["Settled"]?.verdict == (isFair ? .holds : .violated))
+    }
+  }
+
+  @Test("A Twins leader forks a slot if quorums share no correct node; the path is shortest")
+  func forks() throws {
+    // The leader proposes at its start. Each side then needs a proposal, a vote and a commit.
+    let small = try Self.forked(replicas: 4, quorum: 2, side: [NodeID(3)])
+    #expect(small["Agreement"]?.verdict == .violated)
+    #expect(small["Agreement"]?.path?.steps.count == 6)
+    // With a quorum of 3, a correct replica would have to vote for both values.
+    let safe = try Self.forked(replicas: 3, quorum: 3, side: [NodeID(2)])
+    #expect(safe["Agreement"]?.verdict == .holds && safe.isComplete)
+  }
+
+  @Test("A cluster with faults passes the audit")
+  func passesAudit() throws {
+    var bounds = ClusterBounds(network: .bag)
+    (bounds.drops, bounds.duplicates, bounds.crashes, bounds.restarts) = (1, 1, 1, 1)
+    var setting = ClusterSetting(
+      AtomicCommit.cluster(managers: 2), Cryptographer(mode: .ideal, seed: 0), bounds
+    ) { "\($0)" }
+    setting.properties = AtomicCommit.properties
+    setting.isFair = true
+    let audit = SystemAudit(ClusterSystem(setting), limit: 3_000)
+    #expect(audit.broken == [])
+    #expect(audit.states > 1_000)
+  }
+}
