@@ -62,23 +62,6 @@ extension Labelled {
   /// The name of the value's case.
   public var labelText: String { Self.labels[Int(label)] }
 
-  /// The labelled integer and Boolean associated values of an enum case, such as ` value 1`.
-  @_semantics("optimize.sil.specialize.generic.never")
-  public var valuesText: String {
-    let mirror = Mirror(reflecting: self)
-    guard mirror.displayStyle == .enum,
-      let values = mirror.children.first.map({ Mirror(reflecting: $0.value) }),
-      values.displayStyle == .tuple
-    else { return "" }
-    let shown = values.children.compactMap { label, value -> String? in
-      guard let label, !label.hasPrefix("."), value is any BinaryInteger || value is Bool else {
-        return nil
-      }
-      // Traces print the view and the slot separately.
-      return label == "view" && view > 0 || label == "slot" && slot > 0 ? nil : " \(label) \(value)"
-    }
-    return shown.joined()
-  }
 }
 
 /// A placeholder for the `Timer` or `Record` type of a system that has no timers or stores.

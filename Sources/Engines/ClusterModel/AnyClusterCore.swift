@@ -1,6 +1,6 @@
 import Determinism
 import Machine
-import ModelChecking
+import Outcomes
 
 /// A `ClusterCore` with its node type erased. Frequent calls use `SpecialisedCore` instead.
 protocol AnyClusterCore: AnyObject, Sendable {
@@ -40,8 +40,10 @@ protocol AnyClusterCore: AnyObject, Sendable {
   func describe(local: UInt32) -> (snapshot: String, inbox: String)
   /// Lists the node's fields that differ; nil if the node is down or the system cannot compare
   /// them.
-  func differences(from local: UInt32, to other: UInt32) -> [ModelVariable]?
+  func differences(from local: UInt32, to other: UInt32) -> [StateChange]?
   func describeNewInputs(from local: UInt32, to other: UInt32) -> [String]
+/// Converts the moves of a counterexample to events.
+func trace(_ moves: [TracedMove], explaining property: String) -> ClusterTrace
   func encodeTables() -> [UInt8]
   func restoreTables(_ bytes: [UInt8]) -> Bool
   /// The approximate size of all tables.
@@ -201,7 +203,7 @@ extension ClusterCore {
     withLock {
       if move.input == .max { return nil }
       switch inputs[move.input] {
-      case .message(let message, _): return Self.describeHeader(message) + message.valuesText
+      case .message(let message, _): return Self.describeHeader(message) + valueNamer.describe(message).text
       case .timer(let timer): return Self.describeHeader(timer)
       }
     }
@@ -249,7 +251,7 @@ extension ClusterCore {
     }
   }
 
-  func differences(from local: UInt32, to other: UInt32) -> [ModelVariable]? {
+  func differences(from local: UInt32, to other: UInt32) -> [StateChange]? {
     withLock {
       guard let before = snapshots[locals[Int(local)].snapshot].node,
         let after = snapshots[locals[Int(other)].snapshot].node

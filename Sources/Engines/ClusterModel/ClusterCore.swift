@@ -3,6 +3,7 @@ import Determinism
 import Faults
 import Machine
 import ModelChecking
+import Outcomes
 import TemporalLogic
 
 /// The interning tables and step caches that all workers of a search share.
@@ -22,7 +23,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   /// The correct nodes. Properties observe only their facts.
   let correct: NodeSet
   let grants: [(key: SigningKey, owner: NodeID, holder: NodeID)]
-  let diffNodes: (@Sendable (N, N) -> [ModelVariable])?
+  let diffNodes: (@Sendable (N, N) -> [StateChange])?
   let letterOfNode: @Sendable (Int, N) -> UInt64
   let describeNode: @Sendable (N) -> String
 
@@ -65,6 +66,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   // Stored separately, because reading it through `setting` would copy the whole setting.
   let views: ViewStructure<N>?
   var skipped = SkippedSteps()
+var valueNamer = ValueNamer()
   /// Whether fairness forces each message to be delivered, and delivery consumes the message.
   let mustConsumeMessages: Bool
   var symmetry: SymmetryTables
@@ -175,6 +177,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   struct RawStepResult {
     var snapshot: NodeSnapshot<N>
     var effects: [Effect<N.S>]
+var log: [String]
 
     /// Whether the step writes or deletes stored records.
     var writes: Bool {
@@ -188,7 +191,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   }
 
   /// Runs a node's step once for each combination of answers to its nondeterministic choices.
-  func runStep(of input: Input<N.S>, at snapshot: NodeSnapshot<N>) -> [RawStepResult] {
+  func runStep(of input: Input<N.S>, at snapshot: NodeSnapshot<N>, isLogged: Bool = false) -> [RawStepResult] {
     var (outcomes, answers): ([RawStepResult], [Int]?) = ([], [])
     while let given = answers {
       var context = Context<N.S>(
@@ -199,7 +202,8 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
       context.begin(
         as: routes.nodeID(nodeIndex), at: .zero, key: nodes[nodeIndex].key,
         nextTicket: snapshot.nextTicket)
-      var after = snapshot
+      if isLogged { context.logLines = [] }
+var after = snapshot
       // A crashed node restarts from its initial state.
       var node = snapshot.node ?? nodes[nodeIndex].node
       if let schemes = setting.schemes, adversary.contains(NodeID(nodeIndex)),
@@ -211,7 +215,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
       }
       after.node = node
       after.nextTicket = context.ticketAfter
-      outcomes.append(RawStepResult(snapshot: after, effects: context.effects))
+      outcomes.append(RawStepResult(snapshot: after, effects: context.effects, log: context.logLines ?? []))
       answers = Self.nextChoiceCombination(given, context.alternatives)
     }
     return outcomes

@@ -78,8 +78,7 @@ public struct Simulator<N: Node>: ~Copyable {
   var partitionsWithoutDrops: [Int] = []
   /// For each Twins node, whether its second copy has exchanged a message with another node.
   var effectiveTwins: [Bool]
-  /// The types of messages that show no values in traces.
-  var labelsWithoutValues: [UInt8] = []
+  var valueNamer = ValueNamer()
   var isFinished = false
   /// The limit that ended the run; nil for the event limit.
   @usableFromInline

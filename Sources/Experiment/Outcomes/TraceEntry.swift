@@ -60,7 +60,12 @@ public struct TraceEntry: Canonical {
     }
   }
 
-  /// The node's input as text, such as `PREPARE view 0 slot 1 from replica 2`.
+  /// Adds a fact, with `+` if it starts to hold and `-` if it stops.
+public mutating func addFact(_ fact: Any, _ change: FactChange) {
+facts.append((change == .latch ? "+" : change == .unlatch ? "-" : "") + "\(fact)")
+}
+
+/// The node's input as text, such as `PREPARE view 0 slot 1 from replica 2`.
   public var input: String {
     let viewAndSlot = view == 0 && slot == 0 ? "" : " view \(view) slot \(slot)"
     return switch action {

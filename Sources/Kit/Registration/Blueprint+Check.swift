@@ -164,11 +164,7 @@ extension Blueprint {
     var setting = ClusterSetting(cluster, cryptographer, check.bounds) {
       StateText.line(of: unwrap($0))
     }
-    setting.differences = { before, after in
-      StateDifference.between(unwrap(before), unwrap(after)).map {
-        ModelVariable($0.path, $0.after ?? "gone")
-      }
-    }
+    setting.differences = { StateDifference.between(unwrap($0), unwrap($1)) }
     let plan = scenario.faultPlan
     setting.liars = plan.byzantine
     setting.twins = plan.twins

@@ -129,14 +129,14 @@ struct ModelRun {
       var (example, premises) = (nil as CheckRecord.Example?, [String]())
       let cluster = model as? ClusterSystem
       if property == .noDeadlock, let states {
-        example = states.deadlock.map { self.example($0) }
+        example = states.deadlock.map { self.example($0, for: property.name) }
         evidence = Evidence(run: example == nil ? nil : .counterexample, coverage: states.coverage)
       } else if let result = states?[property.name] {
-        (evidence, example) = (result.evidence, result.path.map { self.example($0) })
+        (evidence, example) = (result.evidence, result.path.map { self.example($0, for: property.name) })
       } else if let result = runs?[property.name] {
         evidence = result.evidence
         if let cluster { premises = applyBounds(of: cluster, to: &evidence, result) }
-        if evidence.run != .cutByBound { example = result.run.map { self.example($0) } }
+        if evidence.run != .cutByBound { example = result.run.map { self.example($0, for: property.name) } }
       }
       if cluster?.isExercised(property.name) == false { evidence.isExercised = false }
       if cluster?.skippedSteps.discardedFacts == true, evidence.run == nil {
@@ -159,12 +159,12 @@ struct ModelRun {
     model.variables(of: row.span).map { CheckRecord.Example.Variable($0.name, $0.value) }
   }
 
-  private func steps(
-    from initial: [UInt32], _ steps: [(action: Int?, row: [UInt32])]
-  ) -> [CheckRecord.Example.Step] {
+  private func example(
+from initial: [UInt32], _ steps: [(action: Int?, row: [UInt32])], for property: String
+) -> CheckRecord.Example {
     var model = model
     var row = initial
-    return steps.map { step in
+    let described = steps.map { step in
       let changes = model.changes(from: row.span, to: step.row.span).map {
         CheckRecord.Example.Variable($0.name, $0.value)
       }
@@ -174,19 +174,19 @@ struct ModelRun {
       row = step.row
       return CheckRecord.Example.Step(action: action, changes: changes)
     }
+var example = CheckRecord.Example(initial: variables(initial), steps: described)
+var cluster = model as? ClusterSystem
+example.cluster = cluster?.trace(from: initial, steps, explaining: property)
+return example
   }
 
-  private func example(_ path: StatePath) -> CheckRecord.Example {
-    CheckRecord.Example(
-      initial: variables(path.initial),
-      steps: steps(from: path.initial, path.steps.map { ($0.action, $0.row) }))
+  private func example(_ path: StatePath, for property: String) -> CheckRecord.Example {
+example(from: path.initial, path.steps.map { ($0.action, $0.row) }, for: property)
   }
 
-  private func example(_ run: FairRun) -> CheckRecord.Example {
-    let all = run.stem + run.cycle
-    var example = CheckRecord.Example(
-      initial: variables(run.initial),
-      steps: steps(from: run.initial, all.map { ($0.action, $0.row) }))
+  private func example(_ run: FairRun, for property: String) -> CheckRecord.Example {
+let steps = (run.stem + run.cycle).map { ($0.action, $0.row) }
+var example = example(from: run.initial, steps, for: property)
     example.stem = run.stem.count
     example.fairness = run.fairness.map { reason in
       let met: CheckRecord.Fairness.Reason =

@@ -30,6 +30,8 @@ extension ClusterCore {
     var sendCount: UInt32 = 0
     var overheard: UInt32 = 0
     var commutativity = Commutativity.no
+/// See `Move.choice`.
+var choice: UInt32 = 0
     /// The changes to the node's own inbox: timers, and messages to itself.
     var edits: [InboxEdit] = []
   }
@@ -126,7 +128,7 @@ extension ClusterCore {
       local: 0, factBatch: result.factBatch, overheard: result.overheard,
       firstSend: result.firstSend,
       sendCount: result.sendCount, input: event.input, kind: event.kind, store: event.store,
-      isSilent: event.cost == .free && isSilent(result, at: snapshot))
+      isSilent: event.cost == .free && isSilent(result, at: snapshot), choice: result.choice)
   }
 
   /// Whether a result is invisible to other nodes and to properties.
@@ -161,7 +163,8 @@ extension ClusterCore {
       var result = applyEffects(of: outcome, from: id, recovered: recovered)
       // A write does not commute with a crash.
       if !(mayCrash && outcome.writes) { result.commutativity = order }
-      results.append(result)
+      result.choice = UInt32(results.count - first)
+results.append(result)
     }
     let range = IndexRange(first: UInt32(first), count: UInt32(results.count - first))
     if isCacheable { resultCache.insert(key, range) }

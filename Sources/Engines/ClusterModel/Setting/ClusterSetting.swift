@@ -3,6 +3,7 @@ public import Determinism
 public import Faults
 public import Machine
 public import ModelChecking
+public import Outcomes
 public import TemporalLogic
 
 /// The input to model checking: a cluster, its fault budgets, its adversary and its properties.
@@ -102,7 +103,7 @@ public struct ClusterSetting<N: Node> {
   /// Hints for a reduced search, which then proves nothing; nil for a sound search.
   public var hints: ReductionHints<N>?
   /// Lists the fields that differ between two states of a node. If nil, traces show whole states.
-  public var differences: (@Sendable (N, N) -> [ModelVariable])?
+  public var differences: (@Sendable (N, N) -> [StateChange])?
   /// Describes a node's state for traces.
   public var textOfNode: @Sendable (N) -> String
 

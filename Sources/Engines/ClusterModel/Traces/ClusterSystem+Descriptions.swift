@@ -1,4 +1,5 @@
 public import ModelChecking
+import Outcomes
 
 extension ClusterSystem {
   /// Describes each node's state and inbox, the remaining budgets, and the number of messages that
@@ -32,7 +33,7 @@ extension ClusterSystem {
       // too.
       guard let parts = core.differences(from: row[nodeIndex], to: next[nodeIndex]), !parts.isEmpty
       else { return variable == before[2 * nodeIndex] ? [] : [variable] }
-      return parts.map { ModelVariable("\(variable.name) \($0.name)", $0.value) }
+      return parts.map { ModelVariable("\(variable.name) \($0.path)", $0.after ?? "gone") }
     }
     let shared = (2 * self.nodeCount..<after.count).filter { before[$0] != after[$0] }
     return newInputs + nodeChanges + shared.map { after[$0] }
@@ -43,14 +44,14 @@ extension ClusterSystem {
     ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> String {
     let move = findMove(ofAction: action, from: row, to: next)
-    guard let text = move.flatMap({ core.describeInput(of: $0) }) else { return actions[action] }
+    guard let text = move.flatMap({ core.describeInput(of: $0.move) }) else { return actions[action] }
     return "\(actions[action]): \(text)"
   }
 
   /// The first move of an action that leads from one state to another.
-  private mutating func findMove(
+  mutating func findMove(
     ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
-  ) -> Move? {
+  ) -> (move: Move, nodeIndex: Int)? {
     for nodeIndex in 0..<nodeCount {
       for moveID in moves(of: row[nodeIndex]).range {
         let move = cache.moves[moveID]
@@ -58,7 +59,7 @@ extension ClusterSystem {
         var after = row.indices.map { row[$0] }
         var draft = after.mutableSpan
         applyMove(move, at: nodeIndex, &draft)
-        if next.indices.allSatisfy({ after[$0] == next[$0] }) { return move }
+        if next.indices.allSatisfy({ after[$0] == next[$0] }) { return (move, nodeIndex) }
       }
     }
     return nil

@@ -24,6 +24,9 @@ extension Simulator {
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func capture(delivery slot: InFlightMessage<N.S.Message>, _ entry: EventQueue.Entry) {
     addToJournal(slot, entry)
+// Skipped events name their values too, so that all traces of a run use the same names.
+let namesValues = plan.isJournalled && plan.kept?.isEmpty != true || plan.witness != nil
+let values = namesValues ? valueNamer.describe(slot.message) : (text: "", digest: nil)
     guard let causes = beginTraceEntry(seat: Int(entry.to)) else { return }
     var line = TraceEntry(
       step: recorder.events, microseconds: now, action: "deliver",
@@ -32,15 +35,11 @@ extension Simulator {
       length: slot.length, payload: slot.fingerprint)
     line.forged = behaviourNames(forgeryID: slot.forgeryID)
     line.causes = causes
-    // Reflection is slow, so skip message types that had no printable values before.
-    if plan.isJournalled || plan.witness != nil, !labelsWithoutValues.contains(slot.label) {
-      line.values = slot.message.valuesText
-      if line.values.isEmpty { labelsWithoutValues.append(slot.label) }
-    }
+    (line.values, line.namedDigest) = values
     line.isCorrupted = journal?.messageCopy(of: Self.sequenceNumber(of: entry.order))?.bit != nil
     line.isLiars = plan.faults.byzantine.contains(NodeID(Int(entry.from)))
     emitTraceEntry(line)
-    snapshotState(Int(entry.to))
+    beginTracedStep(Int(entry.to))
   }
 
   @usableFromInline
@@ -55,7 +54,7 @@ extension Simulator {
       slot: timer.slot, length: UInt32(scratch.count), payload: scratch.fingerprint)
     line.causes = causes
     emitTraceEntry(line)
-    snapshotState(Int(entry.to))
+    beginTracedStep(Int(entry.to))
   }
 
   @usableFromInline
@@ -73,7 +72,7 @@ extension Simulator {
       length: 0, payload: stores[Int(entry.to)][Int(store)].fingerprint(of: Ticket(entry.slot)))
     line.causes = causes
     emitTraceEntry(line)
-    snapshotState(Int(entry.to))
+    beginTracedStep(Int(entry.to))
   }
 
   /// Adds a trace entry for a fault. `seat` is nil for a network fault.
@@ -89,7 +88,7 @@ extension Simulator {
     line.causes = causes
     emitTraceEntry(line)
     // Only a start gets a state diff. A crash discards the whole state.
-    if let seat, action == .start { snapshotState(seat) }
+    if let seat, action == .start { beginTracedStep(seat) }
   }
 
   /// Adds a fact to the trace entry of the step that emitted it, which may not be the latest entry.
@@ -98,14 +97,17 @@ extension Simulator {
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func capture(fact: N.S.Fact, _ latch: FactChange, step: UInt64) {
     guard let position = position(ofCaptured: step) else { return }
-    let sign =
-      switch latch {
-      case .pulse: ""
-      case .latch: "+"
-      case .unlatch: "-"
-      }
-    captured[position].facts.append("\(sign)\(fact)")
-  }
+    captured[position].addFact(fact, latch)
+}
+
+/// Moves the log lines of the finished step to its trace entry, and turns logging off.
+@usableFromInline
+@inline(never)
+@_semantics("optimize.sil.specialize.generic.never")
+mutating func captureLog() {
+guard let lines = context.logLines.take(), let index = position(ofCaptured: recorder.events) else { return }
+captured[index].log = lines
+}
 
   /// Adds a dropped message to the trace entry of the step that sent it.
   @usableFromInline
@@ -165,8 +167,10 @@ extension Simulator {
     return .some(journal.map { $0.history[event] })
   }
 
-  @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func snapshotState(_ seat: Int) {
+  /// Turns logging on for the coming step, and keeps the node's state for a diff.
+@_semantics("optimize.sil.specialize.generic.never")
+  private mutating func beginTracedStep(_ seat: Int) {
+context.logLines = []
     guard compare != nil else { return }
     // The host index is in bounds.
     stateBeforeStep = StateSnapshot(

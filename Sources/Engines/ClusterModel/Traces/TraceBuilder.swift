@@ -1,0 +1,170 @@
+import Determinism
+import Machine
+import ModelChecking
+public import Outcomes
+import TemporalLogic
+
+extension ClusterSystem {
+  /// Converts a run to the events that a simulation would report.
+  ///
+  /// - Parameter steps: Each step's action and successor state. A stuttering step has no action.
+  /// - Parameter property: The name of the property whose violation is to be explained.
+  /// - Returns: Nil if the run is not a run of this system.
+  public mutating func trace(
+    from initial: [UInt32], _ steps: [(action: Int?, row: [UInt32])], explaining property: String
+  ) -> ClusterTrace? {
+    var buffer = SuccessorBuffer(width: width)
+    appendInitialStates(to: &buffer)
+    guard let start = (0..<buffer.count).first(where: { buffer.row($0) == initial }) else { return nil }
+    var moves = startMoves(of: start).enumerated().map {
+      TracedMove(step: 0, before: core.unstartedState($0), move: $1)
+    }
+    var row = initial
+    for (number, step) in zip(UInt64(1)..., steps) {
+      guard let action = step.action else { continue }
+      guard let (move, nodeIndex) = findMove(ofAction: action, from: row.span, to: step.row.span)
+      else { return nil }
+      moves.append(TracedMove(step: number, before: row[nodeIndex], move: move))
+      row = step.row
+    }
+    return core.trace(moves, explaining: property)
+  }
+}
+
+/// A move of a counterexample, with its step number and the node's local state before it.
+struct TracedMove {
+  let step: UInt64
+  let before: UInt32
+  let move: Move
+}
+
+extension ClusterCore {
+  @_semantics("optimize.sil.specialize.generic.never")
+  func trace(_ moves: [TracedMove], explaining property: String) -> ClusterTrace {
+    withLock {
+      var builder = TraceBuilder(self, property: property)
+      for move in moves { builder.append(move) }
+      return builder.finish()
+    }
+  }
+}
+
+/// Repeats the node steps of a counterexample, to collect the facts and logs that a search discards.
+private struct TraceBuilder<N: Node> {
+  /// A message, timer or write that will cause a later event at a node.
+  private enum Cause: Equatable {
+    case input(UInt32, at: Int)
+    case write(Ticket?, at: Int)
+  }
+
+  private let core: ClusterCore<N>
+  private var trace = ClusterTrace()
+  private var monitor: (any FormulaJudge<N.S.Fact>)?
+  private var pendingCauses: [(cause: Cause, step: UInt64)] = []
+
+  init(_ core: ClusterCore<N>, property: String) {
+    self.core = core
+    let index = core.setting.properties.firstIndex { $0.name == property }
+    monitor = index.flatMap { FormulaProperty.judge([core.monitors.properties[$0]]) }
+    monitor?.began(correct: core.correct)
+  }
+
+  mutating func append(_ traced: TracedMove) {
+    let (move, id) = (traced.move, core.locals[Int(traced.before)].snapshot)
+    let nodeIndex = core.snapshotSummaries[Int(id)].nodeIndex
+    var event = describeInput(of: traced, at: nodeIndex)
+    let cause: Cause =
+      move.kind == .stored || move.kind == .storeFailed
+      ? .write(core.snapshotSummaries[Int(id)].pendingWrites[Int(move.store)], at: nodeIndex)
+      : .input(move.input, at: nodeIndex)
+    if let index = pendingCauses.firstIndex(where: { $0.cause == cause }) {
+      let previous = trace.events.last { $0.node == event.node }?.step ?? 0
+      event.causes = .init(previous: previous, origin: pendingCauses[index].step)
+      if move.kind != .duplicate, core.bounds.network != .set { pendingCauses.remove(at: index) }
+    }
+    for sent in core.sentMessages.dropFirst(Int(move.firstSend)).prefix(Int(move.sendCount)) {
+      pendingCauses.append((.input(sent.input, at: Int(sent.receiver)), traced.step))
+    }
+    if move.kind != .drop, move.kind != .crash, !core.isAdversary(UInt16(nodeIndex)) {
+      repeatStep(of: move, at: id, &event)
+    }
+    trace.events.append(event)
+  }
+
+  private func describeInput(of traced: TracedMove, at nodeIndex: Int) -> TraceEntry {
+    let (move, names) = (traced.move, core.actionTable.nodeNames)
+    var event = TraceEntry(
+      step: traced.step, microseconds: 0, action: move.kind.traceAction, node: names[nodeIndex],
+      from: nil, label: "", view: 0, slot: 0, length: 0, payload: UInt64(move.input))
+    if move.kind == .stored || move.kind == .storeFailed {
+      event.label = core.nodes[nodeIndex].stores[Int(move.store)]
+    }
+    if move.input == .max { return event }
+    switch core.inputs[move.input] {
+    case .timer(let timer):
+      (event.label, event.view, event.slot) = (timer.labelText, timer.view, timer.slot)
+    case .message(let message, let sender):
+      (event.label, event.view, event.slot) = (message.labelText, message.view, message.slot)
+      (event.values, event.namedDigest) = core.valueNamer.describe(message)
+      (event.from, event.isLiars) = (names[Int(sender)], core.isByzantine(Int(sender)))
+    }
+    return event
+  }
+
+  private mutating func repeatStep(of move: Move, at id: UInt32, _ event: inout TraceEntry) {
+    let before = core.snapshots[id]
+    let nodeIndex = Int(before.nodeIndex)
+    let input = core.nodeInput(of: .init(kind: move.kind, input: move.input, store: move.store), at: id)
+    let result = core.runStep(of: input, at: before, isLogged: true)[Int(move.choice)]
+    event.log = result.log
+    if let old = before.node, let new = result.snapshot.node, old != new {
+      event.changes = core.diffNodes?(old, new) ?? [StateChange("state", before: nil, after: core.describeNode(new))]
+    }
+    var facts: [(N.S.Fact, FactChange)] = []
+    if case .start(let durable) = input, move.cost == .restart {
+      facts = N.S.facts(keptBy: core.routes.nodeID(nodeIndex), durable).map { ($0, .latch) }
+    }
+    for effect in result.effects {
+      switch effect {
+      case .observe(let fact, let change): facts.append((fact, change))
+      case .write(_, _, let ticket): pendingCauses.append((.write(ticket, at: nodeIndex), event.step))
+      case .setTimer(let timer, _):
+        // The latest setting of a timer replaces the earlier ones.
+        pendingCauses.insert((.input(core.intern(.timer(timer)), at: nodeIndex), event.step), at: 0)
+      default: break
+      }
+    }
+    guard core.correct.contains(NodeID(nodeIndex)), !facts.isEmpty else { return }
+    for (fact, change) in facts {
+      event.addFact(fact, change)
+      monitor?.observe(fact, change, at: Moment(step: event.step, microseconds: 0, node: before.nodeIndex))
+    }
+    monitor?.settle()
+  }
+
+  mutating func finish() -> ClusterTrace {
+    let end = Moment(step: (trace.events.last?.step ?? 0) + 1, microseconds: 0, node: 0)
+    monitor?.advance(to: end)
+    monitor?.settle()
+    if var violation = monitor?.takeViolation()?.violation {
+      violation.nameNodes(core.actionTable.nodeNames)
+      trace.explanation = violation.headline ?? violation.explanation
+      trace.violatingSteps = violation.against + [violation.step]
+    } else {
+      trace.explanation = monitor?.judge(0, end: end).obligation
+    }
+    return trace
+  }
+}
+
+extension ActionTable.Kind {
+  /// The value for `TraceEntry.action`.
+  fileprivate var traceAction: String {
+    switch self {
+    case .deliver, .duplicate: "deliver"
+    case .request: "client"
+    case .storeFailed: "failed"
+    case .drop, .timer, .stored, .crash, .start: "\(self)"
+    }
+  }
+}
