@@ -15,7 +15,7 @@ public struct NamedDigest: Canonical {
 /// Describes the values that messages carry, by reflection.
 ///
 /// It prints the labelled numbers and flags of a message's enum case. If the message holds exactly
-/// one digest outside its arrays, that digest gets a name.
+/// one digest outside its arrays, that digest gets a name. A `UInt64` named `digest` counts too.
 public struct ValueNamer: Sendable {
   private var namesBySlot = OrderedMap<UInt64, [NamedDigest]>()
   /// Reflection is slow, so these message types are not inspected again.
@@ -31,11 +31,11 @@ public struct ValueNamer: Sendable {
     let printed = (message.view > 0 ? ["view"] : []) + (message.slot > 0 ? ["slot"] : [])
     let (numbers, digests) = (Self.numbers(in: message), Self.digests(in: message, label: "value"))
     let text = numbers.filter { !printed.contains($0.label) }.map { " \($0) \($1)" }.joined()
-    guard let first = digests.first, digests.allSatisfy({ $0.digest == first.digest }) else {
+    guard let first = digests.first, digests.allSatisfy({ $0.hex == first.hex }) else {
       if numbers.isEmpty { labelsWithoutValues.append(message.label) }
       return (text, nil)
     }
-    let name = name(first.digest.hex, noun: first.label, slot: message.slot)
+    let name = name(first.hex, noun: first.label, slot: message.slot)
     return ("\(text) \(name.noun) \(name.symbol)", name)
   }
 
@@ -65,8 +65,9 @@ public struct ValueNamer: Sendable {
     }
   }
 
-  private static func digests(in value: Any, label: String) -> [(label: String, digest: Digest)] {
-    if let digest = value as? Digest { return [(label, digest)] }
+  private static func digests(in value: Any, label: String) -> [(label: String, hex: String)] {
+    if let digest = value as? Digest { return [(label, digest.hex)] }
+if label == "digest", let number = value as? UInt64 { return [(label, String(number, radix: 16))] }
     let mirror = Mirror(reflecting: value)
     if mirror.displayStyle == .collection || value is Signature { return [] }
     return mirror.children.flatMap { label, value in

@@ -70,7 +70,7 @@ struct CheckMistakeTests {
       #expect(found.errors.hasPrefix("command line:1:"))
     }
     let model = Self.check(["philosophers", "--bounds", "seats=3,seats=4"])
-    #expect(model.exit == .usage && model.errors.contains("'seats' stands twice"))
+    #expect(model.exit == .usage && model.errors.contains("'seats' is given twice"))
   }
 
   @Test("Unexpected counts and counterexample lengths are shown")
@@ -78,11 +78,12 @@ struct CheckMistakeTests {
     func alone(_ line: String, _ words: String...) throws -> Answer {
       try Self.check(line, ["--set", "n=1", "--set", "f=0"] + words)
     }
-    let counted = try alone("check: {expect: {distinct: 3, depth: at least 2}}")
+    let counted = try alone("check: {expect: {distinct: 3, depth: at least 2}}", "--verbose")
     #expect(counted.exit == .unmet)
     let row = counted.output.split(separator: "\n").first { $0.contains("distinct  ") }
     #expect(row?.hasSuffix("3  NO") == true, "\(counted.output)")
-    let json = try alone("check: {expect: {distinct: 3}}", "--json").output
+    #expect(try alone("check: {expect: {distinct: 3}}").output.contains("but 3 is expected"))
+let json = try alone("check: {expect: {distinct: 3}}", "--json").output
     #expect(json.contains(#""figures":[{"name":"distinct","unit":"count","value":"#))
     #expect(json.contains(#""expected":3,"tolerance":0,"met":false,"bound":"equal"}]"#))
     let open = try alone("check: {expect: {distinct: 3}}", "--states", "1")

@@ -34,11 +34,11 @@ struct PastTests {
     #expect(here.count == 2)
     #expect(here.first?.contains("replica 1: COMMIT") == true)
     #expect(
-      here.last?.contains("replica 3: COMMIT view 0 slot 1 from replica 0′, Byzantine") == true)
+      here.last?.contains("replica 3: COMMIT view 0 slot 1 batch B from replica 0′, Byzantine") == true)
     #expect(
       lines.contains { $0.contains("replica 1: PREPREPARE") && $0.contains("replica 0, Byzantine") }
     )
-    #expect(lines.contains { $0.contains("slots.1.stage: accepted → voted") })
+    #expect(lines.contains { $0.contains("slots[1].stage: accepted → voted") })
     #expect(
       lines.allSatisfy { $0.count <= 100 || $0.hasPrefix("digest") || $0.hasPrefix("replay") })
   }

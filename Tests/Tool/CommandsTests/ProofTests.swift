@@ -78,7 +78,7 @@ return nocturne(["check", isLarge ? "noc-pipeline-large" : "noc-pipeline", "--ca
       "alone", "--set", "clients.load.think=1 ms", "--set",
       "formulas.Once='G (count k: ordered(slot: k) <= 1)'")
     #expect(
-      answer.output.contains("Once violated") && answer.output.contains(/NOT checked: .*L1/),
+      answer.output.contains("Once violated") && answer.output.contains(/NOT checked .*L1/),
       "\(answer)")
   }
 

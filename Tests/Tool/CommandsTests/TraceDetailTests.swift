@@ -13,7 +13,7 @@ struct TraceDetailTests {
       name: log
       system: skipper
       n: 1
-      formulas: {Low: "G !(exists v: entered(view: v) & v >= 4)"}
+      formulas: {Low: "G !(entered(view: 4) | entered(view: 5))"}
       check: {timers: 3}
       """)
     let system = SystemEntry(replicated: "skipper", about: "Skips views") { _, _ in ViewSkipper<Logger>() }

@@ -1,4 +1,5 @@
 import Determinism
+import Faults
 import Machine
 import ModelChecking
 public import Outcomes
@@ -135,8 +136,11 @@ private struct TraceBuilder<N: Node> {
       }
     }
     guard core.correct.contains(NodeID(nodeIndex)), !facts.isEmpty else { return }
-    for (fact, change) in facts {
-      event.addFact(fact, change)
+    // A short report shows only the first fact, so list those that the property uses first.
+for isUsed in [true, false] {
+for (fact, change) in facts where (monitor?.hears(fact) ?? true) == isUsed { event.addFact(fact, change) }
+}
+for (fact, change) in facts {
       monitor?.observe(fact, change, at: Moment(step: event.step, microseconds: 0, node: before.nodeIndex))
     }
     monitor?.settle()
@@ -149,9 +153,11 @@ private struct TraceBuilder<N: Node> {
     if var violation = monitor?.takeViolation()?.violation {
       violation.nameNodes(core.actionTable.nodeNames)
       trace.explanation = violation.headline ?? violation.explanation
-      trace.violatingSteps = violation.against + [violation.step]
+      trace.violatingSteps = (violation.against + [violation.step]).filter { $0 > 0 }
     } else {
-      trace.explanation = monitor?.judge(0, end: end).obligation
+      // A search has no clock, so the times at the end of the text mean nothing.
+let obligation = monitor?.judge(0, end: end).obligation
+trace.explanation = obligation?.split(separator: " at 0.000 ms").first.map(String.init)
     }
     return trace
   }

@@ -39,7 +39,7 @@ enum CheckFields {
     "symmetry", Kind.list(of: Kind<NodeSet>.nodes), "[]",
     "Sets of interchangeable nodes, for `--reduce symmetry`.")
   private static let reduce = Field.optional(
-"reduce", Kind<Check.Reduction>.keyword("reduction"), saying: "none", "The default of `--reduce`.")
+"reduce", Kind<Check.Reduction>.keyword("reduction"), saying: "no reduction", "The default of `--reduce`.")
 private static let limits = Field(
     "limits", CheckLimitFields.kind, "{}", "The resource limits of the search.")
   private static let expect = Field(

@@ -29,11 +29,7 @@ struct CheckCommand {
   }
 
   private func printWarnings() {
-    var warnings: [Diagnostic] = []
-    for warning in jobs.flatMap(\.subject.warnings) where !warnings.contains(warning) {
-      warnings.append(warning)
-    }
-    console.writeError(warnings.rendered)
+    console.writeError(jobs.warnings.rendered)
     for reduction in jobs[0].options.reductions ?? [] where !jobs[0].subject.reductions.contains(reduction) {
       console.writeErrorLine(
         "warning: '--reduce \(reduction)' is left out: it cannot be combined with the other reduction here")

@@ -30,7 +30,7 @@ extension WordExplanation.Failure {
           json.object { json in
             json.member("formula", fault.text)
             json.member("position", fault.position)
-            json.member("holds", !fault.isWanted)
+            json.member("holds", !fault.expectedValue)
           }
         }
       }

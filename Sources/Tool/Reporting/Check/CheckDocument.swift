@@ -86,7 +86,7 @@ public struct CheckDocument: Sendable {
   /// The table under the answer: the scope of the search, and its size.
   var summaryRows: [(title: String, text: String)] {
     let counts = record.counts
-    let bounds = record.bounds.map { "\($0.name)=\($0.value)" } + (record.network.map { ["network \($0)"] } ?? [])
+    let bounds = record.bounds.map { "\($0.name)=\($0.value)" } + (record.network.map { ["network=\($0)"] } ?? [])
     var rows = [("properties", verdictCounts)]
     if !record.unchecked.isEmpty {
       rows.append(("NOT checked", record.unchecked.joined(separator: ", ") + "; see --property"))

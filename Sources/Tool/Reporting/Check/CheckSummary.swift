@@ -72,7 +72,8 @@ public struct CheckSummary: Sendable {
         guard let run = property.example else { continue }
         let text = CounterexampleText(run, of: document.record, indent: 2)
         let caseText = cases.count == 1 ? "" : " in case \(document.record.caseName ?? "")"
-        let title = Text.wrapped("\(property.name) fails\(caseText) on \(text.title)", hanging: 2)
+        let location = run.steps.isEmpty ? "in an initial state" : "on " + text.title
+let title = Text.wrapped("\(property.name) fails\(caseText) \(location)", hanging: 2)
         return [""] + title + text.lines(fitting: height - title.count - 1)
       }
     }

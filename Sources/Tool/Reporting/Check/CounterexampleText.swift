@@ -49,7 +49,8 @@ struct CounterexampleText {
       let list = EventList(trace.events, violating: trace.violatingSteps, hasTimes: false, indent: indent)
       lines[0] = []
       for event in list.events {
-        let details = isBrief ? list.briefDetails(event) : list.details(event)
+        // Without an explanation, only the state changes show what went wrong.
+let details = isBrief && trace.explanation != nil ? list.briefDetails(event) : list.details(event)
         if event.step > 0 {
           lines[Int(event.step)] = [list.heading(event)] + details
         } else if !details.isEmpty {

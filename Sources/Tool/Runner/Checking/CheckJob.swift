@@ -1,5 +1,5 @@
 import Determinism
-import Diagnostics
+package import Diagnostics
 import Host
 import ModelChecking
 import Outcomes
@@ -133,4 +133,11 @@ package struct CheckJob {
     }
     return diagnostics
   }
+}
+
+extension [CheckJob] {
+/// The warnings of all cases, without repetitions.
+package var warnings: [Diagnostic] {
+flatMap(\.subject.warnings).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
+}
 }

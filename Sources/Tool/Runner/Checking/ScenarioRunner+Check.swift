@@ -26,7 +26,8 @@ extension ScenarioRunner {
   ) throws -> [CheckRecord] {
     let jobs = try planCheck(
       modelOrScenario, caseName: caseName, overrides: overrides.map { Setting(key: $0, value: $1) }, options)
-    let documents = try jobs.map { try $0.search(onStates: { progress?(UInt64($0), 0) }).document }
+    if !jobs.warnings.isEmpty { onWarnings(jobs.warnings) }
+let documents = try jobs.map { try $0.search(onStates: { progress?(UInt64($0), 0) }).document }
     let records = documents.map(\.record)
     if records.allSatisfy({ $0.outcome == .met }) { return records }
     throw UnmetCheck(records: records, description: CheckSummary(documents).text)
