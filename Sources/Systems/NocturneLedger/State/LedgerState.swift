@@ -3,6 +3,7 @@ public import Determinism
 import Machine
 
 /// The replicated state machine. It changes only by ``apply(_:hashes:setup:crypto:)``.
+@Canonical
 public struct LedgerState: Canonical {
   public internal(set) var epoch: UInt32 = 0
   /// The last slot that was applied; 0 before the first.
@@ -19,7 +20,7 @@ public struct LedgerState: Canonical {
   var executedDigest = Digest.zero
 
   /// The state before slot 1.
-  public init(setup: LedgerSetup, crypto: inout some LedgerCryptography & ~Copyable) {
+  public init(setup: LedgerSetup, crypto: inout some CryptoProvider & ~Copyable) {
     let genesis = setup.genesis
     for domain in genesis.domains {
       var state = DomainState(name: domain.name)
@@ -40,7 +41,7 @@ public struct LedgerState: Canonical {
 
   /// The head of a session before its first event.
   static func start(
-    of session: Name, _ crypto: inout some LedgerCryptography & ~Copyable
+    of session: Name, _ crypto: inout some CryptoProvider & ~Copyable
   ) -> SessionHead {
     SessionHead(sequence: 0, hash: crypto.hash(session, .session))
   }
@@ -82,7 +83,7 @@ public struct LedgerState: Canonical {
   /// The state digest: the Merkle root over the roots of the domains, keys and lanes, and a hash of
   /// the remaining fields.
   mutating func digest(
-    setup: LedgerSetup, crypto: inout some LedgerCryptography & ~Copyable
+    setup: LedgerSetup, crypto: inout some CryptoProvider & ~Copyable
   ) -> Digest {
     let empty = setup.emptyTree
     var parts: [Digest] = []
@@ -97,31 +98,6 @@ public struct LedgerState: Canonical {
     return MerkleTree(of: parts, in: Domain(chain: setup.chain), crypto.hashMemo).root
   }
 
-  public func encode(into writer: inout CanonicalWriter) {
-    writer.put(epoch)
-    writer.put(slot)
-    writer.put(lastTime)
-    writer.encode(domains)
-    writer.encode(keys)
-    writer.encode(lanes)
-    writer.encode(judged)
-    writer.encode(executedDigest)
-  }
-
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    epoch = try reader.take()
-    slot = try reader.take()
-    lastTime = try reader.take()
-    domains = try reader.decode()
-    keys = try reader.decode()
-    lanes = try reader.decode()
-    let start = reader.offset
-    judged = try reader.decode()
-    guard zip(judged, judged.dropFirst()).allSatisfy({ $0.hash < $1.hash }) else {
-      throw .notCanonical("executed commands out of order", at: start)
-    }
-    executedDigest = try reader.decode()
-  }
 }
 
 /// The fields of the state that are outside the Merkle maps, for hashing.
@@ -130,17 +106,4 @@ private struct GlobalFields: Canonical {
   let epoch: UInt32
   let lastTime: UInt64
   let judged: Digest
-}
-
-extension Array {
-  /// Binary search: the number of leading elements that satisfy `isBefore`. The array must be
-  /// partitioned by it.
-  func prefixCount(where isBefore: (Element) -> Bool) -> Int {
-    var (low, high) = (0, count)
-    while low < high {
-      let middle = (low + high) / 2
-      if isBefore(self[middle]) { low = middle + 1 } else { high = middle }
-    }
-    return low
-  }
 }
