@@ -49,8 +49,8 @@ public struct Context<S: System>: ~Copyable {
   var capacity: Int
   /// Whether ``measure(_:)`` has an effect; the simulator turns it on.
   public var takesMetrics = false
-/// The lines from ``log(_:)``; nil unless the engine traces this step.
-public var logLines: [String]?
+  /// The lines from ``log(_:)``; nil unless the engine traces this step.
+  public var logLines: [String]?
   /// The number of effects that the step has produced so far.
   @inlinable
   public var count: Int { effectCount }
@@ -136,12 +136,12 @@ public var logLines: [String]?
     if takesMetrics { append(.measure(metric())) }
   }
 
-/// Adds a line to this step in traces and counterexamples.
-///
-/// The text is evaluated only when the step is traced, so it must have no side effects. A log line
-/// changes no digest and no state.
-@inlinable
-public mutating func log(_ text: @autoclosure () -> String) { logLines?.append(text()) }
+  /// Adds a line to this step in traces and counterexamples.
+  ///
+  /// The text is evaluated only when the step is traced, so it must have no side effects. A log line
+  /// changes no digest and no state.
+  @inlinable
+  public mutating func log(_ text: @autoclosure () -> String) { logLines?.append(text()) }
 
   /// Chooses a number in `0..<count` nondeterministically.
   ///

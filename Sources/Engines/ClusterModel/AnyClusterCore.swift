@@ -42,8 +42,8 @@ protocol AnyClusterCore: AnyObject, Sendable {
   /// them.
   func differences(from local: UInt32, to other: UInt32) -> [StateChange]?
   func describeNewInputs(from local: UInt32, to other: UInt32) -> [String]
-/// Converts the moves of a counterexample to events.
-func trace(_ moves: [TracedMove], explaining property: String) -> ClusterTrace
+  /// Converts the moves of a counterexample to events.
+  func trace(_ moves: [TracedMove], explaining property: String) -> ClusterTrace
   func encodeTables() -> [UInt8]
   func restoreTables(_ bytes: [UInt8]) -> Bool
   /// The approximate size of all tables.
@@ -203,7 +203,8 @@ extension ClusterCore {
     withLock {
       if move.input == .max { return nil }
       switch inputs[move.input] {
-      case .message(let message, _): return Self.describeHeader(message) + valueNamer.describe(message).text
+      case .message(let message, _):
+        return Self.describeHeader(message) + valueNamer.describe(message).text
       case .timer(let timer): return Self.describeHeader(timer)
       }
     }

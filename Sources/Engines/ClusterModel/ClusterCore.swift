@@ -66,7 +66,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   // Stored separately, because reading it through `setting` would copy the whole setting.
   let views: ViewStructure<N>?
   var skipped = SkippedSteps()
-var valueNamer = ValueNamer()
+  var valueNamer = ValueNamer()
   /// Whether fairness forces each message to be delivered, and delivery consumes the message.
   let mustConsumeMessages: Bool
   var symmetry: SymmetryTables
@@ -177,7 +177,7 @@ var valueNamer = ValueNamer()
   struct RawStepResult {
     var snapshot: NodeSnapshot<N>
     var effects: [Effect<N.S>]
-var log: [String]
+    var log: [String]
 
     /// Whether the step writes or deletes stored records.
     var writes: Bool {
@@ -191,7 +191,9 @@ var log: [String]
   }
 
   /// Runs a node's step once for each combination of answers to its nondeterministic choices.
-  func runStep(of input: Input<N.S>, at snapshot: NodeSnapshot<N>, isLogged: Bool = false) -> [RawStepResult] {
+  func runStep(of input: Input<N.S>, at snapshot: NodeSnapshot<N>, isLogged: Bool = false)
+    -> [RawStepResult]
+  {
     var (outcomes, answers): ([RawStepResult], [Int]?) = ([], [])
     while let given = answers {
       var context = Context<N.S>(
@@ -203,7 +205,7 @@ var log: [String]
         as: routes.nodeID(nodeIndex), at: .zero, key: nodes[nodeIndex].key,
         nextTicket: snapshot.nextTicket)
       if isLogged { context.logLines = [] }
-var after = snapshot
+      var after = snapshot
       // A crashed node restarts from its initial state.
       var node = snapshot.node ?? nodes[nodeIndex].node
       if let schemes = setting.schemes, adversary.contains(NodeID(nodeIndex)),
@@ -215,7 +217,8 @@ var after = snapshot
       }
       after.node = node
       after.nextTicket = context.ticketAfter
-      outcomes.append(RawStepResult(snapshot: after, effects: context.effects, log: context.logLines ?? []))
+      outcomes.append(
+        RawStepResult(snapshot: after, effects: context.effects, log: context.logLines ?? []))
       answers = Self.nextChoiceCombination(given, context.alternatives)
     }
     return outcomes

@@ -23,8 +23,8 @@ public struct ClusterSystem: CompiledModel {
   /// it. Deliveries are fair per link, or per receiver if there are too many links.
   public let fairness: [ActionFairness]
   public let network: ClusterNetwork
-  /// The primary of the last view; nil if views are unbounded or have no primary.
-  public let lastPrimary: LastPrimary?
+  /// Whether the ``LivenessPremise`` holds, and a sentence about it; nil if there is none.
+  public let livenessPremise: (holds: Bool, text: String)?
 
   private let factProperties: [String]
   var specialised: SpecialisedCore
@@ -82,7 +82,7 @@ public struct ClusterSystem: CompiledModel {
     properties = setting.modelProperties + setting.properties.map(Self.makeModelProperty)
     factProperties = setting.properties.map(\.name)
     network = setting.bounds.network
-    lastPrimary = LastPrimary(setting)
+    livenessPremise = setting.evaluateLivenessPremise()
     fairness = setting.isFair ? Self.makeFairnessConditions(setting, actionTable) : []
     var conditions = [UInt64](repeating: 0, count: actions.count)
     for (bit, condition) in fairness.enumerated() {

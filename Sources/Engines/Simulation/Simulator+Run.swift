@@ -251,7 +251,7 @@ extension Simulator {
     // Use a local pointer: ThreadSanitizer treats `nodes[seat]` as an access to all of `self`.
     let node = unsafe nodes + seat
     unsafe node.pointee.step(input, &context)
-if context.logLines != nil { captureLog() }
+    if context.logLines != nil { captureLog() }
     unsafe seats[seat].nextTicket = context.ticketAfter
   }
 

@@ -15,8 +15,8 @@ public struct CheckRecord: Sendable {
   public var model: String
   public var variant: String
   /// Nil for a model, and for a scenario with a single case.
-public var caseName: String?
-/// A model's variant or a scenario's overrides: `variant hasty`, `mutant=skipWAL`.
+  public var caseName: String?
+  /// A model's variant or a scenario's overrides: `variant hasty`, `mutant=skipWAL`.
   public var settings: [String] = []
   public var engine = Engine.compiled
   /// The search strategy: `bfs`, `dfs`, `iddfs` or `random`.
@@ -42,8 +42,8 @@ public var caseName: String?
   public var isComplete: Bool
   /// The limit that stopped the search: `states`, `memory`, `time`, `depth` or `interrupt`.
   public var limit: String?
-/// Whether an error or an interrupt prevented the search.
-public var isSkipped = false
+  /// Whether an error or an interrupt prevented the search.
+  public var isSkipped = false
   public var counts: Counts
   /// An upper bound on the probability that a fingerprint collision hid a state, such as `1.2e-9`.
   public var collisionProbability: String
@@ -131,8 +131,8 @@ public var isSkipped = false
     /// Whether the property was neither proved nor refuted.
     public var isUndecided: Bool { verdict == .inconclusive || verdict == .notFound }
 
-/// Whether the verdict contradicts the expectation. Without an expectation, a violation does.
-public var isRefuted: Bool { !isUndecided && !(isMet ?? (verdict != .violated)) }
+    /// Whether the verdict contradicts the expectation. Without an expectation, a violation does.
+    public var isRefuted: Bool { !isUndecided && !(isMet ?? (verdict != .violated)) }
   }
 
   /// A counterexample or a witness: a finite path or a lasso.
@@ -164,8 +164,8 @@ public var isRefuted: Bool { !isUndecided && !(isMet ?? (verdict != .violated)) 
     public var stem: Int?
     /// One entry for each fairness constraint that the lasso satisfies.
     public var fairness: [Fairness] = []
-/// The same run as events at nodes; nil if the model is not a cluster.
-public var cluster: ClusterTrace?
+    /// The same run as events at nodes; nil if the model is not a cluster.
+    public var cluster: ClusterTrace?
 
     public init(initial: [Variable], steps: [Step]) {
       (self.initial, self.steps) = (initial, steps)

@@ -61,17 +61,17 @@ public struct TraceEntry: Canonical {
   }
 
   /// Adds a fact, with `+` if it starts to hold and `-` if it stops.
-public mutating func addFact(_ fact: Any, _ change: FactChange) {
-facts.append((change == .latch ? "+" : change == .unlatch ? "-" : "") + "\(fact)")
-}
+  public mutating func addFact(_ fact: Any, _ change: FactChange) {
+    facts.append((change == .latch ? "+" : change == .unlatch ? "-" : "") + "\(fact)")
+  }
 
-/// The node's input as text, such as `PREPARE view 0 slot 1 from replica 2`.
+  /// The node's input as text, such as `PREPARE view 0 slot 1 from replica 2`.
   public var input: String {
     let viewAndSlot = view == 0 && slot == 0 ? "" : " view \(view) slot \(slot)"
     return switch action {
     case "deliver": "\(label)\(viewAndSlot)\(values) from \(from ?? "")"
     case "drop": "\(label)\(viewAndSlot)\(values) from \(from ?? "") is lost"
-case "timer": "timer \(label)\(viewAndSlot) fires"
+    case "timer": "timer \(label)\(viewAndSlot) fires"
     case "stored": "write to \(label) is durable"
     case "failed": "write to \(label) fails"
     case "client": "a request is due"

@@ -46,7 +46,8 @@ public struct ValueNamer: Sendable {
     guard let letter = Self.letters.dropFirst(names.count { $0.noun == noun }).first else {
       return NamedDigest(hex: hex, noun: noun, symbol: String(hex.prefix(12)))
     }
-    let name = NamedDigest(hex: hex, noun: noun, symbol: slot > 1 ? "\(letter)\(slot)" : "\(letter)")
+    let name = NamedDigest(
+      hex: hex, noun: noun, symbol: slot > 1 ? "\(letter)\(slot)" : "\(letter)")
     namesBySlot[max(slot, 1)] = names + [name]
     return name
   }
@@ -67,7 +68,9 @@ public struct ValueNamer: Sendable {
 
   private static func digests(in value: Any, label: String) -> [(label: String, hex: String)] {
     if let digest = value as? Digest { return [(label, digest.hex)] }
-if label == "digest", let number = value as? UInt64 { return [(label, String(number, radix: 16))] }
+    if label == "digest", let number = value as? UInt64 {
+      return [(label, String(number, radix: 16))]
+    }
     let mirror = Mirror(reflecting: value)
     if mirror.displayStyle == .collection || value is Signature { return [] }
     return mirror.children.flatMap { label, value in

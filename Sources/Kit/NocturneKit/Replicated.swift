@@ -1,4 +1,5 @@
 @_exported public import Clients
+@_exported public import ClusterModel
 @_exported public import Cryptography
 @_exported public import Determinism
 @_exported public import Faults

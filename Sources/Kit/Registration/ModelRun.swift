@@ -74,11 +74,9 @@ struct ModelRun {
     of cluster: ClusterSystem, to evidence: inout Evidence, _ result: TemporalResult
   ) -> [String] {
     if let run = result.run, !violatesSafety(run, result.name) {
-      if let last = cluster.lastPrimary, !last.isCorrect {
+      if let premise = cluster.livenessPremise, !premise.holds {
         evidence.run = .cutByBound
-        return [
-          "nobody leaves the last view, whose primary, \(last.name), is not correct: a further view might make progress"
-        ]
+        return ["\(premise.text): a further view might make progress"]
       }
       if cluster.skippedSteps.laterViews {
         evidence.run = .cutByBound
@@ -86,9 +84,7 @@ struct ModelRun {
       }
     }
     var premises: [String] = []
-    if let last = cluster.lastPrimary, last.isCorrect {
-      premises.append("the last view has a correct primary, \(last.name)")
-    }
+    if let premise = cluster.livenessPremise, premise.holds { premises.append(premise.text) }
     if cluster.heals {
       premises.append(
         "'heals' assumes one schedule after GST: messages in the order of sending, timers in turn, 24 rounds"
@@ -132,11 +128,15 @@ struct ModelRun {
         example = states.deadlock.map { self.example($0, for: property.name) }
         evidence = Evidence(run: example == nil ? nil : .counterexample, coverage: states.coverage)
       } else if let result = states?[property.name] {
-        (evidence, example) = (result.evidence, result.path.map { self.example($0, for: property.name) })
+        (evidence, example) = (
+          result.evidence, result.path.map { self.example($0, for: property.name) }
+        )
       } else if let result = runs?[property.name] {
         evidence = result.evidence
         if let cluster { premises = applyBounds(of: cluster, to: &evidence, result) }
-        if evidence.run != .cutByBound { example = result.run.map { self.example($0, for: property.name) } }
+        if evidence.run != .cutByBound {
+          example = result.run.map { self.example($0, for: property.name) }
+        }
       }
       if cluster?.isExercised(property.name) == false { evidence.isExercised = false }
       if cluster?.skippedSteps.discardedFacts == true, evidence.run == nil {
@@ -160,8 +160,8 @@ struct ModelRun {
   }
 
   private func example(
-from initial: [UInt32], _ steps: [(action: Int?, row: [UInt32])], for property: String
-) -> CheckRecord.Example {
+    from initial: [UInt32], _ steps: [(action: Int?, row: [UInt32])], for property: String
+  ) -> CheckRecord.Example {
     var model = model
     var row = initial
     let described = steps.map { step in
@@ -174,19 +174,19 @@ from initial: [UInt32], _ steps: [(action: Int?, row: [UInt32])], for property: 
       row = step.row
       return CheckRecord.Example.Step(action: action, changes: changes)
     }
-var example = CheckRecord.Example(initial: variables(initial), steps: described)
-var cluster = model as? ClusterSystem
-example.cluster = cluster?.trace(from: initial, steps, explaining: property)
-return example
+    var example = CheckRecord.Example(initial: variables(initial), steps: described)
+    var cluster = model as? ClusterSystem
+    example.cluster = cluster?.trace(from: initial, steps, explaining: property)
+    return example
   }
 
   private func example(_ path: StatePath, for property: String) -> CheckRecord.Example {
-example(from: path.initial, path.steps.map { ($0.action, $0.row) }, for: property)
+    example(from: path.initial, path.steps.map { ($0.action, $0.row) }, for: property)
   }
 
   private func example(_ run: FairRun, for property: String) -> CheckRecord.Example {
-let steps = (run.stem + run.cycle).map { ($0.action, $0.row) }
-var example = example(from: run.initial, steps, for: property)
+    let steps = (run.stem + run.cycle).map { ($0.action, $0.row) }
+    var example = example(from: run.initial, steps, for: property)
     example.stem = run.stem.count
     example.fairness = run.fairness.map { reason in
       let met: CheckRecord.Fairness.Reason =

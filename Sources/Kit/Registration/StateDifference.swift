@@ -35,9 +35,9 @@ struct StateDifference {
       return
     }
     if let old = before as? any KeyedEntries, let new = after as? any KeyedEntries {
-return compareEntries(old.entries, new.entries, at: path, depth)
-}
-let (old, new) = (Mirror(reflecting: before), Mirror(reflecting: after))
+      return compareEntries(old.entries, new.entries, at: path, depth)
+    }
+    let (old, new) = (Mirror(reflecting: before), Mirror(reflecting: after))
     guard depth < Self.maxDepth, old.displayStyle == new.displayStyle,
       StateText.scalarText(before) == nil, StateText.scalarText(after) == nil
     else { return add(path, before, after) }
@@ -51,8 +51,9 @@ let (old, new) = (Mirror(reflecting: before), Mirror(reflecting: after))
       add(path, before, after)
     default:
       // A role's enum case, or a wrapper's only field, adds nothing to a path.
-let isWrapper = new.children.count == 1 && (depth == 0 || new.displayStyle == .struct && !path.isEmpty)
-compareFields(old, new, at: path, depth, isNamed: !isWrapper)
+      let isWrapper =
+        new.children.count == 1 && (depth == 0 || new.displayStyle == .struct && !path.isEmpty)
+      compareFields(old, new, at: path, depth, isNamed: !isWrapper)
     }
   }
 
@@ -68,19 +69,24 @@ compareFields(old, new, at: path, depth, isNamed: !isWrapper)
   }
 
   /// Compares two maps key by key.
-private mutating func compareEntries(
-_ old: [(key: String, value: Any)], _ new: [(key: String, value: Any)], at path: String, _ depth: Int
-) {
-var removed = OrderedMap<String, Any>()
-for (key, value) in old { removed[key] = value }
-for (key, value) in new {
-if let before = removed[key] { compare(before, value, at: "\(path)[\(key)]", depth: depth + 1) } else { add("\(path)[\(key)]", nil, value) }
-removed[key] = nil
-}
-for entry in removed { add("\(path)[\(entry.key)]", entry.value, nil) }
-}
+  private mutating func compareEntries(
+    _ old: [(key: String, value: Any)], _ new: [(key: String, value: Any)], at path: String,
+    _ depth: Int
+  ) {
+    var removed = OrderedMap<String, Any>()
+    for (key, value) in old { removed[key] = value }
+    for (key, value) in new {
+      if let before = removed[key] {
+        compare(before, value, at: "\(path)[\(key)]", depth: depth + 1)
+      } else {
+        add("\(path)[\(key)]", nil, value)
+      }
+      removed[key] = nil
+    }
+    for entry in removed { add("\(path)[\(entry.key)]", entry.value, nil) }
+  }
 
-/// Compares two lists. An added element is named by its new index, a removed one by its old
+  /// Compares two lists. An added element is named by its new index, a removed one by its old
   /// index.
   private mutating func compareElements(
     _ old: [Any], _ new: [Any], at path: String, _ depth: Int

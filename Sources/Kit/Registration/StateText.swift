@@ -76,11 +76,13 @@ enum StateText {
   }
 
   private static func reflect(_ value: Any) -> Mirror {
-guard let map = value as? any KeyedEntries else { return Mirror(reflecting: value) }
-return Mirror(value, children: map.entries.map { (label: $0.key, value: $0.value) as Mirror.Child }, displayStyle: .dictionary)
-}
+    guard let map = value as? any KeyedEntries else { return Mirror(reflecting: value) }
+    return Mirror(
+      value, children: map.entries.map { (label: $0.key, value: $0.value) as Mirror.Child },
+      displayStyle: .dictionary)
+  }
 
-/// A field's label, or its index if it has no label.
+  /// A field's label, or its index if it has no label.
   static func name(of child: Mirror.Child, at index: Int) -> String {
     child.label.map { $0.hasPrefix(".") ? String($0.dropFirst()) : $0 } ?? "\(index)"
   }

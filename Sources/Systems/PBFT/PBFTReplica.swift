@@ -1,3 +1,4 @@
+import ClusterModel
 import Cryptography
 public import Determinism
 public import Machine

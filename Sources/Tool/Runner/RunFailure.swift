@@ -21,15 +21,16 @@ public enum RunFailure: Error, CustomStringConvertible {
   case trap(Trap)
   /// The run that should be shrunk violates no property.
   case nothingToShrink(Diagnostic)
-/// A checkpoint or spill file of `check` could not be read or written.
-case storage([Diagnostic])
-/// The model checker found a model inconsistent.
-case internalFault([Diagnostic])
+  /// A checkpoint or spill file of `check` could not be read or written.
+  case storage([Diagnostic])
+  /// The model checker found a model inconsistent.
+  case internalFault([Diagnostic])
 
   /// The error as the command line prints it.
   public var description: String {
     switch self {
-    case .diagnostics, .usage, .step, .nothingToShrink, .storage, .internalFault: return diagnostics.rendered
+    case .diagnostics, .usage, .step, .nothingToShrink, .storage, .internalFault:
+      return diagnostics.rendered
     case .file(let error): return "error: \(error)\n"
     case .child(let output): return "error: the second process failed: \(output) [internal]\n"
     case .trap(let trap):
@@ -44,7 +45,9 @@ case internalFault([Diagnostic])
   /// The errors that have a position in the scenario or the command line.
   public var diagnostics: [Diagnostic] {
     switch self {
-    case .diagnostics(let diagnostics), .usage(let diagnostics), .storage(let diagnostics), .internalFault(let diagnostics): diagnostics
+    case .diagnostics(let diagnostics), .usage(let diagnostics), .storage(let diagnostics),
+      .internalFault(let diagnostics):
+      diagnostics
     case .step(let one, let path, let error): [Self.diagnostic(one, path, error)]
     case .nothingToShrink(let diagnostic): [diagnostic]
     case .file, .child, .trap: []

@@ -55,7 +55,9 @@ enum LedgerPipeline {
     }
     return [
       proposition("is in view 1") { $0.xavier.view == 1 },
-      proposition("has executed in view 0") { $0.xavier.view == 0 && $0.xavier.log.lastExecuted > 0 },
+      proposition("has executed in view 0") {
+        $0.xavier.view == 0 && $0.xavier.log.lastExecuted > 0
+      },
       proposition("has a final slot") { $0.xavier.log.lastFinal > 0 },
     ]
   }
@@ -84,7 +86,12 @@ enum LedgerPipeline {
     if let silent = explored.silent { setting.adversary = [silent] }
     setting.hints = .ledger(cluster)
     setting.views = ViewStructure(
-      view: { $0.consensus?.view }, primary: { NodeID(Int($0) % explored.replicas) },
+      view: { $0.consensus?.view },
+      livenessPremise: {
+        LivenessPremise(
+          "the last view has a correct primary", correctNodes: [NodeID(Int($0) % explored.replicas)]
+        )
+      },
       resendTimers: [LedgerTimer.resend, .summary].map(\.label))
     return ClusterSystem(setting)
   }

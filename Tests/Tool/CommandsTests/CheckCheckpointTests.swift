@@ -33,7 +33,10 @@ struct CheckCheckpointTests {
       (["projection", "--variant", "published"], ["2"], []),
       (["three-phase-forks", "--case", "two-of-four"], ["200", "3000"], ["--states", "5000"]),
       (
-        ["noc-pipeline-large", "--case", "crashed-backup-1", "--reduce", "none", "--property", "S1"], ["200", "3000"],
+        [
+          "noc-pipeline-large", "--case", "crashed-backup-1", "--reduce", "none", "--property",
+          "S1",
+        ], ["200", "3000"],
         ["--states", "5000"]
       ),
     ])

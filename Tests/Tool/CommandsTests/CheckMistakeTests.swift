@@ -83,7 +83,7 @@ struct CheckMistakeTests {
     let row = counted.output.split(separator: "\n").first { $0.contains("distinct  ") }
     #expect(row?.hasSuffix("3  NO") == true, "\(counted.output)")
     #expect(try alone("check: {expect: {distinct: 3}}").output.contains("but 3 is expected"))
-let json = try alone("check: {expect: {distinct: 3}}", "--json").output
+    let json = try alone("check: {expect: {distinct: 3}}", "--json").output
     #expect(json.contains(#""figures":[{"name":"distinct","unit":"count","value":"#))
     #expect(json.contains(#""expected":3,"tolerance":0,"met":false,"bound":"equal"}]"#))
     let open = try alone("check: {expect: {distinct: 3}}", "--states", "1")

@@ -40,7 +40,9 @@ struct CheckReportTests {
     #expect(lines[1].contains("replicas 1 and 2 decided different batches for slot 1"))
     #expect(lines.count { $0.hasSuffix("← here") } == 2)
     let results = folder.path + "/noc-pipeline/repaired/small-quorum/check/"
-    let (page, report) = (try fileText(results + "report.html"), try fileText(results + "report.txt"))
+    let (page, report) = (
+      try fileText(results + "report.html"), try fileText(results + "report.txt")
+    )
     for text in [answer.output, page, report] {
       #expect(text.contains("slot 1 batch A from replica 0") && text.contains("batch: B)"))
     }
@@ -48,10 +50,12 @@ struct CheckReportTests {
     #expect(report.contains("new states") && !answer.output.contains("new states"))
   }
 
-  @Test("The answer fits on one screen", arguments: [
-    "noc-quorum-fork", "noc-pipeline --case one-view", "philosophers --bounds seats=7",
-    "noc-pipeline --case lost-message --set check.heals=false", "projection --variant published",
-  ])
+  @Test(
+    "The answer fits on one screen",
+    arguments: [
+      "noc-quorum-fork", "noc-pipeline --case one-view", "philosophers --bounds seats=7",
+      "noc-pipeline --case lost-message --set check.heals=false", "projection --variant published",
+    ])
   func oneScreen(line: String) {
     let output = nocturne(["check"] + line.split(separator: " ").map(String.init)).output
     #expect((10...Screen.height).contains(output.count { $0 == "\n" }), "\(output)")
@@ -67,7 +71,8 @@ struct CheckReportTests {
     let undecided = "- {name: short, set: {check.limits.states: 10}}"
     #expect(try check("--no-expect", extraCase: undecided).exit == .unmet)
     let refused = try check(extraCase: "- {name: timed, set: {check.time: {ticks: 3}}}")
-    #expect(refused.exit == .badInput && refused.output.contains(/timed +UNDECIDED +0 +not searched/))
+    #expect(
+      refused.exit == .badInput && refused.output.contains(/timed +UNDECIDED +0 +not searched/))
   }
 
   @Test("No unfinished case is omitted for lack of room")
@@ -81,11 +86,14 @@ struct CheckReportTests {
   func json() throws {
     let all = try check("--json", "--no-expect").output
     #expect(all.split(separator: "\n").count == 1 && all.contains(#""exit":1,"#))
-    #expect(all.contains(#""case":"safe","met":true"#) && all.contains(#""case":"fork","met":false"#))
+    #expect(
+      all.contains(#""case":"safe","met":true"#) && all.contains(#""case":"fork","met":false"#))
     #expect(try !check("--json", "--case", "tiny").output.contains(#""cases""#))
   }
 
-  @Test("An option for a single case needs --case", arguments: ["save", "graph", "checkpoint", "resume"])
+  @Test(
+    "An option for a single case needs --case",
+    arguments: ["save", "graph", "checkpoint", "resume"])
   func singleCase(option: String) throws {
     let answer = try check("--\(option)", "/proc/unused")
     #expect(answer.exit == .usage && answer.errors.contains("[many-cases]"))
@@ -95,7 +103,9 @@ struct CheckReportTests {
   func reduction() throws {
     let reduced = "- {name: few, set: {check.reduce: por}}"
     #expect(try check("--case", "few", extraCase: reduced).output.contains("reduced by por"))
-    #expect(try check("--case", "few", "--reduce", "none", extraCase: reduced).output.contains("bfs, complete"))
+    #expect(
+      try check("--case", "few", "--reduce", "none", extraCase: reduced).output.contains(
+        "bfs, complete"))
   }
 
   @Test("A library call throws unless all expectations are met, and its command reproduces that")
@@ -106,8 +116,12 @@ struct CheckReportTests {
     #expect(try runner.check(file).map(\.caseName) == ["safe", "fork", "tiny"])
     let model = try runner.check("two-phase-commit", options: .init(bounds: ["managers": 3]))
     #expect(model[0].counts.distinct == 288)
-    let unmet = #expect(throws: UnmetCheck.self) { try runner.check(file, case: "fork", set: ["quorum": "3"]) }
-    let undecided = #expect(throws: UnmetCheck.self) { try runner.check(file, options: .init(maxStates: 10)) }
+    let unmet = #expect(throws: UnmetCheck.self) {
+      try runner.check(file, case: "fork", set: ["quorum": "3"])
+    }
+    let undecided = #expect(throws: UnmetCheck.self) {
+      try runner.check(file, options: .init(maxStates: 10))
+    }
     for (error, exit) in [(unmet, ExitCode.unmet), (undecided, .inconclusive)] {
       let command = try #require(error?.description.firstMatch(of: /replay: nocturne (.*)/)).1
       #expect(nocturne(command.split(separator: " ").map(String.init)).exit == exit)

@@ -256,7 +256,8 @@ struct CheckScenarioTests {
   @Test("The document does not depend on the number of workers")
   func workers() throws {
     let documents = try ["1", "2"].map { count in
-      let output = try Self.check("check: {budgets: {drop: 1}}", "--workers", count, "--verbose").output
+      let output = try Self.check("check: {budgets: {drop: 1}}", "--workers", count, "--verbose")
+        .output
       return output.split(separator: "\n").filter { !$0.contains("workers") }
     }
     #expect(documents[0] == documents[1] && documents[0].count > 10)
@@ -280,7 +281,10 @@ struct CheckScenarioTests {
   func lastPrimary() throws {
     func answer(_ more: String...) -> Answer {
       nocturne(
-        ["check", "noc-pipeline-large", "--case", "silent-primary", "--reduce", "hints", "--no-expect"]
+        [
+          "check", "noc-pipeline-large", "--case", "silent-primary", "--reduce", "hints",
+          "--no-expect",
+        ]
           + ["--set", "clients.count=1", "--property", "L1"] + more)
     }
     let second = answer()
@@ -289,7 +293,7 @@ struct CheckScenarioTests {
         && second.output.contains("a correct primary, replica 1"))
     let first = answer("--set", "check.views=1")
     #expect(first.exit == .inconclusive && first.output.contains("L1 inconclusive"))
-    #expect(first.output.contains("replica 0, is not correct"))
+    #expect(first.output.contains("replica 0 is not correct"))
     // A safety violation stands, because no further view could repair it.
     let broken = nocturne([
       "check", "noc-pipeline-large", "--case", "silent-primary", "--reduce", "hints", "--no-expect",
@@ -302,7 +306,7 @@ struct CheckScenarioTests {
     let crashed = answer(
       "--set", "check.byzantine={}", "--set", "check.budgets.crash=1", "--set", "check.views=1",
       "--set", "check.crashing=replica 0")
-    #expect(crashed.exit == .inconclusive && crashed.output.contains("replica 0, is not correct"))
+    #expect(crashed.exit == .inconclusive && crashed.output.contains("replica 0 is not correct"))
   }
 
   @Test("Symmetry reduction explores fewer states, and refuses nodes that differ")

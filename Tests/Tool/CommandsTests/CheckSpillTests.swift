@@ -88,7 +88,7 @@ struct CheckSpillTests {
 
   @Test("A disk error gives the exit code 74")
   func disk() {
-let folder = SpillFolder(path: "folder", subject: "two-phase-commit")
+    let folder = SpillFolder(path: "folder", subject: "two-phase-commit")
     for (error, code) in [
       (BlockStoreError.refused(name: "block-3", reason: "full"), SpillDiagnostic.writeFailed),
       (.missing("block-3"), .damaged),

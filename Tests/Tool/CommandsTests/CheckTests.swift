@@ -81,8 +81,10 @@ struct CheckTests {
 
   @Test("The report does not depend on the number of workers, nor on when it is made")
   func reports() {
-    let one = Self.check("two-phase-commit", "--bounds", "managers=5", "--workers", "1", "--verbose")
-    let four = Self.check("two-phase-commit", "--bounds", "managers=5", "--workers", "4", "--verbose")
+    let one = Self.check(
+      "two-phase-commit", "--bounds", "managers=5", "--workers", "1", "--verbose")
+    let four = Self.check(
+      "two-phase-commit", "--bounds", "managers=5", "--workers", "4", "--verbose")
     #expect(one.output == four.output && one.exit == four.exit)
     #expect(one.output.contains("8,832 distinct"))
   }

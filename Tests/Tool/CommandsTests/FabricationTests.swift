@@ -37,7 +37,8 @@ struct FabricationTests {
     let saved = folder.path + "/saved.yaml"
     let found = Self.nocturne(
       [
-        "check", "noc-pipeline-large", "--case", "forging-\(attacker)", "--reduce", "hints", "--set",
+        "check", "noc-pipeline-large", "--case", "forging-\(attacker)", "--reduce", "hints",
+        "--set",
         "mutant=\(mutant)", "--property", breaks, "--save", saved,
       ])
     let length = "a run of " + (steps.map { "\($0) step" } ?? "")
@@ -56,7 +57,9 @@ struct FabricationTests {
 
   @Test("A client retries despite a Byzantine refusal; the mutant gives up")
   func refusals() {
-    let words = ["check", "noc-pipeline-large", "--case", "refusals", "--reduce", "hints", "--no-expect"]
+    let words = [
+      "check", "noc-pipeline-large", "--case", "refusals", "--reduce", "hints", "--no-expect",
+    ]
     #expect(Self.nocturne(words + ["--property", "L1"]).output.contains("verdict: L1 not-found"))
     let obeyed = Self.nocturne(words + ["--property", "L1", "--set", "mutant=obeyRefusals"])
     #expect(obeyed.output.contains("a run of 2 steps"), "\(obeyed.output)")
@@ -67,7 +70,9 @@ struct FabricationTests {
     func states(_ output: String) -> Substring? {
       output.split(separator: "\n").first { $0.hasPrefix("  states") }
     }
-    let words = ["check", "noc-pipeline-large", "--case", "refusals", "--reduce", "hints", "--property"]
+    let words = [
+      "check", "noc-pipeline-large", "--case", "refusals", "--reduce", "hints", "--property",
+    ]
     let alone = Self.nocturne(words + ["Agreement"]).output
     let mutant = ["--set", "mutant=neverViewChange"]
     let both = Self.nocturne(words + ["L1", "--property", "Agreement"]).output
@@ -154,11 +159,16 @@ struct SchemeTestsSlow {
     "A lagging replica catches up after GST, unless it never fetches",
     arguments: [
       ["forging-backup-1"],
-      ["forging-all-versions", "--set", "check.byzantine={nodes: replica 3, closure: {types: [COMMIT]}}"],
+      [
+        "forging-all-versions", "--set",
+        "check.byzantine={nodes: replica 3, closure: {types: [COMMIT]}}",
+      ],
     ])
   func comesAfter(words: [String]) {
     func found(_ more: String...) -> String {
-      let check = ["check", "noc-pipeline-large", "--reduce", "hints", "--property", "L1", "--case"]
+      let check = [
+        "check", "noc-pipeline-large", "--reduce", "hints", "--property", "L1", "--case",
+      ]
       return FabricationTests.nocturne(check + words + more).output
     }
     #expect(found().contains("verdict: L1 not-found"))

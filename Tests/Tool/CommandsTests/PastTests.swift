@@ -34,7 +34,8 @@ struct PastTests {
     #expect(here.count == 2)
     #expect(here.first?.contains("replica 1: COMMIT") == true)
     #expect(
-      here.last?.contains("replica 3: COMMIT view 0 slot 1 batch B from replica 0′, Byzantine") == true)
+      here.last?.contains("replica 3: COMMIT view 0 slot 1 batch B from replica 0′, Byzantine")
+        == true)
     #expect(
       lines.contains { $0.contains("replica 1: PREPREPARE") && $0.contains("replica 0, Byzantine") }
     )

@@ -8,7 +8,8 @@ import Testing
 struct ProofTests {
   private func check(_ name: String, _ more: String...) -> Answer {
     let isLarge = ["crashed-backup", "usurper"].contains(name)
-return nocturne(["check", isLarge ? "noc-pipeline-large" : "noc-pipeline", "--case", name] + more)
+    return nocturne(
+      ["check", isLarge ? "noc-pipeline-large" : "noc-pipeline", "--case", name] + more)
   }
 
   @Test("A bug that the ledger's hints hide is found", arguments: ["none", "por", "hints"])

@@ -7,16 +7,22 @@ import Testing
 @Suite("Values, logs and states in traces")
 struct TraceDetailTests {
   /// Runs a command on a node that times out and skips a view by choice.
-  private func output<Logger: TestLogger>(_: Logger.Type, _ command: String, _ words: String...) throws -> String {
+  private func output<Logger: TestLogger>(_: Logger.Type, _ command: String, _ words: String...)
+    throws -> String
+  {
     let folder = try TemporaryFolder()
-    let file = try folder.file("log.yaml", """
+    let file = try folder.file(
+      "log.yaml",
+      """
       name: log
       system: skipper
       n: 1
       formulas: {Low: "G !(entered(view: 4) | entered(view: 5))"}
       check: {timers: 3}
       """)
-    let system = SystemEntry(replicated: "skipper", about: "Skips views") { _, _ in ViewSkipper<Logger>() }
+    let system = SystemEntry(replicated: "skipper", about: "Skips views") { _, _ in
+      ViewSkipper<Logger>()
+    }
     let console = CapturedConsole()
     _ = Command.main([command, file] + words, console: console, systems: [system])
     return console.output + console.errors
@@ -26,7 +32,8 @@ struct TraceDetailTests {
   func logInSimulation() throws {
     let logged = try output(Verbose.self, "replay", "--trace", "text")
     #expect(logged.ranges(of: "log: in view 0").count == 2, "\(logged)")
-    #expect(try output(Verbose.self, "replay", "--trace", "jsonl").contains(#""log":["in view 0"]"#))
+    #expect(
+      try output(Verbose.self, "replay", "--trace", "jsonl").contains(#""log":["in view 0"]"#))
     let digest = try #require(try output(Silent.self, "replay").firstMatch(of: /digest: \w+/)).0
     #expect(logged.contains(digest))
   }
@@ -72,7 +79,9 @@ private enum Silent: TestLogger {
 }
 
 private enum Verbose: TestLogger {
-  static func log(_ view: UInt32, _ context: inout Context<Views>) { context.log("in view \(view)") }
+  static func log(_ view: UInt32, _ context: inout Context<Views>) {
+    context.log("in view \(view)")
+  }
 }
 
 private enum Forbidden: TestLogger {

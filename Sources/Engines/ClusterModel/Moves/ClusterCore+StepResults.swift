@@ -30,8 +30,8 @@ extension ClusterCore {
     var sendCount: UInt32 = 0
     var overheard: UInt32 = 0
     var commutativity = Commutativity.no
-/// See `Move.choice`.
-var choice: UInt32 = 0
+    /// See `Move.choice`.
+    var choice: UInt32 = 0
     /// The changes to the node's own inbox: timers, and messages to itself.
     var edits: [InboxEdit] = []
   }
@@ -164,7 +164,7 @@ var choice: UInt32 = 0
       // A write does not commute with a crash.
       if !(mayCrash && outcome.writes) { result.commutativity = order }
       result.choice = UInt32(results.count - first)
-results.append(result)
+      results.append(result)
     }
     let range = IndexRange(first: UInt32(first), count: UInt32(results.count - first))
     if isCacheable { resultCache.insert(key, range) }

@@ -21,8 +21,8 @@ struct Move: Sendable {
   /// Whether the move is invisible: it sends no message, emits no fact, spends no budget and
   /// changes no proposition.
   var isSilent = false
-/// The index of the node's combination of nondeterministic choices.
-var choice: UInt32 = 0
+  /// The index of the node's combination of nondeterministic choices.
+  var choice: UInt32 = 0
   /// For a compound move, the index of its first single move in `compoundParts`.
   var firstPart: UInt32 = 0
   /// The number of single moves that this move consists of.

@@ -7,27 +7,30 @@ public import Machine
 /// messages of views beyond the bound, and does not fire timers of the last view.
 public struct ViewStructure<N: Node>: Sendable {
   let view: @Sendable (N) -> UInt32?
-  let primary: @Sendable (UInt32) -> NodeID
+  let livenessPremise: @Sendable (_ lastView: UInt32) -> LivenessPremise
   let resendTimers: [UInt8]
 
   /// Describes a protocol's views.
   ///
   /// - Parameters:
   ///   - view: The current view of a node; nil for a node without views, such as a client.
-  ///   - primary: The leader of a view.
+  ///   - livenessPremise: The condition for progress in a view that no node may leave.
   ///   - resendTimers: The labels of the timers that only resend messages. After GST they fire
   ///     before other timers, and also in the last view.
   public init(
-    view: @escaping @Sendable (N) -> UInt32?, primary: @escaping @Sendable (UInt32) -> NodeID,
+    view: @escaping @Sendable (N) -> UInt32?,
+    livenessPremise: @escaping @Sendable (_ lastView: UInt32) -> LivenessPremise,
     resendTimers: [UInt8] = []
   ) {
-    (self.view, self.primary, self.resendTimers) = (view, primary, resendTimers)
+    (self.view, self.livenessPremise, self.resendTimers) = (view, livenessPremise, resendTimers)
   }
 
   /// Adapts the structure to a node type that wraps `N`.
   public func inside<Outer: Node>(_ inner: @escaping @Sendable (Outer) -> N) -> ViewStructure<Outer>
   {
-    .init(view: { [view] in view(inner($0)) }, primary: primary, resendTimers: resendTimers)
+    .init(
+      view: { [view] in view(inner($0)) }, livenessPremise: livenessPremise,
+      resendTimers: resendTimers)
   }
 }
 
@@ -62,23 +65,34 @@ extension ClusterCore {
   }
 }
 
-/// The primary of the last view that the bounds allow.
+/// The nodes that must be correct for a system to make progress within the view bound.
 ///
-/// No node leaves that view, so liveness can be required only if this primary is correct. Otherwise
-/// the bound, not the protocol, may have prevented progress.
-public struct LastPrimary: Hashable, Sendable {
-  public let name: String
-  /// Whether the primary is not Byzantine, and can restart after every crash.
-  public let isCorrect: Bool
+/// If one of them may be faulty, a run without progress is inconclusive: the bound may be its cause.
+public struct LivenessPremise: Sendable {
+  let text: String
+  let correctNodes: NodeSet
 
-  /// - Returns: Nil if views are unbounded, or the system has no `ViewStructure`.
-  init?<N: Node>(_ setting: ClusterSetting<N>) {
-    guard let views = setting.bounds.views, let primary = setting.views?.primary(views - 1)
-    else { return nil }
-    name = setting.nodeNames[Int(primary.index)]
-    let mayStayDown =
-      setting.bounds.crashes > setting.bounds.restarts
-      && setting.bounds.crashing?.contains(primary) ?? true
-    isCorrect = !mayStayDown && !setting.byzantineIndices.contains(primary)
+  /// - Parameter text: The premise as a clause for reports, such as "the last leader is correct".
+  public init(_ text: String, correctNodes: NodeSet) {
+    (self.text, self.correctNodes) = (text, correctNodes)
+  }
+}
+
+extension ClusterSetting {
+  /// Compares the system's liveness premise with the faults that the search allows.
+  func evaluateLivenessPremise() -> (holds: Bool, text: String)? {
+    guard let count = bounds.views, let premise = views?.livenessPremise(count - 1) else {
+      return nil
+    }
+    let faulty = premise.correctNodes.first { node in
+      let mayStayDown = bounds.crashes > bounds.restarts && bounds.crashing?.contains(node) ?? true
+      return mayStayDown || byzantineIndices.contains(node)
+    }
+    if let faulty {
+      let name = nodeNames[Int(faulty.index)]
+      return (false, "liveness assumes that \(premise.text), but \(name) is not correct")
+    }
+    let names = premise.correctNodes.map { nodeNames[Int($0.index)] }
+    return (true, ([premise.text] + names).joined(separator: ", "))
   }
 }

@@ -44,7 +44,9 @@ extension ClusterSystem {
     ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> String {
     let move = findMove(ofAction: action, from: row, to: next)
-    guard let text = move.flatMap({ core.describeInput(of: $0.move) }) else { return actions[action] }
+    guard let text = move.flatMap({ core.describeInput(of: $0.move) }) else {
+      return actions[action]
+    }
     return "\(actions[action]): \(text)"
   }
 

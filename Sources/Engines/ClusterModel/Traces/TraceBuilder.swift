@@ -16,7 +16,9 @@ extension ClusterSystem {
   ) -> ClusterTrace? {
     var buffer = SuccessorBuffer(width: width)
     appendInitialStates(to: &buffer)
-    guard let start = (0..<buffer.count).first(where: { buffer.row($0) == initial }) else { return nil }
+    guard let start = (0..<buffer.count).first(where: { buffer.row($0) == initial }) else {
+      return nil
+    }
     var moves = startMoves(of: start).enumerated().map {
       TracedMove(step: 0, before: core.unstartedState($0), move: $1)
     }
@@ -115,11 +117,15 @@ private struct TraceBuilder<N: Node> {
   private mutating func repeatStep(of move: Move, at id: UInt32, _ event: inout TraceEntry) {
     let before = core.snapshots[id]
     let nodeIndex = Int(before.nodeIndex)
-    let input = core.nodeInput(of: .init(kind: move.kind, input: move.input, store: move.store), at: id)
+    let input = core.nodeInput(
+      of: .init(kind: move.kind, input: move.input, store: move.store), at: id)
     let result = core.runStep(of: input, at: before, isLogged: true)[Int(move.choice)]
     event.log = result.log
     if let old = before.node, let new = result.snapshot.node, old != new {
-      event.changes = core.diffNodes?(old, new) ?? [StateChange("state", before: nil, after: core.describeNode(new))]
+      event.changes =
+        core.diffNodes?(old, new) ?? [
+          StateChange("state", before: nil, after: core.describeNode(new))
+        ]
     }
     var facts: [(N.S.Fact, FactChange)] = []
     if case .start(let durable) = input, move.cost == .restart {
@@ -128,7 +134,8 @@ private struct TraceBuilder<N: Node> {
     for effect in result.effects {
       switch effect {
       case .observe(let fact, let change): facts.append((fact, change))
-      case .write(_, _, let ticket): pendingCauses.append((.write(ticket, at: nodeIndex), event.step))
+      case .write(_, _, let ticket):
+        pendingCauses.append((.write(ticket, at: nodeIndex), event.step))
       case .setTimer(let timer, _):
         // The latest setting of a timer replaces the earlier ones.
         pendingCauses.insert((.input(core.intern(.timer(timer)), at: nodeIndex), event.step), at: 0)
@@ -137,11 +144,14 @@ private struct TraceBuilder<N: Node> {
     }
     guard core.correct.contains(NodeID(nodeIndex)), !facts.isEmpty else { return }
     // A short report shows only the first fact, so list those that the property uses first.
-for isUsed in [true, false] {
-for (fact, change) in facts where (monitor?.hears(fact) ?? true) == isUsed { event.addFact(fact, change) }
-}
-for (fact, change) in facts {
-      monitor?.observe(fact, change, at: Moment(step: event.step, microseconds: 0, node: before.nodeIndex))
+    for isUsed in [true, false] {
+      for (fact, change) in facts where (monitor?.hears(fact) ?? true) == isUsed {
+        event.addFact(fact, change)
+      }
+    }
+    for (fact, change) in facts {
+      monitor?.observe(
+        fact, change, at: Moment(step: event.step, microseconds: 0, node: before.nodeIndex))
     }
     monitor?.settle()
   }
@@ -156,8 +166,8 @@ for (fact, change) in facts {
       trace.violatingSteps = (violation.against + [violation.step]).filter { $0 > 0 }
     } else {
       // A search has no clock, so the times at the end of the text mean nothing.
-let obligation = monitor?.judge(0, end: end).obligation
-trace.explanation = obligation?.split(separator: " at 0.000 ms").first.map(String.init)
+      let obligation = monitor?.judge(0, end: end).obligation
+      trace.explanation = obligation?.split(separator: " at 0.000 ms").first.map(String.init)
     }
     return trace
   }

@@ -24,9 +24,9 @@ extension Simulator {
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func capture(delivery slot: InFlightMessage<N.S.Message>, _ entry: EventQueue.Entry) {
     addToJournal(slot, entry)
-// Skipped events name their values too, so that all traces of a run use the same names.
-let namesValues = plan.isJournalled && plan.kept?.isEmpty != true || plan.witness != nil
-let values = namesValues ? valueNamer.describe(slot.message) : (text: "", digest: nil)
+    // Skipped events name their values too, so that all traces of a run use the same names.
+    let namesValues = plan.isJournalled && plan.kept?.isEmpty != true || plan.witness != nil
+    let values = namesValues ? valueNamer.describe(slot.message) : (text: "", digest: nil)
     guard let causes = beginTraceEntry(seat: Int(entry.to)) else { return }
     var line = TraceEntry(
       step: recorder.events, microseconds: now, action: "deliver",
@@ -98,16 +98,17 @@ let values = namesValues ? valueNamer.describe(slot.message) : (text: "", digest
   mutating func capture(fact: N.S.Fact, _ latch: FactChange, step: UInt64) {
     guard let position = position(ofCaptured: step) else { return }
     captured[position].addFact(fact, latch)
-}
+  }
 
-/// Moves the log lines of the finished step to its trace entry, and turns logging off.
-@usableFromInline
-@inline(never)
-@_semantics("optimize.sil.specialize.generic.never")
-mutating func captureLog() {
-guard let lines = context.logLines.take(), let index = position(ofCaptured: recorder.events) else { return }
-captured[index].log = lines
-}
+  /// Moves the log lines of the finished step to its trace entry, and turns logging off.
+  @usableFromInline
+  @inline(never)
+  @_semantics("optimize.sil.specialize.generic.never")
+  mutating func captureLog() {
+    guard let lines = context.logLines.take(), let index = position(ofCaptured: recorder.events)
+    else { return }
+    captured[index].log = lines
+  }
 
   /// Adds a dropped message to the trace entry of the step that sent it.
   @usableFromInline
@@ -168,9 +169,9 @@ captured[index].log = lines
   }
 
   /// Turns logging on for the coming step, and keeps the node's state for a diff.
-@_semantics("optimize.sil.specialize.generic.never")
+  @_semantics("optimize.sil.specialize.generic.never")
   private mutating func beginTracedStep(_ seat: Int) {
-context.logLines = []
+    context.logLines = []
     guard compare != nil else { return }
     // The host index is in bounds.
     stateBeforeStep = StateSnapshot(

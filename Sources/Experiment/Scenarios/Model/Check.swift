@@ -11,14 +11,14 @@ public struct Check: Hashable, Sendable {
     case ticks(Int)
   }
 
-/// A way to explore fewer states.
-public enum Reduction: String, CaseIterable, Sendable {
-/// Partial-order reduction.
-case por
-/// Partial-order reduction that trusts the system's hints, and so proves nothing.
-case hints
-case symmetry
-}
+  /// A way to explore fewer states.
+  public enum Reduction: String, CaseIterable, Sendable {
+    /// Partial-order reduction.
+    case por
+    /// Partial-order reduction that trusts the system's hints, and so proves nothing.
+    case hints
+    case symmetry
+  }
 
   /// A bound on the number of timeouts at each node.
   public enum Timers: Hashable, Sendable {
@@ -98,8 +98,8 @@ case symmetry
   public internal(set) var heals: Bool
   /// The sets of interchangeable nodes, for symmetry reduction.
   public internal(set) var symmetry: [NodeSet]
-/// The reduction to use unless `--reduce` is given.
-public internal(set) var reduction: Reduction?
+  /// The reduction to use unless `--reduce` is given.
+  public internal(set) var reduction: Reduction?
   public internal(set) var limits: Limits
   public internal(set) var expectations: [ScenarioExpectation]
 

@@ -39,8 +39,9 @@ enum CheckFields {
     "symmetry", Kind.list(of: Kind<NodeSet>.nodes), "[]",
     "Sets of interchangeable nodes, for `--reduce symmetry`.")
   private static let reduce = Field.optional(
-"reduce", Kind<Check.Reduction>.keyword("reduction"), saying: "no reduction", "The default of `--reduce`.")
-private static let limits = Field(
+    "reduce", Kind<Check.Reduction>.keyword("reduction"), saying: "no reduction",
+    "The default of `--reduce`.")
+  private static let limits = Field(
     "limits", CheckLimitFields.kind, "{}", "The resource limits of the search.")
   private static let expect = Field(
     "expect", ExpectationParser.forModelChecking, "{}",
@@ -56,7 +57,8 @@ private static let limits = Field(
     Check(
       with: $0[with], network: $0[network], time: $0[time], commands: $0[commands],
       timers: $0[timers], views: $0[views], budgets: $0[budgets], crashing: $0[crashing],
-      byzantine: $0[byzantine], heals: $0[heals], symmetry: $0[symmetry], reduction: $0[reduce], limits: $0[limits],
+      byzantine: $0[byzantine], heals: $0[heals], symmetry: $0[symmetry], reduction: $0[reduce],
+      limits: $0[limits],
       expectations: $0[expect]
     )
   }

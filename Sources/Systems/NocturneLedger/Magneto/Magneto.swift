@@ -1,3 +1,4 @@
+import ClusterModel
 import Cryptography
 import Determinism
 import Machine

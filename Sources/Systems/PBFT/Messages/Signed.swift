@@ -1,3 +1,4 @@
+import ClusterModel
 public import Cryptography
 public import Determinism
 public import Machine

@@ -1,3 +1,4 @@
+import ClusterModel
 public import Determinism
 
 /// A FETCH: asks for a non-empty range of slots. The range 0...0 asks for the peer's height.

@@ -1,3 +1,4 @@
+import ClusterModel
 public import Determinism
 
 /// A VIEWCHANGE: a replica stops voting in earlier views, and reports what it has prepared.

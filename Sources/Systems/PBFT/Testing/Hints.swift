@@ -1,3 +1,4 @@
+public import ClusterModel
 import Cryptography
 public import Determinism
 public import Machine

@@ -111,7 +111,11 @@ extension ViewStructure where N: PBFTNode {
   public static func pbft(_ cluster: Cluster<N>, resendTimers: [N.S.Timer] = []) -> ViewStructure {
     let replicaCount = cluster.members.count { $0.node.consensus != nil }
     return ViewStructure(
-      view: { $0.consensus?.view }, primary: { NodeID(Int($0) % replicaCount) },
+      view: { $0.consensus?.view },
+      livenessPremise: {
+        LivenessPremise(
+          "the last view has a correct primary", correctNodes: [NodeID(Int($0) % replicaCount)])
+      },
       resendTimers: ([N.S.wrap(timer: .resend)] + resendTimers).map { $0.label })
   }
 }

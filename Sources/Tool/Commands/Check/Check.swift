@@ -42,7 +42,9 @@ private func runCheck(
       arguments.operands[0], caseName: arguments.text(.case), overrides: arguments.settings,
       CheckOptions(arguments),
       singleCaseOption: [Option.explore, .graph, .save].first(where: arguments.has)?.name)
-    return try CheckCommand(jobs: jobs, arguments: arguments, console: console, systems: program.systems).run()
+    return try CheckCommand(
+      jobs: jobs, arguments: arguments, console: console, systems: program.systems
+    ).run()
   } catch {
     return error.refuse(arguments, console)
   }
@@ -51,7 +53,8 @@ private func runCheck(
 extension CheckOptions {
   fileprivate init(_ arguments: ParsedArguments) {
     func list(_ option: Option) -> [String]? {
-      arguments.text(option)?.split(separator: ",", omittingEmptySubsequences: false).map(String.init)
+      arguments.text(option)?.split(separator: ",", omittingEmptySubsequences: false).map(
+        String.init)
     }
     self.init(properties: arguments.texts(.property), variant: arguments.text(.variant))
     bounds = (list(.bounds) ?? []).map { text in
@@ -71,6 +74,8 @@ extension CheckOptions {
     checkpoint = (arguments.text(.checkpoint) ?? arguments.text(.resume)).map {
       CheckpointFolder($0, resumes: arguments.has(.resume))
     }
-    if let interval = arguments.number(.checkpointEvery) { checkpoint?.intervalMilliseconds = interval }
+    if let interval = arguments.number(.checkpointEvery) {
+      checkpoint?.intervalMilliseconds = interval
+    }
   }
 }

@@ -19,9 +19,11 @@ struct CheckCommand {
     if let path = arguments.text(.graph) { return try writeGraph(of: jobs[0], to: path) }
     if let path = arguments.text(.save) {
       guard scenarioWriter != nil else {
-        throw .usage(.atCheck(arguments.operands + ["--save"], CheckDiagnostic.cannotSave,
-          "a model's run cannot be saved as a scenario",
-          hint: "check a scenario, or a model's counterexample with '--explore'"))
+        throw .usage(
+          .atCheck(
+            arguments.operands + ["--save"], CheckDiagnostic.cannotSave,
+            "a model's run cannot be saved as a scenario",
+            hint: "check a scenario, or a model's counterexample with '--explore'"))
       }
       if OwnFile.isForeign(path) { throw occupiedFailure(.save, path) }
     }
@@ -30,9 +32,11 @@ struct CheckCommand {
 
   private func printWarnings() {
     console.writeError(jobs.warnings.rendered)
-    for reduction in jobs[0].options.reductions ?? [] where !jobs[0].subject.reductions.contains(reduction) {
+    for reduction in jobs[0].options.reductions ?? []
+    where !jobs[0].subject.reductions.contains(reduction) {
       console.writeErrorLine(
-        "warning: '--reduce \(reduction)' is left out: it cannot be combined with the other reduction here")
+        "warning: '--reduce \(reduction)' is left out: it cannot be combined with the other reduction here"
+      )
     }
   }
 
@@ -51,7 +55,9 @@ struct CheckCommand {
         continue
       }
       // The verdict is printed even if a file cannot be written.
-      do { try save(counterexamples.first, of: &documents[index]) } catch { failures.append(.file(error)) }
+      do { try save(counterexamples.first, of: &documents[index]) } catch {
+        failures.append(.file(error))
+      }
       do { try writers[index].finish(documents[index]) } catch { failures.append(.file(error)) }
     }
     return report(documents, failures)
@@ -65,16 +71,21 @@ struct CheckCommand {
     return try job.search {
       progress.reach(UInt64($0))
     } onSpill: { bytes in
-      progress.add(label + (bytes == 0 ? "" : "  \(ProgressBar.grouped(UInt64(bytes))) bytes on disk"))
+      progress.add(
+        label + (bytes == 0 ? "" : "  \(ProgressBar.grouped(UInt64(bytes))) bytes on disk"))
     }
   }
 
   private func report(_ documents: [CheckDocument], _ failures: [RunFailure]) -> ExitCode {
     let errors = failures.map { $0.tell(console) }
-    let exit = (documents.map { ExitCode($0.record.outcome) } + errors.map(\.exit)).reduce(ExitCode.met) { $0.combined(with: $1) }
+    let exit = (documents.map { ExitCode($0.record.outcome) } + errors.map(\.exit)).reduce(
+      ExitCode.met
+    ) { $0.combined(with: $1) }
     if arguments.has(.json) {
       let cases = exit == .usage || exit == .badInput ? [] : documents
-      console.writeLine(CheckDocument.json(cases, exit: Int(exit.rawValue), diagnostics: errors.flatMap(\.diagnostics)))
+      console.writeLine(
+        CheckDocument.json(
+          cases, exit: Int(exit.rawValue), diagnostics: errors.flatMap(\.diagnostics)))
     } else if arguments.has(.verbose) {
       let overview = documents.count > 1 ? [CheckSummary(documents).text] : []
       console.write((overview + documents.map(\.text)).joined(separator: "\n"))
@@ -94,7 +105,8 @@ struct CheckCommand {
       (counts.tableBytes + counts.frontierBytes, "bytes of tables"),
       (Int(document.peakBytes), "bytes of peak memory"), (counts.spilledBytes, "bytes on disk"),
     ]
-    console.writeErrorLine(figures.map { "\(ProgressBar.grouped(UInt64($0))) \($1)" }.joined(separator: ", "))
+    console.writeErrorLine(
+      figures.map { "\(ProgressBar.grouped(UInt64($0))) \($1)" }.joined(separator: ", "))
   }
 
   // MARK: Options for a single case
@@ -106,13 +118,18 @@ struct CheckCommand {
     }
   }
 
-  private func save(_ counterexample: CheckedScript?, of document: inout CheckDocument) throws(FileError) {
+  private func save(_ counterexample: CheckedScript?, of document: inout CheckDocument)
+    throws(FileError)
+  {
     guard let path = arguments.text(.save), let scenarioWriter else { return }
     guard let counterexample else {
       return console.writeErrorLine("nothing was saved: no property is violated by a finite run")
     }
     let command = "\(document.command) --property \(ShellWord.quoted(counterexample.property))"
-    guard let text = scenarioWriter.text(counterexample, command: command, isShortest: document.record.givesShortest) else {
+    guard
+      let text = scenarioWriter.text(
+        counterexample, command: command, isShortest: document.record.givesShortest)
+    else {
       return console.writeErrorLine(
         "nothing was saved: no simulation of \(CheckedScenario.maxSeeds) seeds repeats the path")
     }
@@ -141,7 +158,8 @@ struct CheckCommand {
   }
 
   private func occupiedFailure(_ option: Option, _ path: String) -> RunFailure {
-    .option(option, arguments, UsageDiagnostic.occupied,
+    .option(
+      option, arguments, UsageDiagnostic.occupied,
       "'\(path)' exists, and 'check' has not written it, or somebody has changed it since",
       hint: "name another file, or remove this one first")
   }

@@ -26,7 +26,8 @@ struct CheckResultWriter {
 
   func finish(_ document: CheckDocument) throws(FileError) {
     try folder(for: document).write(below: root)
-    if document.record.limit != "interrupt", (try? StandingResult.refuseForeign(markerPath)) != nil {
+    if document.record.limit != "interrupt", (try? StandingResult.refuseForeign(markerPath)) != nil
+    {
       try? FileSystem.remove(markerPath)
     }
   }

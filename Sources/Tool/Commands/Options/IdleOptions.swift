@@ -27,7 +27,11 @@ enum IdleOptions {
           mode(
             .shard, takes: runs + [.out, .quiet], line, "a shard has no report; 'merge' makes it"),
         ]
-      case .replay: [(line.has(.json), [.trace], "'--json' prints one document and no trace"), (!line.has(.until), [.only], "it belongs to '--until'")]
+      case .replay:
+        [
+          (line.has(.json), [.trace], "'--json' prints one document and no trace"),
+          (!line.has(.until), [.only], "it belongs to '--until'"),
+        ]
       case .check: check(line, program.models)
       case .ltl: logic(verb, line)
       case .report: [(!line.has(.compare), [.threshold], "it belongs to '--compare'")]

@@ -76,8 +76,9 @@ extension Option {
   /// Where to stop.
   public static let until = value(
     "until", "STEP", .integer(0...(1 << 53)), [.replay], "Stop after this step and show the state")
-public static let only = repeated("only", "NODE", .text, [.replay],
-"With --until: show the state of this node only, such as 'replica 1'")
+  public static let only = repeated(
+    "only", "NODE", .text, [.replay],
+    "With --until: show the state of this node only, such as 'replica 1'")
   /// A trace besides the results.
   public static let trace = value(
     "trace", "FORM", .word(TraceForm.allCases.map(\.rawValue)), [.run, .replay],
@@ -142,7 +143,8 @@ public static let only = repeated("only", "NODE", .text, [.replay],
   /// What may be left out.
   public static let reduce = value(
     "reduce", "WHAT", .words(["none", "por", "hints", "symmetry"]), [.check],
-    "Explore fewer states; 'hints' finds bugs fastest, but proves nothing (default: check.reduce, or none)")
+    "Explore fewer states; 'hints' finds bugs fastest, but proves nothing (default: check.reduce, or none)"
+  )
   /// Threads of a search.
   public static let workers = value(
     "workers", "N", .integer(1...256), [.check],
@@ -278,7 +280,8 @@ public static let only = repeated("only", "NODE", .text, [.replay],
     "quiet", [.run, .merge], excludes: ["verbose"], "Only verdicts, digests and replay lines")
   /// The whole report.
   public static let verbose = flag(
-    "verbose", [.run, .merge, .check], excludes: ["quiet"], "Print the whole report instead of one screen")
+    "verbose", [.run, .merge, .check], excludes: ["quiet"],
+    "Print the whole report instead of one screen")
   /// Help.
   public static let help = flag("help", Command.allCases, "Show this text")
 }

@@ -62,7 +62,7 @@ private struct Replay {
       request.stream = { [console] entries in console.write(writer.withLock { $0.add(entries) }) }
     }
     var outcome = try input.run(one, request)
-outcome.states = try selectNodes(outcome.states)
+    outcome.states = try selectNodes(outcome.states)
     var fold = CaseFold(one, input.system, keepsEverySeed: true)
     fold.add(outcome.record)
     var item = fold.report { seed in
@@ -96,17 +96,22 @@ outcome.states = try selectNodes(outcome.states)
   }
 
   /// Applies `--only`.
-private func selectNodes(_ states: [(node: String, text: String)]) throws(RunFailure) -> [(node: String, text: String)] {
-let (chosen, known) = (arguments.texts(.only), states.map(\.node))
-if let name = chosen.first(where: { !known.contains($0) }) {
-let line = CommandLineText(["replay", input.reference, "--only", name])
-throw .diagnostics([line.diagnostic(ScenarioDiagnostic.unknownNode, at: 3, "there is no node '\(name)'",
-hint: DidYouMean.hint(for: name, among: known, kind: "nodes"))])
-}
-return states.filter { chosen.isEmpty || chosen.contains($0.node) }
-}
+  private func selectNodes(_ states: [(node: String, text: String)]) throws(RunFailure) -> [(
+    node: String, text: String
+  )] {
+    let (chosen, known) = (arguments.texts(.only), states.map(\.node))
+    if let name = chosen.first(where: { !known.contains($0) }) {
+      let line = CommandLineText(["replay", input.reference, "--only", name])
+      throw .diagnostics([
+        line.diagnostic(
+          ScenarioDiagnostic.unknownNode, at: 3, "there is no node '\(name)'",
+          hint: DidYouMean.hint(for: name, among: known, kind: "nodes"))
+      ])
+    }
+    return states.filter { chosen.isEmpty || chosen.contains($0.node) }
+  }
 
-/// Shows a run to people. A trace for programs has standard output for itself.
+  /// Shows a run to people. A trace for programs has standard output for itself.
   private func show(_ outcome: RunOutcome, _ report: RunReport, _ form: TraceForm?) {
     var text = ""
     if arguments.has(.until) {

@@ -27,41 +27,41 @@ extension CheckDocument {
 
   private func writeFields(to json: inout JSONWriter) {
     json.members(of: record)
-      json.array("properties") { json in
-        for property in record.properties {
-          json.object { json in
-            json.members(of: property)
-            json.member("saved", saved?.property == property.name ? saved?.path : nil)
-            json.member("replay", property.verdict == .holds ? nil : replayCommand(for: property))
-            json.members(of: property.example)
-            json.member("explanation", property.example?.cluster?.explanation)
-json.member("premise", property.premise)
-            json.member("tla", property.tla)
-          }
+    json.array("properties") { json in
+      for property in record.properties {
+        json.object { json in
+          json.members(of: property)
+          json.member("saved", saved?.property == property.name ? saved?.path : nil)
+          json.member("replay", property.verdict == .holds ? nil : replayCommand(for: property))
+          json.members(of: property.example)
+          json.member("explanation", property.example?.cluster?.explanation)
+          json.member("premise", property.premise)
+          json.member("tla", property.tla)
         }
       }
-      json.array("actions") { json in
-        for action in record.counts.actions {
-          json.object { json in
-            json.member("name", action.name)
-            json.member("taken", action.taken)
-            json.member("distinct", action.distinct)
-          }
+    }
+    json.array("actions") { json in
+      for action in record.counts.actions {
+        json.object { json in
+          json.member("name", action.name)
+          json.member("taken", action.taken)
+          json.member("distinct", action.distinct)
         }
       }
-      json.member("cpuUs", cpuUs)
-      json.object("memory") { json in
-        json.member("tableBytes", record.counts.tableBytes)
-        json.member("frontierBytes", record.counts.frontierBytes)
-        json.member("peakBytes", peakBytes)
-        json.member("spilledBytes", record.counts.spilledBytes)
-      }
-      json.array("figures") { json in
-        for figure in record.figures { json.object { $0.members(of: figure) } }
-      }
-      json.array("unchecked", of: record.unchecked)
-json.member("case", record.caseName)
-json.member("met", record.outcome == .met)
+    }
+    json.member("cpuUs", cpuUs)
+    json.object("memory") { json in
+      json.member("tableBytes", record.counts.tableBytes)
+      json.member("frontierBytes", record.counts.frontierBytes)
+      json.member("peakBytes", peakBytes)
+      json.member("spilledBytes", record.counts.spilledBytes)
+    }
+    json.array("figures") { json in
+      for figure in record.figures { json.object { $0.members(of: figure) } }
+    }
+    json.array("unchecked", of: record.unchecked)
+    json.member("case", record.caseName)
+    json.member("met", record.outcome == .met)
   }
 }
 
@@ -122,9 +122,11 @@ extension JSONWriter {
           json.object("changes") { json in
             for variable in step.changes { json.member(variable.name, variable.value) }
           }
-guard let event = example.cluster?.events.first(where: { $0.step == number }) else { return }
-json.array("facts", of: event.facts)
-json.array("log", of: event.log)
+          guard let event = example.cluster?.events.first(where: { $0.step == number }) else {
+            return
+          }
+          json.array("facts", of: event.facts)
+          json.array("log", of: event.log)
         }
       }
     }

@@ -20,7 +20,10 @@ extension CheckDocument {
       record.model, answer: "<p class='lead \(style)'>\(headline). \(sentence)</p>",
       [
         ("diagram", "Counterexamples", diagrams.isEmpty ? Page.note("None.") : "\(diagrams)"),
-        ("verdicts", "Verdicts", Page.table(["", "result", "expected", "meaning"], verdicts, isText: true)),
+        (
+          "verdicts", "Verdicts",
+          Page.table(["", "result", "expected", "meaning"], verdicts, isText: true)
+        ),
         ("search", "Search", Page.table(["", ""], scope, isText: true)),
         ("again", "Reproduce", "<pre>\(command)</pre>"),
       ])

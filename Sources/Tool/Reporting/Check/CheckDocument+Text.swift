@@ -77,13 +77,16 @@ extension CheckDocument {
   private func evidenceLines(_ property: CheckRecord.Property) -> [String] {
     switch (property.verdict, property.example) {
     case (.violated, let run?):
-      let first = violations.first { $0.example?.steps == run.steps && $0.example?.initial == run.initial }
+      let first = violations.first {
+        $0.example?.steps == run.steps && $0.example?.initial == run.initial
+      }
       if let first, first.name != property.name, run.stem == first.example?.stem {
         return ["    the run that violates \(Text.printable(first.name))"]
       }
       let text = CounterexampleText(run, of: record, indent: 6)
       return ["    \(text.title):"] + text.allLines
-    case (_, let witness?): return ["    seen after " + Quantity.of(witness.steps.count, "step", "steps")]
+    case (_, let witness?):
+      return ["    seen after " + Quantity.of(witness.steps.count, "step", "steps")]
     case (.violated, nil): return ["    not reachable"]
     case (.vacuous, nil): return ["    none of its events happens within these bounds"]
     case (.notFound, nil) where !property.isExercised:

@@ -86,7 +86,9 @@ public struct CheckDocument: Sendable {
   /// The table under the answer: the scope of the search, and its size.
   var summaryRows: [(title: String, text: String)] {
     let counts = record.counts
-    let bounds = record.bounds.map { "\($0.name)=\($0.value)" } + (record.network.map { ["network=\($0)"] } ?? [])
+    let bounds =
+      record.bounds.map { "\($0.name)=\($0.value)" }
+      + (record.network.map { ["network=\($0)"] } ?? [])
     var rows = [("properties", verdictCounts)]
     if !record.unchecked.isEmpty {
       rows.append(("NOT checked", record.unchecked.joined(separator: ", ") + "; see --property"))
@@ -123,13 +125,16 @@ extension CheckRecord.Property {
   /// `Agreement is violated, as expected: replicas 1 and 3 decided different batches for slot 1.`
   var verdictSentence: String {
     var text =
-      name + (verdict == .violated ? " is violated" : verdict == .holds ? " holds" : " was not exercised")
+      name
+      + (verdict == .violated
+        ? " is violated" : verdict == .holds ? " holds" : " was not exercised")
     if let expected {
       text += isMet == true ? ", as expected" : ", but '\(expected.rawValue)' is expected"
     }
     if let explanation = example?.cluster?.explanation { return "\(text): \(explanation)." }
     if verdict == .violated, example == nil { text += ": no such state is reachable" }
-    return about.isEmpty ? text + "." : "\(text). It requires: \(about)\(about.hasSuffix(".") ? "" : ".")"
+    return about.isEmpty
+      ? text + "." : "\(text). It requires: \(about)\(about.hasSuffix(".") ? "" : ".")"
   }
 
   /// The line that scripts search for.

@@ -45,7 +45,9 @@ public struct CheckSummary: Sendable {
     let results = cases.count == 1 ? cases[0].notableResults : worstFirst.compactMap(mainResult)
     if results.isEmpty {
       let sentences = cases.map(\.noViolationSentence)
-      return [sentences.allSatisfy { $0 == sentences[0] } ? sentences[0] : "No violation was found."]
+      return [
+        sentences.allSatisfy { $0 == sentences[0] } ? sentences[0] : "No violation was found."
+      ]
         + (cases[0].record.outcome == .met ? [] : ["replay: " + cases[0].command])
     }
     var lines = results.prefix(Self.maxSentences).flatMap {
@@ -73,7 +75,7 @@ public struct CheckSummary: Sendable {
         let text = CounterexampleText(run, of: document.record, indent: 2)
         let caseText = cases.count == 1 ? "" : " in case \(document.record.caseName ?? "")"
         let location = run.steps.isEmpty ? "in an initial state" : "on " + text.title
-let title = Text.wrapped("\(property.name) fails\(caseText) \(location)", hanging: 2)
+        let title = Text.wrapped("\(property.name) fails\(caseText) \(location)", hanging: 2)
         return [""] + title + text.lines(fitting: height - title.count - 1)
       }
     }
@@ -105,7 +107,8 @@ let title = Text.wrapped("\(property.name) fails\(caseText) \(location)", hangin
       unchecked.append(name)
     }
     let notes = Text.wrapped(
-      unchecked.isEmpty ? "" : "NOT checked in some or all cases: " + unchecked.joined(separator: ", "), hanging: 2)
+      unchecked.isEmpty
+        ? "" : "NOT checked in some or all cases: " + unchecked.joined(separator: ", "), hanging: 2)
     let rowCount = max(height - notes.count - 4, cases.count { $0.record.outcome != .met })
     var table = TextTable([
       .left("case"), .left("met"), .right("states"), .left("search"), .left("properties"),

@@ -31,7 +31,8 @@ struct CounterexampleText {
     var count = steps.joined().count
     if count <= height { return Array(steps.joined()) }
     while count >= height, steps.count > 1 { count -= steps.removeFirst().count }
-    return wrap("… --verbose shows the steps before #\(steps.startIndex)") + steps.joined().prefix(height - 1)
+    return wrap("… --verbose shows the steps before #\(steps.startIndex)")
+      + steps.joined().prefix(height - 1)
   }
 
   /// Element 0 describes the initial state.
@@ -46,11 +47,13 @@ struct CounterexampleText {
       return lines
     }
     if let trace = run.cluster {
-      let list = EventList(trace.events, violating: trace.violatingSteps, hasTimes: false, indent: indent)
+      let list = EventList(
+        trace.events, violating: trace.violatingSteps, hasTimes: false, indent: indent)
       lines[0] = []
       for event in list.events {
         // Without an explanation, only the state changes show what went wrong.
-let details = isBrief && trace.explanation != nil ? list.briefDetails(event) : list.details(event)
+        let details =
+          isBrief && trace.explanation != nil ? list.briefDetails(event) : list.details(event)
         if event.step > 0 {
           lines[Int(event.step)] = [list.heading(event)] + details
         } else if !details.isEmpty {

@@ -61,7 +61,7 @@ public enum TraceText {
         json.member("payload", hexadecimal(entry.payload))
         if let forged = entry.forged { json.member("forged", forged) }
         json.array("facts", of: entry.facts)
-if !entry.log.isEmpty { json.array("log", of: entry.log) }
+        if !entry.log.isEmpty { json.array("log", of: entry.log) }
       }
       text += json.text + "\n"
     }

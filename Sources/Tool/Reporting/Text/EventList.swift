@@ -40,7 +40,8 @@ struct EventList {
       lines.append("… and \(Quantity.of(event.facts.count - Self.maxFacts, "fact", "facts")) more")
     }
     // Modified fields are more informative than new fields, so they come first.
-    let changes = event.changes.filter { $0.before != nil } + event.changes.filter { $0.before == nil }
+    let changes =
+      event.changes.filter { $0.before != nil } + event.changes.filter { $0.before == nil }
     var text = changes.prefix(Self.maxChanges).map(\.text).joined(separator: "; ")
     if changes.count > Self.maxChanges { text += "; … \(changes.count - Self.maxChanges) more" }
     return indented(lines) + Text.wrapped(text, indent: detailIndent, hanging: detailIndent + 2)
@@ -88,7 +89,8 @@ extension [TraceEntry] {
       var event = event
       (event.facts, event.log) = (event.facts.map(substitute), event.log.map(substitute))
       event.changes = event.changes.map {
-        StateChange(substitute($0.path), before: $0.before.map(substitute), after: $0.after.map(substitute))
+        StateChange(
+          substitute($0.path), before: $0.before.map(substitute), after: $0.after.map(substitute))
       }
       return event
     }

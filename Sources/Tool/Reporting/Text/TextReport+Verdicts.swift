@@ -31,9 +31,9 @@ extension TextReport {
       .filter { $0.0 > 0 }.map { "\(Quantity.count($0.0)) \($0.1)" }
     if !hidden.isEmpty { head += "; not shown: " + hidden.joined(separator: ", ") }
     add(Text.wrapped(head, indent: 4, hanging: 6))
-let list = EventList(past.steps, violating: past.violating, hasTimes: true, indent: 4)
-for event in list.events { add([list.heading(event)] + list.details(event)) }
-}
+    let list = EventList(past.steps, violating: past.violating, hasTimes: true, indent: 4)
+    for event in list.events { add([list.heading(event)] + list.details(event)) }
+  }
 
   private static func describeExpectation(_ property: PropertySummary) -> String {
     var text = "expected \(words(property.expectation)): "

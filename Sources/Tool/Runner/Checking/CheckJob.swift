@@ -16,9 +16,11 @@ package struct CheckJob {
   init(_ subject: some CheckSubject, _ options: CheckOptions) throws(RunFailure) {
     (self.subject, self.options) = (subject, options)
     if usesPartialOrderReduction, options.search != .bfs {
-      throw .usage(.atCheck([name, "--reduce", subject.reductions.argument], CheckDiagnostic.unsupportedReduction,
-        "a search '\(options.search.rawValue)' cannot use partial-order reduction",
-        hint: "use '--reduce none', or leave '--search' out"))
+      throw .usage(
+        .atCheck(
+          [name, "--reduce", subject.reductions.argument], CheckDiagnostic.unsupportedReduction,
+          "a search '\(options.search.rawValue)' cannot use partial-order reduction",
+          hint: "use '--reduce none', or leave '--search' out"))
     }
   }
 
@@ -33,7 +35,8 @@ package struct CheckJob {
   /// - Parameter onStates: Called periodically with the number of states found.
   /// - Parameter onSpill: Called with the number of bytes on disk.
   package func search(
-    onStates: @escaping @Sendable (Int) -> Void, onSpill: @escaping @Sendable (Int) -> Void = { _ in }
+    onStates: @escaping @Sendable (Int) -> Void,
+    onSpill: @escaping @Sendable (Int) -> Void = { _ in }
   ) throws(RunFailure) -> (document: CheckDocument, counterexamples: [CheckedScript]) {
     var request = makeRequest()
     request.options.limits.tell = onStates
@@ -47,7 +50,9 @@ package struct CheckJob {
     let outcome: CheckOutcome
     do { outcome = try subject.search(request) } catch { throw failure(for: error) }
     var document = makeDocument(outcome.record)
-    if Interrupt.isRequested, document.record.limit == "time" { document.record.limit = "interrupt" }
+    if Interrupt.isRequested, document.record.limit == "time" {
+      document.record.limit = "interrupt"
+    }
     if !options.ignoresExpectations { subject.addExpectations(to: &document.record) }
     document.cpuUs = max(ProcessClock.cpuMicroseconds - start, 1)
     document.peakBytes = ProcessClock.peakBytes
@@ -72,13 +77,15 @@ package struct CheckJob {
   }
 
   private func makeDocument(_ record: CheckRecord) -> CheckDocument {
-    var document = CheckDocument(record, command: ShellWord.line([CommandLineText.program, "check"] + arguments))
+    var document = CheckDocument(
+      record, command: ShellWord.line([CommandLineText.program, "check"] + arguments))
     subject.label(&document.record)
     return document
   }
 
   private func makeRequest() -> ModelRequest {
-    var request = ModelRequest(variant: "", bounds: [], properties: subject.properties, walks: options.walks)
+    var request = ModelRequest(
+      variant: "", bounds: [], properties: subject.properties, walks: options.walks)
     (request.search, request.isAround) = (options.search, options.isAroundSchedule)
     request.usesHints = subject.reductions.contains(.hints)
     request.options.usesPartialOrderReduction = usesPartialOrderReduction
@@ -92,7 +99,8 @@ package struct CheckJob {
     // Identifies a checkpoint. Every search records deadlocks, so a resumed one may add NoDeadlock.
     let properties = subject.properties.filter { $0 != ModelProperty.noDeadlock.name }
     request.options.subject = ShellWord.line(
-      ["nocturne", ProductVersion.text, "check"] + subject.arguments + properties.flatMap { ["--property", $0] })
+      ["nocturne", ProductVersion.text, "check"] + subject.arguments
+        + properties.flatMap { ["--property", $0] })
     subject.configure(&request)
     if let states = options.maxStates { request.options.limits.states = states }
     if let bytes = options.maxBytes { request.options.limits.bytes = Int(clamping: bytes) }
@@ -105,21 +113,27 @@ package struct CheckJob {
 
   private func failure(for error: CheckFailure) -> RunFailure {
     func diagnose(_ reason: String, hint: String? = nil) -> [Diagnostic] {
-      .atCheck([name], CheckDiagnostic.engineFailure, "'\(name)' cannot be checked: \(reason)", hint: hint)
+      .atCheck(
+        [name], CheckDiagnostic.engineFailure, "'\(name)' cannot be checked: \(reason)", hint: hint)
     }
     return switch error {
     case .obstacle(let obstacle): .diagnostics(diagnostics(for: obstacle))
     case .engine(.checkpoint(let error)):
-      options.checkpoint?.failure(for: error, subject: name) ?? .internalFault(diagnose("the search cannot be saved"))
+      options.checkpoint?.failure(for: error, subject: name)
+        ?? .internalFault(diagnose("the search cannot be saved"))
     case .engine(.spill(let error)):
       spillFolder?.failure(for: error) ?? .internalFault(diagnose("the search cannot spill"))
     case .engine(.tooMany(let kind, let count)):
-      .diagnostics(diagnose("it has \(count) \(kind), and the maximum is 64",
-        hint: "make it smaller, or check fewer properties with '--property'"))
-    case .engine(.notRepeatable): .internalFault(diagnose("it gives different steps for the same state"))
+      .diagnostics(
+        diagnose(
+          "it has \(count) \(kind), and the maximum is 64",
+          hint: "make it smaller, or check fewer properties with '--property'"))
+    case .engine(.notRepeatable):
+      .internalFault(diagnose("it gives different steps for the same state"))
     case .engine(.failed): .internalFault(diagnose("it reported an error in some state"))
     case .engine(.unsound(let reason)): .internalFault(diagnose(reason))
-    case .engine(.graph(let reason)): .internalFault(diagnose("a formula cannot be checked: \(reason)"))
+    case .engine(.graph(let reason)):
+      .internalFault(diagnose("a formula cannot be checked: \(reason)"))
     }
   }
 
@@ -136,8 +150,8 @@ package struct CheckJob {
 }
 
 extension [CheckJob] {
-/// The warnings of all cases, without repetitions.
-package var warnings: [Diagnostic] {
-flatMap(\.subject.warnings).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
-}
+  /// The warnings of all cases, without repetitions.
+  package var warnings: [Diagnostic] {
+    flatMap(\.subject.warnings).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
+  }
 }

@@ -31,7 +31,9 @@ extension [Diagnostic] {
   }
 
   /// An error about a whole file.
-  static func inFile(_ path: String, _ code: some DiagnosticCode, _ message: String, hint: String) -> Self {
+  static func inFile(_ path: String, _ code: some DiagnosticCode, _ message: String, hint: String)
+    -> Self
+  {
     let start = SourcePosition(line: 1, column: 1)
     return [Diagnostic(file: path, position: start, code: code, message: message, hint: hint)]
   }

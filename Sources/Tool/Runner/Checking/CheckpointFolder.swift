@@ -21,22 +21,32 @@ public struct CheckpointFolder: Sendable {
   private var hasCheckpoint: Bool { FileSystem.kind(of: Path.join(path, "head")) != nil }
 
   /// Validates and locks the folder, and makes the request use it. The caller releases the lock.
-  func attach(to request: inout ModelRequest, subject: String) throws(RunFailure) -> FolderBlocks.Hold {
+  func attach(to request: inout ModelRequest, subject: String) throws(RunFailure)
+    -> FolderBlocks.Hold
+  {
     let (store, words) = (FolderBlocks(folder: path), [subject, "--\(optionName)", path])
     if request.search != .bfs {
-      throw unsupported(subject, "a search '\(request.search.rawValue)' is not saved", hint: "use '--search bfs'")
+      throw unsupported(
+        subject, "a search '\(request.search.rawValue)' is not saved", hint: "use '--search bfs'")
     }
     if !resumes, hasCheckpoint {
-      throw .usage(.atCheck(words, UsageDiagnostic.occupied, "'\(path)' holds a checkpoint",
-        hint: "continue with '--resume \(path)', or remove it first"))
+      throw .usage(
+        .atCheck(
+          words, UsageDiagnostic.occupied, "'\(path)' holds a checkpoint",
+          hint: "continue with '--resume \(path)', or remove it first"))
     }
     if resumes, !hasCheckpoint {
-      throw .diagnostics(.atCheck(words, CheckpointDiagnostic.noCheckpoint, "'\(path)' holds no checkpoint",
-        hint: "begin with '--checkpoint \(path)'"))
+      throw .diagnostics(
+        .atCheck(
+          words, CheckpointDiagnostic.noCheckpoint, "'\(path)' holds no checkpoint",
+          hint: "begin with '--checkpoint \(path)'"))
     }
     if !resumes, let name = store.foreign {
-      throw .usage(.atCheck(words, UsageDiagnostic.occupied,
-        "'\(path)' holds '\(name)', which 'check --checkpoint' has not written", hint: "name an empty or new folder"))
+      throw .usage(
+        .atCheck(
+          words, UsageDiagnostic.occupied,
+          "'\(path)' holds '\(name)', which 'check --checkpoint' has not written",
+          hint: "name an empty or new folder"))
     }
     let lock: FolderBlocks.Hold?
     do throws(FileError) {
@@ -44,8 +54,10 @@ public struct CheckpointFolder: Sendable {
       try AtomicFile.check(folder: path)
     } catch { throw .file(error) }
     guard let lock else {
-      throw .usage(.atCheck(words, CheckpointDiagnostic.folderInUse, "another process saves to '\(path)'",
-        hint: "name another folder, or wait until it has ended"))
+      throw .usage(
+        .atCheck(
+          words, CheckpointDiagnostic.folderInUse, "another process saves to '\(path)'",
+          hint: "name another folder, or wait until it has ended"))
     }
     let interval = 1_000 * intervalMilliseconds
     let next = Mutex(ProcessClock.elapsedMicroseconds + interval)
@@ -57,35 +69,48 @@ public struct CheckpointFolder: Sendable {
   }
 
   func failure(for error: CheckpointError, subject: String) -> RunFailure {
-    func diagnose(_ file: String, _ code: CheckpointDiagnostic, _ message: String, hint: String) -> [Diagnostic] {
+    func diagnose(_ file: String, _ code: CheckpointDiagnostic, _ message: String, hint: String)
+      -> [Diagnostic]
+    {
       .inFile(Path.join(path, file), code, message, hint: hint)
     }
     let restart = "start again in another folder"
-    let makeRoom = hasCheckpoint
+    let makeRoom =
+      hasCheckpoint
       ? "the previous checkpoint is intact: make room, and continue with '--resume \(path)'"
       : "make room, or name a folder on another disk, and start again"
     return switch error {
-    case .unsaved(.missing(let file)): .storage(diagnose(file, .writeFailed, "it is missing", hint: makeRoom))
-    case .unsaved(.refused(let file, let reason)): .storage(diagnose(file, .writeFailed, reason, hint: makeRoom))
+    case .unsaved(.missing(let file)):
+      .storage(diagnose(file, .writeFailed, "it is missing", hint: makeRoom))
+    case .unsaved(.refused(let file, let reason)):
+      .storage(diagnose(file, .writeFailed, reason, hint: makeRoom))
     case .store(.refused(let file, let reason)):
       .storage(diagnose(file, .damaged, reason, hint: "check the file's permissions"))
     case .store(.missing(let file)):
-      .diagnostics(diagnose(file, .damaged, "this part of the checkpoint is missing", hint: restart))
+      .diagnostics(
+        diagnose(file, .damaged, "this part of the checkpoint is missing", hint: restart))
     case .damaged(let file):
-      .diagnostics(diagnose(file, .damaged, "this part of the checkpoint is damaged", hint: restart))
+      .diagnostics(
+        diagnose(file, .damaged, "this part of the checkpoint is damaged", hint: restart))
     case .other(let owner):
-      .diagnostics(diagnose("head", .fromAnotherSearch, "the checkpoint belongs to another search",
-        hint: "it belongs to: \(owner.isEmpty ? "an unknown search" : owner)"))
+      .diagnostics(
+        diagnose(
+          "head", .fromAnotherSearch, "the checkpoint belongs to another search",
+          hint: "it belongs to: \(owner.isEmpty ? "an unknown search" : owner)"))
     case .compound:
-      unsupported(subject, "a scenario's search with partial-order reduction cannot be saved",
+      unsupported(
+        subject, "a scenario's search with partial-order reduction cannot be saved",
         hint: "use '--reduce none', or leave '--\(optionName)' out")
     case .formulas:
-      unsupported(subject, "only temporal formulas are checked, and their graph is not saved",
+      unsupported(
+        subject, "only temporal formulas are checked, and their graph is not saved",
         hint: "check a state property too, or leave '--\(optionName)' out")
     }
   }
 
   private func unsupported(_ subject: String, _ message: String, hint: String) -> RunFailure {
-    .usage(.atCheck([subject, "--\(optionName)"], CheckpointDiagnostic.unsupportedSearch, message, hint: hint))
+    .usage(
+      .atCheck(
+        [subject, "--\(optionName)"], CheckpointDiagnostic.unsupportedSearch, message, hint: hint))
   }
 }

@@ -21,8 +21,10 @@ struct ModelSubject: CheckSubject {
     properties = try model.chooseProperties(options)
     reductions = try model.chooseReductions(options)
     if options.isAroundSchedule {
-      throw .usage(.atCheck([model.name, "--around"], CheckDiagnostic.noSchedule,
-        "a model has no schedule to look around", hint: "check a scenario with 'schedule:'"))
+      throw .usage(
+        .atCheck(
+          [model.name, "--around"], CheckDiagnostic.noSchedule,
+          "a model has no schedule to look around", hint: "check a scenario with 'schedule:'"))
     }
   }
 
@@ -51,7 +53,8 @@ struct ModelSubject: CheckSubject {
 
   func addExpectations(to record: inout CheckRecord) {
     for (index, property) in record.properties.enumerated() {
-      record.properties[index].expected = variant.violates.contains(property.name) ? .violated : .holds
+      record.properties[index].expected =
+        variant.violates.contains(property.name) ? .violated : .holds
     }
   }
 }
@@ -60,9 +63,11 @@ extension ModelEntry {
   fileprivate func chooseVariant(_ options: CheckOptions) throws(RunFailure) -> ModelVariant {
     guard let chosen = options.variant else { return variants[0] }
     if let variant = variants.first(where: { $0.name == chosen }) { return variant }
-    throw .diagnostics(.atCheck([name, "--variant", chosen], CheckDiagnostic.unknownVariant,
-      "'\(name)' has no variant '\(chosen)'",
-      hint: DidYouMean.hint(for: chosen, among: variants.map(\.name), kind: "variants")))
+    throw .diagnostics(
+      .atCheck(
+        [name, "--variant", chosen], CheckDiagnostic.unknownVariant,
+        "'\(name)' has no variant '\(chosen)'",
+        hint: DidYouMean.hint(for: chosen, among: variants.map(\.name), kind: "variants")))
   }
 
   fileprivate func chooseProperties(_ options: CheckOptions) throws(RunFailure) -> [String] {
@@ -73,20 +78,25 @@ extension ModelEntry {
     let deadlock = ModelProperty.noDeadlock.name
     let known = defaults.contains(deadlock) || mergesSteps ? defaults : defaults + [deadlock]
     if let unknown = options.properties.first(where: { !known.contains($0) }) {
-      throw .diagnostics(.atCheck([name, "--property", unknown], RunDiagnostic.unknownProperty,
-        "'\(name)' has no property '\(unknown)'",
-        hint: DidYouMean.hint(for: unknown, among: known, kind: "properties")))
+      throw .diagnostics(
+        .atCheck(
+          [name, "--property", unknown], RunDiagnostic.unknownProperty,
+          "'\(name)' has no property '\(unknown)'",
+          hint: DidYouMean.hint(for: unknown, among: known, kind: "properties")))
     }
     if !options.properties.isEmpty { return options.properties }
     return options.ignoresExpectations ? known : defaults
   }
 
-  fileprivate func chooseReductions(_ options: CheckOptions) throws(RunFailure) -> [Check.Reduction] {
+  fileprivate func chooseReductions(_ options: CheckOptions) throws(RunFailure) -> [Check.Reduction]
+  {
     let chosen = options.reductions ?? []
     if let unsupported = chosen.first(where: { !reductions.contains($0.rawValue) }) {
-      throw .usage(.atCheck([name, "--reduce", chosen.argument], CheckDiagnostic.unsupportedReduction,
-        "'\(name)' does not support the reduction '\(unsupported)'",
-        hint: "it allows: \((["none"] + reductions).joined(separator: ", "))"))
+      throw .usage(
+        .atCheck(
+          [name, "--reduce", chosen.argument], CheckDiagnostic.unsupportedReduction,
+          "'\(name)' does not support the reduction '\(unsupported)'",
+          hint: "it allows: \((["none"] + reductions).joined(separator: ", "))"))
     }
     return isCluster ? chosen.strongest : chosen
   }
@@ -96,16 +106,20 @@ extension ModelEntry {
     func failure(_ message: String, nearest: String? = nil) -> RunFailure {
       let known = bounds.map { "\($0.name) from \($0.range.lowerBound) to \($0.range.upperBound)" }
       let allowed = known.isEmpty ? "it has none" : "bounds: \(known.joined(separator: ", "))"
-      return .usage(.atCheck([name, "--bounds", options.boundsArgument], CheckDiagnostic.badBound, message,
-        hint: (nearest.map { "did you mean '\($0)'? " } ?? "") + allowed))
+      return .usage(
+        .atCheck(
+          [name, "--bounds", options.boundsArgument], CheckDiagnostic.badBound, message,
+          hint: (nearest.map { "did you mean '\($0)'? " } ?? "") + allowed))
     }
     var values = [Int?](repeating: nil, count: bounds.count)
     for setting in options.bounds {
       guard let index = bounds.firstIndex(where: { $0.name == setting.key }) else {
-        throw failure("'\(name)' has no bound '\(setting.key)'",
+        throw failure(
+          "'\(name)' has no bound '\(setting.key)'",
           nearest: DidYouMean.nearest(to: setting.key, among: bounds.map(\.name)))
       }
-      guard setting.value.allSatisfy(\.isNumber), let value = Int(setting.value), bounds[index].range.contains(value)
+      guard setting.value.allSatisfy(\.isNumber), let value = Int(setting.value),
+        bounds[index].range.contains(value)
       else { throw failure("'\(setting.words)' is not a bound of '\(name)'") }
       if values[index] != nil { throw failure("'\(setting.key)' is given twice") }
       values[index] = value

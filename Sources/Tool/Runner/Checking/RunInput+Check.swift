@@ -21,11 +21,11 @@ extension RunInput {
     }
     // A search has no clock, and a client's think time would use up the timer budget.
     for group in scenario.clientGroups where scenario.schedule == nil {
-let keepsLoadModel = !fileOverrides.contains { "\(group.path).load.model".hasPrefix($0.key) }
-if keepsLoadModel, group.load.think.sampler != .instant {
-overrides.append(Setting(key: "\(group.path).load.think", value: "0 ms"))
-}
-}
+      let keepsLoadModel = !fileOverrides.contains { "\(group.path).load.model".hasPrefix($0.key) }
+      if keepsLoadModel, group.load.think.sampler != .instant {
+        overrides.append(Setting(key: "\(group.path).load.think", value: "0 ms"))
+      }
+    }
     if cases.count == 1, overrides + bounds == settings { return self }
     let selection = ScenarioSelection(
       reference, caseName: isSingle ? nil : scenarioCase.name, settings: overrides + bounds)
@@ -69,6 +69,9 @@ overrides.append(Setting(key: "\(group.path).load.think", value: "0 ms"))
   }
 
   private func badBound(_ options: CheckOptions, _ message: String, hint: String?) -> RunFailure {
-    .usage(.atCheck([reference, "--bounds", options.boundsArgument], CheckDiagnostic.badBound, message, hint: hint))
+    .usage(
+      .atCheck(
+        [reference, "--bounds", options.boundsArgument], CheckDiagnostic.badBound, message,
+        hint: hint))
   }
 }

@@ -25,9 +25,10 @@ extension ScenarioRunner {
     set overrides: KeyValuePairs<String, String> = [:], options: CheckOptions = .init()
   ) throws -> [CheckRecord] {
     let jobs = try planCheck(
-      modelOrScenario, caseName: caseName, overrides: overrides.map { Setting(key: $0, value: $1) }, options)
+      modelOrScenario, caseName: caseName, overrides: overrides.map { Setting(key: $0, value: $1) },
+      options)
     if !jobs.warnings.isEmpty { onWarnings(jobs.warnings) }
-let documents = try jobs.map { try $0.search(onStates: { progress?(UInt64($0), 0) }).document }
+    let documents = try jobs.map { try $0.search(onStates: { progress?(UInt64($0), 0) }).document }
     let records = documents.map(\.record)
     if records.allSatisfy({ $0.outcome == .met }) { return records }
     throw UnmetCheck(records: records, description: CheckSummary(documents).text)
@@ -42,23 +43,30 @@ let documents = try jobs.map { try $0.search(onStates: { progress?(UInt64($0), 0
   ) throws(RunFailure) -> [CheckJob] {
     if let model = models.first(where: { $0.name == name }) {
       guard caseName == nil, overrides.isEmpty else {
-        throw .usage(.atCheck([name], RunDiagnostic.unknownCase, "a model has no fields or cases",
-          hint: "choose its bounds or its variant"))
+        throw .usage(
+          .atCheck(
+            [name], RunDiagnostic.unknownCase, "a model has no fields or cases",
+            hint: "choose its bounds or its variant"))
       }
       return [try CheckJob(ModelSubject(model, options), options)]
     }
     guard ScenarioLocator.find(name) != nil else {
       let known = models.map(\.name) + ScenarioLocator.names
-      throw .diagnostics(.atCheck([name], CheckDiagnostic.unknownSubject, "there is no model and no scenario '\(name)'",
-        hint: DidYouMean.hint(for: name, among: known, kind: "models and scenarios")))
+      throw .diagnostics(
+        .atCheck(
+          [name], CheckDiagnostic.unknownSubject, "there is no model and no scenario '\(name)'",
+          hint: DidYouMean.hint(for: name, among: known, kind: "models and scenarios")))
     }
     let variant = options.variant.map { [Setting(key: "variant", value: $0)] } ?? []
     let input = try RunInput(
-      ScenarioSelection(name, caseName: caseName, settings: overrides + variant), systems, command: "check")
+      ScenarioSelection(name, caseName: caseName, settings: overrides + variant), systems,
+      command: "check")
     if input.cases.count > 1, let option = singleCaseOption ?? options.checkpoint?.optionName {
-      throw .usage(.atCheck([name, "--\(option)"], RunDiagnostic.manyCases,
-        "'--\(option)' needs a single case, but '\(name)' has \(input.cases.count)",
-        hint: "choose one with --case: " + input.cases.map(\.name).joined(separator: ", ")))
+      throw .usage(
+        .atCheck(
+          [name, "--\(option)"], RunDiagnostic.manyCases,
+          "'--\(option)' needs a single case, but '\(name)' has \(input.cases.count)",
+          hint: "choose one with --case: " + input.cases.map(\.name).joined(separator: ", ")))
     }
     return try input.cases.map { scenarioCase throws(RunFailure) in
       let loaded = try input.loadForCheck(scenarioCase, options, systems)

@@ -36,9 +36,11 @@ package struct ScenarioSubject: CheckSubject {
     if options.isAroundSchedule {
       arguments.append("--around")
       guard let schedule = scenarioCase.scenario.schedule else {
-        throw .usage(.atCheck(arguments, CheckDiagnostic.noSchedule,
-          "'\(input.reference)' has no schedule to look around",
-          hint: "write a 'schedule:', or get one from 'check --save' or 'shrink'"))
+        throw .usage(
+          .atCheck(
+            arguments, CheckDiagnostic.noSchedule,
+            "'\(input.reference)' has no schedule to look around",
+            hint: "write a 'schedule:', or get one from 'check --save' or 'shrink'"))
       }
       check = check.covering(schedule)
     }
@@ -51,19 +53,25 @@ package struct ScenarioSubject: CheckSubject {
     try validateReductions()
     let chosen = try chooseProperties(options)
     properties = chosen
-    if options.properties.isEmpty { unchecked = scenario.properties.filter { !chosen.contains($0) } }
+    if options.properties.isEmpty {
+      unchecked = scenario.properties.filter { !chosen.contains($0) }
+    }
   }
 
   private func validateReductions() throws(RunFailure) {
     let words = [input.reference, "--reduce", reductions.argument]
     if reductions == [.hints], !input.system.hasHints {
-      throw .usage(.atCheck(words, CheckDiagnostic.unsupportedReduction,
-        "the system '\(scenario.system)' has no hints", hint: "'--reduce por' needs none"))
+      throw .usage(
+        .atCheck(
+          words, CheckDiagnostic.unsupportedReduction,
+          "the system '\(scenario.system)' has no hints", hint: "'--reduce por' needs none"))
     }
     if reductions == [.symmetry], check.symmetry.isEmpty {
-      throw .usage(.atCheck(words, CheckDiagnostic.unsupportedReduction,
-        "'\(input.reference)' lists no interchangeable nodes",
-        hint: "list them under 'check:', as in 'symmetry: [replicas 1..3]'"))
+      throw .usage(
+        .atCheck(
+          words, CheckDiagnostic.unsupportedReduction,
+          "'\(input.reference)' lists no interchangeable nodes",
+          hint: "list them under 'check:', as in 'symmetry: [replicas 1..3]'"))
     }
   }
 
@@ -72,14 +80,18 @@ package struct ScenarioSubject: CheckSubject {
     for name in options.properties {
       let words = arguments + ["--property", name]
       if !scenario.properties.contains(name) {
-        throw .diagnostics(.atCheck(words, RunDiagnostic.unknownProperty,
-          "'\(input.reference)' checks no property '\(name)'",
-          hint: DidYouMean.hint(for: name, among: scenario.properties, kind: "properties")))
+        throw .diagnostics(
+          .atCheck(
+            words, RunDiagnostic.unknownProperty,
+            "'\(input.reference)' checks no property '\(name)'",
+            hint: DidYouMean.hint(for: name, among: scenario.properties, kind: "properties")))
       }
       if options.isAroundSchedule, input.system.classifyProperty(scenario, name).isLiveness {
-        throw .usage(.atCheck(words, CheckDiagnostic.engineFailure,
-          "'\(name)' is a liveness property, which '--around' cannot check",
-          hint: "leave out '--around' to search all runs"))
+        throw .usage(
+          .atCheck(
+            words, CheckDiagnostic.engineFailure,
+            "'\(name)' is a liveness property, which '--around' cannot check",
+            hint: "leave out '--around' to search all runs"))
       }
     }
     if !options.properties.isEmpty { return options.properties }

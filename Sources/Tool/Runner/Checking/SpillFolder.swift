@@ -13,7 +13,8 @@ struct SpillFolder {
   /// Validates and locks the folder. The caller closes the result after the search.
   func open(for request: ModelRequest) throws(RunFailure) -> FolderScratch {
     if request.search != .bfs {
-      throw failure(for: .unavailable("a search '\(request.search.rawValue)' keeps everything in memory"))
+      throw failure(
+        for: .unavailable("a search '\(request.search.rawValue)' keeps everything in memory"))
     }
     if request.options.usesPartialOrderReduction {
       throw failure(for: .unavailable("partial-order reduction keeps everything in memory"))
@@ -22,11 +23,16 @@ struct SpillFolder {
     do { return try FolderScratch(folder: path) } catch {
       switch error {
       case .taken:
-        throw .usage(.atCheck(words, SpillDiagnostic.folderInUse, "another process spills to '\(path)'",
-          hint: "name another folder, or wait until it has ended"))
+        throw .usage(
+          .atCheck(
+            words, SpillDiagnostic.folderInUse, "another process spills to '\(path)'",
+            hint: "name another folder, or wait until it has ended"))
       case .occupied(let name):
-        throw .usage(.atCheck(words, UsageDiagnostic.occupied,
-          "'\(path)' holds '\(name)', which 'check --spill' has not written", hint: "name an empty or new folder"))
+        throw .usage(
+          .atCheck(
+            words, UsageDiagnostic.occupied,
+            "'\(path)' holds '\(name)', which 'check --spill' has not written",
+            hint: "name an empty or new folder"))
       case .file(let error): throw .file(error)
       }
     }
@@ -35,14 +41,24 @@ struct SpillFolder {
   func failure(for error: SpillError) -> RunFailure {
     switch error {
     case .unavailable(let reason):
-      .usage(.atCheck([subject, "--spill"], SpillDiagnostic.unsupportedSearch, reason,
-        hint: "only 'bfs' searches for state properties can spill, with '--reduce none' or 'symmetry'"))
+      .usage(
+        .atCheck(
+          [subject, "--spill"], SpillDiagnostic.unsupportedSearch, reason,
+          hint:
+            "only 'bfs' searches for state properties can spill, with '--reduce none' or 'symmetry'"
+        ))
     case .damaged(let file), .store(.missing(let file)):
-      .storage(.inFile(Path.join(path, file), SpillDiagnostic.damaged, "this part of the search is damaged",
-        hint: "check the disk, and that no other program writes there; then start again"))
+      .storage(
+        .inFile(
+          Path.join(path, file), SpillDiagnostic.damaged, "this part of the search is damaged",
+          hint: "check the disk, and that no other program writes there; then start again"))
     case .store(.refused(let file, let reason)):
-      .storage(.inFile(Path.join(path, file), SpillDiagnostic.writeFailed, reason,
-        hint: "make room, or name a folder on another disk, and start again; or allow more '--memory'"))
+      .storage(
+        .inFile(
+          Path.join(path, file), SpillDiagnostic.writeFailed, reason,
+          hint:
+            "make room, or name a folder on another disk, and start again; or allow more '--memory'"
+        ))
     }
   }
 }

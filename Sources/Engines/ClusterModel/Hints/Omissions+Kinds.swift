@@ -1,0 +1,13 @@
+public import Determinism
+
+// The kinds of state that a search with hints may omit.
+extension Omissions {
+  /// The signers and signatures of a verified certificate. Only the certified content matters.
+  @inlinable public static var evidence: Omissions { Omissions(rawValue: 1) }
+  /// Retransmission state. Omitted when no retransmission timer can fire.
+  @inlinable public static var repetition: Omissions { Omissions(rawValue: 2) }
+  /// Recovery state, such as write numbers. Omitted when no node can restart or fall behind.
+  @inlinable public static var recovery: Omissions { Omissions(rawValue: 4) }
+  /// Timeout state. Omitted when no timeout can fire.
+  @inlinable public static var patience: Omissions { Omissions(rawValue: 8) }
+}
