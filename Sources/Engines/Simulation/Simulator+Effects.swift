@@ -39,7 +39,7 @@ extension Simulator {
     case .forget(let ticket, let store): deleteRecords(ticket, seat, store)
     case .observe(let fact, let latch): observe(fact, latch, seat, due: due, step: step)
     case .measure(.milestone(let milestone, let slot)):
-      // `seat` exists.
+      // The host index is in bounds.
       if unsafe seats[seat].isCorrect { measure(milestone, slot: slot, seat, due: due) }
     case .measure(let metric): meter.take(metric, seat: seat, now: now)
     case .lies(let effects): perform(byzantineEffects: effects, of: seat)

@@ -35,6 +35,10 @@ public struct TraceEntry: Canonical {
 
   /// The message's fields as text, each in the form ` label value`.
   public var values = ""
+  /// The digest that ``values`` names, if any.
+  public var namedDigest: NamedDigest?
+  /// The lines that the step wrote with `context.log`.
+  public var log: [String] = []
   /// Whether a partition was active.
   public var isPartitioned = false
   /// Whether a bit of the message flipped in transit. Recorded only together with ``causes``.
@@ -56,11 +60,17 @@ public struct TraceEntry: Canonical {
     }
   }
 
+  /// Adds a fact, with `+` if it starts to hold and `-` if it stops.
+  public mutating func addFact(_ fact: Any, _ change: FactChange) {
+    facts.append((change == .latch ? "+" : change == .unlatch ? "-" : "") + "\(fact)")
+  }
+
   /// The node's input as text, such as `PREPARE view 0 slot 1 from replica 2`.
   public var input: String {
     let viewAndSlot = view == 0 && slot == 0 ? "" : " view \(view) slot \(slot)"
     return switch action {
     case "deliver": "\(label)\(viewAndSlot)\(values) from \(from ?? "")"
+    case "drop": "\(label)\(viewAndSlot)\(values) from \(from ?? "") is lost"
     case "timer": "timer \(label)\(viewAndSlot) fires"
     case "stored": "write to \(label) is durable"
     case "failed": "write to \(label) fails"

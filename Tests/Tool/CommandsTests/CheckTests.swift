@@ -11,7 +11,6 @@ struct CheckTests {
     return (exit, console.output)
   }
 
-  /// The keys of the interface, in its order; what was added comes after what is named there.
   @Test("The document has the keys of the contract, in their order")
   func keys() {
     let (exit, output) = Self.check(
@@ -36,25 +35,25 @@ struct CheckTests {
     #expect(output.contains(#""engine":"compiled""#) && output.contains(#""network":null"#))
   }
 
-  @Test("Drawn runs are counted, and leave open what has to come in the end")
+  @Test("Random walks leave liveness inconclusive")
   func drawn() {
     let (exit, output) = Self.check(
       "two-phase-commit", "--search", "random", "--walks", "10", "--property", "Settled")
     #expect(exit == .inconclusive && output.contains("verdict: Settled inconclusive"))
   }
 
-  @Test("A property comes with the operator of the module that says the same")
+  @Test("A property names its TLA+ operator")
   func operators() {
     let (exit, output) = Self.check(
       "projection", "--variant", "published", "--property", "RYFW", "--json")
     #expect(exit == .met)
-    // The last key of a property; what comes after it are the actions.
+    // `tla` is the last key of a property.
     #expect(output.contains(#","tla":"Projection!RYFW"}],"actions":["#))
     let classic = Self.check("peterson", "--property", "Exclusion", "--json").output
     #expect(classic.contains(#","tla":null}],"actions":["#))
   }
 
-  @Test("What the variant says decides the exit code, unless nothing is expected")
+  @Test("The variant's expectations decide the exit code, except with --no-expect")
   func exits() {
     #expect(Self.check("peterson", "--variant", "impatient").exit == .met)
     #expect(Self.check("peterson", "--variant", "impatient", "--no-expect").exit == .unmet)
@@ -69,9 +68,9 @@ struct CheckTests {
     let again = Self.check(
       "two-phase-commit-bag", "--bounds", "managers=2", "--property", "NoDeadlock")
     #expect(again.exit == .unmet)
-    let usual = Self.check("two-phase-commit-bag", "--bounds", "managers=2")
-    #expect(usual.exit == .met)
-    #expect(!usual.output.contains("deadlock"))
+    let byDefault = Self.check("two-phase-commit-bag", "--verbose", "--bounds", "managers=2")
+    #expect(byDefault.exit == .met)
+    #expect(!byDefault.output.contains("deadlock"))
     // Found before the limit, so the limit does not matter.
     let found = Self.check(
       "two-phase-commit", "--variant", "hasty", "--depth", "8", "--property", "Consistent")
@@ -82,8 +81,10 @@ struct CheckTests {
 
   @Test("The report does not depend on the number of workers, nor on when it is made")
   func reports() {
-    let one = Self.check("two-phase-commit", "--bounds", "managers=5", "--workers", "1")
-    let four = Self.check("two-phase-commit", "--bounds", "managers=5", "--workers", "4")
+    let one = Self.check(
+      "two-phase-commit", "--bounds", "managers=5", "--workers", "1", "--verbose")
+    let four = Self.check(
+      "two-phase-commit", "--bounds", "managers=5", "--workers", "4", "--verbose")
     #expect(one.output == four.output && one.exit == four.exit)
     #expect(one.output.contains("8,832 distinct"))
   }
@@ -102,7 +103,7 @@ struct CheckTests {
     "Every search names the limit that came first", arguments: ["bfs", "dfs", "iddfs", "random"],
     ["states", "depth", "memory"])
   func partial(search: String, limit: String) {
-    // Walks of a model keep nothing.
+    // Random walks store no states.
     if search == "random", limit == "memory" { return }
     let value = limit == "memory" ? "1B" : "3"
     for property in ["Exclusion", "Served"] {
@@ -131,7 +132,7 @@ struct CheckTests {
     #expect(again.output.contains("verdict: Stabilises violated"))
   }
 
-  @Test("Amounts have units, and say what is allowed")
+  @Test("Amounts are parsed with their units")
   func amounts() {
     func value(_ amount: Amount, _ text: String) -> UInt64? { try? amount.read(text).get() }
     #expect(value(.memory, "4 GiB") == 4 << 30 && value(.memory, "2MB") == 2_000_000)

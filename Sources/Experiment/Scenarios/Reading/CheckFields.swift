@@ -38,6 +38,9 @@ enum CheckFields {
   private static let symmetry = Field(
     "symmetry", Kind.list(of: Kind<NodeSet>.nodes), "[]",
     "Sets of interchangeable nodes, for `--reduce symmetry`.")
+  private static let reduce = Field.optional(
+    "reduce", Kind<Check.Reduction>.keyword("reduction"), saying: "no reduction",
+    "The default of `--reduce`.")
   private static let limits = Field(
     "limits", CheckLimitFields.kind, "{}", "The resource limits of the search.")
   private static let expect = Field(
@@ -48,13 +51,14 @@ enum CheckFields {
     "an exploration",
     [
       with, network, time, commands, timers, views, budgets, crashing, byzantine, heals, symmetry,
-      limits, expect,
+      reduce, limits, expect,
     ]
   ) {
     Check(
       with: $0[with], network: $0[network], time: $0[time], commands: $0[commands],
       timers: $0[timers], views: $0[views], budgets: $0[budgets], crashing: $0[crashing],
-      byzantine: $0[byzantine], heals: $0[heals], symmetry: $0[symmetry], limits: $0[limits],
+      byzantine: $0[byzantine], heals: $0[heals], symmetry: $0[symmetry], reduction: $0[reduce],
+      limits: $0[limits],
       expectations: $0[expect]
     )
   }

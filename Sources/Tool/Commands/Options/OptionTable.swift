@@ -9,7 +9,7 @@ public enum OptionTable {
   /// All options, in the order of the help.
   public static let all: [Option] = [
     .seed, .seeds, .jobs, .failFast, .variant, .case, .set, .crypto, .verify, .each, .explain,
-    .until, .trace, .property, .budget, .out, .emit, .peers, .rounds,
+    .until, .only, .trace, .property, .budget, .out, .emit, .peers, .rounds,
     .bounds, .search, .reduce, .workers, .walks, .steps, .states, .memory, .time, .depth,
     .spill, .checkpoint, .resume, .checkpointEvery, .noExpect, .graph, .save, .explore, .around,
     .scenarios, .systems, .models, .mutants, .propositions,
@@ -64,6 +64,9 @@ extension Option {
     "explain", [.run, .merge], "Print the causal history of expected violations too")
   public static let until = value(
     "until", "STEP", .integer(0...(1 << 53)), [.replay], "Stop after this step and show the state")
+  public static let only = repeated(
+    "only", "NODE", .text, [.replay],
+    "With --until: show the state of this node only, such as 'replica 1'")
   public static let trace = value(
     "trace", "FORM", .word(TraceForm.allCases.map(\.rawValue)), [.run, .replay],
     "Every event of one seed; 'run' writes it to the results, 'replay' prints it as it goes")
@@ -113,7 +116,8 @@ extension Option {
     "The search order (default: bfs, which gives shortest counterexamples)")
   public static let reduce = value(
     "reduce", "WHAT", .words(["none", "por", "hints", "symmetry"]), [.check],
-    "Explore fewer states; 'hints' finds bugs fastest, but proves nothing (default: none)")
+    "Explore fewer states; 'hints' finds bugs fastest, but proves nothing (default: check.reduce, or none)"
+  )
   public static let workers = value(
     "workers", "N", .integer(1...256), [.check],
     "Search breadth first with N threads; the result does not depend on N (default: the processors)"
@@ -215,6 +219,7 @@ extension Option {
   public static let quiet = flag(
     "quiet", [.run, .merge], excludes: ["verbose"], "Only verdicts, digests and replay lines")
   public static let verbose = flag(
-    "verbose", [.run, .merge], excludes: ["quiet"], "Print the whole report instead of one screen")
+    "verbose", [.run, .merge, .check], excludes: ["quiet"],
+    "Print the whole report instead of one screen")
   public static let help = flag("help", Command.allCases, "Show this text")
 }

@@ -31,7 +31,8 @@ extension RunFailure {
     case .diagnostics, .step: exit = .badInput
     case .usage: exit = .usage
     case .trap, .nothingToShrink: exit = .unmet
-    case .child: exit = .internalFault
+    case .storage: exit = .inputOutput
+    case .child, .internalFault: exit = .internalFault
     }
     console.writeError(description)
     return (exit, diagnostics)
