@@ -23,20 +23,20 @@ public enum AtomicFile {
   public static func write(
     _ bytes: [UInt8], to path: String, existing: Existing = .replace
   ) throws(FileError) {
-    let made = try FileSystem.makeFolders(Path.parent(of: path))
-    var temporary: UnfinishedFile?
+    let created = try FileSystem.makeFolders(Path.parent(of: path))
+    var temporary: TemporaryFile?
     do {
-      try refuse(path, existing)
-      let unfinished = try UnfinishedFile(for: path, isFolder: false)
+      try checkTarget(path, existing)
+      let unfinished = try TemporaryFile(for: path, isFolder: false)
       temporary = unfinished
-      try unfinished.fill(with: bytes)
+      try unfinished.writeAndSync(with: bytes)
       switch existing {
       case .replace: try move(unfinished.path, to: path)
-      case .refuse: try claim(unfinished.path, to: path)
+      case .refuse: try moveWithoutReplacing(unfinished.path, to: path)
       }
       unfinished.letGo()
     } catch {
-      undo(temporary, made)
+      cleanUp(temporary, created)
       throw error
     }
     try FileSystem.synchronise(folder: Path.parent(of: path))
@@ -52,11 +52,11 @@ public enum AtomicFile {
   public static func writeFolder(
     _ files: [(path: String, bytes: [UInt8])], to folder: String, existing: Existing = .replace
   ) throws(FileError) {
-    let made = try FileSystem.makeFolders(Path.parent(of: folder))
-    var temporary: UnfinishedFile?
+    let created = try FileSystem.makeFolders(Path.parent(of: folder))
+    var temporary: TemporaryFile?
     do {
-      try refuse(folder, existing)
-      let unfinished = try UnfinishedFile(for: folder, isFolder: true)
+      try checkTarget(folder, existing)
+      let unfinished = try TemporaryFile(for: folder, isFolder: true)
       temporary = unfinished
       for file in files {
         let path = Path.join(unfinished.path, file.path)
@@ -64,10 +64,10 @@ public enum AtomicFile {
         try create(path, holding: file.bytes, named: Path.join(folder, file.path))
         try FileSystem.synchronise(folder: Path.parent(of: path))
       }
-      try putInPlace(unfinished.path, folder)
+      try replaceFolder(unfinished.path, folder)
       unfinished.letGo()
     } catch {
-      undo(temporary, made)
+      cleanUp(temporary, created)
       throw error
     }
     try FileSystem.synchronise(folder: Path.parent(of: folder))
@@ -76,20 +76,20 @@ public enum AtomicFile {
   /// Throws unless files can be created in `folder`, which need not exist. Leaves nothing behind.
   public static func check(folder: String) throws(FileError) {
     // Test the nearest existing ancestor: removing a new folder could disturb another process.
-    var place = folder
-    while !place.isEmpty, FileSystem.kind(of: place) == nil { place = Path.parent(of: place) }
-    let isFolder = place.isEmpty || FileSystem.kind(of: place) == .folder
-    let made = isFolder ? [] : try FileSystem.makeFolders(folder)
-    var temporary: UnfinishedFile?
-    defer { undo(temporary, made) }
+    var ancestor = folder
+    while !ancestor.isEmpty, FileSystem.kind(of: ancestor) == nil { ancestor = Path.parent(of: ancestor) }
+    let isFolder = ancestor.isEmpty || FileSystem.kind(of: ancestor) == .folder
+    let created = isFolder ? [] : try FileSystem.makeFolders(folder)
+    var temporary: TemporaryFile?
+    defer { cleanUp(temporary, created) }
     do throws(FileError) {
-      temporary = try UnfinishedFile(for: Path.join(place, "check"), isFolder: false)
+      temporary = try TemporaryFile(for: Path.join(ancestor, "check"), isFolder: false)
     } catch {
       throw FileError("write", folder, reason: error.reason)
     }
   }
 
-  private static func refuse(_ path: String, _ existing: Existing) throws(FileError) {
+  private static func checkTarget(_ path: String, _ existing: Existing) throws(FileError) {
     switch existing {
     case .replace:
       // A device or a pipe could not be restored.
@@ -112,7 +112,7 @@ public enum AtomicFile {
     guard descriptor >= 0 else { throw FileError("write", path, code: descriptor) }
     defer { close(descriptor) }
     if bytes.starts(with: "#!".utf8) { fchmod(descriptor, 0o755) }  // Scripts are executable.
-    try FileSystem.fill(descriptor, with: bytes, named: path)
+    try FileSystem.writeAndSync(descriptor, with: bytes, named: path)
   }
 
   private static func move(_ temporary: String, to path: String) throws(FileError) {
@@ -121,13 +121,13 @@ public enum AtomicFile {
   }
 
   /// Uses `link`, which fails on an existing path where `rename` would overwrite it.
-  private static func claim(_ temporary: String, to path: String) throws(FileError) {
+  private static func moveWithoutReplacing(_ temporary: String, to path: String) throws(FileError) {
     // The C call only borrows the paths.
     if unsafe link(temporary, path) != 0 { throw FileError("create", path, code: errno) }
     try FileSystem.remove(temporary)
   }
 
-  private static func putInPlace(_ temporary: String, _ folder: String) throws(FileError) {
+  private static func replaceFolder(_ temporary: String, _ folder: String) throws(FileError) {
     guard FileSystem.kind(of: folder) != nil else { return try move(temporary, to: folder) }
     // The C call only borrows the paths.
     if unsafe nocturne_exchange(temporary, folder) == 0 {
@@ -136,7 +136,7 @@ public enum AtomicFile {
       return
     }
     // This file system has no atomic swap. The folder is missing between the two renames.
-    let former = temporary + UnfinishedFile.former
+    let former = temporary + TemporaryFile.former
     try move(folder, to: former)
     do {
       try move(temporary, to: folder)
@@ -148,12 +148,12 @@ public enum AtomicFile {
   }
 
   /// Cleans up after a failed write, and ignores further errors.
-  private static func undo(_ temporary: UnfinishedFile?, _ made: [String]) {
+  private static func cleanUp(_ temporary: TemporaryFile?, _ created: [String]) {
     if let temporary {
       try? FileSystem.remove(temporary.path)
       temporary.letGo()
     }
     // rmdir only borrows the path. It keeps a folder that another process has filled.
-    for folder in made.reversed() { unsafe rmdir(folder) }
+    for folder in created.reversed() { unsafe rmdir(folder) }
   }
 }

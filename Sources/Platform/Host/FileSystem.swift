@@ -134,7 +134,7 @@ public enum FileSystem {
   }
 
   /// Writes all bytes and calls `fsync`. `path` is used in errors.
-  static func fill(
+  static func writeAndSync(
     _ descriptor: CInt, with bytes: [UInt8], named path: String
   ) throws(FileError) {
     do {

@@ -15,7 +15,7 @@ public struct FolderBlocks: BlockStore {
 
   public init(folder: String) { self.folder = folder }
 
-  private static let mark = ".nocturne-checkpoint"
+  private static let marker = ".nocturne-checkpoint"
 
   /// An exclusive lock on the folder. The system releases it when the process ends.
   package struct Hold {
@@ -27,11 +27,11 @@ public struct FolderBlocks: BlockStore {
   /// The name of some file in a folder that lacks the marker; nil if the folder is safe to use.
   package var foreign: String? {
     let names = (try? FileSystem.names(in: folder)) ?? []
-    return names.contains(Self.mark) ? nil : names.first { !UnfinishedFile.isUnfinished($0) }
+    return names.contains(Self.marker) ? nil : names.first { !TemporaryFile.isTemporaryName($0) }
   }
 
   public func write(_ bytes: [UInt8], to name: String) throws(BlockStoreError) {
-    precondition(Self.isName(name), "a block named \(name)")
+    precondition(Self.isBlockName(name), "a block named \(name)")
     do throws(FileError) {
       try AtomicFile.write(bytes, to: Path.join(folder, name))
     } catch {
@@ -41,7 +41,7 @@ public struct FolderBlocks: BlockStore {
 
   public func read(_ name: String) throws(BlockStoreError) -> [UInt8] {
     // The name may come from an untrusted file.
-    guard Self.isName(name), FileSystem.kind(of: Path.join(folder, name)) == .file else {
+    guard Self.isBlockName(name), FileSystem.kind(of: Path.join(folder, name)) == .file else {
       throw .missing(name)
     }
     do throws(FileError) {
@@ -57,14 +57,14 @@ public struct FolderBlocks: BlockStore {
   package func take() throws(FileError) -> Hold? {
     try FileSystem.makeFolders(folder)
     // The C call only borrows the path.
-    let descriptor = unsafe nocturne_open_locked(Path.join(folder, Self.mark))
+    let descriptor = unsafe nocturne_open_locked(Path.join(folder, Self.marker))
     if descriptor == -EWOULDBLOCK { return nil }
     if descriptor < 0 { throw FileError("write", folder, code: descriptor) }
-    try UnfinishedFile.removeAbandoned(in: folder)
+    try TemporaryFile.removeAbandoned(in: folder)
     return Hold(descriptor: descriptor)
   }
 
-  private static func isName(_ name: String) -> Bool {
+  private static func isBlockName(_ name: String) -> Bool {
     !name.isEmpty
       && name.utf8.allSatisfy {
         (0x61...0x7A).contains($0) || (0x30...0x39).contains($0) || $0 == 0x2D

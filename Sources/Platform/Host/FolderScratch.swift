@@ -25,47 +25,47 @@ public final class FolderScratch: ScratchStore {
 
   public let folder: String
   /// The folders that `init` created, outermost first.
-  private let made: [String]
+  private let created: [String]
   private let descriptor: CInt
 
-  private static let mark = ".nocturne-spill"
+  private static let marker = ".nocturne-spill"
 
   /// Creates and locks the folder, and removes stale blocks.
   public init(folder: String) throws(Refusal) {
     self.folder = folder
     let names: [String]
     do throws(FileError) {
-      made = try FileSystem.makeFolders(folder)
+      created = try FileSystem.makeFolders(folder)
       names = try FileSystem.names(in: folder)
     } catch {
       throw .file(error)
     }
     // Without the marker, every file belongs to the user.
-    let isMarked = names.contains(Self.mark)
-    if let name = names.first(where: { $0 != Self.mark && !(isMarked && Self.isBlock($0)) }) {
+    let isMarked = names.contains(Self.marker)
+    if let name = names.first(where: { $0 != Self.marker && !(isMarked && Self.isBlockName($0)) }) {
       throw .occupied(name: name)
     }
     // The C call only borrows the path.
-    descriptor = unsafe nocturne_open_locked(Path.join(folder, Self.mark))
+    descriptor = unsafe nocturne_open_locked(Path.join(folder, Self.marker))
     if descriptor == -EWOULDBLOCK { throw .taken }
     if descriptor < 0 { throw .file(FileError("write", folder, code: descriptor)) }
     do throws(FileError) {
-      for name in names where Self.isBlock(name) { try FileSystem.remove(Path.join(folder, name)) }
+      for name in names where Self.isBlockName(name) { try FileSystem.remove(Path.join(folder, name)) }
     } catch {
-      letGo(descriptor)
+      closeDescriptor(descriptor)
       throw .file(error)
     }
   }
 
   public func write(_ bytes: [UInt8], to name: String) throws(BlockStoreError) {
-    precondition(Self.isBlock(name), "a block named \(name)")
+    precondition(Self.isBlockName(name), "a block named \(name)")
     let path = Path.join(folder, name)
     do throws(FileError) {
       // The C call only borrows the path.
       let file = unsafe nocturne_open_new(path)
       guard file >= 0 else { throw FileError("write", path, code: file) }
       do throws(SystemError) {
-        defer { letGo(file) }
+        defer { closeDescriptor(file) }
         try FileSystem.writeAll(bytes, to: file)
       } catch {
         throw FileError("write", path, code: error.code)
@@ -77,7 +77,7 @@ public final class FolderScratch: ScratchStore {
 
   public func read(_ name: String) throws(BlockStoreError) -> [UInt8] {
     let path = Path.join(folder, name)
-    guard Self.isBlock(name), FileSystem.kind(of: path) == .file else { throw .missing(name) }
+    guard Self.isBlockName(name), FileSystem.kind(of: path) == .file else { throw .missing(name) }
     do throws(FileError) {
       return try FileSystem.content(of: path)
     } catch {
@@ -95,17 +95,17 @@ public final class FolderScratch: ScratchStore {
 
   /// Removes the blocks and the created folders, and ignores errors. Call it once.
   public func close() {
-    for name in (try? FileSystem.names(in: folder)) ?? [] where Self.isBlock(name) {
+    for name in (try? FileSystem.names(in: folder)) ?? [] where Self.isBlockName(name) {
       try? FileSystem.remove(Path.join(folder, name))
     }
-    try? FileSystem.remove(Path.join(folder, Self.mark))
-    letGo(descriptor)
+    try? FileSystem.remove(Path.join(folder, Self.marker))
+    closeDescriptor(descriptor)
     // rmdir only borrows the path. It keeps a folder that another process has filled.
-    for folder in made.reversed() { unsafe rmdir(folder) }
+    for folder in created.reversed() { unsafe rmdir(folder) }
   }
 
   /// Whether `name` has the form `block-123`.
-  private static func isBlock(_ name: String) -> Bool {
+  private static func isBlockName(_ name: String) -> Bool {
     let prefix = "block-"
     return name.hasPrefix(prefix) && !name.dropFirst(prefix.count).isEmpty
       && name.utf8.dropFirst(prefix.utf8.count).allSatisfy { (0x30...0x39).contains($0) }
@@ -113,7 +113,7 @@ public final class FolderScratch: ScratchStore {
 }
 
 /// Calls the C library's `close`, which the method of the same name hides.
-private func letGo(_ descriptor: CInt) {
+private func closeDescriptor(_ descriptor: CInt) {
   #if canImport(Darwin)
     Darwin.close(descriptor)
   #elseif canImport(Glibc)

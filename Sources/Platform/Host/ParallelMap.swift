@@ -10,7 +10,7 @@ public func parallelMap<Value: Sendable>(
   _ body: @escaping @Sendable (Int) -> Value
 ) -> [Value] {
   precondition(count >= 0 && jobs >= 1, "count \(count), jobs \(jobs)")
-  let work = SharedWork(count: count, shouldStop: shouldStop, body: body)
+  let work = MapState(count: count, shouldStop: shouldStop, body: body)
   let threads = (1..<max(1, min(jobs, count))).compactMap { _ in Thread { work.run() } }
   work.run()  // The calling thread works too.
   for thread in threads { thread.join() }
@@ -21,7 +21,7 @@ public func parallelMap<Value: Sendable>(
 public var processorCount: Int { Int(nocturne_processors()) }
 
 /// The next index and the results, shared by the threads of `parallelMap`.
-private final class SharedWork<Value: Sendable>: Sendable {
+private final class MapState<Value: Sendable>: Sendable {
   private let count: Int
   private let shouldStop: @Sendable () -> Bool
   private let body: @Sendable (Int) -> Value

@@ -9,21 +9,21 @@ import Synchronization
 public final class ThreadPool: WorkerPool {
   /// The number of threads, including the caller's.
   public let count: Int
-  private let crew: Mutex<Crew?>
+  private let started: Mutex<PoolThreads?>
 
   public init(count: Int = processorCount) {
     precondition(count >= 1, "\(count) threads")
     self.count = count
-    crew = Mutex(nil)
+    started = Mutex(nil)
   }
 
-  deinit { crew.withLock { $0?.end() } }
+  deinit { started.withLock { $0?.end() } }
 
   /// Calls `body` for each number in `0..<count` in parallel, and waits for all calls.
   public func run(_ body: @escaping @Sendable (Int) -> Void) {
-    crew.withLock { crew in
-      let working = crew ?? Crew(count: count - 1)
-      crew = working
+    started.withLock { started in
+      let working = started ?? PoolThreads(count: count - 1)
+      started = working
       working.run(body)
       for number in working.count..<count { body(number) }
     }
@@ -31,8 +31,8 @@ public final class ThreadPool: WorkerPool {
 }
 
 /// The started threads of a pool.
-private struct Crew {
-  private let work = Work()
+private struct PoolThreads {
+  private let work = SharedTask()
   private var threads: [Thread] = []
 
   /// The number of threads, including the caller's.
@@ -40,7 +40,7 @@ private struct Crew {
 
   init(count: Int) {
     for number in 0..<count {
-      guard let thread = Thread({ [work] in work.follow(number + 1) }) else { break }
+      guard let thread = Thread({ [work] in work.runLoop(number + 1) }) else { break }
       threads.append(thread)
     }
   }
@@ -62,47 +62,47 @@ private struct Crew {
 ///
 /// Unchecked, because `body` is written only while all threads wait for `begun`.
 @safe
-private final class Work: @unchecked Sendable {
+private final class SharedTask: @unchecked Sendable {
   private var body: (@Sendable (Int) -> Void)?
   /// The caller's trap label. It stays valid, because the caller waits for the threads.
   private var trapLabel: UnsafePointer<CChar>?
   private let working = Atomic(0)
-  private let begun = Turn()
-  private let finished = Turn()
-  private var pieces: UInt32 = 0
+  private let begun = EventCounter()
+  private let finished = EventCounter()
+  private var finishedTasks: UInt32 = 0
 
   /// Wakes the threads to call `body`. Nil makes them exit.
   func begin(_ body: (@Sendable (Int) -> Void)?, by threads: Int) {
     self.body = body
     unsafe trapLabel = nocturne_trap_label()  // Valid until `finish`.
     working.store(threads, ordering: .relaxed)
-    begun.next()
+    begun.increment()
   }
 
   /// Waits until all threads have returned from `body`.
   func finish(by threads: Int) {
-    if threads > 0 { pieces = finished.wait(after: pieces) }
+    if threads > 0 { finishedTasks = finished.wait(after: finishedTasks) }
     body = nil
   }
 
   /// The main loop of thread `number`.
-  func follow(_ number: Int) {
-    var piece: UInt32 = 0
+  func runLoop(_ number: Int) {
+    var task: UInt32 = 0
     while true {
-      piece = begun.wait(after: piece)
+      task = begun.wait(after: task)
       guard let body else { return }
       // The label is valid until this thread reports that it has finished.
       unsafe nocturne_set_trap_label(trapLabel)
       body(number)
       nocturne_set_trap_label(nil)
-      if working.subtract(1, ordering: .acquiringAndReleasing).newValue == 0 { finished.next() }
+      if working.subtract(1, ordering: .acquiringAndReleasing).newValue == 0 { finished.increment() }
     }
   }
 }
 
 /// A counter whose next increment threads can wait for. Safe, because the C code is thread-safe.
 @safe
-private final class Turn: @unchecked Sendable {
+private final class EventCounter: @unchecked Sendable {
   // Valid until `deinit`.
   private let handle: UnsafeMutableRawPointer
 
@@ -116,7 +116,7 @@ private final class Turn: @unchecked Sendable {
 
   deinit { unsafe nocturne_free_counter(handle) }  // No thread waits any more.
 
-  func next() { unsafe nocturne_increment_counter(handle) }  // Valid until `deinit`.
+  func increment() { unsafe nocturne_increment_counter(handle) }  // Valid until `deinit`.
 
   // Valid until `deinit`.
   func wait(after last: UInt32) -> UInt32 { unsafe nocturne_await_counter(handle, last) }

@@ -61,7 +61,7 @@ private func measure(
     for (index, benchmark) in benchmarks.enumerated() {
       if Interrupt.isRequested { break }
       ours[index].append(benchmark.run())
-      switch benchmark.rival {
+      switch benchmark.baseline {
       case .program(let peer):
         if let peers, let figure = peer.run(in: peers) { theirs[index].append(figure) }
       case .kernel(_, let run): theirs[index].append(run())

@@ -13,19 +13,19 @@ struct Benchmark: Sendable {
   }
 
   /// The workload that a benchmark is compared with.
-  enum Rival: Sendable {
+  enum Baseline: Sendable {
     /// An external program that does the same work.
-    case program(Peer)
+    case program(ProgramBaseline)
     /// A named variant of our own workload.
     case kernel(String, @Sendable () -> UInt64)
     /// SPIN's verifier of the same state space.
-    case spin(SpinPeer)
+    case spin(SpinBaseline)
 
     var name: String {
       switch self {
       case .program(let peer): peer.name
       case .kernel(let name, _): name
-      case .spin: SpinPeer.name
+      case .spin: SpinBaseline.name
       }
     }
   }
@@ -36,7 +36,7 @@ struct Benchmark: Sendable {
   let measure: Measure
   /// The minimum acceptable ratio, in thousandths; nil if there is no requirement.
   let gateMilli: UInt64?
-  let rival: Rival?
+  let baseline: Baseline?
   /// Runs once. Returns picoseconds per item, items per second or microseconds, by `measure`.
   let run: @Sendable () -> UInt64
 }
@@ -68,7 +68,7 @@ struct BenchmarkResult: Sendable {
 /// An external baseline program in the folder of `--peers`.
 ///
 /// Its last line of output is CSV, with nanoseconds per item in the first column.
-struct Peer: Sendable {
+struct ProgramBaseline: Sendable {
   let program: String
   let arguments: [String]
   /// The label in the report.

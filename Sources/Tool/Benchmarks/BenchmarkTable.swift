@@ -3,18 +3,18 @@ import Cryptography
 /// All benchmarks, in the order of the report.
 enum BenchmarkTable {
   static let all: [Benchmark] =
-    queue + engine + exchange + signed + [idle, campaign] + LedgerKernel.rows
-    + [monitor] + TranslationKernel.rows + ModelKernel.rows + costs
+    queue + engine + exchange + signed + [idle, seedSweep] + LedgerBenchmarks.rows
+    + [monitor] + TranslationBenchmarks.rows + ModelBenchmarks.rows + costs
 
   private static let queue: [Benchmark] = [1_024, 16_384].map { population in
     Benchmark(
       name: "queue-phold-\(population)", unit: "event", measure: .nanoseconds, gateMilli: 900,
-      rival: .program(
-        Peer(
+      baseline: .program(
+        ProgramBaseline(
           program: "phold", arguments: ["\(population)", "2000000"],
           name: "C++ 4-ary heap")),
       run: {
-        let clock = ItemClock(items: 2_000_000)
+        let clock = CPUStopwatch(items: 2_000_000)
         _ = QueuePhold.run(population: population, events: 2_000_000, started: clock.start)
         return clock.stop()
       })
@@ -23,21 +23,21 @@ enum BenchmarkTable {
   private static let engine: [Benchmark] = [1_024, 16_384, 131_072].map { population in
     Benchmark(
       name: "engine-phold-\(population)", unit: "event", measure: .nanoseconds, gateMilli: 500,
-      rival: .program(
-        Peer(
+      baseline: .program(
+        ProgramBaseline(
           program: "phold", arguments: ["\(population)", "2000000"],
           name: "C++ 4-ary heap")),
-      run: { EngineLoops.phold(population: population, events: 2_000_000) })
+      run: { SimulatorBenchmarks.phold(population: population, events: 2_000_000) })
   }
 
   private static let exchange: [Benchmark] = [4, 16, 64].map { replicas in
     Benchmark(
       name: "three-phase-\(replicas)", unit: "message", measure: .nanoseconds, gateMilli: 500,
-      rival: .program(
-        Peer(
+      baseline: .program(
+        ProgramBaseline(
           program: "pbft", arguments: ["\(replicas)", "2000000", "unsigned"],
           name: "C++ with digest")),
-      run: { EngineLoops.threePhase(replicas: replicas, messages: 2_000_000, mode: nil) })
+      run: { SimulatorBenchmarks.threePhase(replicas: replicas, messages: 2_000_000, mode: nil) })
   }
 
   private static let signed: [Benchmark] = [4, 16, 64].map { replicas in
@@ -45,26 +45,26 @@ enum BenchmarkTable {
       name: "three-phase-signed-\(replicas)", unit: "message", measure: .nanoseconds,
       // No minimum ratio is required for 64 replicas.
       gateMilli: replicas > 16 ? nil : 870,
-      rival: .program(
-        Peer(
+      baseline: .program(
+        ProgramBaseline(
           program: "pbft", arguments: ["\(replicas)", "60000", "signed"],
           name: "C++ memoised")),
-      run: { EngineLoops.threePhase(replicas: replicas, messages: 60_000, mode: .memo) })
+      run: { SimulatorBenchmarks.threePhase(replicas: replicas, messages: 60_000, mode: .memo) })
   }
 
   private static let idle = Benchmark(
     name: "idle-4", unit: "virtual second", measure: .perSecond(limit: 5_800), gateMilli: 1_000,
-    rival: nil,
-    run: { EngineLoops.idle(seconds: 20_000) })
+    baseline: nil,
+    run: { SimulatorBenchmarks.idle(seconds: 20_000) })
 
-  private static let campaign = Benchmark(
-    name: "campaign-1000", unit: "run", measure: .perSecond(limit: 200), gateMilli: 1_000,
-    rival: nil,
-    run: { EngineLoops.campaign(runs: 1_000) })
+  private static let seedSweep = Benchmark(
+    name: "sweep-1000", unit: "run", measure: .perSecond(limit: 200), gateMilli: 1_000,
+    baseline: nil,
+    run: { SimulatorBenchmarks.seedSweep(runs: 1_000) })
 
   private static let monitor = Benchmark(
     name: "monitor-table", unit: "event", measure: .perSecond(limit: 200_000_000),
-    gateMilli: 1_000, rival: nil, run: { MonitorLoops.table() })
+    gateMilli: 1_000, baseline: nil, run: { MonitorBenchmarks.table() })
 
   /// The overhead of monitors and of the Byzantine wrapper, compared with runs without them.
   private static let costs: [Benchmark] =
@@ -72,18 +72,18 @@ enum BenchmarkTable {
       Benchmark(
         name: "monitors-three-phase-\(replicas)", unit: "message", measure: .nanoseconds,
         gateMilli: nil,
-        rival: .kernel(
+        baseline: .kernel(
           "no monitors",
           {
-            EngineLoops.threePhase(
+            SimulatorBenchmarks.threePhase(
               replicas: replicas, messages: 2_000_000, mode: nil, isMonitored: false)
           }),
-        run: { EngineLoops.threePhase(replicas: replicas, messages: 2_000_000, mode: nil) })
+        run: { SimulatorBenchmarks.threePhase(replicas: replicas, messages: 2_000_000, mode: nil) })
     } + [
       Benchmark(
-        name: "liar-three-phase-4", unit: "message", measure: .nanoseconds, gateMilli: 900,
-        rival: .kernel(
-          "bare nodes", { EngineLoops.threePhase(replicas: 4, messages: 2_000_000, mode: nil) }),
-        run: { EngineLoops.threePhase(replicas: 4, messages: 2_000_000, mode: nil, hasLiar: true) })
+        name: "byzantine-three-phase-4", unit: "message", measure: .nanoseconds, gateMilli: 900,
+        baseline: .kernel(
+          "bare nodes", { SimulatorBenchmarks.threePhase(replicas: 4, messages: 2_000_000, mode: nil) }),
+        run: { SimulatorBenchmarks.threePhase(replicas: 4, messages: 2_000_000, mode: nil, hasByzantineNode: true) })
     ]
 }

@@ -23,7 +23,7 @@ enum BenchmarkText {
   }
 
   static func peerName(of benchmark: Benchmark) -> String {
-    benchmark.rival?.name ?? "limit"
+    benchmark.baseline?.name ?? "limit"
   }
 
   static func table(_ results: [BenchmarkResult]) -> [String] {
@@ -31,10 +31,10 @@ enum BenchmarkText {
     let rows = results.map { result -> [String] in
       let benchmark = result.benchmark
       return [
-        benchmark.name, figure(result.ours, benchmark.measure), peerName(of: benchmark),
-        (result.peer ?? limit(of: benchmark)).map { figure($0, benchmark.measure) } ?? "-",
-        result.ratioMilli.map(thousandths) ?? "-",
-        benchmark.gateMilli.map { "≥ " + thousandths($0) } ?? "-",
+        benchmark.name, format(result.ours, benchmark.measure), peerName(of: benchmark),
+        (result.peer ?? limit(of: benchmark)).map { format($0, benchmark.measure) } ?? "-",
+        result.ratioMilli.map(formatRatio) ?? "-",
+        benchmark.gateMilli.map { "≥ " + formatRatio($0) } ?? "-",
         result.isMet.map { $0 ? "yes" : "no" }
           ?? (result.ratioMilli == nil ? "not compared" : "stated"),
       ]
@@ -50,7 +50,7 @@ enum BenchmarkText {
     }
   }
 
-  private static func figure(_ value: UInt64, _ measure: Benchmark.Measure) -> String {
+  private static func format(_ value: UInt64, _ measure: Benchmark.Measure) -> String {
     switch measure {
     case .nanoseconds:
       // Converts picoseconds to nanoseconds with one decimal.
@@ -60,7 +60,7 @@ enum BenchmarkText {
     }
   }
 
-  private static func thousandths(_ value: UInt64) -> String {
+  private static func formatRatio(_ value: UInt64) -> String {
     let hundredths = (value + 5) / 10
     return "\(hundredths / 100).\(hundredths % 100 < 10 ? "0" : "")\(hundredths % 100)"
   }

@@ -17,7 +17,7 @@ package struct QueuePhold {
   static let lookahead = 1e8
 
   /// The generator of `phold.cpp`: SplitMix64, mapped to (0, 1].
-  private struct Draws {
+  private struct PholdGenerator {
     var generator: SplitMix64
 
     @inline(__always)
@@ -45,7 +45,7 @@ package struct QueuePhold {
   package static func run(
     population: Int, events: Int, seed: UInt64 = 1, started: () -> Void
   ) -> UInt64 {
-    var draws = Draws(generator: SplitMix64(state: seed))
+    var draws = PholdGenerator(generator: SplitMix64(state: seed))
     var queue = EventQueue()
     var counts = [UInt64](repeating: 0, count: Int(processes))
     var insertion: UInt64 = 0

@@ -4,13 +4,13 @@
 enum SpinModel {
   /// Two-phase commit as one process. Each step asserts `Consistent`.
   static func twoPhaseCommit(managers: Int) -> String {
-    func some(_ state: Int) -> String {
+    func anyManagerIn(_ state: Int) -> String {
       (0..<managers).map { "manager[\($0)] == \(state)" }.joined(separator: " || ")
     }
     func step(_ text: String) -> String { "  :: d_step { \(text); CONSISTENT }" }
     var lines = [
       "byte manager[\(managers)]; byte coordinator; short prepared, sent; bit commit, abort;",
-      "#define CONSISTENT assert(!((\(some(2))) && (\(some(3)))))",
+      "#define CONSISTENT assert(!((\(anyManagerIn(2))) && (\(anyManagerIn(3)))))",
       "active proctype protocol() {", "  do",
       step("coordinator == 0 && prepared == \(1 << managers - 1) -> coordinator = 1; commit = 1"),
       step("coordinator == 0 -> coordinator = 2; abort = 1"),
@@ -28,17 +28,17 @@ enum SpinModel {
   }
 
   /// Dining philosophers, with the property that some philosopher eats infinitely often.
-  static func philosophers(seats: Int) -> String {
-    let eating = (0..<seats).map { "at[\($0)] == 2" }.joined(separator: " || ")
-    var lines = ["byte at[\(seats)]; bit fork[\(seats)];", "#define EATING (\(eating))"]
-    for seat in 0..<seats {
-      let isLast = seat == seats - 1
-      let (first, second) = isLast ? (0, seat) : (seat, seat + 1)
+  static func philosophers(count: Int) -> String {
+    let eating = (0..<count).map { "at[\($0)] == 2" }.joined(separator: " || ")
+    var lines = ["byte at[\(count)]; bit fork[\(count)];", "#define EATING (\(eating))"]
+    for index in 0..<count {
+      let isLast = index == count - 1
+      let (first, second) = isLast ? (0, index) : (index, index + 1)
       lines += [
-        "active proctype philosopher\(seat)() {", "  do",
-        "  :: d_step { at[\(seat)] == 0 && !fork[\(first)] -> fork[\(first)] = 1; at[\(seat)] = 1 }",
-        "  :: d_step { at[\(seat)] == 1 && !fork[\(second)] -> fork[\(second)] = 1; at[\(seat)] = 2 }",
-        "  :: d_step { at[\(seat)] == 2 -> fork[\(first)] = 0; fork[\(second)] = 0; at[\(seat)] = 0 }",
+        "active proctype philosopher\(index)() {", "  do",
+        "  :: d_step { at[\(index)] == 0 && !fork[\(first)] -> fork[\(first)] = 1; at[\(index)] = 1 }",
+        "  :: d_step { at[\(index)] == 1 && !fork[\(second)] -> fork[\(second)] = 1; at[\(index)] = 2 }",
+        "  :: d_step { at[\(index)] == 2 -> fork[\(first)] = 0; fork[\(second)] = 0; at[\(index)] = 0 }",
         "  od", "}",
       ]
     }

@@ -6,11 +6,11 @@ import Runner
 
 extension Command {
   /// Hands a command that may trap to a worker process. Returns nil if this process must perform it.
-  static func performInWorker(_ arguments: ParsedArguments, _ console: any Console) -> ExitCode? {
-    let command = arguments.command
+  static func performInWorker(_ words: [String], _ console: any Console) -> ExitCode? {
+    let command = words.first.flatMap(Command.init)
     guard [.run, .replay, .shrink, .check, .report, .merge].contains(command) else { return nil }
     // `--emit` only prints, so it must not outlive its reader, such as a killed `--verify`.
-    if arguments.has(.emit), !WorkerProcess.hasSupervisor { Interrupt.exitWhenOutputCloses() }
+    if words.contains(where: { $0.hasPrefix("--emit") }), !WorkerProcess.hasSupervisor { Interrupt.exitWhenOutputCloses() }
     let role = WorkerProcess.supervise(backtrace: command == .check) { label in
       if console.isTerminal { console.redraw("") }
       guard command == .run || command == .shrink else { return }

@@ -20,11 +20,11 @@ public enum ExitCode: Int32, CaseIterable, Sendable {
 
   /// Returns the more severe of two codes.
   public func combined(with other: ExitCode) -> ExitCode {
-    gravity >= other.gravity ? self : other
+    severity >= other.severity ? self : other
   }
 
   /// The rank in the order 64 > 70 > 74 > 65 > 1 > 2 > 0.
-  private var gravity: Int {
+  private var severity: Int {
     switch self {
     case .met: 0
     case .inconclusive: 1

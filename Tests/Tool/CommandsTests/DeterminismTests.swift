@@ -6,40 +6,40 @@ import Testing
 /// A run does not depend on the number of threads, the signature mode, or tracing.
 @Suite("Shipped scenarios")
 struct DeterminismTests {
-  @Test("Digests do not depend on the number of jobs", arguments: Watched.short)
-  func jobs(scenario: String) { Watched.jobs(scenario) }
+  @Test("Digests do not depend on the number of jobs", arguments: RepeatedRuns.short)
+  func jobs(scenario: String) { RepeatedRuns.jobs(scenario) }
 
   @Test(
-    "The crypto mode changes the trace digest, but not the shape digest", arguments: Watched.short)
-  func modes(scenario: String) { Watched.modes(scenario) }
+    "The crypto mode changes the trace digest, but not the shape digest", arguments: RepeatedRuns.short)
+  func modes(scenario: String) { RepeatedRuns.modes(scenario) }
 
-  @Test("Tracing does not change the digest", arguments: Watched.short)
-  func watched(scenario: String) { Watched.capture(scenario) }
+  @Test("Tracing does not change the digest", arguments: RepeatedRuns.short)
+  func watched(scenario: String) { RepeatedRuns.capture(scenario) }
 
   @Test("Some scenarios are short, some long")
   func both() {
-    #expect(Watched.short.count >= 8 && !Watched.long.isEmpty)
+    #expect(RepeatedRuns.short.count >= 8 && !RepeatedRuns.long.isEmpty)
     #expect(
-      (Watched.short + Watched.long + Watched.huge).sorted() == ReferenceTests.scenarios.sorted())
+      (RepeatedRuns.short + RepeatedRuns.long + RepeatedRuns.huge).sorted() == ReferenceTests.scenarios.sorted())
   }
 }
 
 /// The same tests for scenarios with many events.
 @Suite("Shipped scenarios that are long")
 struct DeterminismTestsSlow {
-  @Test("Digests do not depend on the number of jobs", arguments: Watched.long)
-  func jobs(scenario: String) { Watched.jobs(scenario) }
+  @Test("Digests do not depend on the number of jobs", arguments: RepeatedRuns.long)
+  func jobs(scenario: String) { RepeatedRuns.jobs(scenario) }
 
   @Test(
-    "The crypto mode changes the trace digest, but not the shape digest", arguments: Watched.long)
-  func modes(scenario: String) { Watched.modes(scenario) }
+    "The crypto mode changes the trace digest, but not the shape digest", arguments: RepeatedRuns.long)
+  func modes(scenario: String) { RepeatedRuns.modes(scenario) }
 
-  @Test("Tracing does not change the digest", arguments: Watched.long)
-  func watched(scenario: String) { Watched.capture(scenario) }
+  @Test("Tracing does not change the digest", arguments: RepeatedRuns.long)
+  func watched(scenario: String) { RepeatedRuns.capture(scenario) }
 }
 
 /// Repeats a shipped scenario under different options.
-private enum Watched {
+private enum RepeatedRuns {
   /// The scenarios that take at most 6,000 events, by the digests on record, and the others.
   static let short = ReferenceTests.scenarios.filter { ReferenceTests.events($0) <= 6_000 }
   static let long = ReferenceTests.scenarios.filter {

@@ -34,10 +34,10 @@ struct LogicTests {
 
   @Test("'explain' shows where each subformula holds")
   func explained() {
-    let told = run(["explain", "G (a -> F b)", "--prefix", "a", "--cycle", "b.-"])
-    #expect(told.exit == .met)
+    let result = run(["explain", "G (a -> F b)", "--prefix", "a", "--cycle", "b.-"])
+    #expect(result.exit == .met)
     #expect(
-      told.output == """
+      result.output == """
         true
                        0  |:   1   2  :|
         G (a -> F b)   1  |:   1   1  :|
@@ -77,10 +77,10 @@ struct LogicTests {
 
   @Test("'monitor' gives a verdict after each letter")
   func monitored() {
-    let told = run(["monitor", "G (a -> F b) & G !c", "--finite", "a.b.-.c+a"])
-    #expect(told.exit == .unmet)
+    let result = run(["monitor", "G (a -> F b) & G !c", "--finite", "a.b.-.c+a"])
+    #expect(result.exit == .unmet)
     #expect(
-      told.output == """
+      result.output == """
         0  a    presumably_false
         1  b    presumably_true
         2  -    presumably_true
@@ -122,8 +122,8 @@ struct LogicTests {
     let no = run(["eval", "F G p", "--cycle", "-.p", "--json"])
     #expect(no.exit == .unmet && no.output.contains("\"exit\":1,\"verdict\":false"))
     #expect(no.output.contains(#""failure":{"text":"F G p fails at 0: G p holds at no position"#))
-    let told = run(["eval", "G p", "--cycle", "p.-"])
-    #expect(told.output == "false\nG p fails at 0, as p fails at 1\n")
+    let result = run(["eval", "G p", "--cycle", "p.-"])
+    #expect(result.output == "false\nG p fails at 0, as p fails at 1\n")
     let open = run(["eval", "G (p -> F q)", "--finite", "p", "--json"])
     #expect(
       open.output.contains(
@@ -201,8 +201,8 @@ struct LogicTests {
 
   @Test("A printed word is valid input")
   func shownWord() {
-    let told = run(["equivalent", "p.q", "r"])
-    #expect(told.output.contains(#"--prefix '"p.q"'"#), "\(told.output)")
+    let result = run(["equivalent", "p.q", "r"])
+    #expect(result.output.contains(#"--prefix '"p.q"'"#), "\(result.output)")
     #expect(run(["eval", "p.q", "--prefix", "\"p.q\"", "--cycle", "-"]).exit == .met)
   }
 
@@ -246,10 +246,10 @@ struct LogicTests {
   @Test("'monitor' handles a long word incrementally")
   func longRun() {
     let letters = Array(repeating: "p.q.-", count: 10_000).joined(separator: ".")
-    let told = run(["monitor", "G (p -> F q) & G F (p S q)", "--finite", letters])
-    #expect(told.exit == .unmet)
-    #expect(told.output.split(separator: "\n").count == 30_000)
-    #expect(told.output.hasSuffix("29999  -  presumably_false\n"), "\(told.output.suffix(60))")
+    let result = run(["monitor", "G (p -> F q) & G F (p S q)", "--finite", letters])
+    #expect(result.exit == .unmet)
+    #expect(result.output.split(separator: "\n").count == 30_000)
+    #expect(result.output.hasSuffix("29999  -  presumably_false\n"), "\(result.output.suffix(60))")
   }
 
   @Test("An oversized evaluation is inconclusive")
@@ -277,7 +277,7 @@ struct LogicTests {
   @Test("The formulas that are measured are those of the table")
   func measured() throws {
     let formulas = try rows("ltl-formulas.csv").map { String($0[2]) }
-    #expect(TranslationKernel.formulas == formulas)
+    #expect(TranslationBenchmarks.formulas == formulas)
   }
 
   @Test("An automaton is written down in the form that is asked for")

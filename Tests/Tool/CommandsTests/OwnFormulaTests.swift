@@ -36,7 +36,7 @@ struct OwnFormulaTests {
   }
 
   @Test("They are checked with the system's properties, and take expectations")
-  func judged() throws {
+  func verdicts() throws {
     let (exit, output, errors) = try run(Self.scenario)
     #expect(exit == .met, "\(output) \(errors)")
     for line in ["Quick holds", "TooQuick violated", "OrderedFirst holds", "Unheard vacuous"] {

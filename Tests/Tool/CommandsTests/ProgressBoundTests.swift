@@ -78,7 +78,7 @@ final class ProgressBoundTests {
 
   @Test(
     "The deadline appears in all outputs, and an explicit deadline overrides it")
-  func told() throws {
+  func reported() throws {
     let (exit, output) = run("--seed", "1", "--verbose")
     #expect(exit == .met)
     #expect(output.contains("Derived from other fields\n"))

@@ -16,7 +16,7 @@ import Testing
 @Suite("Replaying a folder of results")
 struct RecordedRunTests {
   /// Runs a sweep and returns its result folder.
-  private static func campaign(in folder: String, seeds: String) throws -> String {
+  private static func sweep(in folder: String, seeds: String) throws -> String {
     let file = Path.join(folder, "swarm.yaml")
     try AtomicFile.write(Self.scenario, to: file)
     let out = Path.join(folder, "results")
@@ -63,7 +63,7 @@ struct RecordedRunTests {
   @Test("A sweep replays its first failing seed, or else its first seed")
   func failing() throws {
     let folder = try TemporaryFolder()
-    let result = try Self.campaign(in: folder.path, seeds: "1..20")
+    let result = try Self.sweep(in: folder.path, seeds: "1..20")
     let failing = try #require(StandingResult(result).report?.cases[0].each.first?.seed)
     try #require(failing > 1)
     let replayed = run(["replay", result])
@@ -76,7 +76,7 @@ struct RecordedRunTests {
     let chosen = run(["replay", result, "--seed", "1"])
     #expect(chosen.output.contains("seeds     1\n") && chosen.errors.isEmpty)
 
-    let sound = try Self.campaign(in: folder.path, seeds: "1..\(failing - 1)")
+    let sound = try Self.sweep(in: folder.path, seeds: "1..\(failing - 1)")
     guard failing > 2 else { return }
     let first = run(["replay", sound])
     #expect(first.exit == .met && first.output.contains("seeds     1\n"))

@@ -38,9 +38,9 @@ struct RunFailureTests {
   func impossibleStep(count: Int, hint: String) throws {
     let error = ScheduleError(
       step: 1, reason: .nothingWaits, pending: (0..<count).map { "a\($0)" })
-    let told = RunFailure.step(try scheduled(), path: "steps.yaml", error).tell(CapturedConsole())
-    #expect(told.exit == .badInput)
-    let diagnostic = try #require(told.diagnostics.first)
+    let result = RunFailure.step(try scheduled(), path: "steps.yaml", error).tell(CapturedConsole())
+    #expect(result.exit == .badInput)
+    let diagnostic = try #require(result.diagnostics.first)
     #expect(diagnostic.file == "steps.yaml")
     #expect(diagnostic.position == SourcePosition(line: 6, column: 5))
     #expect(diagnostic.sourceLine == "  - $again")
@@ -50,8 +50,8 @@ struct RunFailureTests {
   @Test("A step in the past has its own message")
   func pastStep() throws {
     let error = ScheduleError(step: 1, reason: .past(now: Ticks(12_000)), pending: ["a0"])
-    let told = RunFailure.step(try scheduled(), path: "steps.yaml", error).tell(CapturedConsole())
-    let diagnostic = try #require(told.diagnostics.first)
+    let result = RunFailure.step(try scheduled(), path: "steps.yaml", error).tell(CapturedConsole())
+    let diagnostic = try #require(result.diagnostics.first)
     #expect(
       diagnostic.message
         == "step 2 of the schedule of case 'default' lies before 12.000 ms, when the step before it "

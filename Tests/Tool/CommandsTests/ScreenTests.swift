@@ -80,11 +80,11 @@ struct ScreenTests {
   @Test("A sweep defaults to ideal signatures, and its replay command names them")
   func idealSweeps() throws {
     let folder = try TemporaryFolder()
-    let usual = try folder.run(Self.few, "--seeds", "1..2").output
+    let byDefault = try folder.run(Self.few, "--seeds", "1..2").output
     let chosen = try folder.run(Self.few + "crypto: memo", "--seeds", "1..2").output
     #expect(
-      usual.contains("seed 1 gives the same verdicts with real ones")
-        && usual.contains("--crypto ideal"))
+      byDefault.contains("seed 1 gives the same verdicts with real ones")
+        && byDefault.contains("--crypto ideal"))
     #expect(chosen.contains("real (Ed25519)"))
   }
 

@@ -99,24 +99,24 @@ final class SeedSweepTests {
     let text = TextReport(report).text
     #expect(text.contains("1 to 20, 10 to 20 runs of each case\n"))
     #expect(text.contains("Limits: 10 to 20 seeds of each case are samples;"))
-    let whole = ScenarioRun.alone(report, 0)
+    let whole = ScenarioRun.extractCase(report, 0)
     #expect(whole.runs == 20 && !whole.hasFailedFast && whole.outcome == .met)
     #expect(TextReport(whole).text.contains("1 to 20, 20 runs\n"))
-    let part = ScenarioRun.alone(report, 1)
+    let part = ScenarioRun.extractCase(report, 1)
     #expect(part.runs == 10 && part.hasFailedFast)
     report.isCut = true
-    #expect(ScenarioRun.alone(report, 0).outcome == .met, "it had ended before")
-    #expect(ScenarioRun.alone(report, 1).outcome == .inconclusive)
+    #expect(ScenarioRun.extractCase(report, 0).outcome == .met, "it had ended before")
+    #expect(ScenarioRun.extractCase(report, 1).outcome == .inconclusive)
   }
 
   @Test("A seed draws the same values alone, in a sweep and in a replay")
   func reproducible() throws {
-    let campaign = run("--seeds", "1..8", "--each", "--json").output
+    let sweep = run("--seeds", "1..8", "--each", "--json").output
     for seed in 1...8 {
       let alone = run("--seed", "\(seed)", "--each", "--json").output
       let part = try #require(
         alone.split(separator: "\"each\":[").last?.split(separator: "]").first)
-      #expect(campaign.contains(part))
+      #expect(sweep.contains(part))
     }
     let text = run("--seed", "2", "--verbose").output
     #expect(text.contains("Drawn from the seed"))
@@ -147,7 +147,7 @@ final class SeedSweepTests {
     let caught = run("--seeds", "1..3", "--verbose")
     #expect(caught.exit == .met)
     #expect(caught.output.contains("Canary caught: mutant=skipWAL fails by Agreement with seed "))
-    #expect(!run("--seed", "1").output.contains("anary"), "one seed is no campaign")
+    #expect(!run("--seed", "1").output.contains("anary"), "one seed is not a sweep")
     // The same canary, of a property that the mutant does not break.
     try AtomicFile.write(
       Self.scenario + "\n" + canary.replacing("Agreement", with: "L2"), to: file)

@@ -37,10 +37,10 @@ struct ShrinkTests {
     }
 
     /// Returns the original run and a runner for candidates.
-    func failing() throws -> (FailingRun, ShrinkTrial) {
+    func failing() throws -> (FailingRun, CandidateRunner) {
       let arguments = try ArgumentParser.parse(words)
       let input = try RunInput(scenario, at: 0, arguments, Systems.all)
-      var trial = ShrinkTrial(
+      var trial = CandidateRunner(
         systems: Systems.all, seed: seed, crypto: nil, property: property, budget: 1_500
       ) {}
       let one = input.cases[0]
@@ -194,14 +194,14 @@ struct ShrinkTests {
   func stopped(budget: Int) throws {
     let subject = try #require(Self.subjects.first { $0.caseName == "frozenFloors" })
     var (run, trial) = try subject.failing()
-    trial = ShrinkTrial(
+    trial = CandidateRunner(
       systems: Systems.all, seed: subject.seed, crypto: nil, property: subject.property,
       budget: budget
     ) {}
     var shrinker = Shrinker(run, trial)
     shrinker.shrink()
     #expect(!shrinker.isFinished)
-    #expect(shrinker.best.size.fits(run.size), "\(shrinker.best.size) of \(run.size)")
+    #expect(shrinker.best.size.isNoLarger(than: run.size), "\(shrinker.best.size) of \(run.size)")
 
     let folder = try TemporaryFolder()
     let file = Path.join(folder.path, "small.yaml")
@@ -215,7 +215,7 @@ struct ShrinkTests {
   }
 
   @Test("A run that needs none of its faults is found by another seed")
-  func calmerRun() throws {
+  func fewerFaults() throws {
     let yaml = """
       name: faulty
       system: nocturne
@@ -237,19 +237,19 @@ struct ShrinkTests {
     let drawn = try one.drawn(by: 1, listsSettings: true)
     let document = try #require(drawn.document)
     #expect(document.faults == ["byzantine.0.behaviours.0", "crashes.0"])
-    var trial = ShrinkTrial(
+    var trial = CandidateRunner(
       systems: Systems.all, seed: 1, crypto: nil, property: "Agreement", budget: 200
     ) {}
     let run = FewerFaultsSearch(of: document, below: 3).find(&trial)
-    let calm = try #require(run)
-    #expect(calm.faultActions == 0)
-    #expect(calm.document.itemCount("byzantine") == 0)
-    #expect(calm.violation.explanation.contains("ordered"))
+    let reduced = try #require(run)
+    #expect(reduced.faultCount == 0)
+    #expect(reduced.document.itemCount("byzantine") == 0)
+    #expect(reduced.violation.explanation.contains("ordered"))
     // The run is that of its own seed.
-    let again = trial.events(of: calm)
-    #expect(again.contains { $0.step == calm.violation.step })
-    trial.seed = calm.seed
-    #expect(trial.run(calm.document, nil)?.violation == calm.violation)
+    let again = trial.events(of: reduced)
+    #expect(again.contains { $0.step == reduced.violation.step })
+    trial.seed = reduced.seed
+    #expect(trial.run(reduced.document, nil)?.violation == reduced.violation)
 
     // Without the mutant no seed shows it.
     var sound = document

@@ -124,7 +124,7 @@ final class StatusTests {
     var report = try run.perform()
     #expect(report.isMet)
     (report.isCut, report.canaries) = (true, [])
-    try run.writeFolders(run.sweep.checkedAgainstPlan(report))
+    try run.writeFolders(run.sweep.markingMissingWork(report))
     expectEverywhere(.inconclusive)
     #expect(call("replay \(good).interrupted").exit == .inconclusive)
   }

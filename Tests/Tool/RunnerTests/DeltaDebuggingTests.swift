@@ -13,7 +13,7 @@ struct DeltaDebuggingTests {
   private static func minimise(
     _ count: Int, needing needed: Set<Int>, tries: Tries = Tries(), budget: Int = .max
   ) -> [Int] {
-    DeltaDebugging.minimise(Array(0..<count), mayGoOn: { tries.count < budget }) { items in
+    DeltaDebugging.minimise(Array(0..<count), canContinue: { tries.count < budget }) { items in
       tries.count += 1
       return needed.isSubset(of: items) ? items : nil
     }
@@ -33,7 +33,7 @@ struct DeltaDebuggingTests {
   @Test("Dependent items are removed together")
   func dependent() {
     // Each even item needs the odd item before it.
-    let left = DeltaDebugging.minimise(Array(0..<40), mayGoOn: { true }) { items in
+    let left = DeltaDebugging.minimise(Array(0..<40), canContinue: { true }) { items in
       items.contains(17) && items.allSatisfy { $0 % 2 == 1 || $0 == 0 || items.contains($0 - 1) }
         ? items : nil
     }
@@ -42,7 +42,7 @@ struct DeltaDebuggingTests {
 
   @Test("An attempt may return a shorter list")
   func shorter() {
-    let left = DeltaDebugging.minimise(Array(0..<100), mayGoOn: { true }) { items in
+    let left = DeltaDebugging.minimise(Array(0..<100), canContinue: { true }) { items in
       items.contains(3) ? items.filter { $0 < 10 } : nil
     }
     #expect(left == [3])

@@ -14,18 +14,14 @@ extension Command {
   /// The entry point of a package with its own systems: `Command.main(systems: [.mine]).exit()`.
   ///
   /// Most commands start the program again as a worker process, so code before this call runs twice.
-  public static func main(systems: [SystemEntry], models: [ModelEntry] = []) -> ExitCode {
-    main(Program(systems: systems, models: models))
+  public static func main(systems: @autoclosure () -> [SystemEntry], models: @autoclosure () -> [ModelEntry] = []) -> ExitCode {
+    main(Program(systems: systems(), models: models()))
   }
 
-  package static func main(_ program: Program) -> ExitCode {
+  /// `program` is built only in the process that performs the command.
+  package static func main(_ program: @autoclosure () -> Program) -> ExitCode {
     let (words, console) = (Array(CommandLine.arguments.dropFirst()), TerminalConsole())
-    if let arguments = try? ArgumentParser.parse(words, for: program),
-      let exit = performInWorker(arguments, console)
-    {
-      return exit
-    }
-    return main(words, console: console, program: program)
+    return performInWorker(words, console) ?? main(words, console: console, program: program())
   }
 
   private static func perform(

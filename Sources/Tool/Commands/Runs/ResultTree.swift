@@ -70,7 +70,7 @@ struct ResultTree {
       for result in results where result.path.hasPrefix(folder) {
         if result.plan.command == command, digests?.contains(result.digest ?? "") == false {
           replaced.insert(result.path)
-        } else if result.place == plan.place(report.seeds),
+        } else if result.folderKey == plan.folderKey(report.seeds),
           result.plan.identity == plan.identity || listed.contains(result.digest ?? "")
         {
           present.insert(result.report.cases[0].name)
@@ -87,13 +87,13 @@ struct ResultTree {
 
   /// Detects missing cases without the plan file. Skips this if the root is a single case or seed.
   private mutating func findMissingCases() {
-    var counts = Dictionary(grouping: cases, by: \.place).mapValues(\.count)
+    var counts = Dictionary(grouping: cases, by: \.folderKey).mapValues(\.count)
     for run in cases where run.path.trimmingPrefix(root).split(separator: "/").count > 1 {
       var report = run.plan.outline
-      let place = run.plan.place(report.seeds)
-      let missingCaseCount = run.plan.caseCount - counts[place, default: 0]
+      let folderKey = run.plan.folderKey(report.seeds)
+      let missingCaseCount = run.plan.caseCount - counts[folderKey, default: 0]
       guard missingCaseCount > 0 else { continue }
-      counts[place] = run.plan.caseCount
+      counts[folderKey] = run.plan.caseCount
       report.missing = ["\(missingCaseCount) of \(run.plan.caseCount) cases"]
       let folder = (1...3).reduce(run.path) { path, _ in Path.parent(of: path) }
       gaps.append(
@@ -111,10 +111,10 @@ struct ResultTree {
       console.writeErrorLine(
         "note: the results of 'check' are left out; 'nocturne results list' shows them")
     }
-    let namesakes = Dictionary(grouping: cases) { $0.report.cases[0].name }
+    let casesByName = Dictionary(grouping: cases) { $0.report.cases[0].name }
     var runs: [Run] = []
     for part in cases
-    where namesakes[part.report.cases[0].name]?.contains(where: part.isCovered) != true {
+    where casesByName[part.report.cases[0].name]?.contains(where: part.isCovered) != true {
       part.add(to: &runs)
     }
     for gap in gaps {
@@ -122,12 +122,12 @@ struct ResultTree {
       gap.add(to: &runs)
     }
     for run in runs {
-      let rivals = runs.filter { $0.report.scenario == run.report.scenario }.map(\.path)
-      if rivals.count > 1 {
+      let conflicting = runs.filter { $0.report.scenario == run.report.scenario }.map(\.path)
+      if conflicting.count > 1 {
         throw .record(
-          root, "there are \(rivals.count) different runs of '\(run.report.scenario)' here",
+          root, "there are \(conflicting.count) different runs of '\(run.report.scenario)' here",
           hint: "name the folders of one; they begin with "
-            + rivals.prefix(4).joined(separator: " and "))
+            + conflicting.prefix(4).joined(separator: " and "))
       }
     }
     for check in entries where check.record == nil && !runs.isEmpty && !check.isPassedCheck {
@@ -140,7 +140,7 @@ struct ResultTree {
 extension ResultTree.Run {
   var missingCaseCount: Int { plan.caseCount - report.cases.count }
 
-  fileprivate var place: [String] { plan.place(report.seeds) }
+  fileprivate var folderKey: [String] { plan.folderKey(report.seeds) }
   /// Whether this is the separate folder of a sweep's failing seed.
   fileprivate var isKeptSeed: Bool { report.seeds != plan.outline.seeds }
 

@@ -31,7 +31,7 @@ struct RunPlan: Canonical {
   }
 
   /// A key that is equal if two plans write these seeds of a case to the same folder.
-  func place(_ seeds: SeedRange) -> [String] {
+  func folderKey(_ seeds: SeedRange) -> [String] {
     [outline.scenario, seeds.description, source.crypto ?? ""] + source.settings.map(\.words)
   }
 
@@ -59,17 +59,17 @@ struct ResultRecord: Canonical {
   }
 
   /// The file's magic string. Increase the version when an encoded type changes.
-  private static let mark = Array("nocturne record 2\n".utf8)
+  private static let magic = Array("nocturne record 2\n".utf8)
 
   var content: Content
   var plan: RunPlan
 
-  var bytes: [UInt8] { Self.mark + canonicalBytes }
+  var bytes: [UInt8] { Self.magic + canonicalBytes }
 
   /// Reads a file; nil if it is damaged or of another version.
   static func read(_ bytes: [UInt8]) -> ResultRecord? {
-    guard bytes.starts(with: mark),
-      let record = try? Self(canonicalBytes: Array(bytes.dropFirst(mark.count))),
+    guard bytes.starts(with: magic),
+      let record = try? Self(canonicalBytes: Array(bytes.dropFirst(magic.count))),
       record.plan.caseCount > 0, record.plan.outline.cases.isEmpty
     else { return nil }
     switch record.content {

@@ -20,12 +20,12 @@ struct ScenarioRun {
   var sums: [CaseSum]?
 
   /// The maximum number of failing seeds per case that get a folder with a trace.
-  private static let keptSeeds = 3
+  private static let maxSavedSeeds = 3
   /// The maximum length of a failing seed's trace.
-  private static let keptEvents: UInt64 = 20_000
+  private static let maxSavedEvents: UInt64 = 20_000
 
   /// A case that takes longer is saved immediately, in case the process is killed.
-  private static let worthKeeping: UInt64 = 2_000_000
+  private static let saveAfterMicroseconds: UInt64 = 2_000_000
 
   init(_ input: RunInput, _ arguments: ParsedArguments, _ console: any Console) {
     self.input = input
@@ -51,12 +51,12 @@ struct ScenarioRun {
     sweep.onCase = { index, item throws(RunFailure) in
       if index == input.cases.count - 1 { return progress.finish() }
       let now = ProcessClock.elapsedMicroseconds
-      if now - caseStart > Self.worthKeeping {
+      if now - caseStart > Self.saveAfterMicroseconds {
         var early = RunReport(input, seeds, [item])
         (early.isCut, early.cases[0].isUnconfirmed) = (true, true)
         _ = try writeFolder(input.cases[index], early)
       }
-      if now - start > Self.worthKeeping, console is TerminalConsole, !arguments.has(.quiet) {
+      if now - start > Self.saveAfterMicroseconds, console is TerminalConsole, !arguments.has(.quiet) {
         progress.finish()
         console.writeErrorLine(
           "case \(index + 1) of \(input.cases.count): \(Screen.line(of: item))")
@@ -137,7 +137,7 @@ struct ScenarioRun {
   func writeFolders(_ report: RunReport) throws(RunFailure) {
     var results: [String] = []
     for (index, one) in zip(report.cases.indices, input.cases) {
-      let alone = Self.alone(report, index)
+      let alone = Self.extractCase(report, index)
       results.append(try writeFolder(one, alone))
       let early = Path.join(folder, path(of: one) + ".interrupted")
       if !alone.isCut, (try? StandingResult.refuseForeign(early)) != nil,
@@ -146,8 +146,8 @@ struct ScenarioRun {
         try? FileSystem.remove(early)
       }
       if seeds.count == 1 { continue }
-      for summary in report.cases[index].each.filter({ !$0.isMet }).prefix(Self.keptSeeds) {
-        results.append(try writeFailed(one, seed: summary.seed))
+      for summary in report.cases[index].each.filter({ !$0.isMet }).prefix(Self.maxSavedSeeds) {
+        results.append(try writeFailingSeed(one, seed: summary.seed))
       }
     }
     try writePlan(results: results)
@@ -162,7 +162,7 @@ struct ScenarioRun {
   /// Writes the HTML report and returns its path. A single case already has it in its folder.
   func writePage(_ report: RunReport) throws(RunFailure) -> String {
     if input.cases.count == 1 {
-      let place = path(of: input.cases[0]) + ResultFolder.suffix(of: Self.alone(report, 0))
+      let place = path(of: input.cases[0]) + ResultFolder.suffix(of: Self.extractCase(report, 0))
       return Path.join(folder, place + "/report.html")
     }
     let path = pagePath
@@ -196,7 +196,7 @@ struct ScenarioRun {
     let isTraced = arguments.has(.trace)
     var trace: [TraceEntry]?
     if isTraced || (seeds.count == 1 && failed != nil) {
-      let events = isTraced ? UInt64.max : Self.keptEvents + 1
+      let events = isTraced ? UInt64.max : Self.maxSavedEvents + 1
       // The trace of a run that trapped ends before the trap.
       let last = outcome.traps.first.map { max($0.event?.step ?? 0, 1) - 1 }
       let until = last ?? (outcome.events > events ? events : nil)
@@ -213,7 +213,7 @@ struct ScenarioRun {
   }
 
   /// Extracts the report of one case. It counts as complete if that case is complete.
-  static func alone(_ report: RunReport, _ index: Int) -> RunReport {
+  static func extractCase(_ report: RunReport, _ index: Int) -> RunReport {
     var alone = report
     let item = report.cases[index]
     (alone.cases, alone.missing) = ([item], [])
@@ -225,7 +225,7 @@ struct ScenarioRun {
   }
 
   /// Runs a failing seed again and writes its folder. Returns the digest of its record.
-  private func writeFailed(_ one: ScenarioCase, seed: UInt64) throws(RunFailure) -> String {
+  private func writeFailingSeed(_ one: ScenarioCase, seed: UInt64) throws(RunFailure) -> String {
     var fold = CaseFold(one, input.system, keepsEverySeed: true)
     fold.add(try input.run(one, seed: seed).record)
     var item = fold.report { input.replayLine(one, seed: $0) }

@@ -25,7 +25,7 @@ struct Verification {
 
   /// Compares the digests of all runs with those of a second process.
   func compare(_ digests: [String: [UInt64: String]]) throws(RunFailure) -> Result {
-    let output = try child(of: nil, seeds, emit: "digests")
+    let output = try runChild(of: nil, seeds, emit: "digests")
     var result = Result()
     // Ctrl-C also stops the child. Its missing runs are not mismatches.
     if Interrupt.isRequested { return result }
@@ -55,7 +55,7 @@ struct Verification {
   }
 
   /// Runs the scenario with `--emit` in a second process, and returns its output.
-  func child(
+  func runChild(
     of one: ScenarioCase?, _ seeds: SeedRange, emit: String
   ) throws(RunFailure) -> String {
     var words = [
@@ -92,10 +92,10 @@ extension Verification {
         Self.lines(TraceText.jsonLines(try input.run(one, seed: seed, captured: window).captured))
       })
     let theirs = RunProbe<String, RunFailure>(
-      marks: { () throws(RunFailure) in Self.marks(try child(of: one, range, emit: "marks")) },
+      marks: { () throws(RunFailure) in Self.marks(try runChild(of: one, range, emit: "marks")) },
       entries: { window throws(RunFailure) in
         Self.lines(
-          try child(of: one, range, emit: "\(window.lowerBound)..\(window.upperBound - 1)"))
+          try runChild(of: one, range, emit: "\(window.lowerBound)..\(window.upperBound - 1)"))
       })
     let place = "seed \(seed) of case '\(one.name)'"
     switch try Divergence.find(ours, theirs, context: 4) {

@@ -48,8 +48,8 @@ struct Listing {
   private var scenarios: [ScenarioLine] {
     ScenarioLocator.names.map { name in
       let path = ScenarioLocator.find(name) ?? name
-      let most = ScenarioFile.maxBytes + 1
-      let bytes = (try? FileSystem.beginning(of: path, bytes: most)) ?? []
+      let maxBytes = ScenarioFile.maxBytes + 1
+      let bytes = (try? FileSystem.beginning(of: path, bytes: maxBytes)) ?? []
       let file = ScenarioFile.outline(
         SourceText(name: path, bytes: bytes), systems: systems.map(\.schema),
         readFile: ScenarioLocator.reader(beside: path))

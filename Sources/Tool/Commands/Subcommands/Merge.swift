@@ -58,7 +58,7 @@ private func mergeShards(
       "of \(first.count) shards these are missing: \(missing.prefix(20).map { "\($0)" }.joined(separator: ", "))",
       hint: ShellWord.line(plan.command + ["--shard", "\(number)/\(first.count)"]))
   }
-  var work = RunWork(arguments, console, program.systems)
+  var work = RunCommand(arguments, console, program.systems)
   if work.checkOutput() { try work.plan(RunInput(plan, in: folder, program.systems), sums: sums) }
   return work.finish()
 }

@@ -23,7 +23,7 @@ private func runScenarios(
   _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
   Interrupt.catchFirst()
-  var work = RunWork(arguments, console, program.systems)
+  var work = RunCommand(arguments, console, program.systems)
   guard work.checkOutput() else { return work.finish() }
   for (position, word) in arguments.operands.enumerated() {
     work.plan(word, at: position)
@@ -32,7 +32,7 @@ private func runScenarios(
 }
 
 /// Executes the scenarios of one `run` or `merge` command, and collects their results.
-struct RunWork {
+struct RunCommand {
   private let arguments: ParsedArguments
   private let console: any Console
   private let systems: [SystemEntry]
@@ -66,7 +66,7 @@ struct RunWork {
   mutating func plan(_ word: String, at position: Int) {
     do throws(RunFailure) {
       let input = try RunInput(word, at: position, arguments, systems)
-      if !arguments.has(.emit) { try refuseNamesake(of: input, called: word, at: position) }
+      if !arguments.has(.emit) { try rejectDuplicateName(of: input, called: word, at: position) }
       try plan(input)
     } catch {
       fail(error)
@@ -85,7 +85,7 @@ struct RunWork {
 
   private mutating func perform(_ run: ScenarioRun) throws(RunFailure) {
     if let emission = arguments.text(.emit) {
-      return exit = exit.combined(with: try Emission(run.input, arguments, console).write(emission))
+      return exit = exit.combined(with: try EmitOutput(run.input, arguments, console).write(emission))
     }
     if let shard = arguments.text(.shard) {
       return exit = exit.combined(with: try run.perform(shard: shard))
@@ -105,7 +105,7 @@ struct RunWork {
   }
 
   /// Rejects two files with the same scenario name, because their results would collide.
-  private mutating func refuseNamesake(
+  private mutating func rejectDuplicateName(
     of input: RunInput, called word: String, at position: Int
   ) throws(RunFailure) {
     let name = input.cases[0].scenario.name

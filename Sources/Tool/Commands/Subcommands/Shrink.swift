@@ -25,8 +25,8 @@ private func shrinkScenario(
   do throws(RunFailure) {
     let input = try RunInput(arguments.operands[0], at: 0, arguments, program.systems)
     console.writeError(input.warnings.rendered)
-    try ShrinkWork.checkOneProperty(arguments)
-    return try ShrinkWork(
+    try ShrinkCommand.checkOneProperty(arguments)
+    return try ShrinkCommand(
       input: input, arguments: arguments, console: console, systems: program.systems
     ).perform()
   } catch {
@@ -40,7 +40,7 @@ private func shrinkScenario(
 }
 
 /// Shrinks a run for the `shrink` command, and prints or saves the result.
-struct ShrinkWork {
+struct ShrinkCommand {
   let input: RunInput
   let arguments: ParsedArguments
   let console: any Console

@@ -117,7 +117,7 @@ package struct RunInput {
     let line = CommandLineText([command, reference])
     let diagnostic = line.diagnostic(
       RunDiagnostic.manyCases, at: line.words.count,
-      "'\(reference)' has \(cases.count) cases: say which with --case",
+      "'\(reference)' has \(cases.count) cases: choose one with --case",
       hint: cases.map(\.name).joined(separator: ", "))
     throw .usage([diagnostic])
   }

@@ -25,14 +25,14 @@ package struct CheckedScenario {
   ///
   /// `command` is the search that found it. `isShortest` is true if no shorter path exists.
   package func text(_ script: CheckedScript, command: String, isShortest: Bool) -> String? {
-    first(of: script.steps) { seed, crypto, document in
-      var trial = ShrinkTrial(
+    firstResult(for: script.steps) { seed, crypto, document in
+      var trial = CandidateRunner(
         systems: systems, seed: seed, crypto: crypto, property: script.property,
         verdict: script.isOpen ? .presumablyViolated : .violated, budget: .max
       ) {}
-      trial.isOver = script.isOpen
+      trial.acceptsOpenEnd = script.isOpen
       var found: FailingRun?
-      for form in Self.forms(of: script.steps) where found == nil {
+      for form in Self.replayVariants(of: script.steps) where found == nil {
         found = trial.run(document, form)
       }
       guard let run = found else { return nil }
@@ -50,38 +50,38 @@ package struct CheckedScenario {
   ///
   /// Of the `checked` properties, the run must violate exactly those in `violated`.
   package func text(
-    walked steps: [Schedule.Step], violating violated: [String], of judged: [String],
+    walked steps: [Schedule.Step], violating violated: [String], of checked: [String],
     command: String
   ) -> String? {
-    first(of: steps) { seed, crypto, document in
-      guard let scenario = ShrinkTrial.read(document, systems)?.scenario else { return nil }
-      for steps in Self.forms(of: steps) {
+    firstResult(for: steps) { seed, crypto, document in
+      guard let scenario = CandidateRunner.read(document, systems)?.scenario else { return nil }
+      for steps in Self.replayVariants(of: steps) {
         var request = RunRequest(
           seed: seed, crypto: crypto ?? scenario.crypto, captured: 1..<UInt64(steps.count + 1_000))
         request.schedule = Schedule(steps)
         guard let outcome = try? input.system.run(scenario, request) else { continue }
         let shown = outcome.record.properties.filter { $0.judgement.verdict == .violated }
         // With other random choices, the same steps can give other verdicts.
-        guard Set(shown.map(\.name)).intersection(judged) == Set(violated) else { continue }
-        return walked(document, scenario, outcome, seed: seed, command: command)
+        guard Set(shown.map(\.name)).intersection(checked) == Set(violated) else { continue }
+        return formatWalk(document, scenario, outcome, seed: seed, command: command)
       }
       return nil
     }
   }
 
-  private func walked(
+  private func formatWalk(
     _ document: ScenarioDocument, _ scenario: Scenario, _ outcome: RunOutcome, seed: UInt64,
     command: String
   ) -> String {
     let caseName = input.isSingle ? nil : one.name
     var document = document
-    document.tidy(name: [scenario.name, caseName, "walked"], seed: seed)
-    let comments = ScriptComments.text(
+    document.prepareForSaving(name: [scenario.name, caseName, "walked"], seed: seed)
+    let comments = ScenarioHeader.text(
       [
-        ScriptComments.mark + input.reference + (caseName.map { ", case \($0)," } ?? "")
+        ScenarioHeader.mark + input.reference + (caseName.map { ", case \($0)," } ?? "")
           + " that somebody walked through, step by step; the choices of nodes are those of seed \(seed)."
       ], origin: command)
-    let schedule = ScheduleText(
+    let schedule = ScheduleFormatter(
       scenario: scenario, system: input.system, stores: outcome.stores, events: outcome.captured)
     // List only the verdicts that the default expectation rejects.
     let shown = outcome.record.properties.filter {
@@ -94,14 +94,14 @@ package struct CheckedScenario {
 
   /// Variants of a path to try, simplest first: without and with duplicated messages, and then both
   /// with every step at time 0, because the model checker's clock stays at 0.
-  private static func forms(of steps: [Schedule.Step]) -> [[Schedule.Step]] {
+  private static func replayVariants(of steps: [Schedule.Step]) -> [[Schedule.Step]] {
     let timed = [steps.map { $0.with { $0.keeps = false } }, steps]
     return timed + timed.map { steps in steps.map { $0.with { $0.at = .zero } } }
   }
 
   /// Calls `make` for one seed after another, and returns its first result.
-  private func first(
-    of steps: [Schedule.Step],
+  private func firstResult(
+    for steps: [Schedule.Step],
     _ make: (_ seed: UInt64, _ crypto: CryptoMode?, ScenarioDocument) -> String?
   ) -> String? {
     var trials = ([one.scenario.seeds.first] + (1...Self.maxSeeds)).map {
@@ -132,11 +132,11 @@ package struct CheckedScenario {
     {
       document.remove(field)
     }
-    let liars = one.scenario.check?.byzantine.nodes ?? NodeSet()
-    if !liars.isEmpty {
-      let names = liars.map(one.scenario.name).joined(separator: ", ")
+    let coalition = one.scenario.check?.byzantine.nodes ?? NodeSet()
+    if !coalition.isEmpty {
+      let names = coalition.map(one.scenario.name).joined(separator: ", ")
       document.set("byzantine", "[{nodes: [\(names)], behaviours: [silent]}]")
-      if liars.count > one.scenario.cluster.faults, !one.scenario.cluster.isUnsafe {
+      if coalition.count > one.scenario.cluster.faults, !one.scenario.cluster.isUnsafe {
         document.set("unsafe", "true")
       }
     }

@@ -8,12 +8,12 @@ enum DeltaDebugging {
   /// `attempt` tests a shorter list. If the failure remains, it returns that list or a shorter one.
   /// Otherwise it returns nil.
   static func minimise<Item>(
-    _ items: [Item], mayGoOn: () -> Bool, _ attempt: ([Item]) -> [Item]?
+    _ items: [Item], canContinue: () -> Bool, _ attempt: ([Item]) -> [Item]?
   ) -> [Item] {
     var items = items
     var size = max(1, items.count / 2)
-    while !items.isEmpty, mayGoOn() {
-      let hasChanged = sweep(&items, size, mayGoOn, attempt)
+    while !items.isEmpty, canContinue() {
+      let hasChanged = removeChunks(&items, size, canContinue, attempt)
       if size > 1 {
         size = min(size / 2, max(1, items.count / 2))
       } else if !hasChanged {
@@ -24,12 +24,12 @@ enum DeltaDebugging {
   }
 
   /// Tries to remove each chunk, from the end, because later items depend on earlier items.
-  private static func sweep<Item>(
-    _ items: inout [Item], _ size: Int, _ mayGoOn: () -> Bool, _ attempt: ([Item]) -> [Item]?
+  private static func removeChunks<Item>(
+    _ items: inout [Item], _ size: Int, _ canContinue: () -> Bool, _ attempt: ([Item]) -> [Item]?
   ) -> Bool {
     var end = items.count
     var hasChanged = false
-    while end > 0, mayGoOn() {
+    while end > 0, canContinue() {
       let start = max(0, end - size)
       let rest = Array(items[..<start] + items[end...])
       if let shorter = attempt(rest) {

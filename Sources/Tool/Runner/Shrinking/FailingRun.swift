@@ -42,7 +42,7 @@ struct FailingRun {
   var goesOn: Bool { steps?.contains { $0.action == .heal } ?? false }
 
   /// The number of faults declared in the scenario, plus those in the schedule's steps.
-  var faultActions: Int {
+  var faultCount: Int {
     let byStep = (steps ?? []).reduce(0) { count, step in
       let isFault =
         switch step.action {
@@ -74,11 +74,11 @@ struct RunSize: Equatable {
   var messages: UInt64
 
   /// Whether no component exceeds that of `other`.
-  func fits(_ other: RunSize) -> Bool {
+  func isNoLarger(than other: RunSize) -> Bool {
     nodes <= other.nodes && faults <= other.faults && steps <= other.steps
       && messages <= other.messages
   }
 
   /// The sum of all components, for ranking runs.
-  var measure: UInt64 { UInt64(nodes) + faults + steps + messages }
+  var total: UInt64 { UInt64(nodes) + faults + steps + messages }
 }

@@ -20,10 +20,10 @@ struct FewerFaultsSearch {
     // Keep no fault, or one. The reverse order prefers a crash to a Byzantine node.
     let kept = [nil] + (limit > 1 ? faults.reversed().map(Optional.some) : [])
     documents = kept.flatMap { fault in
-      let calm = Self.without(faults.filter { $0 != fault }, document)
-      return [calm]
+      let reduced = Self.without(faults.filter { $0 != fault }, document)
+      return [reduced]
         + Self.losses.map { loss in
-          var lossy = calm
+          var lossy = reduced
           lossy.set("links", "{default: {delay: {uniform: [1 ms, 10 ms]}, loss: \(loss)}}")
           return lossy
         }
@@ -31,10 +31,10 @@ struct FewerFaultsSearch {
   }
 
   /// Returns the first run that violates the property.
-  func find(_ trial: inout ShrinkTrial) -> FailingRun? {
+  func find(_ trial: inout CandidateRunner) -> FailingRun? {
     for document in documents {
-      guard let scenario = ShrinkTrial.read(document, trial.systems) else { continue }
-      for seed in 1...Self.seeds where trial.mayGoOn {
+      guard let scenario = CandidateRunner.read(document, trial.systems) else { continue }
+      for seed in 1...Self.seeds where trial.canContinue {
         trial.seed = seed
         if let run = trial.run(document, scenario, nil) { return run }
       }
@@ -48,9 +48,9 @@ struct FewerFaultsSearch {
     var document = document
     // Remove from the end, so that earlier indices stay valid.
     for fault in faults.reversed() { document.remove(fault) }
-    for liars in (0..<document.itemCount("byzantine")).reversed()
-    where document.itemCount("byzantine.\(liars).behaviours") == 0 {
-      document.remove("byzantine.\(liars)")
+    for coalition in (0..<document.itemCount("byzantine")).reversed()
+    where document.itemCount("byzantine.\(coalition).behaviours") == 0 {
+      document.remove("byzantine.\(coalition)")
     }
     return document
   }

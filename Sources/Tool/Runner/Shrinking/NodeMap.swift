@@ -14,11 +14,11 @@ struct NodeMap {
   }
 
   /// Renumbers the nodes of each step, and drops the steps of removed nodes.
-  func carry(_ steps: [Schedule.Step]) -> [Schedule.Step] {
-    old == new ? steps : steps.compactMap(carry)
+  func remap(_ steps: [Schedule.Step]) -> [Schedule.Step] {
+    old == new ? steps : steps.compactMap(remap)
   }
 
-  private func carry(_ step: Schedule.Step) -> Schedule.Step? {
+  private func remap(_ step: Schedule.Step) -> Schedule.Step? {
     var step = step
     switch step.action {
     case .deliver(let label, let from, let to, let nth):
@@ -39,12 +39,12 @@ struct NodeMap {
     case .restart(let node):
       guard let node = self.node(node) else { return nil }
       step.action = .restart(node)
-    case .say(let label, let liar, let hearer, let message):
-      guard let liar = node(liar), let hearer = node(hearer) else { return nil }
-      step.action = .say(label: label, from: liar, to: hearer, message: message)
+    case .say(let label, let sender, let receiver, let message):
+      guard let sender = node(sender), let receiver = node(receiver) else { return nil }
+      step.action = .say(label: label, from: sender, to: receiver, message: message)
     case .heal: break
     }
-    if let mark = step.mark { step.mark?.seat = seat(mark.seat) }
+    if let mark = step.mark { step.mark?.seat = instance(mark.seat) }
     return step
   }
 
@@ -58,10 +58,10 @@ struct NodeMap {
   }
 
   /// Maps a simulator instance index. The second copies of Twins nodes follow all other nodes.
-  private func seat(_ seat: UInt16) -> UInt16 {
+  private func instance(_ index: UInt16) -> UInt16 {
     let (before, after) = (Self.count(old), Self.count(new))
-    guard Int(seat) < before else { return UInt16(clamping: Int(seat) - before + after) }
-    return node(NodeID(Int(seat)))?.index ?? seat
+    guard Int(index) < before else { return UInt16(clamping: Int(index) - before + after) }
+    return node(NodeID(Int(index)))?.index ?? index
   }
 
   private static func count(_ groups: [GroupSize]) -> Int { groups.reduce(0) { $0 + $1.count } }

@@ -14,11 +14,11 @@ struct ScenarioEdits {
     self.document = document
     self.scenario = scenario
     if !isOpen { drop("liveness") }
-    addSizes()
-    addFaults()
-    addNetwork()
-    addRest()
-    addDetails()
+    addSizeEdits()
+    addFaultEdits()
+    addLinkEdits()
+    addParameterEdits()
+    addCosmeticEdits()
   }
 
   private mutating func add(_ change: (inout ScenarioDocument) -> Void) {
@@ -29,22 +29,22 @@ struct ScenarioEdits {
 
   /// Adds a candidate without the field at `path`, if the field exists.
   private mutating func drop(_ path: String) {
-    guard document.holds(path) else { return }
+    guard document.hasField(path) else { return }
     add { document in
       document.remove(path)
       // A field that has lost its effect would be refused.
       if path == "clients.load.pattern" { document.remove("clients.load.burst") }
-      if !document.holds("gst"), !document.keys("").contains("liveness") {
+      if !document.hasField("gst"), !document.keys("").contains("liveness") {
         document.remove("delta")
       }
     }
   }
 
   /// Returns 1, 2, 4, … and `number - 1`, in ascending order.
-  private static func smaller(than number: Int, from least: Int = 1) -> [Int] {
-    guard number > least else { return [] }
+  private static func smaller(than number: Int, from minimum: Int = 1) -> [Int] {
+    guard number > minimum else { return [] }
     var numbers: [Int] = []
-    var next = least
+    var next = minimum
     while next < number - 1 {
       numbers.append(next)
       next = max(next * 2, next + 1)
@@ -52,18 +52,18 @@ struct ScenarioEdits {
     return numbers + [number - 1]
   }
 
-  private mutating func addSizes() {
+  private mutating func addSizeEdits() {
     let cluster = scenario.cluster
     for count in 1..<max(1, cluster.replicas) {
       add { $0.set("n", "\(count)") }
-      guard document.holds("f") || document.holds("quorum") else { continue }
+      guard document.hasField("f") || document.hasField("quorum") else { continue }
       add { document in
         document.set("n", "\(count)")
         document.remove("f")
         document.remove("quorum")
       }
     }
-    for group in scenario.clientGroups where document.holds("clients") {
+    for group in scenario.clientGroups where document.hasField("clients") {
       if group.name != nil { drop(group.path) }
       for (field, size) in group.sizes {
         for count in Self.smaller(than: size) { add { $0.set(field, "\(count)") } }
@@ -71,11 +71,11 @@ struct ScenarioEdits {
     }
   }
 
-  private mutating func addFaults() {
+  private mutating func addFaultEdits() {
     for list in ["byzantine", "crashes", "pauses", "partitions"] {
       for item in (0..<document.itemCount(list)).reversed() { drop("\(list).\(item)") }
     }
-    for item in 0..<document.itemCount("byzantine") { addLies("byzantine.\(item)") }
+    for item in 0..<document.itemCount("byzantine") { addBehaviourEdits("byzantine.\(item)") }
     for store in document.keys("stores") {
       let faults = "stores.\(store).faults"
       for item in (0..<document.itemCount(faults)).reversed() { drop("\(faults).\(item)") }
@@ -85,18 +85,18 @@ struct ScenarioEdits {
   }
 
   /// Adds candidates in which a Byzantine node has fewer behaviours, options or time limits.
-  private mutating func addLies(_ liars: String) {
-    let behaviours = "\(liars).behaviours"
+  private mutating func addBehaviourEdits(_ coalition: String) {
+    let behaviours = "\(coalition).behaviours"
     let count = document.itemCount(behaviours)
     for behaviour in (0..<count).reversed() {
       let path = "\(behaviours).\(behaviour)"
       if count > 1 { drop(path) }
       for option in document.keys(path) where option != "kind" { drop("\(path).\(option)") }
     }
-    for window in ["from", "until"] { drop("\(liars).\(window)") }
+    for window in ["from", "until"] { drop("\(coalition).\(window)") }
   }
 
-  private mutating func addNetwork() {
+  private mutating func addLinkEdits() {
     for rule in document.keys("links") {
       drop("links.\(rule)")
       for field in document.keys("links.\(rule)") where field != "from" && field != "to" {
@@ -105,9 +105,9 @@ struct ScenarioEdits {
     }
   }
 
-  private mutating func addRest() {
+  private mutating func addParameterEdits() {
     // A liveness deadline is valid only for the timeouts that it was derived from.
-    let keepsTimes = isOpen || document.holds("liveness")
+    let keepsTimes = isOpen || document.hasField("liveness")
     for field in ["costs", "cores", "limits", "clients.payload"] { drop(field) }
     if !isOpen { drop("gst") }
     if !keepsTimes { drop("delta") }
@@ -118,27 +118,27 @@ struct ScenarioEdits {
   }
 
   /// Adds candidates that only improve readability: shorter node lists, and default values.
-  private mutating func addDetails() {
-    for liars in (0..<document.itemCount("byzantine")).map({ "byzantine.\($0)" }) {
-      dropSome(of: "\(liars).nodes")
-      for behaviour in 0..<document.itemCount("\(liars).behaviours") {
-        let path = "\(liars).behaviours.\(behaviour)"
-        for option in document.keys(path) { dropSome(of: "\(path).\(option)") }
+  private mutating func addCosmeticEdits() {
+    for coalition in (0..<document.itemCount("byzantine")).map({ "byzantine.\($0)" }) {
+      dropEachItem(of: "\(coalition).nodes")
+      for behaviour in 0..<document.itemCount("\(coalition).behaviours") {
+        let path = "\(coalition).behaviours.\(behaviour)"
+        for option in document.keys(path) { dropEachItem(of: "\(path).\(option)") }
       }
     }
     for list in ["crashes", "pauses"] {
-      for item in 0..<document.itemCount(list) { dropSome(of: "\(list).\(item).node") }
+      for item in 0..<document.itemCount(list) { dropEachItem(of: "\(list).\(item).node") }
     }
-    for cut in 0..<document.itemCount("partitions") { drop("partitions.\(cut).from") }
-    for clock in document.keys("clocks") { dropSome(of: "clocks.\(clock).nodes") }
-    for store in document.keys("stores") { addDetails(ofStore: "stores.\(store)") }
-    for field in Self.plain { drop(field) }
+    for partition in 0..<document.itemCount("partitions") { drop("partitions.\(partition).from") }
+    for clock in document.keys("clocks") { dropEachItem(of: "clocks.\(clock).nodes") }
+    for store in document.keys("stores") { addCosmeticEdits(ofStore: "stores.\(store)") }
+    for field in Self.defaultableFields { drop(field) }
   }
 
-  private mutating func addDetails(ofStore store: String) {
+  private mutating func addCosmeticEdits(ofStore store: String) {
     for item in 0..<document.itemCount("\(store).faults") {
       let fault = "\(store).faults.\(item)"
-      dropSome(of: "\(fault).nodes")
+      dropEachItem(of: "\(fault).nodes")
       for field in ["chance", "from", "until"] { drop("\(fault).\(field)") }
       if document.text("\(fault).kind") != "delay" { drop("\(fault).by") }
     }
@@ -146,14 +146,14 @@ struct ScenarioEdits {
   }
 
   /// Adds one candidate for each item that can be removed from a list.
-  private mutating func dropSome(of list: String) {
+  private mutating func dropEachItem(of list: String) {
     let count = document.itemCount(list)
     guard count > 1 else { return }
     for item in (0..<count).reversed() { drop("\(list).\(item)") }
   }
 
   /// The fields to try resetting to their defaults.
-  private static let plain = [
+  private static let defaultableFields = [
     "clients.count", "clients.lanes", "clients.load.pattern", "clients.load.burst",
     "clients.load.start", "clients.load.together", "warmup", "unsafe", "quorum", "f", "crypto",
   ]
@@ -162,8 +162,8 @@ struct ScenarioEdits {
 extension ScenarioDocument {
   /// The paths of all declared faults: behaviours, store faults, crashes, pauses and partitions.
   var faults: [String] {
-    let behaviours = (0..<itemCount("byzantine")).flatMap { liars in
-      items("byzantine.\(liars).behaviours")
+    let behaviours = (0..<itemCount("byzantine")).flatMap { coalition in
+      items("byzantine.\(coalition).behaviours")
     }
     let stores = keys("stores").flatMap { items("stores.\($0).faults") }
     return behaviours + stores + ["crashes", "pauses", "partitions"].flatMap(items)
@@ -173,7 +173,7 @@ extension ScenarioDocument {
     (0..<itemCount(list)).map { "\(list).\($0)" }
   }
 
-  fileprivate func holds(_ path: String) -> Bool {
+  fileprivate func hasField(_ path: String) -> Bool {
     text(path) != nil || itemCount(path) > 0 || !keys(path).isEmpty
   }
 }

@@ -61,7 +61,7 @@ extension ScenarioRunner {
     let (property, verdict) = try input.chooseViolation(
       of: one, seed: seed, named: options.property)
     var candidates: UInt64 = 0
-    var trial = ShrinkTrial(
+    var trial = CandidateRunner(
       systems: systems, seed: seed, crypto: input.crypto, property: property, verdict: verdict,
       budget: options.budget
     ) {

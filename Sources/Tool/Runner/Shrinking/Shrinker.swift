@@ -12,7 +12,7 @@ import TemporalLogic
 /// schedule, keeps the violation's causal history, applies delta debugging, and simplifies the
 /// times. These passes repeat until nothing changes.
 struct Shrinker {
-  private var trial: ShrinkTrial
+  private var trial: CandidateRunner
   /// The last accepted candidate, and finally the result.
   private(set) var best: FailingRun
   /// The original run.
@@ -36,7 +36,7 @@ struct Shrinker {
   /// The first pass may use the budget divided by this number.
   private static let scenarioShare = 4
 
-  init(_ run: FailingRun, _ trial: ShrinkTrial) {
+  init(_ run: FailingRun, _ trial: CandidateRunner) {
     best = run
     first = run
     smallest = run
@@ -52,21 +52,21 @@ struct Shrinker {
       shrinkAll()
     }
     if !isFinished { best = smallest }
-    if isFinished, best.faultActions > 0 { seekCalmerRun() }
+    if isFinished, best.faultCount > 0 { searchOtherSeeds() }
   }
 
   /// Switches to another seed if that violates the property with fewer faults.
-  private mutating func seekCalmerRun() {
+  private mutating func searchOtherSeeds() {
     var other = trial
-    let run = FewerFaultsSearch(of: timed ?? best.document, below: best.faultActions).find(&other)
+    let run = FewerFaultsSearch(of: timed ?? best.document, below: best.faultCount).find(&other)
     trial.count = other.count
     guard let run else { return }
     var shrinker = Shrinker(run, other)
     shrinker.shrinkAll()
     trial.count = shrinker.candidates
-    let calmer = shrinker.smallest
-    guard calmer.faultActions < best.faultActions, calmer.size.fits(first.size) else { return }
-    best = calmer
+    let simpler = shrinker.smallest
+    guard simpler.faultCount < best.faultCount, simpler.size.isNoLarger(than: first.size) else { return }
+    best = simpler
     isFinished = shrinker.isFinished
   }
 
@@ -74,24 +74,24 @@ struct Shrinker {
     shrinkScenario(until: trial.count + trial.budget / Self.scenarioShare)
     timed = best.document
     guard best.steps != nil || makeSchedule() else {
-      hasTriedSchedule = trial.mayGoOn
+      hasTriedSchedule = trial.canContinue
       shrinkScenario(until: trial.budget)
-      isFinished = trial.mayGoOn
+      isFinished = trial.canContinue
       return
     }
     var before: [Schedule.Step]?
     var text: String?
-    while trial.mayGoOn, before != best.steps || text != best.document.yaml {
+    while trial.canContinue, before != best.steps || text != best.document.yaml {
       before = best.steps
       text = best.document.yaml
-      keepPast()
+      keepCausalHistory()
       dropSteps()
       simplifySteps()
       dropTimes()
       roundTimes()
       shrinkScenario(until: trial.budget)
     }
-    isFinished = trial.mayGoOn
+    isFinished = trial.canContinue
   }
 
   /// The trace of `best`, up to its violation.
@@ -99,7 +99,7 @@ struct Shrinker {
 
   /// Runs a candidate, and accepts it if it still fails.
   private mutating func attempt(_ document: ScenarioDocument, _ steps: [Schedule.Step]?) -> Bool {
-    guard trial.mayGoOn, let run = trial.run(document, steps), run.size.steps <= maxSteps else {
+    guard trial.canContinue, let run = trial.run(document, steps), run.size.steps <= maxSteps else {
       return false
     }
     keep(run)
@@ -108,7 +108,7 @@ struct Shrinker {
 
   /// Runs another schedule for the current scenario, and accepts it if it still fails.
   private mutating func attempt(_ steps: [Schedule.Step]) -> Bool {
-    guard trial.mayGoOn, let run = trial.run(best.document, best.scenario, steps) else {
+    guard trial.canContinue, let run = trial.run(best.document, best.scenario, steps) else {
       return false
     }
     keep(run)
@@ -118,7 +118,7 @@ struct Shrinker {
   private mutating func keep(_ run: FailingRun) {
     best = run
     let size = run.size
-    if size.fits(first.size), size.measure <= smallest.size.measure { smallest = run }
+    if size.isNoLarger(than: first.size), size.total <= smallest.size.total { smallest = run }
   }
 
   // MARK: The scenario
@@ -128,7 +128,7 @@ struct Shrinker {
     while hasChanged, trial.count < limit {
       hasChanged = false
       for document in candidates(of: best) {
-        guard trial.count < limit, trial.mayGoOn else { return }
+        guard trial.count < limit, trial.canContinue else { return }
         if attemptSmaller(document) {
           hasChanged = true
           break
@@ -146,43 +146,43 @@ struct Shrinker {
   /// Tries a simpler scenario, with the schedule mapped to its nodes.
   private mutating func attemptSmaller(_ document: ScenarioDocument) -> Bool {
     guard let steps = best.steps else { return attempt(document, nil) }
-    guard let read = ShrinkTrial.read(document, trial.systems) else { return false }
+    guard let read = CandidateRunner.read(document, trial.systems) else { return false }
     let map = NodeMap(from: best.scenario.scenario.groups, to: read.scenario.groups)
-    return attempt(document, map.carry(steps))
+    return attempt(document, map.remap(steps))
   }
 
   /// Converts the run into a schedule over fault-free links. Returns false if the failure is lost.
   mutating func makeSchedule() -> Bool {
-    if trial.verdict == .presumablyViolated { return makeHealedSchedule() }
+    if trial.verdict == .presumablyViolated { return makeScheduleUntilGST() }
     let all = best.entries.map(\.step).filter { $0.action != .heal }
     // A schedule costs O(steps × pending messages), so try the causal history of a long run first.
     let candidates =
       (all.count > Self.longRun ? [best.past.filter { $0.action != .heal }, all] : [all])
-      .filter { $0.count <= Self.longestSchedule }
+      .filter { $0.count <= Self.maxScheduleLength }
     let isMade = [false, true].contains { keepsStoreFaults in
       let document = scripted(keepsStoreFaults: keepsStoreFaults)
       return candidates.contains { attempt(document, $0) }
     }
-    return isMade || makeHealedSchedule()
+    return isMade || makeScheduleUntilGST()
   }
 
   /// Converts the run up to GST into a schedule. Prefers instant links for the rest of the run.
-  private mutating func makeHealedSchedule() -> Bool {
+  private mutating func makeScheduleUntilGST() -> Bool {
     let entries = best.entries
     guard let end = entries.lastIndex(where: { $0.step.action == .heal }) else { return false }
     let steps = entries[...end].map(\.step)
-    guard steps.count <= Self.longestSchedule else { return false }
+    guard steps.count <= Self.maxScheduleLength else { return false }
     let bare = scripted(keepsStoreFaults: false, isHealed: true)
     let documents = [
-      bare, scripted(keepsStoreFaults: true, isHealed: true), calmed(keepsCuts: false),
-      calmed(keepsCuts: true),
+      bare, scripted(keepsStoreFaults: true, isHealed: true), withoutLinkFaults(keepsPartitions: false),
+      withoutLinkFaults(keepsPartitions: true),
     ]
     return documents.contains { attempt($0, steps) }
   }
 
   /// Adds a placeholder schedule, because loading must know of client crashes and GST. The real
   /// steps are passed with each request.
-  private func setSteps(of document: inout ScenarioDocument, isHealed: Bool) {
+  private func addPlaceholderSchedule(of document: inout ScenarioDocument, isHealed: Bool) {
     let steps = crashingClients.map { "{crash: \($0)}" } + (isHealed ? ["{heal: core}"] : [])
     if !steps.isEmpty { document.set("schedule", "[\(steps.joined(separator: ", "))]") }
     if isHealed { document.remove("liveness.after") }
@@ -202,14 +202,14 @@ struct Shrinker {
   /// The scenario with its link delays, but without crashes and link faults.
   ///
   /// - Parameter keepsPartitions: Whether to keep partitions and pauses.
-  private func calmed(keepsCuts: Bool) -> ScenarioDocument {
+  private func withoutLinkFaults(keepsPartitions: Bool) -> ScenarioDocument {
     var document = best.document
     for field in ["crashes", "gst", "mode", "bandwidth"]
-      + (keepsCuts ? [] : ["partitions", "pauses"])
+      + (keepsPartitions ? [] : ["partitions", "pauses"])
     {
       document.remove(field)
     }
-    setSteps(of: &document, isHealed: true)
+    addPlaceholderSchedule(of: &document, isHealed: true)
     for rule in document.keys("links") {
       for field in document.keys("links.\(rule)") where !["from", "to", "delay"].contains(field) {
         document.remove("links.\(rule).\(field)")
@@ -222,10 +222,10 @@ struct Shrinker {
   /// so those may be kept.
   private func scripted(keepsStoreFaults: Bool, isHealed: Bool = false) -> ScenarioDocument {
     var document = best.document
-    for field in Self.scripted where !isHealed || !Self.healed.contains(field) {
+    for field in Self.scripted where !isHealed || !Self.fieldsAfterGST.contains(field) {
       document.remove(field)
     }
-    setSteps(of: &document, isHealed: isHealed)
+    addPlaceholderSchedule(of: &document, isHealed: isHealed)
     document.set("links", "{}")
     for store in best.outcome.stores {
       if !keepsStoreFaults { document.remove("stores.\(store)") }
@@ -237,7 +237,7 @@ struct Shrinker {
   /// Above this number of steps, the causal history is tried before the whole run.
   private static let longRun = 2_000
   /// Longer schedules are not tried.
-  private static let longestSchedule = 20_000
+  private static let maxScheduleLength = 20_000
 
   private static let scripted = [
     "links", "bandwidth", "costs", "cores", "partitions", "crashes", "pauses", "gst", "delta",
@@ -248,14 +248,14 @@ struct Shrinker {
   ]
 
   /// The fields that a run needs to continue after GST.
-  private static let healed = ["liveness", "duration", "delta"]
+  private static let fieldsAfterGST = ["liveness", "duration", "delta"]
 
   // MARK: The steps
 
-  private mutating func keepPast() { _ = attempt(best.past) }
+  private mutating func keepCausalHistory() { _ = attempt(best.past) }
 
   private mutating func dropSteps() {
-    _ = DeltaDebugging.minimise(best.steps ?? [], mayGoOn: { trial.mayGoOn }) { steps in
+    _ = DeltaDebugging.minimise(best.steps ?? [], canContinue: { trial.canContinue }) { steps in
       attempt(steps) ? best.steps : nil
     }
   }
@@ -281,7 +281,7 @@ struct Shrinker {
     }
     if untimed == best.steps || attempt(untimed) { return }
     let timed = (best.steps ?? []).indices.filter { best.steps?[$0].at != nil }
-    _ = DeltaDebugging.minimise(timed, mayGoOn: { trial.mayGoOn }) { kept in
+    _ = DeltaDebugging.minimise(timed, canContinue: { trial.canContinue }) { kept in
       guard var steps = best.steps else { return nil }
       let count = steps.count
       for position in steps.indices where !kept.contains(position) { steps[position].at = nil }

@@ -41,7 +41,7 @@ struct ShrunkScenario {
   /// The scenario without its schedule and expectations.
   private var document: ScenarioDocument {
     var document = run.document
-    document.tidy(
+    document.prepareForSaving(
       name: [run.scenario.scenario.name, source.caseName, property, "\(seed)"], seed: run.seed)
     document.set("properties", "[\(property)]")
     return document
@@ -56,7 +56,7 @@ struct ShrunkScenario {
       ? "shrunk only in part (stopped early) while "
       : "shrunk as far as possible while "
     var lines = [
-      "\(ScriptComments.mark)\(source.reference)\(place), seed \(seed), \(work)"
+      "\(ScenarioHeader.mark)\(source.reference)\(place), seed \(seed), \(work)"
         + (run.verdict == .violated ? "it violates \(property):" : "\(property) stays open:")
     ]
     lines.append(run.violation.explanation + ".")
@@ -70,30 +70,30 @@ struct ShrunkScenario {
       lines.append(
         "Seed \(run.seed) shows it with fewer faults than seed \(seed): this is that run.")
     }
-    if let note = IdleLiars(run).note { lines.append(note) }
-    return ScriptComments.text(lines, origin: source.replay)
+    if let note = InactiveByzantineNodes(run).note { lines.append(note) }
+    return ScenarioHeader.text(lines, origin: source.replay)
   }
 
   private var checkedComments: String {
     let place = source.caseName.map { ", case \($0)" } ?? ""
     let lines = [
-      "\(ScriptComments.mark)\(source.reference)\(place) that "
+      "\(ScenarioHeader.mark)\(source.reference)\(place) that "
         + (run.verdict == .violated ? "violates \(property):" : "leaves \(property) open:"),
       run.violation.explanation + ".",
       "It was found by a search of runs"
         + (source.isShortest ? ", in which none has fewer steps" : "; others may have fewer steps")
         + "; the choices of nodes are those of seed \(run.seed).",
     ]
-    return ScriptComments.text(lines, origin: source.replay)
+    return ScenarioHeader.text(lines, origin: source.replay)
   }
 
   private var schedule: String {
-    let steps = ScheduleText(
+    let steps = ScheduleFormatter(
       scenario: run.scenario.scenario, system: system, stores: run.outcome.stores, events: events)
     let text = steps.text(run.entries, until: run.goesOn ? " by the time the core stabilises" : "")
     {
       event in
-      (run.violation.against.contains(event) ? ["Here is one half of it:"] : [])
+      (run.violation.against.contains(event) ? ["This step conflicts with a later one:"] : [])
         + (run.violation.step == event && !run.goesOn && run.verdict == .violated
           ? ["Here \(property) is violated:"] : [])
     }
@@ -101,7 +101,7 @@ struct ShrunkScenario {
       let end = run.verdict == .violated ? "" : "  # Nothing more has to happen:\n"
       return text + end + "  - then: stop\n"
     }
-    let time = ScheduleText.duration(Ticks(run.violation.microseconds))
+    let time = ScheduleFormatter.duration(Ticks(run.violation.microseconds))
     let end = run.verdict == .violated ? "is violated at \(time)" : "stays open to its end"
     return text + "  # From here on the run goes on by itself; \(property) \(end):\n  - then: run\n"
   }
@@ -109,7 +109,7 @@ struct ShrunkScenario {
 
 extension ScenarioDocument {
   /// Removes empty and obsolete fields, and sets the name and the seed.
-  mutating func tidy(name parts: [String?], seed: UInt64) {
+  mutating func prepareForSaving(name parts: [String?], seed: UInt64) {
     for field in ["expect", "about", "schedule"] { remove(field) }
     for store in keys("stores") {
       if itemCount("stores.\(store).faults") == 0 { remove("stores.\(store).faults") }

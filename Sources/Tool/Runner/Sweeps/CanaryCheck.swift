@@ -34,12 +34,12 @@ struct CanaryCheck {
     var caught: (seed: UInt64, property: String)?
     let settings = canary.values.map { Setting(key: $0.name, value: $0.value) }
     let replay = input.replayLine(one, seed: nil, with: settings)
-    let campaign = SeedSweep(
+    let sweep = SeedSweep(
       run: SeededRun(system: input.system, one: canary.one, replay: replay),
       crypto: input.mode(of: canary.one.scenario),
       seeds: canary.seeds, jobs: jobs, failFast: 1)
-    _ = try campaign.perform { record in
-      guard fold.add(record), let property = broken(record, canary, fold.expectations) else {
+    _ = try sweep.perform { record in
+      guard fold.add(record), let property = violatedProperty(record, canary, fold.expectations) else {
         return false
       }
       caught = (record.seed, property)
@@ -54,7 +54,7 @@ struct CanaryCheck {
   }
 
   /// The first unexpectedly violated property among those that the canary should break.
-  private func broken(
+  private func violatedProperty(
     _ record: RunRecord, _ canary: Canary, _ expectations: CaseExpectations
   ) -> String? {
     record.properties.first { property in

@@ -48,7 +48,7 @@ package struct ScenarioSweep {
     if seeds.count > 1 { report.canaries = try CanaryCheck(input: input, jobs: jobs).perform() }
     if !Interrupt.isRequested { try verify?(&report) }
     report.isCut = Interrupt.isRequested
-    return checkedAgainstPlan(report)
+    return markingMissingWork(report)
   }
 
   /// Runs a range of seeds. If signatures are ideal by default, it also repeats the scenario's first
@@ -86,7 +86,7 @@ package struct ScenarioSweep {
 
   /// Records missing cases, and marks a case unconfirmed if it lacks seeds, canaries or
   /// verification.
-  package func checkedAgainstPlan(_ report: RunReport) -> RunReport {
+  package func markingMissingWork(_ report: RunReport) -> RunReport {
     var report = report
     report.missing = input.cases.dropFirst(report.cases.count).map(\.name)
     for (index, item) in report.cases.enumerated() {
@@ -99,17 +99,17 @@ package struct ScenarioSweep {
       // No single seed shows these failures, so the replay line repeats the whole case.
       let missesFigure = seeds.count > 1 && item.figures.contains { !$0.isMet }
       if missesFigure || lacksCanary || isUnverified || item.agreesWithRealSignatures == false {
-        report.cases[index].replay = sweepLine(item.name)
+        report.cases[index].replay = sweepCommand(item.name)
       }
     }
     for (index, canary) in report.canaries.enumerated() where !canary.isCaught {
-      report.canaries[index].replay = sweepLine(canary.caseName)
+      report.canaries[index].replay = sweepCommand(canary.caseName)
     }
     return report
   }
 
   /// The command that runs all seeds of a case.
-  private func sweepLine(_ name: String) -> String {
+  private func sweepCommand(_ name: String) -> String {
     var source = input.source
     if !input.isSingle { source.caseName = name }
     let flags = verify == nil ? [] : ["--verify"]

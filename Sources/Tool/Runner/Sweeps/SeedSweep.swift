@@ -45,9 +45,9 @@ package struct SeedSweep: Sendable {
     let count = UInt64(seeds.count)
     while outcome.ran < count {
       // Small chunks waste less work when a failure stops the sweep.
-      let most = failFast == nil ? max(64, jobs * 16) : jobs * 4
-      let size = Int(min(count - outcome.ran, UInt64(most)))
-      let results = chunk(from: seeds.first + outcome.ran, size)
+      let maxSize = failFast == nil ? max(64, jobs * 16) : jobs * 4
+      let size = Int(min(count - outcome.ran, UInt64(maxSize)))
+      let results = runChunk(from: seeds.first + outcome.ran, size)
       for result in results {
         if let record = try result.get() {
           if body(record) { failures += 1 }
@@ -66,7 +66,7 @@ package struct SeedSweep: Sendable {
   }
 
   /// Runs `size` seeds in parallel. A seed that traps has a nil record.
-  private func chunk(from first: UInt64, _ size: Int) -> [Result<RunRecord?, SeedFailure>] {
+  private func runChunk(from first: UInt64, _ size: Int) -> [Result<RunRecord?, SeedFailure>] {
     Traps.probe(count: size, jobs: jobs) { index in
       _ = try? run.outcome(of: RunRequest(seed: first + UInt64(index), crypto: crypto))
     }

@@ -4,7 +4,7 @@ import Diagnostics
 import TemporalLogic
 
 /// A benchmark of LTL monitors.
-package enum MonitorLoops {
+package enum MonitorBenchmarks {
   /// Returns the transitions per CPU second of a table-driven monitor.
   package static func table() -> UInt64 {
     var store = FormulaStore()

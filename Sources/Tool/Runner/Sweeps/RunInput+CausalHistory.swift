@@ -8,7 +8,7 @@ import TemporalLogic
 
 extension RunInput {
   /// Violations later than this are not explained: the journal would fill the memory.
-  private static let latestExplained: UInt64 = 500_000
+  private static let maxExplainedStep: UInt64 = 500_000
 
   /// Adds the causal history to each unexpected violation, and optionally to expected violations.
   package func explain(
@@ -30,7 +30,7 @@ extension RunInput {
     return (violated.isEmpty ? ordered.prefix(1) : violated).compactMap { item in
       guard let one = cases.first(where: { $0.name == item.name }) else { return nil }
       guard var property = item.mainViolation, let seed = property.firstSeed else {
-        return window(one, seed: report.seeds.first).map { (item.name, $0) }
+        return overviewDiagram(one, seed: report.seeds.first).map { (item.name, $0) }
       }
       property.past = property.past ?? (try? past(one, seed: seed, of: property.name))
       // Another build may not repeat the run.
@@ -40,7 +40,7 @@ extension RunInput {
   }
 
   /// Draws 32 events from the first fault, or else from the first request.
-  private func window(_ one: ScenarioCase, seed: UInt64) -> SpaceTimeDiagram? {
+  private func overviewDiagram(_ one: ScenarioCase, seed: UInt64) -> SpaceTimeDiagram? {
     guard
       let all = try? run(
         one, seed: seed, captured: 1..<20_001,
@@ -63,13 +63,13 @@ extension RunInput {
     _ one: ScenarioCase, seed: UInt64, of property: String
   ) throws(RunFailure) -> CausalPast? {
     var request = RunRequest(
-      seed: seed, crypto: mode(of: one.scenario), captured: 1..<Self.latestExplained)
+      seed: seed, crypto: mode(of: one.scenario), captured: 1..<Self.maxExplainedStep)
     request.property = property
     request.isJournalled = true
     request.kept = []
     let first = try run(one, request)
     guard let violation = first.record.properties.first?.judgement.violation,
-      violation.step < Self.latestExplained, let history = first.journal?.history
+      violation.step < Self.maxExplainedStep, let history = first.journal?.history
     else { return nil }
     let wanted = CausalPast.wanted(history, violation)
     request.kept = wanted.events

@@ -9,7 +9,7 @@ import Scenarios
 import Simulation
 
 /// The output of `run --emit`, for programs that compare runs.
-struct Emission {
+struct EmitOutput {
   private let input: RunInput
   private let arguments: ParsedArguments
   private let console: any Console
@@ -44,11 +44,11 @@ struct Emission {
   }
 
   private func digests(_ one: ScenarioCase, _ seeds: SeedRange) throws(RunFailure) {
-    let campaign = SeedSweep(
+    let sweep = SeedSweep(
       run: input.seeded(one), crypto: input.mode(of: one.scenario), seeds: seeds,
       jobs: arguments.count(.jobs) ?? processorCount)
     do throws(SeedFailure) {
-      let outcome = try campaign.perform {
+      let outcome = try sweep.perform {
         console.writeLine(Verification.line(one.name, $0))
         return false
       }

@@ -9,7 +9,7 @@ import Simulation
 import TemporalLogic
 
 /// Runs the shrinker's candidates within a budget.
-struct ShrinkTrial {
+struct CandidateRunner {
   let systems: [SystemEntry]
   var seed: UInt64
   /// Overrides the scenario's signature mode, if set.
@@ -23,12 +23,12 @@ struct ShrinkTrial {
   /// Called once per candidate, to report progress.
   let advance: () -> Void
   /// Whether an obligation that is open after the last step counts as a failure, even without GST.
-  var isOver = false
+  var acceptsOpenEnd = false
   /// The number of candidates so far.
   var count = 0
 
   /// Violations after this step are ignored.
-  private static let latest: UInt64 = 500_000
+  private static let maxViolationStep: UInt64 = 500_000
 
   init(
     systems: [SystemEntry], seed: UInt64, crypto: CryptoMode?, property: String,
@@ -44,7 +44,7 @@ struct ShrinkTrial {
   }
 
   /// Whether another candidate may be run.
-  var mayGoOn: Bool { count < budget && !Interrupt.isRequested }
+  var canContinue: Bool { count < budget && !Interrupt.isRequested }
 
   /// Runs a case as it is; nil unless it violates the property.
   mutating func run(_ scenario: ScenarioCase) -> FailingRun? {
@@ -81,13 +81,13 @@ struct ShrinkTrial {
     let needsHealing =
       verdict == .presumablyViolated || scenario.scenario.liveness.map { $0.after == nil } ?? false
     // A schedule that stops before GST cannot show a liveness failure.
-    if needsHealing, steps != nil, !heals, !isOver { return nil }
+    if needsHealing, steps != nil, !heals, !acceptsOpenEnd { return nil }
     count += 1
     advance()
     guard let outcome = outcome(scenario, steps, seed: seed, keepsEvents: false),
       let judgement = outcome.record.properties.first?.judgement, judgement.verdict == verdict,
-      let violation = judgement.violation ?? Self.open(judgement, outcome.record),
-      violation.step < Self.latest
+      let violation = judgement.violation ?? Self.openObligation(judgement, outcome.record),
+      violation.step < Self.maxViolationStep
     else { return nil }
     var run = FailingRun(
       document: document, scenario: scenario, seed: seed, steps: steps, outcome: outcome,
@@ -97,7 +97,7 @@ struct ShrinkTrial {
   }
 
   /// Converts the obligation that is open at the end of a run into a violation.
-  private static func open(_ judgement: Judgement, _ record: RunRecord) -> Violation? {
+  private static func openObligation(_ judgement: Judgement, _ record: RunRecord) -> Violation? {
     let end = Moment(step: record.events, microseconds: record.virtualUs, node: 0)
     return judgement.obligation.map { Violation(at: end, $0) }
   }
@@ -114,7 +114,7 @@ struct ShrinkTrial {
       return nil
     }
     var request = RunRequest(
-      seed: seed, crypto: crypto ?? scenario.scenario.crypto, captured: 1..<Self.latest)
+      seed: seed, crypto: crypto ?? scenario.scenario.crypto, captured: 1..<Self.maxViolationStep)
     request.kept = keepsEvents ? nil : []
     request.isJournalled = true
     request.property = property

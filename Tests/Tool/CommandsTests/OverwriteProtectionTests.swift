@@ -5,7 +5,7 @@ import Testing
 @testable import Host
 
 @Suite("The user's files are never overwritten")
-struct NothingLostTests {
+struct OverwriteProtectionTests {
   private func run(_ words: String...) -> (exit: ExitCode, output: String, errors: String) {
     let console = CapturedConsole()
     let exit = Command.main(words, console: console)
@@ -69,7 +69,7 @@ struct NothingLostTests {
   func abandoned() throws {
     let folder = try TemporaryFolder()
     try AtomicFile.write("x", to: folder.path + "/.nocturne.writing-1")
-    let busy = try UnfinishedFile(for: folder.path + "/busy", isFolder: true)
+    let busy = try TemporaryFile(for: folder.path + "/busy", isFolder: true)
     #expect(try FileSystem.names(in: folder.path) == [Path.name(of: busy.path)])
     try AtomicFile.write("y", to: folder.path + "/file")
     #expect(try FileSystem.names(in: folder.path) == [Path.name(of: busy.path), "file"])

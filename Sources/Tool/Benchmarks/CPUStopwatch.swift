@@ -1,7 +1,7 @@
 import CPlatform
 
 /// Measures CPU time per item of work.
-package final class ItemClock {
+package final class CPUStopwatch {
   private let items: UInt64
   private var began: UInt64 = 0
 

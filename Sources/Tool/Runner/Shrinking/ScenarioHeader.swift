@@ -1,5 +1,5 @@
 /// Formats the header comment of a generated scenario file.
-enum ScriptComments {
+enum ScenarioHeader {
   /// The first words of the header.
   static let mark = "A run of "
   private static let origin = "The original run: "

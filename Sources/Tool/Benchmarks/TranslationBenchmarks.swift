@@ -4,7 +4,7 @@ import Host
 import TemporalLogic
 
 /// Benchmarks of the translation from LTL text to automata.
-enum TranslationKernel {
+enum TranslationBenchmarks {
   static let rows = (FileSystem.kind(of: path) == nil ? [] : table) + families
 
   private static let path = Path.join(
@@ -30,18 +30,18 @@ enum TranslationKernel {
 
   /// Formulas for which a naive translation takes exponential time.
   private static let families = [
-    family("u-right-40", right(40, "U"), states: 40, limit: 50_000),
-    family("r-left-40", left(40, "R"), states: 40, limit: 50_000),
-    family(
+    formulaRow("u-right-40", rightNested(40, "U"), states: 40, limit: 50_000),
+    formulaRow("r-left-40", leftNested(40, "R"), states: 40, limit: 50_000),
+    formulaRow(
       "recurring-premise-24", "(" + joined(24) { "G F p\($0)" } + ") -> G F z", states: 26,
       limit: 50_000),
-    family(
+    formulaRow(
       "no-response-24", "!(" + joined(24) { "G (p\($0) -> F q\($0))" } + ")", states: 25,
       limit: 50_000),
-    family("r-right-15", right(15, "R"), states: 15, limit: 1_500_000),
-    family("recurring-13", joined(13) { "G F p\($0)" }, states: 1, limit: 4_000_000),
-    family("u-left-11", left(11, "U"), states: 1_024, limit: 4_000_000),
-    family("eventual-11", joined(11) { "F p\($0)" }, states: 2_048, limit: 4_000_000),
+    formulaRow("r-right-15", rightNested(15, "R"), states: 15, limit: 1_500_000),
+    formulaRow("recurring-13", joined(13) { "G F p\($0)" }, states: 1, limit: 4_000_000),
+    formulaRow("u-left-11", leftNested(11, "U"), states: 1_024, limit: 4_000_000),
+    formulaRow("eventual-11", joined(11) { "F p\($0)" }, states: 2_048, limit: 4_000_000),
   ]
 
   private static func row(
@@ -49,7 +49,7 @@ enum TranslationKernel {
   ) -> Benchmark {
     Benchmark(
       name: name, unit: "round", measure: .microseconds(limit: limit), gateMilli: 1_000,
-      rival: nil,
+      baseline: nil,
       run: {
         let start = ProcessClock.cpuMicroseconds
         body()
@@ -57,7 +57,7 @@ enum TranslationKernel {
       })
   }
 
-  private static func family(
+  private static func formulaRow(
     _ name: String, _ text: String, states: Int, limit: UInt64
   ) -> Benchmark {
     row("translate-" + name, limit: limit) {
@@ -80,12 +80,12 @@ enum TranslationKernel {
   }
 
   /// `((p1 U p2) U p3)` and so on.
-  private static func left(_ count: Int, _ form: String) -> String {
+  private static func leftNested(_ count: Int, _ form: String) -> String {
     (2...count).reduce("p1") { "(\($0) \(form) p\($1))" }
   }
 
   /// `(p1 U (p2 U p3))` and so on.
-  private static func right(_ count: Int, _ form: String) -> String {
+  private static func rightNested(_ count: Int, _ form: String) -> String {
     (1..<count).reversed().reduce("p\(count)") { "(p\($1) \(form) \($0))" }
   }
 }

@@ -7,30 +7,30 @@ import Runner
 import Scenarios
 
 /// Benchmarks that run scenarios of the ledger with all properties checked.
-enum LedgerKernel {
+enum LedgerBenchmarks {
   static let rows: [Benchmark] = [
     Benchmark(
       name: "idle-ledger-4", unit: "virtual second", measure: .perSecond(limit: 5_800),
-      gateMilli: 1_000, rival: nil,
+      gateMilli: 1_000, baseline: nil,
       run: {
-        let clock = ItemClock(items: 1)
+        let clock = CPUStopwatch(items: 1)
         clock.start()
         _ = events(of: idle, seeds: 1...1)
         return 20_000 * 1_000_000_000 / max(clock.stop() / 1_000, 1)
       }),
     Benchmark(
-      name: "campaign-ledger-1000", unit: "run", measure: .perSecond(limit: 200),
-      gateMilli: 1_000, rival: nil,
+      name: "sweep-ledger-1000", unit: "run", measure: .perSecond(limit: 200),
+      gateMilli: 1_000, baseline: nil,
       run: {
-        let clock = ItemClock(items: 1)
+        let clock = CPUStopwatch(items: 1)
         clock.start()
-        _ = events(of: one, seeds: 1...1_000)
+        _ = events(of: singleCommand, seeds: 1...1_000)
         return 1_000 * 1_000_000_000 / max(clock.stop() / 1_000, 1)
       }),
     Benchmark(
       name: "monitors-ledger-4", unit: "event", measure: .nanoseconds, gateMilli: nil,
-      rival: .kernel("no monitors", { nanoseconds(of: busyUnmonitored) }),
-      run: { nanoseconds(of: busy) }),
+      baseline: .kernel("no monitors", { picosecondsPerEvent(of: busyUnmonitored) }),
+      run: { picosecondsPerEvent(of: busy) }),
   ]
 
   /// A command every ten seconds.
@@ -46,7 +46,7 @@ enum LedgerKernel {
     """)
 
   /// One command, and nothing else.
-  private static let one = scenario(
+  private static let singleCommand = scenario(
     """
     name: one
     system: nocturne
@@ -101,8 +101,8 @@ enum LedgerKernel {
     return events
   }
 
-  private static func nanoseconds(of one: ScenarioCase) -> UInt64 {
-    let clock = ItemClock(items: 1)
+  private static func picosecondsPerEvent(of one: ScenarioCase) -> UInt64 {
+    let clock = CPUStopwatch(items: 1)
     clock.start()
     let events = events(of: one, seeds: 1...1)
     return clock.stop() / max(events, 1)

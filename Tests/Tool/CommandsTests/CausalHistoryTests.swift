@@ -3,7 +3,7 @@ import Testing
 @testable import Commands
 
 @Suite("Causal history")
-struct PastTests {
+struct CausalHistoryTests {
   private func output(_ words: [String]) throws -> String {
     let folder = try TemporaryFolder()
     let console = CapturedConsole()

@@ -7,7 +7,7 @@ import Machine
 import Simulation
 
 /// Benchmarks of the simulator, with nodes that do almost no work.
-package enum EngineLoops {
+package enum SimulatorBenchmarks {
   /// Returns virtual seconds per CPU second, for four nodes that only set timers.
   package static func idle(seconds: UInt64) -> UInt64 {
     var plan = SimulationPlan<Idle>(seed: 1)
@@ -21,7 +21,7 @@ package enum EngineLoops {
   }
 
   /// Returns runs per CPU second, for runs of a single timer event.
-  package static func campaign(runs: UInt64) -> UInt64 {
+  package static func seedSweep(runs: UInt64) -> UInt64 {
     let start = nocturne_cpu_time_us()
     for seed in 0..<runs {
       var plan = SimulationPlan<Idle>(seed: seed)
@@ -45,7 +45,7 @@ package enum EngineLoops {
     var simulator = Simulator(
       Phold.cluster(population: population), cryptographer: Cryptographer(mode: .ideal, seed: 1),
       plan: plan, properties: [])
-    let clock = ItemClock(items: events)
+    let clock = CPUStopwatch(items: events)
     clock.start()
     _ = simulator.run()
     return clock.stop()
@@ -58,7 +58,7 @@ package enum EngineLoops {
   /// starts.
   package static func threePhase(
     replicas: Int, messages: UInt64, mode: CryptoMode?,
-    isMonitored: Bool = true, hasLiar: Bool = false
+    isMonitored: Bool = true, hasByzantineNode: Bool = false
   ) -> UInt64 {
     var plan = SimulationPlan<ThreePhase>(seed: 1)
     var medians = RandomStream(seed: 1, name: "median", index: 0)
@@ -77,8 +77,8 @@ package enum EngineLoops {
     let configuration = ThreePhase.Configuration(replicas: replicas, isSigned: mode != nil)
     let cluster = ThreePhase.cluster(configuration, cryptographer)
     let properties = isMonitored ? ThreePhase.properties : []
-    let clock = ItemClock(items: messages)
-    guard hasLiar else {
+    let clock = CPUStopwatch(items: messages)
+    guard hasByzantineNode else {
       var simulator = Simulator(
         cluster, cryptographer: cryptographer, plan: plan, properties: properties)
       clock.start()

@@ -7,27 +7,27 @@ import Registration
 import TemporalLogic
 
 /// Benchmarks of the model checker: against SPIN, and two workers against one.
-enum ModelKernel {
+enum ModelBenchmarks {
   static let rows = [
     Benchmark(
       name: "check-two-phase-commit-7", unit: "distinct state", measure: .nanoseconds,
       gateMilli: 2_000,
-      rival: .spin(commitPeer),
+      baseline: .spin(commitBaseline),
       run: {
         check("two-phase-commit", "fair", 7, property: "Consistent", states: commitStates)
       }),
     Benchmark(
       name: "check-atomic-commit-7", unit: "distinct state", measure: .nanoseconds,
       gateMilli: 2_000,
-      rival: .spin(commitPeer),
+      baseline: .spin(commitBaseline),
       run: { check("atomic-commit", "set", 7, 0, property: "Consistent", states: commitStates) }),
     Benchmark(
       name: "check-philosophers-12", unit: "state under weak fairness", measure: .nanoseconds,
       gateMilli: 1_000,
-      rival: .spin(
-        SpinPeer(
-          model: SpinModel.philosophers(seats: 12), defines: ["-DNFAIR=4", "-DMEMLIM=4096"],
-          arguments: ["-a", "-f", "-m100000", "-w20"], proof: "errors: 0",
+      baseline: .spin(
+        SpinBaseline(
+          model: SpinModel.philosophers(count: 12), defines: ["-DNFAIR=4", "-DMEMLIM=4096"],
+          arguments: ["-a", "-f", "-m100000", "-w20"], expectedOutput: "errors: 0",
           items: philosopherStates)),
       run: {
         check("philosophers", "weak", 12, property: "SomebodyEats", states: philosopherStates)
@@ -35,7 +35,7 @@ enum ModelKernel {
     // Two workers may take 1.15 times the CPU time of one.
     Benchmark(
       name: "check-two-workers", unit: "distinct state", measure: .nanoseconds, gateMilli: 870,
-      rival: .kernel("one worker", { checkCommit(workers: 1) }),
+      baseline: .kernel("one worker", { checkCommit(workers: 1) }),
       run: { checkCommit(workers: 2) }),
   ]
 
@@ -47,10 +47,10 @@ enum ModelKernel {
   }
 
   /// SPIN on two-phase commit with seven managers.
-  private static let commitPeer = SpinPeer(
+  private static let commitBaseline = SpinBaseline(
     model: SpinModel.twoPhaseCommit(managers: 7),
     defines: ["-DSAFETY", "-DNOREDUCE", "-DMEMLIM=4096"],
-    arguments: ["-m100000", "-w22"], proof: "\(commitStates) states, stored",
+    arguments: ["-m100000", "-w22"], expectedOutput: "\(commitStates) states, stored",
     items: commitStates)
   /// The states of two-phase commit with seven managers.
   private static let commitStates: UInt64 = 296_448
@@ -69,7 +69,7 @@ enum ModelKernel {
       variant: variant, bounds: size, properties: [property],
       walks: RandomWalks(seed: .standard, walks: 0, steps: 0))
     if workers > 1 { request.options.workers = ThreadPool(count: workers) }
-    let clock = ItemClock(items: states)
+    let clock = CPUStopwatch(items: states)
     clock.start()
     let record = try? entry.run(request)
     let figure = clock.stop()

@@ -12,7 +12,7 @@ import CPlatform
 ///
 /// Its writer holds a lock on it. So an unlocked file was left by a killed process, and can be
 /// removed. Process IDs could not show this, because containers share them.
-struct UnfinishedFile {
+struct TemporaryFile {
   /// The temporary path, in the folder of the target.
   let path: String
   private let descriptor: CInt
@@ -20,7 +20,7 @@ struct UnfinishedFile {
 
   /// The suffix of an old folder while it is being replaced.
   static let former = "-former"
-  private static let mark = ".nocturne.writing-"
+  private static let marker = ".nocturne.writing-"
 
   init(for target: String, isFolder: Bool) throws(FileError) {
     self.target = target
@@ -28,12 +28,12 @@ struct UnfinishedFile {
     let parent = Path.parent(of: target)
     // Lock the parent, so that no process removes the new file before it is locked.
     // The C calls only borrow their paths.
-    let gate = unsafe nocturne_open_read(parent.isEmpty ? "." : parent)
-    if gate >= 0 { _ = nocturne_lock(gate, 1) }
-    defer { if gate >= 0 { close(gate) } }
+    let parentLock = unsafe nocturne_open_read(parent.isEmpty ? "." : parent)
+    if parentLock >= 0 { _ = nocturne_lock(parentLock, 1) }
+    defer { if parentLock >= 0 { close(parentLock) } }
     try? Self.removeAbandoned(in: parent)
     let number = String(UInt64.random(in: 0 ... .max), radix: 16)
-    path = Path.join(parent, Self.mark + number)
+    path = Path.join(parent, Self.marker + number)
     if isFolder {
       try FileSystem.makeFolders(path)
       descriptor = unsafe nocturne_open_read(path)
@@ -45,8 +45,8 @@ struct UnfinishedFile {
     _ = nocturne_lock(descriptor, 0)
   }
 
-  func fill(with bytes: [UInt8]) throws(FileError) {
-    try FileSystem.fill(descriptor, with: bytes, named: target)
+  func writeAndSync(with bytes: [UInt8]) throws(FileError) {
+    try FileSystem.writeAndSync(descriptor, with: bytes, named: target)
   }
 
   /// Releases the lock. Call it after renaming or removing the file.
@@ -54,7 +54,7 @@ struct UnfinishedFile {
 
   /// Removes the temporary files that killed processes left in `folder`.
   static func removeAbandoned(in folder: String) throws(FileError) {
-    for name in try FileSystem.names(in: folder) where isUnfinished(name) {
+    for name in try FileSystem.names(in: folder) where isTemporaryName(name) {
       let path = Path.join(folder, name)
       if FileSystem.kind(of: path) == .other { continue }
       // The C call only borrows the path.
@@ -66,7 +66,7 @@ struct UnfinishedFile {
   }
 
   /// Whether `name` is the name of a temporary file.
-  static func isUnfinished(_ name: String) -> Bool {
-    name.hasPrefix(mark) && UInt64(name.dropFirst(mark.count), radix: 16) != nil
+  static func isTemporaryName(_ name: String) -> Bool {
+    name.hasPrefix(marker) && UInt64(name.dropFirst(marker.count), radix: 16) != nil
   }
 }

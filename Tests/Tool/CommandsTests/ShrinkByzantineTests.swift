@@ -9,7 +9,7 @@ import Testing
 @testable import Host
 
 @Suite("Shrinking runs with Byzantine nodes and faulty stores")
-struct ShrinkLiarTests {
+struct ShrinkByzantineTests {
   /// A failing run, and the text that its shrunk scenario must contain.
   struct Subject: Sendable, CustomStringConvertible {
     let words: [String]
@@ -30,7 +30,7 @@ struct ShrinkLiarTests {
     }
   }
 
-  static let liars: [Subject] = [
+  static let byzantineRuns: [Subject] = [
     .allFaults(
       "countEveryCommit", 134, "Agreement", steps: 40,
       kept: ["behaviours: [equivocatePrePrepare, doubleCommit]"]),
@@ -48,7 +48,7 @@ struct ShrinkLiarTests {
   /// Two of four replicas lose acknowledged writes in a crash.
   static func disks(_ kind: String) -> String {
     """
-    name: two-lying-disks
+    name: two-faulty-disks
     system: nocturne
     n: 4
     f: 1
@@ -99,8 +99,8 @@ struct ShrinkLiarTests {
     return text
   }
 
-  @Test("A necessary Byzantine node is kept", arguments: liars.prefix(1))
-  func shrinksLiars(subject: Subject) throws {
+  @Test("A necessary Byzantine node is kept", arguments: byzantineRuns.prefix(1))
+  func shrinksByzantineRun(subject: Subject) throws {
     let folder = try TemporaryFolder()
     let text = try shrunk(subject, in: folder.path)
     #expect(!text.contains("faults: ["))
@@ -120,16 +120,16 @@ struct ShrinkLiarTests {
 }
 
 @Suite("Shrinking runs with Byzantine nodes and faulty stores, slow")
-struct ShrinkLiarTestsSlow {
-  @Test("Each necessary behaviour is kept", arguments: ShrinkLiarTests.liars.dropFirst())
-  func liars(subject: ShrinkLiarTests.Subject) throws {
-    try ShrinkLiarTests().shrinksLiars(subject: subject)
+struct ShrinkByzantineTestsSlow {
+  @Test("Each necessary behaviour is kept", arguments: ShrinkByzantineTests.byzantineRuns.dropFirst())
+  func byzantineRuns(subject: ShrinkByzantineTests.Subject) throws {
+    try ShrinkByzantineTests().shrinksByzantineRun(subject: subject)
   }
 
   @Test(
     "A necessary store fault is kept",
-    arguments: ShrinkLiarTests.stores)
+    arguments: ShrinkByzantineTests.stores)
   func stores(kind: String, seed: UInt64) throws {
-    try ShrinkLiarTests().shrinksStores(kind: kind, seed: seed)
+    try ShrinkByzantineTests().shrinksStores(kind: kind, seed: seed)
   }
 }

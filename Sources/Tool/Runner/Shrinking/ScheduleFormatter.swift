@@ -7,7 +7,7 @@ import Scenarios
 import Simulation
 
 /// Formats a schedule as commented YAML.
-struct ScheduleText {
+struct ScheduleFormatter {
   let scenario: Scenario
   let system: SystemEntry
   /// The store names, by ID.
@@ -24,7 +24,7 @@ struct ScheduleText {
   ) -> String {
     let words =
       "Each step performs one pending input; messages that no step delivers\(until) are lost."
-    var text = ScriptComments.wrapped(words).map { "# \($0)\n" }.joined()
+    var text = ScenarioHeader.wrapped(words).map { "# \($0)\n" }.joined()
     text += "schedule:\n"
     var heading = ""
     for entry in entries {
@@ -56,10 +56,10 @@ struct ScheduleText {
 
   private func lines(_ step: Schedule.Step, _ event: TraceEntry?) -> String {
     var text = "  - " + action(step)
-    let lie = event?.forged.map { "forged by \($0)" }
-    for words in [lie, event?.facts.first.map(Self.shortened)].compactMap({ $0 }) {
+    let forgery = event?.forged.map { "forged by \($0)" }
+    for words in [forgery, event?.facts.first.map(Self.abbreviatingHashes)].compactMap({ $0 }) {
       let comment = (text.contains("  # ") ? "; " : "  # ") + words
-      if text.count + comment.count <= ScriptComments.width { text += comment }
+      if text.count + comment.count <= ScenarioHeader.width { text += comment }
     }
     text += "\n"
     if let time = step.at { text += "    at: \(Self.duration(time))\n" }
@@ -67,7 +67,7 @@ struct ScheduleText {
   }
 
   /// Abbreviates the hashes in a fact.
-  private static func shortened(_ fact: String) -> String {
+  private static func abbreviatingHashes(_ fact: String) -> String {
     var words: [String] = []
     for word in fact.split(separator: " ", omittingEmptySubsequences: false) {
       let digits = word.prefix { $0.isHexDigit }
@@ -97,11 +97,11 @@ struct ScheduleText {
     case .client(let node): return "client: {node: \(name(node))}"
     case .crash(let node): return "crash: \(name(node))"
     case .restart(let node): return "restart: \(name(node))"
-    case .say(let label, let liar, let hearer, let message):
+    case .say(let label, let sender, let receiver, let message):
       let type = system.schema.messages[Int(label)]
       let bytes = hexadecimalText(message)
       return
-        "say: {type: \(type), from: \(name(liar)), to: \(name(hearer)), message: \"\(bytes)\"}"
+        "say: {type: \(type), from: \(name(sender)), to: \(name(receiver)), message: \"\(bytes)\"}"
     case .heal: return "heal: core"
     }
   }

@@ -6,22 +6,22 @@ import Scenarios
 import Simulation
 
 /// The nodes that are declared Byzantine but behave correctly in a run.
-struct IdleLiars {
+struct InactiveByzantineNodes {
   let names: [String]
 
   init(_ run: FailingRun) {
     let scenario = run.scenario.scenario
     let plan = scenario.faultPlan
-    let told = run.outcome.record.faults.filter { $0.injected > 0 }.map(\.kind)
+    let injectedKinds = run.outcome.record.faults.filter { $0.injected > 0 }.map(\.kind)
     var active = NodeSet(plan.twins.map(\.node))
-    for liars in scenario.byzantine
-    where liars.behaviours.contains(where: { told.contains($0.kind) }) {
-      active = active.union(liars.nodes)
+    for coalition in scenario.byzantine
+    where coalition.behaviours.contains(where: { injectedKinds.contains($0.kind) }) {
+      active = active.union(coalition.nodes)
     }
     for entry in run.entries {
-      if case .say(_, let liar, _, _) = entry.step.action { active.insert(liar) }
+      if case .say(_, let sender, _, _) = entry.step.action { active.insert(sender) }
     }
-    for fault in plan.stores where fault.isLie && told.contains(fault.kind.counted.name) {
+    for fault in plan.stores where fault.isLie && injectedKinds.contains(fault.kind.counted.name) {
       active = active.union(fault.nodes)
     }
     names = plan.byzantine.subtracting(active).map(scenario.name)

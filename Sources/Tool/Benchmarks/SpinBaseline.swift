@@ -1,7 +1,7 @@
 import Host
 
 /// A baseline that compiles and times a SPIN verifier in a temporary folder.
-struct SpinPeer: Sendable {
+struct SpinBaseline: Sendable {
   /// The model, in PROMELA.
   let model: String
   /// The verifier's `-D` compiler flags.
@@ -9,19 +9,19 @@ struct SpinPeer: Sendable {
   /// The verifier's command-line arguments.
   let arguments: [String]
   /// Text that SPIN must print, to confirm that it did the same work.
-  let proof: String
+  let expectedOutput: String
   /// The number of states that the time is divided by.
   let items: UInt64
 
   static let name = "SPIN"
 
   /// Returns picoseconds per item. If SPIN is missing or disagrees, calls `warn` and returns nil.
-  func run(_ tell: (String) -> Void) -> UInt64? {
+  func run(_ warn: (String) -> Void) -> UInt64? {
     do throws(FileError) {
       let made = try shell("mktemp -d", [])
       let folder = String(made.outputText.prefix { $0 != "\n" })
       guard made.exitCode == 0, !folder.isEmpty else {
-        tell("SPIN is left out: there is no folder for its verifier")
+        warn("SPIN is left out: there is no folder for its verifier")
         return nil
       }
       defer { _ = try? shell("rm -rf \"$0\"", [folder]) }
@@ -31,20 +31,20 @@ struct SpinPeer: Sendable {
         "cd \"$0\" && command -v spin && command -v gcc && spin -a model.pml && gcc -O3 \(flags) -o pan pan.c",
         [folder])
       guard build.exitCode == 0 else {
-        tell("SPIN is left out: 'spin' and 'gcc' are needed to make its verifier")
+        warn("SPIN is left out: 'spin' and 'gcc' are needed to make its verifier")
         return nil
       }
       let start = ProcessClock.childrenMicroseconds
       // The verifier writes its trail files to the current folder.
       let outcome = try shell("cd \"$0\" && exec ./pan \"$@\"", [folder] + arguments)
       let spent = max(ProcessClock.childrenMicroseconds - start, 1)
-      guard outcome.outputText.contains(proof), outcome.outputText.contains("errors: 0") else {
-        tell("SPIN is left out: its report does not say '\(proof)'")
+      guard outcome.outputText.contains(expectedOutput), outcome.outputText.contains("errors: 0") else {
+        warn("SPIN is left out: its report does not say '\(expectedOutput)'")
         return nil
       }
       return spent * 1_000_000 / items
     } catch {
-      tell("SPIN is left out: \(error)")
+      warn("SPIN is left out: \(error)")
       return nil
     }
   }
