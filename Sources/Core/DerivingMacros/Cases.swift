@@ -1,13 +1,12 @@
 import SwiftSyntax
 
-/// The cases of an enumeration, in their order.
+/// The cases of an enum, in declaration order.
 struct Cases {
-  /// A case.
   struct Case {
     var name: String
-    /// The labels of its values; nil for one without a label.
+    /// The label of each associated value; nil if it has none.
     var labels: [String?]
-    /// The types of its values.
+    /// The type of each associated value.
     var types: [String]
   }
 
@@ -15,11 +14,11 @@ struct Cases {
 
   init(of members: MemberBlockItemListSyntax) {
     all = members.compactMap { $0.decl.as(EnumCaseDeclSyntax.self) }.flatMap(\.elements).map {
-      one in
+      enumCase in
       Case(
-        name: one.name.text,
-        labels: one.parameterClause?.parameters.map { $0.firstName?.text } ?? [],
-        types: one.parameterClause?.parameters.map(\.type.trimmedDescription) ?? [])
+        name: enumCase.name.text,
+        labels: enumCase.parameterClause?.parameters.map { $0.firstName?.text } ?? [],
+        types: enumCase.parameterClause?.parameters.map(\.type.trimmedDescription) ?? [])
     }
   }
 }

@@ -5,18 +5,17 @@ public import Machine
 public import Outcomes
 public import TemporalLogic
 
-/// One seeded run of a cluster against a network, stores and a fault plan, with monitors on.
+/// A deterministic discrete-event simulation of a cluster, with faults and property monitors.
 ///
-/// (cluster, plan, seed) decides every event. The nodes take their inputs one at a time in the order
-/// (time, class, insertion); nothing runs in parallel.
+/// The cluster, the plan and the seed determine every event. Events happen one at a time, ordered
+/// by time, class and sequence number.
 @frozen
 @safe
 public struct Simulator<N: Node>: ~Copyable {
-  /// What waits to happen at some time.
   @usableFromInline
   var queue = EventQueue()
   @usableFromInline
-  var insertions: UInt64 = 0
+  var lastSequenceNumber: UInt64 = 0
   /// Virtual time in microseconds.
   @usableFromInline
   var now: UInt64 = 0
@@ -25,13 +24,13 @@ public struct Simulator<N: Node>: ~Copyable {
   @usableFromInline
   let nodes: UnsafeMutablePointer<N>
   @usableFromInline
-  let seats: UnsafeMutablePointer<Seat>
+  let seats: UnsafeMutablePointer<HostState>
   @usableFromInline
-  let seatCount: Int
+  let hostCount: Int
   @usableFromInline
   var network: Network
   var bandwidth: BandwidthQueues
-  /// Whether the steps of a schedule are being taken.
+  /// Whether a schedule currently controls the order of events.
   var isScripted = false
   @usableFromInline
   var slab = MessageSlab<N.S.Message>()
@@ -40,110 +39,101 @@ public struct Simulator<N: Node>: ~Copyable {
   @usableFromInline
   var stores: ContiguousArray<ContiguousArray<StoreDevice<N.S.Record>>>
   @usableFromInline
-  var held: ContiguousArray<HeldEffects<N.S>> = []
+  var deferredSteps: ContiguousArray<DeferredEffects<N.S>> = []
   @usableFromInline
-  var heldFree: ContiguousArray<UInt32> = []
+  var freeDeferredIndices: ContiguousArray<UInt32> = []
   @usableFromInline
   var recorder: TraceRecorder
   @usableFromInline
   var scratch = CanonicalWriter(capacity: 1_024)
   @usableFromInline
-  var tally = Tally()
+  var tally = RunCounters()
   @usableFromInline
-  var meter: Meter
+  var meter: PerformanceMeter
   @usableFromInline
-  var board: MonitorBoard<N.S.Fact>
+  var monitors: PropertyMonitors<N.S.Fact>
   @usableFromInline
-  var loads: ContiguousArray<LoadState<N.S.Timer>>
+  var loads: ContiguousArray<ArrivalGenerator<N.S.Timer>>
   @usableFromInline
   let cluster: Cluster<N>
   @usableFromInline
   let cryptographer: Cryptographer
   @usableFromInline
   var plan: SimulationPlan<N.S>
-  /// Whether every message takes the slow path: some node has a twin or limited bandwidth, or delays are bounded.
+  /// Whether every message takes the slow path, because of Twins, bandwidth limits or GST.
   @usableFromInline
-  let isRouted: Bool
-  /// The clocks that are not exact, by node.
+  let alwaysUsesSlowPath: Bool
+  /// Each node's faulty clock; nil for an exact clock.
   @usableFromInline
   var clocks: [NodeClock?]
   @usableFromInline
   let hasClocks: Bool
   /// Whether messages are encoded as they are sent, for the digest or for their lengths.
   @usableFromInline
-  let isMeasured: Bool
-  /// How many events end the run, or make it look at its limits; 0 once it must end.
+  let encodesMessages: Bool
+  /// The event count at which limits are checked next; 0 once the run must end.
   @usableFromInline
   var eventBudget: UInt64
-  /// The partitions, by position in the plan, that are closed and have not lost a message yet.
+  /// The plan indices of the active partitions that have not yet dropped a message.
   var partitionsWithoutDrops: [Int] = []
-  /// The twinned nodes, by position in the plan, whose second copies have talked with another node.
-  var feltTwins: [Bool]
-  /// The types of messages that show no values in traces.
-  var plainLabels: [UInt8] = []
+  /// For each Twins node, whether its second copy has exchanged a message with another node.
+  var effectiveTwins: [Bool]
+  var valueNamer = ValueNamer()
   var isFinished = false
-  /// The limit that was reached, unless it is that on events.
+  /// The limit that ended the run; nil for the event limit.
   @usableFromInline
-  var breach: RunRecord.Ending?
-  /// The canonical bytes of the nodes' states when they were last counted, and the number of events
-  /// at which they are counted again.
+  var exceededLimit: RunRecord.Ending?
+  /// The total encoded size of the node states, when last measured.
   var stateBytes: UInt64 = 0
-  var nextStateLook: UInt64 = 0
-  /// What was held so far.
+  var nextStateMeasurement: UInt64 = 0
+  /// The memory usage statistics so far.
   var memory = MemoryRecord()
-  /// Whether the second phase has begun.
-  var isHealed = false
-  /// When it begins, or began; nil as long as a step of a schedule has yet to say so.
-  var healingTime: Ticks?
+  var isInLivenessPhase = false
+  /// The start of the liveness phase; nil if there is none, or a schedule has yet to start it.
+  var livenessPhaseStart: Ticks?
   /// The trace entries of the events that the plan has asked for.
   public internal(set) var captured: [TraceEntry] = []
-  /// What happened and why, if the plan has asked for it.
+  /// The causal history and replay steps, if the plan requests them.
   public internal(set) var journal: RunJournal?
-  /// The steps of the plan's schedule that happened, each with the mark and the `nth` by which it is
-  /// found again; the event is 0 where a node that was down took no notice.
+  /// The schedule steps performed so far, each identifying its input exactly. The event number is 0
+  /// if the step caused no event, for example at a crashed node.
   public internal(set) var performed: [RunJournal.Entry] = []
-  /// How a node's states before and after a step are compared; trace entries then have what it changed.
+  /// Computes the state changes of a step. If set, trace entries include these changes.
   public var compare: (@Sendable (_ before: N, _ after: N) -> [StateChange])?
-  /// What of a node's last state is digested; all of it unless said.
+  /// Encodes a node's final state for the trace digest. The default encodes the whole state.
   public var digestState: @Sendable (N, inout CanonicalWriter) -> Void = { $0.encode(into: &$1) }
   /// The state before the latest step that was captured.
   @usableFromInline
-  var watch: StateWatch<N>?
+  var stateBeforeStep: StateSnapshot<N>?
 
-  /// Readies a run; nothing has happened yet.
-  ///
-  /// - Parameters:
-  ///   - cluster: The members, in the states in which they start.
-  ///   - cryptographer: The keys of the run, by which the cluster was built.
-  ///   - plan: Everything else.
-  ///   - properties: What is checked.
+  /// Prepares a run. `cryptographer` must be the one that created the cluster's keys.
   public init(
     _ cluster: Cluster<N>, cryptographer: Cryptographer, plan: SimulationPlan<N.S>,
     properties: [Property<N.S.Fact>]
   ) {
     let members = cluster.members
     let count = members.count + plan.faults.twins.count
-    precondition(!members.isEmpty && count < Int(UInt16.max), "a cluster of \(count) members")
+    precondition(!members.isEmpty && count < Int(UInt16.max), "a cluster of \(count) nodes")
     self.cluster = cluster
     self.cryptographer = cryptographer
-    let plan = Self.restricted(plan, to: members)
+    let plan = Self.normalisePlan(plan, to: members)
     self.plan = plan
-    healingTime = plan.schedule?.heals == true ? nil : plan.healing?.at
-    Self.check(plan, members: members.count)
-    seatCount = count
-    isRouted =
+    livenessPhaseStart = plan.schedule?.heals == true ? nil : plan.healing?.at
+    Self.validatePlan(plan, nodeCount: members.count)
+    hostCount = count
+    alwaysUsesSlowPath =
       !plan.faults.twins.isEmpty || plan.synchrony != nil || plan.healing != nil
       || !plan.bandwidth.isEmpty
     clocks = members.indices.map { NodeClock(NodeID($0), plan.faults.clocks) }
     hasClocks = clocks.contains { $0 != nil }
-    feltTwins = plan.faults.twins.map { _ in false }
-    isMeasured =
+    effectiveTwins = plan.faults.twins.map { _ in false }
+    encodesMessages =
       plan.isDigested || !plan.bandwidth.isEmpty || plan.profiles.contains { $0.bytesPerSecond > 0 }
     eventBudget = min(plan.eventLimit, Self.checkInterval)
     context = Context(
       cryptographer: cryptographer, prices: plan.prices,
       choices: .streams(seed: plan.seed, nodes: members.count))
-    // Ours alone; `deinit` gives both back. Each of the `count` seats is initialised below.
+    // The simulator owns both buffers. They are initialised below and freed in `deinit`.
     unsafe nodes = .allocate(capacity: count)
     unsafe seats = .allocate(capacity: count)
     network = Network(
@@ -153,8 +143,8 @@ public struct Simulator<N: Node>: ~Copyable {
     timers = TimerTable(seats: count)
     stores = []
     recorder = TraceRecorder(isOn: plan.isDigested)
-    meter = Meter(stages: N.S.stages.count, phases: N.S.phases.count, seats: count)
-    board = MonitorBoard(properties)
+    meter = PerformanceMeter(stages: N.S.stages.count, phases: N.S.phases.count, seats: count)
+    monitors = PropertyMonitors(properties)
     loads = []
     let byzantine = plan.faults.byzantine
     for seat in 0..<count {
@@ -163,30 +153,30 @@ public struct Simulator<N: Node>: ~Copyable {
       let member = members[Int(identity.index)]
       unsafe (nodes + seat).initialize(to: member.node)
       unsafe (seats + seat).initialize(
-        to: Seat(identity: identity, cores: UInt16(max(1, min(plan.cores(identity), 65_535)))))
+        to: HostState(identity: identity, cores: UInt16(max(1, min(plan.cores(identity), 65_535)))))
       unsafe seats[seat].isCorrect = !byzantine.contains(identity)
-      stores.append(Self.stores(of: member, seat: seat, identity, plan))
+      stores.append(Self.makeStores(of: member, seat: seat, identity, plan))
     }
-    board.began(correct: NodeSet(members.indices.map(NodeID.init)).subtracting(byzantine))
-    tally.lies = plan.behaviours.map { _ in FaultCount() }
+    monitors.beginRun(correct: NodeSet(members.indices.map(NodeID.init)).subtracting(byzantine))
+    tally.byBehaviour = plan.behaviours.map { _ in FaultCount() }
     beginMeasuring()
-    grantKeys()
+    shareColludersKeys()
     tally.byType = N.S.Message.labels.map(MessageRecord.ByType.init)
     if plan.isJournalled { journal = RunJournal(seats: count) }
-    scheduleBeginning()
+    scheduleInitialEvents()
   }
 
   deinit {
-    // All seats were initialised.
-    unsafe nodes.deinitialize(count: seatCount)
+    // `init` has initialised every host and node.
+    unsafe nodes.deinitialize(count: hostCount)
     unsafe nodes.deallocate()
-    unsafe seats.deinitialize(count: seatCount)
+    unsafe seats.deinitialize(count: hostCount)
     unsafe seats.deallocate()
   }
 
-  /// The plan, in which the faults of stores name only nodes that have the store, and what a schedule lets Byzantine nodes send
-  /// counts as a behaviour of theirs.
-  private static func restricted(
+  /// Restricts store faults to the nodes that have the store. Adds a behaviour name under which
+  /// injected messages are counted.
+  private static func normalisePlan(
     _ plan: SimulationPlan<N.S>, to members: [Cluster<N>.Member]
   ) -> SimulationPlan<N.S> {
     var plan = plan
@@ -203,7 +193,7 @@ public struct Simulator<N: Node>: ~Copyable {
     return plan
   }
 
-  private static func stores(
+  private static func makeStores(
     of member: Cluster<N>.Member, seat: Int, _ identity: NodeID, _ plan: SimulationPlan<N.S>
   ) -> ContiguousArray<StoreDevice<N.S.Record>> {
     ContiguousArray(
@@ -212,68 +202,66 @@ public struct Simulator<N: Node>: ~Copyable {
           profile: plan.stores(identity, StoreID(UInt8(store))),
           stream: RandomStream(
             seed: plan.seed, name: "store", index: UInt64(seat) << 8 | UInt64(store)))
-        device.take(plan.faults, seed: plan.seed, node: identity, seat: seat, store: store)
+        device.installFaults(plan.faults, seed: plan.seed, node: identity, seat: seat, store: store)
         return device
       })
   }
 
-  /// The state of a member now.
+  /// The current state of a node.
   public subscript(node: NodeID) -> N {
-    precondition(Int(node.index) < seatCount, "node \(node) of \(seatCount)")
-    // Every seat is initialised.
+    precondition(Int(node.index) < hostCount, "node \(node) of \(hostCount)")
+    // `init` has initialised every host and node.
     return unsafe nodes[Int(node.index)]
   }
 
-  /// Virtual time now.
   public var time: Ticks { Ticks(now) }
 
-  /// The bytes that the links take now.
+  /// The size of the link table in bytes.
   public var linkBytes: Int { network.bytes }
 
-  /// The number of events so far.
   public var events: UInt64 { recorder.events }
 
-  /// What reports call the node at a seat; a second copy is marked with a prime.
+  /// Returns the name of a host's node. The second copy of a Twins node gets a prime (′).
   @usableFromInline
-  func name(ofSeat seat: Int) -> String {
+  func name(ofHost seat: Int) -> String {
     let twins = plan.faults.twins
     guard seat >= cluster.members.count else { return cluster.members[seat].name }
     return cluster.members[Int(twins[seat - cluster.members.count].node.index)].name + "′"
   }
 
-  /// Inputs of nodes that are down, in all, that end the run.
+  /// The maximum number of inputs dropped at crashed nodes. Reaching it ends the run.
   @usableFromInline
-  static var missedLimit: UInt64 { 1_000_000_000 }
+  static var maxDroppedInputs: UInt64 { 1_000_000_000 }
 
-  /// Events between two looks at the length of the queue.
+  /// The number of events between two checks of the queue and memory limits.
   @usableFromInline
   static var checkInterval: UInt64 { 4_096 }
 
   /// Traps on a plan that names nodes which do not exist.
-  private static func check(_ plan: SimulationPlan<N.S>, members: Int) {
+  private static func validatePlan(_ plan: SimulationPlan<N.S>, nodeCount: Int) {
     let faults = plan.faults
-    let seats = members + faults.twins.count
+    let seats = nodeCount + faults.twins.count
     for (position, twin) in faults.twins.enumerated() {
-      precondition(Int(twin.node.index) < members, "twin \(twin.node) of \(members) members")
+      precondition(Int(twin.node.index) < nodeCount, "twin \(twin.node) of \(nodeCount) nodes")
       precondition(
         !faults.twins[..<position].contains { $0.node == twin.node },
         "node \(twin.node) has two twins")
     }
     precondition(plan.behaviours.count <= BehaviourSet.capacity, "too many behaviours")
     for node in faults.byzantine {
-      precondition(Int(node.index) < members, "liar \(node) of \(members) members")
+      precondition(Int(node.index) < nodeCount, "Byzantine node \(node) of \(nodeCount) nodes")
     }
     for node in faults.clocks.flatMap(\.nodes) {
-      precondition(Int(node.index) < members, "the clock of node \(node) of \(members) members")
+      precondition(Int(node.index) < nodeCount, "the clock of node \(node) of \(nodeCount) nodes")
     }
     for node in faults.crashes.map(\.node) + faults.pauses.map(\.node) {
       precondition(Int(node.index) < seats, "a fault of node \(node) of \(seats)")
     }
     for node in faults.partitions.flatMap(\.sides).flatMap({ $0 }) + plan.loads.map(\.node) {
-      precondition(Int(node.index) < members, "node \(node) of \(members) members")
+      precondition(Int(node.index) < nodeCount, "node \(node) of \(nodeCount) nodes")
     }
     for node in plan.healing?.nodes ?? NodeSet() {
-      precondition(Int(node.index) < members, "node \(node) of \(members) members heals")
+      precondition(Int(node.index) < nodeCount, "node \(node) of \(nodeCount) nodes stabilises")
     }
   }
 }

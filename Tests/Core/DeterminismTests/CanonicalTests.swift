@@ -3,12 +3,12 @@ import Testing
 
 @Suite("Canonical encoding")
 struct CanonicalTests {
-  /// Expects a value to have these bytes, and the bytes this value.
+  /// Checks both encoding and decoding.
   static func expect<C: Canonical>(_ value: C, _ bytes: [UInt8], line: Int = #line) {
-    let place = SourceLocation(
+    let context = SourceLocation(
       fileID: #fileID, filePath: #filePath, line: line, column: 1)
-    #expect(value.canonicalBytes == bytes, sourceLocation: place)
-    #expect((try? C(canonicalBytes: bytes)) == .some(value), sourceLocation: place)
+    #expect(value.canonicalBytes == bytes, sourceLocation: context)
+    #expect((try? C(canonicalBytes: bytes)) == .some(value), sourceLocation: context)
   }
 
   @Test("Integers are big-endian in their full width")
@@ -40,7 +40,7 @@ struct CanonicalTests {
     Self.expect([UInt8?(5), nil], [0, 0, 0, 2, 1, 5, 0])
   }
 
-  @Test("Participants, sets of them and times")
+  @Test("Node IDs, node sets and times")
   func basics() {
     Self.expect(NodeID(0x0102), [1, 2])
     Self.expect(Ticks(0x0102), [0, 0, 0, 0, 0, 0, 1, 2])
@@ -66,12 +66,12 @@ struct CanonicalTests {
     }
   }
 
-  @Test("What ends too early is refused, wherever it ends")
+  @Test("Truncated input is rejected at every length")
   func truncated() throws {
-    let whole = Everything.example.canonicalBytes
+    let whole = AllFieldKinds.example.canonicalBytes
     for count in 0..<whole.count {
       #expect(throws: CanonicalError.self, "\(count) bytes of \(whole.count)") {
-        try Everything(canonicalBytes: Array(whole.prefix(count)))
+        try AllFieldKinds(canonicalBytes: Array(whole.prefix(count)))
       }
     }
     #expect(throws: CanonicalError.truncated(at: 3)) { try UInt32(canonicalBytes: [1, 2, 3]) }
@@ -79,16 +79,18 @@ struct CanonicalTests {
     #expect(throws: CanonicalError.truncated(at: 1)) { try UInt8?(canonicalBytes: [1]) }
   }
 
-  @Test("What goes on after the value is refused")
+  @Test("Trailing bytes are rejected")
   func trailing() {
     for extra in 1...3 {
-      let bytes = Everything.example.canonicalBytes + [UInt8](repeating: 0, count: extra)
-      #expect(throws: CanonicalError.trailingBytes(extra)) { try Everything(canonicalBytes: bytes) }
+      let bytes = AllFieldKinds.example.canonicalBytes + [UInt8](repeating: 0, count: extra)
+      #expect(throws: CanonicalError.trailingBytes(extra)) {
+        try AllFieldKinds(canonicalBytes: bytes)
+      }
     }
     #expect(throws: CanonicalError.trailingBytes(1)) { try UInt8?(canonicalBytes: [0, 0]) }
   }
 
-  @Test("Flags other than 0 and 1 are refused, with their place", arguments: [UInt8(2), 127, 255])
+  @Test("Flags other than 0 and 1 are rejected, with the offset", arguments: [UInt8(2), 127, 255])
   func wrongFlags(byte: UInt8) {
     #expect(throws: CanonicalError.unknownTag(UInt64(byte), at: 0)) {
       try Bool(canonicalBytes: [byte])
@@ -101,7 +103,7 @@ struct CanonicalTests {
     }
   }
 
-  @Test("A forged count is refused before anything is made room for")
+  @Test("A forged count is rejected before allocation")
   func forgedCounts() {
     let forged: [[UInt8]] = [
       [255, 255, 255, 255], [127, 255, 255, 255, 1], [0, 0, 0, 2, 9], [0, 0, 1, 0, 1, 2, 3],
@@ -155,7 +157,7 @@ struct CanonicalTests {
     }
   }
 
-  @Test("Reasons have words")
+  @Test("Errors have descriptions")
   func words() {
     let errors: [CanonicalError] = [
       .truncated(at: 4), .trailingBytes(2), .unknownTag(9, at: 1), .notCanonical("order", at: 3),
@@ -169,7 +171,7 @@ struct CanonicalTests {
 }
 
 /// A value with a field of each kind.
-struct Everything: Canonical {
+struct AllFieldKinds: Canonical {
   var number: UInt64
   var small: UInt8
   var flag: Bool
@@ -179,7 +181,7 @@ struct Everything: Canonical {
   var bytes: [UInt8]
   var suit: CanonicalTests.Suit
 
-  static let example = Everything(
+  static let example = AllFieldKinds(
     number: 1 << 40, small: 9, flag: true, maybe: 77, nodes: NodeSet(3..<6),
     lists: [[1, 2, 3], [], [65_535]], bytes: [1, 2, 3, 4, 5], suit: .spades)
 

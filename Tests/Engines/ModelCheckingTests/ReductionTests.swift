@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Reductions")
 struct ReductionTests {
-  /// Conditions on few propositions, so that some actions are not asked about.
+  /// Generates properties that read few propositions, so that some actions are invisible.
   static func properties(_ random: inout RandomStream) -> [LetterProperty] {
     (0..<(1 + Int(random.below(2)))).map { number in
       let all: UInt64 = 1 << random.below(5)
@@ -23,10 +23,10 @@ struct ReductionTests {
     return options
   }
 
-  /// A comparison that lets such promises pass would show nothing.
-  @Test("False promises are found: by what they lead to, and by the audit")
-  func lies() throws {
-    // The first process sets a variable; the second one sets the other variable unless it is set.
+  /// Shows that the comparisons with the unreduced search are able to fail.
+  @Test("A false independence declaration changes the verdict, and the audit detects it")
+  func falseIndependence() throws {
+    // Process 0 sets variable 0. Process 1 sets variable 1, unless variable 0 is set.
     var race = RandomProgram(
       processes: 2,
       moves: [
@@ -37,15 +37,16 @@ struct ReductionTests {
     let honest = try ModelChecker(race).explore(property, Self.options(orders: true))
     #expect(honest.properties[0].verdict == .violated)
     #expect(SystemAudit(race).broken == [])
-    race.lies = true
+    race.omitsDependencies = true
     let misled = try ModelChecker(race).explore(property, Self.options(orders: true))
     #expect(misled.properties[0].verdict == .holds)
     #expect(SystemAudit(race).broken.first == "move 0 disables move 1 in 0 0 0 0")
   }
 
-  @Test("What can enable a step that another one prevents is not put off")
+  @Test("A stubborn set includes the enablers of its disabled actions")
   func enablers() throws {
-    // The first process sets a variable. The second one sets the other one in its second step unless the first is set.
+    // Process 0 sets variable 0. Process 1 sets variable 1 in its second step, unless variable 0 is
+    // set.
     let race = RandomProgram(
       processes: 2,
       moves: [
@@ -54,11 +55,11 @@ struct ReductionTests {
         .init(process: 1, from: 2, to: 3, guarded: (0, 0), written: (1, 1)),
       ])
     let property = [LetterProperty.always("never d", LetterCondition(all: 0, none: 0b1000))]
-    let judged = try ModelChecker(race).explore(property, Self.options(orders: true))
-    #expect(judged.properties[0].verdict == .violated)
+    let outcome = try ModelChecker(race).explore(property, Self.options(orders: true))
+    #expect(outcome.properties[0].verdict == .violated)
   }
 
-  @Test("Of processes that share nothing one order is left")
+  @Test("Independent processes reduce to one interleaving")
   func oneOrder() throws {
     let moves = (0..<4).flatMap { process in
       (2..<5).map { RandomProgram.Move(process: process, from: $0, to: $0 + 1) }
@@ -68,11 +69,11 @@ struct ReductionTests {
     #expect(try program.explore([], Self.options()).counts.distinct == 625)
     #expect(try program.explore([], Self.options(orders: true)).counts.distinct == 17)
     let formula = try [TemporalProperty("F c")]
-    let judged = try program.judge(formula, stuttering: .whereStuck, Self.options(orders: true))
-    #expect(judged.counts.distinct == 17 && judged.properties[0].verdict == .violated)
+    let outcome = try program.judge(formula, stuttering: .whereStuck, Self.options(orders: true))
+    #expect(outcome.counts.distinct == 17 && outcome.properties[0].verdict == .violated)
   }
 
-  @Test("The audit finds nothing wrong with promises that are kept")
+  @Test("Correct independence declarations pass the audit")
   func audit() {
     for seed in UInt64(1)...30 {
       let audit = SystemAudit(RandomProgram(seed: seed, isSymmetric: seed % 2 == 0))
@@ -80,7 +81,7 @@ struct ReductionTests {
     }
   }
 
-  @Test("With reductions too, the number of workers makes no difference")
+  @Test("A reduced search is independent of the number of workers")
   func workers() throws {
     for seed in UInt64(1)...20 {
       var random = RandomStream(seed: seed, name: "reduction", index: 0)
@@ -92,21 +93,21 @@ struct ReductionTests {
       (options.round, options.batch) = (8, 3)
       let together = try ModelChecker(program).explore(properties, options)
       #expect(
-        ParallelSearchTests.facts(together) == ParallelSearchTests.facts(alone), "seed \(seed)")
+        ParallelSearchTests.summary(together) == ParallelSearchTests.summary(alone), "seed \(seed)")
     }
   }
 
-  @Test("Reductions are refused where a verdict could be wrong with them")
+  @Test("Unsound uses of reductions are rejected")
   func refusals() throws {
     let symmetric = RandomProgram(seed: 2, isSymmetric: true)
     #expect(throws: ExplorationError.self) {
       try ModelChecker(symmetric).judge([], stuttering: .whereStuck)
     }
-    let cut = RandomSystem(seed: 1, hasConstraint: true)
+    let bounded = RandomSystem(seed: 1, hasConstraint: true)
     #expect(throws: ExplorationError.self) {
-      try ModelChecker(cut).explore([], Self.options(orders: true))
+      try ModelChecker(bounded).explore([], Self.options(orders: true))
     }
-    // Formulas of pulses, and runs that owe something, are judged on all steps.
+    // A formula with a step proposition is checked without reduction.
     let pulse = try ModelChecker(RandomProgram(seed: 1)).judge(
       [TemporalProperty("G F e")], stuttering: .whereStuck, Self.options(orders: true))
     #expect(!pulse.isReduced)

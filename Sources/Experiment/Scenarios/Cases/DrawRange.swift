@@ -1,21 +1,22 @@
 import Determinism
 
-/// The values between two ends, both included, in the steps in which such values count.
+/// The inclusive range of a `between:` draw, such as `[1 ms, 20 ms]`.
 struct DrawRange: Sendable {
-  /// The steps of the ends.
+  /// The range in base units, such as microseconds.
   let steps: ClosedRange<Int64>
-  private let form: Form
+  private let form: Notation
 
-  /// How a number of steps is written.
-  private enum Form: Sendable {
+  /// The notation of the range's values.
+  private enum Notation: Sendable {
     case duration
     case scaled(Int, unit: String)
-    /// A number after a word, as in `replica 3`.
-    case member(String)
+    /// A node name, such as `replica 3`. The associated value is the group.
+    case nodeName(String)
   }
 
-  private static let dimensions: [(Dimension, Form)] = [
-    (.signedDuration, .duration), (.share, .scaled(7, unit: " %")), (.size, .scaled(0, unit: " B")),
+  private static let dimensions: [(Dimension, Notation)] = [
+    (.signedDuration, .duration), (.probability, .scaled(7, unit: " %")),
+    (.size, .scaled(0, unit: " B")),
     (.bandwidth, .scaled(0, unit: " B/s")), (.drift, .scaled(3, unit: " ppm")),
     (.throughput, .scaled(3, unit: "/s")),
     (.count(-(1 << 53 - 1)...(1 << 53 - 1)), .scaled(0, unit: "")),
@@ -24,7 +25,7 @@ struct DrawRange: Sendable {
     ),
   ]
 
-  /// The range between two texts; nil when they are not two values of one kind, the lesser first.
+  /// Parses the bounds. Returns nil if their dimensions differ or `first` exceeds `last`.
   init?(from first: String, to last: String) {
     for (dimension, form) in Self.dimensions {
       guard let low = try? dimension.parse(first), let high = try? dimension.parse(last) else {
@@ -39,20 +40,20 @@ struct DrawRange: Sendable {
       let high = UInt16(right[1]), low <= high
     else { return nil }
     steps = Int64(low)...Int64(high)
-    form = .member(String(left[0]))
+    form = .nodeName(String(left[0]))
   }
 
-  /// A value as it could be written in a file.
+  /// Formats a value in the syntax of scenario files.
   func text(of step: Int64) -> String {
     let sign = step < 0 ? "-" : ""
     return switch form {
     case .duration: sign + durationText(Ticks(step.magnitude))
     case .scaled(let scale, let unit): sign + decimalText(step.magnitude, scale: scale) + unit
-    case .member(let word): "\(word) \(step)"
+    case .nodeName(let word): "\(word) \(step)"
     }
   }
 
-  /// One of the values, each equally likely.
+  /// Returns a uniformly random value of the range.
   func draw(from stream: inout RandomStream) -> String {
     let span = UInt64(steps.upperBound - steps.lowerBound)
     return text(of: steps.lowerBound + Int64(stream.below(span + 1)))

@@ -3,12 +3,12 @@ import Faults
 public import Outcomes
 
 extension Scenario {
-  /// The first planned faults that are in force during the run, in the order of time.
+  /// The intervals of the planned faults, sorted by start time and limited in number.
   public var faultWindows: [FaultWindow] {
     var windows: [FaultWindow] = []
     func add(_ kind: String, _ sides: [NodeSet], _ from: Ticks, _ until: Ticks) {
       var until = until
-      // Nothing recovers after the second phase has begun, and the core recovers when it begins.
+      // In the liveness phase, faults of the stable nodes end and all others become permanent.
       if let phase = liveness, let start = phase.after, kind != "Byzantine", until > start {
         let touched = sides.count { !$0.intersection(phase.core.union(clientNodes)).isEmpty }
         until = touched >= min(sides.count, 2) ? start : .never
@@ -30,7 +30,7 @@ extension Scenario {
       }
     }
     for pause in pauses { add("pause", [pause.nodes], pause.from, pause.until) }
-    for liars in byzantine { add("Byzantine", [liars.nodes], liars.from, liars.until) }
+    for group in byzantine { add("Byzantine", [group.nodes], group.from, group.until) }
     for store in stores {
       for fault in store.value.faults {
         add("\(store.name) \(fault.kind.rawValue)", [fault.nodes], fault.from, fault.until)

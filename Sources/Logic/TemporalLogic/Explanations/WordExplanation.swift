@@ -1,72 +1,63 @@
-/// Why a formula holds on a word or does not: what each of its parts says at each position, and which obligation fails.
+/// The truth value of each subformula at each position of a word, and the cause of a failure.
 ///
-/// Positions count from 0. Of a word that goes on for ever the cycle is written out once more than operators that look
-/// back are nested, see ``WordEvaluator``.
+/// Positions count from 0. The cycle of an infinite word is unrolled as in ``WordEvaluator``.
 public struct WordExplanation: Sendable {
-  /// What a part says.
+  /// The truth values of one subformula.
   public struct Row: Sendable {
-    /// The part, as it is written; of a very long one the beginning.
+    /// The subformula's text, truncated if it is long.
     public let text: String
-    /// How many operators are around it where it stands first.
+    /// The nesting depth of the subformula's first occurrence.
     public let depth: Int
-    /// Whether it holds, by position.
+    /// The truth value at each position.
     public let values: [Bool]
   }
 
-  /// A part that says at a position what it should not.
+  /// A subformula with the wrong truth value at a position.
   public struct Fault: Hashable, Sendable {
-    /// The row of the part; nil of one that was left out.
+    /// The subformula's index in `rows`; nil if its row was omitted.
     public let row: Int?
-    /// The part, as it is written.
     public let text: String
-    /// The position.
     public let position: Int
-    /// Whether it should hold there, and does not; otherwise the other way round.
-    public let isWanted: Bool
+    /// The truth value that the subformula should have had.
+    public let expectedValue: Bool
   }
 
-  /// Why a formula fails: one fault follows from the next, down to the obligation that is to blame.
+  /// The reason why a formula fails.
   public struct Failure: Hashable, Sendable {
-    /// The faults, that of the whole formula first.
+    /// The chain of causes, from the whole formula to the root cause.
     public let faults: [Fault]
-    /// What is wrong with the last one, in words; empty if the fault says it.
+    /// A description of the root cause; empty for an atom or a constant.
     public let reason: String
   }
 
-  /// The parts in reading order, the whole formula first; what stands in several places is shown once. Constants are
-  /// left out.
+  /// The distinct subformulas in preorder, without constants.
   public let rows: [Row]
-  /// How many parts more there are than are shown.
+  /// The number of subformulas beyond ``maxRows``.
   public let rowsLeftOut: Int
-  /// How many positions are shown.
+  /// The length of the unrolled word.
   public let positions: Int
-  /// The position that comes after the last one; nil where the word ends.
+  /// The position that follows the last position; nil for a finite word.
   public let loop: Int?
-  /// Why the formula does not hold at the first position; nil if it does.
+  /// Nil if the formula holds.
   public let failure: Failure?
 
-  /// How many parts are shown, and how many characters of each.
-  public static let (maxRows, longestText) = (200, 200)
+  /// The limits on the number of rows, and on the characters of each subformula.
+  public static let (maxRows, maxTextLength) = (200, 200)
 
   /// Whether the formula holds at the first position.
   public var holds: Bool { failure == nil }
 
-  /// Explains a formula on a word.
-  ///
-  /// - Parameters:
-  ///   - formula: The formula.
-  ///   - store: Where it is.
-  ///   - word: The word; not empty.
-  /// - Complexity: O(parts × positions)
+  /// - Precondition: The word is not empty.
+  /// - Complexity: O(subformulas × positions)
   public init(_ formula: FormulaID, in store: FormulaStore, on word: Word) {
-    // A chain of `&` is one operator to a reader.
+    // Flatten nested `&` and `|`, so that each chain gets one row.
     var store = store
-    let formula = store.rebuilt(formula) { store, form, parts in store.make(form, parts) }
+    let formula = store.rebuilt(formula) { store, op, parts in store.make(op, parts) }
     let evaluator = WordEvaluator(formula, in: store, on: word)
-    let order = store.readingOrder(of: formula)
+    let order = store.subformulasInPreorder(of: formula)
     rows = order.prefix(Self.maxRows).map { part, depth in
       Row(
-        text: store.text(part, longest: Self.longestText), depth: depth,
+        text: store.text(part, longest: Self.maxTextLength), depth: depth,
         values: (0..<evaluator.positions).map { evaluator[part, $0] })
     }
     rowsLeftOut = max(0, order.count - Self.maxRows)
@@ -75,21 +66,20 @@ public struct WordExplanation: Sendable {
       failure = nil
       return
     }
-    let (found, reason) = FaultSearch(store, evaluator).search(formula)
-    let faults = found.map { fault in
+    let (found, reason) = RootCauseSearch(store, evaluator).findCauses(formula)
+    let faults = found.map { cause in
       Fault(
-        row: order.prefix(Self.maxRows).firstIndex { $0.part == fault.part },
-        text: store.text(fault.part, longest: Self.longestText), position: fault.position,
-        isWanted: fault.isWanted)
+        row: order.prefix(Self.maxRows).firstIndex { $0.part == cause.part },
+        text: store.text(cause.part, longest: Self.maxTextLength), position: cause.position,
+        expectedValue: cause.expectedValue)
     }
     failure = Failure(faults: faults, reason: reason)
   }
 }
 
 extension FormulaStore {
-  /// The parts of a formula without constants, in the order in which they begin in its text, each with the operators
-  /// around its first place; the formula itself even if it is a constant.
-  fileprivate func readingOrder(of root: FormulaID) -> [(part: FormulaID, depth: Int)] {
+  /// The distinct subformulas in preorder, with their depths. Skips constant operands.
+  fileprivate func subformulasInPreorder(of root: FormulaID) -> [(part: FormulaID, depth: Int)] {
     var isKnown = [Bool](repeating: false, count: Int(root.index) + 1)
     var order: [(FormulaID, Int)] = []
     var pending = [(root, 0)]

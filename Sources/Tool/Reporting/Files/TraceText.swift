@@ -1,9 +1,8 @@
 public import Outcomes
 
-/// The forms of a trace for people and for programs that read lines.
+/// Renders a trace as plain text or as JSON Lines.
 public enum TraceText {
-  /// One event a line, with the Byzantine node's behaviours that forged its message, if any, and the facts that it
-  /// let the properties know indented below; columns are aligned.
+  /// Renders one aligned line per event. Forgeries, facts and drops are indented below it.
   ///
   /// ```text
   /// #12  25.000 ms  deliver PREPARE  replica 1 → replica 0  view 0 slot 1  132 bytes  9f3a21c07d11
@@ -32,10 +31,10 @@ public enum TraceText {
       [0, 1].reduce(2) { sum, column in
         sum + TextTable.gap + (table.rows.map { Text.columns($0[column]) }.max() ?? 0)
       })
-    for (entry, line) in zip(entries, table.lines(indent: 0)) {
+    for (entry, line) in zip(entries.withDigestsNamed(), table.lines(indent: 0)) {
       text += line + "\n"
       if let forged = entry.forged { text += indent + Text.printable("forged by \(forged)") + "\n" }
-      for fact in entry.facts { text += indent + Text.short(fact) + "\n" }
+      for detail in entry.logLines + entry.facts { text += indent + Text.short(detail) + "\n" }
       for lost in entry.dropped {
         text +=
           indent + Text.printable("\(lost.label) to \(lost.to) is dropped: \(lost.reason)") + "\n"
@@ -44,7 +43,7 @@ public enum TraceText {
     return text
   }
 
-  /// One JSON object a line; the fingerprint of the payload is a string of sixteen hexadecimal digits.
+  /// Renders one JSON object per line. The payload's fingerprint has 16 hexadecimal digits.
   public static func jsonLines(_ entries: [TraceEntry]) -> String {
     var text = ""
     for entry in entries {
@@ -62,6 +61,7 @@ public enum TraceText {
         json.member("payload", hexadecimal(entry.payload))
         if let forged = entry.forged { json.member("forged", forged) }
         json.array("facts", of: entry.facts)
+        if !entry.log.isEmpty { json.array("log", of: entry.log) }
       }
       text += json.text + "\n"
     }

@@ -2,7 +2,7 @@ import Machine
 import Synchronization
 import TemporalLogic
 
-/// A property that never complains and keeps all that it is told.
+/// A property that logs all facts and is never violated.
 final class FactLog: Sendable {
   struct Entry: Equatable {
     var fact: ToyFact
@@ -17,10 +17,10 @@ final class FactLog: Sendable {
   var entries: [Entry] { kept.withLock { $0 } }
 
   var property: Property<ToyFact> {
-    Property("FactLog", "Keeps what it is told.") { Watch(log: self) }
+    Property("FactLog", "Logs all that it observes.") { LoggingMonitor(log: self) }
   }
 
-  private struct Watch: Monitor {
+  private struct LoggingMonitor: Monitor {
     let log: FactLog
 
     mutating func observe(_ fact: ToyFact, _ change: FactChange, at moment: Moment) -> Violation? {

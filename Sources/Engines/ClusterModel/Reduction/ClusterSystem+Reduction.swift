@@ -1,0 +1,92 @@
+import Determinism
+import ModelChecking
+
+extension ClusterSystem {
+  /// The cluster under partial-order reduction: each step joins a node's invisible moves with its
+  /// next visible move. Hints, if given, merge more states.
+  public var compound: Self? { reduced(to: .compound) }
+
+  /// The cluster under a stronger reduction, which takes commuting moves immediately. Nil if there
+  /// are no hints, or they do not apply.
+  public var condensed: Self? {
+    var system = reduced(to: .condensed)
+    guard let traits = system.specialised.condensedOptions else { return nil }
+    let condensed = CondensedSteps(system.specialised, nodeCount: nodeCount, traits)
+    (system.condensedSteps, system.width) = (condensed, condensed.width)
+    return system
+  }
+
+  private func reduced(to level: ReductionLevel) -> Self {
+    var system = self
+    system.specialised = specialised.reduced(level)
+    system.isCompound = true
+    system.clearCaches()
+    return system
+  }
+
+  mutating func dropObsoleteMessages(_ nodeIndex: Int, _ draft: inout MutableSpan<UInt32>) {
+    let local = draft[nodeIndex]
+    let after: UInt32
+    if let known = dropObsoleteCache[UInt64(local)] {
+      after = known
+    } else {
+      after = specialised.droppingObsoleteMessages(local)
+      dropObsoleteCache.insert(UInt64(local), after)
+      refreshCache()
+    }
+    setLocalState(nodeIndex, to: after, &draft)
+  }
+
+  public mutating func steps(
+    ofStep ordinal: Int, from before: Span<UInt32>, in compound: inout Self, at row: Span<UInt32>
+  ) -> [Int]? {
+    var (row, ordinals) = (row.indices.map { row[$0] }, [Int]())
+    for (move, nodeIndex) in compound.singleMoves(ofStep: ordinal, from: before) {
+      let signature = compound.core.fingerprint(of: move, without: compound.core.omissions)
+      guard
+        let ordinal = applyMatchingMove(
+          signature, without: compound.core.omissions, at: nodeIndex, &row)
+      else { return nil }
+      ordinals.append(ordinal)
+    }
+    return ordinals
+  }
+
+  /// Returns the single moves of a reduced step in order, each with its node's index.
+  private mutating func singleMoves(
+    ofStep ordinal: Int, from row: Span<UInt32>
+  ) -> [(Move, nodeIndex: Int)] {
+    if let moves = condensedSteps?.singleMoves(ofStep: ordinal, from: row) { return moves }
+    guard let (run, nodeIndex) = findMove(ordinal: ordinal, from: row) else { return [] }
+    return core.componentMoves(of: run).map { (cache.moves[Int($0)], nodeIndex) }
+  }
+
+  /// Applies the move that matches a move of the reduced system.
+  ///
+  /// - Returns: The move's index among the state's successors; nil if no move matches.
+  private mutating func applyMatchingMove(
+    _ signature: MoveFingerprint, without omissions: Omissions, at nodeIndex: Int,
+    _ row: inout [UInt32]
+  ) -> Int? {
+    var (count, found) = (0, nil as (ordinal: Int, move: Move)?)
+    search: for index in 0...nodeIndex {
+      for moveID in moves(of: row[index]).range {
+        let move = cache.moves[moveID]
+        if move.cost.mask != 0, row[budgetWord] & move.cost.mask == 0 { continue }
+        if index == nodeIndex {
+          let other = core.fingerprint(of: move, without: omissions)
+          // Prefer the move in which the node makes the same nondeterministic choice.
+          if other.event == signature.event, found == nil || other.effect == signature.effect {
+            found = (count, move)
+            if other.effect == signature.effect { break search }
+          }
+        }
+        count += 1
+      }
+    }
+    guard let (ordinal, move) = found else { return nil }
+    var draft = row.mutableSpan
+    applyMove(move, at: nodeIndex, &draft)
+    return ordinal
+  }
+}

@@ -1,0 +1,60 @@
+public import Diagnostics
+
+/// The codes for errors in the subject or the options of `check`.
+public enum CheckDiagnostic: String, DiagnosticCode {
+  case unknownSubject = "no-such-model"
+  case unsupportedField = "not-explored"
+  case noSchedule = "no-schedule"
+  case cannotSave = "not-saved"
+  case unknownVariant = "no-such-variant"
+  case badBound = "bad-bound"
+  case unsupportedReduction = "no-such-reduction"
+  case engineFailure = "not-explorable"
+
+  public var explanation: Explanation {
+    switch self {
+    case .unknownSubject:
+      Explanation(
+        "There is no such model, and no such scenario",
+        "'nocturne list --models' names the models; a scenario is a file, or a name under 'scenarios/'.",
+        example: "nocturne check philosophers")
+    case .unsupportedField:
+      Explanation(
+        "Something in the scenario is not explored",
+        "Exploration has no clock. Its adversary is limited to faults within budgets and to Byzantine nodes.",
+        example: "check:\n  time: {ticks: 12}")
+    case .noSchedule:
+      Explanation(
+        "There is no schedule to look around",
+        "'--around' reorders and skips the steps of a 'schedule:'. 'check --save' writes a scenario that has one.",
+        example: "nocturne check philosophers --around")
+    case .cannotSave:
+      Explanation(
+        "A model's run cannot be saved as a scenario",
+        "'--save' works only when you check a scenario.",
+        example: "nocturne check philosophers --save run.yaml")
+    case .unknownVariant:
+      Explanation(
+        "The model has no such variant",
+        "'nocturne list --models' shows the variants of each model.",
+        example: "nocturne check two-phase-commit --variant hasty")
+    case .badBound:
+      Explanation(
+        "The model has no such bound",
+        "Bounds set the size of a model. They are joined by commas, and each has a range of whole numbers.",
+        example: "nocturne check two-phase-commit --bounds managers=4")
+    case .unsupportedReduction:
+      Explanation(
+        "The model does not allow the reduction",
+        """
+        'por' needs to know which actions are independent, and 'symmetry' which parts are \
+        interchangeable. A model that declares neither is explored in full.
+        """, example: "nocturne check two-phase-commit-bag --reduce por")
+    case .engineFailure:
+      Explanation(
+        "The model cannot be explored",
+        "It is too large for its formulas, or it is inconsistent, which is a bug in the model.",
+        example: "nocturne check two-phase-commit")
+    }
+  }
+}

@@ -1,0 +1,70 @@
+import Determinism
+import ModelChecking
+package import Registration
+
+/// Writes a model's state graph in Graphviz's DOT language, breadth first.
+package struct StateGraphWriter {
+  private static let header = "// States that 'nocturne check' has drawn."
+
+  private let walk: any ModelWalk
+  private let limit: Int
+  private var rows: [[UInt32]] = []
+  private var ids = LookupTable<Fingerprint128, Int>()
+  /// False if the limit excluded some states.
+  package private(set) var isComplete = true
+
+  package var stateCount: Int { rows.count }
+
+  package init(_ walk: any ModelWalk, limit: Int) { (self.walk, self.limit) = (walk, limit) }
+
+  package mutating func render(name: String) -> String {
+    var lines = [Self.header, "digraph \(Self.quoted(name)) {", "  node [shape=box, fontsize=10];"]
+    for row in walk.initial { _ = intern(row) }
+    let initialCount = rows.count
+    var next = 0
+    while next < rows.count {
+      let row = rows[next]
+      let steps = walk.steps(from: row)
+      var style = next < initialCount ? ", peripheries=2" : ""
+      if steps.isEmpty { style += ", style=filled, fillcolor=lightgrey" }
+      let label = walk.variables(of: row).map { "\($0.name) = \($0.value)" }
+      let holds = walk.propositions(of: row)
+      let tip = holds.isEmpty ? "" : ", tooltip=\(Self.quoted(holds.joined(separator: ", ")))"
+      lines.append(
+        "  s\(next) [label=\(Self.quoted(label.joined(separator: "\n")))\(tip)\(style)];")
+      for step in steps {
+        guard let target = intern(step.row) else { continue }
+        lines.append("  s\(next) -> s\(target) [label=\(Self.quoted(step.text))];")
+      }
+      next += 1
+    }
+    return (lines + ["}"]).joined(separator: "\n") + "\n"
+  }
+
+  /// Returns the ID of a state; nil for a new state beyond the limit.
+  private mutating func intern(_ row: [UInt32]) -> Int? {
+    // Safe: an array of `UInt32` has no padding bytes.
+    let key = unsafe Fingerprint.hash128(row.span.bytes)
+    if let known = ids[key] { return known }
+    guard rows.count < limit else {
+      isComplete = false
+      return nil
+    }
+    ids.insert(key, rows.count)
+    rows.append(row)
+    return rows.count - 1
+  }
+
+  private static func quoted(_ text: String) -> String {
+    var quoted = "\""
+    for character in text {
+      switch character {
+      case "\"": quoted += "\\\""
+      case "\\": quoted += "\\\\"
+      case "\n": quoted += "\\l"
+      default: quoted.append(character)
+      }
+    }
+    return quoted + (text.contains("\n") ? "\\l\"" : "\"")
+  }
+}

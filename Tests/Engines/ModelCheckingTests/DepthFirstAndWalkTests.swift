@@ -1,0 +1,69 @@
+import Classics
+import Determinism
+import TemporalLogic
+import Testing
+
+@testable import ModelChecking
+
+@Suite("Depth-first search and random walks")
+struct DepthFirstAndWalkTests {
+  static let properties: [LetterProperty] = [
+    .always("never a and b", LetterCondition(reads: 3) { $0 & 3 != 3 }),
+    .sometimes("b and c", LetterCondition(all: 6)),
+    .always("no pulse where b", LetterCondition(reads: 10) { $0 & 10 != 10 }),
+  ]
+
+  @Test("Depth-first and breadth-first search find as many states within a depth limit")
+  func bounded() throws {
+    for seed in UInt64(1)...100 {
+      let system = RandomSystem(seed: seed)
+      for depth in [1, 2, 3, 5, 9] {
+        var options = SearchOptions()
+        options.stopsAtViolation = false
+        options.limits.depth = depth
+        let broad = try ModelChecker(system).explore(Self.properties, options)
+        let deep = try ModelChecker(system).exploreDepthFirst(Self.properties, options)
+        #expect(deep.counts.distinct == broad.counts.distinct, "seed \(seed), depth \(depth)")
+      }
+    }
+  }
+
+  @Test("Iterative deepening finds a shortest counterexample")
+  func deepening() throws {
+    let mutant = TwoPhaseCommit(managers: 2, preparedNeeded: 1)
+    let path = try ModelChecker(mutant).exploreDeepening(TwoPhaseCommit.checked)["Consistent"]
+    #expect(path?.path?.steps.count == 5)
+  }
+
+  @Test("Depth-first search finds all states of two-phase commit")
+  func twoPhaseCommit() throws {
+    let result = try ModelChecker(TwoPhaseCommit(managers: 4)).exploreDepthFirst()
+    let broad = try ModelChecker(TwoPhaseCommit(managers: 4)).explore()
+    #expect(result.counts.distinct == broad.counts.distinct)
+  }
+
+  @Test("Walks find violations reproducibly, and never prove an invariant")
+  func walks() throws {
+    let walks = RandomWalks(seed: .standard, walks: 200, steps: 30)
+    let mutant = ModelChecker(TwoPhaseCommit(managers: 3, preparedNeeded: 2))
+    let first = try mutant.walk(walks, TwoPhaseCommit.checked)
+    #expect(first["Consistent"]?.verdict == .violated)
+    let path = try #require(first["Consistent"]?.path)
+    #expect(mutant.system.letter(of: path.last.span) & 1 == 0)
+    let second = try mutant.walk(walks, TwoPhaseCommit.checked)
+    #expect(first.properties == second.properties && first.counts == second.counts)
+    let fine = try ModelChecker(TwoPhaseCommit(managers: 2)).walk(walks, TwoPhaseCommit.checked)
+    #expect(fine["Consistent"]?.verdict == .inconclusive)
+    #expect(fine["AllCommit"]?.verdict == .holds && !fine.isComplete)
+  }
+
+  @Test("Walks find deadlocks")
+  func stuck() throws {
+    var model = Philosophers(seats: 3)
+    model.isLastLeftHanded = false
+    let walks = RandomWalks(seed: .standard, walks: 100, steps: 100)
+    let result = try ModelChecker(model).walk(walks)
+    let path = try #require(result.deadlock)
+    #expect(ReferenceSearch.steps(of: path.last, &model).isEmpty)
+  }
+}
