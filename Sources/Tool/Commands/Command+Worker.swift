@@ -1,8 +1,5 @@
 import CPlatform
-import Diagnostics
 import Host
-import Reporting
-import Runner
 
 extension Command {
   /// Hands a command that may trap to a worker process. Returns nil if this process must perform it.
@@ -23,16 +20,5 @@ extension Command {
       console.writeErrorLine("error: signal \(code - 128) killed the worker process")
     }
     nocturne_exit(code)
-  }
-
-  /// Reports that an earlier worker trapped while it performed the `check` command in `words`.
-  static func reportTrap(in words: [String], _ arguments: ParsedArguments, _ console: any Console)
-    -> ExitCode
-  {
-    let diagnostic = CommandLineText(words).diagnostic(
-      RunDiagnostic.trapped, at: 1, "a node or a model trapped, so the search has no verdict",
-      hint: "the backtrace shows where; if 'run' finds a seed that traps, it names the step too")
-    defer { console.writeErrorLine("replay: " + ShellWord.line([CommandLineText.program] + words)) }
-    return refuse([diagnostic], .unmet, arguments, console)
   }
 }

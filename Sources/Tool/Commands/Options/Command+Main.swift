@@ -30,9 +30,7 @@ extension Command {
   ) -> ExitCode {
     do throws(ArgumentParser.Failure) {
       let arguments = try ArgumentParser.parse(words, for: program)
-      let action = { arguments.command.subcommand.action(arguments, console, program) }
-      guard arguments.command == .check else { return action() }
-      return Traps.unlessTrapped("check", action) ?? reportTrap(in: words, arguments, console)
+      return arguments.command.subcommand.action(arguments, console, program)
     } catch {
       console.writeError(error.diagnostics.rendered)
       if words.contains("--\(Option.json.name)") {

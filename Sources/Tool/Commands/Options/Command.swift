@@ -1,4 +1,3 @@
-import Runner
 
 /// The words that may follow `nocturne`; each has a ``Subcommand``.
 ///
@@ -28,5 +27,4 @@ public enum Command: String, CaseIterable, Sendable {
     }
   }
 
-  static let program = CommandLineText.program
 }

@@ -65,7 +65,7 @@ struct RunCommand {
   /// Reads a scenario and writes its plan. All plans are written before the first run.
   mutating func plan(_ word: String, at position: Int) {
     do throws(RunFailure) {
-      let input = try RunInput(word, at: position, arguments, systems)
+      let input = try RunInput(word, arguments, systems)
       if !arguments.has(.emit) { try rejectDuplicateName(of: input, called: word, at: position) }
       try plan(input)
     } catch {
