@@ -30,8 +30,8 @@ enum PackageRules {
       guard let rank = Module.layers.firstIndex(of: module.layer) else {
         return [file.violation(module.line, "\(module.layer) is banned, use one of the layers")]
       }
-      // Host implements the engines' protocols for threads and disk.
-      let top = module.name == "Host" ? Module.layers.firstIndex(of: "Engines")! : rank
+      // Host implements Core's protocols for threads and disk.
+      let top = module.name == "Host" ? Module.layers.firstIndex(of: "Core")! : rank
       let dependencies = module.dependencies(among: modules)
       return modules.filter { other in
         dependencies.contains(other.name)

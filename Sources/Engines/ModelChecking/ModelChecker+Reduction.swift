@@ -32,6 +32,8 @@ extension ModelChecker {
     var probing = Self.probing(options)
     let walked = try walk(Self.walks, properties, probing)
     probing.limits.states = min(options.limits.states, 10 * walked.counts.generated, 10_000)
+    probing.limits.transitions = 50_000
+    probing.round = 64
     return [try explore(properties, probing), walked].first { $0.hasPath }
   }
 

@@ -1,3 +1,4 @@
+import Runner
 import Testing
 
 @testable import Commands
@@ -33,7 +34,9 @@ struct NewTests {
     for path in made {
       let text = String(decoding: try FileSystem.content(of: path), as: UTF8.self)
       #expect(!text.contains("{{") && !path.contains("{{") && !text.contains("signed-vote"))
-      if path.hasSuffix(".swift") { lines += text.count { $0 == "\n" } }
+      // A committed path would break the build for a colleague.
+      #expect(text.contains(ReferenceTests.root) == path.hasSuffix(".nocturne-sources"))
+      if path.contains("/Sources/") { lines += text.count { $0 == "\n" } }
     }
     #expect((50...130).contains(lines))
     #expect(try FileSystem.names(in: folder.path) == ["PingPong"])
@@ -51,7 +54,7 @@ struct NewTests {
     "Names of systems that would not work are refused",
     arguments: ["", "pingPong", "Ping-Pong", "1Ping", "Äpfel", "Type", "Catalog", "A/B", "A.B"])
   func badSystems(name: String) {
-    #expect(NewName.problem(system: name) != nil)
+    #expect(NewName.problem(system: name, modules: SourceTree.modules(in: ReferenceTests.root)) != nil)
   }
 
   @Test("Lengths end at 64")

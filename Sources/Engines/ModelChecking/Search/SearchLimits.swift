@@ -11,6 +11,8 @@ public struct SearchLimits: Sendable {
 
   /// The maximum number of distinct states. A search may overshoot by a few thousand.
   public var states: Int
+  /// The maximum number of generated transitions. Only breadth-first search applies it.
+  var transitions = Int.max
   /// The memory limit for the search's data and the system's own tables.
   public var bytes: Int
   /// The maximum depth, counted as in TLC: an initial state has depth 1.

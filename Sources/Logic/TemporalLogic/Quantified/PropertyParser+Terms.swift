@@ -96,6 +96,9 @@ extension PropertyParser {
           if let kind { try checkVariableType(variable, kind, start) }
           return .variable(variable, plus: plus &+ more)
         }
+        if case .constant(let value) = argument {
+          return .constant(value &+ UInt64(truncatingIfNeeded: plus))
+        }
         return argument
       }
     default: throw unexpectedTokenError("a variable, a value or '_'")

@@ -34,7 +34,6 @@ struct Lexer {
       ("(", .open, every), (")", .close, every),
       ("<-->", .infix(.iff), wide), ("<->", .infix(.iff), every), ("<=>", .infix(.iff), wide),
       ("<>", .prefix(.eventually), every), ("[]", .prefix(.always), every),
-      ("()", .prefix(.next), wide),
       ("-->", .infix(.implies), wide), ("->", .infix(.implies), every),
       ("=>", .infix(.implies), wide),
       ("&&", .infix(.and), every), ("/\\", .infix(.and), every), ("&", .infix(.and), wide),

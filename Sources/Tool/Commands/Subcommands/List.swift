@@ -47,7 +47,7 @@ struct Listing {
 
   private var scenarios: [ScenarioLine] {
     ScenarioLocator.names.map { name in
-      let path = ScenarioLocator.find(name) ?? name
+      let path = ScenarioLocator.paths(named: name).first ?? name
       let maxBytes = ScenarioFile.maxBytes + 1
       let bytes = (try? FileSystem.beginning(of: path, bytes: maxBytes)) ?? []
       let file = ScenarioFile.outline(

@@ -6,10 +6,10 @@ import Runner
 
 extension Subcommand {
   static let new = Subcommand(
-    summary: "Make a scenario file, or a package with a system of one's own",
+    summary: "Make a scenario file, or a package with your own system",
     details: """
       'new scenario lossy-link' makes scenarios/lossy-link.yaml; 'new system MyProtocol' makes the \
-      folder MyProtocol. What exists already is never overwritten.
+      folder MyProtocol. An existing file is never overwritten.
       """,
     operands: Operands("scenario|system NAME", count: 2...2, kind: .verb(["scenario", "system"])),
     action: makeNew)
@@ -21,7 +21,11 @@ private func makeNew(
   let kind = arguments.operands[0]
   let name = arguments.operands[1]
   let folder = arguments.text(.folder) ?? ""
-  let problem = kind == "scenario" ? NewName.problem(scenario: name) : NewName.problem(system: name)
+  let sources = Result { () throws(FileError) in try findSources(arguments) }
+  let problem =
+    kind == "scenario"
+    ? NewName.problem(scenario: name)
+    : NewName.problem(system: name, modules: (try? sources.map(SourceTree.modules).get()) ?? [])
   if let problem {
     let line = CommandLineText([arguments.command.rawValue] + arguments.operands)
     let diagnostic = line.diagnostic(
@@ -32,8 +36,8 @@ private func makeNew(
   do throws(FileError) {
     let made =
       kind == "scenario"
-      ? try Template.scenario.makeFile(name, below: folder)
-      : try Template.system(from: try PackageFolder.find(arguments)).makeFolder(name, below: folder)
+      ? try Template.scenario(for: program.systems.first?.schema).makeFile(name, below: folder)
+      : try Template.system(from: sources.get()).makeFolder(name, below: folder)
     for path in made { console.writeLine("made \(path)") }
     if kind == "system" {
       let path = ShellWord.quoted(Path.join(folder, name))
@@ -45,11 +49,26 @@ private func makeNew(
   }
 }
 
-/// What may be the name of something new.
+/// The absolute path of the sources that a new package depends on.
+private func findSources(_ arguments: ParsedArguments) throws(FileError) -> String {
+  if let named = arguments.text(.package) {
+    guard SourceTree.exists(at: named) else {
+      throw FileError("use", named, reason: "it does not hold the sources of nocturne")
+    }
+    return named.hasPrefix("/") ? named : Path.join(try FileSystem.currentFolder(), named)
+  }
+  let manifest = Path.join(try FileSystem.currentFolder(), "Package.swift")
+  for path in [try Subprocess.ownExecutable(), manifest, #filePath] {
+    if let folder = SourceTree.find(near: path) { return folder }
+  }
+  throw FileError("find", "the sources of nocturne", reason: "name their folder with --package")
+}
+
+/// Validates the name of a new scenario or system.
 enum NewName {
   static let longest = 64
 
-  /// Why a scenario cannot be called so; nil when it can.
+  /// The rule that the name breaks; nil if it is valid.
   static func problem(scenario name: String) -> String? {
     let words = name.split(separator: "-", omittingEmptySubsequences: false)
     let isRight = words.allSatisfy { word in
@@ -59,9 +78,9 @@ enum NewName {
     return "lower-case letters and digits, joined by single dashes, \(longest) at most: lossy-link"
   }
 
-  /// Why a system cannot be called so; nil when it can.
-  static func problem(system name: String) -> String? {
-    if reserved.contains(where: { $0.lowercased() == name.lowercased() }) {
+  /// The same for a system, whose name must differ from all `modules`.
+  static func problem(system name: String, modules: [String] = []) -> String? {
+    if (reserved + modules).contains(where: { $0.lowercased() == name.lowercased() }) {
       return "Swift or this package uses the name already"
     }
     let bytes = Array(name.utf8)
@@ -72,7 +91,7 @@ enum NewName {
     return "letters and digits with a capital first, \(longest) at most: MyProtocol"
   }
 
-  /// `MyProtocol` as `ping-pong`, for what is named after a system in lower case.
+  /// Converts `PingPong` to `ping-pong`.
   static func dashed(_ name: String) -> String {
     let bytes = Array(name.utf8)
     var dashed = ""
@@ -87,17 +106,8 @@ enum NewName {
     return dashed
   }
 
-  /// Names that would hide a module or cannot be a type.
-  private static let reserved = [
-    "Any", "Protocol", "Self", "Swift", "Testing", "Type",
-    "Benchmarks", "Catalog", "Classics", "Commands", "Cryptography", "Determinism", "Diagnostics",
-    "Faults", "ClusterModel", "DerivingMacros", "ModelChecking", "Nocturne", "NocturneKit",
-    "NocturneRegistration",
-    "PaperModels", "Registration", "SignedVote", "CFYAML", "CPlatform", "CSodium", "CSQLite",
-    "CData",
-    "Machine", "NocturneLedger", "Reporting", "Scenarios", "Simulation", "TemporalLogic",
-    "Outcomes",
-  ]
+  /// Names that Swift reserves.
+  private static let reserved = ["Any", "Foundation", "Protocol", "Self", "Swift", "Testing", "Type"]
 
   private static func isLowercase(_ byte: UInt8) -> Bool { (0x61...0x7A).contains(byte) }
   private static func isUppercase(_ byte: UInt8) -> Bool { (0x41...0x5A).contains(byte) }

@@ -1,10 +1,28 @@
-extension Template {
-  /// A scenario of the ledger in which everything goes well, to be changed piece by piece.
-  static let scenario = Template(files: [
-    (path: "scenarios/{{NAME}}.yaml", text: scenarioText)
-  ])
+import Scenarios
 
-  private static let scenarioText = """
+extension Template {
+  /// A fault-free scenario for the program's first system.
+  static func scenario(for schema: SystemSchema?) -> Template {
+    let text = schema.flatMap { $0.name == "nocturne" ? nil : scenarioText($0) } ?? ledgerScenario
+    return Template(files: [("scenarios/{{NAME}}.yaml", text)])
+  }
+
+  private static func scenarioText(_ schema: SystemSchema) -> String {
+    """
+    name: {{NAME}}
+    about: >-
+      What this scenario shows, in a sentence or two.
+    system: \(schema.name)
+    links:
+      default: {delay: {uniform: [1 ms, 20 ms]}}
+    seeds: 1..100
+
+    # Add your properties under 'formulas'. 'list --propositions \(schema.name)' shows the facts.
+
+    """
+  }
+
+  private static let ledgerScenario = """
     name: {{NAME}}
     about: >-
       What this scenario shows, in a sentence or two.

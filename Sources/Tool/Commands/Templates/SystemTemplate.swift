@@ -2,55 +2,83 @@ import Host
 import Reporting
 
 extension Template {
-  /// A package with a system of one's own. Its protocol and scenario are those of `signed-vote` under the new name, so
-  /// whatever tests that system tests the template.
+  /// A user's package. It starts as a renamed copy of `signed-vote`, so that system's tests cover it.
   ///
   /// - Parameter package: The absolute path of this package's sources.
   static func system(from package: String) throws(FileError) -> Template {
     func renamed(_ path: String) throws(FileError) -> String {
       String(decoding: try FileSystem.content(of: Path.join(package, path)), as: UTF8.self)
         .replacing("signed-vote", with: "{{DASHED}}").replacing("signedVote", with: "mine")
-        .replacing("public ", with: "")
     }
     return Template(files: [
       ("Sources/{{NAME}}/Protocol.swift", try renamed("Sources/Systems/SignedVote/Protocol.swift")),
       ("scenarios/{{DASHED}}.yaml", try renamed("scenarios/examples/signed-vote.yaml")),
       ("Sources/{{NAME}}/main.swift", "import Commands\n\nCommand.main(systems: [.mine]).exit()\n"),
-      ("Package.swift", manifest(package)), ("nocturne", launcher(package)), ("README.md", readme),
-      (".gitignore", ".build/\n/results/\n"),
+      ("Tests/{{NAME}}Tests/ScenarioTests.swift", tests),
+      ("Package.swift", manifest), ("nocturne", launcher), ("README.md", readme),
+      (".nocturne-sources", package), (".gitignore", ".build/\n/results/\n.nocturne-sources\n"),
     ])
   }
 
-  private static func launcher(_ package: String) -> String {
-    """
+  private static let launcher = #"""
     #!/bin/sh
-    # Builds this package and runs it. It shares the build folder of Nocturne's checkout, so the libraries are built once.
-    # NOCTURNE_BUILD=release builds for longer, and runs many times faster.
+    # Builds this package and runs it. NOCTURNE_BUILD=release builds for longer, and runs many times faster.
     export NOCTURNE_PROGRAM="$0"
-    exec swift run --quiet -c "${NOCTURNE_BUILD:-debug}" --package-path "$(dirname "$0")" \\
-      --scratch-path \(ShellWord.quoted(Path.join(package, ".build"))) {{NAME}} "$@"
+    here=$(dirname "$0")
+    # Reuse the libraries that a checkout of Nocturne has built.
+    build=${NOCTURNE_SOURCES:-$(cat "$here/.nocturne-sources" 2>/dev/null)}/.build
+    [ -w "$build" ] || build=$here/.build
+    [ -d "$build" ] || echo "The first build takes a few minutes." >&2
+    exec swift run --quiet -c "${NOCTURNE_BUILD:-debug}" --package-path "$here" \
+      --scratch-path "$build" {{NAME}} "$@"
 
-    """
-  }
+    """#
 
-  private static func manifest(_ package: String) -> String {
-    """
+  private static let manifest = #"""
     // swift-tools-version: 6.2
+    import Foundation
     import PackageDescription
+
+    // Finds Nocturne's sources; see README.md.
+    let note = try? String(contentsOfFile: Context.packageDirectory + "/.nocturne-sources", encoding: .utf8)
+    let candidates = Context.environment["NOCTURNE_SOURCES"].map { [$0] }
+      ?? [note?.trimmingCharacters(in: .newlines) ?? ""]
+      + (Context.environment["PATH"] ?? "").split(separator: ":")
+        .flatMap { ["\($0)/../share/nocturne", "\($0)/../.."] }.map { URL(filePath: $0).standardized.path }
+    guard let nocturne = candidates.first(where: { FileManager.default.fileExists(atPath: $0 + "/Sources/Kit/NocturneKit") })
+    else {
+      print("Nocturne was not found: put 'nocturne' on the PATH, or set NOCTURNE_SOURCES to its checkout.")
+      exit(1)
+    }
 
     let package = Package(
       name: "{{NAME}}",
       platforms: [.macOS(.v26)],
-      dependencies: [.package(name: "nocturne", path: \(package.debugDescription))],
+      dependencies: [.package(name: "nocturne", path: nocturne)],
       targets: [
         .executableTarget(
           name: "{{NAME}}",
-          dependencies: ["NocturneKit", "Commands"].map { .product(name: $0, package: "nocturne") })
+          // Add "PBFT" to build on that library.
+          dependencies: ["NocturneKit", "Commands"].map { .product(name: $0, package: "nocturne") }),
+        .testTarget(
+          name: "{{NAME}}Tests",
+          dependencies: ["{{NAME}}", .product(name: "Runner", package: "nocturne")]),
       ]
     )
 
+    """#
+
+  private static let tests = """
+    import Runner
+    import Testing
+    import {{NAME}}
+
+    // An unmet expectation throws, and the error shows the replay command.
+    @Test func meetsExpectations() throws {
+      try ScenarioRunner(systems: [.mine]).run("{{DASHED}}")
+    }
+
     """
-  }
 
   private static let readme = """
     # {{NAME}}
@@ -66,7 +94,12 @@ extension Template {
         ./nocturne shrink {{DASHED}} --case broken     # the first fork, cut down to the steps that matter
         ./nocturne check {{DASHED}} --case correct     # every order of messages: no fork
 
-    The guide *Your own system*, in Nocturne's `Sources/Kit/NocturneKit/NocturneKit.docc`, goes on from here.
+    `swift test` runs the scenario as a test. Nocturne's `Sources/Guides/YourOwnSystem.md` continues from here.
+
+    ## On another machine
+
+    The package finds Nocturne by the variable `NOCTURNE_SOURCES`, then by the file `.nocturne-sources`, which git
+    ignores, then by the `nocturne` on the `PATH`. So a colleague only has to install Nocturne.
 
     """
 }

@@ -6,7 +6,7 @@ struct Template: Sendable {
   /// Path and text of each file.
   let files: [(path: String, text: String)]
 
-  /// Makes the one file of a template, if nothing stands there; its path.
+  /// Writes a single-file template and returns its path. Never overwrites.
   func makeFile(_ name: String, below folder: String) throws(FileError) -> [String] {
     precondition(files.count == 1, "\(files.count) files")
     let path = Path.join(folder, Self.filled(files[0].path, name))
@@ -14,7 +14,7 @@ struct Template: Sendable {
     return [path]
   }
 
-  /// Makes a folder of that name with all files, if nothing stands there; their paths.
+  /// Writes all files into a new folder, atomically, and returns their paths.
   func makeFolder(_ name: String, below folder: String) throws(FileError) -> [String] {
     let top = Path.join(folder, name)
     let contents = files.map {
@@ -24,7 +24,7 @@ struct Template: Sendable {
     return contents.map { Path.join(top, $0.path) }
   }
 
-  /// Text with the name put in.
+  /// Replaces the placeholders.
   static func filled(_ text: String, _ name: String) -> String {
     text.replacing("{{NAME}}", with: name).replacing("{{DASHED}}", with: NewName.dashed(name))
   }

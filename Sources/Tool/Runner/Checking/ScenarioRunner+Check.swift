@@ -54,7 +54,7 @@ extension ScenarioRunner {
       }
       return [try CheckJob(ModelSubject(model, options), options)]
     }
-    guard ScenarioLocator.find(name) != nil else {
+    guard ScenarioLocator.find(name) != nil || !ScenarioLocator.paths(named: name).isEmpty else {
       let known = models.map(\.name) + ScenarioLocator.names
       throw .diagnostics(
         .atCheck(

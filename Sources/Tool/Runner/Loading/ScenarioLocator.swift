@@ -2,17 +2,32 @@ package import Diagnostics
 import Host
 import Reporting
 
-/// Finds scenario files: by path, or by name under `scenarios/`.
+/// Finds a scenario by path, or by name: first under `scenarios/`, then among the shipped ones.
 package enum ScenarioLocator {
-  /// The folder in which names are looked for.
-  package static let folder = "scenarios"
-  /// What a scenario file's name ends on.
   package static let suffix = ".yaml"
 
-  /// The file that a word means; nil when there is none.
+  /// The folders to search. A user's program lacks the shipped systems, so it skips their scenarios.
+  private static let folders: [String] = {
+    guard let program = try? Subprocess.ownExecutable(), Path.name(of: program) == "nocturne",
+      let tree = SourceTree.find(near: program)
+    else { return ["scenarios"] }
+    return ["scenarios", Path.join(tree, "scenarios")]
+  }()
+
+  /// The file for a path or a name; nil if there is none, or if the name is ambiguous.
   package static func find(_ word: String) -> String? {
     if FileSystem.kind(of: word) == .file { return word }
-    return files(in: folder).first { name(of: $0) == word }.map { Path.join(folder, $0) }
+    let matches = paths(named: word)
+    return matches.count == 1 ? matches[0] : nil
+  }
+
+  /// The scenarios of this name in the first folder that has any.
+  package static func paths(named word: String) -> [String] {
+    for folder in folders {
+      let matches = files(in: folder).filter { name(of: $0) == word }
+      if !matches.isEmpty { return matches.map { Path.join(folder, $0) } }
+    }
+    return []
   }
 
   /// Reads the files that a scenario names.
@@ -26,7 +41,7 @@ package enum ScenarioLocator {
     }
   }
 
-  /// A diagnostic that nothing is called so, or that what is called so is no scenario.
+  /// Explains why `find` returned nil for `word`.
   static func missing(_ word: String, _ line: CommandLineText, at index: Int) -> Diagnostic {
     switch FileSystem.kind(of: word) {
     case .folder:
@@ -40,6 +55,10 @@ package enum ScenarioLocator {
       return line.diagnostic(
         RunDiagnostic.unknownScenario, at: index, "'\(word)' is a device or a pipe, not a file",
         hint: "name the file of a scenario")
+    case nil where paths(named: word).count > 1:
+      return line.diagnostic(
+        RunDiagnostic.unknownScenario, at: index, "several scenarios are named '\(word)'",
+        hint: "give a path: " + paths(named: word).joined(separator: " or "))
     case .file, nil:
       return line.diagnostic(
         RunDiagnostic.unknownScenario, at: index, "there is no scenario '\(word)'",
@@ -47,8 +66,8 @@ package enum ScenarioLocator {
     }
   }
 
-  /// The names under `scenarios/`, in order; none without that folder.
-  package static var names: [String] { files(in: folder).map(name).sorted() }
+  /// The names of all scenarios, sorted.
+  package static var names: [String] { Set(folders.flatMap(files).map(name)).sorted() }
 
   /// The relative paths of the scenarios in `folder`, then of those in its direct subfolders.
   package static func files(in folder: String) -> [String] {
@@ -62,6 +81,6 @@ package enum ScenarioLocator {
   }
 
   private static func name(of path: String) -> String {
-    String(path.split(separator: "/").last?.dropLast(suffix.count) ?? "")
+    String(Path.name(of: path).dropLast(suffix.count))
   }
 }
