@@ -56,7 +56,7 @@ public struct Pipeline: Canonical {
       phoenix.resend(last.lastOutcome, of: lane, to: client, &log, &context)
       return .finished
     }
-    if let executed = nightcrawler.state.findJudged(hash) {
+    if let executed = nightcrawler.state.findExecutedCommand(hash) {
       // If the outcome is gone, send nothing. Ordering the request again would waste a slot.
       if let outcome = phoenix.outcome(slot: executed.slot, index: executed.index) {
         phoenix.resend(outcome, of: lane, to: client, &log, &context)

@@ -21,7 +21,7 @@ enum LedgerPipeline {
     var silent: NodeID?
     var mutant: String?
     var network = ClusterNetwork.bag
-    var asksEveryone = false
+    var sendsToAllReplicas = false
 
     func on(_ network: ClusterNetwork) -> Self {
       var other = self
@@ -68,7 +68,7 @@ enum LedgerPipeline {
     (configuration.clients, configuration.mutant) = (explored.clients, explored.mutant)
     configuration.workload.arrivals = .closed(
       outstanding: 1, think: .zero, commands: explored.commands)
-    configuration.workload.asksEveryone = explored.asksEveryone
+    configuration.workload.sendsToAllReplicas = explored.sendsToAllReplicas
     let cryptographer = Cryptographer(mode: .ideal, seed: 0)
     let cluster = try LedgerConfiguration.cluster(configuration, cryptographer: cryptographer)
     var bounds = ClusterBounds(network: explored.network)
@@ -156,7 +156,7 @@ struct LedgerPipelineTests {
       LedgerPipeline.Case(
         replicas: 4, timers: [(.retry(lane: 0), 1), (.request, 1)], silent: NodeID(0)),
       LedgerPipeline.Case(
-        replicas: 4, timers: [(.request, 1)], silent: NodeID(3), asksEveryone: true),
+        replicas: 4, timers: [(.request, 1)], silent: NodeID(3), sendsToAllReplicas: true),
     ])
   func ends(explored: LedgerPipeline.Case) throws {
     let system = try LedgerPipeline.system(explored, ["S1", "S2f", "Agreement", "Integrity"])
@@ -229,7 +229,7 @@ struct LedgerPipelineTests {
   func repeated() throws {
     var explored = LedgerPipeline.Case(
       replicas: 2, timers: [(.request, 1)], crashing: NodeID(1), mutant: "showBeforeDurable",
-      asksEveryone: true)
+      sendsToAllReplicas: true)
     explored.network = .set
     var options = SearchOptions()
     (options.usesPartialOrderReduction, options.refusesDeadlock) = (true, false)
@@ -276,7 +276,7 @@ struct LedgerPipelineTestsSlow {
   func decidedLate() throws {
     let explored = LedgerPipeline.Case(
       replicas: 4, clients: 2, timers: [(.request, 1)], silent: NodeID(3),
-      mutant: "noPreparedCarry", asksEveryone: true)
+      mutant: "noPreparedCarry", sendsToAllReplicas: true)
     var system = try #require(LedgerPipeline.system(explored, ["Agreement"], []).condensed)
     let violated =
       UInt64(1)

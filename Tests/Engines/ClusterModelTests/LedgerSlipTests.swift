@@ -18,7 +18,7 @@ struct LedgerSlipTests {
     ])
   func slips(mutant: String, property: String, replicas: Int) throws {
     var explored = LedgerPipeline.Case(
-      replicas: replicas, timers: [(.request, 1)], asksEveryone: true)
+      replicas: replicas, timers: [(.request, 1)], sendsToAllReplicas: true)
     if replicas == 4 { explored.silent = NodeID(3) }
     if property == "ViewMonotone" { explored.crashing = NodeID(1) }
     #expect(try Self.verdict(of: property, in: explored) == .notFound)

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Registration
 
-@Suite("What a step changed")
+@Suite("State differences")
 struct StateDifferenceTests {
   private enum Mood: Equatable {
     case calm
@@ -46,7 +46,7 @@ struct StateDifferenceTests {
     changes.map { "\($0.path): \($0.before ?? "-") → \($0.after ?? "-")" }
   }
 
-  @Test("Fields are called by their path, and what is equal is not told")
+  @Test("Changed fields are named by path, and equal fields are omitted")
   func fields() {
     #expect(Self.changes { _ in } == [])
     let changes = Self.changes {
@@ -61,7 +61,7 @@ struct StateDifferenceTests {
       ])
   }
 
-  @Test("What is new or of another shape is one change")
+  @Test("A new element or another enum case is one change")
   func shapes() {
     #expect(
       Self.lines(Self.changes { $0.inner.mood = .busy(with: 1, since: 2) })
@@ -74,7 +74,7 @@ struct StateDifferenceTests {
         .hasPrefix(": {client: 1} → {replica: {round: 0, ") == true)
   }
 
-  @Test("A list that moved on tells what came and what went")
+  @Test("A shifted list reports its added and removed elements")
   func moved() {
     let changes = Self.changes {
       $0.slots.removeFirst(2)
@@ -89,7 +89,7 @@ struct StateDifferenceTests {
     #expect(Self.lines(Self.changes { $0.slots.swapAt(1, 3) }) == [])
   }
 
-  @Test("Long values are cut")
+  @Test("Long values are truncated")
   func cut() {
     let after = (0..<1_000).map { Inner(number: $0) }
     let changes = StateDifference.between([after[0]], after)
@@ -143,14 +143,15 @@ struct StateDifferenceTests {
       let differing =
         new.filter { leaf in !old.contains { $0 == leaf } }
         + old.filter { leaf in !new.contains { $0.path == leaf.path } }
-      let told = StateDifference.between(Role.replica(before), Role.replica(after))
+      let changes = StateDifference.between(Role.replica(before), Role.replica(after))
       // An element that moved is no change, though leaves at its place are.
       let moved = before.slots[0] == after.slots[1] || before.slots[1] == after.slots[0]
       for leaf in differing where !moved || !leaf.path.hasPrefix("slots") {
         #expect(
-          told.contains { leaf.path == $0.path || leaf.path.hasPrefix($0.path + ".") }, "\(leaf)")
+          changes.contains { leaf.path == $0.path || leaf.path.hasPrefix($0.path + ".") }, "\(leaf)"
+        )
       }
-      for change in told where !moved || !change.path.hasPrefix("slots") {
+      for change in changes where !moved || !change.path.hasPrefix("slots") {
         #expect(
           differing.contains { $0.path == change.path || $0.path.hasPrefix(change.path + ".") },
           "\(change)")

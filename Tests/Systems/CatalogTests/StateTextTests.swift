@@ -23,7 +23,7 @@ struct StateTextTests {
     var roles = [Role.idle, .busy(Inner(), since: Ticks(25_000))]
   }
 
-  @Test("A field a line; bytes, digests and times in one, whatever they are made of")
+  @Test("Each field takes one line, including bytes, digests and times")
   func fields() {
     let text = StateText.of(State())
     #expect(
@@ -44,7 +44,7 @@ struct StateTextTests {
         """)
   }
 
-  @Test("Long collections are cut")
+  @Test("Long collections are truncated")
   func cut() {
     let lines = StateText.of([UInt64](0..<1_000)).split(separator: "\n")
     #expect(lines.count == 18)

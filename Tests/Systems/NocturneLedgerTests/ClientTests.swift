@@ -48,7 +48,7 @@ struct ClientTests {
   }
 
   @Test("f + 1 matching replies make an outcome committed, and a quorum of anchors final")
-  func believes() throws {
+  func acceptsProvenOutcomes() throws {
     var (harness, reports) = try Self.reports()
     let committed = reports.filter { $0.level == .committed }
     let final = try #require(reports.first { $0.level == .final })
@@ -96,7 +96,7 @@ struct ClientTests {
   }
 
   @Test("It rejects replies with invalid proofs")
-  func doubts() throws {
+  func rejectsInvalidProofs() throws {
     var (harness, reports) = try Self.reports()
     let committed = try #require(reports.first { $0.level == .committed })
     let final = try #require(reports.first { $0.level == .final })

@@ -15,7 +15,7 @@ struct DurableClientTests {
 
   /// Starts the client. Returns its first log write, and the command that waits for the write.
   private static func startClient(_ harness: inout NodeHarness) throws -> (
-    record: LedgerRecord, said: SignedCommand
+    record: LedgerRecord, sent: SignedCommand
   ) {
     let effects = harness.effects(4, .start(durable: []))
     let writes = effects.compactMap { effect -> LedgerRecord? in
@@ -24,13 +24,13 @@ struct DurableClientTests {
     #expect(
       !effects.contains { if case .send = $0 { true } else { false } }, "nothing leaves before that"
     )
-    let said = harness.effects(4, .stored(Ticket(0)))
+    let sent = harness.effects(4, .stored(Ticket(0)))
     let record = try #require(writes.first)
-    guard case .broadcast(.client(.request(let signed)), [NodeID(0)])? = said.last else {
-      throw CanonicalError.notCanonical("no request leaves: \(said)", at: 0)
+    guard case .broadcast(.client(.request(let signed)), [NodeID(0)])? = sent.last else {
+      throw CanonicalError.notCanonical("no request leaves: \(sent)", at: 0)
     }
     #expect(
-      said.dropLast() == [
+      sent.dropLast() == [
         .observe(.submitted(request: 1, command: harness.hash(signed)), .latch),
         .observe(.admitted(request: 1), .latch),
       ])

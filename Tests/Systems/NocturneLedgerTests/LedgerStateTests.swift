@@ -8,14 +8,14 @@ import Testing
 struct LedgerStateTests {
   @Test("Events of a session are chained, numbered and timed")
   func chain() throws {
-    var court = Court()
-    var previous = try #require(court.state.head(of: court.name("s")))
-    #expect(previous.hash == court.crypto.hash(court.name("s"), Tag("session")))
+    var fixture = StateFixture()
+    var previous = try #require(fixture.state.head(of: fixture.name("s")))
+    #expect(previous.hash == fixture.crypto.hash(fixture.name("s"), Tag("session")))
     var time: UInt64 = 0
     for slot in 0..<5 {
-      let commands = (0..<3).map { court.command(UInt64(slot) + 1, lane: UInt16($0)) }
+      let commands = (0..<3).map { fixture.command(UInt64(slot) + 1, lane: UInt16($0)) }
       // The proposer's clock goes backwards; the slots' times must not.
-      let events = court.execute(slot: commands, time: UInt64(100 - 10 * slot)).compactMap {
+      let events = fixture.execute(slot: commands, time: UInt64(100 - 10 * slot)).compactMap {
         if case .event(let event) = $0 { event } else { nil }
       }.sorted { $0.sequence < $1.sequence }
       #expect(events.count == 3)
@@ -24,18 +24,19 @@ struct LedgerStateTests {
         #expect(event.sequence == previous.sequence + 1)
         #expect(event.time > time)
         previous = SessionHead(
-          sequence: event.sequence, hash: court.crypto.hash(event, Tag("event")))
+          sequence: event.sequence, hash: fixture.crypto.hash(event, Tag("event")))
         time = event.time
       }
     }
-    #expect(court.state.head(of: court.name("s")) == previous)
+    #expect(fixture.state.head(of: fixture.name("s")) == previous)
   }
 
   @Test("A batch's time is its clock, or one above the last event's")
   func effectiveTime() {
-    var court = Court()
+    var fixture = StateFixture()
     func time(_ sequence: UInt64, _ clock: UInt64) -> UInt64 {
-      guard case .event(let event) = court.execute(court.command(sequence), time: clock)[0] else {
+      guard case .event(let event) = fixture.execute(fixture.command(sequence), time: clock)[0]
+      else {
         return 0
       }
       return event.time
@@ -43,7 +44,7 @@ struct LedgerStateTests {
     #expect(time(1, 500) == 500)
     // One event at 500, so lastTime = 501.
     #expect(time(2, 20) == 502)
-    court.pass(1)  // A null slot takes 504 and counts no event.
+    fixture.pass(1)  // A null slot takes 504 and counts no event.
     #expect(time(3, 20) == 505)
     #expect(time(4, .max) == .max, "saturates and does not trap")
     #expect(time(5, 0) == .max)
@@ -51,27 +52,28 @@ struct LedgerStateTests {
 
   @Test("A checkpoint raises floors and prunes executed commands, but keeps the last outcome")
   func pruning() throws {
-    var court = Court()
-    let command = court.command(1)
-    let outOfOrder = court.command(9, lane: 1)
-    let outcome = try #require(court.execute(command, outOfOrder)[0])
-    #expect(court.state.judged.count == 2)
-    court.pass(15)
-    #expect(court.state.slot == 16)
-    #expect(court.state.judged.map(\.sequence) == [9], "only what is above its lane's floor")
-    let lane = try #require(court.state.lanes[LaneKey(command)])
+    var fixture = StateFixture()
+    let command = fixture.command(1)
+    let outOfOrder = fixture.command(9, lane: 1)
+    let outcome = try #require(fixture.execute(command, outOfOrder)[0])
+    #expect(fixture.state.executedCommands.count == 2)
+    fixture.pass(15)
+    #expect(fixture.state.slot == 16)
+    #expect(
+      fixture.state.executedCommands.map(\.sequence) == [9], "only what is above its lane's floor")
+    let lane = try #require(fixture.state.lanes[LaneKey(command)])
     #expect(lane.floor == 1)
     #expect(lane.lastOutcome == outcome)
-    #expect(court.verdict(command) == "none")
-    #expect(court.verdict(outOfOrder) == "none")
+    #expect(fixture.verdict(command) == "none")
+    #expect(fixture.verdict(outOfOrder) == "none")
   }
 
   @Test("Equal histories give equal states and digests; another order another digest")
   func determinism() {
     func run(_ lanes: [UInt16]) -> (Digest, LedgerState) {
-      var court = Court()
-      for lane in lanes { _ = court.execute(court.command(1, lane: lane)) }
-      return (court.state.digest(setup: court.setup, crypto: &court.crypto), court.state)
+      var fixture = StateFixture()
+      for lane in lanes { _ = fixture.execute(fixture.command(1, lane: lane)) }
+      return (fixture.state.digest(setup: fixture.setup, crypto: &fixture.crypto), fixture.state)
     }
     let (first, second, other) = (run([0, 1, 2]), run([0, 1, 2]), run([1, 0, 2]))
     #expect(first.0 == second.0)
@@ -82,14 +84,14 @@ struct LedgerStateTests {
   /// A freshly decoded state has no cached hashes, so it would reveal stale ones.
   @Test("The incremental digest equals that of the decoded state", arguments: 0..<UInt64(6))
   func incrementalDigest(seed: UInt64) throws {
-    var court = Court()
+    var fixture = StateFixture()
     var stream = RandomStream(seed: seed, name: "test", index: 0)
     var sequences = [UInt64](repeating: 0, count: 16)
     for _ in 0..<40 {
       var commands: [Command] = []
       for lane in 0..<16 where stream.below(3) == 0 {
         sequences[lane] += 1
-        let key = court.name("k\(stream.below(30))")
+        let key = fixture.name("k\(stream.below(30))")
         let operation: StateOperation =
           switch stream.below(3) {
           case 0: .put(key, [UInt8(stream.below(256))])
@@ -97,13 +99,13 @@ struct LedgerStateTests {
           default: .add(key, 3)
           }
         commands.append(
-          court.command(sequences[lane], lane: UInt16(lane), payload: [operation].canonicalBytes))
+          fixture.command(sequences[lane], lane: UInt16(lane), payload: [operation].canonicalBytes))
       }
-      _ = court.execute(slot: commands)
-      let kept = court.state.digest(setup: court.setup, crypto: &court.crypto)
-      var fresh = try LedgerState(canonicalBytes: court.state.canonicalBytes)
-      #expect(fresh == court.state)
-      #expect(fresh.digest(setup: court.setup, crypto: &court.crypto) == kept)
+      _ = fixture.execute(slot: commands)
+      let kept = fixture.state.digest(setup: fixture.setup, crypto: &fixture.crypto)
+      var fresh = try LedgerState(canonicalBytes: fixture.state.canonicalBytes)
+      #expect(fresh == fixture.state)
+      #expect(fresh.digest(setup: fixture.setup, crypto: &fixture.crypto) == kept)
     }
   }
 

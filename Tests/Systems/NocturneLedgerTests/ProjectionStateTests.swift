@@ -6,32 +6,38 @@ import Testing
 /// The model checker's assumptions about the projection, on the histories of ``MonitorTests``.
 @Suite("The state of the ledger's projection")
 struct ProjectionStateTests {
-  typealias Judge = any FormulaJudge<LedgerFact>
+  typealias LedgerMonitor = any FormulaJudge<LedgerFact>
 
   /// A monitor that has processed the facts, one per step.
-  static func judge(_ property: Property<LedgerFact>, _ facts: [LedgerFact]) throws -> Judge {
+  static func makeMonitor(_ property: Property<LedgerFact>, _ facts: [LedgerFact]) throws
+    -> LedgerMonitor
+  {
     guard case .formula(let formula) = property.judge else { preconditionFailure("no formula") }
-    var judge = try #require(FormulaProperty.judge([formula]))
-    judge.keepRows()
-    judge.began(correct: NodeSet(0..<4))
-    tell(facts, &judge)
-    return judge
+    var monitor = try #require(FormulaProperty.judge([formula]))
+    monitor.keepRows()
+    monitor.began(correct: NodeSet(0..<4))
+    feed(facts, &monitor)
+    return monitor
   }
 
-  static func tell(_ facts: [LedgerFact], _ judge: inout Judge, from step: UInt64 = 0) {
+  static func feed(_ facts: [LedgerFact], _ monitor: inout LedgerMonitor, from step: UInt64 = 0) {
     for (number, fact) in facts.enumerated() {
       for pulse in 0...1 as ClosedRange<UInt64> {
         let step = 2 * (step + UInt64(number)) + pulse
         let moment = Moment(step: step, microseconds: 0, node: 0)
-        if pulse == 0 { judge.observe(fact, .latch, at: moment) } else { judge.advance(to: moment) }
-        judge.settle()
+        if pulse == 0 {
+          monitor.observe(fact, .latch, at: moment)
+        } else {
+          monitor.advance(to: moment)
+        }
+        monitor.settle()
       }
     }
   }
 
-  static func bytes(_ judge: Judge) throws -> [UInt8] {
+  static func bytes(_ monitor: LedgerMonitor) throws -> [UInt8] {
     var writer = CanonicalWriter(capacity: 256)
-    let isWhole = judge.encodeState(into: &writer)
+    let isWhole = monitor.encodeState(into: &writer)
     try #require(isWhole)
     return writer.bytes
   }
@@ -39,15 +45,15 @@ struct ProjectionStateTests {
   static let histories = MonitorTests.histories + MonitorTests.laterHistories
 
   @Test("Irrelevant facts can be omitted", arguments: Ledger.properties.map(\.name))
-  func unheard(name: String) throws {
+  func irrelevantFacts(name: String) throws {
     let property = try #require(Ledger.properties.first { $0.name == name })
-    let blank = try Self.judge(property, [])
+    let blank = try Self.makeMonitor(property, [])
     var leftOut = 0
     for history in Self.histories {
-      let heard = history.facts.filter { blank.hears($0) }
-      leftOut += history.facts.count - heard.count
-      let whole = try Self.judge(property, history.facts).standing(0)
-      #expect(try Self.judge(property, heard).standing(0) == whole, "\(history)")
+      let relevant = history.facts.filter { blank.hears($0) }
+      leftOut += history.facts.count - relevant.count
+      let whole = try Self.makeMonitor(property, history.facts).standing(0)
+      #expect(try Self.makeMonitor(property, relevant).standing(0) == whole, "\(history)")
     }
     #expect(leftOut > 20)
   }
@@ -61,16 +67,16 @@ struct ProjectionStateTests {
     var known = LookupTable<Fingerprint128, Int>()
     var (first, pairs): ([(isViolated: [Bool], history: String)], Int) = ([], 0)
     for history in Self.histories {
-      var judge = try Self.judge(property, [])
+      var monitor = try Self.makeMonitor(property, [])
       for count in 0...history.facts.count {
-        if count > 0 { Self.tell([history.facts[count - 1]], &judge, from: UInt64(count) - 1) }
+        if count > 0 { Self.feed([history.facts[count - 1]], &monitor, from: UInt64(count) - 1) }
         // The monitor's verdict for each continuation.
         let isViolated = others.map { other in
-          var judge = judge
-          Self.tell(other.facts, &judge, from: 50)
-          return judge.standing(0).isViolated
+          var monitor = monitor
+          Self.feed(other.facts, &monitor, from: 50)
+          return monitor.standing(0).isViolated
         }
-        let key = Fingerprint.hash128(try Self.bytes(judge))
+        let key = Fingerprint.hash128(try Self.bytes(monitor))
         if let index = known[key] {
           pairs += 1
           #expect(

@@ -128,7 +128,7 @@ extension Samples {
     for lane in client.lanes.indices {
       client.lanes[lane].sequence = number()
       client.lanes[lane].open = list(2) {
-        OpenRequest(number: $0.number(), hash: $0.digest(), signed: $0.signedCommand())
+        PendingRequest(number: $0.number(), hash: $0.digest(), signed: $0.signedCommand())
       }
     }
     for session in ascending(3, { $0.name() }) {

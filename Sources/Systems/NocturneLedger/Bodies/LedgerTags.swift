@@ -7,7 +7,7 @@ extension Tag {
   static let session = Tag("session")
   static let payload = Tag("payload")
   static let entry = Tag("entry")
-  static let judged = Tag("judged")
+  static let executedCommands = Tag("judged")
   static let global = Tag("global")
   static let keyProof = Tag("rk")
   static let quarantine = Tag("qd")

@@ -10,10 +10,10 @@ extension Client {
     outcome report: OutcomeReport, from sender: NodeID, _ context: inout Context<Ledger>
   ) {
     guard let (lane, position) = findRequest(report.outcome.command) else { return }
-    let isShown = lanes[lane].open[position].isShown
-    if isShown, report.level == .committed { return }
+    let isCommitted = lanes[lane].open[position].isCommitted
+    if isCommitted, report.level == .committed { return }
     guard let (outcome, execution) = verifyInclusion(report, &context) else { return }
-    if !isShown, !workload.asksEveryone, load.hasMoreRequests,
+    if !isCommitted, !workload.sendsToAllReplicas, load.hasMoreRequests,
       lanes[lane].open[position].attempt > 0,
       Int(sender.index) < setup.replicas
     {
@@ -28,7 +28,7 @@ extension Client {
       var isSigned = context.verify(endorsement.signature, of: body, .anchor, by: key)
       if setup.mutant(.skipWordSignature) { isSigned = true }
       guard isSigned else { return }
-      let reply = OpenRequest.Reply(slot: body.slot, execution: execution, outcome: outcome)
+      let reply = PendingRequest.Reply(slot: body.slot, execution: execution, outcome: outcome)
       var replica = endorsement.replica
       if setup.mutant(.countWordsTwice) {
         replica = UInt16(clamping: setup.replicas + lanes[lane].open[position].tally.replies.count)
@@ -38,7 +38,7 @@ extension Client {
       if matching > setup.faults { acceptAsCommitted(outcome, report, lane, position, &context) }
     case .proof(let proof):
       guard isFinal(report.header, execution, proof, &context) else { return }
-      if !isShown { acceptAsCommitted(outcome, report, lane, position, &context) }
+      if !isCommitted { acceptAsCommitted(outcome, report, lane, position, &context) }
       let durable = UInt16(
         LedgerSetup.quorum(replicas: setup.genesis.replicas, faults: setup.genesis.faults)
           - setup.faults)
@@ -77,7 +77,7 @@ extension Client {
     _ outcome: OutcomeDigest, _ report: OutcomeReport, _ lane: Int, _ position: Int,
     _ context: inout Context<Ledger>
   ) {
-    lanes[lane].open[position].isShown = true
+    lanes[lane].open[position].isCommitted = true
     lanes[lane].open[position].tally = ReplyTally()
     context.observe(.shown(acceptanceFact(outcome, report, lane, position)), .latch)
   }

@@ -58,7 +58,7 @@ public struct Client: Canonical {
     for (lane, saved) in zip(lanes.indices, snapshot.lanes) {
       lanes[lane].sequence = saved.sequence
       lanes[lane].open = saved.open.map {
-        OpenRequest(
+        PendingRequest(
           number: $0.number, hash: context.hash($0.signed.command, .command), signed: $0.signed)
       }
       retry(lane: lane, &context)
@@ -69,7 +69,7 @@ public struct Client: Canonical {
 
   /// Predicts the second and third request, for the model checker's adversary. Empty unless the
   /// client sends one request at a time.
-  func laterRequests(_ context: inout Context<Ledger>) -> [LedgerMessage] {
+  func predictRequests(_ context: inout Context<Ledger>) -> [LedgerMessage] {
     guard case .closed(outstanding: 1, _, let commands) = workload.arrivals else { return [] }
     var (client, requests) = (self, [LedgerMessage]())
     while client.load.sent < min(commands, 3) {
@@ -138,8 +138,8 @@ extension Client: LoadGenerator {
     context.observe(.submitted(request: request, command: hash))
     context.observe(.admitted(request: request))
     if lanes[lane].open.isEmpty { setRetryTimer(lane: lane, attempt: 0, &context) }
-    lanes[lane].open.append(OpenRequest(number: request, hash: hash, signed: signed))
-    if workload.asksEveryone {
+    lanes[lane].open.append(PendingRequest(number: request, hash: hash, signed: signed))
+    if workload.sendsToAllReplicas {
       context.broadcast(.client(.request(signed)), to: setup.allReplicas)
     } else {
       context.send(.client(.request(signed)), to: NodeID(Int(contact)))

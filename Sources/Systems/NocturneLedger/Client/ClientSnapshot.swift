@@ -11,7 +11,7 @@ public struct ClientSnapshot: Canonical {
     let number: UInt64
     let signed: SignedCommand
 
-    init(_ request: OpenRequest) {
+    init(_ request: PendingRequest) {
       number = request.number
       signed = request.signed
     }

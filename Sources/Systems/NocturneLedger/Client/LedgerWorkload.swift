@@ -25,7 +25,7 @@ public struct LedgerWorkload: Hashable, Canonical {
   /// sequence number checks.
   public var perLane: UInt16 = 1
   /// Whether new requests go to all replicas, instead of one that forwards them to the primary.
-  public var asksEveryone = false
+  public var sendsToAllReplicas = false
 
   public init() {}
 

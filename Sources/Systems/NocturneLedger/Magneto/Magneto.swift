@@ -40,7 +40,8 @@ struct Magneto: Canonical {
 
   /// The digest of a peer's state at a checkpoint; nil if the state is malformed.
   func digest(ofTransferred state: LedgerState, _ context: inout Context<Ledger>) -> Digest? {
-    guard state.domains.count == setup.genesis.domains.count, state.isBound(&context) else {
+    guard state.domains.count == setup.genesis.domains.count, state.verifyExecutedDigest(&context)
+    else {
       return nil
     }
     var state = state

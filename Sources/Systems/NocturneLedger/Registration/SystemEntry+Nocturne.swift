@@ -164,7 +164,7 @@ extension LedgerConfiguration {
       || scenario.clientNodes.contains(where: crashing.contains)
     workload.keys = UInt32(given.count("keys") ?? 16)
     workload.perLane = UInt16(given.count("perLane") ?? 1)
-    workload.asksEveryone = given.boolean("askAll") ?? false
+    workload.sendsToAllReplicas = given.boolean("askAll") ?? false
     let names = (0..<(given.count("sessions") ?? 1)).map { number in
       Name(known: number == 0 ? "main" : "session-\(number)")
     }

@@ -55,11 +55,11 @@ extension LedgerState {
   ) {
     if fresh.isEmpty { return }
     executedDigest = crypto.hash(
-      ExecutedCommandsLink(previous: executedDigest, commands: fresh), .judged)
+      ExecutedCommandsLink(previous: executedDigest, commands: fresh), .executedCommands)
     var merged: [ExecutedCommand] = []
-    merged.reserveCapacity(judged.count + fresh.count)
+    merged.reserveCapacity(executedCommands.count + fresh.count)
     var next = 0
-    for command in judged {
+    for command in executedCommands {
       while next < fresh.count, fresh[next].hash < command.hash {
         merged.append(fresh[next])
         next += 1
@@ -69,7 +69,7 @@ extension LedgerState {
       merged.append(command)
     }
     merged += fresh[next...]
-    judged = merged
+    executedCommands = merged
   }
 
   /// At a checkpoint, raises each lane's floor to its last sequence number, and forgets the
@@ -87,17 +87,20 @@ extension LedgerState {
     for position in 0..<keys.count where keys.values[position].receipts > 0 {
       keys.update(at: position) { $0.receipts = 0 }
     }
-    judged.removeAll { command in
+    executedCommands.removeAll { command in
       command.sequence <= lanes[command.lane]?.lastSequence ?? 0
     }
-    executedDigest = crypto.hash(ExecutedCommandsLink(previous: .zero, commands: judged), .judged)
+    executedDigest = crypto.hash(
+      ExecutedCommandsLink(previous: .zero, commands: executedCommands), .executedCommands)
   }
 }
 
 extension LedgerState {
   /// Whether the list of executed commands matches its digest. Valid only at a checkpoint slot.
-  func isBound(_ crypto: inout some CryptoProvider & ~Copyable) -> Bool {
-    executedDigest == crypto.hash(ExecutedCommandsLink(previous: .zero, commands: judged), .judged)
+  func verifyExecutedDigest(_ crypto: inout some CryptoProvider & ~Copyable) -> Bool {
+    executedDigest
+      == crypto.hash(
+        ExecutedCommandsLink(previous: .zero, commands: executedCommands), .executedCommands)
   }
 }
 

@@ -49,7 +49,7 @@ extension LedgerState {
       command.sequence > lanes[LaneKey(command)]?.floor ?? 0
     else { return false }
     if setup.mutant(.skipJudgedCheck) { return true }
-    return findJudged(place.hash) == nil
+    return findExecutedCommand(place.hash) == nil
   }
 
   /// Rules 2 and 3: the command has the next sequence number of its lane.

@@ -15,7 +15,7 @@ public struct LedgerState: Canonical {
   var keys = MerkleMap<PublicKey, KeyStatus>()
   var lanes = MerkleMap<LaneKey, Lane>()
   /// The executed commands that could still be submitted again, sorted by hash.
-  var judged: [ExecutedCommand] = []
+  var executedCommands: [ExecutedCommand] = []
   /// A hash chain over the executed commands. It restarts at each checkpoint.
   var executedDigest = Digest.zero
 
@@ -55,9 +55,10 @@ public struct LedgerState: Canonical {
   }
 
   /// Looks up an executed command; nil if it is unknown or was pruned.
-  func findJudged(_ hash: Digest) -> ExecutedCommand? {
-    let position = judged.prefixCount(where: { $0.hash < hash })
-    return position < judged.count && judged[position].hash == hash ? judged[position] : nil
+  func findExecutedCommand(_ hash: Digest) -> ExecutedCommand? {
+    let position = executedCommands.prefixCount(where: { $0.hash < hash })
+    return position < executedCommands.count && executedCommands[position].hash == hash
+      ? executedCommands[position] : nil
   }
 
   /// The latest event of a session; nil if the session does not exist.
@@ -93,7 +94,7 @@ public struct LedgerState: Canonical {
     }
     parts.append(keys.root(&crypto, empty: empty))
     parts.append(lanes.root(&crypto, empty: empty))
-    let rest = GlobalFields(epoch: epoch, lastTime: lastTime, judged: executedDigest)
+    let rest = GlobalFields(epoch: epoch, lastTime: lastTime, executedCommands: executedDigest)
     parts.append(crypto.hash(rest, .global))
     return MerkleTree(of: parts, in: Domain(chain: setup.chain), crypto.hashMemo).root
   }
@@ -105,5 +106,5 @@ public struct LedgerState: Canonical {
 private struct GlobalFields: Canonical {
   let epoch: UInt32
   let lastTime: UInt64
-  let judged: Digest
+  let executedCommands: Digest
 }

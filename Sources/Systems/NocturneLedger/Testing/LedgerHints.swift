@@ -42,7 +42,7 @@ extension Cluster<LedgerNode> {
     guard clients.count == 1, case .client(let client) = clients[0].node,
       case .closed(outstanding: 1, _, _) = client.workload.arrivals
     else { return false }
-    return client.workload.asksEveryone
+    return client.workload.sendsToAllReplicas
   }
 }
 
@@ -98,7 +98,7 @@ extension Replica {
 extension Client {
   /// Whether the next reply decides which replica gets the following requests.
   private var mayChangeContact: Bool {
-    load.hasMoreRequests && !workload.asksEveryone
+    load.hasMoreRequests && !workload.sendsToAllReplicas
       && lanes.contains { $0.open.contains { $0.attempt > 0 } }
   }
 
@@ -128,7 +128,7 @@ extension Client {
       let content = domain.hash(report.outcome, .event).raw.word0
       return mayChangeContact ? .due : .vote(matter: 0, kind: content, missing: 1)
     }
-    if request.isShown || request.tally.replies[anchor.replica] != nil { return .late }
+    if request.isCommitted || request.tally.replies[anchor.replica] != nil { return .late }
     let execution = domain.hash(report.header, .execution)
     let matching = request.tally.replies.count { $0.value.execution == execution }
     let subject = report.outcome.command.raw.word0 ^ execution.raw.word0

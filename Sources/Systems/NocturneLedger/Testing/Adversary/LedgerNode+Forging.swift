@@ -63,7 +63,7 @@ extension LedgerNode: PBFTNode {
   }
 
   public func foreseen(_ context: inout Context<Ledger>) -> [LedgerMessage] {
-    if case .client(let client) = self { client.laterRequests(&context) } else { [] }
+    if case .client(let client) = self { client.predictRequests(&context) } else { [] }
   }
 
   public mutating func overhear(

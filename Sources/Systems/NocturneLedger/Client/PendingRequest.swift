@@ -4,7 +4,7 @@ import Machine
 
 /// A request that a client has sent, and that has no final outcome yet.
 @Canonical
-struct OpenRequest: Canonical {
+struct PendingRequest: Canonical {
   /// The part of a replica's reply that f + 1 replicas must agree on.
   @Canonical
   struct Reply: Hashable, Canonical {
@@ -20,7 +20,7 @@ struct OpenRequest: Canonical {
   /// The number of retries so far.
   var attempt: UInt8 = 0
   /// Whether the client has accepted an outcome as committed.
-  var isShown = false
+  var isCommitted = false
   var tally = ReplyTally<Reply>()
 }
 
@@ -30,7 +30,7 @@ struct ClientLane: Canonical {
   /// The sequence number of the last command sent.
   var sequence: UInt64 = 0
   /// The requests in flight.
-  var open: [OpenRequest] = []
+  var open: [PendingRequest] = []
 }
 
 /// A subscriber's position in the events of a session.

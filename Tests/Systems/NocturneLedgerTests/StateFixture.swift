@@ -7,7 +7,7 @@ import Determinism
 ///
 /// It has two clients, and three governors with a threshold of two. Domain `d` has the sessions `s`
 /// (open to all) and `r` (client 0 only). Domain `e` has the session `t`.
-struct Court {
+struct StateFixture {
   var crypto = Cryptographer(mode: .ideal, seed: 5)
   let clients: [SigningKey]
   let governors: [SigningKey]
