@@ -77,7 +77,9 @@ public enum AtomicFile {
   public static func check(folder: String) throws(FileError) {
     // Test the nearest existing ancestor: removing a new folder could disturb another process.
     var ancestor = folder
-    while !ancestor.isEmpty, FileSystem.kind(of: ancestor) == nil { ancestor = Path.parent(of: ancestor) }
+    while !ancestor.isEmpty, FileSystem.kind(of: ancestor) == nil {
+      ancestor = Path.parent(of: ancestor)
+    }
     let isFolder = ancestor.isEmpty || FileSystem.kind(of: ancestor) == .folder
     let created = isFolder ? [] : try FileSystem.makeFolders(folder)
     var temporary: TemporaryFile?

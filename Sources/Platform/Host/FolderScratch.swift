@@ -50,7 +50,9 @@ public final class FolderScratch: ScratchStore {
     if descriptor == -EWOULDBLOCK { throw .taken }
     if descriptor < 0 { throw .file(FileError("write", folder, code: descriptor)) }
     do throws(FileError) {
-      for name in names where Self.isBlockName(name) { try FileSystem.remove(Path.join(folder, name)) }
+      for name in names where Self.isBlockName(name) {
+        try FileSystem.remove(Path.join(folder, name))
+      }
     } catch {
       closeDescriptor(descriptor)
       throw .file(error)

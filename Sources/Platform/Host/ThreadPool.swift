@@ -95,7 +95,9 @@ private final class SharedTask: @unchecked Sendable {
       unsafe nocturne_set_trap_label(trapLabel)
       body(number)
       nocturne_set_trap_label(nil)
-      if working.subtract(1, ordering: .acquiringAndReleasing).newValue == 0 { finished.increment() }
+      if working.subtract(1, ordering: .acquiringAndReleasing).newValue == 0 {
+        finished.increment()
+      }
     }
   }
 }

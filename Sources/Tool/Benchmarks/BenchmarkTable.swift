@@ -83,7 +83,11 @@ enum BenchmarkTable {
       Benchmark(
         name: "byzantine-three-phase-4", unit: "message", measure: .nanoseconds, gateMilli: 900,
         baseline: .kernel(
-          "bare nodes", { SimulatorBenchmarks.threePhase(replicas: 4, messages: 2_000_000, mode: nil) }),
-        run: { SimulatorBenchmarks.threePhase(replicas: 4, messages: 2_000_000, mode: nil, hasByzantineNode: true) })
+          "bare nodes",
+          { SimulatorBenchmarks.threePhase(replicas: 4, messages: 2_000_000, mode: nil) }),
+        run: {
+          SimulatorBenchmarks.threePhase(
+            replicas: 4, messages: 2_000_000, mode: nil, hasByzantineNode: true)
+        })
     ]
 }

@@ -84,15 +84,16 @@ enum LedgerBenchmarks {
 
   /// Runs the seeds and returns their total number of events.
   private static func events(
-    of one: ScenarioCase, seeds: ClosedRange<UInt64>
+    of scenarioCase: ScenarioCase, seeds: ClosedRange<UInt64>
   ) -> UInt64 {
-    guard let system = Systems.all.first(where: { $0.schema.name == one.scenario.system }) else {
-      preconditionFailure("no system '\(one.scenario.system)'")
+    guard let system = Systems.all.first(where: { $0.schema.name == scenarioCase.scenario.system })
+    else {
+      preconditionFailure("no system '\(scenarioCase.scenario.system)'")
     }
     var events: UInt64 = 0
     for seed in seeds {
       do throws(SeedFailure) {
-        let run = SeededRun(system: system, one: one, replay: "bench")
+        let run = SeededRun(system: system, scenarioCase: scenarioCase, replay: "bench")
         events += try run.outcome(of: RunRequest(seed: seed, crypto: .ideal))?.record.events ?? 0
       } catch {
         preconditionFailure("a benchmark's scenario cannot run: \(error)")
@@ -101,10 +102,10 @@ enum LedgerBenchmarks {
     return events
   }
 
-  private static func picosecondsPerEvent(of one: ScenarioCase) -> UInt64 {
+  private static func picosecondsPerEvent(of scenarioCase: ScenarioCase) -> UInt64 {
     let clock = CPUStopwatch(items: 1)
     clock.start()
-    let events = events(of: one, seeds: 1...1)
+    let events = events(of: scenarioCase, seeds: 1...1)
     return clock.stop() / max(events, 1)
   }
 }

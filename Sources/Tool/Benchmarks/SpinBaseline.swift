@@ -38,7 +38,8 @@ struct SpinBaseline: Sendable {
       // The verifier writes its trail files to the current folder.
       let outcome = try shell("cd \"$0\" && exec ./pan \"$@\"", [folder] + arguments)
       let spent = max(ProcessClock.childrenMicroseconds - start, 1)
-      guard outcome.outputText.contains(expectedOutput), outcome.outputText.contains("errors: 0") else {
+      guard outcome.outputText.contains(expectedOutput), outcome.outputText.contains("errors: 0")
+      else {
         warn("SPIN is left out: its report does not say '\(expectedOutput)'")
         return nil
       }

@@ -1,8 +1,5 @@
 import CPlatform
-import Diagnostics
 import Host
-import Reporting
-import Runner
 
 extension Command {
   /// Hands a command that may trap to a worker process. Returns nil if this process must perform it.
@@ -10,7 +7,9 @@ extension Command {
     let command = words.first.flatMap(Command.init)
     guard [.run, .replay, .shrink, .check, .report, .merge].contains(command) else { return nil }
     // `--emit` only prints, so it must not outlive its reader, such as a killed `--verify`.
-    if words.contains(where: { $0.hasPrefix("--emit") }), !WorkerProcess.hasSupervisor { Interrupt.exitWhenOutputCloses() }
+    if words.contains(where: { $0.hasPrefix("--emit") }), !WorkerProcess.hasSupervisor {
+      Interrupt.exitWhenOutputCloses()
+    }
     let role = WorkerProcess.supervise(backtrace: command == .check) { label in
       if console.isTerminal { console.redraw("") }
       guard command == .run || command == .shrink else { return }
@@ -23,16 +22,5 @@ extension Command {
       console.writeErrorLine("error: signal \(code - 128) killed the worker process")
     }
     nocturne_exit(code)
-  }
-
-  /// Reports that an earlier worker trapped while it performed the `check` command in `words`.
-  static func reportTrap(in words: [String], _ arguments: ParsedArguments, _ console: any Console)
-    -> ExitCode
-  {
-    let diagnostic = CommandLineText(words).diagnostic(
-      RunDiagnostic.trapped, at: 1, "a node or a model trapped, so the search has no verdict",
-      hint: "the backtrace shows where; if 'run' finds a seed that traps, it names the step too")
-    defer { console.writeErrorLine("replay: " + ShellWord.line([CommandLineText.program] + words)) }
-    return refuse([diagnostic], .unmet, arguments, console)
   }
 }

@@ -19,6 +19,8 @@ public enum RunFailure: Error, CustomStringConvertible {
   case child(String)
   /// A node trapped.
   case trap(Trap)
+  /// A node or a model trapped during model checking.
+  case searchTrap(Diagnostic, replay: String)
   /// The run that should be shrunk violates no property.
   case nothingToShrink(Diagnostic)
   /// A checkpoint or spill file of `check` could not be read or written.
@@ -31,6 +33,7 @@ public enum RunFailure: Error, CustomStringConvertible {
     switch self {
     case .diagnostics, .usage, .step, .nothingToShrink, .storage, .internalFault:
       return diagnostics.rendered
+    case .searchTrap(_, let replay): return diagnostics.rendered + "replay: \(replay)\n"
     case .file(let error): return "error: \(error)\n"
     case .child(let output): return "error: the second process failed: \(output) [internal]\n"
     case .trap(let trap):
@@ -48,18 +51,19 @@ public enum RunFailure: Error, CustomStringConvertible {
     case .diagnostics(let diagnostics), .usage(let diagnostics), .storage(let diagnostics),
       .internalFault(let diagnostics):
       diagnostics
-    case .step(let one, let path, let error): [Self.diagnostic(one, path, error)]
-    case .nothingToShrink(let diagnostic): [diagnostic]
+    case .step(let scenarioCase, let path, let error): [Self.diagnostic(scenarioCase, path, error)]
+    case .nothingToShrink(let diagnostic), .searchTrap(let diagnostic, _): [diagnostic]
     case .file, .child, .trap: []
     }
   }
 
   /// Converts the error of a single seed.
-  package static func seed(_ one: ScenarioCase, path: String, _ failure: SeedFailure) -> RunFailure
+  package static func seed(_ scenarioCase: ScenarioCase, path: String, _ failure: SeedFailure)
+    -> RunFailure
   {
     switch failure {
     case .draw(let diagnostics): .diagnostics(diagnostics)
-    case .step(let error): .step(one, path: path, error)
+    case .step(let error): .step(scenarioCase, path: path, error)
     }
   }
 
@@ -96,7 +100,7 @@ public enum RunFailure: Error, CustomStringConvertible {
   private static let maxPending = 6
 
   private static func diagnostic(
-    _ one: ScenarioCase, _ path: String, _ impossible: ScheduleError
+    _ scenarioCase: ScenarioCase, _ path: String, _ impossible: ScheduleError
   ) -> Diagnostic {
     var pending = impossible.pending
     let others = pending.count - maxPending
@@ -104,12 +108,12 @@ public enum RunFailure: Error, CustomStringConvertible {
       let isCut = pending.count == ScheduleError.maxPending
       pending = pending.prefix(maxPending) + ["and \(isCut ? "at least " : "")\(others) more"]
     }
-    let place = one.place(ofStep: impossible.step)
+    let place = scenarioCase.place(ofStep: impossible.step)
     return Diagnostic(
       in: place?.text ?? SourceText(name: path, bytes: []), at: place?.range ?? 0..<0,
       code: RunDiagnostic.impossibleStep,
       message:
-        "step \(impossible.step + 1) of the schedule of case '\(one.name)' \(impossible.reason)",
+        "step \(impossible.step + 1) of the schedule of case '\(scenarioCase.name)' \(impossible.reason)",
       hint: hint(impossible.reason, pending))
   }
 }

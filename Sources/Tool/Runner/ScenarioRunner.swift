@@ -8,7 +8,7 @@ public import Registration
 ///     @Test func agreement() throws { try ScenarioRunner(systems: [.mine]).run("mine") }
 ///
 /// Calls run in this process and write no results. A trap in a node ends the process, like any other
-/// trap in a test. In a simulation, the replay command is printed first.
+/// trap in a test. The replay command is printed first.
 public struct ScenarioRunner: Sendable {
   public let systems: [SystemEntry]
   public let models: [ModelEntry]

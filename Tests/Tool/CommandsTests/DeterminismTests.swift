@@ -10,7 +10,8 @@ struct DeterminismTests {
   func jobs(scenario: String) { RepeatedRuns.jobs(scenario) }
 
   @Test(
-    "The crypto mode changes the trace digest, but not the shape digest", arguments: RepeatedRuns.short)
+    "The crypto mode changes the trace digest, but not the shape digest",
+    arguments: RepeatedRuns.short)
   func modes(scenario: String) { RepeatedRuns.modes(scenario) }
 
   @Test("Tracing does not change the digest", arguments: RepeatedRuns.short)
@@ -20,7 +21,8 @@ struct DeterminismTests {
   func both() {
     #expect(RepeatedRuns.short.count >= 8 && !RepeatedRuns.long.isEmpty)
     #expect(
-      (RepeatedRuns.short + RepeatedRuns.long + RepeatedRuns.huge).sorted() == ReferenceTests.scenarios.sorted())
+      (RepeatedRuns.short + RepeatedRuns.long + RepeatedRuns.huge).sorted()
+        == ReferenceTests.scenarios.sorted())
   }
 }
 
@@ -31,7 +33,8 @@ struct DeterminismTestsSlow {
   func jobs(scenario: String) { RepeatedRuns.jobs(scenario) }
 
   @Test(
-    "The crypto mode changes the trace digest, but not the shape digest", arguments: RepeatedRuns.long)
+    "The crypto mode changes the trace digest, but not the shape digest",
+    arguments: RepeatedRuns.long)
   func modes(scenario: String) { RepeatedRuns.modes(scenario) }
 
   @Test("Tracing does not change the digest", arguments: RepeatedRuns.long)

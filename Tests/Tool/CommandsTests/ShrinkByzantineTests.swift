@@ -121,7 +121,8 @@ struct ShrinkByzantineTests {
 
 @Suite("Shrinking runs with Byzantine nodes and faulty stores, slow")
 struct ShrinkByzantineTestsSlow {
-  @Test("Each necessary behaviour is kept", arguments: ShrinkByzantineTests.byzantineRuns.dropFirst())
+  @Test(
+    "Each necessary behaviour is kept", arguments: ShrinkByzantineTests.byzantineRuns.dropFirst())
   func byzantineRuns(subject: ShrinkByzantineTests.Subject) throws {
     try ShrinkByzantineTests().shrinksByzantineRun(subject: subject)
   }

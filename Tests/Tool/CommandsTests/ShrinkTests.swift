@@ -39,7 +39,7 @@ struct ShrinkTests {
     /// Returns the original run and a runner for candidates.
     func failing() throws -> (FailingRun, CandidateRunner) {
       let arguments = try ArgumentParser.parse(words)
-      let input = try RunInput(scenario, at: 0, arguments, Systems.all)
+      let input = try RunInput(scenario, arguments, Systems.all)
       var trial = CandidateRunner(
         systems: Systems.all, seed: seed, crypto: nil, property: property, budget: 1_500
       ) {}

@@ -73,7 +73,7 @@ final class StatusTests {
   private func planned(_ text: String) throws -> ScenarioRun {
     let line = try ArgumentParser.parse(["run", folder.file("v.yaml", text), "--out", root])
     let run = try ScenarioRun(
-      RunInput(line.operands[0], at: 0, line, Systems.all), line, CapturedConsole())
+      RunInput(line.operands[0], line, Systems.all), line, CapturedConsole())
     try run.begin()
     return run
   }

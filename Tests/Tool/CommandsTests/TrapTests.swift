@@ -60,6 +60,26 @@ final class TrapTests {
     #expect(outcome.errorText.contains("replay: nocturne check \(file)"))
   }
 
+  @Test("A search that traps keeps the other cases, and no earlier pass hides it")
+  func storedSearch() throws {
+    func check(n: Int, _ options: String...) throws -> Int {
+      let fields =
+        "cases: [{name: a, set: {n: \(n)}}, {name: b}]\n" + formula.replacing("1", with: "2")
+      return try runFixtureProgram(
+        ["check", scenario("small", fields), "--out", folder.path] + options
+      ).exitCode
+    }
+    func storedExitCodes() -> String {
+      nocturne(["results", "query", "SELECT exit FROM results ORDER BY exit", "--out", folder.path])
+        .output
+    }
+    #expect(try check(n: 4, "--case", "a") == 0)
+    #expect(try check(n: 2, "--case", "a") == 1)
+    #expect(storedExitCodes() == "exit\n0\n2\n")
+    #expect(try check(n: 2) == 1)
+    #expect(storedExitCodes() == "exit\n0\n0\n2\n")
+  }
+
   /// An orphaned worker would keep the output pipe open, and would finish its sweep.
   @Test("A signal to the supervisor stops the worker", arguments: [("TERM", 2), ("KILL", 137)])
   func signal(name: String, exitCode: Int) throws {

@@ -15,8 +15,14 @@ struct CheckCommand {
 
   func run() throws(RunFailure) -> ExitCode {
     printWarnings()
-    if arguments.has(.explore) { return try explore(jobs[0]) }
-    if let path = arguments.text(.graph) { return try writeGraph(of: jobs[0], to: path) }
+    if arguments.has(.explore) {
+      return try jobs[0].reportingTraps { () throws(RunFailure) in try explore(jobs[0]) }
+    }
+    if let path = arguments.text(.graph) {
+      return try jobs[0].reportingTraps { () throws(RunFailure) in
+        try writeGraph(of: jobs[0], to: path)
+      }
+    }
     if let path = arguments.text(.save) {
       guard scenarioWriter != nil else {
         throw .usage(
@@ -46,7 +52,11 @@ struct CheckCommand {
     var failures: [RunFailure] = []
     for (index, job) in jobs.enumerated() where index == 0 || !Interrupt.isRequested {
       let counterexamples: [CheckedScript]
-      do { (documents[index], counterexamples) = try search(job) } catch {
+      do {
+        (documents[index], counterexamples) = try job.reportingTraps { () throws(RunFailure) in
+          try search(job)
+        }
+      } catch {
         if jobs.count == 1 {
           writers[0].cancel()
           throw error
@@ -114,7 +124,7 @@ struct CheckCommand {
   /// Converts paths to scenario files; nil for a compiled model.
   private var scenarioWriter: CheckedScenario? {
     (jobs[0].subject as? ScenarioSubject).map {
-      CheckedScenario(input: $0.input, one: $0.input.cases[0], systems: systems)
+      CheckedScenario(input: $0.input, scenarioCase: $0.input.cases[0], systems: systems)
     }
   }
 

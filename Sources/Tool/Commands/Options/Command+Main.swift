@@ -15,7 +15,9 @@ extension Command {
   /// The entry point of a package with its own systems: `Command.main(systems: [.mine]).exit()`.
   ///
   /// Most commands start the program again as a worker process, so code before this call runs twice.
-  public static func main(systems: @autoclosure () -> [SystemEntry], models: @autoclosure () -> [ModelEntry] = []) -> ExitCode {
+  public static func main(
+    systems: @autoclosure () -> [SystemEntry], models: @autoclosure () -> [ModelEntry] = []
+  ) -> ExitCode {
     main(Program(systems: systems(), models: models()))
   }
 
@@ -30,9 +32,7 @@ extension Command {
   ) -> ExitCode {
     do throws(ArgumentParser.Failure) {
       let arguments = try ArgumentParser.parse(words, for: program)
-      let action = { arguments.command.subcommand.action(arguments, console, program) }
-      guard arguments.command == .check else { return action() }
-      return Traps.unlessTrapped("check", action) ?? reportTrap(in: words, arguments, console)
+      return arguments.command.subcommand.action(arguments, console, program)
     } catch {
       console.writeError(error.diagnostics.rendered)
       if words.contains("--\(Option.json.name)") {

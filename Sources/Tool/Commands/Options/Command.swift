@@ -1,5 +1,3 @@
-import Runner
-
 /// The words that may follow `nocturne`; each has a ``Subcommand``.
 ///
 /// Adding one: a case here, its line in ``subcommand``, and a file with the ``Subcommand``.
@@ -28,5 +26,4 @@ public enum Command: String, CaseIterable, Sendable {
     }
   }
 
-  static let program = CommandLineText.program
 }

@@ -6,13 +6,13 @@ import TemporalLogic
 enum BriefReport {
   static func text(_ report: RunReport) -> String {
     var text = ""
-    for one in report.cases {
-      if report.cases.count > 1 { text += "case: \(one.name)\n" }
-      for trap in one.traps { text += "trap: \(trap)\n" }
-      for property in one.properties {
+    for scenarioCase in report.cases {
+      if report.cases.count > 1 { text += "case: \(scenarioCase.name)\n" }
+      for trap in scenarioCase.traps { text += "trap: \(trap)\n" }
+      for property in scenarioCase.properties {
         text += "verdict: \(property.name) \(property.verdict.rawValue)\n"
       }
-      text += "digest: \(one.digest)\nreplay: \(one.replay)\n"
+      text += "digest: \(scenarioCase.digest)\nreplay: \(scenarioCase.replay)\n"
     }
     return report.isMet ? text : text + "status: \(report.conclusion)\n"
   }

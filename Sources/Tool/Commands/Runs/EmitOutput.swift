@@ -28,13 +28,13 @@ struct EmitOutput {
         .emit, arguments, RunDiagnostic.unknownForm, "a run cannot print '\(what)'",
         hint: "digests, marks, or the numbers A..B of the first and the last event")
     }
-    for one in input.cases {
-      let seeds = arguments.seeds ?? one.scenario.seeds
+    for scenarioCase in input.cases {
+      let seeds = arguments.seeds ?? scenarioCase.scenario.seeds
       if what == "digests" {
-        try digests(one, seeds)
+        try digests(scenarioCase, seeds)
       } else {
         for seed in seeds.first...seeds.last {
-          try write(one, seed, window: window)
+          try write(scenarioCase, seed, window: window)
           if Interrupt.isRequested { break }
         }
       }
@@ -43,25 +43,25 @@ struct EmitOutput {
     return .met
   }
 
-  private func digests(_ one: ScenarioCase, _ seeds: SeedRange) throws(RunFailure) {
+  private func digests(_ scenarioCase: ScenarioCase, _ seeds: SeedRange) throws(RunFailure) {
     let sweep = SeedSweep(
-      run: input.seeded(one), crypto: input.mode(of: one.scenario), seeds: seeds,
+      run: input.seeded(scenarioCase), crypto: input.mode(of: scenarioCase.scenario), seeds: seeds,
       jobs: arguments.count(.jobs) ?? processorCount)
     do throws(SeedFailure) {
       let outcome = try sweep.perform {
-        console.writeLine(Verification.line(one.name, $0))
+        console.writeLine(Verification.line(scenarioCase.name, $0))
         return false
       }
-      for trap in outcome.traps { console.writeLine("\(one.name)\t\(trap.seed)\ttrap") }
+      for trap in outcome.traps { console.writeLine("\(scenarioCase.name)\t\(trap.seed)\ttrap") }
     } catch {
-      throw .seed(one, path: input.path, error)
+      throw .seed(scenarioCase, path: input.path, error)
     }
   }
 
   private func write(
-    _ one: ScenarioCase, _ seed: UInt64, window: Range<UInt64>?
+    _ scenarioCase: ScenarioCase, _ seed: UInt64, window: Range<UInt64>?
   ) throws(RunFailure) {
-    let outcome = try input.run(one, seed: seed, captured: window ?? 0..<0)
+    let outcome = try input.run(scenarioCase, seed: seed, captured: window ?? 0..<0)
     guard window != nil else {
       console.writeLine("events \(outcome.record.events)")
       for mark in outcome.record.marks { console.writeLine("mark \(mark)") }

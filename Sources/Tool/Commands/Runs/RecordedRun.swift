@@ -11,7 +11,7 @@ import Scenarios
 struct RecordedRun {
   let folder: String
   let input: RunInput
-  let one: ScenarioCase
+  let scenarioCase: ScenarioCase
   /// The stored report, which has exactly one case.
   let report: RunReport
 
@@ -37,10 +37,10 @@ struct RecordedRun {
         hint: "name a scenario, or a folder such as results/<scenario>/<variant>/<case>/<seed>")
     }
     let input = try RunInput(plan, in: folder, systems)
-    guard let one = input.cases.first(where: { $0.name == report.cases[0].name }),
+    guard let scenarioCase = input.cases.first(where: { $0.name == report.cases[0].name }),
       firstFailing(report) ?? 0 <= report.seeds.last
     else { throw .damaged(folder) }
-    return RecordedRun(folder: folder, input: input, one: one, report: report)
+    return RecordedRun(folder: folder, input: input, scenarioCase: scenarioCase, report: report)
   }
 
   private static func firstFailing(_ report: RunReport) -> UInt64? {

@@ -160,9 +160,10 @@ extension ResultTree.Run {
       known.plan.identity == plan.identity && known.report.seeds == report.seeds
         && known.plan.source.crypto == plan.source.crypto
         // Two builds can give different results for the same plan.
-        && !known.report.cases.contains { one in
+        && !known.report.cases.contains { scenarioCase in
           report.cases.contains {
-            $0.name == one.name && ($0.digest != one.digest || $0.hasFailed != one.hasFailed)
+            $0.name == scenarioCase.name
+              && ($0.digest != scenarioCase.digest || $0.hasFailed != scenarioCase.hasFailed)
           }
         }
     }

@@ -30,7 +30,7 @@ extension RunFailure {
     case .file(let error): return (Command.report(error, console), [error.diagnostic])
     case .diagnostics, .step: exit = .badInput
     case .usage: exit = .usage
-    case .trap, .nothingToShrink: exit = .unmet
+    case .trap, .searchTrap, .nothingToShrink: exit = .unmet
     case .storage: exit = .inputOutput
     case .child, .internalFault: exit = .internalFault
     }

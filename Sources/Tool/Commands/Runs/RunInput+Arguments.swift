@@ -17,12 +17,9 @@ extension ParsedArguments {
 
 extension RunInput {
   init(
-    _ word: String, at position: Int, _ arguments: ParsedArguments, _ systems: [SystemEntry],
-    with more: [Setting] = []
+    _ word: String, _ arguments: ParsedArguments, _ systems: [SystemEntry]
   ) throws(RunFailure) {
-    var selection = arguments.selection(word)
-    selection.settings += more
-    try self.init(selection, systems, command: arguments.command.rawValue)
+    try self.init(arguments.selection(word), systems, command: arguments.command.rawValue)
   }
 
   /// Loads the scenario of a stored plan, and verifies that it gives the same plan.

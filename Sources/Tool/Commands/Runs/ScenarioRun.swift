@@ -56,7 +56,9 @@ struct ScenarioRun {
         (early.isCut, early.cases[0].isUnconfirmed) = (true, true)
         _ = try writeFolder(input.cases[index], early)
       }
-      if now - start > Self.saveAfterMicroseconds, console is TerminalConsole, !arguments.has(.quiet) {
+      if now - start > Self.saveAfterMicroseconds, console is TerminalConsole,
+        !arguments.has(.quiet)
+      {
         progress.finish()
         console.writeErrorLine(
           "case \(index + 1) of \(input.cases.count): \(Screen.line(of: item))")
@@ -87,11 +89,11 @@ struct ScenarioRun {
     let result = try verification.compare(digests)
     report.verified = result.verified
     report.mismatches = UInt64(result.mismatches.count)
-    guard let (one, seed) = result.mismatches.first else { return }
+    guard let (scenarioCase, seed) = result.mismatches.first else { return }
     console.writeErrorLine(
       "error: \(result.mismatches.count) of \(result.verified) runs came out differently in a second "
         + "process [\(RunDiagnostic.notDeterministic.rawValue)]")
-    for line in try verification.explain(one, seed: seed) { console.writeErrorLine(line) }
+    for line in try verification.explain(scenarioCase, seed: seed) { console.writeErrorLine(line) }
   }
 
   /// Writes the plan before anything runs, and fails early if the results could not be written.
@@ -103,8 +105,9 @@ struct ScenarioRun {
         hint: "choose one with '--seed \(seeds.first)'")
     }
     do throws(FileError) {
-      for one in input.cases {
-        try StandingResult.refuseForeign(StandingResult.place(path(of: one), below: folder))
+      for scenarioCase in input.cases {
+        try StandingResult.refuseForeign(
+          StandingResult.place(path(of: scenarioCase), below: folder))
       }
     } catch {
       throw .file(error)
@@ -136,10 +139,10 @@ struct ScenarioRun {
   /// Writes the folders of results, and then lists them in the plan.
   func writeFolders(_ report: RunReport) throws(RunFailure) {
     var results: [String] = []
-    for (index, one) in zip(report.cases.indices, input.cases) {
+    for (index, scenarioCase) in zip(report.cases.indices, input.cases) {
       let alone = Self.extractCase(report, index)
-      results.append(try writeFolder(one, alone))
-      let early = Path.join(folder, path(of: one) + ".interrupted")
+      results.append(try writeFolder(scenarioCase, alone))
+      let early = Path.join(folder, path(of: scenarioCase) + ".interrupted")
       if !alone.isCut, (try? StandingResult.refuseForeign(early)) != nil,
         FileSystem.kind(of: early) == .folder
       {
@@ -147,7 +150,7 @@ struct ScenarioRun {
       }
       if seeds.count == 1 { continue }
       for summary in report.cases[index].each.filter({ !$0.isMet }).prefix(Self.maxSavedSeeds) {
-        results.append(try writeFailingSeed(one, seed: summary.seed))
+        results.append(try writeFailingSeed(scenarioCase, seed: summary.seed))
       }
     }
     try writePlan(results: results)
@@ -177,19 +180,22 @@ struct ScenarioRun {
     return Path.join(folder, "\(FileName.of(input.cases[0].scenario.name))/\(name).html")
   }
 
-  private func path(of one: ScenarioCase) -> String {
+  private func path(of scenarioCase: ScenarioCase) -> String {
     ResultFolder.path(
-      scenario: one.scenario.name, variant: one.scenario.variant.text, caseName: one.name,
+      scenario: scenarioCase.scenario.name, variant: scenarioCase.scenario.variant.text,
+      caseName: scenarioCase.name,
       changes: input.changes, from: seeds.first, to: seeds.last)
   }
 
   /// Writes the report of one case.
   ///
   /// - Returns: The digest of its record.
-  private func writeFolder(_ one: ScenarioCase, _ report: RunReport) throws(RunFailure) -> String {
+  private func writeFolder(_ scenarioCase: ScenarioCase, _ report: RunReport) throws(RunFailure)
+    -> String
+  {
     var report = report
     (report.variant, report.crypto) = (
-      one.scenario.variant.text, input.mode(of: one.scenario).rawValue
+      scenarioCase.scenario.variant.text, input.mode(of: scenarioCase.scenario).rawValue
     )
     let (outcome, seeds) = (report.cases[0], report.seeds)
     let failed = outcome.each.first { !$0.isMet }?.seed
@@ -200,14 +206,15 @@ struct ScenarioRun {
       // The trace of a run that trapped ends before the trap.
       let last = outcome.traps.first.map { max($0.event?.step ?? 0, 1) - 1 }
       let until = last ?? (outcome.events > events ? events : nil)
-      trace = try? input.run(one, seed: seeds.first, captured: 1..<events, until: until).captured
+      trace = try? input.run(scenarioCase, seed: seeds.first, captured: 1..<events, until: until)
+        .captured
     }
     let record = ResultRecord(content: .result(report), plan: plan).bytes
     let hasPage = arguments.has(.report) && input.cases.count == 1 && seeds == input.seeds
     try write(
       ResultFolder(
         report, case: 0, exit: Int(ExitCode(report).rawValue), changes: input.changes,
-        settings: try settings(one, seeds), record: record, trace: trace,
+        settings: try settings(scenarioCase, seeds), record: record, trace: trace,
         form: arguments.text(.trace).flatMap(TraceForm.init), page: hasPage ? page(report) : nil))
     return Hashing.blake2b(record).hex
   }
@@ -225,26 +232,28 @@ struct ScenarioRun {
   }
 
   /// Runs a failing seed again and writes its folder. Returns the digest of its record.
-  private func writeFailingSeed(_ one: ScenarioCase, seed: UInt64) throws(RunFailure) -> String {
-    var fold = CaseFold(one, input.system, keepsEverySeed: true)
-    fold.add(try input.run(one, seed: seed).record)
-    var item = fold.report { input.replayLine(one, seed: $0) }
-    try input.explain(one, &item, includesExpected: arguments.has(.explain))
-    return try writeFolder(one, RunReport(input, SeedRange(seed, seed), [item]))
+  private func writeFailingSeed(_ scenarioCase: ScenarioCase, seed: UInt64) throws(RunFailure)
+    -> String
+  {
+    var fold = CaseFold(scenarioCase, input.system, keepsEverySeed: true)
+    fold.add(try input.run(scenarioCase, seed: seed).record)
+    var item = fold.report { input.replayLine(scenarioCase, seed: $0) }
+    try input.explain(scenarioCase, &item, includesExpected: arguments.has(.explain))
+    return try writeFolder(scenarioCase, RunReport(input, SeedRange(seed, seed), [item]))
   }
 
   /// The content of `run.txt`: the command and all fields, with the drawn values of a single seed.
   private func settings(
-    _ one: ScenarioCase, _ seeds: SeedRange
+    _ scenarioCase: ScenarioCase, _ seeds: SeedRange
   ) throws(RunFailure) -> RunSettings {
     var source = input.source
-    let crypto = input.mode(of: one.scenario).rawValue
-    (source.caseName, source.crypto) = (input.isSingle ? nil : one.name, crypto)
+    let crypto = input.mode(of: scenarioCase.scenario).rawValue
+    (source.caseName, source.crypto) = (input.isSingle ? nil : scenarioCase.name, crypto)
     let words = ["nocturne"] + source.runArguments(seeds)
-    var settings = one.settings
+    var settings = scenarioCase.settings
     if seeds.count == 1 {
       do throws(DrawError) {
-        settings = try one.drawn(by: seeds.first, listsSettings: true).settings
+        settings = try scenarioCase.drawn(by: seeds.first, listsSettings: true).settings
       } catch {
         throw .diagnostics(error.diagnostics)
       }

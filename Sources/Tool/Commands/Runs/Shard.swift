@@ -53,9 +53,9 @@ extension ScenarioRun {
     let progress = ProgressBar(on: console, total: runs, unit: "runs", parts: 1_000)
     var sweep = sweep
     sweep.onProgress = { progress.advance(by: $0) }
-    for (one, part) in zip(input.cases, parts) {
+    for (scenarioCase, part) in zip(input.cases, parts) {
       if let part {
-        shard.sums.append(try sweep.runSeeds(part, of: one))
+        shard.sums.append(try sweep.runSeeds(part, of: scenarioCase))
       } else {
         shard.sums.append(CaseSum())
       }

@@ -35,10 +35,12 @@ struct Verification {
       guard parts.count == 5, let seed = UInt64(parts[1]) else { continue }
       theirs[parts[0], default: [:]][seed] = parts[2...].joined(separator: "\t")
     }
-    for one in input.cases {
-      for (seed, digest) in (digests[one.name] ?? [:]).sorted(by: { $0.key < $1.key }) {
+    for scenarioCase in input.cases {
+      for (seed, digest) in (digests[scenarioCase.name] ?? [:]).sorted(by: { $0.key < $1.key }) {
         result.verified += 1
-        if theirs[one.name]?[seed] != digest { result.mismatches.append((one, seed)) }
+        if theirs[scenarioCase.name]?[seed] != digest {
+          result.mismatches.append((scenarioCase, seed))
+        }
       }
     }
     return result
@@ -56,13 +58,13 @@ struct Verification {
 
   /// Runs the scenario with `--emit` in a second process, and returns its output.
   func runChild(
-    of one: ScenarioCase?, _ seeds: SeedRange, emit: String
+    of scenarioCase: ScenarioCase?, _ seeds: SeedRange, emit: String
   ) throws(RunFailure) -> String {
     var words = [
       "run", input.path, "--seeds", "\(seeds.first)..\(seeds.last)", "--jobs", "\(jobs)", "--emit",
       emit,
     ]
-    if let name = one?.name ?? (input.cases.count == 1 ? input.cases[0].name : nil) {
+    if let name = scenarioCase?.name ?? (input.cases.count == 1 ? input.cases[0].name : nil) {
       words += ["--case", name]
     }
     if let crypto = input.crypto { words += ["--crypto", crypto.rawValue] }
@@ -81,23 +83,27 @@ struct Verification {
 
 extension Verification {
   /// Finds the first event in which two processes differ, and shows both contexts.
-  func explain(_ one: ScenarioCase, seed: UInt64) throws(RunFailure) -> [String] {
+  func explain(_ scenarioCase: ScenarioCase, seed: UInt64) throws(RunFailure) -> [String] {
     let range = SeedRange(seed, seed)
     let ours = RunProbe<String, RunFailure>(
       marks: { () throws(RunFailure) in
-        let record = try input.run(one, seed: seed).record
+        let record = try input.run(scenarioCase, seed: seed).record
         return RunMarks(marks: record.marks, events: record.events)
       },
       entries: { window throws(RunFailure) in
-        Self.lines(TraceText.jsonLines(try input.run(one, seed: seed, captured: window).captured))
+        Self.lines(
+          TraceText.jsonLines(try input.run(scenarioCase, seed: seed, captured: window).captured))
       })
     let theirs = RunProbe<String, RunFailure>(
-      marks: { () throws(RunFailure) in Self.marks(try runChild(of: one, range, emit: "marks")) },
+      marks: { () throws(RunFailure) in
+        Self.marks(try runChild(of: scenarioCase, range, emit: "marks"))
+      },
       entries: { window throws(RunFailure) in
         Self.lines(
-          try runChild(of: one, range, emit: "\(window.lowerBound)..\(window.upperBound - 1)"))
+          try runChild(
+            of: scenarioCase, range, emit: "\(window.lowerBound)..\(window.upperBound - 1)"))
       })
-    let place = "seed \(seed) of case '\(one.name)'"
+    let place = "seed \(seed) of case '\(scenarioCase.name)'"
     switch try Divergence.find(ours, theirs, context: 4) {
     case .none: return ["\(place): all events agree; the nodes' final states differ"]
     case .window(let events):

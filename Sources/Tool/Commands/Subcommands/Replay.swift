@@ -31,7 +31,7 @@ private func replayScenario(
     let record = try RecordedRun.find(arguments, program.systems)
     let input =
       if let record { record.input } else {
-        try RunInput(arguments.operands[0], at: 0, arguments, program.systems)
+        try RunInput(arguments.operands[0], arguments, program.systems)
       }
     console.writeError(input.warnings.rendered)
     return try Replay(input: input, arguments: arguments, console: console, record: record)
@@ -50,26 +50,29 @@ private struct Replay {
   let record: RecordedRun?
 
   func perform() throws(RunFailure) -> ExitCode {
-    let one = if let record { record.one } else { try input.onlyCase("replay") }
+    let scenarioCase = if let record { record.scenarioCase } else { try input.onlyCase("replay") }
     let form = arguments.text(.trace).flatMap(TraceForm.init)
-    let seed = arguments.number(.seed) ?? record?.chooseSeed(console) ?? one.scenario.seeds.first
+    let seed =
+      arguments.number(.seed) ?? record?.chooseSeed(console) ?? scenarioCase.scenario.seeds.first
     let step = arguments.number(.until)
     let writer = Mutex(TraceWriter(form ?? .text))
-    var request = RunRequest(seed: seed, crypto: input.mode(of: one.scenario))
+    var request = RunRequest(seed: seed, crypto: input.mode(of: scenarioCase.scenario))
     request.until = step
     if let form {
       (request.captured, request.isJournalled) = (1..<UInt64.max, form != .jsonl)
       request.stream = { [console] entries in console.write(writer.withLock { $0.add(entries) }) }
     }
-    var outcome = try input.run(one, request)
+    var outcome = try input.run(scenarioCase, request)
     outcome.states = try selectNodes(outcome.states)
-    var fold = CaseFold(one, input.system, keepsEverySeed: true)
+    var fold = CaseFold(scenarioCase, input.system, keepsEverySeed: true)
     fold.add(outcome.record)
     var item = fold.report { seed in
-      record.map { ShellWord.line([Command.program, "replay", $0.folder, "--seed", "\(seed)"]) }
-        ?? input.replayLine(one, seed: seed)
+      record.map {
+        ShellWord.line([CommandLineText.program, "replay", $0.folder, "--seed", "\(seed)"])
+      }
+        ?? input.replayLine(scenarioCase, seed: seed)
     }
-    if step == nil { try input.explain(one, &item, includesExpected: true) }
+    if step == nil { try input.explain(scenarioCase, &item, includesExpected: true) }
     let report = RunReport(input, SeedRange(seed, seed), [item])
     // A run that stops early has no digest to compare, and only a violation decides anything.
     var exit = step == nil || item.hasFailedForGood ? ExitCode(report) : .met

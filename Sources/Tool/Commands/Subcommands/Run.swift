@@ -65,7 +65,7 @@ struct RunCommand {
   /// Reads a scenario and writes its plan. All plans are written before the first run.
   mutating func plan(_ word: String, at position: Int) {
     do throws(RunFailure) {
-      let input = try RunInput(word, at: position, arguments, systems)
+      let input = try RunInput(word, arguments, systems)
       if !arguments.has(.emit) { try rejectDuplicateName(of: input, called: word, at: position) }
       try plan(input)
     } catch {
@@ -85,7 +85,8 @@ struct RunCommand {
 
   private mutating func perform(_ run: ScenarioRun) throws(RunFailure) {
     if let emission = arguments.text(.emit) {
-      return exit = exit.combined(with: try EmitOutput(run.input, arguments, console).write(emission))
+      return exit = exit.combined(
+        with: try EmitOutput(run.input, arguments, console).write(emission))
     }
     if let shard = arguments.text(.shard) {
       return exit = exit.combined(with: try run.perform(shard: shard))

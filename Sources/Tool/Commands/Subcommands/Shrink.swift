@@ -23,7 +23,7 @@ private func shrinkScenario(
 ) -> ExitCode {
   Interrupt.catchFirst()
   do throws(RunFailure) {
-    let input = try RunInput(arguments.operands[0], at: 0, arguments, program.systems)
+    let input = try RunInput(arguments.operands[0], arguments, program.systems)
     console.writeError(input.warnings.rendered)
     try ShrinkCommand.checkOneProperty(arguments)
     return try ShrinkCommand(

@@ -59,6 +59,22 @@ package struct CheckJob {
     return (document, outcome.scripts)
   }
 
+  /// Calls `body`, or throws if it trapped in an earlier worker process.
+  package func reportingTraps<Value>(_ body: () throws(RunFailure) -> Value) throws(RunFailure)
+    -> Value
+  {
+    let replay = ShellWord.line(
+      [CommandLineText.program, "check"] + arguments
+        + options.properties.flatMap { ["--property", $0] })
+    if let result = Traps.unlessTrapped(replay, { Result(catching: body) }) {
+      return try result.get()
+    }
+    let diagnostic = CommandLineText(["check"] + subject.arguments).diagnostic(
+      RunDiagnostic.trapped, at: 1, "a node or a model trapped, so the search has no verdict",
+      hint: "the backtrace shows where; if 'run' finds a seed that traps, it names the step too")
+    throw .searchTrap(diagnostic, replay: replay)
+  }
+
   package func startWalk() throws(RunFailure) -> any ModelWalk {
     do { return try subject.startWalk() } catch { throw failure(for: error) }
   }

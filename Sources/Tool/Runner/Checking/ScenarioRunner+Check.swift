@@ -28,7 +28,11 @@ extension ScenarioRunner {
       modelOrScenario, caseName: caseName, overrides: overrides.map { Setting(key: $0, value: $1) },
       options)
     if !jobs.warnings.isEmpty { onWarnings(jobs.warnings) }
-    let documents = try jobs.map { try $0.search(onStates: { progress?(UInt64($0), 0) }).document }
+    let documents = try jobs.map { job in
+      try job.reportingTraps { () throws(RunFailure) in
+        try job.search(onStates: { progress?(UInt64($0), 0) }).document
+      }
+    }
     let records = documents.map(\.record)
     if records.allSatisfy({ $0.outcome == .met }) { return records }
     throw UnmetCheck(records: records, description: CheckSummary(documents).text)

@@ -11,11 +11,11 @@ import TemporalLogic
 /// Converts a path of the model checker into a scenario that the simulator replays.
 package struct CheckedScenario {
   let input: RunInput
-  let one: ScenarioCase
+  let scenarioCase: ScenarioCase
   let systems: [SystemEntry]
 
-  package init(input: RunInput, one: ScenarioCase, systems: [SystemEntry]) {
-    (self.input, self.one, self.systems) = (input, one, systems)
+  package init(input: RunInput, scenarioCase: ScenarioCase, systems: [SystemEntry]) {
+    (self.input, self.scenarioCase, self.systems) = (input, scenarioCase, systems)
   }
 
   /// The number of seeds to try, until the nodes' random choices match the path.
@@ -38,7 +38,8 @@ package struct CheckedScenario {
       guard let run = found else { return nil }
       let scenario = ShrunkScenario(
         source: .init(
-          reference: input.reference, caseName: input.isSingle ? nil : one.name, replay: command,
+          reference: input.reference, caseName: input.isSingle ? nil : scenarioCase.name,
+          replay: command,
           isChecked: true, isShortest: isShortest && !script.isOpen),
         property: script.property, seed: seed, before: run.size, run: run, system: input.system,
         isCut: false, events: trial.events(of: run))
@@ -73,7 +74,7 @@ package struct CheckedScenario {
     _ document: ScenarioDocument, _ scenario: Scenario, _ outcome: RunOutcome, seed: UInt64,
     command: String
   ) -> String {
-    let caseName = input.isSingle ? nil : one.name
+    let caseName = input.isSingle ? nil : scenarioCase.name
     var document = document
     document.prepareForSaving(name: [scenario.name, caseName, "walked"], seed: seed)
     let comments = ScenarioHeader.text(
@@ -104,7 +105,7 @@ package struct CheckedScenario {
     for steps: [Schedule.Step],
     _ make: (_ seed: UInt64, _ crypto: CryptoMode?, ScenarioDocument) -> String?
   ) -> String? {
-    var trials = ([one.scenario.seeds.first] + (1...Self.maxSeeds)).map {
+    var trials = ([scenarioCase.scenario.seeds.first] + (1...Self.maxSeeds)).map {
       (seed: $0, crypto: input.crypto)
     }
     // Injected messages may contain signatures made with the model checker's keys.
@@ -113,7 +114,9 @@ package struct CheckedScenario {
     }
     for (seed, crypto) in trials where !Interrupt.isRequested {
       // The document contains drawn values, so it depends on the seed.
-      guard let document = try? one.drawn(by: seed, listsSettings: true).document else { continue }
+      guard let document = try? scenarioCase.drawn(by: seed, listsSettings: true).document else {
+        continue
+      }
       var scripted = scripted(document)
       if let crypto { scripted.set("crypto", crypto.rawValue) }
       if let text = make(seed, crypto, scripted) { return text }
@@ -132,11 +135,13 @@ package struct CheckedScenario {
     {
       document.remove(field)
     }
-    let coalition = one.scenario.check?.byzantine.nodes ?? NodeSet()
+    let coalition = scenarioCase.scenario.check?.byzantine.nodes ?? NodeSet()
     if !coalition.isEmpty {
-      let names = coalition.map(one.scenario.name).joined(separator: ", ")
+      let names = coalition.map(scenarioCase.scenario.name).joined(separator: ", ")
       document.set("byzantine", "[{nodes: [\(names)], behaviours: [silent]}]")
-      if coalition.count > one.scenario.cluster.faults, !one.scenario.cluster.isUnsafe {
+      if coalition.count > scenarioCase.scenario.cluster.faults,
+        !scenarioCase.scenario.cluster.isUnsafe
+      {
         document.set("unsafe", "true")
       }
     }

@@ -48,8 +48,8 @@ extension ScenarioRunner {
   /// Shrinks the first of the input's seeds that violates a property.
   package func shrink(_ input: RunInput, options: ShrinkOptions) throws(RunFailure) -> ShrinkResult
   {
-    let one = try input.onlyCase("shrink")
-    let names = one.scenario.properties
+    let scenarioCase = try input.onlyCase("shrink")
+    let names = scenarioCase.scenario.properties
     if let name = options.property, !names.contains(name) {
       throw .diagnostics([
         CommandLineText(["shrink", input.reference, "--property", name]).diagnostic(
@@ -57,9 +57,9 @@ extension ScenarioRunner {
           hint: DidYouMean.hint(for: name, among: names, kind: "properties"))
       ])
     }
-    let seed = input.firstSeed(of: one, violating: options.property) ?? input.seeds.first
+    let seed = input.firstSeed(of: scenarioCase, violating: options.property) ?? input.seeds.first
     let (property, verdict) = try input.chooseViolation(
-      of: one, seed: seed, named: options.property)
+      of: scenarioCase, seed: seed, named: options.property)
     var candidates: UInt64 = 0
     var trial = CandidateRunner(
       systems: systems, seed: seed, crypto: input.crypto, property: property, verdict: verdict,
@@ -68,19 +68,20 @@ extension ScenarioRunner {
       candidates += 1
       progress?(candidates, UInt64(clamping: options.budget))
     }
-    guard let first = trial.run(one) else {
+    guard let first = trial.run(scenarioCase) else {
       throw input.nothingToShrink("seed \(seed) violates \(property) too late for shrinking")
     }
     var shrinker = Shrinker(first, trial)
     shrinker.shrink()
     let scenario = ShrunkScenario(
       source: .init(
-        reference: input.reference, caseName: input.isSingle ? nil : one.name,
-        replay: input.replayLine(one, seed: seed)), property: property, seed: seed,
+        reference: input.reference, caseName: input.isSingle ? nil : scenarioCase.name,
+        replay: input.replayLine(scenarioCase, seed: seed)), property: property, seed: seed,
       before: first.size, run: shrinker.best, system: input.system, isCut: !shrinker.isFinished,
       events: shrinker.events)
     var summary = ShrinkDocument(
-      scenario: one.scenario.name, caseName: one.name, seed: seed, property: property,
+      scenario: scenarioCase.scenario.name, caseName: scenarioCase.name, seed: seed,
+      property: property,
       isScripted: shrinker.best.steps != nil, before: first.size.figures,
       after: shrinker.best.size.figures, candidates: shrinker.candidates, out: nil,
       isCut: !shrinker.isFinished)
@@ -91,11 +92,13 @@ extension ScenarioRunner {
 
 extension RunInput {
   /// Searches several seeds for a trap, or a violation of `property` (any property if nil).
-  fileprivate func firstSeed(of one: ScenarioCase, violating property: String?) -> UInt64? {
+  fileprivate func firstSeed(of scenarioCase: ScenarioCase, violating property: String?) -> UInt64?
+  {
     if seeds.count == 1 { return nil }
     var found: UInt64?
     let sweep = SeedSweep(
-      run: seeded(one), crypto: mode(of: one.scenario), seeds: seeds, jobs: processorCount,
+      run: seeded(scenarioCase), crypto: mode(of: scenarioCase.scenario), seeds: seeds,
+      jobs: processorCount,
       failFast: 1)
     let outcome = try? sweep.perform { record in
       let fails = record.properties.contains {
@@ -109,11 +112,11 @@ extension RunInput {
 
   /// Chooses the property that must stay violated, or presumably violated.
   fileprivate func chooseViolation(
-    of one: ScenarioCase, seed: UInt64, named name: String?
+    of scenarioCase: ScenarioCase, seed: UInt64, named name: String?
   ) throws(RunFailure) -> (property: String, verdict: Verdict) {
-    var fold = CaseFold(one, system, keepsEverySeed: false)
-    fold.add(try run(one, seed: seed).record)
-    let properties = fold.report { replayLine(one, seed: $0) }.properties
+    var fold = CaseFold(scenarioCase, system, keepsEverySeed: false)
+    fold.add(try run(scenarioCase, seed: seed).record)
+    let properties = fold.report { replayLine(scenarioCase, seed: $0) }.properties
       .filter { $0.name == name ?? $0.name }
     let violated = properties.filter { $0.verdict == .violated }
     let open = properties.filter { $0.verdict == .presumablyViolated }

@@ -65,7 +65,9 @@ struct Shrinker {
     shrinker.shrinkAll()
     trial.count = shrinker.candidates
     let simpler = shrinker.smallest
-    guard simpler.faultCount < best.faultCount, simpler.size.isNoLarger(than: first.size) else { return }
+    guard simpler.faultCount < best.faultCount, simpler.size.isNoLarger(than: first.size) else {
+      return
+    }
     best = simpler
     isFinished = shrinker.isFinished
   }
@@ -174,7 +176,8 @@ struct Shrinker {
     guard steps.count <= Self.maxScheduleLength else { return false }
     let bare = scripted(keepsStoreFaults: false, isHealed: true)
     let documents = [
-      bare, scripted(keepsStoreFaults: true, isHealed: true), withoutLinkFaults(keepsPartitions: false),
+      bare, scripted(keepsStoreFaults: true, isHealed: true),
+      withoutLinkFaults(keepsPartitions: false),
       withoutLinkFaults(keepsPartitions: true),
     ]
     return documents.contains { attempt($0, steps) }

@@ -13,14 +13,14 @@ struct CanaryCheck {
   /// Runs the canaries of all cases.
   func perform() throws(RunFailure) -> [CanaryReport] {
     var reports: [CanaryReport] = []
-    for one in input.cases {
-      for canary in one.canaries {
+    for scenarioCase in input.cases {
+      for canary in scenarioCase.canaries {
         do throws(SeedFailure) {
-          let report = try report(one, canary)
+          let report = try report(scenarioCase, canary)
           if Interrupt.isRequested { return reports }
           reports.append(report)
         } catch {
-          throw .seed(one, path: input.path, error)
+          throw .seed(scenarioCase, path: input.path, error)
         }
       }
     }
@@ -28,28 +28,29 @@ struct CanaryCheck {
   }
 
   private func report(
-    _ one: ScenarioCase, _ canary: Canary
+    _ scenarioCase: ScenarioCase, _ canary: Canary
   ) throws(SeedFailure) -> CanaryReport {
     var fold = CaseFold(canary.one, input.system, keepsEverySeed: false)
     var caught: (seed: UInt64, property: String)?
     let settings = canary.values.map { Setting(key: $0.name, value: $0.value) }
-    let replay = input.replayLine(one, seed: nil, with: settings)
+    let replay = input.replayLine(scenarioCase, seed: nil, with: settings)
     let sweep = SeedSweep(
-      run: SeededRun(system: input.system, one: canary.one, replay: replay),
+      run: SeededRun(system: input.system, scenarioCase: canary.one, replay: replay),
       crypto: input.mode(of: canary.one.scenario),
       seeds: canary.seeds, jobs: jobs, failFast: 1)
     _ = try sweep.perform { record in
-      guard fold.add(record), let property = violatedProperty(record, canary, fold.expectations) else {
+      guard fold.add(record), let property = violatedProperty(record, canary, fold.expectations)
+      else {
         return false
       }
       caught = (record.seed, property)
       return true
     }
     return CanaryReport(
-      caseName: one.name, words: Self.words(canary), seed: caught?.seed,
+      caseName: scenarioCase.name, words: Self.words(canary), seed: caught?.seed,
       property: caught?.property,
       replay: input.replayLine(
-        one, seed: caught?.seed ?? canary.seeds.first,
+        scenarioCase, seed: caught?.seed ?? canary.seeds.first,
         with: settings))
   }
 

@@ -12,14 +12,14 @@ extension RunInput {
 
   /// Adds the causal history to each unexpected violation, and optionally to expected violations.
   package func explain(
-    _ one: ScenarioCase, _ report: inout CaseReport, includesExpected: Bool
+    _ scenarioCase: ScenarioCase, _ report: inout CaseReport, includesExpected: Bool
   ) throws(RunFailure) {
     for index in report.properties.indices {
       let property = report.properties[index]
       guard property.verdict == .violated, includesExpected || !property.isExpected,
         let seed = property.firstSeed
       else { continue }
-      report.properties[index].past = try past(one, seed: seed, of: property.name)
+      report.properties[index].past = try past(scenarioCase, seed: seed, of: property.name)
     }
   }
 
@@ -28,11 +28,11 @@ extension RunInput {
     let ordered = report.cases.filter { !$0.isMet } + report.cases.filter(\.isMet)
     let violated = ordered.filter { $0.mainViolation != nil }.prefix(3)
     return (violated.isEmpty ? ordered.prefix(1) : violated).compactMap { item in
-      guard let one = cases.first(where: { $0.name == item.name }) else { return nil }
+      guard let scenarioCase = cases.first(where: { $0.name == item.name }) else { return nil }
       guard var property = item.mainViolation, let seed = property.firstSeed else {
-        return overviewDiagram(one, seed: report.seeds.first).map { (item.name, $0) }
+        return overviewDiagram(scenarioCase, seed: report.seeds.first).map { (item.name, $0) }
       }
-      property.past = property.past ?? (try? past(one, seed: seed, of: property.name))
+      property.past = property.past ?? (try? past(scenarioCase, seed: seed, of: property.name))
       // Another build may not repeat the run.
       guard property.past?.events == property.judgement.violation?.step else { return nil }
       return SpaceTimeDiagram(property).map { (item.name, $0) }
@@ -40,11 +40,11 @@ extension RunInput {
   }
 
   /// Draws 32 events from the first fault, or else from the first request.
-  private func overviewDiagram(_ one: ScenarioCase, seed: UInt64) -> SpaceTimeDiagram? {
+  private func overviewDiagram(_ scenarioCase: ScenarioCase, seed: UInt64) -> SpaceTimeDiagram? {
     guard
       let all = try? run(
-        one, seed: seed, captured: 1..<20_001,
-        until: one.scenario.faultWindows.allSatisfy(\.isConstant) ? 500 : 20_000
+        scenarioCase, seed: seed, captured: 1..<20_001,
+        until: scenarioCase.scenario.faultWindows.allSatisfy(\.isConstant) ? 500 : 20_000
       ).captured
     else { return nil }
     let start =
@@ -60,20 +60,20 @@ extension RunInput {
   ///
   /// The seed runs twice: to find the causal events, and then to capture their state changes.
   private func past(
-    _ one: ScenarioCase, seed: UInt64, of property: String
+    _ scenarioCase: ScenarioCase, seed: UInt64, of property: String
   ) throws(RunFailure) -> CausalPast? {
     var request = RunRequest(
-      seed: seed, crypto: mode(of: one.scenario), captured: 1..<Self.maxExplainedStep)
+      seed: seed, crypto: mode(of: scenarioCase.scenario), captured: 1..<Self.maxExplainedStep)
     request.property = property
     request.isJournalled = true
     request.kept = []
-    let first = try run(one, request)
+    let first = try run(scenarioCase, request)
     guard let violation = first.record.properties.first?.judgement.violation,
       violation.step < Self.maxExplainedStep, let history = first.journal?.history
     else { return nil }
     let wanted = CausalPast.wanted(history, violation)
     request.kept = wanted.events
-    let second = try run(one, request)
+    let second = try run(scenarioCase, request)
     return CausalPast(second.captured, violation, older: wanted.older)
   }
 }

@@ -6,9 +6,9 @@ package import Scenarios
 
 extension CaseFold {
   /// An empty accumulator with the expectations of a case.
-  package init(_ one: ScenarioCase, _ system: SystemEntry, keepsEverySeed: Bool) {
+  package init(_ scenarioCase: ScenarioCase, _ system: SystemEntry, keepsEverySeed: Bool) {
     var expectations = CaseExpectations()
-    for expectation in one.scenario.expectations {
+    for expectation in scenarioCase.scenario.expectations {
       switch expectation.content {
       case .verdict(let verdicts, let steps):
         expectations.properties.append(
@@ -21,10 +21,10 @@ extension CaseFold {
       }
     }
     self.init(
-      name: one.name, parameters: one.parameters.map { ($0.name, $0.value) },
+      name: scenarioCase.name, parameters: scenarioCase.parameters.map { ($0.name, $0.value) },
       expectations: expectations)
-    loadModel = one.scenario.loadModelName
-    point = one.point
+    loadModel = scenarioCase.scenario.loadModelName
+    point = scenarioCase.point
     self.keepsEverySeed = keepsEverySeed
     messageTypes = system.schema.messages
   }

@@ -36,11 +36,11 @@ package struct ScenarioSweep {
   /// Runs the scenario. If shards have already run its seeds, `sums` holds their results by case.
   package func perform(sums: [CaseSum]? = nil) throws(RunFailure) -> RunReport {
     var report = RunReport(input, seeds, [])
-    for (index, one) in input.cases.enumerated() {
-      let sum = if let sums { sums[index] } else { try runSeeds(seeds, of: one) }
-      var item = self.report(of: one, sum)
-      item.position = input.caseNames.firstIndex(of: one.name) ?? 0
-      try input.explain(one, &item, includesExpected: options.explainsExpectedViolations)
+    for (index, scenarioCase) in input.cases.enumerated() {
+      let sum = if let sums { sums[index] } else { try runSeeds(seeds, of: scenarioCase) }
+      var item = self.report(of: scenarioCase, sum)
+      item.position = input.caseNames.firstIndex(of: scenarioCase.name) ?? 0
+      try input.explain(scenarioCase, &item, includesExpected: options.explainsExpectedViolations)
       report.cases.append(item)
       if Interrupt.isRequested { break }
       try onCase(index, item)
@@ -53,24 +53,27 @@ package struct ScenarioSweep {
 
   /// Runs a range of seeds. If signatures are ideal by default, it also repeats the scenario's first
   /// seed with real signatures, and compares the verdicts.
-  package func runSeeds(_ range: SeedRange, of one: ScenarioCase) throws(RunFailure) -> CaseSum {
+  package func runSeeds(_ range: SeedRange, of scenarioCase: ScenarioCase) throws(RunFailure)
+    -> CaseSum
+  {
     let sweep = SeedSweep(
-      run: input.seeded(one), crypto: input.mode(of: one.scenario), seeds: range, jobs: jobs,
+      run: input.seeded(scenarioCase), crypto: input.mode(of: scenarioCase.scenario), seeds: range,
+      jobs: jobs,
       failFast: options.failFast, progress: onProgress)
-    var fold = CaseFold(one, input.system, keepsEverySeed: options.keepsEverySeed)
+    var fold = CaseFold(scenarioCase, input.system, keepsEverySeed: options.keepsEverySeed)
     var first: RunRecord?
     do throws(SeedFailure) {
       let outcome = try sweep.perform { record in
         if record.seed == seeds.first { first = record }
-        onRecord(one, record)
+        onRecord(scenarioCase, record)
         return fold.add(record)
       }
       fold.sum.traps = outcome.traps
     } catch {
-      throw .seed(one, path: input.path, error)
+      throw .seed(scenarioCase, path: input.path, error)
     }
     if input.isIdealByDefault, let first, !Interrupt.isRequested {
-      let real = try? input.run(one, RunRequest(seed: first.seed, crypto: .memo)).record
+      let real = try? input.run(scenarioCase, RunRequest(seed: first.seed, crypto: .memo)).record
       fold.sum.agreesWithRealSignatures =
         real?.properties.map(\.judgement.verdict) == first.properties.map(\.judgement.verdict)
     }
@@ -78,10 +81,10 @@ package struct ScenarioSweep {
   }
 
   /// Compares the results of a case with its expectations.
-  package func report(of one: ScenarioCase, _ sum: CaseSum) -> CaseReport {
-    var fold = CaseFold(one, input.system, keepsEverySeed: options.keepsEverySeed)
+  package func report(of scenarioCase: ScenarioCase, _ sum: CaseSum) -> CaseReport {
+    var fold = CaseFold(scenarioCase, input.system, keepsEverySeed: options.keepsEverySeed)
     fold.sum = sum
-    return fold.report { input.replayLine(one, seed: $0) }
+    return fold.report { input.replayLine(scenarioCase, seed: $0) }
   }
 
   /// Records missing cases, and marks a case unconfirmed if it lacks seeds, canaries or

@@ -73,7 +73,7 @@ package struct SeedSweep: Sendable {
     return parallelMap(count: size, jobs: jobs) { index in
       var request = RunRequest(seed: first + UInt64(index), crypto: crypto)
       let done = Atomic<UInt64>(0)
-      let thousandth = max(run.one.scenario.duration.microseconds / 1_000, 1)
+      let thousandth = max(run.scenarioCase.scenario.duration.microseconds / 1_000, 1)
       let reach: @Sendable (Ticks) -> Void = { time in
         let share = min(time.microseconds / thousandth, 1_000)
         progress?(share - done.exchange(share, ordering: .relaxed))

@@ -11,12 +11,12 @@ import Simulation
 /// Runs single seeds of a case, after applying the scenario's `draw:` values.
 package struct SeededRun: Sendable {
   let system: SystemEntry
-  let one: ScenarioCase
+  let scenarioCase: ScenarioCase
   /// The replay command without `--seed`.
   private let replay: String
 
-  package init(system: SystemEntry, one: ScenarioCase, replay: String) {
-    (self.system, self.one, self.replay) = (system, one, replay)
+  package init(system: SystemEntry, scenarioCase: ScenarioCase, replay: String) {
+    (self.system, self.scenarioCase, self.replay) = (system, scenarioCase, replay)
   }
 
   /// Runs a seed; returns nil if it is known to trap.
@@ -43,7 +43,7 @@ package struct SeededRun: Sendable {
   private func drawAndRun(_ request: RunRequest) throws(SeedFailure) -> RunOutcome {
     let drawn: DrawnCase
     var outcome: RunOutcome
-    do { drawn = try one.drawn(by: request.seed) } catch { throw .draw(error.diagnostics) }
+    do { drawn = try scenarioCase.drawn(by: request.seed) } catch { throw .draw(error.diagnostics) }
     do { outcome = try system.run(drawn.scenario, request) } catch { throw .step(error) }
     outcome.record.drawn = drawn.drawn.map { DrawnValue(path: $0.name, value: $0.value) }
     if let phase = drawn.scenario.liveness, phase.isWorkedOut {
@@ -64,16 +64,20 @@ package enum SeedFailure: Error {
 extension RunInput {
   /// Runs one seed of a case.
   package func run(
-    _ one: ScenarioCase, seed: UInt64, captured: Range<UInt64> = 0..<0, until: UInt64? = nil
+    _ scenarioCase: ScenarioCase, seed: UInt64, captured: Range<UInt64> = 0..<0,
+    until: UInt64? = nil
   ) throws(RunFailure) -> RunOutcome {
-    var request = RunRequest(seed: seed, crypto: mode(of: one.scenario), captured: captured)
+    var request = RunRequest(
+      seed: seed, crypto: mode(of: scenarioCase.scenario), captured: captured)
     request.until = until
     request.isJournalled = captured.lowerBound == 1
-    return try run(one, request)
+    return try run(scenarioCase, request)
   }
 
-  package func run(_ one: ScenarioCase, _ request: RunRequest) throws(RunFailure) -> RunOutcome {
-    let run = seeded(one)
+  package func run(_ scenarioCase: ScenarioCase, _ request: RunRequest) throws(RunFailure)
+    -> RunOutcome
+  {
+    let run = seeded(scenarioCase)
     let parts: [Any?] = [
       request.crypto, request.captured, request.until, request.property, request.kept?.count,
     ]
@@ -82,14 +86,15 @@ extension RunInput {
     do throws(SeedFailure) {
       if let outcome = try run.outcome(of: request, labelSuffix: suffix) { return outcome }
     } catch {
-      throw .seed(one, path: path, error)
+      throw .seed(scenarioCase, path: path, error)
     }
     var trap = run.locateTrap(seed: request.seed, crypto: request.crypto)
-    trap.replay = replayLine(one, seed: request.seed)
+    trap.replay = replayLine(scenarioCase, seed: request.seed)
     throw .trap(trap)
   }
 
-  package func seeded(_ one: ScenarioCase) -> SeededRun {
-    SeededRun(system: system, one: one, replay: replayLine(one, seed: nil))
+  package func seeded(_ scenarioCase: ScenarioCase) -> SeededRun {
+    SeededRun(
+      system: system, scenarioCase: scenarioCase, replay: replayLine(scenarioCase, seed: nil))
   }
 }
