@@ -86,7 +86,8 @@ enum LedgerBenchmarks {
   private static func events(
     of scenarioCase: ScenarioCase, seeds: ClosedRange<UInt64>
   ) -> UInt64 {
-    guard let system = Systems.all.first(where: { $0.schema.name == scenarioCase.scenario.system }) else {
+    guard let system = Systems.all.first(where: { $0.schema.name == scenarioCase.scenario.system })
+    else {
       preconditionFailure("no system '\(scenarioCase.scenario.system)'")
     }
     var events: UInt64 = 0

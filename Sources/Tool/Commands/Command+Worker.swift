@@ -7,7 +7,9 @@ extension Command {
     let command = words.first.flatMap(Command.init)
     guard [.run, .replay, .shrink, .check, .report, .merge].contains(command) else { return nil }
     // `--emit` only prints, so it must not outlive its reader, such as a killed `--verify`.
-    if words.contains(where: { $0.hasPrefix("--emit") }), !WorkerProcess.hasSupervisor { Interrupt.exitWhenOutputCloses() }
+    if words.contains(where: { $0.hasPrefix("--emit") }), !WorkerProcess.hasSupervisor {
+      Interrupt.exitWhenOutputCloses()
+    }
     let role = WorkerProcess.supervise(backtrace: command == .check) { label in
       if console.isTerminal { console.redraw("") }
       guard command == .run || command == .shrink else { return }

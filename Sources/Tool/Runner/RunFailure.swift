@@ -58,7 +58,8 @@ public enum RunFailure: Error, CustomStringConvertible {
   }
 
   /// Converts the error of a single seed.
-  package static func seed(_ scenarioCase: ScenarioCase, path: String, _ failure: SeedFailure) -> RunFailure
+  package static func seed(_ scenarioCase: ScenarioCase, path: String, _ failure: SeedFailure)
+    -> RunFailure
   {
     switch failure {
     case .draw(let diagnostics): .diagnostics(diagnostics)

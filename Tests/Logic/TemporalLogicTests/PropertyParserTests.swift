@@ -42,6 +42,14 @@ struct PropertyParserTests {
     #expect(book.diagnostics == [] && book.all.map(\.name) == ["A"])
   }
 
+  @Test("A definition adds its offset to a constant argument")
+  func constantOffset() throws {
+    let text = "define d(a) = q(a + 1)\nproperty A = G d(3)\nproperty B = G q(4)"
+    let properties = Self.read(text).properties
+    try #require(properties.count == 2)
+    #expect(properties[0].atoms == properties[1].atoms)
+  }
+
   @Test("A multi-line formula is quoted on one line")
   func lines() throws {
     let (properties, diagnostics) = Self.read(

@@ -63,11 +63,15 @@ final class TrapTests {
   @Test("A search that traps keeps the other cases, and no earlier pass hides it")
   func storedSearch() throws {
     func check(n: Int, _ options: String...) throws -> Int {
-      let fields = "cases: [{name: a, set: {n: \(n)}}, {name: b}]\n" + formula.replacing("1", with: "2")
-      return try runFixtureProgram(["check", scenario("small", fields), "--out", folder.path] + options).exitCode
+      let fields =
+        "cases: [{name: a, set: {n: \(n)}}, {name: b}]\n" + formula.replacing("1", with: "2")
+      return try runFixtureProgram(
+        ["check", scenario("small", fields), "--out", folder.path] + options
+      ).exitCode
     }
     func storedExitCodes() -> String {
-      nocturne(["results", "query", "SELECT exit FROM results ORDER BY exit", "--out", folder.path]).output
+      nocturne(["results", "query", "SELECT exit FROM results ORDER BY exit", "--out", folder.path])
+        .output
     }
     #expect(try check(n: 4, "--case", "a") == 0)
     #expect(try check(n: 2, "--case", "a") == 1)

@@ -15,7 +15,9 @@ extension Command {
   /// The entry point of a package with its own systems: `Command.main(systems: [.mine]).exit()`.
   ///
   /// Most commands start the program again as a worker process, so code before this call runs twice.
-  public static func main(systems: @autoclosure () -> [SystemEntry], models: @autoclosure () -> [ModelEntry] = []) -> ExitCode {
+  public static func main(
+    systems: @autoclosure () -> [SystemEntry], models: @autoclosure () -> [ModelEntry] = []
+  ) -> ExitCode {
     main(Program(systems: systems(), models: models()))
   }
 

@@ -1,4 +1,3 @@
-
 /// The words that may follow `nocturne`; each has a ``Subcommand``.
 ///
 /// Adding one: a case here, its line in ``subcommand``, and a file with the ``Subcommand``.

@@ -162,7 +162,8 @@ extension ResultTree.Run {
         // Two builds can give different results for the same plan.
         && !known.report.cases.contains { scenarioCase in
           report.cases.contains {
-            $0.name == scenarioCase.name && ($0.digest != scenarioCase.digest || $0.hasFailed != scenarioCase.hasFailed)
+            $0.name == scenarioCase.name
+              && ($0.digest != scenarioCase.digest || $0.hasFailed != scenarioCase.hasFailed)
           }
         }
     }

@@ -17,7 +17,7 @@ extension ParsedArguments {
 
 extension RunInput {
   init(
-    _ word: String,  _ arguments: ParsedArguments, _ systems: [SystemEntry]
+    _ word: String, _ arguments: ParsedArguments, _ systems: [SystemEntry]
   ) throws(RunFailure) {
     try self.init(arguments.selection(word), systems, command: arguments.command.rawValue)
   }

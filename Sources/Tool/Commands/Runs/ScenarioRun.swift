@@ -56,7 +56,9 @@ struct ScenarioRun {
         (early.isCut, early.cases[0].isUnconfirmed) = (true, true)
         _ = try writeFolder(input.cases[index], early)
       }
-      if now - start > Self.saveAfterMicroseconds, console is TerminalConsole, !arguments.has(.quiet) {
+      if now - start > Self.saveAfterMicroseconds, console is TerminalConsole,
+        !arguments.has(.quiet)
+      {
         progress.finish()
         console.writeErrorLine(
           "case \(index + 1) of \(input.cases.count): \(Screen.line(of: item))")
@@ -104,7 +106,8 @@ struct ScenarioRun {
     }
     do throws(FileError) {
       for scenarioCase in input.cases {
-        try StandingResult.refuseForeign(StandingResult.place(path(of: scenarioCase), below: folder))
+        try StandingResult.refuseForeign(
+          StandingResult.place(path(of: scenarioCase), below: folder))
       }
     } catch {
       throw .file(error)
@@ -179,14 +182,17 @@ struct ScenarioRun {
 
   private func path(of scenarioCase: ScenarioCase) -> String {
     ResultFolder.path(
-      scenario: scenarioCase.scenario.name, variant: scenarioCase.scenario.variant.text, caseName: scenarioCase.name,
+      scenario: scenarioCase.scenario.name, variant: scenarioCase.scenario.variant.text,
+      caseName: scenarioCase.name,
       changes: input.changes, from: seeds.first, to: seeds.last)
   }
 
   /// Writes the report of one case.
   ///
   /// - Returns: The digest of its record.
-  private func writeFolder(_ scenarioCase: ScenarioCase, _ report: RunReport) throws(RunFailure) -> String {
+  private func writeFolder(_ scenarioCase: ScenarioCase, _ report: RunReport) throws(RunFailure)
+    -> String
+  {
     var report = report
     (report.variant, report.crypto) = (
       scenarioCase.scenario.variant.text, input.mode(of: scenarioCase.scenario).rawValue
@@ -200,7 +206,8 @@ struct ScenarioRun {
       // The trace of a run that trapped ends before the trap.
       let last = outcome.traps.first.map { max($0.event?.step ?? 0, 1) - 1 }
       let until = last ?? (outcome.events > events ? events : nil)
-      trace = try? input.run(scenarioCase, seed: seeds.first, captured: 1..<events, until: until).captured
+      trace = try? input.run(scenarioCase, seed: seeds.first, captured: 1..<events, until: until)
+        .captured
     }
     let record = ResultRecord(content: .result(report), plan: plan).bytes
     let hasPage = arguments.has(.report) && input.cases.count == 1 && seeds == input.seeds
@@ -225,7 +232,9 @@ struct ScenarioRun {
   }
 
   /// Runs a failing seed again and writes its folder. Returns the digest of its record.
-  private func writeFailingSeed(_ scenarioCase: ScenarioCase, seed: UInt64) throws(RunFailure) -> String {
+  private func writeFailingSeed(_ scenarioCase: ScenarioCase, seed: UInt64) throws(RunFailure)
+    -> String
+  {
     var fold = CaseFold(scenarioCase, input.system, keepsEverySeed: true)
     fold.add(try input.run(scenarioCase, seed: seed).record)
     var item = fold.report { input.replayLine(scenarioCase, seed: $0) }

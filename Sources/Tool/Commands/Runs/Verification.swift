@@ -38,7 +38,9 @@ struct Verification {
     for scenarioCase in input.cases {
       for (seed, digest) in (digests[scenarioCase.name] ?? [:]).sorted(by: { $0.key < $1.key }) {
         result.verified += 1
-        if theirs[scenarioCase.name]?[seed] != digest { result.mismatches.append((scenarioCase, seed)) }
+        if theirs[scenarioCase.name]?[seed] != digest {
+          result.mismatches.append((scenarioCase, seed))
+        }
       }
     }
     return result
@@ -89,13 +91,17 @@ extension Verification {
         return RunMarks(marks: record.marks, events: record.events)
       },
       entries: { window throws(RunFailure) in
-        Self.lines(TraceText.jsonLines(try input.run(scenarioCase, seed: seed, captured: window).captured))
+        Self.lines(
+          TraceText.jsonLines(try input.run(scenarioCase, seed: seed, captured: window).captured))
       })
     let theirs = RunProbe<String, RunFailure>(
-      marks: { () throws(RunFailure) in Self.marks(try runChild(of: scenarioCase, range, emit: "marks")) },
+      marks: { () throws(RunFailure) in
+        Self.marks(try runChild(of: scenarioCase, range, emit: "marks"))
+      },
       entries: { window throws(RunFailure) in
         Self.lines(
-          try runChild(of: scenarioCase, range, emit: "\(window.lowerBound)..\(window.upperBound - 1)"))
+          try runChild(
+            of: scenarioCase, range, emit: "\(window.lowerBound)..\(window.upperBound - 1)"))
       })
     let place = "seed \(seed) of case '\(scenarioCase.name)'"
     switch try Divergence.find(ours, theirs, context: 4) {

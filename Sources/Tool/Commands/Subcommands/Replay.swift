@@ -52,7 +52,8 @@ private struct Replay {
   func perform() throws(RunFailure) -> ExitCode {
     let scenarioCase = if let record { record.scenarioCase } else { try input.onlyCase("replay") }
     let form = arguments.text(.trace).flatMap(TraceForm.init)
-    let seed = arguments.number(.seed) ?? record?.chooseSeed(console) ?? scenarioCase.scenario.seeds.first
+    let seed =
+      arguments.number(.seed) ?? record?.chooseSeed(console) ?? scenarioCase.scenario.seeds.first
     let step = arguments.number(.until)
     let writer = Mutex(TraceWriter(form ?? .text))
     var request = RunRequest(seed: seed, crypto: input.mode(of: scenarioCase.scenario))
@@ -66,7 +67,9 @@ private struct Replay {
     var fold = CaseFold(scenarioCase, input.system, keepsEverySeed: true)
     fold.add(outcome.record)
     var item = fold.report { seed in
-      record.map { ShellWord.line([CommandLineText.program, "replay", $0.folder, "--seed", "\(seed)"]) }
+      record.map {
+        ShellWord.line([CommandLineText.program, "replay", $0.folder, "--seed", "\(seed)"])
+      }
         ?? input.replayLine(scenarioCase, seed: seed)
     }
     if step == nil { try input.explain(scenarioCase, &item, includesExpected: true) }

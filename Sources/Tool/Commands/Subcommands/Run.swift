@@ -85,7 +85,8 @@ struct RunCommand {
 
   private mutating func perform(_ run: ScenarioRun) throws(RunFailure) {
     if let emission = arguments.text(.emit) {
-      return exit = exit.combined(with: try EmitOutput(run.input, arguments, console).write(emission))
+      return exit = exit.combined(
+        with: try EmitOutput(run.input, arguments, console).write(emission))
     }
     if let shard = arguments.text(.shard) {
       return exit = exit.combined(with: try run.perform(shard: shard))

@@ -29,10 +29,10 @@ extension ScenarioRunner {
       options)
     if !jobs.warnings.isEmpty { onWarnings(jobs.warnings) }
     let documents = try jobs.map { job in
- try job.reportingTraps { () throws(RunFailure) in
- try job.search(onStates: { progress?(UInt64($0), 0) }).document
- }
- }
+      try job.reportingTraps { () throws(RunFailure) in
+        try job.search(onStates: { progress?(UInt64($0), 0) }).document
+      }
+    }
     let records = documents.map(\.record)
     if records.allSatisfy({ $0.outcome == .met }) { return records }
     throw UnmetCheck(records: records, description: CheckSummary(documents).text)

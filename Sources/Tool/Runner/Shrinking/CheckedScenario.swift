@@ -38,7 +38,8 @@ package struct CheckedScenario {
       guard let run = found else { return nil }
       let scenario = ShrunkScenario(
         source: .init(
-          reference: input.reference, caseName: input.isSingle ? nil : scenarioCase.name, replay: command,
+          reference: input.reference, caseName: input.isSingle ? nil : scenarioCase.name,
+          replay: command,
           isChecked: true, isShortest: isShortest && !script.isOpen),
         property: script.property, seed: seed, before: run.size, run: run, system: input.system,
         isCut: false, events: trial.events(of: run))
@@ -113,7 +114,9 @@ package struct CheckedScenario {
     }
     for (seed, crypto) in trials where !Interrupt.isRequested {
       // The document contains drawn values, so it depends on the seed.
-      guard let document = try? scenarioCase.drawn(by: seed, listsSettings: true).document else { continue }
+      guard let document = try? scenarioCase.drawn(by: seed, listsSettings: true).document else {
+        continue
+      }
       var scripted = scripted(document)
       if let crypto { scripted.set("crypto", crypto.rawValue) }
       if let text = make(seed, crypto, scripted) { return text }
@@ -136,7 +139,9 @@ package struct CheckedScenario {
     if !coalition.isEmpty {
       let names = coalition.map(scenarioCase.scenario.name).joined(separator: ", ")
       document.set("byzantine", "[{nodes: [\(names)], behaviours: [silent]}]")
-      if coalition.count > scenarioCase.scenario.cluster.faults, !scenarioCase.scenario.cluster.isUnsafe {
+      if coalition.count > scenarioCase.scenario.cluster.faults,
+        !scenarioCase.scenario.cluster.isUnsafe
+      {
         document.set("unsafe", "true")
       }
     }

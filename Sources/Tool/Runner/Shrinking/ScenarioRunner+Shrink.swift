@@ -80,7 +80,8 @@ extension ScenarioRunner {
       before: first.size, run: shrinker.best, system: input.system, isCut: !shrinker.isFinished,
       events: shrinker.events)
     var summary = ShrinkDocument(
-      scenario: scenarioCase.scenario.name, caseName: scenarioCase.name, seed: seed, property: property,
+      scenario: scenarioCase.scenario.name, caseName: scenarioCase.name, seed: seed,
+      property: property,
       isScripted: shrinker.best.steps != nil, before: first.size.figures,
       after: shrinker.best.size.figures, candidates: shrinker.candidates, out: nil,
       isCut: !shrinker.isFinished)
@@ -91,11 +92,13 @@ extension ScenarioRunner {
 
 extension RunInput {
   /// Searches several seeds for a trap, or a violation of `property` (any property if nil).
-  fileprivate func firstSeed(of scenarioCase: ScenarioCase, violating property: String?) -> UInt64? {
+  fileprivate func firstSeed(of scenarioCase: ScenarioCase, violating property: String?) -> UInt64?
+  {
     if seeds.count == 1 { return nil }
     var found: UInt64?
     let sweep = SeedSweep(
-      run: seeded(scenarioCase), crypto: mode(of: scenarioCase.scenario), seeds: seeds, jobs: processorCount,
+      run: seeded(scenarioCase), crypto: mode(of: scenarioCase.scenario), seeds: seeds,
+      jobs: processorCount,
       failFast: 1)
     let outcome = try? sweep.perform { record in
       let fails = record.properties.contains {

@@ -39,7 +39,8 @@ struct CanaryCheck {
       crypto: input.mode(of: canary.one.scenario),
       seeds: canary.seeds, jobs: jobs, failFast: 1)
     _ = try sweep.perform { record in
-      guard fold.add(record), let property = violatedProperty(record, canary, fold.expectations) else {
+      guard fold.add(record), let property = violatedProperty(record, canary, fold.expectations)
+      else {
         return false
       }
       caught = (record.seed, property)

@@ -53,9 +53,12 @@ package struct ScenarioSweep {
 
   /// Runs a range of seeds. If signatures are ideal by default, it also repeats the scenario's first
   /// seed with real signatures, and compares the verdicts.
-  package func runSeeds(_ range: SeedRange, of scenarioCase: ScenarioCase) throws(RunFailure) -> CaseSum {
+  package func runSeeds(_ range: SeedRange, of scenarioCase: ScenarioCase) throws(RunFailure)
+    -> CaseSum
+  {
     let sweep = SeedSweep(
-      run: input.seeded(scenarioCase), crypto: input.mode(of: scenarioCase.scenario), seeds: range, jobs: jobs,
+      run: input.seeded(scenarioCase), crypto: input.mode(of: scenarioCase.scenario), seeds: range,
+      jobs: jobs,
       failFast: options.failFast, progress: onProgress)
     var fold = CaseFold(scenarioCase, input.system, keepsEverySeed: options.keepsEverySeed)
     var first: RunRecord?

@@ -64,15 +64,19 @@ package enum SeedFailure: Error {
 extension RunInput {
   /// Runs one seed of a case.
   package func run(
-    _ scenarioCase: ScenarioCase, seed: UInt64, captured: Range<UInt64> = 0..<0, until: UInt64? = nil
+    _ scenarioCase: ScenarioCase, seed: UInt64, captured: Range<UInt64> = 0..<0,
+    until: UInt64? = nil
   ) throws(RunFailure) -> RunOutcome {
-    var request = RunRequest(seed: seed, crypto: mode(of: scenarioCase.scenario), captured: captured)
+    var request = RunRequest(
+      seed: seed, crypto: mode(of: scenarioCase.scenario), captured: captured)
     request.until = until
     request.isJournalled = captured.lowerBound == 1
     return try run(scenarioCase, request)
   }
 
-  package func run(_ scenarioCase: ScenarioCase, _ request: RunRequest) throws(RunFailure) -> RunOutcome {
+  package func run(_ scenarioCase: ScenarioCase, _ request: RunRequest) throws(RunFailure)
+    -> RunOutcome
+  {
     let run = seeded(scenarioCase)
     let parts: [Any?] = [
       request.crypto, request.captured, request.until, request.property, request.kept?.count,
@@ -90,6 +94,7 @@ extension RunInput {
   }
 
   package func seeded(_ scenarioCase: ScenarioCase) -> SeededRun {
-    SeededRun(system: system, scenarioCase: scenarioCase, replay: replayLine(scenarioCase, seed: nil))
+    SeededRun(
+      system: system, scenarioCase: scenarioCase, replay: replayLine(scenarioCase, seed: nil))
   }
 }
