@@ -138,8 +138,8 @@ public struct Context<S: System>: ~Copyable {
 
   /// Adds a line to this step in traces and counterexamples.
   ///
-  /// The text is evaluated only when the step is traced, so it must have no side effects. A log line
-  /// changes no digest and no state.
+  /// The text is evaluated only when the step is traced, so it must have no side effects. A log
+  /// line changes no digest and no state.
   @inlinable
   public mutating func log(_ text: @autoclosure () -> String) { logLines?.append(text()) }
 

@@ -44,7 +44,7 @@ struct CheckScenarioTests {
     for name in ["S1", "S2", "S2f", "Agreement", "L1"] {
       #expect(held.output.contains("verdict: \(name) not-found"), "\(name)")
     }
-    #expect(held.output.contains("this is no proof"), "what it rests on")
+    #expect(held.output.contains("this is no proof"))
     let folder = try TemporaryFolder()
     let saved = folder.path + "/saved.yaml"
     let found = nocturne(
@@ -222,7 +222,7 @@ struct CheckScenarioTests {
   @Test("An undecodable injected message gets a diagnostic at its position")
   func undecodableInjection() throws {
     let folder = try TemporaryFolder()
-    let path = folder.path + "/lie.yaml"
+    let path = folder.path + "/forged.yaml"
     let step = "{type: COMMIT, from: replica 0, to: replica 1, message: 02}"
     try AtomicFile.write(
       Self.scenario(

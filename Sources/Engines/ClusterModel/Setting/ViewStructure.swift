@@ -67,7 +67,7 @@ extension ClusterCore {
 
 /// The nodes that must be correct for a system to make progress within the view bound.
 ///
-/// If one of them may be faulty, a run without progress is inconclusive: the bound may be its cause.
+/// If any of them may be faulty, the bound may prevent progress, and the verdict is inconclusive.
 public struct LivenessPremise: Sendable {
   let text: String
   let correctNodes: NodeSet
@@ -90,7 +90,7 @@ extension ClusterSetting {
     }
     if let faulty {
       let name = nodeNames[Int(faulty.index)]
-      return (false, "liveness assumes that \(premise.text), but \(name) is not correct")
+      return (false, "\(name) is not correct, but liveness assumes that \(premise.text)")
     }
     let names = premise.correctNodes.map { nodeNames[Int($0.index)] }
     return (true, ([premise.text] + names).joined(separator: ", "))

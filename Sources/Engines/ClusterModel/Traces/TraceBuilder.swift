@@ -52,7 +52,7 @@ extension ClusterCore {
   }
 }
 
-/// Repeats the node steps of a counterexample, to collect the facts and logs that a search discards.
+/// Repeats the node steps of a counterexample, to recover their facts and log lines.
 private struct TraceBuilder<N: Node> {
   /// A message, timer or write that will cause a later event at a node.
   private enum Cause: Equatable {

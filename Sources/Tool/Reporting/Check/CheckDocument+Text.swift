@@ -2,7 +2,7 @@ import Outcomes
 import TemporalLogic
 
 extension CheckDocument {
-  /// The full report, for `--verbose` and `report.txt`. It contains no timings, so it is repeatable.
+  /// The full report, for `--verbose` and `report.txt`. It has no timings, so it is repeatable.
   public var text: String {
     let others = record.properties.filter { !$0.isRefuted && $0.verdict != .violated }
     let sentences = notableResults.isEmpty ? [noViolationSentence] : notableResults.map(\.sentence)
