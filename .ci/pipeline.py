@@ -15,7 +15,7 @@ MUTANTS = [
     ("alone", "L2", "rawBatchTime"),
     ("alone", "S1", "frozenSequence"),
     ("alone", "S2", "showBeforeDurable forgetsLedger"),
-    ("alone-again", "Integrity", "skipJudgedCheck"),
+    ("alone-again", "Integrity", "skipExecutedCheck"),
     ("checkpoints", "S4", "transferUnchecked"),
     ("crashed-backup-1", "ViewMonotone", "skipWAL forgetsViewOnRestart changeBeforeLog"),
     ("equivocation", "Agreement", "acceptsTwoDigests"),

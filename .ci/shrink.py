@@ -35,18 +35,18 @@ NOISE = {
     "quorumOffByOne": [LINKS, LOAD],
     "skipWAL": [LINKS, "clients.count=2"],
     "skipSignatureCheck": [LINKS, LOAD, "n=4", "f=1", "clients.count=3"],
-    "skipJudgedCheck": [LINKS, LOAD, "clients.count=2"],
+    "skipExecutedCheck": [LINKS, LOAD, "clients.count=2"],
     "frozenFloors": [LINKS, LOAD, "clients.count=2"],
 }
 # The fewest faults known to expose each mutant. The others need none.
 MINIMUM = {
-    "quorumOffByOne": 1, "skipWAL": 2, "skipSignatureCheck": 1, "skipJudgedCheck": 2, "frozenFloors": 1,
+    "quorumOffByOne": 1, "skipWAL": 2, "skipSignatureCheck": 1, "skipExecutedCheck": 2, "frozenFloors": 1,
     "obeyRefusals": 1, "forgetsLedger": 2, "skipVoteSignature": 3, "countEveryCommit": 2, "skipBatchDigest": 1,
     "believeOneWord": 1, "countWordsTwice": 1, "skipWordSignature": 2, "skipProofSignatures": 1, "skipOutcomePath": 1,
     "skipHeaderChain": 1, "slotsUncertified": 1, "acceptsTwoDigests": 1, "newViewBelowQuorum": 1,
     "newViewUnchecked": 1, "viewChangeUnsigned": 1, "preparedUnproved": 1, "staleCheckpointAccepted": 1,
     "transferUnchecked": 1, "acceptsAnyPrimary": 1, "forgetsViewOnRestart": 4, "neverViewChange": 1, "noJoin": 1,
-    "noViewTimer": 2, "neverTellsView": 1,
+    "noViewTimer": 2, "neverResendsNewView": 1,
 }
 STORE_FAULTS = "delay|unavailable|ackBeforeDurable|torn|truncateTail|rollback|bitRot"
 # The number of all-faults seeds to search for a failure.

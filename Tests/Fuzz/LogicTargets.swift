@@ -32,7 +32,8 @@ enum LogicTargets {
       return
     }
     precondition(!diagnostics.hasErrors, "read, and an error all the same")
-    // A label of many propositions may have exponentially many products, and a short text very many states.
+    // A label of many propositions may have exponentially many products, and a short text very many
+    // states.
     if automaton.atoms.count > 10 || automaton.stateCount > 500 { return }
     let written = automaton.hoa()
     let (again, problems) = HOAReader.read(SourceText(name: "again", text: written))
@@ -44,10 +45,11 @@ enum LogicTargets {
     }
   }
 
-  /// A file of the ledger's properties: what is read has a name, and a monitor, and what is not is told.
+  /// A file of the ledger's properties: each parsed property has a name and a monitor; each error
+  /// has a diagnostic.
   static let properties = FuzzTarget(name: "properties") { bytes in
     let text = SourceText(name: "properties", bytes: bytes)
-    let book = PropertyBook<LedgerProjection>(text)
+    let book = PropertyFile<LedgerProjection>(text)
     precondition(
       book.diagnostics.isEmpty || !book.diagnostics.rendered.isEmpty, "refused without a word")
     for (number, name) in book.names.enumerated() {
@@ -56,7 +58,8 @@ enum LogicTargets {
     }
   }
 
-  /// With the places of its parts the formula is the same, though Spot's identities are not applied to it.
+  /// With the places of its parts the formula is the same, though Spot's identities are not applied
+  /// to it.
   private static func locate(
     _ text: SourceText, _ dialect: Dialect, isLenient: Bool, _ formula: String
   ) {
@@ -70,7 +73,8 @@ enum LogicTargets {
       dialect == .spot || located.store.text(located.formula) == formula, "another formula")
   }
 
-  /// Followed letter by letter, the formula is presumed to hold if and only if it does; a final verdict stays.
+  /// Followed letter by letter, the formula is presumed to hold if and only if it does; a final
+  /// verdict stays.
   private static func follow(
     _ formula: FormulaID, _ store: FormulaStore, _ word: Word, _ holds: Bool
   ) {

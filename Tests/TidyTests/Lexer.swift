@@ -1,5 +1,5 @@
-/// Splits Swift source into tokens and comments, well enough to tell code from comments and from
-/// the inside of string literals. Code inside an interpolation is code.
+/// Splits Swift source into tokens and comments, well enough to separate code from comments and
+/// from the inside of string literals. Code inside an interpolation is code.
 struct Lexer {
   private(set) var tokens: [Token] = []
   private(set) var comments: [Comment] = []

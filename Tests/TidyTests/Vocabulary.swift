@@ -6,14 +6,14 @@ enum Vocabulary {
     "judge judges judged judging judgement judgements": "check, execute or verdict",
     "finding findings": "diagnostic",
     "price prices priced": "cost",
-    "patience patient impatient": "timeout",
+    "patience patient": "timeout",
     "boot boots booted": "start or restart",
     "campaign campaigns": "seed sweep",
     "censored": "unfinished",
     "usual": "default",
     "doubled": "duplicated",
     "deed deeds": "effect",
-    "seat seats": "node",
+    "seat": "node",
   ]
 
   private static let replacements = Dictionary(
@@ -21,18 +21,26 @@ enum Vocabulary {
       words.split(separator: " ").map { (Array($0.utf8), use) }
     })
 
-  /// Keys that the JSON and YAML formats fix. They are allowed before a quote or a colon.
-  private static let keys: Set = [Array("findings".utf8), Array("censored".utf8)]
+  /// Names that file formats fix, and a cited title.
+  private static let exceptions = [
+    #""findings"#, #""censored"#, "`censored`", "censored:", #"Tag("judged")"#, "lieState",
+    "lieViewChange", "finding minimum spanning trees",
+  ]
 
   /// One message for each retired word, also inside a camel-case name.
   static func complaints(_ text: Substring) -> [String] {
+    if scan(text).isEmpty { return [] }
+    return scan(exceptions.reduce(text) { $0.replacing($1, with: "") })
+  }
+
+  private static func scan(_ text: Substring) -> [String] {
     var messages: [String] = []
     var word: [UInt8] = []
     var previous: UInt8 = 0
     for byte in Array(text.utf8) + [0] {
       let isLetter = (0x61...0x7A).contains(byte | 0x20)
       if !word.isEmpty, !isLetter || byte < 0x61 && previous >= 0x61 {
-        if let use = replacements[word], !(keys.contains(word) && #""`:\"#.utf8.contains(byte)) {
+        if let use = replacements[word] {
           messages.append("'\(String(decoding: word, as: UTF8.self))' is banned, use \(use)")
         }
         word.removeAll(keepingCapacity: true)

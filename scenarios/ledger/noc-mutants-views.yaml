@@ -286,9 +286,9 @@ cases:
     expect: {L1: presumably-violated}
 
   # NEWVIEW does not reach replica 3, which the quorum needs. The others have a long timeout in view 1.
-  - name: neverTellsView
+  - name: neverResendsNewView
     set:
-      mutant: neverTellsView
+      mutant: neverResendsNewView
       parameters: {retry: 50 ms, resend: 500 ms, requestTimeout: 20 s, timeoutLimit: 10 min}
       crashes: [{node: replica 0, at: 0 ms}]
       partitions: [{kind: one-way, from: 20 s, until: 20200 ms, sides: [[replicas 1..2], replica 3]}]

@@ -99,9 +99,9 @@ cases:
     expect: {Validity: violated, L1: [holds, presumably-violated]}
 
   # A crash between the log of a proposal and its decision; the client has asked again before that.
-  - name: skipJudgedCheck
+  - name: skipExecutedCheck
     set:
-      mutant: skipJudgedCheck
+      mutant: skipExecutedCheck
       clients.load.commands: 1
       stores: {wal: {delay: 500 ms}, ledger: {delay: 0 ms}}
       parameters: {retry: 300 ms}

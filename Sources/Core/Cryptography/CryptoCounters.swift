@@ -11,7 +11,7 @@ public struct CryptoCounters: Hashable, Sendable {
   /// The number of cache hits, in memo mode.
   public var hits: UInt64 = 0
   /// The number of entries evicted from the caches.
-  public var forgotten: UInt64 = 0
+  public var evictions: UInt64 = 0
 
   @inlinable
   public init() {}

@@ -7,16 +7,16 @@ public import Determinism
 /// can obtain a valid signature only through ``sign(_:_:with:)`` with the owner's key, or by a
 /// guess with a probability of about 2⁻¹²⁸. Unlike the textbook table of signed messages, this adds
 /// nothing to the model checker's states. If messages are injected from outside the run, call
-/// ``keepTable()``.
+/// ``trackIssuedSignatures()``.
 ///
 /// Not thread-safe. Results depend only on the mode, the seed and the sequence of calls.
-public final class Cryptographer {
+public final class CryptoProvider {
   public let mode: CryptoMode
   /// The domain of the run's chain; the zero chain before ``bind(chain:)``.
-  public private(set) var domain = Domain()
+  public private(set) var domain = DomainSeparator()
   public var counters: CryptoCounters {
     var counters = counts
-    counters.forgotten = signatureCache.evictions + verificationCache.evictions
+    counters.evictions = signatureCache.evictions + verificationCache.evictions
     return counters
   }
 
@@ -39,9 +39,9 @@ public final class Cryptographer {
   var base: KeyedFingerprint
 
   /// The run's hash cache; nil in `full` mode.
-  public let hashMemo: HashMemo?
+  public let hashCache: HashCache?
 
-  /// The first 16 bytes of every issued signature; nil until ``keepTable()`` is called.
+  /// The first 16 bytes of every issued signature; nil until ``trackIssuedSignatures()`` is called.
   @usableFromInline
   var issuedSignatures: LookupTable<Fingerprint128, Bool>?
 
@@ -51,29 +51,29 @@ public final class Cryptographer {
   private var verificationCache: TwoGenerationCache<Bool>
 
   /// The default capacity of one cache generation. All caches together then take about 30 MB.
-  public static let memoLimit = 1 << 16
+  public static let cacheLimit = 1 << 16
 
   /// Creates a signer with no keys.
   ///
   /// - Parameters:
   ///   - mode: The signature scheme.
   ///   - seed: The run's seed, from which all keys and secrets are derived.
-  ///   - memoLimit: The capacity of one cache generation.
-  public init(mode: CryptoMode, seed: UInt64, memoLimit: Int = Cryptographer.memoLimit) {
+  ///   - cacheLimit: The capacity of one cache generation.
+  public init(mode: CryptoMode, seed: UInt64, cacheLimit: Int = CryptoProvider.cacheLimit) {
     Sodium.ensureInitialised()
     self.mode = mode
     self.seed = seed
     secret = Self.deriveSecret("nct-secret", seed, role: "", index: 0).raw
     base = KeyedFingerprint(secret: secret)
-    hashMemo = mode == .full ? nil : HashMemo(base: base)
-    signatureCache = TwoGenerationCache(limit: memoLimit)
-    verificationCache = TwoGenerationCache(limit: memoLimit)
+    hashCache = mode == .full ? nil : HashCache(base: base)
+    signatureCache = TwoGenerationCache(limit: cacheLimit)
+    verificationCache = TwoGenerationCache(limit: cacheLimit)
     bind(chain: .zero)
   }
 
   /// Accepts only the signatures that this object issues from now on. This rejects signatures
   /// copied from another run with the same seed.
-  public func keepTable() { issuedSignatures = LookupTable() }
+  public func trackIssuedSignatures() { issuedSignatures = LookupTable() }
 
   /// Records the signature as issued if tracking is on, and returns it.
   @inlinable
@@ -89,7 +89,7 @@ public final class Cryptographer {
 
   /// Sets the chain ID for all later hashes and signatures. Call once the genesis is known.
   public func bind(chain: Digest) {
-    domain = Domain(chain: chain)
+    domain = DomainSeparator(chain: chain)
     base = KeyedFingerprint(secret: secret)
     base.absorb(chain.raw)
   }
@@ -123,7 +123,7 @@ public final class Cryptographer {
   /// The domain-separated SHA-256 of `body`, in every mode.
   @inlinable
   public func hash(_ body: some Canonical, _ tag: Tag) -> Digest {
-    domain.hash(body, tag, scratch: &scratch, hashMemo)
+    domain.hash(body, tag, scratch: &scratch, hashCache)
   }
 
   /// Signs the body under a tag in the run's domain.
@@ -136,7 +136,7 @@ public final class Cryptographer {
       counts.signs += 1
       return recordIssued(idealSignature(tag, of: publicKey(of: key)))
     case .memo, .full:
-      domain.frame(tag, into: &scratch)
+      domain.writePrefix(tag, into: &scratch)
       body.encode(into: &scratch)
       return recordIssued(signEd25519(with: key))
     }
@@ -157,7 +157,7 @@ public final class Cryptographer {
       counts.verifies += 1
       return signature == idealSignature(tag, of: key)
     case .memo, .full:
-      domain.frame(tag, into: &scratch)
+      domain.writePrefix(tag, into: &scratch)
       body.encode(into: &scratch)
       return verifyEd25519(signature, by: key)
     }
@@ -229,4 +229,4 @@ public final class Cryptographer {
 }
 
 @available(*, unavailable)
-extension Cryptographer: Sendable {}
+extension CryptoProvider: Sendable {}

@@ -13,19 +13,19 @@ public struct MerkleAccumulator: Hashable, Canonical {
 
   public mutating func append(_ digest: Digest) {
     var scratch = CanonicalWriter()
-    var node = MerkleTree.leaf(digest, &scratch)
+    var node = MerkleTree.leafHash(digest, &scratch)
     for _ in 0..<(~count).trailingZeroBitCount {
-      node = MerkleTree.node(peaks.removeLast(), node, &scratch)
+      node = MerkleTree.innerNodeHash(peaks.removeLast(), node, &scratch)
     }
     peaks.append(node)
     count += 1
   }
 
   /// The Merkle root. `domain` is used only for the root of an empty list.
-  public func root(in domain: Domain) -> Digest {
+  public func root(in domain: DomainSeparator) -> Digest {
     guard let last = peaks.last else { return domain.hash(encoded: [], Tag("empty")) }
     var scratch = CanonicalWriter()
-    return peaks.dropLast().reversed().reduce(last) { MerkleTree.node($1, $0, &scratch) }
+    return peaks.dropLast().reversed().reduce(last) { MerkleTree.innerNodeHash($1, $0, &scratch) }
   }
 
   public func encode(into writer: inout CanonicalWriter) {

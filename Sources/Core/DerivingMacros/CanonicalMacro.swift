@@ -13,10 +13,10 @@ struct CanonicalMacro: ExtensionMacro {
     let bodies =
       if declaration.is(StructDeclSyntax.self) {
         bodies(
-          of: Fields(of: declaration.memberBlock.members),
+          of: StoredProperties(of: declaration.memberBlock.members),
           simplifies: node.arguments?.trimmedDescription == "simplifying: true")
       } else if declaration.is(EnumDeclSyntax.self) {
-        bodies(of: Cases(of: declaration.memberBlock.members))
+        bodies(of: EnumCases(of: declaration.memberBlock.members))
       } else {
         throw MacroError("@Canonical is for structs and enumerations")
       }
@@ -36,7 +36,9 @@ struct CanonicalMacro: ExtensionMacro {
     ]
   }
 
-  private static func bodies(of fields: Fields, simplifies: Bool) -> (encode: String, decode: String) {
+  private static func bodies(of fields: StoredProperties, simplifies: Bool) -> (
+    encode: String, decode: String
+  ) {
     let written = fields.all.filter { !$0.isFixed }
     let owner = simplifies ? "value" : "self"
     var encode = simplifies ? ["let value = simplified(writer.omissions)"] : []
@@ -48,7 +50,7 @@ struct CanonicalMacro: ExtensionMacro {
     return (encode.joined(separator: "\n"), decode.joined(separator: "\n"))
   }
 
-  private static func bodies(of cases: Cases) -> (encode: String, decode: String) {
+  private static func bodies(of cases: EnumCases) -> (encode: String, decode: String) {
     let encode = cases.all.enumerated().map { number, one in
       let values = one.labels.indices.map { "value\($0)" }
       let pattern = values.isEmpty ? "" : "(\(values.joined(separator: ", ")))"

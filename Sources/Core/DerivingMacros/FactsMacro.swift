@@ -9,7 +9,7 @@ struct FactsMacro: ExtensionMacro {
     providingExtensionsOf type: some TypeSyntaxProtocol, conformingTo protocols: [TypeSyntax],
     in context: some MacroExpansionContext
   ) throws -> [ExtensionDeclSyntax] {
-    let cases = Cases(of: declaration.memberBlock.members).all
+    let cases = EnumCases(of: declaration.memberBlock.members).all
     if cases.isEmpty { throw MacroError("@Facts is for enumerations with cases") }
     if let bad = cases.first(where: { $0.labels.contains(nil) || $0.labels.count > 8 }) {
       throw MacroError(

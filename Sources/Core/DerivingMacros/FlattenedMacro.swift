@@ -9,7 +9,7 @@ struct FlattenedMacro: ExtensionMacro {
     providingExtensionsOf type: some TypeSyntaxProtocol, conformingTo protocols: [TypeSyntax],
     in context: some MacroExpansionContext
   ) throws -> [ExtensionDeclSyntax] {
-    let cases = Cases(of: declaration.memberBlock.members).all
+    let cases = EnumCases(of: declaration.memberBlock.members).all
     guard !cases.isEmpty, cases.allSatisfy({ $0.labels == [nil] }) else {
       throw MacroError("@Flattened is for enumerations with one unlabelled value in each case")
     }

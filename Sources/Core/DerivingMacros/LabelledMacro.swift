@@ -12,7 +12,7 @@ struct LabelledMacro: ExtensionMacro {
     guard declaration.is(EnumDeclSyntax.self) else {
       throw MacroError("@Labelled is for enumerations")
     }
-    let cases = Cases(of: declaration.memberBlock.members).all
+    let cases = EnumCases(of: declaration.memberBlock.members).all
     var names = cases.map { "\"\($0.name)\"" }
     if case .argumentList(let list)? = node.arguments {
       names = list.map(\.expression.trimmedDescription)
@@ -47,7 +47,7 @@ struct LabelledMacro: ExtensionMacro {
   /// Generates the `view` or `slot` property from the associated values with that label. Returns an
   /// empty string if there are none, or if the enum already declares the property.
   private static func labelledValueProperty(
-    _ name: String, _ kind: String, of cases: [Cases.Case], in declaration: some DeclGroupSyntax
+    _ name: String, _ kind: String, of cases: [EnumCases.Case], in declaration: some DeclGroupSyntax
   ) throws -> String {
     let variables = declaration.memberBlock.members.compactMap {
       $0.decl.as(VariableDeclSyntax.self)

@@ -13,5 +13,5 @@ public enum BlockStoreError: Error, Hashable, Sendable {
   /// No block has this name.
   case missing(String)
   /// The underlying storage reported an error.
-  case refused(name: String, reason: String)
+  case ioFailure(name: String, reason: String)
 }

@@ -16,7 +16,7 @@ public struct CanonicalWriter: ~Copyable {
   @usableFromInline
   var capacity: Int
   /// The kinds of fields to skip. Empty except when the model checker fingerprints a state.
-  public var omissions: Omissions = []
+  public var omissions: OmittedState = []
 
   @inlinable
   public init(capacity: Int = 256) {
@@ -71,7 +71,7 @@ public struct CanonicalWriter: ~Copyable {
 
   /// Encodes a value, unless `omission` overlaps with ``omissions``.
   @inlinable
-  public mutating func encode(_ value: some Canonical, unless omission: Omissions) {
+  public mutating func encode(_ value: some Canonical, unless omission: OmittedState) {
     if omissions.isDisjoint(with: omission) { value.encode(into: &self) }
   }
 

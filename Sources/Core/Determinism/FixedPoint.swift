@@ -34,12 +34,12 @@ enum FixedPoint {
     return high - (step * fraction) >> 32
   }
 
-  /// Returns factor · 2^exponent, rounded to an integer and at most ``Sampler/longest``.
+  /// Returns factor · 2^exponent, rounded to an integer and at most ``Sampler/maxDuration``.
   ///
   /// The relative error before rounding is at most 1e-6.
   ///
   /// - Parameters:
-  ///   - factor: From 1 to ``Sampler/longest``.
+  ///   - factor: From 1 to ``Sampler/maxDuration``.
   ///   - exponent: A fixed-point number with 32 fractional bits.
   @inlinable
   static func multiplyByPowerOfTwo(_ factor: UInt64, exponent: Int64) -> UInt64 {
@@ -53,8 +53,8 @@ enum FixedPoint {
     let zeros = factor.leadingZeroBitCount
     let product = (factor &<< UInt64(zeros)).multipliedFullWidth(by: power).high
     let shift = zeros - 1 - Int(exponent >> 32)
-    if shift < 10 { return Sampler.longest }
+    if shift < 10 { return Sampler.maxDuration }
     if shift > 64 { return 0 }
-    return Swift.min((product &>> UInt64(shift - 1) + 1) >> 1, Sampler.longest)
+    return Swift.min((product &>> UInt64(shift - 1) + 1) >> 1, Sampler.maxDuration)
   }
 }

@@ -7,7 +7,7 @@
 public struct Histogram: Hashable, Sendable {
   /// Larger values are clamped to this value.
   @inlinable
-  public static var greatestValue: UInt64 { 1 << 63 - 1 }
+  public static var maxTrackableValue: UInt64 { 1 << 63 - 1 }
 
   public let digits: SignificantDigits
   /// The number of recorded values.
@@ -42,12 +42,12 @@ public struct Histogram: Hashable, Sendable {
     return (UInt64(whole), UInt64(remainder))
   }
 
-  /// Records a value `times` times, clamped to ``greatestValue``.
+  /// Records a value `times` times, clamped to ``maxTrackableValue``.
   ///
   /// - Precondition: The total count stays below 2^64.
   public mutating func record(_ value: UInt64, count times: UInt64 = 1) {
     guard times > 0 else { return }
-    let value = Swift.min(value, Self.greatestValue)
+    let value = Swift.min(value, Self.maxTrackableValue)
     let index = layout.index(of: value)
     let page = index >> Self.pageBits
     if page >= pages.count || pages[page].isEmpty { allocatePage(page) }
@@ -111,7 +111,7 @@ extension Histogram {
 extension Histogram: Sequence {
   /// A range of values, and the number of samples in it.
   @frozen
-  public struct Cell: Hashable, Sendable {
+  public struct Bucket: Hashable, Sendable {
     public let lowest: UInt64
     /// The inclusive upper bound.
     public let highest: UInt64
@@ -135,7 +135,7 @@ extension Histogram: Sequence {
       self.histogram = histogram
     }
 
-    public mutating func next() -> Cell? {
+    public mutating func next() -> Bucket? {
       while index >> Histogram.pageBits < histogram.pages.count {
         let page = histogram.pages[index >> Histogram.pageBits]
         if page.isEmpty {
@@ -147,7 +147,7 @@ extension Histogram: Sequence {
         if count > 0 {
           let lowest = histogram.layout.lowerBound(at: index)
           let highest = histogram.layout.highestEquivalent(lowest)
-          return Cell(lowest: lowest, highest: highest, count: count)
+          return Bucket(lowest: lowest, highest: highest, count: count)
         }
       }
       return nil
@@ -179,7 +179,7 @@ extension Histogram: Canonical {
     self.init(digits: try reader.decode())
     for _ in 0..<(try reader.takeCount()) {
       let (value, times): (UInt64, UInt64) = (try reader.take(), try reader.take())
-      guard isEmpty || value > maxRecorded, value <= Self.greatestValue, times > 0,
+      guard isEmpty || value > maxRecorded, value <= Self.maxTrackableValue, times > 0,
         times <= .max - count,
         layout.lowerBound(at: index(of: value)) == value
       else { throw .notCanonical("invalid histogram bucket", at: reader.offset - 16) }

@@ -2,7 +2,7 @@
 ///
 /// A type tags its fields with these kinds. The checker omits a kind only if it cannot affect
 /// future behaviour. The module `ClusterModel` defines the kinds.
-public struct Omissions: OptionSet, Hashable, Sendable {
+public struct OmittedState: OptionSet, Hashable, Sendable {
   public let rawValue: UInt8
 
   @inlinable

@@ -14,7 +14,7 @@ extension Sampler {
   }
 }
 
-extension Sampler.Curve {
+extension Sampler.ParametricDistribution {
   /// Draws a time in microseconds.
   @inlinable
   public func draw(from stream: inout RandomStream) -> UInt64 {
@@ -39,7 +39,7 @@ extension Sampler.Curve {
         .multipliedFullWidth(by: 0xB172_17F7_D1CF_79AC).high
       let product = location.multipliedFullWidth(by: logarithm)
       let time = product.high << 7 | product.low >> 57
-      return Swift.min(time + (product.low >> 56) & 1, Sampler.longest)
+      return Swift.min(time + (product.low >> 56) & 1, Sampler.maxDuration)
     case .normal:
       // Truncate the distribution at 0: map the word into the range from `floor` up.
       let kept = word + (~word).multipliedFullWidth(by: floor).high
@@ -47,7 +47,7 @@ extension Sampler.Curve {
       let side = Int64(bitPattern: kept) >> 63
       let size = Int64(normalDeviation(tail: kept ^ UInt64(bitPattern: side)))
       let time = Int64(location) + size - 2 * (size & ~side)
-      return Swift.min(UInt64(Swift.max(time, 0)), Sampler.longest)
+      return Swift.min(UInt64(Swift.max(time, 0)), Sampler.maxDuration)
     case .lognormal:
       let side = Int64(bitPattern: word) >> 63
       let product = FixedPoint.normalQuantile(tail: word ^ UInt64(bitPattern: side))

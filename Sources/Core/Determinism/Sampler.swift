@@ -1,12 +1,12 @@
 /// A distribution of durations in microseconds, sampled with integer arithmetic only.
 ///
 /// A draw consumes one random word. A constant consumes none, and the uniform and empirical
-/// distributions rarely consume more. Results are rounded, and clamped to ``longest``.
+/// distributions rarely consume more. Results are rounded, and clamped to ``maxDuration``.
 @frozen
 public struct Sampler: Hashable, Sendable {
   /// A parametric distribution. It holds no references, so hot loops can copy it cheaply.
   @frozen
-  public struct Curve: Hashable, Sendable {
+  public struct ParametricDistribution: Hashable, Sendable {
     @usableFromInline
     @frozen
     enum Kind: Hashable, Sendable { case constant, uniform, exponential, normal, lognormal, pareto }
@@ -20,25 +20,25 @@ public struct Sampler: Hashable, Sendable {
     @usableFromInline let floor: UInt64
   }
 
-  @usableFromInline let formula: Curve
+  @usableFromInline let formula: ParametricDistribution
   /// The sorted samples of an empirical distribution; otherwise empty.
   @usableFromInline let samples: [UInt64]
 
   /// Nil for an empirical distribution.
   @inlinable
-  public var curve: Curve? { samples.isEmpty ? formula : nil }
+  public var curve: ParametricDistribution? { samples.isEmpty ? formula : nil }
 
   /// The maximum of all samples and parameters: 2^53 − 1 µs, about 285 years.
   @inlinable
-  public static var longest: UInt64 { 1 << 53 - 1 }
+  public static var maxDuration: UInt64 { 1 << 53 - 1 }
 
   @usableFromInline
   init(
-    _ kind: Curve.Kind, _ location: UInt64, scale: UInt64 = 0, floor: UInt64 = 0,
+    _ kind: ParametricDistribution.Kind, _ location: UInt64, scale: UInt64 = 0, floor: UInt64 = 0,
     samples: [UInt64] = []
   ) throws(SamplerError) {
-    guard location <= Self.longest else { throw .tooLong(location) }
-    formula = Curve(kind: kind, location: location, scale: scale, floor: floor)
+    guard location <= Self.maxDuration else { throw .tooLong(location) }
+    formula = ParametricDistribution(kind: kind, location: location, scale: scale, floor: floor)
     self.samples = samples
   }
 
@@ -54,7 +54,7 @@ public struct Sampler: Hashable, Sendable {
   /// - Throws: ``SamplerError/boundsInverted(low:high:)``, ``SamplerError/tooLong(_:)``.
   public static func uniform(low: UInt64, high: UInt64) throws(SamplerError) -> Sampler {
     guard low <= high else { throw .boundsInverted(low: low, high: high) }
-    guard high <= longest else { throw .tooLong(high) }
+    guard high <= maxDuration else { throw .tooLong(high) }
     return try Sampler(.uniform, low, scale: high - low + 1)
   }
 
@@ -74,7 +74,7 @@ public struct Sampler: Hashable, Sendable {
   public static func normal(
     mean: UInt64, standardDeviation: UInt64
   ) throws(SamplerError) -> Sampler {
-    guard standardDeviation <= longest else { throw .tooLong(standardDeviation) }
+    guard standardDeviation <= maxDuration else { throw .tooLong(standardDeviation) }
     let whole = try Sampler(.normal, mean, scale: standardDeviation)
     // Binary search for the smallest random word that gives a non-negative sample.
     var (low, high) = (UInt64(0), UInt64(1) << 63)
@@ -129,7 +129,7 @@ public struct Sampler: Hashable, Sendable {
   public static func empirical(_ samples: [UInt64]) throws(SamplerError) -> Sampler {
     let sorted = samples.sorted()
     guard let first = sorted.first, let last = sorted.last else { throw .noSamples }
-    guard last <= longest else { throw .tooLong(last) }
+    guard last <= maxDuration else { throw .tooLong(last) }
     return try Sampler(.constant, first, samples: sorted)
   }
 }

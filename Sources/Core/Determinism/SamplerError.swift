@@ -1,6 +1,6 @@
 /// An invalid parameter of a distribution.
 public enum SamplerError: Error, Hashable, Sendable {
-  /// A time is longer than ``Sampler/longest``.
+  /// A time is longer than ``Sampler/maxDuration``.
   case tooLong(UInt64)
   /// The lower bound of a uniform distribution is above the upper one.
   case boundsInverted(low: UInt64, high: UInt64)
@@ -15,7 +15,7 @@ public enum SamplerError: Error, Hashable, Sendable {
 extension SamplerError: CustomStringConvertible {
   public var description: String {
     switch self {
-    case .tooLong(let time): "\(time) us is longer than \(Sampler.longest) us"
+    case .tooLong(let time): "\(time) us is longer than \(Sampler.maxDuration) us"
     case .boundsInverted(let low, let high): "the lower bound \(low) us is above \(high) us"
     case .sigmaTooLarge(let millionths):
       "sigma \(Self.formatMillionths(millionths)) is above 1000"

@@ -21,7 +21,7 @@ public struct SeedRange: Hashable, Sendable, CustomStringConvertible {
 
 extension SeedRange: Canonical {
   /// Splits the range into nearly equal parts, and returns part `index`; nil if that part is empty.
-  public func part(_ index: Int, of parts: Int) -> SeedRange? {
+  public func shard(_ index: Int, of parts: Int) -> SeedRange? {
     func firstSeedOfPart(_ index: Int) -> UInt64 {
       first + UInt64(UInt128(count) * UInt128(index) / UInt128(parts))
     }

@@ -11,7 +11,7 @@ extension Diagnostic: CustomStringConvertible {
     if let sourceLine {
       let shown = Self.sanitisedForTerminal(sourceLine)
       let width = shown.unicodeScalars.count
-      let indent = min(max(0, column - 1 - columnsLeftOut), width)
+      let indent = min(max(0, column - 1 - omittedColumns), width)
       let tildes = max(0, min(length - 1, width - indent - 1))
       text += "\n  \(number) |\(shown.isEmpty ? "" : " ")\(shown)"
       text += "\n\(gutter)| " + String(repeating: " ", count: indent) + "^"

@@ -22,7 +22,7 @@ public struct Diagnostic: Hashable, Sendable {
   /// The source line to display, or an excerpt of it if it is long.
   public var sourceLine: String?
   /// The number of columns omitted at the start of ``sourceLine``.
-  public var columnsLeftOut = 0
+  public var omittedColumns = 0
 
   public init(
     file: String, position: SourcePosition, length: Int = 1, code: some DiagnosticCode,
@@ -47,11 +47,11 @@ public struct Diagnostic: Hashable, Sendable {
     self.init(
       file: text.name, position: SourcePosition(line: 1, column: 1), code: code,
       severity: severity, message: message, hint: hint)
-    move(to: range, in: text)
+    relocate(to: range, in: text)
   }
 
   /// Points the diagnostic at a byte range. Only the range's first line is underlined.
-  public mutating func move(to range: Range<Int>, in text: SourceText) {
+  public mutating func relocate(to range: Range<Int>, in text: SourceText) {
     file = text.name
     position = text.position(at: range.lowerBound)
     let line = text.lineBytes(position.line)
@@ -59,7 +59,7 @@ public struct Diagnostic: Hashable, Sendable {
     length = end > range.lowerBound ? text.scalarCount(range.lowerBound..<end) : 1
     let excerpt = text.excerpt(
       of: position.line, around: position.column, width: Self.maxExcerptWidth)
-    (sourceLine, columnsLeftOut) = (excerpt.text, excerpt.leftOut)
+    (sourceLine, omittedColumns) = (excerpt.text, excerpt.leftOut)
   }
 
   /// The line, from 1.

@@ -10,9 +10,9 @@ public enum ByzantineEffect<S: System> {
   /// A message to or from these nodes was dropped.
   case withheld(from: NodeSet, by: BehaviourSet)
   /// The node tampered with its own state.
-  case altered(by: BehaviourSet)
+  case tampered(by: BehaviourSet)
   /// A behaviour tried to act, without effect.
-  case missed(by: BehaviourSet)
+  case noEffect(by: BehaviourSet)
 }
 
 extension ByzantineEffect: Equatable {}

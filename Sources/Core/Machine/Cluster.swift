@@ -48,13 +48,13 @@ extension Node {
   /// Runs one step without an engine and returns its effects. Use it in unit tests of a node.
   public mutating func effects(
     of input: Input<S>, as node: NodeID = NodeID(0), at now: Ticks = .zero,
-    with cryptographer: Cryptographer = Cryptographer(mode: .ideal, seed: 0),
+    with cryptographer: CryptoProvider = CryptoProvider(mode: .ideal, seed: 0),
     key: SigningKey? = nil
   ) -> [Effect<S>] {
     var context = Context<S>(
-      cryptographer: cryptographer, prices: CostModel(),
+      cryptographer: cryptographer, costs: CostModel(),
       choices: .scripted(answers: [], alternatives: []))
-    context.begin(as: node, at: now, key: key, nextTicket: 0)
+    context.beginStep(as: node, at: now, key: key, nextTicket: 0)
     step(input, &context)
     return context.effects
   }

@@ -43,12 +43,12 @@ extension Context {
 
   /// The run's hash cache, if any. Hashing through the cache costs no virtual time.
   @inlinable
-  public var hashMemo: HashMemo? { cryptographer.hashMemo }
+  public var hashCache: HashCache? { cryptographer.hashCache }
 
   @inlinable
   @inline(__always)
   mutating func charge(_ operation: CostModel.Operation, _ tag: Tag) {
-    if prices.isFree { return }
-    accumulatedCost = accumulatedCost + prices.cost(of: operation, tag)
+    if costs.isFree { return }
+    accumulatedCost = accumulatedCost + costs.cost(of: operation, tag)
   }
 }

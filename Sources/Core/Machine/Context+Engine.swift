@@ -8,8 +8,9 @@ extension Context {
   /// - Precondition: All effects of the previous step have been taken.
   @inlinable
   @inline(__always)
-  public mutating func begin(as node: NodeID, at time: Ticks, key: SigningKey?, nextTicket: UInt32)
-  {
+  public mutating func beginStep(
+    as node: NodeID, at time: Ticks, key: SigningKey?, nextTicket: UInt32
+  ) {
     self.node = node
     clock = time
     accumulatedCost = .zero
@@ -18,7 +19,7 @@ extension Context {
   }
 
   /// Gives the Byzantine node `holder` the signing key of `owner` for the rest of the run.
-  public mutating func grant(_ key: SigningKey, of owner: NodeID, to holder: NodeID) {
+  public mutating func grantKey(_ key: SigningKey, of owner: NodeID, to holder: NodeID) {
     grants.append(KeyGrant(holder: holder, owner: owner, key: key))
   }
 
@@ -29,11 +30,11 @@ extension Context {
 
   /// The ticket number of the node's next write.
   @inlinable
-  public var ticketAfter: UInt32 { nextTicket }
+  public var nextTicketNumber: UInt32 { nextTicket }
 
   /// Moves one effect out of the buffer.
   ///
-  /// Take each position in `0..<count` exactly once, then call ``forgetEffects()``.
+  /// Take each position in `0..<count` exactly once, then call ``markEffectsTaken()``.
   @inlinable
   @inline(__always)
   public mutating func takeEffect(at position: Int) -> Effect<S> {
@@ -44,7 +45,7 @@ extension Context {
   /// Marks the buffer as empty, after all effects have been moved out.
   @inlinable
   @inline(__always)
-  public mutating func forgetEffects() { effectCount = 0 }
+  public mutating func markEffectsTaken() { effectCount = 0 }
 }
 
 /// A key that a Byzantine node holds besides its own.
@@ -59,7 +60,7 @@ struct KeyGrant: Sendable {
 }
 
 /// The source of a node's nondeterministic choices.
-public enum Choices: Sendable {
+public enum ChoiceSource: Sendable {
   /// Choices are random. Each node has its own stream, indexed by node ID.
   case drawn([RandomStream])
   /// Choices follow `answers`, and are 0 after its end. `alternatives` records the range of each

@@ -38,17 +38,17 @@ public struct Context<S: System>: ~Copyable {
   @usableFromInline
   var nextTicket: UInt32 = 0
   @usableFromInline
-  let cryptographer: Cryptographer
+  let cryptographer: CryptoProvider
   @usableFromInline
-  let prices: CostModel
+  let costs: CostModel
   @usableFromInline
-  var choices: Choices
+  var choices: ChoiceSource
   @usableFromInline
   var buffer: UnsafeMutablePointer<Effect<S>>
   @usableFromInline
   var capacity: Int
   /// Whether ``measure(_:)`` has an effect; the simulator turns it on.
-  public var takesMetrics = false
+  public var collectsMetrics = false
   /// The lines from ``log(_:)``; nil unless the engine traces this step.
   public var logLines: [String]?
   /// The number of effects that the step has produced so far.
@@ -57,9 +57,9 @@ public struct Context<S: System>: ~Copyable {
 
   /// Creates the context of a simulation or a model check.
   @inlinable
-  public init(cryptographer: Cryptographer, prices: CostModel, choices: Choices) {
+  public init(cryptographer: CryptoProvider, costs: CostModel, choices: ChoiceSource) {
     self.cryptographer = cryptographer
-    self.prices = prices
+    self.costs = costs
     self.choices = choices
     capacity = 64
     // The context owns this memory, and `deinit` frees it.
@@ -119,8 +119,8 @@ public struct Context<S: System>: ~Copyable {
   /// acknowledged. A pending write is still acknowledged, but not kept. Records from before a
   /// restart have earlier tickets.
   @inlinable
-  public mutating func forget(upTo ticket: Ticket, in store: StoreID) {
-    append(.forget(upTo: ticket, in: store))
+  public mutating func deleteRecords(upTo ticket: Ticket, in store: StoreID) {
+    append(.deleteRecords(upTo: ticket, in: store))
   }
 
   /// Emits a fact for the properties to check.
@@ -133,7 +133,7 @@ public struct Context<S: System>: ~Copyable {
   /// Reports a performance metric. Does nothing outside the simulator.
   @inlinable
   public mutating func measure(_ metric: @autoclosure () -> Metric) {
-    if takesMetrics { append(.measure(metric())) }
+    if collectsMetrics { append(.measure(metric())) }
   }
 
   /// Adds a line to this step in traces and counterexamples.
@@ -191,7 +191,7 @@ public struct Context<S: System>: ~Copyable {
   ///   - mark: The value of ``count`` before the wrapped node's step.
   ///   - edit: Changes an effect. Returns false to remove it.
   @inlinable
-  public mutating func rewrite(since mark: Int, _ edit: (inout Effect<S>) -> Bool) {
+  public mutating func rewriteEffects(since mark: Int, _ edit: (inout Effect<S>) -> Bool) {
     var kept = mark
     for index in mark..<effectCount {
       // Both positions are below `count`, hence initialised.
@@ -206,7 +206,7 @@ public struct Context<S: System>: ~Copyable {
   }
 
   /// Removes and returns the effects from index `mark` on. ``perform(_:)`` puts an effect back.
-  public mutating func withdraw(since mark: Int) -> [Effect<S>] {
+  public mutating func removeEffects(since mark: Int) -> [Effect<S>] {
     // Positions from the mark up to `count` are initialised; all of them move out.
     let withdrawn = (mark..<effectCount).map { unsafe (buffer + $0).move() }
     effectCount = mark

@@ -14,7 +14,7 @@ public macro Canonical(simplifying: Bool = false) =
 /// Marks a property that ``Canonical()`` omits when the model checker does not need it to
 /// distinguish states.
 @attached(peer)
-public macro Omissible(_ condition: Omissions) =
+public macro Omissible(_ condition: OmittedState) =
   #externalMacro(module: "DerivingMacros", type: "OmissibleMacro")
 
 /// Derives the names of an enum's cases, for traces, reports and schedules.

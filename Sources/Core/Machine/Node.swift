@@ -39,13 +39,13 @@ public enum Effect<S: System> {
   /// Writes a record to one of the node's own stores.
   case write(S.Record, to: StoreID, ticket: Ticket)
   /// Deletes a store's records up to and including a ticket.
-  case forget(upTo: Ticket, in: StoreID)
+  case deleteRecords(upTo: Ticket, in: StoreID)
   /// Emits a fact for the properties to check.
   case observe(S.Fact, FactChange)
   /// Reports a performance metric.
   case measure(Metric)
   /// Misbehaviour, reported by a Byzantine node's wrapper. An array keeps the effect small.
-  case lies([ByzantineEffect<S>])
+  case byzantine([ByzantineEffect<S>])
 }
 
 extension Effect: Equatable {}

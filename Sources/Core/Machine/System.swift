@@ -22,19 +22,19 @@ public protocol System: Sendable {
   /// it. Nodes report both ends, by ``Metric/phase(_:slot:)`` and ``Metric/decided(slot:)``.
   static var decisionStage: String? { get }
   /// Maps a fact to the progress of a request, for throughput and latency statistics.
-  static func milestone(of fact: Fact) -> Milestone?
+  static func milestone(of fact: Fact) -> RequestMilestone?
   /// Returns facts about a node's durable records. The engine emits them when the node restarts.
   ///
   /// `durable` holds the records of all the node's stores, in the order of writing.
-  static func facts(keptBy member: NodeID, _ durable: [Record]) -> [Fact]
+  static func facts(recoveredBy member: NodeID, _ durable: [Record]) -> [Fact]
 }
 
 extension System {
   public static var stages: [String] { [] }
   public static var phases: [String] { [] }
   public static var decisionStage: String? { nil }
-  public static func milestone(of fact: Fact) -> Milestone? { nil }
-  public static func facts(keptBy member: NodeID, _ durable: [Record]) -> [Fact] { [] }
+  public static func milestone(of fact: Fact) -> RequestMilestone? { nil }
+  public static func facts(recoveredBy member: NodeID, _ durable: [Record]) -> [Fact] { [] }
 }
 
 /// A value whose cases have names for traces, reports and schedules.
@@ -86,7 +86,7 @@ public struct Unused: Labelled {
 ///
 /// The system gives each request a number that is unique in the run. Under open-loop load, a client
 /// reports `offered` or `started` for each due request. An unreported request counts as unfinished.
-public enum Milestone: Hashable, Sendable {
+public enum RequestMilestone: Hashable, Sendable {
   /// The request became due. Latency counts from the due time, even if the client sends it later.
   case offered(request: UInt64)
   /// The request became due and was sent at once: `offered` and `admitted` together.
@@ -107,11 +107,11 @@ public enum Metric: Equatable, Sendable {
   /// A request was refused, with the reason.
   case refused(String)
   /// A named resource, such as `window`, became saturated (true) or available again (false).
-  case full(String, Bool)
+  case saturated(String, Bool)
   /// A slot completed a phase, given as an index into ``System/phases``.
   case phase(UInt8, slot: UInt64)
   /// The node has decided a slot.
   case decided(slot: UInt64)
   /// A request has reached a milestone. Use this in place of a fact that no property needs.
-  case milestone(Milestone, slot: UInt64 = 0)
+  case milestone(RequestMilestone, slot: UInt64 = 0)
 }

@@ -7,9 +7,9 @@ protocol AnyClusterCore: AnyObject, Sendable {
   /// Returns the IDs of the single moves that make up a compound move.
   func componentMoves(of run: Move) -> [UInt32]
   /// The fields that state comparison ignores.
-  var omissions: Omissions { get }
+  var omissions: OmittedState { get }
   /// Fingerprints a move, so that it can be matched in the unreduced system.
-  func fingerprint(of move: Move, without omissions: Omissions) -> MoveFingerprint
+  func fingerprint(of move: Move, without omissions: OmittedState) -> MoveFingerprint
   /// Returns the moves that start a node.
   func startMoves(of nodeIndex: Int) -> IndexRange
   /// Returns the local state `other` with the inbox of `local` added to its own.
@@ -156,7 +156,7 @@ extension ClusterCore {
     }
   }
 
-  func fingerprint(of move: Move, without omissions: Omissions) -> MoveFingerprint {
+  func fingerprint(of move: Move, without omissions: OmittedState) -> MoveFingerprint {
     withLock {
       var writer = CanonicalWriter(capacity: 128)
       // The reduced search may have used an equal message from another sender.
@@ -175,7 +175,7 @@ extension ClusterCore {
 
   /// Fingerprints the node's next state and sent messages, to distinguish its nondeterministic
   /// choices.
-  private func effectFingerprint(of move: Move, without omissions: Omissions) -> Fingerprint128 {
+  private func effectFingerprint(of move: Move, without omissions: OmittedState) -> Fingerprint128 {
     let snapshot = snapshots[locals[Int(move.local)].snapshot]
     var writer = CanonicalWriter(capacity: 256)
     writer.omissions = validOmissions(omissions, for: snapshot)

@@ -16,7 +16,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   /// The cluster's nodes, followed by the second copies of Twins nodes.
   let nodes: [Cluster<N>.Member]
   let routes: TwinsRouting
-  let cryptographer: Cryptographer
+  let cryptographer: CryptoProvider
   let bounds: ClusterBounds
   let actionTable: ActionTable
   let requests: [N.S.Timer?]
@@ -61,7 +61,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   let setting: ClusterSetting<N>
   /// The reduction hints in use; nil if states are compared exactly.
   let hints: ReductionHints<N>?
-  let omissions: Omissions
+  let omissions: OmittedState
   let takesEagerMoves: Bool
   // Stored separately, because reading it through `setting` would copy the whole setting.
   let views: ViewStructure<N>?
@@ -71,7 +71,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   let mustConsumeMessages: Bool
   var symmetry: SymmetryTables
   /// The relevance of messages, keyed by snapshot ID and input ID.
-  var relevanceCache = LookupTable<UInt64, Timeliness>()
+  var relevanceCache = LookupTable<UInt64, MessageRelevance>()
   /// The forged messages that have an effect, keyed by the receiver's snapshot ID.
   var forgeryCache = LookupTable<UInt64, [ForgedDelivery]>()
 
@@ -97,11 +97,11 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
     letterOfNode = setting.letterOfNode
     views = setting.views
     mustConsumeMessages = setting.isFair && setting.bounds.network != .set
-    describeNode = setting.textOfNode
+    describeNode = setting.describeNode
     diffNodes = setting.differences
     monitors = MonitorStates(
       setting.properties, correct: correct, factsArePermanent: setting.bounds.crashes == 0)
-    (adversary, maxForgeriesPerSlot) = (setting.adversary, setting.constructionsPerSlot)
+    (adversary, maxForgeriesPerSlot) = (setting.adversary, setting.maxForgeriesPerSlot)
     let originals = setting.cluster.members
     grants = setting.coalitions.flatMap { nodes in
       nodes.flatMap { owner in
@@ -113,7 +113,8 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
     }
     overheard = setting.overheard.map { intern(.message($0.message, from: $0.sender.index)) }
     for sender in setting.adversary {
-      addForgeries(setting.constructions(sender), setting.fabrications(sender), by: sender)
+      addForgeries(
+        setting.signableMessages(sender), setting.badlySignedMessages(sender), by: sender)
     }
     recordInitialImages()
   }
@@ -183,7 +184,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
     var writes: Bool {
       effects.contains {
         switch $0 {
-        case .write, .forget: true
+        case .write, .deleteRecords: true
         default: false
         }
       }
@@ -197,26 +198,26 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
     var (outcomes, answers): ([RawStepResult], [Int]?) = ([], [])
     while let given = answers {
       var context = Context<N.S>(
-        cryptographer: cryptographer, prices: CostModel(),
+        cryptographer: cryptographer, costs: CostModel(),
         choices: .scripted(answers: given, alternatives: []))
-      for grant in grants { context.grant(grant.key, of: grant.owner, to: grant.holder) }
+      for grant in grants { context.grantKey(grant.key, of: grant.owner, to: grant.holder) }
       let nodeIndex = Int(snapshot.nodeIndex)
-      context.begin(
+      context.beginStep(
         as: routes.nodeID(nodeIndex), at: .zero, key: nodes[nodeIndex].key,
         nextTicket: snapshot.nextTicket)
       if isLogged { context.logLines = [] }
       var after = snapshot
       // A crashed node restarts from its initial state.
       var node = snapshot.node ?? nodes[nodeIndex].node
-      if let schemes = setting.schemes, adversary.contains(NodeID(nodeIndex)),
+      if let schemes = setting.signatureReuse, adversary.contains(NodeID(nodeIndex)),
         case .received(let message, _) = input
       {
-        schemes.overhear(&node, message, &context)
+        schemes.intercept(&node, message, &context)
       } else {
         node.step(input, &context)
       }
       after.node = node
-      after.nextTicket = context.ticketAfter
+      after.nextTicket = context.nextTicketNumber
       outcomes.append(
         RawStepResult(snapshot: after, effects: context.effects, log: context.logLines ?? []))
       answers = Self.nextChoiceCombination(given, context.alternatives)
@@ -252,13 +253,15 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
 
   /// Encodes an input for state comparison. A Byzantine message keeps every field, except the
   /// signers of a certificate.
-  func encoding(of pending: PendingInput<N.S>, without omissions: Omissions) -> [UInt8] {
+  func encoding(of pending: PendingInput<N.S>, without omissions: OmittedState) -> [UInt8] {
     guard case .message(let message, let sender) = pending else {
       return pending.bytes(without: omissions)
     }
     if isByzantine(Int(sender)) {
-      guard let kind = setting.schemes?.proof(message) else { return pending.bytes() }
-      return [.max, kind] + pending.bytes(without: omissions.intersection(.evidence))
+      guard let kind = setting.signatureReuse?.certificateKind(message) else {
+        return pending.bytes()
+      }
+      return [.max, kind] + pending.bytes(without: omissions.intersection(.certificateSignatures))
     }
     return
       (!omissions.isEmpty && isSenderIndependent(pending) ? .message(message, from: .max) : pending)
@@ -284,7 +287,7 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
     var omissions = validOmissions(omissions, for: snapshot)
     if mayCrash(snapshot) {
       // Recovery state affects liveness: it decides which lagging peers the node helps.
-      if mustConsumeMessages { omissions.remove(.recovery) }
+      if mustConsumeMessages { omissions.remove(.recoveryState) }
       // Keep the timer budgets, because the node may restart in an earlier view.
       return snapshot.bytes(without: omissions, keepsTimers: true)
     }
@@ -293,12 +296,12 @@ final class ClusterCore<N: Node>: AnyClusterCore, @unchecked Sendable {
   }
 
   /// Returns the subset of `omissions` that is valid for this node in its current state.
-  func validOmissions(_ omissions: Omissions, for snapshot: NodeSnapshot<N>) -> Omissions {
+  func validOmissions(_ omissions: OmittedState, for snapshot: NodeSnapshot<N>) -> OmittedState {
     if adversary.contains(NodeID(Int(snapshot.nodeIndex))) {
-      return omissions.intersection(.evidence)
+      return omissions.intersection(.certificateSignatures)
     }
     if isByzantine(Int(snapshot.nodeIndex)) { return [] }
-    return viewsLeft(for: snapshot) == 0 ? omissions : omissions.subtracting(.patience)
+    return viewsLeft(for: snapshot) == 0 ? omissions : omissions.subtracting(.timeoutState)
   }
 
   func mayCrash(_ snapshot: NodeSnapshot<N>) -> Bool {

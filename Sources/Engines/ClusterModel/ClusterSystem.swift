@@ -22,7 +22,7 @@ public struct ClusterSystem: CompiledModel {
   /// Weak fairness of deliveries, timers, requests, writes and restarts, if the setting asks for
   /// it. Deliveries are fair per link, or per receiver if there are too many links.
   public let fairness: [ActionFairness]
-  public let network: ClusterNetwork
+  public let network: NetworkSemantics
   /// Whether the ``LivenessPremise`` holds, and a sentence about it; nil if there is none.
   public let livenessPremise: (holds: Bool, text: String)?
 
@@ -45,7 +45,7 @@ public struct ClusterSystem: CompiledModel {
   let overhears: Bool
   private let firstMonitorBit: UInt64
   /// Whether liveness is checked after GST.
-  public let heals: Bool
+  public let stabilises: Bool
   private let fairnessByAction: [UInt64]
   /// Whether each step joins a node's invisible moves with its next visible move.
   var isCompound = false
@@ -75,7 +75,7 @@ public struct ClusterSystem: CompiledModel {
     initialBudgets = Budgets.pack(setting.bounds)
     overhears = !setting.overheard.isEmpty
     firstMonitorBit = UInt64(setting.propositions.count)
-    heals = setting.heals
+    stabilises = setting.stabilises
     propositions =
       setting.propositions.map(\.name)
       + setting.properties.flatMap { ["\($0.name)_violated", "\($0.name)_open"] }
@@ -254,7 +254,7 @@ public struct ClusterSystem: CompiledModel {
     if row[monitorWord] >= cache.monitorKeys.count { refreshCache() }
   }
 
-  public mutating func letter(of row: Span<UInt32>) -> UInt64 {
+  public mutating func truePropositions(in row: Span<UInt32>) -> UInt64 {
     let monitorState = Int(row[monitorWord])
     if monitorState >= cache.monitorLetters.count { refreshCache() }
     var letter = cache.monitorLetters[monitorState] << firstMonitorBit
@@ -268,10 +268,10 @@ public struct ClusterSystem: CompiledModel {
 
   /// Returns the propositions of a quiescent state. If liveness is checked after GST, obligations
   /// that are met after GST no longer count as pending.
-  public mutating func letter(atRest row: Span<UInt32>) -> UInt64 {
-    let letter = letter(of: row)
+  public mutating func truePropositions(whenQuiescent row: Span<UInt32>) -> UInt64 {
+    let letter = truePropositions(in: row)
     let open = MonitorFlags.open << firstMonitorBit
-    if !heals || letter & open == 0 { return letter }
+    if !stabilises || letter & open == 0 { return letter }
     let parts =
       condensedSteps?.splitInboxes(of: row)
       ?? (0..<nodeCount).map { specialised.splitInbox(row[$0]) }
@@ -286,7 +286,7 @@ public struct ClusterSystem: CompiledModel {
   @inline(__always)
   public mutating func fingerprint(of row: Span<UInt32>) -> UInt64 {
     let sum = UInt64(row[sumWord + 1]) << 32 | UInt64(row[sumWord])
-    return (sum &+ UInt64(row[budgetWord]).scattered).scattered
+    return (sum &+ UInt64(row[budgetWord]).stableHash).stableHash
   }
 
   public mutating func fingerprint128(of row: Span<UInt32>) -> Fingerprint128 {
@@ -297,11 +297,11 @@ public struct ClusterSystem: CompiledModel {
     let low = fingerprint(of: row)
     high &+= cache.monitorKeys[Int(row[monitorWord])].high
     for nodeIndex in 0..<nodeCount { high &+= cache.localKeys[Int(row[nodeIndex])].high }
-    return Fingerprint128(high: (high ^ 0x9E37_79B9_7F4A_7C15).scattered, low: low)
+    return Fingerprint128(high: (high ^ 0x9E37_79B9_7F4A_7C15).stableHash, low: low)
   }
 
-  public mutating func demands(
-    ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
+  public mutating func fairActions(
+    takenBy action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> UInt64 {
     let bits = fairnessByAction[action]
     if bits == 0 || row.indices.allSatisfy({ row[$0] == next[$0] }) { return 0 }
@@ -309,16 +309,16 @@ public struct ClusterSystem: CompiledModel {
   }
 
   /// Encodes the interning tables and the vacuity flags.
-  public mutating func encodeMemory() -> [UInt8] { core.encodeTables() }
+  public mutating func encodeCheckpointData() -> [UInt8] { core.encodeTables() }
 
-  public mutating func decodeMemory(_ bytes: [UInt8]) -> Bool {
+  public mutating func restoreCheckpointData(_ bytes: [UInt8]) -> Bool {
     defer { refreshCache() }
     return core.restoreTables(bytes)
   }
 
   public var memoryBytes: Int { core.memoryBytes }
 
-  public mutating func adoptNotes(of other: Self) {
+  public mutating func mergeCoverage(of other: Self) {
     core.mergeCoverage(other.core.exercised, hasDiscarded: other.skippedSteps.discardedFacts)
   }
 
@@ -333,5 +333,5 @@ public struct ClusterSystem: CompiledModel {
   public var networkName: String? { network.rawValue }
 
   /// True: a cluster may become idle, so a deadlock is not an error.
-  public var mayEnd: Bool { true }
+  public var mayTerminate: Bool { true }
 }

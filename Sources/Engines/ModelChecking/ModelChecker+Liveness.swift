@@ -10,14 +10,14 @@ extension ModelChecker {
   ///   - properties: The formulas.
   ///   - stuttering: The states in which a run may stutter; `everywhere` as in TLA+.
   ///   - options: The state limit also applies to the product with each formula's automaton.
-  ///     ``TemporalJudgement/isReduced`` reports whether partial-order reduction could be used.
+  ///     ``TemporalExploration/isReduced`` reports whether partial-order reduction could be used.
   /// - Throws: ``ExplorationError/unsound(_:)`` with symmetry reduction or a state constraint.
   ///   ``ExplorationError/graph(_:)`` if a formula is too large or names an unknown proposition, or
   ///   if a deadlocked state may not stutter.
-  public func judge(
-    _ properties: [TemporalProperty], stuttering: Stuttering,
+  public func checkTemporal(
+    _ properties: [TemporalProperty], stuttering: StutteringPolicy,
     _ options: SearchOptions = SearchOptions()
-  ) throws(ExplorationError) -> TemporalJudgement {
+  ) throws(ExplorationError) -> TemporalExploration {
     try validate([], options)
     if system.hasSymmetry && options.usesSymmetry {
       throw .unsound("symmetry reduction is unsound for temporal formulas")
@@ -33,16 +33,16 @@ extension ModelChecker {
 
   /// - Parameter condensed: The reduced system to build the graph from; nil for the original.
   func checkOnGraph(
-    _ properties: [TemporalProperty], _ stuttering: Stuttering, _ options: SearchOptions,
+    _ properties: [TemporalProperty], _ stuttering: StutteringPolicy, _ options: SearchOptions,
     _ condensed: System?
-  ) throws(ExplorationError) -> TemporalJudgement {
+  ) throws(ExplorationError) -> TemporalExploration {
     let reduction =
       options.usesPartialOrderReduction && condensed == nil ? stubbornSets(for: properties) : nil
     var builder = GraphBuilder(condensed ?? system, options.limits, reduction: reduction)
     var graph = try builder.build()
     if let condensed {
       var system = system
-      system.adoptNotes(of: condensed)
+      system.mergeCoverage(of: condensed)
     }
     var results: [TemporalResult] = []
     for property in properties {
@@ -54,14 +54,14 @@ extension ModelChecker {
     }
     // The graph may fit the state limit while its product with an automaton does not.
     let isIncomplete = results.contains { $0.verdict == .inconclusive }
-    return TemporalJudgement(
+    return TemporalExploration(
       counts: builder.counts, limit: builder.limit ?? (isIncomplete ? .states : nil),
       isReduced: reduction != nil || condensed != nil,
       properties: results)
   }
 
   private func checkFormula(
-    _ property: TemporalProperty, _ stuttering: Stuttering, _ options: SearchOptions,
+    _ property: TemporalProperty, _ stuttering: StutteringPolicy, _ options: SearchOptions,
     _ graph: inout StateGraph, _ condensed: System?
   ) throws(ExplorationError) -> TemporalResult {
     if graph.count == 0 {
@@ -69,7 +69,7 @@ extension ModelChecker {
       result.evidence.isExercised = false
       return result
     }
-    let outcome: GraphJudgement
+    let outcome: GraphCheckResult
     do {
       let checker = try GraphChecker(
         property.formula, in: property.store, stuttering: stuttering,
@@ -78,13 +78,13 @@ extension ModelChecker {
     } catch {
       throw .graph(error)
     }
-    var run: FairRun?
+    var run: FairLasso?
     if let lasso = outcome.lasso {
       if let condensed {
         var found = try LassoExpander(lasso.walk, of: graph, in: condensed, on: system)
         run = try found.expandCounterexample(to: property, stuttering: stuttering)
       } else {
-        run = try FairRun(replaying: lasso.walk, of: graph, on: system)
+        run = try FairLasso(replaying: lasso.walk, of: graph, on: system)
       }
     }
     let isHinted = options.usesPartialOrderReduction && system.usesHints

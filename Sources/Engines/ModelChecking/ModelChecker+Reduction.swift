@@ -27,7 +27,7 @@ extension ModelChecker {
   /// - Returns: The breadth-first result if it has a path, or else that of the walks; nil if
   ///   neither has one.
   private func probe(
-    _ properties: [LetterProperty], _ options: SearchOptions
+    _ properties: [StateProperty], _ options: SearchOptions
   ) throws(ExplorationError) -> Exploration? {
     var probing = Self.probing(options)
     let walked = try walk(Self.walks, properties, probing)
@@ -40,7 +40,7 @@ extension ModelChecker {
   /// Runs the probe, then searches the condensed form for any path, and the compound form for a
   /// shortest path.
   func exploreReduced(
-    _ compound: System, _ properties: [LetterProperty], _ options: SearchOptions
+    _ compound: System, _ properties: [StateProperty], _ options: SearchOptions
   ) throws(ExplorationError) -> Exploration {
     var earlier = try probe(properties, options)
     // On overflow, only the compound search runs.
@@ -64,7 +64,7 @@ extension ModelChecker {
 
   /// Searches a reduced form. Keeps each earlier path, unless it finds a shorter one.
   private func search(
-    _ form: System, improving earlier: Exploration?, _ properties: [LetterProperty],
+    _ form: System, improving earlier: Exploration?, _ properties: [StateProperty],
     _ options: SearchOptions
   ) throws(ExplorationError) -> Exploration {
     var bounded = options
@@ -92,11 +92,11 @@ extension ModelChecker {
   /// Checks formulas on the condensed form if possible, otherwise on the full graph. Also checks
   /// them on random walks that terminate.
   func checkReduced(
-    _ properties: [TemporalProperty], _ stuttering: Stuttering, _ options: SearchOptions
-  ) throws(ExplorationError) -> TemporalJudgement {
+    _ properties: [TemporalProperty], _ stuttering: StutteringPolicy, _ options: SearchOptions
+  ) throws(ExplorationError) -> TemporalExploration {
     let ends = try Self.walks.terminatedWalks(on: system, Self.probing(options))
     let condensed = properties.contains(where: \.usesNext) ? nil : system.condensed
-    var outcome: TemporalJudgement
+    var outcome: TemporalExploration
     do {
       outcome = try checkOnGraph(properties, stuttering, options, condensed)
     } catch .failed where condensed != nil, .unsound where condensed != nil {

@@ -13,7 +13,7 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
   ///
   /// - Throws: An ``ExplorationError`` if the system or the options do not allow a sound answer.
   public func explore(
-    _ properties: [LetterProperty] = [], _ options: SearchOptions = SearchOptions()
+    _ properties: [StateProperty] = [], _ options: SearchOptions = SearchOptions()
   ) throws(ExplorationError) -> Exploration {
     try explore(properties, options, from: nil)
   }
@@ -28,26 +28,28 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
   /// - Throws: ``ExplorationError/checkpoint(_:)`` if the checkpoint is missing, damaged or from
   ///   another search.
   public func resume(
-    from store: any BlockStore, _ properties: [LetterProperty] = [],
+    from store: any BlockStore, _ properties: [StateProperty] = [],
     _ options: SearchOptions = SearchOptions()
   ) throws(ExplorationError) -> Exploration {
     try explore(properties, options, from: store)
   }
 
   private func explore(
-    _ properties: [LetterProperty], _ options: SearchOptions, from saved: (any BlockStore)?
+    _ properties: [StateProperty], _ options: SearchOptions, from saved: (any BlockStore)?
   ) throws(ExplorationError) -> Exploration {
     try validate(properties, options)
     try validateSpill(options, resumes: saved != nil)
     let isSymmetric = options.usesSymmetry && system.hasSymmetry
     if options.usesPartialOrderReduction, !isSymmetric, let compound = system.compound {
-      if options.refusesDeadlock {
+      if options.checksDeadlock {
         throw .unsound("partial-order reduction of this system cannot detect deadlocks")
       }
-      if options.checkpoints != nil || saved != nil { throw .checkpoint(.compound) }
+      if options.checkpoints != nil || saved != nil {
+        throw .checkpoint(.unsupportedForCompoundSearch)
+      }
       return try exploreReduced(compound, properties, options)
     }
-    switch options.identity {
+    switch options.stateComparison {
     case .fingerprint64:
       return try BreadthFirstSearch<System, FingerprintTable<UInt64>>(system, properties, options)
         .run(from: saved)
@@ -66,7 +68,7 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
     _ options: SearchOptions, resumes: Bool
   ) throws(ExplorationError) {
     if options.spill == nil { return }
-    if options.identity == .exact {
+    if options.stateComparison == .exact {
       throw .spill(.unavailable("exact state comparison keeps everything in memory"))
     }
     if options.usesPartialOrderReduction {
@@ -82,7 +84,7 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
   ///
   /// With a depth limit, every state within the limit is still found.
   public func exploreDepthFirst(
-    _ properties: [LetterProperty] = [], _ options: SearchOptions = SearchOptions()
+    _ properties: [StateProperty] = [], _ options: SearchOptions = SearchOptions()
   ) throws(ExplorationError) -> Exploration {
     try validate(properties, options)
     var search = DepthFirstSearch(system, properties, options)
@@ -93,7 +95,7 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
   ///
   /// - Returns: The result and statistics of the last iteration only.
   public func exploreDeepening(
-    _ properties: [LetterProperty] = [], _ options: SearchOptions = SearchOptions()
+    _ properties: [StateProperty] = [], _ options: SearchOptions = SearchOptions()
   ) throws(ExplorationError) -> Exploration {
     try validate(properties, options)
     var depth = 1
@@ -111,7 +113,7 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
 
   /// Checks the properties on seeded random walks.
   public func walk(
-    _ walks: RandomWalks, _ properties: [LetterProperty] = [],
+    _ walks: RandomWalks, _ properties: [StateProperty] = [],
     _ options: SearchOptions = SearchOptions()
   ) throws(ExplorationError) -> Exploration {
     try validate(properties, options)
@@ -119,7 +121,7 @@ public struct ModelChecker<System: TransitionSystem>: Sendable {
   }
 
   func validate(
-    _ properties: [LetterProperty], _ options: SearchOptions
+    _ properties: [StateProperty], _ options: SearchOptions
   ) throws(ExplorationError) {
     let counts = [
       ("properties", properties.count), ("propositions", system.propositions.count),
@@ -141,7 +143,7 @@ extension Exploration {
 
   /// Whether the search found a violated property, a forbidden deadlock or a system failure.
   func isViolated(_ options: SearchOptions) -> Bool {
-    failure != nil || options.refusesDeadlock && deadlock != nil
+    failure != nil || options.checksDeadlock && deadlock != nil
       || properties.contains { $0.verdict == .violated }
   }
 }

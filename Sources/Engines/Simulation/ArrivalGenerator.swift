@@ -31,7 +31,7 @@ struct ArrivalGenerator<Timer: Sendable> {
         - Self.dueTime(scheduledCount - 1, count, span)
     case .poisson(let count, let span):
       // Draw with mean `span` and then divide by `count`, so that rounding does not bias the rate.
-      let mean = min(span.microseconds, Sampler.longest)
+      let mean = min(span.microseconds, Sampler.maxDuration)
       guard let sampler = try? Sampler.exponential(mean: mean) else {
         preconditionFailure("a capped mean is always valid")
       }

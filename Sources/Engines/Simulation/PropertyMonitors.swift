@@ -17,7 +17,7 @@ struct PropertyMonitors<Fact: Sendable> {
   /// The property index of each temporal formula in `formulas`.
   private var formulaProperties: [Int] = []
   @usableFromInline
-  var formulas: (any FormulaJudge<Fact>)?
+  var formulas: (any FormulaSetMonitoring<Fact>)?
   @usableFromInline
   var violations: [Violation?]
   /// Whether facts were emitted since the formulas were last evaluated.
@@ -30,7 +30,7 @@ struct PropertyMonitors<Fact: Sendable> {
     violations = properties.map { _ in nil }
     var formulas: [FormulaProperty<Fact>] = []
     for (number, property) in properties.enumerated() {
-      switch property.judge {
+      switch property.implementation {
       case .monitor(let make):
         monitors.append(make())
         monitorProperties.append(number)
@@ -39,13 +39,13 @@ struct PropertyMonitors<Fact: Sendable> {
         formulaProperties.append(number)
       }
     }
-    self.formulas = FormulaProperty.judge(formulas)
+    self.formulas = FormulaProperty.makeMonitor(formulas)
   }
 
   /// Passes the set of correct nodes to every monitor, at the start of the run.
   mutating func beginRun(correct: NodeSet) {
-    for index in monitors.indices { monitors[index].began(correct: correct) }
-    formulas?.began(correct: correct)
+    for index in monitors.indices { monitors[index].runDidStart(correct: correct) }
+    formulas?.runDidStart(correct: correct)
     collectViolations()
   }
 
@@ -63,7 +63,7 @@ struct PropertyMonitors<Fact: Sendable> {
 
   /// Passes a fact to every monitor whose property is not yet violated.
   @usableFromInline
-  mutating func observe(_ fact: Fact, _ change: FactChange, at moment: Moment) {
+  mutating func observe(_ fact: Fact, _ change: FactChange, at moment: RunPosition) {
     for index in monitors.indices where violations[monitorProperties[index]] == nil {
       violations[monitorProperties[index]] = monitors[index].observe(fact, change, at: moment)
     }
@@ -78,7 +78,7 @@ struct PropertyMonitors<Fact: Sendable> {
   @inline(never)
   mutating func evaluateFormulas() {
     needsEvaluation = false
-    formulas?.settle()
+    formulas?.evaluateStep()
     collectViolations()
   }
 
@@ -89,37 +89,37 @@ struct PropertyMonitors<Fact: Sendable> {
   }
 
   /// Notifies the monitors that the liveness phase has begun.
-  mutating func beginLivenessPhase(core: NodeSet, within bound: UInt64, at moment: Moment) {
+  mutating func beginLivenessPhase(core: NodeSet, within bound: UInt64, at moment: RunPosition) {
     for index in monitors.indices where violations[monitorProperties[index]] == nil {
-      monitors[index].healed(core: core, within: bound, at: moment)
+      monitors[index].networkDidStabilise(core: core, within: bound, at: moment)
     }
-    formulas?.healed(core: core, within: bound, at: moment)
+    formulas?.networkDidStabilise(core: core, within: bound, at: moment)
     collectViolations()
   }
 
   /// Returns the final verdicts. If a limit ended the run, unviolated properties are inconclusive.
-  mutating func verdicts(end: Moment, reachedLimit: Bool) -> [PropertyRecord] {
+  mutating func verdicts(end: RunPosition, reachedLimit: Bool) -> [PropertyRecord] {
     formulas?.advance(to: end)
     evaluateFormulas()
     return properties.indices.map { index in
-      let judgement: Judgement
+      let result: MonitorResult
       if let violation = violations[index] {
-        judgement = Judgement(.violated, violation: violation)
+        result = MonitorResult(.violated, violation: violation)
       } else if reachedLimit {
-        judgement = Judgement(.inconclusive)
+        result = MonitorResult(.inconclusive)
       } else {
-        judgement = self.finalVerdict(index, end)
+        result = self.finalVerdict(index, end)
       }
       return PropertyRecord(
-        name: properties[index].name, tla: properties[index].tla, judgement: judgement)
+        name: properties[index].name, tla: properties[index].tla, result: result)
     }
   }
 
-  private func finalVerdict(_ property: Int, _ end: Moment) -> Judgement {
+  private func finalVerdict(_ property: Int, _ end: RunPosition) -> MonitorResult {
     if let number = formulaProperties.firstIndex(of: property), let formulas {
-      return formulas.judge(number, end: end)
+      return formulas.finalResult(number, end: end)
     }
     let own = monitorProperties.firstIndex(of: property)
-    return own.map { monitors[$0].judge(end: end) } ?? Judgement(.inconclusive)
+    return own.map { monitors[$0].finalResult(end: end) } ?? MonitorResult(.inconclusive)
   }
 }

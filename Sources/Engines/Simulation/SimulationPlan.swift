@@ -19,7 +19,7 @@ public struct SimulationPlan<S: System>: Sendable {
   /// Returns a node's number of CPU cores: the number of inputs that it can process at once.
   public var cores: @Sendable (NodeID) -> Int
   /// The virtual CPU time of cryptographic and other operations.
-  public var prices: CostModel
+  public var costs: CostModel
   public var faults = FaultPlan()
   /// The names of the Byzantine nodes' behaviours, by number.
   public var behaviours: [String] = []
@@ -29,11 +29,11 @@ public struct SimulationPlan<S: System>: Sendable {
       _ sender: NodeID, _ message: S.Message, _ context: inout Context<S>
     ) -> S.Message?
   /// Signs the Byzantine messages that a schedule injects; nil if injection is unsupported.
-  public var speech: MessageInjector?
+  public var messageInjector: MessageInjector?
   /// GST and the delay bound after it; nil for an asynchronous network.
-  public var synchrony: Synchrony?
+  public var synchrony: PartialSynchrony?
   /// The liveness phase, in which a stable quorum must make progress.
-  public var healing: Healing?
+  public var livenessPhase: LivenessPhase?
   /// The open-loop request arrivals at clients.
   public var loads: [LoadPlan<S.Timer>] = []
   /// The virtual time at which the run ends normally.
@@ -51,13 +51,13 @@ public struct SimulationPlan<S: System>: Sendable {
   /// The maximum number of outstanding requests. Exceeding it ends the run as inconclusive.
   public var requestLimit = 1 << 22
   /// Whether to compute the trace digest. Benchmarks turn it off to avoid encoding messages.
-  public var isDigested = true
+  public var computesDigest = true
   /// The maximum number of pending events, checked like ``memoryLimit``.
   public var queueLimit = 1 << 23
   /// The range of event numbers to capture as trace entries.
   public var captured: Range<UInt64> = 0..<0
   /// Restricts the trace entries to these event numbers, ascending; nil means no restriction.
-  public var kept: [UInt64]?
+  public var capturedSubset: [UInt64]?
   /// Whether to record a ``RunJournal``. ``captured`` must then start at the first event.
   public var isJournalled = false
   /// Whether the first violation ends the run. The ending is then reported as the event limit.
@@ -66,7 +66,7 @@ public struct SimulationPlan<S: System>: Sendable {
   public var isLoadEndless = false
   public var measurement = MeasurementPlan()
   /// The faults after which the time to recover is measured.
-  public var windows: [FaultWindow] = []
+  public var faultWindows: [FaultWindow] = []
   /// The regions whose client latency is reported separately.
   public var regions: [(name: String, clients: NodeSet)] = []
   /// Receives trace entries in batches, to bound memory. The last batch stays in
@@ -76,7 +76,7 @@ public struct SimulationPlan<S: System>: Sendable {
   public var progress: (@Sendable (Ticks) -> Void)?
   /// Receives each trace entry before the node's step runs, so it sees an event on which the node
   /// traps. The entries are then not stored in ``Simulator/captured``.
-  public var witness: (@Sendable (TraceEntry) -> Void)?
+  public var onEvent: (@Sendable (TraceEntry) -> Void)?
   /// A scripted order of events, which replaces ordering by time.
   public var schedule: Schedule?
 
@@ -87,7 +87,7 @@ public struct SimulationPlan<S: System>: Sendable {
     profile = { _, _ in 0 }
     stores = { _, _ in StoreProfile() }
     cores = { _ in 1 }
-    prices = CostModel()
+    costs = CostModel()
   }
 }
 

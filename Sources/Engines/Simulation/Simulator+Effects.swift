@@ -14,35 +14,35 @@ extension Simulator {
   ///   - step: The step's event number.
   @inlinable
   @inline(__always)
-  mutating func performEffect(at position: Int, of seat: Int, due: UInt64, step: UInt64) {
+  mutating func performEffect(at position: Int, of host: Int, due: UInt64, step: UInt64) {
     switch context.takeEffect(at: position) {
     case .send(let message, let receiver):
       let number = storeMessage(message)
       countSentCopies(of: number, copies: 1)
-      transmit(number, from: seat, to: receiver)
+      transmit(number, from: host, to: receiver)
       freeIfUnreferenced(number)
     case .broadcast(let message, let receivers):
       let number = storeMessage(message)
       countSentCopies(of: number, copies: receivers.count)
-      for receiver in receivers { transmit(number, from: seat, to: receiver) }
+      for receiver in receivers { transmit(number, from: host, to: receiver) }
       freeIfUnreferenced(number)
     case .setTimer(let timer, let delay):
       lastSequenceNumber += 1
       let order = EventClass.timer.order(lastSequenceNumber)
-      let time = hasClocks ? timerDeadline(after: delay, seat) : (Ticks(now) + delay).microseconds
-      let number = timers.set(timer, seat: seat, order: order, due: time)
+      let time = hasClocks ? timerDeadline(after: delay, host) : (Ticks(now) + delay).microseconds
+      let number = timers.set(timer, host: host, order: order, due: time)
       queue.push(
-        EventQueue.Entry(time: time, order: order, slot: number, to: UInt16(seat), from: 0))
+        EventQueue.Entry(time: time, order: order, slot: number, to: UInt16(host), from: 0))
       if timers.staleCount > 4_096, timers.staleCount * 2 > queue.count { dropStaleTimers() }
-    case .cancelTimer(let timer): timers.cancel(timer, seat: seat)
-    case .write(let record, let store, let ticket): write(record, seat, store, ticket)
-    case .forget(let ticket, let store): deleteRecords(ticket, seat, store)
-    case .observe(let fact, let latch): observe(fact, latch, seat, due: due, step: step)
+    case .cancelTimer(let timer): timers.cancel(timer, host: host)
+    case .write(let record, let store, let ticket): write(record, host, store, ticket)
+    case .deleteRecords(let ticket, let store): deleteRecords(ticket, host, store)
+    case .observe(let fact, let latch): observe(fact, latch, host, due: due, step: step)
     case .measure(.milestone(let milestone, let slot)):
       // The host index is in bounds.
-      if unsafe seats[seat].isCorrect { measure(milestone, slot: slot, seat, due: due) }
-    case .measure(let metric): meter.take(metric, seat: seat, now: now)
-    case .lies(let effects): perform(byzantineEffects: effects, of: seat)
+      if unsafe hosts[host].isCorrect { measure(milestone, slot: slot, host, due: due) }
+    case .measure(let metric): meter.record(metric, host: host, now: now)
+    case .byzantine(let effects): perform(byzantineEffects: effects, of: host)
     }
   }
 
@@ -76,9 +76,9 @@ extension Simulator {
   /// Sends one copy of a message over a link.
   @inlinable
   @inline(__always)
-  mutating func transmit(_ number: UInt32, from seat: Int, to receiver: NodeID) {
+  mutating func transmit(_ number: UInt32, from host: Int, to receiver: NodeID) {
     // The host index is in bounds, and the message is in the slab.
-    let sender = unsafe Int(seats[seat].identity.index)
+    let sender = unsafe Int(hosts[host].identity.index)
     let slot = unsafe slab.base + Int(number)
     // The profile index was checked when the link was created.
     let link = unsafe network.link(from: sender, to: receiver)
@@ -86,7 +86,7 @@ extension Simulator {
     guard unsafe link.pointee.partitionCount == 0, !alwaysUsesSlowPath,
       let path = unsafe network.fastPaths[kind]
     else {
-      transmitOnSlowPath(number, from: seat, to: receiver)
+      transmitOnSlowPath(number, from: host, to: receiver)
       return
     }
     if path.loss != .never, unsafe link.pointee.stream.chance(path.loss) {
@@ -126,17 +126,17 @@ extension Simulator {
   /// - Parameter order: The `order` of its queue entry; nil if it is dropped while being sent.
   @inlinable
   mutating func recordDrop(
-    _ reason: MessageRecord.Drop, _ number: UInt32, to seat: Int, order: UInt64? = nil
+    _ reason: MessageRecord.DropReason, _ number: UInt32, to host: Int, order: UInt64? = nil
   ) {
     meter.recordDrop(reason, at: now)
-    if plan.isJournalled { capture(drop: reason, number, to: seat, order: order) }
+    if plan.isJournalled { capture(drop: reason, number, to: host, order: order) }
   }
 
   /// Starts a write and schedules its completion.
   @inlinable
-  mutating func write(_ record: N.S.Record, _ seat: Int, _ store: StoreID, _ ticket: Ticket) {
+  mutating func write(_ record: N.S.Record, _ host: Int, _ store: StoreID, _ ticket: Ticket) {
     precondition(
-      Int(store.index) < stores[seat].count, "\(name(ofHost: seat)) has no store \(store.index)")
+      Int(store.index) < stores[host].count, "\(name(ofHost: host)) has no store \(store.index)")
     var (length, fingerprint): (UInt32, UInt64) = (0, 0)
     if encodesMessages {
       scratch.reset()
@@ -148,30 +148,30 @@ extension Simulator {
       record: record, ticket: ticket, length: length, fingerprint: fingerprint)
     let position = Int(store.index)
     let time =
-      stores[seat][position].faultSources.isEmpty
-      ? stores[seat][position].write(write, at: now)
-      : stores[seat][position].writeWithFaults(write, at: now, &tally)
+      stores[host][position].faultSources.isEmpty
+      ? stores[host][position].write(write, at: now)
+      : stores[host][position].writeWithFaults(write, at: now, &tally)
     // The host index is in bounds. The incarnation identifies writes that a crash cancels.
     enqueue(
-      .stored, at: time, slot: unsafe seats[seat].incarnation, to: UInt16(seat),
+      .stored, at: time, slot: unsafe hosts[host].incarnation, to: UInt16(host),
       from: UInt16(store.index))
   }
 
   /// Deletes a store's records up to and including a ticket.
   @usableFromInline
-  mutating func deleteRecords(_ ticket: Ticket, _ seat: Int, _ store: StoreID) {
+  mutating func deleteRecords(_ ticket: Ticket, _ host: Int, _ store: StoreID) {
     precondition(
-      Int(store.index) < stores[seat].count, "\(name(ofHost: seat)) has no store \(store.index)")
-    stores[seat][Int(store.index)].deleteRecords(upTo: ticket, at: now)
+      Int(store.index) < stores[host].count, "\(name(ofHost: host)) has no store \(store.index)")
+    stores[host][Int(store.index)].deleteRecords(upTo: ticket, at: now)
   }
 
   /// Completes a store's oldest pending write and notifies the node.
   @usableFromInline
   mutating func completeWrite(_ entry: EventQueue.Entry) {
-    let seat = Int(entry.to)
+    let host = Int(entry.to)
     // The host index is in bounds. Ignore a write from before the last crash.
-    guard unsafe seats[seat].incarnation == entry.slot else { return }
-    let (ticket, isStored) = stores[seat][Int(entry.from)].completeOldestWrite(at: now)
+    guard unsafe hosts[host].incarnation == entry.slot else { return }
+    let (ticket, isStored) = stores[host][Int(entry.from)].completeOldestWrite(at: now)
     dispatchOutOfLine(
       EventQueue.Entry(
         time: entry.time, order: entry.order, slot: ticket.number, to: entry.to,
@@ -198,27 +198,27 @@ extension Simulator {
   }
 
   @inlinable
-  mutating func measure(_ milestone: Milestone, slot: UInt64, _ seat: Int, due: UInt64) {
-    meter.take(milestone, slot: slot, seat: seat, due: due, now: now)
+  mutating func measure(_ milestone: RequestMilestone, slot: UInt64, _ host: Int, due: UInt64) {
+    meter.record(milestone, slot: slot, host: host, due: due, now: now)
     // The backlog of an overloaded system must not exhaust the memory.
-    if meter.open.count > plan.requestLimit { stopForMemory() }
+    if meter.open.count > plan.requestLimit { stopAtMemoryLimit() }
   }
 
   /// Passes a fact to the monitors and the latency statistics. Ignores Byzantine nodes.
   @inlinable
   mutating func observe(
-    _ fact: N.S.Fact, _ latch: FactChange, _ seat: Int, due: UInt64, step: UInt64
+    _ fact: N.S.Fact, _ latch: FactChange, _ host: Int, due: UInt64, step: UInt64
   ) {
     // The host index is in bounds.
-    guard unsafe seats[seat].isCorrect else { return }
+    guard unsafe hosts[host].isCorrect else { return }
     if let milestone = N.S.milestone(of: fact) {
-      measure(milestone, slot: fact.slot, seat, due: due)
+      measure(milestone, slot: fact.slot, host, due: due)
     }
     if plan.captured.contains(step) { capture(fact: fact, latch, step: step) }
     if monitors.properties.isEmpty { return }
     monitors.observe(
       fact, latch,
-      at: Moment(step: step, microseconds: now, node: unsafe seats[seat].identity.index))
+      at: RunPosition(step: step, microseconds: now, node: unsafe hosts[host].identity.index))
     if plan.stopsAtViolation, monitors.hasViolation { eventBudget = 0 }
   }
 

@@ -7,9 +7,9 @@ import TemporalLogic
 
 extension Simulator {
   mutating func beginMeasuring() {
-    context.takesMetrics = true
+    context.collectsMetrics = true
     meter.plan = plan.measurement
-    meter.recoveries = plan.windows.map(RecoveryTracker.init)
+    meter.recoveries = plan.faultWindows.map(RecoveryTracker.init)
     meter.regions = plan.regions.map {
       ($0.clients, LatencyRecord(stage: $0.name, histogram: Histogram(digits: .four)))
     }
@@ -18,21 +18,21 @@ extension Simulator {
   /// Returns the verdicts, digests and measurements of a run that has ended.
   ///
   /// The digest includes the final node states, to detect differences that no message revealed.
-  public mutating func finish(_ ending: RunRecord.Ending) -> RunRecord {
+  public mutating func finish(_ ending: RunRecord.EndReason) -> RunRecord {
     digestStates()
     tally[.clock].effective = UInt64(clocks.count { $0?.hadEffect ?? false })
     recordStateChanges()
     var record = RunRecord(seed: plan.seed)
     // `init` has initialised every host and node.
     let members = (0..<hostCount).map {
-      (name(ofHost: $0), unsafe Int(seats[$0].cores), unsafe seats[$0].isCorrect)
+      (name(ofHost: $0), unsafe Int(hosts[$0].cores), unsafe hosts[$0].isCorrect)
     }
     meter.busiestLink = bandwidth.busiestQueue(at: .init(Ticks(now)), names: members.map(\.0))
     // A quiescent system stays idle for the rest of the planned duration.
     let isIdleUntilEnd = ending == .quiet && plan.duration != .never
     let end = isIdleUntilEnd ? max(now, plan.duration.microseconds) : now
     record.measured = meter.finish(
-      at: meter.load.offered > 0 || meter.hasUnsentCommands ? end : now, seats: members)
+      at: meter.load.offered > 0 || meter.hasUnsentCommands ? end : now, hosts: members)
     record.measured.virtualUs = now
     record.measured.series.extend(to: max(now, record.idleFrom.microseconds, 1) - 1)
     meter.fillLatencies(
@@ -41,9 +41,10 @@ extension Simulator {
     recorder.finish(into: &record)
     record.ending = ending
     record.properties = monitors.verdicts(
-      end: Moment(step: recorder.events, microseconds: end, node: 0), reachedLimit: ending.isCut)
+      end: RunPosition(step: recorder.events, microseconds: end, node: 0),
+      reachedLimit: ending.reachedLimit)
     for index in record.properties.indices {
-      record.properties[index].judgement.violation?.nameNodes(members.map(\.0))
+      record.properties[index].result.violation?.substituteNodeNames(members.map(\.0))
     }
     record.measured.faults = zip(FaultKind.allCases, tally.faults).compactMap { kind, count in
       guard count != FaultCount() else { return nil }
@@ -79,7 +80,7 @@ extension Simulator {
   /// Runs to the end, following the plan's schedule if there is one, and returns the results.
   ///
   /// - Throws: `ScheduleError` if a step of the schedule cannot be performed.
-  public mutating func record() throws(ScheduleError) -> RunRecord {
+  public mutating func runToCompletion() throws(ScheduleError) -> RunRecord {
     if let schedule = plan.schedule {
       return finish(try run(schedule))
     }
@@ -95,23 +96,23 @@ extension Simulator {
     let end = Ticks(now)
     recorder.isOn = false
     plan.progress = nil
-    if plan.witness == nil { plan.captured = 0..<0 }
+    if plan.onEvent == nil { plan.captured = 0..<0 }
     extendRunForLatencies(of: &record, end: end)
     for shift in (0...6).reversed() {
       let open = record.properties.indices.filter {
-        record.properties[$0].judgement.openSince != nil
+        record.properties[$0].result.pendingSince != nil
       }
       if open.isEmpty { return }
       plan.duration = end + Ticks(end.microseconds >> shift)
-      if run().isCut { return }
+      if run().reachedLimit { return }
       let later = monitors.verdicts(
-        end: Moment(step: recorder.events, microseconds: now, node: 0), reachedLimit: false)
+        end: RunPosition(step: recorder.events, microseconds: now, node: 0), reachedLimit: false)
       for index in open {
-        let judgement = later[index].judgement
-        guard judgement.verdict == .holds || judgement.openSince ?? 0 > end.microseconds else {
+        let result = later[index].result
+        guard result.verdict == .holds || result.pendingSince ?? 0 > end.microseconds else {
           continue
         }
-        record.properties[index].judgement = Judgement(.presumablyHolds)
+        record.properties[index].result = MonitorResult(.presumablyHolds)
       }
     }
   }
@@ -122,7 +123,7 @@ extension Simulator {
     let longest = min(Ticks(record.measured.clientLatency?.histogram.max ?? 0) * 2, end)
     for shift in [6, 3, 1, 0] where record.measured.clientLatency?.unfinished.isEmpty == false {
       plan.duration = end + Ticks(longest.microseconds >> shift)
-      if run().isCut { return }
+      if run().reachedLimit { return }
       meter.fillLatencies(
         of: &record.measured, stages: N.S.stages, phases: N.S.phases,
         decisionStage: N.S.decisionStage)
@@ -132,11 +133,11 @@ extension Simulator {
   private mutating func digestStates() {
     guard recorder.isOn, !isFinished else { return }
     isFinished = true
-    for seat in 0..<hostCount {
+    for host in 0..<hostCount {
       scratch.reset()
       // `init` has initialised every host and node.
-      unsafe digestState(nodes[seat], &scratch)
-      recorder.appendState(scratch.fingerprint, seat: seat)
+      unsafe digestState(nodes[host], &scratch)
+      recorder.appendState(scratch.fingerprint, host: host)
     }
   }
 }

@@ -11,7 +11,7 @@ extension Simulator {
   ///
   /// - Returns: The reason why the run ended.
   @inlinable
-  public mutating func run() -> RunRecord.Ending {
+  public mutating func run() -> RunRecord.EndReason {
     let end = min(plan.duration, plan.timeLimit, Ticks(Ticks.never.microseconds - 1)).microseconds
     while let entry = queue.pop() {
       if entry.time > end || recorder.events >= eventBudget {
@@ -31,7 +31,7 @@ extension Simulator {
     if recorder.events < eventBudget { return true }
     guard eventBudget > 0, recorder.events < plan.eventLimit else { return false }
     guard queue.count <= plan.queueLimit, countMemory() <= plan.memoryLimit else {
-      stopForMemory()
+      stopAtMemoryLimit()
       return false
     }
     plan.progress?(Ticks(now))
@@ -43,7 +43,7 @@ extension Simulator {
   /// Returns the reason why the run ends although the event queue is not empty.
   @usableFromInline
   @inline(never)
-  mutating func endReason() -> RunRecord.Ending {
+  mutating func endReason() -> RunRecord.EndReason {
     dropStaleTimers()
     guard let entry = queue.peek, entry.time < Ticks.never.microseconds else { return .quiet }
     let end = min(plan.duration, plan.timeLimit)
@@ -126,23 +126,23 @@ extension Simulator {
   /// Whether a node can handle an input: it is up, and neither busy nor paused.
   @inlinable
   @inline(__always)
-  func isReady(_ seat: UInt16) -> Bool {
+  func isReady(_ host: UInt16) -> Bool {
     // The host index is in bounds.
-    unsafe seats[Int(seat)].blockedBy.rawValue == 0
+    unsafe hosts[Int(host)].blockedBy.rawValue == 0
   }
 
   /// Queues an input for a busy or paused node. Drops it if the node is down.
   @usableFromInline
   @inline(never)
   mutating func queueInput(_ entry: EventQueue.Entry) {
-    let seat = Int(entry.to)
+    let host = Int(entry.to)
     // The host index is in bounds.
-    if unsafe seats[seat].blockedBy.contains(.down) { return discardInput(entry) }
-    if unsafe seats[seat].blockedBy.contains(.paused) { markPauseEffective(seat) }
-    unsafe seats[seat].inputQueue.append(entry)
-    meter.recordQueueLength(unsafe seats[seat].inputQueue.count, at: now)
+    if unsafe hosts[host].blockedBy.contains(.down) { return discardInput(entry) }
+    if unsafe hosts[host].blockedBy.contains(.paused) { markPauseEffective(host) }
+    unsafe hosts[host].inputQueue.append(entry)
+    meter.recordQueueLength(unsafe hosts[host].inputQueue.count, at: now)
     // The host index is in bounds. The limit bounds the backlog of an overloaded node.
-    if unsafe seats[seat].inputQueue.count >= InputQueue.limit { stopForMemory() }
+    if unsafe hosts[host].inputQueue.count >= InputQueue.limit { stopAtMemoryLimit() }
   }
 
   /// Drops an input of a node that is down.
@@ -181,7 +181,7 @@ extension Simulator {
   @inlinable
   @inline(__always)
   mutating func receiveMessage(_ entry: EventQueue.Entry) -> N.S.Message {
-    let seat = Int(entry.to)
+    let host = Int(entry.to)
     let number = Int(entry.slot)
     // The entry holds a reference to the slot, which is therefore initialised.
     let slot = unsafe slab.base + number
@@ -192,7 +192,7 @@ extension Simulator {
     unsafe tally.delivered[Int(slot.pointee.label)] += 1
     if isCaptured { unsafe capture(delivery: slot.pointee, entry) }
     if unsafe slot.pointee.forgeryID != 0 {
-      unsafe countDeliveredForgery(slot.pointee.forgeryID, at: seat)
+      unsafe countDeliveredForgery(slot.pointee.forgeryID, at: host)
     }
     return slab.takeCopy(entry.slot)
   }
@@ -201,7 +201,7 @@ extension Simulator {
   mutating func fireTimer(_ entry: EventQueue.Entry) {
     // The timer may have been cancelled while this input was queued.
     guard timers.isCurrent(entry.slot, order: entry.order) else { return }
-    let timer = timers.removeFired(entry.slot, seat: Int(entry.to))
+    let timer = timers.removeFired(entry.slot, host: Int(entry.to))
     record(timer, .timer, entry)
     stepOutOfLine(Int(entry.to), .timerFired(timer), due: entry.time)
   }
@@ -229,75 +229,75 @@ extension Simulator {
   /// - Parameter due: The input's due time, which is before now if the input was queued.
   @inlinable
   @inline(__always)
-  mutating func step(_ seat: Int, _ input: Input<N.S>, due: UInt64) {
-    callNodeStep(seat, input)
+  mutating func step(_ host: Int, _ input: Input<N.S>, due: UInt64) {
+    callNodeStep(host, input)
     if context.cost == .zero {
-      performEffects(of: seat, due: due, step: recorder.events)
+      performEffects(of: host, due: due, step: recorder.events)
     } else {
-      deferEffects(of: seat, due: due)
+      deferEffects(of: host, due: due)
     }
   }
 
   /// Calls the node's `step`, and leaves the effects in the context.
   @inlinable
   @inline(__always)
-  mutating func callNodeStep(_ seat: Int, _ input: Input<N.S>) {
+  mutating func callNodeStep(_ host: Int, _ input: Input<N.S>) {
     // The host index is in bounds.
-    let identity = unsafe seats[seat].identity
-    context.begin(
-      as: identity, at: hasClocks ? localTime(of: seat) : Ticks(now),
+    let identity = unsafe hosts[host].identity
+    context.beginStep(
+      as: identity, at: hasClocks ? localTime(of: host) : Ticks(now),
       key: cluster.members[Int(identity.index)].key,
-      nextTicket: unsafe seats[seat].nextTicket)
-    // Use a local pointer: ThreadSanitizer treats `nodes[seat]` as an access to all of `self`.
-    let node = unsafe nodes + seat
+      nextTicket: unsafe hosts[host].nextTicket)
+    // Use a local pointer: ThreadSanitizer treats `nodes[host]` as an access to all of `self`.
+    let node = unsafe nodes + host
     unsafe node.pointee.step(input, &context)
     if context.logLines != nil { captureLog() }
-    unsafe seats[seat].nextTicket = context.ticketAfter
+    unsafe hosts[host].nextTicket = context.nextTicketNumber
   }
 
   /// A non-inlined variant of `step`, for cold paths.
   @inlinable
   @inline(never)
-  mutating func stepOutOfLine(_ seat: Int, _ input: Input<N.S>, due: UInt64) {
-    callNodeStep(seat, input)
+  mutating func stepOutOfLine(_ host: Int, _ input: Input<N.S>, due: UInt64) {
+    callNodeStep(host, input)
     if context.cost == .zero {
-      performEffectsOutOfLine(of: seat, due: due, step: recorder.events)
+      performEffectsOutOfLine(of: host, due: due, step: recorder.events)
     } else {
-      deferEffects(of: seat, due: due)
+      deferEffects(of: host, due: due)
     }
   }
 
   /// A non-inlined variant of `performEffects`, for cold paths.
   @inlinable
   @inline(never)
-  mutating func performEffectsOutOfLine(of seat: Int, due: UInt64, step: UInt64) {
-    performEffects(of: seat, due: due, step: step)
+  mutating func performEffectsOutOfLine(of host: Int, due: UInt64, step: UInt64) {
+    performEffects(of: host, due: due, step: step)
   }
 
   /// Performs all effects in the context, then evaluates the temporal formulas.
   @inlinable
   @inline(__always)
-  mutating func performEffects(of seat: Int, due: UInt64, step: UInt64) {
+  mutating func performEffects(of host: Int, due: UInt64, step: UInt64) {
     let count = context.count
     if count == 0 { return }
-    for position in 0..<count { performEffect(at: position, of: seat, due: due, step: step) }
-    context.forgetEffects()
+    for position in 0..<count { performEffect(at: position, of: host, due: due, step: step) }
+    context.markEffectsTaken()
     if monitors.needsEvaluation { evaluateFormulas() }
   }
 
   /// Occupies a CPU core for the cost of the step, and defers its effects until then.
   @usableFromInline
   @inline(never)
-  mutating func deferEffects(of seat: Int, due: UInt64) {
+  mutating func deferEffects(of host: Int, due: UInt64) {
     var effects = ContiguousArray<Effect<N.S>>()
     effects.reserveCapacity(context.count)
     for position in 0..<context.count { effects.append(context.takeEffect(at: position)) }
-    context.forgetEffects()
+    context.markEffectsTaken()
     // The host index is in bounds.
     let work = DeferredEffects(
-      effects: effects, incarnation: unsafe seats[seat].incarnation, due: due,
+      effects: effects, incarnation: unsafe hosts[host].incarnation, due: due,
       step: recorder.events,
-      totalPausedTime: unsafe seats[seat].totalPausedTime)
+      totalPausedTime: unsafe hosts[host].totalPausedTime)
     let number: UInt32
     if let free = freeDeferredIndices.popLast() {
       number = free
@@ -306,48 +306,48 @@ extension Simulator {
       number = UInt32(deferredSteps.count)
       deferredSteps.append(work)
     }
-    unsafe seats[seat].busyCores += 1
-    meter.nodes[seat].work = meter.nodes[seat].work + context.cost
-    if unsafe seats[seat].busyCores >= seats[seat].cores {
-      unsafe seats[seat].blockedBy.insert(.busy)
+    unsafe hosts[host].busyCores += 1
+    meter.nodes[host].work = meter.nodes[host].work + context.cost
+    if unsafe hosts[host].busyCores >= hosts[host].cores {
+      unsafe hosts[host].blockedBy.insert(.busy)
     }
     enqueue(
-      .completion, at: (Ticks(now) + context.cost).microseconds, slot: number, to: UInt16(seat),
+      .completion, at: (Ticks(now) + context.cost).microseconds, slot: number, to: UInt16(host),
       from: 0)
   }
 
   /// Performs a step's deferred effects, frees its CPU core, and handles queued inputs.
   @usableFromInline
   mutating func completeWork(_ entry: EventQueue.Entry) {
-    let seat = Int(entry.to)
+    let host = Int(entry.to)
     let work = deferredSteps[Int(entry.slot)]
     // The host index is in bounds. A crash since the step began discards its effects.
-    let isLost = unsafe seats[seat].incarnation != work.incarnation
-    if !isLost, unsafe seats[seat].blockedBy.contains(.paused) {
-      markPauseEffective(seat)
-      return unsafe seats[seat].pausedCompletions.append(entry)
+    let isLost = unsafe hosts[host].incarnation != work.incarnation
+    if !isLost, unsafe hosts[host].blockedBy.contains(.paused) {
+      markPauseEffective(host)
+      return unsafe hosts[host].pausedCompletions.append(entry)
     }
-    if !isLost, unsafe seats[seat].totalPausedTime > work.totalPausedTime {
+    if !isLost, unsafe hosts[host].totalPausedTime > work.totalPausedTime {
       return postponeCompletion(entry)
     }
     deferredSteps[Int(entry.slot)] = DeferredEffects(
       effects: [], incarnation: 0, due: 0, step: 0, totalPausedTime: 0)
     freeDeferredIndices.append(entry.slot)
     if isLost { return }
-    unsafe seats[seat].busyCores -= 1
-    unsafe seats[seat].blockedBy.remove(.busy)
+    unsafe hosts[host].busyCores -= 1
+    unsafe hosts[host].blockedBy.remove(.busy)
     journal?.setCause(work.step, lastSequenceNumber: lastSequenceNumber)
     for effect in work.effects { context.perform(effect) }
-    performEffectsOutOfLine(of: seat, due: work.due, step: work.step)
-    drainInputQueue(seat)
+    performEffectsOutOfLine(of: host, due: work.due, step: work.step)
+    drainInputQueue(host)
   }
 
   /// Delays a step's completion by the time for which its node was paused.
   @usableFromInline
   mutating func postponeCompletion(_ entry: EventQueue.Entry) {
-    let seat = Int(entry.to)
+    let host = Int(entry.to)
     // The host index is in bounds.
-    let stalled = unsafe seats[seat].totalPausedTime
+    let stalled = unsafe hosts[host].totalPausedTime
     let time = Ticks(entry.time) + Ticks(stalled - deferredSteps[Int(entry.slot)].totalPausedTime)
     deferredSteps[Int(entry.slot)].totalPausedTime = stalled
     enqueue(.completion, at: time.microseconds, slot: entry.slot, to: entry.to, from: 0)
@@ -358,9 +358,9 @@ extension Simulator {
   /// At a limit, the inputs return to the event queue, so that the run is not reported as
   /// quiescent.
   @usableFromInline
-  mutating func drainInputQueue(_ seat: Int) {
+  mutating func drainInputQueue(_ host: Int) {
     // The host index is in bounds.
-    while isReady(UInt16(seat)), let entry = unsafe seats[seat].inputQueue.popFirst() {
+    while isReady(UInt16(host)), let entry = unsafe hosts[host].inputQueue.popFirst() {
       if isWithinLimits() { dispatchOutOfLine(entry) } else { queue.push(entry) }
     }
   }

@@ -24,7 +24,7 @@ public struct Simulator<N: Node>: ~Copyable {
   @usableFromInline
   let nodes: UnsafeMutablePointer<N>
   @usableFromInline
-  let seats: UnsafeMutablePointer<HostState>
+  let hosts: UnsafeMutablePointer<HostState>
   @usableFromInline
   let hostCount: Int
   @usableFromInline
@@ -57,7 +57,7 @@ public struct Simulator<N: Node>: ~Copyable {
   @usableFromInline
   let cluster: Cluster<N>
   @usableFromInline
-  let cryptographer: Cryptographer
+  let cryptographer: CryptoProvider
   @usableFromInline
   var plan: SimulationPlan<N.S>
   /// Whether every message takes the slow path, because of Twins, bandwidth limits or GST.
@@ -82,7 +82,7 @@ public struct Simulator<N: Node>: ~Copyable {
   var isFinished = false
   /// The limit that ended the run; nil for the event limit.
   @usableFromInline
-  var exceededLimit: RunRecord.Ending?
+  var exceededLimit: RunRecord.EndReason?
   /// The total encoded size of the node states, when last measured.
   var stateBytes: UInt64 = 0
   var nextStateMeasurement: UInt64 = 0
@@ -97,9 +97,9 @@ public struct Simulator<N: Node>: ~Copyable {
   public internal(set) var journal: RunJournal?
   /// The schedule steps performed so far, each identifying its input exactly. The event number is 0
   /// if the step caused no event, for example at a crashed node.
-  public internal(set) var performed: [RunJournal.Entry] = []
+  public internal(set) var performedSteps: [RunJournal.Entry] = []
   /// Computes the state changes of a step. If set, trace entries include these changes.
-  public var compare: (@Sendable (_ before: N, _ after: N) -> [StateChange])?
+  public var diffStates: (@Sendable (_ before: N, _ after: N) -> [StateChange])?
   /// Encodes a node's final state for the trace digest. The default encodes the whole state.
   public var digestState: @Sendable (N, inout CanonicalWriter) -> Void = { $0.encode(into: &$1) }
   /// The state before the latest step that was captured.
@@ -108,7 +108,7 @@ public struct Simulator<N: Node>: ~Copyable {
 
   /// Prepares a run. `cryptographer` must be the one that created the cluster's keys.
   public init(
-    _ cluster: Cluster<N>, cryptographer: Cryptographer, plan: SimulationPlan<N.S>,
+    _ cluster: Cluster<N>, cryptographer: CryptoProvider, plan: SimulationPlan<N.S>,
     properties: [Property<N.S.Fact>]
   ) {
     let members = cluster.members
@@ -118,51 +118,52 @@ public struct Simulator<N: Node>: ~Copyable {
     self.cryptographer = cryptographer
     let plan = Self.normalisePlan(plan, to: members)
     self.plan = plan
-    livenessPhaseStart = plan.schedule?.heals == true ? nil : plan.healing?.at
+    livenessPhaseStart = plan.schedule?.startsLivenessPhase == true ? nil : plan.livenessPhase?.at
     Self.validatePlan(plan, nodeCount: members.count)
     hostCount = count
     alwaysUsesSlowPath =
-      !plan.faults.twins.isEmpty || plan.synchrony != nil || plan.healing != nil
+      !plan.faults.twins.isEmpty || plan.synchrony != nil || plan.livenessPhase != nil
       || !plan.bandwidth.isEmpty
     clocks = members.indices.map { NodeClock(NodeID($0), plan.faults.clocks) }
     hasClocks = clocks.contains { $0 != nil }
     effectiveTwins = plan.faults.twins.map { _ in false }
     encodesMessages =
-      plan.isDigested || !plan.bandwidth.isEmpty || plan.profiles.contains { $0.bytesPerSecond > 0 }
+      plan.computesDigest || !plan.bandwidth.isEmpty
+      || plan.profiles.contains { $0.bytesPerSecond > 0 }
     eventBudget = min(plan.eventLimit, Self.checkInterval)
     context = Context(
-      cryptographer: cryptographer, prices: plan.prices,
+      cryptographer: cryptographer, costs: plan.costs,
       choices: .streams(seed: plan.seed, nodes: members.count))
     // The simulator owns both buffers. They are initialised below and freed in `deinit`.
     unsafe nodes = .allocate(capacity: count)
-    unsafe seats = .allocate(capacity: count)
+    unsafe hosts = .allocate(capacity: count)
     network = Network(
       size: members.count, seed: plan.seed, profiles: plan.profiles, profile: plan.profile)
     bandwidth = BandwidthQueues(
-      plan.bandwidth, seats: members.indices.map(NodeID.init) + plan.faults.twins.map(\.node))
-    timers = TimerTable(seats: count)
+      plan.bandwidth, hosts: members.indices.map(NodeID.init) + plan.faults.twins.map(\.node))
+    timers = TimerTable(hosts: count)
     stores = []
-    recorder = TraceRecorder(isOn: plan.isDigested)
-    meter = PerformanceMeter(stages: N.S.stages.count, phases: N.S.phases.count, seats: count)
+    recorder = TraceRecorder(isOn: plan.computesDigest)
+    meter = PerformanceMeter(stages: N.S.stages.count, phases: N.S.phases.count, hosts: count)
     monitors = PropertyMonitors(properties)
     loads = []
     let byzantine = plan.faults.byzantine
-    for seat in 0..<count {
+    for host in 0..<count {
       let identity =
-        seat < members.count ? NodeID(seat) : plan.faults.twins[seat - members.count].node
+        host < members.count ? NodeID(host) : plan.faults.twins[host - members.count].node
       let member = members[Int(identity.index)]
-      unsafe (nodes + seat).initialize(to: member.node)
-      unsafe (seats + seat).initialize(
+      unsafe (nodes + host).initialize(to: member.node)
+      unsafe (hosts + host).initialize(
         to: HostState(identity: identity, cores: UInt16(max(1, min(plan.cores(identity), 65_535)))))
-      unsafe seats[seat].isCorrect = !byzantine.contains(identity)
-      stores.append(Self.makeStores(of: member, seat: seat, identity, plan))
+      unsafe hosts[host].isCorrect = !byzantine.contains(identity)
+      stores.append(Self.makeStores(of: member, host: host, identity, plan))
     }
     monitors.beginRun(correct: NodeSet(members.indices.map(NodeID.init)).subtracting(byzantine))
     tally.byBehaviour = plan.behaviours.map { _ in FaultCount() }
     beginMeasuring()
     shareColludersKeys()
-    tally.byType = N.S.Message.labels.map(MessageRecord.ByType.init)
-    if plan.isJournalled { journal = RunJournal(seats: count) }
+    tally.byType = N.S.Message.labels.map(MessageRecord.TypeCounts.init)
+    if plan.isJournalled { journal = RunJournal(hosts: count) }
     scheduleInitialEvents()
   }
 
@@ -170,8 +171,8 @@ public struct Simulator<N: Node>: ~Copyable {
     // `init` has initialised every host and node.
     unsafe nodes.deinitialize(count: hostCount)
     unsafe nodes.deallocate()
-    unsafe seats.deinitialize(count: hostCount)
-    unsafe seats.deallocate()
+    unsafe hosts.deinitialize(count: hostCount)
+    unsafe hosts.deallocate()
   }
 
   /// Restricts store faults to the nodes that have the store. Adds a behaviour name under which
@@ -180,7 +181,9 @@ public struct Simulator<N: Node>: ~Copyable {
     _ plan: SimulationPlan<N.S>, to members: [Cluster<N>.Member]
   ) -> SimulationPlan<N.S> {
     var plan = plan
-    if plan.schedule?.says ?? false { plan.behaviours.append(Schedule.saying) }
+    if plan.schedule?.injectsMessages ?? false {
+      plan.behaviours.append(Schedule.injectionFaultName)
+    }
     for index in plan.faults.stores.indices {
       let fault = plan.faults.stores[index]
       plan.faults.stores[index].nodes = NodeSet(
@@ -194,15 +197,15 @@ public struct Simulator<N: Node>: ~Copyable {
   }
 
   private static func makeStores(
-    of member: Cluster<N>.Member, seat: Int, _ identity: NodeID, _ plan: SimulationPlan<N.S>
+    of member: Cluster<N>.Member, host: Int, _ identity: NodeID, _ plan: SimulationPlan<N.S>
   ) -> ContiguousArray<StoreDevice<N.S.Record>> {
     ContiguousArray(
       member.stores.indices.map { store in
         var device = StoreDevice<N.S.Record>(
           profile: plan.stores(identity, StoreID(UInt8(store))),
           stream: RandomStream(
-            seed: plan.seed, name: "store", index: UInt64(seat) << 8 | UInt64(store)))
-        device.installFaults(plan.faults, seed: plan.seed, node: identity, seat: seat, store: store)
+            seed: plan.seed, name: "store", index: UInt64(host) << 8 | UInt64(store)))
+        device.installFaults(plan.faults, seed: plan.seed, node: identity, host: host, store: store)
         return device
       })
   }
@@ -223,10 +226,10 @@ public struct Simulator<N: Node>: ~Copyable {
 
   /// Returns the name of a host's node. The second copy of a Twins node gets a prime (′).
   @usableFromInline
-  func name(ofHost seat: Int) -> String {
+  func name(ofHost host: Int) -> String {
     let twins = plan.faults.twins
-    guard seat >= cluster.members.count else { return cluster.members[seat].name }
-    return cluster.members[Int(twins[seat - cluster.members.count].node.index)].name + "′"
+    guard host >= cluster.members.count else { return cluster.members[host].name }
+    return cluster.members[Int(twins[host - cluster.members.count].node.index)].name + "′"
   }
 
   /// The maximum number of inputs dropped at crashed nodes. Reaching it ends the run.
@@ -240,7 +243,7 @@ public struct Simulator<N: Node>: ~Copyable {
   /// Traps on a plan that names nodes which do not exist.
   private static func validatePlan(_ plan: SimulationPlan<N.S>, nodeCount: Int) {
     let faults = plan.faults
-    let seats = nodeCount + faults.twins.count
+    let hosts = nodeCount + faults.twins.count
     for (position, twin) in faults.twins.enumerated() {
       precondition(Int(twin.node.index) < nodeCount, "twin \(twin.node) of \(nodeCount) nodes")
       precondition(
@@ -255,12 +258,12 @@ public struct Simulator<N: Node>: ~Copyable {
       precondition(Int(node.index) < nodeCount, "the clock of node \(node) of \(nodeCount) nodes")
     }
     for node in faults.crashes.map(\.node) + faults.pauses.map(\.node) {
-      precondition(Int(node.index) < seats, "a fault of node \(node) of \(seats)")
+      precondition(Int(node.index) < hosts, "a fault of node \(node) of \(hosts)")
     }
     for node in faults.partitions.flatMap(\.sides).flatMap({ $0 }) + plan.loads.map(\.node) {
       precondition(Int(node.index) < nodeCount, "node \(node) of \(nodeCount) nodes")
     }
-    for node in plan.healing?.nodes ?? NodeSet() {
+    for node in plan.livenessPhase?.nodes ?? NodeSet() {
       precondition(Int(node.index) < nodeCount, "node \(node) of \(nodeCount) nodes stabilises")
     }
   }

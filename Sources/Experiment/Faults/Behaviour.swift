@@ -3,18 +3,18 @@ public import Machine
 
 /// One way in which a Byzantine node misbehaves, during a window of time.
 ///
-/// Most cases of ``Act`` work for every system. A ``Forger`` adds attacks on one protocol.
+/// Most cases of ``Attack`` work for every system. A ``Forger`` adds attacks on one protocol.
 @Canonical
 public struct Behaviour<N: Forging>: Canonical {
   /// A kind of Byzantine misbehaviour.
   @Canonical
-  public enum Act: Canonical {
+  public enum Attack: Canonical {
     /// Sends nothing to these nodes.
     case silent(to: NodeSet)
     /// Delays messages to these nodes.
     case delay(to: NodeSet, by: Ticks)
     /// Resends a message that the node recently sent or received.
-    case replay(Replay<N.S>)
+    case replay(ReplayBuffer<N.S>)
     /// Breaks the signature of each message, and also sends copies that impersonate these nodes.
     case badSignature(as: NodeSet)
     /// Discards the node's durable records when it restarts.
@@ -30,14 +30,14 @@ public struct Behaviour<N: Forging>: Canonical {
 
   /// Identifies the behaviour in fault counts and traces.
   public let number: BehaviourSet
-  public var act: Act
+  public var attack: Attack
   /// The time at which the behaviour starts, on the node's clock.
   public let from: Ticks
   /// The time at which the behaviour ends, on the node's clock.
   public let until: Ticks
 
-  public init(_ act: Act, number: BehaviourSet, from: Ticks = .zero, until: Ticks = .never) {
-    self.act = act
+  public init(_ act: Attack, number: BehaviourSet, from: Ticks = .zero, until: Ticks = .never) {
+    self.attack = act
     self.number = number
     self.from = from
     self.until = until
@@ -46,12 +46,12 @@ public struct Behaviour<N: Forging>: Canonical {
   func isActive(at now: Ticks) -> Bool { from <= now && now < until }
 
   /// Filters or changes an input before the honest node gets it. Returns false to drop the input.
-  mutating func admits(
+  mutating func allowsInput(
     _ input: inout Input<N.S>, at node: N, _ output: inout InterceptedEffects<N.S>,
     _ context: inout Context<N.S>
   ) -> Bool {
     output.behaviour = number
-    switch act {
+    switch attack {
     case .amnesia:
       if case .start(let durable) = input, !durable.isEmpty {
         input = .start(durable: [])
@@ -59,18 +59,20 @@ public struct Behaviour<N: Forging>: Canonical {
       }
     case .censor(let nodes):
       if case .received(let message, let sender) = input,
-        nodes.contains(sender) || node.speaks(message, for: nodes)
+        nodes.contains(sender) || node.carriesRequest(message, of: nodes)
       {
-        output.withhold(from: nodes.contains(sender) ? [sender] : nodes)
+        output.recordWithheld(from: nodes.contains(sender) ? [sender] : nodes)
         return false
       }
     case .replay(var replay):
       if case .received(let message, _) = input { replay.remember(message) }
-      act = .replay(replay)
+      attack = .replay(replay)
     case .forge(var forgery):
-      let isAdmitted = forgery.admits(input, at: node, &context)
-      act = .forge(forgery)
-      if !isAdmitted, case .received(_, let sender) = input { output.withhold(from: [sender]) }
+      let isAdmitted = forgery.allowsInput(input, at: node, &context)
+      attack = .forge(forgery)
+      if !isAdmitted, case .received(_, let sender) = input {
+        output.recordWithheld(from: [sender])
+      }
       return isAdmitted
     case .silent, .delay, .badSignature, .equivocate: break  // These change only the output.
     }
@@ -84,49 +86,49 @@ public struct Behaviour<N: Forging>: Canonical {
     _ context: inout Context<N.S>
   ) {
     output.behaviour = number
-    switch act {
+    switch attack {
     case .silent(let nodes):
       let me = context.me
       output.rewrite { departure, output in
         var lost = departure.receivers.intersection(nodes)
         lost.remove(me)
-        output.withhold(from: lost)
-        return [departure.to(departure.receivers.subtracting(lost))]
+        output.recordWithheld(from: lost)
+        return [departure.withReceivers(departure.receivers.subtracting(lost))]
       }
     case .delay(let nodes, let delay):
       let number = number
       output.rewrite { departure, _ in
         let late = departure.receivers.intersection(nodes)
         return [
-          departure.to(departure.receivers.subtracting(late)),
-          departure.to(late).delayed(by: delay, number),
+          departure.withReceivers(departure.receivers.subtracting(late)),
+          departure.withReceivers(late).delayed(by: delay, number),
         ]
       }
     case .replay(var replay):
       replay.rewrite(&output, &context)
-      act = .replay(replay)
+      attack = .replay(replay)
     case .badSignature(let others):
       output.rewrite { departure, output in
         var forged = others.flatMap { other in
-          node.counterfeits(of: departure.message, as: other).map { output.forge(departure, $0) }
+          node.impersonations(of: departure.message, as: other).map { output.forge(departure, $0) }
         }
         if let broken = N.withBrokenSignature(departure.message) {
           if others.isEmpty { return [output.forge(departure, broken)] }
         } else if forged.isEmpty {
-          output.miss()
+          output.recordNoEffect()
         }
         forged.insert(departure, at: 0)
         return forged
       }
     case .censor(let nodes):
       output.rewrite { departure, output in
-        guard node.speaks(departure.message, for: nodes) else { return [departure] }
-        output.withhold(from: departure.receivers)
+        guard node.carriesRequest(departure.message, of: nodes) else { return [departure] }
+        output.recordWithheld(from: departure.receivers)
         return []
       }
     case .forge(var forgery):
       forgery.rewrite(&output, after: input, at: node, among: colluders, &context)
-      act = .forge(forgery)
+      attack = .forge(forgery)
     case .equivocate: equivocate(&output, at: node, &context)
     case .amnesia: break  // Amnesia changes only the `start` input.
     }
@@ -138,18 +140,20 @@ public struct Behaviour<N: Forging>: Canonical {
   ) {
     output.rewrite { departure, output in
       let honest = departure.message
-      let versions = node.constructions(hearing: [], &context).filter {
+      let versions = node.signableMessages(given: [], &context).filter {
         ($0.label, $0.view, $0.slot) == (honest.label, honest.view, honest.slot)
           && $0.conflictKey == honest.conflictKey
       }
       guard versions.count > 1 else {
-        output.miss()
+        output.recordNoEffect()
         return [departure]
       }
       return departure.receivers.flatMap { receiver in
         let pick = context.choose(versions.count + 1)
         return (pick < versions.count ? [versions[pick]] : versions).map {
-          $0 == honest ? departure.to([receiver]) : output.forge(departure.to([receiver]), $0)
+          $0 == honest
+            ? departure.withReceivers([receiver])
+            : output.forge(departure.withReceivers([receiver]), $0)
         }
       }
     }

@@ -22,7 +22,7 @@ public struct FaultPlan: Equatable, Sendable {
   /// acknowledged writes. A node is Byzantine for the whole run. Crashes, pauses, partitions, other
   /// store faults and clock faults do not make a node Byzantine.
   public var byzantine: NodeSet {
-    coalitions.reduce(NodeSet(twins.map(\.node)).union(lyingStores)) { $0.union($1) }
+    coalitions.reduce(NodeSet(twins.map(\.node)).union(nodesWithByzantineStores)) { $0.union($1) }
   }
 
   /// Returns `node` and the Byzantine nodes that share their keys with it.
@@ -31,8 +31,8 @@ public struct FaultPlan: Equatable, Sendable {
   }
 
   /// The nodes with a store that may lose or alter acknowledged writes.
-  public var lyingStores: NodeSet {
-    stores.reduce(NodeSet()) { $1.isLie ? $0.union($1.nodes) : $0 }
+  public var nodesWithByzantineStores: NodeSet {
+    stores.reduce(NodeSet()) { $1.isByzantine ? $0.union($1.nodes) : $0 }
   }
 }
 
@@ -66,7 +66,7 @@ public struct Partition: Equatable, Sendable {
   }
 
   /// Whether the partition, while active, blocks a directed link.
-  public func closes(from sender: NodeID, to receiver: NodeID) -> Bool {
+  public func blocks(from sender: NodeID, to receiver: NodeID) -> Bool {
     func isBefore(_ one: NodeID, _ other: NodeID) -> Bool {
       sides.drop { !$0.contains(one) }.dropFirst().contains { $0.contains(other) }
     }

@@ -4,7 +4,7 @@ public import Machine
 /// A node that can be made Byzantine. It describes how its messages can be forged.
 ///
 /// Every requirement has a default. `extension MyNode: Forging {}` is enough to withhold, delay and
-/// replay messages. Implement `constructions(hearing:_:)` next: equivocation and the model
+/// replay messages. Implement `signableMessages(given:_:)` next: equivocation and the model
 /// checker's adversary both use it. For an attack that needs knowledge of the protocol, write a
 /// ``Forger``.
 public protocol Forging: Node {
@@ -16,75 +16,75 @@ public protocol Forging: Node {
 
   /// Copies of a message that impersonate another node, without its valid signature. Empty if there
   /// are none.
-  func counterfeits(of message: S.Message, as other: NodeID) -> [S.Message]
+  func impersonations(of message: S.Message, as other: NodeID) -> [S.Message]
 
   /// Returns every message that the node could construct and sign within a model check's bounds.
   ///
   /// The adversary may send any of them. Return none if they are unknown or too many.
   ///
   /// `observed` holds the messages that other nodes send when they start. The node may reuse them.
-  func constructions(hearing observed: [S.Message], _ context: inout Context<S>) -> [S.Message]
+  func signableMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S.Message]
 
   /// Messages that need other nodes' signatures, and carry invalid ones instead.
   ///
   /// A node that verifies signatures ignores them, so the adversary may send them without limit.
-  func fabrications(hearing observed: [S.Message], _ context: inout Context<S>) -> [S.Message]
+  func badlySignedMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S.Message]
 
   /// Predicts the messages that this started node will send later, in order, regardless of replies.
   ///
   /// List only messages that a Byzantine node can reuse. Return none if they are unknown.
-  func foreseen(_ context: inout Context<S>) -> [S.Message]
+  func predictedMessages(_ context: inout Context<S>) -> [S.Message]
 
   /// Whether the node, if Byzantine, builds forgeries from messages that other nodes have signed.
   var reusesObservedSignatures: Bool { get }
 
   /// Whether the node can build a forgery from this message.
-  func makesUse(of message: S.Message) -> Bool
+  func canForge(from message: S.Message) -> Bool
 
   /// Stores an intercepted message, and sends every forgery that the stored messages allow.
   ///
   /// Each forgery may be delivered at any time, repeatedly, or never. `observed` holds the initial
   /// and the predicted messages of the other nodes.
-  mutating func overhear(
-    _ message: S.Message, hearing observed: [S.Message], _ context: inout Context<S>)
+  mutating func intercept(
+    _ message: S.Message, given observed: [S.Message], _ context: inout Context<S>)
 
   /// The kind of quorum certificate that a message is; nil if it is not one.
   ///
   /// Two certificates of one kind that differ only in their signatures are interchangeable.
-  static func proof(of message: S.Message) -> UInt8?
+  static func certificateKind(of message: S.Message) -> UInt8?
 
   /// Re-signs a message that a schedule injects, with only this node's key.
   ///
   /// - Returns: Nil if the message needs other nodes' signatures, or if that is unknown.
-  func spoken(_ message: S.Message, _ context: inout Context<S>) -> S.Message?
+  func signedForInjection(_ message: S.Message, _ context: inout Context<S>) -> S.Message?
 
   /// Whether a message carries a request of one of these nodes, whoever forwards it.
-  func speaks(_ message: S.Message, for nodes: NodeSet) -> Bool
+  func carriesRequest(_ message: S.Message, of nodes: NodeSet) -> Bool
 }
 
 extension Forging {
   public static func withBrokenSignature(_ message: S.Message) -> S.Message? { nil }
-  public func counterfeits(of message: S.Message, as other: NodeID) -> [S.Message] { [] }
-  public func constructions(hearing observed: [S.Message], _ context: inout Context<S>) -> [S
+  public func impersonations(of message: S.Message, as other: NodeID) -> [S.Message] { [] }
+  public func signableMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S
     .Message]
   { [] }
-  public func fabrications(hearing observed: [S.Message], _ context: inout Context<S>) -> [S
+  public func badlySignedMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S
     .Message]
   {
     []
   }
-  public func foreseen(_ context: inout Context<S>) -> [S.Message] { [] }
+  public func predictedMessages(_ context: inout Context<S>) -> [S.Message] { [] }
   public var reusesObservedSignatures: Bool { false }
-  public func makesUse(of message: S.Message) -> Bool { false }
-  public mutating func overhear(
-    _ message: S.Message, hearing observed: [S.Message], _ context: inout Context<S>
+  public func canForge(from message: S.Message) -> Bool { false }
+  public mutating func intercept(
+    _ message: S.Message, given observed: [S.Message], _ context: inout Context<S>
   ) {}
-  public static func proof(of message: S.Message) -> UInt8? { nil }
+  public static func certificateKind(of message: S.Message) -> UInt8? { nil }
   /// By default, a schedule can inject only the node's signable messages.
-  public func spoken(_ message: S.Message, _ context: inout Context<S>) -> S.Message? {
-    constructions(hearing: [], &context).contains(message) ? message : nil
+  public func signedForInjection(_ message: S.Message, _ context: inout Context<S>) -> S.Message? {
+    signableMessages(given: [], &context).contains(message) ? message : nil
   }
-  public func speaks(_ message: S.Message, for nodes: NodeSet) -> Bool { false }
+  public func carriesRequest(_ message: S.Message, of nodes: NodeSet) -> Bool { false }
 }
 
 /// An attack on one protocol, with its own state.
@@ -97,7 +97,7 @@ public protocol Forger: Canonical {
   associatedtype N: Node
 
   /// Returns false to drop an input before the honest node gets it.
-  mutating func admits(_ input: Input<N.S>, at node: N, _ context: inout Context<N.S>) -> Bool
+  mutating func allowsInput(_ input: Input<N.S>, at node: N, _ context: inout Context<N.S>) -> Bool
 
   /// Rewrites the effects of the honest node's step.
   ///
@@ -114,7 +114,7 @@ public protocol Forger: Canonical {
 }
 
 extension Forger {
-  public mutating func admits(
+  public mutating func allowsInput(
     _ input: Input<N.S>, at node: N, _ context: inout Context<N.S>
   ) -> Bool { true }
 }

@@ -14,37 +14,38 @@ public struct InterceptedEffects<S: System> {
   init(_ effects: [Effect<S>]) { self.effects = effects }
 
   /// Sends a message. It counts as forged, unless the caller states that it is genuine.
-  public mutating func send(_ message: S.Message, to receivers: NodeSet, isLie: Bool = true) {
+  public mutating func send(_ message: S.Message, to receivers: NodeSet, isForged: Bool = true) {
     if receivers.isEmpty { return }
-    guard isLie else { return effects.append(.broadcast(message, to: receivers)) }
-    effects.append(.lies([.message(message, to: receivers, after: .zero, by: behaviour)]))
+    guard isForged else { return effects.append(.broadcast(message, to: receivers)) }
+    effects.append(.byzantine([.message(message, to: receivers, after: .zero, by: behaviour)]))
   }
 
   /// Records that a message to or from these nodes was dropped.
-  public mutating func withhold(from nodes: NodeSet) {
+  public mutating func recordWithheld(from nodes: NodeSet) {
     if nodes.isEmpty { return }
-    effects.append(.lies([.withheld(from: nodes, by: behaviour)]))
+    effects.append(.byzantine([.withheld(from: nodes, by: behaviour)]))
   }
 
   /// Records that the node tampered with its own state.
-  mutating func recordTampering() { effects.append(.lies([.altered(by: behaviour)])) }
+  mutating func recordTampering() { effects.append(.byzantine([.tampered(by: behaviour)])) }
 
   /// Records that the behaviour tried to act, without effect.
-  public mutating func miss() { effects.append(.lies([.missed(by: behaviour)])) }
+  public mutating func recordNoEffect() { effects.append(.byzantine([.noEffect(by: behaviour)])) }
 
-  public var departures: [Departure<S>] { effects.compactMap(Departure.init) }
+  public var outgoingMessages: [OutgoingMessage<S>] { effects.compactMap(OutgoingMessage.init) }
 
   /// Replaces each outgoing message with what a closure returns.
   ///
   /// The closure must mark its changes: use ``forge(_:_:)`` for a changed message, and
   /// ``withhold(from:)`` for removed receivers.
   public mutating func rewrite(
-    _ edit: (_ departure: Departure<S>, _ output: inout InterceptedEffects<S>) -> [Departure<S>]
+    _ edit: (_ departure: OutgoingMessage<S>, _ output: inout InterceptedEffects<S>) ->
+      [OutgoingMessage<S>]
   ) {
     var rewritten = InterceptedEffects([])
     rewritten.behaviour = behaviour
     for effect in effects {
-      if let departure = Departure(effect) {
+      if let departure = OutgoingMessage(effect) {
         for changed in edit(departure, &rewritten) where !changed.receivers.isEmpty {
           rewritten.effects.append(changed.effect)
         }
@@ -57,7 +58,7 @@ public struct InterceptedEffects<S: System> {
 }
 
 /// An outgoing message of a Byzantine node, genuine or forged.
-public struct Departure<S: System> {
+public struct OutgoingMessage<S: System> {
   public var message: S.Message
   public var receivers: NodeSet
   /// The delay added to the link's own.
@@ -73,14 +74,14 @@ public struct Departure<S: System> {
       self.init(message, to: [receiver])
       isUnicast = true
     case .broadcast(let message, let receivers): self.init(message, to: receivers)
-    case .lies(let effects):
+    case .byzantine(let effects):
       // Behaviours put exactly one element into this array.
       guard case .message(let message, let receivers, let delay, let behaviours) = effects.first
       else { return nil }
       self.init(message, to: receivers)
       self.delay = delay
       self.behaviours = behaviours
-    case .setTimer, .cancelTimer, .write, .forget, .observe, .measure: return nil
+    case .setTimer, .cancelTimer, .write, .deleteRecords, .observe, .measure: return nil
     }
   }
 
@@ -92,7 +93,7 @@ public struct Departure<S: System> {
   }
 
   /// Returns a copy that is addressed to `receivers`.
-  public func to(_ receivers: NodeSet) -> Self {
+  public func withReceivers(_ receivers: NodeSet) -> Self {
     var other = self
     other.receivers = receivers
     other.isUnicast = false
@@ -122,18 +123,18 @@ public struct Departure<S: System> {
       }
       return .broadcast(message, to: receivers)
     }
-    return .lies([.message(message, to: receivers, after: delay, by: behaviours)])
+    return .byzantine([.message(message, to: receivers, after: delay, by: behaviours)])
   }
 }
 
 extension InterceptedEffects {
   /// Returns a forged replacement for an outgoing message, attributed to the current behaviour.
-  public func forge(_ departure: Departure<S>, _ message: S.Message) -> Departure<S> {
+  public func forge(_ departure: OutgoingMessage<S>, _ message: S.Message) -> OutgoingMessage<S> {
     departure.forged(message, by: behaviour)
   }
 
   /// Returns an outgoing message with an extra delay, attributed to the current behaviour.
-  public func delay(_ departure: Departure<S>, by delay: Ticks) -> Departure<S> {
+  public func delay(_ departure: OutgoingMessage<S>, by delay: Ticks) -> OutgoingMessage<S> {
     departure.delayed(by: delay, behaviour)
   }
 }

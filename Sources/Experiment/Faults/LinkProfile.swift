@@ -22,7 +22,7 @@ public struct LinkProfile: Equatable, Sendable {
   /// Whether the link is FIFO.
   public var isOrdered: Bool
   /// Whether only delay, jitter and loss apply, so that the simulator can use its fast path.
-  public var isPlain: Bool {
+  public var allowsFastPath: Bool {
     @inlinable get {
       duplicate == .never && reorder == .never && corrupt == .never
         && bytesPerSecond == 0 && !isOrdered
@@ -30,7 +30,7 @@ public struct LinkProfile: Equatable, Sendable {
   }
 
   /// Removes all faults, and keeps the delays, the bandwidth and the order.
-  public mutating func calm() {
+  public mutating func removeFaults() {
     loss = .never
     duplicate = .never
     reorder = .never
@@ -54,9 +54,9 @@ extension Sampler {
   /// A constant delay of zero.
   public static var instant: Sampler { .always(.zero) }
 
-  /// A constant delay, capped at `Sampler.longest`.
+  /// A constant delay, capped at `Sampler.maxDuration`.
   public static func always(_ time: Ticks) -> Sampler {
-    guard let sampler = try? Sampler.constant(min(time.microseconds, longest)) else {
+    guard let sampler = try? Sampler.constant(min(time.microseconds, maxDuration)) else {
       preconditionFailure("a capped constant is always valid")
     }
     return sampler

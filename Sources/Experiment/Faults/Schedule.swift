@@ -21,7 +21,7 @@ public struct Schedule: Equatable, Sendable {
     case crash(NodeID)
     case restart(NodeID)
     /// A Byzantine node sends a message, given by its canonical bytes. It arrives at once.
-    case say(label: UInt8, from: NodeID, to: NodeID, message: [UInt8])
+    case inject(label: UInt8, from: NodeID, to: NodeID, message: [UInt8])
     /// Starts the liveness phase. Messages in flight between nodes are lost.
     case heal
   }
@@ -34,58 +34,60 @@ public struct Schedule: Equatable, Sendable {
     /// A time before the input is due is allowed, since networks and clocks are inexact.
     public var at: Ticks?
     /// Whether the message is duplicated, so that a copy stays in flight.
-    public var keeps = false
+    public var keepsCopy = false
     /// The index of the bit to flip in the encoded message.
-    public var flip: Int?
+    public var flippedBit: Int?
     /// Identifies the input by content. Used in place of `nth` when impossible steps are skipped.
-    public var mark: Mark?
+    public var inputKey: InputKey?
 
-    public init(_ action: Action, at time: Ticks? = nil, keeps: Bool = false, flip: Int? = nil) {
-      (self.keeps, self.flip) = (keeps, flip)
+    public init(
+      _ action: Action, at time: Ticks? = nil, keepsCopy: Bool = false, flippedBit: Int? = nil
+    ) {
+      (self.keepsCopy, self.flippedBit) = (keepsCopy, flippedBit)
       self.action = action
       self.at = time
     }
   }
 
   /// Distinguishes pending inputs that have the same type, sender and receiver.
-  public struct Mark: Equatable, Sendable {
+  public struct InputKey: Equatable, Sendable {
     public var view: UInt32
     public var slot: UInt64
     /// The fingerprint of the encoded message or timer.
     public var payload: UInt64
     /// The simulated host that receives the input. The two copies of a Twins node differ in it.
-    public var seat: UInt16
+    public var host: UInt16
 
-    public init(view: UInt32, slot: UInt64, payload: UInt64, seat: UInt16) {
+    public init(view: UInt32, slot: UInt64, payload: UInt64, host: UInt16) {
       self.view = view
       self.slot = slot
       self.payload = payload
-      self.seat = seat
+      self.host = host
     }
   }
 
   public var steps: [Step]
   /// Whether normal timed simulation continues after the last step.
-  public var goesOn: Bool
+  public var continuesAfterLastStep: Bool
   /// Whether impossible steps are skipped.
   public var isLenient = false
 
   /// Whether a step starts the liveness phase, overriding the planned time.
-  public var heals: Bool { steps.contains { $0.action == .heal } }
+  public var startsLivenessPhase: Bool { steps.contains { $0.action == .heal } }
 
   /// Whether any step injects a message from a Byzantine node.
-  public var says: Bool {
+  public var injectsMessages: Bool {
     steps.contains { step in
-      if case .say = step.action { true } else { false }
+      if case .inject = step.action { true } else { false }
     }
   }
 
   /// The name under which reports count injected messages.
-  package static let saying = "say"
+  package static let injectionFaultName = "say"
 
-  public init(_ steps: [Step], goesOn: Bool = false) {
+  public init(_ steps: [Step], continuesAfterLastStep: Bool = false) {
     self.steps = steps
-    self.goesOn = goesOn
+    self.continuesAfterLastStep = continuesAfterLastStep
   }
 }
 
@@ -94,15 +96,15 @@ public struct ScheduleError: Error, Equatable, Sendable {
   /// The reason why a step cannot be performed.
   public enum Reason: Equatable, Sendable {
     /// The step names an input that is not pending.
-    case nothingWaits
+    case inputNotPending
     /// The step names a node that does not exist.
     case unknownNode
     /// The step starts the liveness phase, but the plan has none or it has already started.
-    case nothingHeals
+    case noLivenessPhase
     /// The sender is not Byzantine, or cannot construct the message.
-    case unsayable
+    case cannotForge
     /// The step's time is before `now`, the time of the previous step.
-    case past(now: Ticks)
+    case timeInPast(now: Ticks)
   }
 
   /// The index of the step, from 0.
@@ -132,11 +134,11 @@ extension ScheduleError.Reason: CustomStringConvertible {
   /// The text that follows "step N" in an error message.
   public var description: String {
     switch self {
-    case .nothingWaits: "names an input that is not pending"
+    case .inputNotPending: "names an input that is not pending"
     case .unknownNode: "names a node that does not exist"
-    case .nothingHeals: "starts a liveness phase that is missing or has already started"
-    case .unsayable: "makes a node send a message that it cannot forge"
-    case .past(let now): "is earlier than \(now), when the step before it happened"
+    case .noLivenessPhase: "starts a liveness phase that is missing or has already started"
+    case .cannotForge: "makes a node send a message that it cannot forge"
+    case .timeInPast(let now): "is earlier than \(now), when the step before it happened"
     }
   }
 }
@@ -146,20 +148,20 @@ extension Schedule.Action {
   public var node: NodeID? {
     switch self {
     case .deliver(_, _, let node, _), .timer(_, let node, _), .stored(let node, _, _),
-      .client(let node), .crash(let node), .restart(let node), .say(_, _, let node, _):
+      .client(let node), .crash(let node), .restart(let node), .inject(_, _, let node, _):
       node
     case .heal: nil
     }
   }
 
   /// Returns a copy of the action that selects the `nth` matching input.
-  package func named(nth: Int) -> Schedule.Action {
+  package func selecting(nth: Int) -> Schedule.Action {
     switch self {
     case .deliver(let label, let from, let to, _):
       .deliver(label: label, from: from, to: to, nth: nth)
     case .timer(let label, let node, _): .timer(label: label, node: node, nth: nth)
     case .stored(let node, let store, _): .stored(node: node, store: store, nth: nth)
-    case .client, .crash, .restart, .say, .heal: self
+    case .client, .crash, .restart, .inject, .heal: self
     }
   }
 }

@@ -31,7 +31,7 @@ public struct StoreFault: Hashable, Sendable {
     ///
     /// A node with such a store counts as Byzantine, and its facts are not checked. Slow, failed
     /// and torn writes do not count.
-    public var isLie: Bool {
+    public var isByzantine: Bool {
       switch self {
       case .delay, .unavailable, .torn: false
       case .ackBeforeDurable, .truncateTail, .rollback, .bitRot: true
@@ -39,7 +39,7 @@ public struct StoreFault: Hashable, Sendable {
     }
 
     /// Whether a crash triggers the fault. Otherwise a write triggers it.
-    public var isOfCrashes: Bool {
+    public var isTriggeredByCrash: Bool {
       switch self {
       case .torn, .truncateTail, .rollback: true
       case .delay, .unavailable, .ackBeforeDurable, .bitRot: false
@@ -47,7 +47,7 @@ public struct StoreFault: Hashable, Sendable {
     }
 
     /// The category of the fault in a run's fault counts.
-    public var counted: FaultKind {
+    public var faultKind: FaultKind {
       switch self {
       case .delay: .storeDelay
       case .unavailable: .storeUnavailable
@@ -85,8 +85,8 @@ public struct StoreFault: Hashable, Sendable {
     self.by = by
   }
 
-  public func isInForce(at time: Ticks) -> Bool { from <= time && time < until }
+  public func isActive(at time: Ticks) -> Bool { from <= time && time < until }
 
   /// Whether the affected nodes count as Byzantine.
-  public var isLie: Bool { kind.isLie && chance != .never && from < until }
+  public var isByzantine: Bool { kind.isByzantine && chance != .never && from < until }
 }

@@ -6,7 +6,7 @@ import Machine
 public struct CanaryReport: Canonical {
   public var caseName: String
   /// The settings that plant the bug, such as `mutant=skipWAL`.
-  public var words: String
+  public var overrides: String
   /// The first seed that exposed the bug; nil if no seed did.
   public var seed: UInt64?
   /// The property that failed.
@@ -15,10 +15,10 @@ public struct CanaryReport: Canonical {
   public var replay: String
 
   public init(
-    caseName: String, words: String, seed: UInt64?, property: String?, replay: String
+    caseName: String, overrides: String, seed: UInt64?, property: String?, replay: String
   ) {
     self.caseName = caseName
-    self.words = words
+    self.overrides = overrides
     self.seed = seed
     self.property = property
     self.replay = replay

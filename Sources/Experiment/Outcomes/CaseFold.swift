@@ -5,7 +5,7 @@ import TemporalLogic
 ///
 /// The report does not depend on the order in which runs are added or merged. So workers and
 /// machines can share a seed sweep.
-public struct CaseFold: Sendable {
+public struct CaseAggregator: Sendable {
   /// The case's name; empty when the scenario has one case.
   public let name: String
   /// The parameters of the case, as written in the scenario file.
@@ -21,7 +21,7 @@ public struct CaseFold: Sendable {
   /// The order in which the report lists kinds of faults; others follow by name.
   public var faultKinds: [String] = []
 
-  public var sum = CaseSum()
+  public var totals = CaseTotals()
 
   public init(
     name: String, parameters: [(name: String, value: String)], expectations: CaseExpectations
@@ -31,7 +31,7 @@ public struct CaseFold: Sendable {
     self.expectations = expectations
   }
 
-  public var runs: Int { sum.seeds.count }
+  public var runs: Int { totals.seeds.count }
 
   /// Adds one run.
   ///
@@ -41,26 +41,26 @@ public struct CaseFold: Sendable {
   @discardableResult
   public mutating func add(_ record: RunRecord) -> Bool {
     let unmet = record.properties.filter {
-      !expectations.property($0.name).isMet(by: $0.judgement)
+      !expectations.expectation($0.name).isMet(by: $0.result)
     }
     let isExcused = unmet.allSatisfy { property in
-      let verdicts = expectations.property(property.name).verdicts
+      let verdicts = expectations.expectation(property.name).verdicts
       // An expected violation need not occur in every seed.
-      if verdicts.contains(.violated), VerdictExpectation.unsaid.isMet(by: property.judgement) {
+      if verdicts.contains(.violated), VerdictExpectation.implicit.isMet(by: property.result) {
         return true
       }
-      return property.judgement.verdict == .vacuous
+      return property.result.verdict == .vacuous
         && (verdicts.contains(.holds) || verdicts.contains(.presumablyHolds))
     }
-    sum.add(record, isMet: unmet.isEmpty)
-    if !unmet.isEmpty, isExcused { sum.excusedSeeds.append(record.seed) }
+    totals.add(record, isMet: unmet.isEmpty)
+    if !unmet.isEmpty, isExcused { totals.excusedSeeds.append(record.seed) }
     return !isExcused
   }
 
   /// Adds further runs of the same case.
-  public mutating func merge(_ other: CaseFold) {
+  public mutating func merge(_ other: CaseAggregator) {
     precondition(name == other.name, "cannot merge the runs of different cases")
-    sum.merge(other.sum)
+    totals.merge(other.totals)
   }
 
   /// Builds the report of the runs so far.
@@ -84,13 +84,15 @@ public struct CaseFold: Sendable {
     if let first = seeds.first, seeds.allSatisfy({ $0.computed == first.computed }) {
       report.computed = first.computed
     }
-    report.each = keepsEverySeed ? seeds : seeds.filter { !$0.isMet }
+    report.listedSeeds = keepsEverySeed ? seeds : seeds.filter { !$0.isMet }
     report.samples = seeds.compactMap(\.sample)
     report.digest = Self.digest(of: seeds)
     report.distinctDigests = Self.countDistinctDigests(seeds)
-    report.agreesWithRealSignatures = sum.agreesWithRealSignatures
-    report.traps = sum.traps.sorted { $0.seed < $1.seed }
-    for index in sum.traps.indices { report.traps[index].replay = replay(report.traps[index].seed) }
+    report.agreesWithRealSignatures = totals.agreesWithRealSignatures
+    report.traps = totals.traps.sorted { $0.seed < $1.seed }
+    for index in totals.traps.indices {
+      report.traps[index].replay = replay(report.traps[index].seed)
+    }
     if let seed = report.traps.first?.seed ?? seedToReplay(report) ?? seeds.first?.seed {
       report.replay = replay(seed)
     }
@@ -99,9 +101,9 @@ public struct CaseFold: Sendable {
 
   /// The seeds in ascending order. In a sweep, `sum.excusedSeeds` count as passing.
   private var sortedSeeds: [SeedSummary] {
-    var seeds = sum.seeds.sorted { $0.seed < $1.seed }
+    var seeds = totals.seeds.sorted { $0.seed < $1.seed }
     guard seeds.count > 1 else { return seeds }
-    let excused = sum.excusedSeeds.sorted()
+    let excused = totals.excusedSeeds.sorted()
     var next = 0
     for index in seeds.indices where next < excused.count && seeds[index].seed == excused[next] {
       seeds[index].isMet = true
@@ -111,12 +113,13 @@ public struct CaseFold: Sendable {
   }
 
   private func addMeasurements(_ report: inout CaseReport) {
-    report.endings = RunRecord.Ending.allCases.map { ending in
-      CaseReport.EndingCount(ending: ending, runs: UInt64(sum.seeds.count { $0.ending == ending }))
+    report.endings = RunRecord.EndReason.allCases.map { ending in
+      CaseReport.EndReasonCount(
+        ending: ending, runs: UInt64(totals.seeds.count { $0.ending == ending }))
     }.filter { $0.runs > 0 }
-    let measured = sum.measured
+    let measured = totals.measured
     report.measured = measured
-    report.sections = sum.sections.filter { !$0.isEmpty }.map { section in
+    report.seedGroupPercentiles = totals.seedGroupLatencies.filter { !$0.isEmpty }.map { section in
       LatencyRecord.percentiles.compactMap { section.value(at: $0.percentile) }
     }
     report.faults = Self.ordered(measured.faults, by: faultKinds, \.kind)
@@ -127,23 +130,23 @@ public struct CaseFold: Sendable {
   private func propertySummaries(
     first: UInt64?, _ replay: (_ seed: UInt64) -> String
   ) -> [PropertySummary] {
-    let checked = sum.tallies.map { tally in
+    let checked = totals.tallies.map { tally in
       var summary = PropertySummary(
-        name: tally.name, tla: tally.tla, expectation: expectations.property(tally.name),
-        judgement: tally.judgement)
+        name: tally.name, tla: tally.tla, expectation: expectations.expectation(tally.name),
+        result: tally.result)
       summary.violations = tally.violations
-      summary.firstSeed = tally.judgement.verdict == .holds ? nil : tally.seed
+      summary.firstSeed = tally.result.verdict == .holds ? nil : tally.seed
       summary.replay = (summary.firstSeed ?? first).map(replay)
       return summary
     }
     let unchecked = expectations.properties.filter { expected in
-      !sum.tallies.contains { $0.name == expected.name }
+      !totals.tallies.contains { $0.name == expected.name }
     }
     return checked
       + unchecked.map {
         PropertySummary(
           name: $0.name, tla: nil, expectation: $0.expectation,
-          judgement: Judgement(.inconclusive))
+          result: MonitorResult(.inconclusive))
       }
   }
 

@@ -53,14 +53,14 @@ extension CaseReport {
 
   private func commonFigure(_ name: String) -> FigureValue? {
     switch name {
-    case "offered": perRun(measured.load.offered)
-    case "admitted": perRun(measured.load.admitted)
-    case "completed": perRun(measured.load.completed)
-    case "rejected": perRun(measured.load.rejected)
-    case "censored": perRun(measured.load.censored)
-    case "missed": perRun(measured.load.missed)
-    case "events": perRun(measured.events)
-    case "virtual", "virtualTime": perRun(measured.virtualUs, .microseconds)
+    case "offered": meanPerRun(measured.load.offered)
+    case "admitted": meanPerRun(measured.load.admitted)
+    case "completed": meanPerRun(measured.load.completed)
+    case "rejected": meanPerRun(measured.load.rejected)
+    case "censored": meanPerRun(measured.load.unfinished)
+    case "missed": meanPerRun(measured.load.missed)
+    case "events": meanPerRun(measured.events)
+    case "virtual", "virtualTime": meanPerRun(measured.virtualUs, .microseconds)
     case "perSecond", "throughput":
       measured.throughput.time == .zero
         ? nil : FigureValue(.perSecondMilli, measured.perSecondMilli)
@@ -75,22 +75,22 @@ extension CaseReport {
     guard let last = parts.last else { return nil }
     if parts.count == 1 {
       switch last {
-      case "sent": return perRun(measured.messages.sent)
-      case "delivered": return perRun(measured.messages.delivered)
-      case "dropped": return perRun(measured.messages.dropped)
-      case "duplicated": return perRun(measured.messages.duplicated)
-      case "bytes": return perRun(measured.messages.bytes, .bytes)
+      case "sent": return meanPerRun(measured.messages.sent)
+      case "delivered": return meanPerRun(measured.messages.delivered)
+      case "dropped": return meanPerRun(measured.messages.dropped)
+      case "duplicated": return meanPerRun(measured.messages.duplicated)
+      case "bytes": return meanPerRun(measured.messages.bytes, .bytes)
       default: return nil
       }
     }
     // A message type that was never sent has no entry, and counts as 0.
     let type =
       measured.messages.byType.first { $0.label == parts.first }
-      ?? MessageRecord.ByType(label: last)
+      ?? MessageRecord.TypeCounts(label: last)
     switch last {
-    case "sent": return perRun(type.sent)
-    case "delivered": return perRun(type.delivered)
-    case "bytes": return perRun(type.bytes, .bytes)
+    case "sent": return meanPerRun(type.sent)
+    case "delivered": return meanPerRun(type.delivered)
+    case "bytes": return meanPerRun(type.bytes, .bytes)
     default: return nil
     }
   }
@@ -101,9 +101,9 @@ extension CaseReport {
       measured.faults.first { $0.kind == kind }
       ?? FaultRecord(kind: kind, requested: 0, injected: 0, effective: 0)
     return switch part {
-    case "requested": perRun(fault.requested)
-    case "injected": perRun(fault.injected)
-    case "effective": perRun(fault.effective)
+    case "requested": meanPerRun(fault.requested)
+    case "injected": meanPerRun(fault.injected)
+    case "effective": meanPerRun(fault.effective)
     default: nil
     }
   }
@@ -122,14 +122,14 @@ extension CaseReport {
 
   private func cryptoFigure(_ part: String) -> FigureValue? {
     switch part {
-    case "signs": perRun(measured.crypto.signs)
-    case "verifies": perRun(measured.crypto.verifies)
-    case "distinct": perRun(measured.crypto.distinct)
+    case "signs": meanPerRun(measured.crypto.signs)
+    case "verifies": meanPerRun(measured.crypto.verifies)
+    case "distinct": meanPerRun(measured.crypto.distinct)
     default: nil
     }
   }
 
-  private func perRun(_ total: UInt64, _ unit: FigureUnit = .count) -> FigureValue? {
+  private func meanPerRun(_ total: UInt64, _ unit: FigureUnit = .count) -> FigureValue? {
     runs == 0 ? nil : FigureValue(unit, UInt128(total), over: runs)
   }
 }

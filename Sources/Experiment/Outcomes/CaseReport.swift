@@ -4,12 +4,12 @@ import TemporalLogic
 
 /// The outcome of one case over all seeds.
 @Canonical
-public struct CaseReport: Measured, Canonical {
+public struct CaseReport: HasMeasurements, Canonical {
   /// The case's name, such as `n=4,byzantine=2`; empty when the scenario has one case.
   public var name: String
   /// The parameters of the case, as written in the scenario file.
   public var parameters: [(name: String, value: String)] { values.map { ($0.path, $0.value) } }
-  private var values: [DrawnValue]
+  private var values: [ScenarioValue]
   public var point = SweepPoint()
   /// The index of the case in the scenario file.
   public var position = 0
@@ -17,11 +17,11 @@ public struct CaseReport: Measured, Canonical {
   public var samples: [SeedSample] = []
   /// The ``LatencyRecord/percentiles`` of client latency in each of up to ten groups of seeds.
   /// Confidence intervals are computed from their spread.
-  public var sections: [[UInt64]] = []
+  public var seedGroupPercentiles: [[UInt64]] = []
   /// The number of runs, one per seed.
   public var runs: UInt64 = 0
-  /// The number of runs for each ``RunRecord/Ending`` that occurred.
-  public var endings: [EndingCount] = []
+  /// The number of runs for each ``RunRecord/EndReason`` that occurred.
+  public var endings: [EndReasonCount] = []
   public var properties: [PropertySummary] = []
   /// The figures for which the scenario has an expectation.
   public var figures: [FigureSummary] = []
@@ -29,11 +29,11 @@ public struct CaseReport: Measured, Canonical {
   public var loadModel = "open"
   public var measured = Measurements()
   /// The scenario fields that were drawn at random. Empty unless there is exactly one run.
-  public var drawn: [DrawnValue] = []
+  public var drawn: [ScenarioValue] = []
   /// The defaults that the system derived from other fields. Empty if they differ between seeds.
-  public var computed: [DrawnValue] = []
+  public var computed: [ScenarioValue] = []
   /// The failing seeds, or all seeds if ``CaseFold/keepsEverySeed`` is set.
-  public var each: [SeedSummary] = []
+  public var listedSeeds: [SeedSummary] = []
   public var distinctDigests: UInt64 = 0
   /// The trace digest of a single seed, or a hash of the trace digests of all seeds.
   public var digest = ""
@@ -50,14 +50,14 @@ public struct CaseReport: Measured, Canonical {
 
   public init(name: String, parameters: [(name: String, value: String)]) {
     self.name = name
-    values = parameters.map { DrawnValue(path: $0.name, value: $0.value) }
+    values = parameters.map { ScenarioValue(path: $0.name, value: $0.value) }
   }
 
   /// Whether every expectation was met.
   public var isMet: Bool { !hasFailed && !isInconclusive && !isUnconfirmed }
 
   /// Whether the case has a failure that no further step or seed can undo.
-  public var hasFailedForGood: Bool {
+  public var hasDefinitelyFailed: Bool {
     !traps.isEmpty || agreesWithRealSignatures == false
       || properties.contains {
         $0.verdict == .violated && !$0.expectation.verdicts.contains(.violated)
@@ -85,11 +85,11 @@ public struct CaseReport: Measured, Canonical {
 
   /// The number of runs that ended for the same reason.
   @Canonical
-  public struct EndingCount: Canonical {
-    public var ending: RunRecord.Ending
+  public struct EndReasonCount: Canonical {
+    public var ending: RunRecord.EndReason
     public var runs: UInt64
 
-    public init(ending: RunRecord.Ending, runs: UInt64) {
+    public init(ending: RunRecord.EndReason, runs: UInt64) {
       self.ending = ending
       self.runs = runs
     }

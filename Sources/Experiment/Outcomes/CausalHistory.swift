@@ -44,7 +44,7 @@ public struct CausalHistory: Equatable, Sendable {
   /// Returns `events` and all events that happen before them, in order. Ignores unknown events.
   ///
   /// - Complexity: O(``count``)
-  public func past(of events: [UInt64]) -> [UInt64] {
+  public func causalPast(of events: [UInt64]) -> [UInt64] {
     var isPast = [Bool](repeating: false, count: causes.count + 1)
     for event in events where event <= count { isPast[Int(event)] = true }
     for event in stride(from: causes.count, to: 0, by: -1) where isPast[event] {

@@ -12,20 +12,20 @@ public struct CausalPast: Canonical {
   /// The number of events in the run up to the violation.
   public var events: UInt64
   /// The number of events that are hidden because they had no effect.
-  public var leftOut: UInt64
+  public var noEffectCount: UInt64
   /// The number of early events that are hidden for lack of space.
-  public var cut: UInt64
+  public var truncatedCount: UInt64
 
   /// The maximum number of events to show.
-  public static let longest = 60
+  public static let maxSteps = 60
 
   /// Returns the events to trace in order to explain `violation`, and the number of older events in
   /// its causal history that are skipped.
-  public static func wanted(
+  public static func eventsToTrace(
     _ history: CausalHistory, _ violation: Violation
   ) -> (events: [UInt64], older: UInt64) {
-    let past = history.past(of: violation.against + [violation.step])
-    let kept = past.suffix(longest * 20)
+    let past = history.causalPast(of: violation.against + [violation.step])
+    let kept = past.suffix(maxSteps * 20)
     return (Array(kept), UInt64(past.count - kept.count))
   }
 
@@ -37,18 +37,18 @@ public struct CausalPast: Canonical {
     events = violation.step
     var needed: [UInt64] = []
     var shown: [TraceEntry] = []
-    leftOut = 0
-    cut = older
+    noEffectCount = 0
+    truncatedCount = older
     for entry in entries.reversed() {
       let isNeeded =
         violating.contains(entry.step) || !entry.facts.isEmpty || !entry.changes.isEmpty
         || !entry.log.isEmpty || entry.action == "crash" || needed.contains(entry.step)
       guard isNeeded else {
-        leftOut += 1
+        noEffectCount += 1
         continue
       }
-      guard shown.count < Self.longest || violating.contains(entry.step) else {
-        cut += 1
+      guard shown.count < Self.maxSteps || violating.contains(entry.step) else {
+        truncatedCount += 1
         continue
       }
       shown.append(entry)

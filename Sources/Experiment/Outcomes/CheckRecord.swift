@@ -28,7 +28,7 @@ public struct CheckRecord: Sendable {
   /// The reductions: `por`, `hints`, `symmetry`.
   public var reductions: [String] = []
   /// Whether the counterexamples are known to be the shortest possible.
-  public var givesShortest: Bool {
+  public var hasShortestTraces: Bool {
     ["bfs", "iddfs"].contains(search) && (reductions.isEmpty || limit == nil) && !usesHints
   }
   /// Whether the search relied on a system's hints, and so proves nothing.
@@ -72,7 +72,7 @@ public struct CheckRecord: Sendable {
     public var initial = 0
     /// The number of states without a successor.
     public var deadlocks = 0
-    public var actions: [Action] = []
+    public var actions: [ActionCoverage] = []
     /// The size of the table of visited states, including parent links.
     public var tableBytes = 0
     /// The peak size of the queue of unexplored states.
@@ -84,7 +84,7 @@ public struct CheckRecord: Sendable {
   }
 
   /// The coverage statistics of one action.
-  public struct Action: Hashable, Sendable {
+  public struct ActionCoverage: Hashable, Sendable {
     public var name: String
     /// The number of transitions with this action.
     public var taken: Int
@@ -111,11 +111,11 @@ public struct CheckRecord: Sendable {
     /// The expected verdict; nil if there is no expectation.
     public var expected: Verdict?
     /// A counterexample, or the witness of a reachability property.
-    public var example: Example?
+    public var example: ExampleTrace?
 
     public init(
       name: String, about: String, tla: String? = nil, verdict: Verdict, expected: Verdict?,
-      example: Example?
+      example: ExampleTrace?
     ) {
       (self.name, self.about, self.tla, self.verdict) = (name, about, tla, verdict)
       (self.expected, self.example) = (expected, example)
@@ -136,7 +136,7 @@ public struct CheckRecord: Sendable {
   }
 
   /// A counterexample or a witness: a finite path or a lasso.
-  public struct Example: Equatable, Sendable {
+  public struct ExampleTrace: Equatable, Sendable {
     /// A state variable with its printed value.
     public struct Variable: Hashable, Sendable {
       public var name: String
@@ -163,7 +163,7 @@ public struct CheckRecord: Sendable {
     /// The number of steps before the loop of a lasso; nil for a finite path.
     public var stem: Int?
     /// One entry for each fairness constraint that the lasso satisfies.
-    public var fairness: [Fairness] = []
+    public var fairness: [FairnessEvidence] = []
     /// The same run as events at nodes; nil if the model is not a cluster.
     public var cluster: ClusterTrace?
 
@@ -173,7 +173,7 @@ public struct CheckRecord: Sendable {
   }
 
   /// The evidence that a lasso satisfies a fairness constraint.
-  public struct Fairness: Hashable, Sendable {
+  public struct FairnessEvidence: Hashable, Sendable {
     /// The way in which the loop satisfies the constraint.
     public enum Reason: Hashable, Sendable {
       /// This step of the loop takes the action.
@@ -207,10 +207,10 @@ extension CheckRecord {
   }
 
   /// The overall result, which decides the exit code.
-  public var outcome: Conclusion { isRefuted ? .unmet : isInconclusive ? .inconclusive : .met }
+  public var outcome: OverallResult { isRefuted ? .unmet : isInconclusive ? .inconclusive : .met }
 
   /// Compares a count with its expectation, and records the result. Pass nil for an unknown count.
-  public mutating func expect(_ name: String, _ limit: FigureLimit, of value: Int?) {
+  public mutating func checkFigure(_ name: String, _ limit: FigureLimit, of value: Int?) {
     let value = value.map { UInt64($0) }
     figures.append(
       FigureSummary(

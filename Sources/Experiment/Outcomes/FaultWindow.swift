@@ -5,7 +5,7 @@ import Machine
 @Canonical
 public struct FaultWindow: Canonical {
   /// The maximum number of windows per run. Later windows are not recorded.
-  public static let most = 32
+  public static let maxPerRun = 32
 
   /// The kind of fault, such as `partition`.
   public var kind: String
@@ -33,7 +33,7 @@ public struct FaultWindow: Canonical {
   }
 
   /// Returns the windows that occur in both lists, each with the worse of the two measurements.
-  static func shared(_ windows: [Self], _ others: [Self]) -> [Self] {
+  static func intersection(_ windows: [Self], _ others: [Self]) -> [Self] {
     windows.compactMap { window in
       guard
         var other = others.first(where: {

@@ -28,7 +28,7 @@ public enum FigureLimit: Hashable, Canonical {
   }
 
   /// The name of the relation in JSON and CSV.
-  public var word: String {
+  public var relationName: String {
     switch self {
     case .equal: "equal"
     case .atLeast: "at-least"

@@ -18,7 +18,7 @@ extension LatencyRecord {
   }
 
   /// The percentile in microseconds; nil if fewer than ``samplesNeeded`` samples are above it.
-  public func reportable(_ percentile: Percentile) -> UInt64? {
+  public func reliablePercentile(_ percentile: Percentile) -> UInt64? {
     let all = all
     return all.samplesAbove(percentile) >= Self.samplesNeeded ? all.value(at: percentile) : nil
   }
@@ -57,7 +57,8 @@ extension LatencyRecord {
       }
       // If all samples are equal, every percentile is known, even with few samples.
       return latencyFigure(
-        minimum == histogram.max ? all.value(at: rank) : reportable(rank), atMost: upperBound(rank))
+        minimum == histogram.max ? all.value(at: rank) : reliablePercentile(rank),
+        atMost: upperBound(rank))
     }
   }
 

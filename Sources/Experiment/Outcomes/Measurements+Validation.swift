@@ -10,14 +10,15 @@ extension Measurements {
       && (0...42).contains { TimeSeries().widthUs << $0 == series.widthUs }
       && series.windows.count <= TimeSeries.maxWindows
       && series.windows.allSatisfy { $0.latency.isMergeable(.two) }
-      && messages.drops.count == MessageRecord.Drop.allCases.count && memory.quarters.count == 4
+      && messages.drops.count == MessageRecord.DropReason.allCases.count
+      && memory.quarters.count == 4
   }
 }
 
-extension CaseSum {
+extension CaseTotals {
   /// Whether all array lengths and histogram precisions are valid.
   public var isWellFormed: Bool {
-    measured.isWellFormed && sections.allSatisfy { $0.isMergeable(.five) }
+    measured.isWellFormed && seedGroupLatencies.allSatisfy { $0.isMergeable(.five) }
   }
 }
 

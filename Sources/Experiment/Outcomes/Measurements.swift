@@ -38,15 +38,15 @@ public struct Measurements: Canonical {
   /// The name of the latency from proposal to decision, if the system reports it.
   public var decisionStage: String?
   /// Microseconds that the completed requests of ``clientLatency`` spent in each phase.
-  public var phases: [Count] = []
+  public var phases: [NamedCount] = []
   /// The number of slots that their proposers decided, including those of the warm-up.
   public var decisions: UInt64 = 0
   /// Refused requests, by reason.
-  public var refusals: [Count] = []
+  public var refusals: [NamedCount] = []
   /// The system's own counters, such as the number of slots that each node voted for.
-  public var counters: [Count] = []
+  public var counters: [NamedCount] = []
   /// The microseconds for which each resource was saturated, at the busiest node of each run.
-  public var busy: [Count] = []
+  public var busy: [NamedCount] = []
   /// The names of the resources in ``busy`` that belong to clients, sorted.
   public var clientResources: [String] = []
 
@@ -94,7 +94,7 @@ public struct Measurements: Canonical {
     memory.merge(other.memory)
     series.merge(other.series)
     if let others = other.windows {
-      windows = windows.map { FaultWindow.shared($0, others) } ?? others
+      windows = windows.map { FaultWindow.intersection($0, others) } ?? others
     }
     activeUs &+= other.activeUs
     decisions &+= other.decisions
@@ -109,7 +109,7 @@ public struct Measurements: Canonical {
     clientResources.sort()
     phases.merge(other.phases, by: \.name) { $0.value &+= $1.value }
     for path in [\Self.refusals, \.counters, \.busy] {
-      self[keyPath: path] = Count.summed(self[keyPath: path] + other[keyPath: path])
+      self[keyPath: path] = NamedCount.summed(self[keyPath: path] + other[keyPath: path])
     }
   }
 
@@ -143,7 +143,7 @@ public struct Measurements: Canonical {
 
 /// A named counter, of one node or of the whole cluster.
 @Canonical
-public struct Count: Canonical {
+public struct NamedCount: Canonical {
   public var name: String
   /// The node's name; empty for the whole cluster.
   public var node: String
@@ -154,7 +154,7 @@ public struct Count: Canonical {
   }
 
   /// Sums the counts for each name and node, and sorts them: `replica 9` before `replica 10`.
-  static func summed(_ counts: [Count]) -> [Count] {
+  static func summed(_ counts: [NamedCount]) -> [NamedCount] {
     let sorted = counts.sorted {
       ($0.name, $0.node.utf8.count, $0.node) < ($1.name, $1.node.utf8.count, $1.node)
     }
@@ -170,11 +170,11 @@ public struct Count: Canonical {
 
 /// A result that forwards to its ``Measurements``: `record.events` is `record.measured.events`.
 @dynamicMemberLookup
-public protocol Measured: Sendable {
+public protocol HasMeasurements: Sendable {
   var measured: Measurements { get set }
 }
 
-extension Measured {
+extension HasMeasurements {
   public subscript<Value>(dynamicMember path: WritableKeyPath<Measurements, Value>) -> Value {
     get { measured[keyPath: path] }
     set { measured[keyPath: path] = newValue }

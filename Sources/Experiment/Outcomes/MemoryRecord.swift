@@ -17,7 +17,7 @@ public struct MemoryRecord: Canonical {
   public init() {}
 
   /// Records a sample of memory use. `quarter` is in `0..<4`.
-  public mutating func note(_ bytes: UInt64, quarter: Int) {
+  public mutating func recordSample(_ bytes: UInt64, quarter: Int) {
     peak = max(peak, bytes)
     quarters[quarter] = max(quarters[quarter], bytes)
   }

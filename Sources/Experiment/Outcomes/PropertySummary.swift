@@ -16,22 +16,22 @@ public struct PropertySummary: Canonical {
   /// The first seed with the reported verdict, if that is not `holds`.
   public var firstSeed: UInt64?
   /// The detailed result of the first seed with the worst verdict.
-  public var judgement: Judgement
+  public var result: MonitorResult
   /// The causal history of the violation, if it was computed.
   public var past: CausalPast?
   /// The command that replays ``firstSeed``, or else the first seed of the case.
   public var replay: String?
 
   public init(
-    name: String, tla: String?, expectation: VerdictExpectation, judgement: Judgement
+    name: String, tla: String?, expectation: VerdictExpectation, result: MonitorResult
   ) {
     self.name = name
     self.tla = tla
-    verdict = judgement.verdict
+    verdict = result.verdict
     self.expectation = expectation
-    self.judgement = judgement
+    self.result = result
   }
 
   /// Whether the verdict is what the scenario expects.
-  public var isExpected: Bool { expectation.isMet(by: judgement) }
+  public var isExpected: Bool { expectation.isMet(by: result) }
 }

@@ -8,7 +8,7 @@ struct PropertyTally: Canonical {
   let name: String
   let tla: String?
   /// The worst result so far.
-  private(set) var judgement: Judgement
+  private(set) var result: MonitorResult
   /// The lowest seed with the worst verdict.
   private(set) var seed: UInt64
   private(set) var violations: UInt64
@@ -16,16 +16,16 @@ struct PropertyTally: Canonical {
   init(_ record: PropertyRecord, seed: UInt64) {
     name = record.name
     tla = record.tla
-    judgement = record.judgement
+    result = record.result
     self.seed = seed
-    violations = record.judgement.verdict == .violated ? 1 : 0
+    violations = record.result.verdict == .violated ? 1 : 0
   }
 
   mutating func merge(_ other: PropertyTally) {
     violations &+= other.violations
-    let (mine, theirs) = (judgement.verdict.severity, other.judgement.verdict.severity)
+    let (mine, theirs) = (result.verdict.severity, other.result.verdict.severity)
     guard theirs > mine || theirs == mine && other.seed < seed else { return }
-    judgement = other.judgement
+    result = other.result
     seed = other.seed
   }
 }

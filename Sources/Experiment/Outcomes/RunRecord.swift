@@ -5,28 +5,28 @@ public import TemporalLogic
 /// The result of one run: digests, verdicts and measurements.
 ///
 /// The build, the scenario and the seed determine every field.
-public struct RunRecord: Measured {
+public struct RunRecord: HasMeasurements {
   public var seed: UInt64
   /// BLAKE2b-256 over the event records, in lower-case hexadecimal.
   public var traceDigest = ""
   /// A 128-bit fingerprint of the events that does not depend on the cryptographic mode.
   public var shapeDigest = ""
-  public var ending: Ending = .quiet
+  public var ending: EndReason = .quiet
   /// One result per property, in the order in which the system lists them.
   public var properties: [PropertyRecord] = []
   public var measured = Measurements()
   /// The defaults that the system derived from other scenario fields.
-  public var computed: [DrawnValue] = []
+  public var computed: [ScenarioValue] = []
   /// The scenario fields that were drawn at random.
-  public var drawn: [DrawnValue] = []
+  public var drawn: [ScenarioValue] = []
   /// The running digest after every 4,096 events, used to find where two runs diverge.
-  public var marks: [UInt64] = []
+  public var digestCheckpoints: [UInt64] = []
 
   public init(seed: UInt64) { self.seed = seed }
 
   /// The reason why a run ended.
   @Canonical
-  public enum Ending: String, CaseIterable, Canonical {
+  public enum EndReason: String, CaseIterable, Canonical {
     /// The event queue was empty.
     case quiet
     /// The scenario's duration was over.
@@ -52,7 +52,7 @@ public struct RunRecord: Measured {
     }
 
     /// Whether a limit stopped the run. Pending properties are then inconclusive.
-    public var isCut: Bool { limit != nil }
+    public var reachedLimit: Bool { limit != nil }
   }
 }
 
@@ -61,12 +61,12 @@ public struct PropertyRecord: Equatable, Sendable {
   public var name: String
   /// The equivalent TLA+ operator.
   public var tla: String?
-  public var judgement: Judgement
+  public var result: MonitorResult
 
-  public init(name: String, tla: String?, judgement: Judgement) {
+  public init(name: String, tla: String?, result: MonitorResult) {
     self.name = name
     self.tla = tla
-    self.judgement = judgement
+    self.result = result
   }
 }
 
@@ -99,7 +99,7 @@ public struct LoadRecord: Canonical {
   /// Requests that were permanently refused.
   public var rejected: UInt64 = 0
   /// Requests still pending at the end of the run.
-  public var censored: UInt64 = 0
+  public var unfinished: UInt64 = 0
   /// Requests never sent because their client was down. Latencies count them as unfinished.
   public var missed: UInt64 = 0
 
@@ -110,7 +110,7 @@ public struct LoadRecord: Canonical {
     left.admitted &+= right.admitted
     left.completed &+= right.completed
     left.rejected &+= right.rejected
-    left.censored &+= right.censored
+    left.unfinished &+= right.unfinished
     left.missed &+= right.missed
   }
 }
@@ -140,7 +140,7 @@ public struct FaultRecord: Canonical {
 public struct MessageRecord: Canonical {
   /// Why a message never arrived.
   @Canonical
-  public enum Drop: Int, CaseIterable, Canonical {
+  public enum DropReason: Int, CaseIterable, Canonical {
     /// A partition blocked the link.
     case partition
     /// The link lost the message at random.
@@ -157,7 +157,7 @@ public struct MessageRecord: Canonical {
 
   /// The counts for one message type.
   @Canonical
-  public struct ByType: Canonical {
+  public struct TypeCounts: Canonical {
     public var label: String
     /// A broadcast counts once per receiver.
     public var sent: UInt64 = 0
@@ -171,15 +171,15 @@ public struct MessageRecord: Canonical {
   /// A broadcast counts once per receiver.
   public var sent: UInt64 = 0
   public var delivered: UInt64 = 0
-  /// The number of dropped messages, indexed by the raw value of ``Drop``.
-  public var drops = [UInt64](repeating: 0, count: Drop.allCases.count)
+  /// The number of dropped messages, indexed by the raw value of ``DropReason``.
+  public var drops = [UInt64](repeating: 0, count: DropReason.allCases.count)
   public var dropped: UInt64 { drops.reduce(0, &+) }
   /// The number of extra copies that the network made.
   public var duplicated: UInt64 = 0
   /// The encoded size of the messages sent.
   public var bytes: UInt64 = 0
   /// The message types that were sent, in the order in which the system lists them.
-  public var byType: [ByType] = []
+  public var byType: [TypeCounts] = []
 
   public init() {}
 }

@@ -32,7 +32,7 @@ public struct RunReport: Canonical {
   /// Whether the sweep ended early because enough seeds had failed.
   public var hasFailedFast = false
   /// Whether the run was interrupted before all seeds, canaries and verification were done.
-  public var isCut = false
+  public var isInterrupted = false
   /// The planned cases that have no result.
   public var missing: [String] = []
 
@@ -52,12 +52,12 @@ public struct RunReport: Canonical {
   /// Whether all planned work was done and came out as expected.
   public var isMet: Bool { outcome == .met }
   /// Whether all planned work has a result.
-  public var isComplete: Bool { !isCut && !hasFailedFast && missing.isEmpty }
+  public var isComplete: Bool { !isInterrupted && !hasFailedFast && missing.isEmpty }
   /// Whether runs are missing, or a case has an undecided expectation.
   public var isInconclusive: Bool { !isComplete || cases.contains { $0.isInconclusive } }
 
   /// The overall result. The exit code and every report format are derived from it.
-  public var outcome: Conclusion {
+  public var outcome: OverallResult {
     if mismatches > 0 || cases.contains(where: \.hasFailed) || !canaries.allSatisfy(\.isCaught) {
       return .unmet
     }
@@ -66,7 +66,7 @@ public struct RunReport: Canonical {
 }
 
 /// The overall result of `run` or `check`, relative to the expectations.
-public enum Conclusion: Sendable {
+public enum OverallResult: Sendable {
   /// Every expectation was met.
   case met
   /// A result contradicts an expectation.

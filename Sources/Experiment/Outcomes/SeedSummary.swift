@@ -9,14 +9,14 @@ public struct SeedSummary: Canonical {
   public var shapeDigest: String
   public var events: UInt64
   public var virtualUs: UInt64
-  public var ending: RunRecord.Ending
+  public var ending: RunRecord.EndReason
   /// Whether the seed by itself meets the expectations on properties.
   public var isMet: Bool
   /// The scenario fields that were drawn at random.
-  public var drawn: [DrawnValue]
+  public var drawn: [ScenarioValue]
 
   /// The defaults that the system derived from other scenario fields.
-  public var computed: [DrawnValue]
+  public var computed: [ScenarioValue]
 
   /// The run's latency and throughput; nil if it had no requests.
   public var sample: SeedSample?
@@ -35,7 +35,7 @@ public struct SeedSummary: Canonical {
     let all = latency.histogram.isEmpty ? nil : latency.all
     sample = SeedSample(seed: seed, p50: all?.value(at: .p50), p99: all?.value(at: .p99))
     sample?.hasOpenTail =
-      !latency.unfinished.isEmpty && latency.upperBound(.p99) == Histogram.greatestValue
+      !latency.unfinished.isEmpty && latency.upperBound(.p99) == Histogram.maxTrackableValue
     sample?.perSecondMilli = record.throughput.time == .zero ? nil : record.perSecondMilli
     sample?.offeredMilli = record.load.offered * 1_000 / max(record.load.completed, 1)
   }

@@ -65,7 +65,7 @@ public struct TimeSeries: Canonical {
   /// Adds empty windows up to `time`, in microseconds, and returns the index of its window.
   @discardableResult
   public mutating func extend(to time: UInt64) -> Int {
-    while time / widthUs >= Self.maxWindows { widen() }
+    while time / widthUs >= Self.maxWindows { doubleWindowWidth() }
     let index = Int(time / widthUs)
     while windows.count <= index { windows.append(Window()) }
     return index
@@ -73,7 +73,7 @@ public struct TimeSeries: Canonical {
 
   /// Adds the series of other runs.
   public mutating func merge(_ other: Self) {
-    while widthUs < other.widthUs { widen() }
+    while widthUs < other.widthUs { doubleWindowWidth() }
     for (index, window) in other.windows.enumerated() {
       self[at: UInt64(index) * other.widthUs].merge(window)
     }
@@ -88,7 +88,7 @@ public struct TimeSeries: Canonical {
   }
 
   /// Doubles the window width by merging neighbouring windows.
-  public mutating func widen() {
+  public mutating func doubleWindowWidth() {
     let narrow = self
     (widthUs, windows) = (2 * widthUs, [])
     merge(narrow)

@@ -31,7 +31,7 @@ public struct TraceEntry: Canonical {
   /// The event's direct predecessors in the happens-before relation, if they were recorded.
   public var causes: CausalHistory.Causes?
   /// Whether the event delivers a message from a Byzantine node.
-  public var isLiars = false
+  public var isFromByzantineNode = false
 
   /// The message's fields as text, each in the form ` label value`.
   public var values = ""
@@ -45,17 +45,17 @@ public struct TraceEntry: Canonical {
   public var isCorrupted = false
   /// The messages that the step sent and that never arrived. Recorded only together with
   /// ``causes``.
-  public var dropped: [Dropped] = []
+  public var dropped: [DroppedMessage] = []
 
   /// A message that never arrived.
   @Canonical
-  public struct Dropped: Canonical {
+  public struct DroppedMessage: Canonical {
     /// The message type.
     public var label: String
     public var to: String
-    public var reason: MessageRecord.Drop
+    public var reason: MessageRecord.DropReason
 
-    public init(label: String, to: String, reason: MessageRecord.Drop) {
+    public init(label: String, to: String, reason: MessageRecord.DropReason) {
       (self.label, self.to, self.reason) = (label, to, reason)
     }
   }

@@ -8,7 +8,7 @@ public struct VerdictExpectation: Canonical {
   /// The acceptable verdicts; never empty.
   public let verdicts: [Verdict]
   /// Whether the scenario states the expectation. False for the default.
-  public let isSaid: Bool
+  public let isExplicit: Bool
   /// The steps at which the violation is expected; nil for any step.
   public let steps: FigureLimit?
 
@@ -19,26 +19,26 @@ public struct VerdictExpectation: Canonical {
     precondition(!verdicts.isEmpty, "an expectation needs at least one verdict")
     self.verdicts = verdicts
     self.steps = steps
-    isSaid = true
+    isExplicit = true
   }
 
   private init() {
     verdicts = [.holds, .presumablyHolds, .vacuous]
     steps = nil
-    isSaid = false
+    isExplicit = false
   }
 
   /// The default for a property that the scenario does not list: it holds, or is vacuous.
-  public static let unsaid = VerdictExpectation()
+  public static let implicit = VerdictExpectation()
 
-  public func isMet(by judgement: Judgement) -> Bool {
-    guard verdicts.contains(judgement.verdict) else { return false }
-    guard let steps, let violation = judgement.violation else { return true }
+  public func isMet(by result: MonitorResult) -> Bool {
+    guard verdicts.contains(result.verdict) else { return false }
+    guard let steps, let violation = result.violation else { return true }
     return steps.isMet(by: violation.step)
   }
 
   /// The expectation as written in JSON, such as `holds|vacuous`. The default is written `holds`.
   public var text: String {
-    isSaid ? verdicts.map(\.rawValue).joined(separator: "|") : Verdict.holds.rawValue
+    isExplicit ? verdicts.map(\.rawValue).joined(separator: "|") : Verdict.holds.rawValue
   }
 }

@@ -19,15 +19,15 @@ public struct DrawError: Error {
 
 extension ScenarioCase {
   /// Whether any field is drawn at random from the seed.
-  public var isDrawn: Bool { swarm?.rules.isEmpty == false }
+  public var hasDraws: Bool { swarm?.rules.isEmpty == false }
 
   /// Applies a seed's random draws and validates the result.
   ///
   /// `listsSettings` also collects the effective value of every field, which is slower.
-  public func drawn(
-    by seed: UInt64, listsSettings: Bool = false
+  public func applyingDraws(
+    seed: UInt64, listsSettings: Bool = false
   ) throws(DrawError) -> DrawnCase {
-    guard let swarm, isDrawn else {
+    guard let swarm, hasDraws else {
       return DrawnCase(scenario: scenario, drawn: [], settings: settings, document: document)
     }
     let values = swarm.drawValues(of: seed)

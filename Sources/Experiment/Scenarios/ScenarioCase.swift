@@ -21,17 +21,17 @@ public struct ScenarioCase: Sendable {
   let systems: [SystemSchema]
 
   /// Returns the source location of the schedule step with an index, from 0.
-  public func place(ofStep step: Int) -> (text: SourceText, range: Range<Int>)? {
-    text(at: document?.place(ofStep: step))
+  public func location(ofStep step: Int) -> (text: SourceText, range: Range<Int>)? {
+    text(at: document?.location(ofStep: step))
   }
 
   /// Returns the source location of a field or its nearest ancestor; nil if neither is written.
-  public func place(of path: [String]) -> (text: SourceText, range: Range<Int>)? {
-    text(at: document?.place(of: path))
+  public func location(of path: [String]) -> (text: SourceText, range: Range<Int>)? {
+    text(at: document?.location(of: path))
   }
 
-  private func text(at place: SourceRange?) -> (text: SourceText, range: Range<Int>)? {
-    guard let place, texts.indices.contains(place.text) else { return nil }
-    return (texts[place.text], place.range)
+  private func text(at location: SourceRange?) -> (text: SourceText, range: Range<Int>)? {
+    guard let location, texts.indices.contains(location.text) else { return nil }
+    return (texts[location.text], location.range)
   }
 }

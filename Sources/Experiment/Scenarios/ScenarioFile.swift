@@ -33,7 +33,7 @@ public struct ScenarioFile: Sendable {
   }
 
   /// Loads only the case names and the first case. Does not validate the other cases.
-  public static func outline(
+  public static func loadOutline(
     _ text: SourceText, systems: [SystemSchema], readFile: @escaping (String) -> SourceText?
   ) -> ScenarioFile {
     var loader = ScenarioLoader(text: text, systems: systems)

@@ -7,7 +7,7 @@ struct ScenarioLoader {
   private var diagnostics: [Diagnostic] = []
   private var known: Set<Diagnostic> = []
   private var errorCount = 0
-  private var hasTooManyErrors: Bool { errorCount >= Reading.maxDiagnostics }
+  private var hasTooManyErrors: Bool { errorCount >= ParseContext.maxDiagnostics }
   private var canonicalText = ""
   private var caseNames: [String] = []
   /// Whether to load only the first case, without its canaries and without validating its draws.
@@ -33,7 +33,7 @@ struct ScenarioLoader {
     guard case .mapping = tree.content else {
       add([
         Diagnostic(
-          in: texts[0], at: tree.place.range, code: ScenarioDiagnostic.wrongShape,
+          in: texts[0], at: tree.location.range, code: ScenarioDiagnostic.wrongShape,
           message: "a scenario is a mapping, found \(tree.noun)",
           hint: "begin with 'name: my-experiment'")
       ])
@@ -43,18 +43,18 @@ struct ScenarioLoader {
     var values = read(overrides, for: &tree)
     guard inlineLatencyTable(in: &tree) else { return makeFile([]) }
     for index in values.indices where ["regions", "table"].starts(with: values[index].path) {
-      values[index].value = tree.at(values[index].path[...]) ?? values[index].value
+      values[index].value = tree.descendant(values[index].path[...]) ?? values[index].value
     }
     canonicalText = tree.flowText
-    let reading = Reading(tree, texts: texts, systems: systems)
-    guard VariableExpansionCheck.countAddedNodes(in: tree, reading) != nil else {
-      add(reading.diagnostics)
+    let context = ParseContext(tree, texts: texts, systems: systems)
+    guard VariableExpansionCheck.countAddedNodes(in: tree, context) != nil else {
+      add(context.diagnostics)
       return makeFile([])
     }
-    let expansion = CaseExpansion(tree, overrides: values, reading: reading)
-    let place = ["sweep", "cases"].lazy.compactMap { tree[$0]?.place }.first ?? tree.place
-    guard expansion.checkCaseCount(at: place) else {
-      add(reading.diagnostics)
+    let expansion = CaseExpansion(tree, overrides: values, context: context)
+    let location = ["sweep", "cases"].lazy.compactMap { tree[$0]?.location }.first ?? tree.location
+    guard expansion.checkCaseCount(at: location) else {
+      add(context.diagnostics)
       return makeFile([])
     }
     expansion.reportUnusedOverrides(in: tree, original: original)
@@ -65,11 +65,11 @@ struct ScenarioLoader {
       if isOutline, !cases.isEmpty { return }
       guard !hasTooManyErrors, !budget.isExceeded, only == nil || only == each,
         let expanded = expand(),
-        let read = self.read(expanded, at: place)
+        let read = self.read(expanded, at: location)
       else { return }
       cases.append(read)
     }
-    add(reading.diagnostics)
+    add(context.diagnostics)
     return makeFile(cases)
   }
 
@@ -78,11 +78,11 @@ struct ScenarioLoader {
     guard let node = tree["regions"]?["table"], let path = node.text, !node.isDisabled else {
       return true
     }
-    let reading = Reading(tree, texts: texts, systems: systems)
-    defer { add(reading.diagnostics) }
+    let context = ParseContext(tree, texts: texts, systems: systems)
+    defer { add(context.diagnostics) }
     guard let file = readFile(path) else {
-      reading.report(
-        .badValue, node.place, "the table '\(path.prefix(200))' cannot be read",
+      context.report(
+        .badValue, node.location, "the table '\(path.prefix(200))' cannot be read",
         hint: "name a CSV file of at most 1 MiB, relative to the scenario's folder")
       return false
     }
@@ -92,7 +92,7 @@ struct ScenarioLoader {
     do throws(LatencyTable.ParseError) {
       _ = try LatencyTable(lines)
     } catch {
-      reading.add(
+      context.add(
         Diagnostic(
           file: file.name, position: SourcePosition(line: error.line + 1, column: 1),
           code: ScenarioDiagnostic.badValue,
@@ -102,40 +102,41 @@ struct ScenarioLoader {
     var rows = node
     rows.content = .sequence(
       lines.filter { !$0.isEmpty }.map {
-        YAMLNode(content: .scalar($0, isPlain: false), place: node.place)
+        YAMLNode(content: .scalar($0, isPlain: false), location: node.location)
       })
     return tree.applyOverride(
       FieldOverride(
-        key: "regions.table", path: ["regions", "table"], place: node.place, value: rows),
-      reading)
+        key: "regions.table", path: ["regions", "table"], location: node.location, value: rows),
+      context)
   }
 
   /// Parses the `--set` overrides and applies them to the tree.
   private mutating func read(_ overrides: [Override], for tree: inout YAMLNode) -> [FieldOverride] {
-    let reading = Reading(tree, texts: texts, systems: systems)
+    let context = ParseContext(tree, texts: texts, systems: systems)
     var values: [FieldOverride] = []
     for (index, override) in overrides.enumerated() {
-      let keyPlace = SourceRange(text: index + 1, range: 0..<override.key.utf8.count)
+      let keyLocation = SourceRange(text: index + 1, range: 0..<override.key.utf8.count)
       let (value, problems) = override.parse(textIndex: index + 1)
       add(problems)
       guard let value else { continue }
-      let entry = YAMLEntry(key: override.key, place: keyPlace, value: value)
-      guard reading.checkPath(entry) else { continue }
+      let entry = YAMLEntry(key: override.key, location: keyLocation, value: value)
+      guard context.checkPath(entry) else { continue }
       let target = FieldOverride(
-        key: override.key, path: reading.pathComponents(override.key), place: keyPlace, value: value
+        key: override.key, path: context.pathComponents(override.key), location: keyLocation,
+        value: value
       )
-      if tree.applyOverride(target, reading) { values.append(target) }
+      if tree.applyOverride(target, context) { values.append(target) }
     }
-    add(reading.diagnostics)
+    add(context.diagnostics)
     return values
   }
 
-  /// Parses a case and its canaries. If the size budget is exceeded, reports that at `place`.
+  /// Parses a case and its canaries. If the size budget is exceeded, reports that at `location`.
   private mutating func read(
-    _ expanded: CaseExpansion.ExpandedCase, at place: SourceRange
+    _ expanded: CaseExpansion.ExpandedCase, at location: SourceRange
   ) -> ScenarioCase? {
     let reader = CaseReader(texts: texts, systems: systems)
-    let outcome = reader.read(expanded, &budget, at: place)
+    let outcome = reader.read(expanded, &budget, at: location)
     add(outcome.diagnostics)
     guard let scenario = outcome.scenario else { return nil }
     if let swarm = outcome.swarm, errorCount == 0, !isOutline { validateDraws(swarm, reader) }
@@ -155,14 +156,14 @@ struct ScenarioLoader {
   ) -> Canary? {
     guard !budget.isExceeded else { return nil }
     var expanded = expanded
-    let reading = Reading(expanded.tree, texts: texts, systems: systems)
+    let context = ParseContext(expanded.tree, texts: texts, systems: systems)
     var isValid = true
-    for value in spec.values { isValid = expanded.tree.applyOverride(value, reading) && isValid }
-    add(reading.diagnostics)
+    for value in spec.values { isValid = expanded.tree.applyOverride(value, context) && isValid }
+    add(context.diagnostics)
     guard isValid else { return nil }
     expanded.pinned += spec.values.map(\.path)
-    let place = expanded.tree["canary"]?.place ?? expanded.tree.place
-    let outcome = reader.read(expanded, &budget, at: place)
+    let location = expanded.tree["canary"]?.location ?? expanded.tree.location
+    let outcome = reader.read(expanded, &budget, at: location)
     add(outcome.diagnostics)
     guard let scenario = outcome.scenario else { return nil }
     let one = ScenarioCase(
@@ -171,7 +172,8 @@ struct ScenarioLoader {
       texts: texts,
       systems: systems)
     return Canary(
-      values: spec.values.map { Named($0.key, $0.value.flowText) }, one: one, seeds: spec.seeds,
+      values: spec.values.map { Named($0.key, $0.value.flowText) }, scenarioCase: one,
+      seeds: spec.seeds,
       breaks: spec.breaks)
   }
 
@@ -198,18 +200,20 @@ struct ScenarioLoader {
   private static func relocate(
     _ diagnostic: Diagnostic, to values: [FieldOverride], _ texts: [SourceText]
   ) -> Diagnostic {
-    guard let last = values.last, texts.indices.contains(last.place.text) else { return diagnostic }
-    let source = texts[last.place.text]
+    guard let last = values.last, texts.indices.contains(last.location.text) else {
+      return diagnostic
+    }
+    let source = texts[last.location.text]
     let isAtDraw = values.contains { value in
-      [value.place, value.value.place].contains { place in
-        texts.indices.contains(place.text) && texts[place.text].name == diagnostic.file
-          && texts[place.text].position(at: place.range.lowerBound) == diagnostic.position
+      [value.location, value.value.location].contains { location in
+        texts.indices.contains(location.text) && texts[location.text].name == diagnostic.file
+          && texts[location.text].position(at: location.range.lowerBound) == diagnostic.position
       }
     }
     if isAtDraw { return diagnostic }
     let words = values.map { "'\($0.key)' drawn as '\($0.value.flowText.prefix(60))'" }
     var moved = Diagnostic(
-      in: source, at: last.place.range, code: ScenarioDiagnostic.badDraw,
+      in: source, at: last.location.range, code: ScenarioDiagnostic.badDraw,
       message: "with \(words.joined(separator: " and ")): \(diagnostic.message)",
       hint: diagnostic.hint)
     moved.severity = .error
@@ -220,7 +224,7 @@ struct ScenarioLoader {
   private mutating func add(_ more: [Diagnostic]) {
     for diagnostic in more {
       let isError = diagnostic.severity == .error
-      guard isError ? !hasTooManyErrors : diagnostics.count - errorCount < Reading.maxWarnings
+      guard isError ? !hasTooManyErrors : diagnostics.count - errorCount < ParseContext.maxWarnings
       else {
         continue
       }

@@ -42,7 +42,7 @@ public struct ClientConfiguration: Canonical {
   }
 
   /// Reports the settings that the client cannot follow.
-  fileprivate static func validate(_ scenario: Scenario) -> [SystemSchema.Complaint] {
+  fileprivate static func validate(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
     var errors = Arrivals.validate(scenario)
     let retry = scenario.parameters.duration("retry") ?? .zero
     if retry == .zero {

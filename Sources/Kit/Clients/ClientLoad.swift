@@ -16,14 +16,14 @@ public enum Arrivals: Hashable, Canonical {
       ? .open
       : .closed(
         outstanding: UInt16(clamping: load.outstanding),
-        think: Ticks(load.think.sampler.quantile(at: 0)),
+        think: Ticks(load.thinkTime.sampler.quantile(at: 0)),
         commands: load.commands.map(UInt64.init) ?? .max)
   }
 
   /// Reports the think times that are distributions; only constants are supported.
-  public static func validate(_ scenario: Scenario) -> [SystemSchema.Complaint] {
+  public static func validate(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
     scenario.clientGroups.compactMap { group in
-      let think = group.load.think.sampler
+      let think = group.load.thinkTime.sampler
       if think.quantile(at: 0) == think.quantile(at: .max) { return nil }
       return .init(
         group.path + ".load.think",

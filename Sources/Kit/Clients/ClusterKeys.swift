@@ -12,7 +12,7 @@ public struct ClusterKeys: Canonical {
 extension Cluster {
   /// Builds the replicas and clients of a scenario, each with its own signing key.
   public init(
-    _ scenario: Scenario, _ cryptographer: Cryptographer, replicaStores: [String],
+    _ scenario: Scenario, _ cryptographer: CryptoProvider, replicaStores: [String],
     replicas: (ClusterKeys) -> [N], client: (ClientConfiguration, ClusterKeys) -> N
   ) {
     let replicaKeys = (0..<scenario.cluster.replicas).map {

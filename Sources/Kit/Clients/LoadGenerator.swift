@@ -79,6 +79,6 @@ extension LoadGenerator {
       load.sent += 1
       send(load.requestID(load.sent), lane: lane, &context)
     }
-    context.measure(.full("lanes", load.sent < load.offered))
+    context.measure(.saturated("lanes", load.sent < load.offered))
   }
 }

@@ -70,20 +70,20 @@ public struct DirectProjection<Fact: Facts>: FactProjection {
   public static var schema: FactSchema {
     FactSchema(
       zip(Fact.labels, Fact.fields).map { name, fields in
-        let lasting: Proposition.Lasting =
+        let lasting: Proposition.Lifetime =
           Fact.pulsed.contains(name)
           ? .pulsed : Fact.revocable.contains(name) ? .revocable : .latched
-        return Proposition(name, fields, "A correct node has emitted this fact.", lasting: lasting)
+        return Proposition(name, fields, "A correct node has emitted this fact.", lifetime: lasting)
       })
   }
 
-  private let lasting = schema.propositions.map(\.lasting)
+  private let lasting = schema.propositions.map(\.lifetime)
 
   public init() {}
 
   /// - Precondition: The change matches what `pulsed` and `revocable` declare.
-  public mutating func tell(
-    _ fact: Fact, _ change: FactChange, at moment: Moment, _ base: inout FactBase
+  public mutating func project(
+    _ fact: Fact, _ change: FactChange, at moment: RunPosition, _ base: inout FactBase
   ) {
     let number = Int(fact.label)
     precondition(
@@ -93,7 +93,7 @@ public struct DirectProjection<Fact: Facts>: FactProjection {
     if change == .unlatch {
       base.revoke(number, fact.values)
     } else {
-      base.tell(number, fact.values)
+      base.insert(number, fact.values)
     }
   }
 

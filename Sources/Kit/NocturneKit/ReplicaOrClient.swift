@@ -28,34 +28,40 @@ public enum ReplicaOrClient<Replica: Forging, W: Workload>: Node where Replica.S
 extension ReplicaOrClient: Forging {
   private var replica: Replica? { if case .replica(let replica) = self { replica } else { nil } }
 
-  public func constructions(hearing heard: [S.Message], _ context: inout Context<S>) -> [S.Message]
+  public func signableMessages(given heard: [S.Message], _ context: inout Context<S>) -> [S.Message]
   {
-    replica?.constructions(hearing: heard, &context) ?? []
+    replica?.signableMessages(given: heard, &context) ?? []
   }
 
-  public func fabrications(hearing heard: [S.Message], _ context: inout Context<S>) -> [S.Message] {
-    replica?.fabrications(hearing: heard, &context) ?? []
+  public func badlySignedMessages(given heard: [S.Message], _ context: inout Context<S>) -> [S
+    .Message]
+  {
+    replica?.badlySignedMessages(given: heard, &context) ?? []
   }
 
-  public func foreseen(_ context: inout Context<S>) -> [S.Message] {
-    replica?.foreseen(&context) ?? []
+  public func predictedMessages(_ context: inout Context<S>) -> [S.Message] {
+    replica?.predictedMessages(&context) ?? []
   }
 
   public var reusesObservedSignatures: Bool { replica?.reusesObservedSignatures ?? false }
 
-  public func makesUse(of message: S.Message) -> Bool { replica?.makesUse(of: message) ?? false }
+  public func canForge(from message: S.Message) -> Bool {
+    replica?.canForge(from: message) ?? false
+  }
 
-  public mutating func overhear(
-    _ message: S.Message, hearing heard: [S.Message], _ context: inout Context<S>
+  public mutating func intercept(
+    _ message: S.Message, given heard: [S.Message], _ context: inout Context<S>
   ) {
     guard var replica else { return }
-    replica.overhear(message, hearing: heard, &context)
+    replica.intercept(message, given: heard, &context)
     self = .replica(replica)
   }
 
-  public static func proof(of message: S.Message) -> UInt8? { Replica.proof(of: message) }
+  public static func certificateKind(of message: S.Message) -> UInt8? {
+    Replica.certificateKind(of: message)
+  }
 
-  public func spoken(_ message: S.Message, _ context: inout Context<S>) -> S.Message? {
-    replica?.spoken(message, &context)
+  public func signedForInjection(_ message: S.Message, _ context: inout Context<S>) -> S.Message? {
+    replica?.signedForInjection(message, &context)
   }
 }

@@ -43,7 +43,7 @@ extension SystemEntry {
           .init(group: "replica", index: $0, node: node, key: $1, stores: stores)
         })
     }
-    self.init(schema, blueprint.telling(DirectProjection<N.S.Fact>.self))
+    self.init(schema, blueprint.withProjection(DirectProjection<N.S.Fact>.self))
   }
 
   /// Registers a system of `n` replicas and generic clients, each with a signing key.
@@ -60,7 +60,8 @@ extension SystemEntry {
     var schema = SystemSchema(replicated: name, about, parameters, stores, implements, faultModel)
     schema.addClients(W.self)
     let blueprint = Blueprint<ReplicaOrClient<N, W>>(
-      properties: [], due: W.S.wrap(.due), behaviours: [.equivocate] + BehaviourDefinition.common
+      properties: [], requestTimer: W.S.wrap(.due),
+      behaviours: [.equivocate] + BehaviourDefinition.common
     ) { scenario, cryptographer in
       Cluster(scenario, cryptographer, replicaStores: stores) { keys in
         Array(repeating: .replica(replica(scenario, keys)), count: keys.replicas.count)
@@ -70,7 +71,7 @@ extension SystemEntry {
         return .client(Client(configuration, workload: workload(scenario, keys)))
       }
     }
-    self.init(schema, blueprint.telling(DirectProjection<N.S.Fact>.self))
+    self.init(schema, blueprint.withProjection(DirectProjection<N.S.Fact>.self))
   }
 }
 

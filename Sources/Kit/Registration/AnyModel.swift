@@ -15,7 +15,7 @@ struct AnyModel: CompiledModel {
   let hasSymmetry: Bool
   let hasConstraint: Bool
   let properties: [ModelProperty]
-  let mayEnd: Bool
+  let mayTerminate: Bool
   let networkName: String?
 
   init(_ model: some CompiledModel) {
@@ -23,7 +23,9 @@ struct AnyModel: CompiledModel {
     (width, actions, propositions) = (model.width, model.actions, model.propositions)
     (pulses, fairness, independence) = (model.pulses, model.fairness, model.independence)
     (hasSymmetry, hasConstraint) = (model.hasSymmetry, model.hasConstraint)
-    (properties, mayEnd, networkName) = (model.properties, model.mayEnd, model.networkName)
+    (properties, mayTerminate, networkName) = (
+      model.properties, model.mayTerminate, model.networkName
+    )
   }
 
   var compound: Self? { Self.compound(of: model) }
@@ -46,9 +48,11 @@ struct AnyModel: CompiledModel {
     model.appendSuccessors(of: row, to: &buffer)
   }
 
-  mutating func letter(of row: Span<UInt32>) -> UInt64 { model.letter(of: row) }
+  mutating func truePropositions(in row: Span<UInt32>) -> UInt64 { model.truePropositions(in: row) }
 
-  mutating func letter(atRest row: Span<UInt32>) -> UInt64 { model.letter(atRest: row) }
+  mutating func truePropositions(whenQuiescent row: Span<UInt32>) -> UInt64 {
+    model.truePropositions(whenQuiescent: row)
+  }
 
   mutating func fingerprint(of row: Span<UInt32>) -> UInt64 { model.fingerprint(of: row) }
 
@@ -58,11 +62,11 @@ struct AnyModel: CompiledModel {
 
   mutating func canonicalise(_ row: inout MutableSpan<UInt32>) { model.canonicalise(&row) }
 
-  mutating func isWithin(_ row: Span<UInt32>, from parent: Span<UInt32>) -> Bool {
-    model.isWithin(row, from: parent)
+  mutating func satisfiesConstraint(_ row: Span<UInt32>, from parent: Span<UInt32>) -> Bool {
+    model.satisfiesConstraint(row, from: parent)
   }
 
-  mutating func steps(
+  mutating func singleSteps(
     ofStep ordinal: Int, from before: Span<UInt32>, in compound: inout Self, at row: Span<UInt32>
   ) -> [Int]? {
     Self.steps(ofStep: ordinal, from: before, in: &compound, at: row, of: &model)
@@ -74,24 +78,26 @@ struct AnyModel: CompiledModel {
   ) -> [Int]? {
     guard var other = compound.model as? Model else { return nil }
     defer { compound.model = other }
-    return model.steps(ofStep: ordinal, from: before, in: &other, at: row)
+    return model.singleSteps(ofStep: ordinal, from: before, in: &other, at: row)
   }
 
-  mutating func demands(
-    ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
-  ) -> UInt64 { model.demands(ofAction: action, from: row, to: next) }
+  mutating func fairActions(
+    takenBy action: Int, from row: Span<UInt32>, to next: Span<UInt32>
+  ) -> UInt64 { model.fairActions(takenBy: action, from: row, to: next) }
 
-  mutating func demands(enabledIn row: Span<UInt32>, taken: UInt64) -> UInt64 {
-    model.demands(enabledIn: row, taken: taken)
+  mutating func fairActions(enabledIn row: Span<UInt32>, taken: UInt64) -> UInt64 {
+    model.fairActions(enabledIn: row, taken: taken)
   }
 
-  mutating func encodeMemory() -> [UInt8] { model.encodeMemory() }
-  mutating func decodeMemory(_ bytes: [UInt8]) -> Bool { model.decodeMemory(bytes) }
+  mutating func encodeCheckpointData() -> [UInt8] { model.encodeCheckpointData() }
+  mutating func restoreCheckpointData(_ bytes: [UInt8]) -> Bool {
+    model.restoreCheckpointData(bytes)
+  }
   var memoryBytes: Int { model.memoryBytes }
-  mutating func adoptNotes(of other: Self) { Self.adoptNotes(of: other, in: &model) }
+  mutating func mergeCoverage(of other: Self) { Self.adoptNotes(of: other, in: &model) }
 
   private static func adoptNotes<Model: CompiledModel>(of other: Self, in model: inout Model) {
-    if let other = other.model as? Model { model.adoptNotes(of: other) }
+    if let other = other.model as? Model { model.mergeCoverage(of: other) }
   }
 
   mutating func describe(_ row: Span<UInt32>) -> String { model.describe(row) }
@@ -102,7 +108,7 @@ struct AnyModel: CompiledModel {
     model.changes(from: row, to: next)
   }
 
-  mutating func text(
-    ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
-  ) -> String { model.text(ofAction: action, from: row, to: next) }
+  mutating func describeStep(
+    action: Int, from row: Span<UInt32>, to next: Span<UInt32>
+  ) -> String { model.describeStep(action: action, from: row, to: next) }
 }

@@ -8,10 +8,11 @@ public struct BehaviourDefinition<N: Forging>: Sendable {
   /// The name and options, as scenario files write them.
   public var behaviour: SystemSchema.Behaviour
   /// Makes the action from validated options.
-  public var act: @Sendable (Parameters) -> Behaviour<N>.Act
+  public var act: @Sendable (Parameters) -> Behaviour<N>.Attack
 
   public init(
-    _ behaviour: SystemSchema.Behaviour, act: @escaping @Sendable (Parameters) -> Behaviour<N>.Act
+    _ behaviour: SystemSchema.Behaviour,
+    act: @escaping @Sendable (Parameters) -> Behaviour<N>.Attack
   ) {
     self.behaviour = behaviour
     self.act = act
@@ -59,7 +60,7 @@ extension BehaviourDefinition {
         options: [
           .init("last", .count(1...4_096), "16", about: "how many messages it remembers")
         ])
-    ) { .replay(Replay(last: $0.count("last") ?? 0)) }
+    ) { .replay(ReplayBuffer(last: $0.count("last") ?? 0)) }
   }
 
   private static var badSignature: BehaviourDefinition {
@@ -95,7 +96,7 @@ extension Cluster {
   ///
   /// - Parameter behaviours: The system's behaviours. Traces identify each by its index here.
   func withBehaviours(of scenario: Scenario, _ behaviours: [BehaviourDefinition<N>]) -> Cluster<
-    Faults.Member<N>
+    Faults.ByzantineWrapper<N>
   >
   where N: Forging {
     let faults = scenario.faultPlan
@@ -114,13 +115,14 @@ extension Cluster {
               from: group.from, until: group.until))
         }
       }
-      if acts.isEmpty { return Faults.Member(honest) }
-      return Faults.Member(honest, behaviours: acts, colluders: faults.colluders(of: node))
+      if acts.isEmpty { return Faults.ByzantineWrapper(honest) }
+      return Faults.ByzantineWrapper(
+        honest, behaviours: acts, colluders: faults.colluders(of: node))
     }
   }
 }
 
-extension Behaviour.Act {
+extension Behaviour.Attack {
   /// Replaces an empty set of receivers with `everyone`.
   fileprivate func defaultingReceivers(to everyone: NodeSet) -> Self {
     switch self {

@@ -13,29 +13,29 @@ extension Blueprint {
     _ scenario: Scenario, _ system: ClusterSystem
   ) throws(CheckFailure) -> ClusterSystem {
     guard let script = scenario.schedule else {
-      throw .obstacle(CheckObstacle("schedule", "there is no schedule to look around"))
+      throw .unsupported(UnsupportedField("schedule", "there is no schedule to look around"))
     }
-    let cryptographer = Cryptographer(mode: .ideal, seed: CheckOutcome.seed)
+    let cryptographer = CryptoProvider(mode: .ideal, seed: CheckOutcome.seed)
     let cluster = cluster(scenario, cryptographer)
     var taken = script.steps
     for (number, step) in script.steps.enumerated() {
-      let obstacle = CheckObstacle("schedule.\(number)", "a step like this one is not explored")
-      if step.flip != nil || step.action == .heal { throw .obstacle(obstacle) }
-      guard case .say(let label, let forger, let receiver, let bytes) = step.action else {
+      let obstacle = UnsupportedField("schedule.\(number)", "a step like this one is not explored")
+      if step.flippedBit != nil || step.action == .heal { throw .unsupported(obstacle) }
+      guard case .inject(let label, let forger, let receiver, let bytes) = step.action else {
         continue
       }
       guard let message = signInjected(bytes, by: forger, cluster, cryptographer) else {
-        throw .obstacle(obstacle)
+        throw .unsupported(obstacle)
       }
-      taken[number].action = .say(
+      taken[number].action = .inject(
         label: label, from: forger, to: receiver, message: message.canonicalBytes)
     }
     var system = system
     do {
-      return try system.around(taken)
+      return try system.restrictedToScript(taken)
     } catch {
-      throw .obstacle(
-        CheckObstacle(
+      throw .unsupported(
+        UnsupportedField(
           "schedule.\(error.step)",
           "this step cannot happen in exploration, where messages arrive in the order of the steps alone"
         ))
@@ -48,12 +48,12 @@ extension Blueprint {
   /// - Throws: An obstacle if an injected message reuses a signature made during the run.
   @_semantics("optimize.sil.specialize.generic.never")
   func scriptedAdversary(
-    _ scenario: Scenario, _ cluster: Cluster<N>, _ cryptographer: Cryptographer
+    _ scenario: Scenario, _ cluster: Cluster<N>, _ cryptographer: CryptoProvider
   ) throws(CheckFailure) -> Adversary? {
     var injected: [(forger: NodeID, message: N.S.Message)] = []
     // Only the signatures that nodes make at their start exist in every reordering.
-    let table = Cryptographer(mode: .ideal, seed: CheckOutcome.seed)
-    table.keepTable()
+    let table = CryptoProvider(mode: .ideal, seed: CheckOutcome.seed)
+    table.trackIssuedSignatures()
     let beginning = self.cluster(scenario, table)
     for (index, member) in beginning.members.enumerated() {
       var node = member.node
@@ -61,13 +61,13 @@ extension Blueprint {
       node.step(.start(durable: []), &context)
     }
     for (number, step) in (scenario.schedule?.steps ?? []).enumerated() {
-      guard case .say(_, let forger, _, let bytes) = step.action else { continue }
+      guard case .inject(_, let forger, _, let bytes) = step.action else { continue }
       guard let message = signInjected(bytes, by: forger, cluster, cryptographer) else {
         return nil
       }
       guard signInjected(bytes, by: forger, beginning, table) != nil else {
-        throw .obstacle(
-          CheckObstacle(
+        throw .unsupported(
+          UnsupportedField(
             "schedule.\(number)",
             "a Byzantine node reuses signatures that others may not have made in a reordered run"
           ))
@@ -79,13 +79,13 @@ extension Blueprint {
     }
     if injected.isEmpty || !isSilent { return nil }
     return Adversary(
-      forgers: scenario.liars.map { forger in
+      forgers: scenario.byzantineNodes.map { forger in
         (forger, ForgeableMessages(injected.filter { $0.forger == forger }.map(\.message)))
       }, perSlot: injected.count)
   }
 
   private func signInjected(
-    _ bytes: [UInt8], by forger: NodeID, _ cluster: Cluster<N>, _ cryptographer: Cryptographer
+    _ bytes: [UInt8], by forger: NodeID, _ cluster: Cluster<N>, _ cryptographer: CryptoProvider
   ) -> N.S.Message? {
     guard let inject = injector?(cluster), let message = try? N.S.Message(canonicalBytes: bytes)
     else { return nil }

@@ -10,7 +10,7 @@ import Simulation
 public import TemporalLogic
 
 /// A scenario field that the model checker does not support.
-public struct CheckObstacle: Error, Hashable, Sendable {
+public struct UnsupportedField: Error, Hashable, Sendable {
   /// The field's path, such as `check.time`.
   public let field: String
   public let reason: String
@@ -20,7 +20,7 @@ public struct CheckObstacle: Error, Hashable, Sendable {
 
 /// An error that prevents the model checking of a scenario.
 public enum CheckFailure: Error, Sendable {
-  case obstacle(CheckObstacle)
+  case unsupported(UnsupportedField)
   case engine(ExplorationError)
 }
 
@@ -33,9 +33,9 @@ public struct CheckOutcome: Sendable {
   /// Counts and verdicts.
   public let record: CheckRecord
   /// The counterexamples that a simulation can replay.
-  public let scripts: [CheckedScript]
+  public let scripts: [ScriptedCounterexample]
 
-  public init(record: CheckRecord, scripts: [CheckedScript]) {
+  public init(record: CheckRecord, scripts: [ScriptedCounterexample]) {
     (self.record, self.scripts) = (record, scripts)
   }
 
@@ -51,15 +51,15 @@ public struct CheckOutcome: Sendable {
 }
 
 /// A counterexample as a schedule for the simulator.
-public struct CheckedScript: Sendable {
+public struct ScriptedCounterexample: Sendable {
   public let property: String
   public let steps: [Schedule.Step]
   /// True for a liveness counterexample: the run ends with an obligation unmet. False if the last
   /// step violates the property.
-  public let isOpen: Bool
+  public let isLiveness: Bool
 }
 
-extension Check {
+extension CheckSettings {
   /// The bounds of the `check:` section, in the engine's form.
   var bounds: ClusterBounds {
     var bounds = ClusterBounds(network: network)
@@ -95,12 +95,12 @@ extension Check {
 
 extension Scenario {
   /// Returns the first field that the model checker does not support, if any.
-  func firstObstacle(to check: Check) -> CheckObstacle? {
+  func firstObstacle(to check: CheckSettings) -> UnsupportedField? {
     if case .ticks = check.time {
-      return CheckObstacle("check.time", "exploration has no clock: only 'untimed' is explored")
+      return UnsupportedField("check.time", "exploration has no clock: only 'untimed' is explored")
     }
     if let late = byzantine.firstIndex(where: { $0.from > .zero }) {
-      return CheckObstacle(
+      return UnsupportedField(
         "byzantine.\(late).from", "exploration has no clock, so this behaviour would never begin")
     }
     let counts = activeClientGroups.compactMap { group in
@@ -108,14 +108,15 @@ extension Scenario {
     }
     let offered = counts.reduce(0, +)
     if counts.count == activeClientGroups.count, check.commands > max(offered, 1) {
-      return CheckObstacle(
+      return UnsupportedField(
         "check.commands",
         "only an open load takes 'commands' from here; the clients send \(offered)")
     }
     // Files are validated, so only bounds that `--around` derives from a schedule can be too large.
-    for (name, value) in check.namedBounds where name != "views" && value > ClusterBounds.most {
-      return CheckObstacle(
-        "schedule", "its run needs \(name)=\(value), and \(ClusterBounds.most) is the maximum")
+    for (name, value) in check.namedBounds where name != "views" && value > ClusterBounds.maxBudget
+    {
+      return UnsupportedField(
+        "schedule", "its run needs \(name)=\(value), and \(ClusterBounds.maxBudget) is the maximum")
     }
     return nil
   }
@@ -126,13 +127,13 @@ extension ClusterSystem {
   @inline(never)
   mutating func search(
     _ request: ModelRequest, _ name: String, _ bounds: [(name: String, value: Int)]
-  ) throws(ExplorationError) -> (record: CheckRecord, scripts: [CheckedScript]) {
-    var run = ModelRun(.shared(self), request)
-    let record = try run.record(name, network: nil, bounds)
-    var scripts: [CheckedScript] = []
+  ) throws(ExplorationError) -> (record: CheckRecord, scripts: [ScriptedCounterexample]) {
+    var run = ModelCheck(.shared(self), request)
+    let record = try run.run(name, network: nil, bounds)
+    var scripts: [ScriptedCounterexample] = []
     for (name, path, isOpen) in run.paths {
-      guard let steps = script(of: path) else { continue }
-      scripts.append(CheckedScript(property: name, steps: steps, isOpen: isOpen))
+      guard let steps = schedule(for: path) else { continue }
+      scripts.append(ScriptedCounterexample(property: name, steps: steps, isLiveness: isOpen))
     }
     return (record, scripts)
   }
@@ -155,10 +156,10 @@ extension Blueprint {
   /// - Parameter unwrap: Returns the protocol's node without its wrapper, for printing.
   @usableFromInline
   static func model<Wrapped: Node>(
-    of cluster: Cluster<Wrapped>, _ cryptographer: Cryptographer, _ scenario: Scenario,
-    _ check: Check, _ properties: [Property<Wrapped.S.Fact>], due: Wrapped.S.Timer?,
+    of cluster: Cluster<Wrapped>, _ cryptographer: CryptoProvider, _ scenario: Scenario,
+    _ check: CheckSettings, _ properties: [Property<Wrapped.S.Fact>], due: Wrapped.S.Timer?,
     views: ViewStructure<Wrapped>?, hints: ReductionHints<Wrapped>?, adversary: Adversary? = nil,
-    schemes: ClusterSetting<Wrapped>.Schemes? = nil,
+    schemes: ClusterSetting<Wrapped>.SignatureReuse? = nil,
     unwrap: @escaping @Sendable (Wrapped) -> Any
   ) -> ClusterSystem where Wrapped.S == N.S {
     var setting = ClusterSetting(cluster, cryptographer, check.bounds) {
@@ -166,24 +167,24 @@ extension Blueprint {
     }
     setting.differences = { StateDifference.between(unwrap($0), unwrap($1)) }
     let plan = scenario.faultPlan
-    setting.liars = plan.byzantine
+    setting.byzantineNodes = plan.byzantine
     setting.twins = plan.twins
     if let adversary {
       setting.adversary = NodeSet(adversary.forgers.map(\.forger))
-      setting.constructionsPerSlot = adversary.perSlot
-      setting.constructedTypes = adversary.types
+      setting.maxForgeriesPerSlot = adversary.perSlot
+      setting.forgedTypes = adversary.types
       setting.overheard = adversary.forgers.first?.forgeries?.overheard ?? []
-      setting.constructions = { forger in
+      setting.signableMessages = { forger in
         adversary.forgers.first { $0.forger == forger }?.forgeries?.messages ?? []
       }
-      setting.fabrications = { forger in
+      setting.badlySignedMessages = { forger in
         adversary.forgers.first { $0.forger == forger }?.forgeries?.badlySigned ?? []
       }
     }
-    setting.schemes = schemes
+    setting.signatureReuse = schemes
     setting.coalitions = plan.coalitions
     setting.isFair = properties.contains { $0.isLiveness }
-    setting.heals = check.heals
+    setting.stabilises = check.stabilises
     setting.interchangeable = check.symmetry
     (setting.views, setting.hints) = (views, hints)
     setting.properties = properties
@@ -198,18 +199,18 @@ extension Blueprint {
 
   /// Builds the transition system of a scenario, with monitors for the named properties.
   func clusterSystem(
-    _ scenario: Scenario, _ check: Check, _ names: [String], isAround: Bool = false,
+    _ scenario: Scenario, _ check: CheckSettings, _ names: [String], isAround: Bool = false,
     usesHints: Bool = false
   ) throws(CheckFailure) -> ClusterSystem {
-    if let obstacle = scenario.firstObstacle(to: check) { throw .obstacle(obstacle) }
+    if let obstacle = scenario.firstObstacle(to: check) { throw .unsupported(obstacle) }
     let properties = try formulaProperties(scenario, names)
     if check.network == .set, check.budgets.drop > 0, properties.contains(where: \.isLiveness) {
-      throw .obstacle(
-        CheckObstacle(
+      throw .unsupported(
+        UnsupportedField(
           "check.budgets.drop",
           "on a fair run the network 'set' loses nothing; check liveness with 'bag'"))
     }
-    let cryptographer = Cryptographer(mode: .ideal, seed: CheckOutcome.seed)
+    let cryptographer = CryptoProvider(mode: .ideal, seed: CheckOutcome.seed)
     let adversary = try adversary(scenario, check, cryptographer)
     let cluster = cluster(scenario, cryptographer)
     let hints = usesHints ? hints?(cluster) : nil
@@ -219,31 +220,31 @@ extension Blueprint {
     }
     return Self.model(
       of: cluster, cryptographer, scenario, check, properties,
-      due: due, views: views?(cluster), hints: hints, adversary: scripted ?? adversary,
+      due: requestTimer, views: views?(cluster), hints: hints, adversary: scripted ?? adversary,
       schemes: adversary.flatMap { scripted == nil ? signatureReuse?(cluster, $0) : nil }
     ) { $0 }
   }
 
   private func adversary(
-    _ scenario: Scenario, _ check: Check, _ cryptographer: Cryptographer
+    _ scenario: Scenario, _ check: CheckSettings, _ cryptographer: CryptoProvider
   ) throws(CheckFailure) -> Adversary? {
     let nodes = check.byzantine.nodes
     if nodes.isEmpty { return nil }
     func obstacle(_ text: String) -> CheckFailure {
-      .obstacle(CheckObstacle("check.byzantine", text))
+      .unsupported(UnsupportedField("check.byzantine", text))
     }
     guard scenario.faultPlan.byzantine.isEmpty else {
       throw obstacle("it has nodes under 'byzantine:' too; only one of the two can be explored")
     }
     // A limit of 0 makes the nodes silent, so their forgeries need not be known.
-    let perSlot = check.byzantine.closure.perTypeViewSlot
+    let perSlot = check.byzantine.messageBounds.perTypeViewSlot
     if perSlot == 0 { return Adversary(forgers: nodes.map { ($0, nil) }, perSlot: 0) }
     let made = nodes.map { forger in (forger, forgeries?(scenario, cryptographer, forger)) }
     if let (forger, _) = made.first(where: { $0.1?.messages.first?.isEmpty ?? true }) {
       throw obstacle(
         "the messages that \(scenario.name(of: forger)) could forge are unknown, or too many")
     }
-    let types = check.byzantine.closure.types.compactMap { name in
+    let types = check.byzantine.messageBounds.types.compactMap { name in
       N.S.Message.labels.firstIndex(of: name).map { UInt8($0) }
     }
     return Adversary(forgers: made, perSlot: perSlot, types: types.isEmpty ? nil : types)
@@ -254,7 +255,7 @@ extension Blueprint {
   /// Liveness weakens partial-order reduction, so it gets a separate search. The counts are those
   /// of the safety search.
   func explore(
-    _ scenario: Scenario, _ check: Check, _ request: ModelRequest
+    _ scenario: Scenario, _ check: CheckSettings, _ request: ModelRequest
   ) throws(CheckFailure) -> CheckOutcome {
     let livenessNames = request.properties.filter { classifyProperty(scenario, $0).isLiveness }
     if !request.options.usesPartialOrderReduction || request.search != .bfs || livenessNames.isEmpty
@@ -272,20 +273,20 @@ extension Blueprint {
   }
 
   private func searchOnce(
-    _ scenario: Scenario, _ check: Check, _ request: ModelRequest
+    _ scenario: Scenario, _ check: CheckSettings, _ request: ModelRequest
   ) throws(CheckFailure) -> CheckOutcome {
-    let isSymmetric = request.options.usesSymmetry && !request.isAround
+    let isSymmetric = request.options.usesSymmetry && !request.isAroundSchedule
     var system = try clusterSystem(
       scenario, isSymmetric ? check : check.withoutSymmetry, request.properties,
-      isAround: request.isAround, usesHints: request.usesHints)
-    if request.isAround { system = try restrictToSchedule(scenario, system) }
+      isAround: request.isAroundSchedule, usesHints: request.usesHints)
+    if request.isAroundSchedule { system = try restrictToSchedule(scenario, system) }
     do throws(ExplorationError) {
       var (record, scripts) = try system.search(request, scenario.name, check.namedBounds)
-      if request.isAround { record.around = scenario.schedule?.steps.count }
+      if request.isAroundSchedule { record.around = scenario.schedule?.steps.count }
       return CheckOutcome(record: record, scripts: scripts)
     } catch {
       if case .unsound(let why) = error, system.asymmetry != nil {
-        throw .obstacle(CheckObstacle("check.symmetry", why))
+        throw .unsupported(UnsupportedField("check.symmetry", why))
       }
       throw .engine(error)
     }
@@ -306,12 +307,14 @@ extension Blueprint {
     var chosen: [Property<N.S.Fact>] = []
     for name in names {
       guard let property = all.first(where: { $0.name == name }), property.isFormula else {
-        throw .obstacle(
-          CheckObstacle("properties", "'\(name)' has no formula, so it is not explored"))
+        throw .unsupported(
+          UnsupportedField("properties", "'\(name)' has no formula, so it is not explored"))
       }
-      if case .formula(let formula) = property.judge, formula.countsSteps, formula.isLiveness {
-        throw .obstacle(
-          CheckObstacle(
+      if case .formula(let formula) = property.implementation, formula.usesNextOrPrevious,
+        formula.isLiveness
+      {
+        throw .unsupported(
+          UnsupportedField(
             "formulas.\(name)",
             "'\(name)' waits for a next step, but a search's runs end; write it with G or U"))
       }
@@ -319,8 +322,8 @@ extension Blueprint {
     }
     // A state has 64 proposition bits, and each property takes two.
     if chosen.count > 32 {
-      throw .obstacle(
-        CheckObstacle(
+      throw .unsupported(
+        UnsupportedField(
           "properties", "there are \(chosen.count), and at most 32 are checked at a time"))
     }
     return chosen
@@ -329,10 +332,10 @@ extension Blueprint {
 
 extension Property {
   var isFormula: Bool {
-    if case .formula = judge { true } else { false }
+    if case .formula = implementation { true } else { false }
   }
 
   var isLiveness: Bool {
-    if case .formula(let formula) = judge { formula.isLiveness } else { false }
+    if case .formula(let formula) = implementation { formula.isLiveness } else { false }
   }
 }

@@ -10,10 +10,10 @@ public import TemporalLogic
 /// Describes how to build a system's cluster from a scenario, and which properties it has.
 public struct Blueprint<N: Node>: Sendable {
   /// Builds the nodes, with keys from the given cryptographer.
-  public let cluster: @Sendable (Scenario, Cryptographer) -> Cluster<N>
+  public let cluster: @Sendable (Scenario, CryptoProvider) -> Cluster<N>
   public let properties: [Property<N.S.Fact>]
   /// The timer that signals a client's next request under an open load; nil without open loads.
-  public let due: N.S.Timer?
+  public let requestTimer: N.S.Timer?
   /// The behaviours that Byzantine nodes may have, besides those of the schema.
   public let behaviours: [SystemSchema.Behaviour]
   private let runSeed:
@@ -21,13 +21,15 @@ public struct Blueprint<N: Node>: Sendable {
   /// Builds the transition system of a scenario whose nodes have Byzantine behaviours.
   let modelWithBehaviours:
     (
-      @Sendable (Cryptographer, Scenario, Check, [Property<N.S.Fact>], ReductionHints<N>?) ->
+      @Sendable (CryptoProvider, Scenario, CheckSettings, [Property<N.S.Fact>], ReductionHints<N>?)
+        ->
         ClusterSystem
     )?
   /// Lists the messages that a node could forge.
-  let forgeries: (@Sendable (Scenario, Cryptographer, NodeID) -> ForgeableMessages<N.S>)?
+  let forgeries: (@Sendable (Scenario, CryptoProvider, NodeID) -> ForgeableMessages<N.S>)?
   /// Describes the Byzantine nodes that reuse observed signatures; nil if there are none.
-  let signatureReuse: (@Sendable (Cluster<N>, Blueprint.Adversary) -> ClusterSetting<N>.Schemes?)?
+  let signatureReuse:
+    (@Sendable (Cluster<N>, Blueprint.Adversary) -> ClusterSetting<N>.SignatureReuse?)?
   /// Signs the messages that a schedule injects.
   let injector: (@Sendable (Cluster<N>) -> SimulationPlan<N.S>.MessageInjector)?
   /// The protocol's views, for the bound `check.views`.
@@ -48,20 +50,20 @@ public struct Blueprint<N: Node>: Sendable {
   ///   - properties: The properties checked in simulation.
   ///   - formulas: The same properties as formulas for exploration, if simulation checks them
   ///     another way.
-  ///   - due: The input that signals a client's next request under an open load.
+  ///   - requestTimer: The input that signals a client's next request under an open load.
   ///   - behaviours: The behaviours that scenarios may give to Byzantine nodes.
   ///   - views: The protocol's views; nil to read them from its messages and timers.
   ///   - hints: Claims about the nodes that let `--reduce hints` skip states; nil for none.
   ///   - cluster: Builds the nodes.
   public init(
     properties: [Property<N.S.Fact>], formulas: [Property<N.S.Fact>]? = nil,
-    due: N.S.Timer? = nil, behaviours: [BehaviourDefinition<N>],
+    requestTimer: N.S.Timer? = nil, behaviours: [BehaviourDefinition<N>],
     views: (@Sendable (Cluster<N>) -> ViewStructure<N>)? = nil,
     hints: (@Sendable (Cluster<N>) -> ReductionHints<N>)? = nil,
-    cluster: @escaping @Sendable (Scenario, Cryptographer) -> Cluster<N>
+    cluster: @escaping @Sendable (Scenario, CryptoProvider) -> Cluster<N>
   ) where N: Forging {
     self.properties = properties
-    self.due = due
+    self.requestTimer = requestTimer
     self.cluster = cluster
     self.behaviours = behaviours.map(\.behaviour)
     let names = self.behaviours.map(\.name)
@@ -71,7 +73,7 @@ public struct Blueprint<N: Node>: Sendable {
       let honest = cluster(scenario, cryptographer)
       var setup = SimulationSetup(
         scenario, honest.withBehaviours(of: scenario, behaviours), cryptographer, properties,
-        due: due
+        due: requestTimer
       ) { $0.node }
       setup.injector = Self.injector(for: honest)
       if scenario.faultPlan.coalitions.isEmpty {
@@ -87,7 +89,7 @@ public struct Blueprint<N: Node>: Sendable {
       return Self.model(
         wrapped: honest.withBehaviours(of: scenario, behaviours), cryptographer, scenario, check,
         properties,
-        due: due, views: views?(honest), hints: hints)
+        due: requestTimer, views: views?(honest), hints: hints)
     }
     forgeries = { scenario, cryptographer, forger in
       ForgeableMessages(by: forger, in: cluster(scenario, cryptographer), cryptographer)
@@ -100,8 +102,9 @@ public struct Blueprint<N: Node>: Sendable {
         return nil
       }
       return .init(
-        NodeSet(forgers.map(\.forger)), makesUse: { $0.makesUse(of: $1) },
-        overhear: { $0.overhear($1, hearing: observed, &$2) }, proof: N.proof(of:))
+        NodeSet(forgers.map(\.forger)), canForge: { $0.canForge(from: $1) },
+        intercept: { $0.intercept($1, given: observed, &$2) },
+        certificateKind: N.certificateKind(of:))
     }
     self.formulas = formulas ?? properties
     (self.views, self.hints) = (views, hints)
@@ -111,38 +114,40 @@ public struct Blueprint<N: Node>: Sendable {
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   private static func model(
-    wrapped: Cluster<Member<N>>, _ cryptographer: Cryptographer, _ scenario: Scenario,
-    _ check: Check,
+    wrapped: Cluster<ByzantineWrapper<N>>, _ cryptographer: CryptoProvider, _ scenario: Scenario,
+    _ check: CheckSettings,
     _ properties: [Property<N.S.Fact>], due: N.S.Timer?, views: ViewStructure<N>?,
     hints: ReductionHints<N>?
   ) -> ClusterSystem where N: Forging {
     model(
       of: wrapped, cryptographer, scenario, check, properties, due: due,
-      views: views?.inside { $0.node },
-      hints: hints?.inside { (member: Member<N>) in (member.node, member.behaviours.isEmpty) }
+      views: views?.adaptedToWrapper { $0.node },
+      hints: hints?.adaptedToWrapper { (member: ByzantineWrapper<N>) in
+        (member.node, member.behaviours.isEmpty)
+      }
     ) { $0.node }
   }
 
   private static func injector(for cluster: Cluster<N>) -> SimulationPlan<N.S>.MessageInjector
   where N: Forging {
     { forger, message, context in
-      cluster.members[Int(forger.index)].node.spoken(message, &context)
+      cluster.members[Int(forger.index)].node.signedForInjection(message, &context)
     }
   }
 
   /// Describes a cluster without Byzantine behaviours.
   public init(
-    properties: [Property<N.S.Fact>], due: N.S.Timer? = nil,
-    cluster: @escaping @Sendable (Scenario, Cryptographer) -> Cluster<N>
+    properties: [Property<N.S.Fact>], requestTimer: N.S.Timer? = nil,
+    cluster: @escaping @Sendable (Scenario, CryptoProvider) -> Cluster<N>
   ) {
     self.properties = properties
-    self.due = due
+    self.requestTimer = requestTimer
     self.cluster = cluster
     behaviours = []
     runSeed = { scenario, request, properties throws(ScheduleError) in
       let cryptographer = request.cryptographer(for: scenario)
       let setup = SimulationSetup(
-        scenario, cluster(scenario, cryptographer), cryptographer, properties, due: due
+        scenario, cluster(scenario, cryptographer), cryptographer, properties, due: requestTimer
       ) { $0 }
       return try setup.simulate(request)
     }
@@ -155,7 +160,7 @@ public struct Blueprint<N: Node>: Sendable {
   }
 
   /// Adds a projection, which lets scenarios write formulas over the system's facts.
-  public func telling<Projection: FactProjection>(_ projection: Projection.Type) -> Blueprint
+  public func withProjection<Projection: FactProjection>(_ projection: Projection.Type) -> Blueprint
   where Projection.Fact == N.S.Fact {
     var blueprint = self
     blueprint.facts = Projection.schema

@@ -21,7 +21,7 @@ struct ForgeableMessages<S: System>: Sendable {
   /// Asks the node for its forgeries. The lists are empty if they are unknown or too long.
   @_semantics("optimize.sil.specialize.generic.never")
   init<N: Forging>(
-    by forger: NodeID, in cluster: Cluster<N>, _ cryptographer: Cryptographer
+    by forger: NodeID, in cluster: Cluster<N>, _ cryptographer: CryptoProvider
   ) where N.S == S {
     let members = cluster.members
     var observed: [S.Message] = []
@@ -35,7 +35,7 @@ struct ForgeableMessages<S: System>: Sendable {
         default: break
         }
       }
-      overheard += other.foreseen(&context).map { ($0, node) }
+      overheard += other.predictedMessages(&context).map { ($0, node) }
     }
     // The order is known only for a single sender, and a state can count only two messages.
     if Set(overheard.map(\.sender)).count > 1 || overheard.count > 2 { overheard = [] }
@@ -43,8 +43,8 @@ struct ForgeableMessages<S: System>: Sendable {
       if count > 0 { observed.append(overheard[count - 1].message) }
       let node = members[Int(forger.index)].node
       var own = cluster.context(of: forger, cryptographer)
-      messages.append(node.constructions(hearing: observed, &own))
-      badlySigned.append(node.fabrications(hearing: observed, &own))
+      messages.append(node.signableMessages(given: observed, &own))
+      badlySigned.append(node.badlySignedMessages(given: observed, &own))
     }
     self.observed = observed
   }
@@ -52,11 +52,11 @@ struct ForgeableMessages<S: System>: Sendable {
 
 extension Cluster {
   /// Makes a context for a node at time 0, outside any engine.
-  func context(of node: NodeID, _ cryptographer: Cryptographer) -> Context<N.S> {
+  func context(of node: NodeID, _ cryptographer: CryptoProvider) -> Context<N.S> {
     var context = Context<N.S>(
-      cryptographer: cryptographer, prices: CostModel(),
+      cryptographer: cryptographer, costs: CostModel(),
       choices: .scripted(answers: [], alternatives: []))
-    context.begin(as: node, at: .zero, key: members[Int(node.index)].key, nextTicket: 0)
+    context.beginStep(as: node, at: .zero, key: members[Int(node.index)].key, nextTicket: 0)
     return context
   }
 }

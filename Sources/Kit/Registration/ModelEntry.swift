@@ -31,13 +31,13 @@ public struct ModelEntry: Sendable {
   /// - Precondition: There is at least one variant.
   public init<Model: CompiledModel>(
     _ name: String, about: String, network: String? = nil, bounds: [ModelBound],
-    variants: [ModelVariant], engine: Engine<Model> = .common,
+    variants: [ModelVariant], engine: Engine<Model> = .shared,
     make: @escaping @Sendable (_ variant: String, _ bounds: [Int]) -> Model
   ) {
     (self.name, self.about, self.network) = (name, about, network)
     (self.bounds, self.variants) = (bounds, variants)
-    let sample = make(variants[0].name, bounds.map(\.usual))
-    properties = sample.properties + (sample.mayEnd ? [] : [.noDeadlock])
+    let sample = make(variants[0].name, bounds.map(\.defaultValue))
+    properties = sample.properties + (sample.mayTerminate ? [] : [.noDeadlock])
     reductions =
       (sample.independence == nil && sample.compound == nil ? [] : ["por"])
       + (sample.hasSymmetry ? ["symmetry"] : [])
@@ -46,8 +46,8 @@ public struct ModelEntry: Sendable {
     run = { request throws(ExplorationError) in
       let model = make(request.variant, request.bounds)
       let named = zip(bounds, request.bounds).map { ($0.0.name, $0.1) }
-      var run = ModelRun(engine.searches(model), request)
-      return try run.record(name, network: network, named)
+      var run = ModelCheck(engine.searches(model), request)
+      return try run.run(name, network: network, named)
     }
   }
 }
@@ -61,12 +61,12 @@ extension ModelEntry {
     init(_ searches: @escaping @Sendable (Model) -> ModelSearches) { self.searches = searches }
 
     /// Searches that all models share.
-    public static var common: Self { Self { .shared($0) } }
+    public static var shared: Self { Self { .shared($0) } }
 
     /// An engine specialised for this model, for benchmarks. It takes half a minute more to
     /// compile, and saves some nanoseconds a step.
     @inlinable
-    public static var own: Self { Self { ModelSearches($0) } }
+    public static var specialised: Self { Self { ModelSearches($0) } }
   }
 }
 
@@ -76,10 +76,10 @@ public struct ModelBound: Hashable, Sendable {
   /// A short description for `nocturne list`.
   public let about: String
   public let range: ClosedRange<Int>
-  public let usual: Int
+  public let defaultValue: Int
 
-  public init(_ name: String, _ range: ClosedRange<Int>, usual: Int, about: String) {
-    (self.name, self.range, self.usual, self.about) = (name, range, usual, about)
+  public init(_ name: String, _ range: ClosedRange<Int>, defaultValue: Int, about: String) {
+    (self.name, self.range, self.defaultValue, self.about) = (name, range, defaultValue, about)
   }
 }
 
@@ -115,7 +115,7 @@ public struct ModelRequest: Sendable {
   /// Whether the search resumes from the checkpoint store in the options.
   public var resumes = false
   /// Whether the search only reorders and skips the steps of the scenario's schedule.
-  public var isAround = false
+  public var isAroundSchedule = false
   /// Whether partial-order reduction uses the system's hints. The search then proves nothing.
   public var usesHints = false
   /// Limits, reductions and workers.

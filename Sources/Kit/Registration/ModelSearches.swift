@@ -10,9 +10,9 @@ public import TemporalLogic
 struct ModelSearches {
   @usableFromInline let model: any CompiledModel
   @usableFromInline let explore:
-    ([LetterProperty], ModelRequest) throws(ExplorationError) -> Exploration
+    ([StateProperty], ModelRequest) throws(ExplorationError) -> Exploration
   @usableFromInline let checkTemporal:
-    ([TemporalProperty], SearchOptions) throws(ExplorationError) -> TemporalJudgement
+    ([TemporalProperty], SearchOptions) throws(ExplorationError) -> TemporalExploration
 
   @inlinable
   init(_ model: some CompiledModel) {
@@ -20,7 +20,7 @@ struct ModelSearches {
     let checker = ModelChecker(model)
     explore = { properties, request throws(ExplorationError) in
       var options = request.options
-      options.refusesDeadlock = !model.mayEnd
+      options.checksDeadlock = !model.mayTerminate
       switch request.search {
       case .bfs:
         if request.resumes, let store = options.checkpoints?.store {
@@ -33,7 +33,7 @@ struct ModelSearches {
       }
     }
     checkTemporal = { properties, options throws(ExplorationError) in
-      try checker.judge(properties, stuttering: .everywhere, options)
+      try checker.checkTemporal(properties, stuttering: .everywhere, options)
     }
   }
 

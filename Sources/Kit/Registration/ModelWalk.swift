@@ -53,7 +53,7 @@ final class ModelWalker: ModelWalk {
     model.appendSuccessors(of: row.span, to: &buffer)
     return (0..<buffer.count).map { index in
       let next = buffer.row(index)
-      let text = model.text(ofAction: buffer.action(index), from: row.span, to: next.span)
+      let text = model.describeStep(action: buffer.action(index), from: row.span, to: next.span)
       return ModelWalkStep(text: text, row: next, changes: changes(from: row, to: next))
     }
   }
@@ -66,13 +66,13 @@ final class ModelWalker: ModelWalk {
     guard var cluster,
       let path = try? StatePath(replaying: ordinals, from: start, on: &cluster)
     else { return nil }
-    return cluster.script(of: path)
+    return cluster.schedule(for: path)
   }
 
   func variables(of row: [UInt32]) -> [ModelVariable] { model.variables(of: row.span) }
 
   func propositions(of row: [UInt32]) -> [String] {
-    let letter = model.letter(of: row.span)
+    let letter = model.truePropositions(in: row.span)
     return model.propositions.enumerated().compactMap {
       letter >> UInt64($0) & 1 == 1 ? $1 : nil
     }

@@ -14,7 +14,7 @@ public struct RunRequest: Sendable {
   /// The event after which the run stops and reports the nodes' states; nil for the whole run.
   public var until: UInt64?
   /// The captured events to keep, with their state changes. Nil keeps all, without state changes.
-  public var kept: [UInt64]?
+  public var keptEvents: [UInt64]?
   /// Whether the causes of all events are recorded.
   public var isJournalled = false
   /// If set, only this property is checked, and its violation ends the run.
@@ -27,7 +27,7 @@ public struct RunRequest: Sendable {
   /// Receives the captured events in batches. The last batch stays in ``RunOutcome/captured``.
   public var stream: (@Sendable ([TraceEntry]) -> Void)?
   /// Receives each captured event before its step runs. The outcome then holds no events.
-  public var witness: (@Sendable (TraceEntry) -> Void)?
+  public var onEvent: (@Sendable (TraceEntry) -> Void)?
 
   public init(seed: UInt64, crypto: CryptoMode, captured: Range<UInt64> = 0..<0) {
     self.seed = seed
@@ -38,9 +38,11 @@ public struct RunRequest: Sendable {
   /// Makes the run's signer. If the schedule injects messages, it records all signatures, so that
   /// an injected message can reuse only signatures that exist.
   @usableFromInline
-  func cryptographer(for scenario: Scenario) -> Cryptographer {
-    let cryptographer = Cryptographer(mode: crypto, seed: seed)
-    if (schedule ?? scenario.schedule)?.says == true { cryptographer.keepTable() }
+  func cryptographer(for scenario: Scenario) -> CryptoProvider {
+    let cryptographer = CryptoProvider(mode: crypto, seed: seed)
+    if (schedule ?? scenario.schedule)?.injectsMessages == true {
+      cryptographer.trackIssuedSignatures()
+    }
     return cryptographer
   }
 }
@@ -56,7 +58,7 @@ public struct RunOutcome: Sendable {
   /// The causes of all events, if ``RunRequest/isJournalled`` is set.
   public var journal: RunJournal?
   /// The schedule's steps that were performed, each identified exactly.
-  public var performed: [RunJournal.Entry] = []
+  public var performedSteps: [RunJournal.Entry] = []
   /// The names of the stores, indexed by `StoreID`.
   public var stores: [String] = []
 

@@ -25,18 +25,18 @@ extension SimulationPlan {
     self.stores = { _, store in storeProfiles[Int(store.index)] }
     let coreCount = scenario.cores
     cores = { _ in coreCount }
-    prices = Self.costModel(scenario)
+    costs = Self.costModel(scenario)
     faults = scenario.faultPlan
     faults.stores = Self.storeFaults(scenario, stores: stores)
     if scenario.gst != .never {
-      synchrony = Synchrony(from: scenario.gst, bound: scenario.delta)
+      synchrony = PartialSynchrony(from: scenario.gst, bound: scenario.delta)
     }
-    healing = scenario.liveness.map { phase in
+    livenessPhase = scenario.liveness.map { phase in
       let others = NodeSet((0..<scenario.nodeCount).map(NodeID.init)).subtracting(
         scenario.serverNodes)
-      return Healing(
+      return LivenessPhase(
         core: phase.core,
-        company: others.subtracting(scenario.liars).subtracting(faults.byzantine),
+        clients: others.subtracting(scenario.byzantineNodes).subtracting(faults.byzantine),
         at: phase.after ?? .zero, within: phase.within, bound: scenario.delta)
     }
     duration = scenario.duration
@@ -44,7 +44,7 @@ extension SimulationPlan {
     eventLimit = scenario.limits.events
     memoryLimit = scenario.limits.memory
     schedule = scenario.schedule
-    windows = scenario.faultWindows
+    faultWindows = scenario.faultWindows
     planLoad(scenario, due: due)
   }
 
@@ -60,9 +60,9 @@ extension SimulationPlan {
       end: loads.isEmpty ? nil : scenario.loadEnd)
     measurement.clients = clients
     measurement.closedLoads = groups.filter { $0.load.model == .closed }.map {
-      ($0.nodes.subtracting(scenario.liars), $0.load.commands ?? .max)
+      ($0.nodes.subtracting(scenario.byzantineNodes), $0.load.commands ?? .max)
     }
-    isLoadEndless = groups.contains { $0.load.commands == nil && $0.load.rest == nil }
+    isLoadEndless = groups.contains { $0.load.commands == nil && $0.load.drainTime == nil }
   }
 
   private static func costModel(_ scenario: Scenario) -> CostModel {
@@ -100,11 +100,11 @@ extension SimulationPlan {
     let interval = isSpread ? load.rate.span.microseconds / load.rate.count : 0
     let gap =
       load.pattern == .poisson
-      ? try? Sampler.exponential(mean: min(interval, Sampler.longest)) : nil
+      ? try? Sampler.exponential(mean: min(interval, Sampler.maxDuration)) : nil
     // A phase must not push the last of a fixed number of commands past the end.
     let gaps = load.commands.map { max($0 - 1, 0) / (load.pattern == .burst ? load.burst : 1) }
     let slack = gaps.map {
-      scenario.duration - (load.rest ?? .zero) - load.start - Ticks(interval) * UInt64($0)
+      scenario.duration - (load.drainTime ?? .zero) - load.start - Ticks(interval) * UInt64($0)
     }
     let spread = slack.flatMap { $0 > .zero ? min(interval, $0.microseconds) : nil } ?? interval
     let offset = scenario.clientGroups.prefix { $0.name != group.name }.reduce(0) { $0 + $1.count }
@@ -115,7 +115,7 @@ extension SimulationPlan {
       return LoadPlan(
         node: client, timer: due, arrivals: arrivals, first: load.start + phase,
         count: load.commands.map(UInt64.init) ?? .max,
-        until: load.rest.map { scenario.duration - $0 } ?? .never)
+        until: load.drainTime.map { scenario.duration - $0 } ?? .never)
     }
   }
 }

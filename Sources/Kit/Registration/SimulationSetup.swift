@@ -12,7 +12,7 @@ public import TemporalLogic
 struct SimulationSetup<N: Node> {
   @usableFromInline let scenario: Scenario
   @usableFromInline let cluster: Cluster<N>
-  @usableFromInline let cryptographer: Cryptographer
+  @usableFromInline let cryptographer: CryptoProvider
   @usableFromInline let properties: [Property<N.S.Fact>]
   @usableFromInline let due: N.S.Timer?
   /// Returns the protocol's node without its wrapper, for printing.
@@ -24,7 +24,7 @@ struct SimulationSetup<N: Node> {
 
   @inlinable
   init(
-    _ scenario: Scenario, _ cluster: Cluster<N>, _ cryptographer: Cryptographer,
+    _ scenario: Scenario, _ cluster: Cluster<N>, _ cryptographer: CryptoProvider,
     _ properties: [Property<N.S.Fact>], due: N.S.Timer?, unwrap: @escaping @Sendable (N) -> Any
   ) {
     (self.scenario, self.cluster, self.cryptographer) = (scenario, cluster, cryptographer)
@@ -37,12 +37,12 @@ struct SimulationSetup<N: Node> {
     var plan = SimulationPlan<N.S>(scenario, seed: request.seed, due: due, stores: cluster.stores)
     plan.captured = request.captured
     plan.behaviours = behaviourNames
-    plan.speech = injector
+    plan.messageInjector = injector
     plan.isJournalled = request.isJournalled
-    plan.kept = request.kept
+    plan.capturedSubset = request.keptEvents
     plan.progress = request.progress
     plan.stream = request.stream
-    plan.witness = request.witness
+    plan.onEvent = request.onEvent
     plan.stopsAtViolation = request.property != nil
     if let schedule = request.schedule { plan.schedule = schedule }
     if let until = request.until { plan.eventLimit = min(plan.eventLimit, until) }
@@ -52,10 +52,10 @@ struct SimulationSetup<N: Node> {
         request.property.map([$0.name].contains) ?? scenario.properties.contains($0.name)
       })
     if let digestState { simulator.digestState = digestState }
-    if request.kept != nil {
-      simulator.compare = { [unwrap] in StateDifference.between(unwrap($0), unwrap($1)) }
+    if request.keptEvents != nil {
+      simulator.diffStates = { [unwrap] in StateDifference.between(unwrap($0), unwrap($1)) }
     }
-    let record = try simulator.record()
+    let record = try simulator.runToCompletion()
     var states: [(node: String, text: String)] = []
     if request.until != nil {
       for (index, member) in cluster.members.enumerated() {
@@ -64,7 +64,7 @@ struct SimulationSetup<N: Node> {
     }
     var outcome = RunOutcome(record: record, captured: simulator.captured, states: states)
     outcome.journal = simulator.journal
-    outcome.performed = simulator.performed
+    outcome.performedSteps = simulator.performedSteps
     outcome.stores = cluster.stores
     return outcome
   }

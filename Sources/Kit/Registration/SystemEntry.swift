@@ -9,7 +9,7 @@ public struct SystemEntry: Sendable {
   /// The names that scenario files may use.
   public let schema: SystemSchema
   /// The properties' TLA+ operators, by name.
-  public let operators: [(property: String, tla: String?)]
+  public let tlaOperators: [(property: String, tla: String?)]
   /// A one-sentence description of each property.
   public let summaries: [(property: String, text: String)]
   /// The names of the facts that the nodes emit.
@@ -17,9 +17,11 @@ public struct SystemEntry: Sendable {
   private let runSeed: @Sendable (Scenario, RunRequest) throws(ScheduleError) -> RunOutcome
 
   /// Model checks a scenario within the given bounds.
-  public let explore: @Sendable (Scenario, Check, ModelRequest) throws(CheckFailure) -> CheckOutcome
+  public let explore:
+    @Sendable (Scenario, CheckSettings, ModelRequest) throws(CheckFailure) -> CheckOutcome
   /// Starts an interactive walk through a scenario's states, with the named properties monitored.
-  public let walk: @Sendable (Scenario, Check, [String]) throws(CheckFailure) -> any ModelWalk
+  public let walk:
+    @Sendable (Scenario, CheckSettings, [String]) throws(CheckFailure) -> any ModelWalk
   /// Classifies a scenario's named property. Only a formula can be model checked.
   public let classifyProperty: @Sendable (Scenario, String) -> (isFormula: Bool, isLiveness: Bool)
 
@@ -41,13 +43,15 @@ public struct SystemEntry: Sendable {
     schema.timers = N.S.Timer.labels
     schema.stages = N.S.stages + (N.S.decisionStage.map { [$0] } ?? [])
     schema.properties = blueprint.properties.map(\.name)
-    schema.published = blueprint.properties.filter { $0.published != nil }.map(\.name)
+    schema.publishedProperties = blueprint.properties.filter { $0.published != nil }.map(\.name)
     schema.facts = blueprint.facts
     schema.behaviours = blueprint.behaviours + [Self.twins] + schema.behaviours
-    schema.executable.removeAll { $0 == .exploration || $0 == .saying && blueprint.injector == nil }
-    if blueprint.due != nil { schema.implements.append(.openLoad) }
+    schema.supportedFeatures.removeAll {
+      $0 == .exploration || $0 == .messageInjection && blueprint.injector == nil
+    }
+    if blueprint.requestTimer != nil { schema.implements.append(.openLoad) }
     self.schema = schema
-    operators = blueprint.properties.map { ($0.name, $0.tla) }
+    tlaOperators = blueprint.properties.map { ($0.name, $0.tla) }
     summaries = blueprint.properties.map { property in
       (property.name, property.summary + (property.published.map { " (\($0))" } ?? ""))
     }

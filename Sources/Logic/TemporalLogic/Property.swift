@@ -14,10 +14,10 @@ public struct Property<Fact: Sendable>: Sendable {
   /// A citation, if the formula is copied verbatim from a paper and may be wrong. Such a property
   /// is checked only on request.
   public var published: String?
-  public let judge: Judge
+  public let implementation: Implementation
 
   /// The way a property is checked.
-  public enum Judge: Sendable {
+  public enum Implementation: Sendable {
     /// A hand-written monitor, created for each run.
     case monitor(@Sendable () -> any Monitor<Fact>)
     /// A formula, checked together with the system's other formulas.
@@ -31,12 +31,12 @@ public struct Property<Fact: Sendable>: Sendable {
     self.name = name
     self.summary = summary
     self.tla = tla
-    judge = .monitor(monitor)
+    implementation = .monitor(monitor)
   }
 
   /// Creates a monitor for this property alone. A formula treats each fact as a separate letter.
-  public func monitor() -> any Monitor<Fact> {
-    switch judge {
+  public func makeMonitor() -> any Monitor<Fact> {
+    switch implementation {
     case .monitor(let make): return make()
     case .formula(let formula):
       return SingleFormulaMonitor(monitor: formula.monitorFactory([formula.text]))
@@ -49,7 +49,7 @@ public struct Property<Fact: Sendable>: Sendable {
     summary = text.summary
     tla = text.tla
     published = text.published
-    judge = .formula(
+    implementation = .formula(
       FormulaProperty(text: text, schema: Projection.schema) { FormulaSetMonitor<Projection>($0) })
   }
 }
@@ -58,7 +58,7 @@ public struct Property<Fact: Sendable>: Sendable {
 public struct FormulaProperty<Fact: Sendable>: Sendable {
   let text: ParsedProperty
   let schema: FactSchema
-  let monitorFactory: @Sendable ([ParsedProperty]) -> any FormulaJudge<Fact>
+  let monitorFactory: @Sendable ([ParsedProperty]) -> any FormulaSetMonitoring<Fact>
 
   /// Whether the formula can have a pending obligation, such as an unfulfilled `F p`.
   public var isLiveness: Bool {
@@ -67,39 +67,39 @@ public struct FormulaProperty<Fact: Sendable>: Sendable {
   }
 
   /// Whether the formula has a next or previous operator.
-  public var countsSteps: Bool {
+  public var usesNextOrPrevious: Bool {
     text.store.usesNext(text.formula)
   }
 
   /// Creates one monitor for several properties of a system; nil if `properties` is empty.
-  public static func judge(_ properties: [Self]) -> (any FormulaJudge<Fact>)? {
+  public static func makeMonitor(_ properties: [Self]) -> (any FormulaSetMonitoring<Fact>)? {
     properties.first.map { $0.monitorFactory(properties.map(\.text)) }
   }
 }
 
 /// Adapts a single formula to the ``Monitor`` protocol.
 struct SingleFormulaMonitor<Fact: Sendable>: Monitor {
-  private var monitor: any FormulaJudge<Fact>
+  private var monitor: any FormulaSetMonitoring<Fact>
 
-  init(monitor: any FormulaJudge<Fact>) { self.monitor = monitor }
+  init(monitor: any FormulaSetMonitoring<Fact>) { self.monitor = monitor }
 
-  mutating func began(correct: NodeSet) { monitor.began(correct: correct) }
+  mutating func runDidStart(correct: NodeSet) { monitor.runDidStart(correct: correct) }
 
-  mutating func observe(_ fact: Fact, _ change: FactChange, at moment: Moment) -> Violation? {
+  mutating func observe(_ fact: Fact, _ change: FactChange, at moment: RunPosition) -> Violation? {
     monitor.observe(fact, change, at: moment)
-    monitor.settle()
+    monitor.evaluateStep()
     return monitor.takeViolation()?.violation
   }
 
-  mutating func healed(core: NodeSet, within bound: UInt64, at moment: Moment) {
-    monitor.healed(core: core, within: bound, at: moment)
+  mutating func networkDidStabilise(core: NodeSet, within bound: UInt64, at moment: RunPosition) {
+    monitor.networkDidStabilise(core: core, within: bound, at: moment)
   }
 
-  func judge(end moment: Moment) -> Judgement {
+  func finalResult(end moment: RunPosition) -> MonitorResult {
     var monitor = monitor
     monitor.advance(to: moment)
-    monitor.settle()
-    return monitor.judge(0, end: moment)
+    monitor.evaluateStep()
+    return monitor.finalResult(0, end: moment)
   }
 
   var memory: MonitorMemory { monitor.memory }
@@ -110,10 +110,10 @@ public protocol Monitor<Fact> {
   associatedtype Fact
 
   /// Called before the first fact, with the set of correct nodes. Does nothing by default.
-  mutating func began(correct: NodeSet)
+  mutating func runDidStart(correct: NodeSet)
 
   /// Processes a fact, and returns the violation that it causes. Reports only the first violation.
-  mutating func observe(_ fact: Fact, _ change: FactChange, at moment: Moment) -> Violation?
+  mutating func observe(_ fact: Fact, _ change: FactChange, at moment: RunPosition) -> Violation?
 
   /// Called when the network stabilises (GST). Does nothing by default.
   ///
@@ -121,27 +121,29 @@ public protocol Monitor<Fact> {
   ///   - core: The nodes that must make progress from now on.
   ///   - bound: The deadline in microseconds, from GST or from the request, whichever is later.
   ///   - moment: The time of GST.
-  mutating func healed(core: NodeSet, within bound: UInt64, at moment: Moment)
+  mutating func networkDidStabilise(core: NodeSet, within bound: UInt64, at moment: RunPosition)
 
   /// Returns the result at the end of the run. Not called after a violation.
   ///
   /// A safety property that was never exercised is vacuous.
-  func judge(end moment: Moment) -> Judgement
+  func finalResult(end moment: RunPosition) -> MonitorResult
 
   /// The monitor's memory use; zero by default.
   var memory: MonitorMemory { get }
 }
 
 extension Monitor {
-  public mutating func began(correct: NodeSet) {}
+  public mutating func runDidStart(correct: NodeSet) {}
 
   public var memory: MonitorMemory { MonitorMemory() }
 
-  public mutating func healed(core: NodeSet, within bound: UInt64, at moment: Moment) {}
+  public mutating func networkDidStabilise(
+    core: NodeSet, within bound: UInt64, at moment: RunPosition
+  ) {}
 }
 
 /// The step, time and node of an event in a run.
-public struct Moment: Equatable, Sendable {
+public struct RunPosition: Equatable, Sendable {
   /// The number of the step, counted from 1; 0 before the first.
   public var step: UInt64
   /// Virtual time in microseconds.
@@ -159,8 +161,8 @@ public struct Moment: Equatable, Sendable {
 extension FormulaStore {
   /// Whether a formula has a next or previous operator.
   public func usesNext(_ formula: FormulaID) -> Bool {
-    parts(of: formula).contains {
-      switch form($0) {
+    subformulas(of: formula).contains {
+      switch topOperator($0) {
       case .next, .strongNext, .weakNext, .previous, .weakPrevious: true
       case .true, .false, .atom, .not, .and, .or, .xor, .implies, .iff, .eventually, .always,
         .until, .weakUntil, .release, .strongRelease, .once, .historically, .since, .triggered:

@@ -19,7 +19,7 @@ public enum Verdict: String, CaseIterable, Sendable {
 }
 
 /// The verdict on one property for one run, with its evidence.
-public struct Judgement: Equatable, Sendable {
+public struct MonitorResult: Equatable, Sendable {
   public var verdict: Verdict
   /// The first violation, if any.
   public var violation: Violation?
@@ -27,7 +27,7 @@ public struct Judgement: Equatable, Sendable {
   public var obligation: String?
 
   /// The time at which `obligation` became pending, in microseconds, if known.
-  public var openSince: UInt64?
+  public var pendingSince: UInt64?
 
   public init(_ verdict: Verdict, violation: Violation? = nil, obligation: String? = nil) {
     self.verdict = verdict
@@ -50,7 +50,7 @@ public struct Violation: Equatable, Sendable {
   public var headline: String?
 
   /// Replaces each `node i` in the explanation and the headline by `names[i]`.
-  public mutating func nameNodes(_ names: [String]) {
+  public mutating func substituteNodeNames(_ names: [String]) {
     func wordsWithNodeNames(_ text: String) -> [String] {
       var words: [String] = []
       for word in text.split(separator: " ") {
@@ -74,7 +74,7 @@ public struct Violation: Equatable, Sendable {
   }
 
   /// Creates a violation that conflicts with the steps `earlier`. Ignores 0 and the current step.
-  public init(at moment: Moment, _ explanation: String, against earlier: UInt64...) {
+  public init(at moment: RunPosition, _ explanation: String, against earlier: UInt64...) {
     step = moment.step
     microseconds = moment.microseconds
     self.explanation = explanation
@@ -83,17 +83,17 @@ public struct Violation: Equatable, Sendable {
 }
 
 // Written by hand, because `@Canonical` is declared in a module that this module cannot import.
-extension Judgement: Canonical {
+extension MonitorResult: Canonical {
   public func encode(into writer: inout CanonicalWriter) {
     writer.encode(verdict)
     writer.encode(violation)
     writer.encode(obligation)
-    writer.encode(openSince)
+    writer.encode(pendingSince)
   }
 
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     (verdict, violation) = (try reader.decode(), try reader.decode())
-    (obligation, openSince) = (try reader.decode(), try reader.decode())
+    (obligation, pendingSince) = (try reader.decode(), try reader.decode())
   }
 }
 

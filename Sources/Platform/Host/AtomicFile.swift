@@ -15,13 +15,13 @@ import CPlatform
 /// fails.
 public enum AtomicFile {
   /// The policy for a path that already exists.
-  public enum Existing: Sendable {
+  public enum OverwritePolicy: Sendable {
     case replace
     case refuse
   }
 
   public static func write(
-    _ bytes: [UInt8], to path: String, existing: Existing = .replace
+    _ bytes: [UInt8], to path: String, existing: OverwritePolicy = .replace
   ) throws(FileError) {
     let created = try FileSystem.makeFolders(Path.parent(of: path))
     var temporary: TemporaryFile?
@@ -34,7 +34,7 @@ public enum AtomicFile {
       case .replace: try move(unfinished.path, to: path)
       case .refuse: try moveWithoutReplacing(unfinished.path, to: path)
       }
-      unfinished.letGo()
+      unfinished.unlock()
     } catch {
       cleanUp(temporary, created)
       throw error
@@ -43,14 +43,15 @@ public enum AtomicFile {
   }
 
   public static func write(
-    _ text: String, to path: String, existing: Existing = .replace
+    _ text: String, to path: String, existing: OverwritePolicy = .replace
   ) throws(FileError) {
     try write(Array(text.utf8), to: path, existing: existing)
   }
 
   /// Writes a folder. The paths of `files` are relative to it. `.replace` deletes all old content.
   public static func writeFolder(
-    _ files: [(path: String, bytes: [UInt8])], to folder: String, existing: Existing = .replace
+    _ files: [(path: String, bytes: [UInt8])], to folder: String,
+    existing: OverwritePolicy = .replace
   ) throws(FileError) {
     let created = try FileSystem.makeFolders(Path.parent(of: folder))
     var temporary: TemporaryFile?
@@ -65,7 +66,7 @@ public enum AtomicFile {
         try FileSystem.synchronise(folder: Path.parent(of: path))
       }
       try replaceFolder(unfinished.path, folder)
-      unfinished.letGo()
+      unfinished.unlock()
     } catch {
       cleanUp(temporary, created)
       throw error
@@ -74,7 +75,7 @@ public enum AtomicFile {
   }
 
   /// Throws unless files can be created in `folder`, which need not exist. Leaves nothing behind.
-  public static func check(folder: String) throws(FileError) {
+  public static func checkWritable(folder: String) throws(FileError) {
     // Test the nearest existing ancestor: removing a new folder could disturb another process.
     var ancestor = folder
     while !ancestor.isEmpty, FileSystem.kind(of: ancestor) == nil {
@@ -91,7 +92,7 @@ public enum AtomicFile {
     }
   }
 
-  private static func checkTarget(_ path: String, _ existing: Existing) throws(FileError) {
+  private static func checkTarget(_ path: String, _ existing: OverwritePolicy) throws(FileError) {
     switch existing {
     case .replace:
       // A device or a pipe could not be restored.
@@ -153,7 +154,7 @@ public enum AtomicFile {
   private static func cleanUp(_ temporary: TemporaryFile?, _ created: [String]) {
     if let temporary {
       try? FileSystem.remove(temporary.path)
-      temporary.letGo()
+      temporary.unlock()
     }
     // rmdir only borrows the path. It keeps a folder that another process has filled.
     for folder in created.reversed() { unsafe rmdir(folder) }

@@ -45,7 +45,7 @@ public enum FileSystem {
   public static func content(
     of path: String, limit: Int = 1 << 30
   ) throws(FileError) -> [UInt8] {
-    let content = try beginning(of: path, bytes: limit + 1)
+    let content = try readPrefix(of: path, bytes: limit + 1)
     guard content.count <= limit else {
       throw FileError("read", path, reason: "it holds more than \(limit) bytes")
     }
@@ -53,7 +53,7 @@ public enum FileSystem {
   }
 
   /// Reads at most `bytes` bytes from the start of a file.
-  package static func beginning(of path: String, bytes: Int) throws(FileError) -> [UInt8] {
+  package static func readPrefix(of path: String, bytes: Int) throws(FileError) -> [UInt8] {
     // The C call only borrows the path.
     let descriptor = unsafe nocturne_open_read(path)
     guard descriptor >= 0 else { throw FileError("read", path, code: descriptor) }

@@ -6,7 +6,7 @@ import CPlatform
 /// it is still running about two seconds after the signal or its last file write.
 public enum Interrupt {
   /// Installs the signal handlers.
-  public static func catchFirst() { nocturne_catch_interrupt() }
+  public static func installHandlers() { nocturne_catch_interrupt() }
 
   public static var isRequested: Bool { nocturne_interrupted() != 0 }
 

@@ -50,7 +50,7 @@ struct TemporaryFile {
   }
 
   /// Releases the lock. Call it after renaming or removing the file.
-  func letGo() { close(descriptor) }
+  func unlock() { close(descriptor) }
 
   /// Removes the temporary files that killed processes left in `folder`.
   static func removeAbandoned(in folder: String) throws(FileError) {

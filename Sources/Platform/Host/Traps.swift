@@ -48,7 +48,8 @@ public enum Traps {
     }
   }
 
-  /// In a restarted worker, calls `body` for each index in a probe, and records the labels that trap.
+  /// In a restarted worker, calls `body` for each index in a probe, and records the labels that
+  /// trap.
   ///
   /// Otherwise does nothing. `body` must have no effect outside the process, except for printing.
   public static func probe(count: Int = 1, jobs: Int = 1, _ body: (Int) -> Void) {

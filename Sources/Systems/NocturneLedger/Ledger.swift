@@ -19,7 +19,7 @@ public enum Ledger: System {
   public static let decisionStage: String? = "consensus"
 
   /// A request whose final outcome is a receipt counts as rejected.
-  public static func milestone(of fact: LedgerFact) -> Milestone? {
+  public static func milestone(of fact: LedgerFact) -> RequestMilestone? {
     switch fact {
     case .offered(let request): .offered(request: request)
     case .admitted(let request): .admitted(request: request)
@@ -36,7 +36,7 @@ public enum Ledger: System {
     }
   }
 
-  public static func facts(keptBy node: NodeID, _ durable: [LedgerRecord]) -> [LedgerFact] {
+  public static func facts(recoveredBy node: NodeID, _ durable: [LedgerRecord]) -> [LedgerFact] {
     var outcomes: [LedgerFact.RecoveredOutcome] = []
     var slots: [UInt64] = []
     var last: UInt64 = 0

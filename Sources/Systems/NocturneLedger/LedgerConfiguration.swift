@@ -76,7 +76,7 @@ public struct LedgerConfiguration: Sendable {
   /// Builds the nodes, replicas first. Creates their keys, and binds the cryptographer to the
   /// chain.
   public static func cluster(
-    _ configuration: LedgerConfiguration, cryptographer: Cryptographer
+    _ configuration: LedgerConfiguration, cryptographer: CryptoProvider
   ) throws(LedgerConfigurationError) -> Cluster<LedgerNode> {
     let plantedBug = try configuration.validated()
     let replicaKeys = (0..<configuration.replicas).map {

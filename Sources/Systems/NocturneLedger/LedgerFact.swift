@@ -60,7 +60,7 @@ public enum LedgerFact: Labelled {
   case voted(replica: UInt16, view: UInt32, slot: UInt64)
 
   /// The fact as a restarted client emits it: it may already have been emitted before the crash.
-  var again: LedgerFact {
+  var afterRestart: LedgerFact {
     switch self {
     case .submitted(let request, let command, _):
       .submitted(request: request, command: command, again: true)

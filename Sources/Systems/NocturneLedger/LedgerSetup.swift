@@ -40,7 +40,7 @@ public final class LedgerSetup: Canonical {
     consensus.retention = UInt64(retention)
     consensus.timeouts = timing.consensus
     self.consensus = consensus
-    emptyTree = Domain(chain: consensus.chain).hash(encoded: [], Tag("empty"))
+    emptyTree = DomainSeparator(chain: consensus.chain).hash(encoded: [], Tag("empty"))
     maxLag = genesis.domains.map(\.lag).min() ?? .max
     clientsByKey = genesis.clientKeys.enumerated().reduce(into: OrderedMap()) {
       $0[$1.element] = NodeID(Int(genesis.replicas) + $1.offset)

@@ -69,7 +69,7 @@ public struct PBFTTimeouts: Hashable, Canonical {
   public var request = Ticks.milliseconds(500)
   /// The time that a replica waits for a NEWVIEW, T_vc. View changes double it.
   public var viewChange = Ticks.seconds(1)
-  /// The maximum of the doubled T_req and T_vc.
+  /// The upper limit for the backoff of T_req and T_vc.
   public var limit = Ticks.seconds(64)
 
   public init() {}

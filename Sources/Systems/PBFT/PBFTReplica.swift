@@ -23,7 +23,7 @@ public struct PBFTReplica<Application: ReplicatedApplication>: Canonical {
 
   // View change.
   var views: ViewState
-  @Omissible(.patience) var backoff = Backoff()
+  @Omissible(.timeoutState) var backoff = Backoff()
 
   // Execution and checkpoints.
   public internal(set) var log: ExecutionLog<S>
@@ -32,7 +32,7 @@ public struct PBFTReplica<Application: ReplicatedApplication>: Canonical {
 
   // State transfer.
   var peerProgress: PeerProgress
-  @Omissible(.repetition) var resendTimer = ResendTimer()
+  @Omissible(.retransmissionState) var resendTimer = ResendTimer()
   var offers = ServedOffers()
 
   // Storage.

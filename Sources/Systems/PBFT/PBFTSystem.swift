@@ -42,13 +42,13 @@ extension PBFTSystem where Record == PBFTRecord<Self> {
 /// A value that PBFT orders.
 public protocol PBFTCommand: Canonical {
   /// The hash that identifies the command. By default it covers the whole encoding.
-  func digest(_ crypto: inout some CryptoProvider & ~Copyable) -> Digest
+  func digest(_ crypto: inout some CryptoVerifier & ~Copyable) -> Digest
   /// The size in bytes, for congestion control. The default, 0, treats every command as small.
   var payloadSize: Int { get }
 }
 
 extension PBFTCommand {
-  public func digest(_ crypto: inout some CryptoProvider & ~Copyable) -> Digest {
+  public func digest(_ crypto: inout some CryptoVerifier & ~Copyable) -> Digest {
     crypto.hash(self, .command)
   }
   public var payloadSize: Int { 0 }
@@ -63,12 +63,12 @@ public protocol OutcomeCommitment: Canonical {
   /// The value for a command without an outcome, such as a duplicate.
   static var noOutcome: Self { get }
   /// The leaf in the slot's Merkle tree.
-  func leaf(_ memo: HashMemo?) -> Digest
+  func leaf(_ memo: HashCache?) -> Digest
 }
 
 extension Digest: OutcomeCommitment {
   public static var noOutcome: Digest { .zero }
-  public func leaf(_ memo: HashMemo?) -> Digest { self }
+  public func leaf(_ memo: HashCache?) -> Digest { self }
 }
 
 extension Context where S: PBFTSystem {

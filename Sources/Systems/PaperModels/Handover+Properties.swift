@@ -34,7 +34,7 @@ extension Handover {
     ]
   }
 
-  public func letter(of row: Span<UInt32>) -> UInt64 {
+  public func truePropositions(in row: Span<UInt32>) -> UInt64 {
     let got = AcceptedBlock.decodeAll(from: row)
     let isLinked = got.indices.allSatisfy {
       got[$0] < 0 || got[$0] - 1 == ($0 == 0 ? 0 : got[$0 - 1])

@@ -77,7 +77,7 @@ public struct Handover: CompiledModel {
 
   public var width: Int { 4 }
   public var actions: [String] { ActionID.names }
-  public var mayEnd: Bool { true }
+  public var mayTerminate: Bool { true }
 
   public func appendInitialStates(to buffer: inout SuccessorBuffer) {
     buffer.emit(ActionID.commit, copying: [0, 0, 0, 0].span) {

@@ -37,7 +37,7 @@ extension HysteresisBreaker {
     ]
   }
 
-  public func letter(of row: Span<UInt32>) -> UInt64 {
+  public func truePropositions(in row: Span<UInt32>) -> UInt64 {
     let mode = row[Layout.mode]
     let hasBurst = row[Layout.polled] == 1 && failureCount(of: row[1]) > thresholds.tooMany
     let isLate = hasBurst && row[Layout.dwell] >= thresholds.hold && mode == Mode.synced

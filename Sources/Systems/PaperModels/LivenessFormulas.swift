@@ -55,7 +55,7 @@ public struct LivenessFormulas: CompiledModel {
         (1...commands).map { "\(name)\($0)" }
       }
   }
-  public var mayEnd: Bool { true }
+  public var mayTerminate: Bool { true }
 
   public var properties: [ModelProperty] {
     func forAllCommands(_ formula: (Int) -> String) -> String {
@@ -112,7 +112,7 @@ public struct LivenessFormulas: CompiledModel {
   }
 
   @inlinable
-  public func letter(of row: Span<UInt32>) -> UInt64 {
+  public func truePropositions(in row: Span<UInt32>) -> UInt64 {
     let (final, discarded) = (row[0] >> 16 & 255, row[0] >> 24)
     let isSeveral = final.nonzeroBitCount > 1
     var letter: UInt64 = (commandsConflict && isSeveral ? 0 : 1) | (isSeveral ? 4 : 0)

@@ -147,7 +147,7 @@ extension MtorGossip {
   }
 
   @inlinable
-  public func letter(of row: Span<UInt32>) -> UInt64 {
+  public func truePropositions(in row: Span<UInt32>) -> UInt64 {
     // These sets use every second bit, to line up with the 2-bit counters of a log.
     let issued = row[3] >> 16 & 1 | (row[3] >> 16 & 2) << 1
     let wanted: UInt32 = size.intents == 1 ? 1 : 5
@@ -181,8 +181,8 @@ extension MtorGossip {
 
   /// Every action of a node except `Crash` has its own fairness constraint.
   @inlinable
-  public func demands(
-    ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
+  public func fairActions(
+    takenBy action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> UInt64 {
     let ofNodes = action - size.intents - size.forged
     if ofNodes < 0 || ofNodes >= 5 * size.nodes { return 0 }

@@ -85,7 +85,7 @@ public struct MtorGossip: CompiledModel {
       "lostAndDelivered",
     ] + (1...size.intents).map { "issued\($0)" } + (1...size.intents).map { "delivered\($0)" }
   }
-  public var mayEnd: Bool { true }
+  public var mayTerminate: Bool { true }
 
   static let names = ["a", "b", "c", "d"]
 

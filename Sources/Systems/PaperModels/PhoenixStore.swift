@@ -90,7 +90,7 @@ public struct PhoenixStore: CompiledModel {
     ]
       + events.map { "decided\($0)" } + events.map { "final\($0)" }
   }
-  public var mayEnd: Bool { true }
+  public var mayTerminate: Bool { true }
 
   private var events: ClosedRange<Int> { 1...size.events }
 
@@ -210,7 +210,7 @@ public struct PhoenixStore: CompiledModel {
   }
 
   @inlinable
-  public func letter(of row: Span<UInt32>) -> UInt64 {
+  public func truePropositions(in row: Span<UInt32>) -> UInt64 {
     let (certs, shown, final) = (row[1] & 3, row[1] >> 2 & 3, row[1] >> 4 & 3)
     let (sound, all) = (size.faultyStores, size.correct + size.byzantine)
     var letter: UInt64 = shown == 0 || anchorCount(row, shown) > size.byzantine ? 1 : 0
@@ -256,8 +256,8 @@ public struct PhoenixStore: CompiledModel {
   /// Every action except `Decide`, `CacheAck`, `Truncate` and `Crash` has its own fairness
   /// constraint.
   @inlinable
-  public func demands(
-    ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
+  public func fairActions(
+    takenBy action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> UInt64 {
     if fairness.isEmpty || action == 0 { return 0 }
     if action < 3 { return 1 << UInt64(action - 1) }

@@ -39,7 +39,7 @@ extension ReadModelProjector {
     ]
   }
 
-  public func letter(of row: Span<UInt32>) -> UInt64 {
+  public func truePropositions(in row: Span<UInt32>) -> UInt64 {
     let indices = 0..<slots
     let (head, cur) = (Int(row[Layout.head]), Int(row[Layout.cur]))
     let invariants: [Bool] = [

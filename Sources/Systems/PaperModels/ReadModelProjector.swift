@@ -65,7 +65,7 @@ public struct ReadModelProjector: CompiledModel {
 
   public var width: Int { 3 }
   public var actions: [String] { ActionID.names }
-  public var mayEnd: Bool { true }
+  public var mayTerminate: Bool { true }
 
   public func appendInitialStates(to buffer: inout SuccessorBuffer) {
     buffer.emit(ActionID.commit, copying: [0, 0, 0].span) {

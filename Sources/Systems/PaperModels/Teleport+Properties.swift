@@ -86,7 +86,7 @@ extension Teleport {
     ]
   }
 
-  public func letter(of row: Span<UInt32>) -> UInt64 {
+  public func truePropositions(in row: Span<UInt32>) -> UInt64 {
     let log = TeleportProof.decodeAll(from: row)
     let proofs = Self.ops.indices.map { op in log.count { $0.op == op } }
     let pcs = Self.ops.indices.map { row[Layout.pc[$0]] }

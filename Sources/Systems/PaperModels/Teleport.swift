@@ -81,7 +81,7 @@ public struct Teleport: CompiledModel {
   public var actions: [String] {
     ActionID.names.flatMap { name in Self.ops.map { "\(name) \($0)" } } + ["Update", "Replay"]
   }
-  public var mayEnd: Bool { true }
+  public var mayTerminate: Bool { true }
 
   public func appendInitialStates(to buffer: inout SuccessorBuffer) {
     buffer.emit(0, copying: [HeldObjects.initial, 0, 0, 0, 0].span) {

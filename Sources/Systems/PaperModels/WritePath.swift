@@ -82,7 +82,7 @@ public struct WritePath: CompiledModel {
       "allShownAfterCrashes", "forgedAndShown",
     ] + (1...commands).map { "committed\($0)" } + (1...commands).map { "shown\($0)" }
   }
-  public var mayEnd: Bool { true }
+  public var mayTerminate: Bool { true }
 
   public var properties: [ModelProperty] {
     [
@@ -195,7 +195,7 @@ public struct WritePath: CompiledModel {
   }
 
   @inlinable
-  public func letter(of row: Span<UInt32>) -> UInt64 {
+  public func truePropositions(in row: Span<UInt32>) -> UInt64 {
     var isVerifiable = true
     var (committed, shown): (UInt64, UInt64) = (0, 0)
     for command in 0..<commands {
@@ -221,8 +221,8 @@ public struct WritePath: CompiledModel {
 
   /// Each command has one fairness constraint, and so does `Restart`. No action stutters.
   @inlinable
-  public func demands(
-    ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
+  public func fairActions(
+    takenBy action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> UInt64 {
     if action < 5 * commands { return 2 << UInt64(action / 5) }
     return action == 5 * commands + forgeries + 1 ? 1 : 0

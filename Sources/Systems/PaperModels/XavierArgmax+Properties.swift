@@ -40,7 +40,7 @@ extension XavierArgmax {
     ]
   }
 
-  public func letter(of row: Span<UInt32>) -> UInt64 {
+  public func truePropositions(in row: Span<UInt32>) -> UInt64 {
     let decisions = (1...Self.replicas).map { Layout.decision.read(row[$0]) }
     let decided = decisions.filter(isCandidate)
     let facts: [Bool] = [

@@ -92,7 +92,7 @@ public struct XavierArgmax: CompiledModel {
   public var actions: [String] {
     (1...Self.replicas).flatMap { replica in ActionID.names.map { "\($0) r\(replica)" } }
   }
-  public var mayEnd: Bool { true }
+  public var mayTerminate: Bool { true }
   public var hasSymmetry: Bool { true }
 
   /// Emits one initial state for each assignment of utilities.

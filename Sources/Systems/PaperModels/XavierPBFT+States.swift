@@ -2,7 +2,7 @@ public import ModelChecking
 
 extension XavierPBFT {
   @inlinable
-  public func letter(of row: Span<UInt32>) -> UInt64 {
+  public func truePropositions(in row: Span<UInt32>) -> UInt64 {
     let prepared = preparedCertificates(row)
     let needed = size.quorum - size.byzantine.nonzeroBitCount
     let certified = commonVotes(row, from: 12, by: needed)
@@ -66,8 +66,8 @@ extension XavierPBFT {
   /// Fairness covers only the steps that need no Byzantine message, since the adversary may stay
   /// silent.
   @inlinable
-  public func demands(
-    ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
+  public func fairActions(
+    takenBy action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> UInt64 {
     let (rank, kind) = (action / actionsPerReplica, action % actionsPerReplica)
     if 2 * rank >= fairness.count { return 0 }  // `Forget` has no fairness constraint.

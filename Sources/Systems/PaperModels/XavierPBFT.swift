@@ -108,7 +108,7 @@ public struct XavierPBFT: CompiledModel {
   }
   /// `viewFalls` and `setsBack` describe transitions rather than states.
   @inlinable public var pulses: UInt64 { 3 << 7 }
-  public var mayEnd: Bool { true }
+  public var mayTerminate: Bool { true }
 
   public var properties: [ModelProperty] {
     safety + progress + (size.slots == 1 ? [] : [emptyBatchOrdered])

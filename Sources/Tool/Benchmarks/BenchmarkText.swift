@@ -55,7 +55,7 @@ enum BenchmarkText {
     case .nanoseconds:
       // Converts picoseconds to nanoseconds with one decimal.
       "\((value + 50) / 1_000).\((value + 50) % 1_000 / 100) ns"
-    case .perSecond: "\(ProgressBar.grouped(value))/s"
+    case .perSecond: "\(ProgressBar.withThousandsSeparators(value))/s"
     case .microseconds: "\((value + 50) / 1_000).\((value + 50) % 1_000 / 100) ms"
     }
   }

@@ -93,7 +93,7 @@ enum LedgerBenchmarks {
     var events: UInt64 = 0
     for seed in seeds {
       do throws(SeedFailure) {
-        let run = SeededRun(system: system, scenarioCase: scenarioCase, replay: "bench")
+        let run = SeedRunner(system: system, scenarioCase: scenarioCase, replay: "bench")
         events += try run.outcome(of: RunRequest(seed: seed, crypto: .ideal))?.record.events ?? 0
       } catch {
         preconditionFailure("a benchmark's scenario cannot run: \(error)")

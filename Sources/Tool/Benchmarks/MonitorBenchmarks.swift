@@ -19,7 +19,7 @@ package enum MonitorBenchmarks {
     var open: UInt64 = 0
     let start = nocturne_cpu_time_us()
     for _ in 0..<rounds {
-      for letter in letters { state = table.after(state, letter) }
+      for letter in letters { state = table.successor(state, letter) }
       if table.verdict(state) == .presumablyFalse { open += 1 }
     }
     let elapsed = max(nocturne_cpu_time_us() - start, 1)

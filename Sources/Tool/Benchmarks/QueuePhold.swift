@@ -41,7 +41,8 @@ package struct QueuePhold {
 
   /// Runs the hold model and returns its checksum.
   ///
-  /// - Parameter started: Called once, between filling the queue and the first event, to read the clock.
+  /// - Parameter started: Called once, between filling the queue and the first event, to read the
+  ///   clock.
   package static func run(
     population: Int, events: Int, seed: UInt64 = 1, started: () -> Void
   ) -> UInt64 {

@@ -13,7 +13,7 @@ package enum SimulatorBenchmarks {
     var plan = SimulationPlan<Idle>(seed: 1)
     plan.duration = .seconds(seconds)
     var simulator = Simulator(
-      Idle.cluster(nodes: 4), cryptographer: Cryptographer(mode: .ideal, seed: 1), plan: plan,
+      Idle.cluster(nodes: 4), cryptographer: CryptoProvider(mode: .ideal, seed: 1), plan: plan,
       properties: [])
     let start = nocturne_cpu_time_us()
     _ = simulator.run()
@@ -27,7 +27,7 @@ package enum SimulatorBenchmarks {
       var plan = SimulationPlan<Idle>(seed: seed)
       plan.duration = Idle.interval
       var simulator = Simulator(
-        Idle.cluster(nodes: 1), cryptographer: Cryptographer(mode: .ideal, seed: seed),
+        Idle.cluster(nodes: 1), cryptographer: CryptoProvider(mode: .ideal, seed: seed),
         plan: plan, properties: [])
       _ = simulator.finish(simulator.run())
     }
@@ -40,10 +40,10 @@ package enum SimulatorBenchmarks {
     var link = LinkProfile(delay: .always(Ticks(100_000)))
     link.jitter = sampler { () throws(SamplerError) in try .exponential(mean: 1_000_000) }
     plan.profiles = [link]
-    plan.isDigested = false
+    plan.computesDigest = false
     plan.eventLimit = events
     var simulator = Simulator(
-      Phold.cluster(population: population), cryptographer: Cryptographer(mode: .ideal, seed: 1),
+      Phold.cluster(population: population), cryptographer: CryptoProvider(mode: .ideal, seed: 1),
       plan: plan, properties: [])
     let clock = CPUStopwatch(items: events)
     clock.start()
@@ -73,7 +73,7 @@ package enum SimulatorBenchmarks {
     }
     plan.profile = { Int($0.index) * replicas + Int($1.index) }
     plan.eventLimit = messages
-    let cryptographer = Cryptographer(mode: mode ?? .ideal, seed: 1)
+    let cryptographer = CryptoProvider(mode: mode ?? .ideal, seed: 1)
     let configuration = ThreePhase.Configuration(replicas: replicas, isSigned: mode != nil)
     let cluster = ThreePhase.cluster(configuration, cryptographer)
     let properties = isMonitored ? ThreePhase.properties : []
@@ -86,7 +86,7 @@ package enum SimulatorBenchmarks {
       return clock.stop()
     }
     let members = cluster.map { id, node in
-      Faults.Member(
+      Faults.ByzantineWrapper(
         node,
         behaviours: id == NodeID(0)
           ? [Behaviour(.amnesia, number: BehaviourSet(0), from: .never)] : [])

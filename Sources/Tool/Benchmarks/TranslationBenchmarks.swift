@@ -70,7 +70,7 @@ enum TranslationBenchmarks {
     var store = FormulaStore()
     let source = SourceText(name: "formula", text: text)
     guard let formula = FormulaParser.read(source, dialect: .spot, into: &store).formula,
-      let made = Automaton.generalised(formula, in: store, effort: effort)
+      let made = Automaton.translateToGeneralised(formula, in: store, effort: effort)
     else { preconditionFailure("a formula of our own has an automaton") }
     return made
   }

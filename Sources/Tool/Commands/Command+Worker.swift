@@ -2,7 +2,8 @@ import CPlatform
 import Host
 
 extension Command {
-  /// Hands a command that may trap to a worker process. Returns nil if this process must perform it.
+  /// Hands a command that may trap to a worker process. Returns nil if this process must perform
+  /// it.
   static func performInWorker(_ words: [String], _ console: any Console) -> ExitCode? {
     let command = words.first.flatMap(Command.init)
     guard [.run, .replay, .shrink, .check, .report, .merge].contains(command) else { return nil }

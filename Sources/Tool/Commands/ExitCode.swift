@@ -43,7 +43,7 @@ extension ExitCode {
 }
 
 extension ExitCode {
-  init(_ outcome: Conclusion) {
+  init(_ outcome: OverallResult) {
     switch outcome {
     case .met: self = .met
     case .unmet: self = .unmet

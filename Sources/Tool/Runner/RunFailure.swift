@@ -68,7 +68,7 @@ public enum RunFailure: Error, CustomStringConvertible {
   }
 
   /// An error in a stored result.
-  package static func record(_ path: String, _ message: String, hint: String) -> RunFailure {
+  package static func badRecord(_ path: String, _ message: String, hint: String) -> RunFailure {
     let start = SourcePosition(line: 1, column: 1)
     return .diagnostics([
       Diagnostic(
@@ -79,18 +79,18 @@ public enum RunFailure: Error, CustomStringConvertible {
 
   /// A stored result or plan cannot be trusted.
   package static func damaged(_ path: String) -> RunFailure {
-    .record(
+    .badRecord(
       path, "the result is damaged: it was changed, or another version wrote it",
       hint: "remove it, and run the scenario again")
   }
 
   private static func hint(_ reason: ScheduleError.Reason, _ pending: [String]) -> String {
     switch reason {
-    case .past: "steps come in the order of time; leave out 'at' for the earliest instant"
-    case .nothingHeals: "one 'heal' in a schedule, and only where the scenario has 'liveness'"
-    case .unsayable:
+    case .timeInPast: "steps come in the order of time; leave out 'at' for the earliest instant"
+    case .noLivenessPhase: "one 'heal' in a schedule, and only where the scenario has 'liveness'"
+    case .cannotForge:
       "the sender must be under 'byzantine', and the system must know that it can sign this message alone"
-    case .nothingWaits, .unknownNode:
+    case .inputNotPending, .unknownNode:
       pending.isEmpty
         ? "nothing is pending then" : "pending then: " + pending.joined(separator: "; ")
     }
@@ -108,7 +108,7 @@ public enum RunFailure: Error, CustomStringConvertible {
       let isCut = pending.count == ScheduleError.maxPending
       pending = pending.prefix(maxPending) + ["and \(isCut ? "at least " : "")\(others) more"]
     }
-    let place = scenarioCase.place(ofStep: impossible.step)
+    let place = scenarioCase.location(ofStep: impossible.step)
     return Diagnostic(
       in: place?.text ?? SourceText(name: path, bytes: []), at: place?.range ?? 0..<0,
       code: RunDiagnostic.impossibleStep,

@@ -7,23 +7,24 @@ public import Registration
 ///
 ///     @Test func agreement() throws { try ScenarioRunner(systems: [.mine]).run("mine") }
 ///
-/// Calls run in this process and write no results. A trap in a node ends the process, like any other
-/// trap in a test. The replay command is printed first.
+/// Calls run in this process and write no results. A trap in a node ends the process, like any
+/// other trap in a test. The replay command is printed first.
 public struct ScenarioRunner: Sendable {
   public let systems: [SystemEntry]
   public let models: [ModelEntry]
   /// Called from any thread as the work advances. `total` is 0 if it is unknown.
   public var progress: (@Sendable (_ done: UInt64, _ total: UInt64) -> Void)?
 
-  /// Receives a scenario's warnings, such as a fault that has no effect. By default they are printed.
+  /// Receives a scenario's warnings, such as a fault that has no effect. By default they are
+  /// printed.
   public var onWarnings: @Sendable ([Diagnostic]) -> Void = { print($0.rendered) }
 
   public init(systems: [SystemEntry], models: [ModelEntry] = []) {
     (self.systems, self.models) = (systems, models)
   }
 
-  func load(_ selection: ScenarioSelection, command: String) throws(RunFailure) -> RunInput {
-    let input = try RunInput(selection, systems, command: command)
+  func load(_ selection: ScenarioSelection, command: String) throws(RunFailure) -> LoadedScenario {
+    let input = try LoadedScenario(selection, systems, command: command)
     if !input.warnings.isEmpty { onWarnings(input.warnings) }
     return input
   }

@@ -8,7 +8,7 @@ struct CryptographerTests {
     "Tracking rejects signatures from another run", arguments: CryptoMode.allCases)
   func table(mode: CryptoMode) {
     let (here, elsewhere) = (
-      Cryptographer(mode: mode, seed: 3), Cryptographer(mode: mode, seed: 3)
+      CryptoProvider(mode: mode, seed: 3), CryptoProvider(mode: mode, seed: 3)
     )
     let (key, same) = (
       here.makeKey(role: "replica", index: 0), elsewhere.makeKey(role: "replica", index: 0)
@@ -16,14 +16,14 @@ struct CryptographerTests {
     let (owner, body) = (here.publicKey(of: key), Vote())
     let signature = elsewhere.sign(body, Tag("p"), with: same)
     #expect(here.verify(signature, of: body, Tag("p"), by: owner))
-    here.keepTable()
+    here.trackIssuedSignatures()
     #expect(!here.verify(signature, of: body, Tag("p"), by: owner))
     #expect(here.sign(body, Tag("p"), with: key) == signature)
     #expect(here.verify(signature, of: body, Tag("p"), by: owner))
   }
 
-  static func make(_ mode: CryptoMode, seed: UInt64 = 42) -> Cryptographer {
-    let crypto = Cryptographer(mode: mode, seed: seed)
+  static func make(_ mode: CryptoMode, seed: UInt64 = 42) -> CryptoProvider {
+    let crypto = CryptoProvider(mode: mode, seed: seed)
     crypto.bind(chain: .ascending)
     return crypto
   }
@@ -196,7 +196,7 @@ struct CryptographerTests {
       ),
     ]
     for (seed, role, index, expected) in pins {
-      let crypto = Cryptographer(mode: mode, seed: seed)
+      let crypto = CryptoProvider(mode: mode, seed: seed)
       let key = crypto.makeKey(role: role, index: index)
       #expect(crypto.publicKey(of: key).description == expected)
     }
@@ -212,7 +212,7 @@ struct CryptographerTests {
   func distinctKeys(mode: CryptoMode) {
     var keys: [PublicKey] = []
     for seed in UInt64(0)..<3 {
-      let crypto = Cryptographer(mode: mode, seed: seed)
+      let crypto = CryptoProvider(mode: mode, seed: seed)
       for role in ["replica", "client", ""] {
         for index in UInt32(0)..<3 {
           let key = crypto.makeKey(role: role, index: index)
@@ -246,7 +246,7 @@ struct CryptographerTests {
   }
 }
 
-extension Cryptographer {
+extension CryptoProvider {
   fileprivate func signOnce() -> Signature {
     sign(Vote(), Tag("p"), with: makeKey(role: "replica", index: 0))
   }

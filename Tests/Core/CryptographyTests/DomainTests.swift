@@ -4,13 +4,13 @@ import Testing
 
 @Suite("Domain separation")
 struct DomainTests {
-  let domain = Domain(chain: .ascending)
+  let domain = DomainSeparator(chain: .ascending)
 
   /// Written out by hand from the definition: "NCT1", 2, "pp", the chain, slot, digest, replica.
   @Test("The tagged bytes match the specification")
   func goldenBytes() {
     #expect(
-      hexText(domain.tagged(Vote(), Tag("pp")))
+      hexText(domain.taggedBytes(Vote(), Tag("pp")))
         == "4e435431" + "02" + "7070"
         + "000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f"
         + "0000000000000007" + String(repeating: "ff", count: 32) + "0003")
@@ -29,7 +29,7 @@ struct DomainTests {
       domain.hash(encoded: [], Tag("empty")).hex
         == "f2f7a8cec616b2963734384687f62135c5fef4f8d9a7dd9edc6afdc4fad3c5b1")
     #expect(
-      Domain().hash(encoded: [], Tag("empty")).hex
+      DomainSeparator().hash(encoded: [], Tag("empty")).hex
         == "b8162908481a57bb2fb62fd62af578f7bdd66b65cb5bb967786570d89108a42b")
   }
 
@@ -37,7 +37,7 @@ struct DomainTests {
   func separation() {
     let digests = [
       domain.hash(Vote(), Tag("p")), domain.hash(Vote(), Tag("pp")),
-      domain.hash(Vote(), Tag("c")), Domain().hash(Vote(), Tag("p")),
+      domain.hash(Vote(), Tag("c")), DomainSeparator().hash(Vote(), Tag("p")),
       domain.hash(Vote(slot: 8), Tag("p")), domain.hash(Vote(replica: 4), Tag("p")),
     ]
     for (index, digest) in digests.enumerated() {
@@ -52,8 +52,8 @@ struct DomainTests {
       #expect(
         left.unframed == right.unframed, "without the length the two would be the same message")
       #expect(
-        Domain(chain: left.chain).tagged(RawBody(left.body), left.tag)
-          != Domain(chain: right.chain).tagged(RawBody(right.body), right.tag))
+        DomainSeparator(chain: left.chain).taggedBytes(RawBody(left.body), left.tag)
+          != DomainSeparator(chain: right.chain).taggedBytes(RawBody(right.body), right.tag))
     }
   }
 }

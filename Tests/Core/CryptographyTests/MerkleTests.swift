@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Merkle trees")
 struct MerkleTests {
-  static let domain = Domain(chain: .ascending)
+  static let domain = DomainSeparator(chain: .ascending)
 
   static func digests(_ count: Int) -> [Digest] {
     (0..<count).map { Hashing.sha256([UInt8($0 & 255), UInt8($0 >> 8)]) }
@@ -53,7 +53,7 @@ struct MerkleTests {
     let tree = MerkleTree(of: [], in: Self.domain)
     #expect(tree.count == 0)
     #expect(tree.root == Self.domain.hash(encoded: [], Tag("empty")))
-    #expect(tree.root != MerkleTree(of: [], in: Domain()).root)
+    #expect(tree.root != MerkleTree(of: [], in: DomainSeparator()).root)
   }
 
   @Test("Roots and paths agree with the recursive definition", arguments: 1...33)

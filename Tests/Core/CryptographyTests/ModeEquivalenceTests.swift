@@ -59,7 +59,7 @@ struct ModeEquivalenceTests {
     return verdicts
   }
 
-  static func run(_ script: [Operation], _ crypto: Cryptographer) -> [Bool] {
+  static func run(_ script: [Operation], _ crypto: CryptoProvider) -> [Bool] {
     let keys = (0..<Operation.keys).map { crypto.makeKey(role: "replica", index: UInt32($0)) }
     var (signatures, verdicts) = ([Signature](), [Bool]())
     for operation in script {
@@ -87,22 +87,22 @@ struct ModeEquivalenceTests {
     let script = Operation.script(seed: seed, length: 1_500)
     let expected = Self.oracle(script)
     #expect(expected.contains(true) && expected.contains(false))
-    #expect(Self.run(script, Cryptographer(mode: mode, seed: seed)) == expected)
+    #expect(Self.run(script, CryptoProvider(mode: mode, seed: seed)) == expected)
   }
 
   @Test("Cache evictions change no result", arguments: [1, 2, 7])
   func smallMemo(limit: Int) {
     let script = Operation.script(seed: 9, length: 1_500)
-    let crypto = Cryptographer(mode: .memo, seed: 9, memoLimit: limit)
+    let crypto = CryptoProvider(mode: .memo, seed: 9, cacheLimit: limit)
     #expect(Self.run(script, crypto) == Self.oracle(script))
-    #expect(crypto.counters.forgotten > 0)
+    #expect(crypto.counters.evictions > 0)
     #expect(crypto.counters.hits > 0)
   }
 
   @Test("A script has the same counters whenever it runs", arguments: CryptoMode.allCases)
   func sameCounters(mode: CryptoMode) {
     let script = Operation.script(seed: 5, length: 800)
-    let (first, second) = (Cryptographer(mode: mode, seed: 5), Cryptographer(mode: mode, seed: 5))
+    let (first, second) = (CryptoProvider(mode: mode, seed: 5), CryptoProvider(mode: mode, seed: 5))
     #expect(Self.run(script, first) == Self.run(script, second))
     #expect(first.counters == second.counters)
   }
@@ -132,7 +132,7 @@ struct ModeEquivalenceTests {
       }
     }
     let (memo, full) = (
-      Cryptographer(mode: .memo, seed: seed), Cryptographer(mode: .full, seed: seed)
+      CryptoProvider(mode: .memo, seed: seed), CryptoProvider(mode: .full, seed: seed)
     )
     _ = Self.run(script, memo)
     _ = Self.run(script, full)

@@ -99,14 +99,14 @@ struct HistogramTests {
     for digits in Histogram.SignificantDigits.allCases {
       var value: UInt64 = 0
       var stream = RandomStream(seed: 2, name: "tiling", index: UInt64(digits.rawValue))
-      while value < Histogram.greatestValue {
+      while value < Histogram.maxTrackableValue {
         var histogram = Histogram(digits: digits)
         histogram.record(value)
         guard let cell = histogram.first(where: { _ in true }) else { break }
         #expect(cell.lowest <= value && value <= cell.highest)
         var next = Histogram(digits: digits)
         next.record(cell.highest + 1)
-        if cell.highest < Histogram.greatestValue {
+        if cell.highest < Histogram.maxTrackableValue {
           #expect(next.first(where: { _ in true })?.lowest == cell.highest + 1)
         }
         value = cell.highest + 1 + stream.below(cell.highest / 8 + 2)
@@ -145,10 +145,10 @@ struct HistogramTests {
     let second = try #require(histogram.mean)
     #expect(second == (8, 2))
     var large = Histogram()
-    large.record(Histogram.greatestValue, count: 1_000_000)
-    #expect(large.sum == UInt128(Histogram.greatestValue) * 1_000_000)
+    large.record(Histogram.maxTrackableValue, count: 1_000_000)
+    #expect(large.sum == UInt128(Histogram.maxTrackableValue) * 1_000_000)
     let third = try #require(large.mean)
-    #expect(third == (Histogram.greatestValue, 0))
+    #expect(third == (Histogram.maxTrackableValue, 0))
   }
 
   @Test("Handles zero samples and a single sample")
@@ -160,9 +160,9 @@ struct HistogramTests {
     histogram.record(7, count: 0)
     #expect(histogram == Histogram())
     histogram.record(.max)
-    #expect(histogram.max == Histogram.greatestValue)
+    #expect(histogram.max == Histogram.maxTrackableValue)
     for percentile in Self.percentiles {
-      #expect(histogram.value(at: percentile) == Histogram.greatestValue)
+      #expect(histogram.value(at: percentile) == Histogram.maxTrackableValue)
     }
   }
 

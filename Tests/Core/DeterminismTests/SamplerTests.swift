@@ -44,7 +44,7 @@ struct SamplerTests {
 
   /// Samplers with extreme parameters.
   static func extremeSamplers() throws -> [Sampler] {
-    let longest = Sampler.longest
+    let longest = Sampler.maxDuration
     var samplers: [Sampler] = [
       try .constant(0), try .constant(longest),
       try .uniform(low: 0, high: 0), try .uniform(low: 0, high: longest),
@@ -79,11 +79,11 @@ struct SamplerTests {
       var last: UInt64 = 0
       for word in words {
         let quantile = sampler.quantile(at: word)
-        #expect(quantile >= last && quantile <= Sampler.longest, "\(sampler) at \(word)")
+        #expect(quantile >= last && quantile <= Sampler.maxDuration, "\(sampler) at \(word)")
         last = quantile
       }
       var stream = RandomStream(seed: 1, name: "absurd", index: 0)
-      #expect((0..<4).allSatisfy { _ in sampler.draw(from: &stream) <= Sampler.longest })
+      #expect((0..<4).allSatisfy { _ in sampler.draw(from: &stream) <= Sampler.maxDuration })
     }
   }
 
@@ -91,16 +91,17 @@ struct SamplerTests {
   func bounds() throws {
     #expect(
       try Sampler.lognormal(median: 1, sigmaMillionths: 1_000_000_000).quantile(at: .max)
-        == Sampler.longest)
+        == Sampler.maxDuration)
     #expect(try Sampler.lognormal(median: 1, sigmaMillionths: 1_000_000_000).quantile(at: 0) == 0)
     #expect(try Sampler.lognormal(median: 0, sigmaMillionths: 1_000_000).quantile(at: .max) == 0)
     #expect(
       try Sampler.pareto(minimum: 1, alphaMillionths: 1).quantile(at: 1 << 63)
-        == Sampler.longest)
+        == Sampler.maxDuration)
     #expect(
       try Sampler.pareto(minimum: 77, alphaMillionths: 1_000_000_000_000)
         .quantile(at: 0xFFFF << 48) == 77)
-    #expect(try Sampler.exponential(mean: Sampler.longest).quantile(at: .max) == Sampler.longest)
+    #expect(
+      try Sampler.exponential(mean: Sampler.maxDuration).quantile(at: .max) == Sampler.maxDuration)
     #expect(try Sampler.uniform(low: 3, high: 5).quantile(at: .max) == 5)
     #expect(try Sampler.uniform(low: 3, high: 5).quantile(at: 0) == 3)
     #expect(try Sampler.normal(mean: 900, standardDeviation: 0).quantile(at: 12) == 900)
@@ -108,7 +109,7 @@ struct SamplerTests {
 
   @Test("Wrong parameters are refused with a reason")
   func refusals() {
-    let tooLong = Sampler.longest + 1
+    let tooLong = Sampler.maxDuration + 1
     #expect(throws: SamplerError.tooLong(tooLong)) { try Sampler.constant(tooLong) }
     #expect(throws: SamplerError.tooLong(tooLong)) { try Sampler.exponential(mean: tooLong) }
     #expect(throws: SamplerError.tooLong(.max)) { try Sampler.uniform(low: 0, high: .max) }

@@ -8,7 +8,7 @@ struct ContextTests {
   @Test("Effects keep the order in which the node asked for them")
   func order() {
     let box = ContextBox()
-    box.context.begin(as: NodeID(1), at: Ticks(7), key: nil, nextTicket: 4)
+    box.context.beginStep(as: NodeID(1), at: Ticks(7), key: nil, nextTicket: 4)
     let me = box.context.me
     let now = box.context.now
     #expect(me == NodeID(1) && now == Ticks(7))
@@ -17,13 +17,13 @@ struct ContextTests {
     box.context.setTimer(BellMessage(3), after: Ticks(9))
     box.context.cancelTimer(BellMessage(4))
     let ticket = box.context.write(BellMessage(5), to: StoreID(1))
-    box.context.forget(upTo: ticket, in: StoreID(1))
+    box.context.deleteRecords(upTo: ticket, in: StoreID(1))
     box.context.observe(BellMessage(6), .pulse)
     let expected: [Effect<Bell>] = [
       .send(BellMessage(1), to: NodeID(2)), .broadcast(BellMessage(2), to: [NodeID(0), NodeID(3)]),
       .setTimer(BellMessage(3), after: Ticks(9)), .cancelTimer(BellMessage(4)),
       .write(BellMessage(5), to: StoreID(1), ticket: ticket),
-      .forget(upTo: ticket, in: StoreID(1)), .observe(BellMessage(6), .pulse),
+      .deleteRecords(upTo: ticket, in: StoreID(1)), .observe(BellMessage(6), .pulse),
     ]
     let seen = box.context.effects
     #expect(seen == expected)
@@ -35,10 +35,10 @@ struct ContextTests {
   @Test("Ticket numbers continue from the engine's value")
   func tickets() {
     let box = ContextBox()
-    box.context.begin(as: NodeID(0), at: .zero, key: nil, nextTicket: 41)
+    box.context.beginStep(as: NodeID(0), at: .zero, key: nil, nextTicket: 41)
     let tickets = (0..<3).map { box.context.write(BellMessage($0), to: StoreID(0)) }
     #expect(tickets == [Ticket(41), Ticket(42), Ticket(43)])
-    let next = box.context.ticketAfter
+    let next = box.context.nextTicketNumber
     #expect(next == 44)
   }
 
@@ -50,7 +50,7 @@ struct ContextTests {
     do {
       let box = ContextBox()
       for round in 0..<2 {
-        box.context.begin(as: NodeID(0), at: .zero, key: nil, nextTicket: 0)
+        box.context.beginStep(as: NodeID(0), at: .zero, key: nil, nextTicket: 0)
         for number in 0..<count {
           let token = BellMessage.Token()
           last = token
@@ -75,7 +75,7 @@ struct ContextTests {
   func rewrite() {
     let tokens = (0..<10).map { _ in BellMessage.Token() }
     let box = ContextBox()
-    box.context.begin(as: NodeID(0), at: .zero, key: nil, nextTicket: 0)
+    box.context.beginStep(as: NodeID(0), at: .zero, key: nil, nextTicket: 0)
     for number in 0..<4 {
       box.context.send(BellMessage(UInt64(number), tokens[number]), to: NodeID(0))
     }
@@ -83,7 +83,7 @@ struct ContextTests {
     for number in 4..<10 {
       box.context.send(BellMessage(UInt64(number), tokens[number]), to: NodeID(0))
     }
-    box.context.rewrite(since: mark) { effect in
+    box.context.rewriteEffects(since: mark) { effect in
       guard case .send(let message, _) = effect else { return false }
       effect = .send(BellMessage(message.number + 100, message.token), to: NodeID(1))
       return message.number % 3 != 0
@@ -100,19 +100,19 @@ struct ContextTests {
   func drop(kept: Int) {
     weak var dropped: BellMessage.Token?
     let box = ContextBox()
-    box.context.begin(as: NodeID(0), at: .zero, key: nil, nextTicket: 0)
+    box.context.beginStep(as: NodeID(0), at: .zero, key: nil, nextTicket: 0)
     for number in 0..<4 {
       let token = BellMessage.Token()
       if number == kept { dropped = token }
       box.context.send(BellMessage(UInt64(number), token), to: NodeID(0))
     }
-    box.context.rewrite(since: 0) { effect in
+    box.context.rewriteEffects(since: 0) { effect in
       guard case .send(let message, _) = effect else { return false }
       return message.number != kept
     }
     #expect(dropped == nil)
     #expect(box.takeAll().count == min(4, 3 + kept / 4))
-    box.context.rewrite(since: 0) { _ in true }
+    box.context.rewriteEffects(since: 0) { _ in true }
     let left = box.context.count
     #expect(left == 0)
   }
@@ -120,7 +120,7 @@ struct ContextTests {
   @Test("Scripted choices follow the script, default to 0, and record their ranges")
   func scripted() {
     let box = ContextBox(choices: .scripted(answers: [2, 0, 4], alternatives: []))
-    box.context.begin(as: NodeID(0), at: .zero, key: nil, nextTicket: 0)
+    box.context.beginStep(as: NodeID(0), at: .zero, key: nil, nextTicket: 0)
     let answers = [3, 1, 5, 7, 2].map { box.context.choose($0) }
     #expect(answers == [2, 0, 4, 0, 0])
   }
@@ -131,7 +131,7 @@ struct ContextTests {
     var streams = (0..<3).map { RandomStream(seed: 5, name: "node", index: UInt64($0)) }
     for round in 0..<60 {
       let node = round * 7 % 3
-      box.context.begin(as: NodeID(node), at: .zero, key: nil, nextTicket: 0)
+      box.context.beginStep(as: NodeID(node), at: .zero, key: nil, nextTicket: 0)
       let answer = box.context.choose(1 + round * round)
       #expect(answer == Int(streams[node].below(UInt64(1 + round * round))))
     }
@@ -139,14 +139,14 @@ struct ContextTests {
 
   @Test("A step's cost is its work plus its cryptography, and resets for the next step")
   func cost() throws {
-    let prices = try CostModel([
+    let costs = try CostModel([
       (name: "sign", cost: Ticks(64)), (name: "verify.a", cost: Ticks(100)),
       (name: "hash", cost: Ticks(3)), (name: "work.fan", cost: Ticks(10)),
     ])
-    let box = ContextBox(prices: prices)
+    let box = ContextBox(costs: costs)
     let key = box.cryptographer.makeKey(role: "bell", index: 0)
     let owner = box.cryptographer.publicKey(of: key)
-    box.context.begin(as: NodeID(0), at: .zero, key: key, nextTicket: 0)
+    box.context.beginStep(as: NodeID(0), at: .zero, key: key, nextTicket: 0)
     var costs: [UInt64] = []
     let body = BellMessage(4)
     let signature = box.context.sign(body, Tag("a"))
@@ -167,7 +167,7 @@ struct ContextTests {
     costs.append(box.context.cost.microseconds)
     #expect(costs == [64, 164, 164, 167, 177, 1_177, .max])
     #expect(isOwners && !isOther)
-    box.context.begin(as: NodeID(0), at: .zero, key: key, nextTicket: 0)
+    box.context.beginStep(as: NodeID(0), at: .zero, key: key, nextTicket: 0)
     let after = box.context.cost
     #expect(after == .zero)
   }
@@ -176,14 +176,14 @@ struct ContextTests {
   func withdraw() {
     weak var last: BellMessage.Token?
     let box = ContextBox()
-    box.context.begin(as: NodeID(0), at: .zero, key: nil, nextTicket: 0)
+    box.context.beginStep(as: NodeID(0), at: .zero, key: nil, nextTicket: 0)
     do {
       for number in UInt64(0)..<4 {
         let token = BellMessage.Token()
         last = token
         box.context.send(BellMessage(number, token), to: NodeID(0))
       }
-      let withdrawn = box.context.withdraw(since: 1)
+      let withdrawn = box.context.removeEffects(since: 1)
       let left = box.context.count
       #expect(left == 1 && withdrawn.count == 3 && last != nil)
       for effect in withdrawn.dropLast().reversed() { box.context.perform(effect) }
@@ -202,10 +202,10 @@ struct ContextTests {
       await #expect(processExitsWith: .failure) { [owner = owner as UInt16] in
         let box = ContextBox()
         let keys = (0..<4).map { box.cryptographer.makeKey(role: "bell", index: $0) }
-        box.context.begin(as: NodeID(0), at: .zero, key: keys[0], nextTicket: 0)
-        box.context.grant(keys[2], of: NodeID(2), to: NodeID(0))
+        box.context.beginStep(as: NodeID(0), at: .zero, key: keys[0], nextTicket: 0)
+        box.context.grantKey(keys[2], of: NodeID(2), to: NodeID(0))
         // Node 1's key was granted to a different node.
-        box.context.grant(keys[1], of: NodeID(1), to: NodeID(2))
+        box.context.grantKey(keys[1], of: NodeID(1), to: NodeID(2))
         _ = box.context.sign(BellMessage(1), Tag("a"), as: NodeID(Int(owner)))
       }
     }
@@ -215,8 +215,8 @@ struct ContextTests {
   func granted() {
     let box = ContextBox()
     let keys = (0..<3).map { box.cryptographer.makeKey(role: "bell", index: $0) }
-    box.context.begin(as: NodeID(0), at: .zero, key: keys[0], nextTicket: 0)
-    box.context.grant(keys[2], of: NodeID(2), to: NodeID(0))
+    box.context.beginStep(as: NodeID(0), at: .zero, key: keys[0], nextTicket: 0)
+    box.context.grantKey(keys[2], of: NodeID(2), to: NodeID(0))
     let signatures = [
       box.context.sign(BellMessage(1), Tag("a")),
       box.context.sign(BellMessage(1), Tag("a"), as: NodeID(2)),

@@ -28,7 +28,7 @@ struct NodeTests {
 
   @Test("Nodes are named by group and index, and wrapping keeps names, keys and stores")
   func cluster() {
-    let key = Cryptographer(mode: .ideal, seed: 1).makeKey(role: "bell", index: 0)
+    let key = CryptoProvider(mode: .ideal, seed: 1).makeKey(role: "bell", index: 0)
     let cluster = Cluster([
       .init(group: "bell", index: 0, node: BellNode(), key: key, stores: ["log"]),
       .init(group: "tower", index: 4, node: BellNode()),

@@ -10,12 +10,12 @@ import Testing
 @Suite("Two-phase commit as a cluster of nodes")
 struct AtomicCommitTests {
   static func model(
-    managers: Int, _ network: ClusterNetwork, preparedNeeded: Int? = nil, facts: Bool = false,
+    managers: Int, _ network: NetworkSemantics, preparedNeeded: Int? = nil, facts: Bool = false,
     isFair: Bool = false
   ) -> ClusterSystem {
     var setting = ClusterSetting(
       AtomicCommit.cluster(managers: managers, preparedNeeded: preparedNeeded),
-      Cryptographer(mode: .ideal, seed: 0), ClusterBounds(network: network)
+      CryptoProvider(mode: .ideal, seed: 0), ClusterBounds(network: network)
     ) { "\($0)" }
     setting.isFair = isFair
     if facts { setting.properties = AtomicCommit.properties }
@@ -25,12 +25,12 @@ struct AtomicCommitTests {
   @Test(
     "The state count equals that of the specification",
     arguments: [
-      (2, ClusterNetwork.set, 56), (3, .set, 288), (5, .set, 8832), (3, .bag, 584),
+      (2, NetworkSemantics.set, 56), (3, .set, 288), (5, .set, 8832), (3, .bag, 584),
       (5, .bag, 33824),
     ])
-  func states(managers: Int, network: ClusterNetwork, distinct: Int) throws {
+  func states(managers: Int, network: NetworkSemantics, distinct: Int) throws {
     var options = SearchOptions()
-    options.refusesDeadlock = false
+    options.checksDeadlock = false
     let result = try ModelChecker(Self.model(managers: managers, network)).explore([], options)
     #expect(result.counts.distinct == distinct)
     #expect(result.isComplete)

@@ -52,16 +52,16 @@ struct ChoiceAfterCrashTests {
     (bounds.crashes, bounds.restarts) = (1, 1)
     var setting = ClusterSetting(
       Cluster([.init(group: "node", index: 0, node: Tosser(), stores: ["log"])]),
-      Cryptographer(mode: .ideal, seed: 0), bounds
+      CryptoProvider(mode: .ideal, seed: 0), bounds
     ) { "\($0)" }
     setting.propositions = [.init("shown") { _, node in node.side == side }]
     setting.modelProperties = [ModelProperty("Shown", .sometimes, "shown", about: "the side")]
     setting.hints = ReductionHints(
-      timeliness: { _, _, _, _ in .due }, routine: { _, _, _ in .no })
+      relevance: { _, _, _, _ in .actionable }, commutativity: { _, _, _ in .never })
     var model = ClusterSystem(setting)
     let both = try CompoundClusterTests.Comparison(model)
     both.expectAgreement()
     let last = try #require(both.compound["Shown"]?.path?.steps.last)
-    #expect(model.letter(of: last.row.span) & 1 == 1)
+    #expect(model.truePropositions(in: last.row.span) & 1 == 1)
   }
 }

@@ -12,13 +12,13 @@ import Testing
 struct ClusterPropertyTests {
   static func explore(_ model: ClusterSystem) throws -> Exploration {
     var options = SearchOptions()
-    options.refusesDeadlock = false
-    return try ModelChecker(model).explore(model.letterProperties, options)
+    options.checksDeadlock = false
+    return try ModelChecker(model).explore(model.stateProperties, options)
   }
 
   /// Explores one slot of the three-phase protocol, with two copies of the leader (Twins).
   static func forked(replicas: Int, quorum: Int, side: NodeSet) throws -> Exploration {
-    let cryptographer = Cryptographer(mode: .ideal, seed: 0)
+    let cryptographer = CryptoProvider(mode: .ideal, seed: 0)
     var setting = ClusterSetting(
       ThreePhaseCase.cluster(replicas: replicas, quorum: quorum, payloads: 2, cryptographer),
       cryptographer, ClusterBounds(network: .bag)
@@ -46,7 +46,7 @@ struct ClusterPropertyTests {
   func settled() throws {
     for isFair in [true, false] {
       let model = AtomicCommitTests.model(managers: 2, .bag, facts: true, isFair: isFair)
-      let outcome = try ModelChecker(model).judge(
+      let outcome = try ModelChecker(model).checkTemporal(
         model.temporalProperties, stuttering: .everywhere)
       #expect(outcome["Settled"]?.verdict == (isFair ? .holds : .violated))
     }
@@ -68,12 +68,12 @@ struct ClusterPropertyTests {
     var bounds = ClusterBounds(network: .bag)
     (bounds.drops, bounds.duplicates, bounds.crashes, bounds.restarts) = (1, 1, 1, 1)
     var setting = ClusterSetting(
-      AtomicCommit.cluster(managers: 2), Cryptographer(mode: .ideal, seed: 0), bounds
+      AtomicCommit.cluster(managers: 2), CryptoProvider(mode: .ideal, seed: 0), bounds
     ) { "\($0)" }
     setting.properties = AtomicCommit.properties
     setting.isFair = true
     let audit = SystemAudit(ClusterSystem(setting), limit: 3_000)
-    #expect(audit.broken == [])
+    #expect(audit.violations == [])
     #expect(audit.states > 1_000)
   }
 }

@@ -18,7 +18,7 @@ extension ClusterSystem {
   /// Returns the reachable combinations of propositions.
   mutating func letters() -> Set<UInt64> {
     var letters = Set<UInt64>()
-    forEachState { system, row, _ in letters.insert(system.letter(of: row.span)) }
+    forEachState { system, row, _ in letters.insert(system.truePropositions(in: row.span)) }
     return letters
   }
 
@@ -63,7 +63,7 @@ extension ClusterSystem {
       let after = successors(row)
       if after.isEmpty { ends.insert(UInt64(held)) }
       for row in after {
-        let state = row + [held | UInt32(letter(of: row.span) & 0b11)]
+        let state = row + [held | UInt32(truePropositions(in: row.span) & 0b11)]
         if known.insert(state).inserted { waiting.append(state) }
       }
     }

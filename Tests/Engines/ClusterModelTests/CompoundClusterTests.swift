@@ -19,9 +19,9 @@ struct CompoundClusterTests {
     init(_ model: ClusterSystem) throws {
       func explore(reduces: Bool) throws -> Exploration {
         var options = SearchOptions()
-        (options.refusesDeadlock, options.stopsAtViolation) = (false, false)
+        (options.checksDeadlock, options.stopsAtViolation) = (false, false)
         options.usesPartialOrderReduction = reduces
-        return try ModelChecker(model).explore(model.letterProperties, options)
+        return try ModelChecker(model).explore(model.stateProperties, options)
       }
       usesHints = model.usesHints
       (single, compound) = (try explore(reduces: false), try explore(reduces: true))
@@ -42,7 +42,7 @@ struct CompoundClusterTests {
   static func commit(_ bounds: ClusterBounds, preparedNeeded: Int?) -> ClusterSystem {
     var setting = ClusterSetting(
       AtomicCommit.cluster(managers: 2, preparedNeeded: preparedNeeded),
-      Cryptographer(mode: .ideal, seed: 0), bounds
+      CryptoProvider(mode: .ideal, seed: 0), bounds
     ) { "\($0)" }
     setting.properties = AtomicCommit.properties
     return ClusterSystem(setting)
@@ -51,7 +51,7 @@ struct CompoundClusterTests {
   static func slot(
     _ bounds: ClusterBounds, replicas: Int, quorum: Int, side: [Int]? = nil, slots: UInt64 = 1
   ) -> ClusterSystem {
-    let cryptographer = Cryptographer(mode: .ideal, seed: 0)
+    let cryptographer = CryptoProvider(mode: .ideal, seed: 0)
     let payloads = side == nil ? 1 : 2
     var setting = ClusterSetting(
       ThreePhaseCase.cluster(
@@ -67,11 +67,11 @@ struct CompoundClusterTests {
   func memory(reduces: Bool) throws {
     let model = Self.slot(ClusterBounds(network: .set), replicas: 3, quorum: 3)
     var options = SearchOptions()
-    (options.refusesDeadlock, options.usesPartialOrderReduction) = (false, reduces)
-    let whole = try ModelChecker(model).explore(model.letterProperties, options)
+    (options.checksDeadlock, options.usesPartialOrderReduction) = (false, reduces)
+    let whole = try ModelChecker(model).explore(model.stateProperties, options)
     #expect(whole.isComplete)
     options.limits.bytes = whole.counts.bytes + 1_000
-    let stopped = try ModelChecker(model).explore(model.letterProperties, options)
+    let stopped = try ModelChecker(model).explore(model.stateProperties, options)
     #expect(stopped.limit == .memory)
   }
 
@@ -94,8 +94,8 @@ struct CompoundClusterTests {
     try Comparison(Self.slot(bounds, replicas: 2, quorum: 2)).expectAgreement()
   }
 
-  @Test("The reduced search finds a shortest fork", arguments: ClusterNetwork.allCases)
-  func forks(network: ClusterNetwork) throws {
+  @Test("The reduced search finds a shortest fork", arguments: NetworkSemantics.allCases)
+  func forks(network: NetworkSemantics) throws {
     let forked = try Comparison(
       Self.slot(ClusterBounds(network: network), replicas: 3, quorum: 2, side: [2]))
     forked.expectAgreement()
@@ -106,7 +106,7 @@ struct CompoundClusterTests {
   @Test("A move that changes a proposition is visible")
   func propositions() throws {
     var setting = ClusterSetting(
-      AtomicCommit.cluster(managers: 3), Cryptographer(mode: .ideal, seed: 0),
+      AtomicCommit.cluster(managers: 3), CryptoProvider(mode: .ideal, seed: 0),
       ClusterBounds(network: .bag)
     ) { "\($0)" }
     // The second vote has no effect on other nodes.

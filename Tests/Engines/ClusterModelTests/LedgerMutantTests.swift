@@ -31,11 +31,12 @@ struct LedgerMutantTests {
   ) throws -> Verdict? {
     let system = try LedgerPipeline.system(explored, [property])
     var options = SearchOptions()
-    (options.usesPartialOrderReduction, options.refusesDeadlock) = (true, false)
+    (options.usesPartialOrderReduction, options.checksDeadlock) = (true, false)
     if property != "L1" {
-      return try ModelChecker(system).explore(system.letterProperties, options)[property]?.verdict
+      return try ModelChecker(system).explore(system.stateProperties, options)[property]?.verdict
     }
-    let runs = system.properties.compactMap(\.ofRuns)
-    return try ModelChecker(system).judge(runs, stuttering: .everywhere, options)["L1"]?.verdict
+    let runs = system.properties.compactMap(\.asTemporalProperty)
+    return try ModelChecker(system).checkTemporal(runs, stuttering: .everywhere, options)["L1"]?
+      .verdict
   }
 }

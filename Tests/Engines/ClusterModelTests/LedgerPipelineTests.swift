@@ -20,10 +20,10 @@ enum LedgerPipeline {
     var crashing: NodeID?
     var silent: NodeID?
     var mutant: String?
-    var network = ClusterNetwork.bag
+    var network = NetworkSemantics.bag
     var sendsToAllReplicas = false
 
-    func on(_ network: ClusterNetwork) -> Self {
+    func on(_ network: NetworkSemantics) -> Self {
       var other = self
       other.network = network
       return other
@@ -71,7 +71,7 @@ enum LedgerPipeline {
     configuration.workload.arrivals = .closed(
       outstanding: 1, think: .zero, commands: explored.commands)
     configuration.workload.sendsToAllReplicas = explored.sendsToAllReplicas
-    let cryptographer = Cryptographer(mode: .ideal, seed: 0)
+    let cryptographer = CryptoProvider(mode: .ideal, seed: 0)
     let cluster = try LedgerConfiguration.cluster(configuration, cryptographer: cryptographer)
     var bounds = ClusterBounds(network: explored.network)
     bounds.timerKinds = explored.timers.map { TimerBound($0.0.label, $0.count) }
@@ -117,7 +117,7 @@ enum LedgerPipeline {
     Case(crashing: NodeID(node), mutant: mutant)
   }
   static let askedAgain = Case(
-    replicas: 1, timers: [(.retry(lane: 0), 1)], crashing: NodeID(0), mutant: "skipJudgedCheck")
+    replicas: 1, timers: [(.retry(lane: 0), 1)], crashing: NodeID(0), mutant: "skipExecutedCheck")
 }
 
 @Suite("The ledger's pipeline")
@@ -241,9 +241,9 @@ struct LedgerPipelineTests {
       sendsToAllReplicas: true)
     explored.network = .set
     var options = SearchOptions()
-    (options.usesPartialOrderReduction, options.refusesDeadlock) = (true, false)
+    (options.usesPartialOrderReduction, options.checksDeadlock) = (true, false)
     let system = try LedgerPipeline.system(explored, ["S2"])
-    let found = try ModelChecker(system).explore(system.letterProperties, options)["S2"]
+    let found = try ModelChecker(system).explore(system.stateProperties, options)["S2"]
     #expect(found?.verdict == .violated)
     #expect(try #require(found?.path).steps.count > 0)
   }
@@ -256,8 +256,8 @@ struct LedgerPipelineTests {
       let system = try LedgerPipeline.system(explored, ["L1"])
       var options = SearchOptions()
       options.usesPartialOrderReduction = true
-      let outcome = try ModelChecker(system).judge(
-        system.properties.compactMap(\.ofRuns), stuttering: .everywhere, options)
+      let outcome = try ModelChecker(system).checkTemporal(
+        system.properties.compactMap(\.asTemporalProperty), stuttering: .everywhere, options)
       #expect(outcome.isReduced)
       return outcome["L1"]?.verdict
     }

@@ -56,17 +56,17 @@ private struct SecretNode: Node {
 @Suite("Forgeries built from overheard messages")
 struct OverhearingTests {
   private static func model(
-    _ constructions: [[SecretMessage]], schemes: ClusterSetting<SecretNode>.Schemes? = nil
+    _ constructions: [[SecretMessage]], schemes: ClusterSetting<SecretNode>.SignatureReuse? = nil
   ) -> ClusterSystem {
     var setting = ClusterSetting(
       Cluster(
         (0..<3).map { .init(group: "node", index: $0, node: SecretNode(hasSecret: $0 == 0)) }),
-      Cryptographer(mode: .ideal, seed: 0), ClusterBounds(network: .bag)
+      CryptoProvider(mode: .ideal, seed: 0), ClusterBounds(network: .bag)
     ) { "\($0)" }
     setting.adversary = [NodeID(2)]
     setting.overheard = [(.secret, NodeID(0))]
-    setting.constructions = { _ in constructions }
-    setting.schemes = schemes
+    setting.signableMessages = { _ in constructions }
+    setting.signatureReuse = schemes
     setting.propositions = [
       .init("sent") { _, node in node.hasSent }, .init("deceived") { _, node in node.isDeceived },
     ]
@@ -81,10 +81,10 @@ struct OverhearingTests {
     "The adversary can reuse a message only after receiving it"
   )
   func schemes() throws {
-    let schemes = ClusterSetting<SecretNode>.Schemes(
-      [NodeID(2)], makesUse: { _, message in message == .secret },
-      overhear: { _, message, context in context.send(message, to: NodeID(1)) },
-      proof: { _ in nil })
+    let schemes = ClusterSetting<SecretNode>.SignatureReuse(
+      [NodeID(2)], canForge: { _, message in message == .secret },
+      intercept: { _, message, context in context.send(message, to: NodeID(1)) },
+      certificateKind: { _ in nil })
     var model = Self.model([[.question]], schemes: schemes)
     let both = try CompoundClusterTests.Comparison(model)
     both.expectAgreement()
@@ -92,7 +92,7 @@ struct OverhearingTests {
     // Three deliveries: the question, the secret to the adversary, and the forwarded secret.
     let path = try #require(both.single["Deceived"]?.path)
     #expect(path.steps.count == 3)
-    #expect(model.script(of: path)?.map { Schedule([$0]).says } == [false, true])
+    #expect(model.schedule(for: path)?.map { Schedule([$0]).injectsMessages } == [false, true])
   }
 
   @Test("A forgery is enabled once its prerequisite is sent, and not before")

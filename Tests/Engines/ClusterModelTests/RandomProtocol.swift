@@ -13,7 +13,7 @@ enum RandomProtocol: System {
   typealias Record = RandomMessage
   typealias Fact = RandomFact
 
-  static let properties = PropertyBook<RandomProjection>(
+  static let properties = PropertyFile<RandomProjection>(
     SourceText(
       name: "RandomProtocol.properties",
       text: """
@@ -28,7 +28,7 @@ enum RandomProtocol: System {
   static func setting(seed: UInt64) -> ClusterSetting<RandomNode> {
     var random = RandomStream(seed: seed, name: "protocol", index: 0)
     let nodes = 2 + Int(random.below(2))
-    let networks = ClusterNetwork.allCases
+    let networks = NetworkSemantics.allCases
     var bounds = ClusterBounds(
       network: networks[Int(random.below(UInt64(networks.count)))], timers: Int(random.below(2)))
     switch random.below(6) {
@@ -43,7 +43,7 @@ enum RandomProtocol: System {
           group: "node", index: index,
           node: RandomNode(table: seed, nodes: UInt8(nodes)), stores: ["log"])
       })
-    var setting = ClusterSetting(cluster, Cryptographer(mode: .ideal, seed: 0), bounds) { "\($0)" }
+    var setting = ClusterSetting(cluster, CryptoProvider(mode: .ideal, seed: 0), bounds) { "\($0)" }
     setting.properties = properties
     return setting
   }
@@ -91,10 +91,10 @@ struct RandomProjection: FactProjection {
   static let schema = FactSchema(
     RandomFact.labels.map { Proposition($0, [.init("node", .number)], "A node emits \($0).") })
 
-  mutating func tell(
-    _ fact: RandomFact, _ change: FactChange, at moment: Moment, _ base: inout FactBase
+  mutating func project(
+    _ fact: RandomFact, _ change: FactChange, at moment: RunPosition, _ base: inout FactBase
   ) {
-    base.tell(Int(fact.label), FactValues(UInt64(fact.node)))
+    base.insert(Int(fact.label), FactValues(UInt64(fact.node)))
   }
 
   func encodeState(into writer: inout CanonicalWriter) -> Bool { true }

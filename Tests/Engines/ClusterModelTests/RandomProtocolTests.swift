@@ -16,7 +16,7 @@ struct RandomProtocolTests {
     /// Protocols that exceed the state limit are skipped.
     private static var options: SearchOptions {
       var options = SearchOptions()
-      (options.refusesDeadlock, options.stopsAtViolation) = (false, false)
+      (options.checksDeadlock, options.stopsAtViolation) = (false, false)
       options.limits.states = 60_000
       return options
     }
@@ -24,10 +24,10 @@ struct RandomProtocolTests {
     mutating func compare(_ seed: UInt64) throws {
       let model = ClusterSystem(RandomProtocol.setting(seed: seed))
       var options = Self.options
-      let whole = try ModelChecker(model).explore(model.letterProperties, options)
+      let whole = try ModelChecker(model).explore(model.stateProperties, options)
       if whole.limit != nil { return }
       options.usesPartialOrderReduction = true
-      let reduced = try ModelChecker(model).explore(model.letterProperties, options)
+      let reduced = try ModelChecker(model).explore(model.stateProperties, options)
       if reduced.counts.distinct < whole.counts.distinct { smaller += 1 }
       func found(_ exploration: Exploration) -> [String] {
         exploration.properties.map { "\($0.name) \($0.verdict) \($0.path?.steps.count ?? 0)" }
@@ -57,15 +57,15 @@ struct RandomProtocolTests {
     for seed in UInt64(1)...100 {
       var setting = RandomProtocol.setting(seed: seed)
       setting.hints = ReductionHints(
-        timeliness: { _, _, _, _ in .late }, routine: { _, _, _ in .no })
+        relevance: { _, _, _, _ in .obsolete }, commutativity: { _, _, _ in .never })
       let model = ClusterSystem(setting)
       var options = SearchOptions()
-      (options.refusesDeadlock, options.stopsAtViolation) = (false, false)
+      (options.checksDeadlock, options.stopsAtViolation) = (false, false)
       options.limits.states = 1_000
-      let whole = try ModelChecker(model).explore(model.letterProperties, options)
+      let whole = try ModelChecker(model).explore(model.stateProperties, options)
       if whole.limit != nil { continue }
       options.usesPartialOrderReduction = true
-      let reduced = try ModelChecker(model).explore(model.letterProperties, options)
+      let reduced = try ModelChecker(model).explore(model.stateProperties, options)
       let found = reduced.properties.contains { $0.verdict == .violated }
       #expect(found == whole.properties.contains { $0.verdict == .violated }, "seed \(seed)")
       #expect(!reduced.properties.contains { $0.verdict == .holds && $0.path == nil })

@@ -26,7 +26,7 @@ struct ReferenceCluster<N: Node> {
 
   let cluster: Cluster<N>
   let bounds: ClusterBounds
-  let cryptographer = Cryptographer(mode: .ideal, seed: 0)
+  let cryptographer = CryptoProvider(mode: .ideal, seed: 0)
 
   /// Returns the number of reachable states.
   func count() throws -> Int {
@@ -101,9 +101,9 @@ struct ReferenceCluster<N: Node> {
     var (found, answers): ([State], [[Int]]) = ([], [[]])
     while let given = answers.popLast() {
       var context = Context<S>(
-        cryptographer: cryptographer, prices: CostModel(),
+        cryptographer: cryptographer, costs: CostModel(),
         choices: .scripted(answers: given, alternatives: []))
-      context.begin(
+      context.beginStep(
         as: NodeID(index), at: .zero, key: cluster.members[index].key, nextTicket: 0)
       var node = cluster.members[index].node
       if let bytes = state.nodes[index] {
@@ -132,7 +132,7 @@ struct ReferenceCluster<N: Node> {
         for to in all { send(message, from: index, to: to, &next) }
       case .setTimer(let timer, _): next.timers[index].insert(bytes(timer))
       case .cancelTimer(let timer): next.timers[index].remove(bytes(timer))
-      case .observe, .measure, .lies, .write, .forget: break
+      case .observe, .measure, .byzantine, .write, .deleteRecords: break
       }
     }
     return next

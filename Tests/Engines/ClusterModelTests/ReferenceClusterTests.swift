@@ -8,7 +8,7 @@ import Testing
 
 @Suite("Clusters against the reference model")
 struct ReferenceClusterTests {
-  static let bounds: [ClusterBounds] = ClusterNetwork.allCases.flatMap { network in
+  static let bounds: [ClusterBounds] = NetworkSemantics.allCases.flatMap { network in
     [(0, 0, 0, 0), (1, 0, 0, 0), (0, 1, 0, 0), (0, 0, 1, 0), (1, 1, 1, 1), (2, 0, 1, 1)].map {
       budget in
       var bounds = ClusterBounds(network: network)
@@ -20,9 +20,9 @@ struct ReferenceClusterTests {
 
   static func distinct<N: Node>(_ cluster: Cluster<N>, _ bounds: ClusterBounds) throws -> Int {
     let model = ClusterSystem(
-      ClusterSetting(cluster, Cryptographer(mode: .ideal, seed: 0), bounds) { "\($0)" })
+      ClusterSetting(cluster, CryptoProvider(mode: .ideal, seed: 0), bounds) { "\($0)" })
     var options = SearchOptions()
-    options.refusesDeadlock = false
+    options.checksDeadlock = false
     return try ModelChecker(model).explore([], options).counts.distinct
   }
 
@@ -37,8 +37,8 @@ struct ReferenceClusterTests {
 
 @Suite("Larger clusters against the reference model")
 struct ReferenceClusterTestsSlow {
-  @Test("A three-replica slot has the same state count", arguments: ClusterNetwork.allCases)
-  func slot(network: ClusterNetwork) throws {
+  @Test("A three-replica slot has the same state count", arguments: NetworkSemantics.allCases)
+  func slot(network: NetworkSemantics) throws {
     let cluster = ThreePhaseCase.cluster(replicas: 3, quorum: 2, payloads: 2)
     let bounds = ClusterBounds(network: network)
     let slow = try ReferenceCluster(cluster: cluster, bounds: bounds).count()
@@ -51,7 +51,7 @@ struct ReferenceClusterTestsSlow {
 enum ThreePhaseCase {
   static func cluster(
     replicas: Int, quorum: Int, payloads: Int = 1, slots: UInt64 = 1,
-    _ cryptographer: Cryptographer = Cryptographer(mode: .ideal, seed: 0)
+    _ cryptographer: CryptoProvider = CryptoProvider(mode: .ideal, seed: 0)
   ) -> Cluster<ThreePhaseReplica> {
     var configuration = ThreePhase.Configuration(
       replicas: replicas, payload: 4, isSigned: false, slots: slots)

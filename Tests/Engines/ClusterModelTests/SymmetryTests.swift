@@ -16,7 +16,7 @@ struct SymmetryTests {
     _ cluster: Cluster<N>, _ bounds: ClusterBounds, _ groups: [NodeSet],
     _ change: (inout ClusterSetting<N>) -> Void = { _ in }
   ) -> (ClusterSystem, ClusterSystem) {
-    var setting = ClusterSetting(cluster, Cryptographer(mode: .ideal, seed: 0), bounds) { "\($0)" }
+    var setting = ClusterSetting(cluster, CryptoProvider(mode: .ideal, seed: 0), bounds) { "\($0)" }
     change(&setting)
     let plain = ClusterSystem(setting)
     setting.interchangeable = groups
@@ -50,14 +50,14 @@ struct SymmetryTests {
 
   static func count(_ system: ClusterSystem) throws -> Int {
     var options = SearchOptions()
-    options.refusesDeadlock = false
+    options.checksDeadlock = false
     return try ModelChecker(system).explore([], options).counts.distinct
   }
 
   @Test(
     "The orbit sizes add up to the unreduced state count",
     arguments: ReferenceClusterTests.bounds.map { (2, $0) }
-      + ClusterNetwork.allCases.map { (3, ClusterBounds(network: $0)) })
+      + NetworkSemantics.allCases.map { (3, ClusterBounds(network: $0)) })
   func commit(managers: Int, bounds: ClusterBounds) throws {
     let (plain, symmetric) = Self.both(
       AtomicCommit.cluster(managers: managers), bounds, [NodeSet(0..<managers)])
@@ -136,7 +136,7 @@ struct SymmetryTests {
     let all = Self.orbits(first)
     var (_, second) = Self.both(cluster, bounds, [NodeSet(0..<3)])
     var saved = first
-    let isWhole = second.decodeMemory(saved.encodeMemory())
+    let isWhole = second.restoreCheckpointData(saved.encodeCheckpointData())
     #expect(isWhole)
     #expect(Self.orbits(second) == all && second.asymmetry == nil)
   }
@@ -160,6 +160,6 @@ struct SymmetryTests {
     let (_, symmetric) = Self.both(
       AtomicCommit.cluster(managers: 3), ClusterBounds(network: .bag), [NodeSet(0..<3)]
     ) { $0.properties = AtomicCommit.properties }
-    #expect(SystemAudit(symmetric, limit: 3_000).broken == [])
+    #expect(SystemAudit(symmetric, limit: 3_000).violations == [])
   }
 }

@@ -33,7 +33,7 @@ struct DefectiveSystem: TransitionSystem {
     }
   }
 
-  func letter(of row: Span<UInt32>) -> UInt64 {
+  func truePropositions(in row: Span<UInt32>) -> UInt64 {
     (row[0] == row[1] ? 1 : 0) | (defect == .pulse ? 2 : 0) | (defect == .letter ? 4 : 0)
   }
 
@@ -41,7 +41,7 @@ struct DefectiveSystem: TransitionSystem {
     if row[0] > row[1] { row.swapAt(0, 1) }
   }
 
-  func demands(enabledIn row: Span<UInt32>, taken: UInt64) -> UInt64 {
+  func fairActions(enabledIn row: Span<UInt32>, taken: UInt64) -> UInt64 {
     defect == .enabled ? 0 : taken
   }
 }
@@ -51,19 +51,19 @@ struct AuditTests {
   @Test("The audit finds every kind of defect", arguments: DefectiveSystem.Defect.allCases)
   func defects(defect: DefectiveSystem.Defect) {
     let audit = SystemAudit(DefectiveSystem(defect))
-    #expect(audit.broken.isEmpty == (defect == .none), "\(audit.broken)")
+    #expect(audit.violations.isEmpty == (defect == .none), "\(audit.violations)")
     #expect(audit.states > 0)
   }
 
   @Test("The test models pass the audit")
   func models() {
-    #expect(SystemAudit(TwoPhaseCommit(managers: 3)).broken == [])
-    #expect(SystemAudit(TwoPhaseCommitBag(managers: 3)).broken == [])
-    #expect(SystemAudit(Peterson()).broken == [])
-    #expect(SystemAudit(Philosophers(seats: 4).fair(.strong)).broken == [])
-    #expect(SystemAudit(Paxos(), limit: 500).broken == [])
+    #expect(SystemAudit(TwoPhaseCommit(managers: 3)).violations == [])
+    #expect(SystemAudit(TwoPhaseCommitBag(managers: 3)).violations == [])
+    #expect(SystemAudit(Peterson()).violations == [])
+    #expect(SystemAudit(Philosophers(seats: 4).withFairness(.strong)).violations == [])
+    #expect(SystemAudit(Paxos(), limit: 500).violations == [])
     for seed in UInt64(1)...20 {
-      #expect(SystemAudit(RandomSystem(seed: seed)).broken == [])
+      #expect(SystemAudit(RandomSystem(seed: seed)).violations == [])
     }
   }
 }

@@ -25,7 +25,7 @@ struct BreadthFirstSearchTests {
   @Test("A bag network has more states than a set", arguments: [(3, 584), (5, 33_824)])
   func bag(managers: Int, states: Int) throws {
     var options = SearchOptions()
-    options.refusesDeadlock = false
+    options.checksDeadlock = false
     let result = try ModelChecker(TwoPhaseCommitBag(managers: managers)).explore(
       TwoPhaseCommit.checked, options)
     #expect(result.counts.distinct == states && result.counts.deadlocks > 0)
@@ -39,7 +39,7 @@ struct BreadthFirstSearchTests {
     let result = try ModelChecker(mutant).explore(TwoPhaseCommit.checked)
     let path = try #require(result["Consistent"]?.path)
     #expect(path.steps.count == 5)
-    #expect(mutant.letter(of: path.last.span) & 1 == 0)
+    #expect(mutant.truePropositions(in: path.last.span) & 1 == 0)
     #expect(result["Consistent"]?.verdict == .violated)
     #expect(!result.isComplete && result.limit == nil)
   }

@@ -17,7 +17,7 @@ final class MemoryBlocks: BlockStore {
       room -= 1
       return room < 0
     }
-    if isFull { throw .refused(name: name, reason: "full") }
+    if isFull { throw .ioFailure(name: name, reason: "full") }
     blocks.withLock { $0[name] = bytes }
   }
 
@@ -40,12 +40,12 @@ struct CheckpointTests {
 
   /// Explores, stopping and resuming after every `pause` states.
   static func explore<System: TransitionSystem>(
-    _ system: System, _ properties: [LetterProperty], _ options: SearchOptions, pause: Int
+    _ system: System, _ properties: [StateProperty], _ options: SearchOptions, pause: Int
   ) throws -> (exploration: Exploration, pauses: Int) {
     let checker = ModelChecker(system)
     let store = MemoryBlocks()
     var options = options
-    options.checkpoints = Checkpoints(store, every: max(1, pause / 3))
+    options.checkpoints = CheckpointOptions(store, every: max(1, pause / 3))
     options.limits.states = pause
     var result = try checker.explore(properties, options)
     var pauses = 0
@@ -60,11 +60,12 @@ struct CheckpointTests {
 
   @Test("A resumed search gives the same result as an uninterrupted search")
   func same() throws {
-    for (number, identity) in [SearchOptions.Identity.fingerprint64, .fingerprint128, .exact]
-      .enumerated()
-    {
+    for (number, identity) in [
+      SearchOptions.StateComparison.fingerprint64, .fingerprint128, .exact,
+    ]
+    .enumerated() {
       var options = SearchOptions()
-      (options.identity, options.round, options.batch) = (identity, 256, 32)
+      (options.stateComparison, options.round, options.batch) = (identity, 256, 32)
       for needed in [5, 4] {
         let system = TwoPhaseCommit(managers: 5, preparedNeeded: needed)
         let plain = try ModelChecker(system).explore(TwoPhaseCommit.checked, options)
@@ -94,7 +95,7 @@ struct CheckpointTests {
     let checker = ModelChecker(Philosophers(seats: 6))
     let plain = try checker.explore()
     var options = SearchOptions()
-    options.checkpoints = Checkpoints(store)
+    options.checkpoints = CheckpointOptions(store)
     for depth in 1...4 {
       options.limits.depth = depth
       let bounded =
@@ -109,7 +110,7 @@ struct CheckpointTests {
     let store = MemoryBlocks()
     let checker = ModelChecker(TwoPhaseCommit(managers: 4))
     var options = SearchOptions()
-    options.checkpoints = Checkpoints(store)
+    options.checkpoints = CheckpointOptions(store)
     options.limits.states = 500
     options.round = 64
     let properties = TwoPhaseCommit.checked
@@ -133,27 +134,27 @@ struct CheckpointTests {
       }
       try store.write(whole, to: name)
     }
-    #expect(throws: ExplorationError.checkpoint(.other(subject: ""))) {
+    #expect(throws: ExplorationError.checkpoint(.mismatch(subject: ""))) {
       try checker.resume(from: store, [], options)
     }
-    #expect(throws: ExplorationError.checkpoint(.other(subject: ""))) {
+    #expect(throws: ExplorationError.checkpoint(.mismatch(subject: ""))) {
       try ModelChecker(TwoPhaseCommit(managers: 3)).resume(from: store, properties, options)
     }
     #expect(throws: ExplorationError.checkpoint(.store(.missing("head")))) {
       try checker.resume(from: MemoryBlocks(), properties, options)
     }
-    options.identity = .exact
-    #expect(throws: ExplorationError.checkpoint(.other(subject: ""))) {
+    options.stateComparison = .exact
+    #expect(throws: ExplorationError.checkpoint(.mismatch(subject: ""))) {
       try checker.resume(from: store, properties, options)
     }
-    options.identity = .fingerprint64
+    options.stateComparison = .fingerprint64
     options.subject = "something else"
-    #expect(throws: ExplorationError.checkpoint(.other(subject: ""))) {
+    #expect(throws: ExplorationError.checkpoint(.mismatch(subject: ""))) {
       try checker.resume(from: store, properties, options)
     }
     options.subject = ""
     // This system has the same action names but different steps.
-    #expect(throws: ExplorationError.checkpoint(.other(subject: ""))) {
+    #expect(throws: ExplorationError.checkpoint(.mismatch(subject: ""))) {
       try ModelChecker(TwoPhaseCommit(managers: 4, preparedNeeded: 0))
         .resume(from: store, properties, options)
     }
@@ -165,7 +166,7 @@ struct CheckpointTests {
     let store = MemoryBlocks()
     let checker = ModelChecker(TwoPhaseCommit(managers: 5))
     var options = SearchOptions()
-    options.checkpoints = Checkpoints(store, every: 1_000)
+    options.checkpoints = CheckpointOptions(store, every: 1_000)
     options.round = 128
     store.room.withLock { $0 = 400 }
     #expect(throws: ExplorationError.self) { try checker.explore([], options) }
@@ -178,15 +179,15 @@ struct CheckpointTests {
   /// A store that refuses further writes simulates a killed process.
   @Test("A search can be resumed after being killed at any point of a save")
   func killed() throws {
-    for identity in [SearchOptions.Identity.fingerprint64, .exact] {
+    for identity in [SearchOptions.StateComparison.fingerprint64, .exact] {
       let checker = ModelChecker(TwoPhaseCommit(managers: 4))
       var options = SearchOptions()
-      (options.identity, options.round) = (identity, 64)
+      (options.stateComparison, options.round) = (identity, 64)
       let plain = Self.summary(try checker.explore(TwoPhaseCommit.checked, options))
       var resumed = 0
       for blocks in stride(from: 60, to: 380, by: 7) {
         let store = MemoryBlocks()
-        options.checkpoints = Checkpoints(store, every: 300)
+        options.checkpoints = CheckpointOptions(store, every: 300)
         store.room.withLock { $0 = blocks }
         _ = try? checker.explore(TwoPhaseCommit.checked, options)
         store.room.withLock { $0 = .max }

@@ -81,7 +81,7 @@ struct WeightedGraph: TransitionSystem {
     }
   }
 
-  func steps(
+  func singleSteps(
     ofStep ordinal: Int, from before: Span<UInt32>, in compound: inout Self, at row: Span<UInt32>
   ) -> [Int]? {
     let length = edges[Int(before[0])][ordinal].length
@@ -89,23 +89,25 @@ struct WeightedGraph: TransitionSystem {
   }
 
   /// Every step takes the fair action, even a compound step that returns to its source.
-  func demands(ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>) -> UInt64 { 1 }
+  func fairActions(takenBy action: Int, from row: Span<UInt32>, to next: Span<UInt32>) -> UInt64 {
+    1
+  }
 
-  func letter(of row: Span<UInt32>) -> UInt64 { letters[Int(row[0])] }
+  func truePropositions(in row: Span<UInt32>) -> UInt64 { letters[Int(row[0])] }
 }
 
 @Suite("Searches in compound steps")
 struct CompoundSearchTests {
-  static let properties: [LetterProperty] = [
-    .always("no a", LetterCondition(reads: 1) { $0 & 1 == 0 }),
-    .always("no b", LetterCondition(reads: 2) { $0 & 2 == 0 }),
-    .sometimes("a and b", LetterCondition(all: 3)),
+  static let properties: [StateProperty] = [
+    .always("no a", PropositionalFormula(reads: 1) { $0 & 1 == 0 }),
+    .always("no b", PropositionalFormula(reads: 2) { $0 & 2 == 0 }),
+    .sometimes("a and b", PropositionalFormula(all: 3)),
   ]
 
   static func options(reduces: Bool) -> SearchOptions {
     var options = SearchOptions()
     (options.usesPartialOrderReduction, options.stopsAtViolation) = (reduces, false)
-    options.refusesDeadlock = false
+    options.checksDeadlock = false
     return options
   }
 
@@ -156,12 +158,13 @@ struct CompoundSearchTests {
       let options = Self.options(reduces: true)
       let baseline = try ModelChecker(graph).explore(Self.properties, options)
       let property = try TemporalProperty("F a")
-      let outcome = try ModelChecker(graph).judge([property], stuttering: .everywhere, options)
+      let outcome = try ModelChecker(graph).checkTemporal(
+        [property], stuttering: .everywhere, options)
       graph.condensedForm = .failing
       let again = try ModelChecker(graph).explore(Self.properties, options)
       #expect(again.properties.map(\.verdict) == baseline.properties.map(\.verdict))
       #expect(again.counts.distinct == baseline.counts.distinct)
-      let secondOutcome = try ModelChecker(graph).judge(
+      let secondOutcome = try ModelChecker(graph).checkTemporal(
         [property], stuttering: .everywhere, options)
       #expect(secondOutcome["F a"]?.verdict == outcome["F a"]?.verdict)
     }
@@ -190,10 +193,10 @@ struct CompoundSearchTests {
     for seed in UInt64(1)...100 {
       var graph = WeightedGraph(seed: seed)
       for property in properties {
-        let single = try ModelChecker(graph).judge([property], stuttering: .everywhere)
+        let single = try ModelChecker(graph).checkTemporal([property], stuttering: .everywhere)
         for form in [WeightedGraph.Condensed.right, .forgetful] {
           graph.condensedForm = form
-          let outcome = try ModelChecker(graph).judge(
+          let outcome = try ModelChecker(graph).checkTemporal(
             [property], stuttering: .everywhere, Self.options(reduces: true))
           let result = try #require(outcome.properties.first)
           // A form that omits steps may miss a counterexample, but must never invent one.
@@ -212,13 +215,13 @@ struct CompoundSearchTests {
   @Test("Checkpoints and deadlock checking are rejected")
   func refused() {
     var options = Self.options(reduces: true)
-    options.refusesDeadlock = true
+    options.checksDeadlock = true
     #expect(throws: ExplorationError.self) {
       try ModelChecker(WeightedGraph(seed: 1)).explore([], options)
     }
-    options.refusesDeadlock = false
-    options.checkpoints = Checkpoints(MemoryBlocks())
-    #expect(throws: ExplorationError.checkpoint(.compound)) {
+    options.checksDeadlock = false
+    options.checkpoints = CheckpointOptions(MemoryBlocks())
+    #expect(throws: ExplorationError.checkpoint(.unsupportedForCompoundSearch)) {
       try ModelChecker(WeightedGraph(seed: 1)).explore([], options)
     }
   }

@@ -7,10 +7,10 @@ import Testing
 
 @Suite("Depth-first search and random walks")
 struct DepthFirstAndWalkTests {
-  static let properties: [LetterProperty] = [
-    .always("never a and b", LetterCondition(reads: 3) { $0 & 3 != 3 }),
-    .sometimes("b and c", LetterCondition(all: 6)),
-    .always("no pulse where b", LetterCondition(reads: 10) { $0 & 10 != 10 }),
+  static let properties: [StateProperty] = [
+    .always("never a and b", PropositionalFormula(reads: 3) { $0 & 3 != 3 }),
+    .sometimes("b and c", PropositionalFormula(all: 6)),
+    .always("no pulse where b", PropositionalFormula(reads: 10) { $0 & 10 != 10 }),
   ]
 
   @Test("Depth-first and breadth-first search find as many states within a depth limit")
@@ -49,7 +49,7 @@ struct DepthFirstAndWalkTests {
     let first = try mutant.walk(walks, TwoPhaseCommit.checked)
     #expect(first["Consistent"]?.verdict == .violated)
     let path = try #require(first["Consistent"]?.path)
-    #expect(mutant.system.letter(of: path.last.span) & 1 == 0)
+    #expect(mutant.system.truePropositions(in: path.last.span) & 1 == 0)
     let second = try mutant.walk(walks, TwoPhaseCommit.checked)
     #expect(first.properties == second.properties && first.counts == second.counts)
     let fine = try ModelChecker(TwoPhaseCommit(managers: 2)).walk(walks, TwoPhaseCommit.checked)

@@ -22,7 +22,7 @@ struct CollidingSystem: TransitionSystem {
     base.appendSuccessors(of: row, to: &buffer)
   }
 
-  mutating func letter(of row: Span<UInt32>) -> UInt64 { base.letter(of: row) }
+  mutating func truePropositions(in row: Span<UInt32>) -> UInt64 { base.truePropositions(in: row) }
 
   mutating func fingerprint(of row: Span<UInt32>) -> UInt64 {
     UInt64(row[0]) % fingerprints &* 0x9E37_79B9_7F4A_7C15
@@ -31,9 +31,9 @@ struct CollidingSystem: TransitionSystem {
 
 @Suite("State identity")
 struct IdentityTests {
-  static func options(_ identity: SearchOptions.Identity) -> SearchOptions {
+  static func options(_ identity: SearchOptions.StateComparison) -> SearchOptions {
     var options = SearchOptions()
-    (options.identity, options.stopsAtViolation) = (identity, false)
+    (options.stateComparison, options.stopsAtViolation) = (identity, false)
     return options
   }
 
@@ -82,8 +82,8 @@ struct IdentityTests {
       let full = ReferenceSearch(program, [], stopsAtViolation: false)
       let orbits = Self.orbits(&program)
       var options = SearchOptions()
-      (options.refusesDeadlock, options.usesSymmetry) = (false, true)
-      let target = [LetterProperty.sometimes("all at 1", LetterCondition(all: 2))]
+      (options.checksDeadlock, options.usesSymmetry) = (false, true)
+      let target = [StateProperty.sometimes("all at 1", PropositionalFormula(all: 2))]
       let less = try ModelChecker(program).explore(target, options)
       #expect(less.counts.distinct == orbits, "seed \(seed)")
       #expect(less.counts.depth == full.counts.depth, "seed \(seed)")

@@ -18,7 +18,7 @@ struct LargeModelTests {
   func paxosMutant() throws {
     let result = try ModelChecker(Paxos(promisesNeeded: 1)).explore(Paxos.checked)
     let path = try #require(result["Agreement"]?.path)
-    #expect(Paxos().letter(of: path.last.span) & 1 == 0)
+    #expect(Paxos().truePropositions(in: path.last.span) & 1 == 0)
   }
 }
 
@@ -49,9 +49,9 @@ struct LargeModelTestsSlow {
 
   @Test("Exact comparison and 128-bit fingerprints give the same state count")
   func identities() throws {
-    for identity in [SearchOptions.Identity.fingerprint128, .exact] {
+    for identity in [SearchOptions.StateComparison.fingerprint128, .exact] {
       var options = SearchOptions()
-      options.identity = identity
+      options.stateComparison = identity
       let result = try ModelChecker(TwoPhaseCommit(managers: 7)).explore([], options)
       #expect(result.counts.distinct == 296_448)
     }

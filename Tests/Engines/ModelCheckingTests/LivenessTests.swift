@@ -18,9 +18,10 @@ extension TemporalProperty {
 @Suite("Temporal formulas on transition systems")
 struct LivenessTests {
   static func check<System: TransitionSystem>(
-    _ text: String, on system: System, _ stuttering: Stuttering = .whereStuck
+    _ text: String, on system: System, _ stuttering: StutteringPolicy = .inDeadlocks
   ) throws -> TemporalResult {
-    try ModelChecker(system).judge([TemporalProperty(text)], stuttering: stuttering).properties[0]
+    try ModelChecker(system).checkTemporal([TemporalProperty(text)], stuttering: stuttering)
+      .properties[0]
   }
 
   /// Stateright documents that it misses both, because it treats visited states as satisfied.
@@ -63,7 +64,7 @@ struct LivenessTests {
       let lazy = try Self.check(served, on: Peterson(isFair: false), .everywhere)
       #expect(lazy.verdict == .violated && lazy.run?.fairness == [])
     }
-    let mutant = try Self.check("G !(critical0 & critical1)", on: Peterson(isImpatient: true))
+    let mutant = try Self.check("G !(critical0 & critical1)", on: Peterson(skipsWaiting: true))
     let run = try #require(mutant.run)
     #expect((run.stem + run.cycle).contains { $0.letter & 12 == 12 })
     // Fairness does not force a process to request the lock.
@@ -74,26 +75,26 @@ struct LivenessTests {
   func reasons() throws {
     let result = try Self.check("F G !critical0", on: Peterson())
     let run = try #require(result.run)
-    #expect(run.fairness.map(\.demand.name) == ["WF go 0", "WF go 1"])
+    #expect(run.fairness.map(\.condition.name) == ["WF go 0", "WF go 1"])
     for reason in run.fairness {
       switch reason.kind {
       case .taken(let step):
-        #expect(run.cycle[step].action == (reason.demand.name == "WF go 0" ? 1 : 3))
-      case .disabled, .neverEnabled: #expect(reason.demand.name == "WF go 1")
+        #expect(run.cycle[step].action == (reason.condition.name == "WF go 0" ? 1 : 3))
+      case .disabled, .neverEnabled: #expect(reason.condition.name == "WF go 1")
       }
     }
   }
 
   @Test("Under fairness, philosophers eat infinitely often", arguments: [3, 5])
   func philosophers(seats: Int) throws {
-    let weak = Philosophers(seats: seats).fair(.weak)
+    let weak = Philosophers(seats: seats).withFairness(.weak)
     #expect(try Self.check("G F eating", on: weak).verdict == .holds)
     #expect(
       try Self.check("G F eating", on: Philosophers(seats: seats), .everywhere).verdict == .violated
     )
     // Weak fairness still lets one philosopher starve.
     #expect(try Self.check("G F eating0", on: weak).verdict == .violated)
-    let strong = Philosophers(seats: seats).fair(.strong)
+    let strong = Philosophers(seats: seats).withFairness(.strong)
     #expect(try Self.check("G F eating", on: strong).verdict == .holds)
   }
 
@@ -114,11 +115,11 @@ struct LivenessTests {
   func limit() throws {
     var options = SearchOptions()
     options.limits.states = 10
-    let outcome = try ModelChecker(Philosophers(seats: 10)).judge(
+    let outcome = try ModelChecker(Philosophers(seats: 10)).checkTemporal(
       [TemporalProperty("G F eating")], stuttering: .everywhere, options)
     #expect(outcome.properties[0].verdict == .inconclusive && outcome.limit == .states)
     options.limits = SearchLimits(depth: 4)
-    let shallow = try ModelChecker(Philosophers(seats: 3)).judge(
+    let shallow = try ModelChecker(Philosophers(seats: 3)).checkTemporal(
       [TemporalProperty("G F eating")], stuttering: .everywhere, options)
     #expect(shallow.properties[0].verdict == .inconclusive && shallow.limit == .depth)
     #expect(shallow.counts.depth == 4)

@@ -35,7 +35,7 @@ struct ParallelSearchTests {
         seed: seed, states: 200, branching: 6, hasConstraint: seed % 2 == 0)
       var options = SearchOptions()
       options.stopsAtViolation = seed % 3 == 0
-      options.identity = [.fingerprint64, .fingerprint128, .exact][Int(seed % 3)]
+      options.stateComparison = [.fingerprint64, .fingerprint128, .exact][Int(seed % 3)]
       let alone = Self.summary(try ModelChecker(system).explore(properties, options))
       for workers in [2, 3, 7] {
         options.workers = TestPool(count: workers, isReversed: workers == 3)

@@ -129,7 +129,7 @@ struct PublishedFailuresTests {
     for round in 0..<100 {
       var options = SearchOptions()
       options.workers = TestPool(count: 1 + round % 4)
-      let outcome = try ModelChecker(Self.coin).judge(
+      let outcome = try ModelChecker(Self.coin).checkTemporal(
         [property], stuttering: .everywhere, options)
       let run = try #require(outcome.properties[0].run)
       #expect(run.stem.map(\.row) == [[1], [0], [1]] && run.cycle.map(\.row) == [[1]])
@@ -143,7 +143,7 @@ struct PublishedFailuresTests {
     let system = RelationSystem(
       count: 3, initial: 0, facts: ["zero": { $0 == 0 }],
       next: { $1 == ($0 + 1) % 3 || $0 + $1 == 0 })
-    for stuttering in [Stuttering.everywhere, .whereStuck] {
+    for stuttering in [StutteringPolicy.everywhere, .inDeadlocks] {
       let run = try #require(try LivenessTests.check("F G !zero", on: system, stuttering).run)
       #expect(run.stem.isEmpty && run.cycle.map(\.row) == [[0]])
     }

@@ -7,12 +7,12 @@ import Testing
 @Suite("Reductions")
 struct ReductionTests {
   /// Generates properties that read few propositions, so that some actions are invisible.
-  static func properties(_ random: inout RandomStream) -> [LetterProperty] {
+  static func properties(_ random: inout RandomStream) -> [StateProperty] {
     (0..<(1 + Int(random.below(2)))).map { number in
       let all: UInt64 = 1 << random.below(5)
       return random.below(2) == 0
-        ? .sometimes("\(number)", LetterCondition(all: all))
-        : .always("\(number)", LetterCondition(reads: all) { $0 & all != all })
+        ? .sometimes("\(number)", PropositionalFormula(all: all))
+        : .always("\(number)", PropositionalFormula(reads: all) { $0 & all != all })
     }
   }
 
@@ -33,14 +33,14 @@ struct ReductionTests {
         .init(process: 0, from: 0, to: 2, written: (0, 1)),
         .init(process: 1, from: 0, to: 2, guarded: (0, 0), written: (1, 1)),
       ])
-    let property = [LetterProperty.always("never d", LetterCondition(all: 0, none: 0b1000))]
+    let property = [StateProperty.always("never d", PropositionalFormula(all: 0, none: 0b1000))]
     let honest = try ModelChecker(race).explore(property, Self.options(orders: true))
     #expect(honest.properties[0].verdict == .violated)
-    #expect(SystemAudit(race).broken == [])
+    #expect(SystemAudit(race).violations == [])
     race.omitsDependencies = true
     let misled = try ModelChecker(race).explore(property, Self.options(orders: true))
     #expect(misled.properties[0].verdict == .holds)
-    #expect(SystemAudit(race).broken.first == "move 0 disables move 1 in 0 0 0 0")
+    #expect(SystemAudit(race).violations.first == "move 0 disables move 1 in 0 0 0 0")
   }
 
   @Test("A stubborn set includes the enablers of its disabled actions")
@@ -54,7 +54,7 @@ struct ReductionTests {
         .init(process: 1, from: 0, to: 2),
         .init(process: 1, from: 2, to: 3, guarded: (0, 0), written: (1, 1)),
       ])
-    let property = [LetterProperty.always("never d", LetterCondition(all: 0, none: 0b1000))]
+    let property = [StateProperty.always("never d", PropositionalFormula(all: 0, none: 0b1000))]
     let outcome = try ModelChecker(race).explore(property, Self.options(orders: true))
     #expect(outcome.properties[0].verdict == .violated)
   }
@@ -69,7 +69,8 @@ struct ReductionTests {
     #expect(try program.explore([], Self.options()).counts.distinct == 625)
     #expect(try program.explore([], Self.options(orders: true)).counts.distinct == 17)
     let formula = try [TemporalProperty("F c")]
-    let outcome = try program.judge(formula, stuttering: .whereStuck, Self.options(orders: true))
+    let outcome = try program.checkTemporal(
+      formula, stuttering: .inDeadlocks, Self.options(orders: true))
     #expect(outcome.counts.distinct == 17 && outcome.properties[0].verdict == .violated)
   }
 
@@ -77,7 +78,7 @@ struct ReductionTests {
   func audit() {
     for seed in UInt64(1)...30 {
       let audit = SystemAudit(RandomProgram(seed: seed, isSymmetric: seed % 2 == 0))
-      #expect(audit.broken == [] && audit.states > 0, "seed \(seed)")
+      #expect(audit.violations == [] && audit.states > 0, "seed \(seed)")
     }
   }
 
@@ -101,15 +102,15 @@ struct ReductionTests {
   func refusals() throws {
     let symmetric = RandomProgram(seed: 2, isSymmetric: true)
     #expect(throws: ExplorationError.self) {
-      try ModelChecker(symmetric).judge([], stuttering: .whereStuck)
+      try ModelChecker(symmetric).checkTemporal([], stuttering: .inDeadlocks)
     }
     let bounded = RandomSystem(seed: 1, hasConstraint: true)
     #expect(throws: ExplorationError.self) {
       try ModelChecker(bounded).explore([], Self.options(orders: true))
     }
     // A formula with a step proposition is checked without reduction.
-    let pulse = try ModelChecker(RandomProgram(seed: 1)).judge(
-      [TemporalProperty("G F e")], stuttering: .whereStuck, Self.options(orders: true))
+    let pulse = try ModelChecker(RandomProgram(seed: 1)).checkTemporal(
+      [TemporalProperty("G F e")], stuttering: .inDeadlocks, Self.options(orders: true))
     #expect(!pulse.isReduced)
   }
 }

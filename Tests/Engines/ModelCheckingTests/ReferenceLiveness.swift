@@ -21,7 +21,7 @@ struct ReferenceLiveness<System: TransitionSystem> {
   private var starts: UInt64 = 0
 
   /// Builds the product; nil if it has more than 64 states.
-  init?(_ system: System, _ automaton: Automaton, _ stuttering: Stuttering) {
+  init?(_ system: System, _ automaton: Automaton, _ stuttering: StutteringPolicy) {
     (self.system, self.automaton) = (system, automaton)
     let initial = ReferenceSearch.initial(&self.system).map(\.row)
     var waiting = initial
@@ -33,14 +33,14 @@ struct ReferenceLiveness<System: TransitionSystem> {
     if rows.count * automaton.stateCount > 64 { return nil }
     for row in rows { addSteps(of: row, stuttering) }
     for row in initial {
-      let letter = self.system.letter(of: row.span)
+      let letter = self.system.truePropositions(in: row.span)
       for edge in automaton.edges[automaton.initial] where takes(edge.label, letter) {
         starts |= 1 << UInt64(productState(row, edge.target))
       }
     }
   }
 
-  private mutating func addSteps(of row: [UInt32], _ stuttering: Stuttering) {
+  private mutating func addSteps(of row: [UInt32], _ stuttering: StutteringPolicy) {
     let successors = ReferenceSearch.steps(of: row, &system)
     var steps = successors.map { step in
       let taken = system.fairness.indices.reduce(0 as UInt64) {
@@ -50,11 +50,11 @@ struct ReferenceLiveness<System: TransitionSystem> {
       return (row: step.row, pulses: step.pulses, taken: taken)
     }
     enabled.append(steps.reduce(0) { $0 | $1.taken })
-    if stuttering == .everywhere || stuttering == .whereStuck && steps.isEmpty {
+    if stuttering == .everywhere || stuttering == .inDeadlocks && steps.isEmpty {
       steps.append((row, 0, 0))
     }
     for step in steps {
-      let letter = system.letter(of: step.row.span) | step.pulses
+      let letter = system.truePropositions(in: step.row.span) | step.pulses
       for (number, leaving) in automaton.edges.enumerated() {
         for edge in leaving where takes(edge.label, letter) {
           edges.append(
@@ -67,7 +67,7 @@ struct ReferenceLiveness<System: TransitionSystem> {
     }
   }
 
-  private func takes(_ label: Diagram, _ letter: UInt64) -> Bool {
+  private func takes(_ label: BDD, _ letter: UInt64) -> Bool {
     automaton.diagrams.isTrue(label) { variable in
       guard let bit = system.propositions.firstIndex(of: automaton.atoms[variable]) else {
         return false
@@ -125,7 +125,7 @@ struct ReferenceLiveness<System: TransitionSystem> {
       return hasMarks
         && system.fairness.indices.allSatisfy { number in
           let bit: UInt64 = 1 << UInt64(number)
-          let demand = system.fairness[number].demand
+          let demand = system.fairness[number].condition
           return within.contains { edge in
             edge.taken & bit != 0
               || demand.strength == .weak && enabled(at: edge.source) & bit == 0

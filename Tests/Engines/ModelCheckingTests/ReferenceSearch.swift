@@ -32,7 +32,7 @@ struct ReferenceSearch<System: TransitionSystem> {
     }
   }
 
-  init(_ system: System, _ properties: [LetterProperty], stopsAtViolation: Bool) {
+  init(_ system: System, _ properties: [StateProperty], stopsAtViolation: Bool) {
     var system = system
     counts = (0, 0, 0, 0, 0)
     taken = system.actions.map { _ in 0 }
@@ -56,13 +56,14 @@ struct ReferenceSearch<System: TransitionSystem> {
       counts.generated += 1
       if parent != nil { taken[successor.action] += 1 }
       let before = parent ?? []
-      let isWithin = !system.hasConstraint || system.isWithin(successor.row.span, from: before.span)
-      let isNew = isWithin && parents[successor.row] == nil
-      let letter = system.letter(of: successor.row.span) | successor.pulses
+      let satisfiesConstraint =
+        !system.hasConstraint || system.satisfiesConstraint(successor.row.span, from: before.span)
+      let isNew = satisfiesConstraint && parents[successor.row] == nil
+      let letter = system.truePropositions(in: successor.row.span) | successor.pulses
       for (number, property) in properties.enumerated() where deciding[number] == nil {
-        let asks = isNew || !isWithin || property.condition.reads & system.pulses != 0
+        let asks = isNew || !satisfiesConstraint || property.condition.reads & system.pulses != 0
         let isMet = property.condition.isMet(letter)
-        if asks, isMet == (property.quantity == .sometimes) {
+        if asks, isMet == (property.quantifier == .sometimes) {
           deciding[number] = path(successor.row, from: parent)
         }
       }
@@ -77,7 +78,7 @@ struct ReferenceSearch<System: TransitionSystem> {
     while !next.isEmpty {
       counts.depth += 1
       let isViolated = properties.indices.contains {
-        properties[$0].quantity == .always && deciding[$0] != nil
+        properties[$0].quantifier == .always && deciding[$0] != nil
       }
       if stopsAtViolation, isViolated || deadlock != nil { break }
       (level, next) = (next, [])

@@ -10,11 +10,11 @@ import Testing
 struct SpillTests {
   /// Explores with a memory limit of `bytes`.
   static func explore<System: TransitionSystem>(
-    _ system: System, _ properties: [LetterProperty], _ options: SearchOptions, bytes: Int,
+    _ system: System, _ properties: [StateProperty], _ options: SearchOptions, bytes: Int,
     to scratch: MemoryScratch = MemoryScratch()
   ) throws -> Exploration {
     var options = options
-    options.spill = Spill(scratch)
+    options.spill = SpillOptions(scratch)
     options.limits.bytes = bytes
     return try ModelChecker(system).explore(properties, options)
   }
@@ -23,9 +23,9 @@ struct SpillTests {
   func same() throws {
     for needed in [5, 4] {
       let system = TwoPhaseCommit(managers: 5, preparedNeeded: needed)
-      for identity in [SearchOptions.Identity.fingerprint64, .fingerprint128] {
+      for identity in [SearchOptions.StateComparison.fingerprint64, .fingerprint128] {
         var options = SearchOptions()
-        options.identity = identity
+        options.stateComparison = identity
         let plain = try ModelChecker(system).explore(TwoPhaseCommit.checked, options)
         for (bytes, workers, round) in [
           (0, 1, 700), (50_000, 2, 64), (120_000, 1, 64), (90_000, 2, 300),
@@ -70,7 +70,9 @@ struct SpillTests {
     var options = SearchOptions()
     options.limits.bytes = 100_000
     options.round = 64
-    options.spill = Spill(MemoryScratch()) { bytes in reported.withLock { $0 = max($0, bytes) } }
+    options.spill = SpillOptions(MemoryScratch()) { bytes in
+      reported.withLock { $0 = max($0, bytes) }
+    }
     let result = try ModelChecker(TwoPhaseCommit(managers: 5)).explore([], options)
     let peak = reported.withLock { $0 }
     #expect(peak > 8 * result.counts.distinct / 2 && peak <= result.counts.spilledBytes)
@@ -112,8 +114,8 @@ struct SpillTests {
   @Test("Options that do not support spilling are rejected")
   func refused() {
     for change: (inout SearchOptions) -> Void in [
-      { $0.identity = .exact }, { $0.usesPartialOrderReduction = true },
-      { $0.checkpoints = Checkpoints(MemoryBlocks()) },
+      { $0.stateComparison = .exact }, { $0.usesPartialOrderReduction = true },
+      { $0.checkpoints = CheckpointOptions(MemoryBlocks()) },
     ] {
       var options = SearchOptions()
       change(&options)

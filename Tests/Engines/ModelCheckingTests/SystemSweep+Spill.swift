@@ -14,10 +14,10 @@ extension SystemSweep {
   }
 
   static func spills(_ seed: UInt64, _ tally: inout Tally) throws {
-    var random = RandomStream(seed: seed, name: "campaign", index: 4)
+    var random = RandomStream(seed: seed, name: "sweep", index: 4)
     var options = SearchOptions()
     options.stopsAtViolation = random.below(2) == 0
-    options.identity = random.below(3) == 0 ? .fingerprint128 : .fingerprint64
+    options.stateComparison = random.below(3) == 0 ? .fingerprint128 : .fingerprint64
     (options.round, options.batch) = (1 + Int(random.below(16)), 1 + Int(random.below(4)))
     if random.below(4) == 0 { options.limits.states = Int(random.below(60)) }
     if random.below(8) == 0 { options.limits.depth = 1 + Int(random.below(6)) }
@@ -38,7 +38,7 @@ extension SystemSweep {
   }
 
   private static func spill<System: TransitionSystem>(
-    _ system: System, _ properties: [LetterProperty], _ options: SearchOptions, _ name: String,
+    _ system: System, _ properties: [StateProperty], _ options: SearchOptions, _ name: String,
     _ random: inout RandomStream, _ tally: inout Tally
   ) throws {
     let checker = ModelChecker(system)
@@ -50,7 +50,7 @@ extension SystemSweep {
       for workers in 1...2 {
         var options = options
         let scratch = MemoryScratch()
-        options.spill = Spill(scratch)
+        options.spill = SpillOptions(scratch)
         options.limits.bytes = limit
         options.workers = TestPool(count: workers, isReversed: random.below(2) == 0)
         let spilled = try checker.explore(properties, options)

@@ -60,32 +60,33 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
   // MARK: Properties of states
 
   /// Generates properties, each a random Boolean function of a random subset of the propositions.
-  static func properties(_ random: inout RandomStream, propositions: Int) -> [LetterProperty] {
+  static func properties(_ random: inout RandomStream, propositions: Int) -> [StateProperty] {
     (0..<(1 + Int(random.below(4)))).map { number in
       let reads = 1 + random.below(1 << UInt64(propositions) - 1)
       var isMet = (0..<32).map { _ in random.below(8) == 0 }
       let isSometimes = random.below(2) == 0
       if !isSometimes { isMet = isMet.map { !$0 } }
       let answers = isMet
-      let condition = LetterCondition(reads: reads) { answers[Int($0 & reads & 31)] }
-      return LetterProperty("\(number)", isSometimes ? .sometimes : .always, condition)
+      let condition = PropositionalFormula(reads: reads) { answers[Int($0 & reads & 31)] }
+      return StateProperty("\(number)", isSometimes ? .sometimes : .always, condition)
     }
   }
 
   private static func searches(_ seed: UInt64, _ tally: inout Tally) throws {
-    var random = RandomStream(seed: seed, name: "campaign", index: 0)
+    var random = RandomStream(seed: seed, name: "sweep", index: 0)
     let system = RandomSystem(
       seed: seed, states: 4 + Int(random.below(60)), branching: 1 + Int(random.below(5)),
       hasConstraint: random.below(3) == 0)
     let properties = properties(&random, propositions: 4)
     for stops in [false, true] {
       let slow = ReferenceSearch(system, properties, stopsAtViolation: stops)
-      for (number, identity) in [SearchOptions.Identity.fingerprint64, .fingerprint128, .exact]
-        .enumerated()
-      {
+      for (number, identity) in [
+        SearchOptions.StateComparison.fingerprint64, .fingerprint128, .exact,
+      ]
+      .enumerated() {
         for workers in 1...2 {
           var options = SearchOptions()
-          (options.identity, options.stopsAtViolation) = (identity, stops)
+          (options.stateComparison, options.stopsAtViolation) = (identity, stops)
           options.workers = TestPool(count: workers)
           if workers > 1 { (options.round, options.batch) = (8, 3) }
           let fast = try ModelChecker(system).explore(properties, options)
@@ -121,18 +122,18 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
 
   /// A path refutes an invariant, and is a witness of reachability.
   private static func compareVerdicts(
-    _ found: Exploration, _ properties: [LetterProperty], _ paths: [[[UInt32]]?], _ name: String,
+    _ found: Exploration, _ properties: [StateProperty], _ paths: [[[UInt32]]?], _ name: String,
     _ tally: inout Tally
   ) {
     let right: [Verdict] = zip(properties, paths).map {
-      ($0.quantity == .always) == ($1 == nil) ? .holds : .violated
+      ($0.quantifier == .always) == ($1 == nil) ? .holds : .violated
     }
     tally.compare(found.properties.map(\.verdict), right, "\(name), verdicts")
   }
 
   /// Checks that depth-first search gives the reference's verdicts and counts.
   private static func depthFirst<System: TransitionSystem>(
-    _ system: System, _ properties: [LetterProperty], _ slow: ReferenceSearch<System>,
+    _ system: System, _ properties: [StateProperty], _ slow: ReferenceSearch<System>,
     _ name: String,
     _ tally: inout Tally
   ) throws {
@@ -153,16 +154,16 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
 
   /// Checks that iterative deepening finds a shortest counterexample.
   private static func deepening(
-    _ system: RandomSystem, _ property: LetterProperty, _ name: String, _ tally: inout Tally
+    _ system: RandomSystem, _ property: StateProperty, _ name: String, _ tally: inout Tally
   ) throws {
     var options = SearchOptions()
-    options.refusesDeadlock = false
+    options.checksDeadlock = false
     let slow = ReferenceSearch(system, [property], stopsAtViolation: false)
     let deep = try ModelChecker(system).exploreDeepening([property], options)
     tally.searches += 1
     compareVerdicts(deep, [property], slow.deciding, "\(name), deepening", &tally)
     // A witness does not end the deepening, so its path need not be shortest.
-    if property.quantity == .sometimes { return }
+    if property.quantifier == .sometimes { return }
     tally.compare(
       deep.properties[0].path?.rows.count, slow.deciding[0]?.count, "\(name), deepening, length")
   }
@@ -170,7 +171,7 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
   // MARK: Reductions
 
   private static func reductions(_ seed: UInt64, _ tally: inout Tally) throws {
-    var random = RandomStream(seed: seed, name: "campaign", index: 1)
+    var random = RandomStream(seed: seed, name: "sweep", index: 1)
     let isSymmetric = random.below(2) == 0
     let program = RandomProgram(
       seed: seed, processes: 2 + Int(random.below(2)), locals: 2 + Int(random.below(3)),
@@ -186,7 +187,7 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
       let reference = symmetry ? (orbits.counts, orbits.deciding) : (slow.counts, slow.deciding)
       for workers in 1...2 {
         var options = ReductionTests.options(orders: orders, symmetry: symmetry)
-        options.identity = [.fingerprint64, .fingerprint128, .exact][Int(random.below(3))]
+        options.stateComparison = [.fingerprint64, .fingerprint128, .exact][Int(random.below(3))]
         options.workers = TestPool(count: workers)
         if workers > 1 { (options.round, options.batch) = (8, 3) }
         let less = try ModelChecker(program).explore(properties, options)
@@ -214,7 +215,7 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
   // MARK: Formulas
 
   private static func formulas(_ seed: UInt64, _ tally: inout Tally) throws {
-    var random = RandomStream(seed: seed, name: "campaign", index: 2)
+    var random = RandomStream(seed: seed, name: "sweep", index: 2)
     var formulas = RandomFormula()
     let property = formulas.property(&random)
     let automaton = try automaton(against: property)
@@ -224,29 +225,29 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
       system.letters = system.letters.map { $0 | random.below(8) }
       if random.below(2) == 0 { system.keepUpperHalf() }
       system.addRandomFairness(&random)
-      let stuttering: Stuttering = random.below(2) == 0 ? .whereStuck : .everywhere
+      let stuttering: StutteringPolicy = random.below(2) == 0 ? .inDeadlocks : .everywhere
       guard let slow = ReferenceLiveness(system, automaton, stuttering) else { continue }
-      let fast = try ModelChecker(system).judge([property], stuttering: stuttering)
+      let fast = try ModelChecker(system).checkTemporal([property], stuttering: stuttering)
       compareVerdict(fast, isViolated: slow.hasRun(), "seed \(seed), \(states) states", &tally)
       return
     }
   }
 
   private static func reducedFormulas(_ seed: UInt64, _ tally: inout Tally) throws {
-    var random = RandomStream(seed: seed, name: "campaign", index: 3)
+    var random = RandomStream(seed: seed, name: "sweep", index: 3)
     var formulas = RandomFormula()
     let property = formulas.property(&random, next: random.below(8) == 0)
     let automaton = try automaton(against: property)
     let program = RandomProgram(
       seed: seed, processes: 2 + Int(random.below(2)), locals: 2 + Int(random.below(2)),
       rarity: 2 + Int(random.below(7)))
-    let stuttering: Stuttering = random.below(2) == 0 ? .whereStuck : .everywhere
-    let full = try ModelChecker(program).judge([property], stuttering: stuttering)
+    let stuttering: StutteringPolicy = random.below(2) == 0 ? .inDeadlocks : .everywhere
+    let full = try ModelChecker(program).checkTemporal([property], stuttering: stuttering)
     let isViolated = full.properties[0].verdict == .violated
     if let slow = ReferenceLiveness(program, automaton, stuttering) {
       compareVerdict(full, isViolated: slow.hasRun(), "seed \(seed), all orders", &tally)
     }
-    let less = try ModelChecker(program).judge(
+    let less = try ModelChecker(program).checkTemporal(
       [property], stuttering: stuttering, ReductionTests.options(orders: true))
     compareVerdict(less, isViolated: isViolated, "seed \(seed), some orders", &tally)
     // The formulas have no step propositions, so only the next operator prevents reduction.
@@ -262,7 +263,7 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
   }
 
   private static func compareVerdict(
-    _ outcome: TemporalJudgement, isViolated: Bool, _ name: String, _ tally: inout Tally
+    _ outcome: TemporalExploration, isViolated: Bool, _ name: String, _ tally: inout Tally
   ) {
     let verdict = outcome.properties[0].verdict
     tally.searches += 1
@@ -302,7 +303,7 @@ struct SystemSweepTestsSlow {
     #expect(tally.different == [])
     #expect(seconds != nil || tally.systems == systems)
     print(
-      "campaign \(sweep.rawValue): \(tally.systems) systems, \(tally.searches) searches, "
+      "sweep \(sweep.rawValue): \(tally.systems) systems, \(tally.searches) searches, "
         + "\(tally.violated) violations, \(tally.different.count) differ")
   }
 }

@@ -40,7 +40,7 @@ struct AllFaultsTests {
           node: NodeID($0), timer: ToyTimer(2), arrivals: .poisson(4, per: Ticks(1_000)))
       }
       plan.faults = faults(seed)
-      plan.synchrony = Synchrony(from: Ticks(span * 3 / 4), bound: Ticks(90))
+      plan.synchrony = PartialSynchrony(from: Ticks(span * 3 / 4), bound: Ticks(90))
       change(&plan)
     }
   }
@@ -72,7 +72,7 @@ struct AllFaultsTests {
     plan.stores = StoreFault.Kind.allCases.map { kind in
       StoreFault(
         kind, of: StoreID(UInt8(stream.below(2))), at: [victim, NodeID(4)],
-        chance: .percent(kind.isOfCrashes ? 60 : 15), by: Ticks(stream.below(500)))
+        chance: .percent(kind.isTriggeredByCrash ? 60 : 15), by: Ticks(stream.below(500)))
     }
     plan.clocks = [
       ClockFault([node(&stream)], skew: Int64(stream.below(400)) - 200, drift: 100_000),
@@ -126,7 +126,7 @@ struct AllFaultsTests {
         let less = Self.run(seed) { $0.faults.stores.removeAll { $0.kind == kind } }
         let isSame = whole.record.traceDigest == less.record.traceDigest
         if !isSame { changed += 1 }
-        #expect(isSame || whole.fault(kind.counted).requested > 0, "\(kind), seed \(seed)")
+        #expect(isSame || whole.fault(kind.faultKind).requested > 0, "\(kind), seed \(seed)")
       }
       #expect(changed > 0, "\(kind)")
     }

@@ -68,9 +68,9 @@ struct ByzantineTests {
 
   @Test("Each behaviour rewrites the output of the previous behaviour")
   func order() {
-    let broken = Behaviour<ToyNode>.Act.badSignature(as: NodeSet())
-    let delay = Behaviour<ToyNode>.Act.delay(to: NodeSet(1, 2), by: Ticks(5))
-    let silent = Behaviour<ToyNode>.Act.silent(to: NodeSet(1))
+    let broken = Behaviour<ToyNode>.Attack.badSignature(as: NodeSet())
+    let delay = Behaviour<ToyNode>.Attack.delay(to: NodeSet(1, 2), by: Ticks(5))
+    let silent = Behaviour<ToyNode>.Attack.silent(to: NodeSet(1))
     let late = simulate(
       [Self.broadcaster(1...1)] + Self.listeners,
       attacks: [ToyAttack(node: 0, acts: [broken, delay, silent])])
@@ -106,7 +106,8 @@ struct ByzantineTests {
   func replay() {
     var nodes = [Self.broadcaster(1...40), .beacon(at: [4_500], to: 0)]
     nodes += Self.listeners.dropFirst()
-    let outcome = simulate(nodes, attacks: [ToyAttack(node: 0, acts: [.replay(Replay(last: 3))])])
+    let outcome = simulate(
+      nodes, attacks: [ToyAttack(node: 0, acts: [.replay(ReplayBuffer(last: 3))])])
     // One extra message at each instant, once there is a message to replay.
     #expect(outcome.received(2) == Array(1...40) && outcome.received(3) == Array(1...40))
     let repeated = outcome.entries.filter { $0.forged == "b0" }
@@ -156,7 +157,8 @@ struct ByzantineTests {
     let log = FactLog()
     let noisy = ToyNode([.start: [.observe(.note(1), .latch), .send(4, to: 1)]])
     let outcome = simulate(
-      [noisy, noisy], attacks: [ToyAttack(node: 0, acts: [.replay(Replay(last: 1))], until: 0)],
+      [noisy, noisy],
+      attacks: [ToyAttack(node: 0, acts: [.replay(ReplayBuffer(last: 1))], until: 0)],
       properties: [log.property])
     #expect(log.entries.map(\.node) == [1])
     #expect(outcome.record.faults.isEmpty)
@@ -179,7 +181,7 @@ struct ByzantineTests {
         attacks: [
           ToyAttack(
             node: 0,
-            acts: [.replay(Replay(last: 8)), .delay(to: NodeSet(1), by: Ticks(30))])
+            acts: [.replay(ReplayBuffer(last: 8)), .delay(to: NodeSet(1), by: Ticks(30))])
         ]
       ) { $0.seed = seed }.record.traceDigest
     }

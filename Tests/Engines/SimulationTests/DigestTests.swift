@@ -46,7 +46,7 @@ struct DigestTests {
           from: Ticks(30_000), until: Ticks(40_000))
       ]
       plan.faults.stores = StoreFault.Kind.allCases.map { kind in
-        let chance: Probability = kind.isOfCrashes ? .always : .percent(20)
+        let chance: Probability = kind.isTriggeredByCrash ? .always : .percent(20)
         return StoreFault(
           kind, of: StoreID(1), at: NodeSet(2), until: Ticks(kind == .torn ? 10_000 : 20_000),
           chance: kind == .ackBeforeDurable ? .percent(80) : chance,
@@ -79,7 +79,7 @@ struct DigestTests {
     let (first, again, other) = (Self.busy(), Self.busy(), Self.busy(seed: 8))
     #expect(first.record.traceDigest == again.record.traceDigest)
     #expect(first.record.shapeDigest == again.record.shapeDigest)
-    #expect(first.record.marks == again.record.marks)
+    #expect(first.record.digestCheckpoints == again.record.digestCheckpoints)
     #expect(first.lines == again.lines)
     #expect(first.record.traceDigest != other.record.traceDigest)
     #expect(first.record.shapeDigest != other.record.shapeDigest)
@@ -98,7 +98,7 @@ struct DigestTests {
       record.traceDigest == "b2038f0ba8cd5f6e81ddcaece9986a578b19c63c82db4acd4f2452788a98c821")
     #expect(record.shapeDigest == "14a619bc5a3724b6114fa98fad69ef8a")
     #expect(
-      record.marks == [
+      record.digestCheckpoints == [
         17_919_495_948_579_105_512, 14_059_036_237_654_921_685, 9_207_140_663_135_575_231,
         11_274_157_898_645_145_008, 6_660_672_763_658_488_155,
       ])
@@ -117,17 +117,17 @@ struct DigestTests {
 
   @Test("Turning digests off does not change the run")
   func undigested() {
-    let (with, without) = (Self.busy(), Self.busy { $0.isDigested = false })
+    let (with, without) = (Self.busy(), Self.busy { $0.computesDigest = false })
     #expect(with.lines.count == without.lines.count)
     #expect(zip(with.nodes, without.nodes).allSatisfy { $0.log == $1.log })
-    #expect(without.record.marks.isEmpty)
+    #expect(without.record.digestCheckpoints.isEmpty)
   }
 
   @Test("A running digest covers the events so far")
   func marks() {
     let (long, short) = (Self.busy(), Self.busy { $0.eventLimit = 4_096 })
-    #expect(long.record.marks.count == Int(long.record.events / 4_096))
-    #expect(short.record.marks == Array(long.record.marks.prefix(1)))
+    #expect(long.record.digestCheckpoints.count == Int(long.record.events / 4_096))
+    #expect(short.record.digestCheckpoints == Array(long.record.digestCheckpoints.prefix(1)))
   }
 
   @Test("A difference in the final state alone changes the digest")

@@ -23,11 +23,11 @@ struct DivergenceTests {
   }
 
   /// Returns a probe that repeats the run on every call.
-  static func probe(_ node: ImpureNode) -> RunProbe<TraceEntry, Never> {
-    RunProbe(
-      marks: {
+  static func probe(_ node: ImpureNode) -> RepeatableRun<TraceEntry, Never> {
+    RepeatableRun(
+      digests: {
         let record = run(node).record
-        return RunMarks(marks: record.marks, events: record.events)
+        return RunDigests(digests: record.digestCheckpoints, events: record.events)
       }, entries: { run(node, captured: $0).entries })
   }
 
@@ -58,21 +58,25 @@ struct DivergenceTests {
   func pure() {
     let probe = Self.probe(ImpureNode(from: .max))
     #expect(Divergence.find(probe, probe) == .none)
-    let marks = probe.marks()
+    let marks = probe.digests()
     #expect(marks.events == Self.events)
-    #expect(marks.marks.count == Int(Self.events / RunMarks.interval))
+    #expect(marks.digests.count == Int(Self.events / RunDigests.interval))
   }
 
   @Test("Running digests are equal before the difference, and all differ after it")
   func marks() {
     let (first, second) = (Self.run(ImpureNode(from: 9_000)), Self.run(ImpureNode(from: 9_000)))
     // Event 9,001 is between the second digest (8,192) and the third (12,288).
-    let equal = zip(first.record.marks, second.record.marks).map { $0 == $1 }
+    let equal = zip(first.record.digestCheckpoints, second.record.digestCheckpoints).map {
+      $0 == $1
+    }
     #expect(equal == [true, true, false])
   }
 
   /// Returns a fake run with the given event payloads. Reruns use `shown` instead.
-  static func probe(of payloads: [UInt64], shown: [UInt64]? = nil) -> RunProbe<TraceEntry, Never> {
+  static func probe(of payloads: [UInt64], shown: [UInt64]? = nil) -> RepeatableRun<
+    TraceEntry, Never
+  > {
     let entries = { (payloads: [UInt64]) in
       payloads.enumerated().map { number, payload in
         TraceEntry(
@@ -80,12 +84,12 @@ struct DivergenceTests {
           label: "", view: 0, slot: 0, length: 0, payload: payload)
       }
     }
-    return RunProbe(
-      marks: {
+    return RepeatableRun(
+      digests: {
         // Sums stand for digests.
         let sums = payloads.reduce(into: [UInt64]()) { $0.append(($0.last ?? 0) &+ $1) }
         let marks = stride(from: 4_095, to: sums.count, by: 4_096).map { sums[$0] }
-        return RunMarks(marks: marks, events: UInt64(payloads.count))
+        return RunDigests(digests: marks, events: UInt64(payloads.count))
       },
       entries: { range in
         entries(shown ?? payloads).filter { range.contains($0.step) }
@@ -123,8 +127,8 @@ struct DivergenceTests {
   @Test("An error from a run is propagated")
   func failure() {
     struct Broken: Error {}
-    let probe = RunProbe<TraceEntry, Broken>(
-      marks: { () throws(Broken) in throw Broken() }, entries: { _ throws(Broken) in [] })
+    let probe = RepeatableRun<TraceEntry, Broken>(
+      digests: { () throws(Broken) in throw Broken() }, entries: { _ throws(Broken) in [] })
     #expect(throws: Broken.self) { try Divergence.find(probe, probe) }
   }
 }

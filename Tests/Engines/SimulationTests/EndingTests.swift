@@ -100,11 +100,11 @@ struct EndingTests {
       .start: [.observe(.note(1), .pulse), .set(1, after: 10)], .timer(1): [.set(1, after: 10)],
     ])
     let partition = simulate([node], properties: properties) { $0.eventLimit = 10 }
-    #expect(partition.record.properties.map(\.judgement.verdict) == [.violated, .inconclusive])
+    #expect(partition.record.properties.map(\.result.verdict) == [.violated, .inconclusive])
     let timed = simulate([node], properties: properties) { $0.duration = Ticks(100) }
-    #expect(timed.record.properties.map(\.judgement.verdict) == [.violated, .holds])
+    #expect(timed.record.properties.map(\.result.verdict) == [.violated, .holds])
     let late = simulate([node], properties: properties) { $0.timeLimit = Ticks(100) }
-    #expect(late.record.properties.map(\.judgement.verdict) == [.violated, .inconclusive])
+    #expect(late.record.properties.map(\.result.verdict) == [.violated, .inconclusive])
   }
 
   @Test("Endless requests at a node that cannot handle them end the run")
@@ -237,9 +237,10 @@ struct EndingTests {
 struct NoteMonitor: Monitor {
   var forbidden: UInt64
 
-  mutating func observe(_ fact: ToyFact, _ change: FactChange, at moment: Moment) -> Violation? {
+  mutating func observe(_ fact: ToyFact, _ change: FactChange, at moment: RunPosition) -> Violation?
+  {
     fact == .note(forbidden) ? Violation(at: moment, "a note is \(forbidden)") : nil
   }
 
-  func judge(end moment: Moment) -> Judgement { Judgement(.holds) }
+  func finalResult(end moment: RunPosition) -> MonitorResult { MonitorResult(.holds) }
 }

@@ -21,7 +21,7 @@ struct ExtremePlanTests {
     }
     #expect(first.entries.map(\.microseconds) == first.entries.map(\.microseconds).sorted())
     let load = first.record.load
-    #expect(load.censored <= load.offered)
+    #expect(load.unfinished <= load.offered)
   }
 
   static func outcome(_ seed: UInt64) -> Outcome<ToyNode> {
@@ -44,7 +44,7 @@ struct ExtremePlanTests {
     let profiles = (0..<4).map { _ in profile(&stream) }
     let loads = (0..<2).map { _ in load(&stream) }
     let (delay, duration) = (sampler(&stream), time(&stream))
-    let synchrony = Synchrony(from: Ticks(time(&stream)), bound: Ticks(time(&stream)))
+    let synchrony = PartialSynchrony(from: Ticks(time(&stream)), bound: Ticks(time(&stream)))
     let (isBound, hasChecksums) = (stream.below(2) == 0, stream.below(2) == 0)
     let (cores, prefersDigest) = (Int(stream.below(4)) - 1, stream.below(4) > 0)
     return simulate([node, node, node], seed: seed) { plan in
@@ -56,7 +56,7 @@ struct ExtremePlanTests {
       plan.synchrony = isBound ? synchrony : nil
       plan.duration = Ticks(duration)
       plan.cores = { _ in cores }
-      plan.isDigested = prefersDigest
+      plan.computesDigest = prefersDigest
       plan.eventLimit = 3_000
     }
   }
@@ -73,7 +73,7 @@ struct ExtremePlanTests {
   }
 
   static func sampler(_ stream: inout RandomStream) -> Sampler {
-    let longest = Sampler.longest
+    let longest = Sampler.maxDuration
     let (first, second) = (min(time(&stream), longest), min(time(&stream), longest))
     let samplers: [Sampler?] = [
       try? .constant(first), try? .uniform(low: min(first, second), high: max(first, second)),

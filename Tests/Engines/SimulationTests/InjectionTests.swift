@@ -16,7 +16,7 @@ struct InjectionTests {
       plan.faults.coalitions = [NodeSet(0)]
       plan.schedule = Schedule(steps)
       // Message 7 cannot be forged, and re-signing turns 9 into 11.
-      plan.speech = { attacker, message, _ in
+      plan.messageInjector = { attacker, message, _ in
         message.number == 7 ? nil : message.number == 9 ? ToyMessage(11) : message
       }
       change(&plan)
@@ -27,7 +27,7 @@ struct InjectionTests {
     _ number: UInt64, from attacker: Int = 0, to receiver: Int = 1, label: UInt8? = nil
   ) -> Schedule.Step {
     Schedule.Step(
-      .say(
+      .inject(
         label: label ?? UInt8(number & 1), from: NodeID(attacker), to: NodeID(receiver),
         message: ToyMessage(number).canonicalBytes))
   }
@@ -40,7 +40,8 @@ struct InjectionTests {
     #expect(outcome.log(1) == ["0: start", "0: 4 from 0", "30: 11 from 0"])
     let attacks = outcome.entries.filter { $0.action == "deliver" }
     #expect(attacks.map(\.forged) == ["say", "say"])
-    #expect(attacks.map(\.from) == ["node 0", "node 0"] && attacks.allSatisfy(\.isLiars))
+    #expect(
+      attacks.map(\.from) == ["node 0", "node 0"] && attacks.allSatisfy(\.isFromByzantineNode))
     // The answers are on their way.
     #expect(outcome.record.messages.sent == 4 && outcome.record.messages.delivered == 2)
     let count = try #require(outcome.record.faults.first { $0.kind == "say" })
@@ -75,20 +76,20 @@ struct InjectionTests {
   func refused() {
     let unsayable = [
       Self.say(4, from: 2), Self.say(7), Self.say(4, label: 1),
-      .init(.say(label: 0, from: NodeID(0), to: NodeID(1), message: [4])),
+      .init(.inject(label: 0, from: NodeID(0), to: NodeID(1), message: [4])),
     ]
     for step in unsayable {
       let error = #expect(throws: ScheduleError.self) { _ = try Self.run([Self.say(4), step]) }
-      #expect(error?.reason == .unsayable && error?.step == 1)
+      #expect(error?.reason == .cannotForge && error?.step == 1)
     }
     for step in [Self.say(4, from: 3), Self.say(4, to: 3)] {
       let error = #expect(throws: ScheduleError.self) { _ = try Self.run([step]) }
       #expect(error?.reason == .unknownNode)
     }
     let mute = #expect(throws: ScheduleError.self) {
-      _ = try Self.run([Self.say(4)]) { $0.speech = nil }
+      _ = try Self.run([Self.say(4)]) { $0.messageInjector = nil }
     }
-    #expect(mute?.reason == .unsayable)
+    #expect(mute?.reason == .cannotForge)
     #expect(mute.map { "\($0)" }?.contains("a message that it cannot forge") ?? false)
   }
 }

@@ -21,7 +21,7 @@ struct JournalTests {
     var simulator = Simulator(
       Cluster(toys: nodes), cryptographer: .init(mode: .ideal, seed: plan.seed), plan: plan,
       properties: [])
-    let record = try simulator.record()
+    let record = try simulator.runToCompletion()
     let states = nodes.indices.map { simulator[NodeID($0)] }
     return (
       Outcome(record: record, nodes: states, entries: simulator.captured), simulator.journal
@@ -111,7 +111,7 @@ struct JournalTests {
     #expect(without.journal == nil)
     #expect(without.outcome.record.traceDigest == with.record.traceDigest)
     #expect(without.outcome.entries.allSatisfy { $0.causes == nil })
-    let some = try Self.run(nodes) { $0.kept = [3, 5] }.outcome
+    let some = try Self.run(nodes) { $0.capturedSubset = [3, 5] }.outcome
     #expect(some.entries == [with.entries[2], with.entries[4]])
   }
 
@@ -123,11 +123,11 @@ struct JournalTests {
     var simulator = Simulator(
       Cluster(toys: ScheduleTests.nodes), cryptographer: .init(mode: .ideal, seed: 1), plan: plan,
       properties: [])
-    simulator.compare = { before, after in
+    simulator.diffStates = { before, after in
       before.log.count == after.log.count
         ? [] : [StateChange("inputs", before: "\(before.log.count)", after: "\(after.log.count)")]
     }
-    _ = try simulator.record()
+    _ = try simulator.runToCompletion()
     let changes = simulator.captured.map { $0.changes }
     let one = [StateChange("inputs", before: "0", after: "1")]
     #expect(changes == [one, one, [StateChange("inputs", before: "1", after: "2")], []])
@@ -144,7 +144,7 @@ struct JournalTests {
     ) { $0.stopsAtViolation = true }
     #expect(outcome.record.events == 1)
     #expect(outcome.record.messages.sent == 1)
-    #expect(outcome.record.properties[0].judgement.verdict == .violated)
+    #expect(outcome.record.properties[0].result.verdict == .violated)
   }
 
   // MARK: From a run to a schedule
@@ -233,10 +233,10 @@ struct JournalTests {
     var simulator = Simulator(
       Cluster(toys: nodes), cryptographer: .init(mode: .ideal, seed: seed), plan: plan,
       properties: [])
-    _ = try simulator.record()
-    let exact = simulator.performed.map { entry in
+    _ = try simulator.runToCompletion()
+    let exact = simulator.performedSteps.map { entry in
       var step = entry.step
-      step.mark = nil
+      step.inputKey = nil
       return step
     }
     #expect(exact.count == entries.count)
@@ -247,9 +247,9 @@ struct JournalTests {
     "A lenient schedule skips impossible steps, and matches inputs by content")
   func lenient() throws {
     var third = Schedule.Step(ScheduleTests.deliver(1, 0, 1))
-    third.mark = .init(view: 0, slot: 3, payload: 0, seat: 1)
+    third.inputKey = .init(view: 0, slot: 3, payload: 0, host: 1)
     var missing = third
-    missing.mark?.slot = 7
+    missing.inputKey?.slot = 7
     let outcome = try Self.run(ScheduleTests.nodes) { plan in
       plan.schedule = Schedule([
         missing, .init(.crash(NodeID(9))), third,
@@ -263,8 +263,8 @@ struct JournalTests {
   @Test("A step can corrupt or duplicate a message")
   func copies() throws {
     var first = Schedule.Step(ScheduleTests.deliver(0, 0, 1))
-    first.keeps = true
-    first.flip = 1
+    first.keepsCopy = true
+    first.flippedBit = 1
     let outcome = try Self.run(ScheduleTests.nodes) { plan in
       plan.schedule = Schedule([first, .init(ScheduleTests.deliver(0, 0, 1))])
     }.outcome
@@ -274,7 +274,7 @@ struct JournalTests {
     #expect(outcome.nodes[1].received.first != 2)
     #expect(outcome.fault(.duplicate) == FaultCount(1, 1, 1))
     #expect(outcome.fault(.corrupt) == FaultCount(1, 1, 1))
-    first.flip = 1 << 20
+    first.flippedBit = 1 << 20
     #expect(throws: ScheduleError.self) {
       _ = try Self.run(ScheduleTests.nodes) { $0.schedule = Schedule([first]) }
     }

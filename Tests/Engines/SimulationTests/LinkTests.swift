@@ -150,10 +150,10 @@ struct LinkTests {
       .start: [.sendBytes(1, 8, to: 1), .sendBytes(2, 0, to: 1), .set(0, after: 100_000)],
       .timer(0): [.sendBytes(3, 1, to: 1)],
     ])
-    for isDigested in [true, false] {
+    for computesDigest in [true, false] {
       let outcome = simulate([node, ToyNode()]) { plan in
         plan.profiles[0].bytesPerSecond = 1_000
-        plan.isDigested = isDigested
+        plan.computesDigest = computesDigest
       }
       #expect(outcome.nodes[1].arrivals == [20_010, 32_010, 113_010])
       #expect(outcome.record.messages.bytes == 20 + 12 + 13)

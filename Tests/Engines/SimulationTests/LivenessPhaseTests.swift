@@ -9,8 +9,8 @@ import Testing
 
 @Suite("The liveness phase")
 struct LivenessPhaseTests {
-  private static let healing = Healing(
-    core: NodeSet(0, 1), company: NodeSet(2), at: Ticks(100), within: Ticks(50), bound: Ticks(20))
+  private static let healing = LivenessPhase(
+    core: NodeSet(0, 1), clients: NodeSet(2), at: Ticks(100), within: Ticks(50), bound: Ticks(20))
 
   @Test("Links between stable nodes become synchronous; other links are unchanged")
   func links() {
@@ -19,7 +19,7 @@ struct LivenessPhaseTests {
       ToyNode(),
     ]) { plan in
       plan.profiles = [LinkProfile(delay: .always(Ticks(45)))]
-      plan.healing = Self.healing
+      plan.livenessPhase = Self.healing
       plan.faults.partitions = [
         Partition(.symmetric, sides: [NodeSet(0), NodeSet(1)], from: Ticks(50), until: .never),
         Partition(.symmetric, sides: [NodeSet(2), NodeSet(3)], from: Ticks(50), until: Ticks(180)),
@@ -38,7 +38,7 @@ struct LivenessPhaseTests {
     ]) {
       plan in
       plan.profiles = [LinkProfile(delay: .always(Ticks(500)))]
-      plan.healing = Self.healing
+      plan.livenessPhase = Self.healing
     }
     #expect(outcome.log(0) == ["0: start", "120: 90 from 1"])
     #expect(outcome.log(3) == ["0: start", "591: 91 from 2"])
@@ -52,8 +52,8 @@ struct LivenessPhaseTests {
       plan.profiles[0].reorder = .percent(100)
       plan.profiles[0].reorderBy = Ticks(1_000)
       plan.profiles[0].corrupt = .percent(100)
-      plan.healing = Healing(
-        core: NodeSet(0, 1), company: NodeSet(), at: Ticks(100), within: Ticks(50),
+      plan.livenessPhase = LivenessPhase(
+        core: NodeSet(0, 1), clients: NodeSet(), at: Ticks(100), within: Ticks(50),
         bound: Ticks(20))
     }
     #expect(
@@ -65,7 +65,7 @@ struct LivenessPhaseTests {
     let outcome = simulate([
       .beacon(at: [5], to: 1), ToyNode(), ToyNode(), ToyNode(), ToyNode(), ToyNode(),
     ]) { plan in
-      plan.healing = Self.healing
+      plan.livenessPhase = Self.healing
       plan.faults.crashes = [
         Crash(NodeID(1), at: Ticks(50)), Crash(NodeID(3), at: Ticks(50), restart: Ticks(150)),
         Crash(NodeID(0), at: Ticks(200)), Crash(NodeID(5), at: Ticks(200)),
@@ -89,7 +89,7 @@ struct LivenessPhaseTests {
   func notified() {
     let received = LivenessPhaseLog()
     _ = simulate([ToyNode(), ToyNode(), ToyNode()], properties: [received.property]) { plan in
-      plan.healing = Self.healing
+      plan.livenessPhase = Self.healing
     }
     #expect(received.words == ["\(NodeSet(0, 1)) within 50 at 100"])
   }
@@ -101,7 +101,7 @@ struct LivenessPhaseTests {
       plan.duration = Ticks(5_000)
     }
     #expect(outcome.record.ending == .quiet && outcome.record.virtualUs == 0)
-    #expect(outcome.record.properties[0].judgement.obligation == "5000")
+    #expect(outcome.record.properties[0].result.obligation == "5000")
   }
 }
 
@@ -118,16 +118,18 @@ private final class LivenessPhaseLog: Sendable {
   private struct LoggingMonitor: Monitor {
     let log: LivenessPhaseLog
 
-    mutating func observe(_ fact: ToyFact, _ change: FactChange, at moment: Moment) -> Violation? {
+    mutating func observe(_ fact: ToyFact, _ change: FactChange, at moment: RunPosition)
+      -> Violation?
+    {
       nil
     }
 
-    mutating func healed(core: NodeSet, within bound: UInt64, at moment: Moment) {
+    mutating func networkDidStabilise(core: NodeSet, within bound: UInt64, at moment: RunPosition) {
       log.kept.withLock { $0.append("\(core) within \(bound) at \(moment.microseconds)") }
     }
 
-    func judge(end moment: Moment) -> Judgement {
-      Judgement(.presumablyViolated, obligation: "\(moment.microseconds)")
+    func finalResult(end moment: RunPosition) -> MonitorResult {
+      MonitorResult(.presumablyViolated, obligation: "\(moment.microseconds)")
     }
   }
 }

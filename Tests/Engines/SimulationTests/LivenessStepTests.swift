@@ -9,9 +9,9 @@ import Testing
 
 @Suite("Starting the liveness phase from a schedule")
 struct LivenessStepTests {
-  private static func healing(at time: UInt64) -> Healing {
-    Healing(
-      core: NodeSet(0, 1), company: NodeSet(), at: Ticks(time), within: Ticks(50), bound: Ticks(20))
+  private static func healing(at time: UInt64) -> LivenessPhase {
+    LivenessPhase(
+      core: NodeSet(0, 1), clients: NodeSet(), at: Ticks(time), within: Ticks(50), bound: Ticks(20))
   }
 
   /// Node 0 sends 1 and 3 to node 1, which answers each.
@@ -27,7 +27,7 @@ struct LivenessStepTests {
     _ change: (inout SimulationPlan<Toy>) -> Void = { _ in }
   ) throws(ScheduleError) -> Outcome<ToyNode> {
     try ScheduleTests.run(nodes, steps, goesOn: goesOn) { plan in
-      plan.healing = healing(at: 1_000)
+      plan.livenessPhase = healing(at: 1_000)
       change(&plan)
     }
   }
@@ -59,18 +59,20 @@ struct LivenessStepTests {
       try Self.run([.init(.heal), .init(.heal)])
     }
     #expect(twice?.step == 1)
-    #expect(twice?.reason == .nothingHeals)
+    #expect(twice?.reason == .noLivenessPhase)
     #expect(
       twice?.description.hasPrefix(
         "step 2 starts a liveness phase that is missing or has already started") == true)
     #expect(throws: ScheduleError.self) {
-      try Self.run([.init(.heal)]) { $0.healing = nil }
+      try Self.run([.init(.heal)]) { $0.livenessPhase = nil }
     }
   }
 
   @Test("A timed start of the liveness phase is journalled as a `heal` step")
   func journal() throws {
-    let (outcome, journal) = try JournalTests.run(Self.nodes) { $0.healing = Self.healing(at: 25) }
+    let (outcome, journal) = try JournalTests.run(Self.nodes) {
+      $0.livenessPhase = Self.healing(at: 25)
+    }
     #expect(outcome.entries.contains { $0.action == "heal core" })
     let healed = journal?.steps.filter { $0.step.action == .heal } ?? []
     #expect(healed.map(\.step.at) == [Ticks(25)])

@@ -126,7 +126,7 @@ struct LoadTests {
       ])
     let load = outcome.record.load
     #expect((load.offered, load.admitted, load.completed) == (4, 2, 1))
-    #expect((load.rejected, load.censored) == (1, 2))
+    #expect((load.rejected, load.unfinished) == (1, 2))
     let seen = outcome.record.latencies[0].histogram
     #expect(outcome.record.latencies.map(\.stage) == ["seen", "done"])
     #expect((seen.min, seen.max, seen.count) == (100, 510, 2))

@@ -13,12 +13,14 @@ struct MemoryTests {
 
     var memory: MonitorMemory { MonitorMemory(window: bytes, history: 7) }
 
-    mutating func observe(_ fact: ToyFact, _ change: FactChange, at moment: Moment) -> Violation? {
+    mutating func observe(_ fact: ToyFact, _ change: FactChange, at moment: RunPosition)
+      -> Violation?
+    {
       bytes = (10_000..<20_000).contains(moment.microseconds) ? 1_000_000 : 0
       return nil
     }
 
-    func judge(end moment: Moment) -> Judgement { Judgement(.holds) }
+    func finalResult(end moment: RunPosition) -> MonitorResult { MonitorResult(.holds) }
   }
 
   /// Runs a node that emits a fact, and optionally writes a record, every microsecond.

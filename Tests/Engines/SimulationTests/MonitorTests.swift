@@ -21,12 +21,12 @@ struct MonitorTests {
         Property("Three", "No note is 3.") { NoteMonitor(forbidden: 3) },
       ]
     ) { $0.duration = Ticks(50) }
-    let violation = try #require(outcome.record.properties[0].judgement.violation)
+    let violation = try #require(outcome.record.properties[0].result.violation)
     #expect(
       violation
-        == Violation(at: Moment(step: 3, microseconds: 10, node: 0), "a note is 2"))
+        == Violation(at: RunPosition(step: 3, microseconds: 10, node: 0), "a note is 2"))
     #expect(outcome.record.properties[0].tla == "Toy!Two")
-    #expect(outcome.record.properties[1].judgement == Judgement(.holds))
+    #expect(outcome.record.properties[1].result == MonitorResult(.holds))
     #expect(outcome.record.properties.map(\.name) == ["Two", "Three"])
   }
 
@@ -62,11 +62,11 @@ struct MonitorTests {
       return simulate(
         [ToyNode([.start: [.set(1, after: 9)], .timer(1): acts])], properties: [property]
       )
-      .record.properties[0].judgement
+      .record.properties[0].result
     }
-    #expect(run(2) == Judgement(.holds, obligation: "2 at 2, 9 us"))
-    #expect(run(1) == Judgement(.presumablyViolated, obligation: "1 at 2, 9 us"))
-    #expect(run(0) == Judgement(.vacuous, obligation: "0 at 2, 9 us"))
+    #expect(run(2) == MonitorResult(.holds, obligation: "2 at 2, 9 us"))
+    #expect(run(1) == MonitorResult(.presumablyViolated, obligation: "1 at 2, 9 us"))
+    #expect(run(0) == MonitorResult(.vacuous, obligation: "0 at 2, 9 us"))
   }
 }
 
@@ -74,13 +74,14 @@ struct MonitorTests {
 private struct CountMonitor: Monitor {
   var count = 0
 
-  mutating func observe(_ fact: ToyFact, _ change: FactChange, at moment: Moment) -> Violation? {
+  mutating func observe(_ fact: ToyFact, _ change: FactChange, at moment: RunPosition) -> Violation?
+  {
     count += 1
     return nil
   }
 
-  func judge(end moment: Moment) -> Judgement {
-    Judgement(
+  func finalResult(end moment: RunPosition) -> MonitorResult {
+    MonitorResult(
       count == 0 ? .vacuous : count.isMultiple(of: 2) ? .holds : .presumablyViolated,
       obligation: "\(count) at \(moment.step), \(moment.microseconds) us")
   }

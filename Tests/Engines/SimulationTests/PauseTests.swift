@@ -70,7 +70,8 @@ struct PauseTests {
       ]
     }
     // 90 of 100 are done by 105 and the rest by 215, where the third pause begins first: it ends at
-    // 220, and the answer takes 10. With two cores the other message is one behind; with one it follows.
+    // 220, and the answer takes 10. With two cores the other message is one behind; with one it
+    // follows.
     #expect(outcome.nodes[1].arrivals == (cores == 1 ? [230, 330] : [230, 231]))
     #expect(outcome.fault(.pause) == FaultCount(3, 3, 3))
   }

@@ -21,7 +21,7 @@ struct ScheduleTests {
     var plan = SimulationPlan<Toy>(seed: 1)
     plan.profiles = [LinkProfile(delay: .always(Ticks(10)))]
     plan.captured = 1..<10_000
-    plan.schedule = Schedule(steps, goesOn: goesOn)
+    plan.schedule = Schedule(steps, continuesAfterLastStep: goesOn)
     change(&plan)
     return try SimulationTests.run(Cluster(toys: nodes), plan)
   }
@@ -120,13 +120,13 @@ struct ScheduleTests {
       "deliver ODD from node 0 to node 1", "deliver ODD from node 0 to node 1",
       "deliver ODD from node 0 to node 1", "deliver ODD from node 1 to node 0", "planned crash",
     ]
-    #expect(error == ScheduleError(step: 1, reason: .nothingWaits, pending: waiting))
+    #expect(error == ScheduleError(step: 1, reason: .inputNotPending, pending: waiting))
     #expect(error?.description.hasPrefix("step 2 names an input that is not pending") == true)
     for nth in [0, -1, 4, Int.max] {
       let wrong = #expect(throws: ScheduleError.self) {
         _ = try Self.run(Self.nodes, [.init(Self.deliver(1, 0, 1, nth: nth))])
       }
-      #expect(wrong?.reason == .nothingWaits)
+      #expect(wrong?.reason == .inputNotPending)
     }
     let stranger = #expect(throws: ScheduleError.self) {
       _ = try Self.run(Self.nodes, [.init(.crash(NodeID(2)))])
@@ -136,7 +136,7 @@ struct ScheduleTests {
       _ = try Self.run(
         Self.nodes, [.init(Self.deliver(0, 0, 1)), .init(.crash(NodeID(0)), at: Ticks(9))])
     }
-    #expect(past?.reason == .past(now: Ticks(10)))
+    #expect(past?.reason == .timeInPast(now: Ticks(10)))
   }
 
   @Test("Every kind of pending input has a description")
@@ -219,15 +219,15 @@ struct ScheduleTests {
     ]
     for nth in 1...4 {
       var step = Schedule.Step(Self.deliver(1, 0, 1, nth: nth))
-      step.mark = Schedule.Mark(view: 0, slot: 1, payload: 7, seat: 1)
+      step.inputKey = Schedule.InputKey(view: 0, slot: 1, payload: 7, host: 1)
       var plan = SimulationPlan<Toy>(seed: 1)
       plan.schedule = Schedule([step])
       plan.schedule?.isLenient = true
       var simulator = Simulator(
         Cluster(toys: nodes), cryptographer: .init(mode: .ideal, seed: 1), plan: plan,
         properties: [])
-      _ = try simulator.record()
-      let performed = try #require(simulator.performed.first)
+      _ = try simulator.runToCompletion()
+      let performed = try #require(simulator.performedSteps.first)
       #expect(performed.step.action == Self.deliver(1, 0, 1, nth: min(nth, 3)))
     }
   }

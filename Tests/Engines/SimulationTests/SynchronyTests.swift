@@ -14,7 +14,7 @@ struct SynchronyTests {
   ) -> Outcome<ToyNode> {
     let idle = Array(repeating: ToyNode(), count: nodes - 2)
     return simulate([ToyNode(), .beacon(at: instants, to: 0)] + idle) { plan in
-      plan.synchrony = Synchrony(from: Ticks(100), bound: Ticks(20))
+      plan.synchrony = PartialSynchrony(from: Ticks(100), bound: Ticks(20))
       change(&plan)
     }
   }
@@ -93,17 +93,17 @@ struct SynchronyTests {
     "GST at `never` changes nothing, nor does a bound that the links already meet")
   func nothing() throws {
     let link = LinkProfile(delay: try .uniform(low: 0, high: 20), loss: .percent(10))
-    let run = { (synchrony: Synchrony?) in
+    let run = { (synchrony: PartialSynchrony?) in
       Self.run(0..<200) { plan in
         plan.profiles = [link]
         plan.synchrony = synchrony
       }.record
     }
     let plain = run(nil)
-    let never = run(Synchrony(from: .never, bound: Ticks(20)))
+    let never = run(PartialSynchrony(from: .never, bound: Ticks(20)))
     #expect(plain.messages.dropped > 0)
     #expect(never.traceDigest == plain.traceDigest)
-    let bound = run(Synchrony(from: .zero, bound: Ticks(20)))
+    let bound = run(PartialSynchrony(from: .zero, bound: Ticks(20)))
     #expect(bound.messages.dropped == 0 && bound.messages.delivered == 200)
   }
 

@@ -28,25 +28,28 @@ struct BehaviourTests {
   @Test("A node with every behaviour round-trips through its encoding")
   func encoding() throws {
     let nodes = NodeSet([NodeID(2), NodeID(5)])
-    var replay = Replay<Nothing>(last: 2)
+    var replay = ReplayBuffer<Nothing>(last: 2)
     for _ in 0..<5 { replay.remember(Unused()) }
     #expect(replay.remembered.count == 2)
-    let acts: [Behaviour<Mute>.Act] = [
+    let acts: [Behaviour<Mute>.Attack] = [
       .silent(to: nodes), .delay(to: nodes, by: Ticks(7)), .replay(replay),
       .badSignature(as: nodes), .amnesia, .censor(nodes),
     ]
     let behaviours = acts.enumerated().map {
       Behaviour($0.element, number: BehaviourSet($0.offset), from: Ticks(1), until: Ticks(9))
     }
-    for member: Faults.Member<Mute> in [
-      Faults.Member(Mute()), Faults.Member(Mute(), behaviours: behaviours, colluders: nodes),
+    for member: Faults.ByzantineWrapper<Mute> in [
+      Faults.ByzantineWrapper(Mute()),
+      Faults.ByzantineWrapper(Mute(), behaviours: behaviours, colluders: nodes),
     ] {
       let bytes = member.canonicalBytes
-      #expect(try Faults.Member<Mute>(canonicalBytes: bytes) == member)
-      #expect(try Faults.Member<Mute>(canonicalBytes: bytes).canonicalBytes == bytes)
+      #expect(try Faults.ByzantineWrapper<Mute>(canonicalBytes: bytes) == member)
+      #expect(try Faults.ByzantineWrapper<Mute>(canonicalBytes: bytes).canonicalBytes == bytes)
     }
     for bytes: [UInt8] in [[0], [0, 0, 0, 1, 0, 0, 0, 1, 7]] {
-      #expect(throws: CanonicalError.self) { try Faults.Member<Mute>(canonicalBytes: bytes) }
+      #expect(throws: CanonicalError.self) {
+        try Faults.ByzantineWrapper<Mute>(canonicalBytes: bytes)
+      }
     }
   }
 

@@ -44,7 +44,7 @@ struct FaultPlanTests {
       for from in UInt16(0)..<5 {
         for to in UInt16(0)..<5 {
           #expect(
-            cut.closes(from: NodeID(Int(from)), to: NodeID(Int(to))) == links.contains([from, to]),
+            cut.blocks(from: NodeID(Int(from)), to: NodeID(Int(to))) == links.contains([from, to]),
             "\(from) to \(to) of \(sides)")
         }
       }
@@ -66,7 +66,7 @@ struct FaultPlanTests {
   func plain() {
     var jittery = LinkProfile(delay: .always(Ticks(3)), loss: .always)
     jittery.jitter = .instant
-    #expect(LinkProfile().isPlain && jittery.isPlain)
+    #expect(LinkProfile().allowsFastPath && jittery.allowsFastPath)
     let changes: [(inout LinkProfile) -> Void] = [
       { $0.duplicate = .always }, { $0.reorder = .always }, { $0.corrupt = .always },
       { $0.bytesPerSecond = 1 }, { $0.isOrdered = true },
@@ -74,7 +74,7 @@ struct FaultPlanTests {
     for change in changes {
       var profile = LinkProfile()
       change(&profile)
-      #expect(!profile.isPlain)
+      #expect(!profile.allowsFastPath)
     }
   }
 
@@ -84,7 +84,7 @@ struct FaultPlanTests {
     let draws = [Sampler.instant, .always(Ticks(7)), .always(.never)].map {
       $0.draw(from: &stream)
     }
-    #expect(draws == [0, 7, Sampler.longest])
+    #expect(draws == [0, 7, Sampler.maxDuration])
   }
 
   @Test("Counts add up, and every kind of fault has a name of its own")

@@ -6,11 +6,11 @@ import Testing
 
 @Suite("Aggregating seeds into a case report")
 struct CaseFoldTests {
-  private static func fold(_ records: [RunRecord]) -> CaseFold {
+  private static func fold(_ records: [RunRecord]) -> CaseAggregator {
     var expectations = CaseExpectations()
     expectations.properties = [("L2", VerdictExpectation([.violated, .inconclusive]))]
     expectations.figures = [("visible.max", "us", .atMost(300_000))]
-    var fold = CaseFold(name: "n=4", parameters: [("n", "4")], expectations: expectations)
+    var fold = CaseAggregator(name: "n=4", parameters: [("n", "4")], expectations: expectations)
     fold.messageTypes = ["PREPREPARE", "PREPARE"]
     for record in records { fold.add(record) }
     return fold
@@ -20,30 +20,32 @@ struct CaseFoldTests {
     verdicts.enumerated().map { index, verdict in
       var record = RunRecord(seed: UInt64(index) + 10)
       record.properties = [
-        PropertyRecord(name: "Agreement", tla: "M!A", judgement: Judgement(verdict))
+        PropertyRecord(name: "Agreement", tla: "M!A", result: MonitorResult(verdict))
       ]
       return record
     }
   }
 
-  private static func report(_ fold: CaseFold) -> CaseReport { fold.report { "again \($0)" } }
+  private static func report(_ fold: CaseAggregator) -> CaseReport { fold.report { "again \($0)" } }
 
   @Test("A property that must hold may be vacuous in some seeds, but not in all")
   func vacuousSeeds() {
     func fold(_ verdicts: [Verdict]) -> (report: CaseReport, fails: [Bool]) {
       var expectations = CaseExpectations()
       expectations.properties = [("Agreement", VerdictExpectation([.holds]))]
-      var fold = CaseFold(name: "", parameters: [], expectations: expectations)
+      var fold = CaseAggregator(name: "", parameters: [], expectations: expectations)
       let fails = Self.recordsWithVerdicts(verdicts).map { fold.add($0) }
       return (Self.report(fold), fails)
     }
     let some = fold([.vacuous, .holds, .vacuous])
-    #expect(some.report.isMet && some.report.each.isEmpty && some.fails == [false, false, false])
+    #expect(
+      some.report.isMet && some.report.listedSeeds.isEmpty && some.fails == [false, false, false])
     let bad = fold([.vacuous, .violated])
-    #expect(!bad.report.isMet && bad.report.each.map(\.seed) == [11] && bad.fails == [false, true])
+    #expect(
+      !bad.report.isMet && bad.report.listedSeeds.map(\.seed) == [11] && bad.fails == [false, true])
     #expect(!fold([.vacuous, .vacuous]).report.isMet)
     let alone = fold([.vacuous])
-    #expect(!alone.report.isMet && alone.report.each.map(\.seed) == [10])
+    #expect(!alone.report.isMet && alone.report.listedSeeds.map(\.seed) == [10])
   }
 
   /// Workers and shards finish in any order.
@@ -79,7 +81,7 @@ struct CaseFoldTests {
     #expect(left.faults == right.faults)
     #expect(left.messages == right.messages)
     #expect(left.crypto == right.crypto)
-    #expect(left.each == right.each)
+    #expect(left.listedSeeds == right.listedSeeds)
     #expect(left.distinctDigests == right.distinctDigests)
     #expect(left.digest == right.digest)
     #expect(left.replay == right.replay)
@@ -113,10 +115,10 @@ struct CaseFoldTests {
   func each() {
     var fold = Self.fold(
       Self.recordsWithVerdicts([.violated, .holds, .vacuous, .inconclusive]).reversed())
-    #expect(Self.report(fold).each.map(\.seed) == [10, 13])
+    #expect(Self.report(fold).listedSeeds.map(\.seed) == [10, 13])
     fold.keepsEverySeed = true
-    #expect(Self.report(fold).each.map(\.seed) == [10, 11, 12, 13])
-    #expect(Self.report(fold).each.map(\.isMet) == [false, true, true, false])
+    #expect(Self.report(fold).listedSeeds.map(\.seed) == [10, 11, 12, 13])
+    #expect(Self.report(fold).listedSeeds.map(\.isMet) == [false, true, true, false])
   }
 
   @Test("The digest of a case is its only seed's, or the SHA-256 of all seeds' digests")
@@ -137,7 +139,7 @@ struct CaseFoldTests {
   func order() {
     var record = RunRecord(seed: 1)
     record.messages.byType = ["ZZ", "PREPARE", "AA", "PREPREPARE"].map {
-      MessageRecord.ByType(label: $0)
+      MessageRecord.TypeCounts(label: $0)
     }
     record.faults = ["pause", "drop"].map {
       FaultRecord(kind: $0, requested: 1, injected: 1, effective: 1)
@@ -153,8 +155,8 @@ struct CaseFoldTests {
       zip(agreement, l2).enumerated().map { index, verdicts in
         var record = RunRecord(seed: UInt64(index) + 10)
         record.properties = [
-          PropertyRecord(name: "L2", tla: nil, judgement: Judgement(verdicts.1)),
-          PropertyRecord(name: "Agreement", tla: nil, judgement: Judgement(verdicts.0)),
+          PropertyRecord(name: "L2", tla: nil, result: MonitorResult(verdicts.1)),
+          PropertyRecord(name: "Agreement", tla: nil, result: MonitorResult(verdicts.0)),
         ]
         return record
       }
@@ -175,7 +177,7 @@ struct CaseFoldTests {
   func uncheckedProperty() {
     var expectations = CaseExpectations()
     expectations.properties = [("S1", VerdictExpectation([.holds]))]
-    let fold = CaseFold(name: "", parameters: [], expectations: expectations)
+    let fold = CaseAggregator(name: "", parameters: [], expectations: expectations)
     let report = Self.report(fold)
     #expect(report.properties.map(\.verdict) == [.inconclusive])
     #expect(!report.isMet)

@@ -30,7 +30,7 @@ struct CausalPastTests {
       let slow = (1...UInt64(40)).filter { event in
         goals.contains { $0 <= 40 && Self.isPast(event, of: $0, history) }
       }
-      #expect(history.past(of: goals) == slow)
+      #expect(history.causalPast(of: goals) == slow)
     }
   }
 
@@ -47,7 +47,7 @@ struct CausalPastTests {
   }
 
   private static let violation = Violation(
-    at: Moment(step: 9, microseconds: 9, node: 0), "no", against: 4, 0, 9)
+    at: RunPosition(step: 9, microseconds: 9, node: 0), "no", against: 4, 0, 9)
 
   @Test("Steps without an effect are hidden, unless they caused a step that is shown")
   func leftOut() {
@@ -59,19 +59,20 @@ struct CausalPastTests {
     let past = CausalPast(entries, Self.violation, older: 5)
     #expect(past.steps.map(\.step) == [1, 2, 4, 8, 9])
     #expect(past.violating == [4, 9])
-    #expect(past.leftOut == 3)
-    #expect(past.cut == 5)
+    #expect(past.noEffectCount == 3)
+    #expect(past.truncatedCount == 5)
     #expect(past.events == 9)
   }
 
   @Test("A long history keeps its latest steps and all violating steps")
   func bounded() {
-    let violation = Violation(at: Moment(step: 500, microseconds: 0, node: 0), "no", against: 2)
+    let violation = Violation(
+      at: RunPosition(step: 500, microseconds: 0, node: 0), "no", against: 2)
     let entries = (1...500).map { Self.entry($0, 0, changes: true) }
     let past = CausalPast(entries, violation, older: 0)
-    #expect(past.steps.count == CausalPast.longest + 1)
+    #expect(past.steps.count == CausalPast.maxSteps + 1)
     #expect(past.steps.first?.step == 2)
-    #expect(past.steps.dropFirst().first?.step == UInt64(501 - CausalPast.longest))
-    #expect(past.cut == UInt64(500 - CausalPast.longest - 1))
+    #expect(past.steps.dropFirst().first?.step == UInt64(501 - CausalPast.maxSteps))
+    #expect(past.truncatedCount == UInt64(500 - CausalPast.maxSteps - 1))
   }
 }

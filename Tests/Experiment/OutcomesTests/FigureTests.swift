@@ -22,11 +22,11 @@ struct FigureTests {
   @Test("A percentile is reported only with at least ten samples above it")
   func reportable() {
     // Of 19 samples the 10th is the median, which leaves nine above it.
-    #expect(Self.latency(Array(1...19)).reportable(.p50) == nil)
-    #expect(Self.latency(Array(1...20)).reportable(.p50) == 10)
-    #expect(Self.latency(Array(1...999)).reportable(.p99) == nil)
-    #expect(Self.latency(Array(1...1_000)).reportable(.p99) == 990)
-    #expect(Self.latency([]).reportable(.p50) == nil)
+    #expect(Self.latency(Array(1...19)).reliablePercentile(.p50) == nil)
+    #expect(Self.latency(Array(1...20)).reliablePercentile(.p50) == 10)
+    #expect(Self.latency(Array(1...999)).reliablePercentile(.p99) == nil)
+    #expect(Self.latency(Array(1...1_000)).reliablePercentile(.p99) == 990)
+    #expect(Self.latency([]).reliablePercentile(.p50) == nil)
   }
 
   @Test("Constant latency has every percentile as a figure, however few samples there are")
@@ -36,7 +36,7 @@ struct FigureTests {
       #expect(report.figure("visible.\(name)") == FigureValue(.microseconds, 160_064))
     }
     #expect(report.figure("visible.count") == FigureValue(.count, 3))
-    #expect(report.latencies[0].reportable(.p50) == nil)
+    #expect(report.latencies[0].reliablePercentile(.p50) == nil)
     #expect(Self.report([1, 2]).figure("visible.p50") == nil)
     #expect(Self.report().figure("visible.max") == nil)
   }
@@ -79,7 +79,7 @@ struct FigureTests {
   func names() {
     var report = Self.report(Array(1...200_000))
     report.throughput.time = Ticks(1)
-    report.messages.byType = [MessageRecord.ByType(label: "VOTE")]
+    report.messages.byType = [MessageRecord.TypeCounts(label: "VOTE")]
     report.faults = [FaultRecord(kind: "drop", requested: 3, injected: 2, effective: 1)]
     for name in report.figureNames { #expect(report.figure(name) != nil, "\(name)") }
     #expect(report.figureNames.contains("messages.VOTE.bytes"))
@@ -116,14 +116,14 @@ struct FigureTests {
       ("max", .equal(200, tolerance: 0), .inconclusive), ("mean", .below(1_000), .inconclusive),
       ("p50", .atMost(51), .met), ("p50", .atMost(50), .inconclusive), ("p50", .above(51), .unmet),
       ("min", .atMost(0), .inconclusive), ("count", .above(100), .unmet),
-    ] as [(String, FigureLimit, Conclusion)])
-  func unfinished(name: String, limit: FigureLimit, conclusion: Conclusion) {
+    ] as [(String, FigureLimit, OverallResult)])
+  func unfinished(name: String, limit: FigureLimit, conclusion: OverallResult) {
     var report = Self.report(Array(1...100))
     for age: UInt64 in [0, 200] { report.latencies[0].unfinished.record(age) }
     report.figures = [FigureSummary(name: "visible." + name, unit: "us", limit: limit, in: report)]
     #expect(
       [report.isMet, report.hasFailed, report.isInconclusive]
-        == [Conclusion.met, .unmet, .inconclusive].map { $0 == conclusion })
+        == [OverallResult.met, .unmet, .inconclusive].map { $0 == conclusion })
   }
 
   @Test("A run that reached a limit proves no upper bound")

@@ -17,16 +17,16 @@ struct RandomRecords {
     record.shapeDigest = "s\(below(4))"
     record.events = below(1_000)
     record.virtualUs = below(1_000_000)
-    record.ending = RunRecord.Ending.allCases[Int(below(4))]
+    record.ending = RunRecord.EndReason.allCases[Int(below(4))]
     record.longestQueue = below(20)
     record.properties = ["Agreement", "L2"].map { name in
       let verdict = Verdict.allCases[Int(below(6))]
-      var result = Judgement(verdict)
+      var result = MonitorResult(verdict)
       if verdict == .violated {
-        let moment = Moment(step: below(100), microseconds: below(100), node: 0)
+        let moment = RunPosition(step: below(100), microseconds: below(100), node: 0)
         result.violation = Violation(at: moment, "seed \(seed)")
       }
-      return PropertyRecord(name: name, tla: nil, judgement: result)
+      return PropertyRecord(name: name, tla: nil, result: result)
     }
     record.latencies = ["visible", "final"].map { stage in
       var histogram = Histogram(digits: .five)
@@ -35,13 +35,13 @@ struct RandomRecords {
     }
     record.load.offered = below(50)
     record.load.completed = below(50)
-    record.load.censored = below(50)
+    record.load.unfinished = below(50)
     for kind in ["drop", "crash", "pause"] where below(2) == 0 {
       record.faults.append(
         FaultRecord(kind: kind, requested: below(9), injected: below(9), effective: below(9)))
     }
     for label in ["PREPREPARE", "PREPARE", "COMMIT"] where below(2) == 0 {
-      var type = MessageRecord.ByType(label: label)
+      var type = MessageRecord.TypeCounts(label: label)
       type.sent = below(9)
       type.delivered = below(9)
       type.bytes = below(900)

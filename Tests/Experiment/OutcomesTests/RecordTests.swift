@@ -7,12 +7,12 @@ struct RecordTests {
   @Test("Loads, and cryptographic work, add up over runs")
   func sums() {
     var load = LoadRecord()
-    (load.offered, load.admitted, load.completed, load.rejected, load.censored) = (5, 4, 3, 1, 2)
+    (load.offered, load.admitted, load.completed, load.rejected, load.unfinished) = (5, 4, 3, 1, 2)
     var sum = load
     sum += load
     sum += load
     #expect((sum.offered, sum.admitted, sum.completed) == (15, 12, 9))
-    #expect((sum.rejected, sum.censored) == (3, 6))
+    #expect((sum.rejected, sum.unfinished) == (3, 6))
     var crypto = CryptoRecord()
     (crypto.signs, crypto.verifies, crypto.distinct) = (1, 2, 3)
     crypto += crypto
@@ -41,6 +41,6 @@ struct RecordTests {
     let short = SeedSummary(record, isMet: true)
     #expect(short.seed == 9 && short.traceDigest == "t" && short.shapeDigest == "s")
     #expect(short.events == 4 && short.virtualUs == 12 && short.isMet)
-    #expect(RunRecord.Ending.eventLimit.rawValue == "event-limit")
+    #expect(RunRecord.EndReason.eventLimit.rawValue == "event-limit")
   }
 }

@@ -8,7 +8,7 @@ struct RunReportTests {
   private static func report(_ verdicts: [(Verdict, VerdictExpectation)]) -> RunReport {
     var report = CaseReport(name: "", parameters: [])
     report.properties = verdicts.map {
-      PropertySummary(name: "S1", tla: nil, expectation: $0.1, judgement: Judgement($0.0))
+      PropertySummary(name: "S1", tla: nil, expectation: $0.1, result: MonitorResult($0.0))
     }
     return RunReport(
       scenario: "s", reference: "s", scenarioDigest: "", variant: "repaired", crypto: "memo",
@@ -17,7 +17,7 @@ struct RunReportTests {
 
   @Test("By default, a property must hold or be vacuous", arguments: Verdict.allCases)
   func defaultExpectation(verdict: Verdict) {
-    let outcome = Self.report([(verdict, .unsaid)]).outcome
+    let outcome = Self.report([(verdict, .implicit)]).outcome
     switch verdict {
     case .holds, .presumablyHolds, .vacuous: #expect(outcome == .met)
     case .violated, .presumablyViolated, .notFound: #expect(outcome == .unmet)
@@ -34,26 +34,28 @@ struct RunReportTests {
     let either = VerdictExpectation([.holds, .vacuous])
     #expect(Self.report([(verdict, either)]).isMet == [.holds, .vacuous].contains(verdict))
     #expect(either.text == "holds|vacuous")
-    #expect(VerdictExpectation.unsaid.text == "holds")
+    #expect(VerdictExpectation.implicit.text == "holds")
   }
 
   @Test("A failure takes priority over an undecided property")
   func mixed() {
-    let report = Self.report([(.inconclusive, .unsaid), (.violated, .unsaid), (.holds, .unsaid)])
+    let report = Self.report([
+      (.inconclusive, .implicit), (.violated, .implicit), (.holds, .implicit),
+    ])
     #expect(report.outcome == .unmet)
     #expect(report.isInconclusive)
   }
 
   @Test("An interrupted seed sweep is inconclusive")
   func interrupted() {
-    var report = Self.report([(.holds, .unsaid)])
-    report.isCut = true
+    var report = Self.report([(.holds, .implicit)])
+    report.isInterrupted = true
     #expect(report.outcome == .inconclusive)
   }
 
   @Test("A figure outside its limit fails the run")
   func figure() {
-    var report = Self.report([(.inconclusive, .unsaid)])
+    var report = Self.report([(.inconclusive, .implicit)])
     report.cases[0].figures = [
       FigureSummary(
         name: "completed", unit: "count", limit: .equal(3, tolerance: 0), in: report.cases[0])
@@ -62,10 +64,10 @@ struct RunReportTests {
   }
 
   @Test(
-    "Figures are undecided if the run reached a limit", arguments: RunRecord.Ending.allCases
+    "Figures are undecided if the run reached a limit", arguments: RunRecord.EndReason.allCases
   )
-  func figureAfterLimit(ending: RunRecord.Ending) {
-    var report = Self.report([(.holds, .unsaid)])
+  func figureAfterLimit(ending: RunRecord.EndReason) {
+    var report = Self.report([(.holds, .implicit)])
     report.cases[0].endings = [
       .init(ending: .quiet, runs: 3), .init(ending: ending, runs: 1),
     ]
@@ -74,10 +76,10 @@ struct RunReportTests {
       FigureSummary(
         name: "completed", unit: "count", limit: .equal(3, tolerance: 0), in: report.cases[0])
     ]
-    #expect(report.outcome == (ending.isCut ? .inconclusive : .unmet))
+    #expect(report.outcome == (ending.reachedLimit ? .inconclusive : .unmet))
     #expect(!report.isMet)
     #expect(report.cases[0].limit == ending.limit)
-    report.cases[0].properties[0].judgement = Judgement(.violated)
+    report.cases[0].properties[0].result = MonitorResult(.violated)
     #expect(report.outcome == .unmet)
   }
 
@@ -91,8 +93,8 @@ struct RunReportTests {
 
   @Test("A violation must occur at the expected step")
   func steps() {
-    var result = Judgement(.violated)
-    result.violation = Violation(at: Moment(step: 6, microseconds: 0, node: 0), "fork")
+    var result = MonitorResult(.violated)
+    result.violation = Violation(at: RunPosition(step: 6, microseconds: 0, node: 0), "fork")
     #expect(VerdictExpectation([.violated], steps: .equal(6, tolerance: 0)).isMet(by: result))
     #expect(!VerdictExpectation([.violated], steps: .below(6)).isMet(by: result))
   }

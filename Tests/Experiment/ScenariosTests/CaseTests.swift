@@ -74,7 +74,7 @@ struct CaseTests {
     ]
     let one = try #require(ScenarioTests.load(text, set).cases.first)
     #expect(one.settings.contains(Named("expect.S1", "holds")))
-    #expect(try one.drawn(by: 1).scenario.clientGroups[0].lanes == 3)
+    #expect(try one.applyingDraws(seed: 1).scenario.clientGroups[0].lanes == 3)
   }
 
   @Test("An override needs to be valid only for the selected case")

@@ -29,7 +29,7 @@ struct DrawTests {
 
   static func drawn(_ text: String, by seed: UInt64) throws -> DrawnCase {
     let file = ScenarioTests.load(text)
-    return try #require(file.cases.first, "\(file.diagnostics.rendered)").drawn(by: seed)
+    return try #require(file.cases.first, "\(file.diagnostics.rendered)").applyingDraws(seed: seed)
   }
 
   @Test("Over many seeds every value occurs about as often as it should, and no other")
@@ -37,7 +37,7 @@ struct DrawTests {
     let one = try #require(ScenarioTests.load(Self.swarm).cases.first)
     var (partitionCount, losses, victims, delays, pauses) = (0, [0, 0, 0], [Int](), [UInt64](), 0)
     for seed in 1...1_000 as ClosedRange<UInt64> {
-      let scenario = try one.drawn(by: seed).scenario
+      let scenario = try one.applyingDraws(seed: seed).scenario
       partitionCount += scenario.partitions.count - 1
       let link = scenario.link(from: NodeID(0), to: NodeID(1))
       losses[Int(link.loss.partsPerBillion / 10_000_000) - 1] += 1
@@ -67,13 +67,13 @@ struct DrawTests {
   func reproducible() throws {
     let one = try #require(ScenarioTests.load(Self.swarm).cases.first)
     for seed in 1...50 as ClosedRange<UInt64> {
-      let drawn = try one.drawn(by: seed, listsSettings: true)
+      let drawn = try one.applyingDraws(seed: seed, listsSettings: true)
       let again = ScenarioTests.load(
         Self.swarm, drawn.drawn.map { Override(key: $0.name, value: $0.value) })
       let fixed = try #require(again.cases.first, "\(again.diagnostics.rendered)")
       // Draw rules for removed fields remain, without effect.
       let values = drawn.settings.filter { !$0.name.hasPrefix("draw") }
-      let settings = try fixed.drawn(by: seed, listsSettings: true).settings
+      let settings = try fixed.applyingDraws(seed: seed, listsSettings: true).settings
       #expect(settings.filter { !$0.name.hasPrefix("draw") } == values, "seed \(seed)")
     }
   }
@@ -99,7 +99,7 @@ struct DrawTests {
     ]
     let one = try #require(ScenarioTests.load(Self.swarm, set).cases.first)
     for seed in 1...20 as ClosedRange<UInt64> {
-      let drawn = try one.drawn(by: seed)
+      let drawn = try one.applyingDraws(seed: seed)
       #expect(drawn.scenario.partitions.isEmpty)
       #expect(
         drawn.scenario.link(from: NodeID(0), to: NodeID(1)).loss.partsPerBillion == 90_000_000)
@@ -108,7 +108,7 @@ struct DrawTests {
     let sweep = ScenarioTests.load(Self.swarm + "\nsweep: {links.default.delay: [5 ms, 6 ms]}")
     #expect(
       try sweep.cases.map {
-        try $0.drawn(by: 1).scenario.link(from: NodeID(0), to: NodeID(1)).delay
+        try $0.applyingDraws(seed: 1).scenario.link(from: NodeID(0), to: NodeID(1)).delay
       }
         == [.always(Ticks(5_000)), .always(Ticks(6_000))])
   }
@@ -134,7 +134,7 @@ struct DrawTests {
     let one = try #require(ScenarioTests.load(text).cases.first)
     var seen: [String: Set<String>] = [:]
     for seed in 1...300 as ClosedRange<UInt64> {
-      for value in try one.drawn(by: seed).drawn {
+      for value in try one.applyingDraws(seed: seed).drawn {
         seen[value.name, default: []].insert(value.value)
       }
     }
@@ -161,7 +161,7 @@ struct DrawTests {
     var failures = 0
     for seed in 1...100 as ClosedRange<UInt64> {
       do throws(DrawError) {
-        _ = try one.drawn(by: seed)
+        _ = try one.applyingDraws(seed: seed)
       } catch {
         failures += 1
         #expect(error.seed == seed)

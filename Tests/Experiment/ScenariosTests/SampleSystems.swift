@@ -24,7 +24,7 @@ enum SampleSystems {
     system.timers = ["requestOverdue", "retry"]
     system.stores = [.init("wal"), .init("ledger", delay: "100 ms")]
     system.operations = [
-      .init("sign", price: "0 us", about: "A signature."),
+      .init("sign", defaultCost: "0 us", about: "A signature."),
       .init("verify", about: "A verification."),
       .init("hash.3p", about: "A hash; its name holds a dot."),
     ]
@@ -53,7 +53,7 @@ enum SampleSystems {
           .init("last", .count(1...9), "1", about: "How many."),
         ]),
       .init("reorderBatch", groups: ["replica"]),
-      .init("falseHalt", isAvailable: false, obstacle: "there is no HALT to forge"),
+      .init("falseHalt", isAvailable: false, unavailableReason: "there is no HALT to forge"),
     ]
     system.mutants = [.init("rawBatchTime", breaks: "L2")]
     system.stages = ["visible", "final"]
@@ -78,7 +78,7 @@ enum SampleSystems {
   static let counter: SystemSchema = {
     var system = SystemSchema(name: "counter", about: "Counts.")
     system.groups = [.init("node", "nodes", count: .replicas)]
-    system.executable = [.crashes]
+    system.supportedFeatures = [.crashes]
     system.defaults = [Named("n", "1"), Named("links.default.delay", "1 ms")]
     return system
   }()

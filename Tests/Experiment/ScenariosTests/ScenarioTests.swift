@@ -67,12 +67,12 @@ struct ScenarioTests {
     let file = Self.load(text, [override])
     let one = try #require(file.cases.first, "\(file.diagnostics.rendered)")
     #expect(one.scenario.schedule?.steps.count == 3)
-    let places = try (0..<3).map { try #require(one.place(ofStep: $0)) }
+    let places = try (0..<3).map { try #require(one.location(ofStep: $0)) }
     #expect(places.map { $0.text.position(at: $0.range.lowerBound).line } == [5, 6, 9])
     #expect(places.map { $0.text.position(at: $0.range.lowerBound).column } == [5, 5, 5])
-    #expect(one.place(ofStep: 3) == nil)
+    #expect(one.location(ofStep: 3) == nil)
     let given = Self.load(text, [Override(key: "schedule", value: "[{crash: replica 0}]")])
-    let place = try #require(given.cases.first?.place(ofStep: 0))
+    let place = try #require(given.cases.first?.location(ofStep: 0))
     #expect(place.text.name == "--set schedule=[{crash: replica 0}]")
     #expect(place.range.lowerBound == 10)
   }
@@ -132,7 +132,7 @@ struct ScenarioTests {
       ])
     #expect(plan.partitions[4].until == .never)
     #expect(plan.partitions[4].sides == [[NodeID(5)], [NodeID(7), NodeID(8)]])
-    #expect(scenario.liars == [NodeID(1), NodeID(6)])
+    #expect(scenario.byzantineNodes == [NodeID(1), NodeID(6)])
   }
 
   @Test("Parameters are parsed by their declared types")
@@ -179,7 +179,7 @@ struct ScenarioTests {
   func schedule() throws {
     let scenario = try #require(try Self.everything().cases.first).scenario
     let schedule = try #require(scenario.schedule)
-    #expect(schedule.goesOn)
+    #expect(schedule.continuesAfterLastStep)
     #expect(
       schedule.steps.map(\.action) == [
         .client(node: NodeID(4)), .client(node: NodeID(5)),
@@ -209,7 +209,7 @@ struct ScenarioTests {
     ).scenario
     let step = try #require(scenario.schedule?.steps.first)
     #expect(
-      step.action == .say(label: 2, from: NodeID(0), to: NodeID(1), message: [2, 255]))
+      step.action == .inject(label: 2, from: NodeID(0), to: NodeID(1), message: [2, 255]))
     #expect(step.at == .seconds(1))
     #expect(hexadecimalText([0, 1, 0x9a, 255]) == "00019aff")
   }

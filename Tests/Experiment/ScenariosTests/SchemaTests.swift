@@ -27,7 +27,7 @@ struct SchemaTests {
 
   @Test("Every field has a description, and its name is valid in a path")
   func words() {
-    func visit(_ shape: Shape, _ path: String) {
+    func visit(_ shape: ValueSyntax, _ path: String) {
       for field in shape.fields {
         #expect(FieldPath.isName(field.name), "\(path).\(field.name)")
         #expect(field.about.hasSuffix("."), "\(path).\(field.name): \(field.about)")
@@ -40,7 +40,7 @@ struct SchemaTests {
       case .scalar, .words, .object, .anything: break
       }
     }
-    visit(.object(name: "a scenario", fields: TopFields.all.map(\.summary)), "")
+    visit(.object(name: "a scenario", fields: TopLevelFields.all.map(\.summary)), "")
   }
 
   @Test("Every code has an explanation, and names are unique")

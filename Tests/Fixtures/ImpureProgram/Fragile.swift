@@ -37,7 +37,7 @@ enum Fragile: System {
 
   private static func isUnlucky(_ key: PublicKey) -> Bool {
     [UInt64(17), 30].contains { seed in
-      let cryptographer = Cryptographer(mode: .ideal, seed: seed)
+      let cryptographer = CryptoProvider(mode: .ideal, seed: seed)
       return key == cryptographer.publicKey(of: cryptographer.makeKey(role: "replica", index: 0))
     }
   }

@@ -18,7 +18,8 @@ struct ClientTests {
 
   @Test("An open loop counts the wait for a lane as latency")
   func openLoop() throws {
-    // Due at 0, 5, 10 and 15 ms. One lane completes them at 20, 40, 60 and 80; two at 20, 25, 40, 45.
+    // Due at 0, 5, 10 and 15 ms. One lane completes them at 20, 40, 60 and 80; two at 20, 25, 40,
+    // 45.
     let load = "load: {every: 5 ms, commands: 4}"
     let oneLane = try Echo.run(Self.askAll + "clients: {\(load)}").measured
     #expect(milliseconds(oneLane.latencies[0]) == [20, 35, 50, 65])

@@ -53,7 +53,7 @@ struct EchoReplica: Forging {
   }
 
   /// Replies to the first two requests of client 0.
-  func constructions(hearing _: [Echo.Message], _: inout Context<Echo>) -> [Echo.Message] {
+  func signableMessages(given _: [Echo.Message], _: inout Context<Echo>) -> [Echo.Message] {
     [1, 2].flatMap { [.reply(id: $0, result: 0), .reply(id: $0, result: 9)] }
   }
 }

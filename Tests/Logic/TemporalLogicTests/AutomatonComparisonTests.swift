@@ -14,12 +14,12 @@ struct AutomatonComparisonTests {
     _ tally: inout Tally
   ) throws {
     var store = store
-    var automaton = try #require(Automaton.generalised(other, in: store, effort: effort))
+    var automaton = try #require(Automaton.translateToGeneralised(other, in: store, effort: effort))
     if !automaton.isDeterministic() { tally.searched += 1 }
     let context = "\(store.text(formula)) and \(store.text(other))"
     func isPossible(_ one: FormulaID, _ other: FormulaID) throws -> Bool {
       let difference = store.make(.and, one, store.make(.not, other))
-      return try #require(Automaton.generalised(difference, in: store)).isEmpty == false
+      return try #require(Automaton.translateToGeneralised(difference, in: store)).isEmpty == false
     }
     let (missing, extra) = (try isPossible(formula, other), try isPossible(other, formula))
     switch automaton.compared(with: formula, in: store) {

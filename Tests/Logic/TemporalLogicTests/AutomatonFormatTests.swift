@@ -36,9 +36,9 @@ struct AutomatonFormatTests {
       let text = random.store.text(formula)
       let (general, buchi) = try #require(Automaton.translate(formula, in: random.store))
       for automaton in [general, buchi] {
-        let written = automaton.hoa(.init(name: text))
+        let written = automaton.hoaText(.init(name: text))
         let again = try Self.read(written)
-        #expect(again.hoa(.init(name: text)) == written, "\(text)")
+        #expect(again.hoaText(.init(name: text)) == written, "\(text)")
         for _ in 0..<4 {
           let word = TranslationTests.word(random.store.atoms, &random)
           let holds = WordEvaluator(formula, in: random.store, on: word).holds
@@ -73,7 +73,7 @@ struct AutomatonFormatTests {
   func properties() throws {
     let response = try Self.translation("G (a -> F b)").0
     #expect(
-      response.hoa(.init(name: "a \"name\"", isStutterInvariant: true)) == """
+      response.hoaText(.init(name: "a \"name\"", isStutterInvariant: true)) == """
         HOA: v1
         tool: "nocturne"
         name: "a \\"name\\""
@@ -93,14 +93,14 @@ struct AutomatonFormatTests {
         --END--
 
         """)
-    let general = try Self.translation("G F a & G F b").0.hoa()
+    let general = try Self.translation("G F a & G F b").0.hoaText()
     #expect(general.contains("acc-name: generalized-Buchi 2\nAcceptance: 2 Inf(0)&Inf(1)\n"))
     #expect(!general.contains("stutter-invariant") && !general.contains("name: \""))
-    let open = try Self.translation("F (a & X G b)").0.hoa()
+    let open = try Self.translation("F (a & X G b)").0.hoaText()
     #expect(!open.contains("deterministic") && !open.contains("complete"))
-    #expect(try Self.translation("1").0.hoa().contains("acc-name: all\nAcceptance: 0 t\n"))
+    #expect(try Self.translation("1").0.hoaText().contains("acc-name: all\nAcceptance: 0 t\n"))
     // Past operators leave no propositions behind.
-    #expect(try Self.translation("G (a -> O b)").0.hoa().contains("AP: 2 \"a\" \"b\"\n"))
+    #expect(try Self.translation("G (a -> O b)").0.hoaText().contains("AP: 2 \"a\" \"b\"\n"))
   }
 
   @Test("A never claim ends in the accepting sink, and parenthesises expressions")
@@ -134,7 +134,7 @@ struct AutomatonFormatTests {
   @Test("Graphviz output")
   func dot() throws {
     #expect(
-      try Self.translation("F \"a\\b\"").0.dot(.init(name: "F p")) == """
+      try Self.translation("F \"a\\b\"").0.graphvizText(.init(name: "F p")) == """
         digraph automaton {
           rankdir=LR
           node [shape=circle]
@@ -181,22 +181,24 @@ enum NeverClaim {
 
 extension Automaton {
   /// Parses a Boolean expression into an edge label.
-  fileprivate mutating func label(_ text: String) throws -> Diagram {
+  fileprivate mutating func label(_ text: String) throws -> BDD {
     var store = FormulaStore()
     let formula = try Vectors.formula(text, into: &store)
     return label(formula, store)
   }
 
-  private mutating func label(_ formula: FormulaID, _ store: FormulaStore) -> Diagram {
-    switch store.form(formula) {
+  private mutating func label(_ formula: FormulaID, _ store: FormulaStore) -> BDD {
+    switch store.topOperator(formula) {
     case .true: return .always
     case .false: return .never
-    case .not: return diagrams.not(label(store.left(formula), store))
+    case .not: return diagrams.not(label(store.leftOperand(formula), store))
     case .and, .or:
-      let (one, other) = (label(store.left(formula), store), label(store.right(formula), store))
-      return store.form(formula) == .and ? diagrams.and(one, other) : diagrams.or(one, other)
+      let (one, other) = (
+        label(store.leftOperand(formula), store), label(store.rightOperand(formula), store)
+      )
+      return store.topOperator(formula) == .and ? diagrams.and(one, other) : diagrams.or(one, other)
     default:
-      let name = store.atomNumber(formula).map { store.atoms[$0] } ?? ""
+      let name = store.atomIndex(formula).map { store.atoms[$0] } ?? ""
       return diagrams.literal(atoms.firstIndex(of: name) ?? atoms.count)
     }
   }

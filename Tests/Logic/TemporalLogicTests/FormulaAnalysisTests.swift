@@ -5,10 +5,10 @@ import Testing
 
 @Suite("Formula analysis")
 struct FormulaAnalysisTests {
-  static func check(_ text: String) throws -> FormulaCheck {
+  static func check(_ text: String) throws -> FormulaAnalysis {
     var store = FormulaStore()
     let formula = try Vectors.formula(text, into: &store)
-    return try #require(FormulaCheck(formula, in: store))
+    return try #require(FormulaAnalysis(formula, in: store))
   }
 
   // The automata of such conjunctions have an edge for each set of operands.
@@ -48,8 +48,8 @@ struct FormulaAnalysisTests {
       var random = RandomFormulas(seed: seed)
       let formula = random.formula(size: 9)
       let opposite = random.store.make(.not, formula)
-      let one = try #require(FormulaCheck(formula, in: random.store)?.propertyClass)
-      let other = try #require(FormulaCheck(opposite, in: random.store)?.propertyClass)
+      let one = try #require(FormulaAnalysis(formula, in: random.store)?.propertyClass)
+      let other = try #require(FormulaAnalysis(opposite, in: random.store)?.propertyClass)
       seen.append(one)
       let text = random.store.text(formula)
       switch one {
@@ -112,7 +112,7 @@ struct FormulaAnalysisTests {
     for seed in UInt64(1)...150 {
       var random = RandomFormulas(seed: seed)
       let formula = random.formula(size: 8)
-      let check = try #require(FormulaCheck(formula, in: random.store))
+      let check = try #require(FormulaAnalysis(formula, in: random.store))
       let text = random.store.text(formula)
       func holds(_ word: Word) -> Bool {
         WordEvaluator(formula, in: random.store, on: word).holds
@@ -141,7 +141,7 @@ struct FormulaAnalysisTests {
     let all = (0..<40).map { "a\($0)" }.joined(separator: " | ")
     let pairs = (0..<40).map { "a\($0) & b\($0)" }.joined(separator: " | ")
     let formula = try Vectors.formula("(\(all)) & (\(pairs))", into: &store)
-    #expect(FormulaCheck(formula, in: store) == nil)
+    #expect(FormulaAnalysis(formula, in: store) == nil)
   }
 
   @Test("Results are undecided at the size limits")

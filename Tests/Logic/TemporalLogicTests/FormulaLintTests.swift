@@ -7,7 +7,7 @@ struct FormulaLintTests {
   private func diagnostics(_ text: String) throws -> [Diagnostic] {
     var store = FormulaStore()
     let formula = try Vectors.formula(text, into: &store)
-    let check = try #require(FormulaCheck(formula, in: store))
+    let check = try #require(FormulaAnalysis(formula, in: store))
     return check.diagnostics(of: formula, in: store, SourceText(name: "formula", text: text))
   }
 

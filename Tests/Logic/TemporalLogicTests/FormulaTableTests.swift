@@ -11,7 +11,7 @@ struct FormulaTableTests {
     for row in rows {
       var store = FormulaStore()
       let formula = try Vectors.formula(row["spot"] ?? "", .spot, into: &store)
-      let check = try #require(FormulaCheck(formula, in: store))
+      let check = try #require(FormulaAnalysis(formula, in: store))
       #expect(check.isSatisfiable == (row["satisfiable"] == "1"), "\(row)")
       #expect(check.isValid == (row["valid"] == "1"), "\(row)")
       #expect(check.propertyClass?.rawValue == row["mp_class"], "\(row)")

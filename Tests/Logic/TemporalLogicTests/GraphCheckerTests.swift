@@ -5,8 +5,8 @@ import Testing
 @Suite("Formulas on graphs")
 struct GraphCheckerTests {
   static func check(
-    _ text: String, on graph: SmallGraph, _ stuttering: Stuttering = .never
-  ) throws -> GraphJudgement {
+    _ text: String, on graph: SmallGraph, _ stuttering: StutteringPolicy = .never
+  ) throws -> GraphCheckResult {
     var store = FormulaStore()
     let formula = try Vectors.formula(text, into: &store)
     var graph = graph
@@ -42,7 +42,7 @@ struct GraphCheckerTests {
     graph.steps[0][0].taken = 0
     let lazy = try Self.check("F a", on: graph, .everywhere)
     #expect(lazy.lasso?.walk.cycle == [.init(from: 0, GraphStep(to: 0), isStutter: true)])
-    #expect(try Self.check("F a", on: graph, .whereStuck).verdict == .holds)
+    #expect(try Self.check("F a", on: graph, .inDeadlocks).verdict == .holds)
     graph = SmallGraph([[step], []], fairness: [.weak("step")])
     #expect(try Self.check("F a", on: graph, .everywhere).verdict == .holds)
     let late = try Self.check("G F a", on: graph, .everywhere)
@@ -54,12 +54,12 @@ struct GraphCheckerTests {
     var graph = SmallGraph([[GraphStep(to: 1)], []])
     graph.stutters[1] = 1
     #expect(throws: GraphError.deadlock(state: 1)) { try Self.check("G !a", on: graph) }
-    let stuck = try Self.check("G !a", on: graph, .whereStuck)
+    let stuck = try Self.check("G !a", on: graph, .inDeadlocks)
     #expect(stuck.lasso?.walk.stem.map(\.source) == [0])
     #expect(stuck.lasso?.walk.cycle.map(\.source) == [1])
     #expect(try Self.check("G !a", on: graph, .everywhere).verdict == .violated)
     graph.stutters[1] = nil
-    for stuttering in [Stuttering.whereStuck, .everywhere] {
+    for stuttering in [StutteringPolicy.inDeadlocks, .everywhere] {
       #expect(throws: GraphError.deadlock(state: 1)) {
         try Self.check("G !a", on: graph, stuttering)
       }
@@ -106,7 +106,7 @@ struct GraphCheckerTests {
     var graph = SmallGraph([])
     graph.initialStates = []
     #expect(try Self.check("G a", on: graph).verdict == .vacuous)
-    #expect(try Self.check("G a", on: graph).counts == SearchCounts())
+    #expect(try Self.check("G a", on: graph).counts == SearchStatistics())
   }
 
   @Test("Rejects unknown propositions, and more than 64 propositions or constraints")
@@ -116,7 +116,9 @@ struct GraphCheckerTests {
     graph.fairness = (0..<64).map { .strong("\($0)") }
     #expect(try Self.check("G !a", on: graph).verdict == .holds)
     graph.fairness.append(.weak("64"))
-    #expect(throws: GraphError.tooManyDemands(count: 65)) { try Self.check("G a", on: graph) }
+    #expect(throws: GraphError.tooManyFairnessConstraints(count: 65)) {
+      try Self.check("G a", on: graph)
+    }
     graph.fairness = []
     graph.propositions = (0..<65).map { "p\($0)" }
     #expect(throws: GraphError.tooManyPropositions(count: 65)) { try Self.check("1", on: graph) }

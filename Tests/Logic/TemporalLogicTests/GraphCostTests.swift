@@ -26,8 +26,8 @@ struct Counters: FairGraph {
     }
   }
 
-  func enabled(in state: Int) -> UInt64 { 1 << UInt64(count) - 1 }
-  func stutter(in state: Int) -> UInt64? { letter(state) }
+  func enabledActions(in state: Int) -> UInt64 { 1 << UInt64(count) - 1 }
+  func stutteringLetter(in state: Int) -> UInt64? { letter(state) }
 }
 
 /// A ring of stations with two states each. A strongly fair `serve` leads from a station's first
@@ -53,8 +53,10 @@ struct Ring: FairGraph {
         to: next, letter: letter(state) | (isLast ? 2 : 0), taken: 1 << UInt64(state / 2)))
   }
 
-  func enabled(in state: Int) -> UInt64 { pass | (state % 2 == 0 ? 1 << UInt64(state / 2) : 0) }
-  func stutter(in state: Int) -> UInt64? { letter(state) }
+  func enabledActions(in state: Int) -> UInt64 {
+    pass | (state % 2 == 0 ? 1 << UInt64(state / 2) : 0)
+  }
+  func stutteringLetter(in state: Int) -> UInt64? { letter(state) }
 }
 
 /// States one after the other, and a loop in the last one.
@@ -69,15 +71,15 @@ struct Line: FairGraph {
     steps.append(GraphStep(to: isLast ? state : state + 1, letter: isLast ? 1 : 0))
   }
 
-  func enabled(in state: Int) -> UInt64 { 0 }
-  func stutter(in state: Int) -> UInt64? { nil }
+  func enabledActions(in state: Int) -> UInt64 { 0 }
+  func stutteringLetter(in state: Int) -> UInt64? { nil }
 }
 
 @Suite("The cost of checking graphs")
 struct GraphCostTests {
   static func check<Graph: FairGraph>(
-    _ text: String, on graph: Graph, _ stuttering: Stuttering = .never
-  ) throws -> GraphJudgement {
+    _ text: String, on graph: Graph, _ stuttering: StutteringPolicy = .never
+  ) throws -> GraphCheckResult {
     var store = FormulaStore()
     let formula = try Vectors.formula(text, into: &store)
     var graph = graph

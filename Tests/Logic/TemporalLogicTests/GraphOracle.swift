@@ -16,7 +16,7 @@ struct GraphOracle {
   private var count: Int { graph.steps.count * automaton.stateCount }
 
   /// Builds the product; fails if it has more than 64 states.
-  init?(_ graph: SmallGraph, _ automaton: Automaton, _ stuttering: Stuttering) {
+  init?(_ graph: SmallGraph, _ automaton: Automaton, _ stuttering: StutteringPolicy) {
     (self.graph, self.automaton) = (graph, automaton)
     if count > 64 { return nil }
     for (state, steps) in graph.allSteps(stuttering).enumerated() {
@@ -33,7 +33,7 @@ struct GraphOracle {
     }
   }
 
-  private func takes(_ label: Diagram, _ letter: UInt64) -> Bool {
+  private func takes(_ label: BDD, _ letter: UInt64) -> Bool {
     automaton.diagrams.isTrue(label) { variable in
       guard let bit = graph.propositions.firstIndex(of: automaton.atoms[variable]) else {
         return false

@@ -195,7 +195,7 @@ struct HOAReaderTests {
     var store = FormulaStore()
     let formula = try Vectors.formula("G (a -> F b) & F G c", into: &store)
     let (general, buchi) = try #require(Automaton.translate(formula, in: store))
-    let seeds = (Self.everyWay + [general.hoa(), buchi.hoa()]).map { Array($0.utf8) }
+    let seeds = (Self.everyWay + [general.hoaText(), buchi.hoaText()]).map { Array($0.utf8) }
     let pieces = [
       "0", "1", "9", "[", "]", "{", "}", "(", ")", "!", "&", "|", "t", "f", "\"", "@a", "\\", "/*",
       "*/", "State:", "Start:", "AP:", "--BODY--", "--END--", "Inf(0)", "99999999999999999999",
@@ -218,9 +218,9 @@ struct HOAReaderTests {
       #expect((automaton == nil) == diagnostics.hasErrors)
       guard let automaton else { continue }
       readable += 1
-      let written = automaton.hoa()
+      let written = automaton.hoaText()
       let again = try AutomatonFormatTests.read(written)
-      #expect(again.hoa() == written, "\(String(decoding: bytes, as: UTF8.self))")
+      #expect(again.hoaText() == written, "\(String(decoding: bytes, as: UTF8.self))")
     }
     #expect(readable > 100)
   }

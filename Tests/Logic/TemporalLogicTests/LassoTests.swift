@@ -6,7 +6,8 @@ import Testing
 struct LassoTests {
   /// The reason why a walk is not a counterexample; nil if it is valid.
   static func flaw(
-    _ walk: Walk, of text: String, on graph: SmallGraph, _ stuttering: Stuttering = .never
+    _ walk: LassoPath, of text: String, on graph: SmallGraph,
+    _ stuttering: StutteringPolicy = .never
   ) throws -> LassoError? {
     var store = FormulaStore()
     let formula = try Vectors.formula(text, into: &store)
@@ -20,14 +21,15 @@ struct LassoTests {
   }
 
   /// The walk through states of ``GraphCheckerTests/intermittentlyEnabled(_:)``.
-  static func walk(_ stem: [Int], _ cycle: [Int]) -> Walk {
+  static func walk(_ stem: [Int], _ cycle: [Int]) -> LassoPath {
     let graph = GraphCheckerTests.intermittentlyEnabled(.weak)
     let states = stem + cycle + cycle.prefix(1)
     let steps = zip(states, states.dropFirst()).map { source, target in
-      Walk.Step(
+      LassoPath.Step(
         from: source, graph.steps[source].first { $0.target == target } ?? GraphStep(to: target))
     }
-    return Walk(stem: Array(steps.prefix(stem.count)), cycle: Array(steps.dropFirst(stem.count)))
+    return LassoPath(
+      stem: Array(steps.prefix(stem.count)), cycle: Array(steps.dropFirst(stem.count)))
   }
 
   @Test("A valid counterexample is accepted")
@@ -40,10 +42,10 @@ struct LassoTests {
   @Test("An invalid walk is rejected, with the reason")
   func wrong() throws {
     let graph = GraphCheckerTests.intermittentlyEnabled(.weak)
-    func flaw(_ walk: Walk, _ text: String = "G F b") throws -> LassoError? {
+    func flaw(_ walk: LassoPath, _ text: String = "G F b") throws -> LassoError? {
       try Self.flaw(walk, of: text, on: graph)
     }
-    #expect(try flaw(Walk(stem: [], cycle: [])) == .noCycle)
+    #expect(try flaw(LassoPath(stem: [], cycle: [])) == .noCycle)
     #expect(try flaw(Self.walk([0], [])) == .noCycle)
     #expect(try flaw(Self.walk([], [2, 0])) == .notInitial(state: 2))
     #expect(try flaw(Self.walk([0], [1, 2])) == .noSuchStep(position: 1))
@@ -82,10 +84,10 @@ struct LassoTests {
   func stutters() throws {
     var graph = SmallGraph([[GraphStep(to: 1)], []])
     graph.stutters = [2, nil]
-    let walk = Walk(
+    let walk = LassoPath(
       stem: [], cycle: [.init(from: 0, GraphStep(to: 0, letter: 2), isStutter: true)])
     #expect(try Self.flaw(walk, of: "F a", on: graph, .everywhere) == nil)
-    for stuttering in [Stuttering.never, .whereStuck] {
+    for stuttering in [StutteringPolicy.never, .inDeadlocks] {
       #expect(
         try Self.flaw(walk, of: "F a", on: graph, stuttering) == .noSuchStep(position: 0))
     }
@@ -96,7 +98,7 @@ struct LassoTests {
     other.cycle[0].isStutter = false
     #expect(try Self.flaw(other, of: "F a", on: graph, .everywhere) == .noSuchStep(position: 0))
     graph.steps[0] = []
-    #expect(try Self.flaw(walk, of: "F a", on: graph, .whereStuck) == nil)
+    #expect(try Self.flaw(walk, of: "F a", on: graph, .inDeadlocks) == nil)
   }
 
   @Test("Shortening minimises the cycle and the stem")
@@ -105,6 +107,6 @@ struct LassoTests {
     #expect(Self.walk([0, 1, 0, 2], [0, 1, 0, 2]).shortened() == Self.walk([], [0, 1, 0, 2]))
     #expect(Self.walk([0, 1, 0], [2, 0]).shortened() == Self.walk([0, 1], [0, 2]))
     #expect(Self.walk([0], [1, 0]).shortened() == Self.walk([], [0, 1]))
-    #expect(Walk(stem: [], cycle: []).shortened() == Walk(stem: [], cycle: []))
+    #expect(LassoPath(stem: [], cycle: []).shortened() == LassoPath(stem: [], cycle: []))
   }
 }

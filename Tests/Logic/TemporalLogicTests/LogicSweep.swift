@@ -76,7 +76,7 @@ enum LogicSweep: String, CaseIterable, CustomTestStringConvertible {
     let table = MonitorTable(formula, in: store)
     for _ in 0..<2 {
       let letters = random.letters(6)
-      let verdicts = try #require(RunVerdict.along(letters, of: formula, in: store))
+      let verdicts = try #require(RunVerdict.forEachPrefix(letters, of: formula, in: store))
       if let looked = table?.verdicts(along: letters) {
         if looked != verdicts { tally.different.append("table of \(store.text(formula))") }
         tally.verdicts.formUnion(looked)

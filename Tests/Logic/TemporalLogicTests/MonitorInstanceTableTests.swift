@@ -4,8 +4,8 @@ import Testing
 
 @Suite("Monitor instances")
 struct MonitorInstanceTableTests {
-  private static func moment(_ step: Int) -> Moment {
-    Moment(step: UInt64(step), microseconds: UInt64(step), node: 0)
+  private static func moment(_ step: Int) -> RunPosition {
+    RunPosition(step: UInt64(step), microseconds: UInt64(step), node: 0)
   }
 
   @Test("Fulfilled obligations free their memory, even if the oldest is never queried")

@@ -8,7 +8,7 @@ extension MonitorTable {
     return letters.map { names in
       var letter: UInt64 = 0
       for bit in atoms.indices where names.contains(atoms[bit]) { letter |= 1 << UInt64(bit) }
-      state = after(state, letter)
+      state = successor(state, letter)
       return verdict(state)
     }
   }
@@ -23,11 +23,11 @@ struct MonitorTableTests {
       var store = FormulaStore()
       let formula = try Vectors.formula(row["formula"] ?? "", into: &store)
       let table = try #require(MonitorTable(formula, in: store), "\(row)")
-      let letters = try #require(Word.letters(row["trace"] ?? ""))
+      let letters = try #require(Word.parseLetters(row["trace"] ?? ""))
       let verdicts = table.verdicts(along: letters)
       #expect(verdicts.last?.rawValue == row["rvltl"], "\(row)")
       #expect(verdicts.last?.prefix.rawValue == row["ltl3"], "\(row)")
-      #expect(RunVerdict.along(letters, of: formula, in: store) == verdicts, "\(row)")
+      #expect(RunVerdict.forEachPrefix(letters, of: formula, in: store) == verdicts, "\(row)")
     }
   }
 
@@ -52,7 +52,10 @@ struct MonitorTableTests {
     let many = try Vectors.formula("G (\(wide))", into: &store)
     #expect(MonitorTable(many, in: store) == nil)
     #expect(
-      RunVerdict.along([[], ["p"], []], of: mixed, in: store) == [.presumablyFalse, .true, .true])
-    #expect(RunVerdict.along([store.atoms, []], of: many, in: store) == [.presumablyTrue, .false])
+      RunVerdict.forEachPrefix([[], ["p"], []], of: mixed, in: store) == [
+        .presumablyFalse, .true, .true,
+      ])
+    #expect(
+      RunVerdict.forEachPrefix([store.atoms, []], of: many, in: store) == [.presumablyTrue, .false])
   }
 }

@@ -22,30 +22,30 @@ struct ParametricMonitorTests {
   /// Monitors a run, and returns the first violation and the final result.
   static func check(
     _ formula: String, _ steps: [[ToyFact]], every microseconds: UInt64 = 10
-  ) throws -> (violation: Violation?, result: Judgement) {
+  ) throws -> (violation: Violation?, result: MonitorResult) {
     check(try read(formula), steps, every: microseconds)
   }
 
   static func check(
     _ property: ParsedProperty, _ steps: [[ToyFact]], every microseconds: UInt64 = 10
-  ) -> (violation: Violation?, result: Judgement) {
+  ) -> (violation: Violation?, result: MonitorResult) {
     var monitor = FormulaSetMonitor<ToyProjection>([property])
-    monitor.began(correct: NodeSet())
+    monitor.runDidStart(correct: NodeSet())
     for (number, facts) in steps.enumerated() {
       let step = UInt64(number + 1)
-      let moment = Moment(step: step, microseconds: step * microseconds, node: 0)
+      let moment = RunPosition(step: step, microseconds: step * microseconds, node: 0)
       for fact in facts { monitor.observe(fact, .latch, at: moment) }
-      if !facts.isEmpty { monitor.settle() }
+      if !facts.isEmpty { monitor.evaluateStep() }
       if let (_, violation) = monitor.takeViolation() {
-        return (violation, monitor.judge(0, end: moment))
+        return (violation, monitor.finalResult(0, end: moment))
       }
     }
     let count = UInt64(steps.count)
-    let end = Moment(step: count, microseconds: count * microseconds, node: 0)
+    let end = RunPosition(step: count, microseconds: count * microseconds, node: 0)
     monitor.advance(to: end)
-    monitor.settle()
+    monitor.evaluateStep()
     let violation = monitor.takeViolation()?.violation
-    return (violation, monitor.judge(0, end: end))
+    return (violation, monitor.finalResult(0, end: end))
   }
 
   /// Formulas of every kind.
@@ -101,7 +101,7 @@ struct ParametricMonitorTests {
       let declaration = schema.propositions[number]
       guard isUsed[number] else { continue }
       let values = declaration.fields.map { _ in random.below(3) }
-      let isRevoked = declaration.lasting == .revocable && random.below(3) == 0
+      let isRevoked = declaration.lifetime == .revocable && random.below(3) == 0
       return ToyFact(proposition: number, values: values, isRevoked: isRevoked)
     }
   }

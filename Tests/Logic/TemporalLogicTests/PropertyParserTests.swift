@@ -37,7 +37,7 @@ struct PropertyParserTests {
     #expect(asked.claims == ["T-1", "T-2"] && asked.fairness == "WF")
     #expect(asked.bodyText == "G (both(x, y) -> q(x))" && asked.atoms.count == 3)
     #expect(properties[1].tla == nil && properties[1].summary == "")
-    let book = PropertyBook<ToyProjection>(
+    let book = PropertyFile<ToyProjection>(
       SourceText(name: "toy", bytes: Array("property A = forall x: G (u(x) -> q(x))".utf8)))
     #expect(book.diagnostics == [] && book.all.map(\.name) == ["A"])
   }
@@ -75,7 +75,7 @@ struct PropertyParserTests {
       property F2 = forall x: G loop(x)
       property Hope = F go
       """
-    let book = PropertyBook<ToyProjection>(SourceText(name: "toy", bytes: Array(text.utf8)))
+    let book = PropertyFile<ToyProjection>(SourceText(name: "toy", bytes: Array(text.utf8)))
     let lines = book.diagnostics.map { "\($0.position.line):\($0.position.column) \($0.code)" }
     #expect(
       lines.sorted() == [
@@ -137,7 +137,7 @@ struct PropertyParserTests {
   @Test("An overlong formula is rejected")
   func tooLong() {
     let source = SourceText(
-      name: "formula", bytes: Array(repeating: 0x20, count: FormulaParser.longest + 1))
+      name: "formula", bytes: Array(repeating: 0x20, count: FormulaParser.maxBytes + 1))
     let (_, diagnostics) = PropertyFormula.read(name: "P", source, ToyProjection.schema)
     #expect(diagnostics.map(\.code) == ["formula-too-large"])
   }
@@ -162,7 +162,7 @@ struct PropertyParserTests {
         default: bytes[offset] = UInt8(truncatingIfNeeded: random.next())
         }
       }
-      let book = PropertyBook<ToyProjection>(SourceText(name: "toy", bytes: bytes))
+      let book = PropertyFile<ToyProjection>(SourceText(name: "toy", bytes: bytes))
       kept += book.names.count
       for diagnostic in book.diagnostics { #expect(!diagnostic.message.isEmpty) }
     }

@@ -8,30 +8,34 @@ struct PropertyTests {
   private struct AtMostTwo: Monitor {
     var count = 0
 
-    mutating func observe(_ fact: String, _ change: FactChange, at moment: Moment) -> Violation? {
+    mutating func observe(_ fact: String, _ change: FactChange, at moment: RunPosition)
+      -> Violation?
+    {
       count += 1
       return count == 3 ? Violation(at: moment, "a third \(fact)") : nil
     }
 
-    func judge(end moment: Moment) -> Judgement { Judgement(count == 0 ? .vacuous : .holds) }
+    func finalResult(end moment: RunPosition) -> MonitorResult {
+      MonitorResult(count == 0 ? .vacuous : .holds)
+    }
   }
 
   private static let property = Property<String>("AtMostTwo", "Nothing comes thrice.", tla: "M!P") {
     AtMostTwo()
   }
 
-  private static func moment(_ step: UInt64) -> Moment {
-    Moment(step: step, microseconds: step * 10, node: 2)
+  private static func moment(_ step: UInt64) -> RunPosition {
+    RunPosition(step: step, microseconds: step * 10, node: 2)
   }
 
   @Test("Each run has a monitor of its own")
   func runs() {
     for _ in 0..<2 {
-      var monitor = Self.property.monitor()
-      #expect(monitor.judge(end: Self.moment(0)).verdict == .vacuous)
+      var monitor = Self.property.makeMonitor()
+      #expect(monitor.finalResult(end: Self.moment(0)).verdict == .vacuous)
       #expect(monitor.observe("knock", .pulse, at: Self.moment(1)) == nil)
       #expect(monitor.observe("knock", .pulse, at: Self.moment(2)) == nil)
-      #expect(monitor.judge(end: Self.moment(2)).verdict == .holds)
+      #expect(monitor.finalResult(end: Self.moment(2)).verdict == .holds)
       let violation = monitor.observe("knock", .latch, at: Self.moment(3))
       #expect(violation == Violation(at: Self.moment(3), "a third knock"))
       #expect(violation?.step == 3 && violation?.microseconds == 30)

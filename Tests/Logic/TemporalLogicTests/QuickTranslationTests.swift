@@ -13,9 +13,9 @@ struct QuickTranslationTests {
       var store = store
       (quick, quickBuchi) = try #require(
         Automaton.translate(formula, in: store, effort: .quick))
-      full = try #require(Automaton.generalised(formula, in: store))
+      full = try #require(Automaton.translateToGeneralised(formula, in: store))
       opposite = try #require(
-        Automaton.generalised(store.make(.not, formula), in: store, effort: .quick))
+        Automaton.translateToGeneralised(store.make(.not, formula), in: store, effort: .quick))
     }
 
     /// Checks equivalence: neither automaton intersects the complement of the other.
@@ -40,7 +40,7 @@ struct QuickTranslationTests {
       // The two largest products are too slow in debug builds. Only sample words for them.
       if pair.quick.edgeCount * pair.opposite.edgeCount < 20_000 {
         let negation = try #require(
-          Automaton.generalised(random.store.make(.not, formula), in: random.store))
+          Automaton.translateToGeneralised(random.store.make(.not, formula), in: random.store))
         #expect(pair.isSame(negation), "\(row)")
       }
       for _ in 0..<4 {
@@ -62,7 +62,7 @@ struct QuickTranslationTests {
       let formula = random.formula(size: 9, past: seed % 3 == 0)
       let pair = try Pair(formula, random.store)
       let negation = try #require(
-        Automaton.generalised(random.store.make(.not, formula), in: random.store))
+        Automaton.translateToGeneralised(random.store.make(.not, formula), in: random.store))
       #expect(pair.isSame(negation), "\(random.store.text(formula))")
       if pair.quick.stateCount > pair.full.stateCount { larger += 1 }
       for leaving in pair.quickBuchi.edges {

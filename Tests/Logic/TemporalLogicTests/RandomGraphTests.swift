@@ -15,7 +15,7 @@ enum RandomGraphs {
     let formula = formula(past: past, &random)
     let opposite = random.store.make(.not, formula)
     let (automaton, _) = try #require(Automaton.translate(opposite, in: random.store))
-    let checkers = try [Stuttering.never, .whereStuck, .everywhere].map {
+    let checkers = try [StutteringPolicy.never, .inDeadlocks, .everywhere].map {
       try GraphChecker(formula, in: random.store, stuttering: $0)
     }
     for number in 0..<graphs {
@@ -67,18 +67,19 @@ enum RandomGraphs {
 
   /// Finds a counterexample that is shorter than `walk`, and stutters forever within five steps.
   private static func ending(
-    before walk: Walk, on graph: SmallGraph, _ stuttering: Stuttering, refutes: (Walk) -> Bool
-  ) -> Walk? {
+    before walk: LassoPath, on graph: SmallGraph, _ stuttering: StutteringPolicy,
+    refutes: (LassoPath) -> Bool
+  ) -> LassoPath? {
     let steps = graph.allSteps(stuttering)
-    var paths = graph.initialStates.map { (steps: [Walk.Step](), end: $0) }
+    var paths = graph.initialStates.map { (steps: [LassoPath.Step](), end: $0) }
     for _ in 0..<min(5, walk.stem.count + walk.cycle.count - 1) {
       for (path, end) in paths {
         guard let (stay, isStutter) = steps[end].last, isStutter else { continue }
-        let walk = Walk(stem: path, cycle: [Walk.Step(from: end, stay, isStutter: true)])
+        let walk = LassoPath(stem: path, cycle: [LassoPath.Step(from: end, stay, isStutter: true)])
         if refutes(walk) { return walk }
       }
       paths = paths.flatMap { path, end in
-        steps[end].map { (path + [Walk.Step(from: end, $0, isStutter: $1)], $0.target) }
+        steps[end].map { (path + [LassoPath.Step(from: end, $0, isStutter: $1)], $0.target) }
       }
     }
     return nil
@@ -86,18 +87,18 @@ enum RandomGraphs {
 
   /// Walks at random until the path closes a cycle.
   private static func walk(
-    _ graph: SmallGraph, _ stuttering: Stuttering, _ random: inout RandomFormulas
-  ) -> Walk? {
+    _ graph: SmallGraph, _ stuttering: StutteringPolicy, _ random: inout RandomFormulas
+  ) -> LassoPath? {
     let steps = graph.allSteps(stuttering)
-    var (path, index): ([Walk.Step], Int) = ([], graph.initialStates[0])
+    var (path, index): ([LassoPath.Step], Int) = ([], graph.initialStates[0])
     for _ in 0..<12 {
       let (step, isStutter) = steps[index][random.below(steps[index].count)]
-      path.append(Walk.Step(from: index, step, isStutter: isStutter))
+      path.append(LassoPath.Step(from: index, step, isStutter: isStutter))
       index = step.target
       // Continue half of the time, to get longer cycles.
       guard let first = path.firstIndex(where: { $0.source == index }), random.below(2) == 0
       else { continue }
-      return Walk(stem: Array(path[..<first]), cycle: Array(path[first...]))
+      return LassoPath(stem: Array(path[..<first]), cycle: Array(path[first...]))
     }
     return nil
   }

@@ -15,7 +15,7 @@ struct ReferenceMonitor {
 
   mutating func step(_ facts: [ToyFact]) {
     let schema = ToyProjection.schema
-    holding.removeAll { schema.propositions[$0.proposition].lasting == .pulsed }
+    holding.removeAll { schema.propositions[$0.proposition].lifetime == .pulsed }
     for fact in facts {
       switch schema.propositions[fact.proposition].name {
       case "over": continue
@@ -167,7 +167,7 @@ struct ReferenceMonitor {
       text.atoms.indices.filter { holds(text.atoms[$0], values, step) }.map { text.store.atoms[$0] }
     }
     guard var monitor = PrefixMonitor(text.formula, in: text.store) else { return nil }
-    for letter in word { monitor.take(letter) }
+    for letter in word { monitor.consume(letter) }
     let isKept = WordEvaluator(text.formula, in: text.store, on: Word(prefix: word)).holds
     return RunVerdict(monitor.verdict, holdsSoFar: isKept)
   }

@@ -24,8 +24,8 @@ struct SmallGraph: FairGraph {
     steps += self.steps[state]
   }
 
-  mutating func enabled(in state: Int) -> UInt64 { enabled[state] }
-  mutating func stutter(in state: Int) -> UInt64? { stutters[state] }
+  mutating func enabledActions(in state: Int) -> UInt64 { enabled[state] }
+  mutating func stutteringLetter(in state: Int) -> UInt64? { stutters[state] }
 }
 
 extension SmallGraph {
@@ -55,10 +55,10 @@ extension SmallGraph {
   }
 
   /// The steps of each state, including stuttering steps.
-  func allSteps(_ stuttering: Stuttering) -> [[(step: GraphStep, isStutter: Bool)]] {
+  func allSteps(_ stuttering: StutteringPolicy) -> [[(step: GraphStep, isStutter: Bool)]] {
     steps.indices.map { state in
       var all = steps[state].map { ($0, false) }
-      if stuttering == .everywhere || stuttering == .whereStuck && all.isEmpty,
+      if stuttering == .everywhere || stuttering == .inDeadlocks && all.isEmpty,
         let letter = stutters[state]
       {
         all.append((GraphStep(to: state, letter: letter), true))
@@ -68,7 +68,7 @@ extension SmallGraph {
   }
 
   /// Whether some state has no step, not even a stuttering step.
-  func hasDeadlock(_ stuttering: Stuttering) -> Bool {
+  func hasDeadlock(_ stuttering: StutteringPolicy) -> Bool {
     allSteps(stuttering).contains { $0.isEmpty }
   }
 }

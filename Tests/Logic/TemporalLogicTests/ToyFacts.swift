@@ -16,9 +16,9 @@ struct ToyProjection: FactProjection {
       Proposition("p", [.init("x", .number), .init("y", .number)], "A pair."),
       Proposition("q", [.init("x", .number)], "One."),
       Proposition("r", [.init("y", .number)], "Another."),
-      Proposition("u", [.init("x", .number)], "For a moment.", lasting: .pulsed),
+      Proposition("u", [.init("x", .number)], "For a moment.", lifetime: .pulsed),
       Proposition(
-        "v", [.init("x", .number), .init("y", .number)], "Until taken back.", lasting: .revocable),
+        "v", [.init("x", .number), .init("y", .number)], "Until taken back.", lifetime: .revocable),
       Proposition("go", [], "From now on."),
       Proposition(
         "w", [.init("slot", .number), .init("x", .number), .init("y", .number)], "Of a slot.",
@@ -27,11 +27,11 @@ struct ToyProjection: FactProjection {
       Proposition("set", [.init("value", .number)], "Sets the parameter."),
     ], parameters: ["limit"])
 
-  mutating func tell(
-    _ fact: ToyFact, _ change: FactChange, at moment: Moment, _ base: inout FactBase
+  mutating func project(
+    _ fact: ToyFact, _ change: FactChange, at moment: RunPosition, _ base: inout FactBase
   ) {
     switch Self.schema.propositions[fact.proposition].name {
-    case "over": base.forget(upTo: fact.values[0])
+    case "over": base.collectGarbage(upTo: fact.values[0])
     case "set": base.set(parameter: 0, to: fact.values[0])
     default:
       var values = FactValues(count: fact.values.count)
@@ -39,7 +39,7 @@ struct ToyProjection: FactProjection {
       if fact.isRevoked {
         base.revoke(fact.proposition, values)
       } else {
-        base.tell(fact.proposition, values)
+        base.insert(fact.proposition, values)
       }
     }
   }
@@ -49,7 +49,8 @@ extension ToyFact {
   /// A fact by the name of its proposition.
   init(_ name: String, _ values: UInt64..., isRevoked: Bool = false) {
     self.init(
-      proposition: ToyProjection.schema.number(of: name) ?? -1, values: values, isRevoked: isRevoked
+      proposition: ToyProjection.schema.propositionIndex(of: name) ?? -1, values: values,
+      isRevoked: isRevoked
     )
   }
 }

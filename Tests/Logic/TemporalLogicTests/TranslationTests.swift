@@ -72,8 +72,8 @@ struct TranslationTests {
       let formula = try Vectors.formula(row["formula"] ?? "", into: &store)
       let (general, buchi) = try #require(Automaton.translate(formula, in: store))
       let word = Word(
-        prefix: try #require(Word.letters(row["prefix"] ?? "")),
-        cycle: try #require(Word.letters(row["cycle"] ?? "")))
+        prefix: try #require(Word.parseLetters(row["prefix"] ?? "")),
+        cycle: try #require(Word.parseLetters(row["cycle"] ?? "")))
       #expect(String(general.accepts(word)) == row["verdict"], "\(row)")
       #expect(String(buchi.accepts(word)) == row["verdict"], "\(row)")
     }

@@ -53,8 +53,8 @@ struct VacuityTests {
   private static func idle(_ text: String, _ graph: SmallGraph) throws -> [String] {
     var graph = graph
     switch try Self.read(text).vacuity(on: &graph, stuttering: .never) {
-    case .idle(let parts): return parts.map { "\($0.range.lowerBound) \($0.text) \($0.meaning)" }
-    case .matters: return ["matters"]
+    case .vacuous(let parts): return parts.map { "\($0.range.lowerBound) \($0.text) \($0.meaning)" }
+    case .notVacuous: return ["matters"]
     case .fails: return ["fails"]
     case .undecided: return ["undecided"]
     }
@@ -82,7 +82,7 @@ struct VacuityTests {
         "8 F r premiseNeverHolds", "3 p conclusionAlwaysHolds",
       ])
     let located = try Self.read("G (p -> F q)")
-    guard case .idle(let parts) = located.vacuity(on: [Word(prefix: [], cycle: [["r"]])]) else {
+    guard case .vacuous(let parts) = located.vacuity(on: [Word(prefix: [], cycle: [["r"]])]) else {
       Issue.record("p never holds")
       return
     }
@@ -121,7 +121,7 @@ struct VacuityTests {
   ) throws -> Bool? {
     var store = store
     let opposite = store.make(.not, formula)
-    let automaton = try #require(Automaton.generalised(opposite, in: store))
+    let automaton = try #require(Automaton.translateToGeneralised(opposite, in: store))
     return GraphOracle(graph, automaton, .everywhere).map { !$0.hasRun() }
   }
 
@@ -138,12 +138,12 @@ struct VacuityTests {
         guard try Self.holds(located.formula, located.store, graph) == true else { continue }
         var parts: [Int] = []
         let found = try located.vacuity(on: &graph, stuttering: .everywhere)
-        if case .idle(let reported) = found { parts = reported.map(\.occurrence) }
+        if case .vacuous(let reported) = found { parts = reported.map(\.occurrence) }
         var expected: [Int] = []
         var pending = [located.occurrences.count - 1]
         while let number = pending.popLast() {
           let occurrence = located.occurrences[number]
-          if occurrence.operands.isEmpty, located.store.atomNumber(occurrence.formula) == nil {
+          if occurrence.operands.isEmpty, located.store.atomIndex(occurrence.formula) == nil {
             continue
           }
           var kept: [Bool] = []
@@ -154,7 +154,7 @@ struct VacuityTests {
           }
           if kept == [true, true] {
             expected.append(number)
-          } else if ![.xor, .iff].contains(located.store.form(occurrence.formula)) {
+          } else if ![.xor, .iff].contains(located.store.topOperator(occurrence.formula)) {
             pending += occurrence.operands
           }
         }

@@ -11,8 +11,8 @@ struct WordEvaluatorTests {
       var store = FormulaStore()
       let formula = try Vectors.formula(row["formula"] ?? "", into: &store)
       let word = Word(
-        prefix: try #require(Word.letters(row["prefix"] ?? "")),
-        cycle: try #require(Word.letters(row["cycle"] ?? "")))
+        prefix: try #require(Word.parseLetters(row["prefix"] ?? "")),
+        cycle: try #require(Word.parseLetters(row["cycle"] ?? "")))
       let holds = WordEvaluator(formula, in: store, on: word).holds
       #expect(String(holds) == row["verdict"], "\(row)")
     }
@@ -25,7 +25,7 @@ struct WordEvaluatorTests {
     for row in rows {
       var store = FormulaStore()
       let formula = try Vectors.formula(row["formula"] ?? "", into: &store)
-      let word = Word(prefix: try #require(Word.letters(row["trace"] ?? "")))
+      let word = Word(prefix: try #require(Word.parseLetters(row["trace"] ?? "")))
       let strong = WordEvaluator(formula, in: store, on: word).holds
       let weak = WordEvaluator(formula, in: store, on: word, next: .weak).holds
       #expect(String(strong) == row["ltlf"] && String(weak) == row["ltlf_weaknext"], "\(row)")
@@ -38,14 +38,14 @@ struct WordEvaluatorTests {
       ("\"p.q\"", [["p.q"]]), ("a+\"x+y\".-", [["a", "x+y"], []]), ("\"-\".p", [["-"], ["p"]]),
     ])
   func quoted(text: String, letters: [[String]]) {
-    #expect(Word.letters(text) == letters)
-    #expect(Word.text(letters) == text)
+    #expect(Word.parseLetters(text) == letters)
+    #expect(Word.formatLetters(letters) == text)
   }
 
   @Test(
     "Malformed words are rejected",
     arguments: ["\"", "\"p", "\"\"", "\"p\"q", ".", "p.", "+p", "p+-", "-+p", "p..q"])
-  func noWord(text: String) { #expect(Word.letters(text) == nil) }
+  func noWord(text: String) { #expect(Word.parseLetters(text) == nil) }
 
   @Test("Handles a letter with 20,000 propositions")
   func wideLetter() throws {
@@ -67,10 +67,10 @@ struct WordEvaluatorTests {
     let parts = Array(store.operands(formula))
     let later = position..<max(end, position + 1)
     let before = stride(from: position, through: 0, by: -1)
-    switch store.form(formula) {
+    switch store.topOperator(formula) {
     case .true: return true
     case .false: return false
-    case .atom: return letter(position).contains(store.atoms[store.atomNumber(formula) ?? 0])
+    case .atom: return letter(position).contains(store.atoms[store.atomIndex(formula) ?? 0])
     case .not: return !holds(parts[0], position)
     case .and: return parts.allSatisfy { holds($0, position) }
     case .or: return parts.contains { holds($0, position) }
@@ -84,12 +84,14 @@ struct WordEvaluatorTests {
       let until = later.contains { index in
         holds(parts[1], index) && (position..<index).allSatisfy { holds(parts[0], $0) }
       }
-      return until || store.form(formula) == .weakUntil && later.allSatisfy { holds(parts[0], $0) }
+      return until
+        || store.topOperator(formula) == .weakUntil && later.allSatisfy { holds(parts[0], $0) }
     case .release, .strongRelease:
       let released = later.contains { index in
         holds(parts[0], index) && (position...index).allSatisfy { holds(parts[1], $0) }
       }
-      return released || store.form(formula) == .release && later.allSatisfy { holds(parts[1], $0) }
+      return released
+        || store.topOperator(formula) == .release && later.allSatisfy { holds(parts[1], $0) }
     case .previous: return position > 0 && holds(parts[0], position - 1)
     case .weakPrevious: return position == 0 || holds(parts[0], position - 1)
     case .once: return before.contains { holds(parts[0], $0) }
@@ -127,11 +129,11 @@ struct WordEvaluatorTests {
   @Test("Words round-trip through their text")
   func letters() {
     for text in ["", "-", "p", "p+q.-.r", "-.-", #""a&b"+"\"x\\"."true""#] {
-      #expect(Word.letters(text).map(Word.text) == text)
+      #expect(Word.parseLetters(text).map(Word.formatLetters) == text)
     }
     for text in [
       "p..q", "+", "p+", "-+p", "p+-", ".", "a&b", "a;b", "a b", "!a", "{a,b}", "cycle{a}", "1",
       "True", "\"a", "\"a\"b",
-    ] { #expect(Word.letters(text) == nil, "\(text)") }
+    ] { #expect(Word.parseLetters(text) == nil, "\(text)") }
   }
 }

@@ -11,7 +11,7 @@ struct WordExplanationTests {
   }
 
   private static func letters(_ text: String) throws -> [[String]] {
-    try #require(Word.letters(text))
+    try #require(Word.parseLetters(text))
   }
 
   @Test("Lists subformulas in preorder, with the root cause in parentheses")
@@ -80,15 +80,15 @@ struct WordExplanationTests {
       #expect(explanation.lines().allSatisfy { !$0.isEmpty })
       guard let failure = explanation.failure else { continue }
       failures += 1
-      #expect(failure.faults.first?.position == 0 && failure.faults.first?.expectedValue == true)
-      for fault in failure.faults {
+      #expect(failure.causes.first?.position == 0 && failure.causes.first?.expectedValue == true)
+      for fault in failure.causes {
         guard let row = fault.row else { continue }
         #expect(explanation.rows[row].text == fault.text)
         #expect(
           explanation.rows[row].values[fault.position] != fault.expectedValue, "\(failure.sentence)"
         )
       }
-      let isPlain = failure.faults.last.map { $0.text.allSatisfy { $0 != " " } } ?? false
+      let isPlain = failure.causes.last.map { $0.text.allSatisfy { $0 != " " } } ?? false
       #expect(isPlain || !failure.reason.isEmpty, "\(failure.sentence)")
     }
     #expect(failures > 100)
@@ -115,7 +115,8 @@ struct WordExplanationTests {
   func huge() throws {
     let wide = (1...5_000).map { "p\($0)" }.joined(separator: " & ")
     let explanation = try Self.explain("G (\(wide))", Word(prefix: [["p1"]]))
-    #expect(explanation.rows.count == WordExplanation.maxRows && explanation.rowsLeftOut > 4_000)
+    #expect(
+      explanation.rows.count == WordExplanation.maxRows && explanation.omittedRowCount > 4_000)
     #expect(explanation.rows.allSatisfy { $0.text.count <= WordExplanation.maxTextLength + 1 })
     #expect(explanation.lines().count < 220)
     let deep = String(repeating: "X ", count: 900) + "p"

@@ -89,7 +89,7 @@ struct ByzantineBehaviourTests {
   }
 
   static func violated(_ record: RunRecord) -> [String] {
-    record.properties.filter { $0.judgement.verdict == .violated }.map(\.name)
+    record.properties.filter { $0.result.verdict == .violated }.map(\.name)
   }
 
   static func fault(_ name: String, _ record: RunRecord) -> FaultRecord {
@@ -98,7 +98,9 @@ struct ByzantineBehaviourTests {
   }
 
   /// The further faults that a behaviour needs: a failed primary, or an equivocating one.
-  static func prerequisites(_ setting: Setting) -> (behaviours: [String], replicas: Int, fields: String) {
+  static func prerequisites(_ setting: Setting) -> (
+    behaviours: [String], replicas: Int, fields: String
+  ) {
     switch setting.name {
     case "doublePrepare", "doubleCommit": (["equivocatePrePrepare"], 7, setting.fields)
     case "lieViewChange", "staleCheckpoint", "forgeNewView", "claimPrepared":

@@ -27,9 +27,12 @@ struct ByzantineForkTests {
     let repaired = try Self.scenario("noc-crash-amnesia", case: "repaired")
     var forks = 0
     for seed in UInt64(1)...6 {
-      let violated = ByzantineBehaviourTests.violated(try ByzantineBehaviourTests.run(forgetful, seed: seed))
+      let violated = ByzantineBehaviourTests.violated(
+        try ByzantineBehaviourTests.run(forgetful, seed: seed))
       if violated.contains("Agreement") { forks += 1 }
-      #expect(ByzantineBehaviourTests.violated(try ByzantineBehaviourTests.run(repaired, seed: seed)) == [])
+      #expect(
+        ByzantineBehaviourTests.violated(try ByzantineBehaviourTests.run(repaired, seed: seed))
+          == [])
     }
     #expect(forks >= 2)
   }
@@ -43,7 +46,8 @@ struct ByzantineForkTests {
   func boundary(name: String, forks: Bool) throws {
     let scenario = try Self.scenario("noc-f-ge-third", case: name)
     for seed in UInt64(1)...2 {
-      let violated = ByzantineBehaviourTests.violated(try ByzantineBehaviourTests.run(scenario, seed: seed))
+      let violated = ByzantineBehaviourTests.violated(
+        try ByzantineBehaviourTests.run(scenario, seed: seed))
       #expect(violated.contains("Agreement") == forks)
       #expect(forks || violated.isEmpty)
     }

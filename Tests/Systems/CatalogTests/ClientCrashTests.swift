@@ -40,7 +40,7 @@ struct ClientCrashTests {
     let scenario = try Self.scenario(Self.crashes)
     for seed in UInt64(1)...20 {
       let record = try ByzantineBehaviourTests.run(scenario, seed: seed)
-      let verdicts = record.properties.map { ($0.name, $0.judgement.verdict) }
+      let verdicts = record.properties.map { ($0.name, $0.result.verdict) }
       for (name, verdict) in verdicts where verdict != .vacuous {
         #expect(verdict == .holds, "\(name) of seed \(seed)")
       }
@@ -56,7 +56,7 @@ struct ClientCrashTests {
     var isOpen = 0
     for seed in UInt64(1)...20 {
       let record = try ByzantineBehaviourTests.run(scenario, seed: seed)
-      let progress = record.properties.first { $0.name == "L1" }?.judgement.verdict
+      let progress = record.properties.first { $0.name == "L1" }?.result.verdict
       #expect(record.load.rejected > 0 || progress != .holds, "seed \(seed)")
       isOpen += progress == .presumablyViolated ? 1 : 0
     }

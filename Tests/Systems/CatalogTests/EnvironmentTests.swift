@@ -58,7 +58,7 @@ struct EnvironmentTests {
     let names = ["delay": "storeDelay", "unavailable": "storeUnavailable"]
     #expect(Self.effective(names[kind] ?? kind, records) > 0)
     for property in records.flatMap(\.properties) {
-      #expect(property.judgement.verdict != .violated, "\(property.name)")
+      #expect(property.result.verdict != .violated, "\(property.name)")
     }
   }
 
@@ -78,7 +78,7 @@ struct EnvironmentTests {
             to: {from: all, to: replica 3, delay: 3 s}
           """)[0]
       return ["S2", "S2f", "Agreement"].map { name in
-        record.properties.first { $0.name == name }?.judgement.verdict
+        record.properties.first { $0.name == name }?.result.verdict
       }
     }
     #expect(try verdicts("replica 1") == [.holds, .holds, .holds])

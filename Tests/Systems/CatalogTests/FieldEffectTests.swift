@@ -123,14 +123,14 @@ struct FieldEffectTests {
   @Test("Each field of the schema has a probe")
   func schema() {
     let known = Self.probes.flatMap { Self.overrides($0.values).map(\.key) } + Self.outsideRuns
-    func missing(_ shape: Shape, _ path: String) -> [String] {
+    func missing(_ shape: ValueSyntax, _ path: String) -> [String] {
       if known.contains(path) { return [] }
       if case .list(let item) = shape { return missing(item, path + ".0") }
       if case .map(_, let value) = shape { return missing(value, path + ".wal") }
       return shape.fields.isEmpty
         ? [path] : shape.fields.flatMap { missing($0.shape, "\(path).\($0.name)") }
     }
-    #expect(TopFields.all.flatMap { missing($0.summary.shape, $0.name) } == [])
+    #expect(TopLevelFields.all.flatMap { missing($0.summary.shape, $0.name) } == [])
   }
 
   @Test("Each probe changes the ledger's run", arguments: probes)

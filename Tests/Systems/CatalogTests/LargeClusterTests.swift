@@ -57,7 +57,7 @@ struct LargeClusterTests {
   @Test("A rumour reaches 4,096 nodes of degree 8, whose links take under 1 KiB a node")
   func flood() {
     var simulator = Simulator(
-      Gossip.cluster(4_096), cryptographer: Cryptographer(mode: .ideal, seed: 1),
+      Gossip.cluster(4_096), cryptographer: CryptoProvider(mode: .ideal, seed: 1),
       plan: SimulationPlan(seed: 1), properties: [])
     let record = simulator.finish(simulator.run())
     let bytes = simulator.linkBytes
@@ -73,7 +73,7 @@ struct LargeClusterTests {
     let messages = try Gossip.entry.run(scenario, RunRequest(seed: 1, crypto: .ideal)).record
       .messages
     #expect(messages.sent == 32_760)
-    #expect(messages.drops[MessageRecord.Drop.partition.rawValue] == 8)
+    #expect(messages.drops[MessageRecord.DropReason.partition.rawValue] == 8)
   }
 
   @Test(

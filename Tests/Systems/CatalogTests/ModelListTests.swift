@@ -64,11 +64,13 @@ struct ModelListTests {
       for variant in entry.variants {
         #expect(variant.violates.allSatisfy(known.contains), "\(entry.name) \(variant.name)")
       }
-      #expect(entry.bounds.allSatisfy { $0.range.contains($0.usual) })
+      #expect(entry.bounds.allSatisfy { $0.range.contains($0.defaultValue) })
     }
   }
 
-  @Test("All exhaustive searches agree, and random walks never contradict them", arguments: ["peterson", "alternating-bit"])
+  @Test(
+    "All exhaustive searches agree, and random walks never contradict them",
+    arguments: ["peterson", "alternating-bit"])
   func searches(name: String) throws {
     let entry = try #require(Models.all.first { $0.name == name })
     for variant in entry.variants {
@@ -115,6 +117,7 @@ struct ModelListTests {
 @Suite("Large models of the catalog, slow")
 struct ModelListTestsSlow {
   @Test(
-    "Each variant violates exactly the properties that it declares", arguments: ModelListTests.large)
+    "Each variant violates exactly the properties that it declares", arguments: ModelListTests.large
+  )
   func expectations(name: String) throws { try ModelListTests.compare(name) }
 }

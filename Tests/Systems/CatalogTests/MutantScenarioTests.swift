@@ -41,7 +41,7 @@ struct MutantScenarioTests {
     for expectation in scenario.expectations where expectation.subject == property {
       if case .verdict(let verdicts, _) = expectation.content { return verdicts }
     }
-    return VerdictExpectation.unsaid.verdicts
+    return VerdictExpectation.implicit.verdicts
   }
 
   static func isViolation(_ verdict: Verdict) -> Bool {
@@ -71,7 +71,7 @@ struct MutantScenarioTests {
   func breaks(one: Case) throws {
     let scenario = one.scenario.scenario
     for property in try ByzantineBehaviourTests.run(scenario, seed: 1).properties {
-      let verdict = property.judgement.verdict
+      let verdict = property.result.verdict
       #expect(Self.allowed(property.name, in: scenario).contains(verdict), "\(property.name)")
     }
   }
@@ -81,7 +81,7 @@ struct MutantScenarioTests {
     #expect(one.scenario.scenario.mutant == nil)
     for seed in UInt64(1)...2 {
       let broken = try ByzantineBehaviourTests.run(one.scenario.scenario, seed: seed).properties
-        .filter { Self.isViolation($0.judgement.verdict) }.map(\.name)
+        .filter { Self.isViolation($0.result.verdict) }.map(\.name)
       #expect(broken == [], "seed \(seed)")
     }
   }

@@ -15,7 +15,7 @@ struct SlowLinkTests {
       systems: [SystemEntry.nocturne.schema])
     let record = try ByzantineBehaviourTests.run(try #require(file.cases.first).scenario, seed: 1)
     #expect(
-      record.properties.filter { ![.holds, .vacuous].contains($0.judgement.verdict) }.map(\.name)
+      record.properties.filter { ![.holds, .vacuous].contains($0.result.verdict) }.map(\.name)
         == [])
     return record
   }

@@ -31,7 +31,7 @@ struct AgreementTests {
   @Test("With a quorum of two, an equivocating leader violates Agreement", arguments: UInt64(1)...5)
   func mutant(seed: UInt64) throws {
     let run = try Self.run(quorum: 2, seed: seed, side: [NodeID(2), NodeID(3)])
-    let result = try #require(run.record.properties.first?.judgement)
+    let result = try #require(run.record.properties.first?.result)
     #expect(result.verdict == .violated)
     let violation = try #require(result.violation)
     #expect(violation.step > 0 && violation.explanation.contains("slot "))
@@ -53,11 +53,11 @@ struct AgreementTests {
   @Test("The monitor compares by slot, and reports the first pair that differs")
   func monitor() throws {
     let property = try #require(ThreePhase.properties.first)
-    var monitor = property.monitor()
+    var monitor = property.makeMonitor()
     let observe = { (replica: Int, slot: UInt64, payload: UInt64) -> Violation? in
       monitor.observe(
         .decided(replica: NodeID(replica), slot: slot, payload: payload), .latch,
-        at: Moment(step: 4, microseconds: 5, node: UInt16(replica)))
+        at: RunPosition(step: 4, microseconds: 5, node: UInt16(replica)))
     }
     #expect(observe(1, 0, 11) == nil)
     #expect(observe(2, 1, 22) == nil)

@@ -13,13 +13,13 @@ struct ModelTests {
     var options = SearchOptions()
     options.stopsAtViolation = false
     let checker = ModelChecker(model)
-    let states = try checker.explore(model.letterProperties, options)
+    let states = try checker.explore(model.stateProperties, options)
     options.usesSymmetry = false
-    let runs = try checker.judge(model.temporalProperties, stuttering: .everywhere, options)
+    let runs = try checker.checkTemporal(model.temporalProperties, stuttering: .everywhere, options)
     var verdicts: [String: Verdict] = [:]
     for result in states.properties { verdicts[result.name] = result.verdict }
     for result in runs.properties { verdicts[result.name] = result.verdict }
-    if !model.mayEnd { verdicts["NoDeadlock"] = states.deadlock == nil ? .holds : .violated }
+    if !model.mayTerminate { verdicts["NoDeadlock"] = states.deadlock == nil ? .holds : .violated }
     return verdicts
   }
 
@@ -44,7 +44,7 @@ struct ModelTests {
 
   @Test("Symmetry reduction applies to the resource managers")
   func symmetry() throws {
-    #expect(SystemAudit(TwoPhaseCommit(managers: 4, isSymmetric: true)).broken == [])
+    #expect(SystemAudit(TwoPhaseCommit(managers: 4, isSymmetric: true)).violations == [])
     let few = try ModelChecker(TwoPhaseCommit(managers: 5, isSymmetric: true)).explore()
     #expect(few.counts.distinct == 314)
   }
@@ -58,21 +58,21 @@ struct ModelTests {
   @Test("No philosopher starves under strong fairness")
   func philosophers() throws {
     let seats = Philosophers(seats: 4)
-    #expect(try Self.failedProperties(seats.fair(.strong)) == [])
-    #expect(try Self.failedProperties(seats.fair(.weak)) == ["EverybodyEats"])
-    let stuck = Philosophers(seats: 4, isLastLeftHanded: false).fair(.strong)
+    #expect(try Self.failedProperties(seats.withFairness(.strong)) == [])
+    #expect(try Self.failedProperties(seats.withFairness(.weak)) == ["EverybodyEats"])
+    let stuck = Philosophers(seats: 4, isLastLeftHanded: false).withFairness(.strong)
     #expect(try Self.failedProperties(stuck) == ["EverybodyEats", "NoDeadlock", "SomebodyEats"])
   }
 
   @Test("Partial-order reduction saves states and preserves verdicts", arguments: 2...4)
   func independence(managers: Int) throws {
     let model = TwoPhaseCommitBag(managers: managers)
-    #expect(SystemAudit(model).broken == [])
+    #expect(SystemAudit(model).violations == [])
     var options = SearchOptions()
-    options.refusesDeadlock = false
-    let whole = try ModelChecker(model).explore(model.letterProperties, options)
+    options.checksDeadlock = false
+    let whole = try ModelChecker(model).explore(model.stateProperties, options)
     options.usesPartialOrderReduction = true
-    let part = try ModelChecker(model).explore(model.letterProperties, options)
+    let part = try ModelChecker(model).explore(model.stateProperties, options)
     #expect(part.counts.distinct < whole.counts.distinct)
     #expect(part.properties.map(\.verdict) == whole.properties.map(\.verdict))
   }
@@ -80,13 +80,13 @@ struct ModelTests {
   @Test("Peterson's algorithm gives mutual exclusion, and needs fairness for progress")
   func peterson() throws {
     #expect(try Self.failedProperties(Peterson()) == [])
-    #expect(try Self.failedProperties(Peterson(isImpatient: true)) == ["Exclusion"])
+    #expect(try Self.failedProperties(Peterson(skipsWaiting: true)) == ["Exclusion"])
     #expect(try Self.failedProperties(Peterson(isFair: false)) == ["Served"])
   }
 
   @Test("The alternating bit detects duplicates", arguments: 1...3)
   func alternatingBit(capacity: Int) throws {
-    #expect(SystemAudit(AlternatingBit(capacity: capacity)).broken == [])
+    #expect(SystemAudit(AlternatingBit(capacity: capacity)).violations == [])
     #expect(try Self.failedProperties(AlternatingBit(capacity: capacity)) == [])
     let weak = AlternatingBit(capacity: capacity, channels: .weak)
     #expect(try Self.failedProperties(weak) == ["Progress"])
@@ -98,7 +98,7 @@ struct ModelTests {
   func tokenRing() throws {
     for machines in 4...5 {
       let model = TokenRing(machines: machines)
-      #expect(SystemAudit(model).broken == [])
+      #expect(SystemAudit(model).violations == [])
       #expect(try Self.failedProperties(model) == [])
       let few = TokenRing(machines: machines, values: machines - 2)
       #expect(try Self.failedProperties(few) == ["Stabilises"])

@@ -12,7 +12,7 @@ struct PholdTests {
   static func run(
     population: Int, events: UInt64, loss: Probability = .never
   ) throws -> (record: RunRecord, arrivals: [UInt64]) {
-    let cryptographer = Cryptographer(mode: .ideal, seed: 1)
+    let cryptographer = CryptoProvider(mode: .ideal, seed: 1)
     var plan = SimulationPlan<Phold>(seed: 1)
     var link = LinkProfile(delay: try .exponential(mean: 1_000_000), loss: loss)
     link.jitter = .always(Ticks(100_000))
@@ -21,7 +21,7 @@ struct PholdTests {
     var simulator = Simulator(
       Phold.cluster(population: population), cryptographer: cryptographer, plan: plan,
       properties: [])
-    let record = try simulator.record()
+    let record = try simulator.runToCompletion()
     return (record, (0..<Phold.nodes).map { simulator[NodeID($0)].arrivals })
   }
 
@@ -61,12 +61,12 @@ struct PholdTests {
 
   @Test("An idle cluster ticks at its interval and does nothing else")
   func idle() throws {
-    let cryptographer = Cryptographer(mode: .ideal, seed: 1)
+    let cryptographer = CryptoProvider(mode: .ideal, seed: 1)
     var plan = SimulationPlan<Idle>(seed: 1)
     plan.duration = .seconds(5)
     var simulator = Simulator(
       Idle.cluster(nodes: 4), cryptographer: cryptographer, plan: plan, properties: [])
-    let record = try simulator.record()
+    let record = try simulator.runToCompletion()
     let ticks = (0..<4).map { simulator[NodeID($0)].ticks }
     #expect(ticks == [500, 500, 500, 500])
     #expect(record.events == 4 + 2_000)

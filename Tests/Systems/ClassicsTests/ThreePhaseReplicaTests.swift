@@ -11,7 +11,7 @@ struct ThreePhaseReplicaTests {
   static let digest = Fingerprint.hash64(payload)
 
   static func replica() -> ThreePhaseReplica {
-    let cryptographer = Cryptographer(mode: .ideal, seed: 1)
+    let cryptographer = CryptoProvider(mode: .ideal, seed: 1)
     return ThreePhase.cluster(.init(replicas: 4, payload: 4), cryptographer).members[1].node
   }
 
@@ -55,16 +55,16 @@ struct ThreePhaseReplicaTests {
 
   @Test("A Byzantine node signs injected messages with its own key", arguments: [true, false])
   func signsInjectedMessages(isSigned: Bool) throws {
-    let cryptographer = Cryptographer(mode: .ideal, seed: 1)
+    let cryptographer = CryptoProvider(mode: .ideal, seed: 1)
     let members = ThreePhase.cluster(
       .init(replicas: 4, payload: 4, isSigned: isSigned), cryptographer
     ).members
     var context = Context<ThreePhase>(
-      cryptographer: cryptographer, prices: CostModel(),
+      cryptographer: cryptographer, costs: CostModel(),
       choices: .scripted(answers: [], alternatives: []))
     func injected(_ message: ThreePhaseMessage, by sender: Int) throws -> ThreePhaseMessage {
-      context.begin(as: NodeID(sender), at: .zero, key: members[sender].key, nextTicket: 0)
-      return try #require(members[sender].node.spoken(message, &context))
+      context.beginStep(as: NodeID(sender), at: .zero, key: members[sender].key, nextTicket: 0)
+      return try #require(members[sender].node.signedForInjection(message, &context))
     }
     let message = ThreePhaseMessage(
       phase: .commit, slot: 0, digest: Self.digest, payload: Self.payload)
@@ -147,7 +147,7 @@ struct ThreePhaseReplicaTests {
 
   @Test("The leader proposes at its start, after a decision, and after a timeout")
   func leader() {
-    let cryptographer = Cryptographer(mode: .ideal, seed: 1)
+    let cryptographer = CryptoProvider(mode: .ideal, seed: 1)
     var leader = ThreePhase.cluster(.init(replicas: 4, payload: 4), cryptographer).members[0].node
     func proposal(_ slot: UInt64) -> [Effect<ThreePhase>] {
       [

@@ -20,7 +20,7 @@ struct ThreePhaseTests {
     let run = try ThreePhaseRun(
       configuration,
       properties: ThreePhase.properties + [DecisionCount.property(100 * replicas)])
-    #expect(run.record.properties.map(\.judgement.verdict) == [.holds, .holds])
+    #expect(run.record.properties.map(\.result.verdict) == [.holds, .holds])
     #expect(run.record.ending == .quiet)
     #expect((run.record.load.offered, run.record.load.completed) == (100, 100))
     // The leader broadcasts a PREPREPARE, each backup a PREPARE, and each replica a COMMIT.
@@ -48,7 +48,7 @@ struct ThreePhaseTests {
     #expect(run.agreement == .holds)
     #expect(run.record.ending == .quiet)
     let load = run.record.load
-    #expect(load.offered == 200 && load.completed + load.censored == 200)
+    #expect(load.offered == 200 && load.completed + load.unfinished == 200)
     #expect((160...200).contains(load.completed))
     #expect(run.record.messages.dropped > 0)
   }

@@ -85,7 +85,8 @@ struct ClientTests {
     var crypto = harness.cryptographer
     forged.header.outcomes =
       MerkleTree(
-        of: [forged.outcome.digest(&crypto).leaf], in: Domain(chain: forged.header.previous)
+        of: [forged.outcome.digest(&crypto).leaf],
+        in: DomainSeparator(chain: forged.header.previous)
       ).root
     var next = forged.header
     next.slot = 0

@@ -19,7 +19,7 @@ final class ClusterRun: @unchecked Sendable {
   /// Sees each input before its node does, and returns whether the node gets it.
   var admits: (Input<Ledger>, LedgerNode, inout Context<Ledger>) -> Bool = { _, _, _ in true }
 
-  private(set) var facts: [(fact: LedgerFact, at: Moment)] = []
+  private(set) var facts: [(fact: LedgerFact, at: RunPosition)] = []
   private(set) var delivered: [LedgerMessage] = []
   /// What each node has written and not released.
   private(set) var written: [[(record: LedgerRecord, store: StoreID, ticket: Ticket)]]
@@ -68,12 +68,13 @@ final class ClusterRun: @unchecked Sendable {
       Cluster(harness.members).map { Tapped(node: $1, run: self) },
       cryptographer: harness.cryptographer, plan: plan,
       properties: Ledger.demanded + [Property("Facts", "Records facts.") { Recorder(run: self) }])
-    record = try simulator.record()
-    #expect(!record.ending.isCut)
-    #expect(record.properties.filter { $0.judgement.verdict == .violated }.map(\.name) == expected)
+    record = try simulator.runToCompletion()
+    #expect(!record.ending.reachedLimit)
+    #expect(record.properties.filter { $0.result.verdict == .violated }.map(\.name) == expected)
   }
 
-  /// Runs to the end, and expects that all commands are final and the ledgers from one replica on are equal.
+  /// Runs to the end, and expects that all commands are final and the ledgers from one replica on
+  /// are equal.
   func complete(_ commands: Int, from first: Int = 0) throws {
     try finish()
     #expect(count("shownFinal") == commands)
@@ -97,18 +98,18 @@ final class ClusterRun: @unchecked Sendable {
   func deliveries(_ label: String) -> Int { delivered.count { $0.labelText == label } }
 
   func verdict(_ property: String) -> Verdict? {
-    record.properties.first { $0.name == property }?.judgement.verdict
+    record.properties.first { $0.name == property }?.result.verdict
   }
 
   private struct Recorder: Monitor {
     let run: ClusterRun
 
-    func observe(_ fact: LedgerFact, _ change: FactChange, at moment: Moment) -> Violation? {
+    func observe(_ fact: LedgerFact, _ change: FactChange, at moment: RunPosition) -> Violation? {
       run.facts.append((fact, moment))
       return nil
     }
 
-    func judge(end moment: Moment) -> Judgement { Judgement(.holds) }
+    func finalResult(end moment: RunPosition) -> MonitorResult { MonitorResult(.holds) }
   }
 
   private struct Tapped: Node {
@@ -133,7 +134,7 @@ final class ClusterRun: @unchecked Sendable {
       for effect in context.effects {
         if case .write(let record, let store, let ticket) = effect {
           run.written[me].append((record, store, ticket))
-        } else if case .forget(let ticket, let store) = effect {
+        } else if case .deleteRecords(let ticket, let store) = effect {
           run.written[me].removeAll { $0.store == store && $0.ticket <= ticket }
         }
       }

@@ -11,7 +11,7 @@ struct ConfigurationTests {
     change(&configuration)
     do throws(LedgerConfigurationError) {
       _ = try LedgerConfiguration.cluster(
-        configuration, cryptographer: Cryptographer(mode: .ideal, seed: 1))
+        configuration, cryptographer: CryptoProvider(mode: .ideal, seed: 1))
       return nil
     } catch {
       #expect(!error.description.isEmpty)
@@ -55,7 +55,7 @@ struct ConfigurationTests {
   func members() throws {
     var configuration = LedgerConfiguration()
     configuration.clients = 3
-    let cryptographer = Cryptographer(mode: .ideal, seed: 1)
+    let cryptographer = CryptoProvider(mode: .ideal, seed: 1)
     let cluster = try LedgerConfiguration.cluster(configuration, cryptographer: cryptographer)
     #expect(cluster.members.map(\.name).last == "client 2")
     #expect(cluster.members.map(\.stores.count) == [2, 2, 2, 2, 0, 0, 0])

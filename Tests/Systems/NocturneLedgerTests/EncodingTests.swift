@@ -109,7 +109,7 @@ struct EncodingTests {
 
   @Test("Unsorted batches and duplicate commands are detected")
   func batchOrder() throws {
-    var crypto = Cryptographer(mode: .ideal, seed: 1)
+    var crypto = CryptoProvider(mode: .ideal, seed: 1)
     var samples = Samples(seed: 2)
     let signed = (0..<3).map { _ in samples.signedCommand() }
       .sorted { crypto.hash($0.command, Tag("cmd")) < crypto.hash($1.command, Tag("cmd")) }

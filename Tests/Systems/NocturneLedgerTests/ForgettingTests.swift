@@ -31,14 +31,14 @@ struct ForgettingTests {
     let end = try #require(run.facts.last).at
     for property in Ledger.demanded {
       let held = [true, false].map { forgets in
-        var monitor = property.monitor()
-        if forgets { monitor.began(correct: NodeSet(0..<5)) }
+        var monitor = property.makeMonitor()
+        if forgets { monitor.runDidStart(correct: NodeSet(0..<5)) }
         var moment = end
         for (step, (fact, at)) in run.facts.enumerated() {
-          moment = Moment(step: UInt64(step) + 1, microseconds: at.microseconds, node: at.node)
+          moment = RunPosition(step: UInt64(step) + 1, microseconds: at.microseconds, node: at.node)
           if monitor.observe(fact, .latch, at: moment) != nil { Issue.record("\(property.name)") }
         }
-        #expect(monitor.judge(end: moment).verdict == run.verdict(property.name))
+        #expect(monitor.finalResult(end: moment).verdict == run.verdict(property.name))
         return monitor.memory
       }
       // The bounds are those of one run.
@@ -76,11 +76,12 @@ struct ForgettingTests {
   func byzantineStores(count: Int) throws {
     let run = try ClusterRun(StateTransferTests.configuration(commands: 60, retention: 1))
     try run.complete(60)
-    var monitor = try #require(Ledger.properties.first { $0.name == "Durability" }).monitor()
-    monitor.began(correct: NodeSet(0..<5))
-    let losses = (0..<count).flatMap { Ledger.facts(keptBy: NodeID($0), []) }
+    var monitor = try #require(Ledger.properties.first { $0.name == "Durability" }).makeMonitor()
+    monitor.runDidStart(correct: NodeSet(0..<5))
+    let losses = (0..<count).flatMap { Ledger.facts(recoveredBy: NodeID($0), []) }
     let isViolated = (run.facts.map(\.fact) + losses).enumerated().contains { step, fact in
-      monitor.observe(fact, .latch, at: Moment(step: UInt64(step + 1), microseconds: 0, node: 0))
+      monitor.observe(
+        fact, .latch, at: RunPosition(step: UInt64(step + 1), microseconds: 0, node: 0))
         != nil
     }
     #expect(isViolated == (count == 3))
@@ -216,32 +217,32 @@ struct ForgettingTests {
   @Test("After garbage collection a verdict is correct or inconclusive", arguments: endings)
   func ends(ending: Ending) throws {
     let property = try #require(Ledger.properties.first { $0.name == ending.property })
-    var monitor = property.monitor()
-    monitor.began(correct: [NodeID(0), NodeID(1)])
+    var monitor = property.makeMonitor()
+    monitor.runDidStart(correct: [NodeID(0), NodeID(1)])
     var isViolated = false
     for (index, fact) in ending.facts.enumerated() where !isViolated {
-      let moment = Moment(step: UInt64(index + 1), microseconds: 7, node: 0)
+      let moment = RunPosition(step: UInt64(index + 1), microseconds: 7, node: 0)
       isViolated = monitor.observe(fact, .latch, at: moment) != nil
     }
-    let judgement = monitor.judge(end: Moment(step: 99, microseconds: 9, node: 0))
-    #expect((isViolated ? .violated : judgement.verdict) == ending.verdict)
-    if ending.verdict == .inconclusive { #expect(judgement.obligation != nil) }
+    let result = monitor.finalResult(end: RunPosition(step: 99, microseconds: 9, node: 0))
+    #expect((isViolated ? .violated : result.verdict) == ending.verdict)
+    if ending.verdict == .inconclusive { #expect(result.obligation != nil) }
   }
 
   @Test("A Byzantine replica does not hold back garbage collection")
   func byzantineReplica() throws {
     let property = try #require(Ledger.properties.first { $0.name == "S4" })
-    var monitor = property.monitor()
-    monitor.began(correct: [NodeID(0), NodeID(2), NodeID(9)])
-    let moment = Moment(step: 1, microseconds: 1, node: 0)
+    var monitor = property.makeMonitor()
+    monitor.runDidStart(correct: [NodeID(0), NodeID(2), NodeID(9)])
+    let moment = RunPosition(step: 1, microseconds: 1, node: 0)
     let facts: [LedgerFact] = [
       Facts.cluster(3, 1, 3), Facts.executed(0, 1, slot: 3), .snapshot(replica: 0, slot: 3),
     ]
     for fact in facts { #expect(monitor.observe(fact, .latch, at: moment) == nil) }
-    #expect(monitor.judge(end: moment).verdict == .holds)
+    #expect(monitor.finalResult(end: moment).verdict == .holds)
     _ = monitor.observe(Facts.executed(2, 1, slot: 3), .latch, at: moment)
     _ = monitor.observe(.snapshot(replica: 2, slot: 3), .latch, at: moment)
     _ = monitor.observe(Facts.executed(2, 2, slot: 3), .latch, at: moment)
-    #expect(monitor.judge(end: moment).verdict == .inconclusive)
+    #expect(monitor.finalResult(end: moment).verdict == .inconclusive)
   }
 }

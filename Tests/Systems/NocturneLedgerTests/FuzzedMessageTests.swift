@@ -197,7 +197,7 @@ struct MessageFuzzer {
     var crypto = harness.cryptographer
     let leaf = report.outcome.digest(&crypto).leaf
     let leaves = Array(repeating: leaf, count: Int(event.index % 64) + 1)
-    let tree = MerkleTree(of: leaves, in: Domain())
+    let tree = MerkleTree(of: leaves, in: DomainSeparator())
     report.path = tree.path(to: tree.count - 1)
     report.header.outcomes = tree.root
     let execution = report.header.digest(&crypto)

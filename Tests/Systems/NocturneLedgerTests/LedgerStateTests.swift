@@ -112,8 +112,8 @@ struct LedgerStateTests {
   /// The slow oracle: a tree built anew over all entries.
   @Test("A Merkle map's root is that of a tree over its entries", arguments: 0..<UInt64(20))
   func merkleMap(seed: UInt64) {
-    var crypto = Cryptographer(mode: .ideal, seed: 1)
-    let empty = Domain().hash(encoded: [], Tag("empty"))
+    var crypto = CryptoProvider(mode: .ideal, seed: 1)
+    let empty = DomainSeparator().hash(encoded: [], Tag("empty"))
     var stream = RandomStream(seed: seed, name: "test", index: 0)
     var map = MerkleMap<UInt16, UInt64>()
     for _ in 0..<60 {
@@ -125,9 +125,10 @@ struct LedgerStateTests {
         var writer = CanonicalWriter()
         writer.put(key)
         writer.put(value)
-        return Domain().hash(encoded: writer.bytes, Tag("entry"))
+        return DomainSeparator().hash(encoded: writer.bytes, Tag("entry"))
       }
-      #expect(map.root(&crypto, empty: empty) == MerkleTree(of: entries, in: Domain()).root)
+      #expect(
+        map.root(&crypto, empty: empty) == MerkleTree(of: entries, in: DomainSeparator()).root)
       #expect(map.keys == map.keys.sorted())
     }
   }

@@ -135,9 +135,9 @@ struct MonitorTests {
   @Test("A violation is reported at the fact that causes it", arguments: histories)
   func verdicts(history: History) throws {
     let property = try #require(Ledger.properties.first { $0.name == history.property })
-    var monitor = property.monitor()
+    var monitor = property.makeMonitor()
     for (index, fact) in history.facts.enumerated() {
-      let moment = Moment(step: UInt64(index + 1), microseconds: 7, node: 0)
+      let moment = RunPosition(step: UInt64(index + 1), microseconds: 7, node: 0)
       let violation = monitor.observe(fact, .latch, at: moment)
       #expect((violation != nil) == (index + 1 == history.breaksAt))
       if let violation {
@@ -147,15 +147,15 @@ struct MonitorTests {
       }
     }
     #expect(history.breaksAt == nil)
-    let end = Moment(step: 9, microseconds: 9, node: 0)
-    #expect(monitor.judge(end: end) == Judgement(.holds))
+    let end = RunPosition(step: 9, microseconds: 9, node: 0)
+    #expect(monitor.finalResult(end: end) == MonitorResult(.holds))
   }
 
   @Test("A run in which nothing happens is vacuous")
   func vacuous() {
-    let end = Moment(step: 0, microseconds: 0, node: 0)
+    let end = RunPosition(step: 0, microseconds: 0, node: 0)
     for property in Ledger.properties where property.published == nil {
-      #expect(property.monitor().judge(end: end) == Judgement(.vacuous))
+      #expect(property.makeMonitor().finalResult(end: end) == MonitorResult(.vacuous))
       // The specifications have no time, which Participation needs.
       #expect(property.tla?.contains("!") ?? (property.name == "Participation"))
     }
@@ -164,10 +164,10 @@ struct MonitorTests {
   @Test("The command of a Byzantine client needs no submission")
   func strangers() throws {
     let property = try #require(Ledger.properties.first { $0.name == "Validity" })
-    var monitor = property.monitor()
-    let moment = Moment(step: 1, microseconds: 1, node: 0)
+    var monitor = property.makeMonitor()
+    let moment = RunPosition(step: 1, microseconds: 1, node: 0)
     #expect(monitor.observe(Self.bound(0), .latch, at: moment) == nil)
-    #expect(monitor.judge(end: moment) == Judgement(.vacuous))
+    #expect(monitor.finalResult(end: moment) == MonitorResult(.vacuous))
   }
 
   @Test("Every property has a history that breaks it")

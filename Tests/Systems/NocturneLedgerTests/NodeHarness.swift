@@ -6,7 +6,7 @@ import Machine
 
 /// A cluster taken apart, for tests of one node at a time.
 struct NodeHarness {
-  let cryptographer = Cryptographer(mode: .ideal, seed: 3)
+  let cryptographer = CryptoProvider(mode: .ideal, seed: 3)
   let members: [Cluster<LedgerNode>.Member]
   var nodes: [LedgerNode]
 

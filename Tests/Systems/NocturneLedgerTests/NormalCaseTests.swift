@@ -36,8 +36,8 @@ struct NormalCaseTests {
     #expect(run.record.ending == .quiet)
   }
 
-  /// 25 ms to the primary, three exchanges, 100 ms to the ledger, 64 µs to sign, 10 ms fan-out, 25 ms
-  /// back; the anchors take one exchange more.
+  /// 25 ms to the primary, three exchanges, 100 ms to the ledger, 64 µs to sign, 10 ms fan-out, 25
+  /// ms back; the anchors take one exchange more.
   @Test(
     "Visible is 160.064 ms plus three exchanges, final one more",
     arguments: [1, 4, 7], [0, 1_000, 13_300, 25_000] as [UInt64])
@@ -45,7 +45,7 @@ struct NormalCaseTests {
     var configuration = Self.configuration(replicas: replicas, commands: 20)
     configuration.timing.fanOut = .milliseconds(10)
     let run = try ClusterRun(configuration, delay: 25...25, wal: 0, ledger: 100)
-    run.plan.prices = try CostModel([("sign.a", Ticks(64))])
+    run.plan.costs = try CostModel([("sign.a", Ticks(64))])
     run.plan.profiles.append(LinkProfile(delay: .always(Ticks(exchange))))
     run.plan.profile = { max($0.index, $1.index) < replicas ? 1 : 0 }
     try run.complete(20)

@@ -43,10 +43,10 @@ struct OracleTests {
       let expected = facts.indices.first { last in
         facts[..<last].contains { Self.conflict(name, $0, facts[last]) }
       }
-      var monitor = property.monitor()
+      var monitor = property.makeMonitor()
       let found = facts.indices.first {
         monitor.observe(
-          facts[$0], .latch, at: Moment(step: UInt64($0 + 1), microseconds: 0, node: 0)) != nil
+          facts[$0], .latch, at: RunPosition(step: UInt64($0 + 1), microseconds: 0, node: 0)) != nil
       }
       #expect(found == expected)
       if found != nil { violations += 1 }

@@ -9,7 +9,7 @@ struct OrderTests {
   @Test("They are recognised from their formulas")
   func known() {
     let ignoring = Ledger.properties.filter {
-      if case .formula(let formula) = $0.judge { formula.ignoresOrder } else { false }
+      if case .formula(let formula) = $0.implementation { formula.ignoresOrder } else { false }
     }
     #expect(
       ignoring.map(\.name) == [
@@ -24,8 +24,10 @@ struct OrderTests {
   func strictest() {
     func strict(_ pulse: LedgerProjection.PropositionID) -> [String] {
       Ledger.properties.filter {
-        guard case .formula(let formula) = $0.judge, !formula.ignoresOrder else { return false }
-        return formula.isStrictest(withPulseFirst: pulse.rawValue)
+        guard case .formula(let formula) = $0.implementation, !formula.ignoresOrder else {
+          return false
+        }
+        return formula.preservesViolations(whenEmittedEarlier: pulse.rawValue)
       }.map(\.name)
     }
     #expect(strict(.shown) == ["S2", "Validity", "S3"])

@@ -167,35 +167,38 @@ struct ProgressMonitorTests {
   @Test("The verdict at the end of a run", arguments: endings)
   func verdicts(ending: Ending) throws {
     let property = try #require(Ledger.properties.first { $0.name == ending.property })
-    var monitor = property.monitor()
+    var monitor = property.makeMonitor()
     var healed = ending.healed
     var violation: Violation?
-    func moment(_ time: UInt64) -> Moment { Moment(step: time, microseconds: time, node: 0) }
+    func moment(_ time: UInt64) -> RunPosition {
+      RunPosition(step: time, microseconds: time, node: 0)
+    }
     for (time, fact) in ending.facts where violation == nil {
       if let phase = healed, time > phase.at {
-        monitor.healed(core: NodeSet(0..<3), within: phase.within, at: moment(phase.at))
+        monitor.networkDidStabilise(
+          core: NodeSet(0..<3), within: phase.within, at: moment(phase.at))
         healed = nil
       }
       violation = monitor.observe(fact, .latch, at: moment(time))
     }
     if let phase = healed {
-      monitor.healed(core: NodeSet(0..<3), within: phase.within, at: moment(phase.at))
+      monitor.networkDidStabilise(core: NodeSet(0..<3), within: phase.within, at: moment(phase.at))
     }
-    let judgement =
-      violation.map { Judgement(.violated, violation: $0) }
-      ?? monitor.judge(end: moment(ending.end))
-    #expect(judgement.verdict == ending.verdict)
-    #expect((judgement.violation != nil) == (ending.verdict == .violated))
-    #expect((judgement.obligation != nil) == (ending.verdict == .presumablyViolated))
+    let result =
+      violation.map { MonitorResult(.violated, violation: $0) }
+      ?? monitor.finalResult(end: moment(ending.end))
+    #expect(result.verdict == ending.verdict)
+    #expect((result.violation != nil) == (ending.verdict == .violated))
+    #expect((result.obligation != nil) == (ending.verdict == .presumablyViolated))
   }
 
   @Test("A pending obligation is reported with its age")
   func words() throws {
-    var monitor = try #require(Ledger.properties.first { $0.name == "L1" }).monitor()
+    var monitor = try #require(Ledger.properties.first { $0.name == "L1" }).makeMonitor()
     let (time, fact) = Self.submitted(1, at: 2_000_000)
-    _ = monitor.observe(fact, .latch, at: Moment(step: 1, microseconds: time, node: 0))
-    let end = Moment(step: 9, microseconds: 5_500_000, node: 0)
-    let words = try #require(monitor.judge(end: end).obligation)
+    _ = monitor.observe(fact, .latch, at: RunPosition(step: 1, microseconds: time, node: 0))
+    let end = RunPosition(step: 9, microseconds: 5_500_000, node: 0)
+    let words = try #require(monitor.finalResult(end: end).obligation)
     #expect(words.contains("is open since step 1 at 2000.000 ms"), "\(words)")
     #expect(words.contains("for 3500.000 ms"), "\(words)")
   }

@@ -6,16 +6,18 @@ import Testing
 /// The model checker's assumptions about the projection, on the histories of ``MonitorTests``.
 @Suite("The state of the ledger's projection")
 struct ProjectionStateTests {
-  typealias LedgerMonitor = any FormulaJudge<LedgerFact>
+  typealias LedgerMonitor = any FormulaSetMonitoring<LedgerFact>
 
   /// A monitor that has processed the facts, one per step.
   static func makeMonitor(_ property: Property<LedgerFact>, _ facts: [LedgerFact]) throws
     -> LedgerMonitor
   {
-    guard case .formula(let formula) = property.judge else { preconditionFailure("no formula") }
-    var monitor = try #require(FormulaProperty.judge([formula]))
-    monitor.keepRows()
-    monitor.began(correct: NodeSet(0..<4))
+    guard case .formula(let formula) = property.implementation else {
+      preconditionFailure("no formula")
+    }
+    var monitor = try #require(FormulaProperty.makeMonitor([formula]))
+    monitor.storeFullTuples()
+    monitor.runDidStart(correct: NodeSet(0..<4))
     feed(facts, &monitor)
     return monitor
   }
@@ -24,13 +26,13 @@ struct ProjectionStateTests {
     for (number, fact) in facts.enumerated() {
       for pulse in 0...1 as ClosedRange<UInt64> {
         let step = 2 * (step + UInt64(number)) + pulse
-        let moment = Moment(step: step, microseconds: 0, node: 0)
+        let moment = RunPosition(step: step, microseconds: 0, node: 0)
         if pulse == 0 {
           monitor.observe(fact, .latch, at: moment)
         } else {
           monitor.advance(to: moment)
         }
-        monitor.settle()
+        monitor.evaluateStep()
       }
     }
   }
@@ -50,10 +52,10 @@ struct ProjectionStateTests {
     let blank = try Self.makeMonitor(property, [])
     var leftOut = 0
     for history in Self.histories {
-      let relevant = history.facts.filter { blank.hears($0) }
+      let relevant = history.facts.filter { blank.isRelevant($0) }
       leftOut += history.facts.count - relevant.count
-      let whole = try Self.makeMonitor(property, history.facts).standing(0)
-      #expect(try Self.makeMonitor(property, relevant).standing(0) == whole, "\(history)")
+      let whole = try Self.makeMonitor(property, history.facts).status(0)
+      #expect(try Self.makeMonitor(property, relevant).status(0) == whole, "\(history)")
     }
     #expect(leftOut > 20)
   }
@@ -74,7 +76,7 @@ struct ProjectionStateTests {
         let isViolated = others.map { other in
           var monitor = monitor
           Self.feed(other.facts, &monitor, from: 50)
-          return monitor.standing(0).isViolated
+          return monitor.status(0).isViolated
         }
         let key = Fingerprint.hash128(try Self.bytes(monitor))
         if let index = known[key] {

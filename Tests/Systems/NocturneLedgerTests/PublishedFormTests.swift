@@ -85,17 +85,17 @@ struct PublishedFormTests {
   @Test("Each gives the expected verdict", arguments: readings)
   func verdicts(reading: Reading) throws {
     let property = try #require(Ledger.properties.first { $0.name == reading.property })
-    var monitor = property.monitor()
+    var monitor = property.makeMonitor()
     var refutedAt: UInt64?
     for (number, fact) in reading.facts.enumerated() where refutedAt == nil {
-      let moment = Moment(
+      let moment = RunPosition(
         step: UInt64(number) + 1, microseconds: UInt64(number) * 1_000, node: 0)
       if monitor.observe(fact, .latch, at: moment) != nil { refutedAt = moment.step }
     }
     #expect(refutedAt == reading.refutedAt)
     if refutedAt != nil { return }
-    let end = Moment(step: 100, microseconds: 1_000_000, node: 0)
-    #expect(monitor.judge(end: end).verdict == reading.verdict)
+    let end = RunPosition(step: 100, microseconds: 1_000_000, node: 0)
+    #expect(monitor.finalResult(end: end).verdict == reading.verdict)
   }
 
   @Test("Each has a history")

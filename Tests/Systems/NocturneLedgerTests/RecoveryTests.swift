@@ -33,12 +33,12 @@ struct RecoveryTests {
     #expect(facts.contains { if case .durable(0, 1, _) = $0 { true } else { false } })
     #expect(facts.contains(.view(replica: 0, view: 0)))
     #expect(facts.contains(.height(replica: 0, slot: 1, lag: 16)))
-    var monitor = try #require(Ledger.properties.first { $0.name == "S3" }).monitor()
+    var monitor = try #require(Ledger.properties.first { $0.name == "S3" }).makeMonitor()
     let hash = try #require(bound.first).hash
     let delivered = LedgerFact.delivered(
       client: 0, session: Name(known: "main"), sequence: 1, event: hash)
     for (step, fact) in (facts + [delivered]).enumerated() {
-      let moment = Moment(step: UInt64(step + 1), microseconds: 1, node: 0)
+      let moment = RunPosition(step: UInt64(step + 1), microseconds: 1, node: 0)
       #expect(monitor.observe(fact, .latch, at: moment) == nil)
     }
   }

@@ -25,7 +25,7 @@ struct RejectionTests {
     #expect(timers == [.setTimer(.summary, after: .seconds(10))])
     #expect(summaries(effects) == [])
     let first = summaries(harness.effects(0, .timerFired(.summary)))
-    let root = tree.root(in: Domain(chain: replica.xavier.application.setup.chain))
+    let root = tree.root(in: DomainSeparator(chain: replica.xavier.application.setup.chain))
     #expect(
       first == [RejectSummaryBody(epoch: 0, replica: 0, interval: 0, count: 3, root: root)])
     // This holds even if the interval is not over by the clock.

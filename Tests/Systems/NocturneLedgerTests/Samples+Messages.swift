@@ -111,7 +111,7 @@ extension Samples {
 
   /// The state before slot 1, as if it were one of a checkpoint.
   mutating func snapshot() -> Snapshot<Ledger> {
-    var crypto = Cryptographer(mode: .ideal, seed: 1)
+    var crypto = CryptoProvider(mode: .ideal, seed: 1)
     let state = LedgerState(setup: LedgerSetup(genesis: genesis()), crypto: &crypto)
     var (proof, header) = (proof(slot: 0), header(slot: 0))
     (proof.epoch, header.epoch) = (0, 0)

@@ -77,7 +77,7 @@ struct Samples {
       epoch: number(), slot: slot ?? number(), index: index ?? number(), command: digest(),
       client: key(), lane: number(), clientSequence: number(), session: name(),
       attemptedSequence: line >= 8 ? number() : nil,
-      reason: ReceiptReason.allCases[below(ReceiptReason.allCases.count)], violated: line,
+      reason: ReceiptReason.allCases[below(ReceiptReason.allCases.count)], failedRule: line,
       time: number())
   }
 
@@ -107,7 +107,7 @@ struct Samples {
 
   mutating func path() -> MerklePath {
     let leaves = (0...below(9)).map { _ in digest() }
-    return MerkleTree(of: leaves, in: Domain()).path(to: below(leaves.count))
+    return MerkleTree(of: leaves, in: DomainSeparator()).path(to: below(leaves.count))
   }
 
   mutating func report() -> OutcomeReport {

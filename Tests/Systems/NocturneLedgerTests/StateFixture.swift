@@ -8,7 +8,7 @@ import Determinism
 /// It has two clients, and three governors with a threshold of two. Domain `d` has the sessions `s`
 /// (open to all) and `r` (client 0 only). Domain `e` has the session `t`.
 struct StateFixture {
-  var crypto = Cryptographer(mode: .ideal, seed: 5)
+  var crypto = CryptoProvider(mode: .ideal, seed: 5)
   let clients: [SigningKey]
   let governors: [SigningKey]
   let setup: LedgerSetup
@@ -86,7 +86,7 @@ struct StateFixture {
     switch execute(command)[0] {
     case nil: "none"
     case .event: "event"
-    case .receipt(let receipt): "\(receipt.reason.name) \(receipt.violated)"
+    case .receipt(let receipt): "\(receipt.reason.name) \(receipt.failedRule)"
     }
   }
 

@@ -27,7 +27,7 @@ struct ViewChangeTests {
     let run = try ClusterRun(Self.configuration(replicas: replicas, commands: 60))
     for node in 0..<dead { run.crash(node, at: 0) }
     try run.complete(60, from: dead)
-    // A retry, the request's timeout, that of the second view, doubled once, and the rest.
+    // A retry, the request's timeout, that of the second view (twice as long), and the rest.
     let limit: Int = 400 + 500 + (dead - 1) * 2_000 + 200
     #expect(run.count("shownFinal", before: UInt64(limit)) > 0)
   }

@@ -5,7 +5,7 @@ import Testing
 
 @Suite("A single PBFT backup")
 struct BackupTests {
-  private let crypto = Cryptographer(mode: .ideal, seed: 1)
+  private let crypto = CryptoProvider(mode: .ideal, seed: 1)
   private let keys: [SigningKey]
   private var node: ToyNode
 

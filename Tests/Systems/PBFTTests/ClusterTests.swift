@@ -33,7 +33,7 @@ struct ClusterTests {
   }
 
   private func allHold(_ record: RunRecord) -> Bool {
-    record.properties.map(\.judgement.verdict) == [.holds, .holds, .holds]
+    record.properties.map(\.result.verdict) == [.holds, .holds, .holds]
   }
 
   private func wasDelivered(_ label: String, in record: RunRecord) -> Bool {
@@ -73,6 +73,6 @@ struct ClusterTests {
   func mutants(mutant: String, property: String, fault: String) throws {
     #expect(allHold(try run(fault)))
     let result = try run(fault + "\nmutant: \(mutant)").properties.first { $0.name == property }
-    #expect([.violated, .presumablyViolated].contains(result?.judgement.verdict))
+    #expect([.violated, .presumablyViolated].contains(result?.result.verdict))
   }
 }

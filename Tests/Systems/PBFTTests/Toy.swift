@@ -159,6 +159,6 @@ extension SystemEntry {
             stores: PBFTConfiguration.stores)
         })
     }
-    return SystemEntry(schema, blueprint.telling(DirectProjection<Toy.Fact>.self))
+    return SystemEntry(schema, blueprint.withProjection(DirectProjection<Toy.Fact>.self))
   }
 }

@@ -35,7 +35,7 @@ struct CounterTests {
   }
 
   private func names(in record: RunRecord, where matches: (Verdict) -> Bool) -> [String] {
-    record.properties.filter { matches($0.judgement.verdict) }.map(\.name)
+    record.properties.filter { matches($0.result.verdict) }.map(\.name)
   }
 
   @Test("A request takes five hops, three log writes and one ledger write")
@@ -82,12 +82,12 @@ struct CounterTests {
 
   @Test("Forged requests and replies are rejected, and a duplicate is executed once")
   func authentication() throws {
-    let cryptographer = Cryptographer(mode: .ideal, seed: 1)
+    let cryptographer = CryptoProvider(mode: .ideal, seed: 1)
     let secret = cryptographer.makeKey(role: "client", index: 0)
     let key = cryptographer.publicKey(of: secret)
     var context = Context<Service>(
-      cryptographer: cryptographer, prices: CostModel(), choices: .streams(seed: 1, nodes: 1))
-    context.begin(as: NodeID(0), at: .zero, key: secret, nextTicket: 0)
+      cryptographer: cryptographer, costs: CostModel(), choices: .streams(seed: 1, nodes: 1))
+    context.beginStep(as: NodeID(0), at: .zero, key: secret, nextTicket: 0)
     var application = ServiceApplication(
       keys: ClusterKeys(replicas: [], clients: [key]), batchLimit: 1,
       state: ServiceState(machine: Counter()))

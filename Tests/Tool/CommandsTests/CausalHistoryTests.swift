@@ -48,7 +48,7 @@ struct CausalHistoryTests {
   func document() throws {
     let text = try output(["replay", "noc-quorum-fork", "--json"])
     #expect(text.contains(#""past":[{"step":1,"#))
-    #expect(text.contains(#""origin":35,"previous":39,"liar":true,"violates":true"#))
+    #expect(text.contains(#""origin":35,"previous":39,"byzantine":true,"violates":true"#))
     #expect(text.contains(#""pastLeftOut":0,"pastCut":0"#))
   }
 }

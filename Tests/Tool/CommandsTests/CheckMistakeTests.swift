@@ -42,7 +42,7 @@ struct CheckMistakeTests {
       ),
       (
         "check: {byzantine: {nodes: [replica 0, replica 1]}}", "small.yaml:8:20: error: ",
-        "too-many-liars"
+        "too-many-byzantine-nodes"
       ),
     ])
   func places(line: String, place: String, code: String) throws {
@@ -59,7 +59,7 @@ struct CheckMistakeTests {
     let other = "check: {with: {unsafe: true}, byzantine: {nodes: [replica 0, replica 1]}}"
     #expect(try Self.check(other, ["--states", "1k"]).exit != .badInput)
     let few = "check: {with: {f: 1}, byzantine: {nodes: [replica 0, replica 1]}}"
-    #expect(try Self.check(few, ["--states", "1k"]).errors.contains("[too-many-liars]"))
+    #expect(try Self.check(few, ["--states", "1k"]).errors.contains("[too-many-byzantine-nodes]"))
   }
 
   @Test("A bad bound is reported at --bounds")

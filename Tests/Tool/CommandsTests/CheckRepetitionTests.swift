@@ -64,6 +64,6 @@ struct CheckRepetitionTestsSlow {
       documents += outcome.documents
       different += outcome.different.count
     }
-    print("campaign documents: \(documents) by one thread and by two, \(different) differ")
+    print("sweep documents: \(documents) by one thread and by two, \(different) differ")
   }
 }

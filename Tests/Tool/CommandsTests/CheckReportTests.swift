@@ -58,7 +58,7 @@ struct CheckReportTests {
     ])
   func oneScreen(line: String) {
     let output = nocturne(["check"] + line.split(separator: " ").map(String.init)).output
-    #expect((10...Screen.height).contains(output.count { $0 == "\n" }), "\(output)")
+    #expect((10...RunSummary.height).contains(output.count { $0 == "\n" }), "\(output)")
   }
 
   @Test("Without --case all cases are checked, and the worst decides the exit code")

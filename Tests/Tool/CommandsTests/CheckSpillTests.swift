@@ -78,7 +78,7 @@ struct CheckSpillTests {
       try AtomicFile.write([1], to: Path.join(folder, "block-1"))
       expect(Self.commit, .usage, "occupied-path")
       try FileSystem.remove(Path.join(folder, "block-1"))
-      let open = try FolderScratch(folder: folder)
+      let open = try SpillFileStore(folder: folder)
       expect(Self.commit, .usage, "taken-spill-folder")
       open.close()
       #expect(Self.check(Self.commit + ["--spill", folder]).exit == .met)
@@ -90,15 +90,15 @@ struct CheckSpillTests {
   func disk() {
     let folder = SpillFolder(path: "folder", subject: "two-phase-commit")
     for (error, code) in [
-      (BlockStoreError.refused(name: "block-3", reason: "full"), SpillDiagnostic.writeFailed),
+      (BlockStoreError.ioFailure(name: "block-3", reason: "full"), SpillDiagnostic.writeFailed),
       (.missing("block-3"), .damaged),
     ] {
-      let refusal = folder.failure(for: .store(error)).tell(CapturedConsole())
+      let refusal = folder.failure(for: .store(error)).writeDiagnostics(CapturedConsole())
       #expect(refusal.exit == .inputOutput)
       #expect(refusal.diagnostics.map(\.file) == ["folder/block-3"])
       #expect(refusal.diagnostics.rendered.contains("[\(code.rawValue)]"))
     }
-    let damaged = folder.failure(for: .damaged("block-3")).tell(CapturedConsole())
+    let damaged = folder.failure(for: .damaged("block-3")).writeDiagnostics(CapturedConsole())
     #expect(damaged.exit == .inputOutput)
   }
 }
@@ -112,9 +112,9 @@ struct FolderScratchTests {
     defer { try? FileManager.default.removeItem(atPath: folder) }
     try AtomicFile.write([], to: Path.join(folder, ".nocturne-spill"))
     try AtomicFile.write([1, 2], to: Path.join(folder, "block-7"))
-    let scratch = try FolderScratch(folder: folder)
+    let scratch = try SpillFileStore(folder: folder)
     #expect(try FileSystem.names(in: folder) == [".nocturne-spill"])
-    #expect(throws: FolderScratch.Refusal.taken) { try FolderScratch(folder: folder) }
+    #expect(throws: SpillFileStore.OpenError.taken) { try SpillFileStore(folder: folder) }
     try scratch.write([3, 4, 5], to: "block-7")
     #expect(try scratch.read("block-7") == [3, 4, 5])
     #expect(throws: BlockStoreError.self) { try scratch.write([6], to: "block-7") }
@@ -129,8 +129,8 @@ struct FolderScratchTests {
     scratch.close()
     #expect(try FileSystem.names(in: folder) == [])
     try FileSystem.makeFolders(Path.join(folder, "block-1"))
-    #expect(throws: FolderScratch.Refusal.occupied(name: "block-1")) {
-      try FolderScratch(folder: folder)
+    #expect(throws: SpillFileStore.OpenError.occupied(name: "block-1")) {
+      try SpillFileStore(folder: folder)
     }
   }
 
@@ -138,7 +138,7 @@ struct FolderScratchTests {
   func gone() throws {
     let folder = Path.join(
       FileManager.default.temporaryDirectory.path, "nocturne-scratch-\(UUID().uuidString)")
-    let scratch = try FolderScratch(folder: folder)
+    let scratch = try SpillFileStore(folder: folder)
     try FileSystem.remove(folder)
     #expect(throws: BlockStoreError.self) { try scratch.write([1], to: "block-0") }
     scratch.close()

@@ -71,7 +71,9 @@ struct DocumentationTests {
         known += 1
         let isModel = arguments.command == .check && Models.all.contains { $0.name == name }
         #expect(
-          isModel || ReferenceTests.scenarios.contains(name + ScenarioLocator.suffix), "\(line)")
+          isModel
+            || ReferenceTests.scenarios.map(Path.name).contains(name + ScenarioLocator.suffix),
+          "\(line)")
       }
     }
     #expect(known > 40)

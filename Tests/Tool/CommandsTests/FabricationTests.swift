@@ -112,7 +112,7 @@ struct FabricationTestsSlow {
       clients: {count: 1, load: {model: closed, commands: 1}}
       duration: 5 s
       formulas:
-        Judged: "forall m: G (submitted(command: m) -> !F outcome(command: m))"
+        Executed: "forall m: G (submitted(command: m) -> !F outcome(command: m))"
         Final: "forall m: G (outcome(command: m) -> F final(command: m))"
       check:
         commands: 0
@@ -120,10 +120,10 @@ struct FabricationTestsSlow {
         byzantine: {nodes: replica 1, closure: {}}
       """, to: file)
     let found = FabricationTests.nocturne([
-      "check", file, "--reduce", "hints", "--property", "Final", "--property", "Judged",
+      "check", file, "--reduce", "hints", "--property", "Final", "--property", "Executed",
     ])
     #expect(found.output.contains("verdict: Final violated"), "\(found.output)")
-    #expect(found.output.contains("verdict: Judged violated"), "\(found.output)")
+    #expect(found.output.contains("verdict: Executed violated"), "\(found.output)")
   }
 }
 

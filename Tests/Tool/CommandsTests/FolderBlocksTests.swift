@@ -12,19 +12,19 @@ struct FolderBlocksTests {
     let folder = Path.join(
       FileManager.default.temporaryDirectory.path, "nocturne-blocks-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(atPath: folder) }
-    let blocks = FolderBlocks(folder: Path.join(folder, "inner"))
+    let blocks = CheckpointFileStore(folder: Path.join(folder, "inner"))
     #expect(throws: BlockStoreError.missing("head")) { try blocks.read("head") }
     try blocks.write([1, 2, 3], to: "head")
     try blocks.write([], to: "visited-0-1")
     #expect(try blocks.read("head") == [1, 2, 3])
     #expect(try blocks.read("visited-0-1") == [])
     try blocks.write([4], to: "head")
-    #expect(try FolderBlocks(folder: blocks.folder).read("head") == [4])
-    try FolderBlocks(folder: folder).write([5], to: "secret")
+    #expect(try CheckpointFileStore(folder: blocks.folder).read("head") == [4])
+    try CheckpointFileStore(folder: folder).write([5], to: "secret")
     for name in ["../secret", "", ".", "..", "a/b", "Ä"] {
       #expect(throws: BlockStoreError.missing(name)) { try blocks.read(name) }
     }
-    let full = FolderBlocks(folder: Path.join(blocks.folder, "head"))
+    let full = CheckpointFileStore(folder: Path.join(blocks.folder, "head"))
     #expect(throws: BlockStoreError.self) { try full.write([6], to: "block") }
   }
 }

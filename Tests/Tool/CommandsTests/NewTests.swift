@@ -54,7 +54,8 @@ struct NewTests {
     "Names of systems that would not work are refused",
     arguments: ["", "pingPong", "Ping-Pong", "1Ping", "Äpfel", "Type", "Catalog", "A/B", "A.B"])
   func badSystems(name: String) {
-    #expect(NewName.problem(system: name, modules: SourceTree.modules(in: ReferenceTests.root)) != nil)
+    #expect(
+      NewName.problem(system: name, modules: SourceTree.modules(in: ReferenceTests.root)) != nil)
   }
 
   @Test("Lengths end at 64")

@@ -32,7 +32,8 @@ struct OptionEffectTests {
     "checkpoint-every": "1 s", "seed": "3", "dialect": "spin", "propositions": "three-phase",
   ]
 
-  /// Options whose effect these lines cannot show, with the start of those lines. Other tests cover them.
+  /// Options whose effect these lines cannot show, with the start of those lines. Other tests cover
+  /// them.
   private static let unseen = [
     "jobs": "run", "workers": "check two-phase-commit --out",
     "spill": "check two-phase-commit --out",  // Speed and memory.

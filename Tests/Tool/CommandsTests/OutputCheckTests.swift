@@ -27,9 +27,9 @@ struct OutputCheckTests {
   @Test("The check leaves nothing behind")
   func check() throws {
     let folder = try TemporaryFolder()
-    try AtomicFile.check(folder: Path.join(folder.path, "a/b"))
+    try AtomicFile.checkWritable(folder: Path.join(folder.path, "a/b"))
     #expect(try FileSystem.names(in: folder.path).isEmpty)
-    try AtomicFile.check(folder: folder.path)
+    try AtomicFile.checkWritable(folder: folder.path)
     #expect(try FileSystem.names(in: folder.path).isEmpty)
   }
 

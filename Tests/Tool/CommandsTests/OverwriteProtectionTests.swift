@@ -73,7 +73,7 @@ struct OverwriteProtectionTests {
     #expect(try FileSystem.names(in: folder.path) == [Path.name(of: busy.path)])
     try AtomicFile.write("y", to: folder.path + "/file")
     #expect(try FileSystem.names(in: folder.path) == [Path.name(of: busy.path), "file"])
-    busy.letGo()
+    busy.unlock()
     try AtomicFile.write("z", to: folder.path + "/file")
     #expect(try FileSystem.names(in: folder.path) == ["file"])
     let mine = [".my.writing-1", ".nocturne.writing-notes", ".paper.writing-plan.md.swp", "file"]
@@ -84,12 +84,12 @@ struct OverwriteProtectionTests {
   @Test("One process at a time saves to a folder of checkpoints")
   func checkpoints() throws {
     let folder = try TemporaryFolder()
-    let hold = try #require(try FolderBlocks(folder: folder.path + "/saved").take())
+    let hold = try #require(try CheckpointFileStore(folder: folder.path + "/saved").lock())
     let words = ["check", "two-phase-commit", "--checkpoint", folder.path + "/saved"]
     let console = CapturedConsole()
     #expect(Command.main(words, console: console) == .usage)
     #expect(console.errors.contains("[taken-checkpoint]"), "\(console.errors)")
-    hold.letGo()
+    hold.unlock()
     #expect(Command.main(words, console: console) == .met)
   }
 

@@ -109,7 +109,7 @@ struct ProcessTests {
   @Test("The first Ctrl-C sets a flag, the second ends the process")
   func interrupt() async {
     await #expect(processExitsWith: .signal(2)) {
-      Interrupt.catchFirst()
+      Interrupt.installHandlers()
       try #require(!Interrupt.isRequested)
       kill(getpid(), SIGINT)
       while !Interrupt.isRequested { usleep(1000) }  // Some thread takes the signal, soon.
@@ -122,7 +122,7 @@ struct ProcessTests {
   @Test("The first SIGTERM sets a flag, the second ends the process")
   func termination() async {
     await #expect(processExitsWith: .signal(15)) {
-      Interrupt.catchFirst()
+      Interrupt.installHandlers()
       kill(getpid(), SIGTERM)
       while !Interrupt.isRequested { usleep(1000) }
       usleep(150_000)
@@ -134,7 +134,7 @@ struct ProcessTests {
   @Test("Two signals in quick succession count as one")
   func twiceAtOnce() async {
     await #expect(processExitsWith: .exitCode(7)) {
-      Interrupt.catchFirst()
+      Interrupt.installHandlers()
       kill(getpid(), SIGTERM)
       kill(getpid(), SIGTERM)
       while !Interrupt.isRequested { usleep(1000) }
@@ -219,7 +219,9 @@ struct ProgressBarTests {
   @Test("Numbers and durations read well")
   func words() {
     #expect(
-      [0, 999, 1000, 1_234_567].map(ProgressBar.grouped) == ["0", "999", "1,000", "1,234,567"])
+      [0, 999, 1000, 1_234_567].map(ProgressBar.withThousandsSeparators) == [
+        "0", "999", "1,000", "1,234,567",
+      ])
     #expect([59, 200, 7500].map(ProgressBar.duration) == ["59 s", "3 min 20 s", "2 h 5 min"])
   }
 }

@@ -64,8 +64,8 @@ final class ProgressBoundTests {
 
   @Test("It is the sum of the waits, hops and writes that can come after each other")
   func sum() throws {
-    // A client's wait and a hop; three times 2 T_req, T_vc, a resend and two hops; six hops and the writes;
-    // what a replica that lags asks for twice, in milliseconds.
+    // A client's wait and a hop; three times 2 T_req, T_vc, a resend and two hops; six hops and the
+    // writes; what a replica that lags asks for twice, in milliseconds.
     let views = 3 * (2_400 + 1_200 + 1_000 + 100)
     let transfer = 2 * 1_000 + 4 * 50 + 40
     #expect(

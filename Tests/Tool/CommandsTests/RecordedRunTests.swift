@@ -64,7 +64,7 @@ struct RecordedRunTests {
   func failing() throws {
     let folder = try TemporaryFolder()
     let result = try Self.sweep(in: folder.path, seeds: "1..20")
-    let failing = try #require(StandingResult(result).report?.cases[0].each.first?.seed)
+    let failing = try #require(StoredResult(result).report?.cases[0].listedSeeds.first?.seed)
     try #require(failing > 1)
     let replayed = run(["replay", result])
     #expect(replayed.exit == .unmet)

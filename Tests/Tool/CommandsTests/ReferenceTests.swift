@@ -5,8 +5,8 @@ import Testing
 @testable import Host
 @testable import Runner
 
-/// `results/reference/digests.tsv` holds what seed 1 of every shipped scenario must give anywhere: in
-/// debug and in release, in any process, on any machine.
+/// `results/reference/digests.tsv` holds what seed 1 of every shipped scenario must give anywhere:
+/// in debug and in release, in any process, on any machine.
 @Suite("Reference digests")
 struct ReferenceTests {
   static let root = (0..<4).reduce(#filePath) { path, _ in Path.parent(of: path) }

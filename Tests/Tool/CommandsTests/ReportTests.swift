@@ -51,7 +51,8 @@ struct ReportTests {
       pauses: [{node: replicas, at: 900 ms, until: 1200 ms}]
       """
     let json = try TemporaryFolder().run(scenario, "--json").output
-    // Three writes to the log and three hops decide; the ledger's write and two more hops make it final.
+    // Three writes to the log and three hops decide; the ledger's write and two more hops make it
+    // final.
     let expected: [(String, UInt64)] = [
       ("latencyUs/consensus/max", 9_000), ("latencyUs/final/min", 112_000),
       ("latencyUs/final/max", 311_000),
@@ -177,8 +178,8 @@ struct ReportTests {
 
   @Test(
     "A streamed trace is the one that a folder of results holds",
-    arguments: [TraceForm.perfetto, .shiviz])
-  func traces(form: TraceForm) throws {
+    arguments: [TraceFormat.perfetto, .shiviz])
+  func traces(form: TraceFormat) throws {
     let folder = try TemporaryFolder()
     _ = try folder.run(
       "n: 7\nclients: {load: {commands: 27}}\ncosts: {verify.c: 1 ms}\ncrypto: ideal", "--trace",

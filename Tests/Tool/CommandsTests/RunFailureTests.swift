@@ -37,8 +37,9 @@ struct RunFailureTests {
     ])
   func impossibleStep(count: Int, hint: String) throws {
     let error = ScheduleError(
-      step: 1, reason: .nothingWaits, pending: (0..<count).map { "a\($0)" })
-    let result = RunFailure.step(try scheduled(), path: "steps.yaml", error).tell(CapturedConsole())
+      step: 1, reason: .inputNotPending, pending: (0..<count).map { "a\($0)" })
+    let result = RunFailure.step(try scheduled(), path: "steps.yaml", error).writeDiagnostics(
+      CapturedConsole())
     #expect(result.exit == .badInput)
     let diagnostic = try #require(result.diagnostics.first)
     #expect(diagnostic.file == "steps.yaml")
@@ -49,8 +50,9 @@ struct RunFailureTests {
 
   @Test("A step in the past has its own message")
   func pastStep() throws {
-    let error = ScheduleError(step: 1, reason: .past(now: Ticks(12_000)), pending: ["a0"])
-    let result = RunFailure.step(try scheduled(), path: "steps.yaml", error).tell(CapturedConsole())
+    let error = ScheduleError(step: 1, reason: .timeInPast(now: Ticks(12_000)), pending: ["a0"])
+    let result = RunFailure.step(try scheduled(), path: "steps.yaml", error).writeDiagnostics(
+      CapturedConsole())
     let diagnostic = try #require(result.diagnostics.first)
     #expect(
       diagnostic.message

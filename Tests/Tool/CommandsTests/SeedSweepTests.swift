@@ -104,7 +104,7 @@ final class SeedSweepTests {
     #expect(TextReport(whole).text.contains("1 to 20, 20 runs\n"))
     let part = ScenarioRun.extractCase(report, 1)
     #expect(part.runs == 10 && part.hasFailedFast)
-    report.isCut = true
+    report.isInterrupted = true
     #expect(ScenarioRun.extractCase(report, 0).outcome == .met, "it had ended before")
     #expect(ScenarioRun.extractCase(report, 1).outcome == .inconclusive)
   }

@@ -61,7 +61,7 @@ struct ShrinkLivenessTests {
     #expect(result.diagnostics.isEmpty)
     let schedule = try #require(result.cases.first?.scenario.schedule, "\(text)")
     #expect(schedule.steps.last?.action == .heal)
-    #expect(schedule.goesOn)
+    #expect(schedule.continuesAfterLastStep)
     #expect(schedule.steps.count <= subject.steps, "\(schedule.steps.count) steps in\n\(text)")
 
     guard subject.isFair else { return }

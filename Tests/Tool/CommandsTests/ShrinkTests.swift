@@ -39,7 +39,7 @@ struct ShrinkTests {
     /// Returns the original run and a runner for candidates.
     func failing() throws -> (FailingRun, CandidateRunner) {
       let arguments = try ArgumentParser.parse(words)
-      let input = try RunInput(scenario, arguments, Systems.all)
+      let input = try LoadedScenario(scenario, arguments, Systems.all)
       var trial = CandidateRunner(
         systems: Systems.all, seed: seed, crypto: nil, property: property, budget: 1_500
       ) {}
@@ -65,7 +65,8 @@ struct ShrinkTests {
   static let mutants: [(name: String, property: String)] = [
     ("frozenSequence", "S1"), ("showBeforeDurable", "S2"), ("finalAtOneAnchor", "S2f"),
     ("rawBatchTime", "L2"), ("skipLaneCheck", "L2c"), ("quorumOffByOne", "Agreement"),
-    ("skipWAL", "Agreement"), ("skipSignatureCheck", "Validity"), ("skipJudgedCheck", "Integrity"),
+    ("skipWAL", "Agreement"), ("skipSignatureCheck", "Validity"),
+    ("skipExecutedCheck", "Integrity"),
     ("frozenFloors", "OutcomeUnique"),
   ]
 
@@ -136,7 +137,7 @@ struct ShrinkTests {
   private static let largest = [
     "frozenSequence": 11, "showBeforeDurable": 5, "finalAtOneAnchor": 12, "rawBatchTime": 10,
     "skipLaneCheck": 10, "quorumOffByOne": 19, "skipWAL": 6, "skipSignatureCheck": 5,
-    "skipJudgedCheck": 12, "frozenFloors": 23, "n=4": 24, "noc-quorum-fork": 32,
+    "skipExecutedCheck": 12, "frozenFloors": 23, "n=4": 24, "noc-quorum-fork": 32,
   ]
 
   @Test("Of a shrunk schedule no step can be left out")
@@ -234,7 +235,7 @@ struct ShrinkTests {
       SourceText(name: "faulty", text: yaml), systems: Systems.schemas(Systems.all))
     #expect(file.diagnostics.isEmpty)
     let one = try #require(file.cases.first)
-    let drawn = try one.drawn(by: 1, listsSettings: true)
+    let drawn = try one.applyingDraws(seed: 1, listsSettings: true)
     let document = try #require(drawn.document)
     #expect(document.faults == ["byzantine.0.behaviours.0", "crashes.0"])
     var trial = CandidateRunner(

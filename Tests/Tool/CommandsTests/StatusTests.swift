@@ -56,7 +56,7 @@ final class StatusTests {
 
   /// Changes a record and renews its seal.
   private func forge(_ path: String, _ change: (inout ResultRecord) -> Void) throws {
-    var record = try #require(StandingResult(path).record)
+    var record = try #require(StoredResult(path).record)
     change(&record)
     let settings = RunSettings(
       command: ["nocturne", "run", "v", "--out", folder.path + "/elsewhere"], settings: [])
@@ -65,7 +65,7 @@ final class StatusTests {
   }
 
   private func forgeCase(_ path: String, _ change: (inout CaseReport) -> Void) throws {
-    var report = try #require(StandingResult(path).report)
+    var report = try #require(StoredResult(path).report)
     change(&report.cases[0])
     try forge(path) { $0.content = .result(report) }
   }
@@ -73,7 +73,7 @@ final class StatusTests {
   private func planned(_ text: String) throws -> ScenarioRun {
     let line = try ArgumentParser.parse(["run", folder.file("v.yaml", text), "--out", root])
     let run = try ScenarioRun(
-      RunInput(line.operands[0], line, Systems.all), line, CapturedConsole())
+      LoadedScenario(line.operands[0], line, Systems.all), line, CapturedConsole())
     try run.begin()
     return run
   }
@@ -123,7 +123,7 @@ final class StatusTests {
     let run = try planned(sound + "canary: {set: {parameters.votesOnce: false}, seeds: 1..4}")
     var report = try run.perform()
     #expect(report.isMet)
-    (report.isCut, report.canaries) = (true, [])
+    (report.isInterrupted, report.canaries) = (true, [])
     try run.writeFolders(run.sweep.markingMissingWork(report))
     expectEverywhere(.inconclusive)
     #expect(call("replay \(good).interrupted").exit == .inconclusive)
@@ -171,7 +171,7 @@ final class StatusTests {
     #expect(call("merge @/r --out @/r --each").exit == .met)
     expectEverywhere(.met)
     #expect(call("replay \(good)").exit == .met)
-    try forgeCase(good) { $0.each[0].traceDigest = "another build" }
+    try forgeCase(good) { $0.listedSeeds[0].traceDigest = "another build" }
     #expect(call("replay \(good)").exit == .unmet)
   }
 
@@ -186,7 +186,7 @@ final class StatusTests {
       try run(sound, "--shard 1/1 --out @/s")
       try forge(path) {
         $0.content = .shard(
-          Shard(number: 1, count: count, sums: .init(repeating: CaseSum(), count: cases)))
+          Shard(number: 1, count: count, sums: .init(repeating: CaseTotals(), count: cases)))
       }
       #expect(call("merge @/s --out @/r").exit == .badInput)
     }
@@ -224,7 +224,7 @@ final class StatusTests {
     for options in ["x.pdf", "x.csv --format junit", "x.html --compare @/r"] {
       #expect(call("report @/r --out @/\(options)").exit == .usage)
     }
-    try OwnFile.write(sound, to: folder.path + "/small.yaml")
+    try SealedFile.write(sound, to: folder.path + "/small.yaml")
     #expect(call("report @/r --format html --out @/small.yaml").exit == .inputOutput)
   }
 

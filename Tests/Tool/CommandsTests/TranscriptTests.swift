@@ -3,8 +3,8 @@ import FoundationEssentials
 @testable import Host
 import Testing
 
-/// Each file in `Tests/Fixtures/Transcripts/` holds command lines and all they print: results as they are, errors
-/// after `! `, the exit code after `= `.
+/// Each file in `Tests/Fixtures/Transcripts/` holds command lines and all they print: results as
+/// they are, errors after `! `, the exit code after `= `.
 @Suite("Transcripts")
 struct TranscriptTests {
   static let folder = Path.join(ReferenceTests.root, "Tests/Fixtures/Transcripts")

@@ -114,7 +114,7 @@ struct DocumentTests {
 
   @Test("A replay that stops shows the state of each node")
   func stop() throws {
-    let stop = RunDocument.Stop(
+    let stop = RunDocument.ClusterSnapshot(
       step: 12, state: [("replica 1", "view 0"), ("replica 0", "\"x\"\n")])
     let json = try Self.read(
       RunDocument([Samples.happy], exit: 0, stop: stop).json(command: "replay"))

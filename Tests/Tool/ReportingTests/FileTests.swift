@@ -11,7 +11,7 @@ struct FileTests {
     settings: [("cluster.n", "4"), ("network.delay", "25 ms"), ("note", "two\nlines")])
 
   @Test("A text trace has aligned columns, with facts below each event")
-  func traceText() throws { try expectGolden(TraceText.plain(Samples.trace), "trace.txt") }
+  func traceText() throws { try expectGolden(TraceText.plainText(Samples.trace), "trace.txt") }
 
   @Test("Events as JSON Lines")
   func traceLines() throws {
@@ -20,7 +20,7 @@ struct FileTests {
     let lines = text.split(separator: "\n")
     #expect(lines.count == 3)
     for line in lines { #expect(JSONValue(String(line)) != nil) }
-    #expect(TraceText.plain([]) == "")
+    #expect(TraceText.plainText([]) == "")
     #expect(TraceText.jsonLines([]) == "")
   }
 
@@ -78,7 +78,7 @@ struct FileTests {
       ("a/b\\c", "a%2Fb%5Cc"), ("100 %", "100%20%25"), ("é", "%C3%A9"), ("\0\n", "%00%0A"),
     ])
   func fileName(text: String, name: String) {
-    #expect(FileName.of(text) == name)
+    #expect(FileName.encode(text) == name)
   }
 
   /// Two cases in one folder would overwrite each other.
@@ -95,7 +95,7 @@ struct FileTests {
       texts.append(Array(parts.joined().utf8))
     }
     let distinct = Set(texts)
-    let names = distinct.map { FileName.of(String(decoding: $0, as: UTF8.self)) }
+    let names = distinct.map { FileName.encode(String(decoding: $0, as: UTF8.self)) }
     #expect(Set(names).count == distinct.count)
     #expect(distinct.count > 1_000)
     for name in names {
@@ -112,7 +112,7 @@ struct FileTests {
       ("a\nb'\\", #"$'a\012b\'\\'"#), ("\u{9B}", #"$'\302\233'"#), ("*", "'*'"),
     ])
   func shellWord(word: String, quoted: String) {
-    #expect(ShellWord.quoted(word) == quoted)
+    #expect(ShellQuoting.quoted(word) == quoted)
   }
 
   @Test(
@@ -123,9 +123,9 @@ struct FileTests {
       (.max, "18,446,744,073,709,551,615", "18,446,744,073,709,551.615"),
     ] as [(UInt64, String, String)])
   func quantity(value: UInt64, count: String, thousandths: String) {
-    #expect(Quantity.count(value) == count)
-    #expect(Quantity.thousandths(value) == thousandths)
-    #expect(Quantity.count(-1_234) == "-1,234")
-    #expect(Quantity.count(-123) == "-123")
+    #expect(NumberFormat.count(value) == count)
+    #expect(NumberFormat.threeDecimals(value) == thousandths)
+    #expect(NumberFormat.count(-1_234) == "-1,234")
+    #expect(NumberFormat.count(-123) == "-123")
   }
 }

@@ -14,14 +14,14 @@ struct JSONWriterTests {
   @Test("Keys keep their order, and values keep their types")
   func orderAndKinds() {
     let text = document { json in
-      json.member("schema", 1)
-      json.member("command", "run")
-      json.member("met", true)
-      json.member("obligation", nil as String?)
-      json.member("p99", nil as Int?)
+      json.field("schema", 1)
+      json.field("command", "run")
+      json.field("met", true)
+      json.field("obligation", nil as String?)
+      json.field("p99", nil as Int?)
       json.object("parameters") { _ in }
       json.array("each") { json in
-        json.object { $0.member("seed", 7 as UInt64) }
+        json.object { $0.field("seed", 7 as UInt64) }
         json.element("x")
         json.element(false)
         json.element(-3)
@@ -38,8 +38,8 @@ struct JSONWriterTests {
   @Test("Integers keep every digit at both ends of their range")
   func extremes() {
     let text = document { json in
-      json.member("max", UInt64.max)
-      json.member("min", Int64.min)
+      json.field("max", UInt64.max)
+      json.field("min", Int64.min)
     }
     #expect(text == #"{"max":18446744073709551615,"min":-9223372036854775808}"#)
   }

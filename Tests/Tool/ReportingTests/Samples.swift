@@ -26,8 +26,8 @@ enum Samples {
     record.throughput.completed = requests
     record.longestQueue = 3
     record.properties = [
-      PropertyRecord(name: "S1", tla: "EventLedger!S1", judgement: Judgement(.holds)),
-      PropertyRecord(name: "L2", tla: nil, judgement: Judgement(.presumablyHolds)),
+      PropertyRecord(name: "S1", tla: "EventLedger!S1", result: MonitorResult(.holds)),
+      PropertyRecord(name: "L2", tla: nil, result: MonitorResult(.presumablyHolds)),
     ]
     for (stage, delay) in [("visible", 0), ("final", 25_000)] as [(String, UInt64)] {
       var histogram = Histogram(digits: .five)
@@ -38,7 +38,7 @@ enum Samples {
     record.load.admitted = requests
     record.load.completed = requests
     for (label, copies) in [("REQUEST", 1), ("EVENT", 2)] as [(String, UInt64)] {
-      var type = MessageRecord.ByType(label: label)
+      var type = MessageRecord.TypeCounts(label: label)
       type.sent = copies * requests
       type.delivered = copies * requests
       type.bytes = 132 * copies * requests
@@ -71,7 +71,7 @@ enum Samples {
     expectations.figures = [
       ("visible.p50", "us", .equal(160_064, tolerance: 0)), ("completed", "count", .atLeast(1)),
     ]
-    var fold = CaseFold(name: "", parameters: [], expectations: expectations)
+    var fold = CaseAggregator(name: "", parameters: [], expectations: expectations)
     fold.add(record(seed: 1, requests: 3, visible: 160_064, step: 0))
     let item = fold.report { "nocturne replay noc-happy-160 --seed \($0)" }
     return Self.report(
@@ -95,7 +95,7 @@ enum Samples {
   }()
 
   private static func sweepCase(_ index: Int, _ delay: UInt64) -> CaseReport {
-    let value = Quantity.milliseconds(delay)
+    let value = NumberFormat.milliseconds(delay)
     let name = "d_r=\(value)"
     var expectations = CaseExpectations()
     expectations.figures = [
@@ -103,21 +103,21 @@ enum Samples {
       ("throughput", "perSecondMilli", .above(9_000)), ("messages.bytes", "bytes", .atMost(10_000)),
     ]
     expectations.properties = [("L2", VerdictExpectation([.presumablyHolds, .vacuous]))]
-    var fold = CaseFold(name: name, parameters: [("d_r", value)], expectations: expectations)
+    var fold = CaseAggregator(name: name, parameters: [("d_r", value)], expectations: expectations)
     fold.messageTypes = ["REQUEST", "EVENT"]
     for seed in 1...200 as ClosedRange<UInt64> {
       var record = record(seed: seed, requests: 10, visible: 160_064 + 3 * delay, step: seed)
       if index == 5, seed % 9 == 8 {
-        record.properties[0].judgement = Judgement(
+        record.properties[0].result = MonitorResult(
           .violated,
           violation: Violation(
-            at: Moment(step: 41, microseconds: 61_064, node: 2),
+            at: RunPosition(step: 41, microseconds: 61_064, node: 2),
             "replica 2 binds slot 3 to 9f3a21, which replica 0 has bound to 77c0de since step 29"))
-        record.properties[1].judgement = Judgement(
+        record.properties[1].result = MonitorResult(
           .presumablyViolated, obligation: "request 7 is open since 12.000 ms")
         record.ending = .eventLimit
         record.load.completed -= 2
-        record.load.censored = 2
+        record.load.unfinished = 2
         record.messages.drops[1] = 31
         record.faults = [
           FaultRecord(kind: "drop", requested: 31, injected: 31, effective: 30),
@@ -137,7 +137,8 @@ enum Samples {
         ("loss", "0.\(number) %"), ("bandwidth", "100 MB/s"),
       ]
       let name = parameters.map { "\($0.0)=\($0.1)" }.joined(separator: ",")
-      var fold = CaseFold(name: name, parameters: parameters, expectations: CaseExpectations())
+      var fold = CaseAggregator(
+        name: name, parameters: parameters, expectations: CaseExpectations())
       fold.add(record(seed: 9, requests: 1_200, visible: 40_000_000))
       return fold.report { "nocturne replay grid --seed \($0) --case '\(name)'" }
     }

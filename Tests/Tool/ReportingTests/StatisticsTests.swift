@@ -8,7 +8,7 @@ import Testing
 struct StatisticsTests {
   /// Counts how many of 1,000 comparisons give `answer`. The two sides have independent noise.
   private func count(
-    _ answer: Comparison.Answer, slowdown: UInt64, noise: UInt64, seeds: UInt64 = 10,
+    _ answer: BaselineComparison.Answer, slowdown: UInt64, noise: UInt64, seeds: UInt64 = 10,
     threshold: Int = 2
   ) -> Int {
     var stream = RandomStream(seed: 1, name: "latencies", index: 0)
@@ -20,7 +20,8 @@ struct StatisticsTests {
       }
     }
     return (0..<1_000).count { _ in
-      Comparison([("", samples(100 + slowdown), samples(100))], percent: threshold).answer == answer
+      BaselineComparison([("", samples(100 + slowdown), samples(100))], percent: threshold).answer
+        == answer
     }
   }
 
@@ -42,10 +43,10 @@ struct StatisticsTests {
       sample.perSecondMilli = 1_600
       return sample
     }
-    func answer(seeds: Int, _ change: (inout SeedSample) -> Void) -> Comparison.Answer {
+    func answer(seeds: Int, _ change: (inout SeedSample) -> Void) -> BaselineComparison.Answer {
       var samples = baseline
       for index in 0..<seeds { change(&samples[index]) }
-      return Comparison([("", samples, baseline)], percent: 2).answer
+      return BaselineComparison([("", samples, baseline)], percent: 2).answer
     }
     #expect(answer(seeds: 10) { $0.perSecondMilli = 1_599 } == .noDifference)
     #expect(answer(seeds: 10) { $0.perSecondMilli = 528 } == .slower)
@@ -65,12 +66,12 @@ struct StatisticsTests {
   func coverage() {
     var stream = RandomStream(seed: 1, name: "latencies", index: 0)
     let hits = (0..<200).count { _ in
-      var fold = CaseFold(name: "", parameters: [], expectations: CaseExpectations())
+      var fold = CaseAggregator(name: "", parameters: [], expectations: CaseExpectations())
       // All requests of a seed have the same offset, so they are strongly correlated.
       for seed in 1...10 as ClosedRange<UInt64> {
         fold.add(Samples.record(seed: seed, requests: 101, visible: stream.below(101), step: 2))
       }
-      return fold.report { _ in "" }.interval(ofPercentile: 0)?.contains(150) == true
+      return fold.report { _ in "" }.confidenceInterval(ofPercentile: 0)?.contains(150) == true
     }
     #expect((180...198).contains(hits))
   }
@@ -92,12 +93,12 @@ struct StatisticsTests {
       guard let read = try? Measurements(canonicalBytes: bytes), read.isWellFormed else { continue }
       report.cases[0].measured = read
       for other in [read, sound] { report.cases[0].measured.merge(other) }
-      #expect(!Page(report, commands: [], diagrams: []).html.isEmpty)
+      #expect(!HTMLReport(report, commands: [], diagrams: []).html.isEmpty)
     }
   }
 
-  @Test("Exports match their golden files", arguments: [Export.markdown, .junit, .hlog])
-  func exports(form: Export) throws {
+  @Test("Exports match their golden files", arguments: [ExportFormat.markdown, .junit, .hlog])
+  func exports(form: ExportFormat) throws {
     try expectGolden(
       form.text(form == .hlog ? Samples.happy : Samples.sweep), "export.\(form.rawValue)")
   }

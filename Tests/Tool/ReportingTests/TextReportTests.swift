@@ -64,7 +64,7 @@ struct TextReportTests {
   @Test("A latency table that is too wide is transposed, not truncated")
   func transposed() throws {
     var report = Samples.happy
-    var fold = CaseFold(name: "", parameters: [], expectations: CaseExpectations())
+    var fold = CaseAggregator(name: "", parameters: [], expectations: CaseExpectations())
     fold.add(Samples.record(seed: 1, requests: 200_000, visible: 1_234_567_890, step: 100))
     report.cases = [fold.report { _ in "" }]
     let lines = Self.lines(report)
@@ -87,11 +87,11 @@ struct TextReportTests {
     #expect(
       Self.lines(report).contains("All expectations are met: 2 verdicts and 2 figures."))
     report.cases[0].properties[1].verdict = .inconclusive
-    report.cases[0].properties[1].judgement = Judgement(.inconclusive)
+    report.cases[0].properties[1].result = MonitorResult(.inconclusive)
     #expect(Self.lines(report).contains("UNDECIDED, because a limit came first:"))
     report.cases[0].figures[0].isMet = false
     #expect(Self.lines(report).contains("NOT all expectations are met:"))
-    report.isCut = true
+    report.isInterrupted = true
     report.verified = 4
     report.mismatches = 1
     let lines = Self.lines(report)
@@ -109,7 +109,7 @@ struct TextReportTests {
     report.cases[0].properties[0].tla = "\u{1B}c"
     report.cases[0].latencies[0].stage = "v\u{9B}"
     report.cases[0].messages.byType[0].label = "\u{1B}"
-    report.cases[0].computed = [DrawnValue(path: "x", value: "\u{1B}")]
+    report.cases[0].computed = [ScenarioValue(path: "x", value: "\u{1B}")]
     let text = TextReport(report).text
     let isClean = text.unicodeScalars.allSatisfy {
       $0 == "\n" || ![.control, .format].contains($0.properties.generalCategory)

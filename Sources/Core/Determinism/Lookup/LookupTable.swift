@@ -40,7 +40,7 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
 
   /// The entries, sorted by key.
   public func sorted() -> [(key: Key, value: Value)] where Key: Comparable {
-    (slots + [Slot(key: Key.vacant, value: vacantValue)])
+    (slots + [Slot(key: Key.emptySentinel, value: vacantValue)])
       .compactMap { slot in slot.value.map { (key: slot.key, value: $0) } }.sorted {
         $0.key < $1.key
       }
@@ -48,7 +48,7 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
 
   @inlinable
   public subscript(key: Key) -> Value? {
-    if key == Key.vacant { return vacantValue }
+    if key == Key.emptySentinel { return vacantValue }
     if slots.isEmpty { return nil }
     return slots[findSlot(of: key)].value
   }
@@ -57,7 +57,7 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
   @inlinable
   @discardableResult
   public mutating func insert(_ key: Key, _ value: Value) -> Value? {
-    if key == Key.vacant {
+    if key == Key.emptySentinel {
       defer { vacantValue = value }
       return vacantValue
     }
@@ -81,7 +81,7 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
   @inlinable
   @discardableResult
   public mutating func remove(_ key: Key) -> Value? {
-    if key == Key.vacant {
+    if key == Key.emptySentinel {
       defer { vacantValue = nil }
       return vacantValue
     }
@@ -93,14 +93,14 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
     var next = (hole &+ 1) & mask
     while slots[next].value != nil {
       // Shift a key back into the hole, unless its home slot is after the hole.
-      let start = Int(truncatingIfNeeded: slots[next].key.scattered) & mask
+      let start = Int(truncatingIfNeeded: slots[next].key.stableHash) & mask
       if (next &- start) & mask >= (next &- hole) & mask {
         slots[hole] = slots[next]
         hole = next
       }
       next = (next &+ 1) & mask
     }
-    slots[hole] = Slot(key: Key.vacant, value: nil)
+    slots[hole] = Slot(key: Key.emptySentinel, value: nil)
     return before
   }
 
@@ -110,7 +110,7 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
     vacantValue = nil
     if used == 0 { return }
     used = 0
-    for index in slots.indices { slots[index] = Slot(key: Key.vacant, value: nil) }
+    for index in slots.indices { slots[index] = Slot(key: Key.emptySentinel, value: nil) }
   }
 
   /// The slot that holds the key, or the empty slot where it would be inserted.
@@ -118,8 +118,8 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
   @inline(__always)
   func findSlot(of key: Key) -> Int {
     let mask = slots.count &- 1
-    var index = Int(truncatingIfNeeded: key.scattered) & mask
-    while slots[index].key != key && slots[index].key != Key.vacant {
+    var index = Int(truncatingIfNeeded: key.stableHash) & mask
+    while slots[index].key != key && slots[index].key != Key.emptySentinel {
       index = (index &+ 1) & mask
     }
     return index
@@ -129,7 +129,7 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
   @inline(never)
   mutating func grow() {
     let before = slots
-    let vacant = Slot(key: Key.vacant, value: nil)
+    let vacant = Slot(key: Key.emptySentinel, value: nil)
     slots = [Slot](repeating: vacant, count: Swift.max(8, 2 * before.count))
     for entry in before where entry.value != nil {
       slots[findSlot(of: entry.key)] = entry

@@ -9,39 +9,40 @@ public import Machine
 public struct ReductionHints<N: Node>: Sendable {
   /// Classifies a message from a sender, given the receiver's state. The search overrides the
   /// answer if the node's real step contradicts it.
-  public let timeliness: @Sendable (N, N.S.Message, NodeID, _ isInLastView: Bool) -> Timeliness
+  public let relevance: @Sendable (N, N.S.Message, NodeID, _ isInLastView: Bool) -> MessageRelevance
   /// Whether an input commutes with other steps, so that the search may deliver it immediately.
   ///
   /// For a node that may crash, the search asks only about redeliverable messages and local inputs.
   /// A write lost in a crash is equivalent to a write that never began.
-  public let routine: @Sendable (N, Input<N.S>, SearchAssumptions) -> Commutativity
+  public let commutativity: @Sendable (N, Input<N.S>, SearchAssumptions) -> Commutativity
   /// Whether a message's meaning is independent of its sender.
   public let isSenderIndependent: @Sendable (N.S.Message) -> Bool
   /// Returns the node with the omitted fields reset.
-  public let simplified: @Sendable (N, Omissions) -> N
+  public let simplified: @Sendable (N, OmittedState) -> N
 
   public init(
-    timeliness: @escaping @Sendable (N, N.S.Message, NodeID, _ isInLastView: Bool) -> Timeliness,
-    routine: @escaping @Sendable (N, Input<N.S>, SearchAssumptions) -> Commutativity,
+    relevance:
+      @escaping @Sendable (N, N.S.Message, NodeID, _ isInLastView: Bool) -> MessageRelevance,
+    commutativity: @escaping @Sendable (N, Input<N.S>, SearchAssumptions) -> Commutativity,
     isSenderIndependent: @escaping @Sendable (N.S.Message) -> Bool = { _ in false },
-    simplified: @escaping @Sendable (N, Omissions) -> N = { node, _ in node }
+    simplified: @escaping @Sendable (N, OmittedState) -> N = { node, _ in node }
   ) {
-    (self.timeliness, self.routine) = (timeliness, routine)
+    (self.relevance, self.commutativity) = (relevance, commutativity)
     (self.isSenderIndependent, self.simplified) = (isSenderIndependent, simplified)
   }
 
   /// Adapts the hints to a node type that wraps `N`. They apply only if `isKnown` is true.
-  public func inside<Outer: Node>(
+  public func adaptedToWrapper<Outer: Node>(
     _ inner: @escaping @Sendable (Outer) -> (node: N, isKnown: Bool)
   ) -> ReductionHints<Outer> where Outer.S == N.S {
     ReductionHints<Outer>(
-      timeliness: { [classify = timeliness] outer, message, sender, isInLastView in
+      relevance: { [classify = relevance] outer, message, sender, isInLastView in
         let (node, isKnown) = inner(outer)
-        return isKnown ? classify(node, message, sender, isInLastView) : .due
+        return isKnown ? classify(node, message, sender, isInLastView) : .actionable
       },
-      routine: { [classify = routine] outer, input, assumptions in
+      commutativity: { [classify = commutativity] outer, input, assumptions in
         let (node, isKnown) = inner(outer)
-        return isKnown ? classify(node, input, assumptions) : .no
+        return isKnown ? classify(node, input, assumptions) : .never
       }, isSenderIndependent: isSenderIndependent)
   }
 }

@@ -122,7 +122,8 @@ extension ClusterCore {
   private func appendMoves(_ event: Event, _ list: inout MoveList, removing position: Int? = nil) {
     let (kind, pending) = (event.kind, event.input)
     let timing =
-      hints != nil && kind == .deliver ? messageRelevance(of: pending, at: list.snapshot) : .due
+      hints != nil && kind == .deliver
+      ? messageRelevance(of: pending, at: list.snapshot) : .actionable
     if !mustExploreDelivery(pending, for: timing, in: list) { return }
     var rest = list.inbox
     if let position, kind != .deliver || bounds.network != .set { rest.remove(at: position) }
@@ -135,11 +136,11 @@ extension ClusterCore {
         inbox.removeAll { !isMessage($0) && !canFire($0, at: result.snapshot) }
       }
       // Skip a premature message, unless it has a visible effect or changes a timer.
-      if timing == .early, isSilent, inbox == rest { continue }
+      if timing == .buffered, isSilent, inbox == rest { continue }
       // Discard obsolete messages.
       if hints != nil {
         inbox.removeAll {
-          isMessage($0) && self.messageRelevance(of: $0, at: result.snapshot) == .late
+          isMessage($0) && self.messageRelevance(of: $0, at: result.snapshot) == .obsolete
         }
       }
       var move = makeMove(event, result, at: list.snapshot)

@@ -29,7 +29,7 @@ extension ClusterCore {
     var firstSend: UInt32
     var sendCount: UInt32 = 0
     var overheard: UInt32 = 0
-    var commutativity = Commutativity.no
+    var commutativity = Commutativity.never
     /// See `Move.choice`.
     var choice: UInt32 = 0
     /// The changes to the node's own inbox: timers, and messages to itself.
@@ -157,7 +157,7 @@ extension ClusterCore {
     let mayCrash = snapshotSummaries[Int(id)].mayCrash
     var recovered: [N.S.Fact] = []
     if case .start(let durable) = input, event.cost == .restart {
-      recovered = N.S.facts(keptBy: routes.nodeID(Int(snapshot.nodeIndex)), durable)
+      recovered = N.S.facts(recoveredBy: routes.nodeID(Int(snapshot.nodeIndex)), durable)
     }
     for outcome in runStep(of: input, at: snapshot) {
       var result = applyEffects(of: outcome, from: id, recovered: recovered)
@@ -239,21 +239,21 @@ extension ClusterCore {
   func commutativity(_ input: Input<N.S>, at id: UInt32) -> Commutativity {
     let summary = snapshotSummaries[Int(id)]
     // Early delivery to the adversary is harmless: its forgeries can still arrive at any time.
-    if takesEagerMoves, adversary.contains(NodeID(summary.nodeIndex)) { return .yes }
+    if takesEagerMoves, adversary.contains(NodeID(summary.nodeIndex)) { return .always }
     guard takesEagerMoves, let hints, let node = snapshots[id].node, !isByzantine(summary.nodeIndex)
     else {
-      return .no
+      return .never
     }
     var assumptions = SearchAssumptions()
-    (assumptions.viewsLeft, assumptions.liars) = (
+    (assumptions.viewsLeft, assumptions.byzantineCount) = (
       summary.viewsLeft, forgeries.isEmpty ? 0 : adversary.count
     )
     if summary.mayCrash {
-      if mustConsumeMessages { return .no }
-      if case .received = input, bounds.network != .set { return .no }
+      if mustConsumeMessages { return .never }
+      if case .received = input, bounds.network != .set { return .never }
       assumptions.mayCrash = true
     }
-    return hints.routine(node, input, assumptions)
+    return hints.commutativity(node, input, assumptions)
   }
 
   /// Applies the effects of a step, and interns the result.
@@ -271,7 +271,7 @@ extension ClusterCore {
       case .send(let message, let receiver): send(message, [receiver], from: nodeIndex, &result)
       case .broadcast(let message, let receivers):
         send(message, receivers, from: nodeIndex, &result)
-      case .lies(let effects):
+      case .byzantine(let effects):
         for case .message(let message, let receivers, _, _) in effects {
           send(message, receivers, from: nodeIndex, &result)
         }
@@ -283,7 +283,7 @@ extension ClusterCore {
         }
       case .write(let record, let store, let ticket):
         snapshot.stores[Int(store.index)].pending.append(.init(record, ticket))
-      case .forget(let ticket, let store):
+      case .deleteRecords(let ticket, let store):
         snapshot.stores[Int(store.index)].durable.removeAll { $0.ticket <= ticket }
         let before = snapshot.stores[Int(store.index)].forgotten
         snapshot.stores[Int(store.index)].forgotten = max(ticket, before ?? ticket)
@@ -320,10 +320,10 @@ extension ClusterCore {
   }
 
   private func canReuseSignatures(of message: N.S.Message, at nodeIndex: Int) -> Bool {
-    guard let schemes = setting.schemes, schemes.nodes.contains(NodeID(nodeIndex)) else {
+    guard let schemes = setting.signatureReuse, schemes.nodes.contains(NodeID(nodeIndex)) else {
       return false
     }
-    return schemes.makesUse(nodes[nodeIndex].node, message)
+    return schemes.canForge(nodes[nodeIndex].node, message)
   }
 
   private func send(

@@ -8,7 +8,7 @@ extension ClusterSystem {
   ///
   /// Deadlines are dropped: "within a time" becomes "eventually".
   static func makeModelProperty<Fact>(_ property: Property<Fact>) -> ModelProperty {
-    guard case .formula(let formula) = property.judge else {
+    guard case .formula(let formula) = property.implementation else {
       preconditionFailure("\(property.name) has no formula")
     }
     let safe = "!\(property.name)_violated"

@@ -30,7 +30,7 @@ struct MonitorStates<Fact: Canonical & Sendable> {
 
   private struct State {
     /// Nil if there are no fact properties.
-    var monitor: (any FormulaJudge<Fact>)?
+    var monitor: (any FormulaSetMonitoring<Fact>)?
     var letter: UInt64
     /// The ID of the fact batch that first led to this state from `parent`.
     var lastBatch: UInt32 = 0
@@ -40,7 +40,8 @@ struct MonitorStates<Fact: Canonical & Sendable> {
 
   let properties: [FormulaProperty<Fact>]
   /// The order-sensitive properties, each with a monitor that identifies the facts it observes.
-  private let orderSensitive: [(property: FormulaProperty<Fact>, monitor: any FormulaJudge<Fact>)]
+  private let orderSensitive:
+    [(property: FormulaProperty<Fact>, monitor: any FormulaSetMonitoring<Fact>)]
   /// Whether emitted facts are never retracted.
   private let factsArePermanent: Bool
   /// For each property, whether any of its events has occurred. Used to detect vacuity.
@@ -54,20 +55,20 @@ struct MonitorStates<Fact: Canonical & Sendable> {
   init(_ properties: [Property<Fact>], correct: NodeSet, factsArePermanent: Bool) {
     self.factsArePermanent = factsArePermanent
     self.properties = properties.map { property in
-      guard case .formula(let formula) = property.judge else {
+      guard case .formula(let formula) = property.implementation else {
         preconditionFailure("\(property.name) has no formula")
       }
       return formula
     }
     exercised = properties.map { _ in false }
     orderSensitive = self.properties.filter { !$0.ignoresOrder }.compactMap { property in
-      FormulaProperty.judge([property]).map { (property, $0) }
+      FormulaProperty.makeMonitor([property]).map { (property, $0) }
     }
     // ID 0 is reserved for the empty batch and for the initial state.
     _ = batches.intern(bytes: []) { FactBatch(facts: [], node: 0) }
-    var monitor = FormulaProperty.judge(self.properties)
-    monitor?.keepRows()
-    monitor?.began(correct: correct)
+    var monitor = FormulaProperty.makeMonitor(self.properties)
+    monitor?.storeFullTuples()
+    monitor?.runDidStart(correct: correct)
     _ = intern(State(monitor: monitor, letter: 0))
   }
 
@@ -81,7 +82,7 @@ struct MonitorStates<Fact: Canonical & Sendable> {
   /// Interns the facts of a step. Returns 0 if no property observes any of them.
   mutating func intern(_ facts: [(fact: Fact, latch: FactChange)], at nodeIndex: Int) -> UInt32 {
     guard let monitor = states[0].monitor else { return 0 }
-    let facts = facts.filter { monitor.hears($0.fact) }
+    let facts = facts.filter { monitor.isRelevant($0.fact) }
     if facts.isEmpty { return 0 }
     var writer = CanonicalWriter(capacity: 128)
     writer.put(UInt16(nodeIndex))
@@ -97,9 +98,12 @@ struct MonitorStates<Fact: Canonical & Sendable> {
 
   private func orderSensitivity(of fact: Fact) -> OrderSensitivity {
     orderSensitive.map { property, monitor -> OrderSensitivity in
-      guard monitor.hears(fact) else { return .insensitive }
-      guard factsArePermanent, let pulse = monitor.pulse(of: fact) else { return .sensitive }
-      let isHardest = !monitor.speaks(of: pulse) || property.isStrictest(withPulseFirst: pulse)
+      guard monitor.isRelevant(fact) else { return .insensitive }
+      guard factsArePermanent, let pulse = monitor.singleStepProposition(of: fact) else {
+        return .sensitive
+      }
+      let isHardest =
+        !monitor.usesProposition(pulse) || property.preservesViolations(whenEmittedEarlier: pulse)
       return isHardest ? .stricterWhenEarlier : .sensitive
     }.max() ?? .insensitive
   }
@@ -116,14 +120,14 @@ struct MonitorStates<Fact: Canonical & Sendable> {
     guard id != 0, var monitor = before.monitor else { return state }
     let (factBatch, length) = (batches[id], before.depth + 1)
     // Add an empty step after each batch, so that momentary facts (pulses) become false again.
-    var moment = Moment(step: 2 * length, microseconds: 0, node: factBatch.node)
+    var moment = RunPosition(step: 2 * length, microseconds: 0, node: factBatch.node)
     for (fact, change) in factBatch.facts {
       monitor.observe(fact, change, at: moment)
     }
-    monitor.settle()
+    monitor.evaluateStep()
     moment.step += 1
     monitor.advance(to: moment)
-    monitor.settle()
+    monitor.evaluateStep()
     return self.intern(
       State(monitor: monitor, letter: 0, lastBatch: id, parent: state, depth: length))
   }
@@ -133,10 +137,10 @@ struct MonitorStates<Fact: Canonical & Sendable> {
     var writer = CanonicalWriter(capacity: 256)
     if let monitor = state.monitor {
       for index in properties.indices {
-        let standing = monitor.standing(index)
+        let standing = monitor.status(index)
         if standing.isViolated { state.letter |= 1 << UInt64(2 * index) }
-        if standing.isOpen { state.letter |= 2 << UInt64(2 * index) }
-        if standing.isUnsure { hasDiscarded = true }
+        if standing.isPending { state.letter |= 2 << UInt64(2 * index) }
+        if standing.dependsOnCollectedFacts { hasDiscarded = true }
         if standing.isExercised { exercised[index] = true }
       }
       if !monitor.encodeState(into: &writer) {

@@ -126,7 +126,7 @@ struct PostGSTRun<N: Node> {
       case .observe(let fact, let latch): facts.append((fact, latch))
       case .setTimer(let timer, _): setTimer(timer, at: nodeIndex)
       case .cancelTimer(let timer): cancelTimer(timer, at: nodeIndex)
-      case .forget, .lies, .measure: break
+      case .deleteRecords, .byzantine, .measure: break
       }
     }
     monitorState = core.monitors.observe(

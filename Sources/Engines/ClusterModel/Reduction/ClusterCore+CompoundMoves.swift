@@ -72,18 +72,18 @@ extension ClusterCore {
     if hints == nil { return local }
     let (snapshot, waiting) = (locals[Int(local)].snapshot, inbox(of: local))
     let timely = waiting.filter {
-      !isMessage($0) || messageRelevance(of: $0, at: snapshot) != .late
+      !isMessage($0) || messageRelevance(of: $0, at: snapshot) != .obsolete
     }
     return timely.count == waiting.count ? local : replaceInbox(of: local, with: timely)
   }
 
   /// Returns the relevance of the message that a move delivers; `.actionable` for other moves.
-  private func messageRelevance(of move: Move, at path: SilentPath) -> Timeliness {
+  private func messageRelevance(of move: Move, at path: SilentPath) -> MessageRelevance {
     move.kind == .deliver
-      ? messageRelevance(of: move.input, at: locals[Int(path.local)].snapshot) : .due
+      ? messageRelevance(of: move.input, at: locals[Int(path.local)].snapshot) : .actionable
   }
 
-  func messageRelevance(of input: UInt32, at snapshot: UInt32) -> Timeliness {
+  func messageRelevance(of input: UInt32, at snapshot: UInt32) -> MessageRelevance {
     let key = UInt64(snapshot) << 32 | UInt64(input)
     if let known = relevanceCache[key] { return known }
     let timing = computeMessageRelevance(of: input, at: snapshot)
@@ -91,29 +91,29 @@ extension ClusterCore {
     return timing
   }
 
-  func computeMessageRelevance(of input: UInt32, at snapshot: UInt32) -> Timeliness {
+  func computeMessageRelevance(of input: UInt32, at snapshot: UInt32) -> MessageRelevance {
     let summary = snapshotSummaries[Int(snapshot)]
     guard let hints, summary.isUp, !isByzantine(summary.nodeIndex),
       let node = snapshots[snapshot].node, case .message(let message, let sender) = inputs[input],
       !isByzantine(Int(sender)) || isAdversary(sender)
-    else { return .due }
+    else { return .actionable }
     var timing = verifyRelevanceHint(
-      hints.timeliness(node, message, routes.nodeID(Int(sender)), summary.isInLastView),
+      hints.relevance(node, message, routes.nodeID(Int(sender)), summary.isInLastView),
       of: input, at: snapshot)
     // A Byzantine vote may never arrive, so for liveness it cannot replace a correct node's vote.
     if setting.isFair, isByzantine(Int(sender)), case .vote(let subject, _, let missing) = timing {
-      timing = .vote(matter: subject, kind: UInt64(input), missing: missing)
+      timing = .vote(subject: subject, kind: UInt64(input), missing: missing)
     }
     if !summary.mayCrash { return timing }
     // A crash can lose a consumed message and so violate liveness. Explore every delivery.
-    if mustConsumeMessages { return .due }
+    if mustConsumeMessages { return .actionable }
     return switch timing {
-    case .early, .wasted, .late: .wasted
-    case .due: .due
+    case .buffered, .discarded, .obsolete: .discarded
+    case .actionable: .actionable
     // After a crash it matters whose votes are still in flight. A `set` network keeps all votes.
     case .vote where bounds.network == .set: timing
     case .vote(let subject, _, let missing):
-      .vote(matter: subject, kind: UInt64(input), missing: missing)
+      .vote(subject: subject, kind: UInt64(input), missing: missing)
     }
   }
 
@@ -121,14 +121,15 @@ extension ClusterCore {
   ///
   /// Votes are delivered only when a quorum is available, and then in sender order. The choice of
   /// voters is irrelevant, because the remaining votes become obsolete.
-  func mustExploreDelivery(_ input: UInt32, for timing: Timeliness, in list: MoveList) -> Bool {
+  func mustExploreDelivery(_ input: UInt32, for timing: MessageRelevance, in list: MoveList) -> Bool
+  {
     switch timing {
-    case .due: return true
-    case .late: return false
+    case .actionable: return true
+    case .obsolete: return false
     // A premature message may set a resend timer.
-    case .early: return !omissions.contains(.repetition)
+    case .buffered: return !omissions.contains(.retransmissionState)
     // A discarded message equals an undelivered message, except for liveness and resending.
-    case .wasted: return mustConsumeMessages || !omissions.contains(.repetition)
+    case .discarded: return mustConsumeMessages || !omissions.contains(.retransmissionState)
     case .vote(let subject, let kind, let missing):
       // The adversary can add its votes at any time.
       let forgeable = forgeableVoteCount(for: subject, at: list.snapshot)

@@ -5,17 +5,19 @@ import Machine
 // step overrides the hint.
 extension ClusterCore {
   /// Checks a hint by running the node's step. Returns `.actionable` if the hint is wrong.
-  func verifyRelevanceHint(_ timing: Timeliness, of input: UInt32, at snapshot: UInt32)
-    -> Timeliness
+  func verifyRelevanceHint(_ timing: MessageRelevance, of input: UInt32, at snapshot: UInt32)
+    -> MessageRelevance
   {
-    if timing == .due { return timing }
+    if timing == .actionable { return timing }
     let event = Event(kind: .deliver, sender: sender(input), input: input)
     let found = copyResults(of: event, at: snapshot)
-    if found.allSatisfy({ isNoOp($0, at: snapshot) }) { return timing == .late ? timing : .wasted }
+    if found.allSatisfy({ isNoOp($0, at: snapshot) }) {
+      return timing == .obsolete ? timing : .discarded
+    }
     switch timing {
-    case .due, .late, .wasted: return .due
+    case .actionable, .obsolete, .discarded: return .actionable
     case .vote(_, _, let missing) where missing <= 1: return timing
-    case .early, .vote: break
+    case .buffered, .vote: break
     }
     let isOnlyBuffered = found.allSatisfy { result in
       if !isSilent(result, at: snapshot) { return false }
@@ -25,7 +27,7 @@ extension ClusterCore {
           isNoOp($0, at: result.snapshot)
         }
     }
-    return isOnlyBuffered ? timing : .due
+    return isOnlyBuffered ? timing : .actionable
   }
 
   /// Returns a step's results as a new array. Holding a slice instead would make every later append

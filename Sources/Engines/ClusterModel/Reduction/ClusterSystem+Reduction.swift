@@ -37,7 +37,7 @@ extension ClusterSystem {
     setLocalState(nodeIndex, to: after, &draft)
   }
 
-  public mutating func steps(
+  public mutating func singleSteps(
     ofStep ordinal: Int, from before: Span<UInt32>, in compound: inout Self, at row: Span<UInt32>
   ) -> [Int]? {
     var (row, ordinals) = (row.indices.map { row[$0] }, [Int]())
@@ -65,7 +65,7 @@ extension ClusterSystem {
   ///
   /// - Returns: The move's index among the state's successors; nil if no move matches.
   private mutating func applyMatchingMove(
-    _ signature: MoveFingerprint, without omissions: Omissions, at nodeIndex: Int,
+    _ signature: MoveFingerprint, without omissions: OmittedState, at nodeIndex: Int,
     _ row: inout [UInt32]
   ) -> Int? {
     var (count, found) = (0, nil as (ordinal: Int, move: Move)?)

@@ -6,7 +6,7 @@ public import Faults
 /// A message to a crashed node waits until the node restarts. Losing it counts as a drop.
 public struct ClusterBounds: Hashable, Sendable {
   /// The delivery semantics: `set`, `bag` or `fifo`.
-  public var network: ClusterNetwork
+  public var network: NetworkSemantics
   /// The maximum number of timer firings at each node; nil for no limit.
   public var timers: Int?
   /// Limits by kind of timer, which replace ``timers``. Unlisted kinds never fire.
@@ -30,10 +30,10 @@ public struct ClusterBounds: Hashable, Sendable {
   public var requests = 0
 
   /// The largest allowed value of a fault or request budget.
-  public static let most = Budgets.maxBudget
+  public static let maxBudget = Budgets.maxBudget
 
   /// Creates bounds that allow no faults and no requests.
-  public init(network: ClusterNetwork, timers: Int? = nil) {
+  public init(network: NetworkSemantics, timers: Int? = nil) {
     (self.network, self.timers) = (network, timers)
   }
 }
@@ -70,10 +70,10 @@ extension ClusterBounds {
   }
 
   /// Returns the fields that state comparison may ignore for correct nodes that never crash.
-  func ignorableFields(resendTimers: [UInt8]) -> Omissions {
+  func ignorableFields(resendTimers: [UInt8]) -> OmittedState {
     let mayResend = resendTimers.contains { canFire($0, with: timerBudgets) }
-    let always: Omissions = [.evidence, .recovery, .patience]
-    return mayResend ? always : always.union(.repetition)
+    let always: OmittedState = [.certificateSignatures, .recoveryState, .timeoutState]
+    return mayResend ? always : always.union(.retransmissionState)
   }
 }
 

@@ -9,7 +9,7 @@ public import TemporalLogic
 /// The input to model checking: a cluster, its fault budgets, its adversary and its properties.
 public struct ClusterSetting<N: Node> {
   /// A client, and the timer that makes it submit its next request.
-  public struct Request {
+  public struct ClientTrigger {
     public let node: NodeID
     public let timer: N.S.Timer
 
@@ -29,60 +29,60 @@ public struct ClusterSetting<N: Node> {
   }
 
   /// Describes how adversary nodes build new messages from signatures that they receive.
-  public struct Schemes: Sendable {
+  public struct SignatureReuse: Sendable {
     let nodes: NodeSet
-    let makesUse: @Sendable (N, N.S.Message) -> Bool
-    let overhear: @Sendable (inout N, N.S.Message, inout Context<N.S>) -> Void
-    let proof: @Sendable (N.S.Message) -> UInt8?
+    let canForge: @Sendable (N, N.S.Message) -> Bool
+    let intercept: @Sendable (inout N, N.S.Message, inout Context<N.S>) -> Void
+    let certificateKind: @Sendable (N.S.Message) -> UInt8?
 
     /// - Parameters:
     ///   - nodes: The adversary nodes that reuse signatures.
-    ///   - makesUse: Whether a node can reuse a message.
-    ///   - overhear: Passes a reusable message to a node, which sends the messages it can now
+    ///   - canForge: Whether a node can reuse a message.
+    ///   - intercept: Passes a reusable message to a node, which sends the messages it can now
     ///     build.
-    ///   - proof: The kind of certificate in a message, if the signers are irrelevant; otherwise
-    ///     nil.
+    ///   - certificateKind: The kind of certificate in a message, if the signers are irrelevant;
+    ///     otherwise nil.
     public init(
-      _ nodes: NodeSet, makesUse: @escaping @Sendable (N, N.S.Message) -> Bool,
-      overhear: @escaping @Sendable (inout N, N.S.Message, inout Context<N.S>) -> Void,
-      proof: @escaping @Sendable (N.S.Message) -> UInt8?
+      _ nodes: NodeSet, canForge: @escaping @Sendable (N, N.S.Message) -> Bool,
+      intercept: @escaping @Sendable (inout N, N.S.Message, inout Context<N.S>) -> Void,
+      certificateKind: @escaping @Sendable (N.S.Message) -> UInt8?
     ) {
-      (self.nodes, self.makesUse) = (nodes, makesUse)
-      (self.overhear, self.proof) = (overhear, proof)
+      (self.nodes, self.canForge) = (nodes, canForge)
+      (self.intercept, self.certificateKind) = (intercept, certificateKind)
     }
   }
 
   /// The nodes in their initial states.
   public var cluster: Cluster<N>
   /// The cryptographer that created the nodes' keys. The search needs exclusive use of it.
-  public var cryptographer: Cryptographer
+  public var cryptographer: CryptoProvider
   public var bounds: ClusterBounds
   /// The Byzantine nodes. Properties ignore their facts, and fairness does not apply to them.
-  public var liars = NodeSet()
+  public var byzantineNodes = NodeSet()
   /// Byzantine nodes that run no protocol code. They may send any forgeable message to any node at
   /// any time.
   public var adversary = NodeSet()
   /// The maximum number of different messages with the same type, view and slot that an adversary
   /// node sends to one receiver.
-  public var constructionsPerSlot = 1
+  public var maxForgeriesPerSlot = 1
   /// The labels of the message types that the adversary sends; nil for all types.
-  public var constructedTypes: [UInt8]?
+  public var forgedTypes: [UInt8]?
   /// At most two messages of other nodes, in the order of sending. The adversary learns each
   /// message as soon as it is sent to any node.
   public var overheard: [(message: N.S.Message, sender: NodeID)] = []
   /// The messages that an adversary node can sign: initially, then after each of ``overheard``.
-  public var constructions: @Sendable (NodeID) -> [[N.S.Message]] = { _ in [] }
+  public var signableMessages: @Sendable (NodeID) -> [[N.S.Message]] = { _ in [] }
   /// Messages with invalid signatures, which receivers should reject. They are indexed like
-  /// ``constructions``, and are exempt from the per-slot limit.
-  public var fabrications: @Sendable (NodeID) -> [[N.S.Message]] = { _ in [] }
+  /// ``signableMessages``, and are exempt from the per-slot limit.
+  public var badlySignedMessages: @Sendable (NodeID) -> [[N.S.Message]] = { _ in [] }
   /// The adversary's reuse of other nodes' signatures; nil for no reuse.
-  public var schemes: Schemes?
+  public var signatureReuse: SignatureReuse?
   /// Byzantine nodes that run as two copies with one key, as in Twins.
   public var twins: [Twin] = []
   /// Byzantine nodes that share their keys.
   public var coalitions: [NodeSet] = []
   /// The clients that submit requests.
-  public var requests: [Request] = []
+  public var requests: [ClientTrigger] = []
   /// The state predicates that ``modelProperties`` refer to.
   public var propositions: [Proposition] = []
   /// Properties of the nodes' states.
@@ -94,7 +94,7 @@ public struct ClusterSetting<N: Node> {
   public var isFair = false
   /// Whether liveness is checked after GST: messages arrive, Byzantine nodes are silent, and timers
   /// fire.
-  public var heals = false
+  public var stabilises = false
   /// Groups of interchangeable nodes, for symmetry reduction. The search verifies the symmetry; see
   /// ``ClusterSystem/asymmetry``.
   public var interchangeable: [NodeSet] = []
@@ -105,15 +105,15 @@ public struct ClusterSetting<N: Node> {
   /// Lists the fields that differ between two states of a node. If nil, traces show whole states.
   public var differences: (@Sendable (N, N) -> [StateChange])?
   /// Describes a node's state for traces.
-  public var textOfNode: @Sendable (N) -> String
+  public var describeNode: @Sendable (N) -> String
 
   /// Creates a setting without properties or Byzantine nodes.
   public init(
-    _ cluster: Cluster<N>, _ cryptographer: Cryptographer, _ bounds: ClusterBounds,
-    textOfNode: @escaping @Sendable (N) -> String
+    _ cluster: Cluster<N>, _ cryptographer: CryptoProvider, _ bounds: ClusterBounds,
+    describeNode: @escaping @Sendable (N) -> String
   ) {
     (self.cluster, self.cryptographer, self.bounds) = (cluster, cryptographer, bounds)
-    self.textOfNode = textOfNode
+    self.describeNode = describeNode
   }
 
   /// The cluster's nodes, followed by the second copies of Twins nodes.
@@ -122,7 +122,7 @@ public struct ClusterSetting<N: Node> {
   }
 
   func adversaryMaySend(_ message: N.S.Message) -> Bool {
-    constructedTypes?.contains(message.label) ?? true
+    forgedTypes?.contains(message.label) ?? true
   }
 
   /// The nodes' names in reports. A second copy has a prime after its name.
@@ -132,7 +132,7 @@ public struct ClusterSetting<N: Node> {
 
   /// The indices of all Byzantine nodes, including adversary nodes and both copies of Twins nodes.
   var byzantineIndices: NodeSet {
-    NodeSet(cluster.members.count..<nodes.count).union(liars).union(adversary)
+    NodeSet(cluster.members.count..<nodes.count).union(byzantineNodes).union(adversary)
       .union(NodeSet(twins.map(\.node)))
   }
 
@@ -153,7 +153,7 @@ public struct ClusterSetting<N: Node> {
   var isPossible: (ActionTable.Kind, Int, Int) -> Bool {
     let (nodes, routes) = (nodes, TwinsRouting(originalCount: cluster.members.count, twins: twins))
     let lossy = bounds.network != .set
-    let (adversary, signatureReusers) = (adversary, schemes?.nodes ?? NodeSet())
+    let (adversary, signatureReusers) = (adversary, signatureReuse?.nodes ?? NodeSet())
     func isAdversary(_ nodeIndex: Int) -> Bool { adversary.contains(NodeID(nodeIndex)) }
     return { [bounds, requests] kind, receiver, sender in
       if kind == .deliver, signatureReusers.contains(NodeID(receiver)), !isAdversary(sender) {

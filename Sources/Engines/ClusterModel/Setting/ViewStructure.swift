@@ -1,7 +1,7 @@
 public import Determinism
 public import Machine
 
-/// The views of a protocol, for ``ClusterBounds/views`` and ``ClusterSetting/heals``.
+/// The views of a protocol, for ``ClusterBounds/views`` and ``ClusterSetting/stabilises``.
 ///
 /// It is optional. Without it, the checker reads the `view` of each message and timer: it drops
 /// messages of views beyond the bound, and does not fire timers of the last view.
@@ -26,7 +26,8 @@ public struct ViewStructure<N: Node>: Sendable {
   }
 
   /// Adapts the structure to a node type that wraps `N`.
-  public func inside<Outer: Node>(_ inner: @escaping @Sendable (Outer) -> N) -> ViewStructure<Outer>
+  public func adaptedToWrapper<Outer: Node>(_ inner: @escaping @Sendable (Outer) -> N)
+    -> ViewStructure<Outer>
   {
     .init(
       view: { [view] in view(inner($0)) }, livenessPremise: livenessPremise,

@@ -6,7 +6,7 @@ struct NodeSnapshot<N: Node>: Sendable {
   @Canonical
   struct Write: Canonical {
     let record: N.S.Record
-    @Omissible(.recovery) let ticket: Ticket
+    @Omissible(.recoveryState) let ticket: Ticket
 
     init(_ record: N.S.Record, _ ticket: Ticket) { (self.record, self.ticket) = (record, ticket) }
   }
@@ -56,16 +56,16 @@ struct NodeSnapshot<N: Node>: Sendable {
   /// Returns the canonical encoding, which includes the node's index.
   ///
   /// - Parameter keepsTimers: Whether to encode the timer budgets regardless of `omissions`.
-  func bytes(without omissions: Omissions = [], keepsTimers: Bool = false) -> [UInt8] {
+  func bytes(without omissions: OmittedState = [], keepsTimers: Bool = false) -> [UInt8] {
     var writer = CanonicalWriter(capacity: 256)
     writer.omissions = omissions
     writer.put(nodeIndex)
     writer.encode(node != nil)
     if let node { writer.encode(node) }
     writer.encode(stores)
-    writer.encode(nextTicket, unless: .recovery)
+    writer.encode(nextTicket, unless: .recoveryState)
     writer.encode(hasRestarted)
-    let omitsTimers = omissions.isSuperset(of: [.patience, .recovery])
+    let omitsTimers = omissions.isSuperset(of: [.timeoutState, .recoveryState])
     writer.put(bytes: omitsTimers && !keepsTimers ? [] : timerBudgets)
     writer.encode(receivedForgeries)
     return writer.bytes
@@ -126,7 +126,7 @@ enum PendingInput<S: System>: Sendable {
   case timer(S.Timer)
 
   /// Returns the canonical encoding. It sorts messages by sender, and timers last.
-  func bytes(without omissions: Omissions = []) -> [UInt8] {
+  func bytes(without omissions: OmittedState = []) -> [UInt8] {
     var writer = CanonicalWriter(capacity: 128)
     writer.omissions = omissions
     switch self {

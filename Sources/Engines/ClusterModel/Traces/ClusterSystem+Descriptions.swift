@@ -40,8 +40,8 @@ extension ClusterSystem {
   }
 
   /// Returns the action's name, followed by its message or timer.
-  public mutating func text(
-    ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
+  public mutating func describeStep(
+    action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> String {
     let move = findMove(ofAction: action, from: row, to: next)
     guard let text = move.flatMap({ core.describeInput(of: $0.move) }) else {

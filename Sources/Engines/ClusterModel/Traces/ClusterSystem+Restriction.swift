@@ -15,7 +15,9 @@ extension ClusterSystem {
   ///
   /// - Parameter script: The run, which must be possible within the bounds.
   /// - Throws: An error that names the first impossible step.
-  public mutating func around(_ script: [Schedule.Step]) throws(ClusterScriptError) -> Self {
+  public mutating func restrictedToScript(_ script: [Schedule.Step]) throws(ClusterScriptError)
+    -> Self
+  {
     var buffer = SuccessorBuffer(width: width)
     appendInitialStates(to: &buffer)
     let rows = (0..<buffer.count).map { buffer.row($0) }
@@ -59,7 +61,7 @@ extension ClusterSystem {
         var draft = next.row.mutableSpan
         applyMove(move, at: nodeIndex, &draft)
         if case .deliver(let label, _, let node, _) = step.action {
-          _ = next.links.recordDelivery(move.input, at: node, label, keeps: step.keeps)
+          _ = next.links.recordDelivery(move.input, at: node, label, keeps: step.keepsCopy)
         }
         recordSentMessages(move, from: nodeIndex, &next.links)
         next.moveKeys.append(core.restrictionKey(of: move, at: nodeIndex))
@@ -75,9 +77,10 @@ extension ClusterSystem {
   {
     switch (step.action, move.kind) {
     case (.deliver(let label, let from, let to, let nth), let kind):
-      (kind == .duplicate ? step.keeps : kind == .deliver && (!step.keeps || network == .set))
+      (kind == .duplicate
+        ? step.keepsCopy : kind == .deliver && (!step.keepsCopy || network == .set))
         && move.input == links.input(label, from: from, to: to, nth: nth)
-    case (.say(_, _, _, let message), .deliver):
+    case (.inject(_, _, _, let message), .deliver):
       core.deliversForgery(move) && core.message(of: move.input).bytes == message
     case (.timer(let label, _, _), .timer): core.header(of: move.input).label == label
     case (.stored(_, let store, _), .stored): move.store == store.index

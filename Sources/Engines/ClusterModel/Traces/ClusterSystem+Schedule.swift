@@ -8,7 +8,7 @@ extension ClusterSystem {
   /// the schedule never delivers it.
   ///
   /// - Returns: Nil if the path has a failed write, which a schedule cannot express.
-  public mutating func script(of path: StatePath) -> [Schedule.Step]? {
+  public mutating func schedule(for path: StatePath) -> [Schedule.Step]? {
     var links = InFlightMessages(isSet: network == .set)
     for (nodeIndex, move) in startMoves(of: path.start).enumerated() {
       recordSentMessages(move, from: nodeIndex, &links)
@@ -72,20 +72,20 @@ extension ClusterSystem {
     if core.isAdversary(UInt16(nodeIndex)) { return nil }
     if core.deliversForgery(move) {
       let (message, sender) = core.message(of: move.input)
-      return .init(.say(label: label, from: sender, to: node, message: message))
+      return .init(.inject(label: label, from: sender, to: node, message: message))
     }
     switch move.kind {
     case .deliver, .duplicate:
       let keeps = move.kind == .duplicate || network == .set
       let (sender, nth) = links.recordDelivery(move.input, at: node, label, keeps: keeps)
       var step = Schedule.Step(
-        .deliver(label: label, from: sender ?? node, to: node, nth: nth), keeps: keeps)
+        .deliver(label: label, from: sender ?? node, to: node, nth: nth), keepsCopy: keeps)
       if sender == nil {
         // A node's messages to itself are not tracked, so identify this message by its content.
         let (header, bytes) = (core.header(of: move.input), core.message(of: move.input).bytes)
-        step.mark = .init(
+        step.inputKey = .init(
           view: header.view, slot: header.slot, payload: Fingerprint.hash64(bytes),
-          seat: UInt16(nodeIndex))
+          host: UInt16(nodeIndex))
       }
       return step
     case .timer: return .init(.timer(label: label, node: node, nth: 1))

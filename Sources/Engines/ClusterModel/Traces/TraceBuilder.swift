@@ -62,14 +62,14 @@ private struct TraceBuilder<N: Node> {
 
   private let core: ClusterCore<N>
   private var trace = ClusterTrace()
-  private var monitor: (any FormulaJudge<N.S.Fact>)?
+  private var monitor: (any FormulaSetMonitoring<N.S.Fact>)?
   private var pendingCauses: [(cause: Cause, step: UInt64)] = []
 
   init(_ core: ClusterCore<N>, property: String) {
     self.core = core
     let index = core.setting.properties.firstIndex { $0.name == property }
-    monitor = index.flatMap { FormulaProperty.judge([core.monitors.properties[$0]]) }
-    monitor?.began(correct: core.correct)
+    monitor = index.flatMap { FormulaProperty.makeMonitor([core.monitors.properties[$0]]) }
+    monitor?.runDidStart(correct: core.correct)
   }
 
   mutating func append(_ traced: TracedMove) {
@@ -109,7 +109,7 @@ private struct TraceBuilder<N: Node> {
     case .message(let message, let sender):
       (event.label, event.view, event.slot) = (message.labelText, message.view, message.slot)
       (event.values, event.namedDigest) = core.valueNamer.describe(message)
-      (event.from, event.isLiars) = (names[Int(sender)], core.isByzantine(Int(sender)))
+      (event.from, event.isFromByzantineNode) = (names[Int(sender)], core.isByzantine(Int(sender)))
     }
     return event
   }
@@ -129,7 +129,7 @@ private struct TraceBuilder<N: Node> {
     }
     var facts: [(N.S.Fact, FactChange)] = []
     if case .start(let durable) = input, move.cost == .restart {
-      facts = N.S.facts(keptBy: core.routes.nodeID(nodeIndex), durable).map { ($0, .latch) }
+      facts = N.S.facts(recoveredBy: core.routes.nodeID(nodeIndex), durable).map { ($0, .latch) }
     }
     for effect in result.effects {
       switch effect {
@@ -145,28 +145,28 @@ private struct TraceBuilder<N: Node> {
     guard core.correct.contains(NodeID(nodeIndex)), !facts.isEmpty else { return }
     // A short report shows only the first fact, so list those that the property uses first.
     for isUsed in [true, false] {
-      for (fact, change) in facts where (monitor?.hears(fact) ?? true) == isUsed {
+      for (fact, change) in facts where (monitor?.isRelevant(fact) ?? true) == isUsed {
         event.addFact(fact, change)
       }
     }
     for (fact, change) in facts {
       monitor?.observe(
-        fact, change, at: Moment(step: event.step, microseconds: 0, node: before.nodeIndex))
+        fact, change, at: RunPosition(step: event.step, microseconds: 0, node: before.nodeIndex))
     }
-    monitor?.settle()
+    monitor?.evaluateStep()
   }
 
   mutating func finish() -> ClusterTrace {
-    let end = Moment(step: (trace.events.last?.step ?? 0) + 1, microseconds: 0, node: 0)
+    let end = RunPosition(step: (trace.events.last?.step ?? 0) + 1, microseconds: 0, node: 0)
     monitor?.advance(to: end)
-    monitor?.settle()
+    monitor?.evaluateStep()
     if var violation = monitor?.takeViolation()?.violation {
-      violation.nameNodes(core.actionTable.nodeNames)
+      violation.substituteNodeNames(core.actionTable.nodeNames)
       trace.explanation = violation.headline ?? violation.explanation
       trace.violatingSteps = (violation.against + [violation.step]).filter { $0 > 0 }
     } else {
       // A search has no clock, so the times at the end of the text mean nothing.
-      let obligation = monitor?.judge(0, end: end).obligation
+      let obligation = monitor?.finalResult(0, end: end).obligation
       trace.explanation = obligation?.split(separator: " at 0.000 ms").first.map(String.init)
     }
     return trace

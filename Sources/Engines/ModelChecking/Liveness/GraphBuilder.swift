@@ -73,7 +73,7 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
       if !graph.fairness.isEmpty {
         taken = rows.withRow(state - 1) { row in
           buffer.withRow(index) { next in
-            system.demands(ofAction: buffer.action(index), from: row, to: next)
+            system.fairActions(takenBy: buffer.action(index), from: row, to: next)
           }
         }
         enabled |= taken
@@ -84,10 +84,10 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
         to: target, pulses: buffer.pulses(index) & system.pulses, taken: taken, ordinal: index)
     }
     if !graph.fairness.isEmpty {
-      enabled |= rows.withRow(state - 1) { system.demands(enabledIn: $0, taken: enabled) }
+      enabled |= rows.withRow(state - 1) { system.fairActions(enabledIn: $0, taken: enabled) }
       if enabled == 0 {
         graph.setLetter(
-          of: state, to: rows.withRow(state - 1) { system.letter(atRest: $0) })
+          of: state, to: rows.withRow(state - 1) { system.truePropositions(whenQuiescent: $0) })
       }
     }
     graph.endSteps(of: state, enabled: enabled)
@@ -113,7 +113,7 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
   private mutating func internSuccessor(at index: Int) -> Int {
     let key = buffer.withRow(index) { system.fingerprint128(of: $0) }
     if let known = ids[key] { return Int(known) }
-    let letter = buffer.withRow(index) { system.letter(of: $0) }
+    let letter = buffer.withRow(index) { system.truePropositions(in: $0) }
     graph.addState(letter: letter)
     ids.insert(key, UInt32(graph.count))
     counts.actions[buffer.action(index)].distinct += 1
@@ -124,7 +124,7 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
   private var isBeyondLimits: Bool {
     mutating get {
       counts.frontierBytes = max(counts.frontierBytes, rows.bytes)
-      limits.tell(graph.count)
+      limits.onProgress(graph.count)
       if graph.count > limits.states {
         limit = .states
       } else if graph.bytes + rows.bytes + ids.bytes + system.memoryBytes > limits.bytes {

@@ -25,7 +25,7 @@ struct LassoExpander<System: TransitionSystem> {
   ///
   /// - Throws: ``ExplorationError/notRepeatable`` if the stem does not replay.
   init(
-    _ walk: Walk, of graph: StateGraph, in condensed: System, on system: System
+    _ walk: LassoPath, of graph: StateGraph, in condensed: System, on system: System
   ) throws(ExplorationError) {
     (self.condensed, self.system) = (condensed, system)
     let choices = try graph.successorIndices(of: walk)
@@ -47,8 +47,8 @@ struct LassoExpander<System: TransitionSystem> {
   ///
   /// - Throws: ``ExplorationError/unsound(_:)`` if the expansion is not a fair counterexample.
   mutating func expandCounterexample(
-    to property: TemporalProperty, stuttering: Stuttering
-  ) throws(ExplorationError) -> FairRun {
+    to property: TemporalProperty, stuttering: StutteringPolicy
+  ) throws(ExplorationError) -> FairLasso {
     let first: Int
     do {
       first = try closeCycle()
@@ -66,7 +66,7 @@ struct LassoExpander<System: TransitionSystem> {
     } catch {
       throw .unsound("the replayed run is not a fair counterexample")
     }
-    return try FairRun(replaying: walk, of: graph, on: system)
+    return try FairLasso(replaying: walk, of: graph, on: system)
   }
 
   /// Repeats the cycle until two rounds end in the same state.
@@ -116,13 +116,13 @@ struct LassoExpander<System: TransitionSystem> {
       system.appendSuccessors(of: row.span, to: &buffer)
       let steps = (0..<buffer.count).map { index in
         buffer.withRow(index) {
-          system.demands(ofAction: buffer.action(index), from: row.span, to: $0)
+          system.fairActions(takenBy: buffer.action(index), from: row.span, to: $0)
         }
       }
       let taken = steps.reduce(0, |)
       fairnessMasks.append(
         FairnessMasks(
-          steps: steps, enabled: taken | system.demands(enabledIn: row.span, taken: taken)))
+          steps: steps, enabled: taken | system.fairActions(enabledIn: row.span, taken: taken)))
     }
     return fairnessMasks[state].enabled
   }
@@ -135,7 +135,7 @@ struct LassoExpander<System: TransitionSystem> {
   }
 
   /// Closes the path into a lasso, and builds a graph of only its states.
-  private mutating func makeLasso(returningTo first: Int) -> (Walk, StateGraph) {
+  private mutating func makeLasso(returningTo first: Int) -> (LassoPath, StateGraph) {
     var graph = StateGraph(of: system, isReduced: true)
     let end = path.steps.count
     graph.addStep(to: 1, pulses: 0, taken: 0, ordinal: path.start)
@@ -143,7 +143,9 @@ struct LassoExpander<System: TransitionSystem> {
     for state in 0..<max(end, first + 1) {
       let (enabled, row) = (enabledFairActions(in: state), row(state))
       graph.addState(
-        letter: enabled == 0 ? system.letter(atRest: row.span) : system.letter(of: row.span))
+        letter: enabled == 0
+          ? system.truePropositions(whenQuiescent: row.span) : system.truePropositions(in: row.span)
+      )
       if state < end {
         let step = path.steps[state]
         graph.addStep(
@@ -153,11 +155,11 @@ struct LassoExpander<System: TransitionSystem> {
       graph.endSteps(of: state + 1, enabled: enabled)
     }
     // Each state has one outgoing step, so a step's index is also its source state.
-    var steps = graph.targets.indices.map { Walk.Step(from: $0, graph.step($0)) }
+    var steps = graph.targets.indices.map { LassoPath.Step(from: $0, graph.step($0)) }
     if first == end {
       let stay = GraphStep(to: end + 1, letter: graph.letters[end + 1])
-      steps.append(Walk.Step(from: end + 1, stay, isStutter: true))
+      steps.append(LassoPath.Step(from: end + 1, stay, isStutter: true))
     }
-    return (Walk(stem: Array(steps[...first]), cycle: Array(steps[(first + 1)...])), graph)
+    return (LassoPath(stem: Array(steps[...first]), cycle: Array(steps[(first + 1)...])), graph)
   }
 }

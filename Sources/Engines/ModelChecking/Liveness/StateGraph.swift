@@ -25,7 +25,7 @@ struct StateGraph: FairGraph, Sendable {
 
   init<System: TransitionSystem>(of system: System, isReduced: Bool) {
     propositions = system.propositions
-    fairness = system.fairness.map(\.demand)
+    fairness = system.fairness.map(\.condition)
     hasPulses = system.pulses != 0
     self.isReduced = isReduced
   }
@@ -75,15 +75,15 @@ struct StateGraph: FairGraph, Sendable {
     for index in starts[state]..<starts[state + 1] { steps.append(step(index)) }
   }
 
-  mutating func enabled(in state: Int) -> UInt64 { enabled[state] }
+  mutating func enabledActions(in state: Int) -> UInt64 { enabled[state] }
 
-  mutating func stutter(in state: Int) -> UInt64? { state == 0 ? nil : letters[state] }
+  mutating func stutteringLetter(in state: Int) -> UInt64? { state == 0 ? nil : letters[state] }
 
   /// Converts a walk to the index of its initial state and the successor index of each step.
   /// Stuttering steps are skipped.
   ///
   /// - Throws: ``ExplorationError/notRepeatable`` if a step is not in the graph.
-  func successorIndices(of walk: Walk) throws(ExplorationError) -> (start: Int, steps: [Int]) {
+  func successorIndices(of walk: LassoPath) throws(ExplorationError) -> (start: Int, steps: [Int]) {
     var ordinals: [Int] = []
     for taken in walk.stem + walk.cycle where !taken.isStutter {
       guard let ordinal = ordinal(of: taken.step, from: taken.source) else { throw .notRepeatable }

@@ -19,7 +19,7 @@ public struct Evidence: Hashable, Sendable {
     /// The run reaches the state that a reachability property asks for.
     case witness
     /// The run leaves an obligation open, but a bound may have prevented progress.
-    case cutByBound
+    case stoppedByBound
   }
 
   /// The run that was found, if any.
@@ -37,7 +37,7 @@ public struct Evidence: Hashable, Sendable {
     switch (run, coverage) {
     case (.counterexample, _): .violated
     case (.witness, _): .holds
-    case (.cutByBound, _), (nil, .partial): .inconclusive
+    case (.stoppedByBound, _), (nil, .partial): .inconclusive
     case (nil, .heuristic): .notFound
     case (nil, .complete): needsWitness ? .violated : isExercised ? .holds : .vacuous
     }

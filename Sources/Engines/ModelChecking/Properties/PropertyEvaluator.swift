@@ -1,7 +1,7 @@
 /// Evaluates invariants and reachability properties on letters (bit sets of true propositions).
 /// Results are cached, because a search sees the same few letters very often.
 struct PropertyEvaluator: Sendable {
-  private let properties: [LetterProperty]
+  private let properties: [StateProperty]
   /// The properties that read step propositions, and so must be evaluated on every step.
   let stepProperties: UInt64
   /// The undecided properties, as a bit set.
@@ -10,7 +10,7 @@ struct PropertyEvaluator: Sendable {
   private var answers: [UInt64]
 
   /// - Precondition: There are 64 properties at most.
-  init(_ properties: [LetterProperty], pulses: UInt64) {
+  init(_ properties: [StateProperty], pulses: UInt64) {
     precondition(properties.count <= 64, "\(properties.count) properties; the limit is 64")
     self.properties = properties
     undecided = properties.isEmpty ? 0 : ~0 >> UInt64(64 - properties.count)
@@ -35,7 +35,7 @@ struct PropertyEvaluator: Sendable {
   private func evaluate(_ letter: UInt64) -> UInt64 {
     properties.indices.reduce(0) {
       let isMet = properties[$1].condition.isMet(letter)
-      return $0 | (isMet == (properties[$1].quantity == .sometimes) ? 1 << UInt64($1) : 0)
+      return $0 | (isMet == (properties[$1].quantifier == .sometimes) ? 1 << UInt64($1) : 0)
     }
   }
 }

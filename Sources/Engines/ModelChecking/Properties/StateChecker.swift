@@ -3,7 +3,7 @@ struct StateChecker<System: TransitionSystem> {
   private var evaluator: PropertyEvaluator
   private let hasPulses: Bool
 
-  init(_ system: System, _ properties: [LetterProperty]) {
+  init(_ system: System, _ properties: [StateProperty]) {
     evaluator = PropertyEvaluator(properties, pulses: system.pulses)
     hasPulses = evaluator.stepProperties != 0
   }
@@ -22,7 +22,7 @@ struct StateChecker<System: TransitionSystem> {
   ) -> UInt64 {
     let asked = evaluator.undecided & (isNew ? ~0 : evaluator.stepProperties)
     if asked == 0 { return 0 }
-    let decided = evaluator.decidedProperties(by: system.letter(of: row) | pulses) & asked
+    let decided = evaluator.decidedProperties(by: system.truePropositions(in: row) | pulses) & asked
     evaluator.undecided &= ~decided
     return decided
   }

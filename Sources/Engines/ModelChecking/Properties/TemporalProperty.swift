@@ -22,8 +22,8 @@ public struct TemporalProperty: Sendable {
 
   /// Returns the formula's propositions as a bit set, given all names in bit order.
   func propositionMask(_ propositions: [String]) -> UInt64 {
-    store.parts(of: formula).reduce(0) { bits, part in
-      guard let atom = store.atomNumber(part),
+    store.subformulas(of: formula).reduce(0) { bits, part in
+      guard let atom = store.atomIndex(part),
         let position = propositions.firstIndex(of: store.atoms[atom])
       else { return bits }
       return bits | 1 << UInt64(position)

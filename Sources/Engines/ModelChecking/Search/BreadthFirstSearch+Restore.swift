@@ -24,15 +24,15 @@ extension BreadthFirstSearch {
     })
     guard let names, names.magic == Self.magic else { throw .damaged("head") }
     let subject = String(decoding: names.subject, as: UTF8.self)
-    if subject != options.subject { throw .other(subject: subject) }
+    if subject != options.subject { throw .mismatch(subject: subject) }
     guard let head = Self.decodeOrNil({ () throws(CanonicalError) in try readHeader(&reader) })
     else {
       throw .damaged("head")
     }
-    guard let head else { throw .other(subject: subject) }
+    guard let head else { throw .mismatch(subject: subject) }
     var blocks = head.blocks[...]
     let memory = try Self.readBlock(&blocks, store)
-    guard workers[0].system.decodeMemory(memory.bytes) else { throw .damaged(memory.name) }
+    guard workers[0].system.restoreCheckpointData(memory.bytes) else { throw .damaged(memory.name) }
     try restoreVisited(&blocks, store)
     try restoreLinks(head.links, &blocks, store)
     frontier = try restoreRows(head.frontier, &blocks, store)
@@ -40,7 +40,7 @@ extension BreadthFirstSearch {
     guard blocks.isEmpty, visited.count == links.count,
       head.number + UInt64(head.frontier + head.next) == UInt64(links.count)
     else { throw .damaged("head") }
-    guard canReplayFrontier(from: Int(head.number)) else { throw .other(subject: subject) }
+    guard canReplayFrontier(from: Int(head.number)) else { throw .mismatch(subject: subject) }
     savedStates = links.count
     counts.distinct = links.count
     mergeWorkerResults()

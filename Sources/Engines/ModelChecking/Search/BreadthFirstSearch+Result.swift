@@ -41,7 +41,7 @@ extension BreadthFirstSearch {
   /// Whether a limit is reached. Also sets `limit` and reports progress.
   var isBeyondLimits: Bool {
     counts.distinct = links.count
-    options.limits.tell(counts.distinct)
+    options.limits.onProgress(counts.distinct)
     if counts.distinct > options.limits.states || counts.generated > options.limits.transitions {
       limit = .states
     } else if spilled == nil,

@@ -12,13 +12,13 @@ extension BreadthFirstSearch {
       writer.put(bytes: Array(name.utf8))
     }
     for property in properties {
-      writer.put(UInt8(property.quantity == .always ? 0 : 1))
+      writer.put(UInt8(property.quantifier == .always ? 0 : 1))
       writer.put(property.condition.reads)
     }
     writer.put(UInt32(Visited.keyWords))
     for flag in [
       workers[0].isSymmetric, workers[0].isConstrained, options.usesPartialOrderReduction,
-      options.stopsAtViolation, options.refusesDeadlock,
+      options.stopsAtViolation, options.checksDeadlock,
     ] { writer.put(UInt8(flag ? 1 : 0)) }
     return Fingerprint.hash64(writer.bytes)
   }
@@ -35,16 +35,17 @@ extension BreadthFirstSearch {
     do throws(BlockStoreError) {
       try save(from: first, to: checkpoints.store)
     } catch {
-      throw .unsaved(error)
+      throw .writeFailed(error)
     }
-    checkpoints.tell()
+    checkpoints.onSave()
   }
 
   @_semantics("optimize.sil.specialize.generic.never")
   private func save(from first: Int, to store: any BlockStore) throws(BlockStoreError) {
     checkpointCount += 1
     var head = BlockList()
-    try head.add(workers[0].system.encodeMemory(), named: "memory-\(checkpointCount % 2)", store)
+    try head.add(
+      workers[0].system.encodeCheckpointData(), named: "memory-\(checkpointCount % 2)", store)
     for segment in 0..<Segments.count {
       try head.add(encode(of: segment), named: "visited-\(checkpointCount % 2)-\(segment)", store)
     }

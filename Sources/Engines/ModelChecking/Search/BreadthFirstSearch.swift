@@ -13,7 +13,7 @@ import TemporalLogic
 /// No two threads write to the same segment, so the search needs no locks.
 final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates> {
   let system: System
-  let properties: [LetterProperty]
+  let properties: [StateProperty]
   let options: SearchOptions
   var visited: Visited
   let workers: [SearchWorker<System, Visited>]
@@ -34,7 +34,7 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
   /// The data on disk; nil if spilling is off.
   let spilled: SpillStorage<Visited.Key>?
 
-  init(_ system: System, _ properties: [LetterProperty], _ options: SearchOptions) {
+  init(_ system: System, _ properties: [StateProperty], _ options: SearchOptions) {
     (self.system, self.properties, self.options) = (system, properties, options)
     let width = system.width
     visited = Visited(width: width)
@@ -121,9 +121,9 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
 
   private var mustStopAtViolation: Bool {
     guard options.stopsAtViolation else { return false }
-    if failure != nil || options.refusesDeadlock && deadlock != nil { return true }
+    if failure != nil || options.checksDeadlock && deadlock != nil { return true }
     return properties.indices.contains {
-      properties[$0].quantity == .always && found[$0] != nil
+      properties[$0].quantifier == .always && found[$0] != nil
     }
   }
 

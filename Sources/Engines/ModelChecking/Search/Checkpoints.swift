@@ -5,13 +5,13 @@ public import Determinism
 /// A search is also saved when it ends, so it can be resumed with higher limits. Saving is atomic:
 /// the `head` block lists the other blocks and is written last. The previous checkpoint stays
 /// intact until then.
-public struct Checkpoints: Sendable {
+public struct CheckpointOptions: Sendable {
   public let store: any BlockStore
   /// Decides between rounds whether to save, given the number of states found since the last
   /// checkpoint. It may read the clock.
   public let isDue: @Sendable (_ states: Int) -> Bool
   /// Called after each checkpoint is written.
-  public let tell: @Sendable () -> Void
+  public let onSave: @Sendable () -> Void
 
   /// Saves after every `every` new states, which must be at least 1.
   public init(_ store: any BlockStore, every: Int = 10_000_000) {
@@ -21,9 +21,9 @@ public struct Checkpoints: Sendable {
 
   public init(
     _ store: any BlockStore, isDue: @escaping @Sendable (_ states: Int) -> Bool,
-    tell: @escaping @Sendable () -> Void = {}
+    onSave: @escaping @Sendable () -> Void = {}
   ) {
-    (self.store, self.isDue, self.tell) = (store, isDue, tell)
+    (self.store, self.isDue, self.onSave) = (store, isDue, onSave)
   }
 }
 
@@ -32,15 +32,15 @@ public enum CheckpointError: Error, Hashable, Sendable {
   /// A block is missing or cannot be read.
   case store(BlockStoreError)
   /// A block cannot be written. The previous checkpoint is intact.
-  case unsaved(BlockStoreError)
+  case writeFailed(BlockStoreError)
   /// The named block is corrupt or has an unknown format.
   case damaged(String)
   /// The checkpoint belongs to a different system, properties or options.
   ///
   /// - Parameter subject: The saved ``SearchOptions/subject``.
-  case other(subject: String)
+  case mismatch(subject: String)
   /// Only temporal formulas are checked, and that search has no checkpoints.
-  case formulas
+  case unsupportedForTemporalSearch
   /// The search uses compound steps, and that search has no checkpoints.
-  case compound
+  case unsupportedForCompoundSearch
 }

@@ -18,7 +18,7 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
 
   private var system: System
   private let original: System
-  private let properties: [LetterProperty]
+  private let properties: [StateProperty]
   private let options: SearchOptions
   private var checker: StateChecker<System>
   /// The shortest known distance to each state.
@@ -38,7 +38,7 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
   ///   - compound: The reduced system, which is searched.
   ///   - original: The original system, on which paths are replayed.
   init(
-    _ compound: System, of original: System, _ properties: [LetterProperty],
+    _ compound: System, of original: System, _ properties: [StateProperty],
     _ options: SearchOptions
   ) {
     precondition(
@@ -157,7 +157,7 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
     guard options.stopsAtViolation else { return false }
     if failure != nil { return true }
     return properties.indices.contains {
-      properties[$0].quantity == .always && found[$0] != nil
+      properties[$0].quantifier == .always && found[$0] != nil
     }
   }
 
@@ -169,7 +169,7 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
         sum + (states.map { $0.rows.bytes + 12 * $0.links.count } ?? 0)
       }
       counts.frontierBytes = max(counts.frontierBytes, waiting)
-      options.limits.tell(links.count)
+      options.limits.onProgress(links.count)
       if links.count > options.limits.states {
         limit = .states
       } else if counts.bytes + system.memoryBytes > options.limits.bytes {
@@ -201,7 +201,7 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
 
   private mutating func result() throws(ExplorationError) -> Exploration {
     var original = original
-    original.adoptNotes(of: system)
+    original.mergeCoverage(of: system)
     counts.distinct = links.count
     counts.tableBytes = distances.bytes
     counts.linkBytes = links.bytes

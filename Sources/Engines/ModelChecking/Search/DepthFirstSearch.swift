@@ -16,7 +16,7 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
   }
 
   private var system: System
-  private let properties: [LetterProperty]
+  private let properties: [StateProperty]
   private let options: SearchOptions
   private var checker: StateChecker<System>
   /// The smallest known depth of each visited state, by fingerprint.
@@ -37,7 +37,7 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
     var ordinals: [Int]
   }
 
-  init(_ system: System, _ properties: [LetterProperty], _ options: SearchOptions) {
+  init(_ system: System, _ properties: [StateProperty], _ options: SearchOptions) {
     (self.system, self.properties, self.options) = (system, properties, options)
     checker = StateChecker(system, properties)
     buffer = SuccessorBuffer(width: system.width)
@@ -84,14 +84,14 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
     let action = buffer.action(index)
     if depth > 1 { counts.actions[action].taken += 1 }
     let row = buffer.row(index)
-    let isWithin = satisfiesConstraint(row)
+    let satisfiesConstraint = satisfiesConstraint(row)
     let key = key(of: row)
-    let known = isWithin ? depths[key] : nil
+    let known = satisfiesConstraint ? depths[key] : nil
     let isNew = known == nil
     recordDecisions(
       checker.decideProperties(
         by: row.span, pulses: buffer.pulses(index), isNew: isNew, in: &system), depth)
-    if !isWithin { return }
+    if !satisfiesConstraint { return }
     if let known, known <= depth || options.limits.depth == .max { return }
     depths.insert(key, depth)
     counts.depth = max(counts.depth, depth)
@@ -122,7 +122,7 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
     if !system.hasConstraint { return true }
     // The parent is the successor that the previous frame visited last.
     let parent = frames.count < 2 ? [] : buffer.row(frames[frames.count - 2].next - 1)
-    return system.isWithin(row.span, from: parent.span)
+    return system.satisfiesConstraint(row.span, from: parent.span)
   }
 
   private mutating func key(of row: [UInt32]) -> Fingerprint128 {
@@ -149,9 +149,9 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
 
   private var mustStopAtViolation: Bool {
     guard options.stopsAtViolation else { return false }
-    if failure != nil || options.refusesDeadlock && deadlock != nil { return true }
+    if failure != nil || options.checksDeadlock && deadlock != nil { return true }
     return properties.indices.contains {
-      properties[$0].quantity == .always && choices[$0] != nil
+      properties[$0].quantifier == .always && choices[$0] != nil
     }
   }
 
@@ -160,7 +160,7 @@ struct DepthFirstSearch<System: TransitionSystem>: ~Copyable {
       if depths.count > options.limits.states {
         limit = .states
       } else if counts.generated < 0x100 || counts.generated & 0xFF == 0 {
-        options.limits.tell(depths.count)
+        options.limits.onProgress(depths.count)
         if depths.bytes + counts.frontierBytes + system.memoryBytes > options.limits.bytes {
           limit = .memory
         } else if options.limits.shouldStop() {

@@ -43,9 +43,9 @@ public struct PropertyResult: Hashable, Sendable {
   /// The counterexample or witness, if the search found one.
   public let path: StatePath?
 
-  init(_ property: LetterProperty, path: StatePath?, coverage: Coverage) {
+  init(_ property: StateProperty, path: StatePath?, coverage: Coverage) {
     (name, self.path) = (property.name, path)
-    let needsWitness = property.quantity == .sometimes
+    let needsWitness = property.quantifier == .sometimes
     evidence = Evidence(
       run: path == nil ? nil : needsWitness ? .witness : .counterexample, coverage: coverage)
     evidence.needsWitness = needsWitness

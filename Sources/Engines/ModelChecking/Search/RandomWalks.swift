@@ -18,7 +18,7 @@ public struct RandomWalks: Sendable {
 
   /// Walks until all properties are decided, all walks are done, or a violation is found.
   func run<System: TransitionSystem>(
-    on system: System, _ properties: [LetterProperty], _ options: SearchOptions
+    on system: System, _ properties: [StateProperty], _ options: SearchOptions
   ) throws(ExplorationError) -> Exploration {
     try search(system, properties, options).result()
   }
@@ -28,12 +28,12 @@ public struct RandomWalks: Sendable {
     on system: System, _ options: SearchOptions
   ) throws(ExplorationError) -> [StatePath] {
     var options = options
-    (options.refusesDeadlock, options.stopsAtViolation) = (false, false)
+    (options.checksDeadlock, options.stopsAtViolation) = (false, false)
     return try search(system, [], options).terminatedWalks()
   }
 
   private func search<System: TransitionSystem>(
-    _ system: System, _ properties: [LetterProperty], _ options: SearchOptions
+    _ system: System, _ properties: [StateProperty], _ options: SearchOptions
   ) -> WalkSearch<System> {
     var search = WalkSearch(system, properties, options)
     for walk in 0..<walks {
@@ -50,7 +50,7 @@ public struct RandomWalks: Sendable {
 /// Runs random walks and accumulates their results.
 private struct WalkSearch<System: TransitionSystem>: ~Copyable {
   private var system: System
-  private let properties: [LetterProperty]
+  private let properties: [StateProperty]
   private let options: SearchOptions
   private var checker: StateChecker<System>
   private var buffer: SuccessorBuffer
@@ -63,7 +63,7 @@ private struct WalkSearch<System: TransitionSystem>: ~Copyable {
   /// The number of successors generated, whether taken or not.
   private(set) var successorCount = 0
 
-  init(_ system: System, _ properties: [LetterProperty], _ options: SearchOptions) {
+  init(_ system: System, _ properties: [StateProperty], _ options: SearchOptions) {
     (self.system, self.properties, self.options) = (system, properties, options)
     checker = StateChecker(system, properties)
     buffer = SuccessorBuffer(width: system.width)
@@ -100,7 +100,7 @@ private struct WalkSearch<System: TransitionSystem>: ~Copyable {
       for property in properties.indices where decided >> UInt64(property) & 1 == 1 {
         found[property] = choices
       }
-      if system.hasConstraint, !system.isWithin(row.span, from: before.span) { return }
+      if system.hasConstraint, !system.satisfiesConstraint(row.span, from: before.span) { return }
       if isFinished { return }
       if choices.count >= options.limits.depth {
         limit = .depth
@@ -126,9 +126,9 @@ private struct WalkSearch<System: TransitionSystem>: ~Copyable {
   var isFinished: Bool {
     if checker.undecided == 0, !properties.isEmpty { return true }
     guard options.stopsAtViolation else { return false }
-    if failure != nil || options.refusesDeadlock && !terminated.isEmpty { return true }
+    if failure != nil || options.checksDeadlock && !terminated.isEmpty { return true }
     return properties.indices.contains {
-      properties[$0].quantity == .always && found[$0] != nil
+      properties[$0].quantifier == .always && found[$0] != nil
     }
   }
 

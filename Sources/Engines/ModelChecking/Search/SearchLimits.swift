@@ -20,7 +20,7 @@ public struct SearchLimits: Sendable {
   /// Polled periodically. If it reads the clock, the point of stopping is not deterministic.
   public var shouldStop: @Sendable () -> Bool
   /// Called periodically with the number of distinct states found so far.
-  public var tell: @Sendable (_ distinct: Int) -> Void = { _ in }
+  public var onProgress: @Sendable (_ distinct: Int) -> Void = { _ in }
 
   public init(
     states: Int = .max, bytes: Int = .max, depth: Int = .max,

@@ -3,7 +3,7 @@ public import Determinism
 /// The options of a search. The number of workers never affects the result.
 public struct SearchOptions: Sendable {
   /// The method of recognising visited states.
-  public enum Identity: Sendable {
+  public enum StateComparison: Sendable {
     /// Compares fingerprints. ``Exploration/collisionProbability`` gives the risk of a missed
     /// state.
     case fingerprint64, fingerprint128
@@ -11,13 +11,13 @@ public struct SearchOptions: Sendable {
     case exact
   }
 
-  public var identity = Identity.fingerprint64
+  public var stateComparison = StateComparison.fingerprint64
   public var limits = SearchLimits()
   /// Whether the search ends at the first depth with a violation. Otherwise it continues, to decide
   /// the other properties and count all states.
   public var stopsAtViolation = true
   /// Whether a deadlock is a violation.
-  public var refusesDeadlock = true
+  public var checksDeadlock = true
   /// Whether to use symmetry reduction, if the system supports it.
   public var usesSymmetry = true
   /// Whether to use partial-order reduction, if the system supports it.
@@ -25,9 +25,9 @@ public struct SearchOptions: Sendable {
   /// A unique description of the model. A checkpoint can be resumed only with the same subject.
   public var subject = ""
   /// Enables checkpoints. Breadth-first search only.
-  public var checkpoints: Checkpoints?
+  public var checkpoints: CheckpointOptions?
   /// Enables spilling to disk at the memory limit. Breadth-first search only.
-  public var spill: Spill?
+  public var spill: SpillOptions?
   public var workers: any WorkerPool = SingleWorker()
 
   /// `round` is the minimum number of states expanded between two checks of the limits. `batch` is

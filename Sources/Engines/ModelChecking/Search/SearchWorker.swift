@@ -176,12 +176,12 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   }
 
   func satisfiesConstraint(_ index: Int, _ parent: Span<UInt32>) -> Bool {
-    buffer.withRow(index) { system.isWithin($0, from: parent) }
+    buffer.withRow(index) { system.satisfiesConstraint($0, from: parent) }
   }
 
   func checkStepProperties(from first: Int) {
     for index in first..<buffer.count {
-      let letter = buffer.withRow(index) { system.letter(of: $0) }
+      let letter = buffer.withRow(index) { system.truePropositions(in: $0) }
       recordDecisions(
         evaluator.decidedProperties(by: letter | buffer.pulses(index)) & evaluator.stepProperties,
         index)
@@ -283,7 +283,7 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   }
 
   private func checkStateProperties(_ step: Int) {
-    let letter = buffer.withRow(step) { system.letter(of: $0) }
+    let letter = buffer.withRow(step) { system.truePropositions(in: $0) }
     let decided =
       evaluator.decidedProperties(by: letter) & evaluator.undecided & ~evaluator.stepProperties
     if decided != 0 { recordDecisions(decided, step) }

@@ -66,7 +66,7 @@ extension StatePath {
   ) throws(ExplorationError) {
     try self.init(replaying: [], from: path.start, on: &system)
     try appendExpandedSteps(path.steps[...], after: path.initial, in: &compound, on: &system)
-    if system.letter(of: last.span) != compound.letter(of: path.last.span) {
+    if system.truePropositions(in: last.span) != compound.truePropositions(in: path.last.span) {
       throw .notRepeatable
     }
   }
@@ -80,7 +80,7 @@ extension StatePath {
   ) throws(ExplorationError) {
     var before = first
     for step in steps {
-      let single = system.steps(
+      let single = system.singleSteps(
         ofStep: step.ordinal, from: before.span, in: &compound, at: last.span)
       guard let single else { throw .notRepeatable }
       for ordinal in single { try appendStep(ordinal, on: &system) }

@@ -26,9 +26,9 @@ final class SpillStorage<Key: StateKey> {
   private(set) var candidates: WordLog<Candidate>
 
   /// - Parameter limit: The memory limit in bytes, which determines the block size.
-  init(_ spill: Spill, width: Int, limit: Int) {
+  init(_ spill: SpillOptions, width: Int, limit: Int) {
     scratch = ScratchBlocks(spill.store)
-    onProgress = spill.tell
+    onProgress = spill.onProgress
     self.width = width
     blockBytes = min(max(limit / 64, 64), 1 << 20)
     frontier = DiskQueue(width: width, blockBytes: blockBytes)

@@ -7,11 +7,11 @@ public import TemporalLogic
 /// - Source: Lamport, *The temporal logic of actions* (TOPLAS 16, 1994), §5.3 and §5.4.
 public struct ActionFairness: Hashable, Sendable {
   /// The condition's strength and its name in reports, such as `WF deliver 0->1`.
-  public let demand: Fairness
+  public let condition: Fairness
   /// The indices of the actions.
   public let actions: [Int]
 
   public init(_ demand: Fairness, actions: [Int]) {
-    (self.demand, self.actions) = (demand, actions)
+    (self.condition, self.actions) = (demand, actions)
   }
 }

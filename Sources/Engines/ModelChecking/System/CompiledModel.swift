@@ -5,7 +5,7 @@ import TemporalLogic
 public protocol CompiledModel: TransitionSystem {
   var properties: [ModelProperty] { get }
   /// Whether runs may end, so that a deadlock is expected. False by default.
-  var mayEnd: Bool { get }
+  var mayTerminate: Bool { get }
 
   /// The network semantics for reports: `set`, `bag` or `fifo`. Nil by default.
   var networkName: String? { get }
@@ -17,7 +17,7 @@ public protocol CompiledModel: TransitionSystem {
   func changes(from row: Span<UInt32>, to next: Span<UInt32>) -> [ModelVariable]
 
   /// Describes a step. By default, returns the action's name.
-  mutating func text(ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>) -> String
+  mutating func describeStep(action: Int, from row: Span<UInt32>, to next: Span<UInt32>) -> String
 }
 
 /// A variable's name and value, as shown in a trace.
@@ -59,22 +59,23 @@ public struct ModelProperty: Hashable, Sendable {
   /// Compiles an invariant or reachability property. Returns nil for a temporal property.
   ///
   /// - Parameter propositions: The proposition names, in bit order.
-  public func ofLetters(_ propositions: [String]) -> LetterProperty? {
-    let quantity: LetterProperty.Quantity
+  public func asStateProperty(_ propositions: [String]) -> StateProperty? {
+    let quantity: StateProperty.Quantifier
     switch kind {
     case .always: quantity = .always
     case .sometimes: quantity = .sometimes
     case .temporal: return nil
     }
     let (formula, store) = parseFormula()
-    guard let condition = LetterCondition(formula, in: store, propositions: propositions) else {
+    guard let condition = PropositionalFormula(formula, in: store, propositions: propositions)
+    else {
       preconditionFailure("\(name) has a temporal operator or an unknown proposition")
     }
-    return LetterProperty(name, quantity, condition)
+    return StateProperty(name, quantity, condition)
   }
 
   /// The parsed temporal property; nil for an invariant or reachability property.
-  public var ofRuns: TemporalProperty? {
+  public var asTemporalProperty: TemporalProperty? {
     guard kind == .temporal else { return nil }
     let (formula, store) = parseFormula()
     return TemporalProperty(name, formula, in: store)
@@ -91,7 +92,7 @@ public struct ModelProperty: Hashable, Sendable {
 }
 
 extension CompiledModel {
-  public var mayEnd: Bool { false }
+  public var mayTerminate: Bool { false }
 
   public var networkName: String? { nil }
 
@@ -99,17 +100,17 @@ extension CompiledModel {
     zip(variables(of: row), variables(of: next)).filter { $0 != $1 }.map(\.1)
   }
 
-  public mutating func text(
-    ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
+  public mutating func describeStep(
+    action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> String { actions[action] }
 
   /// The invariants and reachability properties.
-  public var letterProperties: [LetterProperty] {
-    properties.compactMap { $0.ofLetters(propositions) }
+  public var stateProperties: [StateProperty] {
+    properties.compactMap { $0.asStateProperty(propositions) }
   }
 
   /// The properties that are checked on all fair runs.
-  public var temporalProperties: [TemporalProperty] { properties.compactMap(\.ofRuns) }
+  public var temporalProperties: [TemporalProperty] { properties.compactMap(\.asTemporalProperty) }
 
   public mutating func describe(_ row: Span<UInt32>) -> String {
     variables(of: row).map { "\($0.name) = \($0.value)" }.joined(separator: ", ")

@@ -4,7 +4,7 @@ import Determinism
 /// and ``Independence``. The independence test is quadratic in the number of a state's steps.
 public struct SystemAudit: Sendable {
   /// Descriptions of up to ten violations; empty if the audit passed.
-  public private(set) var broken: [String] = []
+  public private(set) var violations: [String] = []
   /// The number of states audited.
   public private(set) var states = 0
 
@@ -22,7 +22,7 @@ public struct SystemAudit: Sendable {
     var waiting = (0..<buffer.count).map { buffer.row($0) }
     let independence = system.independence
     let seen = ExactStateTable(width: system.width)
-    while let row = waiting.popLast(), states < limit, broken.count < 10 {
+    while let row = waiting.popLast(), states < limit, violations.count < 10 {
       guard seen.insert(system.fingerprint(of: row.span), row.span) else { continue }
       states += 1
       let steps = Self.steps(of: row, &system)
@@ -47,7 +47,7 @@ public struct SystemAudit: Sendable {
   private mutating func checkState<System: TransitionSystem>(
     _ row: [UInt32], _ steps: [Step], _ system: inout System
   ) {
-    let letter = system.letter(of: row.span)
+    let letter = system.truePropositions(in: row.span)
     let known: UInt64 =
       system.propositions.count >= 64 ? ~0 : 1 << UInt64(system.propositions.count) - 1
     expect(
@@ -68,9 +68,9 @@ public struct SystemAudit: Sendable {
     if system.fairness.isEmpty { return }
     var taken: UInt64 = 0
     for step in steps {
-      taken |= system.demands(ofAction: step.action, from: row.span, to: step.row.span)
+      taken |= system.fairActions(takenBy: step.action, from: row.span, to: step.row.span)
     }
-    let enabled = system.demands(enabledIn: row.span, taken: taken)
+    let enabled = system.fairActions(enabledIn: row.span, taken: taken)
     expect(taken & ~enabled == 0, "a step takes a disabled fair action", row, &system)
     let known: UInt64 = system.fairness.count >= 64 ? ~0 : 1 << UInt64(system.fairness.count) - 1
     expect(enabled & ~known == 0, "an undeclared fair action is enabled", row, &system)
@@ -79,9 +79,9 @@ public struct SystemAudit: Sendable {
   private mutating func checkIndependence<System: TransitionSystem>(
     _ row: [UInt32], _ steps: [Step], _ independence: Independence, _ system: inout System
   ) {
-    let letter = system.letter(of: row.span)
+    let letter = system.truePropositions(in: row.span)
     for first in steps {
-      let changed = letter ^ system.letter(of: first.row.span) | first.pulses
+      let changed = letter ^ system.truePropositions(in: first.row.span) | first.pulses
       if changed & ~independence.changes[first.action] != 0 {
         expect(
           false, "\(system.actions[first.action]) changes an unlisted proposition", row, &system)
@@ -132,7 +132,7 @@ public struct SystemAudit: Sendable {
       Self.canonical(canonical, &system) == canonical, "canonicalise is not idempotent", row,
       &system)
     expect(
-      system.letter(of: canonical.span) == system.letter(of: row.span),
+      system.truePropositions(in: canonical.span) == system.truePropositions(in: row.span),
       "canonicalise changes the propositions", row, &system)
     let others = Self.steps(of: canonical, &system)
     func canonicalTargets(_ steps: [Step]) -> [(row: [UInt32], pulses: UInt64)] {
@@ -159,6 +159,8 @@ public struct SystemAudit: Sendable {
   private mutating func expect<System: TransitionSystem>(
     _ condition: Bool, _ text: String, _ row: [UInt32], _ system: inout System
   ) {
-    if !condition, broken.count < 10 { broken.append("\(text) in \(system.describe(row.span))") }
+    if !condition, violations.count < 10 {
+      violations.append("\(text) in \(system.describe(row.span))")
+    }
   }
 }

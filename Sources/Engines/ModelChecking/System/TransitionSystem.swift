@@ -43,11 +43,11 @@ public protocol TransitionSystem: Sendable {
   mutating func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer)
 
   /// Returns the propositions true in a state, as a bit set. It must not include ``pulses``.
-  mutating func letter(of row: Span<UInt32>) -> UInt64
+  mutating func truePropositions(in row: Span<UInt32>) -> UInt64
 
   /// Returns the propositions of a quiescent state, where no fair action is enabled and a run may
-  /// end. Defaults to ``letter(of:)``.
-  mutating func letter(atRest row: Span<UInt32>) -> UInt64
+  /// end. Defaults to ``truePropositions(in:)``.
+  mutating func truePropositions(whenQuiescent row: Span<UInt32>) -> UInt64
 
   /// Returns a well-mixed 64-bit hash of a canonical state. By default, hashes the words.
   mutating func fingerprint(of row: Span<UInt32>) -> UInt64
@@ -68,7 +68,7 @@ public protocol TransitionSystem: Sendable {
   /// - Parameters:
   ///   - row: The state.
   ///   - parent: The previous state; empty for an initial state.
-  mutating func isWithin(_ row: Span<UInt32>, from parent: Span<UInt32>) -> Bool
+  mutating func satisfiesConstraint(_ row: Span<UInt32>, from parent: Span<UInt32>) -> Bool
 
   /// Expands a step of ``compound`` or ``condensed`` into single steps of this system.
   ///
@@ -79,13 +79,13 @@ public protocol TransitionSystem: Sendable {
   ///   - row: The corresponding state of this system.
   /// - Returns: The successor index of each single step, by default `[ordinal]`; nil if the step
   ///   cannot be replayed.
-  mutating func steps(
+  mutating func singleSteps(
     ofStep ordinal: Int, from before: Span<UInt32>, in compound: inout Self, at row: Span<UInt32>
   ) -> [Int]?
 
   /// Returns the ``fairness`` conditions whose action a step takes, as a bit set. By default these
   /// are the conditions that list the action, if the step changes the state.
-  mutating func demands(ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>)
+  mutating func fairActions(takenBy action: Int, from row: Span<UInt32>, to next: Span<UInt32>)
     -> UInt64
 
   /// Returns the ``fairness`` conditions whose action is enabled, as a bit set. Defaults to
@@ -94,16 +94,16 @@ public protocol TransitionSystem: Sendable {
   /// - Parameters:
   ///   - row: The state.
   ///   - taken: The conditions taken by the state's steps. The result must include them.
-  mutating func demands(enabledIn row: Span<UInt32>, taken: UInt64) -> UInt64
+  mutating func fairActions(enabledIn row: Span<UInt32>, taken: UInt64) -> UInt64
 
   /// Encodes the data outside the states that a checkpoint needs, such as interning tables. Empty
   /// by default.
-  mutating func encodeMemory() -> [UInt8]
+  mutating func encodeCheckpointData() -> [UInt8]
 
   /// Restores the data saved with a checkpoint, so that the IDs in saved states keep their meaning.
   ///
   /// - Returns: Whether the bytes are valid.
-  mutating func decodeMemory(_ bytes: [UInt8]) -> Bool
+  mutating func restoreCheckpointData(_ bytes: [UInt8]) -> Bool
 
   /// The approximate size of the system's own tables; 0 by default. It must not depend on the
   /// number of workers.
@@ -111,7 +111,7 @@ public protocol TransitionSystem: Sendable {
 
   /// Merges the flags, such as vacuity flags, that a reduced form of the system collected during a
   /// search. Does nothing by default.
-  mutating func adoptNotes(of other: Self)
+  mutating func mergeCoverage(of other: Self)
 
   /// Describes a state for error messages. By default, lists the words in decimal.
   mutating func describe(_ row: Span<UInt32>) -> String
@@ -127,7 +127,9 @@ extension TransitionSystem {
   public var hasSymmetry: Bool { false }
   public var hasConstraint: Bool { false }
 
-  public mutating func letter(atRest row: Span<UInt32>) -> UInt64 { letter(of: row) }
+  public mutating func truePropositions(whenQuiescent row: Span<UInt32>) -> UInt64 {
+    truePropositions(in: row)
+  }
 
   @inlinable
   @inline(__always)
@@ -146,15 +148,17 @@ extension TransitionSystem {
   @inlinable
   public mutating func canonicalise(_ row: inout MutableSpan<UInt32>) {}
 
-  public mutating func steps(
+  public mutating func singleSteps(
     ofStep ordinal: Int, from before: Span<UInt32>, in compound: inout Self, at row: Span<UInt32>
   ) -> [Int]? { [ordinal] }
 
   @inlinable
-  public mutating func isWithin(_ row: Span<UInt32>, from parent: Span<UInt32>) -> Bool { true }
+  public mutating func satisfiesConstraint(_ row: Span<UInt32>, from parent: Span<UInt32>) -> Bool {
+    true
+  }
 
-  public mutating func demands(
-    ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
+  public mutating func fairActions(
+    takenBy action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> UInt64 {
     if row.indices.allSatisfy({ row[$0] == next[$0] }) { return 0 }
     var bits: UInt64 = 0
@@ -165,15 +169,15 @@ extension TransitionSystem {
   }
 
   @inlinable
-  public mutating func demands(enabledIn row: Span<UInt32>, taken: UInt64) -> UInt64 { taken }
+  public mutating func fairActions(enabledIn row: Span<UInt32>, taken: UInt64) -> UInt64 { taken }
 
-  public mutating func encodeMemory() -> [UInt8] { [] }
+  public mutating func encodeCheckpointData() -> [UInt8] { [] }
 
-  public mutating func decodeMemory(_ bytes: [UInt8]) -> Bool { bytes.isEmpty }
+  public mutating func restoreCheckpointData(_ bytes: [UInt8]) -> Bool { bytes.isEmpty }
 
   @inlinable public var memoryBytes: Int { 0 }
 
-  public mutating func adoptNotes(of other: Self) {}
+  public mutating func mergeCoverage(of other: Self) {}
 
   public mutating func describe(_ row: Span<UInt32>) -> String {
     row.indices.map { String(row[$0]) }.joined(separator: " ")

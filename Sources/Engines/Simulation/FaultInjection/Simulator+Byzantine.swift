@@ -10,7 +10,7 @@ extension Simulator {
     for sender in plan.faults.byzantine {
       for other in plan.faults.colluders(of: sender) where other != sender {
         guard let key = cluster.members[Int(other.index)].key else { continue }
-        context.grant(key, of: other, to: sender)
+        context.grantKey(key, of: other, to: sender)
       }
     }
   }
@@ -18,11 +18,11 @@ extension Simulator {
   /// Sends a Byzantine node's forged messages and counts its other misbehaviour.
   @usableFromInline
   @inline(never)
-  mutating func perform(byzantineEffects: [ByzantineEffect<N.S>], of seat: Int) {
+  mutating func perform(byzantineEffects: [ByzantineEffect<N.S>], of host: Int) {
     // The host index is in bounds.
     precondition(
-      unsafe !seats[seat].isCorrect,
-      "\(name(ofHost: seat)) misbehaves, but is not Byzantine in the plan")
+      unsafe !hosts[host].isCorrect,
+      "\(name(ofHost: host)) misbehaves, but is not Byzantine in the plan")
     for effect in byzantineEffects {
       switch effect {
       case .message(let message, let receivers, let delay, let behaviours):
@@ -32,7 +32,7 @@ extension Simulator {
         for receiver in receivers {
           tally.count(behaviours)
           countSentCopies(of: number, copies: 1)
-          transmitOnSlowPath(number, from: seat, to: receiver, late: delay)
+          transmitOnSlowPath(number, from: host, to: receiver, late: delay)
         }
         freeIfUnreferenced(number)
       case .withheld(let nodes, let behaviours):
@@ -40,10 +40,10 @@ extension Simulator {
           tally.count(behaviours)
           if isCorrect(node) { tally.countEffective(behaviours) }
         }
-      case .altered(let behaviours):
+      case .tampered(let behaviours):
         tally.count(behaviours)
         tally.countEffective(behaviours)
-      case .missed(let behaviours): tally.count(behaviours, isInjected: false)
+      case .noEffect(let behaviours): tally.count(behaviours, isInjected: false)
       }
     }
   }
@@ -59,9 +59,9 @@ extension Simulator {
   /// Counts a delivered forgery as an effective fault if its receiver is correct.
   @usableFromInline
   @inline(never)
-  mutating func countDeliveredForgery(_ mark: UInt16, at seat: Int) {
+  mutating func countDeliveredForgery(_ mark: UInt16, at host: Int) {
     // The host index is in bounds.
-    if unsafe seats[seat].isCorrect { tally.countEffective(tally.behaviourSets[Int(mark) - 1]) }
+    if unsafe hosts[host].isCorrect { tally.countEffective(tally.behaviourSets[Int(mark) - 1]) }
   }
 
   /// Returns the names of the behaviours that forged a message; nil for a genuine message.
@@ -73,7 +73,7 @@ extension Simulator {
 
   private func isCorrect(_ node: NodeID) -> Bool {
     // The bounds check comes first, because a behaviour may name nodes that do not exist.
-    unsafe Int(node.index) < cluster.members.count && seats[Int(node.index)].isCorrect
+    unsafe Int(node.index) < cluster.members.count && hosts[Int(node.index)].isCorrect
   }
 }
 

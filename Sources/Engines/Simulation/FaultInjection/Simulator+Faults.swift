@@ -9,7 +9,7 @@ extension Simulator {
   /// Schedules the start of every node, the first requests and the planned faults.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func scheduleInitialEvents() {
-    for seat in 0..<hostCount { schedule(.start, seat, at: .zero) }
+    for host in 0..<hostCount { schedule(.start, host, at: .zero) }
     let faults = plan.faults
     tally[.twin].requested = UInt64(faults.twins.count)
     tally[.twin].injected = UInt64(faults.twins.count)
@@ -59,11 +59,11 @@ extension Simulator {
   /// Counts a request that is due now, and puts the next one into the queue.
   @usableFromInline
   mutating func advanceLoad(_ entry: EventQueue.Entry) {
-    let (index, seat) = (Int(entry.slot), Int(entry.to))
+    let (index, host) = (Int(entry.slot), Int(entry.to))
     // The host index is in bounds.
-    if unsafe seats[seat].isCorrect { meter.recordDueRequest(at: entry.time, seat: seat) }
-    if meter.nodes[seat].unreported.count + meter.missed.count > InputQueue.limit {
-      stopForMemory()
+    if unsafe hosts[host].isCorrect { meter.recordDueRequest(at: entry.time, host: host) }
+    if meter.nodes[host].unreported.count + meter.missed.count > InputQueue.limit {
+      stopAtMemoryLimit()
     }
     guard loads[index].scheduledCount < loads[index].plan.count else { return }
     let time = Ticks(now) + Ticks(loads[index].nextInterarrivalTime())
@@ -89,8 +89,8 @@ extension Simulator {
     case .crash: performPlannedCrash(slot)
     case .restart:
       // The host index is in bounds.
-      unsafe seats[slot].crashes -= 1
-      if unsafe seats[slot].crashes == 0 { restart(slot) }
+      unsafe hosts[slot].crashes -= 1
+      if unsafe hosts[slot].crashes == 0 { restart(slot) }
     case .pause: pause(plan.faults.pauses[slot])
     case .resume: resume(slot)
     case .beginPartition: beginPartition(slot)
@@ -103,72 +103,72 @@ extension Simulator {
   /// Returns the time on a node's local clock.
   @usableFromInline
   @inline(never)
-  mutating func localTime(of seat: Int) -> Ticks {
+  mutating func localTime(of host: Int) -> Ticks {
     // The host index is in bounds.
-    Ticks(clocks[unsafe Int(seats[seat].identity.index)]?.read(at: now) ?? now)
+    Ticks(clocks[unsafe Int(hosts[host].identity.index)]?.read(at: now) ?? now)
   }
 
   /// Returns the true time at which a timer fires, allowing for the node's clock drift.
   @usableFromInline
   @inline(never)
-  mutating func timerDeadline(after delay: Ticks, _ seat: Int) -> UInt64 {
+  mutating func timerDeadline(after delay: Ticks, _ host: Int) -> UInt64 {
     // The host index is in bounds.
     let exact = (Ticks(now) + delay).microseconds
-    let node = unsafe Int(seats[seat].identity.index)
+    let node = unsafe Int(hosts[host].identity.index)
     return clocks[node]?.deadline(after: delay.microseconds, at: now) ?? exact
   }
 
   /// Records a fault in the trace.
   mutating func record(
-    _ action: FaultAction, seat: Int?, length: UInt32 = 0, payload: UInt64 = 0
+    _ action: FaultAction, host: Int?, length: UInt32 = 0, payload: UInt64 = 0
   ) {
     recorder.record(
-      time: now, class: .fault, label: action.rawValue, to: UInt16(seat ?? 0), from: 0, view: 0,
+      time: now, class: .fault, label: action.rawValue, to: UInt16(host ?? 0), from: 0, view: 0,
       length: length, slot: 0, payload: payload)
     if action == .crash || action == .pause || action == .beginPartition {
       meter.series[at: now].faults += 1
     }
-    if isCaptured { capture(fault: action, seat: seat, length: length, payload: payload) }
+    if isCaptured { capture(fault: action, host: host, length: length, payload: payload) }
   }
 
   /// Starts a node. If the node is paused, its `start` input is queued.
-  private mutating func startNode(_ seat: Int) {
+  private mutating func startNode(_ host: Int) {
     // The host index is in bounds.
-    unsafe seats[seat].blockedBy = seats[seat].pauses > 0 ? .paused : []
-    unsafe seats[seat].incarnation += 1
-    meter.countUnreportedAsMissed(seat: seat, now: now)
+    unsafe hosts[host].blockedBy = hosts[host].pauses > 0 ? .paused : []
+    unsafe hosts[host].incarnation += 1
+    meter.countUnreportedAsMissed(host: host, now: now)
     dispatchOutOfLine(
       EventQueue.Entry(
-        time: now, order: EventClass.fault.order(lastSequenceNumber), slot: 0, to: UInt16(seat),
+        time: now, order: EventClass.fault.order(lastSequenceNumber), slot: 0, to: UInt16(host),
         from: 0))
   }
 
   /// Delivers the `start` input, with the records recovered from the node's stores.
   @usableFromInline
   mutating func deliverStart(_ entry: EventQueue.Entry) {
-    let seat = Int(entry.to)
-    for store in stores[seat].indices where !stores[seat][store].faultSources.isEmpty {
-      stores[seat][store].applyBitRot(&tally)
+    let host = Int(entry.to)
+    for store in stores[host].indices where !stores[host][store].faultSources.isEmpty {
+      stores[host][store].applyBitRot(&tally)
     }
-    let writes = stores[seat].flatMap(\.durable).sorted { $0.ticket < $1.ticket }
+    let writes = stores[host].flatMap(\.durable).sorted { $0.ticket < $1.ticket }
     var fingerprints = FingerprintAccumulator()
     for write in writes { fingerprints.absorb(write.fingerprint) }
     record(
-      .start, seat: seat, length: UInt32(clamping: writes.count),
+      .start, host: host, length: UInt32(clamping: writes.count),
       payload: writes.isEmpty ? 0 : fingerprints.value.high)
     let records = writes.map(\.record)
     // The host index is in bounds. Only a restart can recover records.
-    if unsafe seats[seat].incarnation > 1 { observeRecoveredRecords(records, seat) }
-    stepOutOfLine(seat, .start(durable: records), due: entry.time)
+    if unsafe hosts[host].incarnation > 1 { observeRecoveredRecords(records, host) }
+    stepOutOfLine(host, .start(durable: records), due: entry.time)
   }
 
   /// Emits the facts about the records that a correct node has recovered.
   @_semantics("optimize.sil.specialize.generic.never")
-  mutating func observeRecoveredRecords(_ records: [N.S.Record], _ seat: Int) {
+  mutating func observeRecoveredRecords(_ records: [N.S.Record], _ host: Int) {
     // The host index is in bounds. Skip Byzantine nodes, including Twins copies.
-    guard unsafe seats[seat].isCorrect, seat < cluster.members.count else { return }
-    for fact in N.S.facts(keptBy: NodeID(seat), records) {
-      observe(fact, .latch, seat, due: now, step: recorder.events)
+    guard unsafe hosts[host].isCorrect, host < cluster.members.count else { return }
+    for fact in N.S.facts(recoveredBy: NodeID(host), records) {
+      observe(fact, .latch, host, due: now, step: recorder.events)
     }
   }
 
@@ -177,7 +177,7 @@ extension Simulator {
   private mutating func performPlannedCrash(_ position: Int) {
     let crash = plan.faults.crashes[position]
     // The host index is in bounds.
-    unsafe seats[Int(crash.node.index)].crashes += 1
+    unsafe hosts[Int(crash.node.index)].crashes += 1
     crashNode(Int(crash.node.index))
     if crash.every == .never {
       if crash.restart != .never {
@@ -197,87 +197,87 @@ extension Simulator {
 
   /// Crashes a node. Only its durable records survive.
   @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func crashNode(_ seat: Int) {
+  private mutating func crashNode(_ host: Int) {
     // The host index is in bounds.
-    let wasUp = unsafe !seats[seat].blockedBy.contains(.down)
-    record(.crash, seat: seat)
+    let wasUp = unsafe !hosts[host].blockedBy.contains(.down)
+    record(.crash, host: host)
     guard wasUp else { return }
     tally[.crash].injected += 1
     tally[.crash].effective += 1
-    unsafe seats[seat].blockedBy.insert(.down)
-    unsafe seats[seat].busyCores = 0
-    timers.removeAll(seat: seat)
-    interruptTransfers(crashed: seat)
-    meter.clearSaturation(seat: seat, now: now)
-    for store in stores[seat].indices { stores[seat][store].crash(at: now, &tally) }
-    while let entry = unsafe seats[seat].inputQueue.popFirst() { discardInput(entry) }
-    unsafe nodes[seat] = cluster.members[Int(seats[seat].identity.index)].node
+    unsafe hosts[host].blockedBy.insert(.down)
+    unsafe hosts[host].busyCores = 0
+    timers.removeAll(host: host)
+    interruptTransfers(crashed: host)
+    meter.clearSaturation(host: host, now: now)
+    for store in stores[host].indices { stores[host][store].crash(at: now, &tally) }
+    while let entry = unsafe hosts[host].inputQueue.popFirst() { discardInput(entry) }
+    unsafe nodes[host] = cluster.members[Int(hosts[host].identity.index)].node
     // The host index is in bounds. A new incarnation cancels pending writes and steps.
-    unsafe seats[seat].incarnation += 1
+    unsafe hosts[host].incarnation += 1
   }
 
-  mutating func restart(_ seat: Int) {
+  mutating func restart(_ host: Int) {
     // The host index is in bounds.
-    guard unsafe seats[seat].blockedBy.contains(.down) else { return }
+    guard unsafe hosts[host].blockedBy.contains(.down) else { return }
     tally[.restart].injected += 1
     tally[.restart].effective += 1
-    startNode(seat)
+    startNode(host)
   }
 
   /// Performs a schedule's `crash` step.
-  mutating func crashNow(_ seat: Int) {
+  mutating func crashNow(_ host: Int) {
     tally[.crash].requested += 1
-    crashNode(seat)
+    crashNode(host)
   }
 
   /// Performs a schedule's `restart` step.
-  mutating func restartNow(_ seat: Int) {
+  mutating func restartNow(_ host: Int) {
     tally[.restart].requested += 1
-    restart(seat)
+    restart(host)
   }
 
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func pause(_ pause: Pause) {
-    let seat = Int(pause.node.index)
-    record(.pause, seat: seat)
+    let host = Int(pause.node.index)
+    record(.pause, host: host)
     tally[.pause].injected += 1
     // The host index is in bounds.
-    if unsafe seats[seat].pauses == 0 {
-      unsafe seats[seat].pausedSince = now
-      unsafe seats[seat].pauseHadEffect = false
-      unsafe seats[seat].blockedBy.insert(.paused)
+    if unsafe hosts[host].pauses == 0 {
+      unsafe hosts[host].pausedSince = now
+      unsafe hosts[host].pauseHadEffect = false
+      unsafe hosts[host].blockedBy.insert(.paused)
     }
-    unsafe seats[seat].pauses += 1
-    if pause.until != .never { schedule(.resume, seat, at: pause.until) }
+    unsafe hosts[host].pauses += 1
+    if pause.until != .never { schedule(.resume, host, at: pause.until) }
   }
 
-  mutating func resume(_ seat: Int) {
-    record(.resume, seat: seat)
+  mutating func resume(_ host: Int) {
+    record(.resume, host: host)
     // The host index is in bounds. Every resume follows a pause, so the count is positive.
-    unsafe seats[seat].pauses -= 1
-    guard unsafe seats[seat].pauses == 0 else { return }
-    unsafe seats[seat].blockedBy.remove(.paused)
-    if unsafe seats[seat].busyCores > 0 { markPauseEffective(seat) }
-    unsafe seats[seat].totalPausedTime += now - seats[seat].pausedSince
-    let parked = unsafe seats[seat].pausedCompletions
-    unsafe seats[seat].pausedCompletions = []
+    unsafe hosts[host].pauses -= 1
+    guard unsafe hosts[host].pauses == 0 else { return }
+    unsafe hosts[host].blockedBy.remove(.paused)
+    if unsafe hosts[host].busyCores > 0 { markPauseEffective(host) }
+    unsafe hosts[host].totalPausedTime += now - hosts[host].pausedSince
+    let parked = unsafe hosts[host].pausedCompletions
+    unsafe hosts[host].pausedCompletions = []
     for entry in parked { postponeCompletion(entry) }
-    drainInputQueue(seat)
+    drainInputQueue(host)
   }
 
   /// Counts a pause as effective the first time that it delays an input or a step.
   @usableFromInline
-  mutating func markPauseEffective(_ seat: Int) {
+  mutating func markPauseEffective(_ host: Int) {
     // The host index is in bounds.
-    if unsafe seats[seat].pauseHadEffect { return }
-    unsafe seats[seat].pauseHadEffect = true
+    if unsafe hosts[host].pauseHadEffect { return }
+    unsafe hosts[host].pauseHadEffect = true
     tally[.pause].effective += 1
   }
 
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func beginPartition(_ position: Int) {
     let partition = plan.faults.partitions[position]
-    record(.beginPartition, seat: nil)
+    record(.beginPartition, host: nil)
     tally[.partition].injected += 1
     network.setPartition(partition, isActive: true)
     partitionsWithoutDrops.append(position)
@@ -294,7 +294,7 @@ extension Simulator {
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func endPartition(_ position: Int) {
     let partition = plan.faults.partitions[position]
-    record(.endPartition, seat: nil)
+    record(.endPartition, host: nil)
     network.setPartition(partition, isActive: false)
     partitionsWithoutDrops.removeAll { $0 == position }
     guard case .flapping(_, let open) = partition.shape else { return }
@@ -310,7 +310,7 @@ extension Simulator {
   mutating func markPartitionEffective(from sender: NodeID, to receiver: NodeID) {
     let partitions = plan.faults.partitions
     let before = partitionsWithoutDrops.count
-    partitionsWithoutDrops.removeAll { partitions[$0].closes(from: sender, to: receiver) }
+    partitionsWithoutDrops.removeAll { partitions[$0].blocks(from: sender, to: receiver) }
     tally[.partition].effective += UInt64(before - partitionsWithoutDrops.count)
   }
 }

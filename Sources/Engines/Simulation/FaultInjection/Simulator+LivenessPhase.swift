@@ -9,36 +9,36 @@ extension Simulator {
   /// Ends all faults of the stable nodes, and notifies the monitors.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func beginLivenessPhase() {
-    guard let healing = plan.healing else { return }
-    record(.beginLivenessPhase, seat: nil)
+    guard let healing = plan.livenessPhase else { return }
+    record(.beginLivenessPhase, host: nil)
     isInLivenessPhase = true
     livenessPhaseStart = Ticks(now)
     for node in healing.nodes {
-      let seat = Int(node.index)
+      let host = Int(node.index)
       // The node IDs were validated in `init`, so the index is in bounds.
-      if unsafe seats[seat].pauses > 0 {
-        unsafe seats[seat].pauses = 1
-        resume(seat)
+      if unsafe hosts[host].pauses > 0 {
+        unsafe hosts[host].pauses = 1
+        resume(host)
       }
-      if unsafe seats[seat].blockedBy.contains(.down) { tally[.restart].requested += 1 }
-      restart(seat)
-      clocks[seat] = nil
-      for store in stores[seat].indices { stores[seat][store].removeFaults() }
+      if unsafe hosts[host].blockedBy.contains(.down) { tally[.restart].requested += 1 }
+      restart(host)
+      clocks[host] = nil
+      for store in stores[host].indices { stores[host][store].removeFaults() }
     }
     monitors.beginLivenessPhase(
       core: healing.core, within: healing.within.microseconds,
-      at: Moment(step: recorder.events, microseconds: now, node: 0))
+      at: RunPosition(step: recorder.events, microseconds: now, node: 0))
   }
 
   /// Drops all messages in flight, except those from a node to itself.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func dropMessagesInFlight() {
     // Copy the pointer, so that the closure does not access `self` while the queue is mutated.
-    let seats = unsafe seats
+    let hosts = unsafe hosts
     func isLost(_ entry: EventQueue.Entry) -> Bool {
       // The host index is in bounds.
       unsafe EventClass(order: entry.order) == .delivery
-        && seats[Int(entry.to)].identity.index != entry.from
+        && hosts[Int(entry.to)].identity.index != entry.from
     }
     var lost: [UInt32] = []
     queue.forEach { if isLost($0) { lost.append($0.slot) } }
@@ -53,7 +53,7 @@ extension Simulator {
   /// recovery.
   @_semantics("optimize.sil.specialize.generic.never")
   func isCancelledByLivenessPhase(_ action: FaultAction, _ slot: Int) -> Bool {
-    guard isInLivenessPhase, let healing = plan.healing else { return false }
+    guard isInLivenessPhase, let healing = plan.livenessPhase else { return false }
     switch action {
     case .crash: return healing.nodes.contains(plan.faults.crashes[slot].node)
     case .pause: return healing.nodes.contains(plan.faults.pauses[slot].node)

@@ -39,12 +39,12 @@ struct TimerTable<Timer: Labelled> {
   var staleCount = 0
 
   @inlinable
-  init(seats: Int) { active = ContiguousArray(repeating: [], count: seats) }
+  init(hosts: Int) { active = ContiguousArray(repeating: [], count: hosts) }
 
   /// Sets or replaces a timer, and returns its index. `order` identifies its event queue entry.
   @inlinable
-  mutating func set(_ timer: Timer, seat: Int, order: UInt64, due: UInt64) -> UInt32 {
-    for number in active[seat] where slots[Int(number)].timer == timer {
+  mutating func set(_ timer: Timer, host: Int, order: UInt64, due: UInt64) -> UInt32 {
+    for number in active[host] where slots[Int(number)].timer == timer {
       staleCount += 1
       slots[Int(number)].order = order
       slots[Int(number)].due = due
@@ -58,7 +58,7 @@ struct TimerTable<Timer: Labelled> {
       number = UInt32(slots.count)
       slots.append(Slot(timer: timer, order: order, due: due))
     }
-    active[seat].append(number)
+    active[host].append(number)
     return number
   }
 
@@ -67,20 +67,20 @@ struct TimerTable<Timer: Labelled> {
   func isCurrent(_ number: UInt32, order: UInt64) -> Bool { slots[Int(number)].order == order }
 
   @inlinable
-  mutating func cancel(_ timer: Timer, seat: Int) {
-    for (index, number) in active[seat].enumerated() where slots[Int(number)].timer == timer {
+  mutating func cancel(_ timer: Timer, host: Int) {
+    for (index, number) in active[host].enumerated() where slots[Int(number)].timer == timer {
       staleCount += 1
-      remove(at: index, seat: seat)
+      remove(at: index, host: host)
       return
     }
   }
 
   /// Removes and returns a timer that has fired.
   @inlinable
-  mutating func removeFired(_ number: UInt32, seat: Int) -> Timer {
+  mutating func removeFired(_ number: UInt32, host: Int) -> Timer {
     let timer = slots[Int(number)].timer
-    for (index, other) in active[seat].enumerated() where other == number {
-      remove(at: index, seat: seat)
+    for (index, other) in active[host].enumerated() where other == number {
+      remove(at: index, host: host)
       break
     }
     return timer
@@ -88,17 +88,17 @@ struct TimerTable<Timer: Labelled> {
 
   /// Cancels all timers of a node.
   @inlinable
-  mutating func removeAll(seat: Int) {
-    staleCount += active[seat].count
-    while !active[seat].isEmpty { remove(at: active[seat].count - 1, seat: seat) }
+  mutating func removeAll(host: Int) {
+    staleCount += active[host].count
+    while !active[host].isEmpty { remove(at: active[host].count - 1, host: host) }
   }
 
   @inlinable
-  mutating func remove(at index: Int, seat: Int) {
-    let number = active[seat][index]
+  mutating func remove(at index: Int, host: Int) {
+    let number = active[host][index]
     slots[Int(number)].order = 0
     free.append(number)
-    active[seat].swapAt(index, active[seat].count - 1)
-    active[seat].removeLast()
+    active[host].swapAt(index, active[host].count - 1)
+    active[host].removeLast()
   }
 }

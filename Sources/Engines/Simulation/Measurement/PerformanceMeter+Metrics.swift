@@ -41,16 +41,16 @@ extension PerformanceMeter {
 
   @usableFromInline
   @inline(never)
-  mutating func take(_ metric: Metric, seat: Int, now: UInt64) {
+  mutating func record(_ metric: Metric, host: Int, now: UInt64) {
     switch metric {
     case .milestone: break  // The simulator passes it on with its due time.
-    case .count(let name, let step): nodes[seat].counters[name, default: 0] += UInt64(step)
+    case .count(let name, let step): nodes[host].counters[name, default: 0] += UInt64(step)
     case .refused(let reason): refusals[reason, default: 0] += 1
-    case .full(let name, let isFull):
-      nodes[seat].gauges[name, default: .init()].set(isFull, now: now)
+    case .saturated(let name, let isFull):
+      nodes[host].gauges[name, default: .init()].set(isFull, now: now)
     case .phase(0, let slot):
       // A new proposal for a slot resets its phase times.
-      slots.insert(slot, SlotPhaseTimes(ends: [now], proposer: seat))
+      slots.insert(slot, SlotPhaseTimes(ends: [now], proposer: host))
       slots.remove(slot &- Self.keptSlots)
     case .phase(let phase, let slot):
       guard var times = slots[slot], times.ends.count <= phase else { return }
@@ -58,8 +58,8 @@ extension PerformanceMeter {
       slots.insert(slot, times)
     case .decided(let slot):
       highestDecided = max(highestDecided ?? 0, slot)
-      guard var times = slots[slot], times.proposer == seat else { return }
-      if measures(times.ends[0], now) { decisionLatency.record(now - times.ends[0]) }
+      guard var times = slots[slot], times.proposer == host else { return }
+      if isInMeasurementWindow(times.ends[0], now) { decisionLatency.record(now - times.ends[0]) }
       decisions += 1
       times.proposer = nil
       slots.insert(slot, times)
@@ -78,8 +78,8 @@ extension PerformanceMeter {
   }
 
   /// Marks all resources of a node as available, after a crash or at the end of the run.
-  mutating func clearSaturation(seat: Int, now: UInt64) {
-    for name in nodes[seat].gauges.keys { nodes[seat].gauges[name]?.set(false, now: now) }
+  mutating func clearSaturation(host: Int, now: UInt64) {
+    for name in nodes[host].gauges.keys { nodes[host].gauges[name]?.set(false, now: now) }
   }
 
   /// Writes the latency histograms of a finished run. An unfinished request is recorded with its
@@ -90,16 +90,16 @@ extension PerformanceMeter {
   ) {
     measured.latencies = zip(stages, histograms).map(LatencyRecord.init)
     measured.details = regions.map(\.latency)
-    measured.phases = zip(phases, phaseTimes).map { Count($0, $1) }
-    let unreported = nodes.indices.flatMap { seat in
-      nodes[seat].unreported.map { Request(due: $0, sent: $0, seat: UInt16(seat)) }
+    measured.phases = zip(phases, phaseTimes).map { NamedCount($0, $1) }
+    let unreported = nodes.indices.flatMap { host in
+      nodes[host].unreported.map { Request(due: $0, sent: $0, host: UInt16(host)) }
     }
     for request in open.sorted().map(\.value) + unreported + missed where request.due <= end {
       for stage in stages.indices.dropFirst(Int(request.stages)) {
         measured.latencies[stage].unfinished.record(end - request.due)
       }
       for index in regions.indices
-      where !request.isAnswered && regions[index].clients.contains(NodeID(Int(request.seat))) {
+      where !request.isAnswered && regions[index].clients.contains(NodeID(Int(request.host))) {
         measured.details[index].unfinished.record(end - request.due)
       }
     }
@@ -166,13 +166,13 @@ extension PerformanceMeter {
   /// Counters of Byzantine nodes are left out.
   @inline(never)
   mutating func finish(
-    at now: UInt64, seats: [(name: String, cores: Int, isCorrect: Bool)]
+    at now: UInt64, hosts: [(name: String, cores: Int, isCorrect: Bool)]
   ) -> Measurements {
     var measured = Measurements()
     end = now
     measured.decisions = decisions
     measured.load = load
-    measured.load.censored = UInt64(wait.open)
+    measured.load.unfinished = UInt64(wait.open)
     measured.completingStage = UInt64(completingStage)
     measured.throughput = throughput
     let last = Ticks(wait.open > 0 || dueTimes == nil ? now : wait.lastAnswer)
@@ -184,19 +184,19 @@ extension PerformanceMeter {
     // Avoid an extra time-series bucket when the run ends exactly on a bucket boundary.
     measured.series.shorten(to: Int((max(now, 1) - 1) / series.widthUs) + 1)
     measured.longestQueue = series.windows.map(\.longestQueue).max() ?? 0
-    measured.refusals = refusals.map { Count($0.key, $0.value) }
-    var busiest = OrderedMap<String, Count>()
+    measured.refusals = refusals.map { NamedCount($0.key, $0.value) }
+    var busiest = OrderedMap<String, NamedCount>()
     func recordBusyTime(_ resource: String, _ time: UInt64, at node: @autoclosure () -> String) {
       guard min(time, span) > busiest[resource]?.value ?? 0 else { return }
-      busiest[resource] = Count(resource, min(time, span), at: node())
+      busiest[resource] = NamedCount(resource, min(time, span), at: node())
     }
-    for (seat, (name, cores, isCorrect)) in seats.enumerated() {
-      clearSaturation(seat: seat, now: now)
+    for (host, (name, cores, isCorrect)) in hosts.enumerated() {
+      clearSaturation(host: host, now: now)
       if isCorrect {
-        measured.counters += nodes[seat].counters.map { Count($0.key, $0.value, at: name) }
+        measured.counters += nodes[host].counters.map { NamedCount($0.key, $0.value, at: name) }
       }
-      recordBusyTime("cores", nodes[seat].work.microseconds / UInt64(max(cores, 1)), at: name)
-      for gauge in nodes[seat].gauges { recordBusyTime(gauge.key, gauge.value.total, at: name) }
+      recordBusyTime("cores", nodes[host].work.microseconds / UInt64(max(cores, 1)), at: name)
+      for gauge in nodes[host].gauges { recordBusyTime(gauge.key, gauge.value.total, at: name) }
     }
     recordBusyTime("link", busiestLink.time, at: busiestLink.name)
     if let stall = finishOpenWaits() { recordBusyTime("faults", stall.time, at: stall.fault) }

@@ -58,7 +58,7 @@ struct PerformanceMeter {
     let due: UInt64
     /// The time at which the request was first sent. Valid only if `isAdmitted`.
     var sent: UInt64
-    let seat: UInt16
+    let host: UInt16
     /// The number of stages that the request has reached.
     var stages: UInt8 = 0
     var isAdmitted = false
@@ -66,8 +66,8 @@ struct PerformanceMeter {
   }
 
   @usableFromInline
-  init(stages: Int, phases: Int, seats: Int) {
-    nodes = Array(repeating: NodeMetrics(), count: seats)
+  init(stages: Int, phases: Int, hosts: Int) {
+    nodes = Array(repeating: NodeMetrics(), count: hosts)
     completingStage = max(stages - 1, 0)
     phaseTimes = Array(repeating: 0, count: phases)
     // Five digits: every latency below 262 ms is exact to the microsecond.
@@ -76,7 +76,7 @@ struct PerformanceMeter {
 
   @usableFromInline
   @inline(never)
-  mutating func recordDrop(_ reason: MessageRecord.Drop, at now: UInt64) {
+  mutating func recordDrop(_ reason: MessageRecord.DropReason, at now: UInt64) {
     drops[reason.rawValue] += 1
     series[at: now].dropped += 1
   }
@@ -91,20 +91,20 @@ struct PerformanceMeter {
   ///
   /// - Parameters:
   ///   - slot: The consensus slot of the request.
-  ///   - seat: The client's host.
+  ///   - host: The client's host.
   ///   - due: The due time of the input that the client was handling, in microseconds.
   @usableFromInline
-  mutating func take(
-    _ milestone: Milestone, slot: UInt64, seat: Int, due instant: UInt64, now: UInt64
+  mutating func record(
+    _ milestone: RequestMilestone, slot: UInt64, host: Int, due instant: UInt64, now: UInt64
   ) {
     switch milestone {
     case .offered(let request):
       guard open[request] == nil else { return }
-      let due = takeDueTime(instant, seat: seat)
-      open.insert(request, Request(due: due, sent: due, seat: UInt16(seat)))
+      let due = takeDueTime(instant, host: host)
+      open.insert(request, Request(due: due, sent: due, host: UInt16(host)))
     case .started(let request):
-      take(.offered(request: request), slot: slot, seat: seat, due: instant, now: now)
-      take(.admitted(request: request), slot: slot, seat: seat, due: instant, now: now)
+      record(.offered(request: request), slot: slot, host: host, due: instant, now: now)
+      record(.admitted(request: request), slot: slot, host: host, due: instant, now: now)
     case .admitted(let request):
       guard var start = open[request], !start.isAdmitted else { return }
       load.admitted += 1
@@ -112,7 +112,7 @@ struct PerformanceMeter {
       open.insert(request, start)
     case .reached(let request, let stage, let completes):
       guard var start = open[request], start.stages <= stage else { return }
-      if measures(start.due, now) { histograms[stage].record(now - start.due) }
+      if isInMeasurementWindow(start.due, now) { histograms[stage].record(now - start.due) }
       if completes, !start.isAnswered {
         (completingStage, start.isAnswered) = (stage, true)
         recordCompletion(start, slot: slot, at: now)
@@ -133,27 +133,29 @@ struct PerformanceMeter {
   }
 
   /// Whether to record a latency. Requests within the warm-up or after the end are excluded.
-  func measures(_ start: UInt64, _ now: UInt64) -> Bool {
+  func isInMeasurementWindow(_ start: UInt64, _ now: UInt64) -> Bool {
     start <= end && (!plan.hasWarmup || Ticks(start) >= plan.from || Ticks(now) > plan.from)
   }
 
   /// Counts an open-loop request as offered, even if its client is busy or down.
-  mutating func recordDueRequest(at instant: UInt64, seat: Int) {
+  mutating func recordDueRequest(at instant: UInt64, host: Int) {
     if histograms.isEmpty { return }
-    recordOfferedRequest(at: instant, seat: seat)
-    nodes[seat].unreported.append(instant)
+    recordOfferedRequest(at: instant, host: host)
+    nodes[host].unreported.append(instant)
   }
 
   /// Counts the due requests that a restarting client never handled as missed.
-  mutating func countUnreportedAsMissed(seat: Int, now: UInt64) {
-    while let due = nodes[seat].unreported.popFirst() {
-      if measures(due, now) { missed.append(Request(due: due, sent: due, seat: UInt16(seat))) }
+  mutating func countUnreportedAsMissed(host: Int, now: UInt64) {
+    while let due = nodes[host].unreported.popFirst() {
+      if isInMeasurementWindow(due, now) {
+        missed.append(Request(due: due, sent: due, host: UInt16(host)))
+      }
       load.missed += 1
       for index in recoveries.indices {
         recoveries[index].recordMissedRequest(due: due)
-        recoveries[index].recordWait(nodes[seat].wait.since, now)
+        recoveries[index].recordWait(nodes[host].wait.since, now)
       }
-      nodes[seat].wait.open -= 1
+      nodes[host].wait.open -= 1
       wait.open -= 1
       if wait.open == 0 { recordServiceGap(until: now) }
     }
@@ -161,16 +163,16 @@ struct PerformanceMeter {
 
   /// Returns the due time of a newly reported request: `instant` if that request is pending or none
   /// is, otherwise the oldest pending due time.
-  private mutating func takeDueTime(_ instant: UInt64, seat: Int) -> UInt64 {
-    guard let latest = nodes[seat].unreported.last else {
-      recordOfferedRequest(at: instant, seat: seat)
+  private mutating func takeDueTime(_ instant: UInt64, host: Int) -> UInt64 {
+    guard let latest = nodes[host].unreported.last else {
+      recordOfferedRequest(at: instant, host: host)
       return instant
     }
-    if instant <= latest, let index = nodes[seat].unreported.firstIndex(of: instant) {
-      let first = nodes[seat].unreported.startIndex
-      nodes[seat].unreported.swapAt(first, index)
+    if instant <= latest, let index = nodes[host].unreported.firstIndex(of: instant) {
+      let first = nodes[host].unreported.startIndex
+      nodes[host].unreported.swapAt(first, index)
     }
-    return nodes[seat].unreported.removeFirst()
+    return nodes[host].unreported.removeFirst()
   }
 
   private mutating func recordCompletion(_ request: Request, slot: UInt64, at now: UInt64) {
@@ -183,8 +185,8 @@ struct PerformanceMeter {
     {
       minLatency = Ticks(now - request.sent)
     }
-    guard measures(request.due, now) else { return }
-    for index in regions.indices where regions[index].clients.contains(NodeID(Int(request.seat))) {
+    guard isInMeasurementWindow(request.due, now) else { return }
+    for index in regions.indices where regions[index].clients.contains(NodeID(Int(request.host))) {
       regions[index].latency.histogram.record(now - request.due)
     }
     recordPhaseLatencies(from: request.due, to: now, slot: slot)
@@ -193,11 +195,11 @@ struct PerformanceMeter {
   private mutating func recordReply(_ request: Request, at now: UInt64) {
     for index in recoveries.indices {
       recoveries[index].recordReply(due: request.due, now: now)
-      recoveries[index].recordWait(nodes[Int(request.seat)].wait.since, now)
+      recoveries[index].recordWait(nodes[Int(request.host)].wait.since, now)
     }
     recordServiceGap(until: now)
     wait.recordReply(at: now)
-    nodes[Int(request.seat)].wait.recordReply(at: now)
+    nodes[Int(request.host)].wait.recordReply(at: now)
   }
 
   mutating func recordServiceGap(until now: UInt64) {
@@ -206,13 +208,13 @@ struct PerformanceMeter {
     }
   }
 
-  private mutating func recordOfferedRequest(at instant: UInt64, seat: Int) {
+  private mutating func recordOfferedRequest(at instant: UInt64, host: Int) {
     load.offered += 1
-    nodes[seat].offered += 1
+    nodes[host].offered += 1
     if plan.contains(instant) { inWindow.offered += 1 }
     dueTimes = (dueTimes?.first ?? instant, instant)
     wait.recordRequest(at: instant)
-    nodes[seat].wait.recordRequest(at: instant)
+    nodes[host].wait.recordRequest(at: instant)
     series[at: instant].offered += 1
     for index in recoveries.indices { recoveries[index].recordOfferedRequest(due: instant) }
   }

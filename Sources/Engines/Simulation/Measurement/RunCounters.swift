@@ -9,7 +9,7 @@ struct RunCounters {
   var duplicated: UInt64 = 0
   /// The sent messages and bytes, by message type.
   @usableFromInline
-  var byType: [MessageRecord.ByType] = []
+  var byType: [MessageRecord.TypeCounts] = []
   /// The number of deliveries by message type. Stored inline, because every delivery updates it.
   @usableFromInline
   var delivered = InlineArray<256, UInt64>(repeating: 0)

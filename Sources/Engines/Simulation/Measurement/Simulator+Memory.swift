@@ -19,7 +19,7 @@ extension Simulator {
     let duration = plan.duration.microseconds
     let (high, low) = now.multipliedFullWidth(by: 4)
     let quarter = high >= duration ? 0 : duration.dividingFullWidth((high, low)).quotient
-    memory.note(bytes, quarter: Int(min(quarter, 3)))
+    memory.recordSample(bytes, quarter: Int(min(quarter, 3)))
     memory.history =
       UInt64(monitorMemory.history + recorder.digestSnapshots.count * MemoryLayout<UInt64>.stride)
     return bytes + memory.history
@@ -27,10 +27,10 @@ extension Simulator {
 
   private mutating func measureStateSizes() {
     stateBytes = 0
-    for seat in 0..<hostCount {
+    for host in 0..<hostCount {
       scratch.reset()
       // `init` has initialised every host and node.
-      unsafe nodes[seat].encode(into: &scratch)
+      unsafe nodes[host].encode(into: &scratch)
       stateBytes += UInt64(scratch.count)
     }
   }
@@ -46,10 +46,10 @@ extension Simulator {
       * (MemoryLayout<UInt64>.stride + MemoryLayout<PerformanceMeter.Request>.stride)
     for work in deferredSteps { rows += work.effects.count * MemoryLayout<Effect<N.S>>.stride }
     var bytes: UInt64 = 0
-    for seat in 0..<hostCount {
+    for host in 0..<hostCount {
       // `init` has initialised every host and node.
-      rows += unsafe seats[seat].inputQueue.count * entry
-      for store in stores[seat] {
+      rows += unsafe hosts[host].inputQueue.count * entry
+      for store in stores[host] {
         rows += (store.durable.count + store.pending.count) * store.stride
         bytes += store.bytes
       }
@@ -60,7 +60,7 @@ extension Simulator {
   /// Ends the run before the next event, with the memory limit as the reason.
   @usableFromInline
   @_semantics("optimize.sil.specialize.generic.never")
-  mutating func stopForMemory() {
+  mutating func stopAtMemoryLimit() {
     exceededLimit = .memoryLimit
     eventBudget = 0
   }

@@ -58,10 +58,10 @@ struct BandwidthQueues {
   /// The transfers in flight, by event sequence number. Delivered transfers are removed lazily.
   var transfers = LookupTable<UInt64, Transfer>()
 
-  /// - Parameter seats: The ID of the node on each host.
-  init(_ rules: [NodeBandwidth], seats: @autoclosure () -> [NodeID]) {
+  /// - Parameter hosts: The ID of the node on each host.
+  init(_ rules: [NodeBandwidth], hosts: @autoclosure () -> [NodeID]) {
     if rules.isEmpty { return }
-    rates = seats().map { node in
+    rates = hosts().map { node in
       let own = rules.filter { $0.nodes.contains(node) }
       return (own.compactMap(\.incoming).last ?? 0, own.compactMap(\.outgoing).last ?? 0)
     }

@@ -37,14 +37,14 @@ struct Network: ~Copyable {
     @usableFromInline
     let loss: Probability
     @usableFromInline
-    let delay: Sampler.Curve
+    let delay: Sampler.ParametricDistribution
     @usableFromInline
-    let jitter: Sampler.Curve?
+    let jitter: Sampler.ParametricDistribution?
 
     /// Returns nil if the profile needs the slow path.
     @usableFromInline
     init?(_ profile: LinkProfile) {
-      guard profile.isPlain, let delay = profile.delay.curve else { return nil }
+      guard profile.allowsFastPath, let delay = profile.delay.curve else { return nil }
       if let jitter = profile.jitter, jitter.curve == nil { return nil }
       loss = profile.loss
       self.delay = delay
@@ -133,7 +133,7 @@ struct Network: ~Copyable {
     let kind = profile(from, to)
     precondition(kind < profileCount, "link \(from) to \(to) has no profile \(kind)")
     link.profile = UInt16(kind)
-    link.partitionCount = UInt16(partitions.count { $0.closes(from: from, to: to) })
+    link.partitionCount = UInt16(partitions.count { $0.blocks(from: from, to: to) })
     used += 1
     if mask + 1 < size * size, used * 2 > mask + 1 { grow() }
     let vacant = unsafe findBucket(of: ends)
@@ -190,7 +190,7 @@ struct Network: ~Copyable {
     // All buckets are initialised.
     for index in 0...mask where unsafe links[index].ends != .max {
       let link = unsafe links[index]
-      guard partition.closes(from: link.from, to: link.to) else { continue }
+      guard partition.blocks(from: link.from, to: link.to) else { continue }
       unsafe links[index].partitionCount =
         isActive ? link.partitionCount + 1 : link.partitionCount - 1
     }

@@ -7,13 +7,13 @@ import Outcomes
 // delivery. Both use the same sequence number, so that the journal finds the sender's step.
 extension Simulator {
   /// Describes a copy of a message for the bandwidth queues; nil if nothing limits its path.
-  func makeTransfer(of message: UInt32, from seat: Int, to target: Int, _ profile: LinkProfile)
+  func makeTransfer(of message: UInt32, from host: Int, to target: Int, _ profile: LinkProfile)
     -> Transfer?
   {
-    if profile.bytesPerSecond == 0, bandwidth.rates(from: seat, to: target) == (0, 0) { return nil }
+    if profile.bytesPerSecond == 0, bandwidth.rates(from: host, to: target) == (0, 0) { return nil }
     // The message is in the slab.
     return Transfer(
-      message: message, length: unsafe slab.base[Int(message)].length, sender: seat,
+      message: message, length: unsafe slab.base[Int(message)].length, sender: host,
       receiver: target, linkRate: profile.bytesPerSecond, isOrdered: profile.isOrdered)
   }
 
@@ -59,7 +59,7 @@ extension Simulator {
     let ready = transfer.firstByte.microseconds < now ? .init(Ticks(now)) : transfer.firstByte
     // The receiver's host index is in bounds. A node that is down does not start to receive.
     if !isScripted, transfer.downlink == nil,
-      unsafe seats[transfer.receiver].blockedBy.contains(.down),
+      unsafe hosts[transfer.receiver].blockedBy.contains(.down),
       bandwidth.rates(from: transfer.sender, to: transfer.receiver).downlink > 0
     {
       transfer.interruption = (ready, true)
@@ -74,13 +74,13 @@ extension Simulator {
       EventQueue.Entry(
         time: arrival.microseconds, order: EventClass.delivery.order(sequence),
         slot: transfer.message, to: UInt16(transfer.receiver),
-        from: unsafe seats[transfer.sender].identity.index))
+        from: unsafe hosts[transfer.sender].identity.index))
   }
 
   /// Drops the unfinished transfers of a crashed node or, if nil, across the active partitions.
   /// Then reschedules the remaining transfers.
   @_semantics("optimize.sil.specialize.generic.never")
-  mutating func interruptTransfers(crashed seat: Int?) {
+  mutating func interruptTransfers(crashed host: Int?) {
     if bandwidth.transfers.isEmpty { return }
     let (pending, known) = (pendingTransfers(), bandwidth.transfers)
     let time = Transfer.Time(Ticks(now))
@@ -88,10 +88,10 @@ extension Simulator {
     bandwidth.reset(at: time)
     for (sequence, var transfer) in pending {
       let isHit =
-        seat.map { $0 == transfer.sender || $0 == transfer.receiver } ?? isPartitioned(transfer)
-      if isHit, transfer.interruption == nil { transfer.interruption = (time, seat != nil) }
+        host.map { $0 == transfer.sender || $0 == transfer.receiver } ?? isPartitioned(transfer)
+      if isHit, transfer.interruption == nil { transfer.interruption = (time, host != nil) }
       let receiving =
-        seat == transfer.receiver && transfer.downlink?.isEmpty == false ? transfer.downlink : nil
+        host == transfer.receiver && transfer.downlink?.isEmpty == false ? transfer.downlink : nil
       if isHit,
         [transfer.uplink, transfer.link, receiving].contains(where: { $0?.upperBound ?? 0 > time })
       {
@@ -108,8 +108,8 @@ extension Simulator {
 
   private func isPartitioned(_ transfer: Transfer) -> Bool {
     // Both host indices are in bounds.
-    let (from, to) = unsafe (seats[transfer.sender].identity, seats[transfer.receiver].identity)
-    return network.partitions.contains { $0.closes(from: from, to: to) }
+    let (from, to) = unsafe (hosts[transfer.sender].identity, hosts[transfer.receiver].identity)
+    return network.partitions.contains { $0.blocks(from: from, to: to) }
       && !deliveryDeadline(from: from, to: to).isAfterGST
   }
 
@@ -123,7 +123,7 @@ extension Simulator {
     if isCrash { return }
     // Both host indices are in bounds.
     unsafe markPartitionEffective(
-      from: seats[transfer.sender].identity, to: seats[transfer.receiver].identity)
+      from: hosts[transfer.sender].identity, to: hosts[transfer.receiver].identity)
   }
 
   /// The transfers that have not arrived, in the order of sending.

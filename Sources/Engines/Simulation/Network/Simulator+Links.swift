@@ -14,13 +14,13 @@ extension Simulator {
   @usableFromInline
   @inline(never)
   mutating func transmitOnSlowPath(
-    _ number: UInt32, from seat: Int, to receiver: NodeID, late delay: Ticks = .zero
+    _ number: UInt32, from host: Int, to receiver: NodeID, late delay: Ticks = .zero
   ) {
     // The host index is in bounds, and the link pointer is valid until the next lookup.
-    let identity = unsafe seats[seat].identity
+    let identity = unsafe hosts[host].identity
     let sender = Int(identity.index)
     let link = unsafe network.link(from: sender, to: receiver)
-    guard let target = route(from: seat, to: receiver) else {
+    guard let target = route(from: host, to: receiver) else {
       return recordDrop(.twin, number, to: Int(receiver.index))
     }
     let (limit, isAfterGST) = deliveryDeadline(from: identity, to: receiver)
@@ -28,16 +28,16 @@ extension Simulator {
       recordDrop(.partition, number, to: target)
       return markPartitionEffective(from: identity, to: receiver)
     }
-    markTwinsEffective(from: seat, to: target)
+    markTwinsEffective(from: host, to: target)
     var profile = unsafe network.profiles[Int(link.pointee.profile)]
-    if isAfterGST { profile.calm() }
+    if isAfterGST { profile.removeFaults() }
     if profile.loss != .never, unsafe link.pointee.stream.chance(profile.loss) {
-      sendLostTransfer(makeTransfer(of: number, from: seat, to: target, profile))
+      sendLostTransfer(makeTransfer(of: number, from: host, to: target, profile))
       return recordRandomLoss(number, to: receiver)
     }
     let group = lastSequenceNumber + 1
     let first = unsafe send(
-      number, from: seat, to: target, over: link, profile, late: delay, by: limit)
+      number, from: host, to: target, over: link, profile, late: delay, by: limit)
     guard profile.duplicate != .never, unsafe link.pointee.stream.chance(profile.duplicate) else {
       if let first, first.bit != nil { addToJournal([first], group, of: number, to: target) }
       return
@@ -46,7 +46,7 @@ extension Simulator {
     tally.duplicated += 1
     countDuplicatedForgery(of: number)
     let second = unsafe send(
-      number, from: seat, to: target, over: link, profile, late: delay, by: limit)
+      number, from: host, to: target, over: link, profile, late: delay, by: limit)
     addToJournal([first, second].compactMap { $0 }, group, of: number, to: target)
   }
 
@@ -64,9 +64,9 @@ extension Simulator {
     guard journal != nil else { return }
     // The message is in the slab.
     let slot = unsafe slab.base + Int(number)
-    let original = unsafe Schedule.Mark(
+    let original = unsafe Schedule.InputKey(
       view: slot.pointee.view, slot: slot.pointee.slot, payload: slot.pointee.fingerprint,
-      seat: UInt16(target))
+      host: UInt16(target))
     for copy in copies {
       journal?.add(
         RunJournal.MessageCopy(
@@ -82,17 +82,17 @@ extension Simulator {
   ) -> (arrival: Ticks, isAfterGST: Bool) {
     // A node ID is also a valid host index.
     let isCorrect =
-      unsafe seats[Int(sender.index)].isCorrect && seats[Int(receiver.index)].isCorrect
+      unsafe hosts[Int(sender.index)].isCorrect && hosts[Int(receiver.index)].isCorrect
     guard isCorrect else { return (.never, false) }
     var (arrival, isAfterGST) = (Ticks.never, false)
-    func applyBound(_ synchrony: Synchrony) {
+    func applyBound(_ synchrony: PartialSynchrony) {
       guard synchrony.nodes?.contains(sender) ?? true, synchrony.nodes?.contains(receiver) ?? true
       else { return }
       arrival = min(arrival, max(Ticks(now), synchrony.from) + synchrony.bound)
       if now >= synchrony.from.microseconds { isAfterGST = true }
     }
     if let synchrony = plan.synchrony { applyBound(synchrony) }
-    if let healing = plan.healing, let time = livenessPhaseStart {
+    if let healing = plan.livenessPhase, let time = livenessPhaseStart {
       applyBound(healing.synchrony(from: time))
     }
     return (arrival, isAfterGST)
@@ -102,13 +102,13 @@ extension Simulator {
   /// side.
   ///
   /// - Returns: Nil if a Twins copy sends to a peer of the other copy.
-  func route(from seat: Int, to receiver: NodeID) -> Int? {
+  func route(from host: Int, to receiver: NodeID) -> Int? {
     let members = cluster.members.count
     // The host index is in bounds.
-    let sender = unsafe seats[seat].identity
-    if receiver == sender { return seat }
+    let sender = unsafe hosts[host].identity
+    if receiver == sender { return host }
     for twin in plan.faults.twins where twin.node == sender {
-      if twin.side.contains(receiver) != (seat >= members) { return nil }
+      if twin.side.contains(receiver) != (host >= members) { return nil }
     }
     let twins = plan.faults.twins
     let copy = twins.firstIndex { $0.node == receiver && $0.side.contains(sender) }
@@ -116,10 +116,10 @@ extension Simulator {
   }
 
   /// Counts a Twins fault as effective once the second copy exchanges a message with another node.
-  private mutating func markTwinsEffective(from seat: Int, to target: Int) {
+  private mutating func markTwinsEffective(from host: Int, to target: Int) {
     let members = cluster.members.count
-    guard seat != target else { return }
-    for copy in [seat - members, target - members] where copy >= 0 && !effectiveTwins[copy] {
+    guard host != target else { return }
+    for copy in [host - members, target - members] where copy >= 0 && !effectiveTwins[copy] {
       effectiveTwins[copy] = true
       tally[.twin].effective += 1
     }
@@ -129,14 +129,14 @@ extension Simulator {
   ///
   /// - Returns: Nil if corruption made the message undecodable.
   private mutating func send(
-    _ number: UInt32, from seat: Int, to target: Int,
+    _ number: UInt32, from host: Int, to target: Int,
     over link: UnsafeMutablePointer<Network.Link>, _ profile: LinkProfile, late delay: Ticks,
     by limit: Ticks
   ) -> SentCopy? {
     var flipped: Int?
     var number = number
     // The link table outlives this call, and the message is in the slab.
-    let transfer = makeTransfer(of: number, from: seat, to: target, profile)
+    let transfer = makeTransfer(of: number, from: host, to: target, profile)
     var arrival = Ticks(now)
     arrival = arrival + Ticks(unsafe profile.delay.draw(from: &link.pointee.stream))
     if let jitter = profile.jitter {

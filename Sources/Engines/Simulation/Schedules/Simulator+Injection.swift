@@ -17,8 +17,9 @@ extension Simulator {
     guard Int(sender.index) < members, Int(receiver.index) < members else { return .unknownNode }
     guard plan.faults.byzantine.contains(sender),
       let message = signInjectedMessage(bytes, by: sender),
-      message.label == label, let behaviour = plan.behaviours.lastIndex(of: Schedule.saying)
-    else { return .unsayable }
+      message.label == label,
+      let behaviour = plan.behaviours.lastIndex(of: Schedule.injectionFaultName)
+    else { return .cannotForge }
     let number = storeMessage(message)
     let behaviours = BehaviourSet(behaviour)
     tally.count(behaviours)
@@ -39,16 +40,17 @@ extension Simulator {
   /// Decodes and re-signs an injected message; nil if it is malformed or the node cannot forge it.
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func signInjectedMessage(_ bytes: [UInt8], by sender: NodeID) -> N.S.Message? {
-    guard let speech = plan.speech, let message = try? N.S.Message(canonicalBytes: bytes) else {
+    guard let speech = plan.messageInjector, let message = try? N.S.Message(canonicalBytes: bytes)
+    else {
       return nil
     }
-    let seat = Int(sender.index)
+    let host = Int(sender.index)
     // The caller checked that the node ID is in bounds.
-    context.begin(
-      as: sender, at: hasClocks ? localTime(of: seat) : Ticks(now), key: cluster.members[seat].key,
-      nextTicket: unsafe seats[seat].nextTicket)
+    context.beginStep(
+      as: sender, at: hasClocks ? localTime(of: host) : Ticks(now), key: cluster.members[host].key,
+      nextTicket: unsafe hosts[host].nextTicket)
     let signed = speech(sender, message, &context)
-    context.forgetEffects()
+    context.markEffectsTaken()
     return signed
   }
 }

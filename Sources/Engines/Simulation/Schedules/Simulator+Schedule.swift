@@ -11,7 +11,7 @@ extension Simulator {
   /// happen when a step reaches their time.
   ///
   /// - Throws: `ScheduleError` at the first impossible step, unless the schedule skips such steps.
-  public mutating func run(_ schedule: Schedule) throws(ScheduleError) -> RunRecord.Ending {
+  public mutating func run(_ schedule: Schedule) throws(ScheduleError) -> RunRecord.EndReason {
     isScripted = true
     processFaultsAndWork(until: 0)
     for (position, step) in schedule.steps.enumerated() {
@@ -25,7 +25,7 @@ extension Simulator {
       processFaultsAndWork(until: now)
     }
     isScripted = false
-    return schedule.goesOn ? run() : .schedule
+    return schedule.continuesAfterLastStep ? run() : .schedule
   }
 
   /// Performs one step of a schedule.
@@ -36,7 +36,7 @@ extension Simulator {
   ) -> ScheduleError.Reason? {
     var step = step
     if let time = step.at?.microseconds, time < now {
-      guard isLenient else { return .past(now: Ticks(now)) }
+      guard isLenient else { return .timeInPast(now: Ticks(now)) }
       step.at = nil
     }
     switch step.action {
@@ -52,14 +52,14 @@ extension Simulator {
       }
       recordPerformedStep(step, after: before)
     case .heal:
-      guard plan.healing != nil, !isInLivenessPhase else { return .nothingHeals }
+      guard plan.livenessPhase != nil, !isInLivenessPhase else { return .noLivenessPhase }
       now = step.at?.microseconds ?? now
       processFaultsAndWork(until: now)
       let before = recorder.events
       dropMessagesInFlight()
       beginLivenessPhase()
       recordPerformedStep(step, after: before)
-    case .say(let label, let sender, let receiver, let bytes):
+    case .inject(let label, let sender, let receiver, let bytes):
       now = step.at?.microseconds ?? now
       processFaultsAndWork(until: now)
       let before = recorder.events
@@ -68,12 +68,12 @@ extension Simulator {
       }
       recordPerformedStep(step, after: before)
     case .deliver, .timer, .stored, .client:
-      guard let candidate = findPendingInput(step, isLenient) else { return .nothingWaits }
+      guard let candidate = findPendingInput(step, isLenient) else { return .inputNotPending }
       let isNever = candidate.entry.time == Ticks.never.microseconds
       let time = step.at?.microseconds ?? (isNever ? now : max(now, candidate.entry.time))
       processFaultsAndWork(until: time)
       // Look up the input again: a fault may have removed it meanwhile.
-      guard let found = findPendingInput(step, isLenient) else { return .nothingWaits }
+      guard let found = findPendingInput(step, isLenient) else { return .inputNotPending }
       return performInputStep(step, found, at: time)
     }
     return nil
@@ -84,16 +84,16 @@ extension Simulator {
     _ step: Schedule.Step, _ found: MatchedInput, at time: UInt64
   ) -> ScheduleError.Reason? {
     var entry = found.entry
-    if step.keeps || step.flip != nil, case .deliver = step.action {
+    if step.keepsCopy || step.flippedBit != nil, case .deliver = step.action {
       var number = entry.slot
-      if let bit = step.flip {
-        guard let altered = flipBit(bit, of: entry.slot) else { return .nothingWaits }
+      if let bit = step.flippedBit {
+        guard let altered = flipBit(bit, of: entry.slot) else { return .inputNotPending }
         tally.count(.corrupt)
         number = altered
       }
       // Both the original and a corrupted copy are in the slab.
       unsafe slab.base[Int(number)].references += 1
-      if step.keeps {
+      if step.keepsCopy {
         tally.count(.duplicate)
         tally.duplicated += 1
         countDuplicatedForgery(of: number)
@@ -107,7 +107,7 @@ extension Simulator {
     }
     var done = step
     done.action = found.action
-    done.mark = found.mark
+    done.inputKey = found.mark
     let before = recorder.events
     entry.time = min(entry.time, time)
     processOutOfLine(entry, at: max(now, time))
@@ -117,7 +117,7 @@ extension Simulator {
 
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func recordPerformedStep(_ step: Schedule.Step, after before: UInt64) {
-    performed.append(
+    performedSteps.append(
       RunJournal.Entry(event: recorder.events > before ? before + 1 : 0, step: step))
   }
 
@@ -125,7 +125,7 @@ extension Simulator {
   private struct MatchedInput {
     var entry: EventQueue.Entry
     var action: Schedule.Action
-    var mark: Schedule.Mark
+    var mark: Schedule.InputKey
   }
 
   /// Processes planned faults up to `time`, and continues until no step is in progress.
@@ -151,13 +151,15 @@ extension Simulator {
       matching.sort { $0.order < $1.order }
       nth = number
     case .timer(_, _, let number), .stored(_, _, let number): nth = number
-    case .client, .crash, .restart, .say, .heal: nth = 1
+    case .client, .crash, .restart, .inject, .heal: nth = 1
     }
     var position: Int? = nth - 1
-    if isLenient, let mark = step.mark { position = bestMatchIndex(of: mark, nth, among: matching) }
+    if isLenient, let mark = step.inputKey {
+      position = bestMatchIndex(of: mark, nth, among: matching)
+    }
     guard let position, matching.indices.contains(position) else { return nil }
     return MatchedInput(
-      entry: matching[position], action: step.action.named(nth: position + 1),
+      entry: matching[position], action: step.action.selecting(nth: position + 1),
       mark: inputKey(of: matching[position]))
   }
 
@@ -166,13 +168,13 @@ extension Simulator {
   /// Prefers the same host, then the same payload, then the position closest to `nth`.
   @_semantics("optimize.sil.specialize.generic.never")
   private func bestMatchIndex(
-    of mark: Schedule.Mark, _ nth: Int, among entries: [EventQueue.Entry]
+    of mark: Schedule.InputKey, _ nth: Int, among entries: [EventQueue.Entry]
   ) -> Int? {
     var best: (likeness: Int, distance: Int, position: Int)?
     for (position, entry) in entries.enumerated() {
       let other = self.inputKey(of: entry)
       guard other.view == mark.view, other.slot == mark.slot else { continue }
-      let likeness = (other.payload == mark.payload ? 1 : 0) + (other.seat == mark.seat ? 2 : 0)
+      let likeness = (other.payload == mark.payload ? 1 : 0) + (other.host == mark.host ? 2 : 0)
       let distance = abs(position + 1 - nth)
       guard let known = best else {
         best = (likeness, distance, position)
@@ -185,32 +187,32 @@ extension Simulator {
     return best?.position
   }
 
-  private func inputKey(of entry: EventQueue.Entry) -> Schedule.Mark {
+  private func inputKey(of entry: EventQueue.Entry) -> Schedule.InputKey {
     switch EventClass(order: entry.order) {
     case .delivery:
       // A queued delivery keeps its message in the slab.
       let slot = unsafe slab.base + Int(entry.slot)
-      return unsafe Schedule.Mark(
+      return unsafe Schedule.InputKey(
         view: slot.pointee.view, slot: slot.pointee.slot, payload: slot.pointee.fingerprint,
-        seat: entry.to)
+        host: entry.to)
     case .timer:
       let timer = timers.slots[Int(entry.slot)].timer
       var scratch = CanonicalWriter()
       timer.encode(into: &scratch)
-      return Schedule.Mark(
-        view: timer.view, slot: timer.slot, payload: scratch.fingerprint, seat: entry.to)
+      return Schedule.InputKey(
+        view: timer.view, slot: timer.slot, payload: scratch.fingerprint, host: entry.to)
     case .client:
       let timer = loads[Int(entry.slot)].plan.timer
-      return Schedule.Mark(view: timer.view, slot: timer.slot, payload: 0, seat: entry.to)
+      return Schedule.InputKey(view: timer.view, slot: timer.slot, payload: 0, host: entry.to)
     case .stored, .completion, .fault:
-      return Schedule.Mark(view: 0, slot: 0, payload: 0, seat: entry.to)
+      return Schedule.InputKey(view: 0, slot: 0, payload: 0, host: entry.to)
     }
   }
 
   /// Whether an input is addressed to `node`, or to either copy of a Twins node.
   private func isAddressedTo(_ node: NodeID, _ entry: EventQueue.Entry) -> Bool {
     // The host index is in bounds.
-    unsafe entry.to == node.index || seats[Int(entry.to)].identity == node
+    unsafe entry.to == node.index || hosts[Int(entry.to)].identity == node
   }
 
   private func isMatch(_ entry: EventQueue.Entry, _ action: Schedule.Action) -> Bool {
@@ -227,14 +229,14 @@ extension Simulator {
       return kind == .stored && isAddressedTo(node, entry) && entry.from == UInt16(store.index)
         && isFromCurrentIncarnation(entry)
     case .client(let node): return kind == .client && entry.to == node.index
-    case .crash, .restart, .say, .heal: return false
+    case .crash, .restart, .inject, .heal: return false
     }
   }
 
   /// Whether the node has not crashed since it began a write.
   private func isFromCurrentIncarnation(_ write: EventQueue.Entry) -> Bool {
     // The host index is in bounds.
-    unsafe seats[Int(write.to)].incarnation == write.slot
+    unsafe hosts[Int(write.to)].incarnation == write.slot
   }
 
   /// Returns the pending events in time order, without cancelled and replaced timers.
@@ -276,9 +278,9 @@ extension Simulator {
   }
 
   @_semantics("optimize.sil.specialize.generic.never")
-  func storeName(_ store: UInt16, ofHost seat: Int) -> String {
+  func storeName(_ store: UInt16, ofHost host: Int) -> String {
     // The host index is in bounds.
-    let identity = unsafe Int(seats[seat].identity.index)
+    let identity = unsafe Int(hosts[host].identity.index)
     return cluster.members[identity].stores[Int(store)]
   }
 }

@@ -10,8 +10,8 @@ struct StoreFaultSource {
 
   /// Draws whether the fault affects this write or crash. If so, counts it as requested.
   mutating func drawOccurrence(at now: UInt64, _ tally: inout RunCounters) -> Bool {
-    guard fault.isInForce(at: Ticks(now)), stream.chance(fault.chance) else { return false }
-    tally[fault.kind.counted].requested += 1
+    guard fault.isActive(at: Ticks(now)), stream.chance(fault.chance) else { return false }
+    tally[fault.kind.faultKind].requested += 1
     return true
   }
 }
@@ -21,7 +21,7 @@ extension StoreDevice {
   /// Adds the planned faults of this store, each with its own random stream.
   ///
   /// Streams are numbered per kind of fault, so appending a fault does not change the other draws.
-  mutating func installFaults(_ plan: FaultPlan, seed: UInt64, node: NodeID, seat: Int, store: Int)
+  mutating func installFaults(_ plan: FaultPlan, seed: UInt64, node: NodeID, host: Int, store: Int)
   {
     for kind in StoreFault.Kind.allCases {
       for (position, fault) in plan.stores.filter({ $0.kind == kind }).enumerated()
@@ -31,7 +31,7 @@ extension StoreDevice {
             fault: fault,
             stream: RandomStream(
               seed: seed, name: "store \(kind.rawValue)",
-              index: UInt64(seat) << 40 | UInt64(store) << 32 | UInt64(position))))
+              index: UInt64(host) << 40 | UInt64(store) << 32 | UInt64(position))))
       }
     }
   }
@@ -50,7 +50,7 @@ extension StoreDevice {
     var time = Ticks(now) + Ticks(profile.delay.draw(from: &stream))
     var (isFailing, isEarly) = (false, false)
     var rot: UInt64?
-    for index in faultSources.indices where !faultSources[index].fault.kind.isOfCrashes {
+    for index in faultSources.indices where !faultSources[index].fault.kind.isTriggeredByCrash {
       guard faultSources[index].drawOccurrence(at: now, &tally) else { continue }
       let later = time + faultSources[index].fault.by
       switch faultSources[index].fault.kind {
@@ -113,7 +113,7 @@ extension StoreDevice {
     discardPendingWrites()
     lastAcknowledged = 0
     var left = 0
-    for index in faultSources.indices where faultSources[index].fault.kind.isOfCrashes {
+    for index in faultSources.indices where faultSources[index].fault.kind.isTriggeredByCrash {
       guard faultSources[index].drawOccurrence(at: now, &tally) else { continue }
       let fault = faultSources[index].fault
       switch fault.kind {

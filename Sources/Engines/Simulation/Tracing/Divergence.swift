@@ -16,7 +16,7 @@ public struct Divergence<Entry: Equatable & Sendable>: Equatable, Sendable {
   }
 
   /// The result of comparing two runs.
-  public enum Diagnostic: Equatable, Sendable {
+  public enum Comparison: Equatable, Sendable {
     /// The runs are identical.
     case none
     /// The first event that differs.
@@ -35,9 +35,10 @@ extension Divergence {
   ///
   /// `context` is the number of events to include before and after the difference.
   public static func find<Failure: Error>(
-    _ first: RunProbe<Entry, Failure>, _ second: RunProbe<Entry, Failure>, context: UInt64 = 8
-  ) throws(Failure) -> Diagnostic {
-    let (left, right) = (try first.marks(), try second.marks())
+    _ first: RepeatableRun<Entry, Failure>, _ second: RepeatableRun<Entry, Failure>,
+    context: UInt64 = 8
+  ) throws(Failure) -> Comparison {
+    let (left, right) = (try first.digests(), try second.digests())
     let window = firstDifferingRange(left, right)
     // If all digests agree, the window holds the events after the last digest.
     if window.isEmpty { return .none }
@@ -57,20 +58,21 @@ extension Divergence {
   }
 
   /// Returns the range of events that must contain the first difference, if there is any.
-  private static func firstDifferingRange(_ left: RunMarks, _ right: RunMarks) -> Range<UInt64> {
-    let common = min(left.marks.count, right.marks.count)
+  private static func firstDifferingRange(_ left: RunDigests, _ right: RunDigests) -> Range<UInt64>
+  {
+    let common = min(left.digests.count, right.digests.count)
     // Binary search for the first digest that differs.
     var (low, high) = (0, common)
     while low < high {
       let middle = (low + high) / 2
-      if left.marks[middle] == right.marks[middle] {
+      if left.digests[middle] == right.digests[middle] {
         low = middle + 1
       } else {
         high = middle
       }
     }
-    let start = UInt64(low) * RunMarks.interval + 1
-    let end = low < common ? start + RunMarks.interval : max(left.events, right.events) + 1
+    let start = UInt64(low) * RunDigests.interval + 1
+    let end = low < common ? start + RunDigests.interval : max(left.events, right.events) + 1
     return start..<max(start, end)
   }
 }

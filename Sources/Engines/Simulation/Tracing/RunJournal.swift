@@ -29,7 +29,7 @@ public struct RunJournal: Sendable {
     /// An ID shared by the duplicates of one message on one link.
     var group: UInt64
     /// The message's identity before corruption.
-    var original: Schedule.Mark?
+    var original: Schedule.InputKey?
     /// The message's type before corruption.
     var label: UInt8
     /// The index of the flipped bit; nil if the copy is intact.
@@ -46,7 +46,7 @@ public struct RunJournal: Sendable {
   /// Maps each group of duplicates to the index in `steps` of its latest delivery.
   private var arrivals = LookupTable<UInt64, Int>()
 
-  init(seats: Int) { latest = [UInt64](repeating: 0, count: seats) }
+  init(hosts: Int) { latest = [UInt64](repeating: 0, count: hosts) }
 
   /// Records `event` as the cause of the queue entries that follow.
   mutating func setCause(_ event: UInt64, lastSequenceNumber: UInt64) {
@@ -56,12 +56,12 @@ public struct RunJournal: Sendable {
   /// Appends an event to the causal history.
   ///
   /// - Parameters:
-  ///   - seat: The host of the event; nil for a network event.
+  ///   - host: The host of the event; nil for a network event.
   ///   - sequence: The sequence number of its queue entry; nil if no other event caused it.
-  mutating func addEvent(seat: Int?, sequence: UInt64?) {
+  mutating func addEvent(host: Int?, sequence: UInt64?) {
     let origin = sequence.map(causingEvent) ?? 0
-    history.append(.init(previous: seat.map { latest[$0] } ?? 0, origin: origin))
-    if let seat { latest[seat] = history.count }
+    history.append(.init(previous: host.map { latest[$0] } ?? 0, origin: origin))
+    if let host { latest[host] = history.count }
   }
 
   /// Appends the schedule step that replays the latest event.
@@ -106,7 +106,9 @@ public struct RunJournal: Sendable {
   /// Appends a delivery. If a duplicate was delivered earlier, that step must keep a copy in
   /// flight.
   mutating func add(arrival step: Schedule.Step, of copy: MessageCopy) {
-    if let earlier = arrivals.insert(copy.group, steps.count) { steps[earlier].step.keeps = true }
+    if let earlier = arrivals.insert(copy.group, steps.count) {
+      steps[earlier].step.keepsCopy = true
+    }
     add(step)
   }
 }

@@ -8,7 +8,7 @@ public import Outcomes
 struct StateSnapshot<N: Sendable>: Sendable {
   /// The index of the step's trace entry.
   var entry: Int
-  var seat: Int
+  var host: Int
   var state: N
 }
 
@@ -25,9 +25,10 @@ extension Simulator {
   mutating func capture(delivery slot: InFlightMessage<N.S.Message>, _ entry: EventQueue.Entry) {
     addToJournal(slot, entry)
     // Skipped events name their values too, so that all traces of a run use the same names.
-    let namesValues = plan.isJournalled && plan.kept?.isEmpty != true || plan.witness != nil
+    let namesValues =
+      plan.isJournalled && plan.capturedSubset?.isEmpty != true || plan.onEvent != nil
     let values = namesValues ? valueNamer.describe(slot.message) : (text: "", digest: nil)
-    guard let causes = beginTraceEntry(seat: Int(entry.to)) else { return }
+    guard let causes = beginTraceEntry(host: Int(entry.to)) else { return }
     var line = TraceEntry(
       step: recorder.events, microseconds: now, action: "deliver",
       node: name(ofHost: Int(entry.to)), from: name(ofHost: Int(entry.from)),
@@ -37,7 +38,7 @@ extension Simulator {
     line.causes = causes
     (line.values, line.namedDigest) = values
     line.isCorrupted = journal?.messageCopy(of: Self.sequenceNumber(of: entry.order))?.bit != nil
-    line.isLiars = plan.faults.byzantine.contains(NodeID(Int(entry.from)))
+    line.isFromByzantineNode = plan.faults.byzantine.contains(NodeID(Int(entry.from)))
     emitTraceEntry(line)
     beginTracedStep(Int(entry.to))
   }
@@ -47,7 +48,7 @@ extension Simulator {
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func capture(timer: N.S.Timer, _ kind: EventClass, _ entry: EventQueue.Entry) {
     addToJournal(timer, kind, entry)
-    guard let causes = beginTraceEntry(seat: Int(entry.to)) else { return }
+    guard let causes = beginTraceEntry(host: Int(entry.to)) else { return }
     var line = TraceEntry(
       step: recorder.events, microseconds: now, action: kind.traceName,
       node: name(ofHost: Int(entry.to)), from: nil, label: timer.labelText, view: timer.view,
@@ -62,7 +63,7 @@ extension Simulator {
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func capture(acknowledgement entry: EventQueue.Entry) {
     addToJournal(acknowledgement: entry)
-    guard let causes = beginTraceEntry(seat: Int(entry.to)) else { return }
+    guard let causes = beginTraceEntry(host: Int(entry.to)) else { return }
     let isStored = entry.from < Self.failedWriteFlag
     let store = entry.from & (Self.failedWriteFlag - 1)
     var line = TraceEntry(
@@ -75,20 +76,20 @@ extension Simulator {
     beginTracedStep(Int(entry.to))
   }
 
-  /// Adds a trace entry for a fault. `seat` is nil for a network fault.
+  /// Adds a trace entry for a fault. `host` is nil for a network fault.
   @inline(never)
   @_semantics("optimize.sil.specialize.generic.never")
-  mutating func capture(fault action: FaultAction, seat: Int?, length: UInt32, payload: UInt64) {
-    addToJournal(action, seat: seat)
-    guard let causes = beginTraceEntry(seat: seat) else { return }
-    let node = if let seat { name(ofHost: seat) } else { "network" }
+  mutating func capture(fault action: FaultAction, host: Int?, length: UInt32, payload: UInt64) {
+    addToJournal(action, host: host)
+    guard let causes = beginTraceEntry(host: host) else { return }
+    let node = if let host { name(ofHost: host) } else { "network" }
     var line = TraceEntry(
       step: recorder.events, microseconds: now, action: action.traceName,
       node: node, from: nil, label: "", view: 0, slot: 0, length: length, payload: payload)
     line.causes = causes
     emitTraceEntry(line)
     // Only a start gets a state diff. A crash discards the whole state.
-    if let seat, action == .start { beginTracedStep(seat) }
+    if let host, action == .start { beginTracedStep(host) }
   }
 
   /// Adds a fact to the trace entry of the step that emitted it, which may not be the latest entry.
@@ -114,20 +115,22 @@ extension Simulator {
   @usableFromInline
   @inline(never)
   @_semantics("optimize.sil.specialize.generic.never")
-  mutating func capture(drop: MessageRecord.Drop, _ number: UInt32, to seat: Int, order: UInt64?) {
+  mutating func capture(
+    drop: MessageRecord.DropReason, _ number: UInt32, to host: Int, order: UInt64?
+  ) {
     guard let event = journal?.causingEvent(of: order.map(Self.sequenceNumber) ?? .max),
       let position = position(ofCaptured: event), isCaptured
     else { return }
     // The message is still in the slab.
     let label = N.S.Message.labels[unsafe Int(slab.base[Int(number)].label)]
-    captured[position].dropped.append(.init(label: label, to: name(ofHost: seat), reason: drop))
+    captured[position].dropped.append(.init(label: label, to: name(ofHost: host), reason: drop))
   }
 
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func emitTraceEntry(_ entry: TraceEntry) {
     var entry = entry
     entry.isPartitioned = !network.partitions.isEmpty
-    if let witness = plan.witness { witness(entry) } else { captured.append(entry) }
+    if let witness = plan.onEvent { witness(entry) } else { captured.append(entry) }
   }
 
   @_semantics("optimize.sil.specialize.generic.never")
@@ -154,10 +157,10 @@ extension Simulator {
   ///
   /// - Returns: Nil to skip the event. Otherwise its causes, which are nil without a journal.
   @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func beginTraceEntry(seat: Int?) -> CausalHistory.Causes?? {
+  private mutating func beginTraceEntry(host: Int?) -> CausalHistory.Causes?? {
     recordStateChanges()
     let event = recorder.events
-    if let kept = plan.kept {
+    if let kept = plan.capturedSubset {
       var (low, high) = (0, kept.count)
       while low < high {
         let middle = (low + high) / 2
@@ -170,20 +173,20 @@ extension Simulator {
 
   /// Turns logging on for the coming step, and keeps the node's state for a diff.
   @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func beginTracedStep(_ seat: Int) {
+  private mutating func beginTracedStep(_ host: Int) {
     context.logLines = []
-    guard compare != nil else { return }
+    guard diffStates != nil else { return }
     // The host index is in bounds.
     stateBeforeStep = StateSnapshot(
-      entry: captured.count - 1, seat: seat, state: unsafe nodes[seat])
+      entry: captured.count - 1, host: host, state: unsafe nodes[host])
   }
 
   /// Adds the node's state changes to the trace entry of the finished step.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func recordStateChanges() {
-    guard let before = stateBeforeStep, let compare else { return }
+    guard let before = stateBeforeStep, let diffStates else { return }
     stateBeforeStep = nil
     // The host index is in bounds.
-    captured[before.entry].changes = compare(before.state, unsafe nodes[before.seat])
+    captured[before.entry].changes = diffStates(before.state, unsafe nodes[before.host])
   }
 }

@@ -14,11 +14,11 @@ extension Simulator {
   ///
   /// - Returns: False if there is no journal, or if it has missed an event.
   @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func addToCausalHistory(seat: Int?, sequence: UInt64?) -> Bool {
+  private mutating func addToCausalHistory(host: Int?, sequence: UInt64?) -> Bool {
     guard var journal = journal.take() else { return false }
     let isNext = journal.history.count + 1 == recorder.events
     if isNext {
-      journal.addEvent(seat: seat, sequence: sequence)
+      journal.addEvent(host: host, sequence: sequence)
       journal.setCause(recorder.events, lastSequenceNumber: lastSequenceNumber)
     }
     self.journal = journal
@@ -30,7 +30,7 @@ extension Simulator {
     let sequence = Self.sequenceNumber(of: entry.order)
     let injection = journal?.injection(by: sequence)
     // An injected Byzantine message has no causing event.
-    guard addToCausalHistory(seat: Int(entry.to), sequence: injection == nil ? sequence : nil)
+    guard addToCausalHistory(host: Int(entry.to), sequence: injection == nil ? sequence : nil)
     else { return }
     if let injection {
       journal?.add(Schedule.Step(injection, at: Ticks(now)))
@@ -41,11 +41,11 @@ extension Simulator {
       .deliver(
         label: copy?.original == nil ? slot.label : copy?.label ?? slot.label,
         from: NodeID(Int(entry.from)), to: receiverID(of: entry), nth: 1), at: Ticks(now))
-    step.mark =
+    step.inputKey =
       copy?.original
-      ?? Schedule.Mark(
-        view: slot.view, slot: slot.slot, payload: slot.fingerprint, seat: entry.to)
-    step.flip = copy?.bit
+      ?? Schedule.InputKey(
+        view: slot.view, slot: slot.slot, payload: slot.fingerprint, host: entry.to)
+    step.flippedBit = copy?.bit
     if let copy {
       journal?.add(arrival: step, of: copy)
     } else {
@@ -59,7 +59,7 @@ extension Simulator {
     let isTimer = kind == .timer
     guard
       addToCausalHistory(
-        seat: Int(entry.to), sequence: isTimer ? Self.sequenceNumber(of: entry.order) : nil)
+        host: Int(entry.to), sequence: isTimer ? Self.sequenceNumber(of: entry.order) : nil)
     else {
       return
     }
@@ -67,35 +67,35 @@ extension Simulator {
     var step = Schedule.Step(
       isTimer ? .timer(label: timer.label, node: node, nth: 1) : .client(node: node),
       at: Ticks(now))
-    step.mark = Schedule.Mark(
-      view: timer.view, slot: timer.slot, payload: scratch.fingerprint, seat: entry.to)
+    step.inputKey = Schedule.InputKey(
+      view: timer.view, slot: timer.slot, payload: scratch.fingerprint, host: entry.to)
     journal?.add(step)
   }
 
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func addToJournal(acknowledgement entry: EventQueue.Entry) {
-    guard addToCausalHistory(seat: Int(entry.to), sequence: Self.sequenceNumber(of: entry.order))
+    guard addToCausalHistory(host: Int(entry.to), sequence: Self.sequenceNumber(of: entry.order))
     else { return }
     var step = Schedule.Step(
       .stored(
         node: receiverID(of: entry),
         store: StoreID(UInt8(entry.from & (Self.failedWriteFlag - 1)))),
       at: Ticks(now))
-    step.mark = Schedule.Mark(view: 0, slot: 0, payload: 0, seat: entry.to)
+    step.inputKey = Schedule.InputKey(view: 0, slot: 0, payload: 0, host: entry.to)
     journal?.add(step)
   }
 
   @_semantics("optimize.sil.specialize.generic.never")
-  mutating func addToJournal(_ action: FaultAction, seat: Int?) {
-    guard addToCausalHistory(seat: seat, sequence: nil) else { return }
+  mutating func addToJournal(_ action: FaultAction, host: Int?) {
+    guard addToCausalHistory(host: host, sequence: nil) else { return }
     if action == .beginLivenessPhase { journal?.add(Schedule.Step(.heal, at: Ticks(now))) }
-    guard let seat else { return }
+    guard let host else { return }
     switch action {
-    case .crash: journal?.add(Schedule.Step(.crash(NodeID(seat)), at: Ticks(now)))
+    case .crash: journal?.add(Schedule.Step(.crash(NodeID(host)), at: Ticks(now)))
     case .start:
       // The first start of a node is automatic. Only a restart needs a schedule step.
       let isFirst = journal.map { $0.history[recorder.events].previous == 0 } ?? true
-      if !isFirst { journal?.add(Schedule.Step(.restart(NodeID(seat)), at: Ticks(now))) }
+      if !isFirst { journal?.add(Schedule.Step(.restart(NodeID(host)), at: Ticks(now))) }
     case .restart, .pause, .resume, .beginPartition, .endPartition, .beginLivenessPhase,
       .reachDownlink:
       break
@@ -105,6 +105,6 @@ extension Simulator {
   /// Returns the ID of the node that receives an input.
   private func receiverID(of entry: EventQueue.Entry) -> NodeID {
     // The host index is in bounds.
-    unsafe seats[Int(entry.to)].identity
+    unsafe hosts[Int(entry.to)].identity
   }
 }

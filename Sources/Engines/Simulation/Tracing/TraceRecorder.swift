@@ -81,10 +81,10 @@ struct TraceRecorder: ~Copyable {
   }
 
   /// Adds a node's final state to the trace digest, but not to the shape digest.
-  mutating func appendState(_ fingerprint: UInt64, seat: Int) {
+  mutating func appendState(_ fingerprint: UInt64, host: Int) {
     // `flush` leaves room for a whole record.
     unsafe buffer[buffered] = UInt64.max
-    unsafe buffer[buffered + 1] = UInt64(seat).littleEndian
+    unsafe buffer[buffered + 1] = UInt64(host).littleEndian
     unsafe buffer[buffered + 2] = 0
     unsafe buffer[buffered + 3] = fingerprint.littleEndian
     buffered += 4
@@ -105,6 +105,6 @@ struct TraceRecorder: ~Copyable {
     run.events = events
     run.traceDigest = digest.snapshot().description
     run.shapeDigest = shape.value.description
-    run.marks = digestSnapshots
+    run.digestCheckpoints = digestSnapshots
   }
 }

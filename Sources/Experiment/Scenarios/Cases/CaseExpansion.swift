@@ -17,16 +17,16 @@ struct CaseExpansion {
   private var specs: [CaseSpec?]
   private var axes: [SweepAxis]
   private let overrides: [FieldOverride]
-  private let reading: Reading
+  private let context: ParseContext
 
   /// Parses `cases:` and `sweep:`, and reports their errors.
-  init(_ tree: YAMLNode, overrides: [FieldOverride], reading: Reading) {
-    self.reading = reading
+  init(_ tree: YAMLNode, overrides: [FieldOverride], context: ParseContext) {
+    self.context = context
     self.overrides = overrides.filter { !["cases", "sweep"].contains($0.path[0]) }
     base = tree
     base.content = .mapping(tree.entries.filter { !["cases", "sweep"].contains($0.key) })
-    specs = tree["cases"].flatMap { reading.read(CaseFields.cases, $0) } ?? []
-    axes = tree["sweep"].flatMap { reading.read(CaseFields.sweep, $0) } ?? []
+    specs = tree["cases"].flatMap { context.read(CaseFields.cases, $0) } ?? []
+    axes = tree["sweep"].flatMap { context.read(CaseFields.sweep, $0) } ?? []
     if specs.isEmpty { specs = [nil] }
     // A `--set` override fixes a swept field to a single value.
     for index in axes.indices {
@@ -42,45 +42,45 @@ struct CaseExpansion {
   /// A variable counts as used even if `--set` has removed its only use from the `original` tree.
   func reportUnusedOverrides(in tree: YAMLNode, original: YAMLNode) {
     let used = Set(tree.referencedVariables() + original.referencedVariables())
-    func check(_ path: [String], _ place: SourceRange, before later: [[String]]) {
+    func check(_ path: [String], _ location: SourceRange, before later: [[String]]) {
       if path.count == 2, path[0] == "let", !used.contains(path[1]) {
-        reading.report(
-          .noEffect, place, "no field uses '\(path[1])'",
+        context.report(
+          .noEffect, location, "no field uses '\(path[1])'",
           hint: "write '$\(path[1])' as the value of a field")
       } else if let other = later.first(where: { path.starts(with: $0) }) {
-        reading.report(
-          .noEffect, place,
+        context.report(
+          .noEffect, location,
           "this value has no effect: '\(other.joined(separator: "."))' is set again after it",
           hint: "a case's values apply first, then those of 'sweep:', then those of --set")
       }
     }
     let swept = axes.map(\.path)
     for values in specs.compactMap({ $0?.values }) {
-      for value in values { check(value.path, value.place, before: swept) }
+      for value in values { check(value.path, value.location, before: swept) }
     }
     for (index, axis) in axes.enumerated() {
       check(
-        axis.path, axis.place,
+        axis.path, axis.location,
         before: swept[(index + 1)...] + overrides.map(\.path).filter { $0 != axis.path })
     }
-    for entry in tree["draw"]?.entries ?? [] where reading.resolveVariable(entry.key) != nil {
-      check(["let", entry.key], entry.place, before: [])
+    for entry in tree["draw"]?.entries ?? [] where context.resolveVariable(entry.key) != nil {
+      check(["let", entry.key], entry.location, before: [])
     }
-    for value in overrides { check(value.path, value.place, before: []) }
+    for value in overrides { check(value.path, value.location, before: []) }
   }
 
   private func reportDuplicateValues(of axis: SweepAxis) {
     var seen: Set<String> = []
     for (position, value) in axis.values.enumerated() {
       guard !seen.insert(Self.caseNameComponent(of: value, at: position)).inserted else { continue }
-      reading.report(
-        .duplicateCase, value.place, "two cases have the value '\(value.flowText.prefix(60))'",
+      context.report(
+        .duplicateCase, value.location, "two cases have the value '\(value.flowText.prefix(60))'",
         hint: "the values of a sweep must differ")
     }
   }
 
   /// Returns whether the number of cases is within the limit. Reports an error if not.
-  func checkCaseCount(at place: SourceRange) -> Bool {
+  func checkCaseCount(at location: SourceRange) -> Bool {
     var count = specs.count
     for axis in axes {
       let (product, overflow) = count.multipliedReportingOverflow(by: axis.values.count)
@@ -89,8 +89,9 @@ struct CaseExpansion {
     let maxCount = min(
       Self.maxCases, CaseSizeBudget.maxValues / (base.size + 100 + maxOverrideSize))
     guard count <= maxCount else {
-      reading.report(
-        .tooManyCases, place, "the file makes \(count == Int.max ? "very many" : "\(count)") cases",
+      context.report(
+        .tooManyCases, location,
+        "the file makes \(count == Int.max ? "very many" : "\(count)") cases",
         hint: "at most \(maxCount) for a file of this size")
       return false
     }
@@ -110,7 +111,7 @@ struct CaseExpansion {
     for spec in specs {
       var position = Array(repeating: 0, count: axes.count)
       repeat {
-        if reading.hasTooManyErrors { return }
+        if context.hasTooManyErrors { return }
         let name = caseName(spec, position, labels)
         body(name) { expand(spec, position, labels, name) }
       } while advanceToNextCombination(&position)
@@ -143,17 +144,17 @@ struct CaseExpansion {
     var isValid = true
     for value in spec?.values ?? [] {
       parameters.append(Named(value.key, value.value.flowText))
-      isValid = tree.applyOverride(value, reading) && isValid
+      isValid = tree.applyOverride(value, context) && isValid
     }
     for (axis, label) in zip(axes.indices, labels) {
       let value = axes[axis].values[position[axis]]
       parameters.append(Named(label, value.flowText))
       let target = FieldOverride(
-        key: axes[axis].key, path: axes[axis].path, place: axes[axis].place, value: value)
-      isValid = tree.applyOverride(target, reading) && isValid
+        key: axes[axis].key, path: axes[axis].path, location: axes[axis].location, value: value)
+      isValid = tree.applyOverride(target, context) && isValid
     }
     if let own = spec?.expectations { mergeExpectations(own, into: &tree) }
-    for override in overrides { isValid = tree.applyOverride(override, reading) && isValid }
+    for override in overrides { isValid = tree.applyOverride(override, context) && isValid }
     let pinned = (spec?.values ?? []).map(\.path) + axes.map(\.path) + overrides.map(\.path)
     return isValid
       ? ExpandedCase(name: name, parameters: parameters, tree: tree, pinned: pinned) : nil
@@ -214,16 +215,16 @@ extension YAMLNode {
   }
 
   /// Applies an override. Reports an error and returns false if its path does not exist.
-  mutating func applyOverride(_ target: FieldOverride, _ reading: Reading) -> Bool {
+  mutating func applyOverride(_ target: FieldOverride, _ context: ParseContext) -> Bool {
     do throws(PathError) {
-      try setValue(target.value, at: target.path[...], keyPlace: target.place)
+      try setValue(target.value, at: target.path[...], keyLocation: target.location)
       return true
     } catch {
       switch error {
       case .missingComponent(let position, let found):
         let parts = target.path[..<position].joined(separator: ".")
-        reading.report(
-          .badPath, target.place, "there is no '\(target.path[position])' in \(found)",
+        context.report(
+          .badPath, target.location, "there is no '\(target.path[position])' in \(found)",
           hint: parts.isEmpty ? nil : "'\(parts)' is \(found)")
       }
       return false
@@ -236,7 +237,7 @@ extension YAMLNode {
     if let index = entries.firstIndex(where: { $0.key == key }) {
       entries[index].value = value
     } else {
-      entries.append(YAMLEntry(key: key, place: value.place, value: value))
+      entries.append(YAMLEntry(key: key, location: value.location, value: value))
     }
     content = .mapping(entries)
   }

@@ -19,61 +19,61 @@ struct CaseReader {
     var swarm: DrawPlan?
   }
 
-  /// Parses a case without applying `draw:`. If the budget is exceeded, reports that at `place`.
+  /// Parses a case without applying `draw:`. If the budget is exceeded, reports that at `location`.
   func read(
-    _ expanded: CaseExpansion.ExpandedCase, _ budget: inout CaseSizeBudget, at place: SourceRange
+    _ expanded: CaseExpansion.ExpandedCase, _ budget: inout CaseSizeBudget, at location: SourceRange
   ) -> ParsedCase {
-    let reading = Reading(expanded.tree, texts: texts, systems: systems)
-    guard let more = VariableExpansionCheck.countAddedNodes(in: expanded.tree, reading) else {
-      return ParsedCase(scenario: nil, settings: [], diagnostics: reading.diagnostics)
+    let context = ParseContext(expanded.tree, texts: texts, systems: systems)
+    guard let more = VariableExpansionCheck.countAddedNodes(in: expanded.tree, context) else {
+      return ParsedCase(scenario: nil, settings: [], diagnostics: context.diagnostics)
     }
     budget.charge(expanded.tree, expanded: more)
     guard !budget.isExceeded else {
-      budget.reportExceeded(at: place, reading)
-      return ParsedCase(scenario: nil, settings: [], diagnostics: reading.diagnostics)
+      budget.reportExceeded(at: location, context)
+      return ParsedCase(scenario: nil, settings: [], diagnostics: context.diagnostics)
     }
-    reading.pinned = expanded.pinned
-    let scenario = parseScenario(expanded.tree, reading)
+    context.pinned = expanded.pinned
+    let scenario = parseScenario(expanded.tree, context)
     var swarm: DrawPlan?
     if let scenario, !scenario.draw.isEmpty {
-      swarm = DrawPlan(expanded.tree, scenario.draw, pinned: expanded.pinned, reading)
+      swarm = DrawPlan(expanded.tree, scenario.draw, pinned: expanded.pinned, context)
     }
     return ParsedCase(
-      scenario: scenario, settings: reading.settings, diagnostics: reading.diagnostics,
-      document: ScenarioDocument(expanded.tree, reading: reading), expanded: more, swarm: swarm)
+      scenario: scenario, settings: context.settings, diagnostics: context.diagnostics,
+      document: ScenarioDocument(expanded.tree, context: context), expanded: more, swarm: swarm)
   }
 
   /// Parses a case with the drawn values applied.
   func read(_ swarm: DrawPlan, _ values: [FieldOverride], listsSettings: Bool) -> ParsedCase {
-    let problems = Reading(swarm.tree, texts: texts, systems: systems)
+    let problems = ParseContext(swarm.tree, texts: texts, systems: systems)
     guard let tree = swarm.tree(with: values, problems) else {
       return ParsedCase(
         scenario: nil, settings: [], diagnostics: problems.diagnostics)
     }
-    let reading = Reading(tree, texts: texts, systems: systems)
-    guard let more = VariableExpansionCheck.countAddedNodes(in: tree, reading) else {
-      return ParsedCase(scenario: nil, settings: [], diagnostics: reading.diagnostics)
+    let context = ParseContext(tree, texts: texts, systems: systems)
+    guard let more = VariableExpansionCheck.countAddedNodes(in: tree, context) else {
+      return ParsedCase(scenario: nil, settings: [], diagnostics: context.diagnostics)
     }
-    reading.listsSettings = listsSettings
-    let scenario = parseScenario(tree, reading)
-    var document = listsSettings ? ScenarioDocument(tree, reading: reading) : nil
+    context.listsSettings = listsSettings
+    let scenario = parseScenario(tree, context)
+    var document = listsSettings ? ScenarioDocument(tree, context: context) : nil
     document?.remove("draw")
     return ParsedCase(
-      scenario: scenario, settings: reading.settings, diagnostics: reading.diagnostics,
+      scenario: scenario, settings: context.settings, diagnostics: context.diagnostics,
       document: document, expanded: more)
   }
 
-  private func parseScenario(_ tree: YAMLNode, _ reading: Reading) -> Scenario? {
+  private func parseScenario(_ tree: YAMLNode, _ context: ParseContext) -> Scenario? {
     var tree = tree.removingDisabledFields()
-    for standard in reading.system.defaults {
-      guard let path = FieldPath.components(standard.name),
-        let value = YAMLNode(parsing: standard.value)
-      else { preconditionFailure("the default of \(standard.name) is malformed") }
-      if tree.at(path[...]) == nil {
+    for defaultValue in context.system.defaults {
+      guard let path = FieldPath.components(defaultValue.name),
+        let value = YAMLNode(parsing: defaultValue.value)
+      else { preconditionFailure("the default of \(defaultValue.name) is malformed") }
+      if tree.descendant(path[...]) == nil {
         // If the file has a scalar where a mapping belongs, parsing that field reports the error.
-        try? tree.setValue(value, at: path[...], keyPlace: Reading.noLocation)
+        try? tree.setValue(value, at: path[...], keyLocation: ParseContext.noLocation)
       }
     }
-    return Scenario(tree, reading: reading)
+    return Scenario(tree, context: context)
   }
 }

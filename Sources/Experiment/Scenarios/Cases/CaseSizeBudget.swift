@@ -18,9 +18,9 @@ struct CaseSizeBudget {
   }
 
   /// Reports that the budget is exceeded.
-  func reportExceeded(at place: SourceRange, _ reading: Reading) {
-    reading.report(
-      .tooManyCases, place,
+  func reportExceeded(at location: SourceRange, _ context: ParseContext) {
+    context.report(
+      .tooManyCases, location,
       "the cases with their canaries come to more than "
         + (values > Self.maxValues
           ? "\(Self.maxValues) values" : "\(Self.maxExpanded) values of 'let:'"),

@@ -5,53 +5,53 @@ extension DrawPlan {
   /// Builds the rules from a case's `draw:` section, and reports invalid rules.
   ///
   /// - Parameter pinned: The paths of overridden fields, which are not drawn.
-  init(_ tree: YAMLNode, _ draws: [Named<Draw>], pinned: [[String]], _ reading: Reading) {
+  init(_ tree: YAMLNode, _ draws: [Named<DrawRule>], pinned: [[String]], _ context: ParseContext) {
     self.tree = tree.removingKeys(["draw", "canary"])
-    let entries = tree["draw"].flatMap(reading.resolveReference)?.entries ?? []
+    let entries = tree["draw"].flatMap(context.resolveReference)?.entries ?? []
     rules = draws.compactMap { draw in
-      let path = reading.pathComponents(draw.name)
+      let path = context.pathComponents(draw.name)
       // Do not draw a value that contains a pinned field: it would replace that field.
       let replaces = if case .asWritten = draw.value.source { false } else { true }
       guard !pinned.contains(where: { path.starts(with: $0) || replaces && $0.starts(with: path) }),
         let entry = entries.first(where: { $0.key == draw.name }),
-        let node = reading.resolveReference(entry.value)
+        let node = context.resolveReference(entry.value)
       else { return nil }
-      if case .asWritten = draw.value.source, tree.at(path[...]) == nil {
-        reading.report(
-          .badPath, entry.place, "there is no '\(draw.name)' that could be left out",
+      if case .asWritten = draw.value.source, tree.descendant(path[...]) == nil {
+        context.report(
+          .badPath, entry.location, "there is no '\(draw.name)' that could be left out",
           hint: "write it in the file, or draw its value by 'oneOf' or 'between'")
         return nil
       }
-      guard let source = Self.makeSource(draw.value.source, node, reading) else { return nil }
+      guard let source = Self.makeSource(draw.value.source, node, context) else { return nil }
       return Rule(
-        key: draw.name, path: path, keyPlace: entry.place, place: node.place,
+        key: draw.name, path: path, keyLocation: entry.location, location: node.location,
         chance: draw.value.chance, source: source)
     }
   }
 
   private static func makeSource(
-    _ source: Draw.Source, _ node: YAMLNode, _ reading: Reading
+    _ source: DrawRule.Source, _ node: YAMLNode, _ context: ParseContext
   ) -> ValueSource? {
     func names(_ nodes: some Sequence<NodeID>) -> [String] {
-      nodes.map { reading.groups.name(of: $0) }
+      nodes.map { context.groups.name(of: $0) }
     }
     switch source {
     case .asWritten: return .presence
     case .oneOf:
-      guard case .sequence(let items)? = node["oneOf"].flatMap(reading.resolveReference)?.content
+      guard case .sequence(let items)? = node["oneOf"].flatMap(context.resolveReference)?.content
       else {
         return nil
       }
       return .values(items)
     case .between:
-      guard let list = node["between"].flatMap(reading.resolveReference),
+      guard let list = node["between"].flatMap(context.resolveReference),
         case .sequence(let items) = list.content
       else { return nil }
-      let ends = items.compactMap { reading.resolveReference($0)?.text }
+      let ends = items.compactMap { context.resolveReference($0)?.text }
       guard ends.count == 2 else { return nil }
       guard let range = DrawRange(from: ends[0], to: ends[1]) else {
-        reading.report(
-          .badValue, list.place,
+        context.report(
+          .badValue, list.location,
           "'\(ends[0].prefix(30))' and '\(ends[1].prefix(30))' are not the ends of a range",
           hint: "two values of one kind, the lesser first, as in '[1 ms, 20 ms]'")
         return nil
@@ -127,6 +127,6 @@ extension DrawPlan.Rule {
   }
 
   private func makeList(_ items: [YAMLNode]) -> YAMLNode {
-    YAMLNode(content: .sequence(items), place: place)
+    YAMLNode(content: .sequence(items), location: location)
   }
 }

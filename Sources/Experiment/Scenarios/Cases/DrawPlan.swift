@@ -13,8 +13,8 @@ struct DrawPlan: Sendable {
     let key: String
     let path: [String]
     /// The source location of the field path.
-    let keyPlace: SourceRange
-    let place: SourceRange
+    let keyLocation: SourceRange
+    let location: SourceRange
     let chance: Probability
     let source: ValueSource
   }
@@ -60,9 +60,9 @@ struct DrawPlan: Sendable {
   }
 
   /// Returns the tree with the drawn values applied; nil after reporting an invalid path.
-  func tree(with values: [FieldOverride], _ reading: Reading) -> YAMLNode? {
+  func tree(with values: [FieldOverride], _ context: ParseContext) -> YAMLNode? {
     var tree = tree
-    for value in values where !tree.applyOverride(value, reading) { return nil }
+    for value in values where !tree.applyOverride(value, context) { return nil }
     return tree
   }
 }
@@ -70,16 +70,16 @@ struct DrawPlan: Sendable {
 extension DrawPlan.Rule {
   /// Returns an override that sets this rule's field to `node`.
   func makeOverride(_ node: YAMLNode) -> FieldOverride {
-    FieldOverride(key: key, path: path, place: keyPlace, value: node)
+    FieldOverride(key: key, path: path, location: keyLocation, value: node)
   }
 
   /// Creates a YAML scalar at this rule's source location.
   func makeScalar(_ text: String) -> YAMLNode {
-    YAMLNode(content: .scalar(text, isPlain: true), place: place)
+    YAMLNode(content: .scalar(text, isPlain: true), location: location)
   }
 
   private func makeList(_ items: [YAMLNode]) -> YAMLNode {
-    YAMLNode(content: .sequence(items), place: place)
+    YAMLNode(content: .sequence(items), location: location)
   }
 
   /// Draws a random value for the field.
@@ -127,7 +127,8 @@ extension YAMLNode {
     case .mapping(let entries):
       node.content = .mapping(
         entries.filter { !$0.value.isDisabled }.map { entry in
-          YAMLEntry(key: entry.key, place: entry.place, value: entry.value.removingDisabledFields())
+          YAMLEntry(
+            key: entry.key, location: entry.location, value: entry.value.removingDisabledFields())
         })
     }
     return node

@@ -65,9 +65,9 @@ extension YAMLNode {
     case missingComponent(position: Int, found: String)
   }
 
-  /// Sets the value at a path, creating missing mappings. New keys get the location `keyPlace`.
+  /// Sets the value at a path, creating missing mappings. New keys get the location `keyLocation`.
   mutating func setValue(
-    _ value: YAMLNode, at path: ArraySlice<String>, keyPlace: SourceRange
+    _ value: YAMLNode, at path: ArraySlice<String>, keyLocation: SourceRange
   ) throws(PathError) {
     guard let component = path.first else {
       self = value
@@ -77,15 +77,15 @@ extension YAMLNode {
     switch content {
     case .mapping(var entries):
       if let position = entries.firstIndex(where: { $0.key == component }) {
-        try entries[position].value.setValue(value, at: rest, keyPlace: keyPlace)
-        entries[position].place = rest.isEmpty ? keyPlace : entries[position].place
+        try entries[position].value.setValue(value, at: rest, keyLocation: keyLocation)
+        entries[position].location = rest.isEmpty ? keyLocation : entries[position].location
       } else {
         if let next = rest.first, FieldPath.listIndex(next) != nil {
           throw .missingComponent(position: rest.startIndex, found: "a list with 0 items")
         }
-        var child = YAMLNode(content: .mapping([]), place: keyPlace)
-        try child.setValue(value, at: rest, keyPlace: keyPlace)
-        entries.append(YAMLEntry(key: component, place: keyPlace, value: child))
+        var child = YAMLNode(content: .mapping([]), location: keyLocation)
+        try child.setValue(value, at: rest, keyLocation: keyLocation)
+        entries.append(YAMLEntry(key: component, location: keyLocation, value: child))
       }
       content = .mapping(entries)
     case .sequence(var items):
@@ -93,25 +93,25 @@ extension YAMLNode {
         throw .missingComponent(
           position: path.startIndex, found: "a list with \(items.count) items")
       }
-      try items[index].setValue(value, at: rest, keyPlace: keyPlace)
+      try items[index].setValue(value, at: rest, keyLocation: keyLocation)
       content = .sequence(items)
     case .scalar:
       guard isNull else { throw .missingComponent(position: path.startIndex, found: noun) }
       content = .mapping([])
-      try setValue(value, at: path, keyPlace: keyPlace)
+      try setValue(value, at: path, keyLocation: keyLocation)
     }
   }
 
   /// Returns the descendant at a path, if it exists.
-  func at(_ path: ArraySlice<String>) -> YAMLNode? {
+  func descendant(_ path: ArraySlice<String>) -> YAMLNode? {
     guard let component = path.first else { return self }
     switch content {
-    case .mapping: return self[component]?.at(path.dropFirst())
+    case .mapping: return self[component]?.descendant(path.dropFirst())
     case .sequence(let items):
       guard let index = FieldPath.listIndex(component), items.indices.contains(index) else {
         return nil
       }
-      return items[index].at(path.dropFirst())
+      return items[index].descendant(path.dropFirst())
     case .scalar: return nil
     }
   }

@@ -20,8 +20,8 @@ public struct Override: Hashable, Sendable {
     let source = source
     let start = key.utf8.count + 1
     guard value.utf8.contains(where: { $0 != UInt8(ascii: " ") }) else {
-      let place = SourceRange(text: textIndex, range: start..<start)
-      return (YAMLNode(content: .scalar("", isPlain: true), place: place), [])
+      let location = SourceRange(text: textIndex, range: start..<start)
+      return (YAMLNode(content: .scalar("", isPlain: true), location: location), [])
     }
     // Replace the key with spaces, so that byte offsets match `source`.
     let padded = SourceText(

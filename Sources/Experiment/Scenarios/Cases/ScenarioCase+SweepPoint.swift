@@ -9,7 +9,8 @@ extension ScenarioCase {
     for group in scenario.clientGroups {
       let load = group.load
       switch load.model {
-      case .open: rate += UInt128(Self.millionthsPerSecond(load.rate)) * UInt128(load.atOnce * group.count)
+      case .open:
+        rate += UInt128(Self.millionthsPerSecond(load.rate)) * UInt128(load.batchSize * group.count)
       case .closed: outstanding += load.outstanding * group.count
       }
     }

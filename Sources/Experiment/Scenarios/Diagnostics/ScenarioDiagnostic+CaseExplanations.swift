@@ -90,7 +90,7 @@ extension ScenarioDiagnostic {
         example: "n: 5\nf: 1\nquorum: 3\n\n# mended\nn: 5\nf: 1\nquorum: 4")
     ),
     (
-      .tooManyLiars,
+      .tooManyByzantineNodes,
       Explanation(
         "More replicas are Byzantine than the system tolerates",
         "Its guarantees hold for f Byzantine nodes. To study more, set unsafe: true.",

@@ -53,7 +53,7 @@ public enum ScenarioDiagnostic: String, DiagnosticCode {
   case overlappingFaults = "overlapping-faults"
   case tooFewReplicas = "too-few-replicas"
   case quorumTooSmall = "quorum-too-small"
-  case tooManyLiars = "too-many-liars"
+  case tooManyByzantineNodes = "too-many-byzantine-nodes"
   case misplacedBehaviour = "misplaced-behaviour"
   case systemCheck = "system-check"
   case notYetExecutable = "not-yet-executable"
@@ -73,7 +73,8 @@ public enum ScenarioDiagnostic: String, DiagnosticCode {
       .circularLet,
       .badExpression, .badPath, .badDraw, .duplicateCase, .tooManyCases, .timesInverted,
       .overlappingSides,
-      .overlappingFaults, .tooFewReplicas, .quorumTooSmall, .tooManyLiars, .misplacedBehaviour:
+      .overlappingFaults, .tooFewReplicas, .quorumTooSmall, .tooManyByzantineNodes,
+      .misplacedBehaviour:
       false
     }
   }

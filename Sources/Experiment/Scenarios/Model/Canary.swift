@@ -6,7 +6,7 @@ public struct Canary: Sendable {
   /// The canary's overrides, in the syntax of `--set`.
   public let values: [Named<String>]
   /// The case with the overrides applied.
-  public let one: ScenarioCase
+  public let scenarioCase: ScenarioCase
   /// At least one of these seeds must fail.
   public let seeds: SeedRange
   /// At least one of these properties must be violated. Empty means any property.

@@ -43,10 +43,10 @@ extension Scenario {
   func plannedEnd(of load: Load) -> Ticks? {
     guard load.model == .open else { return nil }
     let length = load.commands.map { commands in
-      let rounds = UInt128((commands + load.atOnce - 1) / load.atOnce)
+      let rounds = UInt128((commands + load.batchSize - 1) / load.batchSize)
       return Ticks(
         UInt64(clamping: rounds * UInt128(load.rate.span.microseconds) / UInt128(load.rate.count)))
     }
-    return min(load.start + (length ?? .never), duration - (load.rest ?? .zero))
+    return min(load.start + (length ?? .never), duration - (load.drainTime ?? .zero))
   }
 }

@@ -28,7 +28,7 @@ public struct Load: Hashable, Sendable {
   /// The number of commands that a closed-loop client keeps in flight.
   public internal(set) var outstanding: Int
   /// A closed-loop client's think time between a reply and its next command.
-  public internal(set) var think: Delay
+  public internal(set) var thinkTime: Delay
   /// The number of commands per client; nil means unlimited.
   public internal(set) var commands: Int?
   /// When the load begins.
@@ -36,8 +36,8 @@ public struct Load: Hashable, Sendable {
   /// Whether all clients send at the same instants.
   public internal(set) var isInPhase: Bool
   /// The drain time: an open-loop load stops this long before the end of the run.
-  public internal(set) var rest: Ticks?
+  public internal(set) var drainTime: Ticks?
 
   /// The number of open-loop commands that become due simultaneously.
-  var atOnce: Int { pattern == .burst ? burst : 1 }
+  var batchSize: Int { pattern == .burst ? burst : 1 }
 }

@@ -23,7 +23,7 @@ extension Scenario {
       add("partition", partition.sides, partition.from, partition.until)
     }
     for crash in crashes {
-      for round in 0..<UInt64(crash.every == .never ? 1 : FaultWindow.most) {
+      for round in 0..<UInt64(crash.every == .never ? 1 : FaultWindow.maxPerRun) {
         add(
           "crash", [crash.nodes], crash.from + crash.every * round,
           crash.until + crash.every * round)
@@ -37,6 +37,6 @@ extension Scenario {
       }
     }
     for clock in clocks { add("clock", [clock.nodes], clock.from, .never) }
-    return Array(windows.sorted { $0.from < $1.from }.prefix(FaultWindow.most))
+    return Array(windows.sorted { $0.from < $1.from }.prefix(FaultWindow.maxPerRun))
   }
 }

@@ -18,7 +18,7 @@ public struct Scenario: Sendable {
   public internal(set) var cluster: ClusterSize
   /// The system's own parameters, in the order of its schema.
   public internal(set) var parameters: Parameters
-  public internal(set) var groups: [GroupSize]
+  public internal(set) var groups: [NodeGroup]
   /// The clients and their load; none in a system without clients.
   public internal(set) var clientGroups: [ClientGroup]
   /// The link rules. Later rules override earlier rules.
@@ -37,7 +37,7 @@ public struct Scenario: Sendable {
   public internal(set) var partitions: [Partition]
   public internal(set) var crashes: [Outage]
   public internal(set) var pauses: [Outage]
-  public internal(set) var byzantine: [Liars]
+  public internal(set) var byzantine: [ByzantineGroup]
   /// The global stabilisation time; `Ticks.never` for an asynchronous network.
   public internal(set) var gst: Ticks
   /// The maximum message delay after GST, Δ.
@@ -52,7 +52,7 @@ public struct Scenario: Sendable {
   public internal(set) var crypto: CryptoMode
   /// Whether the file sets `crypto:` explicitly.
   public internal(set) var hasChosenCrypto: Bool
-  public internal(set) var mode: Mode
+  public internal(set) var mode: ScenarioMode
   /// Additional properties that the file defines as temporal formulas.
   public internal(set) var formulas: [PropertyFormula]
   /// The properties that are checked.
@@ -60,15 +60,15 @@ public struct Scenario: Sendable {
   /// The name of the deliberate bug to enable, if any.
   public internal(set) var mutant: String?
   /// The liveness phase, in which a stable quorum must make progress.
-  public internal(set) var liveness: Liveness?
+  public internal(set) var liveness: LivenessSettings?
   /// The fields that each seed draws at random, by path.
-  public internal(set) var draw: [Named<Draw>]
+  public internal(set) var draw: [Named<DrawRule>]
   /// The configurations that are known to fail.
   var canaries: [CanarySpec]
   /// A scripted order of events, if any.
   public internal(set) var schedule: Schedule?
   /// The bounds for model checking.
-  public internal(set) var check: Check?
+  public internal(set) var check: CheckSettings?
   /// The expected verdicts and metrics.
   public internal(set) var expectations: [ScenarioExpectation]
 }
@@ -116,7 +116,7 @@ extension Scenario {
   }
 
   /// All nodes listed under `byzantine:`.
-  public var liars: NodeSet {
+  public var byzantineNodes: NodeSet {
     byzantine.reduce(into: NodeSet()) { set, group in for node in group.nodes { set.insert(node) } }
   }
 

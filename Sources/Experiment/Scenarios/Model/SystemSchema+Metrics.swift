@@ -3,21 +3,21 @@ import Outcomes
 
 extension SystemSchema {
   /// The metrics that every system reports.
-  public static let commonFigures: [Figure] = {
+  public static let commonFigures: [MetricDefinition] = {
     var figures = ["offered", "admitted", "completed", "rejected", "censored", "missed", "events"]
-      .map { Figure($0, .count) }
-    figures.append(Figure("throughput", .perSecondMilli))
-    figures.append(Figure("virtualTime", .microseconds))
+      .map { MetricDefinition($0, .count) }
+    figures.append(MetricDefinition("throughput", .perSecondMilli))
+    figures.append(MetricDefinition("virtualTime", .microseconds))
     figures += ["sent", "delivered", "dropped", "duplicated"]
-      .map { Figure("messages.\($0)", .count) }
-    figures.append(Figure("messages.bytes", .bytes))
-    figures += ["signs", "verifies", "distinct"].map { Figure("crypto.\($0)", .count) }
+      .map { MetricDefinition("messages.\($0)", .count) }
+    figures.append(MetricDefinition("messages.bytes", .bytes))
+    figures += ["signs", "verifies", "distinct"].map { MetricDefinition("crypto.\($0)", .count) }
     figures += ["peak", "quarter1", "quarter2", "quarter3", "quarter4", "history"]
-      .map { Figure("memory.\($0)", .bytes) }
+      .map { MetricDefinition("memory.\($0)", .bytes) }
     for kind in FaultKind.allCases {
       figures +=
         faultFigures
-        .map { Figure("faults.\(kind.name).\($0)", .count) }
+        .map { MetricDefinition("faults.\(kind.name).\($0)", .count) }
     }
     return figures
   }()
@@ -28,17 +28,17 @@ extension SystemSchema {
   ]
 
   /// All metrics that `expect:` may name.
-  public var allFigures: [Figure] {
+  public var allFigures: [MetricDefinition] {
     stages.flatMap { stage in
-      Self.latencyFigures.map { Figure("\(stage).\($0)", .microseconds) }
-        + [Figure("\(stage).count", .count)]
+      Self.latencyFigures.map { MetricDefinition("\(stage).\($0)", .microseconds) }
+        + [MetricDefinition("\(stage).count", .count)]
     } + Self.commonFigures + behaviourFigures + figures
   }
 
   /// The fault counts of Byzantine behaviours. Twins is already in `commonFigures`.
-  private var behaviourFigures: [Figure] {
+  private var behaviourFigures: [MetricDefinition] {
     behaviours.filter { $0.isAvailable && $0.name != "twins" }.flatMap { behaviour in
-      Self.faultFigures.map { Figure("faults.\(behaviour.name).\($0)", .count) }
+      Self.faultFigures.map { MetricDefinition("faults.\(behaviour.name).\($0)", .count) }
     }
   }
 
@@ -46,7 +46,7 @@ extension SystemSchema {
 
   /// The metrics that a model check reports.
   static let checkFigures = ["distinct", "generated", "depth", "deadlocks"]
-    .map { Figure($0, .count) }
+    .map { MetricDefinition($0, .count) }
 }
 
 extension FigureUnit {

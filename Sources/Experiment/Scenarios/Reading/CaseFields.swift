@@ -15,7 +15,7 @@ struct FieldOverride: Sendable {
   /// The path components. A variable `x` becomes `["let", "x"]`.
   var path: [String]
   /// The source location of the path.
-  var place: SourceRange
+  var location: SourceRange
   var value: YAMLNode
 }
 
@@ -26,36 +26,37 @@ struct SweepAxis: Sendable {
   /// The path components. A variable `x` becomes `["let", "x"]`.
   var path: [String]
   /// The source location of the path.
-  var place: SourceRange
+  var location: SourceRange
   var values: [YAMLNode]
 }
 
 /// Declares and parses the fields of `cases:` and `sweep:`.
 enum CaseFields {
   private static let name = Field(
-    "name", Kind<String>.name, absent: .required(placeholder: ""), "The name of the case.")
+    "name", FieldType<String>.name, absent: .required(placeholder: ""), "The name of the case.")
   private static let values = Field(
-    "set", Kind<[FieldOverride]>.pathMap, "{}", "Overrides by field path.")
+    "set", FieldType<[FieldOverride]>.pathMap, "{}", "Overrides by field path.")
   private static let expect = Field.optional(
-    "expect", Kind<YAMLNode>.anyValue("expectations, as in 'expect:'"), saying: "the scenario's",
+    "expect", FieldType<YAMLNode>.anyValue("expectations, as in 'expect:'"),
+    description: "the scenario's",
     "Expectations that replace the scenario's own of the same name.")
 
-  private static let caseEntry = Kind<CaseSpec>.object("a case", [name, values, expect]) {
+  private static let caseEntry = FieldType<CaseSpec>.object("a case", [name, values, expect]) {
     CaseSpec(name: $0[name], values: $0[values], expectations: $0[expect])
   }
 
-  private static let list = Kind<[CaseSpec]>.list(of: caseEntry)
+  private static let list = FieldType<[CaseSpec]>.list(of: caseEntry)
 
-  static let cases = Kind<[CaseSpec]>(
+  static let cases = FieldType<[CaseSpec]>(
     shape: list.shape,
-    read: { node, reading in
-      guard let specs = list.read(node, reading) else { return nil }
+    read: { node, context in
+      guard let specs = list.read(node, context) else { return nil }
       var seen: Set<String> = []
       if case .sequence(let items) = node.content, items.count == specs.count {
         for (spec, item) in zip(specs, items)
         where !spec.name.isEmpty && !seen.insert(spec.name).inserted {
-          reading.report(
-            .duplicateCase, item["name"]?.place ?? item.place,
+          context.report(
+            .duplicateCase, item["name"]?.location ?? item.location,
             "two cases are called '\(spec.name)'", hint: "give one another name")
         }
       }
@@ -65,67 +66,68 @@ enum CaseFields {
 
   /// The maximum number of swept fields.
   private static let maxAxes = 100
-  private static let axisValues = Kind<[YAMLNode]>.list(of: .anyValue("a value of the field"))
+  private static let axisValues = FieldType<[YAMLNode]>.list(of: .anyValue("a value of the field"))
 
-  static let sweep = Kind<[SweepAxis]>(
+  static let sweep = FieldType<[SweepAxis]>(
     shape: .map(key: "field paths", value: axisValues.shape),
-    read: { node, reading in
-      guard let entries = reading.requireMapping(node) else { return nil }
+    read: { node, context in
+      guard let entries = context.requireMapping(node) else { return nil }
       guard entries.count <= maxAxes else {
-        reading.report(
-          .tooLarge, node.place, "\(entries.count) fields, more than \(maxAxes)",
+        context.report(
+          .tooLarge, node.location, "\(entries.count) fields, more than \(maxAxes)",
           hint: "at most \(maxAxes) fields can be swept")
         return nil
       }
       return entries.compactMap { entry in
-        guard reading.checkCasePath(entry) else { return nil }
-        guard let values = reading.read(axisValues, entry.value) else { return nil }
+        guard context.checkCasePath(entry) else { return nil }
+        guard let values = context.read(axisValues, entry.value) else { return nil }
         if values.isEmpty {
-          reading.report(
-            .outOfRange, entry.value.place, "'\(entry.key)' has no values to sweep",
+          context.report(
+            .outOfRange, entry.value.location, "'\(entry.key)' has no values to sweep",
             hint: "name one value at least, or leave the field out")
           return nil
         }
         return SweepAxis(
-          key: entry.key, path: reading.pathComponents(entry.key), place: entry.place,
+          key: entry.key, path: context.pathComponents(entry.key), location: entry.location,
           values: values)
       }
     },
     write: { _ in nil })
 }
 
-extension Kind where Value == [FieldOverride] {
+extension FieldType where Value == [FieldOverride] {
   /// A mapping from field paths to values.
-  static var pathMap: Kind {
-    Kind(
+  static var pathMap: FieldType {
+    FieldType(
       shape: .map(key: "field paths", value: .anything("a value of the field")),
-      read: { node, reading in
-        reading.requireMapping(node)?.compactMap { entry in
-          guard reading.checkCasePath(entry) else { return nil }
-          let path = reading.pathComponents(entry.key)
-          return FieldOverride(key: entry.key, path: path, place: entry.place, value: entry.value)
+      read: { node, context in
+        context.requireMapping(node)?.compactMap { entry in
+          guard context.checkCasePath(entry) else { return nil }
+          let path = context.pathComponents(entry.key)
+          return FieldOverride(
+            key: entry.key, path: path, location: entry.location, value: entry.value)
         }
       },
       write: { _ in nil })
   }
 }
 
-extension Kind where Value == YAMLNode {
+extension FieldType where Value == YAMLNode {
   /// Accepts any YAML value, unparsed.
-  static func anyValue(_ noun: String) -> Kind {
-    Kind(shape: .anything(noun), read: { node, _ in node }, write: { _ in nil })
+  static func anyValue(_ noun: String) -> FieldType {
+    FieldType(shape: .anything(noun), read: { node, _ in node }, write: { _ in nil })
   }
 }
 
-extension Reading {
+extension ParseContext {
   /// Returns whether a case may override this path. Reports an error if not.
   fileprivate func checkCasePath(_ entry: YAMLEntry) -> Bool {
     guard checkPath(entry) else { return false }
-    guard let field = field(among: TopFields.sharedByAllCases, changedBy: entry.key) else {
+    guard let field = field(among: TopLevelFields.sharedByAllCases, changedBy: entry.key) else {
       return true
     }
     report(
-      .badPath, entry.place, "a case cannot change '\(field)'",
+      .badPath, entry.location, "a case cannot change '\(field)'",
       hint: "write it at the top of the file")
     return false
   }
@@ -134,7 +136,7 @@ extension Reading {
   func requireMapping(_ node: YAMLNode) -> [YAMLEntry]? {
     if case .mapping(let entries) = node.content { return entries }
     report(
-      .wrongShape, node.place, "expected a mapping from field paths, found \(node.noun)",
+      .wrongShape, node.location, "expected a mapping from field paths, found \(node.noun)",
       hint: "write each as 'path: value'")
     return nil
   }
@@ -142,7 +144,7 @@ extension Reading {
   /// Splits a valid path into components. A variable `x` becomes `["let", "x"]`.
   func pathComponents(_ path: String) -> [String] {
     let parts = FieldPath.components(path) ?? [path]
-    let isField = TopFields.all.contains { $0.name == parts[0] }
+    let isField = TopLevelFields.all.contains { $0.name == parts[0] }
     return isField ? parts : ["let"] + parts
   }
 }

@@ -6,40 +6,40 @@ enum CheckFields {
   private static let with = Field(
     "with", withMap, "{}", "Overrides that apply only to `check`.")
   private static let network = Field(
-    "network", Kind<ClusterNetwork>.keyword("network"), "bag",
+    "network", FieldType<NetworkSemantics>.keyword("network"), "bag",
     "`set`: a message can be delivered repeatedly; `bag`: once, in any order; `fifo`: "
       + "once, in order.")
   private static let time = Field(
     "time", timeKind, "untimed", "`untimed`: a timer may fire at any time; or `{ticks: 12}`.")
   private static let commands = Field(
-    "commands", Kind<Int>.count(0...Check.most), "1",
+    "commands", FieldType<Int>.count(0...CheckSettings.maxBound), "1",
     "The total number of commands from all clients.")
   private static let timers = Field(
     "timers", timersKind, "0",
     "How often each node's timers may fire. `{retry: 1}` allows only the named timers, that many times in a row."
   )
   private static let views = Field.optional(
-    "views", Kind<Int>.count(1...1_000), saying: "unlimited",
+    "views", FieldType<Int>.count(1...1_000), description: "unlimited",
     "The number of views, counted from 0. Timers do not fire in the last view.")
   private static let budgets = Field(
     "budgets", BudgetFields.kind, "{}", "The maximum number of faults of each kind.")
   private static let crashing = Field(
-    "crashing", Kind<NodeSet>.nodes, "[]", "The nodes that may crash; all nodes if empty.")
+    "crashing", FieldType<NodeSet>.nodes, "[]", "The nodes that may crash; all nodes if empty.")
   private static let byzantine = Field(
     "byzantine", AdversaryFields.kind, "{}",
     "Byzantine nodes that may send any message they can construct.")
   private static let heals = Field(
-    "heals", Kind<Bool>.boolean, "false",
+    "heals", FieldType<Bool>.boolean, "false",
     """
     Whether the network stabilises when no step is required any more: messages arrive, Byzantine \
     nodes are silent, nodes resend, and pending timeouts fire.
     """
   )
   private static let symmetry = Field(
-    "symmetry", Kind.list(of: Kind<NodeSet>.nodes), "[]",
+    "symmetry", FieldType.list(of: FieldType<NodeSet>.nodes), "[]",
     "Sets of interchangeable nodes, for `--reduce symmetry`.")
   private static let reduce = Field.optional(
-    "reduce", Kind<Check.Reduction>.keyword("reduction"), saying: "no reduction",
+    "reduce", FieldType<CheckSettings.Reduction>.keyword("reduction"), description: "no reduction",
     "The default of `--reduce`.")
   private static let limits = Field(
     "limits", CheckLimitFields.kind, "{}", "The resource limits of the search.")
@@ -47,42 +47,43 @@ enum CheckFields {
     "expect", ExpectationParser.forModelChecking, "{}",
     "The expected verdict of a property, or value of a count.")
 
-  static let kind = Kind<Check>.object(
+  static let kind = FieldType<CheckSettings>.object(
     "an exploration",
     [
       with, network, time, commands, timers, views, budgets, crashing, byzantine, heals, symmetry,
       reduce, limits, expect,
     ]
   ) {
-    Check(
-      with: $0[with], network: $0[network], time: $0[time], commands: $0[commands],
+    CheckSettings(
+      overrides: $0[with], network: $0[network], time: $0[time], commands: $0[commands],
       timers: $0[timers], views: $0[views], budgets: $0[budgets], crashing: $0[crashing],
-      byzantine: $0[byzantine], heals: $0[heals], symmetry: $0[symmetry], reduction: $0[reduce],
+      byzantine: $0[byzantine], stabilises: $0[heals], symmetry: $0[symmetry],
+      reduction: $0[reduce],
       limits: $0[limits],
       expectations: $0[expect]
     )
   }
 
-  private static let withMap = Kind<[Named<String>]>.map(
-    from: "field paths", to: Kind<String>.rawText
+  private static let withMap = FieldType<[Named<String>]>.map(
+    from: "field paths", to: FieldType<String>.rawText
   ) { $1.checkPath($0) }
 
-  private static let timerCount = Kind<Int>.count(0...Check.most)
-  private static let timerMap = Kind<[Named<Int>]>.map(from: "timers", to: timerCount) {
+  private static let timerCount = FieldType<Int>.count(0...CheckSettings.maxBound)
+  private static let timerMap = FieldType<[Named<Int>]>.map(from: "timers", to: timerCount) {
     $1.checkTimer($0)
   }
 
-  private static let timersKind = Kind<Check.Timers>(
+  private static let timersKind = FieldType<CheckSettings.TimerBounds>(
     shape: .either([timerCount.shape, timerMap.shape]),
-    read: { node, reading in
+    read: { node, context in
       guard case .mapping = node.content else {
-        return timerCount.read(node, reading).map { .all($0) }
+        return timerCount.read(node, context).map { .all($0) }
       }
-      return timerMap.read(node, reading).map { counts in
+      return timerMap.read(node, context).map { counts in
         .kinds(
           counts.map { each in
-            let label = reading.system.timers.firstIndex(of: each.name) ?? 0
-            return Check.TimerCount(name: each.name, label: UInt8(label), count: each.value)
+            let label = context.system.timers.firstIndex(of: each.name) ?? 0
+            return CheckSettings.TimerLimit(name: each.name, label: UInt8(label), count: each.value)
           })
       }
     },
@@ -95,15 +96,17 @@ enum CheckFields {
     })
 
   private static let ticks = Field(
-    "ticks", Kind<Int>.count(1...1_000_000), absent: .required(placeholder: 1),
+    "ticks", FieldType<Int>.count(1...1_000_000), absent: .required(placeholder: 1),
     "The maximum number of ticks.")
-  private static let ticked = Kind<Check.Time>.object("a clock", [ticks]) { .ticks($0[ticks]) }
+  private static let ticked = FieldType<CheckSettings.TimeModel>.object("a clock", [ticks]) {
+    .ticks($0[ticks])
+  }
 
-  private static let timeKind = Kind<Check.Time>(
+  private static let timeKind = FieldType<CheckSettings.TimeModel>(
     shape: .either([.words(["untimed"]), ticked.shape]),
-    read: { node, reading in
-      if case .mapping = node.content { return ticked.read(node, reading) }
-      let word = Kind<String>.readKeyword(node, reading, words: ["untimed"], noun: "clock")
+    read: { node, context in
+      if case .mapping = node.content { return ticked.read(node, context) }
+      let word = FieldType<String>.readKeyword(node, context, words: ["untimed"], noun: "clock")
       return word.map { _ in .untimed }
     },
     write: { if case .untimed = $0 { "untimed" } else { nil } })
@@ -112,7 +115,7 @@ enum CheckFields {
 /// Declares and parses the fields of `check: budgets:`.
 enum BudgetFields {
   private static func budgetField(_ name: String, _ about: String) -> Field<Int> {
-    Field(name, Kind<Int>.count(0...Check.most), "0", about)
+    Field(name, FieldType<Int>.count(0...CheckSettings.maxBound), "0", about)
   }
 
   private static let drop = budgetField("drop", "Lost messages.")
@@ -121,10 +124,10 @@ enum BudgetFields {
   private static let restart = budgetField("restart", "Restarts after a crash.")
   private static let store = budgetField("store", "Store faults.")
 
-  static let kind = Kind<Check.Budgets>.object(
+  static let kind = FieldType<CheckSettings.FaultBudgets>.object(
     "budgets", [drop, duplicate, crash, restart, store]
   ) {
-    Check.Budgets(
+    CheckSettings.FaultBudgets(
       drop: $0[drop], duplicate: $0[duplicate], crash: $0[crash], restart: $0[restart],
       store: $0[store])
   }
@@ -132,57 +135,61 @@ enum BudgetFields {
 
 /// Declares and parses the fields of `check: byzantine:`.
 enum AdversaryFields {
-  private static let nodes = Field("nodes", Kind<NodeSet>.nodes, "[]", "The Byzantine nodes.")
+  private static let nodes = Field("nodes", FieldType<NodeSet>.nodes, "[]", "The Byzantine nodes.")
   private static let closure = Field(
     "closure", closureKind, "{}", "Bounds on the messages that Byzantine nodes may send.")
   private static let perTypeViewSlot = Field(
-    "perTypeViewSlot", Kind<Int>.count(0...1_000), "1",
+    "perTypeViewSlot", FieldType<Int>.count(0...1_000), "1",
     "The maximum number of distinct messages with the same type, view and slot.")
 
   private static let types = Field(
     "types",
-    Kind.list(of: Kind<String>.declaredName("message", .unknownMessage) { $0.system.messages }),
+    FieldType.list(
+      of: FieldType<String>.declaredName("message", .unknownMessage) { $0.system.messages }),
     "[]",
     "The allowed message types; all types if empty.")
 
-  private static let closureKind = Kind<Check.Closure>.object(
+  private static let closureKind = FieldType<CheckSettings.MessageBounds>.object(
     "a closure", [perTypeViewSlot, types]
   ) {
-    Check.Closure(perTypeViewSlot: $0[perTypeViewSlot], types: $0[types])
+    CheckSettings.MessageBounds(perTypeViewSlot: $0[perTypeViewSlot], types: $0[types])
   }
 
-  static let kind = Kind<Check.Adversary>.object("an adversary", [nodes, closure]) {
-    Check.Adversary(nodes: $0[nodes], closure: $0[closure])
+  static let kind = FieldType<CheckSettings.Adversary>.object("an adversary", [nodes, closure]) {
+    CheckSettings.Adversary(nodes: $0[nodes], messageBounds: $0[closure])
   }
 }
 
 /// Declares and parses the fields of `check: limits:`.
 enum CheckLimitFields {
   private static let states = Field(
-    "states", Kind<UInt64>.largeCount(1...(1 << 53 - 1)), "50M",
+    "states", FieldType<UInt64>.largeCount(1...(1 << 53 - 1)), "50M",
     "The maximum number of distinct states.")
-  private static let memory = Field("memory", Kind<UInt64>.memory, "4 GiB", "The memory limit.")
+  private static let memory = Field(
+    "memory", FieldType<UInt64>.memory, "4 GiB", "The memory limit.")
 
-  static let kind = Kind<Check.Limits>.object("limits of an exploration", [states, memory]) {
-    Check.Limits(states: $0[states], memory: $0[memory])
+  static let kind = FieldType<CheckSettings.Limits>.object(
+    "limits of an exploration", [states, memory]
+  ) {
+    CheckSettings.Limits(states: $0[states], memory: $0[memory])
   }
 }
 
-extension Kind where Value == String {
+extension FieldType where Value == String {
   /// Accepts any YAML value, and keeps it as one line of text.
-  static var rawText: Kind {
-    Kind(
+  static var rawText: FieldType {
+    FieldType(
       shape: .anything("a value of the field"), read: { node, _ in node.flowText },
       write: { $0 })
   }
 }
 
-extension Reading {
+extension ParseContext {
   /// Returns whether the key names one of the system's timers. Reports an error if not.
   func checkTimer(_ entry: YAMLEntry) -> Bool {
-    if system.isStandIn || system.timers.contains(entry.key) { return true }
+    if system.isUnknown || system.timers.contains(entry.key) { return true }
     reportUnknown(
-      entry.key, entry.place, noun: "timer", known: system.timers, code: .unknownTimer)
+      entry.key, entry.location, noun: "timer", known: system.timers, code: .unknownTimer)
     return false
   }
 
@@ -190,15 +197,15 @@ extension Reading {
   func checkPath(_ entry: YAMLEntry) -> Bool {
     guard let parts = FieldPath.components(entry.key) else {
       report(
-        .badPath, entry.place, "'\(entry.key.prefix(60))' is not the path of a field",
+        .badPath, entry.location, "'\(entry.key.prefix(60))' is not the path of a field",
         hint: "join names by dots, as in 'clients.load.rate' or 'crashes.0.at'")
       return false
     }
-    let fields = TopFields.all.map(\.name)
+    let fields = TopLevelFields.all.map(\.name)
     let names = variables.map(\.key)
     guard fields.contains(parts[0]) || (parts.count == 1 && names.contains(parts[0])) else {
       reportUnknown(
-        parts[0], entry.place, noun: "field", of: "a scenario", known: fields + names,
+        parts[0], entry.location, noun: "field", of: "a scenario", known: fields + names,
         code: .badPath)
       return false
     }

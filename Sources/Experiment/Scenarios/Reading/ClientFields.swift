@@ -4,45 +4,45 @@ import Diagnostics
 /// Declares and parses the fields of `clients:`.
 enum ClientFields {
   private static let count = Field(
-    "count", Kind<Int>.count(0...NodeSet.capacity), "1", "How many clients there are.")
+    "count", FieldType<Int>.count(0...NodeSet.capacity), "1", "How many clients there are.")
   private static let lanes = Field(
-    "lanes", Kind<Int>.count(1...65_535), "1",
+    "lanes", FieldType<Int>.count(1...65_535), "1",
     "How many commands a client can have in flight. Further commands wait in the client.")
   private static let payload = Field(
-    "payload", Kind<Int>.size(0...(64 << 10), "0 B to 64 KiB"), "200 B",
+    "payload", FieldType<Int>.size(0...(64 << 10), "0 B to 64 KiB"), "200 B",
     "The size of a command's payload.")
   private static let load = Field(
     "load", LoadFields.kind, "{}", "When they send their commands.")
 
   private static let mix = Field.optional(
-    "mix", weights, saying: "equal weights",
+    "mix", weights, description: "equal weights",
     "How often each kind of request is drawn, as in `{read: 9, write: 1}`. Unnamed kinds are not sent."
   )
   private static let groups = Field(
     "groups",
-    Kind<[Named<ClientGroup>]>.map(
+    FieldType<[Named<ClientGroup>]>.map(
       from: "names of groups", to: .object("a client group", groupFields, make: readGroup)),
-    absent: .value([], saying: "none"),
+    absent: .value([], description: "none"),
     "Groups of clients, each with its own load and latency figures; in place of the other fields.")
 
   private static let groupFields: [any AnyField] = [count, lanes, payload, load, mix]
 
-  private static let weights = Kind<[Named<Int>]>.map(
-    from: "kinds of request", to: Kind<Int>.count(0...1_000_000)
-  ) { entry, reading in
-    let kinds = reading.system.requestKinds
+  private static let weights = FieldType<[Named<Int>]>.map(
+    from: "kinds of request", to: FieldType<Int>.count(0...1_000_000)
+  ) { entry, context in
+    let kinds = context.system.requestKinds
     // If the system has no kinds, the whole field is refused.
     if kinds.isEmpty || kinds.contains(entry.key) { return true }
-    reading.reportUnknown(
-      entry.key, entry.place, noun: "request kind", known: kinds, code: .unknownWord)
+    context.reportUnknown(
+      entry.key, entry.location, noun: "request kind", known: kinds, code: .unknownWord)
     return false
   }
 
-  static let kind = Kind<[ClientGroup]>.object("clients", groupFields + [groups]) { reader in
+  static let kind = FieldType<[ClientGroup]>.object("clients", groupFields + [groups]) { reader in
     let named = reader[groups]
     if named.isEmpty { return [readGroup(reader)] }
-    _ = reader.reading.quietly { readGroup(reader) }
-    reader.refuse(groupFields, "beside 'groups'", hint: "set it in each group")
+    _ = reader.context.withoutReporting { readGroup(reader) }
+    reader.rejectIfSet(groupFields, "beside 'groups'", hint: "set it in each group")
     return named.map { entry in
       var group = entry.value
       group.name = entry.name
@@ -51,24 +51,24 @@ enum ClientFields {
   }
 
   @Sendable
-  private static func readGroup(_ reader: ObjectReader) -> ClientGroup {
-    reader.require(.lanes, for: [lanes])
-    reader.require(.payload, for: [payload])
+  private static func readGroup(_ reader: MappingReader) -> ClientGroup {
+    reader.requireSupport(.lanes, for: [lanes])
+    reader.requireSupport(.payload, for: [payload])
     return ClientGroup(
       count: reader[count], lanes: reader[lanes], payloadBytes: reader[payload], load: reader[load],
       mix: readMix(reader))
   }
 
-  private static func readMix(_ reader: ObjectReader) -> [Int] {
-    let system = reader.reading.system
-    guard let given = reader[mix], !system.isStandIn else {
+  private static func readMix(_ reader: MappingReader) -> [Int] {
+    let system = reader.context.system
+    guard let given = reader[mix], !system.isUnknown else {
       return system.requestKinds.map { _ in 1 }
     }
     if system.requestKinds.count < 2 {
-      reader.refuse([mix], "in the system '\(system.name)', which has one kind of request")
-    } else if given.allSatisfy({ $0.value == 0 }), !reader.reading.diagnostics.hasErrors {
-      reader.reading.report(
-        .outOfRange, reader.place(of: mix), "no kind of request has a weight above 0",
+      reader.rejectIfSet([mix], "in the system '\(system.name)', which has one kind of request")
+    } else if given.allSatisfy({ $0.value == 0 }), !reader.context.diagnostics.hasErrors {
+      reader.context.report(
+        .outOfRange, reader.location(of: mix), "no kind of request has a weight above 0",
         hint: "write, for example, 'mix: {\(system.requestKinds[0]): 1}'")
     }
     return system.requestKinds.map { kind in given.first { $0.name == kind }?.value ?? 0 }
@@ -78,71 +78,72 @@ enum ClientFields {
 /// Declares and parses the fields of `clients: load:`.
 enum LoadFields {
   private static let model = Field(
-    "model", Kind<Load.Model>.keyword("load model"), "open",
+    "model", FieldType<Load.Model>.keyword("load model"), "open",
     "`open`: a client sends at a given rate. `closed`: it sends when it gets a reply.")
   private static let pattern = Field(
-    "pattern", Kind<Load.Pattern>.keyword("load pattern"), "constant",
+    "pattern", FieldType<Load.Pattern>.keyword("load pattern"), "constant",
     "The arrival process of an open-loop load.")
   private static let rate = Field.optional(
-    "rate", Kind<Rate>.rate, saying: "1/s",
+    "rate", FieldType<Rate>.rate, description: "1/s",
     "How often one client sends, or how often a burst comes.")
   private static let every = Field.optional(
-    "every", Kind<Ticks>.positiveDuration, saying: "see rate",
+    "every", FieldType<Ticks>.positiveDuration, description: "see rate",
     "The interval between commands or bursts; in place of `rate`.")
   private static let burst = Field(
-    "burst", Kind<Int>.count(1...1_000_000), "10", "How many commands one burst has.")
+    "burst", FieldType<Int>.count(1...1_000_000), "10", "How many commands one burst has.")
   private static let outstanding = Field(
-    "outstanding", Kind<Int>.count(1...65_535), "1",
+    "outstanding", FieldType<Int>.count(1...65_535), "1",
     "The number of commands that a closed-loop client keeps in flight.")
   private static let think = Field(
-    "think", Kind<Delay>.delay, "0 ms",
+    "think", FieldType<Delay>.delay, "0 ms",
     "A closed-loop client's think time between a reply and its next command.")
   private static let commands = Field(
-    "commands", Kind<Int?>.countOrUnlimited, "unlimited", "How many commands one client sends.")
+    "commands", FieldType<Int?>.countOrUnlimited, "unlimited", "How many commands one client sends."
+  )
   private static let start = Field(
-    "start", Kind<Ticks>.duration, "0 ms",
+    "start", FieldType<Ticks>.duration, "0 ms",
     "When the load begins.")
   private static let together = Field(
-    "together", Kind<Bool>.boolean, "false",
+    "together", FieldType<Bool>.boolean, "false",
     "Whether all clients send at the same instants, to provoke races. Otherwise they are spread over one interval."
   )
   private static let rest = Field.optional(
-    "rest", Kind<Ticks>.duration, saying: "an open load goes on to the end",
+    "rest", FieldType<Ticks>.duration, description: "an open load goes on to the end",
     "An open load stops this long before the end of the run, so that pending commands can finish.")
 
-  static let kind = Kind<Load>.object(
+  static let kind = FieldType<Load>.object(
     "a load",
     [model, pattern, rate, every, burst, outstanding, think, commands, start, together, rest]
   ) { reader in
     let (model, pattern) = (reader[Self.model], reader[Self.pattern])
     let (rate, every) = (reader[Self.rate], reader[Self.every])
     if rate != nil, every != nil {
-      reader.reading.report(
-        .conflictingFields, reader.place(of: Self.every), "'rate' and 'every' both set the rate",
+      reader.context.report(
+        .conflictingFields, reader.location(of: Self.every), "'rate' and 'every' both set the rate",
         hint: "keep one of the two")
     }
     let effective = rate ?? every.map { Rate(1, per: $0) } ?? Rate(1, per: .seconds(1))
     if rate == nil, every == nil { reader.recordComputedDefault(Self.rate, effective.description) }
     let load = Load(
       model: model, pattern: pattern, rate: effective, burst: reader[burst],
-      outstanding: reader[outstanding], think: reader[think], commands: reader[commands],
-      start: reader[start], isInPhase: reader[together], rest: reader[rest])
+      outstanding: reader[outstanding], thinkTime: reader[think], commands: reader[commands],
+      start: reader[start], isInPhase: reader[together], drainTime: reader[rest])
     // Avoid follow-up errors after a misspelt model or pattern.
-    if !reader.reading.diagnostics.hasErrors { rejectIneffectiveFields(of: load, reader) }
+    if !reader.context.diagnostics.hasErrors { rejectIneffectiveFields(of: load, reader) }
     return load
   }
 
-  private static func rejectIneffectiveFields(of load: Load, _ reader: ObjectReader) {
+  private static func rejectIneffectiveFields(of load: Load, _ reader: MappingReader) {
     let ofOpen: [any AnyField] = [pattern, rate, every, burst, start, together, rest]
     if load.model == .closed {
       reader.rejectAndOmit(ofOpen, "with 'model: closed'")
-      reader.require(.closedLoad, for: [model])
-      reader.require(.think, for: [think])
+      reader.requireSupport(.closedLoad, for: [model])
+      reader.requireSupport(.think, for: [think])
     } else {
       reader.rejectAndOmit([outstanding, think], "without 'model: closed'")
       if load.pattern != .burst { reader.rejectAndOmit([burst], "without 'pattern: burst'") }
       if load.pattern == .poisson { reader.rejectAndOmit([together], "with 'pattern: poisson'") }
-      reader.require(.openLoad, for: ofOpen + [model, commands])
+      reader.requireSupport(.openLoad, for: ofOpen + [model, commands])
     }
   }
 }

@@ -2,28 +2,31 @@ import Determinism
 
 /// Declares and parses the fields of `clocks:`.
 enum ClockFields {
-  private static let nodes = Field("nodes", Kind<NodeSet>.nodes, "all", "The affected nodes.")
+  private static let nodes = Field("nodes", FieldType<NodeSet>.nodes, "all", "The affected nodes.")
   private static let skew = Field(
-    "skew", Kind<Int64>.signedDuration, "0 ms", "The offset from true time; positive means ahead.")
+    "skew", FieldType<Int64>.signedDuration, "0 ms",
+    "The offset from true time; positive means ahead.")
   private static let drift = Field(
-    "drift", Kind<Int64>.drift, "0 ppm", "The rate error; positive means fast.")
+    "drift", FieldType<Int64>.drift, "0 ppm", "The rate error; positive means fast.")
   private static let from = Field(
-    "from", Kind<Ticks>.duration, "0 ms", "The start time. The clock jumps to the new skew then.")
+    "from", FieldType<Ticks>.duration, "0 ms",
+    "The start time. The clock jumps to the new skew then.")
 
-  private static let rule = Kind<ClockRule>.object("a clock rule", [nodes, skew, drift, from]) {
+  private static let rule = FieldType<ClockRule>.object("a clock rule", [nodes, skew, drift, from])
+  {
     ClockRule(
       name: "", nodes: $0[nodes], skewMicroseconds: $0[skew], driftPartsPerBillion: $0[drift],
       from: $0[from])
   }
 
-  private static let map = Kind<[Named<ClockRule>]>.map(from: "names of rules", to: rule)
+  private static let map = FieldType<[Named<ClockRule>]>.map(from: "names of rules", to: rule)
 
   /// The clock rules. A node follows the rule that started last; on a tie, the later rule in the
   /// file.
-  static let clocks = Kind<[ClockRule]>(
+  static let clocks = FieldType<[ClockRule]>(
     shape: map.shape,
-    read: { node, reading in
-      map.read(node, reading)?.map { named in
+    read: { node, context in
+      map.read(node, context)?.map { named in
         var rule = named.value
         rule.name = named.name
         return rule

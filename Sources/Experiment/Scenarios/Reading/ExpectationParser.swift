@@ -9,95 +9,96 @@ enum ExpectationParser {
   static let forModelChecking = expectationsType { _ in SystemSchema.checkFigures }
 
   private static func expectationsType(
-    _ figures: @escaping @Sendable (SystemSchema) -> [SystemSchema.Figure]
-  ) -> Kind<[ScenarioExpectation]> {
-    Kind<[ScenarioExpectation]>(
+    _ figures: @escaping @Sendable (SystemSchema) -> [SystemSchema.MetricDefinition]
+  ) -> FieldType<[ScenarioExpectation]> {
+    FieldType<[ScenarioExpectation]>(
       shape: .map(
         key: "properties and figures",
         value: .either([
           verdictWords.shape, .list(verdictWords.shape), verdictObject.shape, boundShape,
         ])),
-      read: { node, reading in
+      read: { node, context in
         guard case .mapping(let entries) = node.content else {
-          reading.report(
-            .wrongShape, node.place,
+          context.report(
+            .wrongShape, node.location,
             "expected a mapping from properties and figures, found \(node.noun)",
             hint: "write 'Agreement: holds' or 'completed: at least 10'")
           return nil
         }
         // Lazy, because most entries are properties and a system has hundreds of metrics.
-        lazy var known = figures(reading.system)
+        lazy var known = figures(context.system)
         return entries.compactMap { entry in
-          reading.withPathComponent(entry.key) { read(entry, known, reading) }
+          context.withPathComponent(entry.key) { read(entry, known, context) }
         }
       },
       write: { $0.isEmpty ? "{}" : nil })
   }
 
   private static func read(
-    _ entry: YAMLEntry, _ figures: @autoclosure () -> [SystemSchema.Figure], _ reading: Reading
+    _ entry: YAMLEntry, _ figures: @autoclosure () -> [SystemSchema.MetricDefinition],
+    _ context: ParseContext
   ) -> ScenarioExpectation? {
-    guard let value = reading.resolveReference(entry.value) else { return nil }
+    guard let value = context.resolveReference(entry.value) else { return nil }
     if value.isNull {
-      reading.report(.missingValue, value.place, "nothing is expected of '\(entry.key)'")
+      context.report(.missingValue, value.location, "nothing is expected of '\(entry.key)'")
       return nil
     }
-    if reading.system.properties.contains(entry.key) {
-      let content = reading.withSingleSetting(as: value.flowText) {
-        Self.parseVerdict(value, reading)
+    if context.system.properties.contains(entry.key) {
+      let content = context.withSingleSetting(as: value.flowText) {
+        Self.parseVerdict(value, context)
       }
       return content.map { ScenarioExpectation(subject: entry.key, content: $0) }
     }
     let figures = figures()
     if let figure = figures.first(where: { $0.name == entry.key }) {
-      let range = reading.withSingleSetting(as: value.flowText) {
-        parseBound(value, figure.unit, reading)
+      let range = context.withSingleSetting(as: value.flowText) {
+        parseBound(value, figure.unit, context)
       }
       return range.map {
         ScenarioExpectation(subject: entry.key, content: .figure(figure.unit, $0))
       }
     }
-    let known = reading.system.properties + figures.map(\.name)
-    reading.reportUnknown(
-      entry.key, entry.place, noun: "property or figure",
+    let known = context.system.properties + figures.map(\.name)
+    context.reportUnknown(
+      entry.key, entry.location, noun: "property or figure",
       plural: "properties and figures", known: known,
       code: .unknownExpectation)
     return nil
   }
 
-  private static var verdictWords: Kind<Verdict> { Kind<Verdict>.keyword("verdict") }
+  private static var verdictWords: FieldType<Verdict> { FieldType<Verdict>.keyword("verdict") }
 
   private static func parseVerdict(
-    _ node: YAMLNode, _ reading: Reading
+    _ node: YAMLNode, _ context: ParseContext
   ) -> ScenarioExpectation.Content? {
     switch node.content {
-    case .scalar: verdictWords.read(node, reading).map { .verdict([$0], steps: nil) }
+    case .scalar: verdictWords.read(node, context).map { .verdict([$0], steps: nil) }
     case .sequence:
-      Kind<[Verdict]>.list(of: verdictWords).read(node, reading)
+      FieldType<[Verdict]>.list(of: verdictWords).read(node, context)
         .map { .verdict($0, steps: nil) }
-    case .mapping: verdictObject.read(node, reading)
+    case .mapping: verdictObject.read(node, context)
     }
   }
 
   private static let verdictField = Field(
-    "verdict", Kind<Verdict>.keyword("verdict"), absent: .required(placeholder: .violated),
+    "verdict", FieldType<Verdict>.keyword("verdict"), absent: .required(placeholder: .violated),
     "The verdict.")
   private static let steps = Field.optional(
-    "steps", stepBound, saying: "any number",
+    "steps", stepBound, description: "any number",
     "The length of the counterexample, such as `at most 4`.")
 
-  private static let stepBound = Kind<FigureLimit>(
+  private static let stepBound = FieldType<FigureLimit>(
     shape: boundShape, read: { parseBound($0, .count, $1) }, write: { _ in nil })
 
-  private static let verdictObject = Kind<ScenarioExpectation.Content>.object(
+  private static let verdictObject = FieldType<ScenarioExpectation.Content>.object(
     "a verdict", [verdictField, steps]
   ) { reader in
     let verdict = reader[verdictField]
-    if verdict != .violated { reader.refuse([steps], "unless the verdict is 'violated'") }
+    if verdict != .violated { reader.rejectIfSet([steps], "unless the verdict is 'violated'") }
     return .verdict([verdict], steps: reader[steps])
   }
 
-  private static let boundShape = Shape.either([
+  private static let boundShape = ValueSyntax.either([
     .scalar(noun: "a value or a bound", example: "at least 10", pattern: nil),
     .object(name: "a value with a tolerance", fields: toleranceFields),
   ])
@@ -114,32 +115,32 @@ enum ExpectationParser {
   // MARK: Figures
 
   private static func parseBound(
-    _ node: YAMLNode, _ unit: FigureUnit, _ reading: Reading
+    _ node: YAMLNode, _ unit: FigureUnit, _ context: ParseContext
   ) -> FigureLimit? {
     switch node.content {
-    case .scalar(let text, _): return parseBound(text, node.place, unit, reading)
+    case .scalar(let text, _): return parseBound(text, node.location, unit, context)
     case .sequence:
-      reading.report(
-        .wrongShape, node.place, "expected a value or a bound, found a list",
+      context.report(
+        .wrongShape, node.location, "expected a value or a bound, found a list",
         hint: "write '160 ms', 'at least 10', or '{value: 241 ms, tolerance: 2 ms}'")
       return nil
     case .mapping(let entries):
       for entry in entries where !["value", "tolerance"].contains(entry.key) {
-        reading.reportUnknown(
-          entry.key, entry.place, noun: "field", of: "a figure", known: ["value", "tolerance"],
+        context.reportUnknown(
+          entry.key, entry.location, noun: "field", of: "a figure", known: ["value", "tolerance"],
           code: .unknownField)
       }
       guard let value = node["value"] else {
-        reading.report(.missingField, node.place, "'value' is missing")
+        context.report(.missingField, node.location, "'value' is missing")
         return nil
       }
       guard
-        let expected = evaluate(value, unit, reading)
-          .flatMap({ requireNonNegative($0, "a figure", value.place, reading) })
+        let expected = evaluate(value, unit, context)
+          .flatMap({ requireNonNegative($0, "a figure", value.location, context) })
       else { return nil }
       guard let slack = node["tolerance"] else { return .equal(expected, tolerance: 0) }
-      guard let tolerance = evaluate(slack, unit, reading) else { return nil }
-      return requireNonNegative(tolerance, "a tolerance", slack.place, reading)
+      guard let tolerance = evaluate(slack, unit, context) else { return nil }
+      return requireNonNegative(tolerance, "a tolerance", slack.location, context)
         .map { .equal(expected, tolerance: $0) }
     }
   }
@@ -151,69 +152,69 @@ enum ExpectationParser {
   ]
 
   private static func parseBound(
-    _ text: String, _ place: SourceRange, _ unit: FigureUnit, _ reading: Reading
+    _ text: String, _ location: SourceRange, _ unit: FigureUnit, _ context: ParseContext
   ) -> FigureLimit? {
     for (prefix, make) in comparisons where text.hasPrefix(prefix) {
-      return evaluateNonNegative(String(text.dropFirst(prefix.count)), place, unit, reading).map(
+      return evaluateNonNegative(String(text.dropFirst(prefix.count)), location, unit, context).map(
         make)
     }
     for mark in ["+-", "±"] {
       let parts = text.split(separator: mark, omittingEmptySubsequences: false)
       guard parts.count == 2 else { continue }
-      guard let value = evaluateNonNegative(String(parts[0]), place, unit, reading),
-        let tolerance = evaluate(String(parts[1]), place, unit, reading)
+      guard let value = evaluateNonNegative(String(parts[0]), location, unit, context),
+        let tolerance = evaluate(String(parts[1]), location, unit, context)
       else { return nil }
-      return requireNonNegative(tolerance, "a tolerance", place, reading)
+      return requireNonNegative(tolerance, "a tolerance", location, context)
         .map { .equal(value, tolerance: $0) }
     }
-    return evaluateNonNegative(text, place, unit, reading).map { .equal($0, tolerance: 0) }
+    return evaluateNonNegative(text, location, unit, context).map { .equal($0, tolerance: 0) }
   }
 
   private static func evaluateNonNegative(
-    _ text: String, _ place: SourceRange, _ unit: FigureUnit, _ reading: Reading
+    _ text: String, _ location: SourceRange, _ unit: FigureUnit, _ context: ParseContext
   ) -> UInt64? {
-    evaluate(text, place, unit, reading).flatMap {
-      requireNonNegative($0, "a figure", place, reading)
+    evaluate(text, location, unit, context).flatMap {
+      requireNonNegative($0, "a figure", location, context)
     }
   }
 
   private static func requireNonNegative(
-    _ value: Int64, _ noun: String, _ place: SourceRange, _ reading: Reading
+    _ value: Int64, _ noun: String, _ location: SourceRange, _ context: ParseContext
   ) -> UInt64? {
     if value >= 0 { return UInt64(value) }
-    reading.report(.outOfRange, place, "\(noun) is not negative")
+    context.report(.outOfRange, location, "\(noun) is not negative")
     return nil
   }
 
   private static func evaluate(
-    _ node: YAMLNode, _ unit: FigureUnit, _ reading: Reading
+    _ node: YAMLNode, _ unit: FigureUnit, _ context: ParseContext
   ) -> Int64? {
-    guard let node = reading.resolveReference(node) else { return nil }
+    guard let node = context.resolveReference(node) else { return nil }
     guard let text = node.text, !node.isNull else {
-      reading.report(.wrongShape, node.place, "expected a value, found \(node.noun)")
+      context.report(.wrongShape, node.location, "expected a value, found \(node.noun)")
       return nil
     }
-    return evaluate(text, node.place, unit, reading)
+    return evaluate(text, node.location, unit, context)
   }
 
   private static func evaluate(
-    _ text: String, _ place: SourceRange, _ unit: FigureUnit, _ reading: Reading
+    _ text: String, _ location: SourceRange, _ unit: FigureUnit, _ context: ParseContext
   ) -> Int64? {
     do throws(ValueError) {
       return try ExpressionEvaluator.evaluate(
-        of: text, in: unit.dimension, names: reading.expressionVariables)
+        of: text, in: unit.dimension, names: context.expressionVariables)
     } catch {
-      reading.report(error.code, place, error.message, hint: error.hint)
+      context.report(error.code, location, error.message, hint: error.hint)
       return nil
     }
   }
 }
 
-extension Reading {
+extension ParseContext {
   /// The variables available in expressions: the scalars of `let:`, then `n` and `f`.
   var expressionVariables: [Named<String>] {
     let own = variables.compactMap { entry -> Named<String>? in
-      let node = quietly { resolveReference(entry.value) }
+      let node = withoutReporting { resolveReference(entry.value) }
       return node?.text.map { Named(entry.key, $0) }
     }
     return own + builtInVariables

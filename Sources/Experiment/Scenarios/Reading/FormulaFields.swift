@@ -3,58 +3,58 @@ import TemporalLogic
 
 /// The parser for `formulas:`, the temporal properties that a scenario defines.
 enum FormulaFields {
-  static let formulas = Kind<[PropertyFormula]>(
+  static let formulas = FieldType<[PropertyFormula]>(
     shape: .map(
       key: "names",
       value: .scalar(
         noun: "a formula", example: "forall m: G (submitted(command: m) -> F final(command: m))",
         pattern: nil)),
-    read: { node, reading in
+    read: { node, context in
       guard case .mapping(let entries) = node.content else {
-        reading.report(
-          .wrongShape, node.place, "expected a mapping from names, found \(node.noun)",
+        context.report(
+          .wrongShape, node.location, "expected a mapping from names, found \(node.noun)",
           hint: "write each as 'name: formula'")
         return nil
       }
-      if entries.isEmpty || reading.system.isStandIn { return [] }
-      guard let schema = reading.system.facts else {
-        reading.report(
-          .badValue, node.place,
-          "the system '\(reading.system.name)' emits no facts for formulas")
+      if entries.isEmpty || context.system.isUnknown { return [] }
+      guard let schema = context.system.facts else {
+        context.report(
+          .badValue, node.location,
+          "the system '\(context.system.name)' emits no facts for formulas")
         return nil
       }
       return entries.compactMap { entry in
-        guard reading.checkName(entry) else { return nil }
-        if reading.system.properties.contains(entry.key) {
-          reading.report(
-            .badName, entry.place, "the system has a property '\(entry.key)'",
+        guard context.checkName(entry) else { return nil }
+        if context.system.properties.contains(entry.key) {
+          context.report(
+            .badName, entry.location, "the system has a property '\(entry.key)'",
             hint: "call the formula something else")
           return nil
         }
         // Register the name even if the formula is invalid, to avoid follow-up errors.
-        reading.system.properties.append(entry.key)
+        context.system.properties.append(entry.key)
         guard let text = entry.value.text else {
-          reading.report(
-            .wrongShape, entry.value.place, "expected a formula, found \(entry.value.noun)")
+          context.report(
+            .wrongShape, entry.value.location, "expected a formula, found \(entry.value.noun)")
           return nil
         }
         let source = SourceText(name: entry.key, bytes: Array(text.utf8))
         let (formula, diagnostics) = PropertyFormula.read(name: entry.key, source, schema)
-        for diagnostic in diagnostics { reading.report(diagnostic, inside: entry.value, text) }
+        for diagnostic in diagnostics { context.report(diagnostic, inside: entry.value, text) }
         return formula
       }
     },
     write: { $0.isEmpty ? "{}" : nil })
 }
 
-extension Reading {
+extension ParseContext {
   /// Reports a formula's diagnostic at its position in the scenario file. If escapes or line breaks
   /// prevent mapping the position, points at the whole formula.
   func report(_ diagnostic: Diagnostic, inside node: YAMLNode, _ text: String) {
-    guard texts.indices.contains(node.place.text) else { return }
-    let source = texts[node.place.text]
-    let written = source.bytes[node.place.range]
-    var range = node.place.range
+    guard texts.indices.contains(node.location.text) else { return }
+    let source = texts[node.location.text]
+    let written = source.bytes[node.location.range]
+    var range = node.location.range
     var message = diagnostic.message
     let bytes = Array(text.utf8)
     let shift = [0, 1].first { written.dropFirst($0).starts(with: bytes) }

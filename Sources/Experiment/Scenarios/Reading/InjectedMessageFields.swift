@@ -5,55 +5,57 @@ import Faults
 /// The fields of a schedule's `say:` step, which injects a Byzantine message.
 enum InjectedMessageFields {
   private static let type = Field(
-    "type", Kind<String>.declaredName("message", .unknownMessage) { $0.system.messages },
+    "type", FieldType<String>.declaredName("message", .unknownMessage) { $0.system.messages },
     absent: .required(placeholder: ""), "The type of the message.")
   static let from = Field(
-    "from", Kind<NodeID>.node, absent: .required(placeholder: NodeID(0)),
+    "from", FieldType<NodeID>.node, absent: .required(placeholder: NodeID(0)),
     "The sender, a node under `byzantine:`. It signs with its own key, whatever signature "
       + "the bytes have.")
   private static let to = Field(
-    "to", Kind<NodeID>.node, absent: .required(placeholder: NodeID(0)), "The receiver.")
+    "to", FieldType<NodeID>.node, absent: .required(placeholder: NodeID(0)), "The receiver.")
   private static let message = Field(
-    "message", Kind<[UInt8]>.hexadecimal, absent: .required(placeholder: []),
+    "message", FieldType<[UInt8]>.hexadecimal, absent: .required(placeholder: []),
     "The message's canonical bytes.")
 
-  static let kind = Kind<Schedule.Action>.object("a forged message", [type, from, to, message]) {
+  static let kind = FieldType<Schedule.Action>.object(
+    "a forged message", [type, from, to, message]
+  ) {
     reader in
     let (name, sender, receiver) = (reader[type], reader[from], reader[to])
     let bytes = reader.read(message)
-    if bytes.isGiven, !reader.reading.system.isStandIn {
+    if bytes.isGiven, !reader.context.system.isUnknown {
       validateMessageBytes(bytes.value, reader.read(type), reader)
     }
-    return .say(
-      label: reader.reading.system.messages.label(of: name), from: sender, to: receiver,
+    return .inject(
+      label: reader.context.system.messages.label(of: name), from: sender, to: receiver,
       message: bytes.value)
   }
 
   /// Checks that the bytes decode to a message of the declared type.
   private static func validateMessageBytes(
-    _ bytes: [UInt8], _ type: (value: String, isGiven: Bool), _ reader: ObjectReader
+    _ bytes: [UInt8], _ type: (value: String, isGiven: Bool), _ reader: MappingReader
   ) {
-    let system = reader.reading.system
+    let system = reader.context.system
     guard let actual = system.messageType(bytes) else {
-      reader.reading.report(
-        .badValue, reader.place(of: message),
+      reader.context.report(
+        .badValue, reader.location(of: message),
         "the bytes are not a message of the system '\(system.name)'",
         hint: "'nocturne check --save' writes the canonical bytes of what Byzantine nodes construct"
       )
       return
     }
     guard type.isGiven, type.value != actual else { return }
-    reader.reading.report(
-      .conflictingFields, reader.place(of: message),
+    reader.context.report(
+      .conflictingFields, reader.location(of: message),
       "the bytes are a message of type \(actual), not \(type.value)",
       hint: "write 'type: \(actual)', or other bytes")
   }
 }
 
-extension Kind where Value == [UInt8] {
+extension FieldType where Value == [UInt8] {
   /// At least one byte, as pairs of hexadecimal digits.
-  static var hexadecimal: Kind {
-    Kind.scalar(
+  static var hexadecimal: FieldType {
+    FieldType.scalar(
       "bytes in hexadecimal digits", example: "00ff", pattern: "^([0-9a-fA-F][0-9a-fA-F])+$",
       parse: { (text, _) throws(ValueError) -> [UInt8] in
         let digits = text.utf8.compactMap { UInt8(hexDigit: $0) }

@@ -4,34 +4,34 @@ import Faults
 /// Declares and parses the fields of `links:`.
 enum LinkFields {
   private static let from = Field(
-    "from", Kind<NodeSet>.nodes, "all", "The senders: `all`, a group, a node, or a list.")
-  private static let to = Field("to", Kind<NodeSet>.nodes, "all", "The receivers.")
+    "from", FieldType<NodeSet>.nodes, "all", "The senders: `all`, a group, a node, or a list.")
+  private static let to = Field("to", FieldType<NodeSet>.nodes, "all", "The receivers.")
   private static let delay = Field.optional(
-    "delay", Kind<Delay>.delay, saying: "from earlier rules, else 0 ms",
+    "delay", FieldType<Delay>.delay, description: "from earlier rules, else 0 ms",
     "The one-way propagation delay.")
   private static let jitter = Field.optional(
-    "jitter", Kind<Delay>.delay, saying: "from earlier rules, else 0 ms",
+    "jitter", FieldType<Delay>.delay, description: "from earlier rules, else 0 ms",
     "An extra delay, drawn independently.")
   private static let loss = Field.optional(
-    "loss", Kind<Probability>.probability, saying: "from earlier rules, else 0 %",
+    "loss", FieldType<Probability>.probability, description: "from earlier rules, else 0 %",
     "The probability that a message is lost.")
   private static let duplicate = Field.optional(
-    "duplicate", Kind<Probability>.probability, saying: "from earlier rules, else 0 %",
+    "duplicate", FieldType<Probability>.probability, description: "from earlier rules, else 0 %",
     "The probability that a message is duplicated.")
   private static let reorder = Field.optional(
-    "reorder", ReorderFields.kind, saying: "from earlier rules, else never",
+    "reorder", ReorderFields.kind, description: "from earlier rules, else never",
     "Holds messages back, so that later ones overtake them.")
   private static let corrupt = Field.optional(
-    "corrupt", Kind<Probability>.probability, saying: "from earlier rules, else 0 %",
+    "corrupt", FieldType<Probability>.probability, description: "from earlier rules, else 0 %",
     "The probability that one bit of a message is flipped.")
   private static let bandwidth = Field.optional(
-    "bandwidth", Kind<UInt64>.bandwidth, saying: "from earlier rules, else unlimited",
+    "bandwidth", FieldType<UInt64>.bandwidth, description: "from earlier rules, else unlimited",
     "The bandwidth of each link.")
   private static let fifo = Field.optional(
-    "fifo", Kind<Bool>.boolean, saying: "from earlier rules, else false",
+    "fifo", FieldType<Bool>.boolean, description: "from earlier rules, else false",
     "Whether messages keep their order.")
 
-  private static let rule = Kind<LinkRule>.object(
+  private static let rule = FieldType<LinkRule>.object(
     "a link rule",
     [from, to, delay, jitter, loss, duplicate, reorder, corrupt, bandwidth, fifo]
   ) { reader in
@@ -43,17 +43,17 @@ enum LinkFields {
       isOrdered: reader[fifo])
   }
 
-  private static let map = Kind<[Named<LinkRule>]>.map(from: "names of rules", to: rule)
+  private static let map = FieldType<[Named<LinkRule>]>.map(from: "names of rules", to: rule)
 
   /// Parses the link rules. The rule `default` always exists and comes first.
-  static let links = Kind<[LinkRule]>(
+  static let links = FieldType<[LinkRule]>(
     shape: map.shape,
-    read: { node, reading in
+    read: { node, context in
       var node = node
       if case .mapping(let entries) = node.content {
         node.content = .mapping(addingDefaultRule(entries))
       }
-      return map.read(node, reading)?.map { named in
+      return map.read(node, context)?.map { named in
         var rule = named.value
         rule.name = named.name
         return rule
@@ -71,8 +71,8 @@ enum LinkFields {
     var first = entries.first { $0.key == "default" }
     var fields: [YAMLEntry] = []
     for (name, text) in defaultValues where first?.value[name] == nil {
-      let value = YAMLNode(content: .scalar(text, isPlain: true), place: Reading.noLocation)
-      fields.append(YAMLEntry(key: name, place: Reading.noLocation, value: value))
+      let value = YAMLNode(content: .scalar(text, isPlain: true), location: ParseContext.noLocation)
+      fields.append(YAMLEntry(key: name, location: ParseContext.noLocation, value: value))
     }
     if let given = first {
       // If `default` is not a mapping, the rule's parser reports the error.
@@ -82,25 +82,25 @@ enum LinkFields {
     let rule =
       first
       ?? YAMLEntry(
-        key: "default", place: Reading.noLocation,
-        value: YAMLNode(content: .mapping(fields), place: Reading.noLocation))
+        key: "default", location: ParseContext.noLocation,
+        value: YAMLNode(content: .mapping(fields), location: ParseContext.noLocation))
     return [rule] + entries.filter { $0.key != "default" }
   }
 }
 
 /// Declares and parses the fields of `bandwidth:`.
 enum BandwidthFields {
-  private static let nodes = Field("nodes", Kind<NodeSet>.nodes, "all", "The nodes.")
+  private static let nodes = Field("nodes", FieldType<NodeSet>.nodes, "all", "The nodes.")
   private static let incoming = Field.optional(
-    "in", Kind<UInt64>.bandwidth, saying: "from earlier rules, else unlimited",
+    "in", FieldType<UInt64>.bandwidth, description: "from earlier rules, else unlimited",
     "The rate at which each node receives, over all its links.")
   private static let outgoing = Field.optional(
-    "out", Kind<UInt64>.bandwidth, saying: "from earlier rules, else unlimited",
+    "out", FieldType<UInt64>.bandwidth, description: "from earlier rules, else unlimited",
     "The rate at which each node sends, over all its links.")
 
-  static let rules = Kind<[Named<NodeBandwidth>]>.map(
+  static let rules = FieldType<[Named<NodeBandwidth>]>.map(
     from: "names of rules",
-    to: Kind<NodeBandwidth>.object("a bandwidth rule", [nodes, incoming, outgoing]) {
+    to: FieldType<NodeBandwidth>.object("a bandwidth rule", [nodes, incoming, outgoing]) {
       NodeBandwidth($0[nodes], incoming: $0[incoming], outgoing: $0[outgoing])
     })
 
@@ -119,12 +119,12 @@ struct ReorderSettings: Sendable {
 /// Declares and parses the fields of `reorder:` of a link rule.
 enum ReorderFields {
   private static let chance = Field(
-    "chance", Kind<Probability>.probability, absent: .required(placeholder: .never),
+    "chance", FieldType<Probability>.probability, absent: .required(placeholder: .never),
     "The probability that a message gets an extra delay.")
   private static let by = Field(
-    "by", Kind<Ticks>.duration, absent: .required(placeholder: .zero), "The extra delay.")
+    "by", FieldType<Ticks>.duration, absent: .required(placeholder: .zero), "The extra delay.")
 
-  static let kind = Kind<ReorderSettings>.object("reordering", [chance, by]) {
+  static let kind = FieldType<ReorderSettings>.object("reordering", [chance, by]) {
     ReorderSettings(chance: $0[chance], by: $0[by])
   }
 }

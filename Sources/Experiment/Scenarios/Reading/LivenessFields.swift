@@ -3,23 +3,24 @@ import Determinism
 /// Declares and parses the fields of `liveness:`.
 enum LivenessFields {
   private static let core = Field(
-    "core", Kind<NodeSet>.nodes.optional,
-    absent: .derived(nil, saying: "the first `quorum` correct replicas"),
+    "core", FieldType<NodeSet>.nodes.optional,
+    absent: .derived(nil, description: "the first `quorum` correct replicas"),
     "The replicas that stabilise. Byzantine ones are left out, and correct ones are added up to a quorum."
   )
   static let after = Field.optional(
-    "after", Kind<Ticks>.duration, saying: "the step `heal` of `schedule:`",
+    "after", FieldType<Ticks>.duration, description: "the step `heal` of `schedule:`",
     "When the core stabilises.")
   static let within = Field(
-    "within", Kind<Ticks>.positiveDuration.optional,
-    absent: .derived(nil, saying: "computed by the system"),
+    "within", FieldType<Ticks>.positiveDuration.optional,
+    absent: .derived(nil, description: "computed by the system"),
     "The deadline for completing every request, measured from stabilisation.")
 
-  static let kind = Kind<Liveness>.object("a liveness phase", [core, after, within]) { reader in
+  static let kind = FieldType<LivenessSettings>.object("a liveness phase", [core, after, within]) {
+    reader in
     let bound = reader[within]
-    return Liveness(
+    return LivenessSettings(
       core: reader[core] ?? NodeSet(), after: reader[after], within: bound ?? Ticks(1),
-      isWorkedOut: bound == nil)
+      isDeadlineComputed: bound == nil)
   }
 
   /// Removes Byzantine nodes from `core`, then adds correct replicas until it is a quorum.

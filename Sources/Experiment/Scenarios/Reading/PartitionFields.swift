@@ -12,21 +12,22 @@ enum PartitionFields {
   }
 
   private static let shape = Field(
-    "kind", Kind<PartitionKind>.keyword("partition"), "symmetric",
+    "kind", FieldType<PartitionKind>.keyword("partition"), "symmetric",
     "`symmetric`; `one-way`: nothing passes from an earlier side to a later one; `flapping`: "
       + "closed and open in turn; `permanent`: never healed.")
-  private static let from = Field("from", Kind<Ticks>.duration, "0 ms", "The start time.")
+  private static let from = Field("from", FieldType<Ticks>.duration, "0 ms", "The start time.")
   private static let until = Field(
-    "until", Kind<Ticks>.durationOrNever, "never", "The time at which the partition heals.")
+    "until", FieldType<Ticks>.durationOrNever, "never", "The time at which the partition heals.")
   private static let period = Field.optional(
-    "period", FlappingPeriodFields.either, saying: "needed for flapping",
+    "period", FlappingPeriodFields.either, description: "needed for flapping",
     "For `flapping`: the length of a cycle, half closed and half open; or `closed` and `open` separately."
   )
   private static let sides = Field(
-    "sides", Kind.list(of: Kind<NodeSet>.nodes, maxCount: 256), absent: .required(placeholder: []),
+    "sides", FieldType.list(of: FieldType<NodeSet>.nodes, maxCount: 256),
+    absent: .required(placeholder: []),
     "The groups of nodes that cannot reach each other; other nodes are not affected.")
 
-  static let kind = Kind<Partition>.object(
+  static let kind = FieldType<Partition>.object(
     "a partition", [shape, from, until, period, sides]
   ) { reader in
     let form = reader[shape]
@@ -35,13 +36,13 @@ enum PartitionFields {
     let groups = reader[sides]
     validateSides(groups, form, reader)
     if form == .permanent, end != .never {
-      reader.reading.report(
-        .conflictingFields, reader.place(of: until), "a permanent partition has no 'until'",
+      reader.context.report(
+        .conflictingFields, reader.location(of: until), "a permanent partition has no 'until'",
         hint: "leave out 'until', or take kind: symmetric")
     }
     if (form == .flapping) != reader.has(period) {
-      reader.reading.report(
-        form == .flapping ? .missingField : .conflictingFields, reader.place(of: period),
+      reader.context.report(
+        form == .flapping ? .missingField : .conflictingFields, reader.location(of: period),
         form == .flapping
           ? "a flapping partition needs a 'period'" : "only a flapping partition has a 'period'",
         hint: "write 'kind: flapping' with 'period: 2 s'")
@@ -60,24 +61,24 @@ enum PartitionFields {
   }
 
   private static func validateSides(
-    _ sides: [NodeSet], _ form: PartitionKind, _ reader: ObjectReader
+    _ sides: [NodeSet], _ form: PartitionKind, _ reader: MappingReader
   ) {
-    let reading = reader.reading
-    guard !reading.system.isStandIn, let node = reader.node["sides"] else { return }
+    let context = reader.context
+    guard !context.system.isUnknown, let node = reader.node["sides"] else { return }
     guard case .sequence(let items) = node.content, items.count == sides.count else { return }
     if sides.count < 2 {
-      reading.report(
-        .outOfRange, node.place, "a partition has at least two sides, not \(sides.count)",
+      context.report(
+        .outOfRange, node.location, "a partition has at least two sides, not \(sides.count)",
         hint: "write 'sides: [replicas 0..1, replicas 2..3]'")
     }
     var seen = NodeSet()
     for (side, item) in zip(sides, items) {
-      if side.isEmpty { reading.report(.outOfRange, item.place, "this side has no nodes") }
+      if side.isEmpty { context.report(.outOfRange, item.location, "this side has no nodes") }
       let twice = seen.intersection(side)
       if !twice.isEmpty {
-        let names = reading.groups.names(of: twice).joined(separator: ", ")
-        reading.report(
-          .overlappingSides, item.place, "\(names) already on another side",
+        let names = context.groups.names(of: twice).joined(separator: ", ")
+        context.report(
+          .overlappingSides, item.location, "\(names) already on another side",
           hint: "a node is on one side of a partition at most")
       }
       seen = seen.union(side)
@@ -94,22 +95,22 @@ struct FlappingPeriod: Sendable {
 /// Declares and parses the fields of `period:` of a partition.
 enum FlappingPeriodFields {
   private static let closed = Field(
-    "closed", Kind<Ticks>.positiveDuration, absent: .required(placeholder: Ticks(1)),
+    "closed", FieldType<Ticks>.positiveDuration, absent: .required(placeholder: Ticks(1)),
     "How long no message passes.")
   private static let open = Field(
-    "open", Kind<Ticks>.positiveDuration, absent: .required(placeholder: Ticks(1)),
+    "open", FieldType<Ticks>.positiveDuration, absent: .required(placeholder: Ticks(1)),
     "How long messages pass.")
 
-  private static let object = Kind<FlappingPeriod>.object("a period", [closed, open]) {
+  private static let object = FieldType<FlappingPeriod>.object("a period", [closed, open]) {
     FlappingPeriod(closed: $0[closed], open: $0[open])
   }
 
-  static let either = Kind<FlappingPeriod>(
-    shape: .either([Kind<Ticks>.positiveDuration.shape, object.shape]),
-    read: { node, reading in
-      if case .mapping = node.content { return object.read(node, reading) }
-      guard let cycle = Kind<Ticks>.positiveDuration.read(node, reading) else { return nil }
-      reading.recordSetting(durationText(cycle))
+  static let either = FieldType<FlappingPeriod>(
+    shape: .either([FieldType<Ticks>.positiveDuration.shape, object.shape]),
+    read: { node, context in
+      if case .mapping = node.content { return object.read(node, context) }
+      guard let cycle = FieldType<Ticks>.positiveDuration.read(node, context) else { return nil }
+      context.recordSetting(durationText(cycle))
       let half = Ticks(cycle.microseconds / 2)
       return FlappingPeriod(closed: cycle - half, open: max(half, Ticks(1)))
     },

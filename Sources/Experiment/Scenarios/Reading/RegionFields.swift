@@ -10,12 +10,12 @@ struct RegionPlacement: Sendable {
 /// Declares and parses the fields of `regions:`.
 enum RegionFields {
   private static let table = Field.optional(
-    "table", Kind<YAMLNode>.anyValue("a table"), saying: "AWS", "")
-  private static let jitter = Field("jitter", Kind<Bool>.boolean, "true", "")
+    "table", FieldType<YAMLNode>.anyValue("a table"), description: "AWS", "")
+  private static let jitter = Field("jitter", FieldType<Bool>.boolean, "true", "")
   private static let bandwidth = Field.optional(
-    "bandwidth", Kind<UInt64>.bandwidth, saying: "unlimited", "")
+    "bandwidth", FieldType<UInt64>.bandwidth, description: "unlimited", "")
 
-  static let kind = Kind<RegionPlacement>(
+  static let kind = FieldType<RegionPlacement>(
     shape: .map(key: "groups and options", value: .anything("regions, or the value of an option")),
     read: read, write: { _ in nil })
 
@@ -32,34 +32,34 @@ enum RegionFields {
   }
 
   /// Parses a latency table from a list of CSV lines. The loader has already inlined the file.
-  private static func readTable(_ written: YAMLNode?, _ reading: Reading) -> LatencyTable? {
+  private static func readTable(_ written: YAMLNode?, _ context: ParseContext) -> LatencyTable? {
     guard let written else { return LatencyTable.aws }
-    guard let node = reading.resolveReference(written) else { return nil }
+    guard let node = context.resolveReference(written) else { return nil }
     guard case .sequence(let lines) = node.content, !lines.isEmpty,
       lines.allSatisfy({ $0.text != nil })
     else {
-      reading.report(
-        .wrongShape, node.place, "expected the lines of a table, found \(node.noun)",
+      context.report(
+        .wrongShape, node.location, "expected the lines of a table, found \(node.noun)",
         hint: "a file can be named only in 'regions:' at the top of the scenario, or by --set")
       return nil
     }
     do throws(LatencyTable.ParseError) {
       let table = try LatencyTable(lines.compactMap(\.text))
       for column in table.unusedColumns where !column.isEmpty {
-        reading.report(
-          .noEffect, node.place, severity: .warning,
+        context.report(
+          .noEffect, node.location, severity: .warning,
           "the table's column '\(column.prefix(60))' is not used",
           hint: "delays follow from the median and the 90th percentile")
       }
       return table
     } catch {
-      reading.report(
-        .badValue, lines[error.line].place, error.message, hint: LatencyTable.ParseError.hint)
+      context.report(
+        .badValue, lines[error.line].location, error.message, hint: LatencyTable.ParseError.hint)
       return nil
     }
   }
 
-  private static func regionNameType(in table: LatencyTable) -> Kind<String> {
+  private static func regionNameType(in table: LatencyTable) -> FieldType<String> {
     .scalar(
       "a region", example: "eu-west-1",
       parse: { (text, _) throws(ValueError) -> String in
@@ -74,22 +74,23 @@ enum RegionFields {
       }, write: { $0 })
   }
 
-  private static func read(_ node: YAMLNode, _ reading: Reading) -> RegionPlacement? {
-    guard !reading.system.isStandIn, let trips = readTable(node[table.name], reading) else {
+  private static func read(_ node: YAMLNode, _ context: ParseContext) -> RegionPlacement? {
+    guard !context.system.isUnknown, let trips = readTable(node[table.name], context) else {
       return nil
     }
-    let names = Kind<[String]>.list(of: regionNameType(in: trips), maxCount: 64, allowsSingle: true)
-    let groups = reading.groups.map { Field($0.plural, names, "[]", "") }
+    let names = FieldType<[String]>.list(
+      of: regionNameType(in: trips), maxCount: 64, allowsSingle: true)
+    let groups = context.groups.map { Field($0.plural, names, "[]", "") }
     guard
-      let reader = ObjectReader(
-        node, name: "regions", fields: groups + [table, jitter, bandwidth], reading: reading)
+      let reader = MappingReader(
+        node, name: "regions", fields: groups + [table, jitter, bandwidth], context: context)
     else { return nil }
     var regions = OrderedMap<String, NodeSet>()
-    for (group, field) in zip(reading.groups, groups) {
+    for (group, field) in zip(context.groups, groups) {
       let list = reader[field]
       if !reader.has(field), group.count > 0 {
-        reading.report(
-          .missingField, node.place, "the \(group.plural) have no region",
+        context.report(
+          .missingField, node.location, "the \(group.plural) have no region",
           hint:
             "add '\(group.plural): [REGION]', or '\(group.plural): []' to leave them to 'links:'"
         )
@@ -101,14 +102,16 @@ enum RegionFields {
     let (_, hasJitter, rate) = (reader[table], reader[jitter], reader[bandwidth])
     reader.finish()
     var placement = RegionPlacement(regions: regions.map { Named($0.key, $0.value) })
-    if regions.count < 2 { reader.refuse([bandwidth], "within one region", severity: .warning) }
+    if regions.count < 2 {
+      reader.rejectIfSet([bandwidth], "within one region", severity: .warning)
+    }
     for from in placement.regions {
       for to in placement.regions {
         let isLocal = from.name == to.name
         let (name, trip) = ("\(from.name) to \(to.name)", trips[from.name, to.name])
         if trip == nil, from.name < to.name {
-          reading.report(
-            .missingField, node.place,
+          context.report(
+            .missingField, node.location,
             "the table has no round trip between \(from.name) and \(to.name)",
             hint: "add a row; one serves both directions")
         }

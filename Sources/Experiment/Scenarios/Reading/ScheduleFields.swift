@@ -5,28 +5,29 @@ import Machine
 /// Declares and parses the fields of `schedule:`.
 enum ScheduleFields {
   private static let deliver = Field.optional(
-    "deliver", DeliveryFields.kind, saying: "no delivery", "Delivers a message that is in flight.")
+    "deliver", DeliveryFields.kind, description: "no delivery",
+    "Delivers a message that is in flight.")
   private static let timer = Field.optional(
-    "timer", TimerFields.kind, saying: "no timer", "Fires a timer.")
+    "timer", TimerFields.kind, description: "no timer", "Fires a timer.")
   private static let stored = Field.optional(
-    "stored", StoreAcknowledgementFields.kind, saying: "no acknowledgement",
+    "stored", StoreAcknowledgementFields.kind, description: "no acknowledgement",
     "Completes a store's oldest pending write.")
   private static let client = Field.optional(
-    "client", clientNode, saying: "no client", "Lets a client send its next command.")
+    "client", clientNode, description: "no client", "Lets a client send its next command.")
   private static let crash = Field.optional(
-    "crash", Kind<NodeID>.node, saying: "no crash", "Crashes a node.")
+    "crash", FieldType<NodeID>.node, description: "no crash", "Crashes a node.")
   private static let restart = Field.optional(
-    "restart", Kind<NodeID>.node, saying: "no restart", "Restarts a node.")
+    "restart", FieldType<NodeID>.node, description: "no restart", "Restarts a node.")
   private static let heal = Field.optional(
-    "heal", Kind<HealTarget>.keyword("healing"), saying: "no healing",
+    "heal", FieldType<HealTarget>.keyword("healing"), description: "no healing",
     "Stabilises the core of `liveness:`, once; messages in flight are lost.")
   private static let say = Field.optional(
-    "say", InjectedMessageFields.kind, saying: "no forged message",
+    "say", InjectedMessageFields.kind, description: "no forged message",
     "A Byzantine node sends a forged message, which arrives at once.")
   private static let at = Field.optional(
-    "at", Kind<Ticks>.duration, saying: "at once", "The time of the step.")
+    "at", FieldType<Ticks>.duration, description: "at once", "The time of the step.")
   private static let then = Field.optional(
-    "then", Kind<Continuation>.keyword("ending"), saying: "stop",
+    "then", FieldType<Continuation>.keyword("ending"), description: "stop",
     "As the last item: whether the run stops or continues in time order.")
 
   /// Whether the run stops or continues after the schedule's last step.
@@ -45,7 +46,7 @@ enum ScheduleFields {
     var ending: Continuation?
   }
 
-  private static let item = Kind<Item>.object(
+  private static let item = FieldType<Item>.object(
     "a step", [deliver, timer, stored, client, crash, restart, say, heal, at, then]
   ) { reader in
     let delivery = reader[deliver]
@@ -59,112 +60,115 @@ enum ScheduleFields {
     let names = ["deliver", "timer", "stored", "client", "crash", "restart", "say", "heal", "then"]
     let given = names.filter { reader.node[$0] != nil }.count
     if given != 1 {
-      reader.reading.report(
-        .conflictingFields, reader.node.place, "a step does one thing, not \(given)",
+      reader.context.report(
+        .conflictingFields, reader.node.location, "a step does one thing, not \(given)",
         hint: "one of: \(names.joined(separator: ", "))")
     }
     let step = actions.compactMap { $0 }.first.map { action in
       Schedule.Step(
-        action, at: time, keeps: delivery?.keeps ?? false, flip: delivery?.flip)
+        action, at: time, keepsCopy: delivery?.keepsCopy ?? false, flippedBit: delivery?.flippedBit)
     }
     return Item(step: step, ending: ending)
   }
 
-  private static let items = Kind<[Item]>.list(of: item, maxCount: 100_000)
+  private static let items = FieldType<[Item]>.list(of: item, maxCount: 100_000)
 
   /// Parses the steps. Only the last item may be `then:`.
-  static let schedule = Kind<Schedule>(
+  static let schedule = FieldType<Schedule>(
     shape: items.shape,
-    read: { node, reading in
-      guard let all = items.read(node, reading) else { return nil }
+    read: { node, context in
+      guard let all = items.read(node, context) else { return nil }
       if case .sequence(let nodes) = node.content {
         for child in nodes.dropLast() where child["then"] != nil {
-          reading.report(
-            .conflictingFields, child.place, "'then' is not the last item",
+          context.report(
+            .conflictingFields, child.location, "'then' is not the last item",
             hint: "move it to the end")
         }
       }
       return Schedule(
-        all.compactMap(\.step), goesOn: all.last?.ending == .run)
+        all.compactMap(\.step), continuesAfterLastStep: all.last?.ending == .run)
     },
     write: { _ in nil })
 
   /// Accepts `client 0` or `{node: client 0}`.
-  private static let clientNode = Kind<NodeID>(
+  private static let clientNode = FieldType<NodeID>(
     shape: .either([
-      Kind<NodeID>.node.shape, .object(name: "a client", fields: [clientField.summary]),
+      FieldType<NodeID>.node.shape, .object(name: "a client", fields: [clientField.summary]),
     ]),
-    read: { node, reading in
-      guard case .mapping = node.content else { return Kind<NodeID>.node.read(node, reading) }
-      return Kind<NodeID>.object("a client", [clientField]) { $0[clientField] }
-        .read(node, reading)
+    read: { node, context in
+      guard case .mapping = node.content else { return FieldType<NodeID>.node.read(node, context) }
+      return FieldType<NodeID>.object("a client", [clientField]) { $0[clientField] }
+        .read(node, context)
     },
     write: { _ in nil })
 
   private static let clientField = Field(
-    "node", Kind<NodeID>.node, absent: .required(placeholder: NodeID(0)), "The client.")
+    "node", FieldType<NodeID>.node, absent: .required(placeholder: NodeID(0)), "The client.")
 }
 
 /// Declares and parses the fields of `deliver:`.
 enum DeliveryFields {
   private static let type = Field(
-    "type", Kind<String>.declaredName("message", .unknownMessage) { $0.system.messages },
+    "type", FieldType<String>.declaredName("message", .unknownMessage) { $0.system.messages },
     absent: .required(placeholder: ""), "The type of the message.")
   private static let from = Field(
-    "from", Kind<NodeID>.node, absent: .required(placeholder: NodeID(0)), "The sender.")
+    "from", FieldType<NodeID>.node, absent: .required(placeholder: NodeID(0)), "The sender.")
   private static let to = Field(
-    "to", Kind<NodeID>.node, absent: .required(placeholder: NodeID(0)), "The receiver.")
+    "to", FieldType<NodeID>.node, absent: .required(placeholder: NodeID(0)), "The receiver.")
   private static let nth = Field(
-    "nth", Kind<Int>.count(1...1_000_000), "1",
+    "nth", FieldType<Int>.count(1...1_000_000), "1",
     "Selects among the matching messages in flight; 1 is the oldest.")
   private static let keep = Field(
-    "keep", Kind<Bool>.boolean, "false",
+    "keep", FieldType<Bool>.boolean, "false",
     "Whether a copy stays in flight, to be delivered again.")
   private static let flip = Field(
-    "flip", Kind<Int>.count(0...8_388_607).optional, absent: .value(nil, saying: "none"),
+    "flip", FieldType<Int>.count(0...8_388_607).optional, absent: .value(nil, description: "none"),
     "The bit of the message's canonical bytes that flips on the way, from 0.")
 
-  static let kind = Kind<Schedule.Step>.object("a delivery", [type, from, to, nth, keep, flip]) {
+  static let kind = FieldType<Schedule.Step>.object(
+    "a delivery", [type, from, to, nth, keep, flip]
+  ) {
     Schedule.Step(
       .deliver(
-        label: $0.reading.system.messages.label(of: $0[type]), from: $0[from], to: $0[to],
+        label: $0.context.system.messages.label(of: $0[type]), from: $0[from], to: $0[to],
         nth: $0[nth]),
-      keeps: $0[keep], flip: $0[flip])
+      keepsCopy: $0[keep], flippedBit: $0[flip])
   }
 }
 
 /// Declares and parses the fields of `timer:`.
 enum TimerFields {
   private static let node = Field(
-    "node", Kind<NodeID>.node, absent: .required(placeholder: NodeID(0)),
+    "node", FieldType<NodeID>.node, absent: .required(placeholder: NodeID(0)),
     "The node that set the timer.")
   private static let name = Field(
-    "name", Kind<String>.declaredName("timer", .unknownTimer) { $0.system.timers },
+    "name", FieldType<String>.declaredName("timer", .unknownTimer) { $0.system.timers },
     absent: .required(placeholder: ""), "The name, as the system declares it.")
   private static let nth = Field(
-    "nth", Kind<Int>.count(1...1_000_000), "1",
+    "nth", FieldType<Int>.count(1...1_000_000), "1",
     "Which pending timer of that name; 1 is the first to fire.")
 
-  static let kind = Kind<Schedule.Action>.object("a timer", [node, name, nth]) {
-    .timer(label: $0.reading.system.timers.label(of: $0[name]), node: $0[node], nth: $0[nth])
+  static let kind = FieldType<Schedule.Action>.object("a timer", [node, name, nth]) {
+    .timer(label: $0.context.system.timers.label(of: $0[name]), node: $0[node], nth: $0[nth])
   }
 }
 
 /// Declares and parses the fields of `stored:`.
 enum StoreAcknowledgementFields {
   private static let node = Field(
-    "node", Kind<NodeID>.node, absent: .required(placeholder: NodeID(0)),
+    "node", FieldType<NodeID>.node, absent: .required(placeholder: NodeID(0)),
     "The node that owns the store.")
   private static let store = Field(
-    "store", Kind<String>.declaredName("store", .unknownStore) { $0.system.stores.map(\.name) },
+    "store",
+    FieldType<String>.declaredName("store", .unknownStore) { $0.system.stores.map(\.name) },
     absent: .required(placeholder: ""), "The name, as the system declares it.")
   private static let nth = Field(
-    "nth", Kind<Int>.count(1...1_000_000), "1",
+    "nth", FieldType<Int>.count(1...1_000_000), "1",
     "For twins: picks the copy that holds the nth pending write. Its oldest write completes.")
 
-  static let kind = Kind<Schedule.Action>.object("an acknowledgement", [node, store, nth]) {
+  static let kind = FieldType<Schedule.Action>.object("an acknowledgement", [node, store, nth]) {
     .stored(
-      node: $0[node], store: StoreID($0.reading.system.stores.map(\.name).label(of: $0[store])),
+      node: $0[node], store: StoreID($0.context.system.stores.map(\.name).label(of: $0[store])),
       nth: $0[nth])
   }
 }

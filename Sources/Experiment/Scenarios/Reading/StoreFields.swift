@@ -5,33 +5,35 @@ import Machine
 /// Declares and parses the fields of `stores:`.
 enum StoreFields {
   private static let faults = Field(
-    "faults", Kind.list(of: StoreFaultFields.kind), "[]", "The store's faults.")
+    "faults", FieldType.list(of: StoreFaultFields.kind), "[]", "The store's faults.")
   private static let checksums = Field(
-    "checksums", Kind<Bool>.boolean, "true",
+    "checksums", FieldType<Bool>.boolean, "true",
     "Whether a restart drops corrupt records. Without checksums the node gets whatever they decode to."
   )
 
-  private static func delayField(_ standard: String) -> Field<Delay> {
-    Field("delay", Kind<Delay>.delay, standard, "The time from a write to its acknowledgement.")
+  private static func delayField(_ defaultValue: String) -> Field<Delay> {
+    Field(
+      "delay", FieldType<Delay>.delay, defaultValue, "The time from a write to its acknowledgement."
+    )
   }
 
-  private static func storeType(_ standard: String) -> Kind<StoreSettings> {
-    let delay = delayField(standard)
-    return Kind<StoreSettings>.object("a store", [delay, checksums, faults]) {
+  private static func storeType(_ defaultValue: String) -> FieldType<StoreSettings> {
+    let delay = delayField(defaultValue)
+    return FieldType<StoreSettings>.object("a store", [delay, checksums, faults]) {
       StoreSettings(delay: $0[delay], faults: $0[faults], hasChecksums: $0[checksums])
     }
   }
 
   /// Parses the settings of all the system's stores. Omitted stores get their defaults.
-  static let stores = Kind<[Named<StoreSettings>]>(
+  static let stores = FieldType<[Named<StoreSettings>]>(
     shape: .map(key: "the system's stores", value: storeType("the store's").shape),
-    read: { node, reading in
-      let fields = reading.system.stores.map {
+    read: { node, context in
+      let fields = context.system.stores.map {
         Field($0.name, storeType($0.delay), "{}", "A store.")
       }
       guard
-        let reader = ObjectReader(
-          node, name: "the system '\(reading.system.name)'", fields: fields, reading: reading,
+        let reader = MappingReader(
+          node, name: "the system '\(context.system.name)'", fields: fields, context: context,
           noun: "store", code: .unknownStore)
       else { return nil }
       let stores = fields.enumerated().map { position, field in
@@ -50,28 +52,29 @@ enum StoreFields {
 /// The fields of one fault of a store.
 enum StoreFaultFields {
   private static let fault = Field(
-    "kind", Kind<StoreFault.Kind>.keyword("store fault"), absent: .required(placeholder: .delay),
+    "kind", FieldType<StoreFault.Kind>.keyword("store fault"),
+    absent: .required(placeholder: .delay),
     "The failure mode. 'ackBeforeDurable', 'truncateTail', 'rollback' and 'bitRot' make "
       + "the nodes Byzantine.")
-  private static let nodes = Field("nodes", Kind<NodeSet>.nodes, "all", "The affected nodes.")
-  private static let from = Field("from", Kind<Ticks>.duration, "0 ms", "The start time.")
+  private static let nodes = Field("nodes", FieldType<NodeSet>.nodes, "all", "The affected nodes.")
+  private static let from = Field("from", FieldType<Ticks>.duration, "0 ms", "The start time.")
   private static let until = Field(
-    "until", Kind<Ticks>.durationOrNever, "never", "The end time.")
+    "until", FieldType<Ticks>.durationOrNever, "never", "The end time.")
   private static let chance = Field(
-    "chance", Kind<Probability>.probability, "100 %",
+    "chance", FieldType<Probability>.probability, "100 %",
     "The chance per write; per crash for 'torn', 'truncateTail' and 'rollback'.")
   private static let by = Field(
-    "by", Kind<Ticks>.duration, "0 ms",
+    "by", FieldType<Ticks>.duration, "0 ms",
     "The extra time until a write is durable ('delay', 'ackBeforeDurable'), or the length"
       + " of history that a crash loses ('truncateTail', 'rollback').")
 
-  static let kind = Kind<StoreFault>.object(
+  static let kind = FieldType<StoreFault>.object(
     "a store fault", [fault, nodes, from, until, chance, by]
   ) { reader in
     let (start, end) = reader.readInterval(from, until)
     let kind = reader[fault]
     if [.unavailable, .torn, .bitRot].contains(kind) {
-      reader.refuse([by], "with 'kind: \(kind.rawValue)'")
+      reader.rejectIfSet([by], "with 'kind: \(kind.rawValue)'")
     }
     return StoreFault(
       kind, of: StoreID(0), at: reader[nodes], from: start, until: end,
@@ -79,14 +82,14 @@ enum StoreFaultFields {
   }
 }
 
-extension ObjectReader {
+extension MappingReader {
   /// Reads a time interval. Reports an error unless it ends after it begins.
   func readInterval(_ from: Field<Ticks>, _ until: Field<Ticks>) -> (from: Ticks, until: Ticks) {
     let start = self[from]
     let end = self[until]
     if end <= start {
-      reading.report(
-        .timesInverted, place(of: until),
+      context.report(
+        .timesInverted, location(of: until),
         "'\(until.name)' (\(durationText(end))) is not after "
           + "'\(from.name)' (\(durationText(start)))",
         hint: "times count from the start of the run")

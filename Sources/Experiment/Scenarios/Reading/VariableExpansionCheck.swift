@@ -5,7 +5,7 @@ struct VariableExpansionCheck {
   struct ExpansionError: Error {
     var code: ScenarioDiagnostic
     /// The location of the reference that caused the error.
-    var place: SourceRange
+    var location: SourceRange
     var message: String
     var hint: String
   }
@@ -23,20 +23,20 @@ struct VariableExpansionCheck {
   /// The maximum number of nodes that substitution may add to one case.
   static let maxValues = YAMLLimits.standard.nodes
 
-  private let reading: Reading
+  private let context: ParseContext
   private var cachedSizes: [String: TreeSize] = [:]
   /// The variables being expanded, for cycle detection.
   private var inProgress: Set<String> = []
 
-  private init(_ reading: Reading) { self.reading = reading }
+  private init(_ context: ParseContext) { self.context = context }
 
   /// Returns the number of nodes that substitution adds; nil after reporting an error.
-  static func countAddedNodes(in tree: YAMLNode, _ reading: Reading) -> Int? {
-    var expansion = VariableExpansionCheck(reading)
+  static func countAddedNodes(in tree: YAMLNode, _ context: ParseContext) -> Int? {
+    var expansion = VariableExpansionCheck(context)
     do throws(ExpansionError) {
       return try expansion.measureSize(of: tree, level: 0).expanded
     } catch {
-      reading.report(error.code, error.place, error.message, hint: error.hint)
+      context.report(error.code, error.location, error.message, hint: error.hint)
       return nil
     }
   }
@@ -47,7 +47,7 @@ struct VariableExpansionCheck {
     switch node.content {
     case .scalar(let text, let isPlain):
       if isPlain, text.hasPrefix("$") {
-        return try measureSize(named: text.dropFirst(), at: node.place, level: level)
+        return try measureSize(named: text.dropFirst(), at: node.location, level: level)
       }
       return TreeSize(values: 1 + text.utf8.count / 64)
     case .sequence(let items):
@@ -70,7 +70,7 @@ struct VariableExpansionCheck {
     whole.levels = max(whole.levels, part.levels + 1)
     guard whole.expanded > Self.maxValues else { return }
     throw ExpansionError(
-      code: .tooLarge, place: node.place,
+      code: .tooLarge, location: node.location,
       message: "with the values of 'let:' in their places there are more than \(Self.maxValues) "
         + "values",
       hint: "nest fewer variables: every use of a variable counts at its full size")
@@ -78,20 +78,21 @@ struct VariableExpansionCheck {
 
   /// Returns the size of a variable's value.
   private mutating func measureSize(
-    named name: Substring, at place: SourceRange, level: Int
+    named name: Substring, at location: SourceRange, level: Int
   ) throws(ExpansionError) -> TreeSize {
     // An unresolvable reference is reported later, when its field is parsed.
-    guard let (name, node) = reading.resolveVariable(String(name)) else { return TreeSize() }
+    guard let (name, node) = context.resolveVariable(String(name)) else { return TreeSize() }
     let maxDepth = YAMLLimits.standard.depth
     let tooDeep = ExpansionError(
-      code: .tooDeep, place: place,
+      code: .tooDeep, location: location,
       message: "with the values of 'let:' in their places they are nested more than \(maxDepth) "
         + "levels deep",
       hint: "no field needs more than ten levels")
     guard level <= maxDepth else { throw tooDeep }
     if inProgress.contains(name) {
       throw ExpansionError(
-        code: .circularLet, place: place, message: "'$\(name)' contains a reference to itself",
+        code: .circularLet, location: location,
+        message: "'$\(name)' contains a reference to itself",
         hint: "a value may hold other names, but not its own")
     }
     var inner = cachedSizes[name]

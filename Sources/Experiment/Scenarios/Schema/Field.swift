@@ -7,28 +7,28 @@ struct Field<Value: Sendable>: AnyField {
     /// A default in YAML syntax.
     case text(String)
     /// A default value, with its description for the reference guide.
-    case value(Value, saying: String)
+    case value(Value, description: String)
     /// A placeholder for a default that is computed from other fields, with its description.
-    case derived(Value, saying: String)
+    case derived(Value, description: String)
     /// The field is required. The placeholder lets parsing continue after the error.
     case required(placeholder: Value)
   }
 
   let name: String
-  let kind: Kind<Value>
+  let kind: FieldType<Value>
   let absent: DefaultValue
   let about: String
 
   /// Declares a field whose default is the YAML `text`.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
-  init(_ name: String, _ kind: Kind<Value>, _ text: String, _ about: String) {
+  init(_ name: String, _ kind: FieldType<Value>, _ text: String, _ about: String) {
     self.init(name, kind, absent: .text(text), about)
   }
 
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
-  init(_ name: String, _ kind: Kind<Value>, absent: DefaultValue, _ about: String) {
+  init(_ name: String, _ kind: FieldType<Value>, absent: DefaultValue, _ about: String) {
     self.name = name
     self.kind = kind
     self.absent = absent
@@ -39,7 +39,7 @@ struct Field<Value: Sendable>: AnyField {
     let (words, isRequired) =
       switch absent {
       case .text(let text): (text, false)
-      case .value(_, let saying), .derived(_, let saying): (saying, false)
+      case .value(_, let description), .derived(_, let description): (description, false)
       case .required: ("must be given", true)
       }
     return FieldSummary(
@@ -58,8 +58,8 @@ extension Field where Value: ExpressibleByNilLiteral {
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   static func optional<Wrapped: Sendable>(
-    _ name: String, _ kind: Kind<Wrapped>, saying: String, _ about: String
+    _ name: String, _ kind: FieldType<Wrapped>, description: String, _ about: String
   ) -> Field where Value == Wrapped? {
-    Field(name, kind.optional, absent: .value(nil, saying: saying), about)
+    Field(name, kind.optional, absent: .value(nil, description: description), about)
   }
 }

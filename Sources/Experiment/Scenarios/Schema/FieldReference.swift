@@ -2,8 +2,8 @@
 public enum ScenarioFieldReference {
   /// One Markdown table for the top-level fields, and one for each nested mapping.
   public static var markdown: String {
-    var text = markdownTable("Top level", TopFields.all.map(\.summary))
-    for (path, fields) in sections(of: TopFields.all.map(\.summary), path: "") {
+    var text = markdownTable("Top level", TopLevelFields.all.map(\.summary))
+    for (path, fields) in sections(of: TopLevelFields.all.map(\.summary), path: "") {
       text += "\n" + markdownTable("`\(path)`", fields)
     }
     return text
@@ -19,7 +19,7 @@ public enum ScenarioFieldReference {
   }
 
   private static func sections(
-    of shape: Shape, path: String
+    of shape: ValueSyntax, path: String
   ) -> [(path: String, fields: [FieldSummary])] {
     switch shape {
     case .object(let name, let fields):
@@ -45,7 +45,7 @@ public enum ScenarioFieldReference {
     return text
   }
 
-  private static func describe(_ shape: Shape) -> String {
+  private static func describe(_ shape: ValueSyntax) -> String {
     switch shape {
     case .scalar(let noun, let example, _): "\(noun), as `\(example)`"
     case .words(let words): words.map { "`\($0)`" }.joined(separator: ", ")

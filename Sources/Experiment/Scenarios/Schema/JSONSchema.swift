@@ -8,7 +8,7 @@ public enum ScenarioJSONSchema {
     writer.writeLine("{")
     writer.writeLine("  \"$schema\": \"https://json-schema.org/draft/2020-12/schema\",")
     writer.writeLine("  \"title\": \"A scenario of nocturne\",")
-    writer.write(.object(name: "a scenario", fields: TopFields.all.map(\.summary)), depth: 1)
+    writer.write(.object(name: "a scenario", fields: TopLevelFields.all.map(\.summary)), depth: 1)
     writer.writeLine("}")
     return writer.text
   }
@@ -23,7 +23,7 @@ private struct SchemaWriter {
   mutating func writeLine(_ content: String) { text += content + "\n" }
 
   /// Writes the keywords of a shape, without the braces around them.
-  mutating func write(_ shape: Shape, depth: Int) {
+  mutating func write(_ shape: ValueSyntax, depth: Int) {
     let indent = String(repeating: "  ", count: depth)
     switch shape {
     case .scalar(let noun, let example, let pattern):
@@ -82,7 +82,7 @@ private struct SchemaWriter {
     writeLine("\(indent)\"additionalProperties\": false")
   }
 
-  private mutating func writeNested(_ key: String, _ shape: Shape, depth: Int) {
+  private mutating func writeNested(_ key: String, _ shape: ValueSyntax, depth: Int) {
     let indent = String(repeating: "  ", count: depth)
     writeLine("\(indent)\"\(key)\": {")
     write(shape, depth: depth + 1)

@@ -35,10 +35,10 @@ public struct SystemSchema: Sendable {
   /// The properties that can be checked.
   public var properties: [String] = []
   /// The properties that state a paper's original claims. They are checked only on request.
-  public var published: [String] = []
+  public var publishedProperties: [String] = []
   /// The properties that depend on a timer. If the timer cannot fire, model checking skips them by
   /// default.
-  public var timed: [(property: String, timer: String)] = []
+  public var timerDependentProperties: [(property: String, timer: String)] = []
   /// The facts that a scenario's formulas can refer to; nil if the system declares none.
   public var facts: FactSchema?
   /// The Byzantine behaviours, including unavailable ones.
@@ -47,15 +47,15 @@ public struct SystemSchema: Sendable {
   /// The stages of a request whose latency is measured, such as `visible` and `final`.
   public var stages: [String] = []
   /// The system-specific metrics.
-  public var figures: [Figure] = []
+  public var figures: [MetricDefinition] = []
   /// The supported scenario features. Using any other feature produces a diagnostic.
-  public var executable: [ScenarioFeature] = ScenarioFeature.allCases
+  public var supportedFeatures: [ScenarioFeature] = ScenarioFeature.allCases
   /// The optional settings that the nodes use. A file that sets any other is rejected.
   public var implements: [NodeSetting] = []
   /// System-specific defaults for scenario fields such as `n`, by field path.
   public var defaults: [Named<String>] = []
   /// System-specific validation. It runs only on a scenario without other errors.
-  public var check: @Sendable (Scenario) -> [Complaint] = { _ in [] }
+  public var check: @Sendable (Scenario) -> [ValidationError] = { _ in [] }
 
   /// Computes the default deadline of the liveness phase; nil if the system has no such bound.
   public var progressBound: @Sendable (Scenario) -> Ticks? = { _ in nil }
@@ -66,10 +66,10 @@ public struct SystemSchema: Sendable {
   }
 
   /// Whether the system has a group with this role. Always true for an unknown system.
-  func has(_ role: Group.Count) -> Bool { isStandIn || groups.contains { $0.count == role } }
+  func has(_ role: Group.Count) -> Bool { isUnknown || groups.contains { $0.count == role } }
 
   /// Whether this schema is the placeholder for an unknown system.
-  var isStandIn: Bool { name.isEmpty }
+  var isUnknown: Bool { name.isEmpty }
 }
 
 extension SystemSchema {
@@ -125,12 +125,12 @@ extension SystemSchema {
   public struct Operation: Hashable, Sendable {
     public var name: String
     /// The default cost, such as `64 us`.
-    public var price: String
+    public var defaultCost: String
     public var about: String
 
-    public init(_ name: String, price: String = "0 us", about: String) {
+    public init(_ name: String, defaultCost: String = "0 us", about: String) {
       self.name = name
-      self.price = price
+      self.defaultCost = defaultCost
       self.about = about
     }
   }
@@ -140,13 +140,13 @@ extension SystemSchema {
     public var name: String
     public var kind: ParameterKind
     /// The default in YAML syntax; nil if the parameter is required.
-    public var standard: String?
+    public var defaultValue: String?
     public var about: String
 
-    public init(_ name: String, _ kind: ParameterKind, _ standard: String?, about: String) {
+    public init(_ name: String, _ kind: ParameterKind, _ defaultValue: String?, about: String) {
       self.name = name
       self.kind = kind
-      self.standard = standard
+      self.defaultValue = defaultValue
       self.about = about
     }
   }
@@ -162,18 +162,18 @@ extension SystemSchema {
     /// Whether the behaviour is implemented for this system.
     public var isAvailable: Bool
     /// The reason why the behaviour is unavailable, if known.
-    public var obstacle: String?
+    public var unavailableReason: String?
 
     public init(
       _ name: String, about: String = "", options: [Parameter] = [], groups: [String] = [],
-      isAvailable: Bool = true, obstacle: String? = nil
+      isAvailable: Bool = true, unavailableReason: String? = nil
     ) {
       self.name = name
       self.about = about
       self.options = options
       self.groups = groups
       self.isAvailable = isAvailable
-      self.obstacle = obstacle
+      self.unavailableReason = unavailableReason
     }
   }
 
@@ -190,7 +190,7 @@ extension SystemSchema {
   }
 
   /// A metric that a run reports.
-  public struct Figure: Hashable, Sendable {
+  public struct MetricDefinition: Hashable, Sendable {
     /// The dotted name, such as `messages.sent`.
     public var name: String
     public var unit: FigureUnit
@@ -202,7 +202,7 @@ extension SystemSchema {
   }
 
   /// An error from a system's own validation of a scenario.
-  public struct Complaint: Hashable, Sendable {
+  public struct ValidationError: Hashable, Sendable {
     /// The path of the invalid field, such as `parameters.checkpoint`.
     public var path: String
     /// The error message, without a final full stop.

@@ -217,8 +217,8 @@ private struct LatencyColumn {
       let power = parts.count == 1 ? 0 : Int8(parts[1])
     else { return nil }
     var tenths: UInt64 = 0
-    for place in 0..<max(0, sides[0].utf8.count + scale + Int(power) + 1) {
-      tenths = tenths * 10 + (place < digits.count ? digits[place] : 0)
+    for location in 0..<max(0, sides[0].utf8.count + scale + Int(power) + 1) {
+      tenths = tenths * 10 + (location < digits.count ? digits[location] : 0)
       if tenths > 36_000_000_000 { return nil }
     }
     return (tenths + 5) / 10 * (isOneWay ? 2 : 1)

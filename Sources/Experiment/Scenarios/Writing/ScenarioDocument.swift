@@ -4,22 +4,23 @@
 public struct ScenarioDocument: Sendable {
   private var tree: YAMLNode
 
-  init(_ tree: YAMLNode, reading: Reading) {
-    self.tree = Self.substitutingVariables(tree.removingDisabledFields(), reading)
+  init(_ tree: YAMLNode, context: ParseContext) {
+    self.tree = Self.substitutingVariables(tree.removingDisabledFields(), context)
     remove("let")
   }
 
-  private static func substitutingVariables(_ node: YAMLNode, _ reading: Reading) -> YAMLNode {
-    var node = reading.resolveReference(node) ?? node
+  private static func substitutingVariables(_ node: YAMLNode, _ context: ParseContext) -> YAMLNode {
+    var node = context.resolveReference(node) ?? node
     switch node.content {
     case .scalar: break
     case .sequence(let items):
-      node.content = .sequence(items.map { substitutingVariables($0, reading) })
+      node.content = .sequence(items.map { substitutingVariables($0, context) })
     case .mapping(let entries):
       node.content = .mapping(
         entries.map { entry in
           YAMLEntry(
-            key: entry.key, place: entry.place, value: substitutingVariables(entry.value, reading))
+            key: entry.key, location: entry.location,
+            value: substitutingVariables(entry.value, context))
         })
     }
     return node
@@ -32,7 +33,7 @@ public struct ScenarioDocument: Sendable {
       return false
     }
     do {
-      try tree.setValue(node, at: components[...], keyPlace: Reading.noLocation)
+      try tree.setValue(node, at: components[...], keyLocation: ParseContext.noLocation)
       return true
     } catch {
       return false
@@ -58,24 +59,24 @@ public struct ScenarioDocument: Sendable {
 
   /// Returns the scalar at `path`, if there is one.
   public func text(_ path: String) -> String? {
-    FieldPath.components(path).flatMap { tree.at($0[...]) }?.text
+    FieldPath.components(path).flatMap { tree.descendant($0[...]) }?.text
   }
 
   /// Returns the source location of the schedule step with an index, from 0.
-  func place(ofStep step: Int) -> SourceRange? {
+  func location(ofStep step: Int) -> SourceRange? {
     guard case .sequence(let items)? = tree["schedule"]?.content else { return nil }
     let steps = items.filter { $0["then"] == nil }
-    return steps.indices.contains(step) ? steps[step].place : nil
+    return steps.indices.contains(step) ? steps[step].location : nil
   }
 
   /// Returns the source location of a field, or of its nearest ancestor.
-  func place(of path: [String]) -> SourceRange? {
-    path.indices.reversed().lazy.compactMap { tree.at(path[...$0])?.place }.first
+  func location(of path: [String]) -> SourceRange? {
+    path.indices.reversed().lazy.compactMap { tree.descendant(path[...$0])?.location }.first
   }
 
   /// Returns the length of the list at `path`; 0 if there is no list.
   public func itemCount(_ path: String) -> Int {
-    guard let node = FieldPath.components(path).flatMap({ tree.at($0[...]) }),
+    guard let node = FieldPath.components(path).flatMap({ tree.descendant($0[...]) }),
       case .sequence(let items) = node.content
     else { return 0 }
     return items.count
@@ -84,7 +85,7 @@ public struct ScenarioDocument: Sendable {
   /// Returns the keys of the mapping at `path`; empty if there is no mapping.
   public func keys(_ path: String) -> [String] {
     guard !path.isEmpty else { return tree.entries.map(\.key) }
-    return FieldPath.components(path).flatMap { tree.at($0[...]) }?.entries.map(\.key) ?? []
+    return FieldPath.components(path).flatMap { tree.descendant($0[...]) }?.entries.map(\.key) ?? []
   }
 
   /// The document as YAML. A field uses flow style if it fits on a line, and block style otherwise.
@@ -99,7 +100,8 @@ public struct ScenarioDocument: Sendable {
 
   private static func write(_ entry: YAMLEntry, margin: String, to lines: inout [String]) {
     let key =
-      margin + YAMLNode(content: .scalar(entry.key, isPlain: true), place: entry.place).flowText
+      margin
+      + YAMLNode(content: .scalar(entry.key, isPlain: true), location: entry.location).flowText
     let line = "\(key): \(entry.value.flowText)"
     if line.count <= width { return lines.append(line) }
     switch entry.value.content {
@@ -122,8 +124,12 @@ extension YAMLNode {
     switch content {
     case .scalar: return
     case .mapping(var entries):
-      guard let place = entries.firstIndex(where: { $0.key == component }) else { return }
-      if rest.isEmpty { entries.remove(at: place) } else { entries[place].value.remove(at: rest) }
+      guard let location = entries.firstIndex(where: { $0.key == component }) else { return }
+      if rest.isEmpty {
+        entries.remove(at: location)
+      } else {
+        entries[location].value.remove(at: rest)
+      }
       content = .mapping(entries)
     case .sequence(var items):
       guard let index = FieldPath.listIndex(component), items.indices.contains(index) else {

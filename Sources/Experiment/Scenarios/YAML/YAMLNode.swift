@@ -12,7 +12,7 @@ struct YAMLNode: Sendable {
   }
 
   var content: Content
-  var place: SourceRange
+  var location: SourceRange
 
   /// The text of a scalar.
   var text: String? {
@@ -63,13 +63,13 @@ extension YAMLNode {
   /// Parses YAML that has no source location, such as a default; nil if it is malformed.
   init?(parsing text: String) {
     switch text {
-    case "{}": self.init(content: .mapping([]), place: Reading.noLocation)
-    case "[]": self.init(content: .sequence([]), place: Reading.noLocation)
+    case "{}": self.init(content: .mapping([]), location: ParseContext.noLocation)
+    case "[]": self.init(content: .sequence([]), location: ParseContext.noLocation)
     case _ where !text.utf8.contains(where: Self.punctuation.contains):
-      self.init(content: .scalar(text, isPlain: true), place: Reading.noLocation)
+      self.init(content: .scalar(text, isPlain: true), location: ParseContext.noLocation)
     default:
       let source = SourceText(name: "default", text: text)
-      let parsed = YAMLParser.parse(source, textIndex: Reading.noLocation.text)
+      let parsed = YAMLParser.parse(source, textIndex: ParseContext.noLocation.text)
       guard let tree = parsed.tree else { return nil }
       self = tree
     }
@@ -83,7 +83,7 @@ extension YAMLNode {
 struct YAMLEntry: Sendable {
   var key: String
   /// The source location of the key.
-  var place: SourceRange
+  var location: SourceRange
   var value: YAMLNode
 }
 

@@ -39,7 +39,7 @@ struct YAMLParser {
     isFatal: Bool = true
   ) {
     if isFatal { hasFatalError = true }
-    guard diagnostics.count < Reading.maxDiagnostics else { return }
+    guard diagnostics.count < ParseContext.maxDiagnostics else { return }
     diagnostics.append(Diagnostic(in: source, at: range, code: code, message: message, hint: hint))
   }
 
@@ -147,7 +147,7 @@ struct YAMLParser {
   }
 
   private func makeNode(_ content: YAMLNode.Content, _ range: Range<Int>) -> YAMLNode {
-    YAMLNode(content: content, place: SourceRange(text: textIndex, range: range))
+    YAMLNode(content: content, location: SourceRange(text: textIndex, range: range))
   }
 
   /// Extends a scalar's range to include its quotes, which libfyaml leaves out.

@@ -39,8 +39,8 @@ struct YAMLTreeBuilder {
   ) {
     guard !hasFatalError else { return }
     errors.append(
-      BuildError(code: code, range: node.place.range, message: message, hint: hint))
-    hasFatalError = isFatal || errors.count >= Reading.maxDiagnostics
+      BuildError(code: code, range: node.location.range, message: message, hint: hint))
+    hasFatalError = isFatal || errors.count >= ParseContext.maxDiagnostics
   }
 
   private mutating func countNode(_ node: YAMLNode) {
@@ -64,9 +64,9 @@ struct YAMLTreeBuilder {
     } else if let key = top.key {
       var node = node
       // libfyaml gives no location for an empty value, so use the key's location.
-      if node.isNull, node.place.range.isEmpty { node.place = key.place }
+      if node.isNull, node.location.range.isEmpty { node.location = key.location }
       if !top.isRefused {
-        top.entries.append(YAMLEntry(key: key.text ?? "", place: key.place, value: node))
+        top.entries.append(YAMLEntry(key: key.text ?? "", location: key.location, value: node))
       }
       top.key = nil
     } else if let text = node.text {
@@ -110,8 +110,8 @@ struct YAMLTreeBuilder {
     guard let top = stack.popLast() else { return }
     var node = top.node
     node.content = top.isMapping ? .mapping(top.entries) : .sequence(top.items)
-    let start = node.place.range.lowerBound
-    node.place.range = start..<max(start, end)
+    let start = node.location.range.lowerBound
+    node.location.range = start..<max(start, end)
     add(node)
   }
 }

@@ -88,8 +88,10 @@ extension Automaton {
     for state in edges.indices {
       for offset in edges[state].indices {
         let component = components.componentOf[state]
-        let isWithin = component == components.componentOf[edges[state][offset].target]
-        if !isWithin || !isAccepting(component, of: components) { edges[state][offset].marks = 0 }
+        let satisfiesConstraint = component == components.componentOf[edges[state][offset].target]
+        if !satisfiesConstraint || !isAccepting(component, of: components) {
+          edges[state][offset].marks = 0
+        }
       }
     }
     mergeParallelEdges()

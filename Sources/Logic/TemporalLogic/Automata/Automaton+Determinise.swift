@@ -17,14 +17,14 @@ extension Automaton {
       let index = result.edges.count
       result.edges.append([])
       // Encode the transitions as one BDD, with an extra variable for each target state.
-      var function = Diagram.never
+      var function = BDD.never
       for state in members[index] {
         for edge in edges[state] {
           let target = result.diagrams.literal(first + edge.target)
           function = result.diagrams.or(function, result.diagrams.and(edge.label, target))
         }
       }
-      var rest = Diagram.always
+      var rest = BDD.always
       for (label, targets) in result.diagrams.partitionByCofactor(of: function, letters: first) {
         rest = result.diagrams.andNot(rest, label)
         result.edges[index].append(
@@ -66,11 +66,11 @@ extension Automaton {
     var classOf = edges.map { $0.first?.marks == 0 ? 0 : 1 }
     var count = 0
     while true {
-      var signatures: [Diagram] = []
+      var signatures: [BDD] = []
       var next = [Int](repeating: 0, count: stateCount)
       var keys = LookupTable<UInt64, Int>()
       for state in edges.indices {
-        var signature = Diagram.never
+        var signature = BDD.never
         for edge in edges[state] {
           let target = diagrams.literal(atoms.count + 1 + classOf[edge.target])
           signature = diagrams.or(signature, diagrams.and(edge.label, target))
@@ -101,7 +101,7 @@ extension Automaton {
 
 extension BDDStore {
   /// The variables of a disjunction of positive literals, numbered relative to `first`.
-  func disjunctVariables(of sum: Diagram, _ first: Int) -> [Int] {
+  func disjunctVariables(of sum: BDD, _ first: Int) -> [Int] {
     var members: [Int] = []
     var index = sum
     while index != .never, index != .always {

@@ -21,7 +21,7 @@ extension Automaton {
   }
 
   /// Like ``translate(_:in:effort:)``, but builds only the generalised automaton.
-  public static func generalised(
+  public static func translateToGeneralised(
     _ formula: FormulaID, in store: FormulaStore, effort: TranslationEffort = .full
   ) -> Automaton? {
     candidateAutomata(of: formula, in: store, effort).first
@@ -32,11 +32,13 @@ extension Automaton {
     of formula: FormulaID, in store: FormulaStore, _ effort: TranslationEffort
   ) -> [Automaton] {
     // Reject an oversized formula before the cost of rewriting it.
-    if store.parts(of: formula).count(where: { store.form($0) == .atom }) > maxAtoms { return [] }
+    if store.subformulas(of: formula).count(where: { store.topOperator($0) == .atom }) > maxAtoms {
+      return []
+    }
     var store = store
     let (future, histories) = store.eliminatePastOperators(formula)
     let normal = store.negationNormalForm(future).formula
-    let numbers = store.parts(of: normal).compactMap { store.atomNumber($0) }.sorted()
+    let numbers = store.subformulas(of: normal).compactMap { store.atomIndex($0) }.sorted()
     if numbers.count > maxAtoms { return [] }
     let atoms = numbers.map { store.atoms[$0] }
     var found: [Automaton]

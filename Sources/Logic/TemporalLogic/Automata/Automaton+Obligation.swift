@@ -61,12 +61,12 @@ extension Automaton {
   }
 
   /// The edge labels along a cycle through `state`.
-  private func cycleLabels(at state: Int, _ components: SCCDecomposition) -> [Diagram] {
-    let isWithin = { (edge: Edge) in
+  private func cycleLabels(at state: Int, _ components: SCCDecomposition) -> [BDD] {
+    let satisfiesConstraint = { (edge: Edge) in
       components.componentOf[edge.target] == components.componentOf[state]
     }
-    guard let first = edges[state].first(where: isWithin),
-      let back = shortestPath(from: first.target, to: { $0 == state }, through: isWithin)
+    guard let first = edges[state].first(where: satisfiesConstraint),
+      let back = shortestPath(from: first.target, to: { $0 == state }, through: satisfiesConstraint)
     else { return [] }
     return ([first] + back).map(\.label)
   }

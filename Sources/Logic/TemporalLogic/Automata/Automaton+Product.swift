@@ -16,7 +16,7 @@ extension Automaton {
   ///   runs only while this automaton is in an accepting SCC.
   mutating func product(_ other: Automaton, limit: Int, suspended: Bool = false) -> Automaton? {
     guard markCount + other.markCount <= 64 else { return nil }
-    var labels = LookupTable<UInt64, Diagram>()
+    var labels = LookupTable<UInt64, BDD>()
     let others = other.edges.map { outgoing in
       outgoing.map { Edge(importLabel($0.label, of: other, &labels), $0.marks, to: $0.target) }
     }
@@ -72,8 +72,8 @@ extension Automaton {
 
   /// Copies a label of `other` into this automaton's BDD store.
   mutating func importLabel(
-    _ label: Diagram, of other: Automaton, _ labels: inout LookupTable<UInt64, Diagram>
-  ) -> Diagram {
+    _ label: BDD, of other: Automaton, _ labels: inout LookupTable<UInt64, BDD>
+  ) -> BDD {
     if label == .never || label == .always { return label }
     let key = UInt64(UInt32(bitPattern: label.index))
     if let known = labels[key] { return known }

@@ -192,7 +192,7 @@ extension Automaton {
 
   /// Picks up to 64 sample letters, and maps each label to the bit set of samples it matches.
   fileprivate func labelSamples() -> LookupTable<UInt64, UInt64> {
-    let labels = edges.joined().map(\.label).sorted().reduce(into: [Diagram]()) { labels, label in
+    let labels = edges.joined().map(\.label).sorted().reduce(into: [BDD]()) { labels, label in
       if labels.last != label { labels.append(label) }
     }
     var samples = [UInt64](repeating: 0, count: labels.count)
@@ -209,7 +209,7 @@ extension Automaton {
   }
 }
 
-extension Diagram {
+extension BDD {
   /// A nonzero key for lookup tables.
   fileprivate var key: UInt64 { UInt64(UInt32(bitPattern: index)) + 1 }
 }

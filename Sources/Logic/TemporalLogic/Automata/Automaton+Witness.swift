@@ -11,26 +11,27 @@ extension Automaton {
     }
     let anchor = prefix.last?.target ?? initial
     let number = components.componentOf[anchor]
-    let isWithin = { (edge: Edge) in components.componentOf[edge.target] == number }
+    let satisfiesConstraint = { (edge: Edge) in components.componentOf[edge.target] == number }
     // Build a cycle in the SCC that visits every acceptance mark.
     var (cycle, current, missing): ([Edge], Int, UInt64) = ([], anchor, allMarks)
     repeat {
       let wanted = { (edge: Edge) in edge.marks & missing != 0 || missing == 0 }
       guard
         let start = shortestPath(
-          from: current, to: { edges[$0].contains { isWithin($0) && wanted($0) } },
-          through: isWithin)
+          from: current, to: { edges[$0].contains { satisfiesConstraint($0) && wanted($0) } },
+          through: satisfiesConstraint)
       else { return nil }
       cycle += start
       current = cycle.last?.target ?? anchor
-      guard let edge = edges[current].first(where: { isWithin($0) && wanted($0) }) else {
+      guard let edge = edges[current].first(where: { satisfiesConstraint($0) && wanted($0) }) else {
         return nil
       }
       cycle.append(edge)
       current = edge.target
       missing &= ~cycle.reduce(0) { $0 | $1.marks }
     } while missing != 0
-    guard let back = shortestPath(from: current, to: { $0 == anchor }, through: isWithin) else {
+    guard let back = shortestPath(from: current, to: { $0 == anchor }, through: satisfiesConstraint)
+    else {
       return nil
     }
     return Word(prefix: prefix.map(satisfyingLetter), cycle: (cycle + back).map(satisfyingLetter))
@@ -89,7 +90,7 @@ extension Automaton {
 
 extension BDDStore {
   /// Existentially quantifies `variable`.
-  mutating func existentiallyQuantify(_ diagram: Diagram, _ variable: Int) -> Diagram {
+  mutating func existentiallyQuantify(_ diagram: BDD, _ variable: Int) -> BDD {
     let first = self.variable(diagram)
     if first > variable { return diagram }
     if first == variable { return or(low(diagram), high(diagram)) }

@@ -37,7 +37,7 @@ extension Automaton {
 
 extension BDDStore {
   /// A satisfying assignment of the first `count` variables.
-  func satisfyingAssignment(of diagram: Diagram, count: Int) -> [Bool] {
+  func satisfyingAssignment(of diagram: BDD, count: Int) -> [Bool] {
     var letter = [Bool](repeating: false, count: count)
     var node = diagram
     while node != .always, node != .never {

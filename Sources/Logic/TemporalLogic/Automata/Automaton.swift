@@ -8,12 +8,12 @@ public struct Automaton: Sendable {
   /// A transition of the automaton.
   public struct Edge: Hashable, Sendable {
     /// The guard: a Boolean function whose variables are indices into ``Automaton/atoms``.
-    public var label: Diagram
+    public var label: BDD
     /// The acceptance marks, as a bit set.
     public var marks: UInt64
     public var target: Int
 
-    init(_ label: Diagram, _ marks: UInt64, to target: Int) {
+    init(_ label: BDD, _ marks: UInt64, to target: Int) {
       (self.label, self.marks, self.target) = (label, marks, target)
     }
   }
@@ -35,7 +35,7 @@ public struct Automaton: Sendable {
   /// Whether each state has at most one edge for each letter.
   public mutating func isDeterministic() -> Bool {
     for outgoing in edges {
-      var seen = Diagram.never
+      var seen = BDD.never
       for edge in outgoing {
         if diagrams.and(seen, edge.label) != .never { return false }
         seen = diagrams.or(seen, edge.label)

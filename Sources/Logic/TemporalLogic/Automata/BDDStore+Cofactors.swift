@@ -3,10 +3,10 @@ extension BDDStore {
   ///
   /// - Returns: Each satisfiable cofactor (`rest`), with the assignments that give it (`label`).
   mutating func partitionByCofactor(
-    of diagram: Diagram, letters count: Int
-  ) -> [(label: Diagram, rest: Diagram)] {
-    var labels: [(node: Diagram, label: Diagram)] = [(diagram, .always)]
-    var regions: [(label: Diagram, rest: Diagram)] = []
+    of diagram: BDD, letters count: Int
+  ) -> [(label: BDD, rest: BDD)] {
+    var labels: [(node: BDD, label: BDD)] = [(diagram, .always)]
+    var regions: [(label: BDD, rest: BDD)] = []
     // Visit nodes in variable order, so that parents come before their children.
     while let first = labels.indices.min(by: {
       (variable(labels[$0].node), labels[$0].node) < (

@@ -27,15 +27,15 @@ extension BDDStore {
   /// - Returns: Nil if the limit on cubes, literals or BDD nodes is exceeded.
   /// - Source: Minato, *Fast generation of irredundant sum-of-products forms from binary decision
   ///   diagrams* (SASIMI 1992).
-  mutating func irredundantCover(_ diagram: Diagram, limit: Int? = nil) -> [Cube]? {
+  mutating func irredundantCover(_ diagram: BDD, limit: Int? = nil) -> [Cube]? {
     var cover = CoverBuilder(limit: limit)
     _ = extendCover(&cover, diagram, diagram)
     return cover.exceedsLimit || isExhausted ? nil : cover.cubes
   }
 
   /// Adds cubes that cover `must` and stay within `may`. Returns their union.
-  private mutating func extendCover(_ cover: inout CoverBuilder, _ must: Diagram, _ may: Diagram)
-    -> Diagram
+  private mutating func extendCover(_ cover: inout CoverBuilder, _ must: BDD, _ may: BDD)
+    -> BDD
   {
     if must == .never { return .never }
     // Stop at the node limit: invalid BDDs break the invariant that `must` implies `may`.
@@ -59,7 +59,7 @@ extension BDDStore {
     return makeNode(variable, low: whole0, high: whole1)
   }
 
-  private func cofactors(_ diagram: Diagram, _ variable: Int) -> (low: Diagram, high: Diagram) {
+  private func cofactors(_ diagram: BDD, _ variable: Int) -> (low: BDD, high: BDD) {
     self.variable(diagram) == variable ? (low(diagram), high(diagram)) : (diagram, diagram)
   }
 }

@@ -1,7 +1,7 @@
 import Determinism
 
 /// A handle to a binary decision diagram. Within one store, equal functions have equal handles.
-public struct Diagram: Hashable, Comparable, Sendable {
+public struct BDD: Hashable, Comparable, Sendable {
   @usableFromInline
   let index: Int32
 
@@ -9,9 +9,9 @@ public struct Diagram: Hashable, Comparable, Sendable {
   init(_ index: Int32) { self.index = index }
 
   /// The constant false.
-  public static let never = Diagram(0)
+  public static let never = BDD(0)
   /// The constant true.
-  public static let always = Diagram(1)
+  public static let always = BDD(1)
 
   @inlinable
   public static func < (left: Self, right: Self) -> Bool { left.index < right.index }
@@ -64,47 +64,47 @@ struct BDDStore: Sendable {
   var count: Int { nodes.count }
 
   /// The top variable; `Int32.max` for a constant.
-  func variable(_ diagram: Diagram) -> Int { Int(nodes[Int(diagram.index)].variable) }
+  func variable(_ diagram: BDD) -> Int { Int(nodes[Int(diagram.index)].variable) }
   /// The cofactor with the top variable false.
-  func low(_ diagram: Diagram) -> Diagram { Diagram(nodes[Int(diagram.index)].low) }
+  func low(_ diagram: BDD) -> BDD { BDD(nodes[Int(diagram.index)].low) }
   /// The cofactor with the top variable true.
-  func high(_ diagram: Diagram) -> Diagram { Diagram(nodes[Int(diagram.index)].high) }
+  func high(_ diagram: BDD) -> BDD { BDD(nodes[Int(diagram.index)].high) }
 
   /// The BDD of a variable, or of its negation.
-  mutating func literal(_ variable: Int, _ isTrue: Bool = true) -> Diagram {
+  mutating func literal(_ variable: Int, _ isTrue: Bool = true) -> BDD {
     isTrue
-      ? Diagram(internNode(Int32(variable), 0, 1)) : Diagram(internNode(Int32(variable), 1, 0))
+      ? BDD(internNode(Int32(variable), 0, 1)) : BDD(internNode(Int32(variable), 1, 0))
   }
 
   // MARK: Operations
 
-  mutating func and(_ left: Diagram, _ right: Diagram) -> Diagram {
-    Diagram(apply(.and, left.index, right.index))
+  mutating func and(_ left: BDD, _ right: BDD) -> BDD {
+    BDD(apply(.and, left.index, right.index))
   }
 
-  mutating func or(_ left: Diagram, _ right: Diagram) -> Diagram {
-    Diagram(apply(.or, left.index, right.index))
+  mutating func or(_ left: BDD, _ right: BDD) -> BDD {
+    BDD(apply(.or, left.index, right.index))
   }
 
   /// Returns `left ∧ ¬right`.
-  mutating func andNot(_ left: Diagram, _ right: Diagram) -> Diagram {
-    Diagram(apply(.minus, left.index, right.index))
+  mutating func andNot(_ left: BDD, _ right: BDD) -> BDD {
+    BDD(apply(.minus, left.index, right.index))
   }
 
-  mutating func not(_ diagram: Diagram) -> Diagram { andNot(.always, diagram) }
+  mutating func not(_ diagram: BDD) -> BDD { andNot(.always, diagram) }
 
-  mutating func xor(_ left: Diagram, _ right: Diagram) -> Diagram {
-    Diagram(apply(.xor, left.index, right.index))
+  mutating func xor(_ left: BDD, _ right: BDD) -> BDD {
+    BDD(apply(.xor, left.index, right.index))
   }
 
   /// Whether `smaller` implies `larger`.
-  mutating func contains(_ larger: Diagram, _ smaller: Diagram) -> Bool {
+  mutating func contains(_ larger: BDD, _ smaller: BDD) -> Bool {
     smaller == larger || andNot(smaller, larger) == .never
   }
 
   /// Returns `variable ? high : low`. The variable must precede all variables of both branches.
-  mutating func makeNode(_ variable: Int, low: Diagram, high: Diagram) -> Diagram {
-    Diagram(internNode(Int32(variable), low.index, high.index))
+  mutating func makeNode(_ variable: Int, low: BDD, high: BDD) -> BDD {
+    BDD(internNode(Int32(variable), low.index, high.index))
   }
 
   private mutating func internNode(_ variable: Int32, _ low: Int32, _ high: Int32) -> Int32 {
@@ -129,7 +129,7 @@ struct BDDStore: Sendable {
 
   private func hashSlot(_ variable: Int32, _ low: Int32, _ high: Int32) -> Int {
     let word = UInt64(UInt32(bitPattern: low)) << 32 | UInt64(UInt32(bitPattern: high))
-    let hash = (word ^ UInt64(UInt32(bitPattern: variable)) &* 0xD134_2543_DE82_EF95).scattered
+    let hash = (word ^ UInt64(UInt32(bitPattern: variable)) &* 0xD134_2543_DE82_EF95).stableHash
     return Int(truncatingIfNeeded: hash) & (table.count &- 1)
   }
 
@@ -169,7 +169,7 @@ struct BDDStore: Sendable {
     let key =
       operation.rawValue << 60 | UInt64(UInt32(bitPattern: lhs)) << 30
       | UInt64(UInt32(bitPattern: rhs))
-    let hash = Int(truncatingIfNeeded: key.scattered)
+    let hash = Int(truncatingIfNeeded: key.stableHash)
     let slot = hash & (cache.count &- 1)
     if cache[slot].key == key { return cache[slot].result }
     if isExhausted { return 0 }
@@ -188,7 +188,7 @@ struct BDDStore: Sendable {
   // MARK: Evaluation
 
   /// Evaluates a BDD under an assignment of its variables.
-  func isTrue(_ diagram: Diagram, _ value: (Int) -> Bool) -> Bool {
+  func isTrue(_ diagram: BDD, _ value: (Int) -> Bool) -> Bool {
     var index = diagram.index
     while index > 1 {
       let node = nodes[Int(index)]

@@ -26,7 +26,7 @@ struct OptimisingTranslator {
     }.map(\.element)
   }
 
-  private func topOperator(_ id: FormulaID) -> Operator { simplifier.store.form(id) }
+  private func topOperator(_ id: FormulaID) -> Operator { simplifier.store.topOperator(id) }
 
   /// The letter-by-letter translation is skipped for formulas with more atoms.
   private static let maxLetterAtoms = 12
@@ -136,11 +136,12 @@ struct OptimisingTranslator {
   /// Translates `G F p` for a guarantee formula p, by restarting the automaton of `F p` whenever it
   /// accepts. If p has only Boolean operators and `X`, also tries the powerset construction.
   private mutating func translateRecurrence(_ formula: FormulaID) -> [Automaton] {
-    let goal = simplifier.store.left(formula)
+    let goal = simplifier.store.leftOperand(formula)
     guard topOperator(goal) == .eventually, simplifier.syntacticClasses(goal).isGuarantee,
       let whole = translateUnreduced(goal)
     else { return [] }
-    let isBounded = simplifier.store.parts(of: simplifier.store.left(goal)).allSatisfy {
+    let isBounded = simplifier.store.subformulas(of: simplifier.store.leftOperand(goal)).allSatisfy
+    {
       topOperator($0).isBoolean || topOperator($0) == .next
     }
     var result: [Automaton] = []

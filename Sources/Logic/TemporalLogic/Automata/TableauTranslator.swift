@@ -37,7 +37,7 @@ struct TableauTranslator {
   /// Caches the successor formula for each set of `next` variables.
   private var conjunctions = LookupTable<Fingerprint128, FormulaID>()
   /// Caches the expansion of each formula, with and without `recurring`.
-  private var expansionCache = LookupTable<UInt64, Diagram>()
+  private var expansionCache = LookupTable<UInt64, BDD>()
   private let limits: Limits
   /// Whether to split edges by letter. This reduces nondeterminism but may add states.
   private let byLetter: Bool
@@ -62,7 +62,7 @@ struct TableauTranslator {
     var states: [FormulaID] = []
     var edges: [[Automaton.Edge]] = []
     var built = 0
-    func internState(_ formula: FormulaID, _ function: Diagram) -> Int {
+    func internState(_ formula: FormulaID, _ function: BDD) -> Int {
       let key = UInt64(UInt32(bitPattern: function.index)) + 1
       if let known = targets[key] { return known }
       targets.insert(key, states.count)
@@ -105,11 +105,11 @@ struct TableauTranslator {
   private static let maxNodes = 1 << 21
 
   /// Splits a state's expansion into guarded cubes, one per edge; nil beyond the edge limit.
-  private mutating func guardedCubes(of function: Diagram) -> [(Diagram, Cube)]? {
+  private mutating func guardedCubes(of function: BDD) -> [(BDD, Cube)]? {
     if !byLetter {
       return diagrams.irredundantCover(function, limit: limits.edges)?.map { (.always, $0) }
     }
-    var products: [(Diagram, Cube)] = []
+    var products: [(BDD, Cube)] = []
     for (label, rest) in diagrams.partitionByCofactor(of: function, letters: atoms.count) {
       guard products.count <= limits.edges,
         let cover = diagrams.irredundantCover(rest, limit: limits.edges)
@@ -122,8 +122,8 @@ struct TableauTranslator {
   /// Decodes a cube into an edge label, a successor formula and the postponed eventualities.
   private mutating func decodeEdge(
     _ product: Cube
-  ) -> (label: Diagram, next: FormulaID, promises: UInt64)? {
-    var (label, promises, next) = (Diagram.always, UInt64(0), [FormulaID]())
+  ) -> (label: BDD, next: FormulaID, promises: UInt64)? {
+    var (label, promises, next) = (BDD.always, UInt64(0), [FormulaID]())
     var accumulator = FingerprintAccumulator()
     for literal in product.reversed() {
       switch variableRoles[literal.variable] {
@@ -146,7 +146,7 @@ struct TableauTranslator {
 
   // MARK: Tableau expansion
 
-  private mutating func cachedExpansion(of formula: FormulaID, recurring: Bool = false) -> Diagram {
+  private mutating func cachedExpansion(of formula: FormulaID, recurring: Bool = false) -> BDD {
     let key = UInt64(formula.index) * 2 + (recurring ? 1 : 0) + 1
     if let known = expansionCache[key] { return known }
     let function = expandFormula(formula, recurring)
@@ -156,29 +156,29 @@ struct TableauTranslator {
 
   /// - Parameter recurring: Whether an enclosing `G` requires the formula at every later position.
   ///   Then the successor state need not include the formula.
-  private mutating func expandFormula(_ formula: FormulaID, _ recurring: Bool) -> Diagram {
-    let op = store.form(formula)
+  private mutating func expandFormula(_ formula: FormulaID, _ recurring: Bool) -> BDD {
+    let op = store.topOperator(formula)
     switch op {
     case .true: return .always
     case .false: return .never
     case .atom: return literal(formula, true)
-    case .not: return literal(store.left(formula), false)
+    case .not: return literal(store.leftOperand(formula), false)
     case .and, .or:
-      var result = op == .and ? Diagram.always : .never
+      var result = op == .and ? BDD.always : .never
       for part in Array(store.operands(formula)) {
         // A disjunct is not recurring: a different disjunct may hold at each position.
         let function = cachedExpansion(of: part, recurring: recurring && op == .and)
         result = op == .and ? diagrams.and(result, function) : diagrams.or(result, function)
       }
       return result
-    case .next: return nextStateCondition(store.left(formula))
+    case .next: return nextStateCondition(store.leftOperand(formula))
     case .eventually:
-      let goal = store.left(formula)
+      let goal = store.leftOperand(formula)
       let now = cachedExpansion(of: goal)
       let later = promiseLiteral(goal)
       return diagrams.or(now, recurring ? later : diagrams.and(later, nextStateCondition(formula)))
     case .always:
-      let now = cachedExpansion(of: store.left(formula), recurring: true)
+      let now = cachedExpansion(of: store.leftOperand(formula), recurring: true)
       return recurring ? now : diagrams.and(now, nextStateCondition(formula))
     case .until, .weakUntil, .release, .strongRelease: return expandBinary(op, formula, recurring)
     default: preconditionFailure("not in negation normal form")
@@ -187,13 +187,13 @@ struct TableauTranslator {
 
   private mutating func expandBinary(
     _ op: Operator, _ formula: FormulaID, _ recurring: Bool
-  ) -> Diagram {
-    let (left, right) = (store.left(formula), store.right(formula))
+  ) -> BDD {
+    let (left, right) = (store.leftOperand(formula), store.rightOperand(formula))
     // `p R q` implies q, so q is recurring if the release is.
     let isRelease = op == .release || op == .strongRelease
     let lhs = cachedExpansion(of: left)
     // The enclosing `G` already requires a recurring formula in the next state.
-    var later = recurring ? Diagram.always : nextStateCondition(formula)
+    var later = recurring ? BDD.always : nextStateCondition(formula)
     if op == .until { later = diagrams.and(later, promiseLiteral(right)) }
     if op == .strongRelease { later = diagrams.and(later, promiseLiteral(left)) }
     // Expand the right operand last, so that its BDD variables come last.
@@ -202,8 +202,8 @@ struct TableauTranslator {
       ? diagrams.and(rhs, diagrams.or(lhs, later)) : diagrams.or(rhs, diagrams.and(lhs, later))
   }
 
-  private mutating func literal(_ atom: FormulaID, _ isTrue: Bool) -> Diagram {
-    diagrams.literal(variable(ofAtom: numberOfAtom[store.atomNumber(atom) ?? 0]), isTrue)
+  private mutating func literal(_ atom: FormulaID, _ isTrue: Bool) -> BDD {
+    diagrams.literal(variable(ofAtom: numberOfAtom[store.atomIndex(atom) ?? 0]), isTrue)
   }
 
   private mutating func variable(ofAtom number: Int) -> Int {
@@ -216,13 +216,13 @@ struct TableauTranslator {
     return variableRoles.count - 1
   }
 
-  private mutating func nextStateCondition(_ formula: FormulaID) -> Diagram {
-    switch store.form(formula) {
+  private mutating func nextStateCondition(_ formula: FormulaID) -> BDD {
+    switch store.topOperator(formula) {
     case .true: return .always
     case .false: return .never
     case .and:
       // Use one variable per conjunct, so that equivalent states get the same BDD.
-      var result = Diagram.always
+      var result = BDD.always
       for part in Array(store.operands(formula)) {
         result = diagrams.and(result, nextStateCondition(part))
       }
@@ -236,7 +236,7 @@ struct TableauTranslator {
     return diagrams.literal(variable)
   }
 
-  private mutating func promiseLiteral(_ goal: FormulaID) -> Diagram {
+  private mutating func promiseLiteral(_ goal: FormulaID) -> BDD {
     let key = UInt64(goal.index) + 1
     if let known = promiseVariable[key] { return diagrams.literal(known) }
     let variable = allocateVariable(for: .promise(promiseCount))

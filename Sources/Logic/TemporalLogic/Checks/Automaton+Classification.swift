@@ -76,8 +76,9 @@ extension Automaton {
     for state in augmented.edges.indices {
       let number = components.componentOf[state]
       for index in augmented.edges[state].indices {
-        let isWithin = components.componentOf[augmented.edges[state][index].target] == number
-        augmented.edges[state][index].marks = isWithin && accepts[number] ? 1 : 0
+        let satisfiesConstraint =
+          components.componentOf[augmented.edges[state][index].target] == number
+        augmented.edges[state][index].marks = satisfiesConstraint && accepts[number] ? 1 : 0
       }
     }
     return augmented.product(negation, limit: limits.products)?.isEmpty

@@ -49,7 +49,7 @@ extension Automaton {
     var result = self
     (result.edges, result.initial, result.markCount) = ([], 0, 1)
     for (position, letter) in letters.enumerated() {
-      var label = Diagram.always
+      var label = BDD.always
       for (number, atom) in atoms.enumerated() {
         label = result.diagrams.and(label, result.diagrams.literal(number, letter.contains(atom)))
       }
@@ -68,7 +68,7 @@ extension Automaton {
     var steps = 0
     for state in edges.indices {
       // For each target and set of marks, the letters known to reach it. More marks subsume fewer.
-      var reached = [[(marks: UInt64, label: Diagram)]](repeating: [], count: stateCount)
+      var reached = [[(marks: UInt64, label: BDD)]](repeating: [], count: stateCount)
       var pending = edges[state]
       while let edge = pending.popLast() {
         steps += 1

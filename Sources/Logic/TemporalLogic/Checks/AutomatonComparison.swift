@@ -15,8 +15,8 @@ extension Automaton {
   public func compared(with formula: FormulaID, in store: FormulaStore) -> AutomatonComparison {
     var store = store
     let negated = store.make(.not, formula)
-    guard let holds = Self.generalised(formula, in: store),
-      let fails = Self.generalised(negated, in: store)
+    guard let holds = Self.translateToGeneralised(formula, in: store),
+      let fails = Self.translateToGeneralised(negated, in: store)
     else { return .undecided }
     var ours = self
     ours.atoms += (holds.atoms + fails.atoms).reduce(into: []) { names, name in
@@ -76,7 +76,7 @@ extension Automaton {
     result.edges = Array(repeating: [], count: end + 1)
     result.edges[end] = [.init(.always, 1, to: end)]
     for state in edges.indices {
-      var rest = Diagram.always
+      var rest = BDD.always
       for edge in edges[state] {
         rest = result.diagrams.andNot(rest, edge.label)
         result.edges[state].append(.init(edge.label, 0, to: edge.target))

@@ -72,11 +72,11 @@ struct LanguageInclusionCheck {
     -> [[Bool]]?
   {
     var labels = right.edges.flatMap { $0.map(\.label) }
-    var known = LookupTable<UInt64, Diagram>()
+    var known = LookupTable<UInt64, BDD>()
     labels += left.edges.flatMap { outgoing in
       outgoing.map { right.importLabel($0.label, of: left, &known) }
     }
-    var kinds = [Diagram.always]
+    var kinds = [BDD.always]
     var isDone = LookupTable<UInt64, Bool>()
     for label in labels {
       let key = UInt64(UInt32(bitPattern: label.index))

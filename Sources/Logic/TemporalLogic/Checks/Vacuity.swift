@@ -5,17 +5,17 @@ public enum Vacuity: Sendable {
   /// The formula does not hold, so vacuity does not apply.
   case fails
   /// Every subformula affects the result. Operands of `xor` and `<->` are not tested.
-  case matters
+  case notVacuous
   /// The maximal subformulas that do not affect the result, longest first.
-  case idle([IdlePart])
+  case vacuous([VacuousSubformula])
   /// No vacuity was found, but some subformulas could not be tested.
   case undecided
 }
 
 /// An occurrence of a subformula that can be replaced by anything without violating the formula.
-public struct IdlePart: Hashable, Sendable {
+public struct VacuousSubformula: Hashable, Sendable {
   /// The reason why the subformula does not affect the result.
-  public enum Meaning: Hashable, Sendable {
+  public enum Reason: Hashable, Sendable {
     /// Even `false` holds, for example because there is no fair run.
     case noRuns
     /// The subformula is the conclusion of an implication whose premise never holds.
@@ -31,7 +31,7 @@ public struct IdlePart: Hashable, Sendable {
   public let text: String
   /// The byte range in the source text.
   public let range: Range<Int>
-  public let meaning: Meaning
+  public let meaning: Reason
 }
 
 extension LocatedFormula {
@@ -52,7 +52,7 @@ extension LocatedFormula {
   ) throws(Failure) -> Vacuity {
     guard let formulaHolds = try holds(formula, store) else { return .undecided }
     if !formulaHolds { return .fails }
-    var idle: [IdlePart] = []
+    var idle: [VacuousSubformula] = []
     var (tested, isComplete) = (0, true)
     var pending: [(occurrence: Int, isPositive: Bool, parent: Int?)] = [
       (occurrences.count - 1, true, nil)
@@ -79,16 +79,16 @@ extension LocatedFormula {
         pending += operandsWithPolarity(of: number, isPositive).reversed().map { ($0, $1, number) }
       }
     }
-    if idle.isEmpty { return isComplete ? .matters : .undecided }
+    if idle.isEmpty { return isComplete ? .notVacuous : .undecided }
     // Sort longest first, then by position.
-    return .idle(
+    return .vacuous(
       idle.sorted { ($1.range.count, $0.range.lowerBound) < ($0.range.count, $1.range.lowerBound) })
   }
 
   /// The operands with their polarities. Empty for `xor` and `<->`, whose polarity is mixed.
   private func operandsWithPolarity(of number: Int, _ isPositive: Bool) -> [(Int, Bool)] {
     let operands = occurrences[number].operands
-    switch store.form(occurrences[number].formula) {
+    switch store.topOperator(occurrences[number].formula) {
     case .xor, .iff: return []
     case .not: return [(operands[0], !isPositive)]
     case .implies: return [(operands[0], !isPositive), (operands[1], isPositive)]
@@ -96,15 +96,15 @@ extension LocatedFormula {
     }
   }
 
-  private func vacuousSubformula(_ number: Int, _ parent: Int?) -> IdlePart {
-    var meaning = IdlePart.Meaning.doesNotMatter
-    if let parent, store.form(occurrences[parent].formula) == .implies {
+  private func vacuousSubformula(_ number: Int, _ parent: Int?) -> VacuousSubformula {
+    var meaning = VacuousSubformula.Reason.doesNotMatter
+    if let parent, store.topOperator(occurrences[parent].formula) == .implies {
       meaning =
         occurrences[parent].operands[1] == number ? .premiseNeverHolds : .conclusionAlwaysHolds
     } else if parent == nil {
       meaning = .noRuns
     }
-    return IdlePart(
+    return VacuousSubformula(
       occurrence: number,
       text: store.text(occurrences[number].formula, longest: WordExplanation.maxTextLength),
       range: occurrences[number].range, meaning: meaning)
@@ -112,7 +112,7 @@ extension LocatedFormula {
 
   /// Detects vacuity over the fair runs of a graph.
   public func vacuity<Graph: FairGraph>(
-    on graph: inout Graph, stuttering: Stuttering, statesMax: Int = .max
+    on graph: inout Graph, stuttering: StutteringPolicy, statesMax: Int = .max
   ) throws(GraphError) -> Vacuity {
     try vacuity { (formula, store) throws(GraphError) in
       let checker = try GraphChecker(
@@ -133,7 +133,7 @@ extension LocatedFormula {
   }
 
   /// A warning that points at the vacuous subformula.
-  public func diagnostic(_ part: IdlePart) -> Diagnostic {
+  public func diagnostic(_ part: VacuousSubformula) -> Diagnostic {
     let (message, hint) =
       switch part.meaning {
       case .noRuns:

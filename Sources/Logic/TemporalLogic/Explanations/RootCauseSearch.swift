@@ -34,7 +34,7 @@ struct RootCauseSearch {
   private func nextCause(_ cause: FailureCause) -> SearchStep {
     let (part, position, expectedValue) = (cause.part, cause.position, cause.expectedValue)
     let operands = Array(store.operands(part))
-    let op = store.form(part)
+    let op = store.topOperator(part)
     switch op {
     case .true, .false, .atom: return .end("")
     case .not: return .into(operands[0], position, !expectedValue)
@@ -62,7 +62,7 @@ struct RootCauseSearch {
   /// Finds the operand that gives a conjunction or disjunction the wrong value.
   private func explainConnective(_ cause: FailureCause, _ operands: [FormulaID]) -> SearchStep {
     let wrong = operands.filter { evaluator[$0, cause.position] != cause.expectedValue }
-    let isOneEnough = (store.form(cause.part) == .and) == cause.expectedValue
+    let isOneEnough = (store.topOperator(cause.part) == .and) == cause.expectedValue
     // If all operands share the blame, a temporal operand is the most informative.
     let candidates = isOneEnough ? wrong : wrong.filter { !store.isBoolean($0) }
     if let first = candidates.first, isOneEnough || candidates.count == 1 {
@@ -113,7 +113,7 @@ struct RootCauseSearch {
   private func text(_ part: FormulaID) -> String { store.text(part, longest: 60) }
 
   private func describeRange(_ cause: FailureCause) -> String {
-    store.form(cause.part).isPast
+    store.topOperator(cause.part).isPast
       ? "up to \(cause.position)" : "from \(cause.position) on"
   }
 
@@ -123,7 +123,7 @@ struct RootCauseSearch {
 
   /// The positions over which the temporal operator ranges, nearest first.
   private func positionsInScope(from cause: FailureCause) -> [Int] {
-    if store.form(cause.part).isPast { return (0...cause.position).reversed() }
+    if store.topOperator(cause.part).isPast { return (0...cause.position).reversed() }
     let beginning = Array(cause.position..<evaluator.positions)
     guard let loop = evaluator.loop, loop < cause.position else { return beginning }
     return beginning + Array(loop..<cause.position)

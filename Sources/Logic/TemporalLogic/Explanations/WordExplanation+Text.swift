@@ -23,7 +23,7 @@ extension WordExplanation {
       let cells = columns.map { column in column.map { cellText(number, row, $0) } ?? "…" }
       lines.append(formatRow(names[number], longest, cells, headers, columns))
     }
-    if rowsLeftOut > 0 { lines.append("and \(rowsLeftOut) parts more") }
+    if omittedRowCount > 0 { lines.append("and \(omittedRowCount) parts more") }
     if let loop {
       lines.append(
         loop == positions - 1
@@ -41,7 +41,7 @@ extension WordExplanation {
   private func cellText(_ number: Int, _ row: Row, _ column: ClosedRange<Int>) -> String {
     let mark = row.values[column.lowerBound] ? "1" : "."
     let isToBlame =
-      failure?.faults.last.map { $0.row == number && column == $0.position...$0.position } ?? false
+      failure?.causes.last.map { $0.row == number && column == $0.position...$0.position } ?? false
     return isToBlame ? "(\(mark))" : mark
   }
 
@@ -63,7 +63,7 @@ extension WordExplanation {
 
   /// Merges adjacent identical positions into columns, and elides columns beyond the limit.
   private func columns(maxColumns: Int) -> [Column] {
-    let faulty = (failure?.faults ?? []).map(\.position)
+    let faulty = (failure?.causes ?? []).map(\.position)
     var ranges: [ClosedRange<Int>] = []
     for position in 0..<positions {
       if let last = ranges.last, position != loop, !faulty.contains(position),
@@ -113,9 +113,9 @@ extension WordExplanation.Failure {
   /// The chain of causes as a sentence. The middle of a long chain is elided.
   public var sentence: String {
     var clauses: [String] = []
-    for (index, cause) in faults.enumerated() {
-      if faults.count > 4, index == 1 { clauses.append("…") }
-      if faults.count > 4, index > 0, index < faults.count - 2 { continue }
+    for (index, cause) in causes.enumerated() {
+      if causes.count > 4, index == 1 { clauses.append("…") }
+      if causes.count > 4, index > 0, index < causes.count - 2 { continue }
       let text = WordExplanation.truncated(cause.text, 60)
       clauses.append("\(text) \(cause.expectedValue ? "fails" : "holds") at \(cause.position)")
     }

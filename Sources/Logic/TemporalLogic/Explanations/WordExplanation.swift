@@ -13,7 +13,7 @@ public struct WordExplanation: Sendable {
   }
 
   /// A subformula with the wrong truth value at a position.
-  public struct Fault: Hashable, Sendable {
+  public struct FailureCause: Hashable, Sendable {
     /// The subformula's index in `rows`; nil if its row was omitted.
     public let row: Int?
     public let text: String
@@ -25,7 +25,7 @@ public struct WordExplanation: Sendable {
   /// The reason why a formula fails.
   public struct Failure: Hashable, Sendable {
     /// The chain of causes, from the whole formula to the root cause.
-    public let faults: [Fault]
+    public let causes: [FailureCause]
     /// A description of the root cause; empty for an atom or a constant.
     public let reason: String
   }
@@ -33,7 +33,7 @@ public struct WordExplanation: Sendable {
   /// The distinct subformulas in preorder, without constants.
   public let rows: [Row]
   /// The number of subformulas beyond ``maxRows``.
-  public let rowsLeftOut: Int
+  public let omittedRowCount: Int
   /// The length of the unrolled word.
   public let positions: Int
   /// The position that follows the last position; nil for a finite word.
@@ -52,7 +52,7 @@ public struct WordExplanation: Sendable {
   public init(_ formula: FormulaID, in store: FormulaStore, on word: Word) {
     // Flatten nested `&` and `|`, so that each chain gets one row.
     var store = store
-    let formula = store.rebuilt(formula) { store, op, parts in store.make(op, parts) }
+    let formula = store.rebuildBottomUp(formula) { store, op, parts in store.make(op, parts) }
     let evaluator = WordEvaluator(formula, in: store, on: word)
     let order = store.subformulasInPreorder(of: formula)
     rows = order.prefix(Self.maxRows).map { part, depth in
@@ -60,7 +60,7 @@ public struct WordExplanation: Sendable {
         text: store.text(part, longest: Self.maxTextLength), depth: depth,
         values: (0..<evaluator.positions).map { evaluator[part, $0] })
     }
-    rowsLeftOut = max(0, order.count - Self.maxRows)
+    omittedRowCount = max(0, order.count - Self.maxRows)
     (positions, loop) = (evaluator.positions, evaluator.loop)
     if evaluator.holds {
       failure = nil
@@ -68,12 +68,12 @@ public struct WordExplanation: Sendable {
     }
     let (found, reason) = RootCauseSearch(store, evaluator).findCauses(formula)
     let faults = found.map { cause in
-      Fault(
+      FailureCause(
         row: order.prefix(Self.maxRows).firstIndex { $0.part == cause.part },
         text: store.text(cause.part, longest: Self.maxTextLength), position: cause.position,
         expectedValue: cause.expectedValue)
     }
-    failure = Failure(faults: faults, reason: reason)
+    failure = Failure(causes: faults, reason: reason)
   }
 }
 

@@ -75,7 +75,7 @@ public struct FactBase: Sendable {
   }
 
   /// Whether any formula uses the proposition. If not, its facts need not be inserted.
-  public func isAsked(_ proposition: Int) -> Bool { !viewsOf[proposition].isEmpty }
+  public func isUsedByFormula(_ proposition: Int) -> Bool { !viewsOf[proposition].isEmpty }
 
   var memory: MonitorMemory {
     views.reduce(into: MonitorMemory()) { sum, view in
@@ -117,12 +117,12 @@ public struct FactBase: Sendable {
 
   // MARK: Updates
 
-  mutating func beginStep(_ moment: Moment) {
+  mutating func beginStep(_ moment: RunPosition) {
     origin = FactOrigin(step: moment.step, node: moment.node)
   }
 
   /// Returns the fingerprint that represents `text` in tuples, and keeps the text for reports.
-  public mutating func name(_ text: String) -> UInt64 {
+  public mutating func internName(_ text: String) -> UInt64 {
     var copy = text
     // The pointer does not escape the closure.
     let value = copy.withUTF8 { unsafe Fingerprint.hash64(UnsafeRawBufferPointer($0)) }
@@ -144,13 +144,13 @@ public struct FactBase: Sendable {
   /// Records that a proposition holds for `values`.
   ///
   /// - Precondition: There is one value for each field.
-  public mutating func tell(_ proposition: Int, _ values: FactValues) {
+  public mutating func insert(_ proposition: Int, _ values: FactValues) {
     let list = viewsOf[proposition]
     if list.isEmpty { return }
     let declaration = schema.propositions[proposition]
     precondition(values.count == declaration.fields.count)
     let slot = declaration.slotField.map { values[$0] }
-    if let slot, slot < horizon { return miss(proposition, slot: slot) }
+    if let slot, slot < horizon { return recordLateFact(proposition, slot: slot) }
     for view in list { isSkipped[view] = false }
     for view in list where !isSkipped[view] {
       let tuple = values.projected(views[view].fields)
@@ -165,8 +165,8 @@ public struct FactBase: Sendable {
       if isNew {
         changes.append(
           TupleChange(view: view, tuple: tuple, kind: .inserted, slot: slot ?? 0))
-        if declaration.lasting == .pulsed { pulses.append((view, tuple)) }
-      } else if declaration.lasting != .revocable || views[view].fields.count == values.count {
+        if declaration.lifetime == .pulsed { pulses.append((view, tuple)) }
+      } else if declaration.lifetime != .revocable || views[view].fields.count == values.count {
         // The tuple is a duplicate, so narrower projections already contain it.
         for other in views[view].narrowerViews { isSkipped[other] = true }
       }
@@ -190,7 +190,7 @@ public struct FactBase: Sendable {
 
   private mutating func remove(_ proposition: Int, _ values: FactValues, _ changeKind: ChangeKind) {
     let list = viewsOf[proposition]
-    precondition(schema.propositions[proposition].lasting == .revocable)
+    precondition(schema.propositions[proposition].lifetime == .revocable)
     guard let widest = list.first, views[widest].table.firstMatch(0, values) >= 0 else { return }
     for view in list {
       let tuple = values.projected(views[view].fields)
@@ -210,8 +210,8 @@ public struct FactBase: Sendable {
 
   /// Records that a fact arrived for a garbage-collected slot. Properties that use the proposition
   /// become inconclusive.
-  public mutating func miss(_ proposition: Int, slot: UInt64) {
-    if isAsked(proposition), !lateFacts.contains(where: { $0.proposition == proposition }) {
+  public mutating func recordLateFact(_ proposition: Int, slot: UInt64) {
+    if isUsedByFormula(proposition), !lateFacts.contains(where: { $0.proposition == proposition }) {
       lateFacts.append((proposition, slot, origin.step))
     }
   }
@@ -229,7 +229,7 @@ public struct FactBase: Sendable {
 
   /// Garbage-collects the facts up to and including `slot`. Call this once no correct node will
   /// emit facts about those slots.
-  public mutating func forget(upTo slot: UInt64) {
+  public mutating func collectGarbage(upTo slot: UInt64) {
     guard slot >= horizon, slot < .max else { return }
     horizon = slot + 1
     for view in views.indices where schema.propositions[views[view].proposition].slotField != nil {

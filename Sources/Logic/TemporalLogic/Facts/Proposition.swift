@@ -17,7 +17,7 @@ public struct Proposition: Sendable {
   }
 
   /// How long an emitted fact stays true.
-  public enum Lasting: String, Sendable {
+  public enum Lifetime: String, Sendable {
     /// True for the rest of the run.
     case latched
     /// True only in the step that emits the fact.
@@ -32,21 +32,21 @@ public struct Proposition: Sendable {
   /// A one-sentence description.
   public let summary: String
   public let fields: [Field]
-  public let lasting: Lasting
-  /// The index of the field that holds the log slot, which ``FactBase/forget(upTo:)`` uses.
+  public let lifetime: Lifetime
+  /// The index of the field that holds the log slot, which ``FactBase/collectGarbage(upTo:)`` uses.
   public let slotField: Int?
 
-  /// - Precondition: There are at most ``FactValues/most`` fields.
+  /// - Precondition: There are at most ``FactValues/maxCount`` fields.
   public init(
-    _ name: String, _ fields: [Field], _ summary: String, lasting: Lasting = .latched,
+    _ name: String, _ fields: [Field], _ summary: String, lifetime: Lifetime = .latched,
     slot slotField: Int? = nil, verb: String? = nil
   ) {
-    precondition(fields.count <= FactValues.most)
+    precondition(fields.count <= FactValues.maxCount)
     self.name = name
     self.verb = verb ?? name
     self.fields = fields
     self.summary = summary
-    self.lasting = lasting
+    self.lifetime = lifetime
     self.slotField = slotField
   }
 }
@@ -58,7 +58,7 @@ public enum ValueKind: String, Sendable {
   case time
   /// The first 64 bits of a hash.
   case digest
-  /// The fingerprint of a string; see ``FactBase/name(_:)``.
+  /// The fingerprint of a string; see ``FactBase/internName(_:)``.
   case name
 
   /// Formats a value for reports.
@@ -86,7 +86,7 @@ public struct FactSchema: Sendable {
   }
 
   /// The index of the named proposition.
-  public func number(of name: String) -> Int? {
+  public func propositionIndex(of name: String) -> Int? {
     propositions.firstIndex { $0.name == name }
   }
 }
@@ -94,12 +94,12 @@ public struct FactSchema: Sendable {
 /// The values of a fact, in the order of its proposition's fields.
 @frozen
 public struct FactValues: Equatable, Sendable {
-  public static var most: Int { 8 }
+  public static var maxCount: Int { 8 }
 
   @usableFromInline var storage: InlineArray<8, UInt64> = .init(repeating: 0)
   public private(set) var count: Int
 
-  /// - Precondition: There are at most ``most`` values.
+  /// - Precondition: There are at most ``maxCount`` values.
   public init(_ values: UInt64...) {
     count = values.count
     for (column, value) in values.enumerated() { storage[column] = value }
@@ -123,7 +123,7 @@ public struct FactValues: Equatable, Sendable {
 
   var hash: UInt64 {
     var hash: UInt64 = 0x9E37_79B9_7F4A_7C15
-    for column in 0..<count { hash = (hash ^ storage[column]).scattered }
+    for column in 0..<count { hash = (hash ^ storage[column]).stableHash }
     return hash
   }
 

@@ -1,6 +1,6 @@
 extension Automaton {
   /// Renders the automaton for Graphviz, with a trailing newline. Acceptance marks are in braces.
-  public func dot(_ caption: Caption = Caption()) -> String {
+  public func graphvizText(_ caption: Metadata = Metadata()) -> String {
     var automaton = self
     let note = (caption.name.isEmpty ? "" : caption.name + "\n") + "accepting: \(acceptance)"
     var lines = [

@@ -2,7 +2,7 @@ extension Automaton {
   /// Renders the automaton in the HOA format, with a trailing newline. ``HOAReader`` parses it.
   ///
   /// - Source: Babiak and others, *The Hanoi Omega-Automata Format* (CAV 2015), version 1.
-  public func hoa(_ caption: Caption = Caption()) -> String {
+  public func hoaText(_ caption: Metadata = Metadata()) -> String {
     var automaton = self
     var lines = ["HOA: v1", "tool: \"nocturne\""]
     if !caption.name.isEmpty { lines.append("name: " + Self.quoted(caption.name)) }

@@ -6,7 +6,7 @@ extension Automaton {
   ///
   /// - Precondition: The automaton is a state-based Büchi automaton, or has no marks.
   /// - Source: Holzmann, *The SPIN Model Checker* (2003), chapter 6; `spin -f` of SPIN 6.5.2.
-  public func neverClaim(_ caption: Caption = Caption()) -> String {
+  public func neverClaim(_ caption: Metadata = Metadata()) -> String {
     precondition(
       markCount <= 1
         && edges.allSatisfy { outgoing in outgoing.allSatisfy { $0.marks == outgoing[0].marks } },

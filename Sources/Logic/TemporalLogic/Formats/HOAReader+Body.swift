@@ -75,7 +75,7 @@ extension HOAReader {
         hint: "without labels there is an edge for each of the 2^\(count) letters")
     }
     for letter in edges[state].indices {
-      var label = Diagram.always
+      var label = BDD.always
       for number in (0..<count).reversed() {
         label = diagrams.and(diagrams.literal(number, letter >> number & 1 == 1), label)
       }
@@ -83,7 +83,7 @@ extension HOAReader {
     }
   }
 
-  private mutating func parseBracketedLabel() throws(ParseError) -> Diagram? {
+  private mutating func parseBracketedLabel() throws(ParseError) -> BDD? {
     guard token.kind == .sign(UInt8(ascii: "[")) else { return nil }
     advance()
     let label = try parseLabel(depth: 0)

@@ -27,10 +27,10 @@ extension HOAReader {
   // MARK: Labels
 
   /// Parses a Boolean expression. `!` binds tightest, then `&`, then `|`.
-  mutating func parseLabel(depth: Int) throws(ParseError) -> Diagram {
-    var sum = Diagram.never
+  mutating func parseLabel(depth: Int) throws(ParseError) -> BDD {
+    var sum = BDD.never
     repeat {
-      var product = Diagram.always
+      var product = BDD.always
       repeat {
         product = diagrams.and(product, try parseFactor(depth: depth))
       } while consume("&")
@@ -40,13 +40,13 @@ extension HOAReader {
     return sum
   }
 
-  private mutating func parseFactor(depth: Int) throws(ParseError) -> Diagram {
+  private mutating func parseFactor(depth: Int) throws(ParseError) -> BDD {
     var isNegated = false
     while token.kind == .sign(UInt8(ascii: "!")) {
       isNegated.toggle()
       advance()
     }
-    var value: Diagram
+    var value: BDD
     switch token.kind {
     case .word("t"), .word("f"):
       value = token.kind == .word("t") ? .always : .never

@@ -7,7 +7,7 @@ public import Diagnostics
 ///
 /// - Source: Babiak and others, *The Hanoi Omega-Automata Format* (CAV 2015), version 1.
 public struct HOAReader {
-  public static let longest = 1 << 26
+  public static let maxBytes = 1 << 26
   public static let (maxStates, maxEdges) = (1 << 20, 1 << 22)
   static let maxAliases = 1 << 16
   /// The maximum nesting depth of parentheses.
@@ -24,7 +24,7 @@ public struct HOAReader {
   var token: HOAToken
   var diagrams = BDDStore()
   var atoms: [String]?
-  var aliases = OrderedMap<String, Diagram>()
+  var aliases = OrderedMap<String, BDD>()
   /// The highest atom index that an alias used before the `AP:` header. Validated later.
   var unchecked: (number: Int, range: Range<Int>)?
   var stateCount: Int?
@@ -50,10 +50,11 @@ public struct HOAReader {
   /// Returns the automaton, or nil and a diagnostic if the text is invalid or unsupported.
   public static func read(_ text: SourceText) -> (automaton: Automaton?, diagnostics: [Diagnostic])
   {
-    if text.bytes.count > longest {
+    if text.bytes.count > maxBytes {
       let diagnostic = Diagnostic(
         in: text, at: 0..<1, code: LogicDiagnostic.automatonTooLarge,
-        message: "the automaton has \(text.bytes.count) bytes", hint: "at most \(longest) are read")
+        message: "the automaton has \(text.bytes.count) bytes", hint: "at most \(maxBytes) are read"
+      )
       return (nil, [diagnostic])
     }
     var reader = HOAReader(text)

@@ -2,17 +2,17 @@ extension FormulaStore {
   /// Evaluates a formula on the empty word, where atoms and strong operators are false.
   func holdsOnEmptyWord(_ formula: FormulaID) -> Bool {
     var values = [Bool](repeating: false, count: Int(formula.index) + 1)
-    for part in parts(of: formula) {
+    for part in subformulas(of: formula) {
       let operands = operands(part).map { values[Int($0.index)] }
       values[Int(part.index)] =
-        switch form(part) {
+        switch topOperator(part) {
         case .not: !operands[0]
         case .and: operands.allSatisfy(\.self)
         case .or: operands.contains(true)
         case .xor: operands[0] != operands[1]
         case .iff: operands[0] == operands[1]
         case .implies: !operands[0] || operands[1]
-        default: form(part).holdsOnEmptyWord
+        default: topOperator(part).holdsOnEmptyWord
         }
     }
     return values[Int(formula.index)]

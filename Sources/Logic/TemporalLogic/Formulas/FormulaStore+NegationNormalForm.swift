@@ -7,12 +7,12 @@ extension FormulaStore {
   public mutating func negationNormalForm(_ root: FormulaID) -> (
     formula: FormulaID, negation: FormulaID
   ) {
-    let parts = parts(of: root)
+    let parts = subformulas(of: root)
     var forms = [(FormulaID, FormulaID)](
       repeating: (root, root), count: Int(root.index) + 1)
     for part in parts {
       let operands = operands(part).map { forms[Int($0.index)] }
-      forms[Int(part.index)] = negationNormalForm(form(part), part, operands)
+      forms[Int(part.index)] = negationNormalForm(topOperator(part), part, operands)
     }
     return forms[Int(root.index)]
   }

@@ -8,10 +8,10 @@ extension FormulaStore {
   mutating func eliminatePastOperators(_ root: FormulaID) -> (
     formula: FormulaID, histories: [String]
   ) {
-    if !parts(of: root).contains(where: { form($0).isPast }) { return (root, []) }
+    if !subformulas(of: root).contains(where: { topOperator($0).isPast }) { return (root, []) }
     var histories: [String] = []
     var rules: [FormulaID] = []
-    let main = rebuilt(root) { store, op, parts in
+    let main = rebuildBottomUp(root) { store, op, parts in
       guard op.isPast else { return store.make(op, parts) }
       let name = "\u{0}\(histories.count)"
       histories.append(name)

@@ -2,10 +2,10 @@ extension FormulaStore {
   /// Rebuilds a formula bottom-up, and flattens nested `and` and nested `or`.
   ///
   /// Calls `make` with each operator and its rebuilt operands.
-  public mutating func rebuilt(
+  public mutating func rebuildBottomUp(
     _ root: FormulaID, _ make: (inout FormulaStore, Operator, [FormulaID]) -> FormulaID
   ) -> FormulaID {
-    let parts = parts(of: root)
+    let parts = subformulas(of: root)
     // Skip subformulas that are only ever flattened into their parent.
     var isNeeded = [Bool](repeating: false, count: Int(root.index) + 1)
     isNeeded[Int(root.index)] = true
@@ -16,7 +16,7 @@ extension FormulaStore {
     }
     var result = [FormulaID](repeating: root, count: Int(root.index) + 1)
     for part in parts where isNeeded[Int(part.index)] {
-      let op = form(part)
+      let op = topOperator(part)
       result[Int(part.index)] =
         op.arity == 0
         ? part : make(&self, op, flattenedOperands(of: part).map { result[Int($0.index)] })
@@ -26,7 +26,7 @@ extension FormulaStore {
 
   /// Substitutes `other` for each occurrence of `part`, and applies the trivial identities.
   mutating func replacing(_ part: FormulaID, in root: FormulaID, by other: FormulaID) -> FormulaID {
-    let parts = parts(of: root)
+    let parts = subformulas(of: root)
     if parts.first(where: { $0 >= part }) != part { return root }
     var result = [FormulaID](repeating: root, count: Int(root.index) + 1)
     for piece in parts {
@@ -36,15 +36,15 @@ extension FormulaStore {
         let operands = operands(piece)
         result[Int(piece.index)] =
           operands.isEmpty
-          ? piece : makeSimplified(form(piece), operands.map { result[Int($0.index)] })
+          ? piece : makeSimplified(topOperator(piece), operands.map { result[Int($0.index)] })
       }
     }
     return result[Int(root.index)]
   }
 
   private func isSameConnective(_ operand: FormulaID, of whole: FormulaID) -> Bool {
-    let op = form(whole)
-    return (op == .and || op == .or) && self.form(operand) == op
+    let op = topOperator(whole)
+    return (op == .and || op == .or) && self.topOperator(operand) == op
   }
 
   /// The operands of a formula, with nested `and` or nested `or` flattened.

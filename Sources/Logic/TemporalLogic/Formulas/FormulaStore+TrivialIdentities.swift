@@ -20,10 +20,10 @@ extension FormulaStore {
   }
 
   private mutating func negation(_ part: FormulaID) -> FormulaID {
-    switch self.form(part) {
+    switch self.topOperator(part) {
     case .true: Self.false
     case .false: Self.true
-    case .not: left(part)
+    case .not: leftOperand(part)
     default: make(.not, part)
     }
   }
@@ -36,7 +36,7 @@ extension FormulaStore {
     case .strongNext, .previous: return part == Self.false ? part : make(op, part)
     case .weakNext, .weakPrevious: return part == Self.true ? part : make(op, part)
     case .eventually, .always, .once, .historically:
-      if part == Self.true || part == Self.false || self.form(part) == op { return part }
+      if part == Self.true || part == Self.false || self.topOperator(part) == op { return part }
     default: break
     }
     return make(op, part)
@@ -87,7 +87,7 @@ extension FormulaStore {
     for part in parts {
       if part == zero { return zero }
       if part == unit { continue }
-      if self.form(part) == op { flat += operands(part) } else { flat.append(part) }
+      if self.topOperator(part) == op { flat += operands(part) } else { flat.append(part) }
     }
     flat.sort { precedes($0, $1) }
     var unique: [FormulaID] = []
@@ -113,7 +113,7 @@ extension FormulaStore {
 
   /// The atom index of a literal; nil for any other formula.
   private func atomIndexOfLiteral(_ id: FormulaID) -> Int? {
-    atomNumber(form(id) == .not ? left(id) : id)
+    atomIndex(topOperator(id) == .not ? leftOperand(id) : id)
   }
 
   private func sortRank(_ id: FormulaID) -> Int {

@@ -47,7 +47,7 @@ public struct FormulaStore: Sendable {
   public static let `true` = FormulaID(1)
 
   /// The top-level operator of a formula.
-  public func form(_ id: FormulaID) -> Operator { nodes[Int(id.index)].op }
+  public func topOperator(_ id: FormulaID) -> Operator { nodes[Int(id.index)].op }
 
   /// Whether the formula has no temporal operator.
   public func isBoolean(_ id: FormulaID) -> Bool { nodes[Int(id.index)].isBoolean }
@@ -58,13 +58,17 @@ public struct FormulaStore: Sendable {
   }
 
   /// The first operand, which must exist.
-  public func left(_ id: FormulaID) -> FormulaID { operands[Int(nodes[Int(id.index)].first)] }
+  public func leftOperand(_ id: FormulaID) -> FormulaID {
+    operands[Int(nodes[Int(id.index)].first)]
+  }
 
   /// The second operand, which must exist.
-  public func right(_ id: FormulaID) -> FormulaID { operands[Int(nodes[Int(id.index)].first) + 1] }
+  public func rightOperand(_ id: FormulaID) -> FormulaID {
+    operands[Int(nodes[Int(id.index)].first) + 1]
+  }
 
   /// The formula's index in ``atoms``; nil if it is not an atom.
-  public func atomNumber(_ id: FormulaID) -> Int? {
+  public func atomIndex(_ id: FormulaID) -> Int? {
     let node = nodes[Int(id.index)]
     return node.op == .atom ? Int(node.atom) : nil
   }
@@ -110,7 +114,7 @@ public struct FormulaStore: Sendable {
     var offset = head
     while offset >= 0 {
       let id = FormulaID(Int(offset))
-      if self.form(id) == op, operands(id).elementsEqual(parts) { return id }
+      if self.topOperator(id) == op, operands(id).elementsEqual(parts) { return id }
       offset = nextInChain[Int(offset)]
     }
     let id = FormulaID(nodes.count)
@@ -125,7 +129,7 @@ public struct FormulaStore: Sendable {
   }
 
   /// The distinct subformulas, each after its operands. The last is `root`.
-  public func parts(of root: FormulaID) -> [FormulaID] {
+  public func subformulas(of root: FormulaID) -> [FormulaID] {
     var isPart = [Bool](repeating: false, count: Int(root.index) + 1)
     isPart[Int(root.index)] = true
     var found: [FormulaID] = []
@@ -141,10 +145,10 @@ public struct FormulaStore: Sendable {
   /// The nesting depth of operators. A chain of `and`, or of `or`, counts as one level.
   public func depth(of root: FormulaID) -> Int {
     var depths = [Int](repeating: 0, count: Int(root.index) + 1)
-    for part in parts(of: root) {
-      let op = form(part)
+    for part in subformulas(of: root) {
+      let op = topOperator(part)
       for operand in operands(part) {
-        let isLink = op == self.form(operand) && (op == .and || op == .or)
+        let isLink = op == self.topOperator(operand) && (op == .and || op == .or)
         depths[Int(part.index)] = max(
           depths[Int(part.index)], depths[Int(operand.index)] + (isLink ? 0 : 1))
       }

@@ -22,7 +22,7 @@ extension Simplifier {
       if isEventual { return make(or, make(always, left), right) }
       if impliesUpToDuality(left, right, isDual) { return right }
       if isCovered { return yes }
-      if self.topOperator(right) == op, impliesUpToDuality(left, store.left(right), isDual) {
+      if self.topOperator(right) == op, impliesUpToDuality(left, store.leftOperand(right), isDual) {
         return right
       }
     } else {
@@ -31,13 +31,13 @@ extension Simplifier {
       if isUniversal { return make(or, right, make(and, left, make(eventually, right))) }
       if self.topOperator(right) == op
         || self.topOperator(right) == (isDual ? .strongRelease : .weakUntil),
-        impliesUpToDuality(left, store.left(right), isDual)
+        impliesUpToDuality(left, store.leftOperand(right), isDual)
       {
         return right
       }
     }
     if self.topOperator(left) == .next, self.topOperator(right) == .next {
-      return make(.next, make(op, store.left(left), store.left(right)))
+      return make(.next, make(op, store.leftOperand(left), store.leftOperand(right)))
     }
     return make(op, left, right)
   }
@@ -111,12 +111,14 @@ extension Simplifier {
   ) -> [FormulaID] {
     var (inner, rest): ([FormulaID], [FormulaID]) = ([], [])
     for operand in operands {
-      if let within, topOperator(operand) == within, topOperator(store.left(operand)) == outer {
-        inner.append(store.left(store.left(operand)))
+      if let within, topOperator(operand) == within,
+        topOperator(store.leftOperand(operand)) == outer
+      {
+        inner.append(store.leftOperand(store.leftOperand(operand)))
       } else if within == nil, topOperator(operand) == outer,
         !syntacticClasses(operand).isPrefixIndependent
       {
-        inner.append(store.left(operand))
+        inner.append(store.leftOperand(operand))
       } else {
         rest.append(operand)
       }
@@ -131,7 +133,7 @@ extension Simplifier {
   private mutating func moveDisjunctsUnderEventually(_ operands: [FormulaID]) -> [FormulaID] {
     guard let index = operands.firstIndex(where: { topOperator($0) == .eventually })
     else { return operands }
-    var (inner, rest): ([FormulaID], [FormulaID]) = ([store.left(operands[index])], [])
+    var (inner, rest): ([FormulaID], [FormulaID]) = ([store.leftOperand(operands[index])], [])
     for (other, operand) in operands.enumerated() where other != index {
       if syntacticClasses(operand).isPrefixIndependent {
         inner.append(operand)
@@ -165,8 +167,8 @@ extension Simplifier {
       let (depth, core) = stripNextOperators(operand)
       guard topOperator(core) == .release || topOperator(core) == .always else { continue }
       let isAlways = topOperator(core) == .always
-      let bound = isAlways ? FormulaStore.false : store.left(core)
-      let absent = isAlways ? store.left(core) : store.right(core)
+      let bound = isAlways ? FormulaStore.false : store.leftOperand(core)
+      let absent = isAlways ? store.leftOperand(core) : store.rightOperand(core)
       guard store.isBoolean(bound), store.isBoolean(absent) else { continue }
       for (other, candidate) in operands.enumerated() where other != index {
         let (otherDepth, goal) = stripNextOperators(candidate)
@@ -174,8 +176,9 @@ extension Simplifier {
         else {
           continue
         }
-        let free = topOperator(goal) == .until ? store.left(goal) : FormulaStore.true
-        let target = topOperator(goal) == .until ? store.right(goal) : store.left(goal)
+        let free = topOperator(goal) == .until ? store.leftOperand(goal) : FormulaStore.true
+        let target =
+          topOperator(goal) == .until ? store.rightOperand(goal) : store.leftOperand(goal)
         let parts = topOperator(target) == .and ? Array(store.operands(target)) : [target]
         let now = store.makeSimplified(.and, parts.filter { store.isBoolean($0) })
         guard parts.allSatisfy({ store.isBoolean($0) || syntacticClasses($0).isEventual }),
@@ -194,7 +197,7 @@ extension Simplifier {
 
   private func stripNextOperators(_ formula: FormulaID) -> (depth: Int, core: FormulaID) {
     var (depth, core) = (0, formula)
-    while topOperator(core) == .next { (depth, core) = (depth + 1, store.left(core)) }
+    while topOperator(core) == .next { (depth, core) = (depth + 1, store.leftOperand(core)) }
     return (depth, core)
   }
 
@@ -206,8 +209,8 @@ extension Simplifier {
 
   /// Whether one formula is syntactically the negation of the other.
   func areComplementary(_ left: FormulaID, _ right: FormulaID) -> Bool {
-    topOperator(left) == .not && store.left(left) == right
-      || topOperator(right) == .not && store.left(right) == left
+    topOperator(left) == .not && store.leftOperand(left) == right
+      || topOperator(right) == .not && store.leftOperand(right) == left
   }
 
   /// Whether the formulas syntactically contradict each other.
@@ -252,25 +255,28 @@ extension Simplifier {
     -> Bool
   {
     switch topOperator(left) {
-    case .always: return implies(store.left(left), right, depth: depth)
+    case .always: return implies(store.leftOperand(left), right, depth: depth)
     case .next:
       return topOperator(right) == .next
-        && implies(store.left(left), store.left(right), depth: depth)
+        && implies(store.leftOperand(left), store.leftOperand(right), depth: depth)
     case .eventually:
-      return topOperator(right) == .eventually && implies(store.left(left), right, depth: depth)
-        || syntacticClasses(right).isEventual && implies(store.left(left), right, depth: depth)
+      return topOperator(right) == .eventually
+        && implies(store.leftOperand(left), right, depth: depth)
+        || syntacticClasses(right).isEventual
+          && implies(store.leftOperand(left), right, depth: depth)
     case .until, .weakUntil:
-      return implies(store.left(left), right, depth: depth)
-        && implies(store.right(left), right, depth: depth)
+      return implies(store.leftOperand(left), right, depth: depth)
+        && implies(store.rightOperand(left), right, depth: depth)
         || topOperator(left) == .until && syntacticClasses(right).isEventual
-          && implies(store.right(left), right, depth: depth)
+          && implies(store.rightOperand(left), right, depth: depth)
         || impliesByMonotonicity(left, right, depth)
     case .release:
-      return implies(store.right(left), right, depth: depth)
+      return implies(store.rightOperand(left), right, depth: depth)
         || impliesByMonotonicity(left, right, depth)
     case .strongRelease:
-      return implies(store.right(left), right, depth: depth)
-        || syntacticClasses(right).isEventual && implies(store.left(left), right, depth: depth)
+      return implies(store.rightOperand(left), right, depth: depth)
+        || syntacticClasses(right).isEventual
+          && implies(store.leftOperand(left), right, depth: depth)
         || impliesByMonotonicity(left, right, depth)
     default: return false
     }
@@ -285,21 +291,22 @@ extension Simplifier {
     let isStronger =
       first == other || first == .until && other == .weakUntil
       || first == .strongRelease && other == .release
-    return isStronger && implies(store.left(left), store.left(right), depth: depth)
-      && implies(store.right(left), store.right(right), depth: depth)
+    return isStronger && implies(store.leftOperand(left), store.leftOperand(right), depth: depth)
+      && implies(store.rightOperand(left), store.rightOperand(right), depth: depth)
   }
 
   private mutating func impliesByRightOperator(_ left: FormulaID, _ right: FormulaID, _ depth: Int)
     -> Bool
   {
     switch topOperator(right) {
-    case .eventually: return implies(left, store.left(right), depth: depth)
+    case .eventually: return implies(left, store.leftOperand(right), depth: depth)
     case .always:
-      return syntacticClasses(left).isUniversal && implies(left, store.left(right), depth: depth)
-    case .until, .weakUntil: return implies(left, store.right(right), depth: depth)
+      return syntacticClasses(left).isUniversal
+        && implies(left, store.leftOperand(right), depth: depth)
+    case .until, .weakUntil: return implies(left, store.rightOperand(right), depth: depth)
     case .release, .strongRelease:
-      return implies(left, store.left(right), depth: depth)
-        && implies(left, store.right(right), depth: depth)
+      return implies(left, store.leftOperand(right), depth: depth)
+        && implies(left, store.rightOperand(right), depth: depth)
     default: return false
     }
   }

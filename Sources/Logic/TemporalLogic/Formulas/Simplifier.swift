@@ -16,7 +16,7 @@ struct Simplifier {
   mutating func simplify(_ formula: FormulaID) -> FormulaID {
     let key = UInt64(formula.index) + 1
     if let known = simplified[key] { return known }
-    let op = store.form(formula)
+    let op = store.topOperator(formula)
     let result: FormulaID
     switch op {
     case .true, .false, .atom, .not: result = formula
@@ -34,7 +34,7 @@ struct Simplifier {
   mutating func syntacticClasses(_ formula: FormulaID) -> FormulaStore.SyntacticClasses {
     let key = UInt64(formula.index) + 1
     if let known = classIndices[key] { return classCache[known] }
-    let op = store.form(formula)
+    let op = store.topOperator(formula)
     let parts = Array(store.operands(formula)).map { syntacticClasses($0) }
     let result = store.syntacticClasses(op, parts)
     classIndices.insert(key, classCache.count)
@@ -44,7 +44,7 @@ struct Simplifier {
 
   // MARK: Rewrite rules
 
-  func topOperator(_ id: FormulaID) -> Operator { store.form(id) }
+  func topOperator(_ id: FormulaID) -> Operator { store.topOperator(id) }
 
   mutating func make(_ op: Operator, _ parts: FormulaID...) -> FormulaID {
     store.makeSimplified(op, parts)
@@ -66,9 +66,10 @@ struct Simplifier {
   private mutating func simplifyEventually(_ part: FormulaID) -> FormulaID {
     if syntacticClasses(part).isEventual { return part }
     switch topOperator(part) {
-    case .next: return make(.next, make(.eventually, store.left(part)))
-    case .until: return make(.eventually, store.right(part))
-    case .strongRelease: return make(.eventually, make(.and, store.left(part), store.right(part)))
+    case .next: return make(.next, make(.eventually, store.leftOperand(part)))
+    case .until: return make(.eventually, store.rightOperand(part))
+    case .strongRelease:
+      return make(.eventually, make(.and, store.leftOperand(part), store.rightOperand(part)))
     case .or:
       return absorbNestedOperator(.or, .eventually, part)
     case .and:
@@ -82,9 +83,10 @@ struct Simplifier {
   private mutating func simplifyAlways(_ part: FormulaID) -> FormulaID {
     if syntacticClasses(part).isUniversal { return part }
     switch topOperator(part) {
-    case .next: return make(.next, make(.always, store.left(part)))
-    case .release: return make(.always, store.right(part))
-    case .weakUntil: return make(.always, make(.or, store.left(part), store.right(part)))
+    case .next: return make(.next, make(.always, store.leftOperand(part)))
+    case .release: return make(.always, store.rightOperand(part))
+    case .weakUntil:
+      return make(.always, make(.or, store.leftOperand(part), store.rightOperand(part)))
     case .and: return absorbNestedOperator(.and, .always, part)
     case .or: return hoistPrefixIndependent(.or, .always, part)
     case .eventually: return simplifyRecurrenceOrPersistence(.eventually, .or, .always, .and, part)
@@ -99,7 +101,7 @@ struct Simplifier {
     var (within, hoisted): ([FormulaID], [FormulaID]) = ([], [])
     for operand in Array(store.operands(part)) {
       if topOperator(operand) == outer {
-        within.append(store.left(operand))
+        within.append(store.leftOperand(operand))
       } else if syntacticClasses(operand).isPrefixIndependent {
         hoisted.append(operand)
       } else if outer == .always, syntacticClasses(operand).isEventual {
@@ -164,14 +166,14 @@ struct Simplifier {
   private mutating func simplifyRecurrenceOrPersistence(
     _ inner: Operator, _ sum: Operator, _ outer: Operator, _ product: Operator, _ part: FormulaID
   ) -> FormulaID {
-    let core = store.left(part)
+    let core = store.leftOperand(part)
     if topOperator(core) == sum {
       let operands = Array(store.operands(core)).map { operand in
-        [.next, inner].contains(topOperator(operand)) ? store.left(operand) : operand
+        [.next, inner].contains(topOperator(operand)) ? store.leftOperand(operand) : operand
       }
       return make(outer, make(inner, store.makeSimplified(sum, operands)))
     }
-    if topOperator(core) == .next { return make(outer, make(inner, store.left(core))) }
+    if topOperator(core) == .next { return make(outer, make(inner, store.leftOperand(core))) }
     if topOperator(core) == product {
       var (within, hoisted): ([FormulaID], [FormulaID]) = ([], [])
       for operand in Array(store.operands(core)) {

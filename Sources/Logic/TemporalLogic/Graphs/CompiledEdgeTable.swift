@@ -35,7 +35,7 @@ struct CompiledEdgeTable: Sendable {
   }
 
   private mutating func compileLabel(
-    _ label: Diagram, of diagrams: BDDStore, _ bits: [Int?],
+    _ label: BDD, of diagrams: BDDStore, _ bits: [Int?],
     _ known: inout LookupTable<UInt64, Int32>
   ) -> Int32 {
     if label == .never || label == .always { return label.index }

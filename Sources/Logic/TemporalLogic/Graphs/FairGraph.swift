@@ -13,10 +13,10 @@ public protocol FairGraph {
   mutating func appendSteps(of state: Int, to steps: inout [GraphStep])
 
   /// The bit set of fair actions enabled in a state. Its steps may take only these actions.
-  mutating func enabled(in state: Int) -> UInt64
+  mutating func enabledActions(in state: Int) -> UInt64
 
   /// The letter of the state's stuttering step; nil if the state cannot stutter.
-  mutating func stutter(in state: Int) -> UInt64?
+  mutating func stutteringLetter(in state: Int) -> UInt64?
 }
 
 /// A transition of a ``FairGraph``.
@@ -57,11 +57,11 @@ public struct Fairness: Hashable, Sendable {
 }
 
 /// The states in which a run may take stuttering steps.
-public enum Stuttering: Hashable, Sendable {
+public enum StutteringPolicy: Hashable, Sendable {
   /// No state stutters, and a deadlock is an error.
   case never
   /// Only deadlocked states stutter.
-  case whereStuck
+  case inDeadlocks
   /// Every state may stutter, as in TLA+.
   case everywhere
 }

@@ -5,7 +5,7 @@
 public struct GraphChecker: Sendable {
   private let formula: FormulaID
   private let store: FormulaStore
-  public let stuttering: Stuttering
+  public let stuttering: StutteringPolicy
   private let statesMax: Int
   /// The automaton of the negated formula.
   private let automaton: Automaton
@@ -14,7 +14,8 @@ public struct GraphChecker: Sendable {
   ///
   /// - Throws: ``GraphError/formulaTooLarge``.
   public init(
-    _ formula: FormulaID, in store: FormulaStore, stuttering: Stuttering, statesMax: Int = .max
+    _ formula: FormulaID, in store: FormulaStore, stuttering: StutteringPolicy,
+    statesMax: Int = .max
   ) throws(GraphError) {
     var opposites = store
     let negated = opposites.make(.not, formula)
@@ -34,21 +35,21 @@ public struct GraphChecker: Sendable {
   /// Without a fair run, every formula holds. Check the formula `false` to detect this.
   ///
   /// - Throws: A ``GraphError`` if the graph does not fit the formula, or has a deadlock.
-  public func check<Graph: FairGraph>(_ graph: inout Graph) throws(GraphError) -> GraphJudgement {
+  public func check<Graph: FairGraph>(_ graph: inout Graph) throws(GraphError) -> GraphCheckResult {
     let (propositions, fairness) = (graph.propositions, graph.fairness)
     if propositions.count > 64 { throw .tooManyPropositions(count: propositions.count) }
-    if fairness.count > 64 { throw .tooManyDemands(count: fairness.count) }
-    for number in store.parts(of: formula).compactMap({ store.atomNumber($0) })
+    if fairness.count > 64 { throw .tooManyFairnessConstraints(count: fairness.count) }
+    for number in store.subformulas(of: formula).compactMap({ store.atomIndex($0) })
     where !propositions.contains(store.atoms[number]) {
       throw .unknownProposition(store.atoms[number])
     }
-    if graph.initialStates.isEmpty { return GraphJudgement(.vacuous, SearchCounts()) }
+    if graph.initialStates.isEmpty { return GraphCheckResult(.vacuous, SearchStatistics()) }
     var search = ProductSearch(
       automaton, propositions: propositions, fairness: fairness, stuttering: stuttering,
       statesMax: statesMax)
     switch try search.run(on: &graph) {
-    case .empty: return GraphJudgement(.holds, search.counts)
-    case .limit: return GraphJudgement(.inconclusive, search.counts)
+    case .empty: return GraphCheckResult(.holds, search.counts)
+    case .limit: return GraphCheckResult(.inconclusive, search.counts)
     case .found(let component):
       var walk = try search.buildCounterexample(through: component, on: &graph).shortened()
       // Look for a shorter counterexample. Ignore deadlock errors: the verdict is already known.
@@ -59,7 +60,7 @@ public struct GraphChecker: Sendable {
       do {
         let lasso = try Lasso(
           checking: walk, against: formula, in: store, on: &graph, stuttering: stuttering)
-        return GraphJudgement(.violated, search.counts, lasso)
+        return GraphCheckResult(.violated, search.counts, lasso)
       } catch {
         preconditionFailure("the counterexample is invalid: \(error)")
       }
@@ -68,21 +69,21 @@ public struct GraphChecker: Sendable {
 }
 
 /// The result of checking a formula on a graph.
-public struct GraphJudgement: Hashable, Sendable {
+public struct GraphCheckResult: Hashable, Sendable {
   /// `holds`, `violated`, `vacuous` if the graph has no initial state, or `inconclusive` if the
   /// limit was reached.
   public let verdict: Verdict
   /// The counterexample, if the verdict is `violated`.
   public let lasso: Lasso?
-  public let counts: SearchCounts
+  public let counts: SearchStatistics
 
-  init(_ verdict: Verdict, _ counts: SearchCounts, _ lasso: Lasso? = nil) {
+  init(_ verdict: Verdict, _ counts: SearchStatistics, _ lasso: Lasso? = nil) {
     (self.verdict, self.counts, self.lasso) = (verdict, counts, lasso)
   }
 }
 
 /// Statistics of an emptiness check. They are the same on every machine.
-public struct SearchCounts: Hashable, Sendable {
+public struct SearchStatistics: Hashable, Sendable {
   /// The number of product states visited.
   public var states = 0
   /// The number of product edges followed.

@@ -7,7 +7,7 @@ public enum GraphError: Error, Hashable, Sendable {
   /// The graph has more than 64 propositions.
   case tooManyPropositions(count: Int)
   /// The graph has more than 64 fairness constraints.
-  case tooManyDemands(count: Int)
+  case tooManyFairnessConstraints(count: Int)
   /// The search reached a deadlock, and runs may not stutter there.
   case deadlock(state: Int)
 }

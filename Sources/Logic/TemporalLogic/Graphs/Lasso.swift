@@ -2,7 +2,7 @@
 ///
 /// The only initialiser checks the run step by step, independently of any automaton.
 public struct Lasso: Hashable, Sendable {
-  public let walk: Walk
+  public let walk: LassoPath
   /// The propositions that hold along the run.
   public let word: Word
 
@@ -10,8 +10,8 @@ public struct Lasso: Hashable, Sendable {
   ///
   /// - Throws: The first check that fails.
   public init<Graph: FairGraph>(
-    checking walk: Walk, against formula: FormulaID, in store: FormulaStore,
-    on graph: inout Graph, stuttering: Stuttering
+    checking walk: LassoPath, against formula: FormulaID, in store: FormulaStore,
+    on graph: inout Graph, stuttering: StutteringPolicy
   ) throws(LassoError) {
     try Self.checkSteps(of: walk, on: &graph, stuttering)
     try Self.checkFairness(of: walk.cycle, on: &graph)
@@ -20,7 +20,7 @@ public struct Lasso: Hashable, Sendable {
   }
 
   private static func checkSteps<Graph: FairGraph>(
-    of walk: Walk, on graph: inout Graph, _ stuttering: Stuttering
+    of walk: LassoPath, on graph: inout Graph, _ stuttering: StutteringPolicy
   ) throws(LassoError) {
     guard let back = walk.cycle.first, let last = walk.cycle.last else { throw .noCycle }
     let first = walk.stem.first ?? back
@@ -32,9 +32,9 @@ public struct Lasso: Hashable, Sendable {
       steps.removeAll(keepingCapacity: true)
       graph.appendSteps(of: current, to: &steps)
       if taken.isStutter {
-        let isAllowed = stuttering == .everywhere || stuttering == .whereStuck && steps.isEmpty
+        let isAllowed = stuttering == .everywhere || stuttering == .inDeadlocks && steps.isEmpty
         steps.removeAll(keepingCapacity: true)
-        if isAllowed, let letter = graph.stutter(in: current) {
+        if isAllowed, let letter = graph.stutteringLetter(in: current) {
           steps.append(GraphStep(to: current, letter: letter))
         }
       }
@@ -45,9 +45,9 @@ public struct Lasso: Hashable, Sendable {
   }
 
   private static func checkFairness<Graph: FairGraph>(
-    of cycle: [Walk.Step], on graph: inout Graph
+    of cycle: [LassoPath.Step], on graph: inout Graph
   ) throws(LassoError) {
-    let enabled = cycle.map { graph.enabled(in: $0.source) }
+    let enabled = cycle.map { graph.enabledActions(in: $0.source) }
     for (number, constraint) in graph.fairness.enumerated() {
       let bit: UInt64 = 1 << UInt64(number)
       if cycle.contains(where: { $0.step.taken & bit != 0 }) { continue }

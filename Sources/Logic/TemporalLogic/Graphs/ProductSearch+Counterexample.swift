@@ -42,7 +42,7 @@ extension ProductSearch {
 
   /// A product edge on the counterexample path.
   private struct PathEdge {
-    var step: Walk.Step
+    var step: LassoPath.Step
     var marks: UInt64
     var fair: UInt64
     /// The fair actions enabled in the source state.
@@ -54,19 +54,20 @@ extension ProductSearch {
   /// fair accepting cycle inside it.
   mutating func buildCounterexample<Graph: FairGraph>(
     through component: PartialSCC, on graph: inout Graph
-  ) throws(GraphError) -> Walk {
+  ) throws(GraphError) -> LassoPath {
     var parents = ParentPointers(count: productStates.count)
     let (floor, positions) = (Int32(component.first), positions)
     let starts = graph.initialStates.compactMap {
       stateIDs[hashKey(ProductState(state: $0, automaton: initial))]
     }
     if let anchor = starts.first(where: { positions[Int($0)] > floor }) {
-      return Walk(stem: [], cycle: try buildFairCycle(from: anchor, floor, &parents, on: &graph))
+      return LassoPath(
+        stem: [], cycle: try buildFairCycle(from: anchor, floor, &parents, on: &graph))
     }
     let pathEdges = try shortestPath(from: starts, above: .min, &parents, on: &graph) { _, target in
       positions[Int(target)] > floor
     }
-    return Walk(
+    return LassoPath(
       stem: pathEdges.map(\.step),
       cycle: try buildFairCycle(
         from: pathEdges[pathEdges.count - 1].target, floor, &parents, on: &graph))
@@ -75,8 +76,8 @@ extension ProductSearch {
   /// Builds a cycle through `anchor` that visits every mark and satisfies all fairness constraints.
   private mutating func buildFairCycle<Graph: FairGraph>(
     from anchor: Int32, _ floor: Int32, _ parents: inout ParentPointers, on graph: inout Graph
-  ) throws(GraphError) -> [Walk.Step] {
-    var (cycle, productState): ([Walk.Step], Int32) = ([], anchor)
+  ) throws(GraphError) -> [LassoPath.Step] {
+    var (cycle, productState): ([LassoPath.Step], Int32) = ([], anchor)
     var (marks, fair, enabled): (UInt64, UInt64, UInt64) = (0, 0, 0)
     while true {
       let missing = (marks: allMarks & ~marks, fair: (weak | strong & enabled) & ~fair)
@@ -144,7 +145,7 @@ extension ProductSearch {
       guard let target = stateIDs[hashKey(edge.target)] else {
         preconditionFailure("unknown state")
       }
-      let step = Walk.Step(
+      let step = LassoPath.Step(
         from: productState.state, steps[Int(edge.step)],
         isStutter: hasStutter && Int(edge.step) == steps.count - 1)
       pathEdges.append(
@@ -162,7 +163,7 @@ extension ProductSearch {
   /// - Returns: Nil if none exists within `maxSteps` steps, or if the state limit is reached.
   mutating func shortestStutteringRun<Graph: FairGraph>(
     within maxSteps: Int, on graph: inout Graph
-  ) throws(GraphError) -> Walk? {
+  ) throws(GraphError) -> LassoPath? {
     var queue: [Int32] = []
     for state in graph.initialStates {
       guard let start = internState(ProductState(state: state, automaton: initial)) else {
@@ -188,9 +189,9 @@ extension ProductSearch {
         let pathEdges =
           before < 0
           ? [] : try reconstructPath(before, parents.ordinal[Int(source)], parents, on: &graph)
-        return Walk(
+        return LassoPath(
           stem: pathEdges.map(\.step),
-          cycle: [Walk.Step(from: productState.state, stay, isStutter: true)])
+          cycle: [LassoPath.Step(from: productState.state, stay, isStutter: true)])
       }
       for index in first..<edges.count {
         guard let target = internState(edges[index].target) else { return nil }

@@ -61,7 +61,7 @@ struct ProductSearch: Sendable {
     case limit
   }
 
-  let stuttering: Stuttering
+  let stuttering: StutteringPolicy
   let statesMax: Int
   let labels: CompiledEdgeTable
   let stateCount: UInt64
@@ -70,7 +70,7 @@ struct ProductSearch: Sendable {
   /// The bit sets of the weak and of the strong fairness constraints.
   let (weak, strong): (UInt64, UInt64)
 
-  var counts = SearchCounts()
+  var counts = SearchStatistics()
   var stateIDs = LookupTable<UInt64, Int32>()
   var productStates: [ProductState] = []
   /// For each product state: 0 if unvisited, -1 if its SCC is complete, or else its index in
@@ -92,7 +92,8 @@ struct ProductSearch: Sendable {
   private var decompositions: [(first: Int, depth: Int)] = []
 
   init(
-    _ automaton: Automaton, propositions: [String], fairness: [Fairness], stuttering: Stuttering,
+    _ automaton: Automaton, propositions: [String], fairness: [Fairness],
+    stuttering: StutteringPolicy,
     statesMax: Int
   ) {
     labels = CompiledEdgeTable(automaton, propositions: propositions)
@@ -134,14 +135,14 @@ struct ProductSearch: Sendable {
     steps.removeAll(keepingCapacity: true)
     graph.appendSteps(of: productState.state, to: &steps)
     hasStutter = false
-    if stuttering == .everywhere || stuttering == .whereStuck && steps.isEmpty,
-      let letter = graph.stutter(in: productState.state)
+    if stuttering == .everywhere || stuttering == .inDeadlocks && steps.isEmpty,
+      let letter = graph.stutteringLetter(in: productState.state)
     {
       steps.append(GraphStep(to: productState.state, letter: letter))
       hasStutter = true
     }
     if steps.isEmpty { throw .deadlock(state: productState.state) }
-    let enabled = graph.enabled(in: productState.state)
+    let enabled = graph.enabledActions(in: productState.state)
     let disabled = weak & ~enabled
     let outgoing = labels.edges(of: productState.automaton)
     for number in steps.indices {
@@ -271,7 +272,7 @@ struct ProductSearch: Sendable {
     while live.count > component.first, let member = live.popLast() {
       positions[Int(member)] = -1
       guard needsDecomposition else { continue }
-      if graph.enabled(in: productStates[Int(member)].state) & unmet == 0 {
+      if graph.enabledActions(in: productStates[Int(member)].state) & unmet == 0 {
         positions[Int(member)] = 0
         starts.append(member)
       }

@@ -12,9 +12,9 @@ import Determinism
 struct FormulaProgression {
   struct State: Hashable {
     /// The condition that the rest of the word must satisfy.
-    var rest: Diagram
+    var rest: BDD
     /// For each past operator, the value carried over to the next position.
-    var memory: [Diagram]
+    var memory: [BDD]
   }
 
   private let store: FormulaStore
@@ -26,7 +26,7 @@ struct FormulaProgression {
   /// The subformula of each BDD variable. One extra variable represents the whole formula.
   private var partOfVariable: [FormulaID] = []
   private var diagrams = BDDStore()
-  private var memo = LookupTable<UInt64, Diagram>()
+  private var memo = LookupTable<UInt64, BDD>()
   private(set) var initial: State
   /// Whether a past operator contains a future operator.
   private(set) var hasFutureInsidePast = false
@@ -36,14 +36,14 @@ struct FormulaProgression {
 
   init(_ formula: FormulaID, in store: FormulaStore) {
     self.store = store
-    parts = store.parts(of: formula)
+    parts = store.subformulas(of: formula)
     variable = Array(repeating: -1, count: Int(formula.index) + 1)
     slot = variable
     initial = State(rest: .never, memory: [])
     diagrams.limit = 1 << 22
     var isForward = [Bool](repeating: false, count: Int(formula.index) + 1)
     for part in parts {
-      let op = store.form(part)
+      let op = store.topOperator(part)
       let index = Int(part.index)
       isForward[index] = store.operands(part).contains { isForward[Int($0.index)] }
       if op.isPast {
@@ -61,8 +61,8 @@ struct FormulaProgression {
 
   /// Progresses the state by one letter. `holds` gives the truth value of a named proposition.
   mutating func successor(_ state: State, _ holds: (String) -> Bool) -> State {
-    var now = [Diagram](repeating: .never, count: variable.count)
-    var (next, values) = (state, [Diagram]())
+    var now = [BDD](repeating: .never, count: variable.count)
+    var (next, values) = (state, [BDD]())
     memo = LookupTable()
     for part in parts {
       let index = Int(part.index)
@@ -70,7 +70,7 @@ struct FormulaProgression {
       let before = slot[index] >= 0 ? substituted(state.memory[slot[index]], values) : .never
       now[index] = expansion(of: part, holds, before, now)
       // `X` and `Y` carry over their operand's value. Other operators carry over their own.
-      let kept = now[Int((isNextOrPrevious(part) ? store.left(part) : part).index)]
+      let kept = now[Int((isNextOrPrevious(part) ? store.leftOperand(part) : part).index)]
       if slot[index] >= 0 { next.memory[slot[index]] = kept }
       if variable[index] >= 0 { values.append(kept) }
     }
@@ -83,13 +83,13 @@ struct FormulaProgression {
   func holdsAtEnd(_ state: State) -> Bool {
     diagrams.isTrue(state.rest) { variable in
       variable < partOfVariable.count
-        ? store.form(partOfVariable[variable]).holdsOnEmptyWord
+        ? store.topOperator(partOfVariable[variable]).holdsOnEmptyWord
         : store.holdsOnEmptyWord(parts[parts.count - 1])
     }
   }
 
   private func isNextOrPrevious(_ part: FormulaID) -> Bool {
-    switch store.form(part) {
+    switch store.topOperator(part) {
     case .next, .strongNext, .weakNext, .previous, .weakPrevious: true
     default: false
     }
@@ -97,14 +97,14 @@ struct FormulaProgression {
 
   /// The one-step expansion of a subformula under the current letter.
   private mutating func expansion(
-    of part: FormulaID, _ holds: (String) -> Bool, _ before: Diagram, _ now: [Diagram]
-  ) -> Diagram {
-    let op = store.form(part)
+    of part: FormulaID, _ holds: (String) -> Bool, _ before: BDD, _ now: [BDD]
+  ) -> BDD {
+    let op = store.topOperator(part)
     let operands = store.operands(part).map { now[Int($0.index)] }
-    func constant(_ value: Bool) -> Diagram { value ? .always : .never }
+    func constant(_ value: Bool) -> BDD { value ? .always : .never }
     switch op {
     case .true, .false: return constant(op == .true)
-    case .atom: return constant(holds(store.atoms[store.atomNumber(part) ?? 0]))
+    case .atom: return constant(holds(store.atoms[store.atomIndex(part) ?? 0]))
     case .not: return diagrams.not(operands[0])
     case .and: return operands.reduce(.always) { diagrams.and($0, $1) }
     case .or: return operands.reduce(.never) { diagrams.or($0, $1) }
@@ -126,7 +126,7 @@ struct FormulaProgression {
   }
 
   /// Replaces each variable i of a BDD by `values[i]`.
-  private mutating func substituted(_ function: Diagram, _ values: [Diagram]) -> Diagram {
+  private mutating func substituted(_ function: BDD, _ values: [BDD]) -> BDD {
     if function == .always || function == .never { return function }
     let key = UInt64(UInt32(bitPattern: function.index)) + 1
     if let known = memo[key] { return known }

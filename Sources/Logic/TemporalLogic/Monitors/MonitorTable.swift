@@ -21,7 +21,7 @@ public struct MonitorTable: Sendable {
   /// The successor state. Ignores the bits of `letter` beyond `atoms.count`.
   @inlinable
   @inline(__always)
-  public func after(_ state: UInt16, _ letter: UInt64) -> UInt16 {
+  public func successor(_ state: UInt16, _ letter: UInt64) -> UInt16 {
     let mask = UInt64(1) << UInt64(atoms.count) &- 1
     return next[Int(state) &<< atoms.count | Int(truncatingIfNeeded: letter & mask)]
   }
@@ -34,7 +34,7 @@ public struct MonitorTable: Sendable {
 
   /// Fails if the table is too large, or if a past operator contains a future operator.
   public init?(_ formula: FormulaID, in store: FormulaStore) {
-    let numbers = store.parts(of: formula).compactMap { store.atomNumber($0) }.sorted()
+    let numbers = store.subformulas(of: formula).compactMap { store.atomIndex($0) }.sorted()
     let atoms = numbers.map { store.atoms[$0] }
     guard atoms.count <= 12, var builder = MonitorBuilder(formula, in: store, atoms: atoms) else {
       return nil

@@ -23,7 +23,7 @@ public struct PrefixMonitor: Sendable {
   }
 
   /// Consumes a letter, given as the names of the true propositions.
-  public mutating func take(_ letter: [String]) {
+  public mutating func consume(_ letter: [String]) {
     states = automata.successor(states) { letter.contains($0) }
   }
 
@@ -49,8 +49,8 @@ struct PrefixAutomata: Sendable {
   init?(_ formula: FormulaID, in store: FormulaStore) {
     var store = store
     let negated = store.make(.not, formula)
-    guard let holds = Automaton.generalised(formula, in: store),
-      let fails = Automaton.generalised(negated, in: store)
+    guard let holds = Automaton.translateToGeneralised(formula, in: store),
+      let fails = Automaton.translateToGeneralised(negated, in: store)
     else { return nil }
     (self.holds, self.fails) = (holds, fails)
   }

@@ -35,14 +35,14 @@ public enum RunVerdict: String, CaseIterable, Sendable {
   /// that have no ``MonitorTable``.
   ///
   /// - Returns: Nil if the automata or BDDs are too large.
-  public static func along(
+  public static func forEachPrefix(
     _ letters: [[String]], of formula: FormulaID, in store: FormulaStore
   ) -> [RunVerdict]? {
     guard var prefix = PrefixMonitor(formula, in: store) else { return nil }
     var progression = FormulaProgression(formula, in: store)
     var state = progression.initial
     let verdicts = letters.map { letter in
-      prefix.take(letter)
+      prefix.consume(letter)
       if prefix.verdict == .inconclusive {
         state = progression.successor(state) { letter.contains($0) }
       }

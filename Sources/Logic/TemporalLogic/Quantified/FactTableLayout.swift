@@ -15,9 +15,9 @@ struct FactTableLayout {
     views.append(
       FactBase.ProjectedTable(
         proposition: proposition, fields: fields, table: FactTable(width: fields.count),
-        storesOnlyFingerprints: declaration.slotField == nil && declaration.lasting == .latched))
+        storesOnlyFingerprints: declaration.slotField == nil && declaration.lifetime == .latched))
     let result = views.count - 1
-    if declaration.lasting == .revocable {
+    if declaration.lifetime == .revocable {
       // Revocation needs the full tuple, to check that the fact currently holds.
       _ = ensureProjection(of: proposition, Array(declaration.fields.indices))
     }

@@ -24,7 +24,7 @@ extension FormulaProperty {
 
   /// Whether emitting a single-step fact earlier preserves every violation, if no fact is revoked.
   /// For example, this holds for `reply` in `G (reply -> stored)`.
-  public func isStrictest(withPulseFirst proposition: Int) -> Bool {
+  public func preservesViolations(whenEmittedEarlier proposition: Int) -> Bool {
     guard let table = text.table, text.bound == nil,
       table.atoms.count <= Self.maxAtomsForOrderAnalysis
     else {
@@ -85,12 +85,12 @@ extension FactSchema {
       propositions.map { known in
         Proposition(
           known.name, known.fields, known.summary,
-          lasting: known.lasting == .revocable ? .latched : known.lasting, slot: known.slotField)
+          lifetime: known.lifetime == .revocable ? .latched : known.lifetime, slot: known.slotField)
       }, parameters: parameters)
   }
 
   fileprivate func isPermanent(_ pattern: FactPattern) -> Bool {
-    propositions[pattern.proposition].lasting == .latched
+    propositions[pattern.proposition].lifetime == .latched
   }
 
   /// Whether new facts can only add matches to the query.
@@ -124,7 +124,7 @@ extension MonitorTable {
     /// Checks one assignment of the constant atoms.
     func isConfluent(_ constant: UInt64) -> Bool {
       func step(_ state: UInt16, _ changed: UInt64) -> UInt16 {
-        after(state, (changed & ~never) ^ falling | constant)
+        successor(state, (changed & ~never) ^ falling | constant)
       }
       var reached = [(step(initial, 0), UInt64(0))]
       var next = 0
@@ -162,7 +162,7 @@ extension MonitorTable {
     let (never, falling) = (atomMask(.never) & ~pulses, atomMask(.toFalse))
     func holdsForConstants(_ constant: UInt64) -> Bool {
       func step(_ state: UInt16, _ changed: UInt64) -> UInt16 {
-        after(state, changed ^ falling | constant)
+        successor(state, changed ^ falling | constant)
       }
       var reached = [(step(initial, 0), UInt64(0))]
       var next = 0

@@ -1,27 +1,29 @@
 public import Determinism
 
 /// The status of a property at some point in a run.
-public struct Standing: Hashable, Sendable {
+public struct PropertyStatus: Hashable, Sendable {
   public var isViolated = false
   /// Whether an obligation is pending.
-  public var isOpen = false
+  public var isPending = false
   /// Whether the run has triggered the property, so that it does not hold vacuously.
   public var isExercised = false
   /// Whether the verdict depends on garbage-collected facts.
-  public var isUnsure = false
+  public var dependsOnCollectedFacts = false
 }
 
 // Support for the model checker, which keeps a copy of the monitor in each state.
 extension FormulaSetMonitor {
-  public mutating func keepRows() { base.storeFullTuples() }
+  public mutating func storeFullTuples() { base.storeFullTuples() }
 
-  public func hears(_ fact: Projection.Fact) -> Bool { projection.hears(fact, base) }
+  public func isRelevant(_ fact: Projection.Fact) -> Bool { projection.isRelevant(fact, base) }
 
-  public func pulse(of fact: Projection.Fact) -> Int? { Projection.pulse(of: fact) }
+  public func singleStepProposition(of fact: Projection.Fact) -> Int? {
+    Projection.singleStepProposition(of: fact)
+  }
 
-  public func speaks(of proposition: Int) -> Bool { base.isAsked(proposition) }
+  public func usesProposition(_ proposition: Int) -> Bool { base.isUsedByFormula(proposition) }
 
-  public func standing(_ property: Int) -> Standing { monitors[property].status(base) }
+  public func status(_ property: Int) -> PropertyStatus { monitors[property].status(base) }
 
   /// Encodes the monitor's state. Equal encodings give equal future verdicts, ignoring time.
   ///
@@ -48,7 +50,7 @@ extension FactBase {
     for proposition in lateFacts.map(\.proposition).sorted() { writer.put(UInt32(proposition)) }
     writer.put(UInt32(lateFacts.count))
     for view in views {
-      let isCounted = schema.propositions[view.proposition].lasting == .revocable
+      let isCounted = schema.propositions[view.proposition].lifetime == .revocable
       view.table.encodeState(isCounted: isCounted, into: &writer)
     }
   }
@@ -83,12 +85,12 @@ extension FactTable {
 }
 
 extension ParametricMonitor {
-  func status(_ base: FactBase) -> Standing {
-    Standing(
+  func status(_ base: FactBase) -> PropertyStatus {
+    PropertyStatus(
       isViolated: violation != nil,
-      isOpen: instances.instances.contains { $0.isLive && $0.openSince != nil },
+      isPending: instances.instances.contains { $0.isLive && $0.openSince != nil },
       isExercised: isExercised,
-      isUnsure: unsure != nil
+      dependsOnCollectedFacts: unsure != nil
         || base.lateFacts.contains { plan.propositions.contains($0.proposition) })
   }
 

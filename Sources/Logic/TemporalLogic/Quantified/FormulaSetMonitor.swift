@@ -1,7 +1,7 @@
 public import Determinism
 
 /// Monitors several formulas on one run, over a shared ``FactBase``.
-public struct FormulaSetMonitor<Projection: FactProjection>: FormulaJudge {
+public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitoring {
   var projection = Projection()
   var base: FactBase
   var monitors: [ParametricMonitor]
@@ -10,7 +10,7 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaJudge {
   /// The monitors with an `after` clause, and the table whose first change starts their clock.
   private let clockStarters: [(view: Int, monitor: Int)]
   private let timedMonitors: [Int]
-  private var moment = Moment(step: 0, microseconds: 0, node: 0)
+  private var moment = RunPosition(step: 0, microseconds: 0, node: 0)
   private var horizon: UInt64 = 0
   private var reported: [Bool]
 
@@ -37,28 +37,30 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaJudge {
     reported = plans.map { _ in false }
   }
 
-  public mutating func began(correct: NodeSet) {
-    projection.began(correct: correct, &base)
+  public mutating func runDidStart(correct: NodeSet) {
+    projection.runDidStart(correct: correct, &base)
     for monitor in monitors.indices { monitors[monitor].createFixedInstances(base, at: moment) }
-    settle()
+    evaluateStep()
   }
 
   public mutating func observe(
-    _ fact: Projection.Fact, _ change: FactChange, at moment: Moment
+    _ fact: Projection.Fact, _ change: FactChange, at moment: RunPosition
   ) {
     advance(to: moment)
-    projection.tell(fact, change, at: moment, &base)
+    projection.project(fact, change, at: moment, &base)
   }
 
-  public mutating func healed(core: NodeSet, within bound: UInt64, at moment: Moment) {
+  public mutating func networkDidStabilise(
+    core: NodeSet, within bound: UInt64, at moment: RunPosition
+  ) {
     advance(to: moment)
-    projection.healed(core: core, within: bound, at: moment, &base)
-    settle()
+    projection.networkDidStabilise(core: core, within: bound, at: moment, &base)
+    evaluateStep()
   }
 
-  public mutating func advance(to next: Moment) {
+  public mutating func advance(to next: RunPosition) {
     if next.step != moment.step {
-      settle()
+      evaluateStep()
       if base.hasSingleStepFacts {
         base.expireSingleStepFacts()
         // The skipped steps form one letter, in which the single-step facts are false.
@@ -72,7 +74,7 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaJudge {
     base.beginStep(next)
   }
 
-  public mutating func settle() {
+  public mutating func evaluateStep() {
     if base.isDirty { return processChanges() }
     for monitor in timedMonitors { monitors[monitor].checkDeadline(base, at: moment) }
   }
@@ -115,7 +117,7 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaJudge {
     return nil
   }
 
-  public func judge(_ property: Int, end moment: Moment) -> Judgement {
+  public func finalResult(_ property: Int, end moment: RunPosition) -> MonitorResult {
     monitors[property].finalResult(base, at: moment)
   }
 
@@ -125,34 +127,34 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaJudge {
 }
 
 /// The interface through which engines check several formulas on one run.
-public protocol FormulaJudge<Fact>: Sendable {
+public protocol FormulaSetMonitoring<Fact>: Sendable {
   associatedtype Fact
 
   /// Called before the first fact, with the set of correct nodes.
-  mutating func began(correct: NodeSet)
-  mutating func observe(_ fact: Fact, _ change: FactChange, at moment: Moment)
+  mutating func runDidStart(correct: NodeSet)
+  mutating func observe(_ fact: Fact, _ change: FactChange, at moment: RunPosition)
   /// Called when the network stabilises (GST). `bound` is the progress deadline in microseconds.
-  mutating func healed(core: NodeSet, within bound: UInt64, at moment: Moment)
+  mutating func networkDidStabilise(core: NodeSet, within bound: UInt64, at moment: RunPosition)
   /// Moves to `moment`. In a new step, the single-step facts of the previous step become false.
-  mutating func advance(to moment: Moment)
+  mutating func advance(to moment: RunPosition)
   /// Evaluates the new facts as one letter, and checks deadlines. Call after each step with facts.
-  mutating func settle()
+  mutating func evaluateStep()
   /// Returns the next unreported violation, with the index of its property.
   mutating func takeViolation() -> (property: Int, violation: Violation)?
   /// The result at the end of the run, for a property with no reported violation.
-  func judge(_ property: Int, end moment: Moment) -> Judgement
+  func finalResult(_ property: Int, end moment: RunPosition) -> MonitorResult
   var memory: MonitorMemory { get }
 
   /// Stores full tuples instead of fingerprints, as state encoding requires. Call before any fact.
-  mutating func keepRows()
+  mutating func storeFullTuples()
   /// Whether the fact can affect any property, in any state.
-  func hears(_ fact: Fact) -> Bool
+  func isRelevant(_ fact: Fact) -> Bool
   /// The single-step proposition to which the fact maps; nil if the fact has any other effect.
-  func pulse(of fact: Fact) -> Int?
+  func singleStepProposition(of fact: Fact) -> Int?
   /// Whether any formula uses the proposition.
-  func speaks(of proposition: Int) -> Bool
+  func usesProposition(_ proposition: Int) -> Bool
   /// The property's current status, ignoring time bounds.
-  func standing(_ property: Int) -> Standing
+  func status(_ property: Int) -> PropertyStatus
   /// Encodes the state that determines future verdicts, ignoring time.
   ///
   /// - Returns: Whether the encoding is complete.

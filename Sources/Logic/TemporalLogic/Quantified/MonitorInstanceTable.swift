@@ -7,7 +7,7 @@ struct MonitorInstanceTable: Sendable {
     var values: FactValues
     var state: UInt16
     /// The start of the pending obligation; nil if none is pending.
-    var openSince: Moment?
+    var openSince: RunPosition?
     /// A generation number, to detect stale entries in `pendingQueue`.
     var stamp: UInt64
     var isLive: Bool
@@ -39,7 +39,7 @@ struct MonitorInstanceTable: Sendable {
 
   /// Updates the instance at `known`, or creates an instance if `known` is -1.
   mutating func upsert(
-    _ values: FactValues, at known: Int32, state: UInt16, isOpen: Bool, _ moment: Moment
+    _ values: FactValues, at known: Int32, state: UInt16, isOpen: Bool, _ moment: RunPosition
   ) {
     var index = known
     if index < 0 {

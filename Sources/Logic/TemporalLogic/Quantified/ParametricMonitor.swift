@@ -32,7 +32,7 @@ struct ParametricMonitor: Sendable {
   // MARK: Processing facts
 
   /// Creates all instances before the first fact, if the bindings are known in advance.
-  mutating func createFixedInstances(_ base: FactBase, at moment: Moment) {
+  mutating func createFixedInstances(_ base: FactBase, at moment: RunPosition) {
     guard plan.property.hasFixedBindings else { return }
     var all = [Bindings()]
     for (variable, domain) in plan.property.domains.enumerated() {
@@ -54,7 +54,7 @@ struct ParametricMonitor: Sendable {
 
   /// Adds a new tuple to its `increasing` constraint. Must be called before atoms are evaluated.
   mutating func updateMonotonicity(
-    _ change: FactBase.TupleChange, _ trigger: ChangeTrigger, _ moment: Moment
+    _ change: FactBase.TupleChange, _ trigger: ChangeTrigger, _ moment: RunPosition
   ) {
     guard trigger.sequence >= 0, change.kind == .inserted else { return }
     if sequences[trigger.sequence].insert(change.tuple, slot: change.slot, moment.step) {
@@ -65,7 +65,8 @@ struct ParametricMonitor: Sendable {
 
   /// Steps every instance that the change can affect.
   mutating func applyChange(
-    _ change: FactBase.TupleChange, _ trigger: ChangeTrigger, _ base: FactBase, _ moment: Moment
+    _ change: FactBase.TupleChange, _ trigger: ChangeTrigger, _ base: FactBase,
+    _ moment: RunPosition
   ) {
     var bindings = Bindings()
     guard unify(trigger.pattern, with: change.tuple, &bindings) else { return }
@@ -112,7 +113,9 @@ struct ParametricMonitor: Sendable {
   }
 
   /// Steps every stored instance that agrees with a partial binding.
-  private mutating func stepInstances(matching some: Bindings, _ base: FactBase, _ moment: Moment) {
+  private mutating func stepInstances(
+    matching some: Bindings, _ base: FactBase, _ moment: RunPosition
+  ) {
     if instances.count == 0 { return }
     for instance in instances.instances where instance.isLive {
       let isLike = (0..<plan.property.quantifiedCount).allSatisfy {
@@ -123,7 +126,7 @@ struct ParametricMonitor: Sendable {
   }
 
   /// Re-evaluates all bindings after a parameter changed.
-  mutating func reevaluateAllBindings(_ base: FactBase, _ moment: Moment) {
+  mutating func reevaluateAllBindings(_ base: FactBase, _ moment: RunPosition) {
     stepInstances(matching: Bindings(), base, moment)
     for pattern in plan.generators
     where !plan.property.hasFixedBindings && !base.views[pattern.view].storesOnlyFingerprints {
@@ -154,7 +157,9 @@ struct ParametricMonitor: Sendable {
     return values
   }
 
-  private mutating func stepInstance(for bindings: Bindings, _ base: FactBase, _ moment: Moment) {
+  private mutating func stepInstance(
+    for bindings: Bindings, _ base: FactBase, _ moment: RunPosition
+  ) {
     if violation != nil { return }
     let values = tuple(bindings)
     let offset = instances.find(values)
@@ -176,7 +181,7 @@ struct ParametricMonitor: Sendable {
     if let keeps = plan.boundedAlways {
       return stepBoundedAlways(bindings, letter, keeps, base, moment)
     }
-    let after = plan.table.after(before, letter)
+    let after = plan.table.successor(before, letter)
     if let premise = plan.premise, !isExercised, premise[Int(letter)] {
       isExercised = plan.after == nil || armedAt != nil
     }
@@ -195,7 +200,7 @@ struct ParametricMonitor: Sendable {
   /// Steps `G (p -> G[<=t] q)`. In state 1, p holds. In state 2, p became false at most t ago.
   private mutating func stepBoundedAlways(
     _ bindings: Bindings, _ letter: UInt64, _ letters: BoundedAlwaysTables, _ base: FactBase,
-    _ moment: Moment
+    _ moment: RunPosition
   ) {
     let values = tuple(bindings)
     var offset = instances.find(values)
@@ -228,7 +233,7 @@ struct ParametricMonitor: Sendable {
   // MARK: Time bounds
 
   /// Starts the time bound. Called when the pattern of the `after` clause holds.
-  mutating func startDeadlineClock(at moment: Moment) {
+  mutating func startDeadlineClock(at moment: RunPosition) {
     if armedAt != nil { return }
     armedAt = moment.microseconds
     if instances.oldestPending() != nil { isExercised = true }
@@ -236,7 +241,7 @@ struct ParametricMonitor: Sendable {
 
   /// Records a violation if the oldest obligation has missed its deadline. Call before applying new
   /// facts, so that a late fact does not fulfil the obligation.
-  mutating func checkDeadline(_ base: FactBase, at moment: Moment) {
+  mutating func checkDeadline(_ base: FactBase, at moment: RunPosition) {
     if plan.boundedAlways != nil { return removeExpiredInstances(base, moment) }
     guard violation == nil, let span = plan.span, let armedAt,
       let limit = boundInMicroseconds(span, base),
@@ -249,7 +254,7 @@ struct ParametricMonitor: Sendable {
   }
 
   /// Removes the instances of `G[<=t]` whose time bound has passed.
-  private mutating func removeExpiredInstances(_ base: FactBase, _ moment: Moment) {
+  private mutating func removeExpiredInstances(_ base: FactBase, _ moment: RunPosition) {
     guard let span = plan.span, let limit = boundInMicroseconds(span, base) else { return }
     while let oldest = instances.oldestPending(), let since = oldest.openSince,
       moment.microseconds > since.microseconds + limit
@@ -268,32 +273,32 @@ struct ParametricMonitor: Sendable {
   // MARK: Result
 
   /// The property's result at the end of a run.
-  func finalResult(_ base: FactBase, at moment: Moment) -> Judgement {
+  func finalResult(_ base: FactBase, at moment: RunPosition) -> MonitorResult {
     var end = self
     end.checkDeadline(base, at: moment)
-    if let violation = end.violation { return Judgement(.violated, violation: violation) }
+    if let violation = end.violation { return MonitorResult(.violated, violation: violation) }
     if let unsure {
-      return Judgement(
+      return MonitorResult(
         .inconclusive, obligation: "step \(unsure) depends on garbage-collected facts")
     }
     if let late = base.lateFacts.first(where: { plan.propositions.contains($0.proposition) }) {
-      return Judgement(
+      return MonitorResult(
         .inconclusive,
         obligation: "step \(late.step) refers to slot \(late.slot), which was garbage-collected")
     }
-    if plan.after != nil, armedAt == nil { return Judgement(.vacuous) }
+    if plan.after != nil, armedAt == nil { return MonitorResult(.vacuous) }
     if plan.boundedAlways == nil, let oldest = end.instances.oldestPending(),
       let since = oldest.openSince
     {
       let formatter = ViolationFormatter(plan, base, sequences)
-      var result = Judgement(
+      var result = MonitorResult(
         .presumablyViolated,
         obligation: formatter.describeObligation(bindings(oldest.values), since: since, at: moment))
-      result.openSince = since.microseconds
+      result.pendingSince = since.microseconds
       return result
     }
     let isUnconditional =
       plan.property.hasFixedBindings && plan.premise == nil && plan.sequences.isEmpty
-    return Judgement(isExercised || isUnconditional ? .holds : .vacuous)
+    return MonitorResult(isExercised || isUnconditional ? .holds : .vacuous)
   }
 }

@@ -135,7 +135,7 @@ extension SourceText {
 extension ParsedProperty {
   /// Warnings about likely mistakes. The analysis treats the atoms as independent.
   var warnings: [Diagnostic] {
-    guard let check = FormulaCheck(formula, in: store) else { return [] }
+    guard let check = FormulaAnalysis(formula, in: store) else { return [] }
     return check.diagnostics(of: formula, in: store, text, at: range)
   }
 }

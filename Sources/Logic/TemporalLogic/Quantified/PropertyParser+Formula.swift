@@ -95,9 +95,10 @@ extension PropertyParser {
       cursor += 1
       return value ? FormulaStore.true : FormulaStore.false
     case .open:
-      guard depth < FormulaParser.deepest else {
+      guard depth < FormulaParser.maxParenthesisDepth else {
         throw makeError(
-          token.range, "the parentheses are nested more than \(FormulaParser.deepest) deep", nil,
+          token.range,
+          "the parentheses are nested more than \(FormulaParser.maxParenthesisDepth) deep", nil,
           .formulaTooLarge)
       }
       cursor += 1

@@ -5,7 +5,7 @@ extension PropertyParser {
   /// Parses the optional `(field: value, …)` after a proposition's name.
   mutating func parsePattern(_ name: String, at range: Range<Int>) throws(ParseError) -> FactPattern
   {
-    guard let number = schema.number(of: name) else {
+    guard let number = schema.propositionIndex(of: name) else {
       let names = schema.propositions.map(\.name) + definitions.map(\.name)
       throw makeError(
         range, "there is no proposition '\(name)'",
@@ -71,7 +71,7 @@ extension PropertyParser {
       }
       cursor += 1
       var base = FactBase(FactSchema([]), views: [])
-      return .constant(base.name(text))
+      return .constant(base.internName(text))
     case .name(let name):
       cursor += 1
       guard let known = scope.last(where: { $0.name == name }) else {

@@ -86,11 +86,11 @@ struct PropertyParser {
   }
 
   private static func checkLength(_ text: SourceText, _ what: String) -> Diagnostic? {
-    if text.bytes.count <= FormulaParser.longest { return nil }
+    if text.bytes.count <= FormulaParser.maxBytes { return nil }
     return Diagnostic(
       in: text, at: 0..<1, code: LogicDiagnostic.formulaTooLarge,
       message: "the \(what) \(text.bytes.count) bytes",
-      hint: "at most \(FormulaParser.longest) are read")
+      hint: "at most \(FormulaParser.maxBytes) are read")
   }
 
   var token: Token { tokens[cursor] }
@@ -166,7 +166,8 @@ struct PropertyParser {
     cursor += 1
     let start = token.range
     let name = try parseName("the name of a definition")
-    if definitions.contains(where: { $0.name == name }) || schema.number(of: name) != nil {
+    if definitions.contains(where: { $0.name == name }) || schema.propositionIndex(of: name) != nil
+    {
       throw makeError(start, "'\(name)' is already defined", "choose another name")
     }
     var parameters: [String] = []
@@ -238,7 +239,7 @@ struct PropertyParser {
     let inner = token.range.lowerBound
     let formula = try parseInfixChain(depth: 0)
     if let ambiguous { throw ParseError(diagnostic: ambiguous) }
-    if store.depth(of: formula) > FormulaParser.maxNested {
+    if store.depth(of: formula) > FormulaParser.maxOperatorDepth {
       throw makeError(start..<start + 1, "the operators are nested too deep", nil)
     }
     let end = max(inner + 1, tokens[max(cursor - 1, 0)].range.upperBound)

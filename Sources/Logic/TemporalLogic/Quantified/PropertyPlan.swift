@@ -113,7 +113,7 @@ struct ShortCircuitTable: Sendable {
         let letter = number ^ 1 << length
         if length == atoms {
           settled[first + number] =
-            Int(table.after(UInt16(state), UInt64(letter))) == state && premise?[letter] != true
+            Int(table.successor(UInt16(state), UInt64(letter))) == state && premise?[letter] != true
         } else {
           let longer = 2 << length | letter
           let other = longer | 1 << length

@@ -42,7 +42,7 @@ struct PropertyPlanner {
         "the formula is too large to monitor, or has a future operator inside a past operator",
         "a monitor takes at most 12 propositions; split the property")
     }
-    if text.table == nil, let check = FormulaCheck(text.formula, in: text.store),
+    if text.table == nil, let check = FormulaAnalysis(text.formula, in: text.store),
       check.isStutterInvariant == false
     {
       return failure(
@@ -239,9 +239,9 @@ struct PropertyPlanner {
         value.map { (letter >> UInt64(offset) & 1 == 1) == $0 } ?? true
       }
     }
-    let rest = table.after(table.initial, letters[0])
+    let rest = table.successor(table.initial, letters[0])
     let stays = letters.allSatisfy {
-      table.after(table.initial, $0) == rest && table.after(rest, $0) == rest
+      table.successor(table.initial, $0) == rest && table.successor(rest, $0) == rest
     }
     return stays && !table.verdict(rest).isFinal ? rest : nil
   }
@@ -254,11 +254,11 @@ struct PropertyPlanner {
     var isRisingOnly = false
     if case .member(let lookup) = plan {
       let proposition = tableLayout.views[lookup.pattern.view].proposition
-      isRisingOnly = tableLayout.schema.propositions[proposition].lasting == .latched
+      isRisingOnly = tableLayout.schema.propositions[proposition].lifetime == .latched
     }
     return (0..<UInt64(1) << UInt64(table.atoms.count)).contains { letter in
       if isRisingOnly, letter & bit != 0 { return false }
-      return table.after(rest, letter) == rest && table.after(rest, letter ^ bit) != rest
+      return table.successor(rest, letter) == rest && table.successor(rest, letter ^ bit) != rest
     }
   }
 
@@ -303,11 +303,12 @@ struct PropertyPlanner {
   private func boundedAlwaysTables(_ table: MonitorTable) -> BoundedAlwaysTables? {
     let store = text.store
     guard text.bound?.op == .always else { return nil }
-    let goal = store.left(store.right(store.left(text.formula)))
+    let goal = store.leftOperand(store.rightOperand(store.leftOperand(text.formula)))
     let letters = 0..<UInt64(1) << UInt64(table.atoms.count)
     return BoundedAlwaysTables(
       premise: letters.map {
-        store.isTrue(store.left(store.left(text.formula)), letter: $0, of: table.atoms)
+        store.isTrue(
+          store.leftOperand(store.leftOperand(text.formula)), letter: $0, of: table.atoms)
       }, goal: letters.map { store.isTrue(goal, letter: $0, of: table.atoms) })
   }
 
@@ -316,10 +317,10 @@ struct PropertyPlanner {
     let store = text.store
     var (waiting, premises) = ([text.formula], [FormulaID]())
     while let formula = waiting.popLast() {
-      switch store.form(formula) {
+      switch store.topOperator(formula) {
       case .always, .and: waiting += store.operands(formula)
-      case .implies where store.isBoolean(store.left(formula)):
-        premises.append(store.left(formula))
+      case .implies where store.isBoolean(store.leftOperand(formula)):
+        premises.append(store.leftOperand(formula))
       default: return nil
       }
     }
@@ -333,32 +334,34 @@ struct PropertyPlanner {
 extension FormulaStore {
   /// Whether the formula is `F q`, `G (p -> F q)` or `G (p -> G q)`, with Boolean p and q.
   fileprivate func supportsTimeBound(_ formula: FormulaID, by inner: Operator) -> Bool {
-    switch form(formula) {
-    case .eventually: inner == .eventually && isBoolean(left(formula))
+    switch topOperator(formula) {
+    case .eventually: inner == .eventually && isBoolean(leftOperand(formula))
     case .always:
-      form(left(formula)) == .implies && isBoolean(left(left(formula)))
-        && form(right(left(formula))) == inner && isBoolean(left(right(left(formula))))
+      topOperator(leftOperand(formula)) == .implies && isBoolean(leftOperand(leftOperand(formula)))
+        && topOperator(rightOperand(leftOperand(formula))) == inner
+        && isBoolean(leftOperand(rightOperand(leftOperand(formula))))
     default: false
     }
   }
 
   /// Evaluates a Boolean formula. Bit i of `letter` is the value of `names[i]`.
   func isTrue(_ formula: FormulaID, letter: UInt64, of names: [String]) -> Bool {
-    switch form(formula) {
+    switch topOperator(formula) {
     case .true: true
     case .false: false
     case .atom:
-      names.firstIndex(of: atoms[atomNumber(formula) ?? 0]).map { letter >> UInt64($0) & 1 == 1 }
+      names.firstIndex(of: atoms[atomIndex(formula) ?? 0]).map { letter >> UInt64($0) & 1 == 1 }
         ?? false
-    case .not: !isTrue(left(formula), letter: letter, of: names)
+    case .not: !isTrue(leftOperand(formula), letter: letter, of: names)
     case .and: operands(formula).allSatisfy { isTrue($0, letter: letter, of: names) }
     case .or: operands(formula).contains { isTrue($0, letter: letter, of: names) }
     case .xor, .iff:
-      (isTrue(left(formula), letter: letter, of: names)
-        == isTrue(right(formula), letter: letter, of: names)) == (form(formula) == .iff)
+      (isTrue(leftOperand(formula), letter: letter, of: names)
+        == isTrue(rightOperand(formula), letter: letter, of: names))
+        == (topOperator(formula) == .iff)
     case .implies:
-      !isTrue(left(formula), letter: letter, of: names)
-        || isTrue(right(formula), letter: letter, of: names)
+      !isTrue(leftOperand(formula), letter: letter, of: names)
+        || isTrue(rightOperand(formula), letter: letter, of: names)
     default: false
     }
   }

@@ -15,7 +15,7 @@ struct ViolationFormatter {
 
   /// Describes a safety violation: each atom's value, with the facts behind it.
   func safetyViolation(
-    _ bindings: Bindings, _ letter: UInt64, at moment: Moment
+    _ bindings: Bindings, _ letter: UInt64, at moment: RunPosition
   ) -> Violation {
     var steps: [UInt64] = []
     let parts = plan.atoms.indices.map { index -> String in
@@ -60,7 +60,9 @@ struct ViolationFormatter {
   }
 
   /// Describes a missed deadline.
-  func deadlineViolation(_ bindings: Bindings, since: Moment, limit: UInt64, at moment: Moment)
+  func deadlineViolation(
+    _ bindings: Bindings, since: RunPosition, limit: UInt64, at moment: RunPosition
+  )
     -> Violation
   {
     Violation(
@@ -69,11 +71,15 @@ struct ViolationFormatter {
   }
 
   /// Describes a pending obligation and its age.
-  func describeObligation(_ bindings: Bindings, since: Moment, at moment: Moment) -> String {
+  func describeObligation(_ bindings: Bindings, since: RunPosition, at moment: RunPosition)
+    -> String
+  {
     describePending(bindings, since, moment)
   }
 
-  private func describePending(_ bindings: Bindings, _ since: Moment, _ moment: Moment) -> String {
+  private func describePending(_ bindings: Bindings, _ since: RunPosition, _ moment: RunPosition)
+    -> String
+  {
     let age = moment.microseconds - min(since.microseconds, moment.microseconds)
     return
       "\(describeBindings(bindings))\(plan.property.bodyText) is open since step \(since.step) at "

@@ -5,11 +5,11 @@ public import Diagnostics
 /// Prefix operators bind tightest. The ``Dialect`` sets the precedence of infix operators.
 public struct FormulaParser {
   /// The maximum length of a formula, in bytes.
-  public static let longest = 1 << 20
+  public static let maxBytes = 1 << 20
   /// The maximum nesting depth of parentheses.
-  public static let deepest = 256
+  public static let maxParenthesisDepth = 256
   /// The maximum nesting depth of operators. A chain of `&`, or of `|`, counts as one level.
-  public static let maxNested = 1_000
+  public static let maxOperatorDepth = 1_000
 
   private let text: SourceText
   private let dialect: Dialect
@@ -62,7 +62,9 @@ public struct FormulaParser {
     var parser = FormulaParser(text, dialect, isLenient: isLenient, keepsNames: keepsNames, store)
     do throws(ParseError) {
       var formula = try parser.parseFormula()
-      if dialect == .spot { formula = parser.store.rebuilt(formula) { $0.makeSimplified($1, $2) } }
+      if dialect == .spot {
+        formula = parser.store.rebuildBottomUp(formula) { $0.makeSimplified($1, $2) }
+      }
       store = parser.store
       return (formula, parser.warnings)
     } catch {
@@ -87,18 +89,18 @@ public struct FormulaParser {
   }
 
   private static func checkLength(_ text: SourceText) -> Diagnostic? {
-    if text.bytes.count <= longest { return nil }
+    if text.bytes.count <= maxBytes { return nil }
     return Diagnostic(
       in: text, at: 0..<1, code: LogicDiagnostic.formulaTooLarge,
-      message: "the formula has \(text.bytes.count) bytes", hint: "at most \(longest) are read")
+      message: "the formula has \(text.bytes.count) bytes", hint: "at most \(maxBytes) are read")
   }
 
   private mutating func parseFormula() throws(ParseError) -> FormulaID {
     let formula = try parseInfixChain(depth: 0).formula
     if token.kind != .end { throw unexpectedTokenError("an operator or the end") }
     if let ambiguous { throw ParseError(diagnostic: ambiguous) }
-    if store.depth(of: formula) > Self.maxNested {
-      throw tooDeepError(0..<1, "operators", Self.maxNested)
+    if store.depth(of: formula) > Self.maxOperatorDepth {
+      throw tooDeepError(0..<1, "operators", Self.maxOperatorDepth)
     }
     return formula
   }
@@ -160,8 +162,8 @@ public struct FormulaParser {
       cursor += 1
       result = recordSubformula(value ? FormulaStore.true : FormulaStore.false, range)
     case .open:
-      guard depth < Self.deepest else {
-        throw tooDeepError(token.range, "parentheses", Self.deepest)
+      guard depth < Self.maxParenthesisDepth else {
+        throw tooDeepError(token.range, "parentheses", Self.maxParenthesisDepth)
       }
       cursor += 1
       result = try parseInfixChain(depth: depth + 1)
@@ -200,14 +202,14 @@ public struct FormulaParser {
           in: text, at: sign, code: LogicDiagnostic.badFormula,
           message: "the range ends before it begins"))
     }
-    if last > Self.maxNested { throw tooDeepError(sign, "operators", Self.maxNested) }
+    if last > Self.maxOperatorDepth { throw tooDeepError(sign, "operators", Self.maxOperatorDepth) }
     // The store shares the copies, but nested bounds multiply the printed text.
     size += operandSize * (last - bound.first)
-    if size > Self.longest {
+    if size > Self.maxBytes {
       throw ParseError(
         diagnostic: Diagnostic(
           in: text, at: sign, code: LogicDiagnostic.formulaTooLarge,
-          message: "the bounds expand to more than \(Self.longest) operators"))
+          message: "the bounds expand to more than \(Self.maxBytes) operators"))
     }
     var result = bound.last == nil ? applyOperator(bound.op, at: sign, to: [operand]) : operand
     for position in (0..<last).reversed() {

@@ -34,12 +34,12 @@ extension FormulaStore {
   }
 
   private func printItems(of id: FormulaID, _ style: TextStyle) -> [PrintItem] {
-    let op = form(id)
-    if let number = atomNumber(id) { return [.words(Self.quoted(atoms[number]))] }
+    let op = topOperator(id)
+    if let number = atomIndex(id) { return [.words(Self.quoted(atoms[number]))] }
     if op.arity == 0 { return [.words(op == .true ? "1" : "0")] }
     let sign = Self.operatorSymbol(op)
     if op.arity == 1 {
-      let part = left(id)
+      let part = leftOperand(id)
       switch style {
       case .full: return [.words(sign + "("), .formula(part), .words(")")]
       case .spin, .readable:
@@ -58,11 +58,12 @@ extension FormulaStore {
   }
 
   private func parenthesisedIfNeeded(_ part: FormulaID, _ style: TextStyle) -> [PrintItem] {
-    let op = form(part)
+    let op = topOperator(part)
     let isBare =
       switch style {
       case .readable: op.arity <= 1
-      case .spin, .full: op.arity == 0 || op == .not && self.form(left(part)).arity == 0
+      case .spin, .full:
+        op.arity == 0 || op == .not && self.topOperator(leftOperand(part)).arity == 0
       }
     return isBare ? [.formula(part)] : [.words("("), .formula(part), .words(")")]
   }

@@ -92,6 +92,6 @@ struct InfixChain {
 
   /// Flattens nested `&` and `|`, so that associativity does not count as a difference.
   private static func flattened(_ root: FormulaID, _ store: inout FormulaStore) -> FormulaID {
-    store.rebuilt(root) { store, op, parts in store.make(op, parts) }
+    store.rebuildBottomUp(root) { store, op, parts in store.make(op, parts) }
   }
 }

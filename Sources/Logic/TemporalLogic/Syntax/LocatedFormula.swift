@@ -34,7 +34,7 @@ public struct LocatedFormula: Sendable {
         index == number
           ? other
           : operands.isEmpty
-            ? occurrence.formula : store.make(store.form(occurrence.formula), operands))
+            ? occurrence.formula : store.make(store.topOperator(occurrence.formula), operands))
     }
     return result[result.count - 1]
   }

@@ -18,7 +18,7 @@ public struct Word: Hashable, Sendable {
   ///   - text: The text to parse.
   ///   - names: The formula's atoms. An unquoted atom such as `proc.cs` is rejected, not split.
   /// - Returns: Nil if the text is malformed.
-  public static func letters(_ text: String, among names: [String] = []) -> [[String]]? {
+  public static func parseLetters(_ text: String, among names: [String] = []) -> [[String]]? {
     if text.isEmpty { return [] }
     let (dot, plus) = (UInt8(ascii: "."), UInt8(ascii: "+"))
     // Append a dot, so that a separator follows every name.
@@ -58,8 +58,8 @@ public struct Word: Hashable, Sendable {
       && name.utf8.allSatisfy { Lexer.isLetter($0) || Lexer.isDigit($0) }
   }
 
-  /// Formats letters in the syntax of ``letters(_:among:)``.
-  public static func text(_ letters: [[String]]) -> String {
+  /// Formats letters in the syntax of ``parseLetters(_:among:)``.
+  public static func formatLetters(_ letters: [[String]]) -> String {
     letters.map { $0.isEmpty ? "-" : $0.map(quotedIfNeeded).joined(separator: "+") }.joined(
       separator: ".")
   }

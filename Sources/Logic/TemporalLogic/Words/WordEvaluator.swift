@@ -9,7 +9,7 @@ import Determinism
 /// - Source: Markey and Schnoebelen, *Model checking a path* (CONCUR 2003), §4.
 public struct WordEvaluator: Sendable {
   /// The semantics of `X p` at the last position of a finite word.
-  public enum NextReading: Sendable {
+  public enum NextSemantics: Sendable {
     /// `X p` is false at the last position.
     case strong
     /// `X p` is true at the last position.
@@ -22,18 +22,19 @@ public struct WordEvaluator: Sendable {
   public let positions: Int
   /// The position that follows the last position; nil for a finite word.
   public let loop: Int?
-  private let reading: NextReading
+  private let reading: NextSemantics
   /// The offset of each subformula's row in `values`, indexed by formula ID.
   private var rows: [Int32]
   private var values: [Bool]
 
   /// - Precondition: The word is not empty.
   public init(
-    _ formula: FormulaID, in store: FormulaStore, on word: Word, next reading: NextReading = .strong
+    _ formula: FormulaID, in store: FormulaStore, on word: Word,
+    next reading: NextSemantics = .strong
   ) {
     precondition(word.count > 0, "an empty word has no positions")
     self.reading = reading
-    parts = store.parts(of: formula)
+    parts = store.subformulas(of: formula)
     rows = Array(repeating: -1, count: Int(formula.index) + 1)
     var letters = word.prefix
     if word.cycle.isEmpty {
@@ -59,7 +60,7 @@ public struct WordEvaluator: Sendable {
     var atomValues = [[Bool]](repeating: [], count: store.atoms.count)
     var numbers = OrderedMap<String, Int>()
     for part in parts {
-      guard let number = store.atomNumber(part) else { continue }
+      guard let number = store.atomIndex(part) else { continue }
       numbers[store.atoms[number]] = number
       atomValues[number] = Array(repeating: false, count: letters.count)
     }
@@ -72,8 +73,9 @@ public struct WordEvaluator: Sendable {
   }
 
   /// The number of truth values that an evaluation computes: subformulas × positions.
-  public static func size(of formula: FormulaID, in store: FormulaStore, on word: Word) -> Int {
-    let parts = store.parts(of: formula)
+  public static func tableSize(of formula: FormulaID, in store: FormulaStore, on word: Word) -> Int
+  {
+    let parts = store.subformulas(of: formula)
     return parts.count * (word.prefix.count + word.cycle.count * (pastDepth(parts, store) + 1))
   }
 
@@ -90,7 +92,7 @@ public struct WordEvaluator: Sendable {
     var depths = [Int](repeating: 0, count: Int(parts[parts.count - 1].index) + 1)
     for part in parts {
       let deepest = store.operands(part).map { depths[Int($0.index)] }.max() ?? 0
-      depths[Int(part.index)] = deepest + (store.form(part).isPast ? 1 : 0)
+      depths[Int(part.index)] = deepest + (store.topOperator(part).isPast ? 1 : 0)
     }
     return depths[depths.count - 1]
   }
@@ -98,13 +100,13 @@ public struct WordEvaluator: Sendable {
   private func truthValues(
     of part: FormulaID, _ store: FormulaStore, _ atomValues: [[Bool]]
   ) -> [Bool] {
-    let op = store.form(part)
+    let op = store.topOperator(part)
     switch op {
     case .true, .false: return tabulate { _ in op == .true }
     case .atom:
-      return atomValues[store.atomNumber(part) ?? 0]
+      return atomValues[store.atomIndex(part) ?? 0]
     case .not:
-      let operand = rowOffset(store.left(part))
+      let operand = rowOffset(store.leftOperand(part))
       return tabulate { !values[operand + $0] }
     case .and, .or:
       let operands = store.operands(part).map(rowOffset)
@@ -114,23 +116,25 @@ public struct WordEvaluator: Sendable {
           : operands.contains { values[$0 + position] }
       }
     case .xor, .implies, .iff:
-      let (left, right) = (rowOffset(store.left(part)), rowOffset(store.right(part)))
+      let (left, right) = (rowOffset(store.leftOperand(part)), rowOffset(store.rightOperand(part)))
       return tabulate { position in
         let (lhs, rhs) = (values[left + position], values[right + position])
         return op == .implies ? !lhs || rhs : (lhs == rhs) == (op == .iff)
       }
     case .next, .strongNext, .weakNext:
-      let operand = rowOffset(store.left(part))
+      let operand = rowOffset(store.leftOperand(part))
       return tabulate { nextPosition($0).map { values[operand + $0] } ?? nextHoldsAtEnd(op) }
     case .previous, .weakPrevious:
-      let operand = rowOffset(store.left(part))
+      let operand = rowOffset(store.leftOperand(part))
       return tabulate { $0 == 0 ? op == .weakPrevious : values[operand + $0 - 1] }
     case .eventually, .always, .until, .weakUntil, .release, .strongRelease:
-      let right = store.operands(part).count == 2 ? store.right(part) : store.left(part)
-      return evaluateFuture(op, rowOffset(store.left(part)), rowOffset(right))
+      let right =
+        store.operands(part).count == 2 ? store.rightOperand(part) : store.leftOperand(part)
+      return evaluateFuture(op, rowOffset(store.leftOperand(part)), rowOffset(right))
     case .once, .historically, .since, .triggered:
-      let right = store.operands(part).count == 2 ? store.right(part) : store.left(part)
-      return evaluatePast(op, rowOffset(store.left(part)), rowOffset(right))
+      let right =
+        store.operands(part).count == 2 ? store.rightOperand(part) : store.leftOperand(part)
+      return evaluatePast(op, rowOffset(store.leftOperand(part)), rowOffset(right))
     }
   }
 

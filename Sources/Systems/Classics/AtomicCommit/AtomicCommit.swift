@@ -33,7 +33,7 @@ public enum AtomicCommit: System {
       } + [.init(group: "coordinator", index: 0, node: coordinator)])
   }
 
-  public static let properties = PropertyBook<CommitProjection>(
+  public static let properties = PropertyFile<CommitProjection>(
     SourceText(
       name: "AtomicCommit.properties",
       text: """
@@ -89,10 +89,10 @@ public struct CommitProjection: FactProjection {
 
   public init() {}
 
-  public mutating func tell(
-    _ fact: CommitFact, _ change: FactChange, at moment: Moment, _ base: inout FactBase
+  public mutating func project(
+    _ fact: CommitFact, _ change: FactChange, at moment: RunPosition, _ base: inout FactBase
   ) {
-    base.tell(Int(fact.label), FactValues(UInt64(fact.manager)))
+    base.insert(Int(fact.label), FactValues(UInt64(fact.manager)))
   }
 
   public func encodeState(into writer: inout CanonicalWriter) -> Bool { true }

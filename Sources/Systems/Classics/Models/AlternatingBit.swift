@@ -108,7 +108,7 @@ public struct AlternatingBit: CompiledModel {
   }
 
   @inlinable
-  public func letter(of row: Span<UInt32>) -> UInt64 {
+  public func truePropositions(in row: Span<UInt32>) -> UInt64 {
     (row[0] >> 6 & 1 == 0 ? 1 : 0) | (row[0] >> 3 & 3 == 0 ? 2 : 0)
   }
 

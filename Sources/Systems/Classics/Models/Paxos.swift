@@ -100,7 +100,7 @@ public struct Paxos: CompiledModel {
   }
 
   @inlinable
-  public func letter(of row: Span<UInt32>) -> UInt64 {
+  public func truePropositions(in row: Span<UInt32>) -> UInt64 {
     var chosen: [Bool] = [false, false]
     for ballot in 0..<ballots {
       for value in 1...2 {

@@ -7,12 +7,12 @@ import TemporalLogic
 @frozen
 public struct Peterson: CompiledModel {
   /// A planted bug: a process enters the critical section without waiting for its turn.
-  public let isImpatient: Bool
+  public let skipsWaiting: Bool
   /// Weak fairness for each process that has left its non-critical section.
   public let fairness: [ActionFairness]
 
-  public init(isImpatient: Bool = false, isFair: Bool = true) {
-    self.isImpatient = isImpatient
+  public init(skipsWaiting: Bool = false, isFair: Bool = true) {
+    self.skipsWaiting = skipsWaiting
     fairness =
       isFair
       ? [
@@ -53,7 +53,7 @@ public struct Peterson: CompiledModel {
           $0[process] = 2
           $0[2] = UInt32(other)
         }
-      case 2 where row[other] == 0 || row[2] == UInt32(process) || isImpatient:
+      case 2 where row[other] == 0 || row[2] == UInt32(process) || skipsWaiting:
         buffer.emit(2 * process + 1, copying: row) { $0[process] = 3 }
       case 3: buffer.emit(2 * process + 1, copying: row) { $0[process] = 0 }
       default: break
@@ -62,7 +62,7 @@ public struct Peterson: CompiledModel {
   }
 
   @inlinable
-  public func letter(of row: Span<UInt32>) -> UInt64 {
+  public func truePropositions(in row: Span<UInt32>) -> UInt64 {
     var letter: UInt64 = 0
     for process in 0..<2 {
       if row[process] == 1 || row[process] == 2 { letter |= 1 << UInt64(process) }

@@ -18,7 +18,7 @@ public struct Philosophers: CompiledModel {
   }
 
   /// Returns the model with a fairness constraint for each philosopher.
-  public func fair(_ strength: Fairness.Strength) -> Philosophers {
+  public func withFairness(_ strength: Fairness.Strength) -> Philosophers {
     var fair = self
     fair.fairness = (0..<seats).map {
       ActionFairness(
@@ -82,7 +82,7 @@ public struct Philosophers: CompiledModel {
   }
 
   @inlinable
-  public func letter(of row: Span<UInt32>) -> UInt64 {
+  public func truePropositions(in row: Span<UInt32>) -> UInt64 {
     var letter: UInt64 = 0
     for philosopher in 0..<UInt64(seats) where row[0] >> UInt32(2 * philosopher) & 3 == 2 {
       letter |= 1 | 1 << (philosopher + 1)
@@ -92,8 +92,8 @@ public struct Philosophers: CompiledModel {
 
   /// Each philosopher has three actions and one fairness constraint. No action stutters.
   @inlinable
-  public func demands(
-    ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
+  public func fairActions(
+    takenBy action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> UInt64 {
     fairness.isEmpty ? 0 : 1 << UInt64(action / 3)
   }

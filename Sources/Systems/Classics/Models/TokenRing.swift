@@ -80,7 +80,7 @@ public struct TokenRing: CompiledModel {
   }
 
   @inlinable
-  public func letter(of row: Span<UInt32>) -> UInt64 {
+  public func truePropositions(in row: Span<UInt32>) -> UInt64 {
     var tokens: UInt64 = 0
     for machine in 0..<machines where hasToken(machine, row) { tokens |= 1 << UInt64(machine) }
     return (tokens == 0 ? 0 : 1) | (tokens.nonzeroBitCount == 1 ? 2 : 0) | tokens << 2

@@ -82,7 +82,7 @@ public struct TwoPhaseCommit: CompiledModel {
   }
 
   @inlinable
-  public func letter(of row: Span<UInt32>) -> UInt64 {
+  public func truePropositions(in row: Span<UInt32>) -> UInt64 {
     let mask: UInt32 = 0x55555 & (1 << (2 * UInt32(managers)) - 1)
     let low = row[0] & mask
     let high = row[0] >> 1 & mask
@@ -116,8 +116,8 @@ public struct TwoPhaseCommit: CompiledModel {
     (row[0], row[1]) = (states, messages)
   }
 
-  public func demands(
-    ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
+  public func fairActions(
+    takenBy action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> UInt64 {
     if fairness.isEmpty || row[0] == next[0] && row[1] == next[1] { return 0 }
     return TwoPhaseCommitShared.fairnessBit(of: action, managers: managers)

@@ -29,7 +29,7 @@ public struct TwoPhaseCommitBag: CompiledModel {
   public var actions: [String] { TwoPhaseCommitShared.actions(managers: managers) }
   public var propositions: [String] { ["consistent", "allCommitted", "allAborted", "settled"] }
   public var properties: [ModelProperty] { TwoPhaseCommit.properties }
-  public var mayEnd: Bool { true }
+  public var mayTerminate: Bool { true }
 
   public func appendInitialStates(to buffer: inout SuccessorBuffer) { buffer.emit(0, [0, 0, 0]) }
 
@@ -80,12 +80,12 @@ public struct TwoPhaseCommitBag: CompiledModel {
     }
   }
 
-  public func letter(of row: Span<UInt32>) -> UInt64 {
-    TwoPhaseCommit(managers: managers, isFair: false).letter(of: row)
+  public func truePropositions(in row: Span<UInt32>) -> UInt64 {
+    TwoPhaseCommit(managers: managers, isFair: false).truePropositions(in: row)
   }
 
-  public func demands(
-    ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>
+  public func fairActions(
+    takenBy action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> UInt64 {
     fairness.isEmpty ? 0 : TwoPhaseCommitShared.fairnessBit(of: action, managers: managers)
   }

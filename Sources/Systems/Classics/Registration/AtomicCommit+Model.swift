@@ -14,7 +14,7 @@ extension AtomicCommit {
   ) -> ClusterSystem {
     var setting = ClusterSetting(
       cluster(managers: managers, preparedNeeded: preparedNeeded),
-      Cryptographer(mode: .ideal, seed: 0), bounds, textOfNode: describe)
+      CryptoProvider(mode: .ideal, seed: 0), bounds, describeNode: describe)
     setting.isFair = isFair
     setting.interchangeable = [NodeSet(0..<managers)]
     setting.propositions = [

@@ -10,7 +10,8 @@ extension ModelEntry {
     tokenRing, raft, raftMembership,
   ]
 
-  private static let managers = ModelBound("managers", 2...9, usual: 3, about: "resource managers")
+  private static let managers = ModelBound(
+    "managers", 2...9, defaultValue: 3, about: "resource managers")
 
   private static let commitVariants = [
     ModelVariant("fair", about: "the protocol, with weak fairness"),
@@ -21,7 +22,7 @@ extension ModelEntry {
 
   static let twoPhaseCommit = ModelEntry(
     "two-phase-commit", about: "two-phase commit; the network is a set of messages", network: "set",
-    bounds: [managers], variants: commitVariants, engine: .own
+    bounds: [managers], variants: commitVariants, engine: .specialised
   ) { variant, bounds in
     TwoPhaseCommit(
       managers: bounds[0], preparedNeeded: variant == "hasty" ? bounds[0] - 1 : nil,
@@ -40,8 +41,8 @@ extension ModelEntry {
   static let atomicCommit = ModelEntry(
     "atomic-commit", about: "two-phase commit among nodes, as they are simulated",
     bounds: [
-      ModelBound("managers", 2...9, usual: 3, about: "resource managers"),
-      ModelBound("drops", 0...3, usual: 0, about: "messages that may be lost"),
+      ModelBound("managers", 2...9, defaultValue: 3, about: "resource managers"),
+      ModelBound("drops", 0...3, defaultValue: 0, about: "messages that may be lost"),
     ],
     variants: [
       ModelVariant(
@@ -53,7 +54,7 @@ extension ModelEntry {
       ModelVariant("unfair", about: "like bag, without fairness", violates: ["Settled"]),
     ]
   ) { variant, bounds in
-    let network = variant == "unfair" ? .bag : ClusterNetwork(rawValue: variant) ?? .set
+    let network = variant == "unfair" ? .bag : NetworkSemantics(rawValue: variant) ?? .set
     var limits = ClusterBounds(network: network)
     limits.drops = bounds[1]
     return AtomicCommit.model(
@@ -63,7 +64,7 @@ extension ModelEntry {
 
   static let paxos = ModelEntry(
     "paxos", about: "Paxos with three acceptors and two values; the network is a set of messages",
-    network: "set", bounds: [ModelBound("ballots", 2...3, usual: 3, about: "ballots")],
+    network: "set", bounds: [ModelBound("ballots", 2...3, defaultValue: 3, about: "ballots")],
     variants: [
       ModelVariant("majority", about: "the protocol: two of three promises let a ballot propose"),
       ModelVariant(
@@ -75,7 +76,7 @@ extension ModelEntry {
 
   static let philosophers = ModelEntry(
     "philosophers", about: "dining philosophers, of whom the last one is left-handed",
-    bounds: [ModelBound("seats", 3...14, usual: 5, about: "philosophers, and forks")],
+    bounds: [ModelBound("seats", 3...14, defaultValue: 5, about: "philosophers, and forks")],
     variants: [
       ModelVariant(
         "weak", about: "weak fairness; a philosopher may starve",
@@ -84,10 +85,10 @@ extension ModelEntry {
       ModelVariant(
         "right-handed", about: "the last one is right-handed, too",
         violates: ["SomebodyEats", "EverybodyEats", "NoDeadlock"]),
-    ], engine: .own
+    ], engine: .specialised
   ) { variant, bounds in
     Philosophers(seats: bounds[0], isLastLeftHanded: variant != "right-handed")
-      .fair(variant == "strong" ? .strong : .weak)
+      .withFairness(variant == "strong" ? .strong : .weak)
   }
 
   static let peterson = ModelEntry(
@@ -99,13 +100,15 @@ extension ModelEntry {
       ModelVariant("unfair", about: "processes may stop anywhere", violates: ["Served"]),
     ]
   ) { variant, _ in
-    Peterson(isImpatient: variant == "impatient", isFair: variant != "unfair")
+    Peterson(skipsWaiting: variant == "impatient", isFair: variant != "unfair")
   }
 
   static let alternatingBit = ModelEntry(
     "alternating-bit", about: "the alternating bit protocol over channels that lose messages",
     network: "fifo",
-    bounds: [ModelBound("capacity", 1...6, usual: 2, about: "messages that a channel holds")],
+    bounds: [
+      ModelBound("capacity", 1...6, defaultValue: 2, about: "messages that a channel holds")
+    ],
     variants: [
       ModelVariant("fair", about: "the protocol; a message that is resent for ever arrives"),
       ModelVariant(
@@ -120,7 +123,7 @@ extension ModelEntry {
 
   static let tokenRing = ModelEntry(
     "token-ring", about: "Dijkstra's self-stabilising ring, from every state",
-    bounds: [ModelBound("machines", 4...7, usual: 5, about: "machines")],
+    bounds: [ModelBound("machines", 4...7, defaultValue: 5, about: "machines")],
     variants: [
       ModelVariant("stable", about: "as many values as machines, with weak fairness"),
       ModelVariant(

@@ -4,8 +4,8 @@ extension ModelEntry {
   static let raft = ModelEntry(
     "raft", about: "Raft with three servers; the network is a set of messages", network: "set",
     bounds: [
-      ModelBound("timeouts", 3...5, usual: 3, about: "election timeouts in total"),
-      ModelBound("entries", 2...4, usual: 2, about: "entries of a log"),
+      ModelBound("timeouts", 3...5, defaultValue: 3, about: "election timeouts in total"),
+      ModelBound("entries", 2...4, defaultValue: 2, about: "entries of a log"),
     ],
     variants: [
       ModelVariant("raft", about: "the protocol"),
@@ -40,8 +40,8 @@ extension ModelEntry {
   static let raftMembership = ModelEntry(
     "raft-membership", about: "Raft's single-server membership changes, with four servers",
     bounds: [
-      ModelBound("terms", 3...4, usual: 3, about: "terms"),
-      ModelBound("entries", 2...3, usual: 2, about: "entries of a log"),
+      ModelBound("terms", 3...4, defaultValue: 3, about: "terms"),
+      ModelBound("entries", 2...3, defaultValue: 2, about: "entries of a log"),
     ],
     variants: [
       ModelVariant("repaired", about: "a leader first commits an entry of its own term"),

@@ -13,7 +13,7 @@ extension ThreePhase {
   ]
 
   /// The same properties as temporal formulas, for the model checker.
-  public static let formulas = PropertyBook<ThreePhaseProjection>(
+  public static let formulas = PropertyFile<ThreePhaseProjection>(
     SourceText(
       name: "ThreePhase.properties",
       text: """
@@ -35,7 +35,7 @@ struct AgreementMonitor: Monitor {
   }
 
   mutating func observe(
-    _ fact: ThreePhaseFact, _ change: FactChange, at moment: Moment
+    _ fact: ThreePhaseFact, _ change: FactChange, at moment: RunPosition
   ) -> Violation? {
     guard case .decided(let replica, let slot, let payload) = fact else { return nil }
     guard let first = decided[slot] else {
@@ -52,7 +52,9 @@ struct AgreementMonitor: Monitor {
     return violation
   }
 
-  func judge(end moment: Moment) -> Judgement { Judgement(decided.isEmpty ? .vacuous : .holds) }
+  func finalResult(end moment: RunPosition) -> MonitorResult {
+    MonitorResult(decided.isEmpty ? .vacuous : .holds)
+  }
 }
 
 /// Maps each ``ThreePhaseFact`` to the proposition of the same name.
@@ -67,13 +69,13 @@ public struct ThreePhaseProjection: FactProjection {
 
   public init() {}
 
-  public mutating func tell(
-    _ fact: ThreePhaseFact, _ change: FactChange, at moment: Moment, _ base: inout FactBase
+  public mutating func project(
+    _ fact: ThreePhaseFact, _ change: FactChange, at moment: RunPosition, _ base: inout FactBase
   ) {
     switch fact {
-    case .proposed(let slot): base.tell(0, FactValues(slot))
+    case .proposed(let slot): base.insert(0, FactValues(slot))
     case .decided(let replica, let slot, let payload):
-      base.tell(1, FactValues(UInt64(replica.index), slot, payload))
+      base.insert(1, FactValues(UInt64(replica.index), slot, payload))
     }
   }
 

@@ -17,7 +17,7 @@ public enum ThreePhase: System {
   public static let stages = ["decided"]
 
   /// Each slot counts as one request. Its latency runs from the proposal to the leader's decision.
-  public static func milestone(of fact: Fact) -> Milestone? {
+  public static func milestone(of fact: Fact) -> RequestMilestone? {
     switch fact {
     case .proposed(let slot): .started(request: slot)
     case .decided(let replica, let slot, _):
@@ -55,7 +55,7 @@ public enum ThreePhase: System {
   }
 
   public static func cluster(
-    _ configuration: Configuration, _ cryptographer: Cryptographer
+    _ configuration: Configuration, _ cryptographer: CryptoProvider
   ) -> Cluster<ThreePhaseReplica> {
     let keys = (0..<configuration.replicas).map {
       cryptographer.makeKey(role: "replica", index: UInt32($0))

@@ -9,8 +9,8 @@ extension ThreePhaseReplica: Forging {
 
   /// Returns votes for every payload in every slot, and also proposals if this replica is the
   /// leader.
-  public func constructions(
-    hearing observed: [ThreePhaseMessage], _ context: inout Context<ThreePhase>
+  public func signableMessages(
+    given observed: [ThreePhaseMessage], _ context: inout Context<ThreePhase>
   ) -> [ThreePhaseMessage] {
     let phases = ThreePhaseMessage.Phase.allCases.filter { $0 != .prePrepare || id == NodeID(0) }
     let count = lastSlot.multipliedReportingOverflow(by: UInt64(payloads) * UInt64(phases.count))
@@ -39,7 +39,7 @@ extension ThreePhaseReplica: Forging {
   }
 
   /// Signs an injected message. This always succeeds, since messages hold no other signatures.
-  public func spoken(
+  public func signedForInjection(
     _ message: ThreePhaseMessage, _ context: inout Context<ThreePhase>
   ) -> ThreePhaseMessage? {
     var message = message

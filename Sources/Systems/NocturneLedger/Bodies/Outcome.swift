@@ -29,7 +29,7 @@ public enum Outcome: Hashable, Canonical {
     }
   }
 
-  public func digest(_ crypto: inout some CryptoProvider & ~Copyable) -> OutcomeDigest {
+  public func digest(_ crypto: inout some CryptoVerifier & ~Copyable) -> OutcomeDigest {
     switch self {
     case .event(let event): OutcomeDigest(kind: .event, hash: crypto.hash(event, .event))
     case .receipt(let receipt): OutcomeDigest(kind: .receipt, hash: crypto.hash(receipt, .receipt))
@@ -80,7 +80,7 @@ public struct OutcomeDigest: Hashable, Canonical {
   /// The leaf in the slot's Merkle tree: SHA-256(kind ‖ hash).
   public var leaf: Digest { leaf(nil) }
 
-  public func leaf(_ memo: HashMemo?) -> Digest {
+  public func leaf(_ memo: HashCache?) -> Digest {
     MerkleTree.outcome(kind: kind.rawValue, hash: hash, memo)
   }
 
@@ -101,7 +101,7 @@ public struct OutcomeDigest: Hashable, Canonical {
 
 extension MerkleTree {
   /// The leaf for a command's outcome or rejection: SHA-256(kind ‖ hash).
-  static func outcome(kind: UInt8, hash: Digest, _ memo: HashMemo? = nil) -> Digest {
+  static func outcome(kind: UInt8, hash: Digest, _ memo: HashCache? = nil) -> Digest {
     var writer = CanonicalWriter(capacity: 48)
     writer.put(kind)
     writer.encode(hash)

@@ -63,14 +63,14 @@ public struct Receipt: Hashable, Canonical {
   public var attemptedSequence: UInt64?
   public var reason: ReceiptReason
   /// The number of the validation rule that failed; 0 if the epoch ended.
-  public var violated: UInt8
+  public var failedRule: UInt8
   /// The slot's timestamp in microseconds, plus ``index`` to make it unique.
   public var time: UInt64
 
   public init(
     epoch: UInt32, slot: UInt64, index: UInt32, command: Digest, client: PublicKey, lane: UInt16,
     clientSequence: UInt64, session: Name, attemptedSequence: UInt64?, reason: ReceiptReason,
-    violated: UInt8, time: UInt64
+    failedRule: UInt8, time: UInt64
   ) {
     self.epoch = epoch
     self.slot = slot
@@ -82,7 +82,7 @@ public struct Receipt: Hashable, Canonical {
     self.session = session
     self.attemptedSequence = attemptedSequence
     self.reason = reason
-    self.violated = violated
+    self.failedRule = failedRule
     self.time = time
   }
 
@@ -97,7 +97,7 @@ public struct Receipt: Hashable, Canonical {
     writer.encode(session)
     writer.encode(attemptedSequence)
     writer.encode(reason)
-    writer.put(violated)
+    writer.put(failedRule)
     writer.put(time)
   }
 }
@@ -115,10 +115,10 @@ extension Receipt {
     session = try reader.decode()
     attemptedSequence = try reader.decode()
     reason = try reader.decode()
-    violated = try reader.take()
-    guard violated == 0 ? reason == .epochSuperseded : (2...9).contains(violated),
-      (attemptedSequence != nil) == (violated >= 8)
-    else { throw .notCanonical("a receipt of rule \(violated)", at: reader.offset - 1) }
+    failedRule = try reader.take()
+    guard failedRule == 0 ? reason == .epochSuperseded : (2...9).contains(failedRule),
+      (attemptedSequence != nil) == (failedRule >= 8)
+    else { throw .notCanonical("a receipt of rule \(failedRule)", at: reader.offset - 1) }
     time = try reader.take()
   }
 }

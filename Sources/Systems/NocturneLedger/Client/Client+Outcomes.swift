@@ -99,8 +99,8 @@ extension Client {
     guard report.outcome.slot == report.header.slot, report.outcome.index == report.path.index
     else { return nil }
     var isIncluded = report.path.verify(
-      digest.leaf(context.hashMemo), root: report.header.outcomes, count: Int(report.path.count),
-      context.hashMemo)
+      digest.leaf(context.hashCache), root: report.header.outcomes, count: Int(report.path.count),
+      context.hashCache)
     if setup.mutant(.skipOutcomePath) { isIncluded = true }
     return isIncluded ? (digest, report.header.digest(&context)) : nil
   }

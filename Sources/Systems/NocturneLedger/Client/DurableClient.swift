@@ -38,7 +38,7 @@ public struct DurableClient: Canonical {
           .summarised, .view, .height, .resolved, .declined, .voted:
           return nil
         }
-      case .setTimer, .cancelTimer, .write, .forget, .lies, .measure: return nil
+      case .setTimer, .cancelTimer, .write, .deleteRecords, .byzantine, .measure: return nil
       }
     }
 
@@ -65,7 +65,7 @@ public struct DurableClient: Canonical {
       for case .local(.client(let snapshot)) in durable { last = snapshot }
       if client.setup.mutant(.forgetsRequests) { last = nil }
       if let last {
-        for fact in last.pendingFacts { context.observe(fact.again, .latch) }
+        for fact in last.pendingFacts { context.observe(fact.afterRestart, .latch) }
         lastSnapshot = last
         lastSnapshot.pendingFacts = []
       }
@@ -88,7 +88,7 @@ public struct DurableClient: Canonical {
   ) {
     let mark = context.count
     act(&client, &context)
-    let effects = context.withdraw(since: mark)
+    let effects = context.removeEffects(since: mark)
     let snapshot = ClientSnapshot(of: client)
     if snapshot != lastSnapshot {
       lastSnapshot = snapshot
@@ -121,7 +121,7 @@ public struct DurableClient: Canonical {
         }
       }
     }
-    if let durable { context.forget(upTo: durable, in: .wal) }
+    if let durable { context.deleteRecords(upTo: durable, in: .wal) }
     durable = ticket
   }
 

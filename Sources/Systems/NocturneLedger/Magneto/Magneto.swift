@@ -13,9 +13,9 @@ struct Magneto: Canonical {
   private let setup: LedgerSetup
   private let replica: UInt16
   /// The requests that were rejected since the last summary.
-  @Omissible(.repetition) private var rejected = MerkleAccumulator()
+  @Omissible(.retransmissionState) private var rejected = MerkleAccumulator()
   /// The number of the interval that the next summary covers.
-  @Omissible(.repetition) private var interval: UInt64 = 0
+  @Omissible(.retransmissionState) private var interval: UInt64 = 0
 
   init(setup: LedgerSetup, replica: UInt16) { (self.setup, self.replica) = (setup, replica) }
 
@@ -87,7 +87,7 @@ struct Magneto: Canonical {
   mutating func writeRejectSummary(epoch: UInt32, _ context: inout Context<Ledger>) {
     let body = RejectSummaryBody(
       epoch: epoch, replica: replica, interval: interval, count: rejected.count,
-      root: rejected.root(in: Domain(chain: setup.chain)))
+      root: rejected.root(in: DomainSeparator(chain: setup.chain)))
     let length = setup.timing.summary.microseconds
     context.observe(
       .summarised(.init(replica: replica, interval: interval, length: length, count: body.count)))

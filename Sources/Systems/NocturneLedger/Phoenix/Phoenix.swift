@@ -109,7 +109,7 @@ struct Phoenix: Canonical {
     guard let backing = backing(of: slot, level, &log, &context), let entry = log[slot] else {
       return
     }
-    let tree = entry.record.outcomeTree(chain: setup.chain, context.hashMemo)
+    let tree = entry.record.outcomeTree(chain: setup.chain, context.hashCache)
     for case (let index, let outcome?) in (outcomes[slot] ?? []).enumerated() {
       let report = OutcomeReport(
         outcome: outcome, path: tree.path(to: index), header: entry.header, backing: backing)
@@ -149,7 +149,7 @@ struct Phoenix: Canonical {
     guard let backing = backing(of: outcome.slot, level, &log, &context),
       let entry = log[outcome.slot]
     else { return nil }
-    let tree = entry.record.outcomeTree(chain: setup.chain, context.hashMemo)
+    let tree = entry.record.outcomeTree(chain: setup.chain, context.hashCache)
     return OutcomeReport(
       outcome: outcome, path: tree.path(to: Int(outcome.index)), header: entry.header,
       backing: backing)

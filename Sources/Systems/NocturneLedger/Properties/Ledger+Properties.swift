@@ -3,7 +3,7 @@ public import TemporalLogic
 
 extension Ledger {
   /// The parsed formulas of `NocturneLedger.properties`.
-  static let book = PropertyBook<LedgerProjection>(
+  static let book = PropertyFile<LedgerProjection>(
     SourceText(
       name: "NocturneLedger.properties", bytes: PackageResources.NocturneLedger_properties))
 

@@ -4,39 +4,39 @@ public import TemporalLogic
 // Support for the model checker, which stores a projection with each state.
 extension LedgerProjection {
   /// Whether the fact can affect any formula that is being checked.
-  public func hears(_ fact: LedgerFact, _ base: FactBase) -> Bool {
-    func isAsked(_ proposition: PropositionID...) -> Bool {
-      proposition.contains { base.isAsked($0.rawValue) }
+  public func isRelevant(_ fact: LedgerFact, _ base: FactBase) -> Bool {
+    func isUsedByFormula(_ proposition: PropositionID...) -> Bool {
+      proposition.contains { base.isUsedByFormula($0.rawValue) }
     }
     return switch fact {
     case .offered, .admitted, .durable, .anchored: false
     // These move the garbage collection horizon, which affects every proposition.
     case .cluster, .snapshot: true
-    case .kept: isAsked(.summary) || tracksOutcomes(base)
-    case .joined: isAsked(.joined)
-    case .submitted: isAsked(.submitted, .submitting) || tracksOutcomes(base)
-    case .rejected: isAsked(.rejected, .summary)
-    case .ordered: isAsked(.ordered)
-    case .executed: isAsked(.executed)
-    case .bound: isAsked(.bound, .accepted, .outcome, .claimed) || tracksOutcomes(base)
-    case .refused: isAsked(.outcome) || tracksOutcomes(base)
-    case .finalised: isAsked(.final, .finalSlot)
-    case .discarded: isAsked(.discarded, .finalSlot)
-    case .shown: isAsked(.shown)
+    case .kept: isUsedByFormula(.summary) || tracksOutcomes(base)
+    case .joined: isUsedByFormula(.joined)
+    case .submitted: isUsedByFormula(.submitted, .submitting) || tracksOutcomes(base)
+    case .rejected: isUsedByFormula(.rejected, .summary)
+    case .ordered: isUsedByFormula(.ordered)
+    case .executed: isUsedByFormula(.executed)
+    case .bound: isUsedByFormula(.bound, .accepted, .outcome, .claimed) || tracksOutcomes(base)
+    case .refused: isUsedByFormula(.outcome) || tracksOutcomes(base)
+    case .finalised: isUsedByFormula(.final, .finalSlot)
+    case .discarded: isUsedByFormula(.discarded, .finalSlot)
+    case .shown: isUsedByFormula(.shown)
     // A final outcome may be garbage-collected.
     case .shownFinal: tracksOutcomes(base)
-    case .delivered: isAsked(.delivered)
-    case .view: isAsked(.view, .missed)
-    case .voted: isAsked(.missed)
-    case .resolved: isAsked(.candidate, .resolved)
-    case .declined: isAsked(.claimed)
-    case .summarised: isAsked(.summary)
-    case .height: isAsked(.height, .coreHeight, .missed)
+    case .delivered: isUsedByFormula(.delivered)
+    case .view: isUsedByFormula(.view, .missed)
+    case .voted: isUsedByFormula(.missed)
+    case .resolved: isUsedByFormula(.candidate, .resolved)
+    case .declined: isUsedByFormula(.claimed)
+    case .summarised: isUsedByFormula(.summary)
+    case .height: isUsedByFormula(.height, .coreHeight, .missed)
     }
   }
 
   /// The proposition that the fact makes true for one step, if any.
-  public static func pulse(of fact: LedgerFact) -> Int? {
+  public static func singleStepProposition(of fact: LedgerFact) -> Int? {
     switch fact {
     case .shown: PropositionID.shown.rawValue
     case .shownFinal: PropositionID.shownFinal.rawValue

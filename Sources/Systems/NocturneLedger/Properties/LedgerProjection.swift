@@ -67,7 +67,7 @@ public struct LedgerProjection: FactProjection {
         [
           .init("client", .number), .init("slot", .number), .init("command", .digest),
           .init("outcome", .digest),
-        ], "A client accepts an outcome as committed.", lasting: .pulsed),
+        ], "A client accepts an outcome as committed.", lifetime: .pulsed),
       Proposition(
         "shownFinal",
         [
@@ -75,7 +75,7 @@ public struct LedgerProjection: FactProjection {
           .init("outcome", .digest), .init("needed", .number),
         ],
         "A client accepts an outcome as final; `needed` correct replicas must store it.",
-        lasting: .pulsed),
+        lifetime: .pulsed),
       Proposition(
         "delivered",
         [
@@ -95,14 +95,14 @@ public struct LedgerProjection: FactProjection {
       Proposition(
         "stored", [.init("replica", .number), .init("outcome", .digest)],
         "A replica stores an outcome, in a slot record or in a snapshot.",
-        lasting: .revocable),
+        lifetime: .revocable),
       Proposition(
         "finalSlot", [.init("replica", .number), .init("slot", .number)],
         "A replica holds the proof that an outcome of a slot is final.", slot: 1),
       Proposition(
         "coreHeight", [.init("replica", .number), .init("slot", .number)],
         "After GST, a replica of the core has executed all slots up to this one.",
-        lasting: .revocable),
+        lifetime: .revocable),
       Proposition(
         "summary",
         [
@@ -112,13 +112,13 @@ public struct LedgerProjection: FactProjection {
         ],
         "A replica summarises an interval. `first` is the earliest interval allowed, `counted` is the "
           + "count in the summary, `rejected` the true count, and `end` the earliest time allowed.",
-        lasting: .pulsed),
+        lifetime: .pulsed),
       Proposition(
         "submitting", [.init("command", .digest)], "A correct client signs a command.",
-        lasting: .pulsed),
+        lifetime: .pulsed),
       Proposition(
         "height", [.init("replica", .number), .init("slot", .number)],
-        "A replica has executed all slots up to this one.", lasting: .revocable),
+        "A replica has executed all slots up to this one.", lifetime: .revocable),
       Proposition(
         "candidate",
         [
@@ -126,13 +126,13 @@ public struct LedgerProjection: FactProjection {
           .init("batch", .digest), .init("utility", .number),
         ],
         "A replica chooses among batches for a slot of a new view; its utility is the view that a batch is prepared in.",
-        lasting: .pulsed),
+        lifetime: .pulsed),
       Proposition(
         "resolved",
         [
           .init("replica", .number), .init("view", .number), .init("slot", .number),
           .init("batch", .digest),
-        ], "A replica has chosen this batch for a slot of a new view.", lasting: .pulsed),
+        ], "A replica has chosen this batch for a slot of a new view.", lifetime: .pulsed),
       Proposition(
         "claimed",
         [
@@ -142,7 +142,7 @@ public struct LedgerProjection: FactProjection {
       Proposition(
         "missed", [.init("replica", .number), .init("proposals", .number)],
         "The number of proposals since a replica of the core last voted.",
-        lasting: .revocable),
+        lifetime: .revocable),
     ], parameters: ["within", "replicas", "quorum", "lag"])
 
   private(set) var horizon = GarbageCollectionHorizon()
@@ -170,74 +170,75 @@ public struct LedgerProjection: FactProjection {
 
   public init() {}
 
-  public mutating func began(correct: NodeSet, _ base: inout FactBase) {
+  public mutating func runDidStart(correct: NodeSet, _ base: inout FactBase) {
     horizon.setCorrectNodes(correct)
   }
 
   public var memory: MonitorMemory { MonitorMemory(window: outcomes.bytes) }
 
   /// Records GST, and the time within which progress is required.
-  public mutating func healed(
-    core: NodeSet, within bound: UInt64, at moment: Moment, _ base: inout FactBase
+  public mutating func networkDidStabilise(
+    core: NodeSet, within bound: UInt64, at moment: RunPosition, _ base: inout FactBase
   ) {
     base.set(parameter: ParameterID.within.rawValue, to: bound)
-    base.tell(PropositionID.healed.rawValue, FactValues())
+    base.insert(PropositionID.healed.rawValue, FactValues())
     missed.begin(core: core, at: moment.microseconds.saturated(adding: bound))
     heights.setCore(core)
     for (replica, height) in heights.coreHeights {
-      base.tell(PropositionID.coreHeight.rawValue, FactValues(replica, height))
+      base.insert(PropositionID.coreHeight.rawValue, FactValues(replica, height))
     }
   }
 
-  public mutating func tell(
-    _ fact: LedgerFact, _ change: FactChange, at moment: Moment, _ base: inout FactBase
+  public mutating func project(
+    _ fact: LedgerFact, _ change: FactChange, at moment: RunPosition, _ base: inout FactBase
   ) {
     if tracksOutcomes(base) { trackOutcomes(fact, &base) }
     if horizon.observe(fact) {
-      base.forget(upTo: horizon.slot)
+      base.collectGarbage(upTo: horizon.slot)
       outcomes.forget(upTo: horizon.slot, &base)
     }
     switch fact {
-    case .joined(let client): base.tell(PropositionID.joined.rawValue, FactValues(client.value))
+    case .joined(let client): base.insert(PropositionID.joined.rawValue, FactValues(client.value))
     case .submitted(let request, let command, let again):
       guard submissions.isNew(request, again: again) else { return }
       if tracksOutcomes(base) { outcomes.submit(command) }
-      base.tell(PropositionID.submitting.rawValue, FactValues(command.value))
-      base.tell(PropositionID.submitted.rawValue, FactValues(command.value, request))
+      base.insert(PropositionID.submitting.rawValue, FactValues(command.value))
+      base.insert(PropositionID.submitted.rawValue, FactValues(command.value, request))
     case .rejected(let replica, let command, let reason):
       summaries.reject(replica, reason)
-      base.tell(PropositionID.rejected.rawValue, FactValues(UInt64(replica), command.value))
+      base.insert(PropositionID.rejected.rawValue, FactValues(UInt64(replica), command.value))
     case .ordered(let replica, let slot, let batch):
-      base.tell(PropositionID.ordered.rawValue, FactValues(UInt64(replica), slot, batch.value))
+      base.insert(PropositionID.ordered.rawValue, FactValues(UInt64(replica), slot, batch.value))
     case .executed(let replica, let slot, let execution):
-      base.tell(PropositionID.executed.rawValue, FactValues(UInt64(replica), slot, execution.value))
+      base.insert(
+        PropositionID.executed.rawValue, FactValues(UInt64(replica), slot, execution.value))
     case .bound(let binding): projectEvent(binding, &base)
     case .refused(let replica, let slot, _, let command, let receipt):
-      base.tell(
+      base.insert(
         PropositionID.outcome.rawValue,
         FactValues(UInt64(replica), slot, command.value, receipt.value))
     case .finalised(let replica, let command, _):
-      base.tell(PropositionID.final.rawValue, FactValues(UInt64(replica), command.value))
+      base.insert(PropositionID.final.rawValue, FactValues(UInt64(replica), command.value))
     case .discarded(let replica, let command, _):
-      base.tell(PropositionID.discarded.rawValue, FactValues(UInt64(replica), command.value))
+      base.insert(PropositionID.discarded.rawValue, FactValues(UInt64(replica), command.value))
     case .delivered(let client, let session, let sequence, let event, let again):
       projectDelivery(client, session, sequence, event, again: again, &base)
     case .cluster(let replicas, let faults, let quorum):
       base.set(parameter: ParameterID.replicas.rawValue, to: UInt64(replicas))
       base.set(parameter: ParameterID.quorum.rawValue, to: UInt64(quorum))
-      base.tell(
+      base.insert(
         PropositionID.cluster.rawValue,
         FactValues(UInt64(replicas), UInt64(faults), UInt64(quorum)))
     case .view(let replica, let view): projectView(replica, view, &base)
     case .voted(let replica, let view, _): projectVote(of: replica, in: view, at: moment, &base)
     case .resolved(let resolution): projectResolution(resolution, &base)
     case .declined(let claim):
-      base.tell(
+      base.insert(
         PropositionID.claimed.rawValue,
         FactValues(claim.client.value, UInt64(claim.lane), claim.number, claim.command.value))
     case .kept(let kept): summaries.recordRestart(kept)
     case .summarised(let summary):
-      base.tell(
+      base.insert(
         PropositionID.summary.rawValue, summaries.recordSummary(summary, at: moment.microseconds))
     case .height(let replica, let slot, let lag):
       base.set(parameter: ParameterID.lag.rawValue, to: UInt64(lag))
@@ -250,7 +251,7 @@ public struct LedgerProjection: FactProjection {
   }
 
   private mutating func projectVote(
-    of replica: UInt16, in view: UInt32, at moment: Moment, _ base: inout FactBase
+    of replica: UInt16, in view: UInt32, at moment: RunPosition, _ base: inout FactBase
   ) {
     missed.set(replica, to: 0, &base)
     let replicas = horizon.snapshots.count
@@ -263,7 +264,7 @@ public struct LedgerProjection: FactProjection {
     let before = views[Int(replica)]
     views[Int(replica)] = view
     if view > before { missed.set(replica, to: 0, &base) }
-    base.tell(
+    base.insert(
       PropositionID.view.rawValue, FactValues(UInt64(replica), UInt64(view), UInt64(before)))
   }
 
@@ -272,20 +273,20 @@ public struct LedgerProjection: FactProjection {
     let (replica, command, hash) = (
       UInt64(binding.replica), event.command.value, binding.hash.value
     )
-    if base.isAsked(PropositionID.bound.rawValue) {
-      base.tell(
+    if base.isUsedByFormula(PropositionID.bound.rawValue) {
+      base.insert(
         PropositionID.bound.rawValue,
         FactValues(
-          replica, event.slot, base.name(event.session.text), event.sequence, hash,
+          replica, event.slot, base.internName(event.session.text), event.sequence, hash,
           event.previous.value, event.time))
     }
-    base.tell(
+    base.insert(
       PropositionID.accepted.rawValue,
       FactValues(
         replica, event.slot, event.client.value, UInt64(binding.lane), binding.clientSequence,
         event.slot << 24 | UInt64(event.index), command))
-    base.tell(PropositionID.outcome.rawValue, FactValues(replica, event.slot, command, hash))
-    base.tell(
+    base.insert(PropositionID.outcome.rawValue, FactValues(replica, event.slot, command, hash))
+    base.insert(
       PropositionID.claimed.rawValue,
       FactValues(event.client.value, UInt64(binding.lane), binding.clientSequence, command))
   }
@@ -293,11 +294,11 @@ public struct LedgerProjection: FactProjection {
   private func projectResolution(_ resolution: LedgerFact.CarriedBatch, _ base: inout FactBase) {
     let place = (UInt64(resolution.replica), UInt64(resolution.view), resolution.slot)
     for candidate in resolution.candidates {
-      base.tell(
+      base.insert(
         PropositionID.candidate.rawValue,
         FactValues(place.0, place.1, place.2, candidate.batch.value, UInt64(candidate.view)))
     }
-    base.tell(
+    base.insert(
       PropositionID.resolved.rawValue, FactValues(place.0, place.1, place.2, resolution.batch.value)
     )
   }
@@ -306,13 +307,13 @@ public struct LedgerProjection: FactProjection {
     _ client: UInt16, _ session: Name, _ sequence: UInt64, _ event: Digest, again: Bool,
     _ base: inout FactBase
   ) {
-    let name = base.name(session.text)
+    let name = base.internName(session.text)
     let cursor = Cursor(client: client, session: name)
     let last = lastDelivered[cursor]
     // A restarted client repeats deliveries that were already checked.
     if again, sequence <= last?.sequence ?? 0 { return }
     lastDelivered[cursor] = (event.value, sequence)
-    base.tell(
+    base.insert(
       PropositionID.delivered.rawValue,
       FactValues(UInt64(client), name, sequence, event.value, last?.event ?? 0))
   }
@@ -323,12 +324,14 @@ public struct LedgerProjection: FactProjection {
     _ base: inout FactBase
   ) {
     if let before { base.revoke(proposition.rawValue, FactValues(UInt64(replica), before)) }
-    base.tell(proposition.rawValue, FactValues(UInt64(replica), slot))
+    base.insert(proposition.rawValue, FactValues(UInt64(replica), slot))
   }
 
   /// Whether any checked formula depends on where outcomes are stored.
   func tracksOutcomes(_ base: FactBase) -> Bool {
-    [PropositionID.stored, .shown, .shownFinal, .finalSlot].contains { base.isAsked($0.rawValue) }
+    [PropositionID.stored, .shown, .shownFinal, .finalSlot].contains {
+      base.isUsedByFormula($0.rawValue)
+    }
   }
 
   /// Updates which outcomes are stored by replicas and accepted by clients.

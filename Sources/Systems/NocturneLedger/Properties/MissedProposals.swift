@@ -32,7 +32,7 @@ struct MissedProposals: Sendable {
       LedgerProjection.PropositionID.missed.rawValue, counts[place].missed
     )
     if before > 0 { base.revoke(proposition, FactValues(UInt64(replica), before)) }
-    if missed > 0 { base.tell(proposition, FactValues(UInt64(replica), missed)) }
+    if missed > 0 { base.insert(proposition, FactValues(UInt64(replica), missed)) }
     counts[place].missed = missed
   }
 

@@ -73,7 +73,9 @@ struct StoredOutcomes: Sendable {
     _ horizon: GarbageCollectionHorizon, _ base: inout FactBase
   ) {
     let key = DigestTable<OutcomeInfo>.key(outcome)
-    if rows[key] == nil, slot <= horizon.slot { return base.miss(propositions.stored, slot: slot) }
+    if rows[key] == nil, slot <= horizon.slot {
+      return base.recordLateFact(propositions.stored, slot: slot)
+    }
     put(key, slot, command, replica, &base)
   }
 
@@ -85,7 +87,7 @@ struct StoredOutcomes: Sendable {
     if known == nil { order.append(key, slot: slot) }
     var row = known ?? OutcomeInfo(slot: slot)
     let isNew = row.replicas.insert(NodeID(Int(replica)))
-    if isNew { base.tell(propositions.stored, FactValues(UInt64(replica), key.high)) }
+    if isNew { base.insert(propositions.stored, FactValues(UInt64(replica), key.high)) }
     if !isNew, row.command != nil || command == nil { return }
     if row.command == nil { row.command = command }
     rows[key] = row
@@ -135,9 +137,9 @@ struct StoredOutcomes: Sendable {
     _ base: inout FactBase
   ) {
     if isGarbageCollected(showing, horizon) {
-      return base.miss(propositions.shown, slot: showing.slot)
+      return base.recordLateFact(propositions.shown, slot: showing.slot)
     }
-    base.tell(propositions.shown, Self.values(showing))
+    base.insert(propositions.shown, Self.values(showing))
   }
 
   /// Records that a client has accepted an outcome as final. `needed` correct replicas must store
@@ -149,7 +151,7 @@ struct StoredOutcomes: Sendable {
     if isOpen[showing.command] != nil { openSum &-= showing.command.value }
     isOpen[showing.command] = nil
     if isGarbageCollected(showing, horizon) {
-      return base.miss(propositions.shownFinal, slot: showing.slot)
+      return base.recordLateFact(propositions.shownFinal, slot: showing.slot)
     }
     let key = DigestTable<OutcomeInfo>.key(showing.outcome.hash)
     if var row = rows[key], row.lane == nil {
@@ -157,7 +159,7 @@ struct StoredOutcomes: Sendable {
       rows[key] = row
     }
     let values = Self.values(showing)
-    base.tell(
+    base.insert(
       propositions.shownFinal,
       FactValues(values[0], values[1], values[2], values[3], UInt64(needed)))
   }
@@ -165,7 +167,7 @@ struct StoredOutcomes: Sendable {
   /// Records that a replica holds the finality proof of an outcome.
   func recordFinalityProof(_ outcome: Digest, at replica: UInt16, _ base: inout FactBase) {
     guard let row = rows[outcome] else { return }
-    base.tell(propositions.finalSlot, FactValues(UInt64(replica), row.slot))
+    base.insert(propositions.finalSlot, FactValues(UInt64(replica), row.slot))
   }
 
   /// Whether the outcome's slot was garbage-collected, so that it cannot be checked.

@@ -34,6 +34,6 @@ extension SystemEntry {
   static let unavailableBehaviours: [SystemSchema.Behaviour] = [
     .init(
       "falseHalt", about: "sends a HALT without cause", isAvailable: false,
-      obstacle: "the ledger has no HALT message")
+      unavailableReason: "the ledger has no HALT message")
   ]
 }

@@ -11,7 +11,7 @@ extension SystemEntry {
   public static let nocturne = SystemEntry(
     nocturneSchema,
     Blueprint<LedgerNode>(
-      properties: Ledger.properties, due: .due,
+      properties: Ledger.properties, requestTimer: .due,
       behaviours: BehaviourDefinition.all + BehaviourDefinition.ledger,
       views: { .pbft($0, resendTimers: [.summary]) }, hints: { .ledger($0) }
     ) { scenario, cryptographer in
@@ -21,7 +21,7 @@ extension SystemEntry {
       } catch {
         preconditionFailure("validation has let through what makes no cluster: \(error)")
       }
-    }.telling(LedgerProjection.self))
+    }.withProjection(LedgerProjection.self))
 
   private static var nocturneSchema: SystemSchema {
     var schema = SystemSchema(
@@ -37,7 +37,7 @@ extension SystemEntry {
     schema.parameters = nocturneParameters
     schema.mutants = PlantedBug.allCases.map { .init($0.name, breaks: $0.breaks) }
     schema.behaviours = unavailableBehaviours
-    schema.timed = [("SummaryRate", "summary")]
+    schema.timerDependentProperties = [("SummaryRate", "summary")]
     schema.check = validateScenario
     schema.progressBound = { LedgerConfiguration($0).progressBound($0) }
     schema.addPBFT()
@@ -75,7 +75,7 @@ extension SystemEntry {
 
   /// Checks the ledger's own constraints on a scenario.
   @Sendable
-  private static func validateScenario(_ scenario: Scenario) -> [SystemSchema.Complaint] {
+  private static func validateScenario(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
     var configuration = LedgerConfiguration(scenario)
     for group in scenario.clientGroups {
       configuration.workload.configure(for: group)
@@ -92,7 +92,7 @@ extension SystemEntry {
   /// Attaches a configuration error to the scenario field that caused it.
   private static func fieldError(
     of error: LedgerConfigurationError, in group: ClientGroup
-  ) -> SystemSchema.Complaint {
+  ) -> SystemSchema.ValidationError {
     switch error {
     case .tooFewReplicas: .init("n", "\(error)")
     case .quorumsDisjoint, .quorumUnreachable: .init("quorum", "\(error)")
@@ -106,7 +106,7 @@ extension SystemEntry {
 
   private static func outOfRange(
     _ path: String, _ value: Int, _ allowed: ClosedRange<Int>
-  ) -> SystemSchema.Complaint {
+  ) -> SystemSchema.ValidationError {
     let isDuration = allowed.upperBound == .max  // Only durations have no upper bound.
     return .init(
       path, "'\(path)' is \(isDuration ? "\(value) us" : "\(value)")",

@@ -14,7 +14,7 @@ extension LedgerState {
   /// - Precondition: The batch is for the next slot, and `hashes` are its commands' hashes.
   public mutating func apply(
     _ batch: Batch<Ledger>, hashes: [Digest], setup: LedgerSetup,
-    crypto: inout some CryptoProvider & ~Copyable
+    crypto: inout some CryptoVerifier & ~Copyable
   ) -> SlotOutcomes {
     precondition(batch.slot == slot + 1, "slot \(batch.slot) after slot \(slot)")
     slot = batch.slot
@@ -51,7 +51,7 @@ extension LedgerState {
 
   /// Merges a batch's commands, sorted by hash, into the list of executed commands.
   private mutating func recordExecuted(
-    _ fresh: [ExecutedCommand], crypto: inout some CryptoProvider & ~Copyable
+    _ fresh: [ExecutedCommand], crypto: inout some CryptoVerifier & ~Copyable
   ) {
     if fresh.isEmpty { return }
     executedDigest = crypto.hash(
@@ -75,7 +75,7 @@ extension LedgerState {
   /// At a checkpoint, raises each lane's floor to its last sequence number, and forgets the
   /// executed commands below it.
   private mutating func prune(
-    setup: LedgerSetup, crypto: inout some CryptoProvider & ~Copyable
+    setup: LedgerSetup, crypto: inout some CryptoVerifier & ~Copyable
   ) {
     for position in 0..<lanes.count {
       if setup.mutant(.frozenFloors) { break }
@@ -97,7 +97,7 @@ extension LedgerState {
 
 extension LedgerState {
   /// Whether the list of executed commands matches its digest. Valid only at a checkpoint slot.
-  func verifyExecutedDigest(_ crypto: inout some CryptoProvider & ~Copyable) -> Bool {
+  func verifyExecutedDigest(_ crypto: inout some CryptoVerifier & ~Copyable) -> Bool {
     executedDigest
       == crypto.hash(
         ExecutedCommandsLink(previous: .zero, commands: executedCommands), .executedCommands)

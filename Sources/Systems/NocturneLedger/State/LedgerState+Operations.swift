@@ -9,7 +9,7 @@ extension LedgerState {
   /// - Returns: The reason for rejecting the command; nil on success.
   mutating func performOperation(
     _ command: Command, in domain: Int?, at place: LogPosition, setup: LedgerSetup,
-    crypto: inout some CryptoProvider & ~Copyable
+    crypto: inout some CryptoVerifier & ~Copyable
   ) -> ReceiptReason? {
     guard let domain else { return .invariantViolation }
     switch command.kind {
@@ -74,7 +74,7 @@ extension LedgerState {
 
   private mutating func registerKey(
     _ command: Command, _ place: LogPosition, _ setup: LedgerSetup,
-    _ crypto: inout some CryptoProvider & ~Copyable
+    _ crypto: inout some CryptoVerifier & ~Copyable
   ) -> ReceiptReason? {
     guard let registration = try? KeyRegistration(canonicalBytes: command.payload),
       keys[registration.key] == nil
@@ -108,14 +108,14 @@ extension LedgerState {
   }
 
   private mutating func openSession(
-    _ command: Command, _ crypto: inout some CryptoProvider & ~Copyable
+    _ command: Command, _ crypto: inout some CryptoVerifier & ~Copyable
   ) -> ReceiptReason? {
-    guard find(command.session) == nil,
+    guard findSession(command.session) == nil,
       let opening = try? SessionOpening(canonicalBytes: command.payload),
       let domain = domains.firstIndex(where: { $0.name == opening.domain })
     else { return .invariantViolation }
     domains[domain].entries[.session(command.session)] = .session(
-      SessionState(access: opening.access, head: Self.start(of: command.session, &crypto)))
+      SessionState(access: opening.access, head: Self.initialHead(of: command.session, &crypto)))
     return nil
   }
 
@@ -132,7 +132,7 @@ extension LedgerState {
 
   private mutating func quarantine(
     _ command: Command, _ setup: LedgerSetup,
-    _ crypto: inout some CryptoProvider & ~Copyable
+    _ crypto: inout some CryptoVerifier & ~Copyable
   ) -> ReceiptReason? {
     guard let order = try? QuarantineOrder(canonicalBytes: command.payload) else {
       return .invariantViolation

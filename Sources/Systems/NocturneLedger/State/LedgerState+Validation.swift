@@ -16,7 +16,7 @@ extension LedgerState {
   /// - Returns: The outcome; nil if the command is skipped.
   mutating func executeCommand(
     _ command: Command, at place: LogPosition, setup: LedgerSetup,
-    crypto: inout some CryptoProvider & ~Copyable
+    crypto: inout some CryptoVerifier & ~Copyable
   ) -> (Outcome, OutcomeDigest)? {
     guard canHaveOutcome(command, at: place, setup: setup) else { return nil }
     let laneKey = LaneKey(command)
@@ -48,7 +48,7 @@ extension LedgerState {
       let key = keys[command.client], key.addedSlot < place.slot,
       command.sequence > lanes[LaneKey(command)]?.floor ?? 0
     else { return false }
-    if setup.mutant(.skipJudgedCheck) { return true }
+    if setup.mutant(.skipExecutedCheck) { return true }
     return findExecutedCommand(place.hash) == nil
   }
 
@@ -73,7 +73,7 @@ extension LedgerState {
   /// Rules 4 to 9: checks the key, expiry and session, and then performs the operation.
   private mutating func accept(
     _ command: Command, at place: LogPosition, setup: LedgerSetup,
-    crypto: inout some CryptoProvider & ~Copyable
+    crypto: inout some CryptoVerifier & ~Copyable
   ) throws(RuleViolation) -> LedgerEvent {
     if let revoked = keys[command.client]?.revokedSlot, revoked < place.slot {
       throw RuleViolation(reason: .keyRevoked, rule: 4)
@@ -81,7 +81,7 @@ extension LedgerState {
     if let expire = command.expireSlot, expire < place.slot {
       throw RuleViolation(reason: .expired, rule: 5)
     }
-    let found = find(command.session)
+    let found = findSession(command.session)
     if let session = found?.session {
       guard session.isOpen else { throw RuleViolation(reason: .sessionClosed, rule: 6) }
       guard session.admits(command.client) else { throw RuleViolation(reason: .forbidden, rule: 6) }
@@ -92,7 +92,7 @@ extension LedgerState {
     if let domain, !command.kind.isExemptFromQuarantine, domains[domain].header.isQuarantined {
       throw RuleViolation(reason: .domainQuarantined, rule: 7)
     }
-    let head = found?.session.head ?? Self.start(of: command.session, &crypto)
+    let head = found?.session.head ?? Self.initialHead(of: command.session, &crypto)
     let attempted = head.sequence + 1
     if let expected = command.expectedHead, expected != head {
       throw RuleViolation(reason: .staleHead, rule: 8, attempted: attempted)
@@ -149,7 +149,7 @@ extension LedgerState {
         epoch: epoch, slot: place.slot, index: place.index, command: place.hash,
         client: command.client, lane: command.lane, clientSequence: command.sequence,
         session: command.session, attemptedSequence: violation.attempted, reason: violation.reason,
-        violated: violation.rule, time: place.time))
+        failedRule: violation.rule, time: place.time))
   }
 }
 

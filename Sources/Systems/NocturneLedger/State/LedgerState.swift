@@ -20,7 +20,7 @@ public struct LedgerState: Canonical {
   var executedDigest = Digest.zero
 
   /// The state before slot 1.
-  public init(setup: LedgerSetup, crypto: inout some CryptoProvider & ~Copyable) {
+  public init(setup: LedgerSetup, crypto: inout some CryptoVerifier & ~Copyable) {
     let genesis = setup.genesis
     for domain in genesis.domains {
       var state = DomainState(name: domain.name)
@@ -32,7 +32,7 @@ public struct LedgerState: Canonical {
       }
       for session in genesis.sessions where session.domain == domain.name {
         state.entries[.session(session.name)] = .session(
-          SessionState(access: session.access, head: Self.start(of: session.name, &crypto)))
+          SessionState(access: session.access, head: Self.initialHead(of: session.name, &crypto)))
       }
       domains.append(state)
     }
@@ -40,14 +40,14 @@ public struct LedgerState: Canonical {
   }
 
   /// The head of a session before its first event.
-  static func start(
-    of session: Name, _ crypto: inout some CryptoProvider & ~Copyable
+  static func initialHead(
+    of session: Name, _ crypto: inout some CryptoVerifier & ~Copyable
   ) -> SessionHead {
     SessionHead(sequence: 0, hash: crypto.hash(session, .session))
   }
 
   /// Returns a session and the index of its domain.
-  func find(_ name: Name) -> (domain: Int, session: SessionState)? {
+  func findSession(_ name: Name) -> (domain: Int, session: SessionState)? {
     for index in domains.indices {
       if let session = domains[index].session(name) { return (index, session) }
     }
@@ -62,10 +62,10 @@ public struct LedgerState: Canonical {
   }
 
   /// The latest event of a session; nil if the session does not exist.
-  public func head(of session: Name) -> SessionHead? { find(session)?.session.head }
+  public func head(of session: Name) -> SessionHead? { findSession(session)?.session.head }
 
   public func value(of key: Name, in session: Name) -> [UInt8]? {
-    guard let (domain, _) = find(session),
+    guard let (domain, _) = findSession(session),
       case .value(let bytes) = domains[domain].entries[.value(session, key)]
     else { return nil }
     return bytes
@@ -73,7 +73,7 @@ public struct LedgerState: Canonical {
 
   /// A counter of a session; 0 before its first addition.
   public func counter(_ key: Name, in session: Name) -> Int64 {
-    find(session).map { domains[$0.domain].counter(session, key) } ?? 0
+    findSession(session).map { domains[$0.domain].counter(session, key) } ?? 0
   }
 
   /// The virtual node that holds an object, and the object's version.
@@ -84,7 +84,7 @@ public struct LedgerState: Canonical {
   /// The state digest: the Merkle root over the roots of the domains, keys and lanes, and a hash of
   /// the remaining fields.
   mutating func digest(
-    setup: LedgerSetup, crypto: inout some CryptoProvider & ~Copyable
+    setup: LedgerSetup, crypto: inout some CryptoVerifier & ~Copyable
   ) -> Digest {
     let empty = setup.emptyTree
     var parts: [Digest] = []
@@ -96,7 +96,7 @@ public struct LedgerState: Canonical {
     parts.append(lanes.root(&crypto, empty: empty))
     let rest = GlobalFields(epoch: epoch, lastTime: lastTime, executedCommands: executedDigest)
     parts.append(crypto.hash(rest, .global))
-    return MerkleTree(of: parts, in: Domain(chain: setup.chain), crypto.hashMemo).root
+    return MerkleTree(of: parts, in: DomainSeparator(chain: setup.chain), crypto.hashCache).root
   }
 
 }

@@ -75,13 +75,13 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
 
   /// The Merkle root over the entries; `empty` if there are none.
   mutating func root(
-    _ crypto: inout some CryptoProvider & ~Copyable, empty: Digest
+    _ crypto: inout some CryptoVerifier & ~Copyable, empty: Digest
   ) -> Digest {
     var scratch = CanonicalWriter()
-    let memo = crypto.hashMemo
+    let memo = crypto.hashCache
     for position in keys.indices where levels[0][position] == .zero {
       let entry = MapEntry(key: keys[position], value: values[position])
-      levels[0][position] = MerkleTree.leaf(crypto.hash(entry, .entry), &scratch, memo)
+      levels[0][position] = MerkleTree.leafHash(crypto.hash(entry, .entry), &scratch, memo)
     }
     var level = 0
     while levels[level].count > 1 {
@@ -94,7 +94,7 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
         let (left, right) = (2 * position, 2 * position + 1)
         levels[level + 1][position] =
           right < levels[level].count
-          ? MerkleTree.node(levels[level][left], levels[level][right], &scratch, memo)
+          ? MerkleTree.innerNodeHash(levels[level][left], levels[level][right], &scratch, memo)
           : levels[level][left]
       }
       level += 1

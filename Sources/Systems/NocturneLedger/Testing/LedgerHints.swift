@@ -11,18 +11,18 @@ extension ReductionHints where N == LedgerNode {
   static func ledger(_ cluster: Cluster<LedgerNode>) -> ReductionHints {
     let hasOneRequest = cluster.hasOneRequestAtATime
     return ReductionHints(
-      timeliness: { node, message, sender, isInLastView in
+      relevance: { node, message, sender, isInLastView in
         switch node {
         case .replica(let replica): replica.timeliness(of: message, from: sender, isInLastView)
         case .client(let client): client.timeliness(of: message)
-        case .durableClient: .due
+        case .durableClient: .actionable
         }
       },
-      routine: { node, input, assumptions in
+      commutativity: { node, input, assumptions in
         switch node {
         case .replica(let replica): replica.commutativity(of: input, assumptions, hasOneRequest)
         case .client(let client): client.commutativity(of: input, assumptions)
-        case .durableClient: .no
+        case .durableClient: .never
         }
       },
       isSenderIndependent: { Ledger.unwrap(message: $0)?.isSenderIndependent ?? false },
@@ -50,18 +50,18 @@ extension Replica {
   private var nightcrawler: Nightcrawler { xavier.application.nightcrawler }
 
   fileprivate func timeliness(of message: LedgerMessage, from sender: NodeID, _ isInLastView: Bool)
-    -> Timeliness
+    -> MessageRelevance
   {
     switch message {
     case .consensus(let message): return xavier.timeliness(of: message, isInLastView: isInLastView)
     case .client(.request(let request)):
       // An unsigned request only enters a summary. A known relayed request at most repeats a reply.
-      if request.signature == .zero { return .late }
+      if request.signature == .zero { return .obsolete }
       let isKnown =
         request.sequence <= nightcrawler.state.lanes.lastSequence(of: request.laneKey)
         || nightcrawler.pool.contains(request)
-      return isKnown && xavier.configuration.isReplica(sender) ? .late : .due
-    case .client: return .late
+      return isKnown && xavier.configuration.isReplica(sender) ? .obsolete : .actionable
+    case .client: return .obsolete
     }
   }
 
@@ -71,7 +71,7 @@ extension Replica {
     // A primary proposes a command again if the request arrives after a view change carried the
     // command over. That is harmless unless a mutant executes duplicates.
     let setup = nightcrawler.setup
-    let executesDuplicates = setup.mutant(.skipJudgedCheck) || setup.mutant(.frozenFloors)
+    let executesDuplicates = setup.mutant(.skipExecutedCheck) || setup.mutant(.frozenFloors)
     let mayExecuteTwice =
       executesDuplicates && xavier.mayBeProposing { !nightcrawler.pool.contains($0) }
     let commutes: Bool
@@ -86,7 +86,7 @@ extension Replica {
         || hasOneRequest && !(executesDuplicates && xavier.mayBecomePrimary(assumptions))
     default: commutes = false
     }
-    return commutes && !mayExecuteTwice ? .unlessObserved : .no
+    return commutes && !mayExecuteTwice ? .unlessObserved : .never
   }
 
   private func hasDurableOutcome(_ request: SignedCommand) -> Bool {
@@ -105,33 +105,33 @@ extension Client {
   fileprivate func commutativity(of input: Input<Ledger>, _ assumptions: SearchAssumptions)
     -> Commutativity
   {
-    guard case .received(.client(.outcome), _) = input, !mayChangeContact else { return .no }
+    guard case .received(.client(.outcome), _) = input, !mayChangeContact else { return .never }
     // Unless the ledger can fork, there is no other outcome that the client could accept.
-    let isUnique = assumptions.liars <= setup.faults && setup.plantedBug == nil
-    return isUnique ? .unlessHarderLater : .unlessObserved
+    let isUnique = assumptions.byzantineCount <= setup.faults && setup.plantedBug == nil
+    return isUnique ? .unlessDelayCanViolate : .unlessObserved
   }
 
-  fileprivate func timeliness(of message: LedgerMessage) -> Timeliness {
+  fileprivate func timeliness(of message: LedgerMessage) -> MessageRelevance {
     switch message {
     case .client(.outcome(let report)): timeliness(of: report)
-    case .client(.deliver): setup.subscriptions.isEmpty ? .late : .due
-    case .consensus(.want): .due
-    case .client(.request), .client(.refusal), .consensus: .late
+    case .client(.deliver): setup.subscriptions.isEmpty ? .obsolete : .actionable
+    case .consensus(.want): .actionable
+    case .client(.request), .client(.refusal), .consensus: .obsolete
     }
   }
 
-  private func timeliness(of report: OutcomeReport) -> Timeliness {
-    guard let (lane, position) = findRequest(report.outcome.command) else { return .late }
-    let (request, domain) = (lanes[lane].open[position], Domain(chain: setup.chain))
+  private func timeliness(of report: OutcomeReport) -> MessageRelevance {
+    guard let (lane, position) = findRequest(report.outcome.command) else { return .obsolete }
+    let (request, domain) = (lanes[lane].open[position], DomainSeparator(chain: setup.chain))
     guard case .anchor(let anchor) = report.backing else {
       // Finality proofs of the same outcome are interchangeable.
       let content = domain.hash(report.outcome, .event).raw.word0
-      return mayChangeContact ? .due : .vote(matter: 0, kind: content, missing: 1)
+      return mayChangeContact ? .actionable : .vote(subject: 0, kind: content, missing: 1)
     }
-    if request.isCommitted || request.tally.replies[anchor.replica] != nil { return .late }
+    if request.isCommitted || request.tally.replies[anchor.replica] != nil { return .obsolete }
     let execution = domain.hash(report.header, .execution)
     let matching = request.tally.replies.count { $0.value.execution == execution }
     let subject = report.outcome.command.raw.word0 ^ execution.raw.word0
-    return .vote(matter: subject, missing: setup.faults + 1 - matching)
+    return .vote(subject: subject, missing: setup.faults + 1 - matching)
   }
 }

@@ -15,7 +15,7 @@ public enum LedgerMutant: UInt8, CaseIterable, Canonical {
   /// Executes the commands of a lane in any order.
   case skipLaneCheck
   /// Executes a command again that already has an outcome.
-  case skipJudgedCheck
+  case skipExecutedCheck
   /// Prunes executed commands at checkpoints without raising the floors of their lanes.
   case frozenFloors
 
@@ -56,7 +56,7 @@ public enum LedgerMutant: UInt8, CaseIterable, Canonical {
     case .frozenSequence: "S1"
     case .rawBatchTime: "L2"
     case .skipLaneCheck: "L2c"
-    case .skipJudgedCheck: "Integrity"
+    case .skipExecutedCheck: "Integrity"
     case .frozenFloors: "OutcomeUnique"
     case .skipSignatureCheck: "Validity"
     case .summaryPerRequest, .summaryOfFirst: "SummaryRate"
@@ -79,7 +79,7 @@ extension PBFTMutant {
       .newViewUnchecked, .slotsUncertified:
       "Agreement"
     case .acceptsAnyPrimary, .forgetEarlyPrepares, .forgetEarlyCommits, .neverViewChange, .noJoin,
-      .noViewTimer, .noTimeoutDoubling, .lateChangeStopsView, .neverTellsView:
+      .noViewTimer, .noTimeoutDoubling, .lateChangeStopsView, .neverResendsNewView:
       "L1"
     case .skipBatchDigest, .staleCheckpointAccepted, .transferUnchecked: "S1"
     case .showBeforeDurable: "S2"

@@ -55,7 +55,7 @@ extension SignedCommand: LaneCommand {
   public var payloadSize: Int { command.payload.count }
 
   /// The hash of the command without its signature.
-  public func digest(_ crypto: inout some CryptoProvider & ~Copyable) -> Digest {
+  public func digest(_ crypto: inout some CryptoVerifier & ~Copyable) -> Digest {
     crypto.hash(command, .command)
   }
 

@@ -46,7 +46,7 @@ extension PBFTReplica {
   }
 
   func deleteStoredSlots(through slot: UInt64, _ context: inout Context<S>) {
-    if let ticket = log[slot]?.ticket { context.forget(upTo: ticket, in: .ledger) }
+    if let ticket = log[slot]?.ticket { context.deleteRecords(upTo: ticket, in: .ledger) }
   }
 
   /// Truncates the write-ahead log before a checkpoint's record, or the oldest record still needed.
@@ -68,7 +68,9 @@ extension PBFTReplica {
         oldestNeeded = viewRecord
       }
     }
-    if oldestNeeded.number > 0 { context.forget(upTo: Ticket(oldestNeeded.number - 1), in: .wal) }
+    if oldestNeeded.number > 0 {
+      context.deleteRecords(upTo: Ticket(oldestNeeded.number - 1), in: .wal)
+    }
   }
 
   private mutating func copyViewRecords(_ context: inout Context<S>) {

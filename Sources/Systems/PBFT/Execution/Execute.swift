@@ -39,7 +39,8 @@ extension PBFTReplica {
   ) {
     let header = ExecutionHeader(
       epoch: epoch, slot: log.lastExecuted + 1, previous: log.lastExecution, batch: digest,
-      outcomes: record.outcomeTree(chain: configuration.chain, context.hashMemo).root, state: state)
+      outcomes: record.outcomeTree(chain: configuration.chain, context.hashCache).root, state: state
+    )
     log.append(
       LogEntry(
         record: record, header: header, execution: header.digest(&context), isFetched: isFetched))

@@ -21,7 +21,8 @@ public struct ExecutionLog<S: PBFTSystem>: Canonical {
 
   init(_ configuration: PBFTConfiguration, replica: UInt16) {
     self.replica = replica
-    baseExecution = Domain(chain: configuration.chain).hash(configuration.chain, .executionStart)
+    baseExecution = DomainSeparator(chain: configuration.chain).hash(
+      configuration.chain, .executionStart)
   }
 
   public var lastExecuted: UInt64 { base + UInt64(entries.count) }

@@ -14,8 +14,8 @@ public struct LogEntry<S: PBFTSystem>: Canonical {
   let isFetched: Bool
   var isDurable = false
   /// The write of the record; nil if it was written before the last restart.
-  @Omissible(.recovery) var ticket: Ticket?
-  @Omissible(.evidence) var ownAnchorSignature: Signature?
+  @Omissible(.recoveryState) var ticket: Ticket?
+  @Omissible(.certificateSignatures) var ownAnchorSignature: Signature?
   /// A quorum's signatures for this very slot. They also make all earlier slots final.
   var proof: FinalityProof?
 }
@@ -40,7 +40,7 @@ public struct ExecutionHeader: Hashable, Canonical {
     (self.batch, self.outcomes, self.state) = (batch, outcomes, state)
   }
 
-  public func digest(_ crypto: inout some CryptoProvider & ~Copyable) -> Digest {
+  public func digest(_ crypto: inout some CryptoVerifier & ~Copyable) -> Digest {
     crypto.hash(self, .execution)
   }
 }
@@ -52,15 +52,15 @@ public struct SlotRecord<S: PBFTSystem>: Canonical {
   /// One hash for each command of the batch.
   public var outcomes: [S.OutcomeHash]
 
-  public func outcomeTree(chain: Digest, _ memo: HashMemo?) -> MerkleTree {
-    MerkleTree(of: outcomes.map { $0.leaf(memo) }, in: Domain(chain: chain), memo)
+  public func outcomeTree(chain: Digest, _ memo: HashCache?) -> MerkleTree {
+    MerkleTree(of: outcomes.map { $0.leaf(memo) }, in: DomainSeparator(chain: chain), memo)
   }
 }
 
 extension SlotRecord {
   public func encode(into writer: inout CanonicalWriter) {
     writer.encode(batch)
-    writer.encode(certificate, unless: .evidence)
+    writer.encode(certificate, unless: .certificateSignatures)
     writer.encode(outcomes)
   }
 

@@ -44,8 +44,8 @@ public struct PreparedCertificate: Hashable, Canonical {
 extension PreparedCertificate {
   public func encode(into writer: inout CanonicalWriter) {
     writer.encode(body)
-    writer.encode(signature, unless: .evidence)
-    writer.encode(endorsements, unless: .evidence)
+    writer.encode(signature, unless: .certificateSignatures)
+    writer.encode(endorsements, unless: .certificateSignatures)
   }
 
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
@@ -63,8 +63,8 @@ public struct CommitCertificate: Hashable, Canonical {
 
 extension CommitCertificate {
   public func encode(into writer: inout CanonicalWriter) {
-    writer.encode(view, unless: .evidence)
-    writer.encode(endorsements, unless: .evidence)
+    writer.encode(view, unless: .certificateSignatures)
+    writer.encode(endorsements, unless: .certificateSignatures)
   }
 
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
@@ -98,7 +98,7 @@ extension CheckpointProof {
     writer.put(slot)
     writer.encode(execution)
     writer.encode(state)
-    writer.encode(endorsements, unless: .evidence)
+    writer.encode(endorsements, unless: .certificateSignatures)
   }
 
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
@@ -129,7 +129,7 @@ public struct FinalityProof: Hashable, Canonical {
   public func encode(into writer: inout CanonicalWriter) {
     writer.encode(chain)
     writer.encode(kind)
-    writer.encode(endorsements, unless: .evidence)
+    writer.encode(endorsements, unless: .certificateSignatures)
   }
 
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {

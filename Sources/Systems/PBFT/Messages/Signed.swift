@@ -9,7 +9,7 @@ public struct Signed<Content: Hashable & Canonical>: Hashable, Canonical {
   public typealias Body = Content
 
   public var body: Content
-  @Omissible(.evidence) public var signature: Signature
+  @Omissible(.certificateSignatures) public var signature: Signature
 }
 
 extension Context {
@@ -19,17 +19,17 @@ extension Context {
   }
 }
 
-/// Hashes and verifies. A `Context` charges virtual time for this; a `Cryptographer` does not.
-public protocol CryptoProvider: ~Copyable {
-  var hashMemo: HashMemo? { get }
+/// Hashes and verifies. A `Context` charges virtual time for this; a `CryptoProvider` does not.
+public protocol CryptoVerifier: ~Copyable {
+  var hashCache: HashCache? { get }
   mutating func hash(_ body: some Canonical, _ tag: Tag) -> Digest
   mutating func verify(
     _ signature: Signature, of body: some Canonical, _ tag: Tag, by key: PublicKey
   ) -> Bool
 }
 
-extension Context: CryptoProvider {}
-extension Cryptographer: CryptoProvider {}
+extension Context: CryptoVerifier {}
+extension CryptoProvider: CryptoVerifier {}
 
 extension Tag {
   public static let command = Tag("cmd")

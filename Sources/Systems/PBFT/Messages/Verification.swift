@@ -6,7 +6,7 @@ import Machine
 extension PBFTConfiguration {
   func verify(
     _ signature: Signature, of body: some Canonical, _ tag: Tag, by replica: UInt16,
-    _ crypto: inout some CryptoProvider & ~Copyable
+    _ crypto: inout some CryptoVerifier & ~Copyable
   ) -> Bool {
     guard Int(replica) < replicaCount else { return false }
     return crypto.verify(signature, of: body, tag, by: keys[Int(replica)])
@@ -14,7 +14,7 @@ extension PBFTConfiguration {
 
   func verify<Body>(
     _ message: Signed<Body>, _ tag: Tag, by replica: UInt16,
-    _ crypto: inout some CryptoProvider & ~Copyable
+    _ crypto: inout some CryptoVerifier & ~Copyable
   ) -> Bool {
     guard Int(replica) < replicaCount else { return false }
     if mutant(.skipVoteSignature), tag == .prepare || tag == .commit { return true }
@@ -25,7 +25,7 @@ extension PBFTConfiguration {
   /// Whether at least `size` distinct replicas have signed, and all signatures are valid.
   func isQuorum<Body: Canonical>(
     _ endorsements: [Endorsement], size: Int, _ tag: Tag,
-    _ crypto: inout some CryptoProvider & ~Copyable, body: (_ replica: UInt16) -> Body
+    _ crypto: inout some CryptoVerifier & ~Copyable, body: (_ replica: UInt16) -> Body
   ) -> Bool {
     var size = size
     if mutant(.slotsUncertified), tag == .commit { size = 0 }
@@ -45,7 +45,7 @@ extension PBFTConfiguration {
       certificate.endorsements, size: voteQuorum, .commit, &context, body: body.ballot)
   }
 
-  func isValid(_ certificate: PreparedCertificate, _ crypto: inout some CryptoProvider & ~Copyable)
+  func isValid(_ certificate: PreparedCertificate, _ crypto: inout some CryptoVerifier & ~Copyable)
     -> Bool
   {
     if mutant(.preparedUnproved) { return true }
@@ -57,12 +57,12 @@ extension PBFTConfiguration {
       && isQuorum(prepares, size: voteQuorum - 1, .prepare, &crypto, body: body.ballot)
   }
 
-  func isValid(_ proof: CheckpointProof, _ crypto: inout some CryptoProvider & ~Copyable) -> Bool {
+  func isValid(_ proof: CheckpointProof, _ crypto: inout some CryptoVerifier & ~Copyable) -> Bool {
     proof.epoch == epoch && proof.slot > 0 && isCheckpoint(proof.slot)
       && isQuorum(proof.endorsements, size: quorum, .checkpoint, &crypto, body: proof.body)
   }
 
-  func isValid(_ change: ViewChange, _ crypto: inout some CryptoProvider & ~Copyable) -> Bool {
+  func isValid(_ change: ViewChange, _ crypto: inout some CryptoVerifier & ~Copyable) -> Bool {
     let body = change.body
     guard body.epoch == epoch, verify(change, .viewChange, by: body.replica, &crypto) else {
       return false

@@ -22,7 +22,7 @@ extension PBFTReplica {
       let proposal = Proposal(signing: batch, view: view, &context)
       accept(proposal, hashes: chosen.map { $0.hash }, at: index, &context)
     }
-    context.measure(.full("window", application.hasPendingCommands))
+    context.measure(.saturated("window", application.hasPendingCommands))
   }
 
   /// The bytes of large commands that the primary may still propose.

@@ -65,7 +65,7 @@ struct SlotState<S: PBFTSystem>: Canonical {
   var oldBatches: [HashedBatch<S>] = []
   var decision: Decision<S>?
   /// The slot's first write-ahead log record since the last restart.
-  @Omissible(.recovery) var firstWrite: Ticket?
+  @Omissible(.recoveryState) var firstWrite: Ticket?
   /// Whether the slot has records from before the last restart. Their tickets are unknown.
   var isRestored = false
 
@@ -124,5 +124,5 @@ struct HashedBatch<S: PBFTSystem>: Canonical {
 struct Decision<S: PBFTSystem>: Canonical {
   let value: HashedBatch<S>
   let commandHashes: [Digest]
-  @Omissible(.evidence) let certificate: CommitCertificate
+  @Omissible(.certificateSignatures) let certificate: CommitCertificate
 }

@@ -9,7 +9,7 @@ struct Vote: Canonical {
   let replica: UInt16
   let view: UInt32
   let digest: Digest
-  @Omissible(.evidence) let signature: Signature
+  @Omissible(.certificateSignatures) let signature: Signature
 }
 
 extension Vote {

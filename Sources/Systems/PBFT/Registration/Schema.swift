@@ -52,8 +52,8 @@ extension SystemSchema {
     .init("clockTolerance", .duration, "2 s", about: "how far a proposal's time may be off, Δ_ts"),
   ]
 
-  private static func validatePBFT(_ scenario: Scenario) -> [Complaint] {
-    var errors: [Complaint] = []
+  private static func validatePBFT(_ scenario: Scenario) -> [ValidationError] {
+    var errors: [ValidationError] = []
     let configuration = PBFTConfiguration(scenario, keys: [])
     let (window, interval) = (configuration.window, configuration.checkpointInterval)
     if window % interval != 0 {

@@ -27,7 +27,7 @@ public struct RequestPool<Command: LaneCommand>: Canonical {
 
   private var queue = RequestQueue<Command>()
   /// At most one request for each lane, oldest first.
-  @Omissible(.patience) private var awaited: [AwaitedRequest] = []
+  @Omissible(.timeoutState) private var awaited: [AwaitedRequest] = []
 
   public init() {}
 

@@ -118,8 +118,8 @@ struct RequestQueue<Command: LaneCommand>: Canonical {
   }
 
   /// For a search with hints: the queue without any trace of executed requests.
-  func simplified(_ omissions: Omissions) -> Self {
-    guard omissions.contains(.evidence) else { return self }
+  func simplified(_ omissions: OmittedState) -> Self {
+    guard omissions.contains(.certificateSignatures) else { return self }
     var queue = self
     (queue.order, queue.head, queue.lanes) = ([], 0, OrderedMap())
     (queue.arrivals, queue.waitingCount, queue.count) = (0, 0, 0)

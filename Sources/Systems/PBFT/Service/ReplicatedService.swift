@@ -91,7 +91,7 @@ struct ServiceRequest<M: StateMachine>: LaneCommand {
   var laneKey: LaneKey { body.lane }
   var sequence: UInt64 { body.sequence }
 
-  func digest(_ crypto: inout some CryptoProvider & ~Copyable) -> Digest {
+  func digest(_ crypto: inout some CryptoVerifier & ~Copyable) -> Digest {
     crypto.hash(body, .command)
   }
 }

@@ -51,7 +51,7 @@ extension ServiceNode: PBFTNode {
 
   /// PBFT's messages, and two replies to each request: its result in the initial state, and a
   /// falsified result.
-  func constructions(hearing observed: [S.Message], _ context: inout Context<S>) -> [S.Message] {
+  func signableMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S.Message] {
     guard let adversary, let requests = Self.commandsBySlot(given: observed) else { return [] }
     var messages = adversary.signableMessages(requests, &context).map(S.wrap(message:))
     for request in requests.joined() {
@@ -64,7 +64,7 @@ extension ServiceNode: PBFTNode {
     return messages
   }
 
-  func spoken(_ message: S.Message, _ context: inout Context<S>) -> S.Message? {
+  func signedForInjection(_ message: S.Message, _ context: inout Context<S>) -> S.Message? {
     switch message {
     case .request: nil
     case .reply(let reply, _): reply.replica == context.me ? .signed(reply, &context) : nil

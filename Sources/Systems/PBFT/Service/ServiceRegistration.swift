@@ -21,7 +21,7 @@ extension SystemEntry {
     ) { _ in .forge(.forgeReply) }
     let stores = schema.stores.map(\.name)
     let blueprint = Blueprint<ServiceNode<M>>(
-      properties: ServiceChecks.properties, due: .client(.due),
+      properties: ServiceChecks.properties, requestTimer: .client(.due),
       behaviours: BehaviourDefinition.all + BehaviourDefinition.pbft { .consensus($0) } + [
         forgeReply
       ],
@@ -41,14 +41,14 @@ extension SystemEntry {
           return .client(Client(configuration, workload: workload))
         }
       })
-    self.init(schema, blueprint.telling(DirectProjection<ServiceFact>.self))
+    self.init(schema, blueprint.withProjection(DirectProjection<ServiceFact>.self))
   }
 }
 
 /// The properties and mutants that every replicated service has.
 enum ServiceChecks {
   static let properties = ["Agreement", "SameState", "AtMostOnce", "CorrectResult", "Progress"].map(
-    PropertyBook<DirectProjection<ServiceFact>>(SourceText(name: "service", text: formulas))
+    PropertyFile<DirectProjection<ServiceFact>>(SourceText(name: "service", text: formulas))
       .property)
 
   /// Each mutant, with the property that it violates.
@@ -77,9 +77,9 @@ enum ServiceChecks {
   /// The adversary of `check` knows only the requests that clients are certain to send at the
   /// start. With any other load it would miss attacks, so such a load is refused.
   @Sendable
-  static func validateAdversary(_ scenario: Scenario) -> [SystemSchema.Complaint] {
-    guard let check = scenario.check, check.with.isEmpty, !check.byzantine.nodes.isEmpty,
-      check.byzantine.closure.perTypeViewSlot > 0
+  static func validateAdversary(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
+    guard let check = scenario.check, check.overrides.isEmpty, !check.byzantine.nodes.isEmpty,
+      check.byzantine.messageBounds.perTypeViewSlot > 0
     else { return [] }
     let isKnown = scenario.activeClientGroups.allSatisfy { group in
       group.load.model == .closed && group.mix.count { $0 > 0 } == 1

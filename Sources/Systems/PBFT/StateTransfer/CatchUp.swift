@@ -202,7 +202,7 @@ extension PBFTReplica {
       let digest = context.hash(record.batch, .batch)
       guard record.batch.slot == slot, header.slot == slot, header.digest(&context) == execution,
         header.batch == digest,
-        header.outcomes == record.outcomeTree(chain: configuration.chain, context.hashMemo).root,
+        header.outcomes == record.outcomeTree(chain: configuration.chain, context.hashCache).root,
         configuration.isDecided(record, digest: digest, &context)
       else { break }
       verified.append(

@@ -8,13 +8,13 @@ import Machine
 @Canonical
 struct PeerProgress: Canonical {
   /// The highest slot for which each peer has signed an ANCHOR or CHECKPOINT.
-  @Omissible(.recovery) var heights: [UInt64]
+  @Omissible(.recoveryState) var heights: [UInt64]
   /// The peers that have not reported their height since this replica started.
-  @Omissible(.repetition) var silent = NodeSet()
+  @Omissible(.retransmissionState) var silent = NodeSet()
   /// The cluster's height at the last FETCH.
-  @Omissible(.repetition) var fetchTarget: UInt64 = 0
+  @Omissible(.retransmissionState) var fetchTarget: UInt64 = 0
   /// The last slot for which the resend timer was shortened.
-  @Omissible(.repetition) var overdueSlot: UInt64 = 0
+  @Omissible(.retransmissionState) var overdueSlot: UInt64 = 0
   private var roundRobin = 0
 
   init(replicaCount: Int) { heights = Array(repeating: 0, count: replicaCount) }

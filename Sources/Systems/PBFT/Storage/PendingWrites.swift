@@ -13,7 +13,7 @@ struct PendingWrite: Canonical {
     var store: StoreID { self == .slot || self == .snapshot ? .ledger : .wal }
   }
 
-  @Omissible(.recovery) let ticket: Ticket
+  @Omissible(.recoveryState) let ticket: Ticket
   let kind: Kind
   let slot: UInt64
   let view: UInt32
@@ -25,7 +25,7 @@ struct PendingWrite: Canonical {
 struct PendingWrites: Canonical {
   private(set) var all: [PendingWrite] = []
   /// The durable record from which recovery would restore the view. Truncation must keep it.
-  @Omissible(.recovery) var viewRecord: Ticket?
+  @Omissible(.recoveryState) var viewRecord: Ticket?
 
   func contains(_ kind: PendingWrite.Kind) -> Bool { all.contains { $0.kind == kind } }
 

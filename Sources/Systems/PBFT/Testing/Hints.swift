@@ -9,15 +9,15 @@ extension PBFTReplica {
   // MARK: Irrelevant state
 
   /// The replica without the votes and VIEWCHANGEs that can no longer have an effect.
-  public func simplified(_ omissions: Omissions) -> Self {
+  public func simplified(_ omissions: OmittedState) -> Self {
     var replica = self
-    if omissions.contains(.evidence) {
+    if omissions.contains(.certificateSignatures) {
       replica.window.slots = window.slots.map { withoutObsoleteVotes($0) }
     }
-    if omissions.isSuperset(of: [.patience, .recovery]) {
+    if omissions.isSuperset(of: [.timeoutState, .recoveryState]) {
       let mayCreateNewView = isPrimary && !views.isActive && views.pendingNewView == nil
       if !mayCreateNewView { replica.views.discardViewChanges(through: view) }
-      if omissions.contains(.repetition), views.isViewChangeSent {
+      if omissions.contains(.retransmissionState), views.isViewChangeSent {
         replica.views.ownViewChange = nil
       }
     }
@@ -38,7 +38,7 @@ extension PBFTReplica {
   // MARK: Timeliness
 
   /// Whether a message can have an effect now, while the clock stands still.
-  public func timeliness(of message: PBFTMessage<S>, isInLastView: Bool) -> Timeliness {
+  public func timeliness(of message: PBFTMessage<S>, isInLastView: Bool) -> MessageRelevance {
     switch message {
     case .prePrepare(let proposal): timeliness(ofProposal: proposal.body)
     case .prepare(let ballot): timeliness(ofPrepare: ballot.body, message)
@@ -46,93 +46,102 @@ extension PBFTReplica {
     case .anchor(let anchor): timeliness(ofAnchor: anchor.body, message)
     case .checkpoint(let vote): timeliness(ofCheckpoint: vote.body)
     case .viewChange(let change): timeliness(ofViewChange: change.body, isInLastView)
-    case .newView(let newView): views.hasStarted(newView.body.newView) ? .late : .due
-    case .fetchBatch(let batchID): findBatch(batchID) != nil ? .due : .wasted
-    case .batch(let batch): window[batch.slot]?.proposal?.batch == batch ? .late : .due
-    case .fetch(let range): range.first <= log.lastDurable ? .due : .wasted
+    case .newView(let newView): views.hasStarted(newView.body.newView) ? .obsolete : .actionable
+    case .fetchBatch(let batchID): findBatch(batchID) != nil ? .actionable : .discarded
+    case .batch(let batch): window[batch.slot]?.proposal?.batch == batch ? .obsolete : .actionable
+    case .fetch(let range): range.first <= log.lastDurable ? .actionable : .discarded
     case .slots(let transfer): timeliness(ofSlots: transfer)
-    case .state, .have, .want: .due
+    case .state, .have, .want: .actionable
     }
   }
 
-  private func timeliness(ofProposal body: ProposalBody) -> Timeliness {
-    if body.view < view || body.slot <= log.lastDurable { return .late }
-    if !views.hasStarted(body.view) { return .early }
-    guard let slot = window[body.slot], slot.proposal != nil else { return .due }
-    return wouldAcceptConflicting(body.batch, in: slot) ? .due : .late
+  private func timeliness(ofProposal body: ProposalBody) -> MessageRelevance {
+    if body.view < view || body.slot <= log.lastDurable { return .obsolete }
+    if !views.hasStarted(body.view) { return .buffered }
+    guard let slot = window[body.slot], slot.proposal != nil else { return .actionable }
+    return wouldAcceptConflicting(body.batch, in: slot) ? .actionable : .obsolete
   }
 
-  private func timeliness(ofPrepare body: BallotBody, _ message: PBFTMessage<S>) -> Timeliness {
+  private func timeliness(ofPrepare body: BallotBody, _ message: PBFTMessage<S>) -> MessageRelevance
+  {
     let view = window[body.slot]?.proposal?.body.view ?? view
-    if body.view < view { return .late }
+    if body.view < view { return .obsolete }
     guard body.view == view, let slot = window[body.slot], slot.stage >= .voted else {
-      return .early
+      return .buffered
     }
     if slot.stage >= .prepared || slot.prepares.contains(body.replica, view: view) {
-      return wouldAcceptConflicting(body.batch, in: slot) ? .wasted : .late
+      return wouldAcceptConflicting(body.batch, in: slot) ? .discarded : .obsolete
     }
     let count = slot.prepares.count(for: body.batch, in: view)
     return message.asVote(for: body.batch, missing: configuration.voteQuorum - 1 - count)
   }
 
-  private func timeliness(ofCommit body: BallotBody, _ message: PBFTMessage<S>) -> Timeliness {
-    if body.slot <= log.lastExecuted || window[body.slot]?.decision != nil { return .late }
+  private func timeliness(ofCommit body: BallotBody, _ message: PBFTMessage<S>) -> MessageRelevance
+  {
+    if body.slot <= log.lastExecuted || window[body.slot]?.decision != nil { return .obsolete }
     guard let slot = window[body.slot], slot.batch(withDigest: body.batch) != nil else {
-      return .early
+      return .buffered
     }
     if slot.commits.contains(body.replica, view: body.view) {
-      return wouldAcceptConflicting(body.batch, in: slot) ? .wasted : .late
+      return wouldAcceptConflicting(body.batch, in: slot) ? .discarded : .obsolete
     }
     let count = slot.commits.count(for: body.batch, in: body.view)
     return message.asVote(for: body.batch, missing: configuration.voteQuorum - count)
   }
 
-  private func timeliness(ofAnchor body: AnchorBody, _ message: PBFTMessage<S>) -> Timeliness {
-    if body.slot <= log.lastFinal { return .late }
-    guard body.slot <= log.lastDurable, let slot = window[body.slot] else { return .early }
-    if slot.anchors.contains(body.replica) { return .late }
+  private func timeliness(ofAnchor body: AnchorBody, _ message: PBFTMessage<S>) -> MessageRelevance
+  {
+    if body.slot <= log.lastFinal { return .obsolete }
+    guard body.slot <= log.lastDurable, let slot = window[body.slot] else { return .buffered }
+    if slot.anchors.contains(body.replica) { return .obsolete }
     let count = slot.anchors.count(for: body.execution)
     return message.asVote(for: body.execution, missing: configuration.anchorQuorum - count)
   }
 
-  private func timeliness(ofCheckpoint body: CheckpointBody) -> Timeliness {
-    if body.slot <= window.lowMark { return .late }
-    if body.slot > log.lastDurable { return .early }
-    if checkpoints.hasVote(of: body.replica, for: body.slot) { return .late }
+  private func timeliness(ofCheckpoint body: CheckpointBody) -> MessageRelevance {
+    if body.slot <= window.lowMark { return .obsolete }
+    if body.slot > log.lastDurable { return .buffered }
+    if checkpoints.hasVote(of: body.replica, for: body.slot) { return .obsolete }
     let votes = checkpoints.endorsements(
       slot: body.slot, execution: body.execution, state: body.state)
-    let subject = body.execution.raw.word0 ^ body.state.raw.word1.scattered
-    return .vote(matter: subject, missing: configuration.quorum - votes.count)
+    let subject = body.execution.raw.word0 ^ body.state.raw.word1.stableHash
+    return .vote(subject: subject, missing: configuration.quorum - votes.count)
   }
 
   /// Backups only count VIEWCHANGEs. Their content matters only to the new primary.
-  private func timeliness(ofViewChange body: ViewChangeBody, _ isInLastView: Bool) -> Timeliness {
+  private func timeliness(ofViewChange body: ViewChangeBody, _ isInLastView: Bool)
+    -> MessageRelevance
+  {
     let newView = body.newView
-    if views.hasStarted(newView) || newView == view && views.pendingNewView != nil { return .late }
-    if let last = views.viewChange(of: body.replica), last.body.newView >= newView { return .late }
-    var content = UInt64(newView).scattered
+    if views.hasStarted(newView) || newView == view && views.pendingNewView != nil {
+      return .obsolete
+    }
+    if let last = views.viewChange(of: body.replica), last.body.newView >= newView {
+      return .obsolete
+    }
+    var content = UInt64(newView).stableHash
     if isPrimary(of: newView) {
       for prepared in body.prepared.map({ $0.body }) {
         content ^= prepared.batch.raw.word0 ^ prepared.slot << 32 ^ UInt64(prepared.view)
-        content = content.scattered
+        content = content.stableHash
       }
       content ^= body.stableSlot
     }
     if newView > view {
       let count = views.viewChanges.count { $0.body.newView > view }
-      return .vote(matter: 0, kind: content, missing: configuration.faults + 1 - count)
+      return .vote(subject: 0, kind: content, missing: configuration.faults + 1 - count)
     }
     if isPrimary {
       let count = views.currentViewChanges.count
-      return .vote(matter: 1, kind: content, missing: configuration.viewChangeQuorum - count)
+      return .vote(subject: 1, kind: content, missing: configuration.viewChangeQuorum - count)
     }
     // A backup needs the quorum only to start its timer.
-    if isInLastView || views.isViewChangeTimerSet { return .late }
+    if isInLastView || views.isViewChangeTimerSet { return .obsolete }
     let count = views.viewChanges.count { $0.body.newView >= view }
-    return .vote(matter: 1, missing: configuration.quorum - count)
+    return .vote(subject: 1, missing: configuration.quorum - count)
   }
 
-  private func timeliness(ofSlots transfer: SlotTransfer<S>) -> Timeliness {
+  private func timeliness(ofSlots transfer: SlotTransfer<S>) -> MessageRelevance {
     // Only Byzantine replicas send records alone. If the batches are known here, the COMMITs in
     // their certificates have the same effect, and those are already in flight.
     let holdsBatches = transfer.records.allSatisfy { record in
@@ -142,12 +151,12 @@ extension PBFTReplica {
       return slot.proposal?.batch == record.batch
         || slot.oldBatches.contains { $0.batch == record.batch }
     }
-    if holdsBatches, transfer == SlotTransfer(records: transfer.records) { return .early }
+    if holdsBatches, transfer == SlotTransfer(records: transfer.records) { return .buffered }
     let isNew =
       !transfer.headers.isEmpty || transfer.records.contains { $0.batch.slot > log.lastExecuted }
       || transfer.anchors.contains { $0.body.slot > log.lastFinal }
       || (transfer.stable?.slot ?? 0) > window.lowMark
-    return isNew ? .due : .late
+    return isNew ? .actionable : .obsolete
   }
 
   // MARK: Commutativity
@@ -164,7 +173,7 @@ extension PBFTReplica {
   public func commutativity(
     ofWrite ticket: Ticket, _ assumptions: SearchAssumptions, votesCommute: Bool = true
   ) -> Commutativity {
-    guard let kind = writes.all.first(where: { $0.ticket == ticket })?.kind else { return .no }
+    guard let kind = writes.all.first(where: { $0.ticket == ticket })?.kind else { return .never }
     let isInLastView = assumptions.isInLastView
     let commutes =
       switch kind {
@@ -174,9 +183,9 @@ extension PBFTReplica {
       case .viewChange: isInLastView && !isPrimary
       case .stable, .snapshot, .viewCopy: isInLastView && views.isActive && !assumptions.mayCrash
       }
-    guard commutes else { return .no }
+    guard commutes else { return .never }
     if mutant(.showBeforeDurable) { return .unlessObserved }
-    return kind == .slot && !isInLastView ? .yes : .unlessObserved
+    return kind == .slot && !isInLastView ? .always : .unlessObserved
   }
 
   /// Whether the moment at which a message arrives is irrelevant.
@@ -184,7 +193,7 @@ extension PBFTReplica {
   /// Without Byzantine nodes a slot has one proposal, and holding its batch matters only to a later
   /// primary. Preparing and deciding affect later views, so they commute only in the last view.
   public func commutes(_ message: PBFTMessage<S>, _ assumptions: SearchAssumptions) -> Bool {
-    let (isInLastView, allCorrect) = (assumptions.isInLastView, assumptions.liars == 0)
+    let (isInLastView, allCorrect) = (assumptions.isInLastView, assumptions.byzantineCount == 0)
     if mutant(.votesInOldView), case .newView = message { return false }
     return switch message {
     case .anchor: true
@@ -220,8 +229,8 @@ extension PBFTMessage {
     if case .slots(let transfer) = self { transfer.headers.isEmpty } else { false }
   }
 
-  fileprivate func asVote(for digest: Digest, missing: Int) -> Timeliness {
+  fileprivate func asVote(for digest: Digest, missing: Int) -> MessageRelevance {
     let round = UInt64(label) << 56 ^ UInt64(view) << 32 ^ slot
-    return .vote(matter: digest.raw.word0 ^ round.scattered, missing: missing)
+    return .vote(subject: digest.raw.word0 ^ round.stableHash, missing: missing)
   }
 }

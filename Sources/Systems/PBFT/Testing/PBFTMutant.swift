@@ -62,7 +62,7 @@ public enum PBFTMutant: UInt8, CaseIterable, Canonical {
   /// Does not recompute the PREPREPAREs of a NEWVIEW.
   case newViewUnchecked
   /// Does not resend the NEWVIEW to a peer in an older view.
-  case neverTellsView
+  case neverResendsNewView
   case forgetsViewOnRestart
 
   // MARK: Execution

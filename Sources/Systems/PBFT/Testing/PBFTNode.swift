@@ -55,19 +55,19 @@ extension PBFTNode {
     S.unwrap(message: message)?.withBrokenSignature.map(S.wrap(message:))
   }
 
-  public func counterfeits(of message: S.Message, as other: NodeID) -> [S.Message] {
+  public func impersonations(of message: S.Message, as other: NodeID) -> [S.Message] {
     guard let adversary, let message = S.unwrap(message: message) else { return [] }
     return adversary.impersonate(other, in: message).map(S.wrap(message:))
   }
 
-  public func constructions(hearing observed: [S.Message], _ context: inout Context<S>) -> [S
+  public func signableMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S
     .Message]
   {
     guard let adversary, let commands = Self.commandsBySlot(given: observed) else { return [] }
     return adversary.signableMessages(commands, &context).map(S.wrap(message:))
   }
 
-  public func fabrications(hearing observed: [S.Message], _ context: inout Context<S>) -> [S
+  public func badlySignedMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S
     .Message]
   {
     guard let adversary, let commands = Self.commandsBySlot(given: observed) else { return [] }
@@ -76,29 +76,29 @@ extension PBFTNode {
 
   public var reusesObservedSignatures: Bool { consensus != nil }
 
-  public func makesUse(of message: S.Message) -> Bool {
+  public func canForge(from message: S.Message) -> Bool {
     guard let adversary, let message = S.unwrap(message: message) else { return false }
     return adversary.canReuse(message)
   }
 
-  public mutating func overhear(
-    _ message: S.Message, hearing observed: [S.Message], _ context: inout Context<S>
+  public mutating func intercept(
+    _ message: S.Message, given observed: [S.Message], _ context: inout Context<S>
   ) {
     guard var adversary, let message = S.unwrap(message: message) else { return }
     _ = adversary.collect(message, Self.commandsBySlot(given: observed) ?? [], &context)
     consensus = adversary.replica
   }
 
-  public static func proof(of message: S.Message) -> UInt8? {
+  public static func certificateKind(of message: S.Message) -> UInt8? {
     S.unwrap(message: message)?.certificateKind
   }
 
-  public func spoken(_ message: S.Message, _ context: inout Context<S>) -> S.Message? {
+  public func signedForInjection(_ message: S.Message, _ context: inout Context<S>) -> S.Message? {
     guard let adversary, let message = S.unwrap(message: message) else { return nil }
     return adversary.signAgain(message, &context).map(S.wrap(message:))
   }
 
-  public func speaks(_ message: S.Message, for nodes: NodeSet) -> Bool {
+  public func carriesRequest(_ message: S.Message, of nodes: NodeSet) -> Bool {
     guard let command = Self.command(in: message),
       let client = consensus?.application.client(of: command)
     else { return false }

@@ -97,7 +97,7 @@ extension PBFTReplica {
     let early = window.slots.compactMap { $0.earlyProposal }.filter { $0.body.view == number }
     enterView(newView, &context)
     emit(.view(number), &context)
-    context.measure(.full("window", false))
+    context.measure(.saturated("window", false))
     application.didEnterView(status, &context)
     if isPrimary {
       broadcast(.newView(newView), &context)
@@ -183,7 +183,7 @@ extension PBFTReplica {
 
   /// Sends the NEWVIEW to a peer in an older view, at most once for each resend interval.
   mutating func resendNewView(to peer: NodeID, _ context: inout Context<S>) {
-    if mutant(.neverTellsView) { return }
+    if mutant(.neverResendsNewView) { return }
     guard views.isActive, let newView = views.lastNewView, views.resendAllowance.contains(peer)
     else { return }
     views.resendAllowance.remove(peer)

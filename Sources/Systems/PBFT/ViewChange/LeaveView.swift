@@ -67,7 +67,7 @@ extension PBFTReplica {
     guard newView == view, !views.isActive, let change = views.ownViewChange else { return }
     views.markSent(change)
     emit(.view(newView), &context)
-    context.measure(.full("window", false))
+    context.measure(.saturated("window", false))
     broadcast(.viewChange(change), &context)
     advanceViewChange(&context)
   }

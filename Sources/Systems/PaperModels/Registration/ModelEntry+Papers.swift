@@ -9,7 +9,7 @@ extension ModelEntry {
 
   static let teleport = ModelEntry(
     "teleport", about: "two concurrent teleports of state between nodes",
-    bounds: [ModelBound("updates", 0...2, usual: 2, about: "concurrent writes to objects")],
+    bounds: [ModelBound("updates", 0...2, defaultValue: 2, about: "concurrent writes to objects")],
     variants: [
       ModelVariant("repaired", about: "a command on one object, which the ledger validates"),
       ModelVariant(
@@ -28,7 +28,7 @@ extension ModelEntry {
 
   static let handover = ModelEntry(
     "handover", about: "a subscriber's switch from history to live events",
-    bounds: [ModelBound("blocks", 3...6, usual: 4, about: "blocks that are committed")],
+    bounds: [ModelBound("blocks", 3...6, defaultValue: 4, about: "blocks that are committed")],
     variants: [
       ModelVariant(
         "repaired", about: "subscribes first; reliable links and honest sources"),
@@ -56,8 +56,8 @@ extension ModelEntry {
   static let hysteresis = ModelEntry(
     "hysteresis-pub", about: "the circuit breaker that moves a replica between its modes",
     bounds: [
-      ModelBound("window", 4...8, usual: 4, about: "ticks of the sliding window"),
-      ModelBound("failures", 4...7, usual: 5, about: "failures in all"),
+      ModelBound("window", 4...8, defaultValue: 4, about: "ticks of the sliding window"),
+      ModelBound("failures", 4...7, defaultValue: 5, about: "failures in all"),
     ],
     variants: [
       ModelVariant("repaired", about: "counts the failures in a sliding window"),
@@ -75,7 +75,8 @@ extension ModelEntry {
   static let xavierArgmax = ModelEntry(
     "xavier-argmax", about: "the choice of the state of greatest utility, with a Byzantine replica",
     bounds: [
-      ModelBound("utilities", 1...3, usual: 3, about: "utilities of honest candidates: 1, 0, NaN")
+      ModelBound(
+        "utilities", 1...3, defaultValue: 3, about: "utilities of honest candidates: 1, 0, NaN")
     ],
     variants: [
       ModelVariant(
@@ -113,9 +114,9 @@ extension ModelEntry {
   static let projection = ModelEntry(
     "projection", about: "a read model that follows the ledger, where slot 2 has an unknown event",
     bounds: [
-      ModelBound("slots", 2...6, usual: 4, about: "slots that are committed"),
-      ModelBound("crashes", 1...2, usual: 2, about: "crashes of the projector"),
-      ModelBound("errors", 1...3, usual: 1, about: "errors of its store"),
+      ModelBound("slots", 2...6, defaultValue: 4, about: "slots that are committed"),
+      ModelBound("crashes", 1...2, defaultValue: 2, about: "crashes of the projector"),
+      ModelBound("errors", 1...3, defaultValue: 1, about: "errors of its store"),
     ],
     variants: [
       ModelVariant("repaired", about: "view and position are committed atomically"),

@@ -3,7 +3,7 @@ import Registration
 extension ModelEntry {
   static let fairnessForms = ModelEntry(
     "fairness-forms", about: "three formulas for L1: every submitted command is eventually final",
-    bounds: [ModelBound("commands", 2...4, usual: 2, about: "commands of correct clients")],
+    bounds: [ModelBound("commands", 2...4, defaultValue: 2, about: "commands of correct clients")],
     variants: [
       ModelVariant(
         "repaired", about: "one conflicting command is final, and the others are discarded",
@@ -38,8 +38,8 @@ extension ModelEntry {
   static let phoenixStore = ModelEntry(
     "phoenix-store", about: "the durability of events that clients see",
     bounds: [
-      ModelBound("events", 1...2, usual: 1, about: "events that are decided"),
-      ModelBound("crashes", 1...2, usual: 1, about: "crashes of replicas, in all"),
+      ModelBound("events", 1...2, defaultValue: 1, about: "events that are decided"),
+      ModelBound("crashes", 1...2, defaultValue: 1, about: "crashes of replicas, in all"),
     ],
     variants: [
       ModelVariant(
@@ -71,8 +71,8 @@ extension ModelEntry {
   static let writePath = ModelEntry(
     "write-path", about: "the steps of a gateway from a command to its broadcast, with crashes",
     bounds: [
-      ModelBound("commands", 2...3, usual: 3, about: "commands that clients submit"),
-      ModelBound("crashes", 1...3, usual: 2, about: "crashes of the gateway"),
+      ModelBound("commands", 2...3, defaultValue: 3, about: "commands that clients submit"),
+      ModelBound("crashes", 1...3, defaultValue: 2, about: "crashes of the gateway"),
     ],
     variants: [
       ModelVariant("repaired", about: "certified, persisted, anchored, broadcast"),
@@ -105,8 +105,8 @@ extension ModelEntry {
     "mtor-gossip", about: "how the intents of MTOR FLATNET spread among three neighbours",
     network: "set",
     bounds: [
-      ModelBound("intents", 1...2, usual: 2, about: "intents of different origins"),
-      ModelBound("crashes", 1...2, usual: 1, about: "crashes of nodes"),
+      ModelBound("intents", 1...2, defaultValue: 2, about: "intents of different origins"),
+      ModelBound("crashes", 1...2, defaultValue: 1, about: "crashes of nodes"),
     ],
     variants: [
       ModelVariant("repaired", about: "nodes drop duplicates and pull missing intents"),
@@ -138,7 +138,7 @@ extension ModelEntry {
   static let xavierPBFT = ModelEntry(
     "xavier-pbft",
     about: "the agreement of four replicas on the batch of a slot; the first one is Byzantine",
-    network: "set", bounds: [ModelBound("views", 2...3, usual: 2, about: "views")],
+    network: "set", bounds: [ModelBound("views", 2...3, defaultValue: 2, about: "views")],
     variants: [
       ModelVariant("repaired", about: "a new primary follows the highest prepared certificate"),
       ModelVariant(

@@ -36,7 +36,7 @@ extension Subcommand {
 private func runCheck(
   _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
-  Interrupt.catchFirst()
+  Interrupt.installHandlers()
   do throws(RunFailure) {
     let jobs = try ScenarioRunner(systems: program.systems, models: program.models).planCheck(
       arguments.operands[0], caseName: arguments.text(.case), overrides: arguments.settings,
@@ -46,7 +46,7 @@ private func runCheck(
       jobs: jobs, arguments: arguments, console: console, systems: program.systems
     ).run()
   } catch {
-    return error.refuse(arguments, console)
+    return error.report(arguments, console)
   }
 }
 
@@ -61,7 +61,7 @@ extension CheckOptions {
       let key = text.prefix { $0 != "=" }
       return Setting(key: String(key), value: String(text.dropFirst(key.count + 1)))
     }
-    reductions = list(.reduce)?.compactMap(Check.Reduction.init)
+    reductions = list(.reduce)?.compactMap(CheckSettings.Reduction.init)
     search = arguments.text(.search).flatMap(ModelRequest.Search.init) ?? search
     walks = RandomWalks(
       seed: arguments.number(.seed).flatMap { try? Seed($0) } ?? walks.seed,

@@ -31,7 +31,7 @@ struct CheckCommand {
             "a model's run cannot be saved as a scenario",
             hint: "check a scenario, or a model's counterexample with '--explore'"))
       }
-      if OwnFile.isForeign(path) { throw occupiedFailure(.save, path) }
+      if SealedFile.belongsToUser(path) { throw occupiedFailure(.save, path) }
     }
     return try searchAllCases()
   }
@@ -51,7 +51,7 @@ struct CheckCommand {
     var documents = jobs.map(\.unfinishedDocument)
     var failures: [RunFailure] = []
     for (index, job) in jobs.enumerated() where index == 0 || !Interrupt.isRequested {
-      let counterexamples: [CheckedScript]
+      let counterexamples: [ScriptedCounterexample]
       do {
         (documents[index], counterexamples) = try job.reportingTraps { () throws(RunFailure) in
           try search(job)
@@ -73,21 +73,25 @@ struct CheckCommand {
     return report(documents, failures)
   }
 
-  private func search(_ job: CheckJob) throws(RunFailure) -> (CheckDocument, [CheckedScript]) {
+  private func search(_ job: CheckJob) throws(RunFailure) -> (
+    CheckDocument, [ScriptedCounterexample]
+  ) {
     let progress = ProgressBar(on: console, total: 0, unit: "states")
     defer { progress.finish() }
     let label = job.unfinishedDocument.record.caseName.map { "  case \($0)" } ?? ""
-    progress.add(label)
+    progress.setSuffix(label)
     return try job.search {
-      progress.reach(UInt64($0))
+      progress.setProgress(UInt64($0))
     } onSpill: { bytes in
-      progress.add(
-        label + (bytes == 0 ? "" : "  \(ProgressBar.grouped(UInt64(bytes))) bytes on disk"))
+      progress.setSuffix(
+        label
+          + (bytes == 0
+            ? "" : "  \(ProgressBar.withThousandsSeparators(UInt64(bytes))) bytes on disk"))
     }
   }
 
   private func report(_ documents: [CheckDocument], _ failures: [RunFailure]) -> ExitCode {
-    let errors = failures.map { $0.tell(console) }
+    let errors = failures.map { $0.writeDiagnostics(console) }
     let exit = (documents.map { ExitCode($0.record.outcome) } + errors.map(\.exit)).reduce(
       ExitCode.met
     ) { $0.combined(with: $1) }
@@ -101,7 +105,7 @@ struct CheckCommand {
       console.write((overview + documents.map(\.text)).joined(separator: "\n"))
       if console.isTerminal { documents.filter { $0.cpuUs > 0 }.forEach(printResourceUse) }
     } else {
-      let folder = Path.join(arguments.resultsFolder, FileName.of(documents[0].record.model))
+      let folder = Path.join(arguments.resultsFolder, FileName.encode(documents[0].record.model))
       console.write(CheckSummary(documents, folder: folder).text)
     }
     if Interrupt.isRequested { console.writeErrorLine("interrupted before the end") }
@@ -116,39 +120,42 @@ struct CheckCommand {
       (Int(document.peakBytes), "bytes of peak memory"), (counts.spilledBytes, "bytes on disk"),
     ]
     console.writeErrorLine(
-      figures.map { "\(ProgressBar.grouped(UInt64($0))) \($1)" }.joined(separator: ", "))
+      figures.map { "\(ProgressBar.withThousandsSeparators(UInt64($0))) \($1)" }.joined(
+        separator: ", "))
   }
 
   // MARK: Options for a single case
 
   /// Converts paths to scenario files; nil for a compiled model.
-  private var scenarioWriter: CheckedScenario? {
+  private var scenarioWriter: CounterexampleExporter? {
     (jobs[0].subject as? ScenarioSubject).map {
-      CheckedScenario(input: $0.input, scenarioCase: $0.input.cases[0], systems: systems)
+      CounterexampleExporter(input: $0.input, scenarioCase: $0.input.cases[0], systems: systems)
     }
   }
 
-  private func save(_ counterexample: CheckedScript?, of document: inout CheckDocument)
+  private func save(_ counterexample: ScriptedCounterexample?, of document: inout CheckDocument)
     throws(FileError)
   {
     guard let path = arguments.text(.save), let scenarioWriter else { return }
     guard let counterexample else {
       return console.writeErrorLine("nothing was saved: no property is violated by a finite run")
     }
-    let command = "\(document.command) --property \(ShellWord.quoted(counterexample.property))"
+    let command = "\(document.command) --property \(ShellQuoting.quoted(counterexample.property))"
     guard
       let text = scenarioWriter.text(
-        counterexample, command: command, isShortest: document.record.givesShortest)
+        counterexample, command: command, isShortest: document.record.hasShortestTraces)
     else {
       return console.writeErrorLine(
-        "nothing was saved: no simulation of \(CheckedScenario.maxSeeds) seeds repeats the path")
+        "nothing was saved: no simulation of \(CounterexampleExporter.maxSeeds) seeds repeats the path"
+      )
     }
-    try OwnFile.write(text, to: path)
+    try SealedFile.write(text, to: path)
     document.saved = (counterexample.property, path)
   }
 
   private func explore(_ job: CheckJob) throws(RunFailure) -> ExitCode {
-    let command = ShellWord.line(["nocturne", "check"] + job.subject.arguments + ["--explore"])
+    let command = ShellQuoting.commandLine(
+      ["nocturne", "check"] + job.subject.arguments + ["--explore"])
     let save = scenarioWriter.map { writer in
       { writer.text(walked: $0, violating: $1, of: job.subject.properties, command: command) }
     }
@@ -157,10 +164,10 @@ struct CheckCommand {
   }
 
   private func writeGraph(of job: CheckJob, to path: String) throws(RunFailure) -> ExitCode {
-    if OwnFile.isForeign(path, comment: "//") { throw occupiedFailure(.graph, path) }
+    if SealedFile.belongsToUser(path, comment: "//") { throw occupiedFailure(.graph, path) }
     var graph = StateGraphWriter(try job.startWalk(), limit: job.options.maxStates ?? 1_000)
     let text = graph.render(name: arguments.operands[0])
-    do { try OwnFile.write(text, to: path, comment: "//") } catch { throw .file(error) }
+    do { try SealedFile.write(text, to: path, comment: "//") } catch { throw .file(error) }
     console.writeLine(
       "written: \(path), \(graph.stateCount) states"
         + (graph.isComplete ? "" : ", and more are left out; '--states' sets the limit"))

@@ -26,7 +26,7 @@ struct CheckResultWriter {
 
   func finish(_ document: CheckDocument) throws(FileError) {
     try folder(for: document).write(below: root)
-    if document.record.limit != "interrupt", (try? StandingResult.refuseForeign(markerPath)) != nil
+    if document.record.limit != "interrupt", (try? StoredResult.checkReplaceable(markerPath)) != nil
     {
       try? FileSystem.remove(markerPath)
     }

@@ -143,7 +143,7 @@ struct InteractiveExplorer {
     var written = "\(chosen.count) steps"
     let isScenario = file.hasSuffix(".yaml")
     // A file of numbers has no checksum line that marks it as ours, so it is never replaced.
-    if isScenario ? OwnFile.isForeign(file) : FileSystem.kind(of: file) != nil {
+    if isScenario ? SealedFile.belongsToUser(file) : FileSystem.kind(of: file) != nil {
       console.writeLine(
         "'\(file)' exists, and 'check' has not written it, or somebody has changed it")
       return nil
@@ -153,7 +153,7 @@ struct InteractiveExplorer {
       (text, written) = (scenario, "\(file), for 'nocturne run' and 'nocturne replay'")
     }
     do throws(FileError) {
-      try isScenario ? OwnFile.write(text, to: file) : AtomicFile.write(text, to: file)
+      try isScenario ? SealedFile.write(text, to: file) : AtomicFile.write(text, to: file)
     } catch {
       return Command.report(error, console)
     }
@@ -182,7 +182,8 @@ struct InteractiveExplorer {
     let violated = walk.propositions(of: last.row).filter { $0.hasSuffix(ending) }
       .map { String($0.dropLast(ending.count)) }
     guard let text = save(steps, violated) else {
-      console.writeLine("no simulation of \(CheckedScenario.maxSeeds) seeds repeats the path")
+      console.writeLine(
+        "no simulation of \(CounterexampleExporter.maxSeeds) seeds repeats the path")
       return nil
     }
     return text

@@ -20,9 +20,13 @@ public final class CapturedConsole: Console {
     self.failure = failure
   }
 
-  public func write(_ text: String) { texts.withLock { $0.output += VisibleText.of(text) } }
+  public func write(_ text: String) {
+    texts.withLock { $0.output += TerminalEscaping.escape(text) }
+  }
 
-  public func writeError(_ text: String) { texts.withLock { $0.errors += VisibleText.of(text) } }
+  public func writeError(_ text: String) {
+    texts.withLock { $0.errors += TerminalEscaping.escape(text) }
+  }
 
   public func redraw(_ line: String) { texts.withLock { $0.errors += "\r" + line + "\u{1B}[K" } }
 

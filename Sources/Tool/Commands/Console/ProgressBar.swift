@@ -47,10 +47,10 @@ public final class ProgressBar: Sendable {
   public func advance(by pieces: UInt64 = 1) { update { $0 + pieces } }
 
   /// Sets the number of completed steps.
-  public func reach(_ pieces: UInt64) { update { _ in pieces } }
+  public func setProgress(_ pieces: UInt64) { update { _ in pieces } }
 
   /// Sets the text at the end of the progress line.
-  public func add(_ more: String) { state.withLock { $0.more = more } }
+  public func setSuffix(_ more: String) { state.withLock { $0.more = more } }
 
   private func update(_ done: (UInt64) -> UInt64) {
     guard isEnabled else { return }
@@ -84,15 +84,20 @@ public final class ProgressBar: Sendable {
     // Floating point avoids overflow here, and affects only the display.
     let seconds = Double(max(1, elapsed)) / 1_000_000
     let perSecond = UInt64(Double(done) / seconds)
-    guard total > 0 else { return "\(unit) \(Self.grouped(done))  \(Self.grouped(perSecond))/s" }
+    guard total > 0 else {
+      return
+        "\(unit) \(Self.withThousandsSeparators(done))  \(Self.withThousandsSeparators(perSecond))/s"
+    }
     let share = min(1, Double(partsDone) / Double(parts) / Double(total))
     let left = share == 0 ? nil : UInt64(min(seconds * (1 - share) / share, 1e9))
-    return "\(unit) \(Self.grouped(done))/\(Self.grouped(total))  \(Int(share * 100)) %"
-      + "  \(Self.grouped(perSecond))/s" + (left.map { "  \(Self.duration($0)) left" } ?? "")
+    return
+      "\(unit) \(Self.withThousandsSeparators(done))/\(Self.withThousandsSeparators(total))  \(Int(share * 100)) %"
+      + "  \(Self.withThousandsSeparators(perSecond))/s"
+      + (left.map { "  \(Self.duration($0)) left" } ?? "")
   }
 
   /// Digits in groups of three.
-  package static func grouped(_ number: UInt64) -> String {
+  package static func withThousandsSeparators(_ number: UInt64) -> String {
     let digits = Array(String(number))
     var text = ""
     for (index, digit) in digits.enumerated() {

@@ -25,7 +25,7 @@ public final class TerminalConsole: Console {
       // After a failed write, further text would leave a gap in the output.
       guard failure == nil, !isClosed, WorkerProcess.claimOutputWrite() else { return }
       do throws(SystemError) {
-        try FileSystem.writeAll(VisibleText.bytes(text), to: Self.outputDescriptor)
+        try FileSystem.writeAll(TerminalEscaping.bytes(text), to: Self.outputDescriptor)
       } catch {
         if error.code == EPIPE { return hasNoReader.store(true, ordering: .relaxed) }
         failure = FileError("write", "standard output", code: error.code)
@@ -34,10 +34,10 @@ public final class TerminalConsole: Console {
   }
 
   /// Ignores write errors, since they cannot be reported anywhere.
-  public func writeError(_ text: String) { writeError(VisibleText.bytes(text)) }
+  public func writeError(_ text: String) { writeError(TerminalEscaping.bytes(text)) }
 
   public func redraw(_ line: String) {
-    writeError(Array("\r".utf8) + VisibleText.bytes(line) + Array("\u{1B}[K".utf8))
+    writeError(Array("\r".utf8) + TerminalEscaping.bytes(line) + Array("\u{1B}[K".utf8))
   }
 
   private func writeError(_ bytes: [UInt8]) {

@@ -13,7 +13,7 @@ enum LogicAnswer {
   case monitored(MonitorTrace)
   case equivalent
   case different(Word, holdsFor: String)
-  case checked(FormulaCheck, [Diagnostic])
+  case checked(FormulaAnalysis, [Diagnostic])
   case tooLarge
 
   struct Sizes {
@@ -66,15 +66,15 @@ enum LogicAnswer {
     case .equivalent: ["equivalent"]
     case .different(let word, let name):
       [
-        "not equivalent: \(name) alone holds on --prefix '\(Word.text(word.prefix))' "
-          + "--cycle '\(Word.text(word.cycle))'"
+        "not equivalent: \(name) alone holds on --prefix '\(Word.formatLetters(word.prefix))' "
+          + "--cycle '\(Word.formatLetters(word.cycle))'"
       ]
     case .checked(let check, _): Self.lines(check)
     case .tooLarge: ["inconclusive: the automaton would be too large"]
     }
   }
 
-  private static func lines(_ check: FormulaCheck) -> [String] {
+  private static func lines(_ check: FormulaAnalysis) -> [String] {
     let undecided = "undecided, as its automata would be too large"
     func word(_ isTrue: Bool) -> String { isTrue ? "yes" : "no" }
     return [
@@ -88,47 +88,47 @@ enum LogicAnswer {
   func write(_ json: inout JSONWriter) {
     switch self {
     case .parsed(let formula, let full):
-      json.member("formula", formula)
-      json.member("full", full)
+      json.field("formula", formula)
+      json.field("full", full)
     case .verdict(let holds, let failure):
-      json.member("verdict", holds)
+      json.field("verdict", holds)
       failure?.write(&json)
     case .finiteVerdict(let strong, let weak, let verdict):
-      json.member("ltlf", strong)
-      json.member("ltlfWeakNext", weak)
-      json.member("ltl3", verdict.rawValue)
-      json.member("rvltl", RunVerdict(verdict, holdsSoFar: strong).rawValue)
+      json.field("ltlf", strong)
+      json.field("ltlfWeakNext", weak)
+      json.field("ltl3", verdict.rawValue)
+      json.field("rvltl", RunVerdict(verdict, holdsSoFar: strong).rawValue)
     case .sizes(let sizes, let text):
-      json.member("buchiStates", sizes.buchi)
-      json.member("tgbaStates", sizes.general)
-      json.member("tgbaEdges", sizes.edges)
-      json.member("deterministic", sizes.isDeterministic)
-      if let text { json.member("text", text) }
+      json.field("buchiStates", sizes.buchi)
+      json.field("tgbaStates", sizes.general)
+      json.field("tgbaEdges", sizes.edges)
+      json.field("deterministic", sizes.isDeterministic)
+      if let text { json.field("text", text) }
     case .explained(let explanation, _): explanation.write(&json)
     case .monitored(let run): run.write(&json)
     case .equivalent:
-      json.member("equivalent", true)
+      json.field("equivalent", true)
       json.null("word")
     case .different(let word, let name):
-      json.member("equivalent", false)
+      json.field("equivalent", false)
       json.object("word") { json in
-        json.member("prefix", Word.text(word.prefix))
-        json.member("cycle", Word.text(word.cycle))
-        json.member("holdsFor", name)
+        json.field("prefix", Word.formatLetters(word.prefix))
+        json.field("cycle", Word.formatLetters(word.cycle))
+        json.field("holdsFor", name)
       }
     case .checked(let check, let diagnostics): Self.write(check, diagnostics, &json)
-    case .tooLarge: json.member("limit", "states")
+    case .tooLarge: json.field("limit", "states")
     }
   }
 
   private static func write(
-    _ check: FormulaCheck, _ diagnostics: [Diagnostic], _ json: inout JSONWriter
+    _ check: FormulaAnalysis, _ diagnostics: [Diagnostic], _ json: inout JSONWriter
   ) {
-    json.member("satisfiable", check.isSatisfiable)
-    json.member("valid", check.isValid)
-    json.member("class", check.propertyClass?.rawValue)
+    json.field("satisfiable", check.isSatisfiable)
+    json.field("valid", check.isValid)
+    json.field("class", check.propertyClass?.rawValue)
     if let isInvariant = check.isStutterInvariant {
-      json.member("stutterInvariant", isInvariant)
+      json.field("stutterInvariant", isInvariant)
     } else {
       json.null("stutterInvariant")
     }
@@ -137,6 +137,6 @@ enum LogicAnswer {
       codes.append(diagnostic.code)
     }
     json.array("lint", of: codes)
-    if !check.isComplete { json.member("limit", "states") }
+    if !check.isComplete { json.field("limit", "states") }
   }
 }

@@ -88,7 +88,7 @@ package struct LogicBatch {
         ? (nil, [tooManyFieldsError(line, fields.count)])
         : answer(columnIndices.map(value), dialectColumn.map(value))
       json.object { json in
-        json.member("row", line - 1)
+        json.field("row", line - 1)
         answer?.write(&json)
         if !diagnostics.isEmpty {
           json.array("findings") { json in
@@ -133,7 +133,7 @@ package struct LogicBatch {
       guard let other else { return (nil, more) }
       return (LogicQuestion.equivalent(formula, other).answer(store), diagnostics + more)
     case .eval, .finite:
-      let letters = values.dropFirst().map { Word.letters($0, among: store.atoms) }
+      let letters = values.dropFirst().map { Word.parseLetters($0, among: store.atoms) }
       guard letters.allSatisfy({ $0 != nil }), letters[letters.count - 1]?.isEmpty == false else {
         let diagnostic = Diagnostic(
           in: SourceText(name: "word", text: values.dropFirst().joined(separator: ",")), at: 0..<1,

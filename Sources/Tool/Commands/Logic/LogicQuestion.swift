@@ -12,7 +12,7 @@ enum LogicQuestion {
   /// The last value gives the source positions of the subformulas.
   case explain(FormulaID, on: Word, LocatedFormula?)
   case monitor(FormulaID, letters: [[String]])
-  case translate(FormulaID, AutomatonForm? = nil, TranslationEffort = .full)
+  case translate(FormulaID, AutomatonFormat? = nil, TranslationEffort = .full)
   case equivalent(FormulaID, FormulaID)
   case matches(FormulaID, Automaton)
   case check(FormulaID, SourceText)
@@ -58,7 +58,7 @@ enum LogicQuestion {
   ) -> Result<LogicQuestion, Problem> {
     func letters(_ option: Option) -> Result<[[String]], Problem> {
       let text = arguments.text(option) ?? ""
-      guard let letters = Word.letters(text, among: names) else {
+      guard let letters = Word.parseLetters(text, among: names) else {
         return .failure(Problem(reason: "'\(text)' of '--\(option.name)' is no word", hint: hint))
       }
       return .success(letters)
@@ -90,7 +90,7 @@ enum LogicQuestion {
   private static func isWithinLimit(
     _ formula: FormulaID, _ store: FormulaStore, _ word: Word, times: Int = 1
   ) -> Bool {
-    let size = WordEvaluator.size(of: formula, in: store, on: word)
+    let size = WordEvaluator.tableSize(of: formula, in: store, on: word)
     return size <= maxValues / times
   }
 
@@ -130,7 +130,7 @@ enum LogicQuestion {
       case .undecided: return .tooLarge
       }
     case .check(let formula, let text):
-      guard let check = FormulaCheck(formula, in: store) else { return .tooLarge }
+      guard let check = FormulaAnalysis(formula, in: store) else { return .tooLarge }
       return .checked(check, check.diagnostics(of: formula, in: store, text))
     }
   }
@@ -140,7 +140,7 @@ enum LogicQuestion {
   private static func vacuityWarnings(_ located: LocatedFormula?, on word: Word) -> [Diagnostic] {
     guard let located,
       isWithinLimit(located.formula, located.store, word, times: 4 * located.occurrences.count),
-      case .idle(let parts) = located.vacuity(on: [word])
+      case .vacuous(let parts) = located.vacuity(on: [word])
     else { return [] }
     return parts.filter { $0.meaning == .premiseNeverHolds }.map(located.diagnostic)
   }
@@ -149,7 +149,7 @@ enum LogicQuestion {
     _ formula: FormulaID, _ letters: [[String]], _ store: FormulaStore
   ) -> LogicAnswer {
     guard var monitor = PrefixMonitor(formula, in: store) else { return .tooLarge }
-    for letter in letters { monitor.take(letter) }
+    for letter in letters { monitor.consume(letter) }
     let word = Word(prefix: letters)
     return .finiteVerdict(
       strong: WordEvaluator(formula, in: store, on: word).holds,
@@ -158,7 +158,8 @@ enum LogicQuestion {
   }
 
   private static func translationAnswer(
-    _ formula: FormulaID, _ form: AutomatonForm?, _ effort: TranslationEffort, _ store: FormulaStore
+    _ formula: FormulaID, _ form: AutomatonFormat?, _ effort: TranslationEffort,
+    _ store: FormulaStore
   ) -> LogicAnswer {
     guard case (var general, let buchi)? = Automaton.translate(formula, in: store, effort: effort)
     else { return .tooLarge }
@@ -166,13 +167,13 @@ enum LogicQuestion {
     let sizes = LogicAnswer.Sizes(
       buchi: buchi.stateCount, general: general.stateCount, edges: general.edgeCount,
       isDeterministic: isDeterministic)
-    let caption = Automaton.Caption(
-      name: store.text(formula), isStutterInvariant: !store.mayStep(formula))
+    let caption = Automaton.Metadata(
+      name: store.text(formula), isStutterInvariant: !store.mayBeStutterSensitive(formula))
     switch form {
     case nil: return .sizes(sizes, text: nil)
-    case .hoa?: return .sizes(sizes, text: general.hoa(caption))
+    case .hoa?: return .sizes(sizes, text: general.hoaText(caption))
     case .never?: return .sizes(sizes, text: buchi.neverClaim(caption))
-    case .dot?: return .sizes(sizes, text: general.dot(caption))
+    case .dot?: return .sizes(sizes, text: general.graphvizText(caption))
     }
   }
 

@@ -9,9 +9,11 @@ struct MonitorTrace {
 
   /// Nil if the monitor would exceed its size limit.
   init?(_ formula: FormulaID, in store: FormulaStore, letters: [[String]]) {
-    guard let verdicts = RunVerdict.along(letters, of: formula, in: store) else { return nil }
+    guard let verdicts = RunVerdict.forEachPrefix(letters, of: formula, in: store) else {
+      return nil
+    }
     holds = WordEvaluator(formula, in: store, on: Word(prefix: letters)).holds
-    steps = zip(letters, verdicts).map { (Word.text([$0]), $1) }
+    steps = zip(letters, verdicts).map { (Word.formatLetters([$0]), $1) }
   }
 
   /// The verdict after the last letter.
@@ -28,13 +30,13 @@ struct MonitorTrace {
   }
 
   func write(_ json: inout JSONWriter) {
-    json.member("verdict", verdict.rawValue)
+    json.field("verdict", verdict.rawValue)
     json.array("steps") { json in
       for step in steps {
         json.object { json in
-          json.member("letter", step.letter)
-          json.member("ltl3", step.verdict.prefix.rawValue)
-          json.member("rvltl", step.verdict.rawValue)
+          json.field("letter", step.letter)
+          json.field("ltl3", step.verdict.prefix.rawValue)
+          json.field("rvltl", step.verdict.rawValue)
         }
       }
     }

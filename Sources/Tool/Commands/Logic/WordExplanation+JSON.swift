@@ -4,19 +4,19 @@ import TemporalLogic
 extension WordExplanation {
   /// Writes the truth values of each subformula, then the reason for a failure.
   func write(_ json: inout JSONWriter) {
-    json.member("verdict", holds)
-    json.member("positions", positions)
-    json.member("loop", loop)
+    json.field("verdict", holds)
+    json.field("positions", positions)
+    json.field("loop", loop)
     json.array("parts") { json in
       for row in rows {
         json.object { json in
-          json.member("formula", row.text)
-          json.member("values", row.values.map { $0 ? "1" : "0" }.joined())
-          json.member("depth", row.depth)
+          json.field("formula", row.text)
+          json.field("values", row.values.map { $0 ? "1" : "0" }.joined())
+          json.field("depth", row.depth)
         }
       }
     }
-    if rowsLeftOut > 0 { json.member("partsLeftOut", rowsLeftOut) }
+    if omittedRowCount > 0 { json.field("partsLeftOut", omittedRowCount) }
     failure?.write(&json)
   }
 }
@@ -24,13 +24,13 @@ extension WordExplanation {
 extension WordExplanation.Failure {
   func write(_ json: inout JSONWriter) {
     json.object("failure") { json in
-      json.member("text", sentence)
+      json.field("text", sentence)
       json.array("faults") { json in
-        for fault in faults {
+        for fault in causes {
           json.object { json in
-            json.member("formula", fault.text)
-            json.member("position", fault.position)
-            json.member("holds", !fault.expectedValue)
+            json.field("formula", fault.text)
+            json.field("position", fault.position)
+            json.field("holds", !fault.expectedValue)
           }
         }
       }

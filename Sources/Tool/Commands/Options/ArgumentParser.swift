@@ -177,7 +177,7 @@ public struct ArgumentParser {
   }
 
   private mutating func checkEffects(_ arguments: ParsedArguments, _ program: Program) {
-    let rules = IdleOptions.rules(for: arguments, program).filter(\.applies)
+    let rules = IneffectiveOptions.rules(for: arguments, program).filter(\.applies)
     for (index, option, _) in options where problems.count < Self.maxDiagnostics {
       guard let rule = rules.first(where: { $0.options.contains { $0.name == option.name } })
       else { continue }

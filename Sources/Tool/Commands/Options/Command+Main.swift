@@ -14,7 +14,8 @@ extension Command {
 
   /// The entry point of a package with its own systems: `Command.main(systems: [.mine]).exit()`.
   ///
-  /// Most commands start the program again as a worker process, so code before this call runs twice.
+  /// Most commands start the program again as a worker process, so code before this call runs
+  /// twice.
   public static func main(
     systems: @autoclosure () -> [SystemEntry], models: @autoclosure () -> [ModelEntry] = []
   ) -> ExitCode {

@@ -4,7 +4,8 @@ import TemporalLogic
 
 /// Every option there is; parsing, help, completion and usage errors come from this table alone.
 ///
-/// Adding one: a static constant, its name in ``all``, and a rule in `IdleOptions` if it does not always apply.
+/// Adding one: a static constant, its name in ``all``, and a rule in `IneffectiveOptions` if it
+/// does not always apply.
 public enum OptionTable {
   /// All options, in the order of the help.
   public static let all: [Option] = [
@@ -68,7 +69,7 @@ extension Option {
     "only", "NODE", .text, [.replay],
     "With --until: show the state of this node only, such as 'replica 1'")
   public static let trace = value(
-    "trace", "FORM", .word(TraceForm.allCases.map(\.rawValue)), [.run, .replay],
+    "trace", "FORM", .word(TraceFormat.allCases.map(\.rawValue)), [.run, .replay],
     "Every event of one seed; 'run' writes it to the results, 'replay' prints it as it goes")
   public static let emit = value(
     "emit", "WHAT", .text, [.run], excludes: ["json", "verify", "shard"],
@@ -90,7 +91,7 @@ extension Option {
   public static let report = flag(
     "report", [.run, .merge], excludes: ["shard"], "Also write report.html, with plots")
   public static let format = value(
-    "format", "FORM", .word(["html"] + Export.allCases.map(\.rawValue)), [.report],
+    "format", "FORM", .word(["html"] + ExportFormat.allCases.map(\.rawValue)), [.report],
     excludes: ["json", "compare"],
     "The form of the report (default: as the name of --out says, or html)")
   public static let compare = value(
@@ -195,7 +196,7 @@ extension Option {
   public static let finite = value(
     "finite", "W", .letters, [.ltl], excludes: ["prefix", "cycle"], "A word that ends")
   public static let to = value(
-    "to", "FORM", .word(AutomatonForm.allCases.map(\.rawValue)), [.ltl],
+    "to", "FORM", .word(AutomatonFormat.allCases.map(\.rawValue)), [.ltl],
     "What 'translate' writes: the automaton itself, in this form")
   public static let quick = flag(
     "quick", [.ltl], "With 'translate': make the automata sooner, and larger")

@@ -10,11 +10,11 @@ import Simulation
 
 /// The output of `run --emit`, for programs that compare runs.
 struct EmitOutput {
-  private let input: RunInput
+  private let input: LoadedScenario
   private let arguments: ParsedArguments
   private let console: any Console
 
-  init(_ input: RunInput, _ arguments: ParsedArguments, _ console: any Console) {
+  init(_ input: LoadedScenario, _ arguments: ParsedArguments, _ console: any Console) {
     self.input = input
     self.arguments = arguments
     self.console = console
@@ -45,7 +45,8 @@ struct EmitOutput {
 
   private func digests(_ scenarioCase: ScenarioCase, _ seeds: SeedRange) throws(RunFailure) {
     let sweep = SeedSweep(
-      run: input.seeded(scenarioCase), crypto: input.mode(of: scenarioCase.scenario), seeds: seeds,
+      run: input.makeSeedRunner(scenarioCase), crypto: input.cryptoMode(of: scenarioCase.scenario),
+      seeds: seeds,
       jobs: arguments.count(.jobs) ?? processorCount)
     do throws(SeedFailure) {
       let outcome = try sweep.perform {
@@ -64,7 +65,7 @@ struct EmitOutput {
     let outcome = try input.run(scenarioCase, seed: seed, captured: window ?? 0..<0)
     guard window != nil else {
       console.writeLine("events \(outcome.record.events)")
-      for mark in outcome.record.marks { console.writeLine("mark \(mark)") }
+      for mark in outcome.record.digestCheckpoints { console.writeLine("mark \(mark)") }
       return
     }
     console.write(TraceText.jsonLines(outcome.captured))

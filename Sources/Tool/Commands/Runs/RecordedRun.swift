@@ -10,7 +10,7 @@ import Scenarios
 /// A stored result that `replay` repeats.
 struct RecordedRun {
   let folder: String
-  let input: RunInput
+  let input: LoadedScenario
   let scenarioCase: ScenarioCase
   /// The stored report, which has exactly one case.
   let report: RunReport
@@ -29,14 +29,14 @@ struct RecordedRun {
         "'--\(option.name)' contradicts the folder of results",
         hint: "leave it out, or replay the scenario that run.txt names")
     }
-    let result = StandingResult(folder)
+    let result = StoredResult(folder)
     if hasRecord, result.isDamaged { throw .damaged(folder) }
     guard let report = result.report, let plan = result.record?.plan else {
-      throw .record(
+      throw .badRecord(
         folder, "the folder holds no result of 'run'",
         hint: "name a scenario, or a folder such as results/<scenario>/<variant>/<case>/<seed>")
     }
-    let input = try RunInput(plan, in: folder, systems)
+    let input = try LoadedScenario(plan, in: folder, systems)
     guard let scenarioCase = input.cases.first(where: { $0.name == report.cases[0].name }),
       firstFailing(report) ?? 0 <= report.seeds.last
     else { throw .damaged(folder) }
@@ -45,7 +45,7 @@ struct RecordedRun {
 
   private static func firstFailing(_ report: RunReport) -> UInt64? {
     let item = report.cases[0]
-    return item.traps.first?.seed ?? item.each.first { !$0.isMet }?.seed
+    return item.traps.first?.seed ?? item.listedSeeds.first { !$0.isMet }?.seed
       ?? item.mainViolation?.firstSeed
   }
 
@@ -66,7 +66,9 @@ struct RecordedRun {
   /// not.
   ///
   /// - Parameter isWhole: True if the user chose no seed, so the replay represents the whole sweep.
-  func objection(to replay: RunReport, isWhole: Bool) -> (exit: ExitCode, diagnostic: Diagnostic)? {
+  func discrepancy(with replay: RunReport, isWhole: Bool) -> (
+    exit: ExitCode, diagnostic: Diagnostic
+  )? {
     func warning(_ message: String, hint: String) -> Diagnostic {
       Diagnostic(
         file: folder, position: SourcePosition(line: 1, column: 1),
@@ -76,7 +78,7 @@ struct RecordedRun {
     let (item, seed, digest) = (report.cases[0], replay.seeds.first, replay.cases[0].digest)
     let recorded =
       report.seeds == replay.seeds && item.runs == 1
-      ? item.digest : item.each.first { $0.seed == seed }?.traceDigest
+      ? item.digest : item.listedSeeds.first { $0.seed == seed }?.traceDigest
     if let recorded, recorded != digest {
       let message =
         "the run of seed \(seed) differs from the recorded one: its digest is \(digest) now"

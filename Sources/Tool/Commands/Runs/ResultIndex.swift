@@ -63,7 +63,7 @@ import Reporting
     for gap in tree.gaps {
       let exit = ExitCode(gap.report)
       let json = RunDocument([gap.report], exit: Int(exit.rawValue)).json(command: "plan")
-      try add(gap.path, exit, ShellWord.line(gap.plan.command), json)
+      try add(gap.path, exit, ShellQuoting.commandLine(gap.plan.command), json)
     }
     try run("PRAGMA query_only = 1")
   }

@@ -16,7 +16,7 @@ struct ResultTree {
 
   private let root: String
   /// The entries, without the results that a later run has replaced.
-  private(set) var entries: [StandingResult]
+  private(set) var entries: [StoredResult]
   /// A placeholder for each plan or shard that is unfinished or lacks results.
   private(set) var gaps: [Run] = []
   /// One run for each stored result of a case.
@@ -27,7 +27,7 @@ struct ResultTree {
 
   init(_ root: String, _ console: any Console) {
     self.root = root
-    entries = StandingResult.all(below: root, console)
+    entries = StoredResult.all(below: root, console)
     cases = entries.compactMap { entry in
       guard let report = entry.report, let plan = entry.record?.plan else { return nil }
       return Run(report: report, plan: plan, path: entry.path, digest: entry.digest)
@@ -42,7 +42,7 @@ struct ResultTree {
     for siblings in Dictionary(grouping: cases, by: { Path.parent(of: $0.path) }).values {
       for kept in siblings where kept.isKeptSeed {
         let sweeps = siblings.filter { $0.report.seeds == kept.plan.outline.seeds }
-        let failures = sweeps.flatMap { $0.report.cases[0].each }.filter { !$0.isMet }.map(
+        let failures = sweeps.flatMap { $0.report.cases[0].listedSeeds }.filter { !$0.isMet }.map(
           \.traceDigest)
         if !sweeps.isEmpty, !failures.contains(kept.report.cases[0].digest) {
           replaced.insert(kept.path)
@@ -76,7 +76,9 @@ struct ResultTree {
           present.insert(result.report.cases[0].name)
         }
       }
-      (report.missing, report.isCut) = (names.filter { !present.contains($0) }, written == nil)
+      (report.missing, report.isInterrupted) = (
+        names.filter { !present.contains($0) }, written == nil
+      )
     } else if !results.contains(where: {
       $0.plan.identity == plan.identity && $0.plan.name == plan.name
     }) {
@@ -124,7 +126,7 @@ struct ResultTree {
     for run in runs {
       let conflicting = runs.filter { $0.report.scenario == run.report.scenario }.map(\.path)
       if conflicting.count > 1 {
-        throw .record(
+        throw .badRecord(
           root, "there are \(conflicting.count) different runs of '\(run.report.scenario)' here",
           hint: "name the folders of one; they begin with "
             + conflicting.prefix(4).joined(separator: " and "))
@@ -181,7 +183,9 @@ extension RunReport {
     canaries += other.canaries.filter { !canaries.contains($0) }
     missing += other.missing.filter { !missing.contains($0) }
     seeds = SeedRange(min(seeds.first, other.seeds.first), max(seeds.last, other.seeds.last))
-    (isCut, hasFailedFast) = (isCut || other.isCut, hasFailedFast || other.hasFailedFast)
+    (isInterrupted, hasFailedFast) = (
+      isInterrupted || other.isInterrupted, hasFailedFast || other.hasFailedFast
+    )
     mismatches = max(mismatches, other.mismatches)
   }
 }

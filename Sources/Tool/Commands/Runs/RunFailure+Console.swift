@@ -17,14 +17,14 @@ extension RunFailure {
   }
 
   /// Prints the error, also as JSON under `--json`, and returns the exit code.
-  func refuse(_ arguments: ParsedArguments, _ console: any Console) -> ExitCode {
-    let (exit, diagnostics) = tell(console)
+  func report(_ arguments: ParsedArguments, _ console: any Console) -> ExitCode {
+    let (exit, diagnostics) = writeDiagnostics(console)
     Command.document(diagnostics, exit, arguments, console)
     return exit
   }
 
   /// Prints the error to standard error.
-  func tell(_ console: any Console) -> (exit: ExitCode, diagnostics: [Diagnostic]) {
+  func writeDiagnostics(_ console: any Console) -> (exit: ExitCode, diagnostics: [Diagnostic]) {
     let exit: ExitCode
     switch self {
     case .file(let error): return (Command.report(error, console), [error.diagnostic])

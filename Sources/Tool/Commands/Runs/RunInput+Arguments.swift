@@ -15,7 +15,7 @@ extension ParsedArguments {
   }
 }
 
-extension RunInput {
+extension LoadedScenario {
   init(
     _ word: String, _ arguments: ParsedArguments, _ systems: [SystemEntry]
   ) throws(RunFailure) {

@@ -17,7 +17,7 @@ struct RunPlan: Canonical {
   var outline: RunReport
   var caseCount: Int
 
-  init(_ input: RunInput) {
+  init(_ input: LoadedScenario) {
     (source, outline, caseCount) = (
       input.source, RunReport(input, input.seeds, []), input.cases.count
     )
@@ -27,19 +27,19 @@ struct RunPlan: Canonical {
   var identity: [String] {
     // The digest covers the rows of a table.
     [outline.scenario, outline.scenarioDigest]
-      + source.settings.filter { $0.key != "regions.table" }.map(\.words)
+      + source.settings.filter { $0.key != "regions.table" }.map(\.argument)
   }
 
   /// A key that is equal if two plans write these seeds of a case to the same folder.
   func folderKey(_ seeds: SeedRange) -> [String] {
-    [outline.scenario, seeds.description, source.crypto ?? ""] + source.settings.map(\.words)
+    [outline.scenario, seeds.description, source.crypto ?? ""] + source.settings.map(\.argument)
   }
 
   /// A file name that stays the same when the scenario's text is edited.
   var name: String {
     let seeds = "\(outline.seeds.first)-\(outline.seeds.last)"
     let parts = [source.caseName, seeds, source.crypto.map { "crypto=\($0)" }].compactMap(\.self)
-    return FileName.of((parts + source.settings.map(\.words)).joined(separator: ","))
+    return FileName.encode((parts + source.settings.map(\.argument)).joined(separator: ","))
   }
 
   /// The command line that executes this plan.
@@ -75,7 +75,7 @@ struct ResultRecord: Canonical {
     switch record.content {
     case .plan(let cases, _): return cases.count == record.plan.caseCount ? record : nil
     case .shard(let shard):
-      return shard.follows(record.plan) && shard.sums.allSatisfy(\.isWellFormed) ? record : nil
+      return shard.matchesPlan(record.plan) && shard.sums.allSatisfy(\.isWellFormed) ? record : nil
     case .result(let report):
       guard report.cases.count == 1, report.cases[0].measured.isWellFormed else { return nil }
       return !report.isMet || report.runs == report.seeds.count ? record : nil

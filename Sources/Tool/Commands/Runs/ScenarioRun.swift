@@ -11,13 +11,13 @@ import TemporalLogic
 
 /// Runs one scenario for the `run` command, and writes its plan and result folders.
 struct ScenarioRun {
-  let input: RunInput
+  let input: LoadedScenario
   let arguments: ParsedArguments
   let console: any Console
   let plan: RunPlan
   let sweep: ScenarioSweep
   /// The merged results of shards, by case; nil if the seeds have yet to run.
-  var sums: [CaseSum]?
+  var sums: [CaseTotals]?
 
   /// The maximum number of failing seeds per case that get a folder with a trace.
   private static let maxSavedSeeds = 3
@@ -27,7 +27,7 @@ struct ScenarioRun {
   /// A case that takes longer is saved immediately, in case the process is killed.
   private static let saveAfterMicroseconds: UInt64 = 2_000_000
 
-  init(_ input: RunInput, _ arguments: ParsedArguments, _ console: any Console) {
+  init(_ input: LoadedScenario, _ arguments: ParsedArguments, _ console: any Console) {
     self.input = input
     self.arguments = arguments
     self.console = console
@@ -53,7 +53,7 @@ struct ScenarioRun {
       let now = ProcessClock.elapsedMicroseconds
       if now - caseStart > Self.saveAfterMicroseconds {
         var early = RunReport(input, seeds, [item])
-        (early.isCut, early.cases[0].isUnconfirmed) = (true, true)
+        (early.isInterrupted, early.cases[0].isUnconfirmed) = (true, true)
         _ = try writeFolder(input.cases[index], early)
       }
       if now - start > Self.saveAfterMicroseconds, console is TerminalConsole,
@@ -61,7 +61,7 @@ struct ScenarioRun {
       {
         progress.finish()
         console.writeErrorLine(
-          "case \(index + 1) of \(input.cases.count): \(Screen.line(of: item))")
+          "case \(index + 1) of \(input.cases.count): \(RunSummary.progressLine(for: item))")
       }
       caseStart = ProcessClock.elapsedMicroseconds
     }
@@ -72,7 +72,7 @@ struct ScenarioRun {
     }
     let report = try sweep.perform(sums: sums)
     progress.finish()
-    if report.isCut {
+    if report.isInterrupted {
       console.writeErrorLine(
         "interrupted: \(report.runs) of \(seeds.count) seeds and \(report.cases.count) of "
           + "\(input.cases.count) cases were run; the figures cover only these")
@@ -106,8 +106,8 @@ struct ScenarioRun {
     }
     do throws(FileError) {
       for scenarioCase in input.cases {
-        try StandingResult.refuseForeign(
-          StandingResult.place(path(of: scenarioCase), below: folder))
+        try StoredResult.checkReplaceable(
+          StoredResult.safePath(path(of: scenarioCase), below: folder))
       }
     } catch {
       throw .file(error)
@@ -115,7 +115,7 @@ struct ScenarioRun {
     try writePlan(results: nil)
     // This run replaces the earlier results of the same seeds, so their page becomes stale.
     let option = "\(seeds.count == 1 ? "--seed" : "--seeds") \(seeds) "
-    if !OwnFile.isForeign(pagePath, comment: "<!--"),
+    if !SealedFile.belongsToUser(pagePath, comment: "<!--"),
       let page = try? FileSystem.content(of: pagePath, limit: 1 << 26),
       String(decoding: page, as: UTF8.self).split(whereSeparator: "<\n".contains)
         .contains(where: { $0.hasSuffix(" --report") && $0.contains(option) })
@@ -125,7 +125,7 @@ struct ScenarioRun {
   }
 
   var planPath: String {
-    Path.join(folder, "\(FileName.of(plan.outline.scenario))/\(plan.name)\(RunPlan.suffix)")
+    Path.join(folder, "\(FileName.encode(plan.outline.scenario))/\(plan.name)\(RunPlan.suffix)")
   }
 
   func writePlan(results: [String]?) throws(RunFailure) {
@@ -143,22 +143,24 @@ struct ScenarioRun {
       let alone = Self.extractCase(report, index)
       results.append(try writeFolder(scenarioCase, alone))
       let early = Path.join(folder, path(of: scenarioCase) + ".interrupted")
-      if !alone.isCut, (try? StandingResult.refuseForeign(early)) != nil,
+      if !alone.isInterrupted, (try? StoredResult.checkReplaceable(early)) != nil,
         FileSystem.kind(of: early) == .folder
       {
         try? FileSystem.remove(early)
       }
       if seeds.count == 1 { continue }
-      for summary in report.cases[index].each.filter({ !$0.isMet }).prefix(Self.maxSavedSeeds) {
+      for summary in report.cases[index].listedSeeds.filter({ !$0.isMet }).prefix(
+        Self.maxSavedSeeds)
+      {
         results.append(try writeFailingSeed(scenarioCase, seed: summary.seed))
       }
     }
     try writePlan(results: results)
   }
 
-  private func page(_ report: RunReport) -> Page {
-    Page(
-      report, commands: [ShellWord.line(plan.command + ["--report"])],
+  private func page(_ report: RunReport) -> HTMLReport {
+    HTMLReport(
+      report, commands: [ShellQuoting.commandLine(plan.command + ["--report"])],
       diagrams: input.diagrams(of: report))
   }
 
@@ -169,15 +171,15 @@ struct ScenarioRun {
       return Path.join(folder, place + "/report.html")
     }
     let path = pagePath
-    do throws(FileError) { try OwnFile.replace(page: page(report).html, at: path) } catch {
+    do throws(FileError) { try SealedFile.replace(page: page(report).html, at: path) } catch {
       throw .file(error)
     }
     return path
   }
 
   private var pagePath: String {
-    let name = FileName.of((["report"] + input.changes).joined(separator: ","))
-    return Path.join(folder, "\(FileName.of(input.cases[0].scenario.name))/\(name).html")
+    let name = FileName.encode((["report"] + input.changes).joined(separator: ","))
+    return Path.join(folder, "\(FileName.encode(input.cases[0].scenario.name))/\(name).html")
   }
 
   private func path(of scenarioCase: ScenarioCase) -> String {
@@ -195,10 +197,10 @@ struct ScenarioRun {
   {
     var report = report
     (report.variant, report.crypto) = (
-      scenarioCase.scenario.variant.text, input.mode(of: scenarioCase.scenario).rawValue
+      scenarioCase.scenario.variant.text, input.cryptoMode(of: scenarioCase.scenario).rawValue
     )
     let (outcome, seeds) = (report.cases[0], report.seeds)
-    let failed = outcome.each.first { !$0.isMet }?.seed
+    let failed = outcome.listedSeeds.first { !$0.isMet }?.seed
     let isTraced = arguments.has(.trace)
     var trace: [TraceEntry]?
     if isTraced || (seeds.count == 1 && failed != nil) {
@@ -215,7 +217,7 @@ struct ScenarioRun {
       ResultFolder(
         report, case: 0, exit: Int(ExitCode(report).rawValue), changes: input.changes,
         settings: try settings(scenarioCase, seeds), record: record, trace: trace,
-        form: arguments.text(.trace).flatMap(TraceForm.init), page: hasPage ? page(report) : nil))
+        form: arguments.text(.trace).flatMap(TraceFormat.init), page: hasPage ? page(report) : nil))
     return Hashing.blake2b(record).hex
   }
 
@@ -227,7 +229,7 @@ struct ScenarioRun {
     alone.canaries = report.canaries.filter { $0.caseName == item.name }
     let isShort = item.runs + UInt64(item.traps.count) < report.seeds.count
     alone.hasFailedFast = report.hasFailedFast && isShort
-    alone.isCut = report.isCut && (isShort || item.isUnconfirmed)
+    alone.isInterrupted = report.isInterrupted && (isShort || item.isUnconfirmed)
     return alone
   }
 
@@ -235,10 +237,10 @@ struct ScenarioRun {
   private func writeFailingSeed(_ scenarioCase: ScenarioCase, seed: UInt64) throws(RunFailure)
     -> String
   {
-    var fold = CaseFold(scenarioCase, input.system, keepsEverySeed: true)
+    var fold = CaseAggregator(scenarioCase, input.system, keepsEverySeed: true)
     fold.add(try input.run(scenarioCase, seed: seed).record)
     var item = fold.report { input.replayLine(scenarioCase, seed: $0) }
-    try input.explain(scenarioCase, &item, includesExpected: arguments.has(.explain))
+    try input.addCausalHistories(scenarioCase, &item, includesExpected: arguments.has(.explain))
     return try writeFolder(scenarioCase, RunReport(input, SeedRange(seed, seed), [item]))
   }
 
@@ -247,13 +249,13 @@ struct ScenarioRun {
     _ scenarioCase: ScenarioCase, _ seeds: SeedRange
   ) throws(RunFailure) -> RunSettings {
     var source = input.source
-    let crypto = input.mode(of: scenarioCase.scenario).rawValue
-    (source.caseName, source.crypto) = (input.isSingle ? nil : scenarioCase.name, crypto)
+    let crypto = input.cryptoMode(of: scenarioCase.scenario).rawValue
+    (source.caseName, source.crypto) = (input.hasSingleCase ? nil : scenarioCase.name, crypto)
     let words = ["nocturne"] + source.runArguments(seeds)
     var settings = scenarioCase.settings
     if seeds.count == 1 {
       do throws(DrawError) {
-        settings = try scenarioCase.drawn(by: seeds.first, listsSettings: true).settings
+        settings = try scenarioCase.applyingDraws(seed: seeds.first, listsSettings: true).settings
       } catch {
         throw .diagnostics(error.diagnostics)
       }

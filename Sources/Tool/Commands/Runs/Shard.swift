@@ -15,17 +15,17 @@ struct Shard: Canonical {
   var number: Int
   var count: Int
   /// The results, by case.
-  var sums: [CaseSum] = []
+  var sums: [CaseTotals] = []
 
   var isInRange: Bool { 1 <= number && number <= count && count <= 1_000_000 }
 
   /// This shard's seeds for a case. The assignment rotates by case, to balance the load.
   func part(of seeds: SeedRange, case index: Int) -> SeedRange? {
-    seeds.part((number + index) % count, of: count)
+    seeds.shard((number + index) % count, of: count)
   }
 
   /// Whether the shard has exactly its planned seeds. Only traps may end a case early.
-  func follows(_ plan: RunPlan) -> Bool {
+  func matchesPlan(_ plan: RunPlan) -> Bool {
     isInRange && sums.count == plan.caseCount
       && sums.enumerated().allSatisfy { index, sum in
         let seeds = sum.coveredSeeds
@@ -57,7 +57,7 @@ extension ScenarioRun {
       if let part {
         shard.sums.append(try sweep.runSeeds(part, of: scenarioCase))
       } else {
-        shard.sums.append(CaseSum())
+        shard.sums.append(CaseTotals())
       }
     }
     progress.finish()
@@ -66,14 +66,16 @@ extension ScenarioRun {
       return .inconclusive
     }
     let path =
-      "\(FileName.of(plan.outline.scenario))/shards/\(plan.name)/shard-\(shard.number)-of-\(shard.count)"
+      "\(FileName.encode(plan.outline.scenario))/shards/\(plan.name)/shard-\(shard.number)-of-\(shard.count)"
     try write(
       ResultFolder(
         record: ResultRecord(content: .shard(shard), plan: plan).bytes, at: path,
         settings: RunSettings(command: plan.command + ["--shard", text], settings: [])))
     let failed = zip(input.cases, shard.sums).lazy.map { sweep.report(of: $0, $1) }.first(
-      where: \.hasFailedForGood)
-    if let failed { console.writeLine("\(Screen.line(of: failed))\nreplay: \(failed.replay)") }
+      where: \.hasDefinitelyFailed)
+    if let failed {
+      console.writeLine("\(RunSummary.progressLine(for: failed))\nreplay: \(failed.replay)")
+    }
     if !arguments.has(.quiet) {
       console.writeLine(
         "shard \(text): \(runs) runs in \(Path.join(arguments.resultsFolder, path)); 'nocturne merge' gives the verdicts"

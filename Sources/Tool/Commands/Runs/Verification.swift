@@ -19,7 +19,7 @@ struct Verification {
     var mismatches: [(case: ScenarioCase, seed: UInt64)] = []
   }
 
-  let input: RunInput
+  let input: LoadedScenario
   let seeds: SeedRange
   let jobs: Int
 
@@ -85,17 +85,17 @@ extension Verification {
   /// Finds the first event in which two processes differ, and shows both contexts.
   func explain(_ scenarioCase: ScenarioCase, seed: UInt64) throws(RunFailure) -> [String] {
     let range = SeedRange(seed, seed)
-    let ours = RunProbe<String, RunFailure>(
-      marks: { () throws(RunFailure) in
+    let ours = RepeatableRun<String, RunFailure>(
+      digests: { () throws(RunFailure) in
         let record = try input.run(scenarioCase, seed: seed).record
-        return RunMarks(marks: record.marks, events: record.events)
+        return RunDigests(digests: record.digestCheckpoints, events: record.events)
       },
       entries: { window throws(RunFailure) in
         Self.lines(
           TraceText.jsonLines(try input.run(scenarioCase, seed: seed, captured: window).captured))
       })
-    let theirs = RunProbe<String, RunFailure>(
-      marks: { () throws(RunFailure) in
+    let theirs = RepeatableRun<String, RunFailure>(
+      digests: { () throws(RunFailure) in
         Self.marks(try runChild(of: scenarioCase, range, emit: "marks"))
       },
       entries: { window throws(RunFailure) in
@@ -130,13 +130,13 @@ extension Verification {
   }
 
   /// Parses the output of `--emit marks`.
-  private static func marks(_ text: String) -> RunMarks {
-    var marks = RunMarks(marks: [], events: 0)
+  private static func marks(_ text: String) -> RunDigests {
+    var marks = RunDigests(digests: [], events: 0)
     for line in text.split(separator: "\n") {
       let words = line.split(separator: " ")
       guard words.count == 2, let number = UInt64(words[1]) else { continue }
       if words[0] == "mark" {
-        marks.marks.append(number)
+        marks.digests.append(number)
       } else {
         marks.events = number
       }

@@ -15,7 +15,8 @@ extension Listing {
       show("\(model.name): \(model.about)", indent: 2)
       for bound in model.bounds {
         let range = "\(bound.range.lowerBound) to \(bound.range.upperBound)"
-        show("bound \(bound.name): \(bound.about), \(range), usually \(bound.usual)", indent: 4)
+        show(
+          "bound \(bound.name): \(bound.about), \(range), usually \(bound.defaultValue)", indent: 4)
       }
       for variant in model.variants {
         let violates =
@@ -32,26 +33,26 @@ extension Listing {
 
 extension JSONWriter {
   /// Writes a model's fields for `list --json`.
-  mutating func members(of model: ModelEntry) {
-    member("name", model.name)
-    member("about", model.about)
-    member("network", model.network)
+  mutating func writeFields(of model: ModelEntry) {
+    field("name", model.name)
+    field("about", model.about)
+    field("network", model.network)
     array("bounds") { json in
       for bound in model.bounds {
         json.object { json in
-          json.member("name", bound.name)
-          json.member("about", bound.about)
-          json.member("from", bound.range.lowerBound)
-          json.member("to", bound.range.upperBound)
-          json.member("usual", bound.usual)
+          json.field("name", bound.name)
+          json.field("about", bound.about)
+          json.field("from", bound.range.lowerBound)
+          json.field("to", bound.range.upperBound)
+          json.field("default", bound.defaultValue)
         }
       }
     }
     array("variants") { json in
       for variant in model.variants {
         json.object { json in
-          json.member("name", variant.name)
-          json.member("about", variant.about)
+          json.field("name", variant.name)
+          json.field("about", variant.about)
           json.array("violates", of: variant.violates)
         }
       }
@@ -59,10 +60,10 @@ extension JSONWriter {
     array("properties") { json in
       for property in model.properties {
         json.object { json in
-          json.member("name", property.name)
-          json.member("kind", "\(property.kind)")
-          json.member("formula", property.formula)
-          json.member("about", property.about)
+          json.field("name", property.name)
+          json.field("kind", "\(property.kind)")
+          json.field("formula", property.formula)
+          json.field("about", property.about)
         }
       }
     }

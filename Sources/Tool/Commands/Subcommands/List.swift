@@ -49,8 +49,8 @@ struct Listing {
     ScenarioLocator.names.map { name in
       let path = ScenarioLocator.paths(named: name).first ?? name
       let maxBytes = ScenarioFile.maxBytes + 1
-      let bytes = (try? FileSystem.beginning(of: path, bytes: maxBytes)) ?? []
-      let file = ScenarioFile.outline(
+      let bytes = (try? FileSystem.readPrefix(of: path, bytes: maxBytes)) ?? []
+      let file = ScenarioFile.loadOutline(
         SourceText(name: path, bytes: bytes), systems: systems.map(\.schema),
         readFile: ScenarioLocator.reader(beside: path))
       guard let first = file.cases.first?.scenario else {
@@ -114,8 +114,8 @@ struct Listing {
       json.array("scenarios") { json in
         for line in shows(.scenarios) ? scenarios : [] {
           json.object { json in
-            json.member("name", line.name)
-            json.member("system", line.system)
+            json.field("name", line.name)
+            json.field("system", line.system)
             json.array("variants", of: line.variants)
             json.array("cases", of: line.cases)
           }
@@ -126,9 +126,9 @@ struct Listing {
         for system in systems where shows(.mutants) {
           for mutant in system.schema.mutants {
             json.object { json in
-              json.member("name", mutant.name)
-              json.member("system", system.schema.name)
-              json.member("breaks", mutant.breaks)
+              json.field("name", mutant.name)
+              json.field("system", system.schema.name)
+              json.field("breaks", mutant.breaks)
             }
           }
         }
@@ -137,17 +137,17 @@ struct Listing {
         for system in systems where shows(.systems) {
           for behaviour in system.schema.behaviours {
             json.object { json in
-              json.member("name", behaviour.name)
-              json.member("system", system.schema.name)
-              json.member("about", behaviour.about)
+              json.field("name", behaviour.name)
+              json.field("system", system.schema.name)
+              json.field("about", behaviour.about)
               json.array("options", of: behaviour.options.map(\.name))
-              json.member("available", behaviour.isAvailable)
+              json.field("available", behaviour.isAvailable)
             }
           }
         }
       }
       json.array("models") { json in
-        for model in models where shows(.models) { json.object { $0.members(of: model) } }
+        for model in models where shows(.models) { json.object { $0.writeFields(of: model) } }
       }
       json.array("propositions", of: [])
     }
@@ -178,7 +178,7 @@ struct Listing {
       let places = proposition.fields.map { "\($0.name): \($0.kind.rawValue)" }
       console.writeLine("  \(proposition.name)(\(places.joined(separator: ", ")))")
       let lasting =
-        switch proposition.lasting {
+        switch proposition.lifetime {
         case .latched: ""
         case .pulsed: " For its step only."
         case .revocable: " Until it is no longer so."
@@ -201,17 +201,17 @@ struct Listing {
       json.array("propositions") { json in
         for proposition in propositions {
           json.object { json in
-            json.member("name", proposition.name)
+            json.field("name", proposition.name)
             json.array("fields") { json in
               for field in proposition.fields {
                 json.object { json in
-                  json.member("name", field.name)
-                  json.member("kind", field.kind.rawValue)
+                  json.field("name", field.name)
+                  json.field("kind", field.kind.rawValue)
                 }
               }
             }
-            json.member("lasting", proposition.lasting.rawValue)
-            json.member("about", proposition.summary)
+            json.field("lasting", proposition.lifetime.rawValue)
+            json.field("about", proposition.summary)
           }
         }
       }

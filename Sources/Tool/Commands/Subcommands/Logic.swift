@@ -61,7 +61,7 @@ private func answer(
   case "check": question = .check(formulas[0], texts[0])
   case "translate":
     question = .translate(
-      formulas[0], arguments.text(.to).flatMap(AutomatonForm.init),
+      formulas[0], arguments.text(.to).flatMap(AutomatonFormat.init),
       arguments.has(.quick) ? .quick : .full)
   case "equivalent" where isMatched:
     return match(formulas[0], store, diagnostics, arguments, console)
@@ -78,7 +78,7 @@ private func answer(
       return Command.refuse([diagnostic], .usage, arguments, console)
     }
   }
-  return tell(question.answer(store), diagnostics, arguments, console)
+  return printAnswer(question.answer(store), diagnostics, arguments, console)
 }
 
 /// Compares a formula with the automaton that the command line names.
@@ -89,17 +89,17 @@ private func match(
 ) -> ExitCode {
   let path = arguments.text(.automaton) ?? ""
   do throws(FileError) {
-    let bytes = try FileSystem.content(of: path, limit: HOAReader.longest)
+    let bytes = try FileSystem.content(of: path, limit: HOAReader.maxBytes)
     let (automaton, found) = HOAReader.read(SourceText(name: path, bytes: bytes))
     guard let automaton else { return Command.refuse(found, .badInput, arguments, console) }
-    return tell(
+    return printAnswer(
       LogicQuestion.matches(formula, automaton).answer(store), warnings, arguments, console)
   } catch {
     return Command.refuse(error, arguments, console)
   }
 }
 
-private func tell(
+private func printAnswer(
   _ answer: LogicAnswer, _ warnings: [Diagnostic], _ arguments: ParsedArguments,
   _ console: any Console
 ) -> ExitCode {

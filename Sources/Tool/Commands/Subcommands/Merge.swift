@@ -23,7 +23,7 @@ private func mergeShards(
   var found: [(shard: Shard, plan: RunPlan, path: String)] = []
   for root in arguments.operands {
     let before = found.count
-    for entry in StandingResult.all(below: root, console) {
+    for entry in StoredResult.all(below: root, console) {
       if entry.isDamaged, Path.name(of: entry.path).hasPrefix("shard-") {
         throw .damaged(entry.path)
       }
@@ -31,7 +31,7 @@ private func mergeShards(
       found.append((shard, record.plan, entry.path))
     }
     if found.count == before {
-      throw .record(
+      throw .badRecord(
         root, "there is no shard here", hint: "'nocturne run SCENARIO --shard 1/4' writes one")
     }
   }
@@ -43,22 +43,24 @@ private func mergeShards(
       other.source.caseName == plan.source.caseName, other.source.crypto == plan.source.crypto,
       other.caseCount == plan.caseCount, seen[shard.number] ?? shard == shard
     else {
-      throw .record(
+      throw .badRecord(
         path, "this shard is of another sweep than '\(folder)'",
         hint: "all shards need the same options, scenario text and build; this one ran: "
-          + ShellWord.line(other.command))
+          + ShellQuoting.commandLine(other.command))
     }
     guard seen.updateValue(shard, forKey: shard.number) == nil else { continue }
     for index in sums.indices { sums[index].merge(shard.sums[index]) }
   }
   let missing = (1...first.count).filter { seen[$0] == nil }
   if let number = missing.first {
-    throw .record(
+    throw .badRecord(
       Path.parent(of: folder),
       "of \(first.count) shards these are missing: \(missing.prefix(20).map { "\($0)" }.joined(separator: ", "))",
-      hint: ShellWord.line(plan.command + ["--shard", "\(number)/\(first.count)"]))
+      hint: ShellQuoting.commandLine(plan.command + ["--shard", "\(number)/\(first.count)"]))
   }
   var work = RunCommand(arguments, console, program.systems)
-  if work.checkOutput() { try work.plan(RunInput(plan, in: folder, program.systems), sums: sums) }
+  if work.checkOutput() {
+    try work.plan(LoadedScenario(plan, in: folder, program.systems), sums: sums)
+  }
   return work.finish()
 }

@@ -40,7 +40,7 @@ private func makeNew(
       : try Template.system(from: sources.get()).makeFolder(name, below: folder)
     for path in made { console.writeLine("made \(path)") }
     if kind == "system" {
-      let path = ShellWord.quoted(Path.join(folder, name))
+      let path = ShellQuoting.quoted(Path.join(folder, name))
       console.writeLine("next: cd \(path) && ./nocturne run \(NewName.dashed(name))")
     }
     return .met
@@ -107,7 +107,9 @@ enum NewName {
   }
 
   /// Names that Swift reserves.
-  private static let reserved = ["Any", "Foundation", "Protocol", "Self", "Swift", "Testing", "Type"]
+  private static let reserved = [
+    "Any", "Foundation", "Protocol", "Self", "Swift", "Testing", "Type",
+  ]
 
   private static func isLowercase(_ byte: UInt8) -> Bool { (0x61...0x7A).contains(byte) }
   private static func isUppercase(_ byte: UInt8) -> Bool { (0x41...0x5A).contains(byte) }

@@ -31,19 +31,19 @@ private func replayScenario(
     let record = try RecordedRun.find(arguments, program.systems)
     let input =
       if let record { record.input } else {
-        try RunInput(arguments.operands[0], arguments, program.systems)
+        try LoadedScenario(arguments.operands[0], arguments, program.systems)
       }
     console.writeError(input.warnings.rendered)
     return try Replay(input: input, arguments: arguments, console: console, record: record)
       .perform()
   } catch {
-    return error.refuse(arguments, console)
+    return error.report(arguments, console)
   }
 }
 
 /// One run, looked at closely.
 private struct Replay {
-  let input: RunInput
+  let input: LoadedScenario
   let arguments: ParsedArguments
   let console: any Console
   /// The folder of results that is repeated, if it is one.
@@ -51,12 +51,12 @@ private struct Replay {
 
   func perform() throws(RunFailure) -> ExitCode {
     let scenarioCase = if let record { record.scenarioCase } else { try input.onlyCase("replay") }
-    let form = arguments.text(.trace).flatMap(TraceForm.init)
+    let form = arguments.text(.trace).flatMap(TraceFormat.init)
     let seed =
       arguments.number(.seed) ?? record?.chooseSeed(console) ?? scenarioCase.scenario.seeds.first
     let step = arguments.number(.until)
     let writer = Mutex(TraceWriter(form ?? .text))
-    var request = RunRequest(seed: seed, crypto: input.mode(of: scenarioCase.scenario))
+    var request = RunRequest(seed: seed, crypto: input.cryptoMode(of: scenarioCase.scenario))
     request.until = step
     if let form {
       (request.captured, request.isJournalled) = (1..<UInt64.max, form != .jsonl)
@@ -64,20 +64,24 @@ private struct Replay {
     }
     var outcome = try input.run(scenarioCase, request)
     outcome.states = try selectNodes(outcome.states)
-    var fold = CaseFold(scenarioCase, input.system, keepsEverySeed: true)
+    var fold = CaseAggregator(scenarioCase, input.system, keepsEverySeed: true)
     fold.add(outcome.record)
     var item = fold.report { seed in
       record.map {
-        ShellWord.line([CommandLineText.program, "replay", $0.folder, "--seed", "\(seed)"])
+        ShellQuoting.commandLine([
+          CommandLineText.program, "replay", $0.folder, "--seed", "\(seed)",
+        ])
       }
         ?? input.replayLine(scenarioCase, seed: seed)
     }
-    if step == nil { try input.explain(scenarioCase, &item, includesExpected: true) }
+    if step == nil { try input.addCausalHistories(scenarioCase, &item, includesExpected: true) }
     let report = RunReport(input, SeedRange(seed, seed), [item])
     // A run that stops early has no digest to compare, and only a violation decides anything.
-    var exit = step == nil || item.hasFailedForGood ? ExitCode(report) : .met
+    var exit = step == nil || item.hasDefinitelyFailed ? ExitCode(report) : .met
     var diagnostics = input.warnings
-    if step == nil, let objection = record?.objection(to: report, isWhole: !arguments.has(.seed)) {
+    if step == nil,
+      let objection = record?.discrepancy(with: report, isWhole: !arguments.has(.seed))
+    {
       console.writeError([objection.diagnostic].rendered)
       diagnostics.append(objection.diagnostic)
       exit = exit.combined(with: objection.exit)
@@ -115,12 +119,12 @@ private struct Replay {
   }
 
   /// Shows a run to people. A trace for programs has standard output for itself.
-  private func show(_ outcome: RunOutcome, _ report: RunReport, _ form: TraceForm?) {
+  private func show(_ outcome: RunOutcome, _ report: RunReport, _ form: TraceFormat?) {
     var text = ""
     if arguments.has(.until) {
       text += "after event \(outcome.record.events), at \(Ticks(outcome.record.virtualUs)):\n"
       for state in outcome.states { text += "\n\(state.node)\n\(state.text)" }
-      if report.cases[0].hasFailedForGood, let name = report.cases[0].mainViolation?.name {
+      if report.cases[0].hasDefinitelyFailed, let name = report.cases[0].mainViolation?.name {
         text += "\nverdict: \(name) violated\n"
       }
     } else {

@@ -23,13 +23,13 @@ private func makeReport(
   _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) throws(RunFailure) -> ExitCode {
   let form = try form(of: arguments)
-  let results = try StoredResults(arguments.operands, console)
+  let results = try ResultSet(arguments.operands, console)
   let report = results.report
-  var (text, exit) = (Export(rawValue: form)?.text(report), ExitCode(report))
+  var (text, exit) = (ExportFormat(rawValue: form)?.text(report), ExitCode(report))
   if let name = arguments.text(.compare) {
-    let comparison: Comparison
+    let comparison: BaselineComparison
     (comparison, exit) = try results.compare(
-      with: StoredResults([name], console), arguments, console)
+      with: ResultSet([name], console), arguments, console)
     text =
       form == "json"
       ? comparison.json(exit: Int(exit.rawValue)) + "\n"
@@ -49,7 +49,7 @@ private func makeReport(
     if let text {
       try AtomicFile.write(text, to: path, existing: .refuse)
     } else {
-      try OwnFile.replace(page: results.page(program.systems).html, at: path)
+      try SealedFile.replace(page: results.page(program.systems).html, at: path)
     }
   } catch {
     throw .file(error)
@@ -60,7 +60,7 @@ private func makeReport(
 
 /// Returns the output format. The options and the file's extension must agree.
 private func form(of arguments: ParsedArguments) throws(RunFailure) -> String {
-  let all = ["html", "json"] + Export.allCases.map(\.rawValue)
+  let all = ["html", "json"] + ExportFormat.allCases.map(\.rawValue)
   let forms = arguments.has(.compare) ? ["txt", "json"] : all
   let chosen = arguments.has(.json) ? "json" : arguments.text(.format)
   let parts = Path.name(of: arguments.text(.out) ?? "").lowercased().split(separator: ".")
@@ -75,7 +75,7 @@ private func form(of arguments: ParsedArguments) throws(RunFailure) -> String {
 }
 
 /// Results read from their folders.
-private struct StoredResults {
+private struct ResultSet {
   private var runs: [ResultTree.Run] = []
   let name: String
 
@@ -87,7 +87,7 @@ private struct StoredResults {
     }) {
       let found = try ResultTree(root, console).runs(console)
       if found.allSatisfy(\.report.cases.isEmpty) {
-        throw .record(
+        throw .badRecord(
           root, "there is no result of 'run' here",
           hint: "name a folder such as results/<scenario>; 'check' writes its report.html itself")
       }
@@ -119,7 +119,7 @@ private struct StoredResults {
     return whole
   }
 
-  func page(_ systems: [SystemEntry]) -> Page {
+  func page(_ systems: [SystemEntry]) -> HTMLReport {
     var (commands, diagrams) = ([String](), [(name: String, diagram: SpaceTimeDiagram)]())
     for run in runs {
       var plan = run.plan
@@ -127,9 +127,9 @@ private struct StoredResults {
       if run.missingCaseCount != 0 {
         plan.source.caseName = run.report.cases.count == 1 ? run.report.cases[0].name : nil
       }
-      commands.append(ShellWord.line(plan.command))
+      commands.append(ShellQuoting.commandLine(plan.command))
       if diagrams.count >= 3 { continue }
-      if let input = try? RunInput(run.plan, in: run.path, systems) {
+      if let input = try? LoadedScenario(run.plan, in: run.path, systems) {
         diagrams += input.diagrams(of: run.report)
       } else {
         diagrams += run.report.cases.compactMap { item in
@@ -137,15 +137,15 @@ private struct StoredResults {
         }.prefix(3)
       }
     }
-    return Page(report, commands: commands, diagrams: diagrams)
+    return HTMLReport(report, commands: commands, diagrams: diagrams)
   }
 
-  func compare(with baseline: StoredResults, _ arguments: ParsedArguments, _ console: any Console)
-    throws(RunFailure) -> (Comparison, ExitCode)
+  func compare(with baseline: ResultSet, _ arguments: ParsedArguments, _ console: any Console)
+    throws(RunFailure) -> (BaselineComparison, ExitCode)
   {
     var (ours, theirs) = (report, baseline.report)
     guard ours.scenario == theirs.scenario else {
-      throw .record(
+      throw .badRecord(
         baseline.name,
         "the baseline is of '\(theirs.scenario)', but the result is of '\(ours.scenario)'",
         hint: "compare runs of the same scenarios; two files can have the same 'name:'")
@@ -158,7 +158,7 @@ private struct StoredResults {
     let pairs = ours.cases.filter { !$0.samples.isEmpty }.compactMap { item in
       theirs.cases.first { $0.name == item.name }.map { (item.name, item.samples, $0.samples) }
     }
-    var comparison = Comparison(pairs, percent: arguments.count(.threshold) ?? 2)
+    var comparison = BaselineComparison(pairs, percent: arguments.count(.threshold) ?? 2)
     let exit: ExitCode =
       comparison.answer == .slower
       ? .unmet : [.tooFewSeeds, .undecided].contains(comparison.answer) ? .inconclusive : .met
@@ -166,11 +166,11 @@ private struct StoredResults {
       let word =
         status != .inconclusive
         ? "failed" : exit == .unmet ? comparison.answer.rawValue : "undecided"
-      comparison.objection = (word, reason)
+      comparison.overridingAnswer = (word, reason)
       return (comparison, exit.combined(with: status))
     }
     if pairs.isEmpty {
-      throw .record(
+      throw .badRecord(
         baseline.name, "the two results share no case with requests",
         hint: "run the same cases and seeds for both")
     }

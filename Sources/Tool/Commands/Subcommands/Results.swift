@@ -29,8 +29,8 @@ extension Subcommand {
             "'show' needs the path of exactly one result",
             hint: "'nocturne results list' prints the paths")
         }
-        let result = StandingResult(Path.join(root, rows[0][0] ?? ""))
-        if result.isDamaged { return RunFailure.damaged(result.path).refuse(arguments, console) }
+        let result = StoredResult(Path.join(root, rows[0][0] ?? ""))
+        if result.isDamaged { return RunFailure.damaged(result.path).report(arguments, console) }
         let text = result.text(arguments.has(.json) ? "result.json" : "report.txt")
         if text.isEmpty {
           return refuse("the run has no result yet", hint: "run it again, or merge its shards")

@@ -22,7 +22,7 @@ extension Subcommand {
 private func runScenarios(
   _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
-  Interrupt.catchFirst()
+  Interrupt.installHandlers()
   var work = RunCommand(arguments, console, program.systems)
   guard work.checkOutput() else { return work.finish() }
   for (position, word) in arguments.operands.enumerated() {
@@ -53,7 +53,7 @@ struct RunCommand {
   mutating func checkOutput() -> Bool {
     if arguments.has(.emit) { return true }
     do throws(FileError) {
-      try AtomicFile.check(folder: arguments.resultsFolder)
+      try AtomicFile.checkWritable(folder: arguments.resultsFolder)
       return true
     } catch {
       exit = Command.report(error, console)
@@ -65,7 +65,7 @@ struct RunCommand {
   /// Reads a scenario and writes its plan. All plans are written before the first run.
   mutating func plan(_ word: String, at position: Int) {
     do throws(RunFailure) {
-      let input = try RunInput(word, arguments, systems)
+      let input = try LoadedScenario(word, arguments, systems)
       if !arguments.has(.emit) { try rejectDuplicateName(of: input, called: word, at: position) }
       try plan(input)
     } catch {
@@ -74,7 +74,7 @@ struct RunCommand {
   }
 
   /// Writes a scenario's plan and queues its run. `merge` passes the shards' results as `sums`.
-  mutating func plan(_ input: RunInput, sums: [CaseSum]? = nil) throws(RunFailure) {
+  mutating func plan(_ input: LoadedScenario, sums: [CaseTotals]? = nil) throws(RunFailure) {
     console.writeError(input.warnings.rendered)
     diagnostics += input.warnings
     var run = ScenarioRun(input, arguments, console)
@@ -100,14 +100,14 @@ struct RunCommand {
   }
 
   private mutating func fail(_ error: RunFailure) {
-    let failure = error.tell(console)
+    let failure = error.writeDiagnostics(console)
     exit = exit.combined(with: failure.exit)
     diagnostics += failure.diagnostics
   }
 
   /// Rejects two files with the same scenario name, because their results would collide.
   private mutating func rejectDuplicateName(
-    of input: RunInput, called word: String, at position: Int
+    of input: LoadedScenario, called word: String, at position: Int
   ) throws(RunFailure) {
     let name = input.cases[0].scenario.name
     guard let other = files.updateValue(input.path, forKey: name), other != input.path else {
@@ -129,8 +129,8 @@ struct RunCommand {
     } else if [.verbose, .explain, .each].contains(where: arguments.has) {
       console.write(TextReport(report).text)
     } else {
-      let folder = Path.join(arguments.resultsFolder, FileName.of(report.scenario))
-      console.write(Screen(report, folder: folder).text)
+      let folder = Path.join(arguments.resultsFolder, FileName.encode(report.scenario))
+      console.write(RunSummary(report, folder: folder).text)
     }
   }
 

@@ -21,19 +21,20 @@ extension Subcommand {
 private func shrinkScenario(
   _ arguments: ParsedArguments, _ console: any Console, _ program: Program
 ) -> ExitCode {
-  Interrupt.catchFirst()
+  Interrupt.installHandlers()
   do throws(RunFailure) {
-    let input = try RunInput(arguments.operands[0], arguments, program.systems)
+    let input = try LoadedScenario(arguments.operands[0], arguments, program.systems)
     console.writeError(input.warnings.rendered)
     try ShrinkCommand.checkOneProperty(arguments)
     return try ShrinkCommand(
       input: input, arguments: arguments, console: console, systems: program.systems
     ).perform()
   } catch {
-    let failure = error.tell(console)
+    let failure = error.writeDiagnostics(console)
     if arguments.has(.json) {
       console.writeLine(
-        ShrinkDocument.refusal(exit: Int(failure.exit.rawValue), diagnostics: failure.diagnostics))
+        ShrinkDocument.errorJSON(exit: Int(failure.exit.rawValue), diagnostics: failure.diagnostics)
+      )
     }
     return failure.exit
   }
@@ -41,7 +42,7 @@ private func shrinkScenario(
 
 /// Shrinks a run for the `shrink` command, and prints or saves the result.
 struct ShrinkCommand {
-  let input: RunInput
+  let input: LoadedScenario
   let arguments: ParsedArguments
   let console: any Console
   let systems: [SystemEntry]
@@ -54,7 +55,7 @@ struct ShrinkCommand {
       on: console, total: UInt64(options.budget), unit: "candidates",
       linesEvery: arguments.has(.json) ? nil : 10_000_000)
     var runner = ScenarioRunner(systems: systems)
-    runner.progress = { done, _ in progress.reach(done) }
+    runner.progress = { done, _ in progress.setProgress(done) }
     let result = try runner.shrink(input, options: options)
     progress.finish()
     return write(result)
@@ -68,7 +69,7 @@ struct ShrinkCommand {
     case .other: throw .file(FileError("write", path, reason: "it is a device"))
     case nil: break
     case .file:
-      if OwnFile.isForeign(path) {
+      if SealedFile.belongsToUser(path) {
         let line = CommandLineText(["shrink", input.reference, "--out", path])
         throw .usage([
           line.diagnostic(
@@ -79,7 +80,7 @@ struct ShrinkCommand {
       }
     }
     do throws(FileError) {
-      try AtomicFile.check(folder: Path.parent(of: path))
+      try AtomicFile.checkWritable(folder: Path.parent(of: path))
     } catch {
       throw .file(error)
     }
@@ -101,7 +102,7 @@ struct ShrinkCommand {
     var (path, unwritten) = (arguments.text(.out), nil as FileError?)
     if let file = path {
       do throws(FileError) {
-        try OwnFile.write(result.scenario, to: file)
+        try SealedFile.write(result.scenario, to: file)
       } catch {
         // Fall back to printing the scenario.
         (path, unwritten) = (nil, error)
@@ -118,7 +119,7 @@ struct ShrinkCommand {
         document.json(exit: Int(exit.rawValue), text: result.scenario, diagnostics: diagnostics))
     } else if path == nil {
       console.write(result.scenario)
-      if document.isCut {
+      if document.isIncomplete {
         console.writeErrorLine("stopped before the run was minimal")
       }
     } else {

@@ -2,7 +2,8 @@ import Host
 import Reporting
 
 extension Template {
-  /// A user's package. It starts as a renamed copy of `signed-vote`, so that system's tests cover it.
+  /// A user's package. It starts as a renamed copy of `signed-vote`, so that system's tests cover
+  /// it.
   ///
   /// - Parameter package: The absolute path of this package's sources.
   static func system(from package: String) throws(FileError) -> Template {

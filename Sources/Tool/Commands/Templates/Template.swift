@@ -1,7 +1,7 @@
 import Host
 
-/// Files to start from. In paths and in texts `{{NAME}}` stands for the name given, `{{DASHED}}` for
-/// the same in lower case with dashes.
+/// Files to start from. In paths and in texts `{{NAME}}` stands for the name given, `{{DASHED}}`
+/// for the same in lower case with dashes.
 struct Template: Sendable {
   /// Path and text of each file.
   let files: [(path: String, text: String)]

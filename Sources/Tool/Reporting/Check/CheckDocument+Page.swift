@@ -7,24 +7,24 @@ extension CheckDocument {
     let verdicts = record.properties.map { property -> [Markup] in
       [
         "\(property.name)", "\(property.verdict.rawValue)", "\(property.expected?.rawValue ?? "")",
-        "\(property.about)\(property.premise.map(Page.note) ?? "")",
+        "\(property.about)\(property.premise.map(HTMLReport.note) ?? "")",
       ]
     }
     let scope = summaryRows.map { row -> [Markup] in ["\(row.title)", "\(row.text)"] }
     let diagrams = violations.compactMap(diagram).map {
       "<div class='scroll'>\($0.markup)</div>" as Markup
     }
-    let sentence = Text.short(notableResults.first?.sentence ?? noViolationSentence)
+    let sentence = Text.abbreviatingHashes(notableResults.first?.sentence ?? noViolationSentence)
     let style = record.outcome == .met ? "met" : "unmet"
-    return Page.document(
+    return HTMLReport.document(
       record.model, answer: "<p class='lead \(style)'>\(headline). \(sentence)</p>",
       [
-        ("diagram", "Counterexamples", diagrams.isEmpty ? Page.note("None.") : "\(diagrams)"),
+        ("diagram", "Counterexamples", diagrams.isEmpty ? HTMLReport.note("None.") : "\(diagrams)"),
         (
           "verdicts", "Verdicts",
-          Page.table(["", "result", "expected", "meaning"], verdicts, isText: true)
+          HTMLReport.table(["", "result", "expected", "meaning"], verdicts, isText: true)
         ),
-        ("search", "Search", Page.table(["", ""], scope, isText: true)),
+        ("search", "Search", HTMLReport.table(["", ""], scope, isText: true)),
         ("again", "Reproduce", "<pre>\(command)</pre>"),
       ])
   }

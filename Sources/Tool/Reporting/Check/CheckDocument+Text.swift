@@ -6,7 +6,9 @@ extension CheckDocument {
   public var text: String {
     let others = record.properties.filter { !$0.isRefuted && $0.verdict != .violated }
     let sentences = notableResults.isEmpty ? [noViolationSentence] : notableResults.map(\.sentence)
-    var sections = [[headline], sentences.flatMap { Text.wrapped(Text.short($0), hanging: 2) }]
+    var sections = [
+      [headline], sentences.flatMap { Text.wrapped(Text.abbreviatingHashes($0), hanging: 2) },
+    ]
     sections.append(summaryLines)
     sections += (notableProperties + others).map(verdictLines) + [figureLines, actionLines]
     return sections.filter { !$0.isEmpty }.joined(separator: [""]).map { $0 + "\n" }.joined()
@@ -19,18 +21,19 @@ extension CheckDocument {
       let count = record.counts.deadlocks
       rows.append(
         record.properties.contains { $0.name == "NoDeadlock" }
-          ? ("deadlocks", Quantity.count(count))
-          : ("terminal", Quantity.of(count, "state", "states") + " without a next step"))
+          ? ("deadlocks", NumberFormat.count(count))
+          : ("terminal", NumberFormat.pluralised(count, "state", "states") + " without a next step")
+      )
       rows.append(("collision", "probability at most \(record.collisionProbability)"))
     }
-    return rows.flatMap(Screen.row)
+    return rows.flatMap(RunSummary.labelledRow)
   }
 
   /// The coverage table: how often each action was taken, and how many new states it found.
   private var actionLines: [String] {
     var table = TextTable([.left("action"), .right("taken"), .right("new states")])
     table.rows = record.counts.actions.filter { $0.taken > 0 }.map {
-      [Text.printable($0.name), Quantity.count($0.taken), Quantity.count($0.distinct)]
+      [Text.printable($0.name), NumberFormat.count($0.taken), NumberFormat.count($0.distinct)]
     }
     // Partial-order reduction merges a node's steps, and counts only the last of them.
     let mergesSteps =
@@ -44,9 +47,9 @@ extension CheckDocument {
     if record.figures.isEmpty { return [] }
     var table = TextTable([.left("figure"), .right("value"), .right("expected"), .left("met")])
     table.rows = record.figures.map { figure in
-      let value = figure.value.map { Quantity.count($0) }
+      let value = figure.value.map { NumberFormat.count($0) }
       return [
-        Text.printable(figure.name), value ?? "not known", TextReport.limit(figure),
+        Text.printable(figure.name), value ?? "not known", TextReport.formatLimit(figure),
         value == nil ? "-" : figure.isMet ? "yes" : "NO",
       ]
     }
@@ -86,7 +89,7 @@ extension CheckDocument {
       let text = CounterexampleText(run, of: record, indent: 6)
       return ["    \(text.title):"] + text.allLines
     case (_, let witness?):
-      return ["    seen after " + Quantity.of(witness.steps.count, "step", "steps")]
+      return ["    seen after " + NumberFormat.pluralised(witness.steps.count, "step", "steps")]
     case (.violated, nil): return ["    not reachable"]
     case (.vacuous, nil): return ["    none of its events happens within these bounds"]
     case (.notFound, nil) where !property.isExercised:

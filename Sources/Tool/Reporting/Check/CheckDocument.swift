@@ -50,8 +50,10 @@ public struct CheckDocument: Sendable {
   /// One sentence for each missed figure and notable property, with the command that shows it.
   var notableResults: [(sentence: String, replay: String)] {
     let figures = record.figures.filter { !$0.isMet }.map { figure in
-      let value = figure.value.map { Quantity.count($0) } ?? "not known"
-      return ("\(figure.name) is \(value), but \(TextReport.limit(figure)) is expected.", command)
+      let value = figure.value.map { NumberFormat.count($0) } ?? "not known"
+      return (
+        "\(figure.name) is \(value), but \(TextReport.formatLimit(figure)) is expected.", command
+      )
     }
     return figures + notableProperties.map { ($0.verdictSentence, replayCommand(for: $0)) }
   }
@@ -67,7 +69,7 @@ public struct CheckDocument: Sendable {
   }
 
   func replayCommand(for property: CheckRecord.Property) -> String {
-    "\(command) --property \(ShellWord.quoted(property.name))"
+    "\(command) --property \(ShellQuoting.quoted(property.name))"
   }
 
   /// `1 violated, 11 proved, 5 not exercised`.
@@ -96,10 +98,10 @@ public struct CheckDocument: Sendable {
     if !bounds.isEmpty { rows.append(("bounds", bounds.joined(separator: ", "))) }
     rows.append(("search", searchText))
     // Random walks store no states.
-    if record.search == "random" { return rows + [("steps", Quantity.count(counts.generated))] }
+    if record.search == "random" { return rows + [("steps", NumberFormat.count(counts.generated))] }
     let states =
-      "\(Quantity.count(counts.distinct)) distinct, \(Quantity.count(counts.generated)) generated, "
-      + "\(Quantity.count(counts.initial)) initial, depth \(Quantity.count(counts.depth))"
+      "\(NumberFormat.count(counts.distinct)) distinct, \(NumberFormat.count(counts.generated)) generated, "
+      + "\(NumberFormat.count(counts.initial)) initial, depth \(NumberFormat.count(counts.depth))"
     return rows + [("states", states)]
   }
 
@@ -110,7 +112,7 @@ public struct CheckDocument: Sendable {
     }
     text += record.isComplete ? ", complete" : ", partial"
     if let around = record.around {
-      text += ": around a run of " + Quantity.of(around, "step", "steps")
+      text += ": around a run of " + NumberFormat.pluralised(around, "step", "steps")
     }
     if let limit = record.limit {
       text += limit == "interrupt" ? ": interrupted" : ": it ended at its limit of \(limit)"

@@ -20,7 +20,7 @@ public struct CheckSummary: Sendable {
   public var text: String {
     let head = [headline, ""] + answerLines
     let footer = folder.map { ["More: --verbose, or report.html under \($0)"] } ?? []
-    let height = Screen.height - head.count - footer.count - 1
+    let height = RunSummary.height - head.count - footer.count - 1
     let tableHeight = height - counterexampleLines(height: Self.minTraceLines).count
     let table = cases.count == 1 ? scopeLines(height: tableHeight) : caseLines(height: tableHeight)
     let trace = counterexampleLines(height: max(height - table.count, Self.minTraceLines))
@@ -29,7 +29,7 @@ public struct CheckSummary: Sendable {
 
   /// The indices of the failed cases, then of the undecided cases, then of the others.
   private var worstFirst: [Int] {
-    [Conclusion.unmet, .inconclusive, .met].flatMap { outcome in
+    [OverallResult.unmet, .inconclusive, .met].flatMap { outcome in
       cases.indices.filter { cases[$0].record.outcome == outcome }
     }
   }
@@ -51,7 +51,7 @@ public struct CheckSummary: Sendable {
         + (cases[0].record.outcome == .met ? [] : ["replay: " + cases[0].command])
     }
     var lines = results.prefix(Self.maxSentences).flatMap {
-      Screen.lines($0.sentence, hanging: 2) + ["replay: " + $0.replay]
+      RunSummary.wrappedLines($0.sentence, hanging: 2) + ["replay: " + $0.replay]
     }
     if results.count > Self.maxSentences {
       lines.append("… and \(results.count - Self.maxSentences) more.")
@@ -95,7 +95,8 @@ public struct CheckSummary: Sendable {
       rows.append(("undecided", undecided.map(\.name).joined(separator: ", ")))
       others.removeAll { $0.verdict == .inconclusive }
     }
-    let lines = rows.flatMap(Screen.row) + [""] + document.notableProperties.map(\.verdictLine)
+    let lines =
+      rows.flatMap(RunSummary.labelledRow) + [""] + document.notableProperties.map(\.verdictLine)
     if lines.count + others.count > height { others.removeAll { !$0.isUndecided } }
     return lines + others.map(\.verdictLine)
   }
@@ -125,7 +126,7 @@ public struct CheckSummary: Sendable {
     return [
       record.caseName ?? "",
       record.outcome == .met ? "yes" : record.outcome == .unmet ? "NO" : "UNDECIDED",
-      Quantity.count(record.counts.distinct),
+      NumberFormat.count(record.counts.distinct),
       record.isSkipped ? "not searched" : record.limit.map { "stopped: \($0)" } ?? coverage,
       document.verdictCounts,
     ]

@@ -2,23 +2,23 @@ import Outcomes
 
 /// Prints a counterexample: events for a cluster, and changed variables for other models.
 struct CounterexampleText {
-  private let run: CheckRecord.Example
+  private let run: CheckRecord.ExampleTrace
   private let record: CheckRecord
   private let indent: Int
 
-  init(_ run: CheckRecord.Example, of record: CheckRecord, indent: Int) {
+  init(_ run: CheckRecord.ExampleTrace, of record: CheckRecord, indent: Int) {
     (self.run, self.record, self.indent) = (run, record, indent)
   }
 
   /// `a run of 8 steps; none is shorter`.
   var title: String {
-    let length = "a run of " + Quantity.of(run.steps.count, "step", "steps")
+    let length = "a run of " + NumberFormat.pluralised(run.steps.count, "step", "steps")
     if let stem = run.stem {
       let cycle = run.steps.count - stem
-      let last = cycle == 1 ? "one is" : "\(Quantity.count(cycle)) are"
+      let last = cycle == 1 ? "one is" : "\(NumberFormat.count(cycle)) are"
       return "\(length), of which the last \(last) repeated for ever"
     }
-    if !record.givesShortest { return length + "; others may be shorter" }
+    if !record.hasShortestTraces { return length + "; others may be shorter" }
     return length + (record.around == nil ? "; none is shorter" : "; none around it is shorter")
   }
 
@@ -93,7 +93,7 @@ struct CounterexampleText {
   }
 }
 
-extension CheckRecord.Example.Step {
+extension CheckRecord.ExampleTrace.Step {
   var actionText: String { action ?? "nothing happens" }
   var changesText: String { changes.map { "\($0.name) = \($0.value)" }.joined(separator: "; ") }
 }

@@ -29,7 +29,8 @@ public enum FigureTable {
     let row = [item.name, name, unit, figure.map { String($0.value) } ?? ""]
     guard let expected else { return row + ["", "", "", ""] }
     return row + [
-      expected.limit.word, String(expected.limit.expected), String(expected.limit.tolerance),
+      expected.limit.relationName, String(expected.limit.expected),
+      String(expected.limit.tolerance),
       expected.isMet ? "true" : "false",
     ]
   }

@@ -26,7 +26,7 @@ public struct ResultFolder: Sendable {
   /// All other file names that a result folder can contain.
   public static let otherFiles =
     ["result.json", "report.txt", "report.html", "figures.csv", recordFile]
-    + TraceForm.allCases.map(\.fileName)
+    + TraceFormat.allCases.map(\.fileName)
   /// The file that holds the plan and the whole result, histograms included.
   public static let recordFile = "record.bin"
 
@@ -42,15 +42,15 @@ public struct ResultFolder: Sendable {
     // An unnamed case is called `default`. That name is dropped if there are overrides.
     let name = caseName == "default" ? [] : [caseName]
     return [
-      FileName.of(scenario), FileName.of(variant),
-      FileName.of((name + changes).joined(separator: ",")),
+      FileName.encode(scenario), FileName.encode(variant),
+      FileName.encode((name + changes).joined(separator: ",")),
       from == to ? "\(from)" : "\(from)-\(to)",
     ].joined(separator: "/")
   }
 
   /// The folder suffix of an incomplete run, which keeps it from replacing a complete result.
   public static func suffix(of report: RunReport) -> String {
-    report.isCut ? ".interrupted" : report.hasFailedFast ? ".partial" : ""
+    report.isInterrupted ? ".interrupted" : report.hasFailedFast ? ".partial" : ""
   }
 
   /// Creates the folder for one case of `run`.
@@ -67,7 +67,8 @@ public struct ResultFolder: Sendable {
   ///   - page: The contents of `report.html`.
   public init(
     _ report: RunReport, case index: Int, exit: Int, changes: [String] = [], settings: RunSettings,
-    record: [UInt8] = [], trace: [TraceEntry]? = nil, form: TraceForm? = nil, page: Page? = nil
+    record: [UInt8] = [], trace: [TraceEntry]? = nil, form: TraceFormat? = nil,
+    page: HTMLReport? = nil
   ) {
     var report = report
     report.cases = [report.cases[index]]
@@ -83,7 +84,7 @@ public struct ResultFolder: Sendable {
       File(Self.recordFile, record),
     ]
     if let page { files.append(File("report.html", page.html)) }
-    for format in TraceForm.allCases where [.text, .jsonl, form].contains(format) {
+    for format in TraceFormat.allCases where [.text, .jsonl, form].contains(format) {
       var writer = TraceWriter(format)
       if let trace {
         files.append(File(format.fileName, writer.finish(trace, of: report.cases[0])))
@@ -103,16 +104,16 @@ public struct ResultFolder: Sendable {
     let names = [record.model, record.variant, changes.joined(separator: ",")]
     let last = record.limit == "interrupt" ? "check.interrupted" : "check"
     self.init(
-      (names.map { FileName.of($0) } + [last]).joined(separator: "/"), settings,
+      (names.map { FileName.encode($0) } + [last]).joined(separator: "/"), settings,
       [
         File("result.json", document.json(exit: exit) + "\n"), File("report.txt", document.text),
-        File("report.html", document.html(command: ShellWord.line(settings.command))),
+        File("report.html", document.html(command: ShellQuoting.commandLine(settings.command))),
       ])
   }
 
   private init(_ path: String, _ settings: RunSettings, _ files: [File]) {
     self.path = path
-    let command = Seal.sealed(settings.text, comment: "#", with: files)
+    let command = ChecksumLine.appendedTo(settings.text, comment: "#", with: files)
     self.files = [File(Self.commandFile, command)] + files
   }
 }

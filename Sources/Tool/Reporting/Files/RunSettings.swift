@@ -14,7 +14,7 @@ public struct RunSettings: Sendable {
   ///
   /// Paths and values with control characters are shell-quoted.
   public var text: String {
-    var text = ShellWord.line(command) + "\n\n"
+    var text = ShellQuoting.commandLine(command) + "\n\n"
     for setting in settings {
       text += "\(Self.quoteIfNeeded(setting.path)) = \(Self.quoteIfNeeded(setting.value))\n"
     }
@@ -23,6 +23,6 @@ public struct RunSettings: Sendable {
 
   private static func quoteIfNeeded(_ value: String) -> String {
     let isPlain = value.unicodeScalars.allSatisfy { $0.properties.generalCategory != .control }
-    return isPlain ? value : ShellWord.quoted(value)
+    return isPlain ? value : ShellQuoting.quoted(value)
   }
 }

@@ -9,7 +9,7 @@ public enum TraceText {
   ///                   forged by doublePrepare
   ///                   +prepared(0, 1)
   /// ```
-  public static func plain(_ entries: [TraceEntry]) -> String {
+  public static func plainText(_ entries: [TraceEntry]) -> String {
     var table = TextTable([
       .right(""), .right(""), .left(""), .left(""), .left(""), .right(""), .left(""),
     ])
@@ -17,24 +17,26 @@ public enum TraceText {
       let from = entry.from.map { Text.printable($0) + " → " } ?? ""
       let isEmpty = entry.length == 0 && entry.payload == 0
       return [
-        "#\(entry.step)", Quantity.milliseconds(entry.microseconds),
+        "#\(entry.step)", NumberFormat.milliseconds(entry.microseconds),
         Text.printable(
           entry.label.isEmpty ? entry.action : "\(entry.action) \(entry.label)\(entry.values)"),
         from + Text.printable(entry.node),
         entry.view == 0 && entry.slot == 0 ? "" : "view \(entry.view) slot \(entry.slot)",
-        isEmpty ? "" : Quantity.of(entry.length, "byte", "bytes"),
+        isEmpty ? "" : NumberFormat.pluralised(entry.length, "byte", "bytes"),
         isEmpty ? "" : String(hexadecimal(entry.payload).prefix(12)),
       ]
     }
     var text = ""
     let indent = Text.spaces(
       [0, 1].reduce(2) { sum, column in
-        sum + TextTable.gap + (table.rows.map { Text.columns($0[column]) }.max() ?? 0)
+        sum + TextTable.gap + (table.rows.map { Text.displayWidth($0[column]) }.max() ?? 0)
       })
     for (entry, line) in zip(entries.withDigestsNamed(), table.lines(indent: 0)) {
       text += line + "\n"
       if let forged = entry.forged { text += indent + Text.printable("forged by \(forged)") + "\n" }
-      for detail in entry.logLines + entry.facts { text += indent + Text.short(detail) + "\n" }
+      for detail in entry.logLines + entry.facts {
+        text += indent + Text.abbreviatingHashes(detail) + "\n"
+      }
       for lost in entry.dropped {
         text +=
           indent + Text.printable("\(lost.label) to \(lost.to) is dropped: \(lost.reason)") + "\n"
@@ -49,17 +51,17 @@ public enum TraceText {
     for entry in entries {
       var json = JSONWriter()
       json.object { json in
-        json.member("step", entry.step)
-        json.member("virtualUs", entry.microseconds)
-        json.member("action", entry.action)
-        json.member("node", entry.node)
-        json.member("from", entry.from)
-        json.member("label", entry.label)
-        json.member("view", entry.view)
-        json.member("slot", entry.slot)
-        json.member("length", entry.length)
-        json.member("payload", hexadecimal(entry.payload))
-        if let forged = entry.forged { json.member("forged", forged) }
+        json.field("step", entry.step)
+        json.field("virtualUs", entry.microseconds)
+        json.field("action", entry.action)
+        json.field("node", entry.node)
+        json.field("from", entry.from)
+        json.field("label", entry.label)
+        json.field("view", entry.view)
+        json.field("slot", entry.slot)
+        json.field("length", entry.length)
+        json.field("payload", hexadecimal(entry.payload))
+        if let forged = entry.forged { json.field("forged", forged) }
         json.array("facts", of: entry.facts)
         if !entry.log.isEmpty { json.array("log", of: entry.log) }
       }

@@ -1,7 +1,7 @@
 public import Outcomes
 
 /// The output formats of `replay --trace`.
-public enum TraceForm: String, CaseIterable, Sendable {
+public enum TraceFormat: String, CaseIterable, Sendable {
   /// One human-readable line per event.
   case text
   /// One line of JSON per event.
@@ -26,7 +26,7 @@ public enum TraceForm: String, CaseIterable, Sendable {
 
 /// Renders a trace incrementally, while the run is in progress.
 public struct TraceWriter: Sendable {
-  private let form: TraceForm
+  private let form: TraceFormat
   private var nodes: [String] = []
   /// The node, time and vector clock of every event so far, to link deliveries to their sends.
   private var past: [(node: Int, microseconds: UInt64, clock: [UInt32])] = []
@@ -34,14 +34,14 @@ public struct TraceWriter: Sendable {
   private var last: [TraceEntry] = []
   private var hasBegun = false
 
-  public init(_ form: TraceForm) { self.form = form }
+  public init(_ form: TraceFormat) { self.form = form }
 
   /// Renders the next events. All events of the run must be passed, in order, with their causes.
   public mutating func add(_ entries: [TraceEntry]) -> String {
     defer { hasBegun = true }
     let head = hasBegun ? "" : frame.head
     switch form {
-    case .text: return TraceText.plain(entries)
+    case .text: return TraceText.plainText(entries)
     case .jsonl: return TraceText.jsonLines(entries)
     case .svg:
       last = (last + entries).suffix(SpaceTimeDiagram.maxEvents)
@@ -133,16 +133,17 @@ public struct TraceWriter: Sendable {
     (clocks[node], past[past.count - 1].clock) = (clock, clock)
     let times = zip(nodes, clock).filter { $1 > 0 }.map { "\(Self.quoted(hostName($0))):\($1)" }
     return "\(hostName(entry.node)) {\(times.joined(separator: ","))}\n"
-      + Text.short(([entry.input] + entry.logLines + entry.facts).joined(separator: "; ")) + "\n"
+      + Text.abbreviatingHashes(
+        ([entry.input] + entry.logLines + entry.facts).joined(separator: "; ")) + "\n"
   }
 
   private static func renderITF(_ entry: TraceEntry) -> String {
     var json = JSONWriter()
     json.object { json in
-      json.object("#meta") { $0.member("index", entry.step - 1) }
-      json.object("timeUs") { $0.member("#bigint", String(entry.microseconds)) }
-      json.member("node", entry.node)
-      json.member("input", entry.input)
+      json.object("#meta") { $0.field("index", entry.step - 1) }
+      json.object("timeUs") { $0.field("#bigint", String(entry.microseconds)) }
+      json.field("node", entry.node)
+      json.field("input", entry.input)
       json.array("facts", of: entry.facts)
     }
     return (entry.step == 1 ? "\n" : ",\n") + json.text

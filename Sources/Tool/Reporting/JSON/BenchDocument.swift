@@ -34,7 +34,7 @@ public struct BenchDocument: Sendable {
     var json = JSONWriter()
     json.envelope(command: "bench", exit: exit, diagnostics: diagnostics) { json in
       json.array("rows") { json in
-        for row in rows { json.object { $0.members(of: row) } }
+        for row in rows { json.object { $0.writeFields(of: row) } }
       }
     }
     return json.text
@@ -42,14 +42,14 @@ public struct BenchDocument: Sendable {
 }
 
 extension JSONWriter {
-  fileprivate mutating func members(of row: BenchDocument.Row) {
-    member("name", row.name)
-    member("unit", row.unit)
-    member("ours", row.ours)
-    member("peer", row.peer)
-    member("peerName", row.peerName)
-    member("ratioMilli", row.ratioMilli)
-    member("gateMilli", row.gateMilli)
-    if let isMet = row.isMet { member("met", isMet) } else { null("met") }
+  fileprivate mutating func writeFields(of row: BenchDocument.Row) {
+    field("name", row.name)
+    field("unit", row.unit)
+    field("ours", row.ours)
+    field("peer", row.peer)
+    field("peerName", row.peerName)
+    field("ratioMilli", row.ratioMilli)
+    field("gateMilli", row.gateMilli)
+    if let isMet = row.isMet { field("met", isMet) } else { null("met") }
   }
 }

@@ -19,10 +19,10 @@ extension JSONWriter {
     _ body: (inout JSONWriter) -> Void = { _ in }
   ) {
     object { json in
-      json.member("schema", 1)
-      json.member("command", command)
-      json.member("version", ProductVersion.text)
-      json.member("exit", exit)
+      json.field("schema", 1)
+      json.field("command", command)
+      json.field("version", ProductVersion.text)
+      json.field("exit", exit)
       body(&json)
       json.array("findings") { json in
         for diagnostic in diagnostics { json.element(diagnostic) }
@@ -32,13 +32,13 @@ extension JSONWriter {
 
   public mutating func element(_ diagnostic: Diagnostic) {
     object { json in
-      json.member("file", diagnostic.file)
-      json.member("line", diagnostic.line)
-      json.member("column", diagnostic.column)
-      json.member("code", diagnostic.code)
-      json.member("severity", diagnostic.severity.rawValue)
-      json.member("message", diagnostic.message)
-      json.member("hint", diagnostic.hint)
+      json.field("file", diagnostic.file)
+      json.field("line", diagnostic.line)
+      json.field("column", diagnostic.column)
+      json.field("code", diagnostic.code)
+      json.field("severity", diagnostic.severity.rawValue)
+      json.field("message", diagnostic.message)
+      json.field("hint", diagnostic.hint)
     }
   }
 }

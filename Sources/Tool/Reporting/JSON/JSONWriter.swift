@@ -78,27 +78,27 @@ public struct JSONWriter: Sendable {
     }
   }
 
-  public mutating func member(_ key: String, _ value: some BinaryInteger) {
+  public mutating func field(_ key: String, _ value: some BinaryInteger) {
     writeKey(key)
     text += String(value)
   }
 
-  public mutating func member<Number: BinaryInteger>(_ key: String, _ value: Number?) {
+  public mutating func field<Number: BinaryInteger>(_ key: String, _ value: Number?) {
     guard let value else { return null(key) }
-    member(key, value)
+    field(key, value)
   }
 
-  public mutating func member(_ key: String, _ value: String) {
+  public mutating func field(_ key: String, _ value: String) {
     writeKey(key)
     writeQuoted(value)
   }
 
-  public mutating func member(_ key: String, _ value: String?) {
+  public mutating func field(_ key: String, _ value: String?) {
     guard let value else { return null(key) }
-    member(key, value)
+    field(key, value)
   }
 
-  public mutating func member(_ key: String, _ value: Bool) {
+  public mutating func field(_ key: String, _ value: Bool) {
     writeKey(key)
     text += value ? "true" : "false"
   }

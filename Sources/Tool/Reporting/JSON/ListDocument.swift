@@ -44,13 +44,13 @@ public struct ListDocument: Sendable {
     json.envelope(command: "list", exit: exit, diagnostics: diagnostics) { json in
       if let scenarios {
         json.array("scenarios") { json in
-          for scenario in scenarios { json.object { $0.members(of: scenario) } }
+          for scenario in scenarios { json.object { $0.writeFields(of: scenario) } }
         }
       }
       if let systems { json.array("systems", of: systems) }
       if let mutants {
         json.array("mutants") { json in
-          for mutant in mutants { json.object { $0.members(of: mutant) } }
+          for mutant in mutants { json.object { $0.writeFields(of: mutant) } }
         }
       }
       if let propositions { json.array("propositions", of: propositions) }
@@ -60,16 +60,16 @@ public struct ListDocument: Sendable {
 }
 
 extension JSONWriter {
-  fileprivate mutating func members(of scenario: ListDocument.ScenarioEntry) {
-    member("name", scenario.name)
-    member("system", scenario.system)
+  fileprivate mutating func writeFields(of scenario: ListDocument.ScenarioEntry) {
+    field("name", scenario.name)
+    field("system", scenario.system)
     array("variants", of: scenario.variants)
     array("cases", of: scenario.cases)
   }
 
-  fileprivate mutating func members(of mutant: ListDocument.MutantEntry) {
-    member("name", mutant.name)
-    member("system", mutant.system)
-    member("breaks", mutant.breaks)
+  fileprivate mutating func writeFields(of mutant: ListDocument.MutantEntry) {
+    field("name", mutant.name)
+    field("system", mutant.system)
+    field("breaks", mutant.breaks)
   }
 }

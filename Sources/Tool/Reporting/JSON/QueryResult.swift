@@ -22,9 +22,9 @@ public struct QueryResult: Sendable {
           json.object { json in
             for (name, cell) in zip(columns, row) {
               if let number = cell.flatMap({ Int($0) }) {
-                json.member(name, number)
+                json.field(name, number)
               } else {
-                json.member(name, cell)
+                json.field(name, cell)
               }
             }
           }

@@ -9,11 +9,12 @@ public struct RunDocument: Sendable {
   public var exit: Int
   public var diagnostics: [Diagnostic]
   /// The cluster's state at the step given to `replay --until`.
-  public var stop: Stop?
+  public var stop: ClusterSnapshot?
 
   /// Creates the document. With exit code 64 or 65, only the diagnostics are written.
-  public init(_ reports: [RunReport], exit: Int, diagnostics: [Diagnostic] = [], stop: Stop? = nil)
-  {
+  public init(
+    _ reports: [RunReport], exit: Int, diagnostics: [Diagnostic] = [], stop: ClusterSnapshot? = nil
+  ) {
     self.reports = reports
     self.exit = exit
     self.diagnostics = diagnostics
@@ -21,7 +22,7 @@ public struct RunDocument: Sendable {
   }
 
   /// The state of a cluster after a step.
-  public struct Stop: Sendable {
+  public struct ClusterSnapshot: Sendable {
     /// The step, counted from 1.
     public var step: UInt64
     /// The printed state of each node, in node order.
@@ -43,17 +44,17 @@ public struct RunDocument: Sendable {
     json.envelope(command: command, exit: exit, diagnostics: diagnostics) { json in
       if isRefused { return }
       if reports.count == 1 {
-        json.members(of: reports[0], isMet: exit == 0 && reports[0].isMet)
+        json.writeFields(of: reports[0], isMet: exit == 0 && reports[0].isMet)
       } else {
-        json.member("met", exit == 0 && reports.allSatisfy(\.isMet))
+        json.field("met", exit == 0 && reports.allSatisfy(\.isMet))
         json.array("runs") { json in
-          for report in reports { json.object { $0.members(of: report, isMet: report.isMet) } }
+          for report in reports { json.object { $0.writeFields(of: report, isMet: report.isMet) } }
         }
       }
       guard let stop else { return }
-      json.member("step", stop.step)
+      json.field("step", stop.step)
       json.object("state") { json in
-        for node in stop.state { json.member(node.node, node.state) }
+        for node in stop.state { json.field(node.node, node.state) }
       }
     }
     return json.text + (isPretty ? "\n" : "")
@@ -61,34 +62,34 @@ public struct RunDocument: Sendable {
 }
 
 extension JSONWriter {
-  fileprivate mutating func members(of report: RunReport, isMet: Bool) {
-    member("scenario", report.scenario)
-    member("scenarioDigest", report.scenarioDigest)
-    member("variant", report.variant)
-    member("crypto", report.crypto)
+  fileprivate mutating func writeFields(of report: RunReport, isMet: Bool) {
+    field("scenario", report.scenario)
+    field("scenarioDigest", report.scenarioDigest)
+    field("variant", report.variant)
+    field("crypto", report.crypto)
     object("seeds") { json in
-      json.member("from", report.seeds.first)
-      json.member("to", report.seeds.last)
-      json.member("count", report.runs)
-      json.member("verified", report.verified)
-      json.member("mismatches", report.mismatches)
+      json.field("from", report.seeds.first)
+      json.field("to", report.seeds.last)
+      json.field("count", report.runs)
+      json.field("verified", report.verified)
+      json.field("mismatches", report.mismatches)
     }
-    member("met", isMet)
+    field("met", isMet)
     array("cases") { json in
-      for item in report.cases { json.object { $0.members(of: item) } }
+      for item in report.cases { json.object { $0.writeFields(of: item) } }
     }
-    member("complete", report.isComplete)
+    field("complete", report.isComplete)
     if !report.missing.isEmpty { array("missing", of: report.missing) }
     if report.canaries.isEmpty { return }
     array("canaries") { json in
       for canary in report.canaries {
         json.object { json in
-          json.member("case", canary.caseName)
-          json.member("set", canary.words)
-          json.member("caught", canary.isCaught)
-          json.member("seed", canary.seed)
-          json.member("property", canary.property)
-          json.member("replay", canary.replay)
+          json.field("case", canary.caseName)
+          json.field("set", canary.overrides)
+          json.field("caught", canary.isCaught)
+          json.field("seed", canary.seed)
+          json.field("property", canary.property)
+          json.field("replay", canary.replay)
         }
       }
     }

@@ -34,13 +34,13 @@ public struct ShrinkDocument: Sendable {
   /// The path of the output file, if one was written.
   public var out: String?
   /// Whether shrinking stopped before the run was minimal.
-  public var isCut: Bool
+  public var isIncomplete: Bool
   /// Whether shrinking stopped before it tried to convert the run to a scripted schedule.
-  public var isUntried = false
+  public var stoppedBeforeScripting = false
 
   public init(
     scenario: String, caseName: String, seed: UInt64, property: String, isScripted: Bool,
-    before: Size, after: Size, candidates: Int, out: String?, isCut: Bool
+    before: Size, after: Size, candidates: Int, out: String?, isIncomplete: Bool
   ) {
     self.scenario = scenario
     self.caseName = caseName
@@ -51,30 +51,30 @@ public struct ShrinkDocument: Sendable {
     self.after = after
     self.candidates = candidates
     self.out = out
-    self.isCut = isCut
+    self.isIncomplete = isIncomplete
   }
 
   /// Renders the JSON. `text` is the shrunk scenario, and is included if no file was written.
   public func json(exit: Int, text: String, diagnostics: [Diagnostic] = []) -> String {
     var json = JSONWriter()
     json.envelope(command: "shrink", exit: exit, diagnostics: diagnostics) { json in
-      json.member("scenario", scenario)
-      json.member("case", caseName)
-      json.member("seed", seed)
-      json.member("property", property)
-      json.member("scripted", isScripted)
-      json.object("before") { $0.members(of: before) }
-      json.object("after") { $0.members(of: after) }
-      json.member("candidates", candidates)
-      json.member("complete", !isCut)
-      json.member("out", out)
-      if out == nil { json.member("text", text) }
+      json.field("scenario", scenario)
+      json.field("case", caseName)
+      json.field("seed", seed)
+      json.field("property", property)
+      json.field("scripted", isScripted)
+      json.object("before") { $0.writeFields(of: before) }
+      json.object("after") { $0.writeFields(of: after) }
+      json.field("candidates", candidates)
+      json.field("complete", !isIncomplete)
+      json.field("out", out)
+      if out == nil { json.field("text", text) }
     }
     return json.text
   }
 
   /// Renders the JSON for a run that cannot be shrunk.
-  public static func refusal(exit: Int, diagnostics: [Diagnostic]) -> String {
+  public static func errorJSON(exit: Int, diagnostics: [Diagnostic]) -> String {
     var json = JSONWriter()
     json.envelope(command: "shrink", exit: exit, diagnostics: diagnostics)
     return json.text
@@ -84,31 +84,31 @@ public struct ShrinkDocument: Sendable {
   public var text: String {
     var table = TextTable([.left(""), .right("before"), .right("after")])
     table.rows = [
-      ["nodes", Quantity.count(before.nodes), Quantity.count(after.nodes)],
-      ["faults", Quantity.count(before.faults), Quantity.count(after.faults)],
-      ["steps", Quantity.count(before.steps), Quantity.count(after.steps)],
-      ["messages", Quantity.count(before.messages), Quantity.count(after.messages)],
+      ["nodes", NumberFormat.count(before.nodes), NumberFormat.count(after.nodes)],
+      ["faults", NumberFormat.count(before.faults), NumberFormat.count(after.faults)],
+      ["steps", NumberFormat.count(before.steps), NumberFormat.count(after.steps)],
+      ["messages", NumberFormat.count(before.messages), NumberFormat.count(after.messages)],
     ]
-    let tried = Quantity.of(candidates, "candidate", "candidates")
+    let tried = NumberFormat.pluralised(candidates, "candidate", "candidates")
     var lines = ["\(property) of \(scenario), \(caseName), seed \(seed): \(tried) tried"]
     lines += table.lines()
     if !isScripted {
       lines.append(
-        isUntried
+        stoppedBeforeScripting
           ? "stopped before the run could become a schedule, so it is still a timed scenario"
           : "no schedule shows the violation, so the run is still a timed scenario")
     }
-    if isCut { lines.append("stopped before the run was minimal") }
-    if let out { lines.append("run: nocturne run \(ShellWord.quoted(out))") }
+    if isIncomplete { lines.append("stopped before the run was minimal") }
+    if let out { lines.append("run: nocturne run \(ShellQuoting.quoted(out))") }
     return lines.map { $0 + "\n" }.joined()
   }
 }
 
 extension JSONWriter {
-  fileprivate mutating func members(of size: ShrinkDocument.Size) {
-    member("nodes", size.nodes)
-    member("faults", size.faults)
-    member("steps", size.steps)
-    member("messages", size.messages)
+  fileprivate mutating func writeFields(of size: ShrinkDocument.Size) {
+    field("nodes", size.nodes)
+    field("faults", size.faults)
+    field("steps", size.steps)
+    field("messages", size.messages)
   }
 }

@@ -16,9 +16,9 @@ public struct VersionDocument: Equatable, Sendable {
   public func json() -> String {
     var json = JSONWriter()
     json.envelope(command: "version", exit: 0) { json in
-      json.member("configuration", configuration)
-      json.member("processor", processor)
-      json.member("system", system)
+      json.field("configuration", configuration)
+      json.field("processor", processor)
+      json.field("system", system)
     }
     return json.text
   }

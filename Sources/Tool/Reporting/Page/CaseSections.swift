@@ -14,14 +14,15 @@ struct CaseSections {
   private func taggedNumber(_ value: UInt64?, _ path: String, isMilli: Bool = false) -> Markup {
     guard let value else { return "–" }
     return
-      "<span data-json='cases/\(index)/\(path)'>\(isMilli ? Quantity.thousandths(value) : Quantity.count(value))</span>"
+      "<span data-json='cases/\(index)/\(path)'>\(isMilli ? NumberFormat.threeDecimals(value) : NumberFormat.count(value))</span>"
   }
 
   // MARK: Latency
 
   var latency: Markup {
     guard item.load.completed > 0, let client = item.measured.clientLatency else {
-      return Page.note(item.load.offered == 0 ? "No request was made." : "No request completed.")
+      return HTMLReport.note(
+        item.load.offered == 0 ? "No request was made." : "No request completed.")
     }
     let waits = timeSeriesPlot(
       "Latency in ms, by time of completion", allowsLogScale: true,
@@ -38,7 +39,7 @@ struct CaseSections {
     let more: Markup =
       "\(percentileTable(client))<div class='pair'>\(percentilePlot(client))<div>\(phases)</div></div>"
     return
-      "<div class='pair'>\(waits)\(rates)</div>\(Page.folded("Percentiles, and where the time goes", more, isOpen: isOnlyCase))"
+      "<div class='pair'>\(waits)\(rates)</div>\(HTMLReport.collapsible("Percentiles, and where the time goes", more, isOpen: isOnlyCase))"
   }
 
   /// The time series without its idle tail. Windows are widened to hold a few requests per run.
@@ -47,7 +48,9 @@ struct CaseSections {
     var whole: Int {
       min(Int(clamping: item.idleFrom.microseconds / max(series.widthUs, 1)), series.windows.count)
     }
-    while whole > 12, item.load.offered / max(item.runs, 1) < 2 * whole { series.widen() }
+    while whole > 12, item.load.offered / max(item.runs, 1) < 2 * whole {
+      series.doubleWindowWidth()
+    }
     // An incomplete last window has too few requests for a rate, so it joins the previous one.
     let count = whole
     series.shorten(to: count)
@@ -87,19 +90,19 @@ struct CaseSections {
     let stages = [client] + (item.latencies + item.details).filter { $0.stage != client.stage }
     var rows = stages.map { stage -> [Markup] in
       let times =
-        [("mean", stage.mean)] + all.map { ($0.name, stage.reportable($0.percentile)) } + [
+        [("mean", stage.mean)] + all.map { ($0.name, stage.reliablePercentile($0.percentile)) } + [
           ("max", stage.all.max)
         ]
       return [
         "\(stage.stage)", taggedNumber(stage.histogram.count, "latencyUs/\(stage.stage)/count"),
       ]
         + times.map { name, time -> Markup in
-          "\(time == nil ? "" : stage.sign)\(taggedNumber(time, "latencyUs/\(stage.stage)/\(name)", isMilli: true))"
+          "\(time == nil ? "" : stage.lowerBoundPrefix)\(taggedNumber(time, "latencyUs/\(stage.stage)/\(name)", isMilli: true))"
         }
     }
-    if item.sections.count > 1 {
+    if item.seedGroupPercentiles.count > 1 {
       let ranges = all.indices.map { position -> Markup in
-        guard let range = item.interval(ofPercentile: position) else { return "" }
+        guard let range = item.confidenceInterval(ofPercentile: position) else { return "" }
         let path = "intervalsUs/\(all[position].name)"
         return
           "<span class='note'>\(taggedNumber(range.lowerBound, path + "/0", isMilli: true))<br>\(taggedNumber(range.upperBound, path + "/1", isMilli: true))</span>"
@@ -107,8 +110,8 @@ struct CaseSections {
       rows.insert(
         ["<span class='note'>95 % interval<br>over seeds</span>", "", ""] + ranges + [""], at: 1)
     }
-    var html = Page.table(["in ms", "count", "mean"] + all.map(\.title) + ["max"], rows)
-    html += Page.note(
+    var html = HTMLReport.table(["in ms", "count", "mean"] + all.map(\.title) + ["max"], rows)
+    html += HTMLReport.note(
       "A client waits for '\(client.stage)', counted from when its request was due. A dash: fewer than ten samples are above the percentile."
         + (client.unfinished.isEmpty
           ? "" : " Unfinished requests count with their age, so these are lower bounds.")
@@ -118,7 +121,7 @@ struct CaseSections {
 
   private func percentilePlot(_ client: LatencyRecord) -> Markup {
     let known = LatencyRecord.percentiles.compactMap { entry in
-      client.reportable(entry.percentile).map { (entry.title, $0) }
+      client.reliablePercentile(entry.percentile).map { (entry.title, $0) }
     }
     if known.count < 2 { return "" }
     return Plot(
@@ -129,7 +132,7 @@ struct CaseSections {
       ],
       categories: known.map(\.0),
       whiskers: known.indices.compactMap { position in
-        item.interval(ofPercentile: position).map {
+        item.confidenceInterval(ofPercentile: position).map {
           (Double(position), Double($0.lowerBound) / 1_000, Double($0.upperBound) / 1_000)
         }
       }, allowsLogScale: true
@@ -139,11 +142,11 @@ struct CaseSections {
   private var phases: Markup {
     let count = max(item.measured.clientLatency?.histogram.count ?? 0, 1)
     let longest = Double(max(item.phases.map(\.value).max() ?? 1, 1))
-    return Page.table(
+    return HTMLReport.table(
       ["where the time goes", "mean ms", ""],
       item.phases.map { phase in
         [
-          "\(phase.name)", "\(Quantity.thousandths(phase.value / count))",
+          "\(phase.name)", "\(NumberFormat.threeDecimals(phase.value / count))",
           "<span class='bar' style='width:\(Int(Double(phase.value) / longest * 120))px'></span>",
         ]
       })
@@ -156,13 +159,13 @@ struct CaseSections {
     let (load, messages) = (item.load, item.messages)
     if load.offered > 0 {
       let rate = taggedNumber(item.perSecondMilli, "load/perSecondMilli", isMilli: true)
-      let limit = item.limitText.map { ", limited by \($0)" } ?? ""
+      let limit = item.bottleneckText.map { ", limited by \($0)" } ?? ""
       html += "<p><b>\(rate) requests a second</b> \(item.windowText)\(limit).</p>"
       let counts = [
         ("offered", load.offered), ("admitted", load.admitted), ("completed", load.completed),
-        ("rejected", load.rejected), ("censored", load.censored),
+        ("rejected", load.rejected), ("censored", load.unfinished),
       ]
-      html += Page.table(
+      html += HTMLReport.table(
         ["offered", "admitted", "completed", "refused", "unfinished"],
         [counts.map { taggedNumber($1, "load/\($0)") }])
     }
@@ -171,23 +174,24 @@ struct CaseSections {
     let decisions = item.decisions
     if decisions > 0 {
       notes.insert(
-        "\(Quantity.count(messages.sent / decisions)) messages and \(Quantity.count(messages.bytes / decisions)) bytes a decision",
+        "\(NumberFormat.count(messages.sent / decisions)) messages and \(NumberFormat.count(messages.bytes / decisions)) bytes a decision",
         at: 0)
     }
-    if !notes.isEmpty { html += Page.note(notes.joined(separator: "; ") + ".") }
+    if !notes.isEmpty { html += HTMLReport.note(notes.joined(separator: "; ") + ".") }
     let types = messages.byType.enumerated().map { position, type -> [Markup] in
       let counts = [("sent", type.sent), ("delivered", type.delivered), ("bytes", type.bytes)]
       return ["\(type.label)"]
         + counts.map { taggedNumber($1, "messages/byType/\(position)/\($0)") }
     }
-    html += Page.folded(
-      "Messages: " + item.messagesText, Page.table(["type", "sent", "delivered", "bytes"], types))
+    html += HTMLReport.collapsible(
+      "Messages: " + item.messagesText,
+      HTMLReport.table(["type", "sent", "delivered", "bytes"], types))
     return html
   }
 
   var faults: Markup {
-    if item.faults.isEmpty { return Page.note("None.") }
-    func seconds(_ time: Ticks) -> String { Quantity.seconds(time.microseconds) }
+    if item.faults.isEmpty { return HTMLReport.note("None.") }
+    func seconds(_ time: Ticks) -> String { NumberFormat.seconds(time.microseconds) }
     let windows = (item.windows ?? []).enumerated().map { position, window -> [Markup] in
       let time = taggedNumber(
         window.recovery?.microseconds, "faultWindows/\(position)/recoveryUs", isMilli: true)
@@ -196,7 +200,7 @@ struct CaseSections {
       return [
         "\(window.kind): \(window.nodes)",
         "\(seconds(window.from)) to \(window.until == .never ? "the end" : seconds(window.until))",
-        "\(window.sign)\(gap)",
+        "\(window.lowerBoundPrefix)\(gap)",
         window.recovery == .never
           ? "<b class='bad'>not by the end</b>"
           : window.recovery == .zero ? "no backlog at its end" : time,
@@ -210,14 +214,14 @@ struct CaseSections {
       return ["\(fault.kind)"] + counts.map { taggedNumber($1, "faults/\(position)/\($0)") }
     }
     return
-      "<div class='pair'>\(Page.table(["fault", "when", "longest gap in ms", "ms to recover"], windows, isText: true))\(Page.table(["kind", "requested", "injected", "effective"], counts))</div>"
+      "<div class='pair'>\(HTMLReport.table(["fault", "when", "longest gap in ms", "ms to recover"], windows, isText: true))\(HTMLReport.table(["kind", "requested", "injected", "effective"], counts))</div>"
   }
 
   var verdicts: Markup {
     var html: Markup = ""
-    let news = item.news.prefix(20)
+    let news = item.headlines.prefix(20)
     for (position, entry) in news.enumerated() {
-      html += "<p class='bad'>\(Text.short(entry.sentence))</p>"
+      html += "<p class='bad'>\(Text.abbreviatingHashes(entry.sentence))</p>"
       if position == news.count - 1 || news[position + 1].replay != entry.replay {
         html += "<pre>\(entry.replay)</pre>"
       }
@@ -226,19 +230,20 @@ struct CaseSections {
       summary -> [Markup] in
       [
         "\(summary.name)", "\(summary.verdict.rawValue)",
-        "\(TextReport.words(summary.expectation))",
+        "\(TextReport.describe(summary.expectation))",
         summary.isExpected ? "yes" : "NO",
       ]
     }
     let figures = item.figures.map { summary -> [Markup] in
       [
-        "\(summary.name)", "\(TextReport.value(summary))", "\(TextReport.limit(summary))",
+        "\(summary.name)", "\(TextReport.formatValue(summary))",
+        "\(TextReport.formatLimit(summary))",
         summary.isMet ? "yes" : "NO",
       ]
     }
-    html += Page.folded(
-      "Properties: " + item.tally,
-      Page.table(["", "result", "expected", "met"], properties + figures, isText: true))
+    html += HTMLReport.collapsible(
+      "Properties: " + item.verdictCountsText,
+      HTMLReport.table(["", "result", "expected", "met"], properties + figures, isText: true))
     return html
   }
 }

@@ -28,7 +28,7 @@ struct Plot {
     let points = lines.flatMap(\.points).compactMap(\.self)
     let x = categories.isEmpty ? Axis(points.map(\.x), end: end) : Axis(categories)
     let y = Axis(points.map(\.y) + whiskers.map(\.high), allowsLogScale: allowsLogScale)
-    func percentage(_ fraction: Double) -> String { Axis.text(fraction * 100, decimals: 2) }
+    func percentage(_ fraction: Double) -> String { Axis.format(fraction * 100, decimals: 2) }
     var svg = renderBands(x)
     for (value, text) in y.ticks {
       let height = percentage(1 - y.fraction(value))
@@ -76,10 +76,10 @@ struct Plot {
     for (name, from, until) in bands where axis.fraction(from) < 1 {
       let (left, right) = (axis.fraction(from) * 100, axis.fraction(until) * 100)
       svg +=
-        "<rect class='band' x='\(Axis.text(left, decimals: 2))%' width='\(Axis.text(max(right - left, 0.3), decimals: 2))%' height='100%'><title>\(name)</title></rect>"
+        "<rect class='band' x='\(Axis.format(left, decimals: 2))%' width='\(Axis.format(max(right - left, 0.3), decimals: 2))%' height='100%'><title>\(name)</title></rect>"
       let width = Double(name.count) * 2.8 + 2
       guard min(left, 105 - width) >= free else { continue }
-      svg += "<text x='\(Axis.text(min(left, 105 - width), decimals: 2))%' y='-6'>\(name)</text>"
+      svg += "<text x='\(Axis.format(min(left, 105 - width), decimals: 2))%' y='-6'>\(name)</text>"
       free = left + width
     }
     return svg
@@ -117,7 +117,7 @@ struct Axis {
       (
         $0,
         $0 >= 1e6
-          ? Self.text($0 / 1e6) + "M" : $0 >= 1e5 ? Self.text($0 / 1e3) + "k" : Self.text($0)
+          ? Self.format($0 / 1e6) + "M" : $0 >= 1e5 ? Self.format($0 / 1e3) + "k" : Self.format($0)
       )
     }
   }
@@ -130,9 +130,10 @@ struct Axis {
   }
 
   /// Formats a number without trailing zeros.
-  static func text(_ value: Double, decimals: Int = 3) -> String {
-    var text = Quantity.thousandths(UInt64(min(max(value, 0) * 1_000, 1e19).rounded())).dropLast(
-      3 - decimals)
+  static func format(_ value: Double, decimals: Int = 3) -> String {
+    var text = NumberFormat.threeDecimals(UInt64(min(max(value, 0) * 1_000, 1e19).rounded()))
+      .dropLast(
+        3 - decimals)
     while text.last == "0" { text.removeLast() }
     return String(text.last == "." ? text.dropLast() : text)
   }

@@ -23,7 +23,7 @@ public struct SpaceTimeDiagram {
   private static let (rowHeight, left, wordsWidth) = (22, 92, 500)
 
   /// The kind of a message arrow. Each kind has its own colour and dash pattern.
-  private enum Fate: String, CaseIterable {
+  private enum ArrowKind: String, CaseIterable {
     case delivered, byzantine = "Byzantine", late, duplicated, corrupted, dropped
   }
 
@@ -36,7 +36,7 @@ public struct SpaceTimeDiagram {
         || entries.contains { $0.from != nil && $0.causes?.origin == one.step }
     }
     (self.entries, self.violating) = (entries, violating)
-    self.caption = Array(Text.wrapped(Text.short(caption)).prefix(3))
+    self.caption = Array(Text.wrapped(Text.abbreviatingHashes(caption)).prefix(3))
     let names = Set(entries.flatMap { [$0.node] + $0.dropped.map(\.to) }).subtracting(["network"])
     let senders = entries.filter { entry in !entries.contains { $0.step == entry.causes?.origin } }
     func key(_ name: String) -> (Substring, Int, String) {
@@ -49,7 +49,7 @@ public struct SpaceTimeDiagram {
   /// Draws the causal history of a violation; nil if it was not computed.
   public init?(_ property: PropertySummary) {
     guard let past = property.past else { return nil }
-    self.init(past.steps, violating: past.violating, caption: property.sentence(runs: 1))
+    self.init(past.steps, violating: past.violating, caption: property.verdictSentence(runs: 1))
   }
 
   /// Draws the causal history of the case's most important violation; nil if there is none.
@@ -90,15 +90,17 @@ public struct SpaceTimeDiagram {
     }
     for node in nodes {
       svg += "<text class='strong mid' x='\(x(node))' y='\(top - 22)'>\(node)</text>"
-      if entries.contains(where: { $0.isLiars && $0.from == node.filter { $0 != "′" } }) {
+      if entries.contains(where: { $0.isFromByzantineNode && $0.from == node.filter { $0 != "′" } })
+      {
         svg += "<text class='bad mid' x='\(x(node))' y='\(top - 6)'>Byzantine</text>"
       }
       svg += "<path class='life' d='M\(x(node)) \(top)V\(bottom)'/>"
     }
-    for row in entries.indices { svg += arrows(row) }
-    for row in entries.indices { svg += event(row) }
-    let fates = entries.indices.compactMap(fate) + entries.flatMap(\.dropped).map { _ in .dropped }
-    for (index, fate) in Fate.allCases.filter(fates.contains).enumerated() {
+    for row in entries.indices { svg += renderArrows(row) }
+    for row in entries.indices { svg += renderEvent(row) }
+    let fates =
+      entries.indices.compactMap(arrowKind) + entries.flatMap(\.dropped).map { _ in .dropped }
+    for (index, fate) in ArrowKind.allCases.filter(fates.contains).enumerated() {
       let start = 14 + 135 * index
       svg += Self.arrow(from: (start, bottom + 20), to: (start + 42, bottom + 20), fate)
       svg += "<text class='dim' x='\(start + 48)' y='\(bottom + 24)'>\(fate.rawValue)</text>"
@@ -120,12 +122,12 @@ public struct SpaceTimeDiagram {
     return svg
   }
 
-  private func fate(_ row: Int) -> Fate? {
+  private func arrowKind(_ row: Int) -> ArrowKind? {
     let entry = entries[row]
     guard entry.from != nil else { return nil }
     if entry.action == "drop" { return .dropped }
     if entry.isCorrupted { return .corrupted }
-    if entry.isLiars || entry.forged != nil { return .byzantine }
+    if entry.isFromByzantineNode || entry.forged != nil { return .byzantine }
     let origin = entry.causes?.origin ?? 0
     let earlier = entries[..<row].filter { $0.from == entry.from && $0.node == entry.node }
     if earlier.contains(where: { $0.causes?.origin == origin && $0.payload == entry.payload }) {
@@ -135,14 +137,14 @@ public struct SpaceTimeDiagram {
     return earlier.contains { $0.causes?.origin ?? 0 > origin } ? .late : .delivered
   }
 
-  private func arrows(_ row: Int) -> Markup {
+  private func renderArrows(_ row: Int) -> Markup {
     let entry = entries[row]
     let here = (x(entry.node), y(row))
     var arrows = entry.dropped.map { lost in
       let side = (x(lost.to) - here.0).signum()
       return Self.arrow(from: here, to: (x(lost.to) - side * pitch / 3, here.1 + 11), .dropped)
     }
-    if let sender = entry.from, let fate = fate(row) {
+    if let sender = entry.from, let fate = arrowKind(row) {
       let origin = entry.causes?.origin ?? 0
       // A message sent before the first row starts at the top. An injected message has no send
       // event, and starts just above its delivery.
@@ -154,7 +156,7 @@ public struct SpaceTimeDiagram {
     return "\(arrows)"
   }
 
-  private static func arrow(from: (Int, Int), to: (Int, Int), _ fate: Fate) -> Markup {
+  private static func arrow(from: (Int, Int), to: (Int, Int), _ fate: ArrowKind) -> Markup {
     let (across, down) = (Double(to.0 - from.0), Double(to.1 - from.1))
     let length = max((across * across + down * down).squareRoot(), 1)
     func point(back: Double, aside: Double) -> String {
@@ -170,7 +172,7 @@ public struct SpaceTimeDiagram {
       "<g class='\(fate.rawValue)'><path d='M\(from.0) \(from.1)L\(point(back: 5, aside: 0))'/><path class='head' d='\(head)'/></g>"
   }
 
-  private func event(_ row: Int) -> Markup {
+  private func renderEvent(_ row: Int) -> Markup {
     var entry = entries[row]
     let y = y(row)
     // Under Twins, only the send event identifies which copy of the node was the sender.
@@ -178,16 +180,17 @@ public struct SpaceTimeDiagram {
       entry.from = origin.node
     }
     let isViolation = violating.contains(entry.step)
-    let facts = entry.facts.map { Text.short(String($0.trimmingPrefix("+"))) }
+    let facts = entry.facts.map { Text.abbreviatingHashes(String($0.trimmingPrefix("+"))) }
     let drops = entry.dropped.map { "\($0.label) to \($0.to) dropped by \($0.reason)" }
-    let details = facts + entry.logLines.map(Text.short) + drops + entry.changes.map(\.text)
+    let details =
+      facts + entry.logLines.map(Text.abbreviatingHashes) + drops + entry.changes.map(\.text)
     var svg: Markup =
       "<g><title>\((["step \(entry.step)"] + details.prefix(12)).joined(separator: "; "))</title>"
     if entries.last?.microseconds != 0,
       row == 0 || entries[row - 1].microseconds != entry.microseconds
     {
       svg +=
-        "<text class='dim end' x='\(Self.left - 6)' y='\(y + 4)'>\(Quantity.tenths(entry.microseconds)) ms</text>"
+        "<text class='dim end' x='\(Self.left - 6)' y='\(y + 4)'>\(NumberFormat.oneDecimal(entry.microseconds)) ms</text>"
     }
     if entry.action == "crash" {
       svg += "<path class='crash' d='M\(x(entry.node) - 5) \(y - 5)l10 10m0 -10l-10 10'/>"
@@ -195,8 +198,8 @@ public struct SpaceTimeDiagram {
       svg +=
         "<circle class='\(isViolation ? "bad" : "dot")' cx='\(x(entry.node))' cy='\(y)' r='\(isViolation ? 6 : facts.isEmpty ? 3 : 4)'/>"
     }
-    let input = Text.cut(entry.input, to: 50)
-    let more = Text.cut(details.first ?? "", to: 72 - input.count)
+    let input = Text.truncated(entry.input, to: 50)
+    let more = Text.truncated(details.first ?? "", to: 72 - input.count)
     svg +=
       "<text x='\(right)' y='\(y + 4)'>\(input)<tspan class='\(isViolation ? "bad" : "dim")' dx='10'>\(more)</tspan></text></g>"
     return svg

@@ -92,24 +92,24 @@ struct SweepPlot {
       title: "Mean latency in ms", xTitle: xTitle, lines: lines, allowsLogScale: true
     ).markup
     if groups.count > shown.count {
-      html += Page.note("The first \(shown.count) of \(groups.count) curves.")
+      html += HTMLReport.note("The first \(shown.count) of \(groups.count) curves.")
     }
     if shown.flatMap(\.cases).contains(where: {
       $0.measured.clientLatency?.unfinished.isEmpty == false
     }) {
-      html += Page.note("Some cases have unfinished requests. Their means are lower bounds.")
+      html += HTMLReport.note("Some cases have unfinished requests. Their means are lower bounds.")
     }
     guard isLoadSweep else { return html }
-    html += Page.note(
+    html += HTMLReport.note(
       "A ring marks the knee. Beyond it, more load adds more latency than throughput.")
-    html += Page.table(
+    html += HTMLReport.table(
       ["curve", "knee", "most requests/s", "then limited by"],
       groups.map { name, cases in
         let knee = Self.kneeIndex(cases).map { Self.throughputAndLatency(cases[$0]) }
-          .map { "\(Axis.text($0.x.rounded()))/s at \(Axis.text($0.y, decimals: 1)) ms" }
+          .map { "\(Axis.format($0.x.rounded()))/s at \(Axis.format($0.y, decimals: 1)) ms" }
         let maxThroughput = cases.map { Self.throughputAndLatency($0).x.rounded() }.max() ?? 0
         return [
-          "\(name)", "\(knee ?? "not reached")", "\(Axis.text(maxThroughput))",
+          "\(name)", "\(knee ?? "not reached")", "\(Axis.format(maxThroughput))",
           "\(cases.last?.measured.bottleneck?.resource ?? "–")",
         ]
       })

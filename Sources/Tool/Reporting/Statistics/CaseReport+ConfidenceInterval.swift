@@ -12,14 +12,17 @@ extension CaseReport {
   ///
   /// - Parameter index: An index into `LatencyRecord.percentiles`.
   /// - Source: Sectioning; Asmussen and Glynn, *Stochastic Simulation* (2007), III.5a.
-  func interval(ofPercentile index: Int) -> ClosedRange<UInt64>? {
-    guard (2...10).contains(sections.count), sections.allSatisfy({ index < $0.count }),
-      let whole = measured.clientLatency?.reportable(LatencyRecord.percentiles[index].percentile)
+  func confidenceInterval(ofPercentile index: Int) -> ClosedRange<UInt64>? {
+    guard (2...10).contains(seedGroupPercentiles.count),
+      seedGroupPercentiles.allSatisfy({ index < $0.count }),
+      let whole = measured.clientLatency?.reliablePercentile(
+        LatencyRecord.percentiles[index].percentile)
     else { return nil }
-    let count = Double(sections.count)
-    let squares = sections.map { Double($0[index]) - Double(whole) }.map { $0 * $0 }.reduce(0, +)
+    let count = Double(seedGroupPercentiles.count)
+    let squares = seedGroupPercentiles.map { Double($0[index]) - Double(whole) }.map { $0 * $0 }
+      .reduce(0, +)
     let error = (squares / (count - 1) / count).squareRoot()
-    let half = UInt64(min(Self.studentT[sections.count - 2] * error, 9e18).rounded(.up))
+    let half = UInt64(min(Self.studentT[seedGroupPercentiles.count - 2] * error, 9e18).rounded(.up))
     return (whole - min(half, whole))...(whole + min(half, .max - whole))
   }
 }

@@ -4,7 +4,7 @@ public import Outcomes
 /// Compares the performance of a result with a baseline, on the seeds that both have.
 ///
 /// Median latency, 99th percentile and throughput are each tested with a `PairedTest`.
-public struct Comparison: Sendable {
+public struct BaselineComparison: Sendable {
   /// The result of a comparison. The cases are ordered from best to worst.
   public enum Answer: String, CaseIterable, Sendable {
     /// Any difference is within the threshold.
@@ -39,7 +39,7 @@ public struct Comparison: Sendable {
   private var rows: [Row] = []
   private let percent: Int
   /// An answer that overrides the statistics, such as `failed`, and the reason for it.
-  public var objection: (answer: String, reason: String)?
+  public var overridingAnswer: (answer: String, reason: String)?
 
   /// Compares each case with its baseline. Differences of up to `percent` percent are ignored.
   public init(
@@ -118,40 +118,41 @@ public struct Comparison: Sendable {
       let cells = [
         row.value / 1_000, row.baseline / 1_000, row.ratio, row.low, row.high, max(row.p, 0.001),
       ]
-      .map { row.seeds == 0 ? "-" : Quantity.thousandths(Self.thousandths($0)) }
+      .map { row.seeds == 0 ? "-" : NumberFormat.threeDecimals(Self.thousandths($0)) }
       return [
         Text.printable(row.name), row.figure, "\(row.seeds)", cells[0], cells[1], cells[2],
         "\(cells[3]) to \(cells[4])", cells[5], row.answer.rawValue,
       ]
     }
     let head =
-      "\(objection?.answer ?? answer.rawValue): \(subject) against the baseline \(baseline), with a threshold of \(percent) %"
-    return ([head, objection?.reason, ""].compactMap { $0.map(Text.printable) } + table.lines())
+      "\(overridingAnswer?.answer ?? answer.rawValue): \(subject) against the baseline \(baseline), with a threshold of \(percent) %"
+    return
+      ([head, overridingAnswer?.reason, ""].compactMap { $0.map(Text.printable) } + table.lines())
       .joined(separator: "\n") + "\n"
   }
 
   public func json(exit: Int) -> String {
     var json = JSONWriter()
     json.envelope(command: "report", exit: exit, diagnostics: []) { json in
-      json.member("answer", objection?.answer ?? answer.rawValue)
-      if let objection { json.member("reason", objection.reason) }
-      json.member("thresholdPercent", percent)
+      json.field("answer", overridingAnswer?.answer ?? answer.rawValue)
+      if let overridingAnswer { json.field("reason", overridingAnswer.reason) }
+      json.field("thresholdPercent", percent)
       json.array("rows") { json in
         for row in rows {
           json.object { json in
-            json.member("case", row.name)
-            json.member("figure", row.figure)
-            json.member("seeds", row.seeds)
+            json.field("case", row.name)
+            json.field("figure", row.figure)
+            json.field("seeds", row.seeds)
             let numbers = [
               ("valueUs", row.value / 1_000), ("baselineUs", row.baseline / 1_000),
               ("ratioMilli", row.ratio),
               ("lowMilli", row.low), ("highMilli", row.high), ("pMicro", row.p * 1_000),
             ]
             for (name, value) in numbers {
-              json.member(name, row.seeds == 0 ? nil : Self.thousandths(value))
+              json.field(name, row.seeds == 0 ? nil : Self.thousandths(value))
             }
-            json.member("answer", row.answer.rawValue)
-            if row.isRate { json.member("unit", FigureUnit.perSecondMilli.rawValue) }
+            json.field("answer", row.answer.rawValue)
+            if row.isRate { json.field("unit", FigureUnit.perSecondMilli.rawValue) }
           }
         }
       }

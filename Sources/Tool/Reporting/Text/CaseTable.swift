@@ -4,7 +4,7 @@ import TemporalLogic
 
 /// The overview table of a report, with one row per case.
 enum CaseTable {
-  static func of(_ cases: [CaseReport]) -> (title: String, table: TextTable) {
+  static func make(_ cases: [CaseReport]) -> (title: String, table: TextTable) {
     let stage = cases.first { $0.load.offered > 0 }?.measured.clientLatency?.stage
     let columns: [(TextTable.Column, (CaseReport) -> String?)] = [
       (.left("case"), { Text.printable($0.name) }), (.left("met"), { $0.isMet ? "yes" : "NO" }),
@@ -12,13 +12,16 @@ enum CaseTable {
       (.left("violated"), violatedCell),
       (
         .right("req/s"),
-        { $0.load.offered == 0 ? nil : Quantity.tenths($0.perSecondMilli) }
+        { $0.load.offered == 0 ? nil : NumberFormat.oneDecimal($0.perSecondMilli) }
       ),
-      (.right("p50"), latencyCell { $0.reportable(.p50) }),
-      (.right("p99"), latencyCell { $0.reportable(.p99) }),
+      (.right("p50"), latencyCell { $0.reliablePercentile(.p50) }),
+      (.right("p99"), latencyCell { $0.reliablePercentile(.p99) }),
       (.right("max"), latencyCell { $0.all.max }),
       (.right("gap"), gapCell),
-      (.right("dropped"), { $0.messages.dropped == 0 ? nil : Quantity.count($0.messages.dropped) }),
+      (
+        .right("dropped"),
+        { $0.messages.dropped == 0 ? nil : NumberFormat.count($0.messages.dropped) }
+      ),
       (.left("limited by"), { $0.measured.bottleneck?.resource }),
     ]
     let filled = columns.filter { _, cell in cases.contains { cell($0) != nil } }
@@ -34,21 +37,21 @@ enum CaseTable {
   {
     { item in
       item.measured.clientLatency.flatMap { record in
-        figure(record).map { record.sign + Quantity.tenths($0) }
+        figure(record).map { record.lowerBoundPrefix + NumberFormat.oneDecimal($0) }
       }
     }
   }
 
   private static func gapCell(_ item: CaseReport) -> String? {
     guard let worst = item.windowsByGap.first, let gap = worst.longestGap else { return nil }
-    return worst.sign + Quantity.tenths(gap.microseconds)
+    return worst.lowerBoundPrefix + NumberFormat.oneDecimal(gap.microseconds)
   }
 
   private static func violatedCell(_ item: CaseReport) -> String? {
     let names = item.notable.filter { [.violated, .presumablyViolated].contains($0.verdict) }.map(
       \.name)
     return names.first.map {
-      Text.cut(Text.printable($0), to: 18) + (names.count > 1 ? " +\(names.count - 1)" : "")
+      Text.truncated(Text.printable($0), to: 18) + (names.count > 1 ? " +\(names.count - 1)" : "")
     }
   }
 }

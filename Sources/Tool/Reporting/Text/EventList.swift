@@ -12,7 +12,7 @@ struct EventList {
   init(_ events: [TraceEntry], violating: [UInt64], hasTimes: Bool, indent: Int) {
     (self.events, self.violating) = (events.withDigestsNamed(), violating)
     numberWidth = indent + "#\(events.last?.step ?? 0)".count
-    timeWidth = hasTimes ? 2 + Quantity.milliseconds(events.last?.microseconds ?? 0).count : 0
+    timeWidth = hasTimes ? 2 + NumberFormat.milliseconds(events.last?.microseconds ?? 0).count : 0
   }
 
   /// An event and its cause: `#15  replica 1: PREPARE view 0 slot 1 batch A from replica 2 (#14)`.
@@ -24,20 +24,21 @@ struct EventList {
       event.from = events.first { $0.step == origin }?.node ?? event.from
     }
     let number = "#\(event.step)"
-    let time = timeWidth == 0 ? "" : Quantity.milliseconds(event.microseconds)
+    let time = timeWidth == 0 ? "" : NumberFormat.milliseconds(event.microseconds)
     var line = Text.spaces(numberWidth - number.count) + number
     line += Text.spaces(timeWidth - time.count) + "\(time)  \(event.node): \(event.input)"
-    if event.isLiars || event.forged != nil { line += ", Byzantine" }
+    if event.isFromByzantineNode || event.forged != nil { line += ", Byzantine" }
     if let behaviours = event.forged { line += ", forged by \(behaviours)" }
     let ending = (origin > 0 ? " (#\(origin))" : "") + (isViolating(event) ? "  ← here" : "")
-    return Text.cut(Text.printable(line), to: Text.width - ending.count) + ending
+    return Text.truncated(Text.printable(line), to: Text.width - ending.count) + ending
   }
 
   /// The event's log lines, facts and state changes.
   func details(_ event: TraceEntry) -> [String] {
     var lines = event.logLines + event.facts.prefix(Self.maxFacts)
     if event.facts.count > Self.maxFacts {
-      lines.append("… and \(Quantity.of(event.facts.count - Self.maxFacts, "fact", "facts")) more")
+      lines.append(
+        "… and \(NumberFormat.pluralised(event.facts.count - Self.maxFacts, "fact", "facts")) more")
     }
     // Modified fields are more informative than new fields, so they come first.
     let changes =
@@ -57,15 +58,20 @@ struct EventList {
   private func isViolating(_ event: TraceEntry) -> Bool { violating.contains(event.step) }
 
   private func indented(_ lines: [String]) -> [String] {
-    lines.map { Text.cut(Text.spaces(detailIndent) + Text.short($0), to: Text.width) }
+    lines.map {
+      Text.truncated(Text.spaces(detailIndent) + Text.abbreviatingHashes($0), to: Text.width)
+    }
   }
 }
 
 extension StateChange {
   /// `votes[1]: {0} → {0, 3}`.
   var text: String {
-    let values = [before, after].compactMap { $0.map { Text.cut(Text.short($0), to: 20) } }
-    return Text.short(path) + ": " + (after == nil ? "gone" : values.joined(separator: " → "))
+    let values = [before, after].compactMap {
+      $0.map { Text.truncated(Text.abbreviatingHashes($0), to: 20) }
+    }
+    return Text.abbreviatingHashes(path) + ": "
+      + (after == nil ? "gone" : values.joined(separator: " → "))
   }
 }
 

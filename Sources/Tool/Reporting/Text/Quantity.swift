@@ -1,5 +1,5 @@
 /// Formats numbers for reports, independently of the locale.
-enum Quantity {
+enum NumberFormat {
   /// A number with commas between groups of three digits: `12,345`.
   static func count(_ value: some BinaryInteger) -> String {
     let digits = Array(String(value).utf8)
@@ -15,22 +15,23 @@ enum Quantity {
   }
 
   /// Formats `value / 1000` with three decimals: `160.064` for 160,064.
-  static func thousandths(_ value: UInt64) -> String {
+  static func threeDecimals(_ value: UInt64) -> String {
     let rest = String(value % 1_000)
     return count(value / 1_000) + "." + String(repeating: "0", count: 3 - rest.count) + rest
   }
 
   /// Formats `value / 1000` with one decimal: `160.1` for 160,064. Results below 1 keep three.
-  static func tenths(_ value: UInt64) -> String {
-    value < 1_000 ? thousandths(value) : String(thousandths(min(value, .max - 50) + 50).dropLast(2))
+  static func oneDecimal(_ value: UInt64) -> String {
+    value < 1_000
+      ? threeDecimals(value) : String(threeDecimals(min(value, .max - 50) + 50).dropLast(2))
   }
 
   /// Microseconds as milliseconds: `160.064 ms`.
-  static func milliseconds(_ microseconds: UInt64) -> String { thousandths(microseconds) + " ms" }
+  static func milliseconds(_ microseconds: UInt64) -> String { threeDecimals(microseconds) + " ms" }
 
   /// Microseconds as seconds, without trailing zeros: `2.5 s`.
   static func seconds(_ microseconds: UInt64) -> String {
-    Axis.text(Double(microseconds) / 1e6) + " s"
+    Axis.format(Double(microseconds) / 1e6) + " s"
   }
 
   /// Formats a value with its unit, which is the raw value of a `FigureUnit`.
@@ -38,14 +39,16 @@ enum Quantity {
     switch unit {
     case "us": milliseconds(value)
     case "count": count(value)
-    case "perSecondMilli": thousandths(value) + "/s"
+    case "perSecondMilli": threeDecimals(value) + "/s"
     case "bytes": count(value) + " bytes"
     default: count(value) + " " + Text.printable(unit)
     }
   }
 
   /// Formats a count with the singular or plural noun: `1 run`, `2 runs`.
-  static func of(_ number: some BinaryInteger, _ singular: String, _ plural: String) -> String {
+  static func pluralised(_ number: some BinaryInteger, _ singular: String, _ plural: String)
+    -> String
+  {
     count(number) + " " + (number == 1 ? singular : plural)
   }
 }

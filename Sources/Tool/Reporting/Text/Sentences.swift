@@ -11,7 +11,7 @@ extension PropertySummary {
   }
 
   /// Describes the verdict, such as `Agreement is violated, as expected: replicas 1 and 3 …`.
-  func sentence(runs: UInt64) -> String {
+  func verdictSentence(runs: UInt64) -> String {
     var text =
       switch verdict {
       case .violated: "\(name) is violated"
@@ -22,26 +22,26 @@ extension PropertySummary {
       case .holds: "\(name) holds"
       }
     if verdict == .violated, runs > 1 {
-      text += " in \(Quantity.count(violations)) of \(Quantity.count(runs)) seeds"
+      text += " in \(NumberFormat.count(violations)) of \(NumberFormat.count(runs)) seeds"
     }
     if isExpected {
       text += ", as expected"
-    } else if expectation.isSaid {
-      text += ", but the scenario expects '\(TextReport.words(expectation))'"
+    } else if expectation.isExplicit {
+      text += ", but the scenario expects '\(TextReport.describe(expectation))'"
     }
-    let why = judgement.violation.map { $0.headline ?? $0.explanation } ?? judgement.obligation
+    let why = result.violation.map { $0.headline ?? $0.explanation } ?? result.obligation
     return text + (why.map { ": \($0)" } ?? "") + "."
   }
 }
 
 extension LatencyRecord {
   /// `≥ ` if unfinished requests make the latencies lower bounds; otherwise empty.
-  var sign: String { unfinished.isEmpty ? "" : "≥ " }
+  var lowerBoundPrefix: String { unfinished.isEmpty ? "" : "≥ " }
 }
 
 extension FaultWindow {
   /// `≥ ` if the run ended during the longest gap in service; otherwise empty.
-  var sign: String { isGapOpen ? "≥ " : "" }
+  var lowerBoundPrefix: String { isGapOpen ? "≥ " : "" }
 }
 
 extension CaseReport {
@@ -49,7 +49,7 @@ extension CaseReport {
   /// headline, then other violations. Ties go to the earliest step.
   var notable: [PropertySummary] {
     func sortKey(_ property: PropertySummary) -> (Int, Int, UInt64) {
-      let violation = property.judgement.violation
+      let violation = property.result.violation
       let kind = violation == nil ? 2 : violation?.headline == nil ? 1 : 0
       return (property.isExpected ? 1 : 0, kind, violation?.step ?? 0)
     }
@@ -60,7 +60,7 @@ extension CaseReport {
   public var mainViolation: PropertySummary? { notable.first { $0.verdict == .violated } }
 
   /// The case's failures and violations, most important first, each with its replay command.
-  var news: [(sentence: String, replay: String)] {
+  var headlines: [(sentence: String, replay: String)] {
     var news = traps.map { ("\($0).", $0.replay) }
     if runs == 0, !traps.isEmpty { return news }
     if agreesWithRealSignatures == false {
@@ -69,13 +69,13 @@ extension CaseReport {
     }
     func verdictSentences(_ isExpected: Bool) -> [(String, String)] {
       notable.filter { $0.isExpected == isExpected }.map {
-        ($0.sentence(runs: runs), $0.replay ?? replay)
+        ($0.verdictSentence(runs: runs), $0.replay ?? replay)
       }
     }
     if let limit { news.append(("The run was cut short by 'limits.\(limit)'.", replay)) }
     let missed = figures.filter { !$0.isMet && limit == nil }.map {
       (
-        "\($0.name) is \(TextReport.value($0)), but the scenario expects \(TextReport.limit($0))."
+        "\($0.name) is \(TextReport.formatValue($0)), but the scenario expects \(TextReport.formatLimit($0))."
           + ($0.hasFewSamples
             ? ($0.isUndecided
               ? " Send more requests, or run more seeds." : " No sample meets that.")
@@ -89,7 +89,7 @@ extension CaseReport {
   }
 
   /// The number of properties by verdict, such as `18 hold, 3 were not exercised`.
-  var tally: String {
+  var verdictCountsText: String {
     let words: [(Verdict, String, String)] = [
       (.violated, "is violated", "are violated"),
       (.presumablyViolated, "is unmet at the end", "are unmet at the end"),
@@ -99,7 +99,7 @@ extension CaseReport {
     ]
     let parts = words.compactMap { verdict, singular, plural in
       let count = properties.count { $0.verdict == verdict }
-      return count == 0 ? nil : Quantity.of(count, singular, plural)
+      return count == 0 ? nil : NumberFormat.pluralised(count, singular, plural)
     }
     return parts.isEmpty ? "none are checked" : parts.joined(separator: ", ")
   }
@@ -109,7 +109,7 @@ extension CaseReport {
     let window = measured.throughput
     if window.time == .zero { return "in an empty measurement window" }
     return
-      "from \(Quantity.seconds(window.from.microseconds)) to \(Quantity.seconds(window.until.microseconds))"
+      "from \(NumberFormat.seconds(window.from.microseconds)) to \(NumberFormat.seconds(window.until.microseconds))"
       + ((window.until - window.from) * runs > window.time ? " at the latest" : "")
   }
 
@@ -131,14 +131,14 @@ extension CaseReport {
   var gapTexts: [String] {
     windowsByGap.compactMap { window in
       window.longestGap.map {
-        "\(window.sign)\(Quantity.milliseconds($0.microseconds)) without an answer (\(window.kind): \(window.nodes))"
+        "\(window.lowerBoundPrefix)\(NumberFormat.milliseconds($0.microseconds)) without an answer (\(window.kind): \(window.nodes))"
           + (window.recovery == .never ? ", not recovered by the end" : "")
       }
     }
   }
 
   /// A description of the bottleneck; nil if the system keeps up with the load.
-  var limitText: String? {
+  var bottleneckText: String? {
     guard let (resource, node, percent) = measured.bottleneck else {
       return measured.throughput.keepsUp == false
         ? "an unknown cause: answers fell behind, but no resource was saturated" : nil
@@ -158,28 +158,29 @@ extension CaseReport {
   var requestsText: String {
     let load = measured.load
     var text =
-      "\(Quantity.count(load.offered)) offered, \(Quantity.count(load.completed)) completed"
+      "\(NumberFormat.count(load.offered)) offered, \(NumberFormat.count(load.completed)) completed"
     if load.rejected > 0 {
-      let reasons = measured.refusals.map { "\(Quantity.count($0.value)) \($0.name)" }
-      text += ", \(Quantity.count(load.rejected)) refused"
+      let reasons = measured.refusals.map { "\(NumberFormat.count($0.value)) \($0.name)" }
+      text += ", \(NumberFormat.count(load.rejected)) refused"
       if !reasons.isEmpty { text += " (\(reasons.joined(separator: ", ")))" }
     }
-    if load.missed > 0 { text += ", \(Quantity.count(load.missed)) missed by crashed clients" }
-    return load.censored == 0
-      ? text : text + ", \(Quantity.count(load.censored)) unfinished at the end"
+    if load.missed > 0 { text += ", \(NumberFormat.count(load.missed)) missed by crashed clients" }
+    return load.unfinished == 0
+      ? text : text + ", \(NumberFormat.count(load.unfinished)) unfinished at the end"
   }
 
   /// The message counts, such as `1,200 sent, 31 dropped (30 by partition, 1 by loss)`.
   var messagesText: String {
     let messages = measured.messages
-    var text = "\(Quantity.count(messages.sent)) sent"
+    var text = "\(NumberFormat.count(messages.sent)) sent"
     if messages.dropped > 0 {
-      let reasons = zip(MessageRecord.Drop.allCases, messages.drops).filter { $1 > 0 }
-        .map { "\(Quantity.count($1)) by \($0)" }
-      text += ", \(Quantity.count(messages.dropped)) dropped (\(reasons.joined(separator: ", ")))"
+      let reasons = zip(MessageRecord.DropReason.allCases, messages.drops).filter { $1 > 0 }
+        .map { "\(NumberFormat.count($1)) by \($0)" }
+      text +=
+        ", \(NumberFormat.count(messages.dropped)) dropped (\(reasons.joined(separator: ", ")))"
     }
     return messages.duplicated == 0
-      ? text : text + ", \(Quantity.count(messages.duplicated)) duplicated"
+      ? text : text + ", \(NumberFormat.count(messages.duplicated)) duplicated"
   }
 
   /// One line per counter, with each node's value. For more than four nodes, only the range.
@@ -190,7 +191,8 @@ extension CaseReport {
       rest.removeFirst(counts.count)
       if counts.allSatisfy({ $0.value == counts[0].value }) {
         texts.append(
-          "\(name): \(Quantity.count(counts[0].value)) at each of \(counts.count) correct nodes")
+          "\(name): \(NumberFormat.count(counts[0].value)) at each of \(counts.count) correct nodes"
+        )
         continue
       }
       let isLong = counts.count > 4
@@ -198,7 +200,7 @@ extension CaseReport {
         counts.sort { $0.value < $1.value }
         counts = [counts[0], counts[counts.count - 1]]
       }
-      let parts = counts.map { "\(Quantity.count($0.value)) (\($0.node))" }
+      let parts = counts.map { "\(NumberFormat.count($0.value)) (\($0.node))" }
       texts.append("\(name): " + parts.joined(separator: isLong ? " to " : ", "))
     }
     return texts
@@ -213,7 +215,8 @@ extension RunReport {
     case .met: "all expectations are met"
     case .unmet: "NOT as expected"
     case .inconclusive where !missing.isEmpty:
-      "UNDECIDED, because results are missing: " + Text.cut(missing.joined(separator: ", "), to: 60)
+      "UNDECIDED, because results are missing: "
+        + Text.truncated(missing.joined(separator: ", "), to: 60)
     case .inconclusive where !isComplete: "UNDECIDED, because the run did not finish"
     case .inconclusive
     where cases.contains(where: { $0.limit == nil && $0.figures.contains(where: \.isUndecided) }):
@@ -224,14 +227,17 @@ extension RunReport {
   }
 
   /// The failures and violations, failed cases first. With several cases, only the first of each.
-  var news: [(sentence: String, replay: String)] {
+  var headlines: [(sentence: String, replay: String)] {
     let uncaught = canaries.filter { !$0.isCaught }.map {
-      ("The canary \($0.words) should fail and does not, so clean seeds prove nothing.", $0.replay)
+      (
+        "The canary \($0.overrides) should fail and does not, so clean seeds prove nothing.",
+        $0.replay
+      )
     }
-    if cases.count == 1 { return uncaught + cases[0].news }
+    if cases.count == 1 { return uncaught + cases[0].headlines }
     return uncaught
       + (cases.filter { !$0.isMet } + cases.filter(\.isMet)).compactMap { item in
-        item.news.first.map { ("In case \(item.name), \($0.sentence)", $0.replay) }
+        item.headlines.first.map { ("In case \(item.name), \($0.sentence)", $0.replay) }
       }
   }
 

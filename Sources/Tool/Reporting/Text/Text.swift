@@ -4,7 +4,7 @@ enum Text {
   static let width = 100
 
   /// The display width of `text`.
-  static func columns(_ text: String) -> Int { text.count }
+  static func displayWidth(_ text: String) -> Int { text.count }
 
   /// Makes `text` safe to print on one line. Non-printing characters become a space or U+FFFD.
   static func printable(_ text: String) -> String {
@@ -28,7 +28,7 @@ enum Text {
     var line = spaces(indent)
     var isEmpty = true
     for word in printable(text).split(separator: " ") {
-      if !isEmpty, columns(line) + 1 + word.count > width {
+      if !isEmpty, displayWidth(line) + 1 + word.count > width {
         lines.append(line)
         line = spaces(hanging ?? indent)
         isEmpty = true
@@ -40,12 +40,12 @@ enum Text {
   }
 
   /// Truncates `text` to `columns`, ending with an ellipsis.
-  static func cut(_ text: String, to columns: Int) -> String {
+  static func truncated(_ text: String, to columns: Int) -> String {
     text.count <= columns ? text : text.prefix(max(columns - 1, 0)) + "…"
   }
 
   /// Makes `text` printable, and shortens hashes (24 or more hexadecimal digits) to 12 digits.
-  static func short(_ text: String) -> String {
+  static func abbreviatingHashes(_ text: String) -> String {
     replacingHashes(in: printable(text)) { hash, _ in String(hash.prefix(12)) }
   }
 

@@ -8,7 +8,7 @@ extension TextReport {
     if report.cases.count > 1 {
       add()
       let title = "── Case \(index + 1) of \(report.cases.count): \(Text.printable(item.name)) "
-      add(title + String(repeating: "─", count: max(Text.width - Text.columns(title), 0)))
+      add(title + String(repeating: "─", count: max(Text.width - Text.displayWidth(title), 0)))
     }
     addParameters(item)
     addDrawnValues(item)
@@ -24,7 +24,7 @@ extension TextReport {
     add()
     if !item.digest.isEmpty { add("digest: \(item.digest)") }
     if !item.digest.isEmpty, item.runs > 1 {
-      let runs = Quantity.count(item.runs)
+      let runs = NumberFormat.count(item.runs)
       add("    of all \(runs) runs in the order of their seeds; this command repeats one of them:")
     }
     if !item.replay.isEmpty { add("replay: \(item.replay)") }
@@ -57,26 +57,31 @@ extension TextReport {
     if item.figures.isEmpty { return }
     var table = TextTable([.left("figure"), .right("value"), .right("expected"), .left("met")])
     table.rows = item.figures.map {
-      [Text.printable($0.name), Self.value($0), Self.limit($0), $0.isMet ? "yes" : "NO"]
+      [
+        Text.printable($0.name), Self.formatValue($0), Self.formatLimit($0),
+        $0.isMet ? "yes" : "NO",
+      ]
     }
     add(item.runs > 1 ? "Expected figures, counts per run" : "Expected figures", table)
   }
 
-  static func value(_ figure: FigureSummary) -> String {
+  static func formatValue(_ figure: FigureSummary) -> String {
     guard let value = figure.value else {
       return figure.hasFewSamples ? "unknown (too few samples)" : "none"
     }
-    return (figure.isLowerBound ? "≥ " : "") + Quantity.text(value, unit: figure.unit)
+    return (figure.isLowerBound ? "≥ " : "") + NumberFormat.text(value, unit: figure.unit)
       + (figure.isUndecided ? " so far" : "")
   }
 
-  static func limit(_ figure: FigureSummary) -> String { limit(figure.limit, unit: figure.unit) }
+  static func formatLimit(_ figure: FigureSummary) -> String {
+    formatLimit(figure.limit, unit: figure.unit)
+  }
 
-  static func limit(_ limit: FigureLimit, unit: String) -> String {
-    let value = Quantity.text(limit.expected, unit: unit)
+  static func formatLimit(_ limit: FigureLimit, unit: String) -> String {
+    let value = NumberFormat.text(limit.expected, unit: unit)
     return switch limit {
     case .equal(_, 0): value
-    case .equal(_, let tolerance): "\(value) ± \(Quantity.text(tolerance, unit: unit))"
+    case .equal(_, let tolerance): "\(value) ± \(NumberFormat.text(tolerance, unit: unit))"
     case .atLeast: "≥ \(value)"
     case .atMost: "≤ \(value)"
     case .above: "> \(value)"
@@ -90,15 +95,17 @@ extension TextReport {
       [.left("stage"), .right("count"), .right("min")]
         + LatencyRecord.percentiles.map { .right($0.title) } + [.right("max")])
     for latency in item.latencies + item.details {
-      let percentiles = LatencyRecord.percentiles.map { latency.reportable($0.percentile) }
+      let percentiles = LatencyRecord.percentiles.map { latency.reliablePercentile($0.percentile) }
       let times = [latency.all.min] + percentiles + [latency.all.max]
       table.rows.append(
-        [Text.printable(latency.stage), Quantity.count(latency.histogram.count)]
-          + times.map { $0.map { latency.sign + Quantity.thousandths($0) } ?? "-" })
+        [Text.printable(latency.stage), NumberFormat.count(latency.histogram.count)]
+          + times.map {
+            $0.map { latency.lowerBoundPrefix + NumberFormat.threeDecimals($0) } ?? "-"
+          })
     }
     if table.width + 2 > Text.width { table = table.transposed }
     let hasFewSamples = item.latencies.contains { latency in
-      LatencyRecord.percentiles.contains { latency.reportable($0.percentile) == nil }
+      LatencyRecord.percentiles.contains { latency.reliablePercentile($0.percentile) == nil }
     }
     add(
       "Latency in ms, from the instant when the request was due"
@@ -115,13 +122,13 @@ extension TextReport {
       ]
       .map { .right($0) })
     table.rows = [
-      [load.offered, load.admitted, load.completed, load.rejected, load.censored]
-        .map { Quantity.count($0) } + [Quantity.thousandths(item.perSecondMilli)]
+      [load.offered, load.admitted, load.completed, load.rejected, load.unfinished]
+        .map { NumberFormat.count($0) } + [NumberFormat.threeDecimals(item.perSecondMilli)]
     ]
     add("Requests, \(Text.printable(item.loadModel)) loop", table)
     let notes =
       (item.refusals.isEmpty && load.missed == 0 ? [] : [item.requestsText]) + item.counterTexts
-    for note in notes + (item.limitText.map { ["limited by \($0)"] } ?? []) {
+    for note in notes + (item.bottleneckText.map { ["limited by \($0)"] } ?? []) {
       add(Text.wrapped(note, indent: 2, hanging: 4))
     }
   }
@@ -131,12 +138,12 @@ extension TextReport {
     if messages.sent == 0 { return }
     var table = TextTable([.left("message"), .right("sent"), .right("delivered"), .right("bytes")])
     table.rows = messages.byType.map {
-      [Text.printable($0.label)] + [$0.sent, $0.delivered, $0.bytes].map { Quantity.count($0) }
+      [Text.printable($0.label)] + [$0.sent, $0.delivered, $0.bytes].map { NumberFormat.count($0) }
     }
     if messages.byType.count != 1 {
       table.rows.append(
         ["in all"]
-          + [messages.sent, messages.delivered, messages.bytes].map { Quantity.count($0) })
+          + [messages.sent, messages.delivered, messages.bytes].map { NumberFormat.count($0) })
     }
     add("Messages: " + item.messagesText, table)
   }
@@ -150,7 +157,7 @@ extension TextReport {
       [.left("fault"), .right("requested"), .right("injected"), .right("effective")])
     table.rows = item.faults.map {
       [Text.printable($0.kind)]
-        + [$0.requested, $0.injected, $0.effective].map { Quantity.count($0) }
+        + [$0.requested, $0.injected, $0.effective].map { NumberFormat.count($0) }
     }
     add("Faults", table)
     for gap in item.gapTexts { add(Text.wrapped("longest gap: " + gap, indent: 2, hanging: 4)) }
@@ -161,29 +168,30 @@ extension TextReport {
     let crypto = item.crypto
     if crypto != CryptoRecord() {
       add(
-        "Cryptography: \(Quantity.of(crypto.signs, "signature", "signatures")) made, "
-          + "\(Quantity.of(crypto.verifies, "verification", "verifications")), "
-          + "\(Quantity.count(crypto.distinct)) of them distinct")
+        "Cryptography: \(NumberFormat.pluralised(crypto.signs, "signature", "signatures")) made, "
+          + "\(NumberFormat.pluralised(crypto.verifies, "verification", "verifications")), "
+          + "\(NumberFormat.count(crypto.distinct)) of them distinct")
     }
-    let head = item.runs == 1 ? "Run" : Quantity.of(item.runs, "run", "runs")
+    let head = item.runs == 1 ? "Run" : NumberFormat.pluralised(item.runs, "run", "runs")
     let text =
-      "\(head): \(Quantity.of(item.events, "event", "events")) in "
-      + "\(Quantity.milliseconds(item.virtualUs)) of virtual time, longest queue of a node "
-      + Quantity.count(item.longestQueue) + Self.describe(item.endings)
+      "\(head): \(NumberFormat.pluralised(item.events, "event", "events")) in "
+      + "\(NumberFormat.milliseconds(item.virtualUs)) of virtual time, longest queue of a node "
+      + NumberFormat.count(item.longestQueue) + Self.describe(item.endings)
     add(Text.wrapped(text, hanging: 2))
     add(
-      "Memory: \(Quantity.count(item.memory.peak)) bytes at peak; the history takes "
-        + "\(Quantity.count(item.memory.history)) bytes")
+      "Memory: \(NumberFormat.count(item.memory.peak)) bytes at peak; the history takes "
+        + "\(NumberFormat.count(item.memory.history)) bytes")
   }
 
-  private static func describe(_ endings: [CaseReport.EndingCount]) -> String {
+  private static func describe(_ endings: [CaseReport.EndReasonCount]) -> String {
     guard let first = endings.first else { return "" }
     if endings.count == 1 { return "; ended " + describe(first.ending) }
     return "; ended "
-      + endings.map { "\(Quantity.count($0.runs)) \(describe($0.ending))" }.joined(separator: ", ")
+      + endings.map { "\(NumberFormat.count($0.runs)) \(describe($0.ending))" }.joined(
+        separator: ", ")
   }
 
-  private static func describe(_ ending: RunRecord.Ending) -> String {
+  private static func describe(_ ending: RunRecord.EndReason) -> String {
     switch ending {
     case .quiet: "with no events left"
     case .duration: "after the scenario's duration"
@@ -195,20 +203,23 @@ extension TextReport {
   }
 
   private mutating func addSeeds(_ item: CaseReport) {
-    if item.each.isEmpty || item.runs <= 1 { return }
+    if item.listedSeeds.isEmpty || item.runs <= 1 { return }
     var table = TextTable(
       [.right("seed"), .left("met"), .right("events"), .right("virtual ms"), .left("digest")])
-    table.rows = item.each.prefix(Self.maxListLength).map {
+    table.rows = item.listedSeeds.prefix(Self.maxListLength).map {
       [
-        String($0.seed), $0.isMet ? "yes" : "NO", Quantity.count($0.events),
-        Quantity.thousandths($0.virtualUs), Text.cut($0.traceDigest, to: 17),
+        String($0.seed), $0.isMet ? "yes" : "NO", NumberFormat.count($0.events),
+        NumberFormat.threeDecimals($0.virtualUs), Text.truncated($0.traceDigest, to: 17),
       ]
     }
-    let failing = Quantity.count(item.each.count { !$0.isMet })
+    let failing = NumberFormat.count(item.listedSeeds.count { !$0.isMet })
     add(
-      "Seeds: \(failing) of \(Quantity.count(item.runs)) miss an expectation by themselves", table)
-    if item.each.count > Self.maxListLength {
-      add("  … and \(Quantity.count(item.each.count - Self.maxListLength)) more in result.json")
+      "Seeds: \(failing) of \(NumberFormat.count(item.runs)) miss an expectation by themselves",
+      table)
+    if item.listedSeeds.count > Self.maxListLength {
+      add(
+        "  … and \(NumberFormat.count(item.listedSeeds.count - Self.maxListLength)) more in result.json"
+      )
     }
   }
 }

@@ -24,11 +24,13 @@ extension TextReport {
   }
 
   private mutating func add(_ past: CausalPast) {
-    let whole = UInt64(past.steps.count) + past.leftOut + past.cut
+    let whole = UInt64(past.steps.count) + past.noEffectCount + past.truncatedCount
     var head =
-      "causal history: \(Quantity.count(whole)) of the \(Quantity.count(past.events)) events until then"
-    let hidden = [(past.leftOut, "that changed nothing"), (past.cut, "that came earlier")]
-      .filter { $0.0 > 0 }.map { "\(Quantity.count($0.0)) \($0.1)" }
+      "causal history: \(NumberFormat.count(whole)) of the \(NumberFormat.count(past.events)) events until then"
+    let hidden = [
+      (past.noEffectCount, "that changed nothing"), (past.truncatedCount, "that came earlier"),
+    ]
+    .filter { $0.0 > 0 }.map { "\(NumberFormat.count($0.0)) \($0.1)" }
     if !hidden.isEmpty { head += "; not shown: " + hidden.joined(separator: ", ") }
     add(Text.wrapped(head, indent: 4, hanging: 6))
     let list = EventList(past.steps, violating: past.violating, hasTimes: true, indent: 4)
@@ -36,18 +38,18 @@ extension TextReport {
   }
 
   private static func describeExpectation(_ property: PropertySummary) -> String {
-    var text = "expected \(words(property.expectation)): "
+    var text = "expected \(describe(property.expectation)): "
     text += property.isExpected ? "met" : "NOT MET"
     if let tla = property.tla { text += " · TLA+ \(tla)" }
     return text
   }
 
   /// Describes the expected verdicts and, if given, the expected step of the violation.
-  static func words(_ expectation: VerdictExpectation) -> String {
-    guard expectation.isSaid else { return "\(expectation.text) by default" }
+  static func describe(_ expectation: VerdictExpectation) -> String {
+    guard expectation.isExplicit else { return "\(expectation.text) by default" }
     let verdicts = expectation.verdicts.map(\.rawValue).joined(separator: " or ")
     guard let steps = expectation.steps else { return verdicts }
-    return "\(verdicts) at step \(limit(steps, unit: "count"))"
+    return "\(verdicts) at step \(formatLimit(steps, unit: "count"))"
   }
 
   private func explainVerdict(_ property: PropertySummary, runs: UInt64) -> [String] {
@@ -58,16 +60,16 @@ extension TextReport {
     case .presumablyHolds: return ["pending, not violated so far"]
     case .vacuous: return ["not exercised"]
     case .inconclusive, .notFound:
-      let open = property.judgement.obligation.map { ": \($0)" } ?? ""
+      let open = property.result.obligation.map { ": \($0)" } ?? ""
       return runs == 0
         ? ["not checked"] : ["a limit came first" + (isOne ? "" : " in \(seed)") + open]
     case .presumablyViolated:
       return [
         "open at the end" + (isOne ? "" : " of \(seed)") + ": "
-          + (property.judgement.obligation ?? "an obligation")
+          + (property.result.obligation ?? "an obligation")
       ]
     case .violated:
-      return [property.judgement.violation?.headline].compactMap(\.self)
+      return [property.result.violation?.headline].compactMap(\.self)
         + describeViolation(property, seed: seed, runs: runs)
     }
   }
@@ -76,13 +78,13 @@ extension TextReport {
     -> [String]
   {
     var place = ""
-    if let violation = property.judgement.violation {
-      place = "at step \(Quantity.count(violation.step)), "
-      place += "\(Quantity.milliseconds(violation.microseconds)): \(violation.explanation)"
+    if let violation = property.result.violation {
+      place = "at step \(NumberFormat.count(violation.step)), "
+      place += "\(NumberFormat.milliseconds(violation.microseconds)): \(violation.explanation)"
     }
     if runs <= 1 { return [place.isEmpty ? "violated" : place] }
     let share =
-      "in \(Quantity.count(property.violations)) of \(Quantity.count(runs)) runs, first by \(seed)"
+      "in \(NumberFormat.count(property.violations)) of \(NumberFormat.count(runs)) runs, first by \(seed)"
     return [place.isEmpty ? share : "\(share) \(place)"]
   }
 }

@@ -17,7 +17,7 @@ public struct TextReport: Sendable {
     self.report = report
     addHeader()
     if report.cases.count > 1 {
-      let (title, table) = CaseTable.of(report.cases)
+      let (title, table) = CaseTable.make(report.cases)
       add(title, table.fitted)
     }
     for index in report.cases.indices { addCase(index) }
@@ -67,16 +67,17 @@ public struct TextReport: Sendable {
 
   /// Formats the number of runs per case, such as `3 to 5 runs`.
   private func formatRunsPerCase(_ singular: String, _ plural: String) -> String {
-    let maximum = Quantity.of(runs.upperBound, singular, plural)
-    return runs.count == 1 ? maximum : "\(Quantity.count(runs.lowerBound)) to \(maximum)"
+    let maximum = NumberFormat.pluralised(runs.upperBound, singular, plural)
+    return runs.count == 1 ? maximum : "\(NumberFormat.count(runs.lowerBound)) to \(maximum)"
   }
 
   private var verification: String {
     let repeated =
-      Quantity.of(report.verified, "run", "runs") + " repeated in another process: "
+      NumberFormat.pluralised(report.verified, "run", "runs") + " repeated in another process: "
     let mismatches = report.mismatches
     return repeated
-      + (mismatches == 0 ? "no difference" : "\(Quantity.count(mismatches)) CAME OUT DIFFERENTLY")
+      + (mismatches == 0
+        ? "no difference" : "\(NumberFormat.count(mismatches)) CAME OUT DIFFERENTLY")
   }
 
   // MARK: Closing summary
@@ -99,12 +100,12 @@ public struct TextReport: Sendable {
         add(Text.wrapped(line, indent: 2, hanging: 4))
       }
       if unmet.count > Self.maxListLength {
-        add("  … and \(Quantity.count(unmet.count - Self.maxListLength)) more")
+        add("  … and \(NumberFormat.count(unmet.count - Self.maxListLength)) more")
       }
     }
     if report.hasFailedFast {
       add("ENDED EARLY, because enough seeds had failed; the report covers those that ran.")
-    } else if report.isCut {
+    } else if report.isInterrupted {
       add("STOPPED before all runs were made; the report covers the finished ones.")
     }
     add()
@@ -114,7 +115,7 @@ public struct TextReport: Sendable {
   private mutating func addCanaries() {
     for canary in report.canaries {
       let prefix = report.cases.count > 1 ? "\(canary.caseName): " : ""
-      let words = Text.printable(canary.words)
+      let words = Text.printable(canary.overrides)
       guard let seed = canary.seed, let property = canary.property else {
         add(
           Text.wrapped(
@@ -133,18 +134,19 @@ public struct TextReport: Sendable {
   private var expectations: String {
     let verdicts = report.cases.reduce(0) { $0 + $1.properties.count }
     let figures = report.cases.reduce(0) { $0 + $1.figures.count }
-    var text = Quantity.of(verdicts, "verdict", "verdicts")
-    if figures > 0 { text += " and " + Quantity.of(figures, "figure", "figures") }
-    return report.cases.count > 1 ? text + " in \(Quantity.count(report.cases.count)) cases" : text
+    var text = NumberFormat.pluralised(verdicts, "verdict", "verdicts")
+    if figures > 0 { text += " and " + NumberFormat.pluralised(figures, "figure", "figures") }
+    return report.cases.count > 1
+      ? text + " in \(NumberFormat.count(report.cases.count)) cases" : text
   }
 
   private func unmetExpectations(of item: CaseReport) -> [String] {
     let prefix = report.cases.count > 1 ? "\(item.name): " : ""
     let properties = item.properties.filter { !$0.isExpected }.map {
-      "\(prefix)\($0.name) \($0.verdict.rawValue), expected \(Self.words($0.expectation))"
+      "\(prefix)\($0.name) \($0.verdict.rawValue), expected \(Self.describe($0.expectation))"
     }
     let figures = item.figures.filter { !$0.isMet }.map {
-      "\(prefix)\($0.name) \(Self.value($0)), expected \(Self.limit($0))"
+      "\(prefix)\($0.name) \(Self.formatValue($0)), expected \(Self.formatLimit($0))"
     }
     let real =
       item.agreesWithRealSignatures == false ? [prefix + "other verdicts with real signatures"] : []

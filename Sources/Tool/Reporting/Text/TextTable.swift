@@ -19,7 +19,7 @@ struct TextTable {
 
   private var widths: [Int] {
     columns.indices.map { index in
-      rows.reduce(Text.columns(columns[index].title)) { max($0, Text.columns($1[index])) }
+      rows.reduce(Text.displayWidth(columns[index].title)) { max($0, Text.displayWidth($1[index])) }
     }
   }
 
@@ -40,7 +40,7 @@ struct TextTable {
   var fitted: TextTable {
     var table = self
     let room = max(widths[0] - (width + 2 - Text.width), 8)
-    for index in rows.indices { table.rows[index][0] = Text.cut(rows[index][0], to: room) }
+    for index in rows.indices { table.rows[index][0] = Text.truncated(rows[index][0], to: room) }
     return table
   }
 
@@ -52,7 +52,7 @@ struct TextTable {
     return all.map { cells in
       var line = Text.spaces(indent)
       for (index, cell) in cells.enumerated() {
-        let padding = Text.spaces(widths[index] - Text.columns(cell))
+        let padding = Text.spaces(widths[index] - Text.displayWidth(cell))
         line += (index > 0 ? Text.spaces(Self.gap) : "")
         line += columns[index].isRightAligned ? padding + cell : cell + padding
       }

@@ -37,14 +37,14 @@ package struct CheckJob {
   package func search(
     onStates: @escaping @Sendable (Int) -> Void,
     onSpill: @escaping @Sendable (Int) -> Void = { _ in }
-  ) throws(RunFailure) -> (document: CheckDocument, counterexamples: [CheckedScript]) {
+  ) throws(RunFailure) -> (document: CheckDocument, counterexamples: [ScriptedCounterexample]) {
     var request = makeRequest()
-    request.options.limits.tell = onStates
+    request.options.limits.onProgress = onStates
     let lock = try options.checkpoint?.attach(to: &request, subject: name)
-    defer { lock?.letGo() }
+    defer { lock?.unlock() }
     let scratch = try spillFolder?.open(for: request)
     defer { scratch?.close() }
-    request.options.spill = scratch.map { Spill($0) { onSpill($0) } }
+    request.options.spill = scratch.map { SpillOptions($0) { onSpill($0) } }
 
     let start = ProcessClock.cpuMicroseconds
     let outcome: CheckOutcome
@@ -63,7 +63,7 @@ package struct CheckJob {
   package func reportingTraps<Value>(_ body: () throws(RunFailure) -> Value) throws(RunFailure)
     -> Value
   {
-    let replay = ShellWord.line(
+    let replay = ShellQuoting.commandLine(
       [CommandLineText.program, "check"] + arguments
         + options.properties.flatMap { ["--property", $0] })
     if let result = Traps.unlessTrapped(replay, { Result(catching: body) }) {
@@ -94,7 +94,7 @@ package struct CheckJob {
 
   private func makeDocument(_ record: CheckRecord) -> CheckDocument {
     var document = CheckDocument(
-      record, command: ShellWord.line([CommandLineText.program, "check"] + arguments))
+      record, command: ShellQuoting.commandLine([CommandLineText.program, "check"] + arguments))
     subject.label(&document.record)
     return document
   }
@@ -102,10 +102,11 @@ package struct CheckJob {
   private func makeRequest() -> ModelRequest {
     var request = ModelRequest(
       variant: "", bounds: [], properties: subject.properties, walks: options.walks)
-    (request.search, request.isAround) = (options.search, options.isAroundSchedule)
+    (request.search, request.isAroundSchedule) = (options.search, options.isAroundSchedule)
     request.usesHints = subject.reductions.contains(.hints)
     request.options.usesPartialOrderReduction = usesPartialOrderReduction
-    request.options.usesSymmetry = subject.reductions.contains(.symmetry) && !request.isAround
+    request.options.usesSymmetry =
+      subject.reductions.contains(.symmetry) && !request.isAroundSchedule
     request.options.workers = ThreadPool(count: options.workers)
     let start = ProcessClock.elapsedMicroseconds
     request.options.limits = SearchLimits(depth: options.maxDepth ?? .max) { [options] in
@@ -114,7 +115,7 @@ package struct CheckJob {
     }
     // Identifies a checkpoint. Every search records deadlocks, so a resumed one may add NoDeadlock.
     let properties = subject.properties.filter { $0 != ModelProperty.noDeadlock.name }
-    request.options.subject = ShellWord.line(
+    request.options.subject = ShellQuoting.commandLine(
       ["nocturne", ProductVersion.text, "check"] + subject.arguments
         + properties.flatMap { ["--property", $0] })
     subject.configure(&request)
@@ -133,7 +134,7 @@ package struct CheckJob {
         [name], CheckDiagnostic.engineFailure, "'\(name)' cannot be checked: \(reason)", hint: hint)
     }
     return switch error {
-    case .obstacle(let obstacle): .diagnostics(diagnostics(for: obstacle))
+    case .unsupported(let obstacle): .diagnostics(diagnostics(for: obstacle))
     case .engine(.checkpoint(let error)):
       options.checkpoint?.failure(for: error, subject: name)
         ?? .internalFault(diagnose("the search cannot be saved"))
@@ -153,13 +154,13 @@ package struct CheckJob {
     }
   }
 
-  private func diagnostics(for obstacle: CheckObstacle) -> [Diagnostic] {
+  private func diagnostics(for obstacle: UnsupportedField) -> [Diagnostic] {
     var diagnostics = [Diagnostic].atCheck(
       [name], CheckDiagnostic.unsupportedField, "'\(name)' cannot be explored: \(obstacle.reason)",
       hint: "see the field '\(obstacle.field)'")
     let path = obstacle.field.split(separator: ".").map(String.init)
-    if let source = (subject as? ScenarioSubject)?.input.cases[0].place(of: path) {
-      diagnostics[0].move(to: source.range, in: source.text)
+    if let source = (subject as? ScenarioSubject)?.input.cases[0].location(of: path) {
+      diagnostics[0].relocate(to: source.range, in: source.text)
     }
     return diagnostics
   }

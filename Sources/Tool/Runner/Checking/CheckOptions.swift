@@ -12,7 +12,7 @@ public struct CheckOptions: Sendable {
   public var bounds: [Setting]
   public var variant: String?
   /// Nil uses the scenario's `check.reduce`.
-  public var reductions: [Check.Reduction]?
+  public var reductions: [CheckSettings.Reduction]?
   public var search = ModelRequest.Search.bfs
   /// Applies only to a random search.
   public var walks = RandomWalks(seed: .standard, walks: 1_000, steps: 100)
@@ -34,7 +34,7 @@ public struct CheckOptions: Sendable {
 
   public init(
     properties: [String] = [], bounds: KeyValuePairs<String, Int> = [:], variant: String? = nil,
-    reductions: [Check.Reduction]? = nil, maxStates: Int? = nil
+    reductions: [CheckSettings.Reduction]? = nil, maxStates: Int? = nil
   ) {
     (self.properties, self.variant) = (properties, variant)
     self.bounds = bounds.map { Setting(key: $0, value: "\($1)") }
@@ -54,10 +54,10 @@ public struct CheckOptions: Sendable {
     return words
   }
 
-  var boundsArgument: String { bounds.map(\.words).joined(separator: ",") }
+  var boundsArgument: String { bounds.map(\.argument).joined(separator: ",") }
 }
 
-extension [Check.Reduction] {
+extension [CheckSettings.Reduction] {
   /// The value of `--reduce`.
   var argument: String { isEmpty ? "none" : map(\.rawValue).joined(separator: ",") }
 

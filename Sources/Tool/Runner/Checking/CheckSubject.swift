@@ -9,7 +9,7 @@ package protocol CheckSubject {
   var arguments: [String] { get }
   /// The names of the properties to check.
   var properties: [String] { get }
-  var reductions: [Check.Reduction] { get }
+  var reductions: [CheckSettings.Reduction] { get }
   var warnings: [Diagnostic] { get }
 
   /// Sets the subject's variant, bounds and default limits.

@@ -22,9 +22,9 @@ public struct CheckpointFolder: Sendable {
 
   /// Validates and locks the folder, and makes the request use it. The caller releases the lock.
   func attach(to request: inout ModelRequest, subject: String) throws(RunFailure)
-    -> FolderBlocks.Hold
+    -> CheckpointFileStore.FolderLock
   {
-    let (store, words) = (FolderBlocks(folder: path), [subject, "--\(optionName)", path])
+    let (store, words) = (CheckpointFileStore(folder: path), [subject, "--\(optionName)", path])
     if request.search != .bfs {
       throw unsupported(
         subject, "a search '\(request.search.rawValue)' is not saved", hint: "use '--search bfs'")
@@ -41,17 +41,17 @@ public struct CheckpointFolder: Sendable {
           words, CheckpointDiagnostic.noCheckpoint, "'\(path)' holds no checkpoint",
           hint: "begin with '--checkpoint \(path)'"))
     }
-    if !resumes, let name = store.foreign {
+    if !resumes, let name = store.unrelatedFile {
       throw .usage(
         .atCheck(
           words, UsageDiagnostic.occupied,
           "'\(path)' holds '\(name)', which 'check --checkpoint' has not written",
           hint: "name an empty or new folder"))
     }
-    let lock: FolderBlocks.Hold?
+    let lock: CheckpointFileStore.FolderLock?
     do throws(FileError) {
-      lock = try store.take()
-      try AtomicFile.check(folder: path)
+      lock = try store.lock()
+      try AtomicFile.checkWritable(folder: path)
     } catch { throw .file(error) }
     guard let lock else {
       throw .usage(
@@ -61,9 +61,9 @@ public struct CheckpointFolder: Sendable {
     }
     let interval = 1_000 * intervalMilliseconds
     let next = Mutex(ProcessClock.elapsedMicroseconds + interval)
-    request.options.checkpoints = Checkpoints(
+    request.options.checkpoints = CheckpointOptions(
       store, isDue: { _ in next.withLock { ProcessClock.elapsedMicroseconds >= $0 } },
-      tell: { next.withLock { $0 = ProcessClock.elapsedMicroseconds + interval } })
+      onSave: { next.withLock { $0 = ProcessClock.elapsedMicroseconds + interval } })
     request.resumes = resumes
     return lock
   }
@@ -80,11 +80,11 @@ public struct CheckpointFolder: Sendable {
       ? "the previous checkpoint is intact: make room, and continue with '--resume \(path)'"
       : "make room, or name a folder on another disk, and start again"
     return switch error {
-    case .unsaved(.missing(let file)):
+    case .writeFailed(.missing(let file)):
       .storage(diagnose(file, .writeFailed, "it is missing", hint: makeRoom))
-    case .unsaved(.refused(let file, let reason)):
+    case .writeFailed(.ioFailure(let file, let reason)):
       .storage(diagnose(file, .writeFailed, reason, hint: makeRoom))
-    case .store(.refused(let file, let reason)):
+    case .store(.ioFailure(let file, let reason)):
       .storage(diagnose(file, .damaged, reason, hint: "check the file's permissions"))
     case .store(.missing(let file)):
       .diagnostics(
@@ -92,16 +92,16 @@ public struct CheckpointFolder: Sendable {
     case .damaged(let file):
       .diagnostics(
         diagnose(file, .damaged, "this part of the checkpoint is damaged", hint: restart))
-    case .other(let owner):
+    case .mismatch(let owner):
       .diagnostics(
         diagnose(
           "head", .fromAnotherSearch, "the checkpoint belongs to another search",
           hint: "it belongs to: \(owner.isEmpty ? "an unknown search" : owner)"))
-    case .compound:
+    case .unsupportedForCompoundSearch:
       unsupported(
         subject, "a scenario's search with partial-order reduction cannot be saved",
         hint: "use '--reduce none', or leave '--\(optionName)' out")
-    case .formulas:
+    case .unsupportedForTemporalSearch:
       unsupported(
         subject, "only temporal formulas are checked, and their graph is not saved",
         hint: "check a state property too, or leave '--\(optionName)' out")

@@ -11,7 +11,7 @@ struct ModelSubject: CheckSubject {
   private let variant: ModelVariant
   private let bounds: [Int]
   let properties: [String]
-  let reductions: [Check.Reduction]
+  let reductions: [CheckSettings.Reduction]
   var warnings: [Diagnostic] { [] }
 
   init(_ model: ModelEntry, _ options: CheckOptions) throws(RunFailure) {
@@ -88,7 +88,8 @@ extension ModelEntry {
     return options.ignoresExpectations ? known : defaults
   }
 
-  fileprivate func chooseReductions(_ options: CheckOptions) throws(RunFailure) -> [Check.Reduction]
+  fileprivate func chooseReductions(_ options: CheckOptions) throws(RunFailure) -> [CheckSettings
+    .Reduction]
   {
     let chosen = options.reductions ?? []
     if let unsupported = chosen.first(where: { !reductions.contains($0.rawValue) }) {
@@ -120,10 +121,10 @@ extension ModelEntry {
       }
       guard setting.value.allSatisfy(\.isNumber), let value = Int(setting.value),
         bounds[index].range.contains(value)
-      else { throw failure("'\(setting.words)' is not a bound of '\(name)'") }
+      else { throw failure("'\(setting.argument)' is not a bound of '\(name)'") }
       if values[index] != nil { throw failure("'\(setting.key)' is given twice") }
       values[index] = value
     }
-    return zip(values, bounds).map { $0 ?? $1.usual }
+    return zip(values, bounds).map { $0 ?? $1.defaultValue }
   }
 }

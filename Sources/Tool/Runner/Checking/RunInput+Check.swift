@@ -4,14 +4,16 @@ import Faults
 import Registration
 import Scenarios
 
-extension RunInput {
+extension LoadedScenario {
   /// Loads one case again, with the overrides of its `check.with` and of `--bounds`.
   func loadForCheck(
     _ scenarioCase: ScenarioCase, _ options: CheckOptions, _ systems: [SystemEntry]
-  ) throws(RunFailure) -> RunInput {
+  ) throws(RunFailure) -> LoadedScenario {
     let scenario = scenarioCase.scenario
     let bounds = try boundSettings(options)
-    let fileOverrides = (scenario.check?.with ?? []).map { Setting(key: $0.name, value: $0.value) }
+    let fileOverrides = (scenario.check?.overrides ?? []).map {
+      Setting(key: $0.name, value: $0.value)
+    }
     var overrides = settings
     if scenario.check == nil { overrides.append(Setting(key: "check", value: "{}")) }
     if !fileOverrides.isEmpty {
@@ -22,29 +24,29 @@ extension RunInput {
     // A search has no clock, and a client's think time would use up the timer budget.
     for group in scenario.clientGroups where scenario.schedule == nil {
       let keepsLoadModel = !fileOverrides.contains { "\(group.path).load.model".hasPrefix($0.key) }
-      if keepsLoadModel, group.load.think.sampler != .instant {
+      if keepsLoadModel, group.load.thinkTime.sampler != .instant {
         overrides.append(Setting(key: "\(group.path).load.think", value: "0 ms"))
       }
     }
     if cases.count == 1, overrides + bounds == settings { return self }
     let selection = ScenarioSelection(
-      reference, caseName: isSingle ? nil : scenarioCase.name, settings: overrides + bounds)
+      reference, caseName: hasSingleCase ? nil : scenarioCase.name, settings: overrides + bounds)
     do throws(RunFailure) {
-      let input = try RunInput(selection, systems, command: "check")
+      let input = try LoadedScenario(selection, systems, command: "check")
       _ = try input.onlyCase("check")
       return input
     } catch {
       guard case .diagnostics(var diagnostics) = error else { throw error }
       // The user did not write these as `--set`, so point to their real source.
       for (index, diagnostic) in diagnostics.enumerated() {
-        func isCause(_ setting: Setting) -> Bool { diagnostic.file == "--set \(setting.words)" }
+        func isCause(_ setting: Setting) -> Bool { diagnostic.file == "--set \(setting.argument)" }
         if bounds.contains(where: isCause) {
           throw badBound(options, diagnostic.message, hint: diagnostic.hint)
         }
         if let setting = fileOverrides.first(where: isCause),
-          let source = scenarioCase.place(of: ["check", "with", setting.key])
+          let source = scenarioCase.location(of: ["check", "with", setting.key])
         {
-          diagnostics[index].move(to: source.range, in: source.text)
+          diagnostics[index].relocate(to: source.range, in: source.text)
         }
       }
       throw .diagnostics(diagnostics)
@@ -58,7 +60,7 @@ extension RunInput {
     let hint = "bounds: \(known.joined(separator: ", ")), each a count"
     return try options.bounds.map { bound throws(RunFailure) in
       guard known.contains(bound.key), UInt(bound.value) != nil else {
-        throw badBound(options, "'\(bound.words)' is not a bound of a scenario", hint: hint)
+        throw badBound(options, "'\(bound.argument)' is not a bound of a scenario", hint: hint)
       }
       if options.bounds.count(where: { $0.key == bound.key }) > 1 {
         throw badBound(options, "'\(bound.key)' is given twice", hint: hint)

@@ -7,7 +7,7 @@ extension ScenarioCase {
   /// Diagnoses the faults that `check` would not explore.
   ///
   /// A file also serves `run`, so its fields get warnings. An override without effect is an error.
-  func fieldsIgnored(by check: Check, overrides: [Setting]) -> [Diagnostic] {
+  func fieldsIgnored(by check: CheckSettings, overrides: [Setting]) -> [Diagnostic] {
     let budgets = check.budgets
     let isSet = check.network == .set
     let loses = scenario.links.contains { $0.loss ?? .never != .never }
@@ -38,7 +38,9 @@ extension ScenarioCase {
         (field, "it has no clock and no seed; its faults and expectations stand under 'check:'"))
     }
     return ignored.compactMap { field, hint in
-      guard let place = place(of: field.split(separator: ".").map(String.init)) else { return nil }
+      guard let place = location(of: field.split(separator: ".").map(String.init)) else {
+        return nil
+      }
       return Diagnostic(
         in: place.text, at: place.range, code: ScenarioDiagnostic.noEffect,
         severity: isOverridden(field) ? .error : .warning,

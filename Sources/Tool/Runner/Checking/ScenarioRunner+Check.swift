@@ -62,7 +62,7 @@ extension ScenarioRunner {
           hint: DidYouMean.hint(for: name, among: known, kind: "models and scenarios")))
     }
     let variant = options.variant.map { [Setting(key: "variant", value: $0)] } ?? []
-    let input = try RunInput(
+    let input = try LoadedScenario(
       ScenarioSelection(name, caseName: caseName, settings: overrides + variant), systems,
       command: "check")
     if input.cases.count > 1, let option = singleCaseOption ?? options.checkpoint?.optionName {

@@ -10,12 +10,12 @@ import TemporalLogic
 
 /// One case of a scenario, with the overrides of its `check:` section applied.
 package struct ScenarioSubject: CheckSubject {
-  package let input: RunInput
+  package let input: LoadedScenario
   package let arguments: [String]
   package private(set) var properties: [String] = []
-  package let reductions: [Check.Reduction]
+  package let reductions: [CheckSettings.Reduction]
   package let warnings: [Diagnostic]
-  private let check: Check
+  private let check: CheckSettings
   private let settings: [String]
   /// The scenario's properties that are not checked by default.
   private var unchecked: [String] = []
@@ -24,14 +24,14 @@ package struct ScenarioSubject: CheckSubject {
 
   /// - Parameter input: The case, from `RunInput.loadForCheck`.
   /// - Parameter overrides: The caller's own overrides, which `input` already includes.
-  init(_ input: RunInput, overrides: [Setting], _ options: CheckOptions) throws(RunFailure) {
+  init(_ input: LoadedScenario, overrides: [Setting], _ options: CheckOptions) throws(RunFailure) {
     let scenarioCase = input.cases[0]
     guard var check = scenarioCase.scenario.check else {
       preconditionFailure("loadForCheck adds a 'check:' section")
     }
-    var arguments = [input.reference] + (input.isSingle ? [] : ["--case", scenarioCase.name])
+    var arguments = [input.reference] + (input.hasSingleCase ? [] : ["--case", scenarioCase.name])
     if !options.bounds.isEmpty { arguments += ["--bounds", options.boundsArgument] }
-    arguments += overrides.flatMap { ["--set", $0.words] }
+    arguments += overrides.flatMap { ["--set", $0.argument] }
     if let variant = options.variant { arguments += ["--variant", variant] }
     if options.isAroundSchedule {
       arguments.append("--around")
@@ -42,13 +42,13 @@ package struct ScenarioSubject: CheckSubject {
             "'\(input.reference)' has no schedule to look around",
             hint: "write a 'schedule:', or get one from 'check --save' or 'shrink'"))
       }
-      check = check.covering(schedule)
+      check = check.withBoundsCovering(schedule)
     }
     let ignored = scenarioCase.fieldsIgnored(by: check, overrides: overrides)
     if ignored.hasErrors { throw .diagnostics(ignored) }
     (self.input, self.check, self.arguments) = (input, check, arguments)
     warnings = input.warnings + ignored
-    settings = overrides.map(\.words) + (options.variant.map { ["variant \($0)"] } ?? [])
+    settings = overrides.map(\.argument) + (options.variant.map { ["variant \($0)"] } ?? [])
     reductions = options.reductions?.strongest ?? check.reduction.map { [$0] } ?? []
     try validateReductions()
     let chosen = try chooseProperties(options)
@@ -98,9 +98,9 @@ package struct ScenarioSubject: CheckSubject {
     let expected = options.isAroundSchedule ? [] : check.expectations.map(\.subject)
     return scenario.properties.filter { name in
       let (isFormula, isLiveness) = input.system.classifyProperty(scenario, name)
-      let timed = input.system.schema.timed.first { $0.property == name }
+      let timed = input.system.schema.timerDependentProperties.first { $0.property == name }
       return isFormula && (!isLiveness || expected.contains(name))
-        && timed.map { check.timers.allow($0.timer) } ?? true
+        && timed.map { check.timers.mayFire($0.timer) } ?? true
     }
   }
 
@@ -125,7 +125,7 @@ package struct ScenarioSubject: CheckSubject {
 
   package func label(_ record: inout CheckRecord) {
     (record.model, record.variant) = (scenario.name, scenario.variant.base.rawValue)
-    record.caseName = input.isSingle ? nil : input.cases[0].name
+    record.caseName = input.hasSingleCase ? nil : input.cases[0].name
     (record.settings, record.unchecked) = (settings, unchecked)
   }
 
@@ -144,12 +144,13 @@ package struct ScenarioSubject: CheckSubject {
         else { continue }
         let verdict = record.properties[index].verdict
         record.properties[index].expected = verdicts.contains(verdict) ? verdict : verdicts.first
-        if let steps, let example = record.properties[index].example, record.givesShortest {
-          record.expect(
+        if let steps, let example = record.properties[index].example, record.hasShortestTraces {
+          record.checkFigure(
             "\(expectation.subject).steps", steps, of: example.steps.count)
         }
       case .figure(_, let bound):
-        if !record.reductions.isEmpty || expectation.subject == "depth" && !record.givesShortest {
+        if !record.reductions.isEmpty || expectation.subject == "depth" && !record.hasShortestTraces
+        {
           continue
         }
         let counts = record.counts
@@ -160,7 +161,7 @@ package struct ScenarioSubject: CheckSubject {
           case "depth": counts.depth
           default: counts.deadlocks
           }
-        record.expect(
+        record.checkFigure(
           expectation.subject, bound, of: record.isComplete ? value : nil)
       }
     }

@@ -11,7 +11,7 @@ struct SpillFolder {
   let subject: String
 
   /// Validates and locks the folder. The caller closes the result after the search.
-  func open(for request: ModelRequest) throws(RunFailure) -> FolderScratch {
+  func open(for request: ModelRequest) throws(RunFailure) -> SpillFileStore {
     if request.search != .bfs {
       throw failure(
         for: .unavailable("a search '\(request.search.rawValue)' keeps everything in memory"))
@@ -20,7 +20,7 @@ struct SpillFolder {
       throw failure(for: .unavailable("partial-order reduction keeps everything in memory"))
     }
     let words = [subject, "--spill", path]
-    do { return try FolderScratch(folder: path) } catch {
+    do { return try SpillFileStore(folder: path) } catch {
       switch error {
       case .taken:
         throw .usage(
@@ -52,7 +52,7 @@ struct SpillFolder {
         .inFile(
           Path.join(path, file), SpillDiagnostic.damaged, "this part of the search is damaged",
           hint: "check the disk, and that no other program writes there; then start again"))
-    case .store(.refused(let file, let reason)):
+    case .store(.ioFailure(let file, let reason)):
       .storage(
         .inFile(
           Path.join(path, file), SpillDiagnostic.writeFailed, reason,

@@ -8,7 +8,7 @@ import Reporting
 package import Scenarios
 
 /// A loaded and validated scenario, with its selected cases and seeds.
-package struct RunInput {
+package struct LoadedScenario {
   /// The file contents and overrides that were loaded.
   package let source: ScenarioSource
   /// The scenario's name in replay commands.
@@ -19,7 +19,7 @@ package struct RunInput {
   /// The chosen cases, at least one, in the order of the file.
   package let cases: [ScenarioCase]
   /// Whether the file has only one case, so that commands need no `--case`.
-  package var isSingle: Bool { caseNames.count == 1 }
+  package var hasSingleCase: Bool { caseNames.count == 1 }
   /// The names of all cases of the file, in order.
   package let caseNames: [String]
   /// The system under test.
@@ -46,7 +46,7 @@ package struct RunInput {
     let bytes: [UInt8]
     do throws(FileError) {
       // One byte over the limit is enough to detect an oversized file.
-      bytes = try FileSystem.beginning(of: path, bytes: ScenarioFile.maxBytes + 1)
+      bytes = try FileSystem.readPrefix(of: path, bytes: ScenarioFile.maxBytes + 1)
     } catch {
       throw .file(error)
     }
@@ -122,12 +122,12 @@ package struct RunInput {
     throw .usage([diagnostic])
   }
 
-  package func mode(of scenario: Scenario) -> CryptoMode { crypto ?? scenario.crypto }
+  package func cryptoMode(of scenario: Scenario) -> CryptoMode { crypto ?? scenario.crypto }
 
   /// The overrides, as they appear in result paths.
   package var changes: [String] {
     (crypto.map { isIdealByDefault ? [] : ["crypto=\($0.rawValue)"] } ?? [])
-      + settings.map(\.words)
+      + settings.map(\.argument)
   }
 
   /// The command that replays one seed of a case. `more` holds additional overrides.
@@ -136,9 +136,9 @@ package struct RunInput {
   ) -> String {
     var words = [CommandLineText.program, "replay", reference]
     if let seed { words += ["--seed", "\(seed)"] }
-    if !isSingle { words += ["--case", `case`.name] }
+    if !hasSingleCase { words += ["--case", `case`.name] }
     if let crypto { words += ["--crypto", crypto.rawValue] }
-    for setting in settings + more { words += ["--set", setting.words] }
-    return ShellWord.line(words)
+    for setting in settings + more { words += ["--set", setting.argument] }
+    return ShellQuoting.commandLine(words)
   }
 }

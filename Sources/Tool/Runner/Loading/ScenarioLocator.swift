@@ -6,7 +6,8 @@ import Reporting
 package enum ScenarioLocator {
   package static let suffix = ".yaml"
 
-  /// The folders to search. A user's program lacks the shipped systems, so it skips their scenarios.
+  /// The folders to search. A user's program lacks the shipped systems, so it skips their
+  /// scenarios.
   private static let folders: [String] = {
     guard let program = try? Subprocess.ownExecutable(), Path.name(of: program) == "nocturne",
       let tree = SourceTree.find(near: program)

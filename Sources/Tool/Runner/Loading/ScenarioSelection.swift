@@ -45,7 +45,7 @@ public struct Setting: Hashable, Canonical {
   /// The value, in YAML.
   public let value: String
   /// The text `KEY=VALUE`.
-  package var words: String { "\(key)=\(value)" }
+  package var argument: String { "\(key)=\(value)" }
 
   public init(key: String, value: String) {
     self.key = key
@@ -78,6 +78,6 @@ package struct ScenarioSource: Canonical {
     var words = ["run", reference, seeds.count == 1 ? "--seed" : "--seeds", seeds.description]
     if let caseName { words += ["--case", caseName] }
     if let crypto { words += ["--crypto", crypto] }
-    return words + settings.flatMap { ["--set", $0.words] }
+    return words + settings.flatMap { ["--set", $0.argument] }
   }
 }

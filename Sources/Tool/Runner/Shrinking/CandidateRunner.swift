@@ -48,7 +48,7 @@ struct CandidateRunner {
 
   /// Runs a case as it is; nil unless it violates the property.
   mutating func run(_ scenario: ScenarioCase) -> FailingRun? {
-    let drawn = try? scenario.drawn(by: seed, listsSettings: true)
+    let drawn = try? scenario.applyingDraws(seed: seed, listsSettings: true)
     guard var document = drawn?.document else { return nil }
     // These fields do not affect the run, and may refer to fields that shrinking removes.
     for field in ["expect", "check", "canary", "draw"] { document.remove(field) }
@@ -85,8 +85,8 @@ struct CandidateRunner {
     count += 1
     advance()
     guard let outcome = outcome(scenario, steps, seed: seed, keepsEvents: false),
-      let judgement = outcome.record.properties.first?.judgement, judgement.verdict == verdict,
-      let violation = judgement.violation ?? Self.openObligation(judgement, outcome.record),
+      let result = outcome.record.properties.first?.result, result.verdict == verdict,
+      let violation = result.violation ?? Self.openObligation(result, outcome.record),
       violation.step < Self.maxViolationStep
     else { return nil }
     var run = FailingRun(
@@ -97,9 +97,9 @@ struct CandidateRunner {
   }
 
   /// Converts the obligation that is open at the end of a run into a violation.
-  private static func openObligation(_ judgement: Judgement, _ record: RunRecord) -> Violation? {
-    let end = Moment(step: record.events, microseconds: record.virtualUs, node: 0)
-    return judgement.obligation.map { Violation(at: end, $0) }
+  private static func openObligation(_ result: MonitorResult, _ record: RunRecord) -> Violation? {
+    let end = RunPosition(step: record.events, microseconds: record.virtualUs, node: 0)
+    return result.obligation.map { Violation(at: end, $0) }
   }
 
   /// Repeats a run to capture its trace.
@@ -115,13 +115,13 @@ struct CandidateRunner {
     }
     var request = RunRequest(
       seed: seed, crypto: crypto ?? scenario.scenario.crypto, captured: 1..<Self.maxViolationStep)
-    request.kept = keepsEvents ? nil : []
+    request.keptEvents = keepsEvents ? nil : []
     request.isJournalled = true
     request.property = property
     request.schedule = steps.map { steps in
       var schedule = Schedule(steps)
       schedule.isLenient = true
-      schedule.goesOn = schedule.heals
+      schedule.continuesAfterLastStep = schedule.startsLivenessPhase
       return schedule
     }
     let label = "candidate \(count) for \(property), with seed \(seed)"

@@ -21,9 +21,9 @@ struct FailingRun {
   var violation: Violation
 
   /// The steps in the causal history of the violation.
-  var past: [Schedule.Step] {
+  var causalHistory: [Schedule.Step] {
     guard let history = outcome.journal?.history else { return [] }
-    let events = history.past(of: violation.against + [violation.step])
+    let events = history.causalPast(of: violation.against + [violation.step])
     var next = 0
     return entries.compactMap { entry in
       while next < events.count, events[next] < entry.event { next += 1 }
@@ -35,21 +35,21 @@ struct FailingRun {
 
   /// The executed steps, with their event numbers.
   var entries: [RunJournal.Entry] {
-    steps == nil ? outcome.journal?.steps ?? [] : outcome.performed.filter { $0.event > 0 }
+    steps == nil ? outcome.journal?.steps ?? [] : outcome.performedSteps.filter { $0.event > 0 }
   }
 
   /// Whether the schedule reaches GST, after which the run continues unscripted.
-  var goesOn: Bool { steps?.contains { $0.action == .heal } ?? false }
+  var continuesAfterGST: Bool { steps?.contains { $0.action == .heal } ?? false }
 
   /// The number of faults declared in the scenario, plus those in the schedule's steps.
   var faultCount: Int {
     let byStep = (steps ?? []).reduce(0) { count, step in
       let isFault =
         switch step.action {
-        case .crash, .restart, .say: true
+        case .crash, .restart, .inject: true
         default: false
         }
-      return count + (isFault ? 1 : 0) + (step.keeps ? 1 : 0) + (step.flip == nil ? 0 : 1)
+      return count + (isFault ? 1 : 0) + (step.keepsCopy ? 1 : 0) + (step.flippedBit == nil ? 0 : 1)
     }
     return document.faults.count + byStep
   }
@@ -58,7 +58,7 @@ struct FailingRun {
     RunSize(
       nodes: scenario.scenario.nodeCount,
       faults: outcome.record.faults.reduce(0) { $0 + $1.injected },
-      steps: UInt64(goesOn ? outcome.journal?.steps.count ?? 0 : entries.count),
+      steps: UInt64(continuesAfterGST ? outcome.journal?.steps.count ?? 0 : entries.count),
       messages: outcome.record.messages.delivered)
   }
 }

@@ -19,9 +19,10 @@ struct InactiveByzantineNodes {
       active = active.union(coalition.nodes)
     }
     for entry in run.entries {
-      if case .say(_, let sender, _, _) = entry.step.action { active.insert(sender) }
+      if case .inject(_, let sender, _, _) = entry.step.action { active.insert(sender) }
     }
-    for fault in plan.stores where fault.isLie && injectedKinds.contains(fault.kind.counted.name) {
+    for fault in plan.stores
+    where fault.isByzantine && injectedKinds.contains(fault.kind.faultKind.name) {
       active = active.union(fault.nodes)
     }
     names = plan.byzantine.subtracting(active).map(scenario.name)

@@ -5,10 +5,10 @@ import Simulation
 
 /// Maps the node IDs in a schedule to a cluster of another size.
 struct NodeMap {
-  private let old: [GroupSize]
-  private let new: [GroupSize]
+  private let old: [NodeGroup]
+  private let new: [NodeGroup]
 
-  init(from old: [GroupSize], to new: [GroupSize]) {
+  init(from old: [NodeGroup], to new: [NodeGroup]) {
     self.old = old
     self.new = new
   }
@@ -39,12 +39,12 @@ struct NodeMap {
     case .restart(let node):
       guard let node = self.node(node) else { return nil }
       step.action = .restart(node)
-    case .say(let label, let sender, let receiver, let message):
+    case .inject(let label, let sender, let receiver, let message):
       guard let sender = node(sender), let receiver = node(receiver) else { return nil }
-      step.action = .say(label: label, from: sender, to: receiver, message: message)
+      step.action = .inject(label: label, from: sender, to: receiver, message: message)
     case .heal: break
     }
-    if let mark = step.mark { step.mark?.seat = instance(mark.seat) }
+    if let mark = step.inputKey { step.inputKey?.host = instance(mark.host) }
     return step
   }
 
@@ -64,5 +64,5 @@ struct NodeMap {
     return node(NodeID(Int(index)))?.index ?? index
   }
 
-  private static func count(_ groups: [GroupSize]) -> Int { groups.reduce(0) { $0 + $1.count } }
+  private static func count(_ groups: [NodeGroup]) -> Int { groups.reduce(0) { $0 + $1.count } }
 }

@@ -46,7 +46,8 @@ extension ScenarioRunner {
   }
 
   /// Shrinks the first of the input's seeds that violates a property.
-  package func shrink(_ input: RunInput, options: ShrinkOptions) throws(RunFailure) -> ShrinkResult
+  package func shrink(_ input: LoadedScenario, options: ShrinkOptions) throws(RunFailure)
+    -> ShrinkResult
   {
     let scenarioCase = try input.onlyCase("shrink")
     let names = scenarioCase.scenario.properties
@@ -75,34 +76,35 @@ extension ScenarioRunner {
     shrinker.shrink()
     let scenario = ShrunkScenario(
       source: .init(
-        reference: input.reference, caseName: input.isSingle ? nil : scenarioCase.name,
+        reference: input.reference, caseName: input.hasSingleCase ? nil : scenarioCase.name,
         replay: input.replayLine(scenarioCase, seed: seed)), property: property, seed: seed,
-      before: first.size, run: shrinker.best, system: input.system, isCut: !shrinker.isFinished,
+      before: first.size, run: shrinker.best, system: input.system, isPartial: !shrinker.isFinished,
       events: shrinker.events)
     var summary = ShrinkDocument(
       scenario: scenarioCase.scenario.name, caseName: scenarioCase.name, seed: seed,
       property: property,
       isScripted: shrinker.best.steps != nil, before: first.size.figures,
       after: shrinker.best.size.figures, candidates: shrinker.candidates, out: nil,
-      isCut: !shrinker.isFinished)
-    summary.isUntried = !shrinker.isFinished && !shrinker.hasTriedSchedule
+      isIncomplete: !shrinker.isFinished)
+    summary.stoppedBeforeScripting = !shrinker.isFinished && !shrinker.hasTriedSchedule
     return ShrinkResult(scenario: scenario.text, summary: summary)
   }
 }
 
-extension RunInput {
+extension LoadedScenario {
   /// Searches several seeds for a trap, or a violation of `property` (any property if nil).
   fileprivate func firstSeed(of scenarioCase: ScenarioCase, violating property: String?) -> UInt64?
   {
     if seeds.count == 1 { return nil }
     var found: UInt64?
     let sweep = SeedSweep(
-      run: seeded(scenarioCase), crypto: mode(of: scenarioCase.scenario), seeds: seeds,
+      run: makeSeedRunner(scenarioCase), crypto: cryptoMode(of: scenarioCase.scenario),
+      seeds: seeds,
       jobs: processorCount,
       failFast: 1)
     let outcome = try? sweep.perform { record in
       let fails = record.properties.contains {
-        $0.judgement.verdict == .violated && $0.name == property ?? $0.name
+        $0.result.verdict == .violated && $0.name == property ?? $0.name
       }
       if fails { found = record.seed }
       return fails
@@ -114,7 +116,7 @@ extension RunInput {
   fileprivate func chooseViolation(
     of scenarioCase: ScenarioCase, seed: UInt64, named name: String?
   ) throws(RunFailure) -> (property: String, verdict: Verdict) {
-    var fold = CaseFold(scenarioCase, system, keepsEverySeed: false)
+    var fold = CaseAggregator(scenarioCase, system, keepsEverySeed: false)
     fold.add(try run(scenarioCase, seed: seed).record)
     let properties = fold.report { replayLine(scenarioCase, seed: $0) }.properties
       .filter { $0.name == name ?? $0.name }

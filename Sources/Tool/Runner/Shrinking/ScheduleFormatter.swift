@@ -84,8 +84,8 @@ struct ScheduleFormatter {
         "type: \(system.schema.messages[Int(label)])", "from: \(name(from))", "to: \(name(to))",
       ]
       if nth > 1 { fields.append("nth: \(nth)") }
-      if step.keeps { fields.append("keep: true") }
-      if let bit = step.flip { fields.append("flip: \(bit)") }
+      if step.keepsCopy { fields.append("keep: true") }
+      if let bit = step.flippedBit { fields.append("flip: \(bit)") }
       return "deliver: {\(fields.joined(separator: ", "))}"
     case .timer(let label, let node, let nth):
       let rest = nth > 1 ? ", nth: \(nth)" : ""
@@ -97,7 +97,7 @@ struct ScheduleFormatter {
     case .client(let node): return "client: {node: \(name(node))}"
     case .crash(let node): return "crash: \(name(node))"
     case .restart(let node): return "restart: \(name(node))"
-    case .say(let label, let sender, let receiver, let message):
+    case .inject(let label, let sender, let receiver, let message):
       let type = system.schema.messages[Int(label)]
       let bytes = hexadecimalText(message)
       return

@@ -159,7 +159,7 @@ struct Shrinker {
     let all = best.entries.map(\.step).filter { $0.action != .heal }
     // A schedule costs O(steps × pending messages), so try the causal history of a long run first.
     let candidates =
-      (all.count > Self.longRun ? [best.past.filter { $0.action != .heal }, all] : [all])
+      (all.count > Self.longRun ? [best.causalHistory.filter { $0.action != .heal }, all] : [all])
       .filter { $0.count <= Self.maxScheduleLength }
     let isMade = [false, true].contains { keepsStoreFaults in
       let document = scripted(keepsStoreFaults: keepsStoreFaults)
@@ -255,7 +255,7 @@ struct Shrinker {
 
   // MARK: The steps
 
-  private mutating func keepCausalHistory() { _ = attempt(best.past) }
+  private mutating func keepCausalHistory() { _ = attempt(best.causalHistory) }
 
   private mutating func dropSteps() {
     _ = DeltaDebugging.minimise(best.steps ?? [], canContinue: { trial.canContinue }) { steps in
@@ -267,10 +267,10 @@ struct Shrinker {
   private mutating func simplifySteps() {
     for position in (best.steps ?? []).indices {
       guard var steps = best.steps, steps.indices.contains(position) else { return }
-      guard steps[position].keeps || steps[position].flip != nil else { continue }
-      steps[position].keeps = false
+      guard steps[position].keepsCopy || steps[position].flippedBit != nil else { continue }
+      steps[position].keepsCopy = false
       if attempt(steps) { continue }
-      steps[position].flip = nil
+      steps[position].flippedBit = nil
       _ = attempt(steps)
     }
   }

@@ -27,7 +27,7 @@ struct ShrunkScenario {
   let run: FailingRun
   let system: SystemEntry
   /// Whether shrinking stopped before a fixed point.
-  let isCut: Bool
+  let isPartial: Bool
   /// The events of the run, for comments.
   let events: [TraceEntry]
 
@@ -52,7 +52,7 @@ struct ShrunkScenario {
     let after = run.size
     let place = source.caseName.map { ", case \($0)" } ?? ""
     let work =
-      isCut
+      isPartial
       ? "shrunk only in part (stopped early) while "
       : "shrunk as far as possible while "
     var lines = [
@@ -90,14 +90,15 @@ struct ShrunkScenario {
   private var schedule: String {
     let steps = ScheduleFormatter(
       scenario: run.scenario.scenario, system: system, stores: run.outcome.stores, events: events)
-    let text = steps.text(run.entries, until: run.goesOn ? " by the time the core stabilises" : "")
-    {
+    let text = steps.text(
+      run.entries, until: run.continuesAfterGST ? " by the time the core stabilises" : ""
+    ) {
       event in
       (run.violation.against.contains(event) ? ["This step conflicts with a later one:"] : [])
-        + (run.violation.step == event && !run.goesOn && run.verdict == .violated
+        + (run.violation.step == event && !run.continuesAfterGST && run.verdict == .violated
           ? ["Here \(property) is violated:"] : [])
     }
-    if !run.goesOn {
+    if !run.continuesAfterGST {
       let end = run.verdict == .violated ? "" : "  # Nothing more has to happen:\n"
       return text + end + "  - then: stop\n"
     }

@@ -7,7 +7,7 @@ import TemporalLogic
 
 /// Runs a scenario's canaries: variants with a known bug, which the properties must catch.
 struct CanaryCheck {
-  let input: RunInput
+  let input: LoadedScenario
   let jobs: Int
 
   /// Runs the canaries of all cases.
@@ -30,13 +30,13 @@ struct CanaryCheck {
   private func report(
     _ scenarioCase: ScenarioCase, _ canary: Canary
   ) throws(SeedFailure) -> CanaryReport {
-    var fold = CaseFold(canary.one, input.system, keepsEverySeed: false)
+    var fold = CaseAggregator(canary.scenarioCase, input.system, keepsEverySeed: false)
     var caught: (seed: UInt64, property: String)?
     let settings = canary.values.map { Setting(key: $0.name, value: $0.value) }
     let replay = input.replayLine(scenarioCase, seed: nil, with: settings)
     let sweep = SeedSweep(
-      run: SeededRun(system: input.system, scenarioCase: canary.one, replay: replay),
-      crypto: input.mode(of: canary.one.scenario),
+      run: SeedRunner(system: input.system, scenarioCase: canary.scenarioCase, replay: replay),
+      crypto: input.cryptoMode(of: canary.scenarioCase.scenario),
       seeds: canary.seeds, jobs: jobs, failFast: 1)
     _ = try sweep.perform { record in
       guard fold.add(record), let property = violatedProperty(record, canary, fold.expectations)
@@ -47,7 +47,7 @@ struct CanaryCheck {
       return true
     }
     return CanaryReport(
-      caseName: scenarioCase.name, words: Self.words(canary), seed: caught?.seed,
+      caseName: scenarioCase.name, overrides: Self.words(canary), seed: caught?.seed,
       property: caught?.property,
       replay: input.replayLine(
         scenarioCase, seed: caught?.seed ?? canary.seeds.first,
@@ -60,8 +60,8 @@ struct CanaryCheck {
   ) -> String? {
     record.properties.first { property in
       let isAgainst =
-        property.judgement.verdict == .violated || property.judgement.verdict == .presumablyViolated
-      return isAgainst && !expectations.property(property.name).isMet(by: property.judgement)
+        property.result.verdict == .violated || property.result.verdict == .presumablyViolated
+      return isAgainst && !expectations.expectation(property.name).isMet(by: property.result)
         && (canary.breaks.isEmpty || canary.breaks.contains(property.name))
     }?.name
   }

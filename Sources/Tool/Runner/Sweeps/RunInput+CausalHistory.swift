@@ -6,12 +6,12 @@ package import Scenarios
 import Simulation
 import TemporalLogic
 
-extension RunInput {
+extension LoadedScenario {
   /// Violations later than this are not explained: the journal would fill the memory.
   private static let maxExplainedStep: UInt64 = 500_000
 
   /// Adds the causal history to each unexpected violation, and optionally to expected violations.
-  package func explain(
+  package func addCausalHistories(
     _ scenarioCase: ScenarioCase, _ report: inout CaseReport, includesExpected: Bool
   ) throws(RunFailure) {
     for index in report.properties.indices {
@@ -19,7 +19,7 @@ extension RunInput {
       guard property.verdict == .violated, includesExpected || !property.isExpected,
         let seed = property.firstSeed
       else { continue }
-      report.properties[index].past = try past(scenarioCase, seed: seed, of: property.name)
+      report.properties[index].past = try causalHistory(scenarioCase, seed: seed, of: property.name)
     }
   }
 
@@ -32,9 +32,10 @@ extension RunInput {
       guard var property = item.mainViolation, let seed = property.firstSeed else {
         return overviewDiagram(scenarioCase, seed: report.seeds.first).map { (item.name, $0) }
       }
-      property.past = property.past ?? (try? past(scenarioCase, seed: seed, of: property.name))
+      property.past =
+        property.past ?? (try? causalHistory(scenarioCase, seed: seed, of: property.name))
       // Another build may not repeat the run.
-      guard property.past?.events == property.judgement.violation?.step else { return nil }
+      guard property.past?.events == property.result.violation?.step else { return nil }
       return SpaceTimeDiagram(property).map { (item.name, $0) }
     }
   }
@@ -59,20 +60,21 @@ extension RunInput {
   /// Returns the causal history of a violation; nil if there is none, or it comes too late.
   ///
   /// The seed runs twice: to find the causal events, and then to capture their state changes.
-  private func past(
+  private func causalHistory(
     _ scenarioCase: ScenarioCase, seed: UInt64, of property: String
   ) throws(RunFailure) -> CausalPast? {
     var request = RunRequest(
-      seed: seed, crypto: mode(of: scenarioCase.scenario), captured: 1..<Self.maxExplainedStep)
+      seed: seed, crypto: cryptoMode(of: scenarioCase.scenario), captured: 1..<Self.maxExplainedStep
+    )
     request.property = property
     request.isJournalled = true
-    request.kept = []
+    request.keptEvents = []
     let first = try run(scenarioCase, request)
-    guard let violation = first.record.properties.first?.judgement.violation,
+    guard let violation = first.record.properties.first?.result.violation,
       violation.step < Self.maxExplainedStep, let history = first.journal?.history
     else { return nil }
-    let wanted = CausalPast.wanted(history, violation)
-    request.kept = wanted.events
+    let wanted = CausalPast.eventsToTrace(history, violation)
+    request.keptEvents = wanted.events
     let second = try run(scenarioCase, request)
     return CausalPast(second.captured, violation, older: wanted.older)
   }

@@ -4,7 +4,7 @@ package import Outcomes
 package import Registration
 package import Scenarios
 
-extension CaseFold {
+extension CaseAggregator {
   /// An empty accumulator with the expectations of a case.
   package init(_ scenarioCase: ScenarioCase, _ system: SystemEntry, keepsEverySeed: Bool) {
     var expectations = CaseExpectations()
@@ -31,14 +31,14 @@ extension CaseFold {
 }
 
 extension RunReport {
-  package init(_ input: RunInput, _ seeds: SeedRange, _ cases: [CaseReport]) {
+  package init(_ input: LoadedScenario, _ seeds: SeedRange, _ cases: [CaseReport]) {
     let scenario = input.cases[0].scenario
     self.init(
       scenario: scenario.name, reference: input.reference, scenarioDigest: input.digest.hex,
-      variant: scenario.variant.text, crypto: input.mode(of: scenario).rawValue,
+      variant: scenario.variant.text, crypto: input.cryptoMode(of: scenario).rawValue,
       seeds: seeds, cases: cases)
     about = scenario.about
-    settings = input.settings.filter { $0.key != "variant" }.map(\.words)
+    settings = input.settings.filter { $0.key != "variant" }.map(\.argument)
   }
 }
 

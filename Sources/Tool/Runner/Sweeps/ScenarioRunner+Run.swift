@@ -27,7 +27,7 @@ public struct UnmetExpectations: Error, CustomStringConvertible {
   public let report: RunReport
 
   /// The summary that `nocturne run` prints, with the replay command.
-  public var description: String { Screen(report, folder: nil).text }
+  public var description: String { RunSummary(report, folder: nil).text }
 }
 
 extension ScenarioRunner {

@@ -9,7 +9,7 @@ import TemporalLogic
 
 /// Runs all cases, seeds and canaries of a scenario, for both the library and the command line.
 package struct ScenarioSweep {
-  private let input: RunInput
+  private let input: LoadedScenario
   private let options: RunOptions
   package let jobs: Int
   /// Receives increments of progress from any thread, in thousandths of a run.
@@ -21,7 +21,7 @@ package struct ScenarioSweep {
   /// Tests the finished runs for determinism, and records the result in the report.
   package var verify: ((inout RunReport) throws(RunFailure) -> Void)?
 
-  package init(_ input: RunInput, _ options: RunOptions) {
+  package init(_ input: LoadedScenario, _ options: RunOptions) {
     (self.input, self.options) = (input, options)
     jobs = min(max(options.jobs ?? processorCount, 1), 1_024)
   }
@@ -34,33 +34,35 @@ package struct ScenarioSweep {
   }
 
   /// Runs the scenario. If shards have already run its seeds, `sums` holds their results by case.
-  package func perform(sums: [CaseSum]? = nil) throws(RunFailure) -> RunReport {
+  package func perform(sums: [CaseTotals]? = nil) throws(RunFailure) -> RunReport {
     var report = RunReport(input, seeds, [])
     for (index, scenarioCase) in input.cases.enumerated() {
       let sum = if let sums { sums[index] } else { try runSeeds(seeds, of: scenarioCase) }
       var item = self.report(of: scenarioCase, sum)
       item.position = input.caseNames.firstIndex(of: scenarioCase.name) ?? 0
-      try input.explain(scenarioCase, &item, includesExpected: options.explainsExpectedViolations)
+      try input.addCausalHistories(
+        scenarioCase, &item, includesExpected: options.explainsExpectedViolations)
       report.cases.append(item)
       if Interrupt.isRequested { break }
       try onCase(index, item)
     }
     if seeds.count > 1 { report.canaries = try CanaryCheck(input: input, jobs: jobs).perform() }
     if !Interrupt.isRequested { try verify?(&report) }
-    report.isCut = Interrupt.isRequested
+    report.isInterrupted = Interrupt.isRequested
     return markingMissingWork(report)
   }
 
-  /// Runs a range of seeds. If signatures are ideal by default, it also repeats the scenario's first
-  /// seed with real signatures, and compares the verdicts.
+  /// Runs a range of seeds. If signatures are ideal by default, it also repeats the scenario's
+  /// first seed with real signatures, and compares the verdicts.
   package func runSeeds(_ range: SeedRange, of scenarioCase: ScenarioCase) throws(RunFailure)
-    -> CaseSum
+    -> CaseTotals
   {
     let sweep = SeedSweep(
-      run: input.seeded(scenarioCase), crypto: input.mode(of: scenarioCase.scenario), seeds: range,
+      run: input.makeSeedRunner(scenarioCase), crypto: input.cryptoMode(of: scenarioCase.scenario),
+      seeds: range,
       jobs: jobs,
       failFast: options.failFast, progress: onProgress)
-    var fold = CaseFold(scenarioCase, input.system, keepsEverySeed: options.keepsEverySeed)
+    var fold = CaseAggregator(scenarioCase, input.system, keepsEverySeed: options.keepsEverySeed)
     var first: RunRecord?
     do throws(SeedFailure) {
       let outcome = try sweep.perform { record in
@@ -68,22 +70,22 @@ package struct ScenarioSweep {
         onRecord(scenarioCase, record)
         return fold.add(record)
       }
-      fold.sum.traps = outcome.traps
+      fold.totals.traps = outcome.traps
     } catch {
       throw .seed(scenarioCase, path: input.path, error)
     }
     if input.isIdealByDefault, let first, !Interrupt.isRequested {
       let real = try? input.run(scenarioCase, RunRequest(seed: first.seed, crypto: .memo)).record
-      fold.sum.agreesWithRealSignatures =
-        real?.properties.map(\.judgement.verdict) == first.properties.map(\.judgement.verdict)
+      fold.totals.agreesWithRealSignatures =
+        real?.properties.map(\.result.verdict) == first.properties.map(\.result.verdict)
     }
-    return fold.sum
+    return fold.totals
   }
 
   /// Compares the results of a case with its expectations.
-  package func report(of scenarioCase: ScenarioCase, _ sum: CaseSum) -> CaseReport {
-    var fold = CaseFold(scenarioCase, input.system, keepsEverySeed: options.keepsEverySeed)
-    fold.sum = sum
+  package func report(of scenarioCase: ScenarioCase, _ sum: CaseTotals) -> CaseReport {
+    var fold = CaseAggregator(scenarioCase, input.system, keepsEverySeed: options.keepsEverySeed)
+    fold.totals = sum
     return fold.report { input.replayLine(scenarioCase, seed: $0) }
   }
 
@@ -96,9 +98,9 @@ package struct ScenarioSweep {
       let isShort = item.runs + UInt64(item.traps.count) < seeds.count
       let caught = report.canaries.count { $0.caseName == item.name && $0.isCaught }
       let lacksCanary = seeds.count > 1 && caught < input.cases[index].canaries.count
-      let isUnverified = verify != nil && (report.isCut || report.mismatches > 0)
+      let isUnverified = verify != nil && (report.isInterrupted || report.mismatches > 0)
       report.cases[index].isUnconfirmed = isShort || lacksCanary || isUnverified
-      if isShort, !report.isCut { report.hasFailedFast = true }
+      if isShort, !report.isInterrupted { report.hasFailedFast = true }
       // No single seed shows these failures, so the replay line repeats the whole case.
       let missesFigure = seeds.count > 1 && item.figures.contains { !$0.isMet }
       if missesFigure || lacksCanary || isUnverified || item.agreesWithRealSignatures == false {
@@ -114,8 +116,8 @@ package struct ScenarioSweep {
   /// The command that runs all seeds of a case.
   private func sweepCommand(_ name: String) -> String {
     var source = input.source
-    if !input.isSingle { source.caseName = name }
+    if !input.hasSingleCase { source.caseName = name }
     let flags = verify == nil ? [] : ["--verify"]
-    return ShellWord.line([CommandLineText.program] + source.runArguments(seeds) + flags)
+    return ShellQuoting.commandLine([CommandLineText.program] + source.runArguments(seeds) + flags)
   }
 }

@@ -10,7 +10,7 @@ import Synchronization
 
 /// Runs a range of seeds in parallel. The results do not depend on the number of threads.
 package struct SeedSweep: Sendable {
-  let run: SeededRun
+  let run: SeedRunner
   let crypto: CryptoMode
   let seeds: SeedRange
   /// The number of threads.
@@ -22,7 +22,7 @@ package struct SeedSweep: Sendable {
   var progress: (@Sendable (UInt64) -> Void)?
 
   package init(
-    run: SeededRun, crypto: CryptoMode, seeds: SeedRange, jobs: Int, failFast: UInt64? = nil,
+    run: SeedRunner, crypto: CryptoMode, seeds: SeedRange, jobs: Int, failFast: UInt64? = nil,
     progress: (@Sendable (UInt64) -> Void)? = nil
   ) {
     (self.run, self.crypto, self.seeds, self.jobs) = (run, crypto, seeds, jobs)

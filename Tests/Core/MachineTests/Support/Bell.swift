@@ -39,21 +39,21 @@ struct BellMessage: Labelled {
 /// Boxes a noncopyable context, because `#expect` copies its operands.
 final class ContextBox {
   var context: Context<Bell>
-  let cryptographer: Cryptographer
+  let cryptographer: CryptoProvider
 
   init(
-    prices: CostModel = CostModel(),
-    choices: Choices = .scripted(answers: [], alternatives: []), mode: CryptoMode = .ideal
+    costs: CostModel = CostModel(),
+    choices: ChoiceSource = .scripted(answers: [], alternatives: []), mode: CryptoMode = .ideal
   ) {
-    cryptographer = Cryptographer(mode: mode, seed: 1)
-    context = Context(cryptographer: cryptographer, prices: prices, choices: choices)
+    cryptographer = CryptoProvider(mode: mode, seed: 1)
+    context = Context(cryptographer: cryptographer, costs: costs, choices: choices)
   }
 
   /// Takes all effects as an engine does.
   func takeAll() -> [Effect<Bell>] {
     var effects: [Effect<Bell>] = []
     for position in 0..<context.count { effects.append(context.takeEffect(at: position)) }
-    context.forgetEffects()
+    context.markEffectsTaken()
     return effects
   }
 }

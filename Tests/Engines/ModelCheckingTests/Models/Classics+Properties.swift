@@ -2,9 +2,9 @@ import Classics
 import ModelChecking
 
 extension TwoPhaseCommit {
-  static let checked = TwoPhaseCommit(managers: 3).letterProperties
+  static let checked = TwoPhaseCommit(managers: 3).stateProperties
 }
 
 extension Paxos {
-  static let checked = Paxos().letterProperties
+  static let checked = Paxos().stateProperties
 }

@@ -19,10 +19,10 @@ struct ExplicitGraph: TransitionSystem {
     for state in successors[Int(row[0])] { buffer.emit(0, [UInt32(state)]) }
   }
 
-  func letter(of row: Span<UInt32>) -> UInt64 { marked.contains(Int(row[0])) ? 1 : 0 }
+  func truePropositions(in row: Span<UInt32>) -> UInt64 { marked.contains(Int(row[0])) ? 1 : 0 }
 
-  func letter(atRest row: Span<UInt32>) -> UInt64 {
-    markedAtRest?.contains(Int(row[0])) ?? false ? 1 : letter(of: row)
+  func truePropositions(whenQuiescent row: Span<UInt32>) -> UInt64 {
+    markedAtRest?.contains(Int(row[0])) ?? false ? 1 : truePropositions(in: row)
   }
 
   var fairness: [ActionFairness] {

@@ -29,5 +29,5 @@ struct Quotient<Whole: TransitionSystem>: TransitionSystem {
     buffer.emit(successor.action, row, pulses: successor.pulses)
   }
 
-  mutating func letter(of row: Span<UInt32>) -> UInt64 { whole.letter(of: row) }
+  mutating func truePropositions(in row: Span<UInt32>) -> UInt64 { whole.truePropositions(in: row) }
 }

@@ -113,7 +113,7 @@ struct RandomProgram: TransitionSystem {
     }
   }
 
-  func letter(of row: Span<UInt32>) -> UInt64 {
+  func truePropositions(in row: Span<UInt32>) -> UInt64 {
     let locations = (0..<processes).map { row[$0] }
     return (locations.contains(0) ? 1 : 0) | (locations.allSatisfy { $0 == 1 } ? 2 : 0)
       | UInt64(row[processes]) << 2 | UInt64(row[processes + 1]) << 3

@@ -75,7 +75,9 @@ struct RandomSystem: TransitionSystem {
     }
   }
 
-  func letter(of row: Span<UInt32>) -> UInt64 { letters[Int(row[0])] }
+  func truePropositions(in row: Span<UInt32>) -> UInt64 { letters[Int(row[0])] }
 
-  func isWithin(_ row: Span<UInt32>, from parent: Span<UInt32>) -> Bool { !outside[Int(row[0])] }
+  func satisfiesConstraint(_ row: Span<UInt32>, from parent: Span<UInt32>) -> Bool {
+    !outside[Int(row[0])]
+  }
 }

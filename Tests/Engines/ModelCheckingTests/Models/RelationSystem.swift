@@ -32,12 +32,12 @@ struct RelationSystem: TransitionSystem {
     }
   }
 
-  func letter(of row: Span<UInt32>) -> UInt64 {
+  func truePropositions(in row: Span<UInt32>) -> UInt64 {
     let now = Int(row[0])
     return facts.enumerated().reduce(0) { $1.element.value(now) ? $0 | 1 << UInt64($1.offset) : $0 }
   }
 
-  func demands(ofAction action: Int, from row: Span<UInt32>, to next: Span<UInt32>) -> UInt64 {
+  func fairActions(takenBy action: Int, from row: Span<UInt32>, to next: Span<UInt32>) -> UInt64 {
     taken(Int(row[0]), Int(next[0]))
   }
 

@@ -23,7 +23,9 @@ final class FactLog: Sendable {
   private struct LoggingMonitor: Monitor {
     let log: FactLog
 
-    mutating func observe(_ fact: ToyFact, _ change: FactChange, at moment: Moment) -> Violation? {
+    mutating func observe(_ fact: ToyFact, _ change: FactChange, at moment: RunPosition)
+      -> Violation?
+    {
       log.kept.withLock {
         $0.append(
           Entry(
@@ -33,6 +35,6 @@ final class FactLog: Sendable {
       return nil
     }
 
-    func judge(end moment: Moment) -> Judgement { Judgement(.holds) }
+    func finalResult(end moment: RunPosition) -> MonitorResult { MonitorResult(.holds) }
   }
 }

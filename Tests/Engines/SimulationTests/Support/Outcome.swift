@@ -82,9 +82,9 @@ func run<N: Node>(
   _ cluster: Cluster<N>, _ plan: SimulationPlan<N.S>, properties: [Property<N.S.Fact>] = []
 ) throws(ScheduleError) -> Outcome<N> {
   var simulator = Simulator(
-    cluster, cryptographer: Cryptographer(mode: .ideal, seed: plan.seed), plan: plan,
+    cluster, cryptographer: CryptoProvider(mode: .ideal, seed: plan.seed), plan: plan,
     properties: properties)
-  let record = try simulator.record()
+  let record = try simulator.runToCompletion()
   let nodes = cluster.members.indices.map { simulator[NodeID($0)] }
   return Outcome(record: record, nodes: nodes, entries: simulator.captured)
 }

@@ -10,7 +10,7 @@ enum Toy: System {
 
   static let stages = ["seen", "done"]
 
-  static func milestone(of fact: ToyFact) -> Milestone? {
+  static func milestone(of fact: ToyFact) -> RequestMilestone? {
     switch fact {
     case .note: nil
     case .offered(let request): .offered(request: request)

@@ -13,12 +13,12 @@ extension ToyNode: Forging {
   }
 
   /// Message 12 impersonating node 3 is 312.
-  func counterfeits(of message: ToyMessage, as other: NodeID) -> [ToyMessage] {
+  func impersonations(of message: ToyMessage, as other: NodeID) -> [ToyMessage] {
     [ToyMessage(UInt64(other.index) * 100 + message.number)]
   }
 
   /// Message 7 carries a request of node 3.
-  func speaks(_ message: ToyMessage, for nodes: NodeSet) -> Bool {
+  func carriesRequest(_ message: ToyMessage, of nodes: NodeSet) -> Bool {
     message.number == 7 && nodes.contains(NodeID(3))
   }
 }
@@ -26,7 +26,7 @@ extension ToyNode: Forging {
 /// The Byzantine behaviours of a toy node, and their time window.
 struct ToyAttack {
   var node: Int
-  var acts: [Behaviour<ToyNode>.Act]
+  var acts: [Behaviour<ToyNode>.Attack]
   var from: UInt64 = 0
   var until: UInt64 = .max
 }
@@ -36,7 +36,7 @@ func simulate(
   _ nodes: [ToyNode], attacks: [ToyAttack], coalitions: [NodeSet]? = nil,
   properties: [Property<ToyFact>] = [],
   _ change: (inout SimulationPlan<Toy>) -> Void = { _ in }
-) -> Outcome<Faults.Member<ToyNode>> {
+) -> Outcome<Faults.ByzantineWrapper<ToyNode>> {
   var plan = SimulationPlan<Toy>(seed: 1)
   plan.profiles = [LinkProfile(delay: .always(Ticks(10)))]
   plan.captured = 1..<10_000
@@ -56,7 +56,7 @@ func simulate(
   let faults = plan.faults
   let cluster = Cluster(toys: nodes).map { node, toy in
     let acts = behaviours[Int(node.index)]
-    return Faults.Member(
+    return Faults.ByzantineWrapper(
       toy, behaviours: acts, colluders: acts.isEmpty ? [] : faults.colluders(of: node))
   }
   do {
@@ -66,7 +66,7 @@ func simulate(
   }
 }
 
-extension Outcome where N == Faults.Member<ToyNode> {
+extension Outcome where N == Faults.ByzantineWrapper<ToyNode> {
   /// Returns a node's inputs since its last start.
   func log(_ node: Int) -> [String] { nodes[node].node.log }
 

@@ -18,18 +18,18 @@ struct ThreePhaseRun {
     properties: [Property<ThreePhaseFact>] = ThreePhase.properties,
     _ change: (inout SimulationPlan<ThreePhase>) -> Void = { _ in }
   ) throws {
-    let cryptographer = Cryptographer(mode: mode, seed: seed)
+    let cryptographer = CryptoProvider(mode: mode, seed: seed)
     var plan = SimulationPlan<ThreePhase>(seed: seed)
     plan.profiles = [LinkProfile(delay: try .uniform(low: 1_000, high: 9_000))]
     change(&plan)
     var simulator = Simulator(
       ThreePhase.cluster(configuration, cryptographer), cryptographer: cryptographer, plan: plan,
       properties: properties)
-    record = try simulator.record()
+    record = try simulator.runToCompletion()
     replicas = (0..<configuration.replicas).map { simulator[NodeID($0)] }
   }
 
-  var agreement: Verdict? { record.properties.first?.judgement.verdict }
+  var agreement: Verdict? { record.properties.first?.result.verdict }
 }
 
 /// Checks the total number of decisions.
@@ -44,13 +44,13 @@ struct DecisionCount: Monitor {
   init(expected: Int) { self.expected = expected }
 
   mutating func observe(
-    _ fact: ThreePhaseFact, _ change: FactChange, at moment: Moment
+    _ fact: ThreePhaseFact, _ change: FactChange, at moment: RunPosition
   ) -> Violation? {
     if case .decided = fact { count += 1 }
     return nil
   }
 
-  func judge(end moment: Moment) -> Judgement {
-    Judgement(count == expected ? .holds : .presumablyViolated, obligation: "\(count)")
+  func finalResult(end moment: RunPosition) -> MonitorResult {
+    MonitorResult(count == expected ? .holds : .presumablyViolated, obligation: "\(count)")
   }
 }

@@ -52,16 +52,17 @@ func answer<Model: CompiledModel>(
     ).asTLCProperty
   }
   var options = SearchOptions()
-  options.identity = .fingerprint128
+  options.stateComparison = .fingerprint128
   options.usesSymmetry = configuration.isSymmetric
-  options.refusesDeadlock = configuration.refusesDeadlock
+  options.checksDeadlock = configuration.refusesDeadlock
   let states = try ModelChecker(model).explore(
-    checkedProperties.compactMap { $0.ofLetters(model.propositions) }, options)
+    checkedProperties.compactMap { $0.asStateProperty(model.propositions) }, options)
   options.usesSymmetry = false
-  let formulas = checkedProperties.compactMap(\.ofRuns)
+  let formulas = checkedProperties.compactMap(\.asTemporalProperty)
   let runs =
     formulas.isEmpty
-    ? [] : try ModelChecker(model).judge(formulas, stuttering: .everywhere, options).properties
+    ? []
+    : try ModelChecker(model).checkTemporal(formulas, stuttering: .everywhere, options).properties
   let broken = runs.filter { $0.verdict == .violated }.map(\.name)
   let violated = checkedProperties.filter {
     states[$0.name]?.verdict == .violated || broken.contains($0.name)
@@ -91,13 +92,13 @@ func expectAgreement(with file: String) throws {
   if configuration.answer.verdict == "refused" { return }
   let port = try SpecPort.of(configuration)
   #expect(try port.found(configuration) == configuration.answer)
-  #expect(try port.model(configuration).mayEnd != configuration.refusesDeadlock)
+  #expect(try port.model(configuration).mayTerminate != configuration.refusesDeadlock)
 }
 
 /// The distinct states, generated states and depth of a model's whole graph.
 func graphCounts(of model: some CompiledModel) throws -> [Int] {
   var options = SearchOptions()
-  (options.usesSymmetry, options.refusesDeadlock) = (false, false)
+  (options.usesSymmetry, options.checksDeadlock) = (false, false)
   let counts = try ModelChecker(model).explore([], options).counts
   return [counts.distinct, counts.generated, counts.depth]
 }

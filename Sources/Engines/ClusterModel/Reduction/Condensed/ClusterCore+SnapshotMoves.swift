@@ -59,19 +59,19 @@ extension ClusterCore {
     withLock {
       let kind = isMessage(input) ? ActionTable.Kind.deliver : .timer
       let (event, snapshot) = (Event(kind: kind, input: input), locals[Int(local)].snapshot)
-      return commutativity(self.nodeInput(of: event, at: snapshot), at: snapshot) == .no
+      return commutativity(self.nodeInput(of: event, at: snapshot), at: snapshot) == .never
     }
   }
 
-  func relevance(of message: Timeliness) -> InputRelevance {
-    let mayResend = !omissions.contains(.repetition)
+  func relevance(of message: MessageRelevance) -> InputRelevance {
+    let mayResend = !omissions.contains(.retransmissionState)
     return switch message {
-    case .due: .actionable
-    case .late: .obsolete
+    case .actionable: .actionable
+    case .obsolete: .obsolete
     // A premature message may set a resend timer.
-    case .early: mayResend ? .buffered : .ignored
+    case .buffered: mayResend ? .buffered : .ignored
     // A discarded message equals an undelivered message, except for liveness and resending.
-    case .wasted: mustConsumeMessages || mayResend ? .actionable : .ignored
+    case .discarded: mustConsumeMessages || mayResend ? .actionable : .ignored
     case .vote(let subject, let kind, let missing):
       .vote(subject: subject, kind: kind, missing: missing)
     }
@@ -177,14 +177,14 @@ extension ClusterCore {
   private func canTakeEagerly(_ result: StepResult, _ event: Event, at snapshot: UInt32) -> Bool {
     let order: Commutativity =
       event.kind == .start
-      ? bounds.restarts >= bounds.crashes ? .unlessObserved : .no
-      : event.cost.decrement == 0 ? result.commutativity : .no
+      ? bounds.restarts >= bounds.crashes ? .unlessObserved : .never
+      : event.cost.decrement == 0 ? result.commutativity : .never
     let commutes =
       switch order {
-      case .no: false
+      case .never: false
       case .unlessObserved: monitors.orderSensitivity(of: result.factBatch) == .insensitive
-      case .unlessHarderLater: monitors.orderSensitivity(of: result.factBatch) != .sensitive
-      case .yes: true
+      case .unlessDelayCanViolate: monitors.orderSensitivity(of: result.factBatch) != .sensitive
+      case .always: true
       }
     return commutes
       && snapshotLetters[Int(result.snapshot)] == snapshotLetters[Int(snapshot)]

@@ -16,10 +16,10 @@ struct InputSet: LookupKey {
 
   private init(_ low: BitSet256, _ high: BitSet256) { (self.low, self.high) = (low, high) }
 
-  static var vacant: Self { Self() }
+  static var emptySentinel: Self { Self() }
 
   /// A hash of all bits.
-  var scattered: UInt64 { (low.scattered ^ high.scattered &* 0xD134_2543_DE82_EF95).scattered }
+  var stableHash: UInt64 { (low.scattered ^ high.scattered &* 0xD134_2543_DE82_EF95).stableHash }
 
   var isEmpty: Bool { low.isEmpty && high.isEmpty }
   var count: Int { low.count + high.count }
@@ -67,7 +67,7 @@ private struct BitSet256: Equatable {
   var isEmpty: Bool { words.0 | words.1 | words.2 | words.3 == 0 }
 
   var scattered: UInt64 {
-    (((words.0.scattered ^ words.1).scattered ^ words.2).scattered ^ words.3).scattered
+    (((words.0.stableHash ^ words.1).stableHash ^ words.2).stableHash ^ words.3).stableHash
   }
 
   var count: Int {

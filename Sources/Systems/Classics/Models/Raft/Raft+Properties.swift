@@ -46,7 +46,7 @@ extension Raft {
     ]
   }
 
-  public func letter(of row: Span<UInt32>) -> UInt64 {
+  public func truePropositions(in row: Span<UInt32>) -> UInt64 {
     var bits: UInt64 = 0b1111
     for first in 0..<servers {
       let own = server(row, first)

@@ -70,7 +70,7 @@ public struct Raft: CompiledModel {
   public var actions: [String] {
     ActionKind.allCases.flatMap { kind in (1...servers).map { "\(kind.name) \($0)" } }
   }
-  public var mayEnd: Bool { true }
+  public var mayTerminate: Bool { true }
 
   public func appendInitialStates(to buffer: inout SuccessorBuffer) {
     buffer.emit(0, copying: Array(repeating: 0, count: width).span) {

@@ -29,7 +29,7 @@ extension RaftMembership {
     ]
   }
 
-  public func letter(of row: Span<UInt32>) -> UInt64 {
+  public func truePropositions(in row: Span<UInt32>) -> UInt64 {
     var bits: UInt64 = 0b1111
     for first in 0..<Self.servers {
       let own = RaftMembershipServer(row[first])

@@ -47,7 +47,7 @@ public struct RaftMembership: CompiledModel {
   public var actions: [String] {
     ActionKind.names.flatMap { name in (1...Self.servers).map { "\(name) \($0)" } }
   }
-  public var mayEnd: Bool { true }
+  public var mayTerminate: Bool { true }
 
   public func appendInitialStates(to buffer: inout SuccessorBuffer) {
     buffer.emit(0, Array(repeating: 0, count: width))

@@ -60,7 +60,7 @@ extension ByzantineReplica<Pipeline> {
     _ outcome: Outcome, in header: ExecutionHeader, _ context: inout Context<Ledger>
   ) -> OutcomeReport {
     let tree = MerkleTree(
-      of: [outcome.digest(&context).leaf], in: Domain(chain: replica.configuration.chain))
+      of: [outcome.digest(&context).leaf], in: DomainSeparator(chain: replica.configuration.chain))
     var header = header
     header.outcomes = tree.root
     return OutcomeReport(
@@ -138,7 +138,7 @@ extension ByzantineReplica<Pipeline> {
     let receipt = Receipt(
       epoch: epoch, slot: slot, index: 0, command: hash, client: command.client, lane: command.lane,
       clientSequence: command.sequence, session: command.session, attemptedSequence: nil,
-      reason: .forbidden, violated: 6, time: 0)
+      reason: .forbidden, failedRule: 6, time: 0)
     let header = ExecutionHeader(
       epoch: epoch, slot: slot, previous: hash, batch: hash, outcomes: hash, state: hash)
     return anchorAlone(.receipt(receipt), in: header, &context)
@@ -231,7 +231,7 @@ extension Outcome {
         Receipt(
           epoch: event.epoch, slot: slot, index: index, command: event.command,
           client: event.client, lane: 0, clientSequence: 0, session: event.session,
-          attemptedSequence: nil, reason: .forbidden, violated: 6, time: event.time))
+          attemptedSequence: nil, reason: .forbidden, failedRule: 6, time: event.time))
     case .receipt(var receipt):
       (receipt.slot, receipt.index) = (slot, index)
       receipt.reason = receipt.reason == .forbidden ? .expired : .forbidden

@@ -29,7 +29,7 @@ extension LedgerNode: PBFTNode {
     }
   }
 
-  public func counterfeits(of message: LedgerMessage, as other: NodeID) -> [LedgerMessage] {
+  public func impersonations(of message: LedgerMessage, as other: NodeID) -> [LedgerMessage] {
     guard let adversary, adversary.replica.configuration.isReplica(other) else { return [] }
     if case .consensus(let message) = message {
       return adversary.impersonate(other, in: message).map { .consensus($0) }
@@ -40,7 +40,7 @@ extension LedgerNode: PBFTNode {
     return [.client(.outcome(report))]
   }
 
-  public func constructions(hearing observed: [LedgerMessage], _ context: inout Context<Ledger>)
+  public func signableMessages(given observed: [LedgerMessage], _ context: inout Context<Ledger>)
     -> [LedgerMessage]
   {
     guard let adversary, let commands = Self.commandsBySlot(given: observed) else { return [] }
@@ -48,7 +48,7 @@ extension LedgerNode: PBFTNode {
       + adversary.signableReplies(commands, &context).map(LedgerMessage.client)
   }
 
-  public func fabrications(hearing observed: [LedgerMessage], _ context: inout Context<Ledger>)
+  public func badlySignedMessages(given observed: [LedgerMessage], _ context: inout Context<Ledger>)
     -> [LedgerMessage]
   {
     guard let adversary, let commands = Self.commandsBySlot(given: observed) else { return [] }
@@ -62,12 +62,12 @@ extension LedgerNode: PBFTNode {
     return messages + adversary.badlySignedReplies(commands, &context).map(LedgerMessage.client)
   }
 
-  public func foreseen(_ context: inout Context<Ledger>) -> [LedgerMessage] {
+  public func predictedMessages(_ context: inout Context<Ledger>) -> [LedgerMessage] {
     if case .client(let client) = self { client.predictRequests(&context) } else { [] }
   }
 
-  public mutating func overhear(
-    _ message: LedgerMessage, hearing observed: [LedgerMessage], _ context: inout Context<Ledger>
+  public mutating func intercept(
+    _ message: LedgerMessage, given observed: [LedgerMessage], _ context: inout Context<Ledger>
   ) {
     guard var adversary, case .consensus(let message) = message else { return }
     let commands = Self.commandsBySlot(given: observed) ?? []
@@ -77,7 +77,7 @@ extension LedgerNode: PBFTNode {
     consensus = adversary.replica
   }
 
-  public static func proof(of message: LedgerMessage) -> UInt8? {
+  public static func certificateKind(of message: LedgerMessage) -> UInt8? {
     switch message {
     case .consensus(let message): message.certificateKind
     case .client(.outcome(let report)), .client(.deliver(let report)):
@@ -90,7 +90,9 @@ extension LedgerNode: PBFTNode {
     }
   }
 
-  public func spoken(_ message: LedgerMessage, _ context: inout Context<Ledger>) -> LedgerMessage? {
+  public func signedForInjection(_ message: LedgerMessage, _ context: inout Context<Ledger>)
+    -> LedgerMessage?
+  {
     switch message {
     case .consensus(let message): adversary?.signAgain(message, &context).map { .consensus($0) }
     case .client(let message): adversary?.signAgain(message, &context).map { .client($0) }
@@ -105,7 +107,7 @@ extension Pipeline: AttackableApplication {
     state.slot = slot
     state.lastTime &+= 1
     for name in setup.genesis.sessions.map(\.name) {
-      guard case (let domain, var session)? = state.find(name) else { continue }
+      guard case (let domain, var session)? = state.findSession(name) else { continue }
       session.head.hash.corrupt()
       state.domains[domain].entries[.session(name)] = .session(session)
     }

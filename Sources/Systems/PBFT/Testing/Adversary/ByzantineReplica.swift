@@ -126,7 +126,9 @@ extension SlotRecord {
 
 extension InterceptedEffects where S: PBFTSystem {
   /// Rewrites each outgoing PBFT message. Returning nil keeps it.
-  mutating func rewritePBFT(_ edit: (PBFTMessage<S>, Departure<S>, inout Self) -> [Departure<S>]?) {
+  mutating func rewritePBFT(
+    _ edit: (PBFTMessage<S>, OutgoingMessage<S>, inout Self) -> [OutgoingMessage<S>]?
+  ) {
     rewrite { outgoing, effects in
       S.unwrap(message: outgoing.message).flatMap { edit($0, outgoing, &effects) } ?? [outgoing]
     }
@@ -139,7 +141,7 @@ extension InterceptedEffects where S: PBFTSystem {
     }
   }
 
-  func forge(_ outgoing: Departure<S>, pbft message: PBFTMessage<S>) -> Departure<S> {
+  func forge(_ outgoing: OutgoingMessage<S>, pbft message: PBFTMessage<S>) -> OutgoingMessage<S> {
     forge(outgoing, S.wrap(message: message))
   }
 }

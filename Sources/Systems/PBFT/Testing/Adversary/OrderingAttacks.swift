@@ -14,7 +14,7 @@ extension ByzantineReplica {
       let side = split.select(
         from: outgoing.receivers.subtracting(colluders), view: message.view, slot: message.slot)
       if side.isEmpty {
-        effects.miss()
+        effects.recordNoEffect()
         return nil
       }
       let second = conflictingProposal(to: proposal, &context)
@@ -24,14 +24,16 @@ extension ByzantineReplica {
 
   /// Sends the second version to `side`, the first to the other receivers, and both to colluders.
   func sendBoth(
-    _ first: Departure<S>, and message: PBFTMessage<S>, to side: NodeSet, swap: Ticks?,
+    _ first: OutgoingMessage<S>, and message: PBFTMessage<S>, to side: NodeSet, swap: Ticks?,
     _ effects: InterceptedEffects<S>
-  ) -> [Departure<S>] {
+  ) -> [OutgoingMessage<S>] {
     let second = effects.forge(first, pbft: message)
     let rest = first.receivers.subtracting(side)
-    let immediate = [first.to(rest), second.to(side.union(rest.intersection(colluders)))]
+    let immediate = [
+      first.withReceivers(rest), second.withReceivers(side.union(rest.intersection(colluders))),
+    ]
     guard let swap else { return immediate }
-    let swapped = [first.to(side), second.to(rest.subtracting(colluders))]
+    let swapped = [first.withReceivers(side), second.withReceivers(rest.subtracting(colluders))]
     return immediate + swapped.map { effects.delay($0, by: swap) }
   }
 
@@ -46,7 +48,7 @@ extension ByzantineReplica {
       }
       let commands = clients.isEmpty ? batch.commands.reversed() : favoured
       if commands.isEmpty || commands == batch.commands {
-        effects.miss()
+        effects.recordNoEffect()
         return nil
       }
       batch.commands = commands
@@ -85,7 +87,7 @@ extension ByzantineReplica {
     guard limiter.admit(voteFor: proposal, to: sender, at: context.now) else { return }
     effects.send(
       S.wrap(message: vote(tag, for: proposal, &context)), to: [sender],
-      isLie: replica.window[proposal.slot]?.proposal?.body != proposal)
+      isForged: replica.window[proposal.slot]?.proposal?.body != proposal)
   }
 
   /// Votes for corrupted digests. As primary, sends some backups a batch that has another digest.
@@ -98,11 +100,11 @@ extension ByzantineReplica {
       }
       let side = split.select(
         from: outgoing.receivers.subtracting(colluders), view: message.view, slot: message.slot)
-      if side.isEmpty { effects.miss() }
+      if side.isEmpty { effects.recordNoEffect() }
       proposal.batch = conflictingProposal(to: proposal, &context).batch
       return [
-        outgoing.to(outgoing.receivers.subtracting(side)),
-        effects.forge(outgoing, pbft: .prePrepare(proposal)).to(side),
+        outgoing.withReceivers(outgoing.receivers.subtracting(side)),
+        effects.forge(outgoing, pbft: .prePrepare(proposal)).withReceivers(side),
       ]
     }
   }

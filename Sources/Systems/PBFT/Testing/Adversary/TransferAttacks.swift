@@ -45,7 +45,7 @@ extension ByzantineReplica {
         let receivers = Array(outgoing.receivers)
         let round = message.slot / configuration.checkpointInterval
         let victim = receivers[Int(round % UInt64(receivers.count))]
-        return [outgoing, effects.forge(outgoing.to([victim]), pbft: .state(forged))]
+        return [outgoing, effects.forge(outgoing.withReceivers([victim]), pbft: .state(forged))]
       default: return nil
       }
     }

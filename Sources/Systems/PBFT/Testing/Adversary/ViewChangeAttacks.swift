@@ -101,7 +101,7 @@ extension ByzantineReplica {
       let side = split.select(
         from: outgoing.receivers.subtracting(colluders), view: honest.newView, slot: 0)
       if side.isEmpty || second.body == honest {
-        effects.miss()
+        effects.recordNoEffect()
         return nil
       }
       return sendBoth(outgoing, and: .newView(second), to: side, swap: split.swap, effects)

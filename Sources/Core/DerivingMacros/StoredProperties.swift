@@ -1,0 +1,39 @@
+import SwiftSyntax
+
+/// The stored properties of a struct, in declaration order.
+struct StoredProperties {
+  struct Field {
+    var name: String
+    /// The argument of the property's `@Omissible` attribute, if any.
+    var omission: String?
+    /// Whether the property is a `let` with an initial value. Such a property is not encoded.
+    var isFixed: Bool
+  }
+
+  var all: [Field] = []
+
+  init(of members: MemberBlockItemListSyntax) {
+    for variable in members.compactMap({ $0.decl.as(VariableDeclSyntax.self) }) {
+      if variable.modifiers.contains(where: { ["static", "lazy"].contains($0.name.text) }) {
+        continue
+      }
+      let omission = variable.attributes.lazy.compactMap { $0.as(AttributeSyntax.self) }
+        .first { $0.attributeName.trimmedDescription == "Omissible" }
+      for binding in variable.bindings where Self.isStored(binding) {
+        all.append(
+          Field(
+            name: binding.pattern.trimmedDescription,
+            omission: omission?.arguments?.trimmedDescription,
+            isFixed: variable.bindingSpecifier.tokenKind == .keyword(.let)
+              && binding.initializer != nil))
+      }
+    }
+  }
+
+  /// Whether the property is stored: it has no accessors, or only observers.
+  private static func isStored(_ binding: PatternBindingSyntax) -> Bool {
+    guard let accessors = binding.accessorBlock?.accessors else { return true }
+    guard case .accessors(let list) = accessors else { return false }
+    return list.allSatisfy { ["willSet", "didSet"].contains($0.accessorSpecifier.text) }
+  }
+}

@@ -1,0 +1,31 @@
+/// An invariant or a reachability property.
+///
+/// It is evaluated on each initial state, and on each step together with its target state. This
+/// includes steps that leave the state constraint.
+public struct StateProperty: Sendable {
+  /// Whether the condition must hold everywhere or somewhere.
+  public enum Quantifier: Hashable, Sendable {
+    /// An invariant of states or steps.
+    case always
+    /// The condition is reachable; guards against vacuity.
+    case sometimes
+  }
+
+  public let name: String
+  public let quantifier: Quantifier
+  public let condition: PropositionalFormula
+
+  public init(_ name: String, _ quantity: Quantifier, _ condition: PropositionalFormula) {
+    (self.name, self.quantifier, self.condition) = (name, quantity, condition)
+  }
+
+  /// Creates an invariant.
+  public static func always(_ name: String, _ condition: PropositionalFormula) -> StateProperty {
+    StateProperty(name, .always, condition)
+  }
+
+  /// Creates a reachability property.
+  public static func sometimes(_ name: String, _ condition: PropositionalFormula) -> StateProperty {
+    StateProperty(name, .sometimes, condition)
+  }
+}

@@ -1,0 +1,69 @@
+public import Determinism
+public import Machine
+
+/// A node with the Byzantine behaviours that rewrite its inputs and effects, if any.
+///
+/// The wrapped node runs the honest code and is unaware of the behaviours. The facts that a
+/// Byzantine node emits are not checked.
+@frozen
+public struct ByzantineWrapper<N: Forging>: Node {
+  /// The wrapped honest node.
+  public var node: N
+  /// Each behaviour rewrites the output of the one before. Empty for an honest node.
+  public var behaviours: [Behaviour<N>]
+  /// The nodes whose signing keys this node holds, including itself.
+  public let colluders: NodeSet
+
+  public typealias S = N.S
+
+  public init(_ node: N, behaviours: [Behaviour<N>] = [], colluders: NodeSet = NodeSet()) {
+    self.node = node
+    self.behaviours = behaviours
+    self.colluders = colluders
+  }
+
+  @inlinable
+  @inline(__always)
+  public mutating func step(_ input: Input<N.S>, _ context: inout Context<N.S>) {
+    if behaviours.isEmpty || !hasActiveBehaviour(at: context.now) {
+      return node.step(input, &context)
+    }
+    stepWithBehaviours(input, &context)
+  }
+
+  @usableFromInline
+  func hasActiveBehaviour(at now: Ticks) -> Bool { behaviours.contains { $0.isActive(at: now) } }
+
+  /// Runs the honest node's step, with the active behaviours applied to its input and effects.
+  @usableFromInline
+  mutating func stepWithBehaviours(_ input: Input<N.S>, _ context: inout Context<N.S>) {
+    let now = context.now
+    let active = behaviours.indices.filter { behaviours[$0].isActive(at: now) }
+    var taken = input
+    var before = InterceptedEffects<N.S>([])
+    var isTaken = true
+    for position in active where isTaken {
+      isTaken = behaviours[position].allowsInput(&taken, at: node, &before, &context)
+    }
+    let mark = context.count
+    if isTaken { node.step(taken, &context) }
+    var output = InterceptedEffects(context.removeEffects(since: mark))
+    for position in active {
+      behaviours[position].rewrite(&output, after: taken, at: node, among: colluders, &context)
+    }
+    for effect in before.effects { context.perform(effect) }
+    for effect in output.effects { context.perform(effect) }
+  }
+
+  public func encode(into writer: inout CanonicalWriter) {
+    writer.encode(node)
+    writer.encode(behaviours)
+    writer.encode(colluders)
+  }
+
+  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    node = try reader.decode()
+    behaviours = try reader.decode()
+    colluders = try reader.decode()
+  }
+}

@@ -1,0 +1,34 @@
+public import Determinism
+
+/// The liveness phase of a run: a quorum of correct nodes stabilises and must then make progress.
+///
+/// At ``at``, the nodes of ``core`` and ``clients`` restart or resume, and their store and clock
+/// faults end. Links between them deliver within ``bound``. No planned fault affects them again.
+/// All other crashes, pauses and partitions become permanent.
+public struct LivenessPhase: Equatable, Sendable {
+  /// The quorum of correct replicas that must make progress.
+  public var core: NodeSet
+  /// The other nodes that stabilise: the correct clients.
+  public var clients: NodeSet
+  /// The stabilisation time (GST). A schedule's `heal` step overrides it.
+  public var at: Ticks
+  /// The deadline for completing every request, measured from stabilisation.
+  public var within: Ticks
+  /// The maximum message delay after stabilisation, Δ.
+  public var bound: Ticks
+
+  public init(core: NodeSet, clients: NodeSet, at time: Ticks, within: Ticks, bound: Ticks) {
+    self.core = core
+    self.clients = clients
+    self.at = time
+    self.within = within
+    self.bound = bound
+  }
+
+  /// All nodes that stabilise.
+  public var nodes: NodeSet { core.union(clients) }
+  /// Returns the delay bound between the stable nodes, with `time` as GST.
+  public func synchrony(from time: Ticks) -> PartialSynchrony {
+    PartialSynchrony(from: time, bound: bound, among: nodes)
+  }
+}

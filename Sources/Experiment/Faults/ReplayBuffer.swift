@@ -1,0 +1,44 @@
+public import Determinism
+public import Machine
+
+/// The state of a replay attack: the latest messages that a Byzantine node sent or received.
+public struct ReplayBuffer<S: System>: Canonical {
+  /// The maximum number of remembered messages.
+  let limit: UInt32
+  /// The latest messages, oldest first.
+  private(set) var remembered: [S.Message] = []
+
+  /// Remembers up to `limit` messages.
+  public init(last limit: Int) { self.limit = UInt32(clamping: limit) }
+
+  mutating func remember(_ message: S.Message) {
+    if remembered.count >= Int(limit) { remembered.removeFirst(remembered.count - Int(limit) + 1) }
+    if limit > 0 { remembered.append(message) }
+  }
+
+  /// Resends a random remembered message to the receivers of the step's first outgoing message.
+  mutating func rewrite(_ output: inout InterceptedEffects<S>, _ context: inout Context<S>) {
+    let departures = output.outgoingMessages
+    guard let first = departures.first else { return }
+    if remembered.isEmpty {
+      output.recordNoEffect()
+    } else {
+      output.send(remembered[context.choose(remembered.count)], to: first.receivers)
+    }
+    for departure in departures { remember(departure.message) }
+  }
+
+  public func encode(into writer: inout CanonicalWriter) {
+    writer.put(limit)
+    writer.encode(remembered)
+  }
+
+  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    limit = try reader.take()
+    let start = reader.offset
+    remembered = try reader.decode()
+    guard remembered.count <= Int(limit) else {
+      throw .notCanonical("more messages than are remembered", at: start)
+    }
+  }
+}

@@ -1,0 +1,48 @@
+public import Determinism
+import Machine
+
+/// The totals over some runs of a case. Each shard of a seed sweep writes them, for merging.
+@Canonical
+public struct CaseTotals: Canonical {
+  /// The seeds in which a node trapped.
+  public var traps: [Trap] = []
+  /// Whether the first seed has the same verdicts with real signatures; nil if not tested.
+  public var agreesWithRealSignatures: Bool?
+  var measured = Measurements()
+  var tallies: [PropertyTally] = []
+  var seeds: [SeedSummary] = []
+  /// The seeds that miss an expectation only because a property was not exercised, or an expected
+  /// violation did not occur.
+  var excusedSeeds: [UInt64] = []
+  /// Client latencies, grouped by `seed % 10` for confidence intervals.
+  var seedGroupLatencies = [Histogram](repeating: Histogram(digits: .five), count: 10)
+
+  public init() {}
+
+  /// The seeds that ran or trapped, in order.
+  public var coveredSeeds: [UInt64] { (seeds.map(\.seed) + traps.map(\.seed)).sorted() }
+
+  mutating func add(_ record: RunRecord, isMet: Bool) {
+    seeds.append(SeedSummary(record, isMet: isMet))
+    measured.merge(record.measured)
+    tallies.merge(record.properties.map { PropertyTally($0, seed: record.seed) }, by: \.name) {
+      $0.merge($1)
+    }
+    if record.load.offered > 0, let latency = record.measured.clientLatency {
+      seedGroupLatencies[Int(record.seed % 10)].merge(latency.all)
+    }
+  }
+
+  /// Adds other seeds of the same case; the order does not matter.
+  public mutating func merge(_ other: Self) {
+    traps += other.traps
+    agreesWithRealSignatures = agreesWithRealSignatures ?? other.agreesWithRealSignatures
+    measured.merge(other.measured)
+    tallies.merge(other.tallies, by: \.name) { $0.merge($1) }
+    seeds += other.seeds
+    excusedSeeds += other.excusedSeeds
+    for (index, section) in zip(seedGroupLatencies.indices, other.seedGroupLatencies) {
+      seedGroupLatencies[index].merge(section)
+    }
+  }
+}

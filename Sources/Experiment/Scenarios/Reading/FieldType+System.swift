@@ -1,0 +1,157 @@
+import Determinism
+
+extension FieldType where Value == VariantChoice {
+  /// Accepts one protocol variant, or a mapping from operators to variants.
+  static var variant: FieldType {
+    FieldType(
+      shape: .either([
+        .words(VariantChoice.Variant.allCases.map(\.rawValue)),
+        .map(key: "operators", value: .words(VariantChoice.Variant.allCases.map(\.rawValue))),
+      ]),
+      read: { node, context in
+        guard case .mapping(let entries) = node.content else {
+          return readVariant(node, context).map { VariantChoice(base: $0) }
+        }
+        let known = ["default"] + context.system.operators
+        let base = context.system.variants.first.flatMap(VariantChoice.Variant.init) ?? .repaired
+        var choice = VariantChoice(base: base)
+        for entry in entries {
+          guard known.contains(entry.key) else {
+            context.reportUnknown(
+              entry.key, entry.location, noun: "operator", known: known, code: .unknownOperator)
+            continue
+          }
+          guard let value = context.resolveReference(entry.value),
+            let variant = readVariant(value, context)
+          else { continue }
+          if entry.key == "default" {
+            choice.base = variant
+          } else {
+            choice.operators.append(Named(entry.key, variant))
+          }
+        }
+        return choice
+      },
+      write: { choice in
+        guard !choice.operators.isEmpty else { return choice.base.rawValue }
+        let operators = choice.operators.map { "\($0.name): \($0.value.rawValue)" }
+        return "{default: \(choice.base.rawValue), \(operators.joined(separator: ", "))}"
+      })
+  }
+
+  private static func readVariant(
+    _ node: YAMLNode, _ context: ParseContext
+  ) -> VariantChoice.Variant? {
+    let kind = FieldType<VariantChoice.Variant>.keyword("variant")
+    guard let variant = kind.read(node, context) else { return nil }
+    if !context.system.isUnknown, !context.system.variants.contains(variant.rawValue) {
+      context.report(
+        .notYetExecutable, node.location,
+        "the variant '\(variant.rawValue)' of '\(context.system.name)' cannot be executed yet",
+        hint: "available: \(context.system.variants.joined(separator: ", "))")
+    }
+    return variant
+  }
+}
+
+extension FieldType where Value == Parameters {
+  /// Accepts the parameters that the selected system declares.
+  static var systemParameters: FieldType {
+    FieldType(
+      shape: .map(key: "the system's parameters", value: .anything("the system's default")),
+      read: { node, context in
+        Parameters.read(
+          node, of: "the system '\(context.system.name)'", table: context.system.parameters,
+          noun: "parameter", context)
+      },
+      write: { _ in nil })
+  }
+}
+
+extension Parameters {
+  /// Parses a mapping whose keys are the parameters declared in `table`.
+  static func read(
+    _ node: YAMLNode, of owner: String, table: [SystemSchema.Parameter], noun: String,
+    _ context: ParseContext
+  ) -> Parameters? {
+    let fields = table.map(Self.makeField)
+    guard
+      let reader = MappingReader(
+        node, name: owner, fields: fields, context: context, noun: noun, code: .unknownParameter)
+    else { return nil }
+    let parameters = Parameters(values: fields.map { Named($0.name, reader[$0]) })
+    reader.finish()
+    return parameters
+  }
+
+  private static func makeField(_ parameter: SystemSchema.Parameter) -> Field<ParameterValue> {
+    let absent: Field<ParameterValue>.DefaultValue =
+      parameter.defaultValue.map { .text($0) } ?? .required(placeholder: .boolean(false))
+    return Field(parameter.name, valueType(parameter.kind), absent: absent, parameter.about)
+  }
+
+  private static func valueType(_ kind: ParameterKind) -> FieldType<ParameterValue> {
+    switch kind {
+    case .count(let range): FieldType<Int>.count(range).map(ParameterValue.count)
+    case .duration: FieldType<Ticks>.duration.map(ParameterValue.duration)
+    case .probability: FieldType<Probability>.probability.map(ParameterValue.probability)
+    case .rate: FieldType<Rate>.rate.map(ParameterValue.rate)
+    case .size:
+      // The limit is low because every node may hold copies of the data.
+      FieldType<Int>.size(0...(64 << 20), "0 B to 64 MiB").map(ParameterValue.size)
+    case .boolean: FieldType<Bool>.boolean.map(ParameterValue.boolean)
+    case .word(let words):
+      FieldType<String>.declaredName("word", .unknownWord) { _ in words }.map(ParameterValue.word)
+    case .nodes: FieldType<NodeSet>.nodes.map(ParameterValue.nodes)
+    }
+  }
+}
+
+extension FieldType {
+  /// Transforms the parsed value. The list of settings shows the value before the transformation.
+  fileprivate func map<Other: Sendable>(
+    _ transform: @escaping @Sendable (Value) -> Other
+  ) -> FieldType<Other> {
+    FieldType<Other>(
+      shape: shape,
+      read: { node, context in
+        guard let value = read(node, context) else { return nil }
+        if let text = write(value) { context.recordSetting(text) }
+        return transform(value)
+      },
+      write: { _ in nil })
+  }
+}
+
+extension FieldType where Value == [Named<Ticks>] {
+  /// The costs of the system's operations.
+  static var costs: FieldType {
+    FieldType(
+      shape: .map(key: "the system's operations", value: FieldType<Ticks>.duration.shape),
+      read: { node, context in
+        let fields = context.system.operations.map {
+          Field($0.name, FieldType<Ticks>.duration, $0.defaultCost, $0.about)
+        }
+        guard
+          let reader = MappingReader(
+            node, name: "the system '\(context.system.name)'", fields: fields, context: context,
+            noun: "operation", code: .unknownOperation)
+        else { return nil }
+        let costs = fields.map { Named($0.name, reader[$0]) }
+        reader.finish()
+        return costs
+      },
+      write: { _ in nil })
+  }
+}
+
+extension FieldType where Value == String {
+  /// Accepts the name of one of the selected system's properties.
+  static var property: FieldType {
+    FieldType.declaredName("property", .unknownProperty) { $0.system.properties }
+  }
+  /// Accepts the name of one of the selected system's mutants, or `none`.
+  static var mutant: FieldType {
+    FieldType.declaredName("mutant", .unknownMutant) { $0.system.mutants.map(\.name) + ["none"] }
+  }
+}

@@ -1,0 +1,121 @@
+import Determinism
+import Diagnostics
+import Faults
+
+/// Detects fields that are set but cannot affect the run.
+extension ScenarioValidator {
+  func reportIneffectiveFields() {
+    // After an error some values are placeholders, which would cause false diagnostics.
+    guard !reader.context.diagnostics.hasErrors else { return }
+    if !reader.has(TopLevelFields.gst), scenario.liveness == nil {
+      reader.rejectIfSet([TopLevelFields.delta], "without 'gst' or 'liveness'")
+    }
+    for group in scenario.activeClientGroups where scenario.schedule == nil {
+      guard let end = scenario.plannedEnd(of: group.load), group.load.start > end else { continue }
+      reportNoEffect(
+        group.path.split(separator: ".").map(String.init) + ["load", "start"],
+        "the load never starts",
+        hint: "start it before \(durationText(end)), or raise 'duration'", isError: true)
+    }
+    // Warn once for the file, not for each seed.
+    guard reader.context.listsSettings else { return }
+    checkOverriddenLinks()
+    checkOverriddenBandwidth()
+    checkStartTimes(["crashes"], scenario.crashes.map(\.from))
+    checkStartTimes(["pauses"], scenario.pauses.map(\.from))
+    checkStartTimes(["partitions"], scenario.partitions.map(\.from))
+    // The steps of a schedule can go beyond the duration.
+    guard scenario.schedule == nil else { return }
+    checkStartTimes(["byzantine"], scenario.byzantine.map(\.from))
+    for rule in scenario.clocks { checkStartTimes(["clocks", rule.name], [rule.from]) }
+    if scenario.gst != .never { checkStartTimes(["gst"], [scenario.gst], of: "synchrony") }
+    for store in scenario.stores {
+      let (path, faults) = (["stores", store.name, "faults"], store.value.faults)
+      checkStartTimes(path, faults.map(\.from))
+      if let ineffective = faults.firstIndex(where: { $0.kind == .delay && $0.by == .zero }) {
+        reportNoEffect(
+          path + ["\(ineffective)"], "this fault delays no write",
+          hint: "set 'by', as in 'by: 20 ms'")
+      }
+    }
+  }
+
+  /// Reports `no-effect` at a path, or at its nearest parent in the file.
+  private func reportNoEffect(
+    _ path: [String], _ message: String, hint: String, isError: Bool = false
+  ) {
+    let node = path.indices.compactMap { reader.node.descendant(path[...$0]) }.last ?? reader.node
+    reader.context.report(
+      .noEffect, node.location, severity: isError ? .error : .warning, message, hint: hint)
+  }
+
+  private func checkStartTimes(
+    _ path: [String], _ times: [Ticks], of subject: String = "this fault"
+  ) {
+    guard let late = times.firstIndex(where: { $0 > scenario.duration }) else { return }
+    reportNoEffect(
+      path + ["\(late)"], "\(subject) begins after the end of the run",
+      hint: "'duration' is \(durationText(scenario.duration))")
+  }
+
+  /// Reports a bandwidth rule that is empty, or whose rate later rules replace at every node.
+  private func checkOverriddenBandwidth() {
+    let written = reader.node["bandwidth"].flatMap(reader.context.resolveReference)?.entries ?? []
+    let names = BandwidthFields.movingDefaultFirst(written, \.key).map(\.key)
+    var (incoming, outgoing) = (NodeSet(), NodeSet())
+    for (name, rule) in zip(names, scenario.bandwidth).reversed() {
+      func check(_ key: String, _ covered: inout NodeSet) {
+        defer { covered = covered.union(rule.nodes) }
+        guard rule.nodes.subtracting(covered).isEmpty else { return }
+        let path = ["bandwidth", name, key]
+        reportNoEffect(
+          path, "'\(key)' has no effect: later rules replace it at every node",
+          hint: "'default' applies first, then the other rules in order",
+          isError: reader.context.pinned.contains(path))
+      }
+      if rule.nodes.isEmpty || rule.incoming == nil && rule.outgoing == nil {
+        reportNoEffect(
+          ["bandwidth", name], "this rule limits nothing", hint: "it needs nodes, and 'in' or 'out'"
+        )
+        continue
+      }
+      if rule.incoming != nil { check("in", &incoming) }
+      if rule.outgoing != nil { check("out", &outgoing) }
+    }
+  }
+
+  /// Reports a field of a link rule that later rules or regions replace on every link.
+  ///
+  /// This is a warning, as the field may be a fallback. It is an error if a case, a sweep or
+  /// `--set` sets the field, because all its values would give the same run.
+  private func checkOverriddenLinks() {
+    let (context, rules) = (reader.context, scenario.links)
+    guard let written = reader.node[TopLevelFields.links.name].flatMap(context.resolveReference),
+      written.entries.count * rules.count * scenario.nodeCount <= 1 << 20
+    else { return }
+    let fields = rules.map { rule in
+      written[rule.name].flatMap(context.resolveReference)?.entries.map(\.key)
+        ?? (rule.delay == nil ? [] : ["delay"]) + (rule.bytesPerSecond == nil ? [] : ["bandwidth"])
+    }
+    for (index, rule) in rules.enumerated() {
+      for entry in written[rule.name]?.entries ?? []
+      where entry.key != "from" && entry.key != "to" && entry.location != ParseContext.noLocation {
+        let later = rules.indices.filter { $0 > index && fields[$0].contains(entry.key) }.map {
+          rules[$0]
+        }
+        func reachesLink(despite others: [LinkRule]) -> Bool {
+          rule.from.contains { sender in
+            let covering = others.filter { $0.from.contains(sender) }
+            return !covering.reduce(rule.to.subtracting([sender])) { $0.subtracting($1.to) }.isEmpty
+          }
+        }
+        guard !reachesLink(despite: later), reachesLink(despite: []) else { continue }
+        context.report(
+          .noEffect, entry.location,
+          severity: context.pinned.contains(["links", rule.name, entry.key]) ? .error : .warning,
+          "'\(entry.key)' has no effect: later rules or 'regions' replace it on every link",
+          hint: "'default' applies first, then 'regions', then the other rules in order")
+      }
+    }
+  }
+}

@@ -1,0 +1,200 @@
+import Determinism
+
+extension FieldType where Value == Delay {
+  /// Accepts a constant duration, or a distribution such as `{uniform: [20 ms, 30 ms]}`.
+  static var delay: FieldType {
+    FieldType(
+      shape: .either([
+        FieldType<Ticks>.duration.shape,
+        .object(name: "a distribution", fields: DistributionSyntax.all.map(\.summary)),
+      ]),
+      read: { node, context in
+        guard case .mapping(let entries) = node.content else {
+          guard case .scalar = node.content else {
+            context.report(
+              .wrongShape, node.location, "expected a delay, found \(node.noun)",
+              hint: "write a duration such as '25 ms', or a distribution such as "
+                + "'{uniform: [20 ms, 30 ms]}'")
+            return nil
+          }
+          return FieldType<Ticks>.duration.read(node, context).map { Delay(constant: $0) }
+        }
+        let names = DistributionSyntax.all.map(\.name)
+        guard let entry = entries.first, entries.count == 1 else {
+          context.report(
+            .conflictingFields, node.location,
+            "a delay has one distribution, not \(entries.count)",
+            hint: "distributions: \(names.joined(separator: ", "))")
+          return nil
+        }
+        guard let form = DistributionSyntax.all.first(where: { $0.name == entry.key }) else {
+          context.reportUnknown(
+            entry.key, entry.location, noun: "distribution", known: names, code: .unknownField)
+          return nil
+        }
+        return form.read(entry.value, context)
+      },
+      write: \.description)
+  }
+}
+
+/// The syntax and parser of one delay distribution.
+private struct DistributionSyntax: Sendable {
+  var name: String
+  var summary: FieldSummary
+  var read: @Sendable (YAMLNode, ParseContext) -> Delay?
+
+  init<Value>(
+    _ name: String, _ about: String, _ kind: FieldType<Value>,
+    _ make: @escaping @Sendable (Value) throws(ValueError) -> Delay
+  ) {
+    self.name = name
+    summary = FieldSummary(
+      name: name, shape: kind.shape, absent: "none", isRequired: false, about: about)
+    read = { node, context in
+      guard let value = context.read(kind, node) else { return nil }
+      do throws(ValueError) {
+        return try make(value)
+      } catch {
+        context.report(error.code, node.location, error.message, hint: error.hint)
+        return nil
+      }
+    }
+  }
+
+  static let all: [DistributionSyntax] = [
+    uniform, exponential, normal, lognormal, pareto, empirical,
+  ]
+
+  private static let uniform = DistributionSyntax(
+    "uniform", "The uniform distribution between two bounds.",
+    FieldType.list(of: FieldType<Ticks>.duration)
+  ) { (ends) throws(ValueError) -> Delay in
+    guard ends.count == 2 else {
+      throw ValueError(
+        .wrongShape, "a uniform delay has two ends, not \(ends.count)",
+        hint: "write it as in '{uniform: [20 ms, 30 ms]}'")
+    }
+    return try Delay("{uniform: [\(durationText(ends[0])), \(durationText(ends[1]))]}") {
+      () throws(SamplerError) in
+      try .uniform(low: ends[0].microseconds, high: ends[1].microseconds)
+    }
+  }
+
+  private static let exponential = DistributionSyntax(
+    "exponential", "The time between events of a Poisson process.",
+    FieldType.object("exponential", [mean]) { $0[mean] }
+  ) { (mean) throws(ValueError) -> Delay in
+    try Delay("{exponential: {mean: \(durationText(mean))}}") { () throws(SamplerError) in
+      try .exponential(mean: mean.microseconds)
+    }
+  }
+
+  private static let normal = DistributionSyntax(
+    "normal", "The normal distribution, with a minimum of 0.",
+    FieldType.object("normal", [mean, deviation]) {
+      DistributionParameters($0[mean], $0[deviation])
+    }
+  ) { (values) throws(ValueError) -> Delay in
+    try Delay(
+      "{normal: {mean: \(durationText(values.time)), deviation: \(durationText(values.other))}}"
+    ) { () throws(SamplerError) in
+      try .normal(mean: values.time.microseconds, standardDeviation: values.other.microseconds)
+    }
+  }
+
+  private static let lognormal = DistributionSyntax(
+    "lognormal", "The lognormal distribution, which fits many measured delays.",
+    FieldType.object("lognormal", [median, sigma]) {
+      DistributionParameters($0[median], millionths: $0[sigma])
+    }
+  ) { (values) throws(ValueError) -> Delay in
+    try Delay("{lognormal: {median: \(durationText(values.time)), sigma: \(values.decimal)}}") {
+      () throws(SamplerError) in
+      try .lognormal(median: values.time.microseconds, sigmaMillionths: values.other.microseconds)
+    }
+  }
+
+  private static let pareto = DistributionSyntax(
+    "pareto", "P(delay > t) = (minimum / t)^alpha.",
+    FieldType.object("pareto", [minimum, alpha]) {
+      DistributionParameters($0[minimum], millionths: $0[alpha])
+    }
+  ) { (values) throws(ValueError) -> Delay in
+    try Delay("{pareto: {minimum: \(durationText(values.time)), alpha: \(values.decimal)}}") {
+      () throws(SamplerError) in
+      try .pareto(minimum: values.time.microseconds, alphaMillionths: values.other.microseconds)
+    }
+  }
+
+  private static let empirical = DistributionSyntax(
+    "empirical", "One of the samples, each equally likely.",
+    FieldType.list(of: FieldType<Ticks>.duration)
+  ) { (samples) throws(ValueError) -> Delay in
+    try Delay("{empirical: [\(samples.map(durationText).joined(separator: ", "))]}") {
+      () throws(SamplerError) in
+      try .empirical(samples.map(\.microseconds))
+    }
+  }
+
+  private static let mean = Field(
+    "mean", FieldType<Ticks>.duration, absent: .required(placeholder: .zero), "The mean.")
+  private static let deviation = Field(
+    "deviation", FieldType<Ticks>.duration, absent: .required(placeholder: .zero),
+    "The standard deviation.")
+  private static let median = Field(
+    "median", FieldType<Ticks>.duration, absent: .required(placeholder: .zero), "The median.")
+  private static let sigma = Field(
+    "sigma", FieldType<Int>.decimal(0...1_000_000_000, "0 to 1000"),
+    absent: .required(placeholder: 0),
+    "The standard deviation of the natural logarithm.")
+  private static let minimum = Field(
+    "minimum", FieldType<Ticks>.duration, absent: .required(placeholder: .zero),
+    "The shortest delay.")
+  private static let alpha = Field(
+    "alpha", FieldType<Int>.decimal(1...1_000_000_000_000, "above 0, at most 1000000"),
+    absent: .required(placeholder: 1), "The exponent of the tail; the mean is finite above 1.")
+}
+
+/// The two parameters of a distribution. `other` is a duration, or a number in millionths.
+private struct DistributionParameters: Sendable {
+  var time: Ticks
+  var other: Ticks
+
+  init(_ time: Ticks, _ other: Ticks) {
+    self.time = time
+    self.other = other
+  }
+
+  init(_ time: Ticks, millionths: Int) { self.init(time, Ticks(UInt64(millionths))) }
+
+  /// The second parameter, formatted as a decimal number.
+  var decimal: String { decimalText(other.microseconds, scale: 6) }
+}
+
+extension Delay {
+  /// Creates a delay, converting invalid sampler parameters to a parse error.
+  fileprivate init(
+    _ description: String, _ make: () throws(SamplerError) -> Sampler
+  ) throws(ValueError) {
+    do throws(SamplerError) {
+      self.init(description, try make())
+    } catch {
+      throw ValueError(.outOfRange, "\(error)", hint: error.hint)
+    }
+  }
+}
+
+extension SamplerError {
+  /// Describes the valid parameters.
+  fileprivate var hint: String {
+    switch self {
+    case .tooLong: "at most \(durationText(Ticks(Sampler.maxDuration)))"
+    case .boundsInverted(let low, let high):
+      "write the lower bound first: [\(durationText(Ticks(high))), \(durationText(Ticks(low)))]"
+    case .sigmaTooLarge: "allowed: 0 to 1000"
+    case .alphaOutOfRange: "allowed: above 0, at most 1000000"
+    case .noSamples: "write it as in '{empirical: [20 ms, 22 ms, 30 ms]}'"
+    }
+  }
+}

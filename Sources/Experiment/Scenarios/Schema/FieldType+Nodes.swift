@@ -1,0 +1,142 @@
+import Determinism
+
+extension FieldType where Value == NodeID {
+  /// Accepts exactly one node, such as `replica 0`.
+  static var node: FieldType {
+    FieldType(
+      shape: .scalar(noun: "a node", example: "replica 0", pattern: nil),
+      read: { node, context in
+        guard let text = node.text else {
+          context.report(.wrongShape, node.location, "expected a node, found \(node.noun)")
+          return nil
+        }
+        guard let nodes = NodeNameResolver(context).nodes(named: text, at: node.location) else {
+          return nil
+        }
+        guard let first = nodes.first(where: { _ in true }), nodes.count == 1 else {
+          if context.system.isUnknown { return NodeID(0) }
+          context.report(
+            .unknownNode, node.location, "'\(text.prefix(60))' is not one node",
+            hint: "write a node such as '\(NodeNameResolver(context).example)'")
+          return nil
+        }
+        context.recordSetting(context.groups.name(of: first))
+        return first
+      },
+      write: { _ in nil })
+  }
+}
+
+extension FieldType where Value == NodeSet {
+  /// Accepts `all`, a group, a node, a range such as `replicas 0..2`, or a list of these.
+  static var nodes: FieldType {
+    FieldType(
+      shape: .either([
+        .scalar(noun: "nodes", example: "replicas", pattern: nil),
+        .list(.scalar(noun: "nodes", example: "replica 0", pattern: nil)),
+      ]),
+      read: { node, context in
+        let nodes = readNodes(node, context)
+        if let nodes { context.recordSetting(context.groups.text(of: nodes)) }
+        return nodes
+      },
+      write: { _ in nil })
+  }
+
+  private static func readNodes(_ node: YAMLNode, _ context: ParseContext) -> NodeSet? {
+    let names = NodeNameResolver(context)
+    switch node.content {
+    case .scalar(let text, _): return names.nodes(named: text, at: node.location)
+    case .mapping:
+      context.report(.wrongShape, node.location, "expected nodes, found a mapping")
+      return nil
+    case .sequence(let items):
+      guard items.count <= NodeSet.capacity else {
+        context.report(
+          .tooLarge, node.location, "\(items.count) items are more than there are nodes",
+          hint: "at most \(NodeSet.capacity); a range such as 'replicas 0..2' is one")
+        return nil
+      }
+      var all = NodeSet()
+      for item in items {
+        guard let item = context.resolveReference(item) else { return nil }
+        guard let text = item.text else {
+          context.report(.wrongShape, item.location, "expected a node, found \(item.noun)")
+          return nil
+        }
+        guard let some = names.nodes(named: text, at: item.location) else { return nil }
+        all = all.union(some)
+      }
+      return all
+    }
+  }
+}
+
+/// Resolves node names to node IDs.
+struct NodeNameResolver {
+  private let context: ParseContext
+
+  init(_ context: ParseContext) { self.context = context }
+
+  /// The name of an existing node, for hints.
+  var example: String {
+    context.groups.first { $0.count > 0 }.map { "\($0.singular) 0" } ?? "replica 0"
+  }
+
+  /// Parses `all`, `replicas`, `replica 0`, `replicas 0..2`, or a bare index into the first group.
+  /// Returns nil after reporting an error.
+  func nodes(named text: String, at location: SourceRange) -> NodeSet? {
+    guard !context.system.isUnknown else { return NodeSet() }
+    if text == "all" {
+      return context.groups.reduce(NodeSet()) { $0.union($1.nodes) }
+    }
+    let words = text.split(separator: " ").map(String.init)
+    if words.count == 1, let index = Self.parseIndex(text), let group = context.groups.first {
+      return nodeRange(of: group, from: index, to: index, text: text, at: location)
+    }
+    guard let name = words.first, words.count <= 2,
+      let group = context.groups.first(where: { $0.singular == name || $0.plural == name })
+    else { return reportUnknownNode(text, at: location) }
+    guard words.count == 2 else {
+      if group.plural == name || group.count == 1 { return group.nodes }
+      return reportUnknownNode(text, at: location)
+    }
+    let ends = words[1].split(separator: "..", omittingEmptySubsequences: false).map(String.init)
+    guard (1...2).contains(ends.count), let first = Self.parseIndex(ends[0]),
+      let last = Self.parseIndex(ends[ends.count - 1]), first <= last
+    else { return reportUnknownNode(text, at: location) }
+    return nodeRange(of: group, from: first, to: last, text: text, at: location)
+  }
+
+  private func nodeRange(
+    of group: NodeGroup, from first: Int, to last: Int, text: String, at location: SourceRange
+  ) -> NodeSet? {
+    guard last < group.count else {
+      let names =
+        switch group.count {
+        case 0: "there are no \(group.plural)"
+        case 1: "there is one: \(group.singular) 0"
+        default: "there are \(group.count): \(group.singular) 0 to \(group.count - 1)"
+        }
+      context.report(
+        .unknownNode, location, "there is no \(group.singular) \(last) in '\(text.prefix(60))'",
+        hint: names)
+      return nil
+    }
+    return NodeSet((first...last).map { NodeID(Int(group.first.index) + $0) })
+  }
+
+  private func reportUnknownNode(_ text: String, at location: SourceRange) -> NodeSet? {
+    let known = ["all"] + context.groups.map(\.plural) + context.groups.map { "\($0.singular) 0" }
+    context.reportUnknown(text, location, noun: "node", known: known, code: .unknownNode)
+    return nil
+  }
+
+  /// Parses a node index of at most six digits.
+  private static func parseIndex(_ text: String) -> Int? {
+    guard text.utf8.count <= 6, text.utf8.allSatisfy({ (0x30...0x39).contains($0) }) else {
+      return nil
+    }
+    return Int(text)
+  }
+}

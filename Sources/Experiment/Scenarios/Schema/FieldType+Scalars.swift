@@ -1,0 +1,239 @@
+import Determinism
+
+extension FieldType where Value == String {
+  /// Accepts any text up to a maximum length.
+  static func text(_ maxLength: Int) -> FieldType {
+    .scalar(
+      "a text", example: "some words",
+      parse: { (text, _) throws(ValueError) -> String in
+        guard text.unicodeScalars.count <= maxLength else {
+          throw ValueError(
+            .outOfRange, "the text is longer than \(maxLength) letters",
+            hint: "at most \(maxLength) letters")
+        }
+        return text
+      }, write: { $0 })
+  }
+
+  /// Accepts a name that is safe in field paths, file names and shell commands.
+  static var name: FieldType {
+    FieldType.scalar(
+      "a name", example: "noc-happy-160", pattern: FieldPath.namePattern,
+      parse: { (text, _) throws(ValueError) -> String in
+        guard FieldPath.isName(text) else {
+          throw ValueError(
+            .badName, "'\(text.prefix(60))' cannot be a name",
+            hint: "a name is at most 64 letters, digits, '-' and '_', and begins with a letter")
+        }
+        return text
+      }, write: { $0 })
+  }
+
+  /// Accepts one of the names that the selected system declares, such as its message types.
+  static func declaredName(
+    _ noun: String, _ code: ScenarioDiagnostic,
+    among names: @escaping @Sendable (ParseContext) -> [String]
+  ) -> FieldType {
+    FieldType(
+      shape: .scalar(noun: "the name of a \(noun)", example: noun, pattern: nil),
+      read: { node, context in
+        if context.system.isUnknown { return node.text }
+        return readKeyword(node, context, words: names(context), noun: noun, code: code)
+      },
+      write: { $0 })
+  }
+}
+
+extension FieldType where Value == Bool {
+  /// Accepts only `true` and `false`.
+  static var boolean: FieldType {
+    FieldType(
+      shape: .words(["true", "false"]),
+      read: { node, context in
+        switch node.text {
+        case "true": return true
+        case "false": return false
+        case .some, nil:
+          context.report(
+            .badValue, node.location, "expected true or false, found \(node.noun)",
+            hint: "only these two spellings are known")
+          return nil
+        }
+      },
+      write: { $0 ? "true" : "false" })
+  }
+}
+
+extension FieldType where Value == Ticks {
+  static var duration: FieldType {
+    FieldType.quantity(
+      .duration, make: { Ticks(UInt64($0)) }, write: durationText)
+  }
+
+  static var positiveDuration: FieldType {
+    FieldType.scalar(
+      "a duration", example: "25 ms", pattern: Dimension.duration.pattern,
+      parse: { (text, _) throws(ValueError) -> Ticks in
+        let value = try Dimension.duration.parse(text)
+        guard value > 0 else {
+          throw ValueError(.outOfRange, "'\(text)' is out of range", hint: "it must be above 0")
+        }
+        return Ticks(UInt64(value))
+      }, write: durationText)
+  }
+
+  static var durationOrNever: FieldType {
+    FieldType.scalar(
+      "a duration or never", example: "25 ms", pattern: Dimension.duration.pattern(or: "never"),
+      parse: { (text, _) throws(ValueError) -> Ticks in
+        text == "never" ? .never : Ticks(UInt64(try Dimension.duration.parse(text)))
+      }, write: durationText)
+  }
+}
+
+extension Dimension {
+  /// Returns a regular expression that matches a quantity or the keyword `word`.
+  func pattern(or word: String) -> String { "(\(pattern))|^\(word)$" }
+}
+
+extension FieldType where Value == Int64 {
+  /// Accepts a possibly negative duration, and returns microseconds.
+  static var signedDuration: FieldType {
+    FieldType.quantity(
+      .signedDuration, make: { $0 },
+      write: { ($0 < 0 ? "-" : "") + durationText(Ticks($0.magnitude)) })
+  }
+
+  /// Accepts a clock drift, and returns parts per billion.
+  static var drift: FieldType {
+    FieldType.quantity(
+      .drift, make: { $0 },
+      write: { ($0 < 0 ? "-" : "") + "\(decimalText($0.magnitude, scale: 3)) ppm" })
+  }
+}
+
+extension FieldType where Value == Probability {
+  static var probability: FieldType {
+    FieldType.scalar(
+      "a probability", example: "0.5 %",
+      pattern: "(\(Dimension.probability.pattern))|^[0-9]+ ?/ ?[0-9]+$",
+      parse: { (text, _) throws(ValueError) -> Probability in try Probability(parsing: text) },
+      write: \.percentText)
+  }
+}
+
+extension FieldType where Value == Rate {
+  static var rate: FieldType {
+    FieldType.scalar(
+      "a rate", example: "200/s", pattern: "^[0-9][0-9_]*(\\.[0-9]+)? ?(/|per ).+$",
+      parse: { (text, _) throws(ValueError) -> Rate in try Rate(parsing: text) },
+      write: \.description)
+  }
+}
+
+extension FieldType where Value == Int {
+  static func count(_ range: ClosedRange<Int>) -> FieldType {
+    .quantity(
+      .count(Int64(range.lowerBound)...Int64(range.upperBound)), make: { Int($0) },
+      write: { "\($0)" })
+  }
+
+  /// Accepts a size within a range, and returns bytes.
+  static func size(_ range: ClosedRange<Int64>, _ words: String) -> FieldType {
+    var dimension = Dimension.size
+    dimension.range = range
+    dimension.rangeText = words
+    return .quantity(dimension, make: { Int($0) }, write: { sizeText(UInt64($0)) })
+  }
+
+  /// Accepts a decimal number, and returns millionths.
+  static func decimal(_ range: ClosedRange<Int64>, _ words: String) -> FieldType {
+    .quantity(
+      .decimal(range, words), make: { Int($0) }, write: { decimalText(UInt64($0), scale: 6) })
+  }
+}
+
+extension FieldType where Value == Int? {
+  static var countOrUnlimited: FieldType {
+    FieldType.scalar(
+      "a count or unlimited", example: "100",
+      pattern: Dimension.count(1...(1 << 53 - 1)).pattern(or: "unlimited"),
+      parse: { (text, _) throws(ValueError) -> Int? in
+        text == "unlimited" ? nil : Int(try Dimension.count(1...(1 << 53 - 1)).parse(text))
+      }, write: { $0.map(String.init) ?? "unlimited" })
+  }
+}
+
+extension FieldType where Value == UInt64 {
+  static func largeCount(_ range: ClosedRange<Int64>) -> FieldType {
+    .quantity(.count(range), make: { UInt64($0) }, write: { "\($0)" })
+  }
+
+  /// Accepts a positive size, and returns bytes.
+  static var memory: FieldType {
+    var dimension = Dimension.size
+    dimension.range = 1...Dimension.size.range.upperBound
+    dimension.rangeText = "1 B to 8 PiB"
+    return .quantity(dimension, make: { UInt64($0) }, write: sizeText)
+  }
+
+  /// Accepts a bandwidth, and returns bytes per second, or 0 for `unlimited`.
+  static var bandwidth: FieldType {
+    FieldType.scalar(
+      "a bandwidth or unlimited", example: "20 Mbit/s",
+      pattern: Dimension.bandwidth.pattern(or: "unlimited"),
+      parse: { (text, _) throws(ValueError) -> UInt64 in
+        text == "unlimited" ? 0 : UInt64(try Dimension.bandwidth.parse(text))
+      }, write: { $0 == 0 ? "unlimited" : bandwidthText($0) })
+  }
+}
+
+/// Formats a size without rounding, such as `4 GiB` or `500 B`.
+func sizeText(_ bytes: UInt64) -> String {
+  for (unit, shift) in [("TiB", 40), ("GiB", 30), ("MiB", 20), ("KiB", 10)]
+  where bytes > 0 && bytes % (1 << shift) == 0 {
+    return "\(bytes >> shift) \(unit)"
+  }
+  return "\(bytes) B"
+}
+
+/// Formats bytes per second without rounding, such as `20 Mbit/s`.
+func bandwidthText(_ bytes: UInt64) -> String {
+  let units: [(String, UInt64)] = [
+    ("Gbit/s", 125_000_000), ("Mbit/s", 125_000), ("kbit/s", 125),
+  ]
+  for (unit, size) in units where bytes % size == 0 {
+    return "\(bytes / size) \(unit)"
+  }
+  return "\(bytes) B/s"
+}
+
+extension FieldType where Value == SeedRange {
+  /// Accepts one seed, or an inclusive range such as `1..200`.
+  static var seeds: FieldType {
+    FieldType.scalar(
+      "a seed or a range of seeds", example: "1..200", pattern: "^[0-9]+(\\.\\.[0-9]+)?$",
+      parse: { (text, _) throws(ValueError) -> SeedRange in
+        let hint = "write one seed or a range, as in '1..200'; both ends count"
+        let parts = text.split(separator: "..", omittingEmptySubsequences: false).map(String.init)
+        guard (1...2).contains(parts.count),
+          parts.allSatisfy({ !$0.isEmpty && $0.utf8.allSatisfy { (0x30...0x39).contains($0) } })
+        else {
+          throw ValueError(.badValue, "expected seeds, found '\(text.prefix(60))'", hint: hint)
+        }
+        var seeds: [Seed] = []
+        for part in parts {
+          guard let number = UInt64(part), let seed = try? Seed(number) else {
+            throw ValueError(
+              .outOfRange, "seed \(part.prefix(30)) is too large",
+              hint: "the greatest is \(Seed.maximum)")
+          }
+          seeds.append(seed)
+        }
+        guard let first = seeds.first, let last = seeds.last, first <= last else {
+          throw ValueError(.outOfRange, "the range '\(text.prefix(60))' is empty", hint: hint)
+        }
+        return SeedRange(first.value, last.value)
+      }, write: \.description)
+  }
+}

@@ -1,0 +1,88 @@
+/// The satisfiability, validity, class and stutter invariance of a formula, over infinite words.
+public struct FormulaAnalysis: Sendable {
+  public let isSatisfiable: Bool
+  /// Whether every word satisfies the formula.
+  public let isValid: Bool
+  /// The lowest class in the Manna–Pnueli hierarchy; nil if a size limit was reached.
+  public let propertyClass: PropertyClass?
+  /// Whether repeating letters never changes the formula's value; nil if a size limit was reached.
+  public let isStutterInvariant: Bool?
+  /// A counterexample to stutter invariance, if one was found.
+  public let stutterWitness: StutterWitness?
+
+  /// Whether both the class and stutter invariance were decided.
+  public var isComplete: Bool { propertyClass != nil && isStutterInvariant != nil }
+
+  /// Analyses a formula. Fails if its automaton, or that of its negation, is too large.
+  ///
+  /// - Complexity: Up to doubly exponential in the formula, but capped by size limits.
+  public init?(_ formula: FormulaID, in store: FormulaStore) {
+    var store = store
+    let negated = store.make(.not, formula)
+    guard let holds = Automaton.translateUnreduced(formula, in: store),
+      let fails = Automaton.translateUnreduced(negated, in: store)
+    else { return nil }
+    (isSatisfiable, isValid) = (!holds.isEmpty, fails.isEmpty)
+    if holds.isEmpty || fails.isEmpty {
+      (propertyClass, isStutterInvariant, stutterWitness) = (.safety, true, nil)
+      return
+    }
+    propertyClass = store.classIfPrefixIndependent(formula) ?? holds.propertyClass(negation: fails)
+    switch store.mayBeStutterSensitive(formula)
+      ? holds.checkStutterInvariance(negation: fails) : .invariant
+    {
+    case .invariant: (isStutterInvariant, stutterWitness) = (true, nil)
+    case .sensitive(let witness): (isStutterInvariant, stutterWitness) = (false, witness)
+    case .undecided: (isStutterInvariant, stutterWitness) = (nil, nil)
+    }
+  }
+}
+
+extension Automaton {
+  /// Translates without reducing the automaton; nil if it is too large. The result keeps all the
+  /// formula's atoms in order, even if no label uses them.
+  static func translateUnreduced(_ formula: FormulaID, in store: FormulaStore) -> Automaton? {
+    var store = store
+    let names = store.subformulas(of: formula).compactMap { store.atomIndex($0) }.sorted()
+      .map { store.atoms[$0] }
+    let (future, histories) = store.eliminatePastOperators(formula)
+    if names.count + histories.count > maxAtoms { return nil }
+    let normal = store.negationNormalForm(future).formula
+    var simplifier = Simplifier(store)
+    let simple = simplifier.simplify(normal)
+    var translator = TableauTranslator(simplifier.store, atoms: names + histories)
+    guard var automaton = translator.translate(simple) else { return nil }
+    automaton.eliminateAtoms(histories)
+    automaton.removeUselessStates()
+    return automaton
+  }
+}
+
+extension FormulaStore {
+  /// The class of a prefix-independent formula such as `G F p`; nil if syntax does not decide it.
+  ///
+  /// The language and its complement are both dense. For an obligation both would also be Gδ sets,
+  /// and would intersect by Baire's theorem. So the syntactic class, recurrence or persistence, is
+  /// the lowest.
+  ///
+  /// - Precondition: The formula is satisfiable and not valid.
+  fileprivate func classIfPrefixIndependent(_ formula: FormulaID) -> PropertyClass? {
+    var store = self
+    let (future, histories) = store.eliminatePastOperators(formula)
+    guard histories.isEmpty else { return nil }
+    let normal = store.negationNormalForm(future).formula
+    var simplifier = Simplifier(store)
+    let classes = simplifier.syntacticClasses(simplifier.simplify(normal))
+    guard classes.isPrefixIndependent else { return nil }
+    return classes.isRecurrence ? .recurrence : classes.isPersistence ? .persistence : nil
+  }
+
+  /// Whether the formula has a next or previous operator. If not, it is stutter-invariant.
+  ///
+  /// - Source: Lamport, *What good is temporal logic?* (IFIP Congress 1983), §3.
+  public func mayBeStutterSensitive(_ formula: FormulaID) -> Bool {
+    subformulas(of: formula).contains {
+      [.next, .strongNext, .weakNext, .previous, .weakPrevious].contains(topOperator($0))
+    }
+  }
+}

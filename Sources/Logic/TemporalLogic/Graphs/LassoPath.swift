@@ -1,0 +1,55 @@
+/// An unverified infinite path in a ``FairGraph``: a stem, then a cycle. ``Lasso`` verifies it.
+public struct LassoPath: Hashable, Sendable {
+  /// A graph step with its source state.
+  public struct Step: Hashable, Sendable {
+    public var source: Int
+    public var step: GraphStep
+    public var isStutter: Bool
+
+    public init(from source: Int, _ step: GraphStep, isStutter: Bool = false) {
+      (self.source, self.step, self.isStutter) = (source, step, isStutter)
+    }
+  }
+
+  /// The steps before the cycle; may be empty.
+  public var stem: [Step]
+  /// The steps that repeat forever.
+  public var cycle: [Step]
+
+  public init(stem: [Step], cycle: [Step]) {
+    (self.stem, self.cycle) = (stem, cycle)
+  }
+
+  /// The same infinite run, written with the shortest cycle and then the shortest stem.
+  func shortened() -> LassoPath {
+    var cycle = cycle
+    for period in 1..<max(1, cycle.count) where cycle.count % period == 0 {
+      if (period..<cycle.count).allSatisfy({ cycle[$0] == cycle[$0 - period] }) {
+        cycle.removeLast(cycle.count - period)
+        break
+      }
+    }
+    if cycle.isEmpty { return self }
+    // Fold the end of the stem into the cycle as far as their steps match.
+    var folded = 0
+    while folded < stem.count,
+      stem[stem.count - 1 - folded] == cycle[cycle.count - 1 - folded % cycle.count]
+    {
+      folded += 1
+    }
+    let turn = cycle.count - folded % cycle.count
+    return LassoPath(stem: stem.dropLast(folded), cycle: Array(cycle[turn...] + cycle[..<turn]))
+  }
+
+  /// The word that labels the walk.
+  ///
+  /// - Parameter propositions: The name of each bit of a letter.
+  public func word(_ propositions: [String]) -> Word {
+    func letter(_ step: Step) -> [String] {
+      if step.step.letter == 0 { return [] }
+      return propositions.indices.filter { step.step.letter >> UInt64($0) & 1 == 1 }
+        .map { propositions[$0] }
+    }
+    return Word(prefix: stem.map(letter), cycle: cycle.map(letter))
+  }
+}

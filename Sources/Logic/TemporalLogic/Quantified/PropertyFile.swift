@@ -1,0 +1,96 @@
+public import Determinism
+public import Diagnostics
+
+/// Maps a system's facts to the propositions that its formulas use.
+///
+/// Each run has its own instance, which may keep state.
+public protocol FactProjection<Fact>: Sendable {
+  associatedtype Fact: Sendable
+
+  static var schema: FactSchema { get }
+
+  init()
+
+  /// Called before the first fact, with the set of correct nodes. Does nothing by default.
+  mutating func runDidStart(correct: NodeSet, _ base: inout FactBase)
+
+  /// The projection's memory use; zero by default.
+  var memory: MonitorMemory { get }
+
+  /// Inserts or revokes the tuples that correspond to a fact.
+  mutating func project(
+    _ fact: Fact, _ change: FactChange, at moment: RunPosition, _ base: inout FactBase)
+
+  /// Called when the network stabilises (GST). `bound` is the progress deadline in microseconds.
+  /// Does nothing by default.
+  mutating func networkDidStabilise(
+    core: NodeSet, within bound: UInt64, at moment: RunPosition, _ base: inout FactBase)
+
+  /// Whether the fact can ever affect a proposition that a formula uses. True by default.
+  func isRelevant(_ fact: Fact, _ base: FactBase) -> Bool
+
+  /// The single-step proposition to which the fact maps; nil (the default) if the fact may have any
+  /// other effect.
+  static func singleStepProposition(of fact: Fact) -> Int?
+
+  /// Encodes the projection's state for the model checker.
+  ///
+  /// - Returns: Whether the encoding is complete. The default encodes nothing and returns false.
+  func encodeState(into writer: inout CanonicalWriter) -> Bool
+}
+
+extension FactProjection {
+  public var memory: MonitorMemory { MonitorMemory(window: 0) }
+
+  public func isRelevant(_ fact: Fact, _ base: FactBase) -> Bool { true }
+
+  public static func singleStepProposition(of fact: Fact) -> Int? { nil }
+
+  public func encodeState(into writer: inout CanonicalWriter) -> Bool { false }
+
+  public mutating func runDidStart(correct: NodeSet, _ base: inout FactBase) {}
+
+  public mutating func networkDidStabilise(
+    core: NodeSet, within bound: UInt64, at moment: RunPosition, _ base: inout FactBase
+  ) {}
+}
+
+/// The parsed and compiled contents of a `.properties` file.
+public struct PropertyFile<Projection: FactProjection>: Sendable {
+  private let properties: [ParsedProperty]
+  /// The errors in the file.
+  public let diagnostics: [Diagnostic]
+
+  /// Parses a file. Invalid properties are skipped and reported in ``diagnostics``.
+  public init(_ text: SourceText) {
+    let (read, diagnostics) = PropertyParser.read(text, Projection.schema)
+    var layout = FactTableLayout(Projection.schema)
+    var (kept, wrong): ([ParsedProperty], [Diagnostic]) = ([], diagnostics)
+    for var property in read {
+      let (plan, more) = PropertyPlanner.plan(property, &layout)
+      wrong += more
+      guard let plan else { continue }
+      property.table = plan.table
+      kept.append(property)
+    }
+    properties = kept
+    self.diagnostics = wrong
+  }
+
+  /// Warnings about likely mistakes in the accepted formulas.
+  public var warnings: [Diagnostic] { properties.flatMap(\.warnings) }
+
+  /// The names of the properties, in the order of the file.
+  public var names: [String] { properties.map(\.name) }
+
+  /// - Precondition: The file has a valid property with this name.
+  public func property(_ name: String) -> Property<Projection.Fact> {
+    guard let text = properties.first(where: { $0.name == name }) else {
+      let why = diagnostics.map(\.description).joined(separator: "\n")
+      preconditionFailure("there is no property '\(name)'; \(why)")
+    }
+    return Property(text, Projection.self)
+  }
+
+  public var all: [Property<Projection.Fact>] { names.map(property) }
+}

@@ -1,0 +1,73 @@
+import CPlatform
+public import Determinism
+
+#if canImport(Darwin)
+  import Darwin
+#elseif canImport(Glibc)
+  import Glibc
+#elseif canImport(Musl)
+  import Musl
+#endif
+
+/// Stores the blocks of a checkpoint as files. A marker file identifies the folder.
+public struct CheckpointFileStore: BlockStore {
+  public let folder: String
+
+  public init(folder: String) { self.folder = folder }
+
+  private static let marker = ".nocturne-checkpoint"
+
+  /// An exclusive lock on the folder. The system releases it when the process ends.
+  package struct FolderLock {
+    fileprivate let descriptor: CInt
+
+    package func unlock() { close(descriptor) }
+  }
+
+  /// The name of some file in a folder that lacks the marker; nil if the folder is safe to use.
+  package var unrelatedFile: String? {
+    let names = (try? FileSystem.names(in: folder)) ?? []
+    return names.contains(Self.marker) ? nil : names.first { !TemporaryFile.isTemporaryName($0) }
+  }
+
+  public func write(_ bytes: [UInt8], to name: String) throws(BlockStoreError) {
+    precondition(Self.isBlockName(name), "a block named \(name)")
+    do throws(FileError) {
+      try AtomicFile.write(bytes, to: Path.join(folder, name))
+    } catch {
+      throw .ioFailure(name: name, reason: error.description)
+    }
+  }
+
+  public func read(_ name: String) throws(BlockStoreError) -> [UInt8] {
+    // The name may come from an untrusted file.
+    guard Self.isBlockName(name), FileSystem.kind(of: Path.join(folder, name)) == .file else {
+      throw .missing(name)
+    }
+    do throws(FileError) {
+      return try FileSystem.content(of: Path.join(folder, name))
+    } catch {
+      throw .ioFailure(name: name, reason: error.description)
+    }
+  }
+
+  /// Locks the folder, and removes the temporary files of killed processes.
+  ///
+  /// - Returns: Nil if another process holds the lock.
+  package func lock() throws(FileError) -> FolderLock? {
+    try FileSystem.makeFolders(folder)
+    // The C call only borrows the path.
+    let descriptor = unsafe nocturne_open_locked(Path.join(folder, Self.marker))
+    if descriptor == -EWOULDBLOCK { return nil }
+    if descriptor < 0 { throw FileError("write", folder, code: descriptor) }
+    try TemporaryFile.removeAbandoned(in: folder)
+    return FolderLock(descriptor: descriptor)
+  }
+
+  private static func isBlockName(_ name: String) -> Bool {
+    !name.isEmpty
+      && name.utf8.allSatisfy {
+        (0x61...0x7A).contains($0) || (0x30...0x39).contains($0) || $0 == 0x2D
+      }
+  }
+}

@@ -1,0 +1,126 @@
+import CPlatform
+public import Determinism
+
+#if canImport(Darwin)
+  import Darwin
+#elseif canImport(Glibc)
+  import Glibc
+#elseif canImport(Musl)
+  import Musl
+#endif
+
+/// Stores the blocks that a search spills to disk, in a locked folder.
+///
+/// The next user of the folder removes the blocks of a killed process. Files are not synced,
+/// because they need not survive a power failure.
+public final class SpillFileStore: ScratchStore {
+  /// An error from opening the folder.
+  public enum OpenError: Error, Hashable, Sendable {
+    /// Another process holds the lock.
+    case taken
+    /// The folder contains an unrelated file.
+    case occupied(name: String)
+    case file(FileError)
+  }
+
+  public let folder: String
+  /// The folders that `init` created, outermost first.
+  private let created: [String]
+  private let descriptor: CInt
+
+  private static let marker = ".nocturne-spill"
+
+  /// Creates and locks the folder, and removes stale blocks.
+  public init(folder: String) throws(OpenError) {
+    self.folder = folder
+    let names: [String]
+    do throws(FileError) {
+      created = try FileSystem.makeFolders(folder)
+      names = try FileSystem.names(in: folder)
+    } catch {
+      throw .file(error)
+    }
+    // Without the marker, every file belongs to the user.
+    let isMarked = names.contains(Self.marker)
+    if let name = names.first(where: { $0 != Self.marker && !(isMarked && Self.isBlockName($0)) }) {
+      throw .occupied(name: name)
+    }
+    // The C call only borrows the path.
+    descriptor = unsafe nocturne_open_locked(Path.join(folder, Self.marker))
+    if descriptor == -EWOULDBLOCK { throw .taken }
+    if descriptor < 0 { throw .file(FileError("write", folder, code: descriptor)) }
+    do throws(FileError) {
+      for name in names where Self.isBlockName(name) {
+        try FileSystem.remove(Path.join(folder, name))
+      }
+    } catch {
+      closeDescriptor(descriptor)
+      throw .file(error)
+    }
+  }
+
+  public func write(_ bytes: [UInt8], to name: String) throws(BlockStoreError) {
+    precondition(Self.isBlockName(name), "a block named \(name)")
+    let path = Path.join(folder, name)
+    do throws(FileError) {
+      // The C call only borrows the path.
+      let file = unsafe nocturne_open_new(path)
+      guard file >= 0 else { throw FileError("write", path, code: file) }
+      do throws(SystemError) {
+        defer { closeDescriptor(file) }
+        try FileSystem.writeAll(bytes, to: file)
+      } catch {
+        throw FileError("write", path, code: error.code)
+      }
+    } catch {
+      throw .ioFailure(name: name, reason: error.description)
+    }
+  }
+
+  public func read(_ name: String) throws(BlockStoreError) -> [UInt8] {
+    let path = Path.join(folder, name)
+    guard Self.isBlockName(name), FileSystem.kind(of: path) == .file else { throw .missing(name) }
+    do throws(FileError) {
+      return try FileSystem.content(of: path)
+    } catch {
+      throw .ioFailure(name: name, reason: error.description)
+    }
+  }
+
+  public func remove(_ name: String) throws(BlockStoreError) {
+    do throws(FileError) {
+      try FileSystem.remove(Path.join(folder, name))
+    } catch {
+      throw .ioFailure(name: name, reason: error.description)
+    }
+  }
+
+  /// Removes the blocks and the created folders, and ignores errors. Call it once.
+  public func close() {
+    for name in (try? FileSystem.names(in: folder)) ?? [] where Self.isBlockName(name) {
+      try? FileSystem.remove(Path.join(folder, name))
+    }
+    try? FileSystem.remove(Path.join(folder, Self.marker))
+    closeDescriptor(descriptor)
+    // rmdir only borrows the path. It keeps a folder that another process has filled.
+    for folder in created.reversed() { unsafe rmdir(folder) }
+  }
+
+  /// Whether `name` has the form `block-123`.
+  private static func isBlockName(_ name: String) -> Bool {
+    let prefix = "block-"
+    return name.hasPrefix(prefix) && !name.dropFirst(prefix.count).isEmpty
+      && name.utf8.dropFirst(prefix.utf8.count).allSatisfy { (0x30...0x39).contains($0) }
+  }
+}
+
+/// Calls the C library's `close`, which the method of the same name hides.
+private func closeDescriptor(_ descriptor: CInt) {
+  #if canImport(Darwin)
+    Darwin.close(descriptor)
+  #elseif canImport(Glibc)
+    Glibc.close(descriptor)
+  #elseif canImport(Musl)
+    Musl.close(descriptor)
+  #endif
+}

@@ -1,0 +1,90 @@
+import Registration
+import Runner
+
+/// The options that would have no effect, given the rest of the command line. The parser refuses
+/// them.
+enum IneffectiveOptions {
+  typealias Rule = (applies: Bool, options: [Option], why: String)
+
+  static func rules(for line: ParsedArguments, _ program: Program) -> [Rule] {
+    let verb = line.operands.first ?? ""
+    func sets(_ key: String) -> Bool {
+      line.settings.contains { $0.key == key || $0.key.hasPrefix(key + ".") }
+    }
+    let common: [Rule] = [
+      (line.has(.json), [.verbose], "the JSON document is always complete"),
+      (line.has(.variant) && sets("variant"), [.set], "'--variant' replaces the field 'variant'"),
+      (
+        line.command != .check && sets("check"), [.set],
+        "only 'check' reads the fields under 'check'"
+      ),
+    ]
+    let runs: [Option] = [.seed, .seeds, .jobs, .variant, .case, .set, .crypto]
+    let own: [Rule] =
+      switch line.command {
+      case .run:
+        [
+          mode(.emit, takes: runs, line, "'--emit' checks nothing and writes no results"),
+          mode(
+            .shard, takes: runs + [.out, .quiet], line, "a shard has no report; 'merge' makes it"),
+        ]
+      case .replay:
+        [
+          (line.has(.json), [.trace], "'--json' prints one document and no trace"),
+          (!line.has(.until), [.only], "it belongs to '--until'"),
+        ]
+      case .check: check(line, program.models)
+      case .ltl: logic(verb, line)
+      case .report: [(!line.has(.compare), [.threshold], "it belongs to '--compare'")]
+      case .list: [mode(.propositions, takes: [.json], line, "'--propositions' lists nothing else")]
+      case .new: [(verb != "system", [.package], "it belongs to 'new system'")]
+      default: []
+      }
+    return common + own
+  }
+
+  /// The rule for an option that changes what the command does. It refuses every option that
+  /// `takes` does not list.
+  private static func mode(_ mode: Option, takes: [Option], _ line: ParsedArguments, _ why: String)
+    -> Rule
+  {
+    let names = (takes + [mode]).map(\.name)
+    return (line.has(mode), OptionTable.all.filter { !names.contains($0.name) }, why)
+  }
+
+  private static func check(_ line: ParsedArguments, _ models: [ModelEntry]) -> [Rule] {
+    let isModel = models.contains { $0.name == line.operands[0] }
+    let search = line.text(.search) ?? "bfs"
+    let reductions = line.text(.reduce)?.split(separator: ",") ?? []
+    let subject: [Option] = [.variant, .case, .set, .bounds] + (isModel ? [] : [.property])
+    return [
+      (isModel, [.set, .case], "a model has no fields or cases; use '--bounds' or '--variant'"),
+      mode(.graph, takes: subject + [.states], line, "'--graph' checks nothing"),
+      mode(.explore, takes: subject, line, "'--explore' checks nothing"),
+      (search != "random", [.seed, .walks, .steps], "it belongs to '--search random'"),
+      (search != "bfs", [.workers], "only '--search bfs' uses several threads"),
+      (reductions.count > 1 && reductions.contains("none"), [.reduce], "'none' must stand alone"),
+      (
+        line.has(.around) && reductions.contains("symmetry"), [.reduce],
+        "'--around' cannot use symmetry"
+      ),
+      (
+        !line.has(.checkpoint) && !line.has(.resume), [.checkpointEvery],
+        "it belongs to '--checkpoint' or '--resume'"
+      ),
+    ]
+  }
+
+  private static func logic(_ verb: String, _ line: ParsedArguments) -> [Rule] {
+    [
+      (verb != "translate", [.to], "it belongs to 'ltl translate'"),
+      (line.text(.task) ?? verb != "translate", [.quick], "it belongs to 'translate'"),
+      (verb != "batch", [.task], "it belongs to 'ltl batch'"),
+      (verb != "equivalent", [.automaton], "it belongs to 'ltl equivalent'"),
+      (
+        !["eval", "explain", "monitor"].contains(verb), [.prefix, .cycle, .finite],
+        "it belongs to 'ltl eval', 'explain' or 'monitor'"
+      ),
+    ]
+  }
+}

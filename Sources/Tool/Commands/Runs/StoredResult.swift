@@ -1,0 +1,188 @@
+import Cryptography
+import Determinism
+import Host
+import Outcomes
+import Registration
+import Reporting
+import Runner
+
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
+
+/// A result folder or a plan file, read from disk. Its content is untrusted.
+struct StoredResult {
+  let path: String
+  /// Whether the files match the checksum in `run.txt`.
+  private var isSealed = false
+  /// Nil for a result of `check`, or if the record is damaged.
+  private(set) var record: ResultRecord?
+  /// The digest of the record's file; nil without one.
+  private(set) var digest: String?
+
+  var isDamaged: Bool { !isSealed || digest != nil && record == nil }
+
+  /// Whether it is a result of `check` with the exit code 0.
+  var isPassedCheck: Bool {
+    struct Status: Decodable { let exit: Int }
+    return (try? JSONDecoder().decode(Status.self, from: Data(text("result.json").utf8)))?.exit == 0
+  }
+
+  /// The result of one case of `run`; nil for a plan, a shard or a result of `check`.
+  var report: RunReport? {
+    if case .result(let report)? = record?.content { report } else { nil }
+  }
+
+  /// Reads a folder or a plan's file. Links in it are not followed.
+  init(_ path: String) {
+    self.path = path
+    var bytes: [UInt8]?
+    if FileSystem.kind(of: path) == .folder {
+      let others = ResultFolder.otherFiles.compactMap { name -> ResultFolder.File? in
+        guard let bytes = Self.content(Path.join(path, name)) else { return nil }
+        // A page written by `report` has its own checksum.
+        return name == "report.html" && ChecksumLine.isIntact(bytes) ? nil : .init(name, bytes)
+      }
+      isSealed = ChecksumLine.isIntact(
+        Self.content(Path.join(path, ResultFolder.commandFile)) ?? [], with: others)
+      bytes = others.first { $0.name == ResultFolder.recordFile }?.bytes
+    } else {
+      (isSealed, bytes) = (true, Self.content(path) ?? [])
+    }
+    guard isSealed, let bytes else { return }
+    (record, digest) = (ResultRecord.read(bytes), Hashing.blake2b(bytes).hex)
+  }
+
+  /// Reads a file of this folder; returns "" if it is missing.
+  func text(_ name: String) -> String {
+    String(decoding: Self.content(Path.join(path, name)) ?? [], as: UTF8.self)
+  }
+
+  private static func content(_ path: String) -> [UInt8]? {
+    FileSystem.kind(of: path, followsLink: false) == .file ? try? FileSystem.content(of: path) : nil
+  }
+
+  /// Finds all results and plans under `path`. An unreadable folder counts as a damaged result.
+  static func all(below path: String, _ console: any Console) -> [StoredResult] {
+    guard FileSystem.kind(of: path) == .folder else { return [] }
+    let own = [ResultFolder.commandFile] + ResultFolder.otherFiles.filter { $0 != "report.html" }
+    guard let names = try? FileSystem.names(in: path), !names.contains(ResultFolder.recordFile),
+      !names.contains(where: [ResultFolder.commandFile, "result.json"].contains)
+        || names.count(where: own.contains) < 2
+    else { return [StoredResult(path)] }
+    // Folders that are being written are hidden.
+    return names.filter { !$0.hasPrefix(".") }.flatMap { name -> [StoredResult] in
+      let entry = Path.join(path, name)
+      if FileSystem.kind(of: entry, followsLink: false) == .folder {
+        return all(below: entry, console)
+      }
+      if FileSystem.kind(of: entry) == .folder {
+        console.writeErrorLine("note: the link '\(entry)' is not followed")
+      }
+      return name.hasSuffix(RunPlan.suffix) ? [StoredResult(entry)] : []
+    }
+  }
+
+  /// Joins `root` and `path`. Throws at a symbolic link, which could lead outside `root`.
+  static func safePath(_ path: String, below root: String) throws(FileError) -> String {
+    var place = root
+    for name in path.split(separator: "/") {
+      place = Path.join(place, String(name))
+      if FileSystem.kind(of: place, followsLink: false) == .other {
+        throw FileError(
+          "write", place, reason: "it is a link or a device; choose another place by --out")
+      }
+    }
+    return place
+  }
+
+  /// Throws if the user has added or changed files in a result folder.
+  static func checkReplaceable(_ folder: String) throws(FileError) {
+    if FileSystem.kind(of: folder) != .folder { return }
+    let names = try FileSystem.names(in: folder)
+    if names.isEmpty { return }
+    let advice = "move the folder, or choose another place by --out"
+    if let name = names.first(where: {
+      $0 != ResultFolder.commandFile && !ResultFolder.otherFiles.contains($0)
+    }) {
+      throw FileError(
+        "replace", folder, reason: "it holds '\(name)', which 'run' has not written; \(advice)")
+    }
+    if !StoredResult(folder).isSealed {
+      throw FileError(
+        "replace", folder, reason: "somebody has changed what 'run' wrote there; \(advice)")
+    }
+  }
+}
+
+/// An output file that ends in a checksum, so that the user's edits are never overwritten.
+enum SealedFile {
+  /// Writes `text` and its checksum. `comment` is the comment marker of the file's format.
+  static func write(_ text: String, to path: String, comment: String = "#") throws(FileError) {
+    try AtomicFile.write(ChecksumLine.appendedTo(text, comment: comment), to: path)
+  }
+
+  /// Writes an HTML report, unless that would overwrite a file of the user.
+  static func replace(page: String, at path: String) throws(FileError) {
+    if belongsToUser(path, comment: "<!--") {
+      throw FileError(
+        "replace", path, reason: "it is not a report as the program wrote it; move it, or use --out"
+      )
+    }
+    try write(page, to: path, comment: "<!--")
+  }
+
+  /// Whether `path` exists and is not an unmodified output file with this comment marker.
+  static func belongsToUser(_ path: String, comment: String = "#") -> Bool {
+    guard let kind = FileSystem.kind(of: path) else { return false }
+    guard kind == .file, let bytes = try? FileSystem.content(of: path, limit: 1 << 26) else {
+      return true
+    }
+    return !ChecksumLine.isIntact(bytes)
+      || bytes.suffix(100).split(separator: 10).last?.starts(with: comment.utf8) != true
+  }
+}
+
+extension ResultFolder {
+  /// Writes the folder atomically under `root`.
+  func write(below root: String) throws(FileError) {
+    let folder = try StoredResult.safePath(path, below: root)
+    // Retry, because another process may replace the same folder concurrently.
+    for attempt in 1...3 {
+      do throws(FileError) {
+        try StoredResult.checkReplaceable(folder)
+        return try AtomicFile.writeFolder(files.map { ($0.name, $0.bytes) }, to: folder)
+      } catch {
+        if attempt == 3 { throw error }
+      }
+    }
+  }
+}
+
+extension Subcommand {
+  /// Wraps an action that reads stored records, and turns a trap into a diagnostic. Anyone can
+  /// recompute a checksum, so the numbers may overflow or contradict each other.
+  static func readingRecords(
+    _ body:
+      @escaping @Sendable (ParsedArguments, any Console, Program) throws(RunFailure) ->
+      ExitCode
+  ) -> Action {
+    { arguments, console, program in
+      let exit = Traps.unlessTrapped("stored records") { () -> ExitCode in
+        do throws(RunFailure) { return try body(arguments, console, program) } catch {
+          return error.report(arguments, console)
+        }
+      }
+      return exit ?? RunFailure.damaged(arguments.operands[0]).report(arguments, console)
+    }
+  }
+}
+
+extension ParsedArguments {
+  /// The folder of all results.
+  var resultsFolder: String {
+    text(.out) ?? Subprocess.environment("NOCTURNE_RESULTS") ?? "results"
+  }
+}

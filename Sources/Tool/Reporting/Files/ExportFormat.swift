@@ -1,0 +1,166 @@
+import Determinism
+public import Outcomes
+import TemporalLogic
+
+/// The output formats of `report --format`.
+public enum ExportFormat: String, CaseIterable, Sendable {
+  /// One row for each figure of each case.
+  case csv
+  /// One line of JSON for each case.
+  case jsonl
+  /// A table with a row for each case.
+  case markdown
+  /// JUnit XML: a suite for each case, a test for each expectation.
+  case junit
+  /// An HdrHistogram log, in microseconds.
+  case hlog
+
+  /// Renders `report` in this format.
+  public func text(_ report: RunReport) -> String {
+    switch self {
+    case .csv: return FigureTable.csv(report)
+    case .jsonl:
+      return report.cases.map { item in
+        var json = JSONWriter()
+        json.object { json in
+          json.field("scenario", report.scenario)
+          json.writeFields(of: item)
+          json.field("met", item.isMet)
+          json.field("complete", report.isComplete)
+        }
+        return json.text + "\n"
+      }.joined()
+    case .markdown:
+      let (title, table) = CaseTable.make(report.cases)
+      let rows =
+        [table.columns.map(\.title), table.columns.map { $0.isRightAligned ? "---:" : "---" }]
+        + table.rows
+      return
+        "**\(Self.escapeMarkdown(report.scenario))**: \(Self.escapeMarkdown("\(report.conclusion). \(title)")):\n\n"
+        + rows.map { "| " + $0.map(Self.escapeMarkdown).joined(separator: " | ") + " |\n" }.joined()
+    case .junit:
+      var suites = report.cases.map { Self.junitSuite($0, of: report) }
+      if !report.isMet {
+        let missing = report.missing.map { ($0, "planned, but there is no result" as String?) }
+        suites.append(Self.junitSuite(report.scenario, [("status", report.conclusion)] + missing))
+      }
+      return
+        ("<?xml version='1.0' encoding='UTF-8'?>\n<testsuites>\n\(suites)</testsuites>\n" as Markup)
+        .text
+    case .hlog: return HistogramLog.text(report)
+    }
+  }
+
+  /// Escapes the characters that Markdown would interpret as formatting, HTML or links.
+  private static func escapeMarkdown(_ text: String) -> String {
+    Text.printable(text).unicodeScalars.map { scalar -> String in
+      if scalar == "<" { return "&lt;" }
+      return ("\\`*[]|&".unicodeScalars.contains(scalar) ? "\\" : "") + String(scalar)
+    }.joined()
+  }
+
+  private static func junitSuite(_ item: CaseReport, of report: RunReport) -> Markup {
+    var tests: [(name: String, failure: String?)] = item.properties.map {
+      ($0.name, $0.isExpected ? nil : "\($0.verdictSentence(runs: item.runs)) \($0.replay ?? "")")
+    }
+    tests += item.figures.map {
+      (
+        $0.name,
+        $0.isMet ? nil : "\(TextReport.formatValue($0)), expected \(TextReport.formatLimit($0))"
+      )
+    }
+    tests += item.traps.map { ("seed \($0.seed)", "\($0). \($0.replay)") }
+    tests += report.canaries.filter { $0.caseName == item.name }.map {
+      ("canary \($0.overrides)", $0.isCaught ? nil : "not caught")
+    }
+    if item.agreesWithRealSignatures == false {
+      tests.append(("real signatures", "they give other verdicts"))
+    }
+    return junitSuite("\(report.scenario).\(item.name)", tests)
+  }
+
+  private static func junitSuite(_ name: String, _ tests: [(name: String, failure: String?)])
+    -> Markup
+  {
+    let cases = tests.map { test -> Markup in
+      "<testcase classname='\(name)' name='\(test.name)'>\(test.failure.map { "<failure message='\($0)'/>" as Markup } ?? "")</testcase>\n"
+    }
+    return
+      "<testsuite name='\(name)' tests='\(tests.count)' failures='\(tests.count { $0.failure != nil })' errors='0'>\n\(cases)</testsuite>\n"
+  }
+}
+
+/// HdrHistogram's log format 1.3, with histograms in encoding V2.
+enum HistogramLog {
+  /// Renders one line per case and stage, tagged `case/stage`. The end-to-end latency is also
+  /// written without a tag.
+  static func text(_ report: RunReport) -> String {
+    var text = "#[Histogram log format version 1.3]\n#[Values are microseconds of virtual time]\n"
+    text +=
+      "\"StartTimestamp\",\"Interval_Length\",\"Interval_Max\",\"Interval_Compressed_Histogram\"\n"
+    for item in report.cases {
+      for latency in item.latencies + item.details where !latency.all.isEmpty {
+        let numbers = [0, item.virtualUs / 1_000, latency.all.max ?? 0].map {
+          NumberFormat.threeDecimals($0).filter { $0 != "," }
+        }
+        let line = (numbers + [base64(encoded(latency.all))]).joined(separator: ",") + "\n"
+        if latency.stage == item.measured.clientLatency?.stage { text += line }
+        text +=
+          "Tag=\(String("\(item.name)/\(latency.stage)".map { $0 == "," || $0.isWhitespace ? "_" : $0 })),\(line)"
+      }
+    }
+    return text
+  }
+
+  private static func encoded(_ histogram: Histogram) -> [UInt8] {
+    var (counts, next) = ([UInt8](), 0)
+    // Zigzag LEB128. The value -n encodes n empty cells.
+    func appendVarint(_ zigzag: UInt64) {
+      if zigzag < 128 { return counts.append(UInt8(zigzag)) }
+      counts.append(UInt8(zigzag & 127) | 128)
+      appendVarint(zigzag >> 7)
+    }
+    for cell in histogram {
+      let index = histogram.index(of: cell.lowest)
+      if index > next { appendVarint(UInt64(2 * (index - next) - 1)) }
+      appendVarint(cell.count << 1)
+      next = index + 1
+    }
+    // The header: cookie, length, index offset, digits, lowest and highest value, conversion ratio.
+    let words: [UInt32] = [0x1C84_9313, UInt32(counts.count), 0, UInt32(histogram.digits.rawValue)]
+    let range: [UInt64] = [1, max(histogram.max ?? 0, 2), Double(1).bitPattern]
+    let stream = zlibStream(
+      words.flatMap(\.canonicalBytes) + range.flatMap(\.canonicalBytes) + counts)
+    return [0x1C84_9314, UInt32(stream.count)].flatMap(\.canonicalBytes) + stream
+  }
+
+  /// Wraps `bytes` in an uncompressed zlib stream (RFC 1950 and 1951), which needs no library.
+  private static func zlibStream(_ bytes: [UInt8]) -> [UInt8] {
+    var stream: [UInt8] = [0x78, 0x01]
+    for start in stride(from: 0, to: bytes.count, by: 65_535) {
+      let block = bytes[start...].prefix(65_535)
+      let length = UInt16(block.count).byteSwapped
+      stream.append(block.endIndex == bytes.count ? 1 : 0)
+      stream += [length, ~length].flatMap(\.canonicalBytes) + block
+    }
+    var (low, high): (UInt32, UInt32) = (1, 0)
+    for byte in bytes {
+      low = (low + UInt32(byte)) % 65_521
+      high = (high + low) % 65_521
+    }
+    return stream + (high << 16 | low).canonicalBytes
+  }
+
+  private static func base64(_ bytes: [UInt8]) -> String {
+    let digits = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/")
+    var text = ""
+    for start in stride(from: 0, to: bytes.count, by: 3) {
+      let group = bytes[start...].prefix(3)
+      let bits: Int = group.reduce(0) { $0 << 8 | Int($1) } << (24 - 8 * group.count)
+      for position in 0..<4 {
+        text.append(position <= group.count ? digits[bits >> (18 - 6 * position) & 63] : "=")
+      }
+    }
+    return text
+  }
+}

@@ -1,0 +1,154 @@
+import Determinism
+public import Outcomes
+import TemporalLogic
+
+/// The one-screen summary that `run` prints: the result, the main figures, and how to see more.
+public struct RunSummary: Sendable {
+  /// The maximum number of lines.
+  public static let height = 40
+
+  /// The text; ends in a newline.
+  public var text: String { lines.joined(separator: "\n") + "\n" }
+
+  private let report: RunReport
+  private var lines: [String] = []
+
+  /// Summarises `report`, which must have at least one case. `folder` holds the full results.
+  public init(_ report: RunReport, folder: String?) {
+    self.report = report
+    addAnswer()
+    lines.append("")
+    let closing = footerLines(folder)
+    if report.cases.count == 1 {
+      addFigures(report.cases[0])
+      lines = Array(lines.prefix(Self.height - closing.count))
+    } else {
+      addTable(rows: Self.height - lines.count - closing.count - 3)
+    }
+    lines += closing
+  }
+
+  /// Returns the progress line for a finished case.
+  public static func progressLine(for item: CaseReport) -> String {
+    Text.printable("\(item.name): \(item.isMet ? "met" : "NOT MET"); \(item.verdictCountsText)")
+  }
+
+  private mutating func addAnswer() {
+    let name = report.cases.count == 1 ? report.cases[0].name : "default"
+    let subject =
+      [report.scenario] + (["", "default"].contains(name) ? [] : ["case \(name)"])
+      + report.settings.filter { $0 != name }
+      + [(report.seeds.count == 1 ? "seed " : "seeds ") + report.seeds.description]
+    lines += [Text.printable(subject.joined(separator: ", ") + ": " + report.conclusion), ""]
+    let news = report.headlines
+    if news.isEmpty { lines.append("No property is violated.") }
+    for (index, item) in news.prefix(3).enumerated() {
+      lines += Self.wrappedLines(item.sentence, hanging: 2)
+      if index == 0 || item.replay != news[index - 1].replay {
+        lines.append("replay: " + Text.printable(item.replay))
+      }
+    }
+    if news.count > 3 { lines.append("… and \(NumberFormat.count(news.count - 3)) more.") }
+    if let item = report.cases.first(where: { $0.loadWarning != nil }), let text = item.loadWarning
+    {
+      lines += Self.wrappedLines(
+        (report.cases.count > 1 ? "Case \(item.name): " : "") + text, hanging: 2)
+    }
+    if report.hasFailedFast { lines.append("It ENDED EARLY, because enough seeds had failed.") }
+    if report.isInterrupted { lines.append("It was STOPPED before all runs were made.") }
+  }
+
+  private mutating func addFigures(_ item: CaseReport) {
+    lines += Self.labelledRow("properties", item.verdictCountsText)
+    if !item.traps.isEmpty {
+      lines += Self.labelledRow("seeds", "\(item.runs) ran to the end, \(item.traps.count) trapped")
+    }
+    if let first = item.measured.clientLatency, !first.all.isEmpty {
+      let others = (item.latencies + item.details).filter {
+        $0.stage != first.stage && !$0.all.isEmpty
+      }
+      for latency in [first] + others.prefix(6) {
+        lines += Self.labelledRow(
+          latency.stage == first.stage ? "latency" : "", Self.describe(latency))
+      }
+      lines += Self.labelledRow(
+        "throughput",
+        NumberFormat.oneDecimal(item.perSecondMilli) + " requests/s " + item.windowText)
+    }
+    if let limit = item.bottleneckText { lines += Self.labelledRow("limited by", limit) }
+    if item.load.offered > 0 { lines += Self.labelledRow("requests", item.requestsText) }
+    for text in item.counterTexts.prefix(2) { lines += Self.labelledRow("nodes", text) }
+    lines += Self.labelledRow("messages", item.messagesText)
+    let faults = item.faults.map {
+      "\($0.kind) \(NumberFormat.count($0.effective)) of \(NumberFormat.count($0.injected))"
+    }
+    lines += Self.labelledRow(
+      "faults", faults.isEmpty ? "none" : faults.joined(separator: ", ") + " had an effect")
+    if let gap = item.gapTexts.first { lines += Self.labelledRow("longest gap", gap) }
+  }
+
+  private static func describe(_ latency: LatencyRecord) -> String {
+    let figures = [
+      ("mean", latency.mean), ("p50", latency.reliablePercentile(.p50)),
+      ("p99", latency.reliablePercentile(.p99)),
+      ("max", latency.all.max),
+    ]
+    let parts = figures.compactMap { name, value in
+      value.map { "\(name) \(latency.lowerBoundPrefix)\(NumberFormat.milliseconds($0))" }
+    }
+    return "\(latency.stage): " + parts.joined(separator: ", ")
+  }
+
+  /// Adds a table of at most `rows` cases. Failed cases have priority.
+  private mutating func addTable(rows: Int) {
+    let cases = report.cases
+    let order = cases.indices.filter { !cases[$0].isMet } + cases.indices.filter { cases[$0].isMet }
+    let (title, table) = CaseTable.make(order.prefix(rows).sorted().map { cases[$0] })
+    lines += [title] + table.fitted.lines()
+    if cases.count > rows {
+      lines.append("  … and \(NumberFormat.count(cases.count - rows)) more cases")
+    }
+  }
+
+  private func footerLines(_ folder: String?) -> [String] {
+    var lines = report.cases.count == 1 ? [] : [""]
+    lines += Self.labelledRow("signatures", report.signaturesText)
+    if !report.canaries.isEmpty {
+      lines += Self.labelledRow(
+        "canaries", "\(report.canaries.count(where: \.isCaught)) of \(report.canaries.count) caught"
+      )
+    }
+    if report.verified > 0 {
+      lines += Self.labelledRow(
+        "verified", "\(report.mismatches) of \(report.verified) runs differ in a second process")
+    }
+    lines.append("")
+    if report.cases.count == 1 {
+      lines += report.cases[0].notable.prefix(4).map {
+        Text.printable("verdict: \($0.name) \($0.verdict.rawValue)")
+      }
+    }
+    // The digest of several cases is the hash of their digests, one per line.
+    let digests = report.cases.map(\.digest)
+    let digest =
+      digests.count == 1 ? digests[0] : SHA256.hash(digests.map { $0 + "\n" }.joined().utf8).hex
+    if !digest.isEmpty { lines.append("digest: \(digest)") }
+    if report.headlines.isEmpty {
+      lines.append("replay: " + Text.printable(report.cases[0].replay))
+    }
+    guard let folder else { return lines }
+    return lines + [Text.printable("More: --verbose, or report.txt under \(folder)")]
+  }
+
+  static func labelledRow(_ title: String, _ text: String) -> [String] {
+    var lines = wrappedLines(text, indent: 12, hanging: 12)
+    lines[0] = title + lines[0].dropFirst(title.count)
+    return lines
+  }
+
+  /// Wraps `text`, and truncates it to three lines.
+  static func wrappedLines(_ text: String, indent: Int = 0, hanging: Int) -> [String] {
+    let lines = Text.wrapped(Text.abbreviatingHashes(text), indent: indent, hanging: hanging)
+    return lines.count <= 3 ? lines : [lines[0], lines[1], lines[2].prefix(Text.width - 1) + "…"]
+  }
+}

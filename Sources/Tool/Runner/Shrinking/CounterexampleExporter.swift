@@ -1,0 +1,161 @@
+import Cryptography
+import Determinism
+package import Faults
+import Host
+import Outcomes
+package import Registration
+package import Scenarios
+import Simulation
+import TemporalLogic
+
+/// Converts a path of the model checker into a scenario that the simulator replays.
+package struct CounterexampleExporter {
+  let input: LoadedScenario
+  let scenarioCase: ScenarioCase
+  let systems: [SystemEntry]
+
+  package init(input: LoadedScenario, scenarioCase: ScenarioCase, systems: [SystemEntry]) {
+    (self.input, self.scenarioCase, self.systems) = (input, scenarioCase, systems)
+  }
+
+  /// The number of seeds to try, until the nodes' random choices match the path.
+  package static let maxSeeds: UInt64 = 1_000
+
+  /// Returns the scenario file for a counterexample; nil if no seed reproduces it.
+  ///
+  /// `command` is the search that found it. `isShortest` is true if no shorter path exists.
+  package func text(_ script: ScriptedCounterexample, command: String, isShortest: Bool) -> String?
+  {
+    firstResult(for: script.steps) { seed, crypto, document in
+      var trial = CandidateRunner(
+        systems: systems, seed: seed, crypto: crypto, property: script.property,
+        verdict: script.isLiveness ? .presumablyViolated : .violated, budget: .max
+      ) {}
+      trial.acceptsOpenEnd = script.isLiveness
+      var found: FailingRun?
+      for form in Self.replayVariants(of: script.steps) where found == nil {
+        found = trial.run(document, form)
+      }
+      guard let run = found else { return nil }
+      let scenario = ShrunkScenario(
+        source: .init(
+          reference: input.reference, caseName: input.hasSingleCase ? nil : scenarioCase.name,
+          replay: command,
+          isChecked: true, isShortest: isShortest && !script.isLiveness),
+        property: script.property, seed: seed, before: run.size, run: run, system: input.system,
+        isPartial: false, events: trial.events(of: run))
+      return scenario.text
+    }
+  }
+
+  /// Returns the scenario file for a path from `--explore`; nil if no seed reproduces it.
+  ///
+  /// Of the `checked` properties, the run must violate exactly those in `violated`.
+  package func text(
+    walked steps: [Schedule.Step], violating violated: [String], of checked: [String],
+    command: String
+  ) -> String? {
+    firstResult(for: steps) { seed, crypto, document in
+      guard let scenario = CandidateRunner.read(document, systems)?.scenario else { return nil }
+      for steps in Self.replayVariants(of: steps) {
+        var request = RunRequest(
+          seed: seed, crypto: crypto ?? scenario.crypto, captured: 1..<UInt64(steps.count + 1_000))
+        request.schedule = Schedule(steps)
+        guard let outcome = try? input.system.run(scenario, request) else { continue }
+        let shown = outcome.record.properties.filter { $0.result.verdict == .violated }
+        // With other random choices, the same steps can give other verdicts.
+        guard Set(shown.map(\.name)).intersection(checked) == Set(violated) else { continue }
+        return formatWalk(document, scenario, outcome, seed: seed, command: command)
+      }
+      return nil
+    }
+  }
+
+  private func formatWalk(
+    _ document: ScenarioDocument, _ scenario: Scenario, _ outcome: RunOutcome, seed: UInt64,
+    command: String
+  ) -> String {
+    let caseName = input.hasSingleCase ? nil : scenarioCase.name
+    var document = document
+    document.prepareForSaving(name: [scenario.name, caseName, "walked"], seed: seed)
+    let comments = ScenarioHeader.text(
+      [
+        ScenarioHeader.mark + input.reference + (caseName.map { ", case \($0)," } ?? "")
+          + " that somebody walked through, step by step; the choices of nodes are those of seed \(seed)."
+      ], origin: command)
+    let schedule = ScheduleFormatter(
+      scenario: scenario, system: input.system, stores: outcome.stores, events: outcome.captured)
+    // List only the verdicts that the default expectation rejects.
+    let shown = outcome.record.properties.filter {
+      !VerdictExpectation.implicit.isMet(by: $0.result)
+    }
+    let expected = shown.map { "\($0.name): \($0.result.verdict.rawValue)" }
+    return comments + document.yaml + "\n" + schedule.text(outcome.performedSteps)
+      + "  - then: stop\n"
+      + (expected.isEmpty ? "" : "\nexpect: {\(expected.joined(separator: ", "))}\n")
+  }
+
+  /// Variants of a path to try, simplest first: without and with duplicated messages, and then both
+  /// with every step at time 0, because the model checker's clock stays at 0.
+  private static func replayVariants(of steps: [Schedule.Step]) -> [[Schedule.Step]] {
+    let timed = [steps.map { $0.with { $0.keepsCopy = false } }, steps]
+    return timed + timed.map { steps in steps.map { $0.with { $0.at = .zero } } }
+  }
+
+  /// Calls `make` for one seed after another, and returns its first result.
+  private func firstResult(
+    for steps: [Schedule.Step],
+    _ make: (_ seed: UInt64, _ crypto: CryptoMode?, ScenarioDocument) -> String?
+  ) -> String? {
+    var trials = ([scenarioCase.scenario.seeds.first] + (1...Self.maxSeeds)).map {
+      (seed: $0, crypto: input.crypto)
+    }
+    // Injected messages may contain signatures made with the model checker's keys.
+    if Schedule(steps).injectsMessages || steps.contains(where: { $0.inputKey != nil }) {
+      trials.insert((CheckOutcome.seed, .ideal), at: 1)
+    }
+    for (seed, crypto) in trials where !Interrupt.isRequested {
+      // The document contains drawn values, so it depends on the seed.
+      guard let document = try? scenarioCase.applyingDraws(seed: seed, listsSettings: true).document
+      else {
+        continue
+      }
+      var scripted = scripted(document)
+      if let crypto { scripted.set("crypto", crypto.rawValue) }
+      if let text = make(seed, crypto, scripted) { return text }
+    }
+    return nil
+  }
+
+  /// Removes the fields that a schedule replaces. Byzantine nodes become silent, so that they send
+  /// only the messages that the schedule injects.
+  private func scripted(_ document: ScenarioDocument) -> ScenarioDocument {
+    var document = document
+    for field in ["expect", "check", "canary", "draw", "schedule"] { document.remove(field) }
+    // A search has no send queues that a crash could empty.
+    for field in ["bandwidth", "regions.bandwidth"]
+      + document.keys("links").map({ "links.\($0).bandwidth" })
+    {
+      document.remove(field)
+    }
+    let coalition = scenarioCase.scenario.check?.byzantine.nodes ?? NodeSet()
+    if !coalition.isEmpty {
+      let names = coalition.map(scenarioCase.scenario.name).joined(separator: ", ")
+      document.set("byzantine", "[{nodes: [\(names)], behaviours: [silent]}]")
+      if coalition.count > scenarioCase.scenario.cluster.faults,
+        !scenarioCase.scenario.cluster.isUnsafe
+      {
+        document.set("unsafe", "true")
+      }
+    }
+    return document
+  }
+}
+
+extension Schedule.Step {
+  fileprivate func with(_ change: (inout Schedule.Step) -> Void) -> Schedule.Step {
+    var step = self
+    change(&step)
+    return step
+  }
+}

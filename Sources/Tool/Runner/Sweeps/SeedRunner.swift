@@ -1,0 +1,102 @@
+import Cryptography
+import Determinism
+package import Diagnostics
+package import Faults
+import Host
+import Outcomes
+package import Registration
+package import Scenarios
+import Simulation
+
+/// Runs single seeds of a case, after applying the scenario's `draw:` values.
+package struct SeedRunner: Sendable {
+  let system: SystemEntry
+  let scenarioCase: ScenarioCase
+  /// The replay command without `--seed`.
+  private let replay: String
+
+  package init(system: SystemEntry, scenarioCase: ScenarioCase, replay: String) {
+    (self.system, self.scenarioCase, self.replay) = (system, scenarioCase, replay)
+  }
+
+  /// Runs a seed; returns nil if it is known to trap.
+  ///
+  /// - Parameter labelSuffix: Distinguishes the trap labels of different requests for one seed.
+  package func outcome(of request: RunRequest, labelSuffix: String = "") throws(SeedFailure)
+    -> RunOutcome?
+  {
+    try Traps.unlessTrapped("\(replay) --seed \(request.seed)\(labelSuffix)") {
+      Result { () throws(SeedFailure) in try drawAndRun(request) }
+    }?.get()
+  }
+
+  /// Repeats a run that trapped, to find the event that the node was handling.
+  func locateTrap(seed: UInt64, crypto: CryptoMode) -> Trap {
+    let bytes = Traps.lastRecord { record in
+      var request = RunRequest(seed: seed, crypto: crypto, captured: 1..<UInt64.max)
+      request.onEvent = { record($0.canonicalBytes) }
+      _ = try? drawAndRun(request)
+    }
+    return Trap(seed: seed, event: try? TraceEntry(canonicalBytes: bytes ?? []))
+  }
+
+  private func drawAndRun(_ request: RunRequest) throws(SeedFailure) -> RunOutcome {
+    let drawn: DrawnCase
+    var outcome: RunOutcome
+    do { drawn = try scenarioCase.applyingDraws(seed: request.seed) } catch {
+      throw .draw(error.diagnostics)
+    }
+    do { outcome = try system.run(drawn.scenario, request) } catch { throw .step(error) }
+    outcome.record.drawn = drawn.drawn.map { ScenarioValue(path: $0.name, value: $0.value) }
+    if let phase = drawn.scenario.liveness, phase.isDeadlineComputed {
+      outcome.record.computed = [ScenarioValue(path: "liveness.within", value: phase.withinText)]
+    }
+    return outcome
+  }
+}
+
+/// An error that prevents one seed from running to its end.
+package enum SeedFailure: Error {
+  /// The drawn values give an invalid scenario.
+  case draw([Diagnostic])
+  /// A step of the schedule cannot be followed.
+  case step(ScheduleError)
+}
+
+extension LoadedScenario {
+  /// Runs one seed of a case.
+  package func run(
+    _ scenarioCase: ScenarioCase, seed: UInt64, captured: Range<UInt64> = 0..<0,
+    until: UInt64? = nil
+  ) throws(RunFailure) -> RunOutcome {
+    var request = RunRequest(
+      seed: seed, crypto: cryptoMode(of: scenarioCase.scenario), captured: captured)
+    request.until = until
+    request.isJournalled = captured.lowerBound == 1
+    return try run(scenarioCase, request)
+  }
+
+  package func run(_ scenarioCase: ScenarioCase, _ request: RunRequest) throws(RunFailure)
+    -> RunOutcome
+  {
+    let run = makeSeedRunner(scenarioCase)
+    let parts: [Any?] = [
+      request.crypto, request.captured, request.until, request.property, request.keptEvents?.count,
+    ]
+    let suffix = "  # " + parts.map { "\($0 ?? "-")" }.joined(separator: " ")
+    Traps.probe { _ in _ = try? run.outcome(of: request, labelSuffix: suffix) }
+    do throws(SeedFailure) {
+      if let outcome = try run.outcome(of: request, labelSuffix: suffix) { return outcome }
+    } catch {
+      throw .seed(scenarioCase, path: path, error)
+    }
+    var trap = run.locateTrap(seed: request.seed, crypto: request.crypto)
+    trap.replay = replayLine(scenarioCase, seed: request.seed)
+    throw .trap(trap)
+  }
+
+  package func makeSeedRunner(_ scenarioCase: ScenarioCase) -> SeedRunner {
+    SeedRunner(
+      system: system, scenarioCase: scenarioCase, replay: replayLine(scenarioCase, seed: nil))
+  }
+}
