@@ -139,11 +139,11 @@ struct ContextTests {
 
   @Test("A step's cost is its work plus its cryptography, and resets for the next step")
   func cost() throws {
-    let costs = try CostModel([
+    let model = try CostModel([
       (name: "sign", cost: Ticks(64)), (name: "verify.a", cost: Ticks(100)),
       (name: "hash", cost: Ticks(3)), (name: "work.fan", cost: Ticks(10)),
     ])
-    let box = ContextBox(costs: costs)
+    let box = ContextBox(costs: model)
     let key = box.cryptographer.makeKey(role: "bell", index: 0)
     let owner = box.cryptographer.publicKey(of: key)
     box.context.beginStep(as: NodeID(0), at: .zero, key: key, nextTicket: 0)
