@@ -1,5 +1,4 @@
 import CSodium
-public import Determinism
 
 /// An incremental BLAKE2b-256 hash.
 ///
@@ -37,29 +36,15 @@ public struct BLAKE2bStream: ~Copyable {
     unsafe bytes.withUnsafeBytes { unsafe update($0) }
   }
 
-  public mutating func update(_ writer: borrowing CanonicalWriter) {
-    // The pointer does not outlive the call.
-    unsafe writer.withUnsafeBytes { unsafe update($0) }
-  }
-
   /// The digest of the bytes so far. The stream remains usable.
   public mutating func snapshot() -> Digest {
     // Finalising destroys a state, so finalise a copy. Both states are within the allocation.
     let copy = unsafe state + stateSize
     unsafe copy.copyMemory(from: state, byteCount: stateSize)
-    return unsafe Self.finalise(copy)
-  }
-
-  public consuming func finish() -> Digest {
-    // This method consumes the stream, so the finalised state is never used again.
-    unsafe Self.finalise(state)
-  }
-
-  private static func finalise(_ state: UnsafeMutableRawPointer) -> Digest {
     // `digest` has room for 32 bytes, the output length set in `init`.
-    unsafe Digest(
+    return unsafe Digest(
       Bytes32 { digest in
-        _ = unsafe crypto_generichash_final(OpaquePointer(state), digest, Bytes32.count)
+        _ = unsafe crypto_generichash_final(OpaquePointer(copy), digest, Bytes32.count)
       })
   }
 }

@@ -46,7 +46,7 @@ public struct Bytes32: Hashable, Comparable, Canonical {
   }
 
   /// The bytes as 64 lower-case hexadecimal digits.
-  public var hex: String { hexText(bytes) }
+  public var hex: String { hexadecimalText(bytes) }
 
   @inlinable
   public static func < (left: Self, right: Self) -> Bool {
@@ -92,7 +92,7 @@ public struct Bytes32: Hashable, Comparable, Canonical {
 }
 
 /// Formats bytes as lower-case hexadecimal.
-func hexText(_ bytes: [UInt8]) -> String {
+package func hexadecimalText(_ bytes: [UInt8]) -> String {
   let digits = Array("0123456789abcdef".utf8)
   var text: [UInt8] = []
   for byte in bytes { text += [digits[Int(byte >> 4)], digits[Int(byte & 15)]] }

@@ -20,7 +20,7 @@ public struct CostModel: Hashable, Sendable {
   @frozen
   public struct Entry: Hashable, Sendable {
     public let operation: Operation
-    /// Nil for the operation's default cost.
+    /// The message type that this cost applies to; nil for the operation's default cost.
     public let tag: Tag?
     public var cost: Ticks
   }

@@ -38,12 +38,12 @@ public struct DomainSeparator: Hashable, Sendable {
   @inlinable
   public func hash(
     _ body: some Canonical, _ tag: Tag, scratch writer: inout CanonicalWriter,
-    _ memo: HashCache? = nil
+    _ cache: HashCache? = nil
   ) -> Digest {
     writer.reset()
     writePrefix(tag, into: &writer)
     body.encode(into: &writer)
-    return if let memo { memo.sha256(writer) } else { Hashing.sha256(writer) }
+    return if let cache { cache.sha256(writer) } else { Hashing.sha256(writer) }
   }
 
   /// The domain-separated SHA-256 of `body`.

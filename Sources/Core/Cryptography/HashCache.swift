@@ -27,13 +27,13 @@ public final class HashCache {
     // The pointer does not outlive the call.
     unsafe writer.withUnsafeBytes { unsafe fingerprint.absorb($0) }
     let (high, low) = fingerprint.words
-    let slot = Int(truncatingIfNeeded: low) & (Self.size - 1)
+    let index = Int(truncatingIfNeeded: low) & (Self.size - 1)
     // An all-zero fingerprint marks an empty entry.
-    if entries[slot].high == high, entries[slot].low == low, high | low != 0 {
-      return entries[slot].digest
+    if entries[index].high == high, entries[index].low == low, high | low != 0 {
+      return entries[index].digest
     }
     let digest = Hashing.sha256(writer)
-    entries[slot] = CacheEntry(high: high, low: low, digest: digest)
+    entries[index] = CacheEntry(high: high, low: low, digest: digest)
     return digest
   }
 }
@@ -43,7 +43,7 @@ extension HashCache: Sendable {}
 
 extension Hashing {
   /// The SHA-256 of the writer's bytes, through the cache if there is one.
-  static func sha256(_ writer: borrowing CanonicalWriter, _ memo: HashCache?) -> Digest {
-    if let memo { memo.sha256(writer) } else { sha256(writer) }
+  static func sha256(_ writer: borrowing CanonicalWriter, _ cache: HashCache?) -> Digest {
+    if let cache { cache.sha256(writer) } else { sha256(writer) }
   }
 }

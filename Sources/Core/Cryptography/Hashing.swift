@@ -29,23 +29,12 @@ public enum Hashing {
   ///
   /// - Source: Saarinen and Aumasson, *The BLAKE2 Cryptographic Hash* (RFC 7693).
   public static func blake2b(_ bytes: [UInt8]) -> Digest {
-    // The pointer does not outlive the call.
-    unsafe bytes.withUnsafeBytes { unsafe blake2b($0) }
-  }
-
-  public static func blake2b(_ bytes: UnsafeRawBufferPointer) -> Digest {
     Sodium.ensureInitialised()
     // `digest` has room for 32 bytes. libsodium accepts a null pointer for an empty message.
     return unsafe Digest(
       Bytes32 { digest in
-        _ = unsafe crypto_generichash(
-          digest, Bytes32.count, bytes.baseAddress?.assumingMemoryBound(to: UInt8.self),
-          UInt64(bytes.count), nil, 0)
+        _ = unsafe crypto_generichash(digest, Bytes32.count, bytes, UInt64(bytes.count), nil, 0)
       })
   }
 
-  public static func blake2b(_ writer: borrowing CanonicalWriter) -> Digest {
-    // The pointer does not outlive the call.
-    unsafe writer.withUnsafeBytes { unsafe blake2b($0) }
-  }
 }

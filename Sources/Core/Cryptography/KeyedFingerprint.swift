@@ -72,7 +72,7 @@ struct KeyedFingerprint: Hashable, Sendable {
     unsafe bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self).littleEndian
   }
 
-  /// The final hash. Each word depends on both lanes.
+  /// The final 128-bit hash, as two words. Each word mixes both halves of the state.
   @inlinable
   @inline(__always)
   var words: (UInt64, UInt64) {

@@ -6,7 +6,7 @@ public import Determinism
 public struct MerkleAccumulator: Hashable, Canonical {
   /// The number of leaves.
   public private(set) var count: UInt64 = 0
-  /// The roots of the perfect trees, the largest first: one for each bit of ``count`` that is set.
+  /// The roots of the perfect subtrees, largest first. Each set bit of ``count`` has one subtree.
   private var peaks: [Digest] = []
 
   public init() {}

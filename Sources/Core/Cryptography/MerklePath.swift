@@ -20,11 +20,11 @@ public struct MerklePath: Hashable, Canonical {
   /// The root does not commit to the number of leaves, so take `count` from signed data. Passing
   /// the path's own ``count`` proves membership, but not the index.
   public func verify(
-    _ digest: Digest, root: Digest, count: Int, _ memo: HashCache? = nil
+    _ digest: Digest, root: Digest, count: Int, _ cache: HashCache? = nil
   ) -> Bool {
     guard Int(self.count) == count, index < self.count else { return false }
     var scratch = CanonicalWriter()
-    var hash = MerkleTree.leafHash(digest, &scratch, memo)
+    var hash = MerkleTree.leafHash(digest, &scratch, cache)
     var rest = siblings[...]
     var (position, width) = (index, self.count)
     while width > 1 {
@@ -32,8 +32,8 @@ public struct MerklePath: Hashable, Canonical {
         guard let sibling = rest.popFirst() else { return false }
         hash =
           position & 1 == 0
-          ? MerkleTree.innerNodeHash(hash, sibling, &scratch, memo)
-          : MerkleTree.innerNodeHash(sibling, hash, &scratch, memo)
+          ? MerkleTree.innerNodeHash(hash, sibling, &scratch, cache)
+          : MerkleTree.innerNodeHash(sibling, hash, &scratch, cache)
       }
       position /= 2
       width = width / 2 + width % 2

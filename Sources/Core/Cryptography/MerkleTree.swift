@@ -14,17 +14,17 @@ public struct MerkleTree: Hashable, Sendable {
   private let levels: [[Digest]]
 
   /// Builds the tree. `domain` is used only for the root of an empty list.
-  public init(of digests: [Digest], in domain: DomainSeparator, _ memo: HashCache? = nil) {
+  public init(of digests: [Digest], in domain: DomainSeparator, _ cache: HashCache? = nil) {
     var scratch = CanonicalWriter()
     var levels: [[Digest]] = []
-    var level = digests.map { Self.leafHash($0, &scratch, memo) }
+    var level = digests.map { Self.leafHash($0, &scratch, cache) }
     while !level.isEmpty {
       levels.append(level)
       if level.count == 1 { break }
       let lower = level
       level = stride(from: 0, to: lower.count, by: 2).map {
         $0 + 1 < lower.count
-          ? Self.innerNodeHash(lower[$0], lower[$0 + 1], &scratch, memo) : lower[$0]
+          ? Self.innerNodeHash(lower[$0], lower[$0 + 1], &scratch, cache) : lower[$0]
       }
     }
     self.levels = levels
@@ -50,22 +50,22 @@ public struct MerkleTree: Hashable, Sendable {
 
   /// SHA-256(0x00 ‖ digest).
   public static func leafHash(
-    _ digest: Digest, _ scratch: inout CanonicalWriter, _ memo: HashCache? = nil
+    _ digest: Digest, _ scratch: inout CanonicalWriter, _ cache: HashCache? = nil
   ) -> Digest {
     scratch.reset()
     scratch.put(UInt8(0))
     scratch.encode(digest)
-    return Hashing.sha256(scratch, memo)
+    return Hashing.sha256(scratch, cache)
   }
 
   /// SHA-256(0x01 ‖ left ‖ right).
   public static func innerNodeHash(
-    _ left: Digest, _ right: Digest, _ scratch: inout CanonicalWriter, _ memo: HashCache? = nil
+    _ left: Digest, _ right: Digest, _ scratch: inout CanonicalWriter, _ cache: HashCache? = nil
   ) -> Digest {
     scratch.reset()
     scratch.put(UInt8(1))
     scratch.encode(left)
     scratch.encode(right)
-    return Hashing.sha256(scratch, memo)
+    return Hashing.sha256(scratch, cache)
   }
 }

@@ -1,6 +1,6 @@
-/// A handle to a private key, which stays inside its ``Cryptographer``.
+/// A handle to a private key, which stays inside its ``CryptoProvider``.
 ///
-/// Only ``Cryptographer/makeKey(role:index:)`` creates handles, so a node can sign only with the
+/// Only ``CryptoProvider/makeKey(role:index:)`` creates handles, so a node can sign only with the
 /// keys that it was given.
 @frozen
 public struct SigningKey: Hashable, Sendable {

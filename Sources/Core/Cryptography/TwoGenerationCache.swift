@@ -11,30 +11,30 @@ struct TwoGenerationCache<Value> {
 
   /// An insert-only hash table with linear probing, at most half full.
   private struct Generation {
-    var slots: [Entry?] = Array(repeating: nil, count: 64)
+    var buckets: [Entry?] = Array(repeating: nil, count: 64)
     var count = 0
 
-    func findSlot(_ high: UInt64, _ low: UInt64) -> Int {
-      let mask = slots.count - 1
+    func findBucket(_ high: UInt64, _ low: UInt64) -> Int {
+      let mask = buckets.count - 1
       var position = Int(truncatingIfNeeded: low) & mask
-      while let entry = slots[position], entry.high != high || entry.low != low {
+      while let entry = buckets[position], entry.high != high || entry.low != low {
         position = (position + 1) & mask
       }
       return position
     }
 
     mutating func insert(_ entry: Entry) {
-      if 2 * (count + 1) > slots.count { grow() }
-      let position = findSlot(entry.high, entry.low)
-      if slots[position] == nil { count += 1 }
-      slots[position] = entry
+      if 2 * (count + 1) > buckets.count { grow() }
+      let position = findBucket(entry.high, entry.low)
+      if buckets[position] == nil { count += 1 }
+      buckets[position] = entry
     }
 
     private mutating func grow() {
-      let entries = slots
-      slots = Array(repeating: nil, count: 2 * entries.count)
+      let entries = buckets
+      buckets = Array(repeating: nil, count: 2 * entries.count)
       for case .some(let entry) in entries {
-        slots[findSlot(entry.high, entry.low)] = entry
+        buckets[findBucket(entry.high, entry.low)] = entry
       }
     }
   }
@@ -47,7 +47,7 @@ struct TwoGenerationCache<Value> {
 
   /// - Parameter limit: The capacity of one generation, at least 1.
   init(limit: Int) {
-    precondition(limit > 0, "a memo of \(limit) entries")
+    precondition(limit > 0, "a cache of \(limit) entries")
     self.limit = limit
   }
 
@@ -56,8 +56,8 @@ struct TwoGenerationCache<Value> {
 
   /// Returns the cached value, and promotes it to the young generation.
   mutating func find(_ key: (high: UInt64, low: UInt64)) -> Value? {
-    if let entry = young.slots[young.findSlot(key.high, key.low)] { return entry.value }
-    guard let entry = old.slots[old.findSlot(key.high, key.low)] else { return nil }
+    if let entry = young.buckets[young.findBucket(key.high, key.low)] { return entry.value }
+    guard let entry = old.buckets[old.findBucket(key.high, key.low)] else { return nil }
     insert(key, entry.value)
     return entry.value
   }

@@ -1,7 +1,7 @@
 public import Determinism
 
-/// An effect that only a Byzantine node has. Its wrapper reports it, so that the engine can mark
-/// forged messages and count faults.
+/// A record of a Byzantine node's misbehaviour. The engine uses it to mark forged messages and to
+/// count faults.
 public enum ByzantineEffect<S: System> {
   /// Sends a message that the honest node would not have sent, or not at this time.
   ///
@@ -11,7 +11,7 @@ public enum ByzantineEffect<S: System> {
   case withheld(from: NodeSet, by: BehaviourSet)
   /// The node tampered with its own state.
   case tampered(by: BehaviourSet)
-  /// A behaviour tried to act, without effect.
+  /// A Byzantine behaviour was triggered, but changed no message and no state.
   case noEffect(by: BehaviourSet)
 }
 

@@ -23,12 +23,12 @@ extension Context {
     grants.append(KeyGrant(holder: holder, owner: owner, key: key))
   }
 
-  /// The number of alternatives in each call of ``choose(_:)``. Empty unless choices are scripted.
+  /// The number of options in each call of ``choose(_:)`` so far. Empty if choices are random.
   public var alternatives: [Int] {
     if case .scripted(_, let alternatives) = choices { alternatives } else { [] }
   }
 
-  /// The ticket number of the node's next write.
+  /// The sequence number of the node's next write to a store.
   @inlinable
   public var nextTicketNumber: UInt32 { nextTicket }
 
@@ -38,7 +38,7 @@ extension Context {
   @inlinable
   @inline(__always)
   public mutating func takeEffect(at position: Int) -> Effect<S> {
-    // The engine takes each initialised position once.
+    // The engine moves each initialised element out exactly once.
     unsafe (buffer + position).move()
   }
 

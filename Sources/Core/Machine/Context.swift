@@ -113,7 +113,7 @@ public struct Context<S: System>: ~Copyable {
     return ticket
   }
 
-  /// Deletes a store's records up to and including a ticket. A restart no longer returns them.
+  /// Deletes a store's records up to and including the write that `ticket` identifies.
   ///
   /// Use it to truncate a log once a checkpoint is durable. It takes no time and is not
   /// acknowledged. A pending write is still acknowledged, but not kept. Records from before a
@@ -185,29 +185,9 @@ public struct Context<S: System>: ~Copyable {
     (0..<effectCount).map { unsafe buffer[$0] }
   }
 
-  /// Edits the effects of a wrapped node in place.
-  ///
-  /// - Parameters:
-  ///   - mark: The value of ``count`` before the wrapped node's step.
-  ///   - edit: Changes an effect. Returns false to remove it.
-  @inlinable
-  public mutating func rewriteEffects(since mark: Int, _ edit: (inout Effect<S>) -> Bool) {
-    var kept = mark
-    for index in mark..<effectCount {
-      // Both positions are below `count`, hence initialised.
-      if unsafe edit(&buffer[index]) {
-        if kept != index { unsafe swap(&buffer[kept], &buffer[index]) }
-        kept += 1
-      }
-    }
-    // The effects from `kept` on were dropped, and are initialised.
-    unsafe (buffer + kept).deinitialize(count: effectCount - kept)
-    effectCount = kept
-  }
-
   /// Removes and returns the effects from index `mark` on. ``perform(_:)`` puts an effect back.
   public mutating func removeEffects(since mark: Int) -> [Effect<S>] {
-    // Positions from the mark up to `count` are initialised; all of them move out.
+    // The elements from `mark` on are initialised, and each is moved out once.
     let withdrawn = (mark..<effectCount).map { unsafe (buffer + $0).move() }
     effectCount = mark
     return withdrawn

@@ -11,8 +11,8 @@ public import Determinism
 public macro Canonical(simplifying: Bool = false) =
   #externalMacro(module: "DerivingMacros", type: "CanonicalMacro")
 
-/// Marks a property that ``Canonical()`` omits when the model checker does not need it to
-/// distinguish states.
+/// Marks a property that ``Canonical(simplifying:)`` omits when the model checker does not need it
+/// to distinguish states.
 @attached(peer)
 public macro Omissible(_ condition: OmittedState) =
   #externalMacro(module: "DerivingMacros", type: "OmissibleMacro")

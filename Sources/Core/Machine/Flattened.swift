@@ -12,7 +12,7 @@
 public macro Flattened(_ order: String...) =
   #externalMacro(module: "DerivingMacros", type: "FlattenedMacro")
 
-/// Maps the labels of several enumerations to one numbering, for ``Flattened(_:)``.
+/// Numbers the cases of several enums in one sequence, for the ``Flattened(_:)`` macro.
 public struct FlatLabels: Sendable {
   public let names: [String]
   @usableFromInline let labelsByGroup: [[UInt8]]
@@ -28,7 +28,8 @@ public struct FlatLabels: Sendable {
     labelsByGroup = groups.map { $0.compactMap(names.firstIndex).map { UInt8($0) } }
   }
 
-  /// The labels of a case's payload. A macro's extension cannot always name the payload's type.
+  /// Returns the case names of a nested enum. Its type is inferred from the outer case, because
+  /// macro-generated code cannot always name it.
   public static func names<Inner: Labelled, Outer>(inCase _: (Inner) -> Outer) -> [String] {
     Inner.labels
   }
@@ -36,7 +37,8 @@ public struct FlatLabels: Sendable {
   @inlinable
   public subscript(group: Int, innerLabel: UInt8) -> UInt8 { labelsByGroup[group][Int(innerLabel)] }
 
-  /// Returns the group of the next tag, and leaves the inner tag in its place for decoding.
+  /// Reads a tag byte, and returns the index of the nested enum that it belongs to. Pushes back
+  /// that enum's own tag, so that its decoder can continue.
   public func readGroup(from reader: inout CanonicalReader) throws(CanonicalError) -> Int {
     let tag = try reader.take(UInt8.self)
     for (group, labels) in labelsByGroup.enumerated() {

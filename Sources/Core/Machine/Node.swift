@@ -38,7 +38,7 @@ public enum Effect<S: System> {
   case cancelTimer(S.Timer)
   /// Writes a record to one of the node's own stores.
   case write(S.Record, to: StoreID, ticket: Ticket)
-  /// Deletes a store's records up to and including a ticket.
+  /// Deletes a store's records up to and including the write that the ticket identifies.
   case deleteRecords(upTo: Ticket, in: StoreID)
   /// Emits a fact for the properties to check.
   case observe(S.Fact, FactChange)
@@ -63,7 +63,7 @@ public struct StoreID: Hashable, Canonical {
   public init(_ index: UInt8) { self.index = index }
 }
 
-/// Identifies a write. A node never gets the same ticket twice.
+/// The ID of a write to a store, which its acknowledgement repeats. A node never reuses an ID.
 @frozen
 @Canonical
 public struct Ticket: Hashable, Comparable, Canonical {

@@ -10,7 +10,7 @@ public protocol System: Sendable {
   associatedtype Timer: Labelled = Unused
   /// The records that nodes write to their durable stores.
   associatedtype Record: Labelled = Unused
-  /// The events that nodes emit and properties check, such as `bound(r, s, q, h)`.
+  /// The events that nodes emit and properties check, such as "replica r committed batch b".
   associatedtype Fact: Labelled
 
   /// The stages of a client's request, in order, such as `visible` and `final`.
@@ -18,10 +18,10 @@ public protocol System: Sendable {
   /// The phases of a request's latency breakdown. The first ends when the request's slot is
   /// proposed, and the last when the request completes. See ``Metric/phase(_:slot:)``.
   static var phases: [String] { get }
-  /// The name under which reports show the time from proposing a slot to deciding it; nil to omit
-  /// it. Nodes report both ends, by ``Metric/phase(_:slot:)`` and ``Metric/decided(slot:)``.
+  /// The name of the consensus latency (from proposal to decision) in reports; nil to omit it.
+  /// Nodes report the two times by ``Metric/phase(_:slot:)`` and ``Metric/decided(slot:)``.
   static var decisionStage: String? { get }
-  /// Maps a fact to the progress of a request, for throughput and latency statistics.
+  /// Returns the request progress that a fact stands for, if any, for latency statistics.
   static func milestone(of fact: Fact) -> RequestMilestone?
   /// Returns facts about a node's durable records. The engine emits them when the node restarts.
   ///
@@ -108,10 +108,10 @@ public enum Metric: Equatable, Sendable {
   case refused(String)
   /// A named resource, such as `window`, became saturated (true) or available again (false).
   case saturated(String, Bool)
-  /// A slot completed a phase, given as an index into ``System/phases``.
+  /// The consensus instance `slot` completed a phase, given as an index into ``System/phases``.
   case phase(UInt8, slot: UInt64)
   /// The node has decided a slot.
   case decided(slot: UInt64)
-  /// A request has reached a milestone. Use this in place of a fact that no property needs.
+  /// A request made progress, such as being sent or answered. Properties do not see this event.
   case milestone(RequestMilestone, slot: UInt64 = 0)
 }

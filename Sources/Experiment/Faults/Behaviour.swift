@@ -23,8 +23,9 @@ public struct Behaviour<N: Forging>: Canonical {
     case censor(NodeSet)
     /// Runs a protocol-specific attack.
     case forge(N.Forgery)
-    /// Sends each receiver a random version of a message, or all versions. The versions are the
-    /// node's signable messages with the same type, view and slot.
+    /// Sends conflicting versions of a message: each receiver gets a random version, or all of
+    /// them. The versions are all messages that the node can sign with the same type, view and
+    /// slot.
     case equivocate
   }
 
@@ -36,8 +37,8 @@ public struct Behaviour<N: Forging>: Canonical {
   /// The time at which the behaviour ends, on the node's clock.
   public let until: Ticks
 
-  public init(_ act: Attack, number: BehaviourSet, from: Ticks = .zero, until: Ticks = .never) {
-    self.attack = act
+  public init(_ attack: Attack, number: BehaviourSet, from: Ticks = .zero, until: Ticks = .never) {
+    self.attack = attack
     self.number = number
     self.from = from
     self.until = until
@@ -89,41 +90,40 @@ public struct Behaviour<N: Forging>: Canonical {
     switch attack {
     case .silent(let nodes):
       let me = context.me
-      output.rewrite { departure, output in
-        var lost = departure.receivers.intersection(nodes)
+      output.rewrite { outgoing, output in
+        var lost = outgoing.receivers.intersection(nodes)
         lost.remove(me)
         output.recordWithheld(from: lost)
-        return [departure.withReceivers(departure.receivers.subtracting(lost))]
+        return [outgoing.withReceivers(outgoing.receivers.subtracting(lost))]
       }
     case .delay(let nodes, let delay):
-      let number = number
-      output.rewrite { departure, _ in
-        let late = departure.receivers.intersection(nodes)
+      output.rewrite { outgoing, output in
+        let late = outgoing.receivers.intersection(nodes)
         return [
-          departure.withReceivers(departure.receivers.subtracting(late)),
-          departure.withReceivers(late).delayed(by: delay, number),
+          outgoing.withReceivers(outgoing.receivers.subtracting(late)),
+          output.delay(outgoing.withReceivers(late), by: delay),
         ]
       }
     case .replay(var replay):
       replay.rewrite(&output, &context)
       attack = .replay(replay)
     case .badSignature(let others):
-      output.rewrite { departure, output in
+      output.rewrite { outgoing, output in
         var forged = others.flatMap { other in
-          node.impersonations(of: departure.message, as: other).map { output.forge(departure, $0) }
+          node.impersonations(of: outgoing.message, as: other).map { output.forge(outgoing, $0) }
         }
-        if let broken = N.withBrokenSignature(departure.message) {
-          if others.isEmpty { return [output.forge(departure, broken)] }
+        if let broken = N.withBrokenSignature(outgoing.message) {
+          if others.isEmpty { return [output.forge(outgoing, broken)] }
         } else if forged.isEmpty {
           output.recordNoEffect()
         }
-        forged.insert(departure, at: 0)
+        forged.insert(outgoing, at: 0)
         return forged
       }
     case .censor(let nodes):
-      output.rewrite { departure, output in
-        guard node.carriesRequest(departure.message, of: nodes) else { return [departure] }
-        output.recordWithheld(from: departure.receivers)
+      output.rewrite { outgoing, output in
+        guard node.carriesRequest(outgoing.message, of: nodes) else { return [outgoing] }
+        output.recordWithheld(from: outgoing.receivers)
         return []
       }
     case .forge(var forgery):
@@ -138,22 +138,22 @@ public struct Behaviour<N: Forging>: Canonical {
   private func equivocate(
     _ output: inout InterceptedEffects<N.S>, at node: N, _ context: inout Context<N.S>
   ) {
-    output.rewrite { departure, output in
-      let honest = departure.message
+    output.rewrite { outgoing, output in
+      let honest = outgoing.message
       let versions = node.signableMessages(given: [], &context).filter {
         ($0.label, $0.view, $0.slot) == (honest.label, honest.view, honest.slot)
           && $0.conflictKey == honest.conflictKey
       }
       guard versions.count > 1 else {
         output.recordNoEffect()
-        return [departure]
+        return [outgoing]
       }
-      return departure.receivers.flatMap { receiver in
+      return outgoing.receivers.flatMap { receiver in
         let pick = context.choose(versions.count + 1)
         return (pick < versions.count ? [versions[pick]] : versions).map {
           $0 == honest
-            ? departure.withReceivers([receiver])
-            : output.forge(departure.withReceivers([receiver]), $0)
+            ? outgoing.withReceivers([receiver])
+            : output.forge(outgoing.withReceivers([receiver]), $0)
         }
       }
     }

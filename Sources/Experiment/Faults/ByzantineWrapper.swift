@@ -39,17 +39,18 @@ public struct ByzantineWrapper<N: Forging>: Node {
   mutating func stepWithBehaviours(_ input: Input<N.S>, _ context: inout Context<N.S>) {
     let now = context.now
     let active = behaviours.indices.filter { behaviours[$0].isActive(at: now) }
-    var taken = input
+    var filteredInput = input
     var before = InterceptedEffects<N.S>([])
-    var isTaken = true
-    for position in active where isTaken {
-      isTaken = behaviours[position].allowsInput(&taken, at: node, &before, &context)
+    var isAllowed = true
+    for position in active where isAllowed {
+      isAllowed = behaviours[position].allowsInput(&filteredInput, at: node, &before, &context)
     }
     let mark = context.count
-    if isTaken { node.step(taken, &context) }
+    if isAllowed { node.step(filteredInput, &context) }
     var output = InterceptedEffects(context.removeEffects(since: mark))
     for position in active {
-      behaviours[position].rewrite(&output, after: taken, at: node, among: colluders, &context)
+      behaviours[position].rewrite(
+        &output, after: filteredInput, at: node, among: colluders, &context)
     }
     for effect in before.effects { context.perform(effect) }
     for effect in output.effects { context.perform(effect) }

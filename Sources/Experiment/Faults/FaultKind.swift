@@ -5,34 +5,16 @@ public enum FaultKind: UInt8, CaseIterable, Sendable {
   case clock
 
   /// The name in reports and scenario files.
-  public var name: String {
-    switch self {
-    case .drop: "drop"
-    case .duplicate: "duplicate"
-    case .reorder: "reorder"
-    case .corrupt: "corrupt"
-    case .partition: "partition"
-    case .crash: "crash"
-    case .restart: "restart"
-    case .pause: "pause"
-    case .twin: "twin"
-    case .storeDelay: "storeDelay"
-    case .storeUnavailable: "storeUnavailable"
-    case .ackBeforeDurable: "ackBeforeDurable"
-    case .torn: "torn"
-    case .truncateTail: "truncateTail"
-    case .rollback: "rollback"
-    case .bitRot: "bitRot"
-    case .clock: "clock"
-    }
-  }
+  public var name: String { Self.names[Int(rawValue)] }
+
+  private static let names = allCases.map { "\($0)" }
 }
 
 /// How often one kind of fault was requested, injected and effective.
 public struct FaultCount: Equatable, Sendable {
   /// The number of faults that were planned or drawn at random.
   public var requested: UInt64 = 0
-  /// The number of faults that could be applied. A crash of a node that is already down cannot.
+  /// The number of faults that were applied. For example, a crash is skipped if the node is down.
   public var injected: UInt64 = 0
   /// The number of faults that changed a delivery or a state.
   public var effective: UInt64 = 0

@@ -25,7 +25,7 @@ public protocol Forging: Node {
   /// `observed` holds the messages that other nodes send when they start. The node may reuse them.
   func signableMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S.Message]
 
-  /// Messages that need other nodes' signatures, and carry invalid ones instead.
+  /// Returns forged messages that carry invalid signatures in place of other nodes' signatures.
   ///
   /// A node that verifies signatures ignores them, so the adversary may send them without limit.
   func badlySignedMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S.Message]
@@ -65,14 +65,12 @@ public protocol Forging: Node {
 extension Forging {
   public static func withBrokenSignature(_ message: S.Message) -> S.Message? { nil }
   public func impersonations(of message: S.Message, as other: NodeID) -> [S.Message] { [] }
-  public func signableMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S
-    .Message]
-  { [] }
-  public func badlySignedMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S
-    .Message]
-  {
-    []
-  }
+  public func signableMessages(
+    given observed: [S.Message], _ context: inout Context<S>
+  ) -> [S.Message] { [] }
+  public func badlySignedMessages(
+    given observed: [S.Message], _ context: inout Context<S>
+  ) -> [S.Message] { [] }
   public func predictedMessages(_ context: inout Context<S>) -> [S.Message] { [] }
   public var reusesObservedSignatures: Bool { false }
   public func canForge(from message: S.Message) -> Bool { false }
@@ -80,7 +78,7 @@ extension Forging {
     _ message: S.Message, given observed: [S.Message], _ context: inout Context<S>
   ) {}
   public static func certificateKind(of message: S.Message) -> UInt8? { nil }
-  /// By default, a schedule can inject only the node's signable messages.
+  /// By default, a scripted attack can send only the messages that `signableMessages` returns.
   public func signedForInjection(_ message: S.Message, _ context: inout Context<S>) -> S.Message? {
     signableMessages(given: [], &context).contains(message) ? message : nil
   }

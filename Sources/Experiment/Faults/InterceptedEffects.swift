@@ -8,7 +8,7 @@ public import Machine
 /// them.
 public struct InterceptedEffects<S: System> {
   public private(set) var effects: [Effect<S>]
-  /// The current behaviour. Changes are attributed to it.
+  /// The Byzantine behaviour that is running. Reports attribute the changes to this behaviour.
   var behaviour = BehaviourSet()
 
   init(_ effects: [Effect<S>]) { self.effects = effects }
@@ -29,24 +29,24 @@ public struct InterceptedEffects<S: System> {
   /// Records that the node tampered with its own state.
   mutating func recordTampering() { effects.append(.byzantine([.tampered(by: behaviour)])) }
 
-  /// Records that the behaviour tried to act, without effect.
+  /// Records that the Byzantine behaviour was triggered, but changed nothing.
   public mutating func recordNoEffect() { effects.append(.byzantine([.noEffect(by: behaviour)])) }
 
   public var outgoingMessages: [OutgoingMessage<S>] { effects.compactMap(OutgoingMessage.init) }
 
-  /// Replaces each outgoing message with what a closure returns.
+  /// Replaces each outgoing message with the messages that `edit` returns.
   ///
   /// The closure must mark its changes: use ``forge(_:_:)`` for a changed message, and
-  /// ``withhold(from:)`` for removed receivers.
+  /// ``recordWithheld(from:)`` for removed receivers.
   public mutating func rewrite(
-    _ edit: (_ departure: OutgoingMessage<S>, _ output: inout InterceptedEffects<S>) ->
+    _ edit: (_ outgoing: OutgoingMessage<S>, _ output: inout InterceptedEffects<S>) ->
       [OutgoingMessage<S>]
   ) {
     var rewritten = InterceptedEffects([])
     rewritten.behaviour = behaviour
     for effect in effects {
-      if let departure = OutgoingMessage(effect) {
-        for changed in edit(departure, &rewritten) where !changed.receivers.isEmpty {
+      if let outgoing = OutgoingMessage(effect) {
+        for changed in edit(outgoing, &rewritten) where !changed.receivers.isEmpty {
           rewritten.effects.append(changed.effect)
         }
       } else {
@@ -61,10 +61,10 @@ public struct InterceptedEffects<S: System> {
 public struct OutgoingMessage<S: System> {
   public var message: S.Message
   public var receivers: NodeSet
-  /// The delay added to the link's own.
-  public var delay: Ticks
+  /// The extra delay, on top of the network delay.
+  public var delay = Ticks.zero
   /// The behaviours that changed the message; empty if it is genuine.
-  public var behaviours: BehaviourSet
+  public var behaviours = BehaviourSet()
   private var isUnicast = false
 
   /// Extracts the message that an effect sends; nil for other effects.
@@ -88,8 +88,6 @@ public struct OutgoingMessage<S: System> {
   private init(_ message: S.Message, to receivers: NodeSet) {
     self.message = message
     self.receivers = receivers
-    delay = .zero
-    behaviours = BehaviourSet()
   }
 
   /// Returns a copy that is addressed to `receivers`.
@@ -97,22 +95,6 @@ public struct OutgoingMessage<S: System> {
     var other = self
     other.receivers = receivers
     other.isUnicast = false
-    return other
-  }
-
-  /// Returns a copy that carries `message` instead, attributed to `behaviour`.
-  func forged(_ message: S.Message, by behaviour: BehaviourSet) -> Self {
-    var other = self
-    other.message = message
-    other.behaviours.formUnion(behaviour)
-    return other
-  }
-
-  /// Returns a copy with an extra delay, attributed to `behaviour`.
-  func delayed(by delay: Ticks, _ behaviour: BehaviourSet) -> Self {
-    var other = self
-    other.delay = self.delay + delay
-    other.behaviours.formUnion(behaviour)
     return other
   }
 
@@ -129,12 +111,18 @@ public struct OutgoingMessage<S: System> {
 
 extension InterceptedEffects {
   /// Returns a forged replacement for an outgoing message, attributed to the current behaviour.
-  public func forge(_ departure: OutgoingMessage<S>, _ message: S.Message) -> OutgoingMessage<S> {
-    departure.forged(message, by: behaviour)
+  public func forge(_ outgoing: OutgoingMessage<S>, _ message: S.Message) -> OutgoingMessage<S> {
+    var forged = outgoing
+    forged.message = message
+    forged.behaviours.formUnion(behaviour)
+    return forged
   }
 
   /// Returns an outgoing message with an extra delay, attributed to the current behaviour.
-  public func delay(_ departure: OutgoingMessage<S>, by delay: Ticks) -> OutgoingMessage<S> {
-    departure.delayed(by: delay, behaviour)
+  public func delay(_ outgoing: OutgoingMessage<S>, by delay: Ticks) -> OutgoingMessage<S> {
+    var delayed = outgoing
+    delayed.delay = outgoing.delay + delay
+    delayed.behaviours.formUnion(behaviour)
+    return delayed
   }
 }

@@ -10,17 +10,17 @@ public struct LinkProfile: Equatable, Sendable {
   /// The probability that a message is lost.
   public var loss: Probability
   /// The probability that a message is duplicated. The copy has an independent delay.
-  public var duplicate: Probability
+  public var duplicate = Probability.never
   /// The probability that a message is delayed by ``reorderBy``, so that later ones overtake it.
-  public var reorder: Probability
+  public var reorder = Probability.never
   /// The extra delay of a reordered message.
-  public var reorderBy: Ticks
+  public var reorderBy = Ticks.zero
   /// The probability that one bit of the encoded message is flipped.
-  public var corrupt: Probability
+  public var corrupt = Probability.never
   /// The link's bandwidth; 0 means unlimited.
-  public var bytesPerSecond: UInt64
+  public var bytesPerSecond: UInt64 = 0
   /// Whether the link is FIFO.
-  public var isOrdered: Bool
+  public var isOrdered = false
   /// Whether only delay, jitter and loss apply, so that the simulator can use its fast path.
   public var allowsFastPath: Bool {
     @inlinable get {
@@ -40,13 +40,6 @@ public struct LinkProfile: Equatable, Sendable {
   public init(delay: Sampler = .instant, loss: Probability = .never) {
     self.delay = delay
     self.loss = loss
-    jitter = nil
-    duplicate = .never
-    reorder = .never
-    reorderBy = .zero
-    corrupt = .never
-    bytesPerSecond = 0
-    isOrdered = false
   }
 }
 

@@ -8,7 +8,7 @@ public import Determinism
 public struct LivenessPhase: Equatable, Sendable {
   /// The quorum of correct replicas that must make progress.
   public var core: NodeSet
-  /// The other nodes that stabilise: the correct clients.
+  /// The correct clients, whose faults also end at GST.
   public var clients: NodeSet
   /// The stabilisation time (GST). A schedule's `heal` step overrides it.
   public var at: Ticks
@@ -25,9 +25,9 @@ public struct LivenessPhase: Equatable, Sendable {
     self.bound = bound
   }
 
-  /// All nodes that stabilise.
+  /// The replicas and clients that are free of faults after GST.
   public var nodes: NodeSet { core.union(clients) }
-  /// Returns the delay bound between the stable nodes, with `time` as GST.
+  /// Returns the bound on message delays between ``nodes``, with `time` as GST.
   public func synchrony(from time: Ticks) -> PartialSynchrony {
     PartialSynchrony(from: time, bound: bound, among: nodes)
   }

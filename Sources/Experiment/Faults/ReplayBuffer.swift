@@ -18,14 +18,14 @@ public struct ReplayBuffer<S: System>: Canonical {
 
   /// Resends a random remembered message to the receivers of the step's first outgoing message.
   mutating func rewrite(_ output: inout InterceptedEffects<S>, _ context: inout Context<S>) {
-    let departures = output.outgoingMessages
-    guard let first = departures.first else { return }
+    let outgoingMessages = output.outgoingMessages
+    guard let first = outgoingMessages.first else { return }
     if remembered.isEmpty {
       output.recordNoEffect()
     } else {
       output.send(remembered[context.choose(remembered.count)], to: first.receivers)
     }
-    for departure in departures { remember(departure.message) }
+    for outgoing in outgoingMessages { remember(outgoing.message) }
   }
 
   public func encode(into writer: inout CanonicalWriter) {

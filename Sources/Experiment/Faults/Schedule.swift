@@ -22,11 +22,11 @@ public struct Schedule: Equatable, Sendable {
     case restart(NodeID)
     /// A Byzantine node sends a message, given by its canonical bytes. It arrives at once.
     case inject(label: UInt8, from: NodeID, to: NodeID, message: [UInt8])
-    /// Starts the liveness phase. Messages in flight between nodes are lost.
+    /// Stabilises the network (GST). Messages in flight between nodes are lost.
     case heal
   }
 
-  /// An action with its time and its message faults.
+  /// One scripted event, with an optional time, duplication or bit flip.
   public struct Step: Equatable, Sendable {
     public var action: Action
     /// The time of the step. Nil means the input's due time, or now if that has passed.
@@ -37,7 +37,8 @@ public struct Schedule: Equatable, Sendable {
     public var keepsCopy = false
     /// The index of the bit to flip in the encoded message.
     public var flippedBit: Int?
-    /// Identifies the input by content. Used in place of `nth` when impossible steps are skipped.
+    /// Identifies the message or timer by content, because its position in the queue can change
+    /// when earlier steps are skipped.
     public var inputKey: InputKey?
 
     public init(
@@ -55,7 +56,8 @@ public struct Schedule: Equatable, Sendable {
     public var slot: UInt64
     /// The fingerprint of the encoded message or timer.
     public var payload: UInt64
-    /// The simulated host that receives the input. The two copies of a Twins node differ in it.
+    /// The index of the simulated machine that receives the input. Each copy of a Twins node runs
+    /// on its own machine.
     public var host: UInt16
 
     public init(view: UInt32, slot: UInt64, payload: UInt64, host: UInt16) {
@@ -69,10 +71,10 @@ public struct Schedule: Equatable, Sendable {
   public var steps: [Step]
   /// Whether normal timed simulation continues after the last step.
   public var continuesAfterLastStep: Bool
-  /// Whether impossible steps are skipped.
+  /// Whether a step that cannot be performed is skipped. Otherwise it is an error.
   public var isLenient = false
 
-  /// Whether a step starts the liveness phase, overriding the planned time.
+  /// Whether the schedule has a `heal` step, which then sets GST.
   public var startsLivenessPhase: Bool { steps.contains { $0.action == .heal } }
 
   /// Whether any step injects a message from a Byzantine node.
@@ -99,7 +101,7 @@ public struct ScheduleError: Error, Equatable, Sendable {
     case inputNotPending
     /// The step names a node that does not exist.
     case unknownNode
-    /// The step starts the liveness phase, but the plan has none or it has already started.
+    /// The step stabilises the network, but the run has no liveness phase, or is already in it.
     case noLivenessPhase
     /// The sender is not Byzantine, or cannot construct the message.
     case cannotForge

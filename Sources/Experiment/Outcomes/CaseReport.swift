@@ -32,7 +32,7 @@ public struct CaseReport: HasMeasurements, Canonical {
   public var drawn: [ScenarioValue] = []
   /// The defaults that the system derived from other fields. Empty if they differ between seeds.
   public var computed: [ScenarioValue] = []
-  /// The failing seeds, or all seeds if ``CaseFold/keepsEverySeed`` is set.
+  /// The failing seeds, or all seeds if ``CaseAggregator/keepsEverySeed`` is set.
   public var listedSeeds: [SeedSummary] = []
   public var distinctDigests: UInt64 = 0
   /// The trace digest of a single seed, or a hash of the trace digests of all seeds.
@@ -40,12 +40,12 @@ public struct CaseReport: HasMeasurements, Canonical {
   /// The command that replays the first failing seed, or else the first seed.
   public var replay = ""
 
-  /// The seeds in which a node trapped; they are not among the ``runs``.
+  /// The seeds that ended in a runtime error. They are not counted in ``runs``.
   public var traps: [Trap] = []
   /// Whether the first seed has the same verdicts with real signatures; nil if not tested.
   public var agreesWithRealSignatures: Bool?
-  /// Whether passing seeds cannot be trusted: runs are missing, a canary was not caught, or the
-  /// determinism check failed.
+  /// Whether passing seeds cannot be trusted: runs are missing, a planted bug was not detected, or
+  /// the determinism check failed.
   public var isUnconfirmed = false
 
   public init(name: String, parameters: [(name: String, value: String)]) {
@@ -76,7 +76,8 @@ public struct CaseReport: HasMeasurements, Canonical {
       || limit == nil && figures.contains { !$0.isMet && !$0.isUndecided }
   }
 
-  /// Whether an expectation is undecided, or a limit stopped a case that has no expectations.
+  /// Whether an expectation could not be evaluated, or a resource limit stopped a case that has no
+  /// expectations.
   public var isInconclusive: Bool {
     if properties.contains(where: { $0.verdict == .inconclusive && !$0.isExpected }) { return true }
     guard limit != nil else { return figures.contains(where: \.isUndecided) }
@@ -93,5 +94,6 @@ public struct CaseReport: HasMeasurements, Canonical {
       self.ending = ending
       self.runs = runs
     }
+
   }
 }

@@ -4,7 +4,7 @@ import Machine
 /// The totals over some runs of a case. Each shard of a seed sweep writes them, for merging.
 @Canonical
 public struct CaseTotals: Canonical {
-  /// The seeds in which a node trapped.
+  /// The seeds that ended in a runtime error, such as a failed precondition.
   public var traps: [Trap] = []
   /// Whether the first seed has the same verdicts with real signatures; nil if not tested.
   public var agreesWithRealSignatures: Bool?
@@ -19,7 +19,7 @@ public struct CaseTotals: Canonical {
 
   public init() {}
 
-  /// The seeds that ran or trapped, in order.
+  /// All seeds that were run, ascending, including those that ended in a runtime error.
   public var coveredSeeds: [UInt64] { (seeds.map(\.seed) + traps.map(\.seed)).sorted() }
 
   mutating func add(_ record: RunRecord, isMet: Bool) {
@@ -41,8 +41,8 @@ public struct CaseTotals: Canonical {
     tallies.merge(other.tallies, by: \.name) { $0.merge($1) }
     seeds += other.seeds
     excusedSeeds += other.excusedSeeds
-    for (index, section) in zip(seedGroupLatencies.indices, other.seedGroupLatencies) {
-      seedGroupLatencies[index].merge(section)
+    for (index, group) in zip(seedGroupLatencies.indices, other.seedGroupLatencies) {
+      seedGroupLatencies[index].merge(group)
     }
   }
 }

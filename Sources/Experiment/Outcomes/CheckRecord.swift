@@ -14,9 +14,9 @@ public struct CheckRecord: Sendable {
 
   public var model: String
   public var variant: String
-  /// Nil for a model, and for a scenario with a single case.
+  /// The name of the scenario's case; nil if there is only one case, or no scenario.
   public var caseName: String?
-  /// A model's variant or a scenario's overrides: `variant hasty`, `mutant=skipWAL`.
+  /// The settings that differ from the defaults, such as `mutant=skipWAL`.
   public var settings: [String] = []
   public var engine = Engine.compiled
   /// The search strategy: `bfs`, `dfs`, `iddfs` or `random`.
@@ -25,18 +25,19 @@ public struct CheckRecord: Sendable {
   /// The network model: `set`, `bag` or `fifo`; nil if the model has no messages.
   public var network: String?
   public var bounds: [(name: String, value: Int)] = []
-  /// The reductions: `por`, `hints`, `symmetry`.
+  /// The state-space reductions in use: `por`, `hints` or `symmetry`.
   public var reductions: [String] = []
   /// Whether the counterexamples are known to be the shortest possible.
   public var hasShortestTraces: Bool {
     ["bfs", "iddfs"].contains(search) && (reductions.isEmpty || limit == nil) && !usesHints
   }
-  /// Whether the search relied on a system's hints, and so proves nothing.
+  /// Whether partial-order reduction trusted the system's unverified hints. Such a search can find
+  /// bugs, but proves nothing.
   public var usesHints: Bool { reductions.contains("hints") }
-  /// Whether `not-found` is acceptable for properties without an expectation. It is if the scenario
-  /// expects `not-found` of some property.
+  /// Whether "no violation found" in an incomplete search passes for properties without an
+  /// expectation. True if the scenario expects `not-found` of any property.
   public var acceptsNotFound = false
-  /// The length of the recorded run whose neighbourhood was searched; nil for a full search.
+  /// If the search explored only variations of a recorded run, the length of that run; else nil.
   public var around: Int?
   /// Whether every reachable state was explored.
   public var isComplete: Bool
@@ -123,7 +124,8 @@ public struct CheckRecord: Sendable {
 
     /// Whether the verdict is as expected; nil if there is no expectation.
     public var isMet: Bool? {
-      // A proof also meets `not-found`. A search that never exercised the property does not.
+      // "No violation found" is met by a proof, but not by a search that never exercised the
+      // property.
       guard expected == .notFound else { return expected.map { $0 == verdict } }
       return verdict == .holds || verdict == .notFound && isExercised
     }
@@ -193,7 +195,7 @@ public struct CheckRecord: Sendable {
 }
 
 extension CheckRecord {
-  /// Whether a property or a figure is unexpectedly undecided.
+  /// Whether the search left a property or a count undecided, and the scenario does not allow that.
   public var isInconclusive: Bool {
     properties.contains {
       $0.isUndecided && !($0.isMet ?? (acceptsNotFound && $0.verdict == .notFound))

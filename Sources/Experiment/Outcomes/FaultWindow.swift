@@ -22,7 +22,7 @@ public struct FaultWindow: Canonical {
   public var recovery: Ticks?
   /// The longest time that a client waited without any answer, among waits that overlap the fault.
   public var longestGap: Ticks?
-  /// Whether a run ended during its longest gap, which is then a lower bound.
+  /// Whether a client was still waiting when a run ended, so that ``longestGap`` is a lower bound.
   public var isGapOpen = false
 
   /// Whether the fault is active for the whole run.

@@ -1,7 +1,7 @@
 public import Determinism
 import Machine
 
-/// The values of a figure that meet an expectation.
+/// An expected value or bound for a metric, such as `at most 200 ms`.
 @Canonical
 public enum FigureLimit: Hashable, Canonical {
   case equal(UInt64, tolerance: UInt64)

@@ -14,7 +14,8 @@ public struct FigureSummary: Canonical {
   public var isMet: Bool
   /// Whether unfinished requests make the value a lower bound.
   public var isLowerBound = false
-  /// Whether unfinished requests, too few samples or a limit leave the expectation undecided.
+  /// Whether the expectation cannot be evaluated, because requests are unfinished, samples are too
+  /// few, or a resource limit stopped the run.
   public var isUndecided = false
   /// Whether the figure is a percentile with too few samples. It is then only known to be between
   /// the minimum and the maximum.

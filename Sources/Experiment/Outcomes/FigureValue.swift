@@ -4,7 +4,7 @@ public struct FigureValue: Equatable, Sendable {
   /// The exact value is `numerator / denominator`.
   let numerator: UInt128
   let denominator: UInt64
-  /// The upper bound of the true value, if the value is only a lower bound.
+  /// The largest value that the metric could reach once unfinished requests finish; nil if exact.
   var upperBound: UInt64?
 
   init(_ unit: FigureUnit, _ numerator: UInt128, over denominator: UInt64 = 1) {

@@ -10,7 +10,7 @@ extension LatencyRecord {
     ("p999", "p99.9", .p999), ("p9999", "p99.99", .p9999),
   ]
 
-  /// The latencies of all requests. An unfinished request counts with its age.
+  /// The latencies of all requests. An unfinished request counts with its waiting time so far.
   public var all: Histogram {
     var all = histogram
     all.merge(unfinished)
@@ -23,7 +23,7 @@ extension LatencyRecord {
     return all.samplesAbove(percentile) >= Self.samplesNeeded ? all.value(at: percentile) : nil
   }
 
-  /// The percentile if no unfinished request ever finishes.
+  /// Returns the percentile in the worst case, in which unfinished requests never finish.
   func upperBound(_ percentile: Percentile) -> UInt64 {
     var worst = self
     worst.unfinished = Histogram(digits: histogram.digits)

@@ -33,13 +33,13 @@ public struct Measurements: Canonical {
   public var activeUs: UInt64 = 0
   /// The position in ``latencies`` of the stage that completes a request.
   public var completingStage: UInt64 = 0
-  /// Further latencies: the system's decision stage, then each region and client group.
+  /// Additional latencies: that of consensus, then those of each region and each client group.
   public var details: [LatencyRecord] = []
   /// The name of the latency from proposal to decision, if the system reports it.
   public var decisionStage: String?
   /// Microseconds that the completed requests of ``clientLatency`` spent in each phase.
   public var phases: [NamedCount] = []
-  /// The number of slots that their proposers decided, including those of the warm-up.
+  /// The number of decided consensus instances, counted at the proposer. Includes the warm-up.
   public var decisions: UInt64 = 0
   /// Refused requests, by reason.
   public var refusals: [NamedCount] = []
@@ -69,7 +69,7 @@ public struct Measurements: Canonical {
   public mutating func merge(_ other: Self) {
     events &+= other.events
     virtualUs &+= other.virtualUs
-    // A run in which no request completes reports the last stage, so take the minimum.
+    // Runs that complete no request default to the last stage. The minimum ignores that default.
     completingStage =
       [self, other].filter { !$0.latencies.isEmpty }.map(\.completingStage).min() ?? 0
     latencies.merge(other.latencies, by: \.stage) { $0.merge($1) }
@@ -128,7 +128,7 @@ public struct Measurements: Canonical {
     let serverResources = busy.map(\.name).filter { !clientResources.contains($0) }
     let order = physical + ["faults"] + serverResources + clientResources
     var thresholds: [(String, UInt64)] = order.map { ($0, physical.contains($0) ? 90 : 25) }
-    // If nothing was saturated, a short stall explains why answers fell behind.
+    // If no resource was saturated, even a short outage (3 % of the time) counts as the cause.
     if throughput.keepsUp == false { thresholds.append(("faults", 3)) }
     for (resource, threshold) in thresholds {
       let parts = busy.filter { $0.name == resource }

@@ -11,7 +11,7 @@ public struct MemoryRecord: Canonical {
   public var peak: UInt64 = 0
   /// The peak in bytes during each quarter of the scenario's duration.
   public var quarters: [UInt64] = [0, 0, 0, 0]
-  /// The bytes that property monitors and digest checkpoints hold at the end of the run.
+  /// The bytes that property monitors and intermediate trace digests use at the end of the run.
   public var history: UInt64 = 0
 
   public init() {}

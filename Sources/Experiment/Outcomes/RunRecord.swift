@@ -77,7 +77,7 @@ public struct LatencyRecord: Canonical {
   public var stage: String
   /// Microseconds from the time when a request was due until it reached the stage.
   public var histogram: Histogram
-  /// The final ages of the requests that never reached the stage: lower bounds of their latencies.
+  /// The waiting times, at the end of the run, of the requests that had not reached the stage.
   public var unfinished: Histogram
 
   public init(stage: String, histogram: Histogram) {
@@ -94,7 +94,7 @@ public struct LoadRecord: Canonical {
   public var offered: UInt64 = 0
   /// Requests that a client sent.
   public var admitted: UInt64 = 0
-  /// Requests that reached the stage which completes them.
+  /// Requests that were answered successfully.
   public var completed: UInt64 = 0
   /// Requests that were permanently refused.
   public var rejected: UInt64 = 0
@@ -159,7 +159,7 @@ public struct MessageRecord: Canonical {
   @Canonical
   public struct TypeCounts: Canonical {
     public var label: String
-    /// A broadcast counts once per receiver.
+    /// The number of messages sent. A broadcast counts once per receiver.
     public var sent: UInt64 = 0
     public var delivered: UInt64 = 0
     /// The encoded size of the messages sent.
@@ -168,7 +168,7 @@ public struct MessageRecord: Canonical {
     public init(label: String) { self.label = label }
   }
 
-  /// A broadcast counts once per receiver.
+  /// The number of messages sent. A broadcast counts once per receiver.
   public var sent: UInt64 = 0
   public var delivered: UInt64 = 0
   /// The number of dropped messages, indexed by the raw value of ``DropReason``.

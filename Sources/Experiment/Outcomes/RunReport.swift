@@ -4,7 +4,6 @@ import Machine
 /// The result of a scenario over all cases and seeds, as shown in `report.txt` and `result.json`.
 @Canonical
 public struct RunReport: Canonical {
-  /// The scenario's name.
   public var scenario: String
   /// The scenario's description; empty if it has none.
   public var about = ""
@@ -16,7 +15,6 @@ public struct RunReport: Canonical {
   public var variant: String
   /// The overrides from the command line, such as `mutant=skipWAL`.
   public var settings: [String] = []
-  /// The cryptographic mode.
   public var crypto: String
   /// The seeds that were requested.
   public var seeds: SeedRange

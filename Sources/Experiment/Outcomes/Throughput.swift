@@ -12,7 +12,8 @@ public struct Throughput: Canonical {
   public var time = Ticks.zero
   /// The number of requests that completed in the window.
   public var completed: UInt64 = 0
-  /// The value that ``completed`` has if the system keeps up; nil unless the load is open-loop.
+  /// The number of requests that should complete in the window at the offered rate; nil unless the
+  /// load is open-loop.
   public var demanded: UInt64?
 
   public init() {}

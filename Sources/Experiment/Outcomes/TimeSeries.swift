@@ -16,12 +16,10 @@ public struct TimeSeries: Canonical {
     public var latency = Histogram(digits: .two)
     /// The longest queue of waiting inputs at any node.
     public var longestQueue: UInt64 = 0
-    /// Messages that were dropped.
     public var dropped: UInt64 = 0
     /// Crashes, pauses and partitions that began.
     public var faults: UInt64 = 0
 
-    /// Requests that completed.
     public var completed: UInt64 { latency.count }
 
     mutating func merge(_ other: Self) {

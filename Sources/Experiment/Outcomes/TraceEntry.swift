@@ -35,7 +35,7 @@ public struct TraceEntry: Canonical {
 
   /// The message's fields as text, each in the form ` label value`.
   public var values = ""
-  /// The digest that ``values`` names, if any.
+  /// The digest that the message carries, with its short name such as `batch A`.
   public var namedDigest: NamedDigest?
   /// The lines that the step wrote with `context.log`.
   public var log: [String] = []

@@ -19,7 +19,7 @@ public struct DrawError: Error {
 
 extension ScenarioCase {
   /// Whether any field is drawn at random from the seed.
-  public var hasDraws: Bool { swarm?.rules.isEmpty == false }
+  public var hasDraws: Bool { drawPlan?.rules.isEmpty == false }
 
   /// Applies a seed's random draws and validates the result.
   ///
@@ -27,12 +27,12 @@ extension ScenarioCase {
   public func applyingDraws(
     seed: UInt64, listsSettings: Bool = false
   ) throws(DrawError) -> DrawnCase {
-    guard let swarm, hasDraws else {
+    guard let drawPlan, hasDraws else {
       return DrawnCase(scenario: scenario, drawn: [], settings: settings, document: document)
     }
-    let values = swarm.drawValues(of: seed)
+    let values = drawPlan.drawValues(of: seed)
     let reader = CaseReader(texts: texts, systems: systems)
-    let outcome = reader.read(swarm, values, listsSettings: listsSettings)
+    let outcome = reader.read(drawPlan, values, listsSettings: listsSettings)
     guard let scenario = outcome.scenario, !outcome.diagnostics.hasErrors else {
       let errors = outcome.diagnostics.filter { $0.severity == .error }
       throw DrawError(

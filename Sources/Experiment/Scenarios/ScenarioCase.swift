@@ -15,22 +15,22 @@ public struct ScenarioCase: Sendable {
   /// The variations of this case that are known to fail.
   public let canaries: [Canary]
   /// The rules of `draw:`, if any.
-  let swarm: DrawPlan?
+  let drawPlan: DrawPlan?
   /// The source texts, kept to parse the case again for each seed.
   let texts: [SourceText]
   let systems: [SystemSchema]
 
-  /// Returns the source location of the schedule step with an index, from 0.
+  /// Returns the source location of a schedule step. Steps are counted from 0.
   public func location(ofStep step: Int) -> (text: SourceText, range: Range<Int>)? {
-    text(at: document?.location(ofStep: step))
+    resolveSource(at: document?.location(ofStep: step))
   }
 
   /// Returns the source location of a field or its nearest ancestor; nil if neither is written.
   public func location(of path: [String]) -> (text: SourceText, range: Range<Int>)? {
-    text(at: document?.location(of: path))
+    resolveSource(at: document?.location(of: path))
   }
 
-  private func text(at location: SourceRange?) -> (text: SourceText, range: Range<Int>)? {
+  private func resolveSource(at location: SourceRange?) -> (text: SourceText, range: Range<Int>)? {
     guard let location, texts.indices.contains(location.text) else { return nil }
     return (texts[location.text], location.range)
   }

@@ -10,11 +10,11 @@ struct ScenarioLoader {
   private var hasTooManyErrors: Bool { errorCount >= ParseContext.maxDiagnostics }
   private var canonicalText = ""
   private var caseNames: [String] = []
-  /// Whether to load only the first case, without its canaries and without validating its draws.
+  /// Whether to load only the first case, and to skip `canary:` and the validation of `draw:`.
   var isOutline = false
   var readFile: (String) -> SourceText? = { _ in nil }
   private var budget = CaseSizeBudget()
-  /// Limits the work of validating draws. When it is exhausted, the remaining samples are skipped.
+  /// The size limit for validating `draw:`. Once it is reached, further combinations are skipped.
   private var sampleBudget = CaseSizeBudget()
   /// The number of draw combinations validated so far.
   private var samples = 0
@@ -40,7 +40,7 @@ struct ScenarioLoader {
       return makeFile([])
     }
     let original = tree
-    var values = read(overrides, for: &tree)
+    var values = applyOverrides(overrides, to: &tree)
     guard inlineLatencyTable(in: &tree) else { return makeFile([]) }
     for index in values.indices where ["regions", "table"].starts(with: values[index].path) {
       values[index].value = tree.descendant(values[index].path[...]) ?? values[index].value
@@ -65,7 +65,7 @@ struct ScenarioLoader {
       if isOutline, !cases.isEmpty { return }
       guard !hasTooManyErrors, !budget.isExceeded, only == nil || only == each,
         let expanded = expand(),
-        let read = self.read(expanded, at: location)
+        let read = readCase(expanded, at: location)
       else { return }
       cases.append(read)
     }
@@ -111,7 +111,9 @@ struct ScenarioLoader {
   }
 
   /// Parses the `--set` overrides and applies them to the tree.
-  private mutating func read(_ overrides: [Override], for tree: inout YAMLNode) -> [FieldOverride] {
+  private mutating func applyOverrides(_ overrides: [Override], to tree: inout YAMLNode)
+    -> [FieldOverride]
+  {
     let context = ParseContext(tree, texts: texts, systems: systems)
     var values: [FieldOverride] = []
     for (index, override) in overrides.enumerated() {
@@ -132,25 +134,27 @@ struct ScenarioLoader {
   }
 
   /// Parses a case and its canaries. If the size budget is exceeded, reports that at `location`.
-  private mutating func read(
+  private mutating func readCase(
     _ expanded: CaseExpansion.ExpandedCase, at location: SourceRange
   ) -> ScenarioCase? {
     let reader = CaseReader(texts: texts, systems: systems)
     let outcome = reader.read(expanded, &budget, at: location)
     add(outcome.diagnostics)
     guard let scenario = outcome.scenario else { return nil }
-    if let swarm = outcome.swarm, errorCount == 0, !isOutline { validateDraws(swarm, reader) }
+    if let drawPlan = outcome.drawPlan, errorCount == 0, !isOutline {
+      validateDraws(drawPlan, reader)
+    }
     let canaries = (isOutline ? [] : scenario.canaries).compactMap {
       readCanary($0, of: expanded, reader)
     }
     return ScenarioCase(
       name: expanded.name, parameters: expanded.parameters, scenario: scenario,
       settings: outcome.settings, document: outcome.document, canaries: canaries,
-      swarm: outcome.swarm, texts: texts,
+      drawPlan: outcome.drawPlan, texts: texts,
       systems: systems)
   }
 
-  /// Applies a canary's overrides to a case and parses the result.
+  /// Builds the variation of a case that has a planted bug, from an entry of `canary:`.
   private mutating func readCanary(
     _ spec: CanarySpec, of expanded: CaseExpansion.ExpandedCase, _ reader: CaseReader
   ) -> Canary? {
@@ -161,14 +165,15 @@ struct ScenarioLoader {
     for value in spec.values { isValid = expanded.tree.applyOverride(value, context) && isValid }
     add(context.diagnostics)
     guard isValid else { return nil }
-    expanded.pinned += spec.values.map(\.path)
+    expanded.overriddenPaths += spec.values.map(\.path)
     let location = expanded.tree["canary"]?.location ?? expanded.tree.location
     let outcome = reader.read(expanded, &budget, at: location)
     add(outcome.diagnostics)
     guard let scenario = outcome.scenario else { return nil }
     let one = ScenarioCase(
       name: expanded.name, parameters: expanded.parameters, scenario: scenario,
-      settings: outcome.settings, document: outcome.document, canaries: [], swarm: outcome.swarm,
+      settings: outcome.settings, document: outcome.document, canaries: [],
+      drawPlan: outcome.drawPlan,
       texts: texts,
       systems: systems)
     return Canary(
@@ -181,23 +186,23 @@ struct ScenarioLoader {
   private static let maxSamples = 2_000
 
   /// Validates the case with the boundary values of its draws, to find errors before any seed runs.
-  private mutating func validateDraws(_ swarm: DrawPlan, _ reader: CaseReader) {
+  private mutating func validateDraws(_ drawPlan: DrawPlan, _ reader: CaseReader) {
     var seen: [Diagnostic] = []
-    for sample in swarm.boundarySamples {
+    for sample in drawPlan.boundarySamples {
       guard samples < Self.maxSamples, !hasTooManyErrors, !sampleBudget.isExceeded else { return }
       samples += 1
-      let outcome = reader.read(swarm, sample.others + sample.tried, listsSettings: false)
-      sampleBudget.charge(swarm.tree, expanded: outcome.expanded)
+      let outcome = reader.read(drawPlan, sample.others + sample.tried, listsSettings: false)
+      sampleBudget.charge(drawPlan.tree, expanded: outcome.expanded)
       guard let diagnostic = outcome.diagnostics.first(where: { $0.severity == .error }),
         !seen.contains(diagnostic)
       else { continue }
       seen.append(diagnostic)
-      add([Self.relocate(diagnostic, to: sample.tried, texts)])
+      add([Self.moveToDrawEntry(diagnostic, to: sample.tried, texts)])
     }
   }
 
   /// Moves a diagnostic to the `draw:` entry that caused it, unless it already points there.
-  private static func relocate(
+  private static func moveToDrawEntry(
     _ diagnostic: Diagnostic, to values: [FieldOverride], _ texts: [SourceText]
   ) -> Diagnostic {
     guard let last = values.last, texts.indices.contains(last.location.text) else {
@@ -212,12 +217,10 @@ struct ScenarioLoader {
     }
     if isAtDraw { return diagnostic }
     let words = values.map { "'\($0.key)' drawn as '\($0.value.flowText.prefix(60))'" }
-    var moved = Diagnostic(
+    return Diagnostic(
       in: source, at: last.location.range, code: ScenarioDiagnostic.badDraw,
       message: "with \(words.joined(separator: " and ")): \(diagnostic.message)",
       hint: diagnostic.hint)
-    moved.severity = .error
-    return moved
   }
 
   /// Adds diagnostics without duplicates, since many cases report the same error.

@@ -72,12 +72,12 @@ struct HashingTests {
         #expect(stream.snapshot() == Hashing.blake2b(whole), "a snapshot must not end the stream")
       }
     }
-    #expect(stream.finish() == Hashing.blake2b(whole))
+    #expect(stream.snapshot() == Hashing.blake2b(whole))
   }
 
   @Test("An empty stream has the digest of the empty input")
   func emptyStream() {
-    let stream = BLAKE2bStream()
-    #expect(stream.finish().hex == Self.blake2b[0].1)
+    var stream = BLAKE2bStream()
+    #expect(stream.snapshot().hex == Self.blake2b[0].1)
   }
 }

@@ -71,52 +71,6 @@ struct ContextTests {
     #expect(last == nil)
   }
 
-  @Test("A wrapper can change, drop and keep the inner node's effects")
-  func rewrite() {
-    let tokens = (0..<10).map { _ in BellMessage.Token() }
-    let box = ContextBox()
-    box.context.beginStep(as: NodeID(0), at: .zero, key: nil, nextTicket: 0)
-    for number in 0..<4 {
-      box.context.send(BellMessage(UInt64(number), tokens[number]), to: NodeID(0))
-    }
-    let mark = box.context.count
-    for number in 4..<10 {
-      box.context.send(BellMessage(UInt64(number), tokens[number]), to: NodeID(0))
-    }
-    box.context.rewriteEffects(since: mark) { effect in
-      guard case .send(let message, _) = effect else { return false }
-      effect = .send(BellMessage(message.number + 100, message.token), to: NodeID(1))
-      return message.number % 3 != 0
-    }
-    box.context.send(BellMessage(7), to: NodeID(9))
-    let numbers = box.takeAll().map { effect -> UInt64 in
-      guard case .send(let message, _) = effect else { return 0 }
-      return message.number
-    }
-    #expect(numbers == [0, 1, 2, 3, 104, 105, 107, 108, 7])
-  }
-
-  @Test("Effects that a wrapper drops are released", arguments: 0...4)
-  func drop(kept: Int) {
-    weak var dropped: BellMessage.Token?
-    let box = ContextBox()
-    box.context.beginStep(as: NodeID(0), at: .zero, key: nil, nextTicket: 0)
-    for number in 0..<4 {
-      let token = BellMessage.Token()
-      if number == kept { dropped = token }
-      box.context.send(BellMessage(UInt64(number), token), to: NodeID(0))
-    }
-    box.context.rewriteEffects(since: 0) { effect in
-      guard case .send(let message, _) = effect else { return false }
-      return message.number != kept
-    }
-    #expect(dropped == nil)
-    #expect(box.takeAll().count == min(4, 3 + kept / 4))
-    box.context.rewriteEffects(since: 0) { _ in true }
-    let left = box.context.count
-    #expect(left == 0)
-  }
-
   @Test("Scripted choices follow the script, default to 0, and record their ranges")
   func scripted() {
     let box = ContextBox(choices: .scripted(answers: [2, 0, 4], alternatives: []))

@@ -17,6 +17,27 @@ struct CaseTests {
       replicaDelay: [0 ms, 13.3 ms]
     """
 
+  @Test(
+    "A case adds to the scenario's expectations, also through variables",
+    arguments: ["$shared", "{Agreement: holds}"], ["$own", "{S1: holds}"])
+  func expectationsInVariables(shared: String, own: String) {
+    let file = ScenarioTests.load(
+      """
+      name: merged
+      system: ledger
+      let: {shared: {Agreement: holds}, own: {S1: holds}}
+      expect: \(shared)
+      cases: [{name: first, expect: \(own)}]
+      """)
+    #expect(file.cases.first?.scenario.expectations.map(\.subject) == ["Agreement", "S1"])
+  }
+
+  @Test("An empty list of verdicts is an error")
+  func emptyVerdicts() {
+    let file = ScenarioTests.load(Self.sweep + "\nexpect: {Agreement: []}")
+    #expect(file.diagnostics.map(\.code) == ["missing-value"])
+  }
+
   @Test("A sweep is a Cartesian product in which the last field varies fastest")
   func grid() {
     let file = ScenarioTests.load(Self.sweep)

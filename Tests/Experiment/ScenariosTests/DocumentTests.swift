@@ -72,7 +72,7 @@ struct DocumentTests {
     let isBroken = document.set("n", "[1")
     #expect(!isBroken)
     document.set("links", "{}")
-    document.removeEmpty()
+    document.removeEmptyFields()
     #expect(!document.yaml.contains("links"))
   }
 }

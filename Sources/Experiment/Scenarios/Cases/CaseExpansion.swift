@@ -8,7 +8,7 @@ struct CaseExpansion {
     var parameters: [Named<String>]
     var tree: YAMLNode
     /// The paths of the overridden fields. They are excluded from random draws.
-    var pinned: [[String]]
+    var overriddenPaths: [[String]]
   }
 
   static let maxCases = 10_000
@@ -23,8 +23,7 @@ struct CaseExpansion {
   init(_ tree: YAMLNode, overrides: [FieldOverride], context: ParseContext) {
     self.context = context
     self.overrides = overrides.filter { !["cases", "sweep"].contains($0.path[0]) }
-    base = tree
-    base.content = .mapping(tree.entries.filter { !["cases", "sweep"].contains($0.key) })
+    base = tree.removingKeys(["cases", "sweep"])
     specs = tree["cases"].flatMap { context.read(CaseFields.cases, $0) } ?? []
     axes = tree["sweep"].flatMap { context.read(CaseFields.sweep, $0) } ?? []
     if specs.isEmpty { specs = [nil] }
@@ -42,7 +41,7 @@ struct CaseExpansion {
   /// A variable counts as used even if `--set` has removed its only use from the `original` tree.
   func reportUnusedOverrides(in tree: YAMLNode, original: YAMLNode) {
     let used = Set(tree.referencedVariables() + original.referencedVariables())
-    func check(_ path: [String], _ location: SourceRange, before later: [[String]]) {
+    func reportIfUnused(_ path: [String], _ location: SourceRange, before later: [[String]]) {
       if path.count == 2, path[0] == "let", !used.contains(path[1]) {
         context.report(
           .noEffect, location, "no field uses '\(path[1])'",
@@ -56,17 +55,17 @@ struct CaseExpansion {
     }
     let swept = axes.map(\.path)
     for values in specs.compactMap({ $0?.values }) {
-      for value in values { check(value.path, value.location, before: swept) }
+      for value in values { reportIfUnused(value.path, value.location, before: swept) }
     }
     for (index, axis) in axes.enumerated() {
-      check(
+      reportIfUnused(
         axis.path, axis.location,
         before: swept[(index + 1)...] + overrides.map(\.path).filter { $0 != axis.path })
     }
     for entry in tree["draw"]?.entries ?? [] where context.resolveVariable(entry.key) != nil {
-      check(["let", entry.key], entry.location, before: [])
+      reportIfUnused(["let", entry.key], entry.location, before: [])
     }
-    for value in overrides { check(value.path, value.location, before: []) }
+    for value in overrides { reportIfUnused(value.path, value.location, before: []) }
   }
 
   private func reportDuplicateValues(of axis: SweepAxis) {
@@ -155,19 +154,21 @@ struct CaseExpansion {
     }
     if let own = spec?.expectations { mergeExpectations(own, into: &tree) }
     for override in overrides { isValid = tree.applyOverride(override, context) && isValid }
-    let pinned = (spec?.values ?? []).map(\.path) + axes.map(\.path) + overrides.map(\.path)
+    let overriddenPaths =
+      (spec?.values ?? []).map(\.path) + axes.map(\.path) + overrides.map(\.path)
     return isValid
-      ? ExpandedCase(name: name, parameters: parameters, tree: tree, pinned: pinned) : nil
+      ? ExpandedCase(
+        name: name, parameters: parameters, tree: tree, overriddenPaths: overriddenPaths) : nil
   }
 
   private func mergeExpectations(_ own: YAMLNode, into tree: inout YAMLNode) {
-    guard case .mapping(let entries) = own.content, let shared = tree["expect"] else {
-      tree.setValue(own, under: "expect")
-      return
-    }
-    let names = entries.map(\.key)
-    var merged = shared
-    merged.content = .mapping(shared.entries.filter { !names.contains($0.key) } + entries)
+    // Either section may be a `$name` reference. Parsing the case reports an undefined variable.
+    let scope = ParseContext(tree, texts: context.texts, systems: [])
+    guard case .mapping(let entries)? = scope.resolveReference(own)?.content,
+      let written = tree["expect"]
+    else { return tree.setValue(own, under: "expect") }
+    guard var merged = scope.resolveReference(written) else { return }
+    merged.content = .mapping(merged.removingKeys(entries.map(\.key)).entries + entries)
     tree.setValue(merged, under: "expect")
   }
 
@@ -220,13 +221,11 @@ extension YAMLNode {
       try setValue(target.value, at: target.path[...], keyLocation: target.location)
       return true
     } catch {
-      switch error {
-      case .missingComponent(let position, let found):
-        let parts = target.path[..<position].joined(separator: ".")
-        context.report(
-          .badPath, target.location, "there is no '\(target.path[position])' in \(found)",
-          hint: parts.isEmpty ? nil : "'\(parts)' is \(found)")
-      }
+      let (position, found) = (error.position, error.found)
+      let parts = target.path[..<position].joined(separator: ".")
+      context.report(
+        .badPath, target.location, "there is no '\(target.path[position])' in \(found)",
+        hint: parts.isEmpty ? nil : "'\(parts)' is \(found)")
       return false
     }
   }

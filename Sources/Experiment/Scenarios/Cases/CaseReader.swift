@@ -9,50 +9,52 @@ struct CaseReader {
   struct ParsedCase {
     /// Valid only if `diagnostics` has no errors.
     var scenario: Scenario?
-    var settings: [Named<String>]
+    var settings: [Named<String>] = []
     var diagnostics: [Diagnostic]
     /// The editable source of the case, without defaults; nil unless requested.
     var document: ScenarioDocument?
     /// The number of YAML nodes that `$name` references added.
     var expanded = 0
     /// The rules of `draw:`; nil if there are none or they have already been applied.
-    var swarm: DrawPlan?
+    var drawPlan: DrawPlan?
   }
 
-  /// Parses a case without applying `draw:`. If the budget is exceeded, reports that at `location`.
+  /// Parses a case without applying `draw:`. If the file's cases grow too large, reports an error
+  /// at `location`.
   func read(
     _ expanded: CaseExpansion.ExpandedCase, _ budget: inout CaseSizeBudget, at location: SourceRange
   ) -> ParsedCase {
     let context = ParseContext(expanded.tree, texts: texts, systems: systems)
     guard let more = VariableExpansionCheck.countAddedNodes(in: expanded.tree, context) else {
-      return ParsedCase(scenario: nil, settings: [], diagnostics: context.diagnostics)
+      return ParsedCase(diagnostics: context.diagnostics)
     }
     budget.charge(expanded.tree, expanded: more)
     guard !budget.isExceeded else {
       budget.reportExceeded(at: location, context)
-      return ParsedCase(scenario: nil, settings: [], diagnostics: context.diagnostics)
+      return ParsedCase(diagnostics: context.diagnostics)
     }
-    context.pinned = expanded.pinned
+    context.overriddenPaths = expanded.overriddenPaths
     let scenario = parseScenario(expanded.tree, context)
-    var swarm: DrawPlan?
+    var drawPlan: DrawPlan?
     if let scenario, !scenario.draw.isEmpty {
-      swarm = DrawPlan(expanded.tree, scenario.draw, pinned: expanded.pinned, context)
+      drawPlan = DrawPlan(
+        expanded.tree, scenario.draw, overriddenPaths: expanded.overriddenPaths, context)
     }
     return ParsedCase(
       scenario: scenario, settings: context.settings, diagnostics: context.diagnostics,
-      document: ScenarioDocument(expanded.tree, context: context), expanded: more, swarm: swarm)
+      document: ScenarioDocument(expanded.tree, context: context), expanded: more,
+      drawPlan: drawPlan)
   }
 
   /// Parses a case with the drawn values applied.
-  func read(_ swarm: DrawPlan, _ values: [FieldOverride], listsSettings: Bool) -> ParsedCase {
-    let problems = ParseContext(swarm.tree, texts: texts, systems: systems)
-    guard let tree = swarm.tree(with: values, problems) else {
-      return ParsedCase(
-        scenario: nil, settings: [], diagnostics: problems.diagnostics)
+  func read(_ drawPlan: DrawPlan, _ values: [FieldOverride], listsSettings: Bool) -> ParsedCase {
+    let problems = ParseContext(drawPlan.tree, texts: texts, systems: systems)
+    guard let tree = drawPlan.applying(values, problems) else {
+      return ParsedCase(diagnostics: problems.diagnostics)
     }
     let context = ParseContext(tree, texts: texts, systems: systems)
     guard let more = VariableExpansionCheck.countAddedNodes(in: tree, context) else {
-      return ParsedCase(scenario: nil, settings: [], diagnostics: context.diagnostics)
+      return ParsedCase(diagnostics: context.diagnostics)
     }
     context.listsSettings = listsSettings
     let scenario = parseScenario(tree, context)

@@ -11,13 +11,12 @@ struct CaseSizeBudget {
 
   var isExceeded: Bool { values > Self.maxValues || expanded > Self.maxExpanded }
 
-  /// Charges one case to the budget. `addedNodes` is the number of nodes that its references add.
+  /// Adds a case's size to the totals. `addedNodes` counts the YAML nodes that its variables add.
   mutating func charge(_ tree: YAMLNode, expanded addedNodes: Int) {
     values += tree.size
     expanded += addedNodes
   }
 
-  /// Reports that the budget is exceeded.
   func reportExceeded(at location: SourceRange, _ context: ParseContext) {
     context.report(
       .tooManyCases, location,

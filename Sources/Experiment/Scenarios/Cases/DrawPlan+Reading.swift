@@ -4,15 +4,21 @@ import Diagnostics
 extension DrawPlan {
   /// Builds the rules from a case's `draw:` section, and reports invalid rules.
   ///
-  /// - Parameter pinned: The paths of overridden fields, which are not drawn.
-  init(_ tree: YAMLNode, _ draws: [Named<DrawRule>], pinned: [[String]], _ context: ParseContext) {
+  /// - Parameter overriddenPaths: The paths of overridden fields, which are not drawn.
+  init(
+    _ tree: YAMLNode, _ draws: [Named<DrawRule>], overriddenPaths: [[String]],
+    _ context: ParseContext
+  ) {
     self.tree = tree.removingKeys(["draw", "canary"])
     let entries = tree["draw"].flatMap(context.resolveReference)?.entries ?? []
     rules = draws.compactMap { draw in
       let path = context.pathComponents(draw.name)
-      // Do not draw a value that contains a pinned field: it would replace that field.
+      // Skip a rule whose random value would overwrite a field set by a case, a sweep or `--set`.
       let replaces = if case .asWritten = draw.value.source { false } else { true }
-      guard !pinned.contains(where: { path.starts(with: $0) || replaces && $0.starts(with: path) }),
+      guard
+        !overriddenPaths.contains(where: {
+          path.starts(with: $0) || replaces && $0.starts(with: path)
+        }),
         let entry = entries.first(where: { $0.key == draw.name }),
         let node = context.resolveReference(entry.value)
       else { return nil }
@@ -67,7 +73,7 @@ extension DrawPlan {
   struct BoundarySample {
     /// The values under test.
     var tried: [FieldOverride]
-    /// The first possible value of every other field that is always drawn.
+    /// Fixed values for the remaining random fields, so that the scenario is complete.
     var others: [FieldOverride]
   }
 
@@ -126,7 +132,4 @@ extension DrawPlan.Rule {
     makeList(names.map(makeScalar))
   }
 
-  private func makeList(_ items: [YAMLNode]) -> YAMLNode {
-    YAMLNode(content: .sequence(items), location: location)
-  }
 }

@@ -60,7 +60,7 @@ struct DrawPlan: Sendable {
   }
 
   /// Returns the tree with the drawn values applied; nil after reporting an invalid path.
-  func tree(with values: [FieldOverride], _ context: ParseContext) -> YAMLNode? {
+  func applying(_ values: [FieldOverride], _ context: ParseContext) -> YAMLNode? {
     var tree = tree
     for value in values where !tree.applyOverride(value, context) { return nil }
     return tree
@@ -78,7 +78,7 @@ extension DrawPlan.Rule {
     YAMLNode(content: .scalar(text, isPlain: true), location: location)
   }
 
-  private func makeList(_ items: [YAMLNode]) -> YAMLNode {
+  func makeList(_ items: [YAMLNode]) -> YAMLNode {
     YAMLNode(content: .sequence(items), location: location)
   }
 

@@ -59,10 +59,11 @@ enum FieldPath {
 }
 
 extension YAMLNode {
-  /// The reason why a value cannot be set at a path.
-  enum PathError: Error {
-    /// The path component at `position` does not exist. `found` describes its parent.
-    case missingComponent(position: Int, found: String)
+  /// An error for a path whose component at `position` does not exist. `found` describes its
+  /// parent.
+  struct PathError: Error {
+    let position: Int
+    let found: String
   }
 
   /// Sets the value at a path, creating missing mappings. New keys get the location `keyLocation`.
@@ -81,7 +82,7 @@ extension YAMLNode {
         entries[position].location = rest.isEmpty ? keyLocation : entries[position].location
       } else {
         if let next = rest.first, FieldPath.listIndex(next) != nil {
-          throw .missingComponent(position: rest.startIndex, found: "a list with 0 items")
+          throw PathError(position: rest.startIndex, found: "a list with 0 items")
         }
         var child = YAMLNode(content: .mapping([]), location: keyLocation)
         try child.setValue(value, at: rest, keyLocation: keyLocation)
@@ -90,13 +91,13 @@ extension YAMLNode {
       content = .mapping(entries)
     case .sequence(var items):
       guard let index = FieldPath.listIndex(component), items.indices.contains(index) else {
-        throw .missingComponent(
+        throw PathError(
           position: path.startIndex, found: "a list with \(items.count) items")
       }
       try items[index].setValue(value, at: rest, keyLocation: keyLocation)
       content = .sequence(items)
     case .scalar:
-      guard isNull else { throw .missingComponent(position: path.startIndex, found: noun) }
+      guard isNull else { throw PathError(position: path.startIndex, found: noun) }
       content = .mapping([])
       try setValue(value, at: path, keyLocation: keyLocation)
     }

@@ -16,7 +16,7 @@ extension ScenarioCase {
     }
     var point = SweepPoint()
     point.load = rate > 0 ? UInt64(clamping: rate) : UInt64(outstanding)
-    point.coordinates = parameters.compactMap(Self.coordinate)
+    point.coordinates = parameters.compactMap(Self.parseCoordinate)
     return point
   }
 
@@ -26,7 +26,7 @@ extension ScenarioCase {
   }
 
   /// Parses a swept value as a number with a unit; nil if it is not numeric.
-  private static func coordinate(_ parameter: Named<String>) -> SweepPoint.Coordinate? {
+  private static func parseCoordinate(_ parameter: Named<String>) -> SweepPoint.Coordinate? {
     var (name, text) = (parameter.name, parameter.value)
     if text.contains("/"), let fraction = try? Probability(parsing: text) {
       text = fraction.percentText

@@ -60,7 +60,7 @@ public enum ScenarioDiagnostic: String, DiagnosticCode {
 
   /// Whether the diagnostic depends on the system's schema, and is meaningless for an unknown
   /// system.
-  var isAboutSystem: Bool {
+  var dependsOnSystemSchema: Bool {
     switch self {
     case .unknownParameter, .unknownOperator, .unknownNode, .unknownStore, .unknownTimer,
       .unknownMessage, .unknownOperation, .unknownBehaviour, .unknownProperty,

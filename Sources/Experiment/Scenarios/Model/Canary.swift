@@ -7,9 +7,9 @@ public struct Canary: Sendable {
   public let values: [Named<String>]
   /// The case with the overrides applied.
   public let scenarioCase: ScenarioCase
-  /// At least one of these seeds must fail.
+  /// The seeds to run. At least one of them must expose the planted bug.
   public let seeds: SeedRange
-  /// At least one of these properties must be violated. Empty means any property.
+  /// The properties of which the planted bug must violate at least one. Empty means any property.
   public let breaks: [String]
 }
 

@@ -15,7 +15,7 @@ public struct CheckSettings: Hashable, Sendable {
   public enum Reduction: String, CaseIterable, Sendable {
     /// Partial-order reduction.
     case por
-    /// Partial-order reduction that trusts the system's hints, and so proves nothing.
+    /// Partial-order reduction that trusts the system's unverified hints. It can miss violations.
     case hints
     case symmetry
   }
@@ -36,8 +36,8 @@ public struct CheckSettings: Hashable, Sendable {
     }
   }
 
-  /// The number of times that a timer may fire in a row. Cancelling it or restarting resets the
-  /// count.
+  /// The number of times that a timer may fire in a row. The count is reset when the timer is
+  /// cancelled or the node restarts.
   public struct TimerLimit: Hashable, Sendable {
     public let name: String
     /// The timer's index in the system's list of timers.
@@ -76,7 +76,7 @@ public struct CheckSettings: Hashable, Sendable {
     public internal(set) var memory: UInt64
   }
 
-  /// The maximum value of a bound. Its counter in the model's state has five bits.
+  /// The maximum bound on commands, timeouts or faults. The model counts each in five bits.
   public static let maxBound = 31
 
   /// The overrides that apply only to model checking, by field path.

@@ -16,7 +16,8 @@ public struct ClientGroup: Hashable, Sendable {
   /// The path of the group's fields, as `--set` writes it.
   public var path: String { name.map { "clients.groups.\($0)" } ?? "clients" }
 
-  /// The numbers that shrinking may lower, by path. An unlimited load counts as 2^20 commands.
+  /// The fields that counterexample shrinking may reduce, with their values. An unlimited number of
+  /// commands counts as 2^20.
   public var sizes: [(path: String, value: Int)] {
     [("count", count), ("lanes", lanes), ("load.commands", load.commands ?? 1 << 20)]
       .map { ("\(path).\($0)", $1) }
@@ -39,7 +40,7 @@ extension Scenario {
     return ends.contains(nil) ? nil : ends.compactMap(\.self).max()
   }
 
-  /// The end of the interval of an open-loop load's last request; nil for a closed loop.
+  /// Returns the time at which an open-loop load stops; nil for a closed-loop load.
   func plannedEnd(of load: Load) -> Ticks? {
     guard load.model == .open else { return nil }
     let length = load.commands.map { commands in

@@ -9,7 +9,7 @@ public struct ClusterSize: Hashable, Sendable {
   /// Whether the scenario may break the system's assumptions, such as n ≥ 3f + 1.
   public internal(set) var isUnsafe: Bool
 
-  /// Lower than the limit on all nodes, because replicas communicate all-to-all.
+  /// The maximum n. It is below the limit on all nodes, because replicas communicate all-to-all.
   static let maxReplicas = 1_024
 
 }

@@ -7,7 +7,6 @@ public struct Delay: Hashable, Sendable, CustomStringConvertible {
   public let description: String
   public let sampler: Sampler
 
-  /// A delay of zero.
   public static let none = Delay(constant: .zero)
 
   init(_ description: String, _ sampler: Sampler) {

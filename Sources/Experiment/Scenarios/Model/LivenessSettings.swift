@@ -2,8 +2,8 @@ public import Determinism
 
 /// The `liveness:` section: a quorum of correct replicas stabilises and must then make progress.
 public struct LivenessSettings: Hashable, Sendable {
-  /// The replicas that stabilise: the correct replicas named in the file, filled up to a quorum in
-  /// order of ID.
+  /// The replicas that are free of faults after GST. If the file names fewer than a quorum, the
+  /// correct replicas with the lowest IDs are added.
   public internal(set) var core: NodeSet
   /// The stabilisation time; nil if a schedule's `heal` step sets it.
   public internal(set) var after: Ticks?

@@ -8,7 +8,8 @@ extension Scenario {
     var windows: [FaultWindow] = []
     func add(_ kind: String, _ sides: [NodeSet], _ from: Ticks, _ until: Ticks) {
       var until = until
-      // In the liveness phase, faults of the stable nodes end and all others become permanent.
+      // After GST, the faults of clients and of the quorum `phase.core` end. Others become
+      // permanent.
       if let phase = liveness, let start = phase.after, kind != "Byzantine", until > start {
         let touched = sides.count { !$0.intersection(phase.core.union(clientNodes)).isEmpty }
         until = touched >= min(sides.count, 2) ? start : .never

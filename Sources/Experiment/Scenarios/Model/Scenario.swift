@@ -59,7 +59,7 @@ public struct Scenario: Sendable {
   public internal(set) var properties: [String]
   /// The name of the deliberate bug to enable, if any.
   public internal(set) var mutant: String?
-  /// The liveness phase, in which a stable quorum must make progress.
+  /// The settings for checking progress after GST; nil if the file has no `liveness:` section.
   public internal(set) var liveness: LivenessSettings?
   /// The fields that each seed draws at random, by path.
   public internal(set) var draw: [Named<DrawRule>]

@@ -8,9 +8,9 @@ public struct VariantChoice: Hashable, Sendable {
     case repaired
   }
 
-  /// The variant of all operators that are not in ``operators``.
+  /// The variant of all protocol components that are not listed in ``operators``.
   public internal(set) var base: Variant
-  /// The per-operator overrides.
+  /// The protocol components that have their own variant.
   public internal(set) var operators: [Named<Variant>] = []
 
   public func variant(of name: String) -> Variant {

@@ -31,7 +31,7 @@ enum ClientFields {
     from: "kinds of request", to: FieldType<Int>.count(0...1_000_000)
   ) { entry, context in
     let kinds = context.system.requestKinds
-    // If the system has no kinds, the whole field is refused.
+    // If the system declares no request kinds, `readMix` reports the error.
     if kinds.isEmpty || kinds.contains(entry.key) { return true }
     context.reportUnknown(
       entry.key, entry.location, noun: "request kind", known: kinds, code: .unknownWord)
@@ -136,13 +136,15 @@ enum LoadFields {
   private static func rejectIneffectiveFields(of load: Load, _ reader: MappingReader) {
     let ofOpen: [any AnyField] = [pattern, rate, every, burst, start, together, rest]
     if load.model == .closed {
-      reader.rejectAndOmit(ofOpen, "with 'model: closed'")
+      reader.rejectAndHideFields(ofOpen, "with 'model: closed'")
       reader.requireSupport(.closedLoad, for: [model])
       reader.requireSupport(.think, for: [think])
     } else {
-      reader.rejectAndOmit([outstanding, think], "without 'model: closed'")
-      if load.pattern != .burst { reader.rejectAndOmit([burst], "without 'pattern: burst'") }
-      if load.pattern == .poisson { reader.rejectAndOmit([together], "with 'pattern: poisson'") }
+      reader.rejectAndHideFields([outstanding, think], "without 'model: closed'")
+      if load.pattern != .burst { reader.rejectAndHideFields([burst], "without 'pattern: burst'") }
+      if load.pattern == .poisson {
+        reader.rejectAndHideFields([together], "with 'pattern: poisson'")
+      }
       reader.requireSupport(.openLoad, for: ofOpen + [model, commands])
     }
   }

@@ -39,7 +39,7 @@ enum DrawFields {
         "a draw has one of 'oneOf', 'between', 'some' and 'split'",
         hint: "write 'oneOf: [0 %, 1 %]' or 'between: [0 %, 5 %]'")
     }
-    if !reader.has(some) { reader.rejectAndOmit([count], "without 'some'") }
+    if !reader.has(some) { reader.rejectAndHideFields([count], "without 'some'") }
     if !values.isEmpty { return .oneOf(values) }
     if let first = ends.first {
       if ends.count != 2 {

@@ -44,14 +44,14 @@ enum ExpectationParser {
       return nil
     }
     if context.system.properties.contains(entry.key) {
-      let content = context.withSingleSetting(as: value.flowText) {
+      let content = context.recordingAsOneSetting(as: value.flowText) {
         Self.parseVerdict(value, context)
       }
       return content.map { ScenarioExpectation(subject: entry.key, content: $0) }
     }
     let figures = figures()
     if let figure = figures.first(where: { $0.name == entry.key }) {
-      let range = context.withSingleSetting(as: value.flowText) {
+      let range = context.recordingAsOneSetting(as: value.flowText) {
         parseBound(value, figure.unit, context)
       }
       return range.map {
@@ -72,11 +72,16 @@ enum ExpectationParser {
     _ node: YAMLNode, _ context: ParseContext
   ) -> ScenarioExpectation.Content? {
     switch node.content {
-    case .scalar: verdictWords.read(node, context).map { .verdict([$0], steps: nil) }
+    case .scalar: return verdictWords.read(node, context).map { .verdict([$0], steps: nil) }
+    case .sequence(let items) where items.isEmpty:
+      context.report(
+        .missingValue, node.location, "the list of verdicts is empty",
+        hint: "name at least one verdict, such as 'holds'")
+      return nil
     case .sequence:
-      FieldType<[Verdict]>.list(of: verdictWords).read(node, context)
+      return FieldType<[Verdict]>.list(of: verdictWords).read(node, context)
         .map { .verdict($0, steps: nil) }
-    case .mapping: verdictObject.read(node, context)
+    case .mapping: return verdictObject.read(node, context)
     }
   }
 

@@ -1,3 +1,4 @@
+import Cryptography
 import Determinism
 import Diagnostics
 import Faults
@@ -58,7 +59,7 @@ extension FieldType where Value == [UInt8] {
     FieldType.scalar(
       "bytes in hexadecimal digits", example: "00ff", pattern: "^([0-9a-fA-F][0-9a-fA-F])+$",
       parse: { (text, _) throws(ValueError) -> [UInt8] in
-        let digits = text.utf8.compactMap { UInt8(hexDigit: $0) }
+        let digits = text.utf8.compactMap { UInt8(String(UnicodeScalar($0)), radix: 16) }
         guard digits.count == text.utf8.count, !digits.isEmpty, digits.count % 2 == 0 else {
           throw ValueError(
             .badValue, "expected bytes in hexadecimal digits, found '\(text.prefix(60))'",
@@ -67,23 +68,4 @@ extension FieldType where Value == [UInt8] {
         return stride(from: 0, to: digits.count, by: 2).map { digits[$0] << 4 | digits[$0 + 1] }
       }, write: hexadecimalText)
   }
-}
-
-extension UInt8 {
-  /// The value of a hexadecimal digit in ASCII.
-  fileprivate init?(hexDigit: UInt8) {
-    switch hexDigit {
-    case 0x30...0x39: self = hexDigit - 0x30
-    case 0x41...0x46: self = hexDigit - 0x41 + 10
-    case 0x61...0x66: self = hexDigit - 0x61 + 10
-    default: return nil
-    }
-  }
-}
-
-/// Formats bytes as lowercase hexadecimal digits.
-public func hexadecimalText(_ bytes: [UInt8]) -> String {
-  let digits = Array("0123456789abcdef".utf8)
-  let text = bytes.flatMap { [digits[Int($0 >> 4)], digits[Int($0 & 15)]] }
-  return String(decoding: text, as: UTF8.self)
 }

@@ -115,7 +115,7 @@ final class MappingReader {
     collectSettings(of: outer.name, from: mark)
   }
 
-  /// Reports `no-effect` for each of these fields that the scenario sets.
+  /// Reports a "has no effect" diagnostic for each of these fields that the scenario sets.
   func rejectIfSet(
     _ ineffective: [any AnyField], _ reason: String, severity: Severity = .error,
     hint: String = "remove it; a case or --set removes a field with the value 'off'"
@@ -130,8 +130,8 @@ final class MappingReader {
     }
   }
 
-  /// Rejects these fields, and removes their defaults from the list of settings.
-  func rejectAndOmit(_ ineffective: [any AnyField], _ reason: String) {
+  /// Reports an error if any of these fields is set, and hides them from the effective settings.
+  func rejectAndHideFields(_ ineffective: [any AnyField], _ reason: String) {
     rejectIfSet(ineffective, reason)
     settings.removeAll { part in ineffective.contains { $0.name == fields[part.field].name } }
   }

@@ -34,7 +34,7 @@ final class ParseContext {
   /// The built-in variables `n` and `f`, for expressions.
   var builtInVariables: [Named<String>] = []
   /// The paths that the case, the sweep and the command line set.
-  var pinned: [[String]] = []
+  var overriddenPaths: [[String]] = []
   private let tree: YAMLNode
   private var path: [String] = []
   private var suppressionDepth = 0
@@ -58,13 +58,14 @@ final class ParseContext {
 
   /// Adds a prebuilt diagnostic, unless diagnostics are suppressed or at their limit.
   func add(_ diagnostic: Diagnostic) {
-    guard suppressionDepth == 0, !hasTooManyErrors else { return }
-    if diagnostic.severity == .error {
-      errorCount += 1
-    } else if diagnostics.count - errorCount >= Self.maxWarnings {
-      return
-    }
-    diagnostics.append(diagnostic)
+    if countDiagnostic(diagnostic.severity) { diagnostics.append(diagnostic) }
+  }
+
+  /// Counts a new diagnostic towards the limits. Returns false if it must be dropped.
+  private func countDiagnostic(_ severity: Severity) -> Bool {
+    guard suppressionDepth == 0, !hasTooManyErrors else { return false }
+    if severity == .error { errorCount += 1 }
+    return severity == .error || diagnostics.count - errorCount < Self.maxWarnings
   }
 
   /// Reports a diagnostic, unless diagnostics are suppressed or at their limit.
@@ -72,12 +73,7 @@ final class ParseContext {
     _ code: ScenarioDiagnostic, _ location: SourceRange, severity: Severity = .error,
     _ message: @autoclosure () -> String, hint: @autoclosure () -> String? = nil
   ) {
-    guard suppressionDepth == 0, !hasTooManyErrors else { return }
-    if severity == .error {
-      errorCount += 1
-    } else if diagnostics.count - errorCount >= Self.maxWarnings {
-      return
-    }
+    guard countDiagnostic(severity) else { return }
     // A default has no source location, so point at the start of the file.
     let location =
       texts.indices.contains(location.text) ? location : SourceRange(text: 0, range: 0..<1)
@@ -97,7 +93,7 @@ final class ParseContext {
     of owner: String? = nil,
     known: [String], code: ScenarioDiagnostic
   ) {
-    guard !(system.isUnknown && code.isAboutSystem) else { return }
+    guard !(system.isUnknown && code.dependsOnSystemSchema) else { return }
     let plural = plural ?? (noun.hasSuffix("y") ? "\(noun.dropLast())ies" : noun + "s")
     let whose = owner.map { " of \($0)" } ?? ""
     report(
@@ -163,7 +159,7 @@ final class ParseContext {
   /// Runs `body`, and replaces the settings that it records with the single value `text`.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
-  func withSingleSetting<Value>(as text: String, _ body: () -> Value) -> Value {
+  func recordingAsOneSetting<Value>(as text: String, _ body: () -> Value) -> Value {
     let mark = settings.count
     let value = body()
     settings.removeSubrange(mark...)

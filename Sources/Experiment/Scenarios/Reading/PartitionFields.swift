@@ -34,7 +34,7 @@ enum PartitionFields {
     let (start, end) = reader.readInterval(from, until)
     let cycle = reader[period]
     let groups = reader[sides]
-    validateSides(groups, form, reader)
+    validateSides(groups, reader)
     if form == .permanent, end != .never {
       reader.context.report(
         .conflictingFields, reader.location(of: until), "a permanent partition has no 'until'",
@@ -60,9 +60,7 @@ enum PartitionFields {
     }
   }
 
-  private static func validateSides(
-    _ sides: [NodeSet], _ form: PartitionKind, _ reader: MappingReader
-  ) {
+  private static func validateSides(_ sides: [NodeSet], _ reader: MappingReader) {
     let context = reader.context
     guard !context.system.isUnknown, let node = reader.node["sides"] else { return }
     guard case .sequence(let items) = node.content, items.count == sides.count else { return }

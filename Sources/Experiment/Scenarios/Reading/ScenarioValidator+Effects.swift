@@ -6,7 +6,7 @@ import Faults
 extension ScenarioValidator {
   func reportIneffectiveFields() {
     // After an error some values are placeholders, which would cause false diagnostics.
-    guard !reader.context.diagnostics.hasErrors else { return }
+    guard !context.diagnostics.hasErrors else { return }
     if !reader.has(TopLevelFields.gst), scenario.liveness == nil {
       reader.rejectIfSet([TopLevelFields.delta], "without 'gst' or 'liveness'")
     }
@@ -18,7 +18,7 @@ extension ScenarioValidator {
         hint: "start it before \(durationText(end)), or raise 'duration'", isError: true)
     }
     // Warn once for the file, not for each seed.
-    guard reader.context.listsSettings else { return }
+    guard context.listsSettings else { return }
     checkOverriddenLinks()
     checkOverriddenBandwidth()
     checkStartTimes(["crashes"], scenario.crashes.map(\.from))
@@ -40,12 +40,13 @@ extension ScenarioValidator {
     }
   }
 
-  /// Reports `no-effect` at a path, or at its nearest parent in the file.
+  /// Reports that the field at `path` has no effect. Points at its parent if the file omits the
+  /// field.
   private func reportNoEffect(
     _ path: [String], _ message: String, hint: String, isError: Bool = false
   ) {
     let node = path.indices.compactMap { reader.node.descendant(path[...$0]) }.last ?? reader.node
-    reader.context.report(
+    context.report(
       .noEffect, node.location, severity: isError ? .error : .warning, message, hint: hint)
   }
 
@@ -60,7 +61,7 @@ extension ScenarioValidator {
 
   /// Reports a bandwidth rule that is empty, or whose rate later rules replace at every node.
   private func checkOverriddenBandwidth() {
-    let written = reader.node["bandwidth"].flatMap(reader.context.resolveReference)?.entries ?? []
+    let written = reader.node["bandwidth"].flatMap(context.resolveReference)?.entries ?? []
     let names = BandwidthFields.movingDefaultFirst(written, \.key).map(\.key)
     var (incoming, outgoing) = (NodeSet(), NodeSet())
     for (name, rule) in zip(names, scenario.bandwidth).reversed() {
@@ -71,7 +72,7 @@ extension ScenarioValidator {
         reportNoEffect(
           path, "'\(key)' has no effect: later rules replace it at every node",
           hint: "'default' applies first, then the other rules in order",
-          isError: reader.context.pinned.contains(path))
+          isError: context.overriddenPaths.contains(path))
       }
       if rule.nodes.isEmpty || rule.incoming == nil && rule.outgoing == nil {
         reportNoEffect(
@@ -89,7 +90,7 @@ extension ScenarioValidator {
   /// This is a warning, as the field may be a fallback. It is an error if a case, a sweep or
   /// `--set` sets the field, because all its values would give the same run.
   private func checkOverriddenLinks() {
-    let (context, rules) = (reader.context, scenario.links)
+    let rules = scenario.links
     guard let written = reader.node[TopLevelFields.links.name].flatMap(context.resolveReference),
       written.entries.count * rules.count * scenario.nodeCount <= 1 << 20
     else { return }
@@ -112,7 +113,8 @@ extension ScenarioValidator {
         guard !reachesLink(despite: later), reachesLink(despite: []) else { continue }
         context.report(
           .noEffect, entry.location,
-          severity: context.pinned.contains(["links", rule.name, entry.key]) ? .error : .warning,
+          severity: context.overriddenPaths.contains(["links", rule.name, entry.key])
+            ? .error : .warning,
           "'\(entry.key)' has no effect: later rules or 'regions' replace it on every link",
           hint: "'default' applies first, then 'regions', then the other rules in order")
       }

@@ -5,11 +5,7 @@ import Faults
 extension ScenarioValidator {
   /// Checks that the system supports injected messages, and that their senders are Byzantine.
   func checkInjectedMessages() {
-    let context = reader.context
-    guard let node = reader.node[TopLevelFields.schedule.name].flatMap(context.resolveReference),
-      case .sequence(let items) = node.content
-    else { return }
-    let injections = items.compactMap { context.resolveReference($0)?["say"] }
+    let injections = scheduleItems.compactMap { context.resolveReference($0)?["say"] }
     for injection in injections { context.require(.messageInjection, injection.location, "'say:'") }
     let senders = (scenario.schedule?.steps ?? []).compactMap { step -> NodeID? in
       if case .inject(_, let sender, _, _) = step.action { sender } else { nil }

@@ -1,10 +1,9 @@
 import Diagnostics
 
 extension ScenarioValidator {
-  /// Checks that the liveness phase starts exactly once: by `after`, or by a `heal` step.
+  /// Checks that GST is set exactly once: by `liveness.after`, or by a `heal` step of the schedule.
   func checkLivenessStart() {
-    let steps = healingSteps
-    let context = reader.context
+    let steps = scheduleItems.filter { $0["heal"] != nil }
     guard let phase = scenario.liveness else {
       for step in steps {
         context.report(
@@ -33,12 +32,12 @@ extension ScenarioValidator {
     }
   }
 
-  /// The schedule's `heal` steps.
-  private var healingSteps: [YAMLNode] {
+  /// The items of `schedule:`, as written in the file.
+  var scheduleItems: [YAMLNode] {
     guard
-      let node = reader.node[TopLevelFields.schedule.name].flatMap(reader.context.resolveReference),
+      let node = reader.node[TopLevelFields.schedule.name].flatMap(context.resolveReference),
       case .sequence(let items) = node.content
     else { return [] }
-    return items.filter { $0["heal"] != nil }
+    return items
   }
 }

@@ -7,11 +7,11 @@ struct ScenarioValidator {
   let reader: MappingReader
   let scenario: Scenario
 
-  private var context: ParseContext { reader.context }
+  var context: ParseContext { reader.context }
   private var model: FaultModel { context.system.faultModel }
 
   func run() {
-    checkSizes()
+    checkClusterSize()
     checkClientGroupNames()
     checkWarmup()
     checkByzantineCount()
@@ -22,7 +22,7 @@ struct ScenarioValidator {
     checkExpectations()
     checkFeatures()
     reportIneffectiveFields()
-    if !context.diagnostics.hasErrors, !context.system.isUnknown { runSystemCheck() }
+    if !context.diagnostics.hasErrors, !context.system.isUnknown { runSystemValidation() }
   }
 
   /// A group's name is a prefix of figures such as `writers.p99`, so it must be unambiguous.
@@ -52,7 +52,7 @@ struct ScenarioValidator {
     }
   }
 
-  private func checkSizes() {
+  private func checkClusterSize() {
     let size = scenario.cluster
     if size.quorum > size.replicas {
       context.report(
@@ -95,7 +95,7 @@ struct ScenarioValidator {
     let reason =
       model == .crash ? "but the system tolerates only crashes" : "more than f = \(limit)"
     if let check = scenario.check, check.overrides.isEmpty {
-      // With `check.with`, this is validated later, after its overrides are applied.
+      // If `check.with` overrides fields, the count is validated later, with the overrides applied.
       let byzantineCount = check.byzantine.nodes.intersection(replicas.nodes).count
       if byzantineCount > limit {
         context.report(
@@ -132,7 +132,8 @@ struct ScenarioValidator {
     }
   }
 
-  /// Checks that the stable replicas form a quorum, and that the run lasts until the deadline.
+  /// Checks that a quorum of replicas is correct, and that the run lasts until the liveness
+  /// deadline.
   private func checkLiveness() {
     guard let phase = scenario.liveness, !context.system.isUnknown else { return }
     let quorum = scenario.cluster.quorum
@@ -194,15 +195,15 @@ struct ScenarioValidator {
     (.liveness, "liveness"), (.draw, "draw"), (.check, "check"),
   ]
 
-  private func runSystemCheck() {
-    for complaint in context.system.check(scenario) {
-      let path = complaint.path.split(separator: ".").map(String.init)
+  private func runSystemValidation() {
+    for error in context.system.check(scenario) {
+      let path = error.path.split(separator: ".").map(String.init)
       var location = reader.node.location
       for length in path.indices {
         if let node = reader.node.descendant(path[...length]) { location = node.location }
       }
       if location == reader.node.location { location = ParseContext.noLocation }
-      context.report(.systemCheck, location, complaint.message, hint: complaint.hint)
+      context.report(.systemCheck, location, error.message, hint: error.hint)
     }
   }
 }

@@ -11,14 +11,10 @@ enum StoreFields {
     "Whether a restart drops corrupt records. Without checksums the node gets whatever they decode to."
   )
 
-  private static func delayField(_ defaultValue: String) -> Field<Delay> {
-    Field(
+  private static func storeType(_ defaultValue: String) -> FieldType<StoreSettings> {
+    let delay = Field(
       "delay", FieldType<Delay>.delay, defaultValue, "The time from a write to its acknowledgement."
     )
-  }
-
-  private static func storeType(_ defaultValue: String) -> FieldType<StoreSettings> {
-    let delay = delayField(defaultValue)
     return FieldType<StoreSettings>.object("a store", [delay, checksums, faults]) {
       StoreSettings(delay: $0[delay], faults: $0[faults], hasChecksums: $0[checksums])
     }

@@ -166,13 +166,8 @@ enum TopLevelFields {
   static let all: [any AnyField] = [
     name, about, system, variant, replicas, faults, quorum, unsafe, letValues, parameters, clients,
     links, bandwidth, regions, stores, clocks, costs, cores, partitions, crashes, pauses, byzantine,
-    gst,
-    delta,
-    duration, warmup, limits, seeds, crypto, mode, formulas, properties, mutant, liveness, draw,
-    canary,
-    schedule,
-    check, cases, sweep,
-    expect,
+    gst, delta, duration, warmup, limits, seeds, crypto, mode, formulas, properties, mutant,
+    liveness, draw, canary, schedule, check, cases, sweep, expect,
   ]
 }
 
@@ -200,7 +195,7 @@ extension Scenario {
     groups = Self.makeNodeGroups(reader, replicas: cluster.replicas)
     context.groups = groups
     parameters = reader[TopLevelFields.parameters]
-    clientGroups = Self.clientGroups(reader)
+    clientGroups = Self.readClientGroups(reader)
     links = reader[TopLevelFields.links]
     regions = Self.readRegions(&links, reader)
     stores = reader[TopLevelFields.stores]
@@ -274,9 +269,9 @@ extension Scenario {
   }
 
   /// Adds the link rules between regions, and makes each region's latency available to `expect:`.
-  private static func readRegions(_ links: inout [LinkRule], _ reader: MappingReader) -> [Named<
-    NodeSet
-  >] {
+  private static func readRegions(
+    _ links: inout [LinkRule], _ reader: MappingReader
+  ) -> [Named<NodeSet>] {
     let placement = reader[TopLevelFields.regions]
     links.insert(contentsOf: placement.rules, at: min(1, links.count))
     reader.context.system.stages += placement.regions.map(\.name)
@@ -284,7 +279,7 @@ extension Scenario {
   }
 
   /// Assigns nodes to the client groups. Expectations may then name the latency of a group.
-  private static func clientGroups(_ reader: MappingReader) -> [ClientGroup] {
+  private static func readClientGroups(_ reader: MappingReader) -> [ClientGroup] {
     guard reader.context.system.has(.clients) else { return [] }
     var groups = reader[TopLevelFields.clients]
     var unassigned = ArraySlice(reader.context.groups.first { $0.role == .clients }?.nodes ?? [])

@@ -92,38 +92,38 @@ private struct DistributionSyntax: Sendable {
 
   private static let normal = DistributionSyntax(
     "normal", "The normal distribution, with a minimum of 0.",
-    FieldType.object("normal", [mean, deviation]) {
-      DistributionParameters($0[mean], $0[deviation])
-    }
+    FieldType.object("normal", [mean, deviation]) { (mean: $0[mean], deviation: $0[deviation]) }
   ) { (values) throws(ValueError) -> Delay in
     try Delay(
-      "{normal: {mean: \(durationText(values.time)), deviation: \(durationText(values.other))}}"
+      "{normal: {mean: \(durationText(values.mean)), deviation: \(durationText(values.deviation))}}"
     ) { () throws(SamplerError) in
-      try .normal(mean: values.time.microseconds, standardDeviation: values.other.microseconds)
+      try .normal(mean: values.mean.microseconds, standardDeviation: values.deviation.microseconds)
     }
   }
 
   private static let lognormal = DistributionSyntax(
     "lognormal", "The lognormal distribution, which fits many measured delays.",
     FieldType.object("lognormal", [median, sigma]) {
-      DistributionParameters($0[median], millionths: $0[sigma])
+      (median: $0[median], sigma: UInt64($0[sigma]))
     }
   ) { (values) throws(ValueError) -> Delay in
-    try Delay("{lognormal: {median: \(durationText(values.time)), sigma: \(values.decimal)}}") {
+    let sigma = decimalText(values.sigma, scale: 6)
+    return try Delay("{lognormal: {median: \(durationText(values.median)), sigma: \(sigma)}}") {
       () throws(SamplerError) in
-      try .lognormal(median: values.time.microseconds, sigmaMillionths: values.other.microseconds)
+      try .lognormal(median: values.median.microseconds, sigmaMillionths: values.sigma)
     }
   }
 
   private static let pareto = DistributionSyntax(
     "pareto", "P(delay > t) = (minimum / t)^alpha.",
     FieldType.object("pareto", [minimum, alpha]) {
-      DistributionParameters($0[minimum], millionths: $0[alpha])
+      (minimum: $0[minimum], alpha: UInt64($0[alpha]))
     }
   ) { (values) throws(ValueError) -> Delay in
-    try Delay("{pareto: {minimum: \(durationText(values.time)), alpha: \(values.decimal)}}") {
+    let alpha = decimalText(values.alpha, scale: 6)
+    return try Delay("{pareto: {minimum: \(durationText(values.minimum)), alpha: \(alpha)}}") {
       () throws(SamplerError) in
-      try .pareto(minimum: values.time.microseconds, alphaMillionths: values.other.microseconds)
+      try .pareto(minimum: values.minimum.microseconds, alphaMillionths: values.alpha)
     }
   }
 
@@ -154,22 +154,6 @@ private struct DistributionSyntax: Sendable {
   private static let alpha = Field(
     "alpha", FieldType<Int>.decimal(1...1_000_000_000_000, "above 0, at most 1000000"),
     absent: .required(placeholder: 1), "The exponent of the tail; the mean is finite above 1.")
-}
-
-/// The two parameters of a distribution. `other` is a duration, or a number in millionths.
-private struct DistributionParameters: Sendable {
-  var time: Ticks
-  var other: Ticks
-
-  init(_ time: Ticks, _ other: Ticks) {
-    self.time = time
-    self.other = other
-  }
-
-  init(_ time: Ticks, millionths: Int) { self.init(time, Ticks(UInt64(millionths))) }
-
-  /// The second parameter, formatted as a decimal number.
-  var decimal: String { decimalText(other.microseconds, scale: 6) }
 }
 
 extension Delay {

@@ -123,7 +123,7 @@ struct NodeNameResolver {
         hint: names)
       return nil
     }
-    return NodeSet((first...last).map { NodeID(Int(group.first.index) + $0) })
+    return NodeSet((first...last).map(group.node))
   }
 
   private func reportUnknownNode(_ text: String, at location: SourceRange) -> NodeSet? {

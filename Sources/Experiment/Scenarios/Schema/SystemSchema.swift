@@ -57,7 +57,7 @@ public struct SystemSchema: Sendable {
   /// System-specific validation. It runs only on a scenario without other errors.
   public var check: @Sendable (Scenario) -> [ValidationError] = { _ in [] }
 
-  /// Computes the default deadline of the liveness phase; nil if the system has no such bound.
+  /// Computes the default time within which requests must complete after GST; nil if unknown.
   public var progressBound: @Sendable (Scenario) -> Ticks? = { _ in nil }
 
   public init(name: String, about: String) {
@@ -77,7 +77,7 @@ extension SystemSchema {
   public enum NodeSetting: CaseIterable, Sendable {
     /// The fields `quorum`, `clients.lanes`, `clients.payload` and `clients.load.think`.
     case quorum, lanes, payload, think
-    /// `clients.load` with `model: open`. A blueprint with a `due` timer implements it.
+    /// `clients.load` with `model: open`. A system supports it by declaring a `due` timer.
     case openLoad
     /// `clients.load` with `model: closed`, `outstanding` and `commands`.
     case closedLoad
@@ -94,9 +94,9 @@ extension SystemSchema {
     /// The source of a group's size.
     public enum Count: Hashable, Sendable {
       case fixed(Int)
-      /// The field `n`. Such a group also enables the fields `f`, `quorum` and `unsafe`.
+      /// The scenario's field `n` sets the size. This also enables `f`, `quorum` and `unsafe`.
       case replicas
-      /// The field `clients.count`. Such a group enables the section `clients`.
+      /// The scenario's field `clients.count` sets the size. This enables the section `clients`.
       case clients
       /// The named integer parameter of the system.
       case parameter(String)

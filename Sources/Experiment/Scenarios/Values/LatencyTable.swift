@@ -42,20 +42,20 @@ struct LatencyTable: Sendable {
     }
     let (top, first) = used.first ?? (0, "")
     let separator = "\t;".utf8.first(where: first.utf8.contains) ?? UInt8(ascii: ",")
-    var rows = used.map { (line: $0.offset, cells: Self.cells(of: $0.element, separator)) }
-    var header = Self.cells(of: first, separator)
+    var rows = used.map { (line: $0.offset, cells: Self.splitCells(of: $0.element, separator)) }
+    var header = Self.splitCells(of: first, separator)
     if let row = rows.first(where: { $0.cells.count != header.count }) {
       throw ParseError(
         line: row.line,
         message: "this line has \(row.cells.count) cells, the first has \(header.count)")
     }
-    if (3...4).contains(header.count), LatencyColumn("").microseconds(header[2]) != nil {
+    if (3...4).contains(header.count), LatencyColumn("").parseMicroseconds(header[2]) != nil {
       (header, hasHeader) = (Array(["from", "to", "p50", "p90"].prefix(header.count)), false)
     } else {
       rows = Array(rows.dropFirst())
     }
     let columns = header.map(LatencyColumn.init)
-    func find(_ role: LatencyColumn.Role) throws(ParseError) -> Int? {
+    func findColumn(_ role: LatencyColumn.Role) throws(ParseError) -> Int? {
       let found = columns.indices.filter { columns[$0].role == role }
       if found.count > 1 {
         throw ParseError(
@@ -63,11 +63,11 @@ struct LatencyTable: Sendable {
       }
       return found.first
     }
-    if let from = try find(.from), let to = try find(.to) {
-      guard let p50 = try find(columns.contains { $0.role == .p50 } ? .p50 : .typical) else {
+    if let from = try findColumn(.from), let to = try findColumn(.to) {
+      guard let p50 = try findColumn(columns.contains { $0.role == .p50 } ? .p50 : .typical) else {
         throw ParseError(line: top, message: "no column holds the median")
       }
-      let p90 = try find(.p90)
+      let p90 = try findColumn(.p90)
       if let p90, !columns[p50].hasCompatibleUnit(with: columns[p90]) {
         throw ParseError(
           line: top,
@@ -77,14 +77,15 @@ struct LatencyTable: Sendable {
         header[$0]
       }
       for (line, cells) in rows {
-        try add(cells[from], cells[to], [p50, p90 ?? p50].map { (cells[$0], columns[$0]) }, line)
+        try addRoundTrip(
+          cells[from], cells[to], [p50, p90 ?? p50].map { (cells[$0], columns[$0]) }, line)
       }
     } else if header[0].isEmpty
       || !Set(header.dropFirst()).isDisjoint(with: rows.map { $0.cells[0] })
     {
       for (line, cells) in rows {
         for (to, cell) in zip(header, cells).dropFirst() {
-          try add(cells[0], to, [(cell, columns[0])], line)
+          try addRoundTrip(cells[0], to, [(cell, columns[0])], line)
         }
       }
     }
@@ -93,7 +94,7 @@ struct LatencyTable: Sendable {
   }
 
   /// Adds the round trip between two regions. `cells` holds the median and, optionally, the p90.
-  private mutating func add(
+  private mutating func addRoundTrip(
     _ from: String, _ to: String, _ cells: [(String, LatencyColumn)], _ line: Int
   )
     throws(ParseError)
@@ -102,7 +103,7 @@ struct LatencyTable: Sendable {
     for (cell, column) in cells.prefix(while: {
       !["", "-", "—", "na", "n/a", "nan"].contains($0.0.lowercased())
     }) {
-      guard let time = column.microseconds(cell) else {
+      guard let time = column.parseMicroseconds(cell) else {
         throw ParseError(line: line, message: "a cell of this line is not a time between 0 and 1 h")
       }
       times.append(time)
@@ -129,7 +130,7 @@ struct LatencyTable: Sendable {
   }
 
   /// Splits a CSV line into trimmed, unquoted cells. With `;` as separator, `,` is a decimal point.
-  private static func cells(of line: String, _ separator: UInt8) -> [String] {
+  private static func splitCells(of line: String, _ separator: UInt8) -> [String] {
     var (cells, isQuoted) = ([[UInt8]()], false)
     for byte in line.utf8 {
       switch byte {
@@ -156,7 +157,7 @@ private struct LatencyColumn {
     (.p50, ["p50", "50", "50th", "median"]), (.p90, ["p90", "90", "90th"]),
     (.typical, ["mean", "avg", "average"]),
   ]
-  /// Units, as powers of ten of a microsecond.
+  /// Maps the name of a time unit to the exponent e such that the unit is 10^e microseconds.
   private static let units: [String: Int] = [
     "n": -3, "nano": -3, "u": 0, "µ": 0, "μ": 0, "micro": 0, "m": 3, "milli": 3, "": 6,
   ].reduce(into: ["nano": -3, "micro": 0, "milli": 3]) { units, prefix in
@@ -205,7 +206,7 @@ private struct LatencyColumn {
   }
 
   /// Parses a cell such as `1e2` or `0.1 s` as a round-trip time; nil if invalid or above one hour.
-  func microseconds(_ cell: String) -> UInt64? {
+  func parseMicroseconds(_ cell: String) -> UInt64? {
     let text = cell.lowercased()
     let unit = String(text.reversed().prefix(while: \.isLetter).reversed())
     let number = text.dropLast(unit.count + (text.hasSuffix(" " + unit) ? 1 : 0))
@@ -217,8 +218,8 @@ private struct LatencyColumn {
       let power = parts.count == 1 ? 0 : Int8(parts[1])
     else { return nil }
     var tenths: UInt64 = 0
-    for location in 0..<max(0, sides[0].utf8.count + scale + Int(power) + 1) {
-      tenths = tenths * 10 + (location < digits.count ? digits[location] : 0)
+    for index in 0..<max(0, sides[0].utf8.count + scale + Int(power) + 1) {
+      tenths = tenths * 10 + (index < digits.count ? digits[index] : 0)
       if tenths > 36_000_000_000 { return nil }
     }
     return (tenths + 5) / 10 * (isOneWay ? 2 : 1)

@@ -47,7 +47,7 @@ public struct ScenarioDocument: Sendable {
   }
 
   /// Removes the top-level fields that hold an empty list or mapping.
-  public mutating func removeEmpty() {
+  public mutating func removeEmptyFields() {
     for entry in tree.entries {
       switch entry.value.content {
       case .sequence(let items) where items.isEmpty: remove(entry.key)
@@ -59,10 +59,14 @@ public struct ScenarioDocument: Sendable {
 
   /// Returns the scalar at `path`, if there is one.
   public func text(_ path: String) -> String? {
-    FieldPath.components(path).flatMap { tree.descendant($0[...]) }?.text
+    node(at: path)?.text
   }
 
-  /// Returns the source location of the schedule step with an index, from 0.
+  private func node(at path: String) -> YAMLNode? {
+    FieldPath.components(path).flatMap { tree.descendant($0[...]) }
+  }
+
+  /// Returns the source location of a schedule step. Steps are counted from 0.
   func location(ofStep step: Int) -> SourceRange? {
     guard case .sequence(let items)? = tree["schedule"]?.content else { return nil }
     let steps = items.filter { $0["then"] == nil }
@@ -76,16 +80,14 @@ public struct ScenarioDocument: Sendable {
 
   /// Returns the length of the list at `path`; 0 if there is no list.
   public func itemCount(_ path: String) -> Int {
-    guard let node = FieldPath.components(path).flatMap({ tree.descendant($0[...]) }),
-      case .sequence(let items) = node.content
-    else { return 0 }
+    guard case .sequence(let items)? = node(at: path)?.content else { return 0 }
     return items.count
   }
 
   /// Returns the keys of the mapping at `path`; empty if there is no mapping.
   public func keys(_ path: String) -> [String] {
     guard !path.isEmpty else { return tree.entries.map(\.key) }
-    return FieldPath.components(path).flatMap { tree.descendant($0[...]) }?.entries.map(\.key) ?? []
+    return node(at: path)?.entries.map(\.key) ?? []
   }
 
   /// The document as YAML. A field uses flow style if it fits on a line, and block style otherwise.
@@ -124,11 +126,11 @@ extension YAMLNode {
     switch content {
     case .scalar: return
     case .mapping(var entries):
-      guard let location = entries.firstIndex(where: { $0.key == component }) else { return }
+      guard let index = entries.firstIndex(where: { $0.key == component }) else { return }
       if rest.isEmpty {
-        entries.remove(at: location)
+        entries.remove(at: index)
       } else {
-        entries[location].value.remove(at: rest)
+        entries[index].value.remove(at: rest)
       }
       content = .mapping(entries)
     case .sequence(var items):

@@ -19,7 +19,7 @@ extension YAMLNode {
       && text.utf8.allSatisfy(isPlainByte)
       && !text.hasPrefix(" ") && !text.hasSuffix(" ") && !text.hasPrefix("-")
       && !text.hasPrefix("%") && !text.hasPrefix("/")
-    guard !isSafe else { return text }
+    if isSafe { return text }
     var quoted = "\""
     for scalar in text.unicodeScalars {
       switch scalar {

@@ -23,7 +23,7 @@ struct YAMLParser {
     _ source: SourceText, textIndex: Int, limits: YAMLLimits = .standard
   ) -> (tree: YAMLNode?, diagnostics: [Diagnostic]) {
     var parser = YAMLParser(source: source, textIndex: textIndex, limits: limits)
-    guard parser.checkBytes() else { return (nil, parser.diagnostics) }
+    guard parser.checkSizeAndEncoding() else { return (nil, parser.diagnostics) }
     let tree = parser.parseEvents()
     return (tree, parser.diagnostics)
   }
@@ -44,7 +44,7 @@ struct YAMLParser {
   }
 
   /// Rejects oversized input, invalid UTF-8 and control characters before libfyaml sees them.
-  private mutating func checkBytes() -> Bool {
+  private mutating func checkSizeAndEncoding() -> Bool {
     guard source.bytes.count <= limits.bytes else {
       report(
         .fileTooLarge, 0..<1, "the file has more than \(limits.bytes) bytes",
@@ -113,11 +113,11 @@ struct YAMLParser {
     // Each event is valid until it is freed at the end of its iteration.
     while !hasFatalError, let event = unsafe fy_parser_parse(parser) {
       defer { unsafe fy_parser_event_free(parser, event) }
-      let range = unsafe range(of: event)
+      let range = unsafe byteRange(of: event)
       unsafe rejectAnchorAndTag(of: event, at: range)
       switch unsafe event.pointee.type {
       case FYET_SCALAR:
-        let (text, isPlain) = unsafe scalar(of: event)
+        let (text, isPlain) = unsafe readScalar(of: event)
         builder.add(
           makeNode(.scalar(text, isPlain: isPlain), isPlain ? range : includingQuotes(range)))
       case FYET_SEQUENCE_START: builder.beginCollection(makeNode(.sequence([]), range))
@@ -155,7 +155,7 @@ struct YAMLParser {
     max(0, range.lowerBound - 1)..<min(source.bytes.count, range.upperBound + 1)
   }
 
-  private mutating func range(of event: UnsafeMutablePointer<fy_event>) -> Range<Int> {
+  private mutating func byteRange(of event: UnsafeMutablePointer<fy_event>) -> Range<Int> {
     // The caller keeps the event valid. Missing positions are nil, and offsets are clamped.
     guard let start = unsafe fy_event_start_mark(event)?.pointee.input_pos else {
       return lastEnd..<lastEnd
@@ -167,7 +167,7 @@ struct YAMLParser {
     return lower..<lastEnd
   }
 
-  private func scalar(
+  private func readScalar(
     of event: UnsafeMutablePointer<fy_event>
   ) -> (text: String, isPlain: Bool) {
     // The caller passes a scalar event, so this field of the union is valid.

@@ -1,3 +1,4 @@
+import Cryptography
 import Determinism
 import Faults
 import Machine

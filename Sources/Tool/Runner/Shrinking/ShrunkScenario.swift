@@ -116,7 +116,7 @@ extension ScenarioDocument {
       if itemCount("stores.\(store).faults") == 0 { remove("stores.\(store).faults") }
       if keys("stores.\(store)").isEmpty { remove("stores.\(store)") }
     }
-    removeEmpty()
+    removeEmptyFields()
     let name = parts.compactMap { $0 }.joined(separator: "-").map { character in
       character.isASCII && (character.isLetter || character.isNumber) ? character : "-"
     }

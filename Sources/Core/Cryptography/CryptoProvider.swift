@@ -12,7 +12,8 @@ public import Determinism
 /// Not thread-safe. Results depend only on the mode, the seed and the sequence of calls.
 public final class CryptoProvider {
   public let mode: CryptoMode
-  /// The domain of the run's chain; the zero chain before ``bind(chain:)``.
+  /// The domain separator for hashes and signatures. Its chain ID is zero until ``bind(chain:)`` is
+  /// called.
   public private(set) var domain = DomainSeparator()
   public var counters: CryptoCounters {
     var counters = counts
@@ -34,7 +35,7 @@ public final class CryptoProvider {
   var counts = CryptoCounters()
   @usableFromInline
   var keys: [KeyRecord] = []
-  /// The keyed fingerprint state after the chain ID. Each message is hashed into a copy.
+  /// A keyed hasher that has already absorbed the chain ID. Each message is hashed into a copy.
   @usableFromInline
   var base: KeyedFingerprint
 
@@ -50,7 +51,8 @@ public final class CryptoProvider {
   private var signatureCache: TwoGenerationCache<Signature>
   private var verificationCache: TwoGenerationCache<Bool>
 
-  /// The default capacity of one cache generation. All caches together then take about 30 MB.
+  /// The default number of entries after which a signature cache evicts its older half. All caches
+  /// together then take about 30 MB.
   public static let cacheLimit = 1 << 16
 
   /// Creates a signer with no keys.
@@ -126,7 +128,7 @@ public final class CryptoProvider {
     domain.hash(body, tag, scratch: &scratch, hashCache)
   }
 
-  /// Signs the body under a tag in the run's domain.
+  /// Signs `body`, prefixed with `tag` and the chain ID for domain separation.
   @inlinable
   public func sign(_ body: some Canonical, _ tag: Tag, with key: SigningKey) -> Signature {
     scratch.reset()
@@ -142,7 +144,7 @@ public final class CryptoProvider {
     }
   }
 
-  /// Whether `signature` is a valid signature by `key` of the tagged body, in the run's domain.
+  /// Returns whether `signature` is a valid signature by `key` of `body`, `tag` and the chain ID.
   @inlinable
   public func verify(
     _ signature: Signature, of body: some Canonical, _ tag: Tag, by key: PublicKey
@@ -163,7 +165,7 @@ public final class CryptoProvider {
     }
   }
 
-  /// The ideal signature of the body in the scratch writer.
+  /// Returns the keyed hash that replaces a real signature of the bytes in `scratch`.
   @inlinable
   func idealSignature(_ tag: Tag, of key: PublicKey) -> Signature {
     var fingerprint = base
@@ -218,7 +220,7 @@ public final class CryptoProvider {
     return isValid
   }
 
-  /// The fingerprint of the scratch writer's bytes and a key.
+  /// Returns a hasher that has absorbed `key` and the bytes in `scratch`, to make a cache key.
   private func fingerprint(by key: PublicKey) -> KeyedFingerprint {
     var fingerprint = base
     fingerprint.absorb(key.raw)

@@ -1,3 +1,4 @@
+import Cryptography
 import Determinism
 import TemporalLogic
 
@@ -99,7 +100,7 @@ public struct CaseAggregator: Sendable {
     return report
   }
 
-  /// The seeds in ascending order. In a sweep, `sum.excusedSeeds` count as passing.
+  /// The seeds in ascending order. If there are several, `totals.excusedSeeds` count as passing.
   private var sortedSeeds: [SeedSummary] {
     var seeds = totals.seeds.sorted { $0.seed < $1.seed }
     guard seeds.count > 1 else { return seeds }
@@ -119,11 +120,11 @@ public struct CaseAggregator: Sendable {
     }.filter { $0.runs > 0 }
     let measured = totals.measured
     report.measured = measured
-    report.seedGroupPercentiles = totals.seedGroupLatencies.filter { !$0.isEmpty }.map { section in
-      LatencyRecord.percentiles.compactMap { section.value(at: $0.percentile) }
+    report.seedGroupPercentiles = totals.seedGroupLatencies.filter { !$0.isEmpty }.map { group in
+      LatencyRecord.percentiles.compactMap { group.value(at: $0.percentile) }
     }
-    report.faults = Self.ordered(measured.faults, by: faultKinds, \.kind)
-    report.messages.byType = Self.ordered(measured.messages.byType, by: messageTypes, \.label)
+    report.faults = Self.sortedByName(measured.faults, by: faultKinds, \.kind)
+    report.messages.byType = Self.sortedByName(measured.messages.byType, by: messageTypes, \.label)
   }
 
   /// Summarises each property. An expected property that no run checked is inconclusive.
@@ -172,9 +173,7 @@ public struct CaseAggregator: Sendable {
       hash.update(seed.traceDigest.utf8)
       hash.update(CollectionOfOne(UInt8(ascii: "\n")))
     }
-    return hash.digest().map { byte in
-      (byte < 16 ? "0" : "") + String(byte, radix: 16)
-    }.joined()
+    return hexadecimalText(hash.digest())
   }
 
   private static func countDistinctDigests(_ seeds: [SeedSummary]) -> UInt64 {
@@ -184,7 +183,7 @@ public struct CaseAggregator: Sendable {
   }
 
   /// Sorts `elements` in the order of `names`. Unlisted elements follow alphabetically.
-  private static func ordered<Element>(
+  private static func sortedByName<Element>(
     _ elements: [Element], by names: [String], _ name: (Element) -> String
   ) -> [Element] {
     let listed = names.compactMap { listed in elements.first { name($0) == listed } }

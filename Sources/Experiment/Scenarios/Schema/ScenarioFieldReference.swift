@@ -3,22 +3,22 @@ public enum ScenarioFieldReference {
   /// One Markdown table for the top-level fields, and one for each nested mapping.
   public static var markdown: String {
     var text = markdownTable("Top level", TopLevelFields.all.map(\.summary))
-    for (path, fields) in sections(of: TopLevelFields.all.map(\.summary), path: "") {
+    for (path, fields) in nestedSections(of: TopLevelFields.all.map(\.summary), path: "") {
       text += "\n" + markdownTable("`\(path)`", fields)
     }
     return text
   }
 
-  private static func sections(
+  private static func nestedSections(
     of fields: [FieldSummary], path: String
   ) -> [(path: String, fields: [FieldSummary])] {
     fields.flatMap { field in
       let own = path.isEmpty ? field.name : "\(path).\(field.name)"
-      return sections(of: field.shape, path: own)
+      return nestedSections(of: field.shape, path: own)
     }
   }
 
-  private static func sections(
+  private static func nestedSections(
     of shape: ValueSyntax, path: String
   ) -> [(path: String, fields: [FieldSummary])] {
     switch shape {
@@ -27,10 +27,10 @@ public enum ScenarioFieldReference {
       if name == "a distribution", path != "links.NAME.delay" { return [] }
       // A client group has the same fields as `clients`.
       if name == "a client group" { return [] }
-      return [(path, fields)] + sections(of: fields, path: path)
-    case .map(_, let value): return sections(of: value, path: "\(path).NAME")
-    case .list(let item): return sections(of: item, path: "\(path).0")
-    case .either(let shapes): return shapes.flatMap { sections(of: $0, path: path) }
+      return [(path, fields)] + nestedSections(of: fields, path: path)
+    case .map(_, let value): return nestedSections(of: value, path: "\(path).NAME")
+    case .list(let item): return nestedSections(of: item, path: "\(path).0")
+    case .either(let shapes): return shapes.flatMap { nestedSections(of: $0, path: path) }
     case .scalar, .words, .anything: return []
     }
   }
