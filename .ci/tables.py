@@ -75,7 +75,6 @@ def source(name, summary, entries):
         f"/// {summary}",
         "@usableFromInline",
         f"enum {name} {{",
-        "  /// The entries, each an integer.",
         "  @usableFromInline",
         "  static let entries: [UInt32] = [",
     ]

@@ -12,11 +12,11 @@ struct CanonicalMacro: ExtensionMacro {
   ) throws -> [ExtensionDeclSyntax] {
     let bodies =
       if declaration.is(StructDeclSyntax.self) {
-        bodies(
+        generateMethodBodies(
           of: StoredProperties(of: declaration.memberBlock.members),
           simplifies: node.arguments?.trimmedDescription == "simplifying: true")
       } else if declaration.is(EnumDeclSyntax.self) {
-        bodies(of: EnumCases(of: declaration.memberBlock.members))
+        generateMethodBodies(of: EnumCases(of: declaration.memberBlock.members))
       } else {
         throw MacroError("@Canonical is for structs and enumerations")
       }
@@ -36,7 +36,7 @@ struct CanonicalMacro: ExtensionMacro {
     ]
   }
 
-  private static func bodies(of fields: StoredProperties, simplifies: Bool) -> (
+  private static func generateMethodBodies(of fields: StoredProperties, simplifies: Bool) -> (
     encode: String, decode: String
   ) {
     let written = fields.all.filter { !$0.isFixed }
@@ -50,19 +50,20 @@ struct CanonicalMacro: ExtensionMacro {
     return (encode.joined(separator: "\n"), decode.joined(separator: "\n"))
   }
 
-  private static func bodies(of cases: EnumCases) -> (encode: String, decode: String) {
-    let encode = cases.all.enumerated().map { number, one in
-      let values = one.labels.indices.map { "value\($0)" }
+  private static func generateMethodBodies(of cases: EnumCases) -> (encode: String, decode: String)
+  {
+    let encode = cases.all.enumerated().map { index, enumCase in
+      let values = enumCase.labels.indices.map { "value\($0)" }
       let pattern = values.isEmpty ? "" : "(\(values.joined(separator: ", ")))"
       let written = values.map { "\nwriter.encode(\($0))" }.joined()
       return
-        "case \(values.isEmpty ? "" : "let ").\(one.name)\(pattern): writer.put(UInt8(\(number)))"
+        "case \(values.isEmpty ? "" : "let ").\(enumCase.name)\(pattern): writer.put(UInt8(\(index)))"
         + written
     }
-    let decode = cases.all.enumerated().map { number, one in
-      let values = one.labels.map { ($0.map { "\($0): " } ?? "") + "try reader.decode()" }
+    let decode = cases.all.enumerated().map { index, enumCase in
+      let values = enumCase.labels.map { ($0.map { "\($0): " } ?? "") + "try reader.decode()" }
       let operands = values.isEmpty ? "" : "(\(values.joined(separator: ", ")))"
-      return "case \(number): self = .\(one.name)\(operands)"
+      return "case \(index): self = .\(enumCase.name)\(operands)"
     }
     return (
       "switch self {\n\(encode.joined(separator: "\n"))\n}",

@@ -2,7 +2,8 @@ import SwiftSyntax
 import SwiftSyntaxBuilder
 import SwiftSyntaxMacros
 
-/// `@Flattened`: derives `Labelled` for an enumeration of labelled enumerations.
+/// Implements `@Flattened`. Each case of the enum wraps another enum, and the macro numbers all the
+/// inner cases as one list.
 struct FlattenedMacro: ExtensionMacro {
   static func expansion(
     of node: AttributeSyntax, attachedTo declaration: some DeclGroupSyntax,

@@ -1,7 +1,7 @@
 extension Array {
-  /// The number of leading elements that pass a test, by binary search.
+  /// Returns the number of leading elements that satisfy `isBefore`, by binary search.
   ///
-  /// - Precondition: No element passes after one has failed.
+  /// - Precondition: All elements that satisfy `isBefore` come first.
   @inlinable
   public func prefixCount(where isBefore: (Element) -> Bool) -> Int {
     var (low, high) = (0, count)

@@ -78,9 +78,7 @@ public struct CanonicalReader: ~Copyable {
   public func finish() throws(CanonicalError) {
     guard remaining == 0 else { throw .trailingBytes(remaining) }
   }
-}
 
-extension CanonicalReader {
   /// Steps back by one byte, and makes `byte` the next to be read.
   public mutating func pushBack(_ byte: UInt8) {
     position -= 1

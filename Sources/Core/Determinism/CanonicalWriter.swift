@@ -99,15 +99,6 @@ public struct CanonicalWriter: ~Copyable {
     written += bytes.count
   }
 
-  /// Appends a `u32` length and the bytes of a string.
-  ///
-  /// - Precondition: The string is ASCII, which avoids any dependence on Unicode normalisation.
-  @inlinable
-  public mutating func put(text: String) {
-    precondition(text.utf8.allSatisfy { $0 < 0x80 }, "canonical text is ASCII")
-    put(bytes: Array(text.utf8))
-  }
-
   /// A copy of the written bytes, made while the pointer is valid.
   public var bytes: [UInt8] { unsafe withUnsafeBytes { unsafe Array($0) } }
 
@@ -129,9 +120,7 @@ public struct CanonicalWriter: ~Copyable {
     unsafe base = moved
     capacity = larger
   }
-}
 
-extension CanonicalWriter {
   /// Appends an enumeration's value, with `tag` in place of its first byte.
   @inlinable
   public mutating func encode(_ value: some Canonical, replacingTagWith tag: UInt8) {

@@ -23,7 +23,7 @@ extension EventQueue {
       self.from = from
     }
 
-    /// Packs a tie-breaker: lower classes come first, then earlier insertions.
+    /// Returns the tie-breaker for equal times: by priority class, then by insertion number.
     ///
     /// - Precondition: `insertion` is below 2^56.
     @inlinable

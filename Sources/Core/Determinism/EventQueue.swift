@@ -94,7 +94,7 @@ public struct EventQueue: ~Copyable {
     }
   }
 
-  /// Moves the last event into the vacant root, and sifts it down.
+  /// Fills the hole that `pop` left at the heap's root with the last event.
   @usableFromInline
   @inline(never)
   mutating func refillRoot() {

@@ -1,6 +1,6 @@
 /// A 128-bit fingerprint. Two different values collide with a probability of about 2^-128.
 @frozen
-public struct Fingerprint128: Hashable, Sendable {
+public struct Fingerprint128: Hashable, Sendable, Comparable, CustomStringConvertible {
   public let high: UInt64
   public let low: UInt64
 
@@ -9,16 +9,12 @@ public struct Fingerprint128: Hashable, Sendable {
     self.high = high
     self.low = low
   }
-}
 
-extension Fingerprint128: Comparable {
   @inlinable
   public static func < (left: Self, right: Self) -> Bool {
     (left.high, left.low) < (right.high, right.low)
   }
-}
 
-extension Fingerprint128: CustomStringConvertible {
   /// The fingerprint in 32 lower-case hexadecimal digits.
   public var description: String {
     [high, low].map { half in

@@ -1,6 +1,4 @@
-/// An incremental 128-bit fingerprint of a sequence of words.
-///
-/// Each word is mixed into two lanes, by XOR and a folded multiplication.
+/// An incremental 128-bit hash of a sequence of 64-bit integers.
 ///
 /// - Source: The fallback algorithm of Tom Kaitchuck's aHash.
 @frozen
@@ -20,7 +18,7 @@ public struct FingerprintAccumulator: Hashable, Sendable {
     count &+= 1
   }
 
-  /// The fingerprint of the words so far; more may be appended afterwards.
+  /// The hash of the input so far. More input may follow.
   @inlinable
   public var value: Fingerprint128 {
     // For a fixed `count`, this final mixing is a bijection, so it adds no collisions.

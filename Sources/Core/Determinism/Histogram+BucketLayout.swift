@@ -12,7 +12,7 @@ extension Histogram {
     /// Values below 262,144 are exact, others to 0.001 %.
     case five
 
-    /// Values below 2^magnitude are exact, where 2^magnitude ≥ 2 · 10^digits.
+    /// The precision in bits. Values below 2^magnitude are recorded exactly.
     @inlinable
     var magnitude: Int {
       switch self {
@@ -39,7 +39,6 @@ extension Histogram {
       magnitude = digits.magnitude
     }
 
-    /// The index of the value's bucket.
     @inlinable
     func index(of value: UInt64) -> Int {
       let width = log2BucketWidth(of: value)
@@ -52,7 +51,6 @@ extension Histogram {
       64 - magnitude - (value | (1 << UInt64(magnitude) - 1)).leadingZeroBitCount
     }
 
-    /// The lowest value in a bucket.
     @inlinable
     func lowerBound(at index: Int) -> UInt64 {
       let half = 1 << (magnitude - 1)

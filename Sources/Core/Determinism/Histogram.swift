@@ -35,13 +35,6 @@ public struct Histogram: Hashable, Sendable {
 
   public var max: UInt64? { isEmpty ? nil : maxRecorded }
 
-  /// The exact mean, `whole + remainder / count`; nil if the histogram is empty.
-  public var mean: (whole: UInt64, remainder: UInt64)? {
-    guard !isEmpty else { return nil }
-    let (whole, remainder) = sum.quotientAndRemainder(dividingBy: UInt128(count))
-    return (UInt64(whole), UInt64(remainder))
-  }
-
   /// Records a value `times` times, clamped to ``maxTrackableValue``.
   ///
   /// - Precondition: The total count stays below 2^64.
@@ -117,23 +110,12 @@ extension Histogram: Sequence {
     public let highest: UInt64
     /// The number of samples, at least 1.
     public let count: UInt64
-
-    @inlinable
-    public init(lowest: UInt64, highest: UInt64, count: UInt64) {
-      self.lowest = lowest
-      self.highest = highest
-      self.count = count
-    }
   }
 
   /// Iterates over the nonempty buckets in ascending order.
   public struct Iterator: IteratorProtocol {
-    private let histogram: Histogram
-    private var index = 0
-
-    init(_ histogram: Histogram) {
-      self.histogram = histogram
-    }
+    let histogram: Histogram
+    var index = 0
 
     public mutating func next() -> Bucket? {
       while index >> Histogram.pageBits < histogram.pages.count {
@@ -155,7 +137,7 @@ extension Histogram: Sequence {
   }
 
   public func makeIterator() -> Iterator {
-    Iterator(self)
+    Iterator(histogram: self)
   }
 }
 

@@ -129,12 +129,8 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
   @inline(never)
   func searchOverflow(_ position: UInt16) -> (offset: Int, isFound: Bool) {
     guard let overflow else { return (0, false) }
-    var (low, high) = (0, overflow.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if overflow[middle] < position { low = middle + 1 } else { high = middle }
-    }
-    return (low, low < overflow.count && overflow[low] == position)
+    let offset = overflow.prefixCount { $0 < position }
+    return (offset, offset < overflow.count && overflow[offset] == position)
   }
 
   @usableFromInline
@@ -180,7 +176,7 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
     var words: InlineBitSet
     @usableFromInline
     let overflow: [UInt16]?
-    /// Values 0 to 3 select an inline word. Higher values are 4 plus an offset into `overflow`.
+    /// The iterator's position: 0 to 3 for a word of the bit set, and 4 + i for `overflow[i]`.
     @usableFromInline
     var word = 0
 

@@ -3,7 +3,7 @@
 /// Lookup is O(log n) and insertion is O(n), which suits up to a few thousand entries.
 @frozen
 public struct OrderedMap<Key: Comparable, Value> {
-  /// A key and its value.
+  /// A key-value pair.
   @frozen
   public struct Element {
     public let key: Key
@@ -20,16 +20,6 @@ public struct OrderedMap<Key: Comparable, Value> {
 
   @inlinable
   public init() {}
-
-  /// Fails unless the keys are strictly ascending.
-  @inlinable
-  public init?(ascending elements: [Element]) {
-    for index in elements.indices.dropFirst()
-    where elements[index - 1].key >= elements[index].key {
-      return nil
-    }
-    storage = elements
-  }
 
   /// Accesses the value for a key. Assigning nil removes the key.
   ///

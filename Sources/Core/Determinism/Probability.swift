@@ -1,9 +1,9 @@
 /// A probability in parts per billion, kept as an integer threshold so that every machine agrees.
 @frozen
-public struct Probability: Hashable, Sendable {
+public struct Probability: Hashable, Sendable, Comparable, CustomStringConvertible {
   /// The probability in parts per billion, 0 … 1,000,000,000.
   public let partsPerBillion: UInt32
-  /// The probability times 2^64, saturated. A random word below this value is a success.
+  /// The probability times 2^64. An event occurs if a random `UInt64` is below this value.
   @usableFromInline let threshold: UInt64
 
   /// Probability 1, in parts per billion.
@@ -26,20 +26,16 @@ public struct Probability: Hashable, Sendable {
       ? divisor.dividingFullWidth((high: UInt64(parts), low: 0)).quotient : UInt64.max
   }
 
-  /// Whether a uniformly random word counts as a success.
+  /// Returns whether an event with this probability occurs, given 64 random bits.
   @inlinable
   func isSuccess(_ word: UInt64) -> Bool {
     word < threshold || partsPerBillion == 1_000_000_000
   }
-}
 
-extension Probability: Comparable {
   public static func < (left: Probability, right: Probability) -> Bool {
     left.partsPerBillion < right.partsPerBillion
   }
-}
 
-extension Probability: CustomStringConvertible {
   /// The probability in parts per billion, as in `5000000 ppb`.
   public var description: String { "\(partsPerBillion) ppb" }
 }

@@ -41,7 +41,7 @@ extension Sampler.ParametricDistribution {
       let time = product.high << 7 | product.low >> 57
       return Swift.min(time + (product.low >> 56) & 1, Sampler.maxDuration)
     case .normal:
-      // Truncate the distribution at 0: map the word into the range from `floor` up.
+      // Rescale the random number to `floor...`, the range that gives non-negative samples.
       let kept = word + (~word).multipliedFullWidth(by: floor).high
       // A sign mask, all ones above the median, avoids an unpredictable branch.
       let side = Int64(bitPattern: kept) >> 63

@@ -12,7 +12,7 @@ public struct Sampler: Hashable, Sendable {
     enum Kind: Hashable, Sendable { case constant, uniform, exponential, normal, lognormal, pareto }
 
     @usableFromInline let kind: Kind
-    /// The constant, low bound, mean, median or minimum.
+    /// The main parameter. Depending on `kind`, it is the mean, the median or the minimum.
     @usableFromInline let location: UInt64
     /// The width or shape parameter. Each factory method of ``Sampler`` defines its unit.
     @usableFromInline let scale: UInt64
@@ -24,9 +24,9 @@ public struct Sampler: Hashable, Sendable {
   /// The sorted samples of an empirical distribution; otherwise empty.
   @usableFromInline let samples: [UInt64]
 
-  /// Nil for an empirical distribution.
+  /// The distribution's kind and parameters; nil if it is given by a list of samples.
   @inlinable
-  public var curve: ParametricDistribution? { samples.isEmpty ? formula : nil }
+  public var parametricDistribution: ParametricDistribution? { samples.isEmpty ? formula : nil }
 
   /// The maximum of all samples and parameters: 2^53 − 1 µs, about 285 years.
   @inlinable

@@ -1,5 +1,5 @@
 /// An invalid parameter of a distribution.
-public enum SamplerError: Error, Hashable, Sendable {
+public enum SamplerError: Error, Hashable, Sendable, CustomStringConvertible {
   /// A time is longer than ``Sampler/maxDuration``.
   case tooLong(UInt64)
   /// The lower bound of a uniform distribution is above the upper one.
@@ -10,9 +10,7 @@ public enum SamplerError: Error, Hashable, Sendable {
   case alphaOutOfRange(millionths: UInt64)
   /// An empirical distribution has no sample.
   case noSamples
-}
 
-extension SamplerError: CustomStringConvertible {
   public var description: String {
     switch self {
     case .tooLong(let time): "\(time) us is longer than \(Sampler.maxDuration) us"

@@ -1,5 +1,5 @@
 /// The random seed of a run. It is below 2^53, so that every JSON reader represents it exactly.
-public struct Seed: Hashable, Sendable {
+public struct Seed: Hashable, Comparable, Sendable, CustomStringConvertible {
   public let value: UInt64
 
   /// The greatest seed, 2^53 − 1.
@@ -16,20 +16,16 @@ public struct Seed: Hashable, Sendable {
   private init(unchecked value: UInt64) {
     self.value = value
   }
+
+  public static func < (left: Seed, right: Seed) -> Bool { left.value < right.value }
+
+  public var description: String { String(value) }
 }
 
 /// An invalid seed.
 public enum SeedError: Error, Hashable, Sendable {
   /// The number is 2^53 or more.
   case tooLarge(UInt64)
-}
-
-extension Seed: Comparable {
-  public static func < (left: Seed, right: Seed) -> Bool { left.value < right.value }
-}
-
-extension Seed: CustomStringConvertible {
-  public var description: String { String(value) }
 }
 
 extension SeedError: CustomStringConvertible {

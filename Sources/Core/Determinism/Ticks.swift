@@ -26,8 +26,7 @@ public struct Ticks: Hashable, Comparable, Canonical, CustomStringConvertible {
   /// Adds, saturating at ``never``.
   @inlinable
   public static func + (left: Self, right: Self) -> Self {
-    let (sum, overflow) = left.microseconds.addingReportingOverflow(right.microseconds)
-    return Ticks(overflow ? .max : sum)
+    Ticks(left.microseconds.saturated(adding: right.microseconds))
   }
 
   /// Subtracts, saturating at zero.

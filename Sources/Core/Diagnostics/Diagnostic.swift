@@ -73,8 +73,6 @@ extension Sequence where Element == Diagnostic {
 
   /// The diagnostics as text, one after the other, each ending in a newline.
   public var rendered: String {
-    var text = ""
-    for diagnostic in self { text += diagnostic.description + "\n" }
-    return text
+    map { $0.description + "\n" }.joined()
   }
 }

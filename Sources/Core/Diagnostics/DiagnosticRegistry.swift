@@ -16,7 +16,6 @@ public struct DiagnosticRegistry: Sendable {
     self.entries = entries
   }
 
-  /// Nil if the code is unknown.
   public func explanation(of code: String) -> Explanation? {
     entries.first { $0.code == code }?.explanation
   }

@@ -4,6 +4,5 @@ public enum Severity: String, Sendable, CaseIterable {
   case error
   /// The input is usable, but probably contains a mistake.
   case warning
-  /// Additional information.
   case note
 }

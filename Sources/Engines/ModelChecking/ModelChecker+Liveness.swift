@@ -73,7 +73,7 @@ extension ModelChecker {
     do {
       let checker = try GraphChecker(
         property.formula, in: property.store, stuttering: stuttering,
-        statesMax: options.limits.states)
+        maxStates: options.limits.states)
       outcome = try checker.check(&graph)
     } catch {
       throw .graph(error)

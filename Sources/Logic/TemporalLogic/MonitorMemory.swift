@@ -1,6 +1,6 @@
 /// A monitor's memory use in bytes. Computed from table sizes, so the same on every machine.
 public struct MonitorMemory: Equatable, Sendable {
-  /// The bytes for recent slots. Bounded as long as the nodes garbage-collect their logs.
+  /// The bytes for facts about recent log slots. They are freed when nodes truncate their logs.
   public var window: Int
   /// The bytes that are never freed, and grow with the length of the run.
   public var history: Int

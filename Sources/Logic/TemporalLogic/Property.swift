@@ -34,7 +34,7 @@ public struct Property<Fact: Sendable>: Sendable {
     implementation = .monitor(monitor)
   }
 
-  /// Creates a monitor for this property alone. A formula treats each fact as a separate letter.
+  /// Creates a monitor for this property alone. It evaluates the property after every fact.
   public func makeMonitor() -> any Monitor<Fact> {
     switch implementation {
     case .monitor(let make): return make()
@@ -68,7 +68,7 @@ public struct FormulaProperty<Fact: Sendable>: Sendable {
 
   /// Whether the formula has a next or previous operator.
   public var usesNextOrPrevious: Bool {
-    text.store.usesNext(text.formula)
+    text.store.mayBeStutterSensitive(text.formula)
   }
 
   /// Creates one monitor for several properties of a system; nil if `properties` is empty.
@@ -79,9 +79,7 @@ public struct FormulaProperty<Fact: Sendable>: Sendable {
 
 /// Adapts a single formula to the ``Monitor`` protocol.
 struct SingleFormulaMonitor<Fact: Sendable>: Monitor {
-  private var monitor: any FormulaSetMonitoring<Fact>
-
-  init(monitor: any FormulaSetMonitoring<Fact>) { self.monitor = monitor }
+  var monitor: any FormulaSetMonitoring<Fact>
 
   mutating func runDidStart(correct: NodeSet) { monitor.runDidStart(correct: correct) }
 
@@ -155,19 +153,5 @@ public struct RunPosition: Equatable, Sendable {
     self.step = step
     self.microseconds = microseconds
     self.node = node
-  }
-}
-
-extension FormulaStore {
-  /// Whether a formula has a next or previous operator.
-  public func usesNext(_ formula: FormulaID) -> Bool {
-    subformulas(of: formula).contains {
-      switch topOperator($0) {
-      case .next, .strongNext, .weakNext, .previous, .weakPrevious: true
-      case .true, .false, .atom, .not, .and, .or, .xor, .implies, .iff, .eventually, .always,
-        .until, .weakUntil, .release, .strongRelease, .once, .historically, .since, .triggered:
-        false
-      }
-    }
   }
 }

@@ -12,7 +12,7 @@ public enum Verdict: String, CaseIterable, Sendable {
   case presumablyViolated = "presumably-violated"
   /// The property holds only because it was never exercised.
   case vacuous
-  /// A limit prevented a decision. This never counts as success.
+  /// The check reached a resource limit first. This never counts as success.
   case inconclusive
   /// A search that can miss violations found none. This is not a proof.
   case notFound = "not-found"

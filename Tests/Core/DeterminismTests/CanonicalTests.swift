@@ -147,7 +147,7 @@ struct CanonicalTests {
   @Test("Text is ASCII")
   func text() throws {
     var writer = CanonicalWriter()
-    writer.put(text: "ab~")
+    writer.encode("ab~")
     #expect(writer.bytes == [0, 0, 0, 3, 0x61, 0x62, 0x7E])
     var reader = CanonicalReader(writer.bytes)
     #expect(try reader.takeText() == "ab~")

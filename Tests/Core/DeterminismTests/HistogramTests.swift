@@ -133,22 +133,18 @@ struct HistogramTests {
     #expect(parts[4].isEmpty, "an empty part is among them")
   }
 
-  @Test("The mean is exact, even if the sum exceeds 64 bits")
-  func means() throws {
+  @Test("The sum is exact, even if it exceeds 64 bits")
+  func sums() {
     var histogram = Histogram()
-    #expect(histogram.mean == nil)
+    #expect(histogram.sum == 0)
     histogram.record(10, count: 2)
     histogram.record(13)
-    let mean = try #require(histogram.mean)
-    #expect(mean == (11, 0))
+    #expect(histogram.sum == 33 && histogram.count == 3)
     histogram.record(1)
-    let second = try #require(histogram.mean)
-    #expect(second == (8, 2))
+    #expect(histogram.sum == 34 && histogram.count == 4)
     var large = Histogram()
     large.record(Histogram.maxTrackableValue, count: 1_000_000)
     #expect(large.sum == UInt128(Histogram.maxTrackableValue) * 1_000_000)
-    let third = try #require(large.mean)
-    #expect(third == (Histogram.maxTrackableValue, 0))
   }
 
   @Test("Handles zero samples and a single sample")

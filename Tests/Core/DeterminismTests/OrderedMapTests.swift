@@ -63,16 +63,6 @@ struct OrderedMapTests {
     #expect(first.hashValue == second.hashValue)
   }
 
-  @Test("Only ascending elements make a map")
-  func ascending() {
-    typealias Map = OrderedMap<UInt16, Bool>
-    let elements = [Map.Element(key: 1, value: true), Map.Element(key: 2, value: false)]
-    #expect(Map(ascending: elements)?.elements == elements)
-    #expect(Map(ascending: elements.reversed()) == nil)
-    #expect(Map(ascending: [elements[0], elements[0]]) == nil)
-    #expect(Map(ascending: [])?.isEmpty == true)
-  }
-
   @Test("The canonical bytes are a list of pairs, and only ascending ones are read")
   func canonical() throws {
     typealias Map = OrderedMap<UInt8, UInt16>

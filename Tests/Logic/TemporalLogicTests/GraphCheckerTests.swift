@@ -130,13 +130,13 @@ struct GraphCheckerTests {
     let formula = try Vectors.formula("G F b", into: &store)
     var graph = Self.intermittentlyEnabled(.strong)
     let whole = try GraphChecker(formula, in: store, stuttering: .never).check(&graph)
-    for statesMax in 0...whole.counts.states {
+    for maxStates in 0...whole.counts.states {
       let checker = try GraphChecker(
-        formula, in: store, stuttering: .never, statesMax: statesMax)
+        formula, in: store, stuttering: .never, maxStates: maxStates)
       let result = try checker.check(&graph)
-      let isWhole = statesMax == whole.counts.states
+      let isWhole = maxStates == whole.counts.states
       #expect(result.verdict == (isWhole ? .holds : .inconclusive))
-      #expect(isWhole || result.counts.states == statesMax)
+      #expect(isWhole || result.counts.states == maxStates)
     }
   }
 

@@ -227,6 +227,15 @@ struct ParametricMonitorTests {
       try Self.check(order, three + [[ToyFact("w", 4, 7, 5)]]).result.verdict != .holds)
   }
 
+  @Test("A count over garbage-collected rows may equal any greater number")
+  func collectedCountMayBeEqual() throws {
+    let steps = [
+      [ToyFact("w", 1, 7, 1), ToyFact("w", 1, 7, 2)], [ToyFact("over", 1)], [ToyFact("w", 2, 7, 3)],
+    ]
+    let result = try Self.check("forall x: G (count y: w(x: x, y: y) != 3)", steps).result
+    #expect(result.verdict == .inconclusive)
+  }
+
   @Test("Reports the oldest pending obligation and its age")
   func obligation() throws {
     let (_, result) = try Self.check(

@@ -104,6 +104,14 @@ struct PropertyParserTests {
     #expect(diagnostic.hint?.contains(hint) == true, "\(diagnostic)")
   }
 
+  @Test("At most eight variables can be quantified over ranges", arguments: [8, 9])
+  func quantifiedVariables(count: Int) {
+    let variables = (0..<count).map { "x\($0) in 0..0" }.joined(separator: ", ")
+    let source = SourceText(name: "formula", text: "forall \(variables): G (q(x0) -> go)")
+    let (_, diagnostics) = PropertyFormula.read(name: "P", source, ToyProjection.schema)
+    #expect(diagnostics.map(\.code) == (count > 8 ? ["formula-too-large"] : []))
+  }
+
   @Test("An error is not repeated as a warning")
   func onceOnly() {
     let source = SourceText(name: "formula", text: "forall x: G (q(x) -> X u(x))")

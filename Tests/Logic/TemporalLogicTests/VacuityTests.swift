@@ -108,7 +108,7 @@ struct VacuityTests {
     #expect(try Self.idle("F q", none) == ["0 F q noRuns"])
     var limited = Self.ring(1, 2, 0, 4)
     guard
-      case .undecided = try Self.read("F q").vacuity(on: &limited, stuttering: .never, statesMax: 1)
+      case .undecided = try Self.read("F q").vacuity(on: &limited, stuttering: .never, maxStates: 1)
     else {
       Issue.record("a limit was reached")
       return

@@ -41,9 +41,8 @@ public struct LookupTable<Key: LookupKey, Value: Sendable>: Sendable {
   /// The entries, sorted by key.
   public func sorted() -> [(key: Key, value: Value)] where Key: Comparable {
     (slots + [Slot(key: Key.emptySentinel, value: vacantValue)])
-      .compactMap { slot in slot.value.map { (key: slot.key, value: $0) } }.sorted {
-        $0.key < $1.key
-      }
+      .compactMap { slot in slot.value.map { (key: slot.key, value: $0) } }
+      .sorted { $0.key < $1.key }
   }
 
   @inlinable

@@ -4,7 +4,6 @@
 /// Q31 values of log2(1 + c / 256), c from 0 to 256.
 @usableFromInline
 enum LogarithmTable {
-  /// The entries, each an integer.
   @usableFromInline
   static let entries: [UInt32] = [
     0, 12078627, 24110347, 36095523, 48034513, 59927671, 71775349, 83577893,

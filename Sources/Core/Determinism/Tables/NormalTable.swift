@@ -5,7 +5,6 @@
 /// (1 + c / 64) / 2^(k + 2), k falling from 39 to 0, c rising from 0 to 63; then at 1/2.
 @usableFromInline
 enum NormalTable {
-  /// The entries, each an integer.
   @usableFromInline
   static let entries: [UInt32] = [
     1917582648, 1917010764, 1916447450, 1915892452, 1915345524, 1914806434, 1914274958, 1913750881,

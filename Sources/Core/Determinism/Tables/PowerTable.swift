@@ -4,7 +4,6 @@
 /// Q31 values of 2^(c / 256) − 1, c from 0 to 256.
 @usableFromInline
 enum PowerTable {
-  /// The entries, each an integer.
   @usableFromInline
   static let entries: [UInt32] = [
     0, 5822419, 11660624, 17514658, 23384564, 29270385, 35172163, 41089944,

@@ -17,7 +17,7 @@ public struct TemporalProperty: Sendable {
 
   /// Whether the formula has an operator, such as next, that can detect stuttering.
   var usesNext: Bool {
-    store.usesNext(formula)
+    store.mayBeStutterSensitive(formula)
   }
 
   /// Returns the formula's propositions as a bit set, given all names in bit order.

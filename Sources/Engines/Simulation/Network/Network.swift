@@ -44,11 +44,13 @@ struct Network: ~Copyable {
     /// Returns nil if the profile needs the slow path.
     @usableFromInline
     init?(_ profile: LinkProfile) {
-      guard profile.allowsFastPath, let delay = profile.delay.curve else { return nil }
-      if let jitter = profile.jitter, jitter.curve == nil { return nil }
+      guard profile.allowsFastPath, let delay = profile.delay.parametricDistribution else {
+        return nil
+      }
+      if let jitter = profile.jitter, jitter.parametricDistribution == nil { return nil }
       loss = profile.loss
       self.delay = delay
-      jitter = profile.jitter?.curve
+      jitter = profile.jitter?.parametricDistribution
     }
   }
 

@@ -15,7 +15,7 @@ extension Automaton {
   ///
   /// - Source: Tarjan, *Depth-first search and linear graph algorithms* (SIAM J. Computing 1,
   ///   1972), without recursion.
-  func components() -> SCCDecomposition {
+  func computeSCCs() -> SCCDecomposition {
     var result = SCCDecomposition(
       componentOf: Array(repeating: -1, count: stateCount), isCyclic: [], marks: [])
     var index = [Int](repeating: -1, count: stateCount)
@@ -70,7 +70,7 @@ extension Automaton {
   }
 
   /// Whether the automaton accepts no word.
-  public var isEmpty: Bool { isEmpty(components()) }
+  public var isEmpty: Bool { isEmpty(computeSCCs()) }
 
   private func isEmpty(_ components: SCCDecomposition) -> Bool {
     !(0..<components.count).contains { isAccepting($0, of: components) }
@@ -78,18 +78,18 @@ extension Automaton {
 
   /// Removes states that are on no accepting run, and marks outside accepting SCCs.
   mutating func removeUselessStates() {
-    var components = components()
+    var components = computeSCCs()
     if isEmpty(components) { return makeEmpty() }
     let useful = usefulStates(components)
     if useful.count < stateCount {
       restrictToStates(useful)
-      components = self.components()
+      components = computeSCCs()
     }
     for state in edges.indices {
       for offset in edges[state].indices {
         let component = components.componentOf[state]
-        let satisfiesConstraint = component == components.componentOf[edges[state][offset].target]
-        if !satisfiesConstraint || !isAccepting(component, of: components) {
+        let staysInSCC = component == components.componentOf[edges[state][offset].target]
+        if !staysInSCC || !isAccepting(component, of: components) {
           edges[state][offset].marks = 0
         }
       }
@@ -102,7 +102,7 @@ extension Automaton {
   mutating func makeEmpty() { (edges, initial, markCount) = ([[]], 0, 0) }
 
   /// The initial state, and every state on an accepting run.
-  func usefulStates() -> [Int] { usefulStates(components()) }
+  func usefulStates() -> [Int] { usefulStates(computeSCCs()) }
 
   private func usefulStates(_ components: SCCDecomposition) -> [Int] {
     var isUseful = (0..<components.count).map { isAccepting($0, of: components) }
@@ -136,9 +136,9 @@ extension Automaton {
   private mutating func removeRedundantMarks(_ components: SCCDecomposition) {
     var needed = [[Int]](repeating: [], count: components.count)
     for number in 0..<components.count where isAccepting(number, of: components) {
-      needed[number] = neededMarks(number, components)
+      needed[number] = nonRedundantAcceptanceMarks(number, components)
     }
-    // Keep at least one mark if a rejecting cycle exists: without marks, every cycle accepts.
+    // Without acceptance marks every cycle accepts. So keep one mark if any cycle must reject.
     let hasRejectingCycle = (0..<components.count).contains {
       components.isCyclic[$0] && !isAccepting($0, of: components)
     }
@@ -165,12 +165,16 @@ extension Automaton {
     mergeParallelEdges()
   }
 
-  /// The marks of an accepting SCC, without the redundant marks.
-  private func neededMarks(_ component: Int, _ components: SCCDecomposition) -> [Int] {
+  /// Returns the acceptance marks that are not redundant in an accepting SCC.
+  private func nonRedundantAcceptanceMarks(_ component: Int, _ components: SCCDecomposition)
+    -> [Int]
+  {
     // Bit j of `without[i]` is set if some edge has mark i but not mark j.
     var without = [UInt64](repeating: 0, count: markCount)
+    var onEveryEdge = allMarks
     for state in edges.indices where components.componentOf[state] == component {
       for edge in edges[state] where components.componentOf[edge.target] == component {
+        onEveryEdge &= edge.marks
         for mark in 0..<markCount where edge.marks >> UInt64(mark) & 1 == 1 {
           without[mark] |= allMarks & ~edge.marks
         }
@@ -182,20 +186,8 @@ extension Automaton {
       let isImplied = needed.contains { $0 != mark && without[$0] >> UInt64(mark) & 1 == 0 }
       if isImplied { needed.removeAll { $0 == mark } }
     }
-    // A mark on every edge constrains nothing.
-    if needed.count == 1, isOnEveryEdge(needed[0], component, components) { needed = [] }
+    // An acceptance mark on every edge is redundant, because every cycle visits it.
+    if needed.count == 1, onEveryEdge >> UInt64(needed[0]) & 1 == 1 { needed = [] }
     return needed
-  }
-
-  private func isOnEveryEdge(_ mark: Int, _ component: Int, _ components: SCCDecomposition) -> Bool
-  {
-    for state in edges.indices where components.componentOf[state] == component {
-      for edge in edges[state]
-      where components.componentOf[edge.target] == component && edge.marks >> UInt64(mark) & 1 == 0
-      {
-        return false
-      }
-    }
-    return true
   }
 }

@@ -10,8 +10,8 @@ extension Automaton {
   /// - Source: Gastin and Oddoux, *Fast LTL to Büchi automata translation* (CAV 2001), §6; Babiak,
   ///   Badie, Duret-Lutz, Křetínský and Strejček (SPIN 2013), §3.
   func degeneralised(order: [Int]) -> Automaton {
-    let components = components()
-    let common = commonMarks(components)
+    let components = computeSCCs()
+    let common = commonAcceptanceMarks(components)
     var result = self
     (result.edges, result.markCount) = ([], 1)
     var stateIDs = LookupTable<UInt64, Int>()
@@ -60,10 +60,12 @@ extension Automaton {
     return result
   }
 
-  /// Redirects each edge to the copy of its target in the deepest SCC. This preserves the language:
-  /// all copies are equivalent, and a run changes SCC only finitely often.
+  /// Redirects each edge to the copy of its target state that comes last in topological order.
+  ///
+  /// Degeneralisation makes several equivalent copies of each state. Redirecting lets the earlier
+  /// copies be removed. It preserves the language, since a run changes SCC only finitely often.
   private mutating func redirectToDeepestCopies(_ originals: [Int], count: Int) {
-    let components = components()
+    let components = computeSCCs()
     var deepest = [Int](repeating: -1, count: count)
     for (copy, state) in originals.enumerated() where components.componentOf[copy] >= 0 {
       if deepest[state] < 0 || components.componentOf[copy] < components.componentOf[deepest[state]]
@@ -84,8 +86,8 @@ extension Automaton {
     initial = deepestCopy(initial)
   }
 
-  /// For each state, the marks shared by all its edges that stay in its SCC.
-  private func commonMarks(_ components: SCCDecomposition) -> [UInt64] {
+  /// Returns, for each state, the acceptance marks common to its edges that stay in its SCC.
+  private func commonAcceptanceMarks(_ components: SCCDecomposition) -> [UInt64] {
     edges.indices.map { state in
       edges[state].reduce(allMarks) { marks, edge in
         components.componentOf[edge.target] == components.componentOf[state]
@@ -112,7 +114,7 @@ extension Automaton {
     let isAccepting = edges.map { $0.first?.marks == 1 }
     let kept = usefulStates()
     restrictToStates(kept)
-    let components = components()
+    let components = computeSCCs()
     for (index, state) in kept.enumerated() {
       // A state on no cycle need not be accepting.
       let number = components.componentOf[index]

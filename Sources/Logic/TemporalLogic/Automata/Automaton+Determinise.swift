@@ -44,11 +44,9 @@ extension Automaton {
   private static func internSubset(
     _ set: [Int], _ members: inout [[Int]], _ stateIDs: inout LookupTable<Fingerprint128, Int>
   ) -> Int {
-    let key = fingerprint(set)
-    if let known = stateIDs[key] { return known }
-    stateIDs.insert(key, members.count)
-    members.append(set)
-    return members.count - 1
+    let id = stateIDs.intern(fingerprint(set), members.count)
+    if id == members.count { members.append(set) }
+    return id
   }
 
   private static func fingerprint(_ set: [Int]) -> Fingerprint128 {
@@ -66,7 +64,6 @@ extension Automaton {
     var classOf = edges.map { $0.first?.marks == 0 ? 0 : 1 }
     var count = 0
     while true {
-      var signatures: [BDD] = []
       var next = [Int](repeating: 0, count: stateCount)
       var keys = LookupTable<UInt64, Int>()
       for state in edges.indices {
@@ -78,15 +75,11 @@ extension Automaton {
         // Include the old class, so that the partition only gets finer.
         signature = diagrams.and(signature, diagrams.literal(atoms.count, classOf[state] == 0))
         let key = (UInt64(UInt32(bitPattern: signature.index)) << 32 | UInt64(classOf[state])) + 1
-        next[state] = keys[key] ?? signatures.count
-        if keys[key] == nil {
-          keys.insert(key, signatures.count)
-          signatures.append(signature)
-        }
+        next[state] = keys.intern(key, keys.count)
       }
       classOf = next
-      if signatures.count == count { break }
-      count = signatures.count
+      if keys.count == count { break }
+      count = keys.count
     }
     var merged = [[Edge]](repeating: [], count: count)
     for state in edges.indices.reversed() {

@@ -32,15 +32,12 @@ extension Automaton {
     of formula: FormulaID, in store: FormulaStore, _ effort: TranslationEffort
   ) -> [Automaton] {
     // Reject an oversized formula before the cost of rewriting it.
-    if store.subformulas(of: formula).count(where: { store.topOperator($0) == .atom }) > maxAtoms {
-      return []
-    }
+    if store.atomNames(in: formula).count > maxAtoms { return [] }
     var store = store
     let (future, histories) = store.eliminatePastOperators(formula)
     let normal = store.negationNormalForm(future).formula
-    let numbers = store.subformulas(of: normal).compactMap { store.atomIndex($0) }.sorted()
-    if numbers.count > maxAtoms { return [] }
-    let atoms = numbers.map { store.atoms[$0] }
+    let atoms = store.atomNames(in: normal)
+    if atoms.count > maxAtoms { return [] }
     var found: [Automaton]
     switch effort {
     case .full:
@@ -60,7 +57,7 @@ extension Automaton {
     return found
   }
 
-  /// The limit on atomic propositions, including the history variables of past operators.
+  /// The limit on atomic propositions, including those added to replace past operators.
   static var maxAtoms: Int { 1_000 }
 
   /// Applies forward and backward simulation reduction until a fixpoint.
@@ -75,7 +72,8 @@ extension Automaton {
     }
   }
 
-  /// Degeneralises with up to two orders of the marks, and returns the smaller result.
+  /// Converts to a Büchi automaton with accepting states. Tries up to two orders of the acceptance
+  /// sets, and returns the smaller result.
   func stateBasedBuchi() -> Automaton {
     var best: Automaton?
     var orders = [Array(0..<markCount)]

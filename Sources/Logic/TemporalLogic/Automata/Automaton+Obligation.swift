@@ -13,7 +13,7 @@ extension Automaton {
     weak.markCount = 1
     weak.markAcceptingSCCs(members, like: self)
     weak.minimiseDeterministic()
-    // The construction is correct only for obligations, so check language equivalence.
+    // The result is correct only for obligation properties. Check that the language is unchanged.
     if let negation {
       if weak.intersects(negation) { return nil }
       var complement = weak
@@ -26,10 +26,11 @@ extension Automaton {
     return weak
   }
 
-  /// Marks the accepting SCCs of a powerset automaton by Löding's colouring: even colours accept. A
-  /// transient state takes the lowest colour of its successors.
+  /// Decides which SCCs of a powerset automaton accept, and marks their edges.
+  ///
+  /// Löding's algorithm gives each SCC a number (its colour), which is even if the SCC accepts.
   private mutating func markAcceptingSCCs(_ members: [[Int]], like automaton: Automaton) {
-    let components = components()
+    let components = computeSCCs()
     var colours = [Int](repeating: 2 * components.count + 2, count: components.count)
     let order = edges.indices.sorted {
       (components.componentOf[$0], $0) < (components.componentOf[$1], $1)
@@ -62,11 +63,11 @@ extension Automaton {
 
   /// The edge labels along a cycle through `state`.
   private func cycleLabels(at state: Int, _ components: SCCDecomposition) -> [BDD] {
-    let satisfiesConstraint = { (edge: Edge) in
+    let staysInSCC = { (edge: Edge) in
       components.componentOf[edge.target] == components.componentOf[state]
     }
-    guard let first = edges[state].first(where: satisfiesConstraint),
-      let back = shortestPath(from: first.target, to: { $0 == state }, through: satisfiesConstraint)
+    guard let first = edges[state].first(where: staysInSCC),
+      let back = shortestPath(from: first.target, to: { $0 == state }, through: staysInSCC)
     else { return [] }
     return ([first] + back).map(\.label)
   }

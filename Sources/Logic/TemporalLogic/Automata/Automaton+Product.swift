@@ -24,10 +24,10 @@ extension Automaton {
     var pairs: [(Int, Int)] = []
     var built = self
     (built.edges, built.initial, built.markCount) = ([], 0, markCount + other.markCount)
-    let components = components()
+    let components = computeSCCs()
     let isWaiting = (0..<components.count).map { suspended && !isAccepting($0, of: components) }
     func internState(_ leftState: Int, _ rightState: Int, from: Int? = nil) -> Int {
-      // A suspended automaton waits in rejecting SCCs, and restarts in each new SCC.
+      // If `suspended`, `other` restarts whenever this automaton enters a new or rejecting SCC.
       let number = components.componentOf[leftState]
       let isNew =
         isWaiting[number] || suspended && from.map { components.componentOf[$0] != number } ?? true

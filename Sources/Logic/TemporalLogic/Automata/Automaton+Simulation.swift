@@ -25,9 +25,7 @@ extension Automaton {
     simulation.refine()
     self = simulation.quotient()
   }
-}
 
-extension Automaton {
   /// Simulation reduction is skipped for automata with more edges.
   static var maxComparedEdges: Int { 10_000 }
 }
@@ -69,7 +67,7 @@ private struct SimulationRelation {
     }
   }
 
-  /// Whether the pair is in the initial relation, before edges are compared.
+  /// Returns false if `upper` cannot simulate `lower`, whatever their edges are.
   private func maySimulate(_ upper: Int, _ lower: Int, _ isStateBased: Bool) -> Bool {
     if direction == .forward { return true }
     if lower == automaton.initial, upper != lower { return false }
@@ -165,7 +163,7 @@ private struct SimulationRelation {
     return result
   }
 
-  /// Removes from each edge the letters that a dominating edge also accepts.
+  /// Narrows each edge's label to the inputs for which no better edge exists (see `dominates`).
   private mutating func removingDominatedLetters(_ edges: [Automaton.Edge]) -> [Automaton.Edge] {
     edges.map { edge in
       var edge = edge
@@ -207,9 +205,4 @@ extension Automaton {
     for (label, sample) in zip(labels, samples) { table.insert(label.key, sample) }
     return table
   }
-}
-
-extension BDD {
-  /// A nonzero key for lookup tables.
-  fileprivate var key: UInt64 { UInt64(UInt32(bitPattern: index)) + 1 }
 }

@@ -1,7 +1,7 @@
 extension Automaton {
   /// Returns an accepted word, not always the shortest; nil if the language is empty.
   public func acceptedWord() -> Word? {
-    let components = components()
+    let components = computeSCCs()
     let good = (0..<components.count).map { isAccepting($0, of: components) }
     let isGoal = { (state: Int) in
       components.componentOf[state] >= 0 && good[components.componentOf[state]]
@@ -9,28 +9,28 @@ extension Automaton {
     guard let prefix = shortestPath(from: initial, to: isGoal, through: { _ in true }) else {
       return nil
     }
-    let anchor = prefix.last?.target ?? initial
-    let number = components.componentOf[anchor]
-    let satisfiesConstraint = { (edge: Edge) in components.componentOf[edge.target] == number }
+    let cycleStart = prefix.last?.target ?? initial
+    let number = components.componentOf[cycleStart]
+    let staysInSCC = { (edge: Edge) in components.componentOf[edge.target] == number }
     // Build a cycle in the SCC that visits every acceptance mark.
-    var (cycle, current, missing): ([Edge], Int, UInt64) = ([], anchor, allMarks)
+    var (cycle, current, missing): ([Edge], Int, UInt64) = ([], cycleStart, allMarks)
     repeat {
       let wanted = { (edge: Edge) in edge.marks & missing != 0 || missing == 0 }
       guard
         let start = shortestPath(
-          from: current, to: { edges[$0].contains { satisfiesConstraint($0) && wanted($0) } },
-          through: satisfiesConstraint)
+          from: current, to: { edges[$0].contains { staysInSCC($0) && wanted($0) } },
+          through: staysInSCC)
       else { return nil }
       cycle += start
-      current = cycle.last?.target ?? anchor
-      guard let edge = edges[current].first(where: { satisfiesConstraint($0) && wanted($0) }) else {
+      current = cycle.last?.target ?? cycleStart
+      guard let edge = edges[current].first(where: { staysInSCC($0) && wanted($0) }) else {
         return nil
       }
       cycle.append(edge)
       current = edge.target
       missing &= ~cycle.reduce(0) { $0 | $1.marks }
     } while missing != 0
-    guard let back = shortestPath(from: current, to: { $0 == anchor }, through: satisfiesConstraint)
+    guard let back = shortestPath(from: current, to: { $0 == cycleStart }, through: staysInSCC)
     else {
       return nil
     }
@@ -89,7 +89,7 @@ extension Automaton {
 }
 
 extension BDDStore {
-  /// Existentially quantifies `variable`.
+  /// Returns the BDD of `∃ variable: diagram`.
   mutating func existentiallyQuantify(_ diagram: BDD, _ variable: Int) -> BDD {
     let first = self.variable(diagram)
     if first > variable { return diagram }

@@ -1,7 +1,8 @@
 extension BDDStore {
-  /// Groups the assignments of the first `count` variables by the cofactor that they leave.
+  /// Splits a Boolean function into cases by the values of its first `count` variables.
   ///
-  /// - Returns: Each satisfiable cofactor (`rest`), with the assignments that give it (`label`).
+  /// - Returns: For each satisfiable case, the condition on these variables (`label`) and the
+  ///   remaining function (`rest`).
   mutating func partitionByCofactor(
     of diagram: BDD, letters count: Int
   ) -> [(label: BDD, rest: BDD)] {

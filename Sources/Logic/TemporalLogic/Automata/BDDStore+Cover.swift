@@ -2,11 +2,11 @@
 typealias Cube = [(variable: Int, isTrue: Bool)]
 
 extension BDDStore {
-  /// The limit on the total number of literals, for covers with a cube limit.
+  /// The maximum number of literals in a sum of products, if the caller sets a size limit.
   private static let maxLiterals = 1 << 24
 
   /// A sum of products under construction.
-  private struct CoverBuilder {
+  private struct SumOfProductsBuilder {
     /// The maximum number of cubes; nil for no limit.
     let limit: Int?
     var cubes: [Cube] = []
@@ -14,7 +14,7 @@ extension BDDStore {
     var literals = 0
     var exceedsLimit = false
 
-    mutating func appendCurrentCube() {
+    mutating func appendCurrentTerm() {
       literals += path.count
       cubes.append(path)
       if let limit { exceedsLimit = cubes.count > limit || literals > maxLiterals }
@@ -28,20 +28,22 @@ extension BDDStore {
   /// - Source: Minato, *Fast generation of irredundant sum-of-products forms from binary decision
   ///   diagrams* (SASIMI 1992).
   mutating func irredundantCover(_ diagram: BDD, limit: Int? = nil) -> [Cube]? {
-    var cover = CoverBuilder(limit: limit)
-    _ = extendCover(&cover, diagram, diagram)
+    var cover = SumOfProductsBuilder(limit: limit)
+    _ = appendProductTerms(&cover, diagram, diagram)
     return cover.exceedsLimit || isExhausted ? nil : cover.cubes
   }
 
-  /// Adds cubes that cover `must` and stay within `may`. Returns their union.
-  private mutating func extendCover(_ cover: inout CoverBuilder, _ must: BDD, _ may: BDD)
+  /// Appends product terms, and returns their sum f. `must` implies f, and f implies `may`.
+  private mutating func appendProductTerms(
+    _ cover: inout SumOfProductsBuilder, _ must: BDD, _ may: BDD
+  )
     -> BDD
   {
     if must == .never { return .never }
     // Stop at the node limit: invalid BDDs break the invariant that `must` implies `may`.
     if cover.exceedsLimit || isExhausted { return may }
     if may == .always {
-      cover.appendCurrentCube()
+      cover.appendCurrentTerm()
       return .always
     }
     let variable = min(self.variable(must), self.variable(may))
@@ -49,12 +51,12 @@ extension BDDStore {
     let (mayLow, mayHigh) = cofactors(may, variable)
     // First cover the assignments that need a literal of this variable.
     cover.path.append((variable, false))
-    let low = extendCover(&cover, andNot(mustLow, mayHigh), mayLow)
+    let low = appendProductTerms(&cover, andNot(mustLow, mayHigh), mayLow)
     cover.path[cover.path.count - 1].isTrue = true
-    let high = extendCover(&cover, andNot(mustHigh, mayLow), mayHigh)
+    let high = appendProductTerms(&cover, andNot(mustHigh, mayLow), mayHigh)
     cover.path.removeLast()
     let rest = or(andNot(mustLow, low), andNot(mustHigh, high))
-    let both = extendCover(&cover, rest, and(mayLow, mayHigh))
+    let both = appendProductTerms(&cover, rest, and(mayLow, mayHigh))
     let (whole0, whole1) = (or(low, both), or(high, both))
     return makeNode(variable, low: whole0, high: whole1)
   }

@@ -13,6 +13,9 @@ public struct BDD: Hashable, Comparable, Sendable {
   /// The constant true.
   public static let always = BDD(1)
 
+  /// A nonzero key for lookup tables.
+  var key: UInt64 { UInt64(UInt32(bitPattern: index)) + 1 }
+
   @inlinable
   public static func < (left: Self, right: Self) -> Bool { left.index < right.index }
 }
@@ -61,8 +64,6 @@ struct BDDStore: Sendable {
     cache = Array(repeating: CacheEntry(), count: 1 << 10)
   }
 
-  var count: Int { nodes.count }
-
   /// The top variable; `Int32.max` for a constant.
   func variable(_ diagram: BDD) -> Int { Int(nodes[Int(diagram.index)].variable) }
   /// The cofactor with the top variable false.
@@ -95,11 +96,6 @@ struct BDDStore: Sendable {
 
   mutating func xor(_ left: BDD, _ right: BDD) -> BDD {
     BDD(apply(.xor, left.index, right.index))
-  }
-
-  /// Whether `smaller` implies `larger`.
-  mutating func contains(_ larger: BDD, _ smaller: BDD) -> Bool {
-    smaller == larger || andNot(smaller, larger) == .never
   }
 
   /// Returns `variable ? high : low`. The variable must precede all variables of both branches.

@@ -28,7 +28,7 @@ struct OptimisingTranslator {
 
   private func topOperator(_ id: FormulaID) -> Operator { simplifier.store.topOperator(id) }
 
-  /// The letter-by-letter translation is skipped for formulas with more atoms.
+  /// The limit on atomic propositions for the translation that enumerates their truth values.
   private static let maxLetterAtoms = 12
 
   // MARK: Direct translation
@@ -43,7 +43,7 @@ struct OptimisingTranslator {
     return automaton
   }
 
-  /// Translates the whole formula at once, and minimises the result if it is an obligation.
+  /// Translates the formula without splitting it, and returns up to two equivalent automata.
   private mutating func translateDirectly(_ formula: FormulaID) -> [Automaton] {
     guard var first = translateUnreduced(formula) else { return [] }
     if first.edgeCount > Automaton.maxComparedEdges { return [first] }
@@ -59,8 +59,8 @@ struct OptimisingTranslator {
     return [first, second]
   }
 
-  /// The minimal weak deterministic automaton; nil if the formula is not an obligation, or if
-  /// checking that is too expensive.
+  /// Returns the minimal deterministic automaton of an obligation property: a Boolean combination
+  /// of safety properties. Returns nil for other formulas, or at a size limit.
   private mutating func minimiseIfObligation(_ formula: FormulaID, _ automaton: Automaton)
     -> Automaton?
   {
@@ -92,8 +92,8 @@ struct OptimisingTranslator {
     }
   }
 
-  /// Translates obligations, prefix-independent conjuncts and other conjuncts as three groups, and
-  /// returns their product.
+  /// Sorts the conjuncts into three groups by their class, translates each group, and returns the
+  /// product of the automata.
   private mutating func translateConjunction(_ operands: [FormulaID]) -> Automaton? {
     var (obligations, suspended, rest): ([FormulaID], [FormulaID], [FormulaID]) = ([], [], [])
     for operand in operands {
@@ -172,7 +172,8 @@ extension Automaton {
     }
   }
 
-  /// Redirects edges from the accepting sink to the initial state, and marks only those edges.
+  /// Turns an automaton for `F p` into one for `G F p`. Edges into the accepting sink state become
+  /// the only accepting edges, and lead back to the initial state.
   fileprivate mutating func restartAtAcceptingSink() {
     let goal = acceptingSink
     markCount = 1
@@ -185,7 +186,8 @@ extension Automaton {
     }
   }
 
-  /// The powerset automaton, with a mark on each edge on which some run enters the accepting sink.
+  /// Turns an automaton for `F p` into a deterministic one for `G F p`, by the powerset
+  /// construction. Returns nil beyond `limit` states.
   fileprivate func recurrenceAutomaton(limit: Int) -> Automaton? {
     guard let acceptingSink else { return nil }
     var open = self
@@ -202,7 +204,7 @@ extension Automaton {
   }
 
   fileprivate mutating func startInBottomSCC() {
-    let components = components()
+    let components = computeSCCs()
     if let first = edges.indices.first(where: { components.componentOf[$0] == 0 }) {
       initial = first
     }

@@ -36,10 +36,11 @@ struct TableauTranslator {
   private var promiseCount = 0
   /// Caches the successor formula for each set of `next` variables.
   private var conjunctions = LookupTable<Fingerprint128, FormulaID>()
-  /// Caches the expansion of each formula, with and without `recurring`.
+  /// The BDD of each formula that has already been expanded.
   private var expansionCache = LookupTable<UInt64, BDD>()
   private let limits: Limits
-  /// Whether to split edges by letter. This reduces nondeterminism but may add states.
+  /// Whether to split edges by the truth values of the propositions. This reduces nondeterminism
+  /// but may add states.
   private let byLetter: Bool
 
   init(
@@ -63,18 +64,17 @@ struct TableauTranslator {
     var edges: [[Automaton.Edge]] = []
     var built = 0
     func internState(_ formula: FormulaID, _ function: BDD) -> Int {
-      let key = UInt64(UInt32(bitPattern: function.index)) + 1
-      if let known = targets[key] { return known }
-      targets.insert(key, states.count)
-      states.append(formula)
-      return states.count - 1
+      let id = targets.intern(function.key, states.count)
+      if id == states.count { states.append(formula) }
+      return id
     }
     let initial = internState(formula, cachedExpansion(of: formula))
     while edges.count < states.count {
       let index = edges.count
       edges.append([])
       let function = cachedExpansion(of: states[index])
-      guard let products = guardedCubes(of: function), built + products.count <= limits.edges else {
+      guard let products = splitIntoEdges(of: function), built + products.count <= limits.edges
+      else {
         return nil
       }
       for (label, product) in products {
@@ -104,8 +104,8 @@ struct TableauTranslator {
   /// The limit on BDD nodes during one translation.
   private static let maxNodes = 1 << 21
 
-  /// Splits a state's expansion into guarded cubes, one per edge; nil beyond the edge limit.
-  private mutating func guardedCubes(of function: BDD) -> [(BDD, Cube)]? {
+  /// Splits a state's BDD into one guard and product term per edge; nil if there are too many.
+  private mutating func splitIntoEdges(of function: BDD) -> [(BDD, Cube)]? {
     if !byLetter {
       return diagrams.irredundantCover(function, limit: limits.edges)?.map { (.always, $0) }
     }
@@ -119,7 +119,8 @@ struct TableauTranslator {
     return products
   }
 
-  /// Decodes a cube into an edge label, a successor formula and the postponed eventualities.
+  /// Converts a product term into an edge: its label, its target formula, and the bit set of `F`,
+  /// `U` and `M` goals that it postpones.
   private mutating func decodeEdge(
     _ product: Cube
   ) -> (label: BDD, next: FormulaID, promises: UInt64)? {
@@ -166,7 +167,7 @@ struct TableauTranslator {
     case .and, .or:
       var result = op == .and ? BDD.always : .never
       for part in Array(store.operands(formula)) {
-        // A disjunct is not recurring: a different disjunct may hold at each position.
+        // `G` distributes over `&`, but not over `|`.
         let function = cachedExpansion(of: part, recurring: recurring && op == .and)
         result = op == .and ? diagrams.and(result, function) : diagrams.or(result, function)
       }
@@ -175,7 +176,7 @@ struct TableauTranslator {
     case .eventually:
       let goal = store.leftOperand(formula)
       let now = cachedExpansion(of: goal)
-      let later = promiseLiteral(goal)
+      let later = postponedGoalVariable(goal)
       return diagrams.or(now, recurring ? later : diagrams.and(later, nextStateCondition(formula)))
     case .always:
       let now = cachedExpansion(of: store.leftOperand(formula), recurring: true)
@@ -189,13 +190,13 @@ struct TableauTranslator {
     _ op: Operator, _ formula: FormulaID, _ recurring: Bool
   ) -> BDD {
     let (left, right) = (store.leftOperand(formula), store.rightOperand(formula))
-    // `p R q` implies q, so q is recurring if the release is.
+    // `G (p R q)` implies `G q`.
     let isRelease = op == .release || op == .strongRelease
     let lhs = cachedExpansion(of: left)
-    // The enclosing `G` already requires a recurring formula in the next state.
+    // Under `G`, the formula is already required in the next state.
     var later = recurring ? BDD.always : nextStateCondition(formula)
-    if op == .until { later = diagrams.and(later, promiseLiteral(right)) }
-    if op == .strongRelease { later = diagrams.and(later, promiseLiteral(left)) }
+    if op == .until { later = diagrams.and(later, postponedGoalVariable(right)) }
+    if op == .strongRelease { later = diagrams.and(later, postponedGoalVariable(left)) }
     // Expand the right operand last, so that its BDD variables come last.
     let rhs = cachedExpansion(of: right, recurring: recurring && isRelease)
     return isRelease
@@ -236,7 +237,7 @@ struct TableauTranslator {
     return diagrams.literal(variable)
   }
 
-  private mutating func promiseLiteral(_ goal: FormulaID) -> BDD {
+  private mutating func postponedGoalVariable(_ goal: FormulaID) -> BDD {
     let key = UInt64(goal.index) + 1
     if let known = promiseVariable[key] { return diagrams.literal(known) }
     let variable = allocateVariable(for: .promise(promiseCount))

@@ -4,7 +4,7 @@ extension Automaton {
   struct ClassificationLimits: Sendable {
     /// The state limits of the powerset construction, in the obligation and persistence tests.
     var (obligationSets, sets) = (512, 4_096)
-    /// The limit on the total size of all subsets.
+    /// The limit on the sum of the subset sizes in a powerset construction.
     var totalSubsetSize = 400_000
     /// The state limit of a product.
     var products = 100_000
@@ -23,7 +23,7 @@ extension Automaton {
     else { return nil }
     if isSafety { return .safety }
     if isGuarantee { return .guarantee }
-    // Obligations are closed under negation. Try both sides: one powerset may be much smaller.
+    // A property is an obligation exactly if its negation is. Try both: one may be much cheaper.
     var (automaton, negated) = (self, negation)
     if automaton.minimalWeakAutomaton(negation: negation, limit: limits.obligationSets) != nil
       || negated.minimalWeakAutomaton(negation: self, limit: limits.obligationSets) != nil
@@ -70,15 +70,15 @@ extension Automaton {
     guard let (sets, _) = automaton.powersetAutomaton(limit: subsetLimit),
       var augmented = automaton.product(sets, limit: limits.products)
     else { return nil }
-    let components = augmented.components()
+    let components = augmented.computeSCCs()
     let accepts = (0..<components.count).map { augmented.isAccepting($0, of: components) }
     augmented.markCount = 1
     for state in augmented.edges.indices {
       let number = components.componentOf[state]
       for index in augmented.edges[state].indices {
-        let satisfiesConstraint =
+        let staysInSCC =
           components.componentOf[augmented.edges[state][index].target] == number
-        augmented.edges[state][index].marks = satisfiesConstraint && accepts[number] ? 1 : 0
+        augmented.edges[state][index].marks = staysInSCC && accepts[number] ? 1 : 0
       }
     }
     return augmented.product(negation, limit: limits.products)?.isEmpty

@@ -67,7 +67,7 @@ extension Automaton {
     var result = self
     var steps = 0
     for state in edges.indices {
-      // For each target and set of marks, the letters known to reach it. More marks subsume fewer.
+      // The paths found so far, by target state: their acceptance marks and their labels.
       var reached = [[(marks: UInt64, label: BDD)]](repeating: [], count: stateCount)
       var pending = edges[state]
       while let edge = pending.popLast() {

@@ -83,15 +83,15 @@ extension FormulaAnalysis {
     var found: [EventualImplication] = []
     let parts = store.subformulas(of: formula)
     // Report `G F (p -> q)` once, not again for its inner `F`.
-    var satisfiesConstraint = [Bool](repeating: false, count: Int(formula.index) + 1)
+    var isUnderAlways = [Bool](repeating: false, count: Int(formula.index) + 1)
     for part in parts where store.topOperator(part) == .always {
-      satisfiesConstraint[Int(store.leftOperand(part).index)] = true
+      isUnderAlways[Int(store.leftOperand(part).index)] = true
     }
     for part in parts {
       let isRecurring = store.topOperator(part) == .always
       let goal = isRecurring ? store.leftOperand(part) : part
       guard store.topOperator(goal) == .eventually,
-        isRecurring || !satisfiesConstraint[Int(part.index)]
+        isRecurring || !isUnderAlways[Int(part.index)]
       else {
         continue
       }

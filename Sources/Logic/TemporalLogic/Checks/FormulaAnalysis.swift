@@ -43,8 +43,7 @@ extension Automaton {
   /// formula's atoms in order, even if no label uses them.
   static func translateUnreduced(_ formula: FormulaID, in store: FormulaStore) -> Automaton? {
     var store = store
-    let names = store.subformulas(of: formula).compactMap { store.atomIndex($0) }.sorted()
-      .map { store.atoms[$0] }
+    let names = store.atomNames(in: formula)
     let (future, histories) = store.eliminatePastOperators(formula)
     if names.count + histories.count > maxAtoms { return nil }
     let normal = store.negationNormalForm(future).formula
@@ -59,11 +58,11 @@ extension Automaton {
 }
 
 extension FormulaStore {
-  /// The class of a prefix-independent formula such as `G F p`; nil if syntax does not decide it.
+  /// Classifies a formula that no finite prefix affects, such as `G F p`, from its syntax alone.
+  /// Returns nil for other formulas.
   ///
-  /// The language and its complement are both dense. For an obligation both would also be Gδ sets,
-  /// and would intersect by Baire's theorem. So the syntactic class, recurrence or persistence, is
-  /// the lowest.
+  /// Such a formula is never an obligation (by Baire's theorem). So recurrence or persistence is
+  /// its lowest class.
   ///
   /// - Precondition: The formula is satisfiable and not valid.
   fileprivate func classIfPrefixIndependent(_ formula: FormulaID) -> PropertyClass? {
@@ -81,8 +80,6 @@ extension FormulaStore {
   ///
   /// - Source: Lamport, *What good is temporal logic?* (IFIP Congress 1983), §3.
   public func mayBeStutterSensitive(_ formula: FormulaID) -> Bool {
-    subformulas(of: formula).contains {
-      [.next, .strongNext, .weakNext, .previous, .weakPrevious].contains(topOperator($0))
-    }
+    subformulas(of: formula).contains { topOperator($0).isNextOrPrevious }
   }
 }

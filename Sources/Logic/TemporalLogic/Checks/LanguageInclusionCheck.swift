@@ -9,17 +9,18 @@ import Determinism
 /// - Source: Büchi, *On a decision method in restricted second order arithmetic* (1962); Fogarty
 ///   and Vardi, *Büchi complementation and size-change termination* (TACAS 2009).
 struct LanguageInclusionCheck {
-  /// The effect of a candidate loop word on both automata.
-  fileprivate struct LoopProfile {
+  /// The states that both automata reach by reading a finite word, the candidate cycle.
+  fileprivate struct CycleSummary {
     let state: Int
     let isMarked: Bool
-    /// For each right state, the states reached, and those reached through an accepting edge.
+    /// For each state of the right automaton, the bit sets of states that the word leads to: by any
+    /// path (`reach`), and by a path with an accepting edge (`marked`).
     let (reach, marked): ([UInt64], [UInt64])
-    /// The index of the parent profile, and the letter that extends it to this profile.
+    /// The index of the summary for the word without its last letter, and that letter.
     let (parent, letter): (Int, Int)
   }
 
-  private struct StemState {
+  private struct StatesAfterPrefix {
     let state: Int
     let states: UInt64
     let (parent, letter): (Int, Int)
@@ -28,7 +29,7 @@ struct LanguageInclusionCheck {
   private typealias Step = (target: Int, isMarked: Bool)
 
   private let atoms: [String]
-  /// One representative of each class of letters that the labels distinguish.
+  /// The alphabet, with only one of any letters that no edge label distinguishes.
   private var letters: [[Bool]] = []
   /// The transitions by letter and state: `steps` for the left automaton, `rows` for the right.
   private var steps: [[[Step]]] = []
@@ -79,9 +80,7 @@ struct LanguageInclusionCheck {
     var kinds = [BDD.always]
     var isDone = LookupTable<UInt64, Bool>()
     for label in labels {
-      let key = UInt64(UInt32(bitPattern: label.index))
-      if isDone[key] != nil { continue }
-      isDone.insert(key, true)
+      if isDone.insert(label.key, true) != nil { continue }
       kinds = kinds.flatMap { kind in
         [right.diagrams.and(kind, label), right.diagrams.andNot(kind, label)].filter {
           $0 != .never
@@ -94,12 +93,13 @@ struct LanguageInclusionCheck {
 
   /// Returns a counterexample, `.some(nil)` if inclusion holds, or nil if a limit is reached.
   mutating func findCounterexample() -> Word?? {
-    guard let stems = reachableStems() else { return nil }
+    guard let stems = exploreFinitePrefixes() else { return nil }
     var isLoopStart = [Bool](repeating: false, count: steps.first?.count ?? 0)
     for stem in stems { isLoopStart[stem.state] = true }
     for loopStart in isLoopStart.indices where isLoopStart[loopStart] {
       guard
-        let (profiles, found) = searchLoops(of: loopStart, stems.filter { $0.state == loopStart })
+        let (profiles, found) = findCounterexampleCycle(
+          of: loopStart, stems.filter { $0.state == loopStart })
       else {
         return nil
       }
@@ -110,10 +110,12 @@ struct LanguageInclusionCheck {
     return .some(nil)
   }
 
-  /// The reachable pairs of a left state and a set of right states; nil if there are too many.
-  private func reachableStems() -> [StemState]? {
+  /// Explores both automata on all finite words: the left one state by state, and the right one on
+  /// sets of states. Returns nil at the size limit.
+  private func exploreFinitePrefixes() -> [StatesAfterPrefix]? {
     var stems = [
-      StemState(state: leftInitial, states: 1 << UInt64(rightInitial), parent: -1, letter: -1)
+      StatesAfterPrefix(
+        state: leftInitial, states: 1 << UInt64(rightInitial), parent: -1, letter: -1)
     ]
     var known = LookupTable<Fingerprint128, Bool>()
     var next = 0
@@ -125,9 +127,9 @@ struct LanguageInclusionCheck {
           var key = FingerprintAccumulator()
           key.absorb(UInt64(step.target))
           key.absorb(states)
-          if known[key.value] != nil { continue }
-          known.insert(key.value, true)
-          stems.append(StemState(state: step.target, states: states, parent: next, letter: letter))
+          if known.insert(key.value, true) != nil { continue }
+          stems.append(
+            StatesAfterPrefix(state: step.target, states: states, parent: next, letter: letter))
           if stems.count > Self.maxStems { return nil }
         }
       }
@@ -145,14 +147,15 @@ struct LanguageInclusionCheck {
     return image
   }
 
-  /// Enumerates loop profiles from a state until one forms a counterexample with a stem.
-  private func searchLoops(
-    of loopStart: Int, _ stems: [StemState]
-  ) -> (profiles: [LoopProfile], found: (stem: StemState, profile: LoopProfile)?)? {
-    var profiles: [LoopProfile] = []
+  /// Searches for a cycle that the left automaton accepts from `loopStart`, and that the right
+  /// automaton rejects after one of `stems`. Returns nil at the size limit.
+  private func findCounterexampleCycle(
+    of loopStart: Int, _ stems: [StatesAfterPrefix]
+  ) -> (profiles: [CycleSummary], found: (stem: StatesAfterPrefix, profile: CycleSummary)?)? {
+    var profiles: [CycleSummary] = []
     var known = LookupTable<Fingerprint128, Bool>()
     let identity = rows[0].reach.indices.map { 1 << UInt64($0) as UInt64 }
-    let empty = LoopProfile(
+    let empty = CycleSummary(
       state: loopStart, isMarked: false, reach: identity, marked: identity.map { _ in 0 },
       parent: -1,
       letter: -1)
@@ -167,11 +170,10 @@ struct LanguageInclusionCheck {
             | Self.successorSet(profile.marked[$0], reach)
         }
         for step in steps[letter][profile.state] {
-          let result = LoopProfile(
+          let result = CycleSummary(
             state: step.target, isMarked: profile.isMarked || step.isMarked, reach: longer,
             marked: past, parent: next, letter: letter)
-          if known[result.key] != nil { continue }
-          known.insert(result.key, true)
+          if known.insert(result.key, true) != nil { continue }
           profiles.append(result)
           if profiles.count > Self.maxLoopProfiles { return nil }
           guard result.state == loopStart, result.isMarked else { continue }
@@ -190,8 +192,10 @@ struct LanguageInclusionCheck {
     atoms.indices.filter { letters[letter][$0] }.map { atoms[$0] }
   }
 
-  private func reconstructWord(_ stems: [StemState], _ last: StemState) -> [[String]] {
-    var (letters, stem): ([[String]], StemState) = ([], last)
+  private func reconstructWord(_ stems: [StatesAfterPrefix], _ last: StatesAfterPrefix)
+    -> [[String]]
+  {
+    var (letters, stem): ([[String]], StatesAfterPrefix) = ([], last)
     while stem.letter >= 0 {
       letters.append(trueAtoms(stem.letter))
       stem = stems[stem.parent]
@@ -199,7 +203,7 @@ struct LanguageInclusionCheck {
     return letters.reversed()
   }
 
-  private func reconstructWord(_ profiles: [LoopProfile], _ last: LoopProfile) -> [[String]] {
+  private func reconstructWord(_ profiles: [CycleSummary], _ last: CycleSummary) -> [[String]] {
     var letters = [trueAtoms(last.letter)]
     var parent = last.parent
     while parent >= 0 {
@@ -210,7 +214,7 @@ struct LanguageInclusionCheck {
   }
 }
 
-extension LanguageInclusionCheck.LoopProfile {
+extension LanguageInclusionCheck.CycleSummary {
   var key: Fingerprint128 {
     var accumulator = FingerprintAccumulator()
     accumulator.absorb(UInt64(state) << 1 | (isMarked ? 1 : 0))
@@ -240,8 +244,8 @@ extension LanguageInclusionCheck.LoopProfile {
       }
       if isOnAcceptingCycle { starts |= 1 << UInt64(state) }
     }
-    let profiles = starts
-    for state in paths.indices where paths[state] & profiles != 0 { starts |= 1 << UInt64(state) }
+    let onCycle = starts
+    for state in paths.indices where paths[state] & onCycle != 0 { starts |= 1 << UInt64(state) }
     return starts
   }
 }

@@ -16,7 +16,7 @@ public enum Vacuity: Sendable {
 public struct VacuousSubformula: Hashable, Sendable {
   /// The reason why the subformula does not affect the result.
   public enum Reason: Hashable, Sendable {
-    /// Even `false` holds, for example because there is no fair run.
+    /// Every formula holds, even `false`, because there is no fair run.
     case noRuns
     /// The subformula is the conclusion of an implication whose premise never holds.
     case premiseNeverHolds
@@ -112,11 +112,11 @@ extension LocatedFormula {
 
   /// Detects vacuity over the fair runs of a graph.
   public func vacuity<Graph: FairGraph>(
-    on graph: inout Graph, stuttering: StutteringPolicy, statesMax: Int = .max
+    on graph: inout Graph, stuttering: StutteringPolicy, maxStates: Int = .max
   ) throws(GraphError) -> Vacuity {
     try vacuity { (formula, store) throws(GraphError) in
       let checker = try GraphChecker(
-        formula, in: store, stuttering: stuttering, statesMax: statesMax)
+        formula, in: store, stuttering: stuttering, maxStates: maxStates)
       switch try checker.check(&graph).verdict {
       case .holds, .vacuous: return true
       case .violated: return false

@@ -7,31 +7,27 @@ struct RootCauseSearch {
     let expectedValue: Bool
   }
 
-  private let store: FormulaStore
-  private let evaluator: WordEvaluator
-
-  init(_ store: FormulaStore, _ evaluator: WordEvaluator) {
-    (self.store, self.evaluator) = (store, evaluator)
-  }
+  let store: FormulaStore
+  let evaluator: WordEvaluator
 
   /// Returns the chain of causes, outermost first, and a description of the root cause.
-  func findCauses(_ formula: FormulaID) -> (faults: [FailureCause], reason: String) {
-    var faults = [FailureCause(part: formula, position: 0, expectedValue: true)]
+  func findCauses(_ formula: FormulaID) -> (causes: [FailureCause], reason: String) {
+    var causes = [FailureCause(part: formula, position: 0, expectedValue: true)]
     while true {
-      switch nextCause(faults[faults.count - 1]) {
+      switch nextCause(causes[causes.count - 1]) {
       case .into(let part, let position, let expectedValue):
-        faults.append(FailureCause(part: part, position: position, expectedValue: expectedValue))
-      case .end(let reason): return (faults, reason)
+        causes.append(FailureCause(part: part, position: position, expectedValue: expectedValue))
+      case .end(let reason): return (causes, reason)
       }
     }
   }
 
-  private enum SearchStep {
+  private enum CauseSearchStep {
     case into(FormulaID, Int, Bool)
     case end(String)
   }
 
-  private func nextCause(_ cause: FailureCause) -> SearchStep {
+  private func nextCause(_ cause: FailureCause) -> CauseSearchStep {
     let (part, position, expectedValue) = (cause.part, cause.position, cause.expectedValue)
     let operands = Array(store.operands(part))
     let op = store.topOperator(part)
@@ -48,7 +44,7 @@ struct RootCauseSearch {
       let isSame = evaluator[operands[0], position] == evaluator[operands[1], position]
       return .end("its two sides " + (isSame ? "agree" : "differ") + " there")
     case .next, .strongNext, .weakNext:
-      guard let next = nextPosition(position) else { return .end("the word ends there") }
+      guard let next = evaluator.nextPosition(position) else { return .end("the word ends there") }
       return .into(operands[0], next, expectedValue)
     case .previous, .weakPrevious:
       if position == 0 { return .end("there is no previous position") }
@@ -60,10 +56,11 @@ struct RootCauseSearch {
   }
 
   /// Finds the operand that gives a conjunction or disjunction the wrong value.
-  private func explainConnective(_ cause: FailureCause, _ operands: [FormulaID]) -> SearchStep {
+  private func explainConnective(_ cause: FailureCause, _ operands: [FormulaID]) -> CauseSearchStep
+  {
     let wrong = operands.filter { evaluator[$0, cause.position] != cause.expectedValue }
     let isOneEnough = (store.topOperator(cause.part) == .and) == cause.expectedValue
-    // If all operands share the blame, a temporal operand is the most informative.
+    // If the failure needs all operands to be wrong, explain the one with a temporal operator.
     let candidates = isOneEnough ? wrong : wrong.filter { !store.isBoolean($0) }
     if let first = candidates.first, isOneEnough || candidates.count == 1 {
       return .into(first, cause.position, cause.expectedValue)
@@ -73,10 +70,12 @@ struct RootCauseSearch {
   }
 
   /// Explains the wrong value of `F`, `U`, `W`, `O` or `S`.
-  private func explainUntilOrSince(_ cause: FailureCause, _ operands: [FormulaID]) -> SearchStep {
+  private func explainUntilOrSince(_ cause: FailureCause, _ operands: [FormulaID])
+    -> CauseSearchStep
+  {
     let goal = operands[operands.count - 1]
     let invariant = operands.count == 2 ? operands[0] : nil
-    let scope = positionsInScope(from: cause)
+    let scope = positionsExamined(from: cause)
     if let candidate = scope.first(where: { evaluator[goal, $0] }), !cause.expectedValue {
       return .into(goal, candidate, false)
     }
@@ -93,17 +92,18 @@ struct RootCauseSearch {
   }
 
   /// Explains the wrong value of `G`, `R`, `M`, `H` or `T`.
-  private func explainAlwaysOrRelease(_ cause: FailureCause, _ operands: [FormulaID]) -> SearchStep
+  private func explainAlwaysOrRelease(_ cause: FailureCause, _ operands: [FormulaID])
+    -> CauseSearchStep
   {
     let kept = operands[operands.count - 1]
     if cause.expectedValue {
-      if let candidate = positionsInScope(from: cause).first(where: { !evaluator[kept, $0] }) {
+      if let candidate = positionsExamined(from: cause).first(where: { !evaluator[kept, $0] }) {
         return .into(kept, candidate, true)
       }
       return .end("\(text(operands[0])) holds at no position \(describeRange(cause))")
     }
     if operands.count == 2,
-      let candidate = positionsInScope(from: cause).first(where: { evaluator[operands[0], $0] })
+      let candidate = positionsExamined(from: cause).first(where: { evaluator[operands[0], $0] })
     {
       return .end("\(text(kept)) holds up to \(candidate), where \(text(operands[0])) does")
     }
@@ -117,12 +117,8 @@ struct RootCauseSearch {
       ? "up to \(cause.position)" : "from \(cause.position) on"
   }
 
-  private func nextPosition(_ position: Int) -> Int? {
-    position + 1 < evaluator.positions ? position + 1 : evaluator.loop
-  }
-
   /// The positions over which the temporal operator ranges, nearest first.
-  private func positionsInScope(from cause: FailureCause) -> [Int] {
+  private func positionsExamined(from cause: FailureCause) -> [Int] {
     if store.topOperator(cause.part).isPast { return (0...cause.position).reversed() }
     let beginning = Array(cause.position..<evaluator.positions)
     guard let loop = evaluator.loop, loop < cause.position else { return beginning }

@@ -9,10 +9,10 @@ extension WordExplanation {
   ///
   /// - Parameters:
   ///   - width: The maximum width of a subformula, in characters.
-  ///   - most: The number of columns beyond which columns are elided.
+  ///   - maxColumns: The number of columns beyond which columns are elided.
   public func lines(width: Int = 48, maxColumns: Int = 24) -> [String] {
     var lines = [String(holds)]
-    let columns = columns(maxColumns: max(maxColumns, 8))
+    let columns = selectColumns(maxColumns: max(maxColumns, 8))
     let names = rows.map { row in
       Self.truncated(String(repeating: "  ", count: min(row.depth, 8)) + row.text, width)
     }
@@ -62,7 +62,7 @@ extension WordExplanation {
   }
 
   /// Merges adjacent identical positions into columns, and elides columns beyond the limit.
-  private func columns(maxColumns: Int) -> [Column] {
+  private func selectColumns(maxColumns: Int) -> [Column] {
     let faulty = (failure?.causes ?? []).map(\.position)
     var ranges: [ClosedRange<Int>] = []
     for position in 0..<positions {
@@ -76,7 +76,7 @@ extension WordExplanation {
       }
     }
     if ranges.count <= maxColumns { return ranges }
-    // In order of priority: the causes, both ends, the cycle's start, the causes' neighbours.
+    // Choose the columns to show. Those that explain the failure have the highest priority.
     var isShown = ranges.map { _ in false }
     var count = 0
     func showColumn(_ index: Int) {

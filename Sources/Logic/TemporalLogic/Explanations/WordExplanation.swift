@@ -66,14 +66,14 @@ public struct WordExplanation: Sendable {
       failure = nil
       return
     }
-    let (found, reason) = RootCauseSearch(store, evaluator).findCauses(formula)
-    let faults = found.map { cause in
+    let (found, reason) = RootCauseSearch(store: store, evaluator: evaluator).findCauses(formula)
+    let causes = found.map { cause in
       FailureCause(
         row: order.prefix(Self.maxRows).firstIndex { $0.part == cause.part },
         text: store.text(cause.part, longest: Self.maxTextLength), position: cause.position,
         expectedValue: cause.expectedValue)
     }
-    failure = Failure(causes: faults, reason: reason)
+    failure = Failure(causes: causes, reason: reason)
   }
 }
 

@@ -14,7 +14,7 @@ public struct FactBase: Sendable {
     var storesOnlyFingerprints: Bool
     var fingerprints = FingerprintSet()
     /// The other projections of the proposition whose fields are a subset of `fields`.
-    var narrowerViews: [Int] = []
+    var narrowerProjections: [Int] = []
   }
 
   enum ChangeKind: Sendable {
@@ -26,17 +26,17 @@ public struct FactBase: Sendable {
 
   /// The insertion, removal or release of a tuple.
   struct TupleChange: Sendable {
-    let view: Int
+    let projectionID: Int
     let tuple: FactValues
     let kind: ChangeKind
-    /// The tuple's log slot; 0 if it has none.
+    /// The consensus log slot to which the fact refers; 0 if there is none.
     let slot: UInt64
   }
 
   public let schema: FactSchema
-  var views: [ProjectedTable]
-  /// The projections of each proposition, widest first.
-  private let viewsOf: [[Int]]
+  var projections: [ProjectedTable]
+  /// For each proposition, the indices of its tables. Tables with more columns come first.
+  private let projectionIDs: [[Int]]
   /// The changes since the last `takeChanges()`.
   private var changes: [TupleChange] = []
   /// Whether `changes` includes a released tuple.
@@ -47,41 +47,39 @@ public struct FactBase: Sendable {
   private var hasNewParameter = false
   /// For each proposition, the first fact that arrived after its slot was garbage-collected.
   private(set) var lateFacts: [(proposition: Int, slot: UInt64, step: UInt64)] = []
-  private var pulses: [(view: Int, tuple: FactValues)] = []
-  /// All lower slots have been garbage-collected.
+  private var pulses: [(projectionID: Int, tuple: FactValues)] = []
+  /// The lowest log slot whose facts have not been garbage-collected.
   private(set) var horizon: UInt64 = 0
   private var isSkipped: [Bool]
   /// The most recently revoked tuples, kept to explain violations.
-  private(set) var revocations: [(view: Int, tuple: FactValues, step: UInt64)] = []
+  private(set) var revocations: [(projectionID: Int, tuple: FactValues, step: UInt64)] = []
   private var names = LookupTable<UInt64, String>()
   private var origin = FactOrigin(step: 0, node: 0)
 
-  init(_ schema: FactSchema, views: [ProjectedTable]) {
+  init(_ schema: FactSchema, projections: [ProjectedTable]) {
     self.schema = schema
-    self.views = views
-    isSkipped = Array(repeating: false, count: views.count)
+    self.projections = projections
+    isSkipped = Array(repeating: false, count: projections.count)
     parameters = schema.parameters.map { _ in nil }
-    viewsOf = schema.propositions.indices.map { number in
-      views.indices.filter { views[$0].proposition == number }
-        .sorted { (views[$1].fields.count, $0) < (views[$0].fields.count, $1) }
+    projectionIDs = schema.propositions.indices.map { number in
+      projections.indices.filter { projections[$0].proposition == number }
+        .sorted { (projections[$1].fields.count, $0) < (projections[$0].fields.count, $1) }
     }
-    for list in viewsOf {
-      for (index, view) in list.enumerated() {
-        self.views[view].narrowerViews = list[(index + 1)...].filter { other in
-          views[other].fields.allSatisfy(views[view].fields.contains)
+    for list in projectionIDs {
+      for (index, projectionID) in list.enumerated() {
+        self.projections[projectionID].narrowerProjections = list[(index + 1)...].filter { other in
+          projections[other].fields.allSatisfy(projections[projectionID].fields.contains)
         }
       }
     }
   }
 
   /// Whether any formula uses the proposition. If not, its facts need not be inserted.
-  public func isUsedByFormula(_ proposition: Int) -> Bool { !viewsOf[proposition].isEmpty }
+  public func isUsedByFormula(_ proposition: Int) -> Bool { !projectionIDs[proposition].isEmpty }
 
   var memory: MonitorMemory {
-    views.reduce(into: MonitorMemory()) { sum, view in
-      let bytes = view.table.bytes
-      sum.window += bytes.window
-      sum.history += bytes.history + view.fingerprints.bytes
+    projections.reduce(MonitorMemory()) {
+      $0 + $1.table.memory + MonitorMemory(history: $1.fingerprints.bytes)
     }
   }
 
@@ -90,8 +88,8 @@ public struct FactBase: Sendable {
   /// Whether there are changes that the monitors have not processed.
   var isDirty: Bool { !changes.isEmpty || hasNewParameter }
 
-  /// Removes and returns the pending changes. Releases come first, so that monitors drop the
-  /// released bindings before they evaluate anything.
+  /// Removes and returns the pending changes. Garbage-collected tuples come first, so that monitors
+  /// discard their state for these tuples before evaluating anything.
   mutating func takeChanges() -> [TupleChange] {
     var taken: [TupleChange] = []
     swap(&taken, &changes)
@@ -145,30 +143,34 @@ public struct FactBase: Sendable {
   ///
   /// - Precondition: There is one value for each field.
   public mutating func insert(_ proposition: Int, _ values: FactValues) {
-    let list = viewsOf[proposition]
+    let list = projectionIDs[proposition]
     if list.isEmpty { return }
     let declaration = schema.propositions[proposition]
     precondition(values.count == declaration.fields.count)
     let slot = declaration.slotField.map { values[$0] }
     if let slot, slot < horizon { return recordLateFact(proposition, slot: slot) }
-    for view in list { isSkipped[view] = false }
-    for view in list where !isSkipped[view] {
-      let tuple = values.projected(views[view].fields)
+    for projectionID in list { isSkipped[projectionID] = false }
+    for projectionID in list where !isSkipped[projectionID] {
+      let tuple = values.projected(projections[projectionID].fields)
       let isNew: Bool
-      if views[view].storesOnlyFingerprints {
-        isNew = views[view].fingerprints.insert(tuple.hash)
+      if projections[projectionID].storesOnlyFingerprints {
+        isNew = projections[projectionID].fingerprints.insert(tuple.hash)
       } else {
-        isNew = views[view].table.insert(tuple, slot: slot, origin)
-        // The row's lifetime was extended, so narrower projections need the update too.
-        if !isNew, let slot, views[view].table.extendLifetime(tuple, until: slot) { continue }
+        isNew = projections[projectionID].table.insert(tuple, slot: slot, origin)
+        // The row is now kept until a later slot. The tables with fewer columns must do the same.
+        if !isNew, let slot, projections[projectionID].table.extendLifetime(tuple, until: slot) {
+          continue
+        }
       }
       if isNew {
         changes.append(
-          TupleChange(view: view, tuple: tuple, kind: .inserted, slot: slot ?? 0))
-        if declaration.lifetime == .pulsed { pulses.append((view, tuple)) }
-      } else if declaration.lifetime != .revocable || views[view].fields.count == values.count {
-        // The tuple is a duplicate, so narrower projections already contain it.
-        for other in views[view].narrowerViews { isSkipped[other] = true }
+          TupleChange(projectionID: projectionID, tuple: tuple, kind: .inserted, slot: slot ?? 0))
+        if declaration.lifetime == .pulsed { pulses.append((projectionID, tuple)) }
+      } else if declaration.lifetime != .revocable
+        || projections[projectionID].fields.count == values.count
+      {
+        // The tuple is a duplicate, so the tables with a subset of its columns already have it.
+        for other in projections[projectionID].narrowerProjections { isSkipped[other] = true }
       }
     }
   }
@@ -189,18 +191,23 @@ public struct FactBase: Sendable {
   }
 
   private mutating func remove(_ proposition: Int, _ values: FactValues, _ changeKind: ChangeKind) {
-    let list = viewsOf[proposition]
+    let list = projectionIDs[proposition]
     precondition(schema.propositions[proposition].lifetime == .revocable)
-    guard let widest = list.first, views[widest].table.firstMatch(0, values) >= 0 else { return }
-    for view in list {
-      let tuple = values.projected(views[view].fields)
-      guard views[view].table.remove(tuple, all: view == widest) else { continue }
-      changes.append(TupleChange(view: view, tuple: tuple, kind: changeKind, slot: 0))
+    guard let widest = list.first, projections[widest].table.firstMatch(0, values) >= 0 else {
+      return
+    }
+    for projectionID in list {
+      let tuple = values.projected(projections[projectionID].fields)
+      guard projections[projectionID].table.remove(tuple, all: projectionID == widest) else {
+        continue
+      }
+      changes.append(
+        TupleChange(projectionID: projectionID, tuple: tuple, kind: changeKind, slot: 0))
       if changeKind == .released {
         hasReleases = true
       } else {
         if revocations.count == Self.maxRevocations { revocations.removeFirst() }
-        revocations.append((view, tuple, origin.step))
+        revocations.append((projectionID, tuple, origin.step))
       }
     }
   }
@@ -221,8 +228,9 @@ public struct FactBase: Sendable {
 
   /// Removes the facts that held for the previous step only.
   mutating func expireSingleStepFacts() {
-    for (view, tuple) in pulses where views[view].table.remove(tuple, all: true) {
-      changes.append(TupleChange(view: view, tuple: tuple, kind: .removed, slot: 0))
+    for (projectionID, tuple) in pulses
+    where projections[projectionID].table.remove(tuple, all: true) {
+      changes.append(TupleChange(projectionID: projectionID, tuple: tuple, kind: .removed, slot: 0))
     }
     pulses.removeAll(keepingCapacity: true)
   }
@@ -232,8 +240,9 @@ public struct FactBase: Sendable {
   public mutating func collectGarbage(upTo slot: UInt64) {
     guard slot >= horizon, slot < .max else { return }
     horizon = slot + 1
-    for view in views.indices where schema.propositions[views[view].proposition].slotField != nil {
-      views[view].table.collectGarbage(upTo: slot)
+    for projectionID in projections.indices
+    where schema.propositions[projections[projectionID].proposition].slotField != nil {
+      projections[projectionID].table.collectGarbage(upTo: slot)
     }
   }
 }

@@ -41,15 +41,14 @@ struct FactTable: Sendable {
     indexes = [HashIndex(columns: Array(0..<width))]
   }
 
-  /// The memory used by rows and indexes (`window`), and by tombstones (`history`).
-  var bytes: (window: Int, history: Int) {
+  var memory: MonitorMemory {
     let row = 8 * width + MemoryLayout<FactOrigin>.stride + 4 + 4 * indexes.count
     var (window, history) = (counts.count * row + 8 * slots.count + (order.count - head) * 16, 0)
     for index in indexes {
       window += index.heads.bytes
       history += index.tombstones.bytes
     }
-    return (window, history)
+    return MonitorMemory(window: window, history: history)
   }
 
   /// Finds or creates the index on the given columns, and returns its number.
@@ -64,7 +63,6 @@ struct FactTable: Sendable {
     return indexes.count - 1
   }
 
-  /// The key columns of an index.
   func keyColumns(of index: Int) -> [Int] { indexes[index].columns }
 
   func row(_ row: Int32) -> FactValues {
@@ -72,7 +70,6 @@ struct FactTable: Sendable {
     for column in 0..<width { tuple[column] = values[Int(row) * width + column] }
     return tuple
   }
-  /// The row's insertions minus its removals.
   func referenceCount(of row: Int32) -> UInt32 { counts[Int(row)] }
   func origin(_ row: Int32) -> FactOrigin { origins[Int(row)] }
 

@@ -1,12 +1,12 @@
 import Determinism
 
-/// A named relation that formulas can use, such as `bound(session, sequence, event)`.
+/// A named relation that formulas can use, such as `decided(slot, value)`.
 ///
 /// A tuple holds from the step that emits it, by default for the rest of the run.
 public struct Proposition: Sendable {
   /// A named, typed argument of a proposition.
   public struct Field: Sendable {
-    /// The label in formulas, such as `session` in `bound(session: s)`.
+    /// The label in formulas, such as `slot` in `decided(slot: k)`.
     public let name: String
     public let kind: ValueKind
 
@@ -85,7 +85,6 @@ public struct FactSchema: Sendable {
     self.parameters = parameters
   }
 
-  /// The index of the named proposition.
   public func propositionIndex(of name: String) -> Int? {
     propositions.firstIndex { $0.name == name }
   }

@@ -57,11 +57,7 @@ extension Automaton {
 
   /// Wraps an atom in parentheses unless it is an identifier.
   static func parenthesisedAtom(_ name: String) -> String {
-    let isName = name.utf8.allSatisfy { byte in
-      byte == UInt8(ascii: "_") || UInt8(ascii: "0")...UInt8(ascii: "9") ~= byte
-        || UInt8(ascii: "a")...UInt8(ascii: "z") ~= byte
-        || UInt8(ascii: "A")...UInt8(ascii: "Z") ~= byte
-    }
+    let isName = name.utf8.allSatisfy { Lexer.isLetter($0) || Lexer.isDigit($0) }
     return isName ? name : "(\(name))"
   }
 

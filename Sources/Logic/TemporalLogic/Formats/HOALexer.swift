@@ -67,10 +67,7 @@ struct HOALexer {
   private static let signs = Array("[]{}()!&|".utf8)
 
   private static func isIdentifierByte(_ byte: UInt8) -> Bool {
-    byte == UInt8(ascii: "_") || byte == UInt8(ascii: "-")
-      || UInt8(ascii: "0")...UInt8(ascii: "9") ~= byte
-      || UInt8(ascii: "a")...UInt8(ascii: "z") ~= byte
-      || UInt8(ascii: "A")...UInt8(ascii: "Z") ~= byte
+    Lexer.isLetter(byte) || Lexer.isDigit(byte) || byte == UInt8(ascii: "-")
   }
 
   /// Skips white space and nested comments. Returns the offset of an unterminated comment, if any.

@@ -84,8 +84,7 @@ extension HOAReader {
   }
 
   private mutating func parseBracketedLabel() throws(ParseError) -> BDD? {
-    guard token.kind == .sign(UInt8(ascii: "[")) else { return nil }
-    advance()
+    guard consume("[") else { return nil }
     let label = try parseLabel(depth: 0)
     try expect("]")
     return label
@@ -93,8 +92,7 @@ extension HOAReader {
 
   /// Parses an optional list of acceptance sets, such as `{0 1}`.
   private mutating func parseMarks() throws(ParseError) -> UInt64 {
-    guard token.kind == .sign(UInt8(ascii: "{")) else { return 0 }
-    advance()
+    guard consume("{") else { return 0 }
     var marks: UInt64 = 0
     let sets = markOfSet ?? []
     while case .number = token.kind {

@@ -8,7 +8,7 @@ extension HOAReader {
     guard consume(sign) else { throw unexpectedTokenError("'\(sign)'") }
   }
 
-  private mutating func consume(_ sign: Unicode.Scalar) -> Bool {
+  mutating func consume(_ sign: Unicode.Scalar) -> Bool {
     guard token.kind == .sign(UInt8(ascii: sign)) else { return false }
     advance()
     return true
@@ -42,10 +42,7 @@ extension HOAReader {
 
   private mutating func parseFactor(depth: Int) throws(ParseError) -> BDD {
     var isNegated = false
-    while token.kind == .sign(UInt8(ascii: "!")) {
-      isNegated.toggle()
-      advance()
-    }
+    while consume("!") { isNegated.toggle() }
     var value: BDD
     switch token.kind {
     case .word("t"), .word("f"):
@@ -55,7 +52,9 @@ extension HOAReader {
       if let atoms {
         value = diagrams.literal(try self.parseNumber("a proposition", below: atoms.count))
       } else {
-        if number >= unchecked?.number ?? 0 { unchecked = (number, token.range) }
+        if number >= highestUncheckedAtom?.number ?? 0 {
+          highestUncheckedAtom = (number, token.range)
+        }
         value = diagrams.literal(try self.parseNumber("a proposition", below: Automaton.maxAtoms))
       }
     case .alias(let name):

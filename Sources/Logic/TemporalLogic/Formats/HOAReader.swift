@@ -10,11 +10,11 @@ public struct HOAReader {
   public static let maxBytes = 1 << 26
   public static let (maxStates, maxEdges) = (1 << 20, 1 << 22)
   static let maxAliases = 1 << 16
-  /// The maximum nesting depth of parentheses.
   static let maxParenthesisDepth = 256
   /// The limit on BDD nodes for all labels together.
   static let maxNodes = 1 << 20
-  /// The atom limit for implicit labels, which need 2^n edges per state.
+  /// The maximum number of propositions if edges have no labels. Then n propositions need 2^n edges
+  /// per state.
   static let maxImplicitLabelAtoms = 16
 
   struct ParseError: Error { let diagnostic: Diagnostic }
@@ -26,7 +26,7 @@ public struct HOAReader {
   var atoms: [String]?
   var aliases = OrderedMap<String, BDD>()
   /// The highest atom index that an alias used before the `AP:` header. Validated later.
-  var unchecked: (number: Int, range: Range<Int>)?
+  var highestUncheckedAtom: (number: Int, range: Range<Int>)?
   var stateCount: Int?
   var starts: [(state: Int, range: Range<Int>)] = []
   /// The mark bit of each acceptance set, or 0 if unused. Nil until `Acceptance:` is parsed.
@@ -75,8 +75,9 @@ public struct HOAReader {
     while token.kind != .body { try parseHeaderItem() }
     guard let markOfSet else { throw unexpectedTokenError("'Acceptance:' before the body") }
     let names = atoms ?? []
-    if let unchecked, unchecked.number >= names.count {
-      throw malformedError("there is no proposition \(unchecked.number)", at: unchecked.range)
+    if let highestUncheckedAtom, highestUncheckedAtom.number >= names.count {
+      throw malformedError(
+        "there is no proposition \(highestUncheckedAtom.number)", at: highestUncheckedAtom.range)
     }
     atoms = names
     advance()
@@ -237,8 +238,7 @@ public struct HOAReader {
       case .word("Fin"), .word("f"): throw unsupportedAcceptanceError()
       default: throw unexpectedTokenError("'t' or 'Inf('")
       }
-      guard token.kind == .sign(UInt8(ascii: "&")) else { return }
-      advance()
+      guard consume("&") else { return }
     }
   }
 

@@ -1,5 +1,5 @@
 extension FormulaStore {
-  /// Evaluates a formula on the empty word, where atoms and strong operators are false.
+  /// Evaluates a formula on a trace of length 0. There `p` and `F p` are false, and `G p` is true.
   func holdsOnEmptyWord(_ formula: FormulaID) -> Bool {
     var values = [Bool](repeating: false, count: Int(formula.index) + 1)
     for part in subformulas(of: formula) {

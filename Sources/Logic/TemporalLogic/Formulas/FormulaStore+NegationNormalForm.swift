@@ -28,16 +28,14 @@ extension FormulaStore {
     case .and, .or: return (makeSimplified(op, yes), makeSimplified(op == .and ? .or : .and, no))
     case .implies:
       return (makeSimplified(.or, [no[0], yes[1]]), makeSimplified(.and, [yes[0], no[1]]))
-    case .iff:
-      return (
-        disjunctionOfConjunctions(yes, no),
-        disjunctionOfConjunctions([yes[0], no[0]], [no[1], yes[1]], swapped: true)
-      )
-    case .xor:
-      return (
-        disjunctionOfConjunctions([yes[0], no[0]], [no[1], yes[1]], swapped: true),
-        disjunctionOfConjunctions(yes, no)
-      )
+    case .iff, .xor:
+      func makeSumOfProducts(_ products: [[FormulaID]]) -> FormulaID {
+        let terms = products.map { makeSimplified(.and, $0) }
+        return makeSimplified(.or, terms)
+      }
+      let (same, different) = ([yes, no], [[yes[0], no[1]], [no[0], yes[1]]])
+      let (holds, fails) = op == .iff ? (same, different) : (different, same)
+      return (makeSumOfProducts(holds), makeSumOfProducts(fails))
     case .next, .strongNext, .weakNext:
       return (makeSimplified(.next, yes), makeSimplified(.next, no))
     case .eventually, .always, .until, .release, .weakUntil, .strongRelease:
@@ -45,17 +43,6 @@ extension FormulaStore {
     case .previous, .weakPrevious, .once, .historically, .since, .triggered:
       preconditionFailure("past operators are replaced first")
     }
-  }
-
-  /// Builds `(a & b) | (c & d)` from `[a, b]` and `[c, d]`; if `swapped`, from `[a, c]` and `[b,
-  /// d]`.
-  private mutating func disjunctionOfConjunctions(
-    _ lhs: [FormulaID], _ rhs: [FormulaID], swapped: Bool = false
-  ) -> FormulaID {
-    let first = swapped ? [lhs[0], rhs[0]] : lhs
-    let second = swapped ? [lhs[1], rhs[1]] : rhs
-    let (left, right) = (makeSimplified(.and, first), makeSimplified(.and, second))
-    return makeSimplified(.or, [left, right])
   }
 
   /// The dual of a future operator under negation, as in `!F p = G !p`.

@@ -18,7 +18,7 @@ extension FormulaStore {
       let history = store.atom(name)
       // `now` is the operator's current value; `kept` is the history variable's next value.
       let (now, kept) = store.expandPastOperator(op, parts, history)
-      let first = op.isWeakPast ? history : store.make(.not, history)
+      let first = op.holdsOnEmptyWord ? history : store.make(.not, history)
       rules.append(first)
       rules.append(store.make(.always, store.make(.iff, store.make(.next, history), kept)))
       return now
@@ -38,12 +38,5 @@ extension FormulaStore {
     default: return (history, parts[0])
     }
     return (now, now)
-  }
-}
-
-extension Operator {
-  /// Whether the operator's history variable starts as true.
-  fileprivate var isWeakPast: Bool {
-    [.weakPrevious, .historically, .triggered].contains(self)
   }
 }

@@ -6,7 +6,7 @@ extension FormulaStore {
     _ root: FormulaID, _ make: (inout FormulaStore, Operator, [FormulaID]) -> FormulaID
   ) -> FormulaID {
     let parts = subformulas(of: root)
-    // Skip subformulas that are only ever flattened into their parent.
+    // An `&` directly inside an `&` is merged into it, and is not rebuilt. The same holds for `|`.
     var isNeeded = [Bool](repeating: false, count: Int(root.index) + 1)
     isNeeded[Int(root.index)] = true
     for part in parts {
@@ -24,7 +24,7 @@ extension FormulaStore {
     return result[Int(root.index)]
   }
 
-  /// Substitutes `other` for each occurrence of `part`, and applies the trivial identities.
+  /// Replaces each occurrence of `part` by `other`, and folds constants.
   mutating func replacing(_ part: FormulaID, in root: FormulaID, by other: FormulaID) -> FormulaID {
     let parts = subformulas(of: root)
     if parts.first(where: { $0 >= part }) != part { return root }
@@ -44,7 +44,7 @@ extension FormulaStore {
 
   private func isSameConnective(_ operand: FormulaID, of whole: FormulaID) -> Bool {
     let op = topOperator(whole)
-    return (op == .and || op == .or) && self.topOperator(operand) == op
+    return (op == .and || op == .or) && topOperator(operand) == op
   }
 
   /// The operands of a formula, with nested `and` or nested `or` flattened.

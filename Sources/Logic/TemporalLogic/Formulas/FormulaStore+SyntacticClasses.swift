@@ -32,21 +32,15 @@ extension FormulaStore {
       return SyntacticClasses(
         isEventual: false, isUniversal: false, isSafety: true, isGuarantee: true,
         isObligation: true, isRecurrence: true, isPersistence: true)
-    case .eventually:
+    case .eventually, .until, .strongRelease:
       return SyntacticClasses(
-        isEventual: true, isUniversal: universal, isSafety: false, isGuarantee: guaranteed,
+        isEventual: op == .eventually || eventual, isUniversal: universal, isSafety: false,
+        isGuarantee: guaranteed,
         isObligation: guaranteed, isRecurrence: guaranteed, isPersistence: persistent)
-    case .always:
+    case .always, .weakUntil, .release:
       return SyntacticClasses(
-        isEventual: eventual, isUniversal: true, isSafety: safe, isGuarantee: false,
-        isObligation: safe, isRecurrence: recurrent, isPersistence: safe)
-    case .until, .strongRelease:
-      return SyntacticClasses(
-        isEventual: eventual, isUniversal: universal, isSafety: false, isGuarantee: guaranteed,
-        isObligation: guaranteed, isRecurrence: guaranteed, isPersistence: persistent)
-    case .weakUntil, .release:
-      return SyntacticClasses(
-        isEventual: eventual, isUniversal: universal, isSafety: safe, isGuarantee: false,
+        isEventual: eventual, isUniversal: op == .always || universal, isSafety: safe,
+        isGuarantee: false,
         isObligation: safe, isRecurrence: recurrent, isPersistence: safe)
     default:
       return SyntacticClasses(

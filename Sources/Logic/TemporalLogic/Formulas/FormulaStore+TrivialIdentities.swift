@@ -20,7 +20,7 @@ extension FormulaStore {
   }
 
   private mutating func negation(_ part: FormulaID) -> FormulaID {
-    switch self.topOperator(part) {
+    switch topOperator(part) {
     case .true: Self.false
     case .false: Self.true
     case .not: leftOperand(part)
@@ -36,7 +36,7 @@ extension FormulaStore {
     case .strongNext, .previous: return part == Self.false ? part : make(op, part)
     case .weakNext, .weakPrevious: return part == Self.true ? part : make(op, part)
     case .eventually, .always, .once, .historically:
-      if part == Self.true || part == Self.false || self.topOperator(part) == op { return part }
+      if part == Self.true || part == Self.false || topOperator(part) == op { return part }
     default: break
     }
     return make(op, part)
@@ -87,7 +87,7 @@ extension FormulaStore {
     for part in parts {
       if part == zero { return zero }
       if part == unit { continue }
-      if self.topOperator(part) == op { flat += operands(part) } else { flat.append(part) }
+      if topOperator(part) == op { flat += operands(part) } else { flat.append(part) }
     }
     flat.sort { precedes($0, $1) }
     var unique: [FormulaID] = []

@@ -42,11 +42,9 @@ public struct FormulaStore: Sendable {
     _ = intern(.true, [])
   }
 
-  public var count: Int { nodes.count }
   public static let `false` = FormulaID(0)
   public static let `true` = FormulaID(1)
 
-  /// The top-level operator of a formula.
   public func topOperator(_ id: FormulaID) -> Operator { nodes[Int(id.index)].op }
 
   /// Whether the formula has no temporal operator.
@@ -114,7 +112,7 @@ public struct FormulaStore: Sendable {
     var offset = head
     while offset >= 0 {
       let id = FormulaID(Int(offset))
-      if self.topOperator(id) == op, operands(id).elementsEqual(parts) { return id }
+      if topOperator(id) == op, operands(id).elementsEqual(parts) { return id }
       offset = nextInChain[Int(offset)]
     }
     let id = FormulaID(nodes.count)
@@ -142,13 +140,18 @@ public struct FormulaStore: Sendable {
     return found
   }
 
+  /// Returns the names of the propositions in a formula, in the order of ``atoms``.
+  func atomNames(in formula: FormulaID) -> [String] {
+    subformulas(of: formula).compactMap(atomIndex).map { atoms[$0] }
+  }
+
   /// The nesting depth of operators. A chain of `and`, or of `or`, counts as one level.
   public func depth(of root: FormulaID) -> Int {
     var depths = [Int](repeating: 0, count: Int(root.index) + 1)
     for part in subformulas(of: root) {
       let op = topOperator(part)
       for operand in operands(part) {
-        let isLink = op == self.topOperator(operand) && (op == .and || op == .or)
+        let isLink = op == topOperator(operand) && (op == .and || op == .or)
         depths[Int(part.index)] = max(
           depths[Int(part.index)], depths[Int(operand.index)] + (isLink ? 0 : 1))
       }

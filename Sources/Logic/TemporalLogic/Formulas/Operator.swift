@@ -42,4 +42,8 @@ public enum Operator: UInt8, CaseIterable, Sendable {
   public var isBoolean: Bool { rawValue <= Operator.iff.rawValue }
 
   public var isPast: Bool { rawValue >= Operator.previous.rawValue }
+
+  var isNextOrPrevious: Bool {
+    [.next, .strongNext, .weakNext, .previous, .weakPrevious].contains(self)
+  }
 }

@@ -20,30 +20,30 @@ extension Simplifier {
     if isWeak {
       if isUniversal { return make(or, left, right) }
       if isEventual { return make(or, make(always, left), right) }
-      if impliesUpToDuality(left, right, isDual) { return right }
+      if impliesInDirection(left, right, isDual) { return right }
       if isCovered { return yes }
-      if self.topOperator(right) == op, impliesUpToDuality(left, store.leftOperand(right), isDual) {
+      if topOperator(right) == op, impliesInDirection(left, store.leftOperand(right), isDual) {
         return right
       }
     } else {
-      if isEventual || impliesUpToDuality(left, right, isDual) { return right }
+      if isEventual || impliesInDirection(left, right, isDual) { return right }
       if isCovered { return make(eventually, right) }
       if isUniversal { return make(or, right, make(and, left, make(eventually, right))) }
-      if self.topOperator(right) == op
-        || self.topOperator(right) == (isDual ? .strongRelease : .weakUntil),
-        impliesUpToDuality(left, store.leftOperand(right), isDual)
+      if topOperator(right) == op
+        || topOperator(right) == (isDual ? .strongRelease : .weakUntil),
+        impliesInDirection(left, store.leftOperand(right), isDual)
       {
         return right
       }
     }
-    if self.topOperator(left) == .next, self.topOperator(right) == .next {
+    if topOperator(left) == .next, topOperator(right) == .next {
       return make(.next, make(op, store.leftOperand(left), store.leftOperand(right)))
     }
     return make(op, left, right)
   }
 
   /// Whether `left` implies `right`, or the converse if `isDual`.
-  private mutating func impliesUpToDuality(_ left: FormulaID, _ right: FormulaID, _ isDual: Bool)
+  private mutating func impliesInDirection(_ left: FormulaID, _ right: FormulaID, _ isDual: Bool)
     -> Bool
   {
     isDual ? implies(right, left) : implies(left, right)
@@ -51,16 +51,8 @@ extension Simplifier {
 
   // MARK: And, or
 
-  mutating func simplifyConjunction(_ parts: [FormulaID]) -> FormulaID {
-    simplifyConnective(parts, .and, always: .always, eventually: .eventually)
-  }
-
-  mutating func simplifyDisjunction(_ parts: [FormulaID]) -> FormulaID {
-    simplifyConnective(parts, .or, always: .eventually, eventually: .always)
-  }
-
   /// Simplifies a conjunction. For a disjunction, swap `always` and `eventually`.
-  private mutating func simplifyConnective(
+  mutating func simplifyConnective(
     _ parts: [FormulaID], _ connective: Operator, always: Operator, eventually: Operator
   ) -> FormulaID {
     let flat = store.makeSimplified(connective, parts)
@@ -129,7 +121,7 @@ extension Simplifier {
     return rest + [result]
   }
 
-  /// Rewrites `F p | q` to `F (p | q)` if q is prefix-independent.
+  /// Rewrites `F p | q` to `F (p | q)` if q has the same value at every position, like `G F r`.
   private mutating func moveDisjunctsUnderEventually(_ operands: [FormulaID]) -> [FormulaID] {
     guard let index = operands.firstIndex(where: { topOperator($0) == .eventually })
     else { return operands }
@@ -145,7 +137,8 @@ extension Simplifier {
     return rest + [make(.eventually, store.makeSimplified(.or, inner))]
   }
 
-  /// For a prefix-independent q, replaces q inside p: by true in `q & p`, by false in `q | p`.
+  /// Replaces q inside p: by true in `q & p`, and by false in `q | p`. Applies only if q has the
+  /// same value at every position, like `G F r`.
   private mutating func substitutePrefixIndependent(
     _ operands: [FormulaID], _ connective: Operator
   ) -> [FormulaID] {
@@ -223,11 +216,7 @@ extension Simplifier {
   /// Syntactic implication: sound, but not complete.
   ///
   /// - Source: Somenzi and Bloem (CAV 2000), table 1.
-  mutating func implies(_ left: FormulaID, _ right: FormulaID) -> Bool {
-    implies(left, right, depth: 8)
-  }
-
-  private mutating func implies(_ left: FormulaID, _ right: FormulaID, depth: Int) -> Bool {
+  mutating func implies(_ left: FormulaID, _ right: FormulaID, depth: Int = 8) -> Bool {
     if left == right || left == FormulaStore.false || right == FormulaStore.true { return true }
     if depth == 0 { return false }
     let (first, other) = (topOperator(left), topOperator(right))

@@ -7,8 +7,7 @@ import Determinism
 struct Simplifier {
   var store: FormulaStore
   private var simplified = LookupTable<UInt64, FormulaID>()
-  private var classIndices = LookupTable<UInt64, Int>()
-  private var classCache: [FormulaStore.SyntacticClasses] = []
+  private var classCache = LookupTable<UInt64, FormulaStore.SyntacticClasses>()
   private var steps = 0
 
   init(_ store: FormulaStore) { self.store = store }
@@ -33,12 +32,11 @@ struct Simplifier {
 
   mutating func syntacticClasses(_ formula: FormulaID) -> FormulaStore.SyntacticClasses {
     let key = UInt64(formula.index) + 1
-    if let known = classIndices[key] { return classCache[known] }
+    if let known = classCache[key] { return known }
     let op = store.topOperator(formula)
     let parts = Array(store.operands(formula)).map { syntacticClasses($0) }
     let result = store.syntacticClasses(op, parts)
-    classIndices.insert(key, classCache.count)
-    classCache.append(result)
+    classCache.insert(key, result)
     return result
   }
 
@@ -53,8 +51,8 @@ struct Simplifier {
   /// Applies the operator's rewrite rules to operands that are already simplified.
   private mutating func applyRewriteRules(_ op: Operator, _ parts: [FormulaID]) -> FormulaID {
     switch op {
-    case .and: return simplifyConjunction(parts)
-    case .or: return simplifyDisjunction(parts)
+    case .and: return simplifyConnective(parts, .and, always: .always, eventually: .eventually)
+    case .or: return simplifyConnective(parts, .or, always: .eventually, eventually: .always)
     case .next:
       return syntacticClasses(parts[0]).isPrefixIndependent ? parts[0] : make(.next, parts[0])
     case .eventually: return simplifyEventually(parts[0])
@@ -105,7 +103,7 @@ struct Simplifier {
       } else if syntacticClasses(operand).isPrefixIndependent {
         hoisted.append(operand)
       } else if outer == .always, syntacticClasses(operand).isEventual {
-        // `G` of a pure eventuality is prefix-independent, so it can be split off.
+        // If p is equivalent to `F p`, then `G p` is constant along a run, and can be split off.
         hoisted.append(make(.always, operand))
       } else {
         within.append(operand)
@@ -114,33 +112,29 @@ struct Simplifier {
     // Keep all disjuncts under one `F`: for `F (G p | G F q)` this saves a state.
     if outer == .eventually {
       let alone = store.makeSimplified(.or, within)
-      let inner = store.makeSimplifiedUnary(outer, alone)
+      let inner = make(outer, alone)
       (within, hoisted) = ([alone] + hoisted.filter { !implies($0, inner) }, [])
     }
-    let inner = store.makeSimplifiedUnary(outer, store.makeSimplified(connective, within))
+    let inner = make(outer, store.makeSimplified(connective, within))
     return store.makeSimplified(connective, hoisted + [inner])
   }
 
-  /// Rewrites `F (p & q)` to `F p & q` if q is prefix-independent, and dually for `G`.
+  /// Rewrites `F (p & q)` to `F p & q` if q is constant along a run, and dually for `G`.
   private mutating func hoistPrefixIndependent(
     _ connective: Operator, _ outer: Operator, _ part: FormulaID
   ) -> FormulaID {
-    var (within, hoisted): ([FormulaID], [FormulaID]) = ([], [])
-    for operand in Array(store.operands(part)) {
-      if syntacticClasses(operand).isPrefixIndependent {
-        hoisted.append(operand)
-      } else {
-        within.append(operand)
-      }
-    }
+    let operands = Array(store.operands(part))
+    let hoisted = operands.filter { syntacticClasses($0).isPrefixIndependent }
+    let within = operands.filter { !syntacticClasses($0).isPrefixIndependent }
     if hoisted.isEmpty {
       return splitOnPrefixIndependent(connective, outer, within) ?? make(outer, part)
     }
-    let inner = store.makeSimplifiedUnary(outer, store.makeSimplified(connective, within))
+    let inner = make(outer, store.makeSimplified(connective, within))
     return store.makeSimplified(connective, hoisted + [inner])
   }
 
-  /// Rewrites `G (p | q & r)` to `G p | q & G (p | r)` if q is prefix-independent, and dually.
+  /// Rewrites `G (p | q & r)` to `G p | q & G (p | r)` if q is constant along a run, and dually for
+  /// `F`.
   private mutating func splitOnPrefixIndependent(
     _ connective: Operator, _ outer: Operator, _ operands: [FormulaID]
   ) -> FormulaID? {
@@ -152,9 +146,9 @@ struct Simplifier {
       var rest = operands
       rest.remove(at: index)
       let without = store.makeSimplified(other, parts.filter { !hoisted.contains($0) })
-      let whole = store.makeSimplifiedUnary(
+      let whole = make(
         outer, store.makeSimplified(connective, rest + [without]))
-      let alone = store.makeSimplifiedUnary(outer, store.makeSimplified(connective, rest))
+      let alone = make(outer, store.makeSimplified(connective, rest))
       return store.makeSimplified(
         connective, [alone, store.makeSimplified(other, hoisted + [whole])])
     }
@@ -190,12 +184,5 @@ struct Simplifier {
       }
     }
     return make(outer, part)
-  }
-}
-
-extension FormulaStore {
-  /// Builds a unary formula and applies the trivial identities.
-  mutating func makeSimplifiedUnary(_ op: Operator, _ part: FormulaID) -> FormulaID {
-    makeSimplified(op, [part])
   }
 }

@@ -15,7 +15,8 @@ public protocol FairGraph {
   /// The bit set of fair actions enabled in a state. Its steps may take only these actions.
   mutating func enabledActions(in state: Int) -> UInt64
 
-  /// The letter of the state's stuttering step; nil if the state cannot stutter.
+  /// Returns the propositions true while the state stutters, as a bit set; nil if it cannot
+  /// stutter.
   mutating func stutteringLetter(in state: Int) -> UInt64?
 }
 

@@ -6,16 +6,16 @@ public struct GraphChecker: Sendable {
   private let formula: FormulaID
   private let store: FormulaStore
   public let stuttering: StutteringPolicy
-  private let statesMax: Int
+  private let maxStates: Int
   /// The automaton of the negated formula.
   private let automaton: Automaton
 
-  /// Translates the negated formula. `statesMax` limits the product states of each check.
+  /// Translates the negated formula. `maxStates` limits the product states of each check.
   ///
   /// - Throws: ``GraphError/formulaTooLarge``.
   public init(
     _ formula: FormulaID, in store: FormulaStore, stuttering: StutteringPolicy,
-    statesMax: Int = .max
+    maxStates: Int = .max
   ) throws(GraphError) {
     var opposites = store
     let negated = opposites.make(.not, formula)
@@ -24,7 +24,7 @@ public struct GraphChecker: Sendable {
     }
     self.automaton = automaton
     (self.formula, self.store) = (formula, store)
-    (self.stuttering, self.statesMax) = (stuttering, statesMax)
+    (self.stuttering, self.maxStates) = (stuttering, maxStates)
   }
 
   /// Searches the graph for a fair run that violates the formula. The result is deterministic.
@@ -39,14 +39,13 @@ public struct GraphChecker: Sendable {
     let (propositions, fairness) = (graph.propositions, graph.fairness)
     if propositions.count > 64 { throw .tooManyPropositions(count: propositions.count) }
     if fairness.count > 64 { throw .tooManyFairnessConstraints(count: fairness.count) }
-    for number in store.subformulas(of: formula).compactMap({ store.atomIndex($0) })
-    where !propositions.contains(store.atoms[number]) {
-      throw .unknownProposition(store.atoms[number])
+    for name in store.atomNames(in: formula) where !propositions.contains(name) {
+      throw .unknownProposition(name)
     }
     if graph.initialStates.isEmpty { return GraphCheckResult(.vacuous, SearchStatistics()) }
     var search = ProductSearch(
       automaton, propositions: propositions, fairness: fairness, stuttering: stuttering,
-      statesMax: statesMax)
+      maxStates: maxStates)
     switch try search.run(on: &graph) {
     case .empty: return GraphCheckResult(.holds, search.counts)
     case .limit: return GraphCheckResult(.inconclusive, search.counts)

@@ -41,9 +41,9 @@ public struct LassoPath: Hashable, Sendable {
     return LassoPath(stem: stem.dropLast(folded), cycle: Array(cycle[turn...] + cycle[..<turn]))
   }
 
-  /// The word that labels the walk.
+  /// Returns the propositions that hold at each step of the path.
   ///
-  /// - Parameter propositions: The name of each bit of a letter.
+  /// - Parameter propositions: The name of each bit of ``GraphStep/letter``.
   public func word(_ propositions: [String]) -> Word {
     func letter(_ step: Step) -> [String] {
       if step.step.letter == 0 { return [] }

@@ -60,9 +60,9 @@ extension ProductSearch {
     let starts = graph.initialStates.compactMap {
       stateIDs[hashKey(ProductState(state: $0, automaton: initial))]
     }
-    if let anchor = starts.first(where: { positions[Int($0)] > floor }) {
+    if let cycleStart = starts.first(where: { positions[Int($0)] > floor }) {
       return LassoPath(
-        stem: [], cycle: try buildFairCycle(from: anchor, floor, &parents, on: &graph))
+        stem: [], cycle: try buildFairCycle(from: cycleStart, floor, &parents, on: &graph))
     }
     let pathEdges = try shortestPath(from: starts, above: .min, &parents, on: &graph) { _, target in
       positions[Int(target)] > floor
@@ -73,20 +73,20 @@ extension ProductSearch {
         from: pathEdges[pathEdges.count - 1].target, floor, &parents, on: &graph))
   }
 
-  /// Builds a cycle through `anchor` that visits every mark and satisfies all fairness constraints.
+  /// Builds a cycle through `cycleStart` that is accepting and satisfies all fairness constraints.
   private mutating func buildFairCycle<Graph: FairGraph>(
-    from anchor: Int32, _ floor: Int32, _ parents: inout ParentPointers, on graph: inout Graph
+    from cycleStart: Int32, _ floor: Int32, _ parents: inout ParentPointers, on graph: inout Graph
   ) throws(GraphError) -> [LassoPath.Step] {
-    var (cycle, productState): ([LassoPath.Step], Int32) = ([], anchor)
+    var (cycle, productState): ([LassoPath.Step], Int32) = ([], cycleStart)
     var (marks, fair, enabled): (UInt64, UInt64, UInt64) = (0, 0, 0)
     while true {
       let missing = (marks: allMarks & ~marks, fair: (weak | strong & enabled) & ~fair)
       let isDue = missing != (0, 0)
-      if !isDue, productState == anchor, !cycle.isEmpty { return cycle }
+      if !isDue, productState == cycleStart, !cycle.isEmpty { return cycle }
       let pathEdges = try shortestPath(from: [productState], above: floor, &parents, on: &graph) {
         edge, target in
         isDue
-          ? edge.marks & missing.marks != 0 || edge.fair & missing.fair != 0 : target == anchor
+          ? edge.marks & missing.marks != 0 || edge.fair & missing.fair != 0 : target == cycleStart
       }
       for pathEdge in pathEdges {
         cycle.append(pathEdge.step)
@@ -204,9 +204,9 @@ extension ProductSearch {
 
   /// Whether the automaton, started in `state`, accepts `letter` repeated forever.
   private func acceptsRepeatedLetter(_ letter: UInt64, from state: Int32) -> Bool {
-    reachableStates(by: letter, from: state).contains { anchor in
-      let round = reachableStates(by: letter, from: anchor).filter {
-        reachableStates(by: letter, from: $0).contains(anchor)
+    reachableStates(by: letter, from: state).contains { cycleStart in
+      let round = reachableStates(by: letter, from: cycleStart).filter {
+        reachableStates(by: letter, from: $0).contains(cycleStart)
       }
       let within = round.flatMap { edges(by: letter, from: $0) }.filter {
         round.contains($0.target)

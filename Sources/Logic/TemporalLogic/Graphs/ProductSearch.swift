@@ -43,7 +43,7 @@ struct ProductSearch: Sendable {
     /// The fair actions enabled in some state of the SCC.
     var enabled: UInt64
     var isCyclic = false
-    /// The marks and fairness bits of the edge by which the search entered the SCC.
+    /// The acceptance sets and fairness constraints satisfied by the edge that entered the SCC.
     var entry: (marks: UInt64, fair: UInt64)
   }
 
@@ -62,7 +62,7 @@ struct ProductSearch: Sendable {
   }
 
   let stuttering: StutteringPolicy
-  let statesMax: Int
+  let maxStates: Int
   let labels: CompiledEdgeTable
   let stateCount: UInt64
   let initial: Int32
@@ -94,7 +94,7 @@ struct ProductSearch: Sendable {
   init(
     _ automaton: Automaton, propositions: [String], fairness: [Fairness],
     stuttering: StutteringPolicy,
-    statesMax: Int
+    maxStates: Int
   ) {
     labels = CompiledEdgeTable(automaton, propositions: propositions)
     (stateCount, initial) = (UInt64(automaton.stateCount), Int32(automaton.initial))
@@ -106,7 +106,7 @@ struct ProductSearch: Sendable {
     }
     (weak, strong) = (fairnessMask(.weak), fairnessMask(.strong))
     self.stuttering = stuttering
-    self.statesMax = min(statesMax, Int(Int32.max) - 1)
+    self.maxStates = min(maxStates, Int(Int32.max) - 1)
   }
 
   // MARK: The product
@@ -120,7 +120,7 @@ struct ProductSearch: Sendable {
   mutating func internState(_ productState: ProductState) -> Int32? {
     let key = hashKey(productState)
     if let known = stateIDs[key] { return known }
-    if productStates.count >= statesMax { return nil }
+    if productStates.count >= maxStates { return nil }
     let number = Int32(productStates.count)
     stateIDs.insert(key, number)
     productStates.append(productState)

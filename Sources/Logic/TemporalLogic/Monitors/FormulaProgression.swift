@@ -19,10 +19,10 @@ struct FormulaProgression {
 
   private let store: FormulaStore
   private let parts: [FormulaID]
-  /// The BDD variable of each future subformula, or -1. For past subformulas, `slot` indexes
-  /// `memory`.
+  /// For each subformula, its BDD variable (future operators) and its index in `State.memory` (past
+  /// operators); otherwise -1.
   private var variable: [Int]
-  private var slot: [Int]
+  private var memoryIndex: [Int]
   /// The subformula of each BDD variable. One extra variable represents the whole formula.
   private var partOfVariable: [FormulaID] = []
   private var diagrams = BDDStore()
@@ -38,7 +38,7 @@ struct FormulaProgression {
     self.store = store
     parts = store.subformulas(of: formula)
     variable = Array(repeating: -1, count: Int(formula.index) + 1)
-    slot = variable
+    memoryIndex = variable
     initial = State(rest: .never, memory: [])
     diagrams.limit = 1 << 22
     var isForward = [Bool](repeating: false, count: Int(formula.index) + 1)
@@ -48,7 +48,7 @@ struct FormulaProgression {
       isForward[index] = store.operands(part).contains { isForward[Int($0.index)] }
       if op.isPast {
         if isForward[index] { hasFutureInsidePast = true }
-        slot[index] = initial.memory.count
+        memoryIndex[index] = initial.memory.count
         initial.memory.append(op.holdsOnEmptyWord ? .always : .never)
       } else if !op.isBoolean {
         isForward[index] = true
@@ -59,7 +59,7 @@ struct FormulaProgression {
     initial.rest = diagrams.literal(partOfVariable.count)
   }
 
-  /// Progresses the state by one letter. `holds` gives the truth value of a named proposition.
+  /// Returns the state after one step. `holds` gives the truth value of a named proposition.
   mutating func successor(_ state: State, _ holds: (String) -> Bool) -> State {
     var now = [BDD](repeating: .never, count: variable.count)
     var (next, values) = (state, [BDD]())
@@ -67,15 +67,18 @@ struct FormulaProgression {
     for part in parts {
       let index = Int(part.index)
       // The stored BDD uses only variables of inner subformulas, which are already in `values`.
-      let before = slot[index] >= 0 ? substituted(state.memory[slot[index]], values) : .never
-      now[index] = expansion(of: part, holds, before, now)
+      let before =
+        memoryIndex[index] >= 0
+        ? substituteVariables(state.memory[memoryIndex[index]], values) : .never
+      now[index] = expandOneStep(part, holds, before, now)
       // `X` and `Y` carry over their operand's value. Other operators carry over their own.
-      let kept = now[Int((isNextOrPrevious(part) ? store.leftOperand(part) : part).index)]
-      if slot[index] >= 0 { next.memory[slot[index]] = kept }
+      let kept = now[
+        Int((store.topOperator(part).isNextOrPrevious ? store.leftOperand(part) : part).index)]
+      if memoryIndex[index] >= 0 { next.memory[memoryIndex[index]] = kept }
       if variable[index] >= 0 { values.append(kept) }
     }
     values.append(now[now.count - 1])
-    next.rest = substituted(state.rest, values)
+    next.rest = substituteVariables(state.rest, values)
     return next
   }
 
@@ -88,16 +91,9 @@ struct FormulaProgression {
     }
   }
 
-  private func isNextOrPrevious(_ part: FormulaID) -> Bool {
-    switch store.topOperator(part) {
-    case .next, .strongNext, .weakNext, .previous, .weakPrevious: true
-    default: false
-    }
-  }
-
-  /// The one-step expansion of a subformula under the current letter.
-  private mutating func expansion(
-    of part: FormulaID, _ holds: (String) -> Bool, _ before: BDD, _ now: [BDD]
+  /// Returns the condition on the remaining steps under which a subformula holds now.
+  private mutating func expandOneStep(
+    _ part: FormulaID, _ holds: (String) -> Bool, _ before: BDD, _ now: [BDD]
   ) -> BDD {
     let op = store.topOperator(part)
     let operands = store.operands(part).map { now[Int($0.index)] }
@@ -126,15 +122,14 @@ struct FormulaProgression {
   }
 
   /// Replaces each variable i of a BDD by `values[i]`.
-  private mutating func substituted(_ function: BDD, _ values: [BDD]) -> BDD {
+  private mutating func substituteVariables(_ function: BDD, _ values: [BDD]) -> BDD {
     if function == .always || function == .never { return function }
-    let key = UInt64(UInt32(bitPattern: function.index)) + 1
-    if let known = memo[key] { return known }
+    if let known = memo[function.key] { return known }
     let value = values[diagrams.variable(function)]
-    let low = substituted(diagrams.low(function), values)
-    let high = substituted(diagrams.high(function), values)
+    let low = substituteVariables(diagrams.low(function), values)
+    let high = substituteVariables(diagrams.high(function), values)
     let result = diagrams.or(diagrams.and(value, high), diagrams.andNot(low, value))
-    memo.insert(key, result)
+    memo.insert(function.key, result)
     return result
   }
 }

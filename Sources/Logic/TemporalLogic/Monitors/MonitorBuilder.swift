@@ -2,7 +2,8 @@ import Determinism
 
 /// Builds and minimises the deterministic Moore machine behind a ``MonitorTable``.
 struct MonitorBuilder {
-  /// A monitor state: the progressed formula, and the current states of both Büchi automata.
+  /// A monitor state: the condition on the remaining steps, and the current states of the automata
+  /// for the formula and its negation.
   private struct MonitorState {
     var progressed: FormulaProgression.State
     var states: PrefixAutomata.StateSets
@@ -94,22 +95,16 @@ struct MonitorBuilder {
     var count = 0
     while true {
       var known = LookupTable<Fingerprint128, Int>()
-      var result = 0
       var refined = classOf
       for monitorState in monitorStates.indices {
         var accumulator = FingerprintAccumulator()
         accumulator.absorb(UInt64(classOf[monitorState]))
         for target in successors(monitorState) { accumulator.absorb(UInt64(classOf[target])) }
-        let key = accumulator.value
-        if known[key] == nil {
-          known.insert(key, result)
-          result += 1
-        }
-        refined[monitorState] = known[key] ?? 0
+        refined[monitorState] = known.intern(accumulator.value, known.count)
       }
       classOf = refined
-      if result == count { return classOf }
-      count = result
+      if known.count == count { return classOf }
+      count = known.count
     }
   }
 }

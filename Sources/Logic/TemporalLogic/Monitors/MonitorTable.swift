@@ -8,7 +8,6 @@
 public struct MonitorTable: Sendable {
   /// The proposition names. Bit i of a letter is the value of proposition i.
   public let atoms: [String]
-  /// The state before the first letter.
   public let initial: UInt16
   /// The transition table, indexed by state and then by letter.
   @usableFromInline
@@ -29,13 +28,12 @@ public struct MonitorTable: Sendable {
   @inlinable
   public func verdict(_ state: UInt16) -> RunVerdict { verdicts[Int(state)] }
 
-  /// The limit on states × letters.
+  /// The maximum size of the transition table.
   public static var maxEntries: Int { 1 << 18 }
 
   /// Fails if the table is too large, or if a past operator contains a future operator.
   public init?(_ formula: FormulaID, in store: FormulaStore) {
-    let numbers = store.subformulas(of: formula).compactMap { store.atomIndex($0) }.sorted()
-    let atoms = numbers.map { store.atoms[$0] }
+    let atoms = store.atomNames(in: formula)
     guard atoms.count <= 12, var builder = MonitorBuilder(formula, in: store, atoms: atoms) else {
       return nil
     }
@@ -46,7 +44,7 @@ public struct MonitorTable: Sendable {
     let count = (classes.max() ?? 0) + 1
     var (next, verdicts) = ([UInt16](), [RunVerdict]())
     for number in 0..<count {
-      // No class is empty, so the fallback is never used.
+      // Every equivalence class has a member, so `?? 0` never applies.
       let member = classes.firstIndex(of: number) ?? 0
       verdicts.append(builder.verdicts[member])
       next += builder.successors(member).map { UInt16(classes[$0]) }

@@ -19,21 +19,26 @@ extension FactBase {
     case .exists(let query):
       return !hasMatch(query, bindings) && mayMatchCollectedRows(query, bindings)
     case .compare(let left, let relation, let right):
-      // The number of collected rows is unknown. The result is certain if both extremes agree.
-      guard let leftExtra = maxCollectedContribution(left, bindings),
-        let rightExtra = maxCollectedContribution(right, bindings)
+      // The number of garbage-collected rows is unknown, so try the lowest and the highest.
+      guard let leftExtra = maxContributionOfDeletedRows(left, bindings),
+        let rightExtra = maxContributionOfDeletedRows(right, bindings)
       else { return true }
       if leftExtra == 0, rightExtra == 0 { return false }
       let (low, high) = (evaluate(left, bindings), evaluate(right, bindings))
       let baseline = relation.holds(low, high)
-      return relation.holds(low + leftExtra, high + rightExtra) != baseline
-        || relation.holds(low + leftExtra, high) != baseline
-        || relation.holds(low, high + rightExtra) != baseline
+      // For `=` and `!=`, the sides may also be equal somewhere between the extremes.
+      func differs(_ left: Int128, _ right: Int128) -> Bool {
+        relation.holds(left, right) != baseline
+          || (left - right).signum() * (low - high).signum() < 0
+      }
+      return differs(low + leftExtra, high + rightExtra) || differs(low + leftExtra, high)
+        || differs(low, high + rightExtra)
     }
   }
 
   /// A bound on how much garbage-collected rows could add to the term; nil for `min` and `max`.
-  private func maxCollectedContribution(_ term: ExpressionPlan, _ bindings: Bindings) -> Int128? {
+  private func maxContributionOfDeletedRows(_ term: ExpressionPlan, _ bindings: Bindings) -> Int128?
+  {
     var sum: Int128 = 0
     for (factor, part) in term.parts {
       guard case .aggregate(let aggregate, _, let query) = part,
@@ -51,11 +56,11 @@ extension FactBase {
   private func mayMatchCollectedRows(_ query: QueryPlan, _ bindings: Bindings) -> Bool {
     var isFirst = true
     for case .find(let lookup) in query.steps {
-      let number = lookup.pattern.view
-      if isFirst, views[number].table.wasCollected(lookup.index, indexKey(lookup, bindings)) {
+      let number = lookup.pattern.projectionID
+      if isFirst, projections[number].table.wasCollected(lookup.index, indexKey(lookup, bindings)) {
         return true
       }
-      if !isFirst, views[number].table.hasCollectedRows { return true }
+      if !isFirst, projections[number].table.hasCollectedRows { return true }
       isFirst = false
     }
     return false
@@ -72,10 +77,12 @@ extension FactBase {
 
   /// Whether the tuple is present or was garbage-collected. Collected facts remain true.
   private func containsTuple(_ lookup: IndexLookup, _ bindings: Bindings) -> Bool {
-    let (number, key) = (lookup.pattern.view, indexKey(lookup, bindings))
-    if views[number].storesOnlyFingerprints { return views[number].fingerprints.contains(key.hash) }
-    return views[number].table.firstMatch(lookup.index, key) >= 0
-      || views[number].table.wasCollected(lookup.index, key)
+    let (number, key) = (lookup.pattern.projectionID, indexKey(lookup, bindings))
+    if projections[number].storesOnlyFingerprints {
+      return projections[number].fingerprints.contains(key.hash)
+    }
+    return projections[number].table.firstMatch(lookup.index, key) >= 0
+      || projections[number].table.wasCollected(lookup.index, key)
   }
 
   /// The index key for a lookup: the values of its bound columns.
@@ -110,9 +117,10 @@ extension FactBase {
       count += 1
       return true
     }
-    // A tombstone represents at least one garbage-collected row.
+    // If matching rows were garbage-collected, there was at least one.
     if case .find(let lookup)? = query.steps.first,
-      views[lookup.pattern.view].table.wasCollected(lookup.index, indexKey(lookup, bindings))
+      projections[lookup.pattern.projectionID].table.wasCollected(
+        lookup.index, indexKey(lookup, bindings))
     {
       count += 1
     }
@@ -125,10 +133,7 @@ extension FactBase {
     var extreme: UInt64?
     forEachMatch(query, 0, bindings) { found in
       let value = found[variable]
-      guard let known = extreme else {
-        extreme = value
-        return true
-      }
+      let known = extreme ?? value
       extreme = end == .max ? max(known, value) : min(known, value)
       return true
     }
@@ -151,23 +156,24 @@ extension FactBase {
       let isThere =
         lookup.open.isEmpty
         ? containsTuple(lookup, bindings)
-        : views[lookup.pattern.view].table.firstMatch(lookup.index, indexKey(lookup, bindings)) >= 0
+        : projections[lookup.pattern.projectionID].table.firstMatch(
+          lookup.index, indexKey(lookup, bindings)) >= 0
       return isThere ? true : forEachMatch(query, step + 1, bindings, take)
     case .find(let lookup):
       if lookup.open.isEmpty {
         return containsTuple(lookup, bindings)
           ? forEachMatch(query, step + 1, bindings, take) : true
       }
-      let (number, key) = (lookup.pattern.view, indexKey(lookup, bindings))
-      var row = views[number].table.firstMatch(lookup.index, key)
+      let (number, key) = (lookup.pattern.projectionID, indexKey(lookup, bindings))
+      var row = projections[number].table.firstMatch(lookup.index, key)
       while row >= 0 {
         var found = bindings
-        let tuple = views[number].table.row(row)
+        let tuple = projections[number].table.row(row)
         let fits = lookup.open.allSatisfy {
           found.unify(lookup.pattern.arguments[$0], with: tuple[$0])
         }
         if fits, !forEachMatch(query, step + 1, found, take) { return false }
-        row = views[number].table.nextMatch(lookup.index, key, after: row)
+        row = projections[number].table.nextMatch(lookup.index, key, after: row)
       }
       return true
     }

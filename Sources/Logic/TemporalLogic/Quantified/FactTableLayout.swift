@@ -3,20 +3,20 @@ import Determinism
 /// Collects the tables and indexes that a set of formulas needs.
 struct FactTableLayout {
   let schema: FactSchema
-  private(set) var views: [FactBase.ProjectedTable] = []
+  private(set) var projections: [FactBase.ProjectedTable] = []
 
   init(_ schema: FactSchema) { self.schema = schema }
 
   /// Finds or creates the projection of a proposition onto `fields`, and returns its index.
   mutating func ensureProjection(of proposition: Int, _ fields: [Int]) -> Int {
-    let known = views.firstIndex { $0.proposition == proposition && $0.fields == fields }
+    let known = projections.firstIndex { $0.proposition == proposition && $0.fields == fields }
     if let known { return known }
     let declaration = schema.propositions[proposition]
-    views.append(
+    projections.append(
       FactBase.ProjectedTable(
         proposition: proposition, fields: fields, table: FactTable(width: fields.count),
         storesOnlyFingerprints: declaration.slotField == nil && declaration.lifetime == .latched))
-    let result = views.count - 1
+    let result = projections.count - 1
     if declaration.lifetime == .revocable {
       // Revocation needs the full tuple, to check that the fact currently holds.
       _ = ensureProjection(of: proposition, Array(declaration.fields.indices))
@@ -24,36 +24,42 @@ struct FactTableLayout {
     return result
   }
 
-  /// Finds or creates an index. A partial key or tombstones make the table store full rows.
-  mutating func ensureIndex(of view: Int, by columns: [Int], keepsTombstones: Bool = false) -> Int {
-    if columns.count < views[view].fields.count || keepsTombstones {
-      views[view].storesOnlyFingerprints = false
+  /// Finds or creates a hash index on `columns`, and returns its number. If fingerprints cannot
+  /// serve the index, the table switches to storing full rows.
+  mutating func ensureIndex(of projectionID: Int, by columns: [Int], keepsTombstones: Bool = false)
+    -> Int
+  {
+    if columns.count < projections[projectionID].fields.count || keepsTombstones {
+      projections[projectionID].storesOnlyFingerprints = false
     }
-    return views[view].table.ensureIndex(by: columns, keepsTombstones: keepsTombstones)
+    return projections[projectionID].table.ensureIndex(
+      by: columns, keepsTombstones: keepsTombstones)
   }
 
   /// Makes the table store full rows instead of fingerprints.
-  mutating func storeFullTuples(of view: Int) { views[view].storesOnlyFingerprints = false }
+  mutating func storeFullTuples(of projectionID: Int) {
+    projections[projectionID].storesOnlyFingerprints = false
+  }
 
-  /// Resolves a pattern to the projection onto its non-wildcard fields.
+  /// Drops the pattern's wildcards, and attaches it to a table with the remaining columns.
   mutating func resolvePattern(_ pattern: FactPattern) -> ProjectedPattern {
     let fields = pattern.arguments.indices.filter { pattern.arguments[$0] != .any }
     return ProjectedPattern(
-      view: ensureProjection(of: pattern.proposition, fields),
+      projectionID: ensureProjection(of: pattern.proposition, fields),
       arguments: fields.map { pattern.arguments[$0] })
   }
 }
 
 /// A pattern without wildcards, over the columns of one projected table.
 struct ProjectedPattern: Sendable {
-  let view: Int
+  let projectionID: Int
   let arguments: [PatternArgument]
 
-  var variables: [Int] {
-    arguments.compactMap { argument in
-      guard case .variable(let variable, _) = argument else { return nil }
-      return variable
-    }
+  var variables: [Int] { arguments.compactMap(\.variableIndex) }
+
+  /// Returns the columns that hold a constant or one of the `known` variables.
+  func boundColumns(given known: [Int]) -> [Int] {
+    arguments.indices.filter { arguments[$0].variableIndex.map(known.contains) ?? true }
   }
 }
 

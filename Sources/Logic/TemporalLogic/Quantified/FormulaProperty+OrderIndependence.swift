@@ -53,8 +53,14 @@ extension FormulaProperty {
 /// The direction in which an atom can change as facts accumulate.
 enum AtomMonotonicity { case never, toTrue, toFalse }
 
+extension [AtomMonotonicity] {
+  fileprivate func bitMask(of direction: AtomMonotonicity) -> UInt64 {
+    indices.reduce(0) { self[$1] == direction ? $0 | 1 << UInt64($1) : $0 }
+  }
+}
+
 extension StatePredicate {
-  /// Nil if the atom may not be monotone.
+  /// Returns the direction in which new facts can change the predicate; nil if both are possible.
   fileprivate func monotonicity(_ schema: FactSchema) -> AtomMonotonicity? {
     switch self {
     case .pattern(let pattern): return schema.isPermanent(pattern) ? .toTrue : nil
@@ -114,14 +120,11 @@ extension FactSchema {
 }
 
 extension MonitorTable {
-  /// Whether any two steps that change atoms commute, in every reachable state.
+  /// Returns whether the monitor reaches the same state in whichever order the propositions change.
   fileprivate func isConfluent(_ changes: [AtomMonotonicity]) -> Bool {
     let all = UInt64(1) << UInt64(changes.count) - 1
-    func atomMask(_ change: AtomMonotonicity) -> UInt64 {
-      changes.indices.reduce(0) { changes[$1] == change ? $0 | 1 << UInt64($1) : $0 }
-    }
-    let (never, falling) = (atomMask(.never), atomMask(.toFalse))
-    /// Checks one assignment of the constant atoms.
+    let (never, falling) = (changes.bitMask(of: .never), changes.bitMask(of: .toFalse))
+    /// `constant` holds the values of the propositions that never change.
     func isConfluent(_ constant: UInt64) -> Bool {
       func step(_ state: UInt16, _ changed: UInt64) -> UInt16 {
         successor(state, (changed & ~never) ^ falling | constant)
@@ -150,16 +153,13 @@ extension MonitorTable {
     return (0...all).allSatisfy { $0 & ~never != 0 || isConfluent($0) }
   }
 
-  /// Whether moving the single-step atoms `pulses` before a change of other atoms always gives the
-  /// same state or a violation.
+  /// Returns whether making the one-step propositions `pulses` true earlier can never hide a
+  /// violation.
   fileprivate func preservesViolations(moving pulses: UInt64, before changes: [AtomMonotonicity])
     -> Bool
   {
     let all = UInt64(1) << UInt64(changes.count) - 1
-    func atomMask(_ change: AtomMonotonicity) -> UInt64 {
-      changes.indices.reduce(0) { changes[$1] == change ? $0 | 1 << UInt64($1) : $0 }
-    }
-    let (never, falling) = (atomMask(.never) & ~pulses, atomMask(.toFalse))
+    let (never, falling) = (changes.bitMask(of: .never) & ~pulses, changes.bitMask(of: .toFalse))
     func holdsForConstants(_ constant: UInt64) -> Bool {
       func step(_ state: UInt16, _ changed: UInt64) -> UInt16 {
         successor(state, changed ^ falling | constant)

@@ -39,7 +39,9 @@ extension FormulaSetMonitor {
 
 extension FactBase {
   mutating func storeFullTuples() {
-    for view in views.indices { views[view].storesOnlyFingerprints = false }
+    for projectionID in projections.indices {
+      projections[projectionID].storesOnlyFingerprints = false
+    }
   }
 
   func encodeState(into writer: inout CanonicalWriter) {
@@ -49,9 +51,9 @@ extension FactBase {
     }
     for proposition in lateFacts.map(\.proposition).sorted() { writer.put(UInt32(proposition)) }
     writer.put(UInt32(lateFacts.count))
-    for view in views {
-      let isCounted = schema.propositions[view.proposition].lifetime == .revocable
-      view.table.encodeState(isCounted: isCounted, into: &writer)
+    for projection in projections {
+      let isCounted = schema.propositions[projection.proposition].lifetime == .revocable
+      projection.table.encodeState(isCounted: isCounted, into: &writer)
     }
   }
 }
@@ -90,7 +92,7 @@ extension ParametricMonitor {
       isViolated: violation != nil,
       isPending: instances.instances.contains { $0.isLive && $0.openSince != nil },
       isExercised: isExercised,
-      dependsOnCollectedFacts: unsure != nil
+      dependsOnCollectedFacts: firstUncertainStep != nil
         || base.lateFacts.contains { plan.propositions.contains($0.proposition) })
   }
 
@@ -98,8 +100,8 @@ extension ParametricMonitor {
     writer.encode(violation != nil)
     // A violation is final, so the remaining state is irrelevant.
     if violation != nil { return }
-    writer.encode(unsure != nil)
-    writer.encode(armedAt != nil)
+    writer.encode(firstUncertainStep != nil)
+    writer.encode(deadlineClockStart != nil)
     let live = instances.instances.filter(\.isLive).sorted { $0.values < $1.values }
     writer.put(UInt32(live.count))
     for instance in live {

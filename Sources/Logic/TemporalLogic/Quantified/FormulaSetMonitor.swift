@@ -6,9 +6,9 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
   var base: FactBase
   var monitors: [ParametricMonitor]
   /// For each table, the monitors to notify when it changes.
-  private let triggers: [[(monitor: Int, trigger: ChangeTrigger)]]
-  /// The monitors with an `after` clause, and the table whose first change starts their clock.
-  private let clockStarters: [(view: Int, monitor: Int)]
+  private let reevaluationRules: [[(monitor: Int, rule: ReevaluationRule)]]
+  /// The monitors of `F[<= t after p]` formulas, each with the table that stores p.
+  private let clockStarters: [(projectionID: Int, monitor: Int)]
   private let timedMonitors: [Int]
   private var moment = RunPosition(step: 0, microseconds: 0, node: 0)
   private var horizon: UInt64 = 0
@@ -23,23 +23,25 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
       }
       return plan
     }
-    base = FactBase(Projection.schema, views: layout.views)
+    base = FactBase(Projection.schema, projections: layout.projections)
     monitors = plans.map { ParametricMonitor($0) }
-    var triggers = [[(monitor: Int, trigger: ChangeTrigger)]](
-      repeating: [], count: layout.views.count)
-    var arms: [(view: Int, monitor: Int)] = []
+    var reevaluationRules = [[(monitor: Int, rule: ReevaluationRule)]](
+      repeating: [], count: layout.projections.count)
+    var clockStarters: [(projectionID: Int, monitor: Int)] = []
     for (number, plan) in plans.enumerated() {
-      for (view, trigger) in plan.triggers { triggers[view].append((number, trigger)) }
-      if let after = plan.after { arms.append((after.view, number)) }
+      for (projectionID, rule) in plan.reevaluationRules {
+        reevaluationRules[projectionID].append((number, rule))
+      }
+      if let after = plan.after { clockStarters.append((after.projectionID, number)) }
     }
-    (self.triggers, self.clockStarters) = (triggers, arms)
+    (self.reevaluationRules, self.clockStarters) = (reevaluationRules, clockStarters)
     timedMonitors = plans.indices.filter { plans[$0].span != nil }
     reported = plans.map { _ in false }
   }
 
   public mutating func runDidStart(correct: NodeSet) {
     projection.runDidStart(correct: correct, &base)
-    for monitor in monitors.indices { monitors[monitor].createFixedInstances(base, at: moment) }
+    for monitor in monitors.indices { monitors[monitor].createInstancesForRanges(base, at: moment) }
     evaluateStep()
   }
 
@@ -63,7 +65,7 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
       evaluateStep()
       if base.hasSingleStepFacts {
         base.expireSingleStepFacts()
-        // The skipped steps form one letter, in which the single-step facts are false.
+        // Treat the steps without facts as one step, in which the expired facts are false.
         if next.step > moment.step + 1 {
           moment.step += 1
           processChanges()
@@ -83,21 +85,21 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
     for monitor in timedMonitors { monitors[monitor].checkDeadline(base, at: moment) }
     let changes = base.takeChanges()
     for change in changes {
-      let list = triggers[change.view]
-      for index in list.indices where list[index].trigger.sequence >= 0 {
-        monitors[list[index].monitor].updateMonotonicity(change, list[index].trigger, moment)
+      let list = reevaluationRules[change.projectionID]
+      for index in list.indices where list[index].rule.sequence >= 0 {
+        monitors[list[index].monitor].updateMonotonicity(change, list[index].rule, moment)
       }
-      for arm in clockStarters where arm.view == change.view {
-        monitors[arm.monitor].startDeadlineClock(at: moment)
+      for starter in clockStarters where starter.projectionID == change.projectionID {
+        monitors[starter.monitor].startDeadlineClock(at: moment)
       }
     }
     if base.consumeParameterChange() {
       for monitor in monitors.indices { monitors[monitor].reevaluateAllBindings(base, moment) }
     }
     for change in changes {
-      let list = triggers[change.view]
+      let list = reevaluationRules[change.projectionID]
       for index in list.indices {
-        monitors[list[index].monitor].applyChange(change, list[index].trigger, base, moment)
+        monitors[list[index].monitor].applyChange(change, list[index].rule, base, moment)
       }
     }
     base.recycleBuffer(changes)
@@ -137,7 +139,8 @@ public protocol FormulaSetMonitoring<Fact>: Sendable {
   mutating func networkDidStabilise(core: NodeSet, within bound: UInt64, at moment: RunPosition)
   /// Moves to `moment`. In a new step, the single-step facts of the previous step become false.
   mutating func advance(to moment: RunPosition)
-  /// Evaluates the new facts as one letter, and checks deadlines. Call after each step with facts.
+  /// Evaluates the formulas on the new facts, and checks deadlines. Call after each step with
+  /// facts.
   mutating func evaluateStep()
   /// Returns the next unreported violation, with the index of its property.
   mutating func takeViolation() -> (property: Int, violation: Violation)?
@@ -149,7 +152,8 @@ public protocol FormulaSetMonitoring<Fact>: Sendable {
   mutating func storeFullTuples()
   /// Whether the fact can affect any property, in any state.
   func isRelevant(_ fact: Fact) -> Bool
-  /// The single-step proposition to which the fact maps; nil if the fact has any other effect.
+  /// Returns the index of the proposition that the fact makes true for one step only; nil if the
+  /// fact has any other effect.
   func singleStepProposition(of fact: Fact) -> Int?
   /// Whether any formula uses the proposition.
   func usesProposition(_ proposition: Int) -> Bool

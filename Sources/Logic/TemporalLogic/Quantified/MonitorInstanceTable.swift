@@ -6,7 +6,7 @@ struct MonitorInstanceTable: Sendable {
   struct MonitorInstance: Sendable {
     var values: FactValues
     var state: UInt16
-    /// The start of the pending obligation; nil if none is pending.
+    /// The point at which the instance began to wait for a goal such as `F p`; nil if not waiting.
     var openSince: RunPosition?
     /// A generation number, to detect stale entries in `pendingQueue`.
     var stamp: UInt64
@@ -20,7 +20,7 @@ struct MonitorInstanceTable: Sendable {
   private var stamps: UInt64 = 0
   /// The number of live instances.
   private(set) var count = 0
-  /// A FIFO of pending obligations. It may contain stale entries.
+  /// The instances that wait for a goal, oldest first. Some entries may be stale.
   private var pendingQueue: [(index: Int32, stamp: UInt64)] = []
   private var head = 0
 

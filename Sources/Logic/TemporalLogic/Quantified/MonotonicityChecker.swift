@@ -50,7 +50,7 @@ struct MonotonicityChecker: Sendable {
     }
   }
 
-  /// Inserts a pair. Returns whether its group has seen more than one x.
+  /// Records the tuple's (x, y) pair. Returns whether there was another x to compare it with.
   mutating func insert(_ tuple: FactValues, slot: UInt64, _ step: UInt64) -> Bool {
     let key = tuple.projected(others).hash
     let number = numbers.intern(key, groups.count)
@@ -76,8 +76,8 @@ struct MonotonicityChecker: Sendable {
     return spans.count > 1 || groups[number].hasCollectedPairs
   }
 
-  /// Garbage-collects pairs up to `slot`. Keeps the last of each group, to compare with later
-  /// pairs.
+  /// Discards the pairs emitted up to log slot `slot`. Keeps the last one of each sequence, to
+  /// compare with later pairs.
   mutating func collectGarbage(upTo slot: UInt64) {
     for number in groups.indices {
       let elements = groups[number].spans.elements
@@ -93,18 +93,18 @@ struct MonotonicityChecker: Sendable {
     }
   }
 
-  private func group(_ bindings: Bindings) -> PairGroup? {
+  private func findGroup(_ bindings: Bindings) -> PairGroup? {
     var key = FactValues(count: others.count)
     for (number, column) in others.enumerated() { key[number] = bindings.value(arguments[column]) }
     return numbers[key.hash].map { groups[$0] }
   }
 
   /// Whether no pairs are out of order for this binding.
-  func isIncreasing(_ bindings: Bindings) -> Bool { group(bindings)?.outOfOrderPairs == nil }
+  func isIncreasing(_ bindings: Bindings) -> Bool { findGroup(bindings)?.outOfOrderPairs == nil }
 
   /// Two pairs that are out of order for this binding, if any.
   func outOfOrderPairs(_ bindings: Bindings) -> (existing: Pair, other: Pair)? {
-    group(bindings)?.outOfOrderPairs
+    findGroup(bindings)?.outOfOrderPairs
   }
 
   /// - Precondition: No pair has been garbage-collected.

@@ -15,14 +15,14 @@ struct ParametricMonitor: Sendable {
   /// Whether the run has triggered the property, so that it does not hold vacuously.
   private(set) var isExercised = false
   /// The first step whose evaluation depended on garbage-collected facts.
-  private(set) var unsure: UInt64?
-  /// The time from which the time bound applies, in microseconds; nil until `after` holds.
-  private(set) var armedAt: UInt64?
+  private(set) var firstUncertainStep: UInt64?
+  /// The time in microseconds at which p first held, for `F[<= t after p]`; 0 without `after`.
+  private(set) var deadlineClockStart: UInt64?
 
   init(_ plan: PropertyPlan) {
     self.plan = plan
     sequences = plan.sequences.map { MonotonicityChecker($0.pattern, $0.first, $0.second) }
-    if plan.after == nil { armedAt = 0 }
+    if plan.after == nil { deadlineClockStart = 0 }
   }
 
   var memory: MonitorMemory {
@@ -32,7 +32,7 @@ struct ParametricMonitor: Sendable {
   // MARK: Processing facts
 
   /// Creates all instances before the first fact, if the bindings are known in advance.
-  mutating func createFixedInstances(_ base: FactBase, at moment: RunPosition) {
+  mutating func createInstancesForRanges(_ base: FactBase, at moment: RunPosition) {
     guard plan.property.hasFixedBindings else { return }
     var all = [Bindings()]
     for (variable, domain) in plan.property.domains.enumerated() {
@@ -44,7 +44,7 @@ struct ParametricMonitor: Sendable {
         }
       }
     }
-    for bindings in all { stepInstance(for: bindings, base, moment) }
+    for bindings in all { advanceInstance(for: bindings, base, moment) }
   }
 
   /// Whether each variable is within its `in a..b` range.
@@ -54,46 +54,48 @@ struct ParametricMonitor: Sendable {
 
   /// Adds a new tuple to its `increasing` constraint. Must be called before atoms are evaluated.
   mutating func updateMonotonicity(
-    _ change: FactBase.TupleChange, _ trigger: ChangeTrigger, _ moment: RunPosition
+    _ change: FactBase.TupleChange, _ rule: ReevaluationRule, _ moment: RunPosition
   ) {
-    guard trigger.sequence >= 0, change.kind == .inserted else { return }
-    if sequences[trigger.sequence].insert(change.tuple, slot: change.slot, moment.step) {
+    guard rule.sequence >= 0, change.kind == .inserted else { return }
+    if sequences[rule.sequence].insert(change.tuple, slot: change.slot, moment.step) {
       isExercised = true
     }
-    if sequences[trigger.sequence].dependsOnCollectedFacts { unsure = unsure ?? moment.step }
+    if sequences[rule.sequence].dependsOnCollectedFacts {
+      firstUncertainStep = firstUncertainStep ?? moment.step
+    }
   }
 
-  /// Steps every instance that the change can affect.
+  /// Re-evaluates the formula for every variable binding that the changed fact can affect.
   mutating func applyChange(
-    _ change: FactBase.TupleChange, _ trigger: ChangeTrigger, _ base: FactBase,
+    _ change: FactBase.TupleChange, _ rule: ReevaluationRule, _ base: FactBase,
     _ moment: RunPosition
   ) {
     var bindings = Bindings()
-    guard unify(trigger.pattern, with: change.tuple, &bindings) else { return }
+    guard unify(rule.pattern, with: change.tuple, &bindings) else { return }
     if change.kind == .released {
-      if trigger.bindsAllVariables { removeInstance(bindings) }
+      if rule.bindsAllVariables { removeInstance(bindings) }
       return
     }
-    if trigger.bindsAllVariables {
+    if rule.bindsAllVariables {
       guard isWithinDomains(bindings) else { return }
       if plan.premise == nil, plan.sequences.isEmpty { isExercised = true }
-      return stepInstance(for: bindings, base, moment)
+      return advanceInstance(for: bindings, base, moment)
     }
-    stepInstances(matching: bindings, base, moment)
-    guard trigger.affectsIdleBindings else { return }
-    for (pattern, index) in trigger.generators {
-      let columns = base.views[pattern.view].table.keyColumns(of: index)
+    advanceInstances(matching: bindings, base, moment)
+    guard rule.affectsIdleBindings else { return }
+    for (pattern, index) in rule.generators {
+      let columns = base.projections[pattern.projectionID].table.keyColumns(of: index)
       var key = FactValues(count: columns.count)
       for (number, offset) in columns.enumerated() {
         key[number] = bindings.value(pattern.arguments[offset])
       }
-      var row = base.views[pattern.view].table.firstMatch(index, key)
+      var row = base.projections[pattern.projectionID].table.firstMatch(index, key)
       while row >= 0 {
         var found = bindings
-        if unify(pattern, with: base.views[pattern.view].table.row(row), &found) {
-          stepInstance(for: found, base, moment)
+        if unify(pattern, with: base.projections[pattern.projectionID].table.row(row), &found) {
+          advanceInstance(for: found, base, moment)
         }
-        row = base.views[pattern.view].table.nextMatch(index, key, after: row)
+        row = base.projections[pattern.projectionID].table.nextMatch(index, key, after: row)
       }
     }
   }
@@ -112,8 +114,8 @@ struct ParametricMonitor: Sendable {
     return true
   }
 
-  /// Steps every stored instance that agrees with a partial binding.
-  private mutating func stepInstances(
+  /// Re-evaluates the formula for every stored binding that extends a partial binding.
+  private mutating func advanceInstances(
     matching some: Bindings, _ base: FactBase, _ moment: RunPosition
   ) {
     if instances.count == 0 { return }
@@ -121,19 +123,21 @@ struct ParametricMonitor: Sendable {
       let isLike = (0..<plan.property.quantifiedCount).allSatisfy {
         !some.isBound($0) || some[$0] == instance.values[$0]
       }
-      if isLike { stepInstance(for: self.bindings(instance.values), base, moment) }
+      if isLike { advanceInstance(for: makeBindings(instance.values), base, moment) }
     }
   }
 
   /// Re-evaluates all bindings after a parameter changed.
   mutating func reevaluateAllBindings(_ base: FactBase, _ moment: RunPosition) {
-    stepInstances(matching: Bindings(), base, moment)
+    advanceInstances(matching: Bindings(), base, moment)
     for pattern in plan.generators
-    where !plan.property.hasFixedBindings && !base.views[pattern.view].storesOnlyFingerprints {
-      base.views[pattern.view].table.forEachRow { row in
+    where !plan.property.hasFixedBindings
+      && !base.projections[pattern.projectionID].storesOnlyFingerprints
+    {
+      base.projections[pattern.projectionID].table.forEachRow { row in
         var found = Bindings()
-        if unify(pattern, with: base.views[pattern.view].table.row(row), &found) {
-          stepInstance(for: found, base, moment)
+        if unify(pattern, with: base.projections[pattern.projectionID].table.row(row), &found) {
+          advanceInstance(for: found, base, moment)
         }
       }
     }
@@ -141,27 +145,27 @@ struct ParametricMonitor: Sendable {
 
   /// Removes the instance of a binding that no later fact will mention.
   private mutating func removeInstance(_ bindings: Bindings) {
-    let offset = instances.find(tuple(bindings))
+    let offset = instances.find(quantifiedValues(bindings))
     if offset >= 0 { instances.remove(offset) }
   }
 
-  private func bindings(_ values: FactValues) -> Bindings {
+  private func makeBindings(_ values: FactValues) -> Bindings {
     var bindings = Bindings()
     for offset in 0..<plan.property.quantifiedCount { bindings.set(offset, values[offset]) }
     return bindings
   }
 
-  private func tuple(_ bindings: Bindings) -> FactValues {
+  private func quantifiedValues(_ bindings: Bindings) -> FactValues {
     var values = FactValues(count: plan.property.quantifiedCount)
     for offset in 0..<plan.property.quantifiedCount { values[offset] = bindings[offset] }
     return values
   }
 
-  private mutating func stepInstance(
+  private mutating func advanceInstance(
     for bindings: Bindings, _ base: FactBase, _ moment: RunPosition
   ) {
     if violation != nil { return }
-    let values = tuple(bindings)
+    let values = quantifiedValues(bindings)
     let offset = instances.find(values)
     let before = offset < 0 ? plan.idleState : instances.instances[Int(offset)].state
     var letter: UInt64 = 0
@@ -175,7 +179,7 @@ struct ParametricMonitor: Sendable {
     if base.horizon > 0,
       plan.atoms[..<evaluated].contains(where: { base.dependsOnCollectedFacts($0, bindings) })
     {
-      unsure = unsure ?? moment.step
+      firstUncertainStep = firstUncertainStep ?? moment.step
       return
     }
     if let keeps = plan.boundedAlways {
@@ -183,11 +187,11 @@ struct ParametricMonitor: Sendable {
     }
     let after = plan.table.successor(before, letter)
     if let premise = plan.premise, !isExercised, premise[Int(letter)] {
-      isExercised = plan.after == nil || armedAt != nil
+      isExercised = plan.after == nil || deadlineClockStart != nil
     }
     let verdict = plan.table.verdict(after)
     if verdict == .false {
-      let formatter = ViolationFormatter(plan, base, sequences)
+      let formatter = ViolationFormatter(plan: plan, base: base, sequences: sequences)
       violation = formatter.safetyViolation(bindings, letter, at: moment)
     } else if after != plan.idleState || plan.property.hasFixedBindings {
       instances.upsert(
@@ -197,12 +201,13 @@ struct ParametricMonitor: Sendable {
     }
   }
 
-  /// Steps `G (p -> G[<=t] q)`. In state 1, p holds. In state 2, p became false at most t ago.
+  /// Advances the monitor of `G (p -> G[<=t] q)`. It is in state 1 while p holds, and in state 2
+  /// for time t afterwards.
   private mutating func stepBoundedAlways(
-    _ bindings: Bindings, _ letter: UInt64, _ letters: BoundedAlwaysTables, _ base: FactBase,
+    _ bindings: Bindings, _ letter: UInt64, _ letters: PremiseAndGoalTruthTables, _ base: FactBase,
     _ moment: RunPosition
   ) {
-    let values = tuple(bindings)
+    let values = quantifiedValues(bindings)
     var offset = instances.find(values)
     let premiseHolds = letters.premise[Int(letter)]
     isExercised = isExercised || premiseHolds
@@ -218,7 +223,7 @@ struct ParametricMonitor: Sendable {
       offset = -1
     }
     if !letters.goal[Int(letter)], premiseHolds || offset >= 0 {
-      violation = ViolationFormatter(plan, base, sequences).safetyViolation(
+      violation = ViolationFormatter(plan: plan, base: base, sequences: sequences).safetyViolation(
         bindings, letter, at: moment)
     } else if premiseHolds {
       instances.upsert(values, at: offset, state: 1, isOpen: false, moment)
@@ -234,8 +239,8 @@ struct ParametricMonitor: Sendable {
 
   /// Starts the time bound. Called when the pattern of the `after` clause holds.
   mutating func startDeadlineClock(at moment: RunPosition) {
-    if armedAt != nil { return }
-    armedAt = moment.microseconds
+    if deadlineClockStart != nil { return }
+    deadlineClockStart = moment.microseconds
     if instances.oldestPending() != nil { isExercised = true }
   }
 
@@ -243,14 +248,14 @@ struct ParametricMonitor: Sendable {
   /// facts, so that a late fact does not fulfil the obligation.
   mutating func checkDeadline(_ base: FactBase, at moment: RunPosition) {
     if plan.boundedAlways != nil { return removeExpiredInstances(base, moment) }
-    guard violation == nil, let span = plan.span, let armedAt,
+    guard violation == nil, let span = plan.span, let deadlineClockStart,
       let limit = boundInMicroseconds(span, base),
       let oldest = instances.oldestPending(), let since = oldest.openSince,
-      moment.microseconds > max(since.microseconds, armedAt) + limit
+      moment.microseconds > max(since.microseconds, deadlineClockStart) + limit
     else { return }
-    let formatter = ViolationFormatter(plan, base, sequences)
+    let formatter = ViolationFormatter(plan: plan, base: base, sequences: sequences)
     violation = formatter.deadlineViolation(
-      bindings(oldest.values), since: since, limit: limit, at: moment)
+      makeBindings(oldest.values), since: since, limit: limit, at: moment)
   }
 
   /// Removes the instances of `G[<=t]` whose time bound has passed.
@@ -277,23 +282,24 @@ struct ParametricMonitor: Sendable {
     var end = self
     end.checkDeadline(base, at: moment)
     if let violation = end.violation { return MonitorResult(.violated, violation: violation) }
-    if let unsure {
+    if let firstUncertainStep {
       return MonitorResult(
-        .inconclusive, obligation: "step \(unsure) depends on garbage-collected facts")
+        .inconclusive, obligation: "step \(firstUncertainStep) depends on garbage-collected facts")
     }
     if let late = base.lateFacts.first(where: { plan.propositions.contains($0.proposition) }) {
       return MonitorResult(
         .inconclusive,
         obligation: "step \(late.step) refers to slot \(late.slot), which was garbage-collected")
     }
-    if plan.after != nil, armedAt == nil { return MonitorResult(.vacuous) }
+    if plan.after != nil, deadlineClockStart == nil { return MonitorResult(.vacuous) }
     if plan.boundedAlways == nil, let oldest = end.instances.oldestPending(),
       let since = oldest.openSince
     {
-      let formatter = ViolationFormatter(plan, base, sequences)
+      let formatter = ViolationFormatter(plan: plan, base: base, sequences: sequences)
       var result = MonitorResult(
         .presumablyViolated,
-        obligation: formatter.describeObligation(bindings(oldest.values), since: since, at: moment))
+        obligation: formatter.describeObligation(
+          makeBindings(oldest.values), since: since, at: moment))
       result.pendingSince = since.microseconds
       return result
     }

@@ -7,6 +7,8 @@ enum PatternArgument: Equatable, Sendable {
   /// A variable with a constant offset, such as `k + 1`.
   case variable(Int, plus: Int64)
   case constant(UInt64)
+
+  var variableIndex: Int? { if case .variable(let index, _) = self { index } else { nil } }
 }
 
 /// A proposition with arguments, such as `ordered(slot: k, batch: _)`.
@@ -81,7 +83,7 @@ struct TimeBound: Sendable {
   /// `F` or `G`.
   let op: Operator
   let span: BoundDuration
-  /// The `after` clause: the time bound starts when this pattern first holds.
+  /// The p of `F[<= t after p]`. The time bound starts when p first holds.
   let after: FactPattern?
 }
 

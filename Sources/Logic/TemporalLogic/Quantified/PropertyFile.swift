@@ -29,8 +29,8 @@ public protocol FactProjection<Fact>: Sendable {
   /// Whether the fact can ever affect a proposition that a formula uses. True by default.
   func isRelevant(_ fact: Fact, _ base: FactBase) -> Bool
 
-  /// The single-step proposition to which the fact maps; nil (the default) if the fact may have any
-  /// other effect.
+  /// Returns the index of the proposition that the fact makes true for one step only; nil (the
+  /// default) if the fact may have any other effect.
   static func singleStepProposition(of fact: Fact) -> Int?
 
   /// Encodes the projection's state for the model checker.
@@ -76,9 +76,6 @@ public struct PropertyFile<Projection: FactProjection>: Sendable {
     properties = kept
     self.diagnostics = wrong
   }
-
-  /// Warnings about likely mistakes in the accepted formulas.
-  public var warnings: [Diagnostic] { properties.flatMap(\.warnings) }
 
   /// The names of the properties, in the order of the file.
   public var names: [String] { properties.map(\.name) }

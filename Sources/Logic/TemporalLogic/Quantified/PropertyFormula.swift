@@ -4,8 +4,6 @@ public import Diagnostics
 public struct PropertyFormula: Sendable {
   let text: ParsedProperty
 
-  public var name: String { text.name }
-
   /// Parses and compiles a formula such as `forall m: G (submitted(m) -> F final(m))`.
   ///
   /// - Returns: The formula and any warnings, or nil and the errors.

@@ -10,14 +10,8 @@ extension PropertyParser {
       chain.append(op, try parseOperand(depth: depth))
     }
     if ambiguous == nil, chain.isAmbiguous() {
-      let (spot, spin) = (
-        chain.applyPrecedence(as: .spot, &store), chain.applyPrecedence(as: .spin, &store)
-      )
-      ambiguous = Diagnostic(
-        in: text, at: start..<tokens[cursor - 1].range.upperBound,
-        code: LogicDiagnostic.ambiguousFormula, message: "SPIN and Spot read this differently",
-        hint: "Spot reads \(store.text(spot, longest: 200)), "
-          + "SPIN \(store.text(spin, longest: 200)): put parentheses")
+      ambiguous = chain.ambiguityDiagnostic(
+        in: text, at: start..<tokens[cursor - 1].range.upperBound, &store)
     }
     return chain.applyPrecedence(as: .nocturne, &store)
   }
@@ -190,7 +184,7 @@ extension PropertyParser {
         .formulaTooLarge)
     }
     let (outside, back) = (scope, cursor)
-    scope = zip(definition.parameters, arguments).map { ($0, .argument($1)) }
+    scope = zip(definition.parameters, arguments).map { ($0, $1) }
     self.depth += 1
     cursor = definition.body
     let formula = try parseInfixChain(depth: depth)

@@ -70,7 +70,7 @@ extension PropertyParser {
           "texts in quotes are names; let a variable stand for any other value")
       }
       cursor += 1
-      var base = FactBase(FactSchema([]), views: [])
+      var base = FactBase(FactSchema([]), projections: [])
       return .constant(base.internName(text))
     case .name(let name):
       cursor += 1
@@ -88,18 +88,11 @@ extension PropertyParser {
         plus = isMinus ? -Int64(clamping: value) : Int64(clamping: value)
       }
       switch known.meaning {
-      case .variable(let variable):
+      case .variable(let variable, let offset):
         if let kind { try checkVariableType(variable, kind, start) }
-        return .variable(variable, plus: plus)
-      case .argument(let argument):
-        if case .variable(let variable, let more) = argument {
-          if let kind { try checkVariableType(variable, kind, start) }
-          return .variable(variable, plus: plus &+ more)
-        }
-        if case .constant(let value) = argument {
-          return .constant(value &+ UInt64(truncatingIfNeeded: plus))
-        }
-        return argument
+        return .variable(variable, plus: plus &+ offset)
+      case .constant(let value): return .constant(value &+ UInt64(truncatingIfNeeded: plus))
+      case .any: return .any
       }
     default: throw unexpectedTokenError("a variable, a value or '_'")
     }
@@ -182,12 +175,8 @@ extension PropertyParser {
     for separator in [Token.Kind.infix(.implies), .sign(":")] {
       let range = token.range
       let name = try parseName("the name of a variable")
-      guard variables.count < Self.maxVariables else {
-        throw makeError(range, "there are more than \(Self.maxVariables) variables", nil)
-      }
-      scope.append((name, .variable(variables.count)))
       pair.append(variables.count)
-      variables.append((name, nil))
+      try declareVariable(name, at: range)
       try expect(separator, separator == .sign(":") ? "':'" : "'->'")
     }
     let start = token.range
@@ -246,13 +235,11 @@ extension PropertyParser {
     }
     if let known = scope.last(where: { $0.name == name }) {
       switch known.meaning {
-      case .variable(let variable), .argument(.variable(let variable, plus: 0)):
-        term.parts.append((factor, .variable(variable)))
-      case .argument(.variable(let variable, let plus)):
+      case .variable(let variable, let plus):
         term.parts.append((factor, .variable(variable)))
         term.constant &+= factor &* plus
-      case .argument(.constant(let value)): term.constant &+= factor &* Int64(clamping: value)
-      case .argument(.any): throw makeError(range, "'_' is not a number", nil)
+      case .constant(let value): term.constant &+= factor &* Int64(clamping: value)
+      case .any: throw makeError(range, "'_' is not a number", nil)
       }
       return
     }

@@ -15,12 +15,6 @@ import Diagnostics
 struct PropertyParser {
   struct ParseError: Error { var diagnostic: Diagnostic }
 
-  /// A name in scope: a variable, or an argument of the definition being expanded.
-  enum ScopeEntry {
-    case variable(Int)
-    case argument(PatternArgument)
-  }
-
   /// A `define` macro. `body..<end` is the token range of its body.
   struct Definition {
     let name: String
@@ -48,7 +42,8 @@ struct PropertyParser {
   var store = FormulaStore()
   var atoms: [StatePredicate] = []
   var variables: [(name: String, kind: ValueKind?)] = []
-  var scope: [(name: String, meaning: ScopeEntry)] = []
+  /// The visible variables, or the arguments of the definition being expanded.
+  var scope: [(name: String, meaning: PatternArgument)] = []
   var domains: [ClosedRange<UInt64>] = []
   var bound: TimeBound?
   var (depth, expansions) = (0, 0)
@@ -64,7 +59,9 @@ struct PropertyParser {
   static func read(
     _ text: SourceText, _ schema: FactSchema
   ) -> (properties: [ParsedProperty], diagnostics: [Diagnostic]) {
-    if let diagnostic = checkLength(text, "properties have") { return ([], [diagnostic]) }
+    if let diagnostic = FormulaParser.checkLength(text, "properties have") {
+      return ([], [diagnostic])
+    }
     var parser = PropertyParser(text, schema)
     return parser.parseFile()
   }
@@ -73,7 +70,7 @@ struct PropertyParser {
   static func read(
     _ formula: SourceText, name: String, summary: String, _ schema: FactSchema
   ) -> (property: ParsedProperty?, diagnostics: [Diagnostic]) {
-    if let diagnostic = checkLength(formula, "formula has") { return (nil, [diagnostic]) }
+    if let diagnostic = FormulaParser.checkLength(formula) { return (nil, [diagnostic]) }
     var parser = PropertyParser(formula, schema)
     do throws(ParseError) {
       let property = try parser.parsePropertyBody(
@@ -83,14 +80,6 @@ struct PropertyParser {
     } catch {
       return (nil, [error.diagnostic])
     }
-  }
-
-  private static func checkLength(_ text: SourceText, _ what: String) -> Diagnostic? {
-    if text.bytes.count <= FormulaParser.maxBytes { return nil }
-    return Diagnostic(
-      in: text, at: 0..<1, code: LogicDiagnostic.formulaTooLarge,
-      message: "the \(what) \(text.bytes.count) bytes",
-      hint: "at most \(FormulaParser.maxBytes) are read")
   }
 
   var token: Token { tokens[cursor] }
@@ -266,11 +255,7 @@ struct PropertyParser {
       if variables[first...].contains(where: { $0.name == name }) {
         throw makeError(range, "'\(name)' is a variable already", "choose another name")
       }
-      guard variables.count < Self.maxVariables else {
-        throw makeError(range, "there are more than \(Self.maxVariables) variables", nil)
-      }
-      scope.append((name, .variable(variables.count)))
-      variables.append((name, nil))
+      try declareVariable(name, at: range)
       if takesDomains, isAtKeyword("in") { try parseDomain() }
       if isAtSymbol(",") {
         cursor += 1
@@ -284,6 +269,14 @@ struct PropertyParser {
       }
       return
     }
+  }
+
+  mutating func declareVariable(_ name: String, at range: Range<Int>) throws(ParseError) {
+    guard variables.count < Self.maxVariables else {
+      throw makeError(range, "there are more than \(Self.maxVariables) variables", nil)
+    }
+    scope.append((name, .variable(variables.count, plus: 0)))
+    variables.append((name, nil))
   }
 
   /// Parses `in 0..3`.

@@ -40,20 +40,20 @@ enum AtomPlan: Sendable {
   case member(IndexLookup)
   case compare(ExpressionPlan, ComparisonOperator, ExpressionPlan)
   case exists(QueryPlan)
-  /// Holds an index into the plan's `sequences`.
+  /// An `increasing x -> y` predicate, by its index in `PropertyPlan.sequences`.
   case increasing(Int)
 }
 
 /// Describes which bindings to re-evaluate when a table changes.
-struct ChangeTrigger: Sendable {
+struct ReevaluationRule: Sendable {
   let pattern: ProjectedPattern
   /// Whether the pattern binds every quantified variable.
   let bindsAllVariables: Bool
   /// Whether the change can affect bindings that have no monitor instance yet.
   let affectsIdleBindings: Bool
-  /// The patterns and indexes that extend this pattern's partial binding to full bindings.
+  /// The lookups that find values for the `forall` variables that `pattern` does not mention.
   let generators: [(pattern: ProjectedPattern, index: Int)]
-  /// The index of the `increasing` constraint that the change updates, or -1.
+  /// The index of the `increasing x -> y` predicate that reads this table; -1 if there is none.
   let sequence: Int
 }
 
@@ -63,15 +63,13 @@ struct PropertyPlan: Sendable {
   let table: MonitorTable
   /// The compiled atoms, in the order of `table.atoms`.
   let atoms: [AtomPlan]
-  /// The source text of each atom.
-  let atomTexts: [String]
-  /// The tables on which the property depends, each with its trigger.
-  let triggers: [(view: Int, trigger: ChangeTrigger)]
+  /// The fact tables that the property reads, and what to re-evaluate when each changes.
+  let reevaluationRules: [(projectionID: Int, rule: ReevaluationRule)]
   /// The patterns that bind every quantified variable.
   let generators: [ProjectedPattern]
-  /// The monitor state of a binding that no fact has mentioned.
+  /// The monitor state for variable values that no fact has mentioned yet.
   let idleState: UInt16
-  /// For each letter, whether a premise p of `G (p -> q)` holds; nil for other formulas.
+  /// The truth table of the premise p in `G (p -> q)`; nil for formulas of other shapes.
   let premise: [Bool]?
   /// Lets the monitor skip atoms that cannot change its state; nil if not applicable.
   let shortCircuit: ShortCircuitTable?
@@ -79,24 +77,23 @@ struct PropertyPlan: Sendable {
   let sequences: [(pattern: ProjectedPattern, first: Int, second: Int)]
   let span: BoundDuration?
   /// The truth tables of p and q in `G (p -> G[<=500ms] q)`; nil for other formulas.
-  let boundedAlways: BoundedAlwaysTables?
-  /// The `after` clause: the time bound starts when this pattern first holds.
+  let boundedAlways: PremiseAndGoalTruthTables?
+  /// The p of `F[<= t after p]`. The time bound starts when p first holds.
   let after: ProjectedPattern?
   /// The indices of the propositions that the formula uses.
   let propositions: [Int]
 }
 
 /// The truth tables of p and q in `G (p -> G[<=500ms] q)`, indexed by letter.
-struct BoundedAlwaysTables: Sendable {
+struct PremiseAndGoalTruthTables: Sendable {
   let premise: [Bool]
   let goal: [Bool]
 }
 
-/// Lets a monitor stop evaluating atoms early: as soon as the first atoms show that its state does
-/// not change and that no premise holds.
+/// Lets a monitor skip the remaining propositions of a formula once they cannot affect the result.
 struct ShortCircuitTable: Sendable {
   private let atoms: Int
-  /// Indexed by state and partial letter. A leading 1 bit encodes the partial letter's length.
+  /// The answers, indexed by monitor state and by the truth values so far, with a leading 1 bit.
   private let settled: [Bool]
 
   /// Formulas with more atoms are not short-circuited.

@@ -1,7 +1,7 @@
 import Determinism
 import Diagnostics
 
-/// Compiles a parsed property into a monitor table, index lookups and triggers.
+/// Compiles a parsed property into a state machine and the table lookups that feed it.
 struct PropertyPlanner {
   private let text: ParsedProperty
   private var tableLayout: FactTableLayout
@@ -29,7 +29,7 @@ struct PropertyPlanner {
     return result
   }
 
-  private func failure(
+  private func rejectProperty(
     _ code: LogicDiagnostic, _ message: String, _ hint: String? = nil
   ) -> (plan: PropertyPlan?, diagnostics: [Diagnostic]) {
     (nil, [Diagnostic(in: text.text, at: text.range, code: code, message: message, hint: hint)])
@@ -37,7 +37,7 @@ struct PropertyPlanner {
 
   private mutating func compileProperty() -> (plan: PropertyPlan?, diagnostics: [Diagnostic]) {
     guard let table = text.table ?? MonitorTable(text.formula, in: text.store) else {
-      return failure(
+      return rejectProperty(
         .formulaTooLarge,
         "the formula is too large to monitor, or has a future operator inside a past operator",
         "a monitor takes at most 12 propositions; split the property")
@@ -45,12 +45,12 @@ struct PropertyPlanner {
     if text.table == nil, let check = FormulaAnalysis(text.formula, in: text.store),
       check.isStutterInvariant == false
     {
-      return failure(
+      return rejectProperty(
         .stutterSensitive, "the formula counts steps, but unrelated nodes also take steps",
         "remove X and Y, and express order with U, F, O or S")
     }
     if let bound = text.bound, !text.store.supportsTimeBound(text.formula, by: bound.op) {
-      return failure(
+      return rejectProperty(
         .badProperty, "a time bound is not supported in a formula of this shape",
         "write G (p -> F[<=500ms] q) or G (p -> G[<=500ms] q), and anything else in another property"
       )
@@ -62,38 +62,43 @@ struct PropertyPlanner {
       return tableLayout.resolvePattern(pattern)
     }
     let full = watched.joined().map(\.pattern).filter(bindsAllVariables)
-    let rest: UInt16
+    let idleState: UInt16
     if text.hasFixedBindings {
-      rest = table.initial
+      if text.quantifiedCount > FactValues.maxCount {
+        return rejectProperty(
+          .formulaTooLarge, "'forall' has more than \(FactValues.maxCount) variables")
+      }
+      idleState = table.initial
     } else {
       if full.isEmpty {
-        return failure(.unboundFormula, "no proposition names all variables", hint)
+        return rejectProperty(
+          .unboundFormula, "no proposition names all variables", unboundVariablesHint)
       }
       guard let quiet = findIdleState(table, numbers) else {
-        return failure(
+        return rejectProperty(
           .unboundFormula, "the formula constrains values that were never emitted",
           "begin with G, and let a proposition that names all variables be the premise")
       }
-      rest = quiet
+      idleState = quiet
     }
     if usesParameter, !text.hasFixedBindings {
       // Setting a parameter re-evaluates all bindings, so their rows must be stored.
-      for pattern in full { tableLayout.storeFullTuples(of: pattern.view) }
+      for pattern in full { tableLayout.storeFullTuples(of: pattern.projectionID) }
     }
-    let triggers = makeTriggers(table, rest, full, atoms)
+    let reevaluationRules = makeReevaluationRules(table, idleState, full, atoms)
     let premise = premiseTruthTable(table)
     return (
       PropertyPlan(
-        property: text, table: table, atoms: atoms, atomTexts: table.atoms, triggers: triggers,
-        generators: full, idleState: rest, premise: premise,
+        property: text, table: table, atoms: atoms, reevaluationRules: reevaluationRules,
+        generators: full, idleState: idleState, premise: premise,
         shortCircuit: text.bound?.op == .always ? nil : ShortCircuitTable(table, premise: premise),
         sequences: sequences,
-        span: text.bound?.span, boundedAlways: boundedAlwaysTables(table), after: after,
+        span: text.bound?.span, boundedAlways: makePremiseAndGoalTables(table), after: after,
         propositions: propositions), []
     )
   }
 
-  private var hint: String {
+  private var unboundVariablesHint: String {
     let names = text.variables[..<text.quantifiedCount].map(\.name).joined(separator: ", ")
     return "one proposition must use \(names); bind other variables with 'count' or 'exists'"
   }
@@ -114,32 +119,31 @@ struct PropertyPlanner {
     case .exists(let query): return .exists(compileQuery(query))
     case .increasing(let first, let second, let pattern):
       propositions.append(pattern.proposition)
-      let viewed = tableLayout.resolvePattern(pattern)
-      tableLayout.storeFullTuples(of: viewed.view)
-      watched[watched.count - 1].append((viewed, sequences.count))
-      sequences.append((viewed, first, second))
+      let projected = tableLayout.resolvePattern(pattern)
+      tableLayout.storeFullTuples(of: projected.projectionID)
+      watched[watched.count - 1].append((projected, sequences.count))
+      sequences.append((projected, first, second))
       return .increasing(sequences.count - 1)
     }
   }
 
   private mutating func compileLookup(_ pattern: FactPattern, known: [Int]) -> IndexLookup {
     propositions.append(pattern.proposition)
-    let viewed = tableLayout.resolvePattern(pattern)
-    watched[watched.count - 1].append((viewed, -1))
-    let key = viewed.arguments.indices.filter { offset in
-      guard case .variable(let variable, _) = viewed.arguments[offset] else { return true }
-      return known.contains(variable)
-    }
-    // A key without the slot can recur after garbage collection, so its index needs tombstones.
+    let projected = tableLayout.resolvePattern(pattern)
+    watched[watched.count - 1].append((projected, -1))
+    let key = projected.boundColumns(given: known)
+    // A key without the log slot may be looked up after garbage collection. So the index must
+    // remember deleted keys.
     let declaration = tableLayout.schema.propositions[pattern.proposition]
-    let fields = tableLayout.views[viewed.view].fields
+    let fields = tableLayout.projections[projected.projectionID].fields
     let keepsTombstones =
       declaration.slotField.map { slot in !key.contains { fields[$0] == slot } } ?? false
     return IndexLookup(
-      pattern: viewed,
-      index: tableLayout.ensureIndex(of: viewed.view, by: key, keepsTombstones: keepsTombstones),
+      pattern: projected,
+      index: tableLayout.ensureIndex(
+        of: projected.projectionID, by: key, keepsTombstones: keepsTombstones),
       key: key,
-      open: viewed.arguments.indices.filter { !key.contains($0) })
+      open: projected.arguments.indices.filter { !key.contains($0) })
   }
 
   private mutating func compileQuery(_ query: Query) -> QueryPlan {
@@ -171,10 +175,7 @@ struct PropertyPlanner {
   private func variables(of literal: Query.Literal) -> [Int] {
     switch literal {
     case .pattern(let pattern), .absent(let pattern):
-      pattern.arguments.compactMap { argument in
-        guard case .variable(let variable, _) = argument else { return nil }
-        return variable
-      }
+      pattern.arguments.compactMap(\.variableIndex)
     case .comparison(let left, _, let right): variables(of: left) + variables(of: right)
     }
   }
@@ -208,7 +209,7 @@ struct PropertyPlanner {
   // MARK: Bindings that no fact has mentioned
 
   /// The atom's value for a binding that no fact has mentioned; nil if it can vary.
-  private func valueWithoutFacts(_ number: Int, _ offset: Int) -> Bool? {
+  private func valueForUnseenBinding(_ number: Int, _ offset: Int) -> Bool? {
     let isFull =
       !watched[offset].isEmpty && watched[offset].allSatisfy { bindsAllVariables($0.pattern) }
     switch text.atoms[number] {
@@ -233,86 +234,84 @@ struct PropertyPlanner {
   /// The state in which the monitor stays until a fact mentions the binding. Nil if there is no
   /// single such state, or if its verdict is final.
   private func findIdleState(_ table: MonitorTable, _ numbers: [Int]) -> UInt16? {
-    let fixed = numbers.enumerated().map { valueWithoutFacts($1, $0) }
+    let fixed = numbers.enumerated().map { valueForUnseenBinding($1, $0) }
     let letters = (0..<UInt64(1) << UInt64(numbers.count)).filter { letter in
       fixed.enumerated().allSatisfy { offset, value in
         value.map { (letter >> UInt64(offset) & 1 == 1) == $0 } ?? true
       }
     }
-    let rest = table.successor(table.initial, letters[0])
+    let idleState = table.successor(table.initial, letters[0])
     let stays = letters.allSatisfy {
-      table.successor(table.initial, $0) == rest && table.successor(rest, $0) == rest
+      table.successor(table.initial, $0) == idleState && table.successor(idleState, $0) == idleState
     }
-    return stays && !table.verdict(rest).isFinal ? rest : nil
+    return stays && !table.verdict(idleState).isFinal ? idleState : nil
   }
 
-  /// Whether a change of this atom alone can move the monitor out of its idle state.
+  /// Returns whether a change of this proposition alone can move the monitor out of `idleState`.
   private func canLeaveIdleState(
-    _ atom: Int, _ plan: AtomPlan, _ table: MonitorTable, _ rest: UInt16
+    _ atom: Int, _ plan: AtomPlan, _ table: MonitorTable, _ idleState: UInt16
   ) -> Bool {
     let bit = UInt64(1) << UInt64(atom)
     var isRisingOnly = false
     if case .member(let lookup) = plan {
-      let proposition = tableLayout.views[lookup.pattern.view].proposition
+      let proposition = tableLayout.projections[lookup.pattern.projectionID].proposition
       isRisingOnly = tableLayout.schema.propositions[proposition].lifetime == .latched
     }
     return (0..<UInt64(1) << UInt64(table.atoms.count)).contains { letter in
       if isRisingOnly, letter & bit != 0 { return false }
-      return table.successor(rest, letter) == rest && table.successor(rest, letter ^ bit) != rest
+      return table.successor(idleState, letter) == idleState
+        && table.successor(idleState, letter ^ bit) != idleState
     }
   }
 
-  private mutating func makeTriggers(
-    _ table: MonitorTable, _ rest: UInt16, _ full: [ProjectedPattern], _ plans: [AtomPlan]
-  ) -> [(view: Int, trigger: ChangeTrigger)] {
-    var triggers: [(view: Int, trigger: ChangeTrigger)] = []
+  private mutating func makeReevaluationRules(
+    _ table: MonitorTable, _ idleState: UInt16, _ full: [ProjectedPattern], _ plans: [AtomPlan]
+  ) -> [(projectionID: Int, rule: ReevaluationRule)] {
+    var reevaluationRules: [(projectionID: Int, rule: ReevaluationRule)] = []
     for atom in watched.indices {
       for (pattern, sequence) in watched[atom] {
         let isFull = bindsAllVariables(pattern)
         let affectsIdle =
-          !isFull && !text.hasFixedBindings && canLeaveIdleState(atom, plans[atom], table, rest)
+          !isFull && !text.hasFixedBindings
+          && canLeaveIdleState(atom, plans[atom], table, idleState)
         var generators: [(pattern: ProjectedPattern, index: Int)] = []
         if affectsIdle {
           for generator in full {
-            let columns = generator.arguments.indices.filter { offset in
-              guard case .variable(let variable, _) = generator.arguments[offset] else {
-                return true
-              }
-              return pattern.variables.contains(variable)
-            }
-            tableLayout.storeFullTuples(of: generator.view)
-            generators.append((generator, tableLayout.ensureIndex(of: generator.view, by: columns)))
+            let columns = generator.boundColumns(given: pattern.variables)
+            tableLayout.storeFullTuples(of: generator.projectionID)
+            generators.append(
+              (generator, tableLayout.ensureIndex(of: generator.projectionID, by: columns)))
           }
         }
-        triggers.append(
+        reevaluationRules.append(
           (
-            pattern.view,
-            ChangeTrigger(
+            pattern.projectionID,
+            ReevaluationRule(
               pattern: pattern, bindsAllVariables: isFull, affectsIdleBindings: affectsIdle,
               generators: generators,
               sequence: sequence)
           ))
       }
     }
-    return triggers
+    return reevaluationRules
   }
 
   // MARK: Truth tables
 
   /// The truth tables of p and q in `G (p -> G[<=500ms] q)`; nil for other formulas.
-  private func boundedAlwaysTables(_ table: MonitorTable) -> BoundedAlwaysTables? {
+  private func makePremiseAndGoalTables(_ table: MonitorTable) -> PremiseAndGoalTruthTables? {
     let store = text.store
     guard text.bound?.op == .always else { return nil }
     let goal = store.leftOperand(store.rightOperand(store.leftOperand(text.formula)))
     let letters = 0..<UInt64(1) << UInt64(table.atoms.count)
-    return BoundedAlwaysTables(
+    return PremiseAndGoalTruthTables(
       premise: letters.map {
         store.isTrue(
           store.leftOperand(store.leftOperand(text.formula)), letter: $0, of: table.atoms)
       }, goal: letters.map { store.isTrue(goal, letter: $0, of: table.atoms) })
   }
 
-  /// For each letter, whether a premise p of `G (p -> q)` holds; nil for other formulas.
+  /// Returns the truth table of the premise p in `G (p -> q)`; nil for formulas of other shapes.
   private func premiseTruthTable(_ table: MonitorTable) -> [Bool]? {
     let store = text.store
     var (waiting, premises) = ([text.formula], [FormulaID]())

@@ -2,16 +2,12 @@ import Determinism
 
 /// Describes violations and pending obligations for reports.
 struct ViolationFormatter {
-  private let plan: PropertyPlan
-  private let base: FactBase
-  private let sequences: [MonotonicityChecker]
+  let plan: PropertyPlan
+  let base: FactBase
+  let sequences: [MonotonicityChecker]
 
   /// The maximum number of facts listed for one lookup.
   private static let maxListedFacts = 6
-
-  init(_ plan: PropertyPlan, _ base: FactBase, _ sequences: [MonotonicityChecker]) {
-    (self.plan, self.base, self.sequences) = (plan, base, sequences)
-  }
 
   /// Describes a safety violation: each atom's value, with the facts behind it.
   func safetyViolation(
@@ -22,7 +18,7 @@ struct ViolationFormatter {
       let (facts, factSteps) = supportingFacts(of: plan.atoms[index], bindings)
       steps += factSteps
       let holds = letter >> UInt64(index) & 1 == 1
-      let head = "\(plan.atomTexts[index]) \(holds ? "holds" : "fails")"
+      let head = "\(plan.table.atoms[index]) \(holds ? "holds" : "fails")"
       return facts.isEmpty ? head : "\(head), by \(facts.joined(separator: " and "))"
     }
     var violation = Violation(
@@ -39,17 +35,20 @@ struct ViolationFormatter {
       case .aggregate(.count, _, let query) = left.parts[0].part, query.steps.count == 1,
       case .find(let lookup) = query.steps[0], lookup.open.count == 1
     else { return nil }
-    let (view, key) = (base.views[lookup.pattern.view], base.indexKey(lookup, bindings))
-    let lhs = view.storesOnlyFingerprints ? -1 : view.table.firstMatch(lookup.index, key)
-    let other = lhs < 0 ? -1 : view.table.nextMatch(lookup.index, key, after: lhs)
+    let (projection, key) = (
+      base.projections[lookup.pattern.projectionID], base.indexKey(lookup, bindings)
+    )
+    let lhs =
+      projection.storesOnlyFingerprints ? -1 : projection.table.firstMatch(lookup.index, key)
+    let other = lhs < 0 ? -1 : projection.table.nextMatch(lookup.index, key, after: lhs)
     if other < 0 { return nil }
-    let proposition = base.schema.propositions[view.proposition]
-    let nodes = [lhs, other].map { view.table.origin($0).node }.sorted()
+    let proposition = base.schema.propositions[projection.proposition]
+    let nodes = [lhs, other].map { projection.table.origin($0).node }.sorted()
     let who = "node \(nodes[0])" + (nodes[0] == nodes[1] ? "" : " and node \(nodes[1])")
-    let what = Self.plural(proposition.fields[view.fields[lookup.open[0]]].name)
+    let what = Self.plural(proposition.fields[projection.fields[lookup.open[0]]].name)
     let keyFields = lookup.key.map { index in
-      let field = proposition.fields[view.fields[index]]
-      return "\(field.name) \(base.formatValue(view.table.row(lhs)[index], field.kind))"
+      let field = proposition.fields[projection.fields[index]]
+      return "\(field.name) \(base.formatValue(projection.table.row(lhs)[index], field.kind))"
     }
     return "\(who) \(proposition.verb) different \(what)"
       + (keyFields.isEmpty ? "" : " for " + keyFields.joined(separator: ", "))
@@ -59,25 +58,19 @@ struct ViolationFormatter {
     noun + (["s", "x", "ch", "sh"].contains(where: noun.hasSuffix) ? "es" : "s")
   }
 
-  /// Describes a missed deadline.
   func deadlineViolation(
     _ bindings: Bindings, since: RunPosition, limit: UInt64, at moment: RunPosition
   )
     -> Violation
   {
     Violation(
-      at: moment, "\(describePending(bindings, since, moment)); the bound is \(Ticks(limit))",
+      at: moment,
+      "\(describeObligation(bindings, since: since, at: moment)); the bound is \(Ticks(limit))",
       against: since.step)
   }
 
   /// Describes a pending obligation and its age.
   func describeObligation(_ bindings: Bindings, since: RunPosition, at moment: RunPosition)
-    -> String
-  {
-    describePending(bindings, since, moment)
-  }
-
-  private func describePending(_ bindings: Bindings, _ since: RunPosition, _ moment: RunPosition)
     -> String
   {
     let age = moment.microseconds - min(since.microseconds, moment.microseconds)
@@ -134,22 +127,24 @@ struct ViolationFormatter {
 
   private func supportingFacts(of lookup: IndexLookup, _ bindings: Bindings) -> ([String], [UInt64])
   {
-    let view = base.views[lookup.pattern.view]
-    if view.storesOnlyFingerprints { return ([], []) }
+    let projection = base.projections[lookup.pattern.projectionID]
+    if projection.storesOnlyFingerprints { return ([], []) }
     let key = base.indexKey(lookup, bindings)
     var (facts, steps): ([String], [UInt64]) = ([], [])
-    var row = view.table.firstMatch(lookup.index, key)
+    var row = projection.table.firstMatch(lookup.index, key)
     while row >= 0 {
-      let origin = view.table.origin(row)
+      let origin = projection.table.origin(row)
       if facts.count < Self.maxListedFacts {
-        facts.append("\(describeFact(view.table.row(row), view)) at node \(origin.node)")
+        facts.append(
+          "\(describeFact(projection.table.row(row), projection)) at node \(origin.node)")
       }
       steps.append(origin.step)
-      row = view.table.nextMatch(lookup.index, key, after: row)
+      row = projection.table.nextMatch(lookup.index, key, after: row)
     }
     // Include the steps that revoked matching facts: they explain why a fact is missing.
     for (number, tuple, step) in base.revocations
-    where !lookup.key.isEmpty && number == lookup.pattern.view && tuple.projected(lookup.key) == key
+    where !lookup.key.isEmpty && number == lookup.pattern.projectionID
+      && tuple.projected(lookup.key) == key
     {
       steps.append(step)
     }
@@ -157,9 +152,9 @@ struct ViolationFormatter {
     return (facts.reversed(), steps)
   }
 
-  private func describeFact(_ tuple: FactValues, _ view: FactBase.ProjectedTable) -> String {
-    let proposition = base.schema.propositions[view.proposition]
-    let parts = view.fields.enumerated().map { index, field in
+  private func describeFact(_ tuple: FactValues, _ projection: FactBase.ProjectedTable) -> String {
+    let proposition = base.schema.propositions[projection.proposition]
+    let parts = projection.fields.enumerated().map { index, field in
       let field = proposition.fields[field]
       return "\(field.name): \(base.formatValue(tuple[index], field.kind))"
     }

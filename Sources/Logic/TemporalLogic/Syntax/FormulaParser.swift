@@ -82,17 +82,17 @@ public struct FormulaParser {
       text, dialect, isLenient: isLenient, isLocated: true, FormulaStore())
     do throws(ParseError) {
       _ = try parser.parseFormula()
-      return (LocatedFormula(text, parser.store, parser.occurrences), [])
+      return (LocatedFormula(text: text, store: parser.store, occurrences: parser.occurrences), [])
     } catch {
       return (nil, [error.diagnostic])
     }
   }
 
-  private static func checkLength(_ text: SourceText) -> Diagnostic? {
+  static func checkLength(_ text: SourceText, _ subject: String = "formula has") -> Diagnostic? {
     if text.bytes.count <= maxBytes { return nil }
     return Diagnostic(
       in: text, at: 0..<1, code: LogicDiagnostic.formulaTooLarge,
-      message: "the formula has \(text.bytes.count) bytes", hint: "at most \(maxBytes) are read")
+      message: "the \(subject) \(text.bytes.count) bytes", hint: "at most \(maxBytes) are read")
   }
 
   private mutating func parseFormula() throws(ParseError) -> FormulaID {
@@ -119,7 +119,8 @@ public struct FormulaParser {
       chain.append(op, pieces[pieces.count - 1].formula)
     }
     if dialect == .nocturne, !isLenient, ambiguous == nil, chain.isAmbiguous() {
-      ambiguous = ambiguityDiagnostic(of: chain, start..<tokens[cursor - 1].range.upperBound)
+      ambiguous = chain.ambiguityDiagnostic(
+        in: text, at: start..<tokens[cursor - 1].range.upperBound, &store)
     }
     return chain.applyPrecedence(pieces, as: dialect) { op, left, right in
       recordSubformula(
@@ -290,16 +291,4 @@ public struct FormulaParser {
 
   private static let factsHint =
     "'forall', values and bounds in time are for formulas on runs: 'formulas:' in a scenario"
-
-  private mutating func ambiguityDiagnostic(of chain: InfixChain, _ range: Range<Int>) -> Diagnostic
-  {
-    let (spot, spin) = (
-      chain.applyPrecedence(as: .spot, &store), chain.applyPrecedence(as: .spin, &store)
-    )
-    return Diagnostic(
-      in: text, at: range, code: LogicDiagnostic.ambiguousFormula,
-      message: "SPIN and Spot read this differently",
-      hint: "Spot reads \(store.text(spot, longest: 200)), "
-        + "SPIN \(store.text(spin, longest: 200)): put parentheses")
-  }
 }

@@ -63,7 +63,7 @@ extension FormulaStore {
       switch style {
       case .readable: op.arity <= 1
       case .spin, .full:
-        op.arity == 0 || op == .not && self.topOperator(leftOperand(part)).arity == 0
+        op.arity == 0 || op == .not && topOperator(leftOperand(part)).arity == 0
       }
     return isBare ? [.formula(part)] : [.words("("), .formula(part), .words(")")]
   }

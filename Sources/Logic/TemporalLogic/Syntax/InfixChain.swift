@@ -1,3 +1,5 @@
+import Diagnostics
+
 /// A flat sequence of operands and infix operators, before precedence is applied.
 struct InfixChain {
   private var operands: [FormulaID]
@@ -22,6 +24,18 @@ struct InfixChain {
     chain.operands = operands.indices.map { store.atom(String($0)) }
     return Self.flattened(chain.applyPrecedence(as: .nocturne, &store), &store)
       != Self.flattened(chain.applyPrecedence(as: .spin, &store), &store)
+  }
+
+  /// Returns the error that shows how Spot and SPIN each group the chain.
+  func ambiguityDiagnostic(in text: SourceText, at range: Range<Int>, _ store: inout FormulaStore)
+    -> Diagnostic
+  {
+    let (spot, spin) = (applyPrecedence(as: .spot, &store), applyPrecedence(as: .spin, &store))
+    return Diagnostic(
+      in: text, at: range, code: LogicDiagnostic.ambiguousFormula,
+      message: "SPIN and Spot read this differently",
+      hint: "Spot reads \(store.text(spot, longest: 200)), "
+        + "SPIN \(store.text(spin, longest: 200)): put parentheses")
   }
 
   /// Builds the formula by the dialect's precedence rules.

@@ -19,10 +19,6 @@ public struct LocatedFormula: Sendable {
   /// The whole formula.
   public var formula: FormulaID { occurrences[occurrences.count - 1].formula }
 
-  init(_ text: SourceText, _ store: FormulaStore, _ occurrences: [Occurrence]) {
-    (self.text, self.store, self.occurrences) = (text, store, occurrences)
-  }
-
   /// Builds the formula with occurrence `number` replaced by `other`.
   public func replacing(
     _ number: Int, by other: FormulaID, in store: inout FormulaStore

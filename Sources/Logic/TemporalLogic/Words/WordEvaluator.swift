@@ -127,20 +127,19 @@ public struct WordEvaluator: Sendable {
     case .previous, .weakPrevious:
       let operand = rowOffset(store.leftOperand(part))
       return tabulate { $0 == 0 ? op == .weakPrevious : values[operand + $0 - 1] }
-    case .eventually, .always, .until, .weakUntil, .release, .strongRelease:
+    case .eventually, .always, .until, .weakUntil, .release, .strongRelease, .once, .historically,
+      .since, .triggered:
       let right =
         store.operands(part).count == 2 ? store.rightOperand(part) : store.leftOperand(part)
-      return evaluateFuture(op, rowOffset(store.leftOperand(part)), rowOffset(right))
-    case .once, .historically, .since, .triggered:
-      let right =
-        store.operands(part).count == 2 ? store.rightOperand(part) : store.leftOperand(part)
-      return evaluatePast(op, rowOffset(store.leftOperand(part)), rowOffset(right))
+      let left = rowOffset(store.leftOperand(part))
+      return op.isPast
+        ? evaluatePast(op, left, rowOffset(right)) : evaluateFuture(op, left, rowOffset(right))
     }
   }
 
   private func rowOffset(_ part: FormulaID) -> Int { Int(rows[Int(part.index)]) }
 
-  private func nextPosition(_ position: Int) -> Int? {
+  func nextPosition(_ position: Int) -> Int? {
     position + 1 < positions ? position + 1 : loop
   }
 
@@ -150,7 +149,8 @@ public struct WordEvaluator: Sendable {
 
   private func tabulate(_ value: (Int) -> Bool) -> [Bool] { (0..<positions).map(value) }
 
-  /// The operator's expansion law. `beyond` is its value at the next, or previous, position.
+  /// Computes an operator's value at one position, as in `p U q = q | p & X (p U q)`. `beyond` is
+  /// its value at the next position, or at the previous one for a past operator.
   private static func applyExpansionLaw(
     _ op: Operator, _ left: Bool, _ right: Bool, _ beyond: Bool
   ) -> Bool {
@@ -162,17 +162,12 @@ public struct WordEvaluator: Sendable {
     }
   }
 
-  /// Whether the operator is the greatest fixpoint of its expansion law, rather than the least.
-  private static func isGreatestFixpoint(_ op: Operator) -> Bool {
-    [.always, .weakUntil, .release, .historically, .triggered].contains(op)
-  }
-
   /// Evaluates a future operator from right to left. On a cycle, two passes reach the fixpoint.
   private func evaluateFuture(_ op: Operator, _ left: Int, _ right: Int) -> [Bool] {
-    var row = [Bool](repeating: Self.isGreatestFixpoint(op), count: positions)
+    var row = [Bool](repeating: op.holdsOnEmptyWord, count: positions)
     for _ in 0..<(loop == nil ? 1 : 2) {
       for position in stride(from: positions - 1, through: 0, by: -1) {
-        let beyond = nextPosition(position).map { row[$0] } ?? Self.isGreatestFixpoint(op)
+        let beyond = nextPosition(position).map { row[$0] } ?? op.holdsOnEmptyWord
         row[position] = Self.applyExpansionLaw(
           op, values[left + position], values[right + position], beyond)
       }
@@ -181,7 +176,7 @@ public struct WordEvaluator: Sendable {
   }
 
   private func evaluatePast(_ op: Operator, _ left: Int, _ right: Int) -> [Bool] {
-    var before = Self.isGreatestFixpoint(op)
+    var before = op.holdsOnEmptyWord
     var row: [Bool] = []
     row.reserveCapacity(positions)
     for position in 0..<positions {
